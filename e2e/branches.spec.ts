@@ -1,4 +1,4 @@
-// Acting in the past forks the run. The previous future remains as a branch that can be revisited, renamed, removed and restored.
+// An input at a past event forks the run. The original events remain as a branch that can be revisited, renamed, removed and restored.
 import type { Locator } from '@playwright/test';
 import { CALM_SCENARIO, expect, test, type LabPage } from './lab.ts';
 

@@ -53,7 +53,7 @@ async function makeCue(page: Page, { title, notes, ask, answers = [], why = '' }
   await expect(dialog).toHaveCount(0);
 }
 
-/** Creates a run with three cues and leaves the playhead at the third. */
+/** Creates a run with three lecture cues and leaves the playhead at the third. */
 export async function prepareSampleLecture(lab: LabPage): Promise<void> {
   const { page } = lab;
   await lab.openWorld(LECTURE_SCENARIO);

@@ -86,7 +86,7 @@ test('a lesson is written in the editor, saved, opened by link and by drop, and 
     await player.getByRole('button', { name: 'Leave the lesson' }).click();
     await dropFile(lab, name, text);
     await waitForFirstStop(lab, lesson!);
-    // Options are shuffled by the lesson ID that the app assigned.
+    // The app-assigned lesson ID determines the shuffled order of the answer options.
     const imported = {
       ...lesson!,
       id: await page.evaluate(() => JSON.parse(localStorage.getItem('synod.choices')!).state.lesson as string),

@@ -64,7 +64,7 @@ test('SIGKILL, with IndexedDB deleted from the profile before the second restart
     const acks = await playFor(browser.page, 2_000);
     await browser.kill();
     browser = await startKillableBrowser(CHROMIUM_OPTIONS.executablePath, profile);
-    // SIGKILL may have destroyed the browser's database. The run must survive in both cases.
+    // The run must survive whether or not SIGKILL destroyed the browser's database.
     await expectNothingLost(browser, baseURL!, acks, db);
     await browser.kill();
     expect(await deleteProfileIndexedDb(profile)).toBeGreaterThan(0);

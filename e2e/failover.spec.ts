@@ -2,10 +2,7 @@
 // list and timeline must agree. SYNOD_PICTURES=1 also saves the README screenshot.
 import { expect, test } from './lab.ts';
 
-/**
- * Like the built-in scenario of the same name, but without the crash. Accepts for slot 7 are in flight; all for slot 8 and some for slot 9
- * are lost.
- */
+/** A failover scenario before the crash. Slot 7's Accepts are in flight; all of slot 8's and some of slot 9's are lost. */
 const OPEN_SLOTS = `
 title Three slots open
 cluster 5 seed=7 timeout=120ms heartbeat=40ms think=30ms client-timeout=300ms

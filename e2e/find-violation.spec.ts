@@ -1,4 +1,4 @@
-// Violation search: disable a rule, search for a violation, and play the run up to it.
+// Violation search: disable a protocol rule, search for a safety violation, and play the run up to that violation.
 import { readFile } from 'node:fs/promises';
 import { openScenario } from '../src/core/scenario/open-scenario.ts';
 import { CALM_SCENARIO, expect, test, type LabPage } from './lab.ts';

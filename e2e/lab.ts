@@ -183,7 +183,7 @@ export class LabPage {
     return this.page.locator(`[data-card="${node}"]`);
   }
 
-  /** A cell of the log grid. Node 0 selects the "In fact" row. */
+  /** A cell of the log grid. Node 0 selects the ground-truth row, labeled "In fact". */
   cell(node: number, slot: number): Locator {
     return this.page.locator(`.log-cell[data-row="${node === 0 ? 1 : node + 1}"][data-slot="${slot}"]`);
   }

@@ -124,7 +124,7 @@ test(
       const survivor = await reopening;
       const survivorErrors = watchErrors(survivor);
       await expect(survivor.locator('.hall-sentence')).toHaveText(SAMPLE_CUES[2].title);
-      await context.newPage(); // The browser would exit without any window.
+      await context.newPage(); // The browser exits when its last window closes, so keep another one open.
       await page.close();
       await expect(survivor.getByRole('group', { name: 'Lecture' })).toBeVisible();
       await survivor.waitForFunction(() => window.synod.ready());
@@ -230,7 +230,7 @@ test('a lesson with several runs can be presented as a lecture', { tag: '@soak' 
     await expect(caption).toHaveText('One of three is down');
   };
   await present();
-  // The later runs still follow after a reload.
+  // After a reload, the lecture must still continue into its remaining runs.
   await lab.waitForFrame();
   await page.reload();
   await lab.ready();

@@ -24,7 +24,7 @@ test('a scenario and a lesson that need a legacy engine run on it, with a notice
   await lab.world('title New\ncluster 3');
   await expect(notice).toHaveCount(0);
 
-  // The first stop would also run on the current engine.
+  // The lesson needs engine 3, although its first lesson stop would also run on the current engine.
   await drop(lab, 'old.md', lessonForEngine3());
   await expect(notice).toContainText('Line 22');
   await page.getByRole('button', { name: 'Go on', exact: true }).click();
@@ -56,7 +56,7 @@ test('a run saved by an earlier release opens unchanged and migrates to a new ru
 
 test('a link from an earlier release opens unchanged, works in every drawer, continues, and survives a reload', async ({ lab, page }) => {
   await lab.open(readFileSync(new URL('engine-3-link.txt', import.meta.url), 'utf8').trim());
-  // Values recorded with that release.
+  // The expected values were recorded with the release that created the link.
   expect(await lab.digest()).toMatchObject({ digest: '19fdfb351c8b2b', event: 4050 });
   await lab.waitUntilPaused();
   // Legacy frames lack all newer fields. Any page error fails the test.

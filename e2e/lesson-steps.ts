@@ -10,17 +10,17 @@ export async function beginLesson(lab: LabPage, lesson: Lesson): Promise<Locator
   return waitForFirstStop(lab, lesson);
 }
 
-/** Waits for the lesson's first stop and returns the player. */
+/** Waits for the first lesson stop and returns the lesson player's locator. */
 export async function waitForFirstStop(lab: LabPage, lesson: Lesson): Promise<Locator> {
   const player = lab.page.locator('[data-part="lesson"]');
   await expect(player.getByRole('heading', { name: inlineToPlainText(lesson.stops[0]!.title) })).toBeVisible();
   return player;
 }
 
-/** Display position of an option after shuffling. */
+/** Display position of an answer option after shuffling. */
 export const optionPositionOf = (lesson: Lesson, stop: number, option: number): number => optionDisplayOrder(lesson, stop).indexOf(option);
 
-/** Answers the stop's question, checks the feedback, and advances to the next stop or the end. */
+/** Answers the question of a lesson stop, checks the feedback, and advances to the next lesson stop or the end. */
 export async function answerStop(player: Locator, lesson: Lesson, i: number, right: boolean): Promise<void> {
   const stop = lesson.stops[i]!;
   await expect(player.getByRole('heading', { name: inlineToPlainText(stop.title) })).toBeVisible();

@@ -51,7 +51,7 @@ async function answerReviewQuestions(player: Locator, ...expected: readonly (rea
   }
 }
 
-/** Answers and slows playback so much that the next stop is not reached, however busy the machine is. */
+/** Answers the question, and slows playback enough that the next lesson stop is not reached during the test. */
 async function answerAndPlaySlowly(option: Locator): Promise<void> {
   await changeNextRequest(option.page(), 'run-until', { speed: 0.0001 });
   await option.click();
@@ -97,7 +97,7 @@ test("acting at a stop leaves the lesson's run, and the student can return to it
   await expect(lab.card(1)).toHaveAttribute('data-status', 'up');
 });
 
-/** Asserts that the lesson is at the stop and the run is at the event where that stop's scenario ends. */
+/** Asserts that the player shows the given lesson stop, and that the run is at the end of that stop's scenario. */
 async function expectAtStop(lab: LabPage, player: Locator, activeLesson: Lesson, stop: number): Promise<void> {
   await expect(player.getByRole('heading', { name: inlineToPlainText(activeLesson.stops[stop]!.title) })).toBeVisible();
   await expect.poll(async () => (await lab.digest()).event).toBe(runLessonToStop(activeLesson, stop).world.events);
@@ -132,7 +132,7 @@ test('a stop is found even after its transient condition has passed', async ({ l
   const player = await beginLesson(lab, stability);
   const startSlowPlayback = (): Promise<void> => answerAndPlaySlowly(player.locator('.lesson-option').first());
   await startSlowPlayback();
-  // The engine has reached the condition, but the page does not know yet.
+  // The engine has reached the condition that the lesson waits for, but the page has not been notified yet.
   await page.evaluate((until) => {
     void window.synod.runUntil(until);
     [...document.querySelectorAll<HTMLElement>('.lesson-foot button')].find((b) => b.innerText === 'Skip ahead')!.click();
@@ -159,7 +159,7 @@ test('a lesson shows a violation, continues past it, and then replays with all r
   await expect(page.getByRole('region', { name: 'Notices' }).locator('article')).toHaveCount(0);
   const stopped = await lab.digest();
 
-  // The violation is shown again after returning to the stop, and after a reload.
+  // The violation is shown again after returning to the lesson stop, and after a reload.
   await page.keyboard.press('ArrowLeft');
   await expect(violationPanel).toHaveCount(0);
   await player.getByRole('button', { name: 'Back to the stop' }).click();
@@ -168,7 +168,7 @@ test('a lesson shows a violation, continues past it, and then replays with all r
   await expect(violationPanel).toBeVisible();
   expect(await lab.digest()).toMatchObject({ event: stopped.event, digest: stopped.digest });
 
-  // Continue past the violation, undo the lesson's action, and return to the stop.
+  // Continue past the violation, undo the lesson's action, and return to the lesson stop.
   await answerStop(player, phantom, 1, true);
   await expect(player.getByRole('heading', { name: 'You have been told “done”' })).toBeVisible();
   await expect(banners).toContainText('I9 did not hold');

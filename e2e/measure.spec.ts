@@ -61,7 +61,7 @@ test(
     await user.tabTo(dialog.getByRole('textbox', { name: 'Measured' }));
     await page.keyboard.press('Control+a');
     await page.keyboard.type('120000');
-    // The unsafe policies commit so many commands that simulating two minutes is slow.
+    // The unsafe sync policies commit so many commands that simulating two minutes is slow.
     await user.press(dialog.getByRole('button', { name: /^Group commit/ }));
     await expect(dialog.locator('tbody tr')).not.toHaveCount(0);
     await user.press(dialog.getByRole('button', { name: 'Stop' }));

@@ -57,7 +57,7 @@ test('a student plays one node, sees the rule after a mistake, and gets topics t
   });
 });
 
-/** Tries several combinations of answers until one breaks a rule. */
+/** Tries several combinations of answers until one violates a protocol rule. */
 async function makeWrongMove(page: Page): Promise<void> {
   const wrong = findPageText(page, /^This breaks rule/);
   for (const keys of ['111', '212', '312']) {

@@ -36,7 +36,7 @@ async function takeStop(page: Page, user: KeyboardUser, lesson: Lesson, i: numbe
   const stop = page.getByRole('region', { name, exact: true });
   if (question !== null) await user.press(stop.getByRole('button', { name: correctAnswerOf(question), exact: true }));
   const reply = inlineToPlainText(question?.options.find((o) => o.right)?.reply ?? '');
-  // Feedback comes either immediately or at the next stop, after playback.
+  // Feedback comes either immediately or at the next lesson stop, after playback.
   if (question?.answered === 'at-once') await expect(liveRegionOf(page)).toContainText(reply);
   const next = lesson.stops[i + 1];
   const destination =

@@ -115,7 +115,7 @@ export class SeleniumPage {
     return this.drag(selector);
   }
 
-  /** Opens `CALM_SCENARIO`, paused. */
+  /** Opens the healthy three-node scenario, paused. */
   async openCalmScenario(): Promise<void> {
     await this.evaluate(async (text) => {
       await window.synod.openScenario('A calm cluster', text);
@@ -134,7 +134,7 @@ export class SeleniumPage {
   /** Waits until the engine is paused at the given state and the page shows it. */
   async expectState(moment: { readonly digest: string; readonly event: number }): Promise<void> {
     await eventually(() => this.digest()).toEqual(moment);
-    // Shortcuts act on the displayed frame.
+    // Keyboard shortcuts act on the displayed frame, so wait for the page as well as the engine.
     const drawn = () => [window.synod.playing(), document.querySelector('.track')!.getAttribute('aria-valuenow')];
     await eventually(() => this.evaluate(drawn)).toEqual([false, String(moment.event)]);
   }

@@ -1,4 +1,4 @@
-// Opens standalone pages from disk with the network off. They must play to Node's digest, stay interactive, make no requests, and treat
+// Opens standalone pages from disk, offline. They must reach the same digest as in Node.js, stay interactive, make no requests, and treat
 // trace content as text.
 import { execFile } from 'node:child_process';
 import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
@@ -232,7 +232,7 @@ it('a standalone page can export further standalone pages', { tag: '@soak' }, as
     expect(await lab.digest()).toMatchObject({ event, digest });
     recorded.push(await make());
   }
-  // The first page has the build's markup and later ones the browser's serialization, which is then byte-stable.
+  // The first export uses the build's HTML. Re-exports use the browser's serialized DOM, so they must be identical.
   expect(recorded[2] === recorded[1]).toBe(true);
 });
 

@@ -84,7 +84,7 @@ test('a run of more than 100,000 events is scrubbed from end to end', { tag: '@s
   await page.mouse.down();
   for (const part of [0.6, 0.4, 0.2, 0.1, 0.3]) await page.mouse.move(box.x + box.width * part, middle);
   await page.mouse.up();
-  // The latest seek wins, however long earlier ones take.
+  // The most recent seek determines the playhead position, even if earlier seeks finish later.
   const playheadPosition = async (): Promise<number> => ((await page.locator('.track-head').boundingBox())!.x - box.x) / box.width;
   await expect.poll(playheadPosition).toBeCloseTo(0.3, 1);
   await lab.waitForFrame();

@@ -13,7 +13,7 @@ import type { BenchMetric } from './bench-sections.ts';
 import { findBrowser } from './browser.mjs';
 import { serveFolder } from '../src/cli/static-server.mjs';
 
-/** The think time is chosen so that 100× is about 85,000 events per second. */
+/** The client think time is chosen so that playback at 100× speed processes about 85,000 events per second. */
 const SCENARIO = 'cluster 9 clients=32 think=1800ms\nrun 5s';
 const SPEED = 100;
 const ROUND_MS = 3_000;

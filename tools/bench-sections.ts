@@ -1,5 +1,5 @@
-// Benchmark cases: a bare heap loop, the world, the world with checks, and with history, plus seeks and the explorer. Uses only the
-// platform clock, so it runs both in Node and in a browser worker.
+// Benchmark cases: a bare event queue loop, the simulation alone, with invariant checks and with history, plus seeks and the model checker.
+// Uses only the platform clock, so it runs both in Node and in a browser worker.
 import { Heap } from '../src/base/heap.ts';
 import { randomBelow, makeRandomStream } from '../src/base/prng.ts';
 import { NO_FAULTS } from '../src/core/search/bounds.ts';
@@ -13,7 +13,7 @@ import type { EventQueue, ScheduledEvent } from '../src/core/sim/event-queue.ts'
 import { makePaxosWorld } from '../src/protocols/paxos/simulation/paxos-world.ts';
 import type { MultiPaxos } from '../src/protocols/paxos/simulation/multi-paxos.ts';
 
-/** The benchmarked cluster: the default config under a load that keeps its window busy. */
+/** The benchmarked cluster: the default config, under a load that keeps its pipelining window busy. */
 export const BENCH_CONFIG: WorldConfig = {
   ...DEFAULT_CONFIG,
   clients: 6,
@@ -81,7 +81,7 @@ timeout n3
 command x=1 to n1
 command x=2 to n3`;
 
-/** Measures explorer states per second, including deduplication and trying every successor. */
+/** Measures model checker states per second, including deduplication and trying every successor. */
 export function benchmarkExplorer({ events: states, rounds }: BenchParams): BenchMetric[] {
   const opened = openScenario(DUEL);
   if (!opened.ok) throw new Error(opened.error);
@@ -133,7 +133,7 @@ function recordQueue(events: number): QueueRecording {
   return recordings.get(events)!;
 }
 
-// Baseline that any simulation must pay: allocates the same events, pushes them when the run did, and pops them in order.
+// Baseline cost of any simulation: allocates the recorded events, enqueues them as the run did, and pops them in order.
 function bareHeap(events: number): void {
   const { scheduled, upTo } = recordQueue(events);
   const heap = new Heap<ScheduledEvent<MultiPaxos>>();

@@ -74,7 +74,7 @@ function readOptions(args: readonly string[]): Options {
   return options;
 }
 
-/** Checks that late events cost no more than early ones, by comparing late and early tenths of a run ten times as long. */
+/** Checks that the cost per event does not grow, by comparing an early and a late tenth of a run ten times the usual length. */
 function benchmarkScaling({ events }: Options): BenchMetric[] {
   clearQueueRecordings();
   const timeline = new Timeline({ config: BENCH_CONFIG });

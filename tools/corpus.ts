@@ -1,4 +1,4 @@
-// Generates the files of a corpus with the current engine. docs/reference/compatibility.md describes the layout.
+// Generates the compatibility test corpus with the current engine. docs/reference/compatibility.md describes the layout.
 import type { TraceSource } from '../src/runtime/engines/engine.ts';
 import { titleOnlyAnnotations } from '../src/core/history/run-annotations.ts';
 import { LESSONS } from '../src/features/lessons/model/index.ts';
@@ -15,7 +15,7 @@ import { readGradingAssignment } from '../src/features/homework/job/load-assignm
 import { openRunSource } from '../src/runtime/traces/open-source.ts';
 
 const SEEDS_PER_PROTOCOL = 30;
-/** Most worlds end just before the behavior that they demonstrate, so their traces continue. */
+/** Most built-in scenarios end just before the behavior that they demonstrate, so their traces run this many more events. */
 const EVENTS_AFTER_SCENARIO = 1_000;
 const DIGEST_INTERVAL = 250;
 

@@ -100,7 +100,7 @@ function readOptions(args: readonly string[]): Options {
   let o = DEFAULTS;
   for (const option of options) {
     const { name } = option;
-    if (name === '--switch') continue; // Parsed below, once the protocol is known.
+    if (name === '--switch') continue; // Rule switch names are parsed below, once the protocol is known.
     if (name === '--seeds') o = { ...o, ...parseRangeOption(option) };
     else if (name === '--protocol')
       o = {
@@ -166,7 +166,7 @@ function runAsJob(): void {
   });
 }
 
-// Runs seeds in small batches, so that limit messages can be received between them.
+// Runs seeds in small batches, so that the job can receive a lower seed limit between batches.
 function runBatch(options: Options, job: number, from: number, tally: SearchTotals, limit: () => number): void {
   let seed = from;
   for (
@@ -183,7 +183,7 @@ function runBatch(options: Options, job: number, from: number, tally: SearchTota
 function runOne(tally: SearchTotals, seed: number, { protocol, switches, maxEvents, progress }: Options): void {
   if (protocol !== 'both') return addSeedOutcome(tally, runSeed(seed, { protocol, switches, maxEvents, progress }), switches.length > 0);
   for (const outcome of runSeedOnBoth(seed, maxEvents)) addSeedOutcome(tally, outcome, false);
-  tally.seeds--; // the two runs count as one seed
+  tally.seeds--; // The Paxos and Raft runs count as one seed.
 }
 
 const protocolsOf = ({ protocol }: Options): readonly ProtocolName[] => (protocol === 'both' ? ['multi-paxos', 'raft'] : [protocol]);

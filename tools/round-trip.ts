@@ -33,13 +33,13 @@ const FORK_EVENTS = 120;
 
 type Digests = Map<number, TraceDigest[]>;
 
-/** Round-trips the random world and faults generated from `seed`. */
+/** Saves, reopens and replays the random run generated from `seed`. */
 export function roundTripSeed(seed: number): RoundTripResult {
   const { header, journal, events } = runSeed(seed);
   return roundTrip(`seed ${seed}`, header, journal, events);
 }
 
-/** Every built-in scenario, and every run of every lesson at its last stop. */
+/** Every built-in scenario, and every run of every lesson up to its last lesson stop. */
 export const ROUND_TRIP_SCENARIOS: readonly {
   readonly name: string;
   readonly scenario: string;

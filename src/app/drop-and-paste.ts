@@ -63,5 +63,5 @@ export function classifyImportedText(text: string): ImportedText {
   return { kind: 'nothing' };
 }
 
-// Imports are ignored while a confirmation dialog is open, so that its subject cannot change.
+// Imports are ignored while a confirmation dialog is open, so that the data being confirmed cannot change.
 const isConfirmationOpen = (): boolean => useReplacePrompt.getState().question !== null;

@@ -45,9 +45,9 @@ vi.mock('../ui/kit/ChoiceControls.tsx', async (importOriginal) => {
 
 const PAXOS_TERMS = /\b(ballots?|slots?|promise[sd]?|Prepare|Accept(ed)?|chosen|checkpoints?|acceptors?|phase [12]|Paxos)\b/i;
 
-/** Views that are about Paxos, or about both protocols, whichever run is open. */
+/** Views that mention Paxos regardless of the open run's protocol. */
 const EXEMPT_VIEWS: readonly (DrawerName | DialogName)[] = [
-  // The Paxos course, and the prepared runs that each bring their own protocol.
+  // The Paxos course, and the built-in scenarios, each of which sets its own protocol.
   'lessons',
   'homework',
   'practice',
@@ -65,7 +65,7 @@ const ALLOWED_TEXTS: readonly RegExp[] = [
   /^Multi-Paxos$/,
   // Links to the comparison.
   /Paxos (or|and) Raft/,
-  // The ordinary word, about a form field.
+  // "Chosen" here refers to a form field, not to the Paxos term.
   /in the way chosen below/,
 ];
 

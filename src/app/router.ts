@@ -15,7 +15,7 @@ import './features.ts';
 import { startUrlSync, withUrlSyncPaused } from './url-sync.ts';
 import { listFeatureHooks, registry } from '../ui/state/feature-registry.ts';
 
-/** Follows the page's URL, then keeps the URL up to date. Returns whether the URL led away from the resumed position. */
+/** Navigates to the page's URL, then keeps the URL in sync. Returns true if the URL selected a different run or event. */
 export async function startRouter(): Promise<boolean> {
   const navigated = await navigate(parseFragment(location.hash), wasTabReloaded);
   startUrlSync();
@@ -35,7 +35,7 @@ export const isSelfContainedLink = (params: FragmentParams): boolean =>
 const opensOwnRun = (params: FragmentParams): boolean =>
   listFeatureHooks('routesWithOwnRun').some((names) => names.some((n) => params.has(n)));
 
-/** Opens the run, then calls the route of each parameter. Returns whether the fragment led away from the current position. */
+/** Opens the run, then calls each parameter's route. Returns true if the fragment selected a different run or event. */
 export async function navigate(params: FragmentParams, isReload = false): Promise<boolean> {
   let navigated = false;
   if (!opensOwnRun(params)) {

@@ -1,4 +1,4 @@
-// Keeps the page title and URL fragment in sync with the playhead: `#world=the-leader-dies&event=1204`. At the tip of the run the fragment
+// Keeps the page title and URL fragment in sync with the playhead: `#world=the-leader-dies&event=1204`. At the latest event the fragment
 // includes `&now`, so a reload resumes instead of seeking. Updates never add history entries, so Back leaves the page. A fragment that
 // contains a run is replaced once the run has opened, so that a reload resumes. router.ts reads the fragment.
 import { titleToUrlSlug } from '../base/slug.ts';

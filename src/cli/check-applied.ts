@@ -1,4 +1,4 @@
-// Checks state machine application from event lines alone: slots are applied in order and once, results match the checker's reference
+// Checks state machine application from the event log alone: slots are applied in order and once, results match the checker's reference
 // machine, digests agree per slot, each command takes effect once, and no reply precedes its command's application.
 import { compareResults, ReferenceMachine } from './reference-machine.ts';
 import type { AppliedResult, EventLogHeader, EventLogLine, EventLogLineOf, ViolationReporter } from './event-file.ts';
@@ -24,7 +24,7 @@ export class AppliedLogChecker {
   }
 
   take(line: EventLogLine): void {
-    if ((line.kind === 'install' || line.kind === 'checkpoint') && this.witnesses.includes(line.node)) return; // A witness holds no state.
+    if ((line.kind === 'install' || line.kind === 'checkpoint') && this.witnesses.includes(line.node)) return; // A witness node has no state machine.
     if (line.kind === 'apply') this.apply(line);
     else if (line.kind === 'restart') this.next.set(line.node, line.checkpoint + 1);
     else if (line.kind === 'install') this.next.set(line.node, line.index + 1);

@@ -1,4 +1,4 @@
-// Checks ballot rules from event lines alone: promises never decrease, a ballot proposes one entry per slot, a leader has a quorum of
+// Checks ballot rules from the event log alone: promises never decrease, a ballot proposes one entry per slot, a leader has a quorum of
 // promises and re-proposes the entries they report, and a chosen entry has a quorum of synced votes and is the same everywhere. A quorum of
 // synced votes in one ballot makes an entry chosen, even if no node knows it.
 import {
@@ -164,7 +164,7 @@ export class BallotChecker {
       this.report('quorum', line, `${line.node} takes slot ${line.slot} as chosen; no ${this.quorum} of votes for it is synced.`);
   }
 
-  // The header's quorum sizes apply only to configurations with as many members as the header lists.
+  // The event log header's quorum sizes apply only to clusters of the initial size. Other sizes use a majority.
   private isQuorum(phase: 'phase1' | 'phase2', who: ReadonlySet<string>, members: readonly string[]): boolean {
     const size = members.length === this.header.members.length ? this.header.quorums?.[phase] : undefined;
     return members.filter((m) => who.has(m)).length >= (size ?? Math.floor(members.length / 2) + 1);

@@ -1,5 +1,5 @@
-// Checks linearizability from event lines alone. For each key, searches for an order of operations, each taking effect between its request
-// and reply, that explains every reply. The search is memoized (Wing and Gong; Lowe).
+// Checks linearizability from the event log alone. For each key, searches for an order of operations, each taking effect between its
+// request and reply, that explains every reply. The search is memoized (Wing and Gong; Lowe).
 import { applyToKey, type ReferenceKeyState } from './reference-machine.ts';
 import type { EventLogLine, EventLogLineOf, Operation, ViolationReporter, Result } from './event-file.ts';
 

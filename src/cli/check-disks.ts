@@ -1,5 +1,5 @@
-// Tracks disk contents from event lines alone and checks durability. A Promise or Prepare needs its ballot synced before it is sent, and an
-// Accepted needs its vote synced. Synced records are never lost, and a restarted node remembers every ballot that it sent.
+// Tracks disk contents from the event log alone and checks durability. A Promise or Prepare needs its ballot synced before it is sent, and
+// an Accepted needs its vote synced. Synced records are never lost, and a restarted node remembers every ballot that it sent.
 import {
   compareBallots,
   higherBallot,

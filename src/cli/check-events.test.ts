@@ -26,7 +26,7 @@ describe('runs with all rules on', () => {
       const opened = openScenario(w.text);
       if (!opened.ok) throw new Error(opened.error);
       const { header, journal, startEvent } = opened.value;
-      if (header.config.protocol !== 'multi-paxos') continue; // the format `events` describes Multi-Paxos only
+      if (header.config.protocol !== 'multi-paxos') continue; // The `events` export format supports only Multi-Paxos.
       const { problems, undecided } = checkRun({ header, journal, events: startEvent + 1500 });
       expect([w.id, undecided]).toEqual([w.id, []]);
       if (problems.length > 0) broken[w.id] = problems.map((p) => p.rule);
@@ -43,7 +43,7 @@ describe('runs with all rules on', () => {
   });
 });
 
-/** The search starts at a seed that is known to break the rule. Later seeds are needed only after a change to the engine. */
+/** Each search starts at a seed known to cause the violation. Later seeds are needed only if the engine changes. */
 const EXPECTED_VIOLATIONS: readonly (readonly [name: PaxosSwitchName, rule: string, firstSeed?: number])[] = [
   ['promise-before-sync', 'sent-before-sync'],
   ['vote-before-sync', 'sent-before-sync'],

@@ -6,7 +6,7 @@ import { LinearizabilityChecker } from './check-clients.ts';
 import { DurabilityChecker } from './check-disks.ts';
 import { parseEventLogHeader, parseEventLogLine, type EventLogHeader, type RuleViolation, type ViolationReporter } from './event-file.ts';
 
-/** A one-sentence description of each rule, by rule name. */
+/** A one-sentence description of each safety rule, by rule name. */
 export const EVENT_LOG_RULES: Readonly<Record<string, string>> = {
   format: 'The first line is a header, every line is JSON, and the numbers rise.',
   'promise-order': 'A node promises and votes in no ballot below one that it has promised.',
@@ -41,7 +41,7 @@ export function checkEvents(lines: Iterable<string>): EventCheckResult {
   return checker.finish();
 }
 
-/** Streaming form of `checkEvents`. Use one instance per run. */
+/** Checks an event log one line at a time. Use one instance per run. */
 export class EventChecker {
   private readonly problems = new Map<string, RuleViolation>();
   private readonly report: ViolationReporter = (rule, line, says) => {

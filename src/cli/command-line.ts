@@ -64,7 +64,7 @@ export function parseCommandLine(args: readonly string[], calledAs: CliInvocatio
   if (hasHelpFlag(args) || firstArg === 'help' || (firstArg === undefined && calledAs !== 'synod'))
     return { kind: 'say', text: command === undefined ? formatCliHelp(calledAs) : formatCommandHelp(command, calledAs) };
   if (firstArg === '--version') return { kind: 'say', text: version() };
-  // When installed, `synod` without a command opens the lab.
+  // When installed, `synod` without a command opens the web app.
   if (calledAs === 'synod' && (firstArg === undefined || firstArg.startsWith('--'))) return parseCommandLine(['lab', ...args], calledAs);
   if (command === undefined)
     return { kind: 'wrong', why: `${firstArg} is not a command; expected one of ${CLI_COMMAND_NAMES.join(', ')}.`, see: '--help' };

@@ -1,4 +1,4 @@
-// Engine 3's frozen parser treats unknown words in a pattern as content, so goals are rewritten or rejected before they reach it.
+// Legacy engine 3 parses unknown words in a message pattern as entry content, so goals are rewritten or rejected first.
 import { expect, it } from 'vitest';
 import { runCli } from './testing.ts';
 

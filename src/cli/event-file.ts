@@ -34,7 +34,7 @@ type Schema = v.GenericSchema<unknown>;
 type SchemaMap = Readonly<Record<string, Schema>>;
 
 const toOther = v.transform((_: string) => 'other' as const);
-/** Accepts a record or message of a type that no rule reads. */
+/** Accepts a disk record or message of a type that the safety checks ignore. */
 const otherType = v.object({ type: v.pipe(v.string(), toOther) });
 
 const entry = taggedUnion('type', {

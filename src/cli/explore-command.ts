@@ -122,7 +122,7 @@ const toJsonReport = ({ bounds, condition }: PreparedExploration, { shown, ...re
   })),
 });
 
-// Builds a run in which each history is a branch that forks at `event`.
+// Builds a run in which each history found by the model checker is a branch that forks at `event`.
 function toRunWithBranches(title: string, { header, journal }: LinearRun, event: number, { shown }: ExplorationResult): Run {
   const prefix = journal.filter((e) => e.event < event);
   const first = { id: 0, name: 'main', parent: null, forkEvent: 0, tip: event };

@@ -33,7 +33,7 @@ export async function readGradeArguments(names: readonly string[]): Promise<read
   });
 }
 
-/** A row for an argument that yielded no file. */
+/** A placeholder that gives an argument a row in the grade report even though it yielded no file. */
 export const placeholderSubmission = (path: string, refusal: string): SubmissionFile => ({
   ...NO_OWNER,
   ...unusableContent(refusal),
@@ -43,7 +43,7 @@ export const placeholderSubmission = (path: string, refusal: string): Submission
   inputIndex: -1,
 });
 
-/** A named argument may also be a built-in world, a pipe, or a scenario without a `title` or `cluster` line. */
+/** A direct argument may also be a built-in scenario, a pipe, or a scenario without a `title` or `cluster` line. */
 function readNamed(file: SubmissionFile): SubmissionFile {
   if (file.text !== null) return file;
   try {
@@ -61,7 +61,7 @@ function filesOf(name: string): readonly SubmissionInputFile[] {
   return walk(name, []).map((file) => ({ ...file, parentFolders }));
 }
 
-/** Follows symbolic links. An entry that cannot be read becomes a file whose read fails, so that it gets a row. */
+/** Follows symbolic links. An unreadable entry becomes a file whose read fails, so that the grade report lists it. */
 function walk(path: string, ancestors: readonly string[]): readonly SubmissionInputFile[] {
   try {
     const stats = statSync(path);

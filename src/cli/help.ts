@@ -36,7 +36,7 @@ const FORMAT_HELP = [
   { id: LESSON_FORMAT, sentence: 'A lesson with one stop for each bookmark (docs/reference/lessons.md).' },
 ];
 
-/** Maps each `explore` option to the bound that it sets. */
+/** Maps each `explore` option to the model checker's search bound that it sets. */
 export const EXPLORE_BOUND_OPTIONS = {
   '--timeouts': 'candidacies',
   '--crashes': 'crashes',

@@ -1,4 +1,4 @@
-// Checks a lesson file on the engine that it needs. A fallback is reported on standard error.
+// Validates a lesson file on the engine version that it needs. Falling back to a legacy engine is reported on stderr.
 import { ok, errorResult, type Result } from '../base/result.ts';
 import { chooseEngine } from '../runtime/engines/choose-engine.ts';
 import { rewriteForLegacyEngine } from '../runtime/engines/legacy-scenario.ts';
@@ -19,7 +19,7 @@ import { printStderr } from './output.ts';
 
 export interface CheckedLesson {
   readonly mistakes: readonly LessonDiagnostic[];
-  /** A frame for each stop, computed on demand. Present only if the lesson runs on a legacy engine. */
+  /** A frame for each lesson stop, computed on demand. Present only if the lesson runs on a legacy engine. */
   readonly frames?: Generator<Frame>;
 }
 

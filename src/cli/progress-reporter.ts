@@ -23,7 +23,7 @@ const UNITS_PER_LINE = 50_000; // Used when stderr is not a terminal.
 interface ProgressOptions {
   /** The unit of the reported counts. */
   readonly unit?: 'events' | 'states' | 'lines';
-  /** Turn this off if the task may block without yielding. */
+  /** Set to false if the task may block without yielding, because signal handlers could not run then. */
   readonly handleSignals?: boolean;
 }
 

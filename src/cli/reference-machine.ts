@@ -43,7 +43,7 @@ export class ReferenceMachine {
 
 const sameResult = (a: Result, b: Result): boolean => a.version === b.version && a.value === b.value && a.ok === b.ok;
 
-/** Returns the rule that the results violate, or null. */
+/** Returns the name of the safety rule violated if the actual results differ from the expected ones, or null. */
 export function compareResults(expected: readonly AppliedResult[], actual: readonly AppliedResult[]): 'exactly-once' | 'results' | null {
   if (expected.length !== actual.length) return 'results';
   for (const [i, e] of expected.entries()) {

@@ -112,7 +112,7 @@ function* stepsOf(walker: RunCursor): Generator<Step> {
 const continuesPastViolation = (journal: readonly JournalEntry[], { event }: Violation): boolean =>
   journal.some((j) => j.input.kind === 'go-on' && j.event > event);
 
-/** Writes the scenario as text or JSON, with its engine. */
+/** Writes the scenario as text or JSON, including its engine version. */
 export async function scenarioCommand({ files, json, out, progress }: CliOptions): Promise<ExitCode> {
   const read = await readWithEngine(readInputSource(files[0]!));
   const written = read.ok && !json ? writeScenarioText(read.value) : read;
@@ -122,7 +122,7 @@ export async function scenarioCommand({ files, json, out, progress }: CliOptions
   return EXIT_CODES.done;
 }
 
-/** Runs the scenario to find its engine. A valid scenario that finishes on no engine can still be converted. */
+/** Runs the scenario to find its engine version. A valid scenario can be converted even if no engine can finish it. */
 async function readWithEngine({ name, text }: TraceSource): Promise<Result<Scenario>> {
   const defaultEngine = declaredEngineVersion(text) ?? ENGINE_VERSION;
   const unknown = unknownEngineError(defaultEngine);

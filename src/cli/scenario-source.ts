@@ -1,4 +1,4 @@
-// Reads a command's file and finds the engine for it. A fallback is reported on standard error.
+// Reads a command's input file and selects its engine version. Falling back to a legacy engine is reported on stderr.
 import { chooseEngine, type ChooseEngineOptions, type EngineChoice } from '../runtime/engines/choose-engine.ts';
 import { detectTraceEngine, isTrace } from '../runtime/engines/trace-engine.ts';
 import type { TraceSource } from '../runtime/engines/engine.ts';

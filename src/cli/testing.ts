@@ -1,4 +1,5 @@
-// Test helpers that run the CLI. Prefer `runCli`, which is cheap. Use `useCommandLine` when the test needs a real process: pipes, signals, exit status.
+// Test helpers that run the CLI. Prefer `runCli`, which is cheap. Use `useCliFixture` when the test needs a real process: pipes, signals,
+// exit status.
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';

@@ -13,10 +13,10 @@ export const PROTOCOL_CATALOG: Readonly<Record<ProtocolName, ProtocolInfo>> = { 
 
 export const protocolNames = (): readonly ProtocolName[] => Object.keys(PROTOCOL_CATALOG) as ProtocolName[];
 
-/** The protocol of a new run. Headers and frames of engine 3 name no protocol, and also use this one. */
+/** The protocol of a new run. Also assumed for data from engine version 3, which does not name a protocol. */
 export const DEFAULT_PROTOCOL: ProtocolName = 'multi-paxos';
 
-/** A configuration, a part of a frame, or anything else that may name a protocol. */
+/** Any object with an optional protocol name, such as a configuration. */
 export interface ProtocolSource {
   readonly protocol?: ProtocolName | undefined;
 }
@@ -25,7 +25,7 @@ export const protocolInfoOf = (source?: ProtocolSource): ProtocolInfo => PROTOCO
 
 export const textsOf = (source?: ProtocolSource): ProtocolTexts => protocolInfoOf(source).texts;
 
-/** Returns the message types that have a role, in all protocols. */
+/** Returns the message types, across all protocols, that have the given role. */
 export const messageTypesFor = (role: MessageRole): readonly AnyMessageType[] =>
   Object.values(PROTOCOL_CATALOG).flatMap((info) => info.messageRoles[role] ?? []);
 

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 
 const SRC = fileURLToPath(new URL('../', import.meta.url));
-/** The protocols, tests, and the features that are about specific protocols. */
+/** Paths that may mention a specific protocol: the protocols, tests and protocol-specific features. */
 const MAY_NAME_A_PROTOCOL = /^(protocols|features.(practice|compare))\b|\.test\.|testing/;
 
 it('shared code asks for capabilities and does not compare protocol names', () => {

@@ -1,12 +1,13 @@
-// The command lines whose exit codes and JSON output are pinned. `record.ts` runs them on a release; `cli.test.ts` compares the current code with that record.
+// CLI commands whose exit codes and JSON output must stay compatible. `record.ts` records a baseline from a release, and `cli.test.ts`
+// compares the current code with it.
 const TEST_DATA_DIR = 'tools/pins/testdata';
 
 export const CLI_PINS_FILE = `${TEST_DATA_DIR}/cli.jsonl`;
 export const LIBRARY_PINS_FILE = `${TEST_DATA_DIR}/library.d.ts.txt`;
 
 /**
- * How much of a command's output is pinned. `fields` pins the names and types of JSON fields. `values` also pins their values, so use it
- * only for output that a new engine does not change.
+ * How much of a command's output must match the baseline. `fields` compares the names and types of JSON fields. `values` also compares
+ * their values, so use it only for output that a new engine does not change.
  */
 export type PinLevel = 'exit code' | 'fields' | 'values';
 

@@ -1,10 +1,10 @@
-// Lists the public types of the library as separate facts, so that a test can allow additions and reject removals and changes.
+// Flattens the library's public types into a list of entries, so that a test can allow additions and reject removals and changes.
 import ts from 'typescript';
 
 /** The declaration file of a module, generated as the package build generates it. */
 export const emitDeclarations = (source: string): string => ts.transpileDeclaration(source, {}).outputText;
 
-/** One fact per export, member, parameter and return type. Comments, member order and parameter names are left out. */
+/** One entry per export, member, parameter and return type. Comments, member order and parameter names are left out. */
 export function listDeclarations(declarations: string): string[] {
   const file = ts.createSourceFile('index.d.ts', declarations, ts.ScriptTarget.Latest, true);
   const printer = ts.createPrinter({ removeComments: true });

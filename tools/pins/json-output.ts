@@ -1,6 +1,6 @@
 // Reduces a command's JSON output to the parts that programs rely on.
 
-/** Fields that hold sentences for people. Their wording may change, so only their type is pinned. */
+/** Fields with human-readable text. Their wording may change, so only their type is compared. */
 const PROSE_FIELDS = ['why', 'says'];
 /** Discriminator fields of tagged unions. */
 const TAG_FIELDS = ['type', 'kind', 'ph', 'cat'];

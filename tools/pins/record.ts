@@ -1,4 +1,4 @@
-// Records the pins from a checkout of a release. Run it in the project's root.
+// Records the CLI and library compatibility baselines from a checkout of a release. Run it in the project's root.
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

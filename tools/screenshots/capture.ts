@@ -25,7 +25,7 @@ export interface CaptureResult {
   readonly differs: readonly string[];
 }
 
-/** Captures one state in every requested variant. */
+/** Captures one UI state in every requested screen size and theme. */
 export async function captureState(options: CaptureOptions, name: string, state: ScreenshotSetup): Promise<CaptureResult> {
   const failures: string[] = [];
   const differs: string[] = [];

@@ -1,4 +1,4 @@
-// Header button with a caption below its icon, like the rail buttons. The caption is hidden when space is short.
+// Header button with a caption below its icon, as in the navigation rail. The caption is hidden when space is short.
 import { IconButton, type IconButtonProps } from '../../ui/kit/Button.tsx';
 import { CommandIconButton, type CommandButtonProps } from '../../ui/kit/CommandButton.tsx';
 

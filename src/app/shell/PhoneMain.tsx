@@ -60,7 +60,7 @@ function PhonePanel({ name }: { readonly name: PanelName }) {
   );
 }
 
-/** Tabs for the views that a guide refers to. */
+/** Tabs that switch between the stage, log and events while a lesson, assignment or lecture is open. */
 function ViewTabs() {
   const view = useUiState((c) => c.phoneView);
   return <PhoneTabs label="What is seen" names={VIEWS} value={view} onChange={(next) => useUiState.setState({ phoneView: next })} />;
@@ -102,7 +102,7 @@ function PhoneTabs<Name extends PanelName>({ label, names, value, onChange }: Ph
   );
 }
 
-/** Shows the guide, with a tab for the inspector once something is selected. */
+/** Shows the lesson, assignment or lecture notes, with an inspector tab once something is selected. */
 function GuideTabs({ guide }: { readonly guide: FeatureGuide }) {
   const selected = useUiState((c) => c.selection !== null);
   const details = useUiState((c) => c.phoneTab === 'inspector') && selected;
@@ -117,7 +117,7 @@ function GuideTabs({ guide }: { readonly guide: FeatureGuide }) {
             {PANELS.inspector.label}
           </Tabs.Trigger>
         </Tabs.List>
-        {/* Stays mounted, so that the guide keeps running behind the inspector tab. */}
+        {/* The guide stays mounted, so that it keeps running while the inspector tab is shown. */}
         <Tabs.Content value="lesson" className="phone-panel" tabIndex={-1} forceMount>
           <GuidePanel guide={guide} />
         </Tabs.Content>

@@ -1,5 +1,4 @@
-// Full-width banners for a deliberately broken world, a violation, a halted engine and a read-only run. Each stays while its condition
-// holds.
+// Full-width banners for disabled protocol rules, a violation, a halted engine and a read-only run. Each stays while its condition holds.
 import { ChevronDown, ChevronUp, Hammer, Lock, OctagonAlert, type LucideIcon } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { repliesBeforeSync } from '../../core/sim/config.ts';

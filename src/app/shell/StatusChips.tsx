@@ -1,4 +1,4 @@
-// Header chips that show whether the checks hold and where the run is stored.
+// Header chips that show whether the safety invariants hold and where the run is stored.
 import { Check, FileCode, HardDrive, Lock, MemoryStick, OctagonAlert } from 'lucide-react';
 import { standalonePage } from '../../ui/state/standalone.ts';
 import { toggleDrawer } from '../../ui/state/ui-state.ts';

@@ -33,7 +33,7 @@ interface OpenPanels {
 }
 
 function useOpenPanels(mode: LayoutMode, guided: boolean): OpenPanels {
-  // The editor, the lesson and the stage leave no room for other panels.
+  // The lesson editor, the lesson and the cluster view leave no room for other panels.
   const writing = useUiState((c) => c.drawer === 'writing') && mode !== 'wide';
   const closed = useUiState((c) => c.closed);
   const selected = useUiState((c) => c.selection !== null && c.selection.kind !== 'event');
@@ -206,7 +206,7 @@ function EventsAndInspector({ open }: { readonly open: OpenPanels }) {
       {open.events && open.inspector && <ResizeHandle orientation="horizontal" label="Events and inspector" />}
       {open.inspector && (
         <Panel id="inspector" minSize="30%">
-          {/* Closing clears the selection, so the inspector returns with the next one. Closing an empty inspector hides the panel. */}
+          {/* Closing only clears the selection, so selecting again reopens the inspector. With no selection, closing hides the panel. */}
           <PanelSlot name="inspector" onClose={closeInspector}>
             <PanelBoundary>
               <Inspector />

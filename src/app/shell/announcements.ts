@@ -15,12 +15,12 @@ import { capitalize } from '../../base/format.ts';
 
 export type AnnouncedRunState = Pick<RunState, 'frame' | 'run' | 'playing' | 'speed'>;
 
-/** Slots are chosen constantly, so announcements of them alone are throttled to this interval. */
+/** Slots are chosen constantly, so announcements that report only chosen slots are throttled to this interval. */
 const CHOSEN_THROTTLE_MS = 8_000;
 /** Maximum timeline markers announced individually. Earlier ones are only counted. */
 const MAX_MARKERS_ANNOUNCED = 3;
 
-/** Already announced state: the run and branch, the leader, the highest chosen slot and the event of the last marker. */
+/** Already announced: the run and branch, the leader, the highest chosen slot and the last timeline marker's event. */
 const announced = { way: '', leader: '', chosen: 0, mark: -1 };
 const latest: { state: AnnouncedRunState | null } = { state: null };
 
@@ -92,7 +92,7 @@ function markersAnnouncement(): string {
   return `${before > 0 ? `${before} other events, then: ` : ''}${marks.slice(-MAX_MARKERS_ANNOUNCED).map(describeMarker).join(' ')}`;
 }
 
-/** Unannounced markers before the playhead. During a replay, the run also contains later markers. */
+/** Unannounced timeline markers before the playhead. During a replay, the run also contains later markers. */
 const pendingMarkers = ({ run, frame }: AnnouncedRunState): readonly TimelineMarker[] =>
   run?.marks.filter((m) => m.event > announced.mark && m.event < frame!.event && shouldAnnounce(m)) ?? [];
 

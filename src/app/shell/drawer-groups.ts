@@ -1,13 +1,13 @@
-// Groups drawers into rail buttons and tabs, as their manifests specify.
+// Groups drawers into navigation rail buttons and tabs, as the feature manifests specify.
 import { type DrawerName, type RailButtonSpec, registry } from '../../ui/state/feature-registry.ts';
 
-/** Returns the drawer whose rail button also stands for `name`: the first of its tabs. */
+/** Returns the first drawer in the tab group of `name`. The group shares that drawer's navigation rail button. */
 export function firstTabOf(name: DrawerName, phone: boolean): DrawerName {
   const { tabOf, phoneTabOf } = registry.drawers.get(name)!;
   return (phone ? phoneTabOf : undefined) ?? tabOf ?? name;
 }
 
-/** Returns the drawers that share a rail button with `name`, including `name`. */
+/** Returns the drawers that share a navigation rail button with `name`, including `name`. */
 export const listDrawerTabs = (name: DrawerName, phone: boolean): readonly DrawerName[] =>
   [...registry.drawers.keys()].filter((other) => firstTabOf(other, phone) === firstTabOf(name, phone));
 

@@ -110,8 +110,8 @@ export class ReadChecker {
   }
 
   /**
-   * Records an election, which must end other nodes' leases in lower ballots. Later elections are not affected: after a membership change,
-   * a leader's ballot may be lower than a ballot that the former members promised (M4).
+   * Records an election, which must end other nodes' existing leases in lower ballots. Leaders elected later are not affected, because
+   * after a membership change a new leader's ballot may be lower than one that the former members promised (M4).
    */
   onLead(ballot: Ballot, event: EventNumber): void {
     for (const [node, all] of this.led)
@@ -136,7 +136,7 @@ export class ReadChecker {
     this.outlived.delete(note.session);
     if (note.by !== 'lease') return null;
     tried.I11!++;
-    // A node that is re-elected in a higher ballot remembers its grants, so only another leader is a violation.
+    // A re-elected node remembers the leases that it granted, so only the election of another node is a violation.
     const other = this.led.get(note.ballot!.node)?.find((l) => sameBallot(l.ballot, note.ballot!))?.over ?? null;
     if (other === null) return null;
     const leaseBallot = formatBallot(note.ballot!);

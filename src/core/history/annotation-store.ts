@@ -62,7 +62,7 @@ export class AnnotationStore {
     return ok(found);
   }
 
-  /** Records the time of a pending bookmark at this event, if any. Called for every event at a tip, so it must be cheap. */
+  /** Records the time of any pending bookmark at this event. Called for every newly executed event, so it must be cheap. */
   resolveTime(branch: number, event: EventNumber, time: Micros): void {
     const found = this.pending.size === 0 ? undefined : this.pending.get(branch)?.get(event);
     if (found === undefined) return;

@@ -66,10 +66,10 @@ export const toRunBranch = (b: Branch): RunBranch => ({
   tip: b.tipEvent,
 });
 
-/** Like `toRunBranch`, but extends a halted branch by one event so that replaying it halts again. */
+/** Like `toStoredBranch`, but extends a halted branch by one event so that replaying it halts again. */
 export const toReplayableBranch = (b: Branch): RunBranch => ({ ...toRunBranch(b), tip: b.halt === null ? b.tipEvent : b.tipEvent + 1 });
 
-/** Initial number of events between recorded digests. Digests are thinned like keyframes. */
+/** Initial number of events between recorded digests. The interval grows as the run gets longer. */
 const DIGEST_EVERY = 1000;
 const MAX_DIGESTS = 4096;
 /** The trace format requires a digest at least every 10,000 events. */
@@ -84,8 +84,8 @@ export function describeStop({ journal, halt }: Branch, tip: Moment): string | n
 }
 
 /**
- * Returns the reason to reject an input, or null. `tip` is null for an input in the past. `go-on` is valid only, and is the only valid
- * input, when a violation has stopped the run.
+ * Returns the reason to reject an input, or null. `tip` is null for an input in the past. A run stopped by a violation accepts only the
+ * `go-on` input, which is rejected at any other time.
  */
 export function findInputError({ kind }: WorldInput, branch: Branch, tip: Moment | null): string | null {
   const violated = tip !== null && branch.halt === null && tip.stops(branch.journal);
@@ -93,7 +93,7 @@ export function findInputError({ kind }: WorldInput, branch: Branch, tip: Moment
   return tip === null ? null : describeStop(branch, tip);
 }
 
-/** Records the run digest if one is due. Call after every event at the tip. */
+/** Records the run digest if one is due. Call after every newly executed event. */
 export function recordDigestIfDue(branch: Branch, moment: Moment): void {
   if (moment.event % DIGEST_EVERY !== 0) return;
   const { digests } = branch;

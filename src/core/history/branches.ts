@@ -119,7 +119,7 @@ export class RunBranches {
   }
 }
 
-/** Returns the parent for a fork of `from` at `event`: `from` itself, or the ancestor that owns the event. */
+/** Returns the parent for a fork of `from` at `event`: `from` itself, or the ancestor from which it inherits that event. */
 export function findForkParent(from: Branch, event: EventNumber): Branch {
   let b = from;
   while (b.parent !== null && event <= b.forkEvent) b = b.parent;

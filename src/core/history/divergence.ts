@@ -4,7 +4,7 @@ import type { EventNumber } from '../../base/units.ts';
 import type { JournalEntry } from '../sim/inputs.ts';
 import type { Branch } from './branch.ts';
 
-/** Returns the first event at which two branches may differ: an input that only one has, or the earlier tip. */
+/** Returns the first event at which two branches may differ: an input that only one has, or the end of the shorter one. */
 export function findDivergenceEvent(a: Branch, b: Branch): EventNumber {
   let i = 0;
   // Compares by value, since entries that are not inherited may still be equal.

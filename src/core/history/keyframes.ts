@@ -8,8 +8,8 @@ import type { Moment } from './moment.ts';
 /** A million events with this many keyframes take about 140 MB. Replay costs about 1.6 µs per event. */
 const MAX_KEYFRAMES = 1000;
 /**
- * Initial keyframe interval, in events. At 256, copying costs half as much as executing the events. At 1024 it costs a third of that, and a
- * seek takes under 2 ms.
+ * Initial keyframe interval, in events. Copying adds about 50% to the execution time at 256 and about 17% at 1024, where a seek still takes
+ * under 2 ms.
  */
 const INITIAL_INTERVAL = 1024;
 

@@ -4,7 +4,7 @@ import type { EventNumber } from '../../base/units.ts';
 
 /** Marks the point after `event` events of a branch. */
 export interface Bookmark {
-  /** Branch ID. If several branches share the point, the oldest of them. */
+  /** Branch ID. If several branches share the bookmarked event, this is the oldest branch. */
   readonly branch: number;
   readonly event: EventNumber;
   /** Shown to the audience in a lecture. */

@@ -1,5 +1,5 @@
-// Predicates for the step sizes: event, delivery, newly chosen slot and phase start. The landmark predicate depends on event descriptions
-// (`src/core/trace`), so the caller supplies it.
+// Predicates for stepping by event, delivery, newly chosen slot or phase start. Stepping to the next major event depends on event
+// descriptions (`src/core/trace`), so the caller supplies that predicate.
 import type { AnyEventRecord } from '../sim/events.ts';
 import { protocolReaderOf } from '../sim/reader.ts';
 import type { AnyWorld } from '../sim/world.ts';
@@ -27,7 +27,7 @@ export function isPhaseStart(record: AnyEventRecord, world: AnyWorld): boolean {
   return reader.common(record).notes.some((n) => {
     if (n.kind === 'campaigned' || n.kind === 'elected') return true;
     if (n.kind !== 'propose') return false;
-    // A leader votes in each slot that it proposes, in order. In its first slot, the previous slot's vote has a different ballot.
+    // A leader votes in slot order, so this is its ballot's first Accept if the previous slot's vote has another ballot.
     const below = reader.vote(world.node(record.actor).node, n.slot - 1)?.ballot;
     return below === undefined || below.round !== n.ballot.round || below.node !== n.ballot.node;
   });

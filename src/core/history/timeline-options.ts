@@ -6,7 +6,7 @@ import type { Branch } from './branch.ts';
 import type { Moment } from './moment.ts';
 import type { Timeline } from './timeline.ts';
 
-/** Notified of every event executed at a tip, live or during a restore, and of every fork before its first event. */
+/** Notified of every event that extends a branch, live or during a restore, and of every fork before its first event. */
 export interface TimelineObserver {
   onEvent(branch: Branch, record: AnyEventRecord, moment: Moment): void;
   onFork(child: Branch, parent: Branch): void;
@@ -23,7 +23,7 @@ export interface TimelineOptions {
   /** Returns a label for an input, such as "crash n1". Used to name branches. */
   readonly describeAction?: (input: WorldInput, texts: ProtocolTexts) => string;
   readonly maxKeyframes?: number;
-  /** Called periodically at a tip and when leaving a branch, to persist the live state. */
+  /** Persists the live state. Called periodically as a branch grows, and when leaving a branch. */
   readonly persist?: (t: Timeline) => void;
   /** ID and name of the root branch, when restoring a run. */
   readonly first?: { readonly id: number; readonly name: string };

@@ -17,7 +17,7 @@ export const isSafeLink = (url: string): boolean => /^(https?:\/\/|mailto:)/i.te
 export const isEmbeddedImage = (url: string): boolean => /^data:image\/(png|jpeg|gif|webp);base64,/i.test(url);
 export const isVoidElement = ({ tag }: MarkupElement): boolean => tag === 'br' || tag === 'hr' || tag === 'img';
 
-/** Parses block Markdown: prose and replies. */
+/** Parses block Markdown, such as a lesson's prose and answer feedback. */
 export function parseBlockMarkdown(markdown: string): readonly MarkupNode[] {
   try {
     return convertAll(parseBlockTokens(markdown));
@@ -63,7 +63,7 @@ function convert(node: TokenNode): MarkupNode | readonly MarkupNode[] {
     case 'image':
       return image(attribute('src'), textOf(children));
     case 'heading_open':
-      // Levels 1 and 2 belong to the lesson's title and the stop's title.
+      // Heading levels 1 and 2 are reserved for the titles of the lesson and the lesson stop.
       return element(token.tag <= 'h3' ? 'h3' : 'h4', children);
     case 'ordered_list_open':
       return element('ol', children, attribute('start') === '' ? {} : { start: attribute('start') });
@@ -92,7 +92,7 @@ const imageLabel = (alt: string): string => (alt === '' ? '[Image]' : `[Image: $
 const checkbox = (mark: string): readonly MarkupNode[] => [mark === ' ' ? '☐ ' : '☑ '];
 const calloutLabel = (kind: string): readonly MarkupNode[] => [element('strong', [`${capitalize(kind.toLowerCase())}:`])];
 
-/** Replaces a marker at the start of the first paragraph. `replace` receives the pattern's first group. */
+/** Replaces a prefix of the first paragraph that matches the pattern. `replace` receives the first capture group. */
 function replacePrefix(
   nodes: readonly MarkupNode[],
   pattern: RegExp,

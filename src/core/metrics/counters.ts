@@ -46,11 +46,11 @@ export interface RunCounters extends EventTotals {
   /** Replies from before the last setting change, for comparison. `changedAt` is the time of that change. */
   before: readonly ReplySample[];
   changedAt: Micros;
-  /** Statistics for comparing Multi-Paxos with Raft: the last takeover, gaps and repairs. */
+  /** Statistics for comparing Multi-Paxos with Raft: the last leader change, log gaps and log repairs. */
   beside: ProtocolStats;
 }
 
-// A single literal makes `countEvent` about 20% faster in V8 than spreading `makeTotals()`.
+// A single literal makes `updateRunCounters` about 20% faster in V8 than spreading `makeEventTotals()`.
 export const makeCounters = (): RunCounters => ({
   messages: 0,
   phase1: 0,

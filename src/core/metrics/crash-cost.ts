@@ -1,6 +1,6 @@
 // Counts the commands that a cluster-wide power failure would lose because they exist only in write caches, split by whether the client has
-// a reply. Read-only and bounded: it inspects only unsynced rows and their slots. Random extra losses from a failed battery are not
-// counted.
+// a reply. Read-only and bounded: it inspects only unsynced rows and their slots. Random extra losses from a failed write-cache battery are
+// not counted.
 import type { Slot } from '../../base/units.ts';
 import type { Command, Entry } from '../../protocols/common/entry.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
@@ -17,7 +17,10 @@ export interface CrashCost {
 
 /** Maximum unsynced rows inspected per disk, oldest first. */
 const MAX_UNSYNCED_ROWS = 4096;
-/** Number of recent durable rows inspected when memory is inconclusive. Cached votes are recent, so their durable copies are too. */
+/**
+ * Recent durable rows to inspect when a node's memory cannot show whether a vote is durable. Cached votes are recent, so their durable
+ * copies are too.
+ */
 const MAX_LOOKBACK_ROWS = 256;
 const NO_COST: CrashCost = { acknowledged: 0, unacknowledged: 0 };
 

@@ -16,7 +16,7 @@ const CLASS_BY_KIND: Readonly<Record<MessageKind, MessageClass>> = {
   client: 'client',
 };
 
-/** Returns null unless this event sent the flight over the network. */
+/** Returns null unless this event sent the message over the network. */
 export function classifyFlight(f: AnyFlight, { number, happening }: Pick<AnyEventRecord, 'number' | 'happening'>): MessageClass | null {
   if (f.from === f.to || f.sentBy !== number) return null;
   return CLASS_BY_KIND[messageKindOf(f.message, happening.kind === 'deliver' ? happening.flight.message : undefined)];

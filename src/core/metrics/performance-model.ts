@@ -44,8 +44,8 @@ function capacities(c: WorldConfig): Readonly<Record<'window' | 'processor' | 'n
 }
 
 /**
- * The factor that limits throughput under steady load. For closed-loop clients, this is the largest part of their wait. `load` means that
- * the clients offer no more work.
+ * The factor that limits throughput under steady load. For closed-loop clients, this is the largest part of their latency. `load` means
+ * that the clients send too few requests to saturate the cluster.
  */
 export type ThroughputBottleneck = 'window' | 'processor' | 'network' | 'disk' | 'delay' | 'sync' | 'load';
 
@@ -165,7 +165,7 @@ function networkCapacity(c: WorldConfig): number {
   return max === 0 ? Infinity : (c.batchSize * 1_000_000) / max;
 }
 
-// Under the `each` policy, every entry costs one sync on each disk. Otherwise only the bytes count.
+// Under the `each` sync policy, every entry costs one sync on each disk. Otherwise only disk bandwidth is a limit.
 function diskCapacity(c: WorldConfig): number {
   if (repliesBeforeSync(c) || c.battery) return Infinity;
   const syncs = Array.from({ length: c.nodes }, (_, i) => syncMicros(c, i)).sort((a, b) => a - b);

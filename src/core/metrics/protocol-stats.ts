@@ -97,7 +97,7 @@ function addPromiseStats(b: ProtocolStats, to: NodeId, from: NodeId, m: VoteRepo
   return { ...b, candidacies: b.candidacies.map((x) => (x === s ? updated : x)) };
 }
 
-/** Updates the statistics for a note, or returns them unchanged. `phase1` is the Phase 1 message count including this event. */
+/** Updates the statistics for a node event, if relevant. `phase1` is the Phase 1 message count including this event. */
 export function addNoteStats(b: ProtocolStats, n: NodeEvent, record: NormalizedRecord, phase1: number): ProtocolStats {
   const { actor, at } = record;
   switch (n.kind) {

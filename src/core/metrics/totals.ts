@@ -1,11 +1,11 @@
-// Defines how events are counted. The run's counters, the meter, the trend and the CSV export all aggregate these totals.
+// Defines how events are counted. `RunCounters`, `RunMeter`, `TrendCollector` and the CSV export all aggregate these totals.
 import type { Slot } from '../../base/units.ts';
 import type { AnyMessage, WorldNote } from '../sim/events.ts';
 import type { NodeEvent, NormalizedRecord } from '../sim/node-event.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { classifyFlight, type MessageClass } from './message-class.ts';
 
-/** Mutable counts over a sequence of events. Keyframes store these fields, and engine 3 sends them under the same names. */
+/** Mutable counts over a sequence of events. Stored keyframes and legacy engine 3 depend on these field names. */
 export interface EventTotals {
   /** Messages sent over the network, including duplicates that the network creates. */
   messages: number;
@@ -47,7 +47,7 @@ export type ClientReplyNote = Extract<WorldNote<AnyProtocol>, { kind: 'answered'
 /** Lets an aggregator collect more detail in the same pass over an event. Each method is called after the item is counted. */
 export interface TotalsObserver<T> {
   onMessage(totals: T, name: MessageClass, message: AnyMessage): void;
-  /** For speed, this method skips the events that repeat on every node for each slot: append, count, apply, and commit by commit index. */
+  /** For speed, not called for the events that every node repeats per slot: append, count, apply, and commit by index. */
   onNodeEvent?(totals: T, event: NodeEvent, record: NormalizedRecord): void;
 }
 

@@ -28,7 +28,7 @@ const MAX_SHOWN_BINS = 100;
 const INITIAL_BIN_MICROS: Micros = 5_000;
 /** Bins are merged for display while they average fewer replies than this. */
 const MIN_REPLIES_PER_BIN = 3;
-/** Sparse bins are never merged below this count. */
+/** Merging sparse bins never reduces the number of bins below this value. */
 const MIN_BINS = 12;
 /** Maximum number of latency samples per bin. */
 const MAX_LATENCY_SAMPLES = 4096;

@@ -1,4 +1,4 @@
-// Describes an event's trigger, such as a client message, a loss or an input, if its notes do not. Protocol-independent.
+// Describes an event's trigger, such as a client message, a message loss or an input, if no other sentence does. Protocol-independent.
 import { isClient, formatAddress } from '../../base/units.ts';
 import type { ClientRequest } from '../../protocols/common/client-messages.ts';
 import { formatCommandId } from '../../protocols/common/entry.ts';
@@ -9,7 +9,7 @@ import { describeInputEvent } from './describe-input.ts';
 import { messageSlotAndCommand, formatMessageName, messageTopicOf, messageTypeTopicOf } from './describe-message.ts';
 import { clientWithVerb, routineSentence, type NarrationContext, type ProtocolNarrator, type EventSentence } from './narration-helpers.ts';
 
-/** `hasSentences` is true if the notes already describe the event. Returns null if there is nothing to add. */
+/** `hasSentences` is true if other sentences already describe the event. Returns null if there is nothing to add. */
 export function describeHappening(
   h: EventTrigger<AnyProtocol>,
   c: NarrationContext<AnyProtocol>,

@@ -88,7 +88,10 @@ export function describeInput(input: WorldInput, t: ProtocolTexts): string {
 const POLICIES = { 'stop-the-world': 'stop-the-world', 'alpha-window': 'α-window' } as const;
 const modeText = (mode: ReadMode | undefined): string => (mode === undefined || mode === 'log' ? '' : ` (${READ_MODE_LABELS[mode]})`);
 
-/** Describes an applied input: "n1 is paused." Returns null if its notes describe it, as for a crash, restart, command or candidacy. */
+/**
+ * Describes an applied input: "n1 is paused." Returns null for a crash, restart, command or candidacy, whose effects have their own
+ * sentences.
+ */
 export function describeInputEvent(input: WorldInput, c: NarrationContext<AnyProtocol>): EventSentence | null {
   const text = inputEventText(input, c);
   if (text === null) return null;

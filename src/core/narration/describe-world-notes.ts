@@ -1,4 +1,4 @@
-// Describes world notes: client requests and replies, and external events on nodes and disks.
+// Describes the simulator's own notes on an event: client requests and replies, and external events on nodes and disks.
 import { formatExactDuration, plural } from '../../base/format.ts';
 import { formatAddress, USER_CLIENT_ID } from '../../base/units.ts';
 import { formatCommandId, formatShortOperation, type Operation, type OperationResult } from '../../protocols/common/entry.ts';

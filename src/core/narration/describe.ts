@@ -1,5 +1,5 @@
-// Describes an event in sentences, with its reason and rules, for the event list, screen readers, exports and scenarios. The most important
-// sentence comes first. Uses only the record and the world state after the event.
+// Describes an event in sentences, with its reason and protocol rules, for the event list, screen readers, exports and scenarios. The most
+// important sentence comes first. Uses only the event record and the world state after the event.
 import type { AnyNote, AnyEventRecord } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { AnyWorld } from '../sim/world.ts';

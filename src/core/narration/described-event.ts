@@ -41,7 +41,6 @@ export type EventTopic =
   | 'read'
   | 'violation';
 
-/** A marker on the timeline. */
 export interface TimelineMarker {
   readonly event: EventNumber;
   readonly at: Micros;

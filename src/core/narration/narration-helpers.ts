@@ -14,7 +14,7 @@ export interface NarrationContext<P extends AnyProtocol> {
   readonly world: World<P>;
 }
 
-/** The grammatical forms of a sentence's subject, as either a name or a pronoun. */
+/** The grammatical forms that refer to the acting node or client in an event description, by name or by pronoun. */
 export interface SentenceSubject {
   /** At the start of a sentence: `n3` or `It`. */
   readonly start: string;
@@ -94,7 +94,7 @@ export const routineSentence = (
 export interface ProtocolNarrator<P extends AnyProtocol> {
   /** Describes all notes of one kind from an event. */
   notes(notes: readonly P['note'][], c: NarrationContext<P>): EventSentence | readonly EventSentence[] | null;
-  /** `delivered`, `sync` and `timer` describe events that have no notes. */
+  /** `delivered`, `sync` and `timer` describe events for which the node reported no notes. */
   delivered(flight: Flight<P>, c: NarrationContext<P>): EventSentence;
   sync(h: Extract<EventTrigger<AnyProtocol>, { kind: 'sync' }>, c: NarrationContext<P>): EventSentence;
   timer(h: Extract<EventTrigger<P>, { kind: 'timer' }>, c: NarrationContext<P>): EventSentence;

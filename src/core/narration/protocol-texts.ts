@@ -7,39 +7,39 @@ import type { MarkerKind } from '../view/marker-icons.ts';
 /** Short texts for every view. They are part of the first page load. Look them up with `textsOf`. */
 export interface ProtocolTexts {
   readonly title: string;
-  /** The algorithm that a broken run no longer implements, as in "this is not Paxos". */
+  /** The algorithm's name in the warning about disabled protocol rules, as in "this is not Paxos". */
   readonly family: string;
 
-  /** "term" */
+  /** The protocol's word for a ballot. Raft: "term". */
   readonly ballot: string;
-  /** A log position, before its number: "index". */
+  /** The word that precedes a slot number. Raft: "index". */
   readonly slot: string;
-  /** "at index" */
+  /** Locates an entry, before a slot number. Raft: "at index". */
   readonly inSlot: string;
-  /** "at an index" */
+  /** Locates an entry in an unspecified slot. Raft: "at an index". */
   readonly inAnySlot: string;
-  /** A log position as something to count: "entry". */
+  /** The noun used when counting log positions. Raft: "entry". */
   readonly entry: string;
   readonly anEntry: string;
   readonly entries: string;
-  /** "committed" */
+  /** The protocol's word for a chosen entry. Raft: "committed". */
   readonly chosen: string;
-  /** "snapshot" */
+  /** The protocol's word for a checkpoint. Raft: "snapshot". */
   readonly checkpoint: string;
   readonly checkpoints: string;
   readonly checkpointAbbreviation: string;
-  /** A node's support for a candidate: "vote". */
+  /** The word for a node's support for a candidate. Raft: "vote". */
   readonly promise: string;
   readonly promises: string;
-  /** A node's stored copy of an entry: "copy". */
+  /** The word for a node's stored copy of an entry. Raft: "copy". */
   readonly vote: string;
   readonly votes: string;
-  /** "stored" */
+  /** The verb for having accepted an entry. Raft: "stored". */
   readonly voted: string;
-  /** "Election" and "Replication", capitalized. */
+  /** Capitalized names of the two phases. Raft: "Election" and "Replication". */
   readonly phase1: string;
   readonly phase2: string;
-  /** Completes "messages sent …": "for elections". */
+  /** Completes "messages sent …" for each phase. Raft, Phase 1: "for elections". */
   readonly inPhase1: string;
   readonly inPhase2: string;
 
@@ -49,11 +49,11 @@ export interface ProtocolTexts {
   readonly nameBallot: (label: string) => string;
   /** Follows an entry in a sentence: "(an entry of term 3)". */
   readonly describeEntryBallot: (ballot: BallotFrame) => string;
-  /** The highest ballot that a node has seen. Each text but `none` and `noneStatus` precedes that ballot. */
+  /** Texts about a node's highest known ballot. The ballot is appended to all of them except `none` and `noneStatus`. */
   readonly promised: Readonly<Record<'label' | 'none' | 'status' | 'noneStatus' | 'condition' | 'restart', string>>;
-  /** A node's stored entry. `noun` and `status` precede the entry, and `ballot` precedes its ballot. */
+  /** Texts about a node's stored entry. The entry is appended to `noun` and `status`, and its ballot to `ballot`. */
   readonly stored: Readonly<Record<'noun' | 'status' | 'ballot', string>>;
-  /** Predicates of goal conditions, whose subject is a node. */
+  /** Verb phrases that describe assignment goals. Each follows the name of a node. */
   readonly goals: {
     readonly promises: string;
     readonly votes: string;
@@ -98,7 +98,7 @@ export interface ProtocolHelp {
   readonly colors: string;
   /** Legend of the log cells, by cell state. */
   readonly cells: Definitions;
-  /** Completes "The row “In fact” shows …". */
+  /** Help text for the log grid's ground-truth row. Completes "The row “In fact” shows …". */
   readonly inFact: string;
   /** Replaces the default description of a timeline marker. Null hides a marker that the protocol lacks. */
   readonly marks: Partial<Record<MarkerKind, string | null>>;
@@ -109,7 +109,7 @@ export interface ProtocolHelp {
   readonly logRead: string;
   /** Follows a node's name: why the node must not take part after losing its disk. */
   readonly lostDisk: string;
-  /** Completes "Broken now by the sync policy:". */
+  /** Warning about replying before a sync. Completes "Broken now by the sync policy:". */
   readonly earlyReplies: string;
   /** The cost of frequent elections, as a clause. */
   readonly churnCost: string;

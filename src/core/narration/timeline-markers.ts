@@ -1,4 +1,4 @@
-// Timeline markers for significant events. Violation markers are added by the code that runs the checks.
+// Timeline markers for significant events. Violation markers are added by the code that runs the invariant checks.
 import { joinWords } from '../../base/format.ts';
 import { formatAddress } from '../../base/units.ts';
 import { formatBallot } from '../../protocols/common/ballot.ts';
@@ -49,7 +49,7 @@ function markersFromNotes(notes: readonly NodeEvent[], actor: number, t: Protoco
   return found;
 }
 
-// Every node applies the entry, but only the node that first saw it chosen creates a marker.
+// Every node applies the entry, but only the node that first saw it chosen creates a timeline marker.
 const isFirstToLearn = (notes: readonly NodeEvent[]): boolean => notes.some((n) => n.kind === 'chosen' && n.how === 'quorum');
 
 function markersFromWorldNotes(notes: readonly WorldNote<AnyProtocol>[]): MarkerText[] {
@@ -72,7 +72,7 @@ function markersFromTrigger(record: NormalizedRecord, refused: boolean, t: Proto
   return kind === null ? [] : [[kind, describeInput(h.input, t)]];
 }
 
-/** Marker kind for each input. Null if there is none, or the resulting notes produce it. */
+/** Timeline marker kind for each input. Null if the input has no marker, or if its effects create the marker. */
 const INPUT_MARKERS: Readonly<Record<WorldInput['kind'], TimelineMarker['kind'] | null>> = {
   set: 'input',
   'set-node-sync': 'input',

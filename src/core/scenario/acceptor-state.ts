@@ -1,4 +1,4 @@
-// Parses `holds` lines, which give each acceptor's initial promise and votes as an exam or incident report would.
+// Parses a scenario's `holds` lines, which set each acceptor's initial promise and votes.
 import type { NodeId, Slot } from '../../base/units.ts';
 import { formatBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import { formatOperation, type Operation } from '../../protocols/common/entry.ts';
@@ -57,7 +57,7 @@ export function printAcceptorState({ node, promised, votes }: InitialAcceptorSta
   return `holds n${node} ${[...(promised === null ? [] : [`promised ${formatBallot(promised)}`]), ...voted].join(', ')}`;
 }
 
-/** Converts between `holds` lines and disks, for a protocol that has acceptors. */
+/** Converts between a scenario's `holds` lines (initial acceptor states) and disk contents. */
 export interface AcceptorTables {
   /** Explains why the protocol cannot reach these states, or returns null if they may be reachable. */
   explainUnreachable(table: readonly InitialAcceptorState[], nodes: number, config: WorldConfig): string | null;

@@ -1,5 +1,5 @@
-// Parses a challenge: a starting point, a question and goals. Built-in assignments and teachers' files share this format. If the starting
-// point is another file, the caller loads it.
+// Parses a challenge file: a starting point, a question and goals. Built-in assignments and teachers' files share this format. If the
+// starting point is another file, the caller loads it.
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import type { Assignment } from './assignment.ts';
 import { parseCondition } from './condition.ts';

@@ -171,7 +171,7 @@ function consumeConfiguration(words: TokenReader): Condition {
   return { kind: 'governs', members, where: consumeWhere(words) };
 }
 
-// With a slot, this is a state condition. Without one, it matches the event in which any no-op is chosen.
+// With a slot, the condition tests that slot's state. Without a slot, it matches the event in which any no-op is chosen.
 function consumeNoop(words: TokenReader): Condition {
   const slot = words.slotIf();
   return slot === null

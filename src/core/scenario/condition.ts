@@ -77,7 +77,7 @@ export type Condition =
   | { readonly kind: 'all'; readonly of: readonly Condition[] }
   | { readonly kind: 'any'; readonly of: readonly Condition[] };
 
-/** Evaluates the condition on the world right after the event `record`. If `record` is null, no occurrence condition holds. */
+/** Evaluates the condition on the world right after the event `record`. If `record` is null, event-based conditions are false. */
 export function conditionHolds(c: Condition, record: AnyEventRecord | null, world: AnyWorld, violation: Violation | null = null): boolean {
   const reader = protocolReaderOf(world);
   switch (c.kind) {

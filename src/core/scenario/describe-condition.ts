@@ -100,7 +100,7 @@ function describeClause(c: Condition, t: ProtocolTexts): string {
 
 const STATUS_PHRASES = { up: 'is up', crashed: 'is down', paused: 'is paused' } as const;
 
-/** The verb phrase for each occurrence. `#` is replaced by the slot, if the condition names one. */
+/** The verb phrase for each event-based condition. `#` is replaced by the slot, if the condition names one. */
 const occurrencePhrases = (t: ProtocolTexts): Readonly<Record<EventOccurrence['name'], string>> => ({
   election: 'is elected',
   candidacy: 'starts an election',

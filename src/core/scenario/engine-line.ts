@@ -17,7 +17,7 @@ export function declaredEngineVersion(text: string): number | null {
   return typeof engine === 'number' ? parseEngineVersion(String(engine)) : null;
 }
 
-/** Removes the line, for engines that do not know it. An empty comment takes its place, so line numbers and blocks stay the same. */
+/** Replaces the `engine` directive with an empty comment, for engines that cannot parse it. Line numbers and blocks are kept. */
 export function removeEngineLine(text: string): string {
   if (declaredEngineVersion(text) === null) return text;
   if (isJson(text)) return JSON.stringify({ ...parseObject(text), engine: undefined });
@@ -25,7 +25,7 @@ export function removeEngineLine(text: string): string {
   return lines.with(findEngineLine(lines)!.index, '#').join('\n');
 }
 
-/** Adds the line after the leading comments and the title. A text that already names an engine is returned unchanged. */
+/** Adds the `engine` directive after the leading comments and the title, unless the text already names an engine. */
 export function insertEngineLine(text: string, version: number = ENGINE_VERSION): string {
   if (declaredEngineVersion(text) !== null) return text;
   if (isJson(text)) {

@@ -1,5 +1,5 @@
-// The events between two inputs, and the scenario line that advances exactly to their end. Prefers an occurrence that first happens at the
-// last event, then a duration, then an event count.
+// The events between two inputs, and the scenario line that advances exactly to their end. Prefers a condition that first holds at the last
+// event, then a duration, then an event count.
 import { formatAddress, type Micros } from '../../base/units.ts';
 import type { NormalizedRecord } from '../sim/node-event.ts';
 import type { AnyWorld } from '../sim/world.ts';
@@ -7,7 +7,7 @@ import { printCondition, type Condition } from './condition.ts';
 import { occursInEvent, type EventOccurrence, type OccurrenceName } from './occurrences.ts';
 import { printMicros } from './token-reader.ts';
 
-/** Longer intervals are expressed as a duration instead of an occurrence. */
+/** Longer intervals are expressed as a duration instead of a condition to wait for. */
 const MAX_EVENTS_FOR_CONDITION = 20_000;
 
 export class EventInterval {
@@ -33,7 +33,7 @@ export class EventInterval {
     return at > last.at ? [steps, `run ${printMicros(at - last.at)}`] : [steps];
   }
 
-  // Returns the first occurrence of the last event that no earlier event in the interval also caused.
+  // Returns a condition that matches the last event and no earlier event in the interval, or null.
   private moment(last: NormalizedRecord): Condition | null {
     for (const moment of candidateOccurrences(last))
       if (occursInEvent(moment, last) && !this.records.some((r) => r !== last && occursInEvent(moment, r)))

@@ -1,7 +1,7 @@
 import { formatCommandId } from '../../protocols/common/entry.ts';
 import type { CommonNote } from '../../protocols/common/effects.ts';
 
-/** Formats the notes that read the same in every protocol, for golden scenario output. */
+/** Formats the node events that all protocols share, for golden scenario output. */
 export function formatCommonNote(n: Exclude<CommonNote, { kind: 'checkpoint' | 'offer' }>): string {
   switch (n.kind) {
     case 'apply':

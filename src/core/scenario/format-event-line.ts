@@ -64,7 +64,7 @@ function formatTrigger(h: EventTrigger<AnyProtocol>): string {
   }
 }
 
-/** Labels for manual actions on a message. A drop is reported by its world note instead. */
+/** Labels for manual actions on a message. A drop has no label, because the simulator reports it separately. */
 const MESSAGE_ACTION_LABELS = { drop: '', delay: 'delayed', duplicate: 'sent twice', hold: 'held', deliver: 'delivered by hand' } as const;
 const LOSS_REASON_LABELS = { loss: 'lost', cut: 'link cut', down: 'node down', hand: 'dropped' } as const;
 

@@ -1,4 +1,4 @@
-// Records when each goal first holds during a run. Used for both the task sheet's indicators and the grading of submissions.
+// Records when each assignment goal first holds during a run. Used to show the student's progress and to grade submissions.
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { Violation, AnyEventRecord } from '../sim/events.ts';
 import type { AnyWorld } from '../sim/world.ts';

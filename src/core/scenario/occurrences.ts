@@ -1,9 +1,9 @@
-// Occurrences are conditions that hold only right after the event that caused them. Each is evaluated on a single event record.
+// Event conditions ("occurrences") hold only right after a matching event. Each is evaluated on a single event record.
 import type { Address, Slot } from '../../base/units.ts';
 import { matchesPattern, type MessagePattern } from './message-pattern.ts';
 import type { NormalizedRecord, NodeEvent } from '../sim/node-event.ts';
 
-/** The arguments that each occurrence accepts: a node or client (`who`), a slot followed by a node (`slot`), or a message pattern. */
+/** The arguments of each event condition: a node or client (`who`), a slot and a node (`slot`), or a message pattern. */
 export const OCCURRENCE_ARGUMENTS = {
   election: 'who',
   candidacy: 'who',
@@ -55,7 +55,6 @@ export interface EventOccurrence {
   readonly pattern: MessagePattern | null;
 }
 
-/** Whether the event caused this occurrence. */
 export function occursInEvent(m: EventOccurrence, record: NormalizedRecord): boolean {
   switch (m.name) {
     case 'write':
@@ -86,7 +85,7 @@ export function occursInEvent(m: EventOccurrence, record: NormalizedRecord): boo
 const matchesActor = (m: EventOccurrence, who: Address): boolean => m.who === null || m.who === who;
 const matchesSlot = (m: EventOccurrence, n: NodeEvent): boolean => m.slot === null || ('slot' in n && n.slot === m.slot);
 
-/** The occurrences that a node reports in a note. */
+/** The event conditions that are matched against the notes reported by a node. */
 const NOTE_MATCHERS = {
   election: (n) => n.kind === 'elected',
   candidacy: (n) => n.kind === 'campaigned',

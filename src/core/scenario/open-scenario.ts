@@ -15,11 +15,11 @@ export interface OpenedScenario {
   readonly tries: readonly string[];
   readonly header: RunHeader;
   readonly journal: readonly JournalEntry[];
-  /** Length of the prologue: the number of events, including inputs, to execute before the run is shown. */
+  /** Number of setup events, including inputs, to execute before the run is shown. */
   readonly startEvent: EventNumber;
-  /** Initial playhead time: at or after the last prologue event, and never after the next event. */
+  /** Initial playhead time: at or after the last setup event, and never after the next event. */
   readonly startAt: Micros;
-  /** The violation found in the prologue, if any. The run then opens halted at the violation. */
+  /** The violation found while executing the scenario's setup, if any. The run then opens halted at the violation. */
   readonly violation: Violation | null;
 }
 

@@ -8,7 +8,7 @@ import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { conditionHolds, type Condition } from './condition.ts';
 import { matchesPattern, type MessagePattern } from './message-pattern.ts';
 
-/** Default event limit for a whole scenario. `MAX_WAIT_EVENTS` is the limit for a single wait. */
+/** Default event limit for a whole scenario. `MAX_EVENTS_PER_WAIT` is the limit for a single wait. */
 const MAX_EVENTS = 1_000_000;
 export const MAX_WAIT_EVENTS = 100_000;
 

@@ -80,7 +80,7 @@ const parseCompletely = <T>(text: string, take: (w: TokenReader) => T): T => {
   return taken;
 };
 
-/** Rejects an input whose line would mean something else, such as a command with the value `4 to n2`. */
+/** Rejects an input whose scenario line would parse as a different input, such as a command with the value `4 to n2`. */
 function checkPrintable(input: WorldInput): WorldInput {
   if ('flight' in input)
     throwUnexpected(`the input “${input.kind}”, of the number of a message`, 'a step “message”, which says what it is');

@@ -51,14 +51,14 @@ export class ScenarioTranscriber {
     this.interval = new EventInterval(at);
   }
 
-  /** Returns and clears the lines that lead from the previous call to the current state. */
+  /** Returns the scenario lines transcribed since the previous call, up to the current state, and clears the buffer. */
   take(): readonly string[] {
     const lines = [...this.takeInputs(), ...this.interval.lines(this.world.now, this.world)];
     this.interval = new EventInterval(this.world.now);
     return lines;
   }
 
-  /** Like `take`, but stops at the last input. */
+  /** Like `take`, but returns the scenario lines only up to the last input. */
   takeInputs(): readonly string[] {
     const lines = this.written;
     this.written = [];

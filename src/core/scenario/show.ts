@@ -1,4 +1,4 @@
-// Implements `show`: formats the current state of the world as text, without modifying it.
+// Implements the `show` scenario directive: formats the current simulation state as text, without modifying it.
 import { maxOf } from '../../base/arrays.ts';
 import { assertNever } from '../../base/assert.ts';
 import { formatAddress, type NodeId } from '../../base/units.ts';
@@ -21,7 +21,7 @@ import { printTimeInMillis } from './format-event-line.ts';
 export const SHOW_TOPICS = ['nodes', 'log', 'disks', 'flights', 'clients', 'state', 'clocks', 'events', 'checks'] as const;
 export type ShowTopic = (typeof SHOW_TOPICS)[number];
 
-/** Formats the topics that depend only on the current state. The interpreter handles `events` and `checks`. */
+/** Formats the `show` topics that depend only on the current state. The interpreter handles `events` and `checks`. */
 export function showWorld(show: Exclude<ShowTopic, 'events' | 'checks'>, world: AnyWorld, nodeFilter: readonly NodeId[]): string[] {
   const nodes = world.nodes.filter((n) => nodeFilter.length === 0 || nodeFilter.includes(n.id));
   const isShown = (f: AnyFlight): boolean => nodeFilter.length === 0 || nodeFilter.includes(f.from) || nodeFilter.includes(f.to);

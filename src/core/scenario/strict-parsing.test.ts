@@ -1,4 +1,4 @@
-// A line is understood completely or rejected: no word is ignored, overwritten or read as something else.
+// The parser must accept or reject a scenario line as a whole: no token is ignored, overwritten or misread.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseChallenge } from './challenge.ts';
@@ -149,7 +149,7 @@ const LINES = [
   ...Object.entries(OCCURRENCE_ARGUMENTS).map(([name, takes]) => `expect ${name}${takes === 'pattern' ? ' Accept' : ''}`),
 ].map((line) => line.split(' '));
 
-/** Words that only label the next word, so the meaning is the same without them. */
+/** Optional keywords that only label the next token, so removing them does not change the parsed line. */
 const LABELS = /ballot \d\.n|from \S+ ->/;
 
 describe('inserting a word', () => {

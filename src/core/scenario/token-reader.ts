@@ -24,7 +24,7 @@ export function tryParse<T>(where: string, read: () => T): Result<T> {
   }
 }
 
-/** The settings that one line has given so far. Parsers that accept settings in any order use it, so that no word overwrites an earlier one. */
+/** Tracks the settings parsed from one scenario line, so that a later token cannot overwrite an earlier value. */
 export class LineSettings {
   private readonly given = new Map<string, string>();
 
@@ -204,8 +204,8 @@ export function readOperation(words: TokenReader): Operation {
 }
 
 /**
- * Reads an operation to look for, in its printed form. Returns null if no operation comes next.
- * Any key and value are allowed, because a trace can contain some that `command` does not accept.
+ * Reads the printed form of an operation to match, or returns null if no operation comes next. Any key and value are allowed, because a
+ * trace can contain keys and values that the `command` directive rejects.
  */
 export function tryReadOperationText(words: TokenReader): string | null {
   const word = words.peek() ?? '';
@@ -228,7 +228,7 @@ export function readMemberSets(words: TokenReader, maxSets: 1 | 2): NodeId[][] {
   });
 }
 
-/** Reads one or more nodes, none of them twice. */
+/** Reads one or more node names and rejects duplicates. */
 export function readDistinctNodes(words: TokenReader): NodeId[] {
   const expected = 'the members, each once: n1 n2 n4';
   const nodes: NodeId[] = [];

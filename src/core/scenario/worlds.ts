@@ -25,7 +25,7 @@ export interface BuiltInScenario {
   readonly about: string;
   /** Suggestions for the user, one sentence each. */
   readonly tries: readonly string[];
-  /** The scenario source, for `open-scenario`. */
+  /** The scenario source text, which is sent in the `open-scenario` request. */
   readonly text: string;
 }
 

@@ -1,15 +1,15 @@
-// Limits of an exploration. Messages can always arrive in any order, late or never; every other kind of action is limited to a number of
-// occurrences.
+// Limits for the model checker. Messages can always arrive in any order, late or never; every other kind of action is limited to a number
+// of occurrences.
 import { errorResult, ok, type Result } from '../../base/result.ts';
 import type { Slot } from '../../base/units.ts';
 import type { ProtocolTexts } from '../narration/protocol-texts.ts';
 
-/** The kinds of action that are counted along each execution path. */
+/** The kinds of action that the model checker counts and limits along each execution path. */
 export const EXPLORER_FAULTS = ['candidacies', 'crashes', 'copies', 'commands', 'retries', 'timers', 'waits'] as const;
 export type ExplorerFault = (typeof EXPLORER_FAULTS)[number];
 
 export interface ExplorationBounds extends Readonly<Record<ExplorerFault, number>> {
-  /** A path ends when a slot above this one is used. */
+  /** The model checker stops following an execution path once it uses a log slot above this limit. */
   readonly slots: Slot;
   /** Maximum number of distinct states. Limits memory use. */
   readonly states: number;

@@ -20,7 +20,7 @@ export type FaultScriptFactory = (world: AnyWorld, s: RandomStream) => FaultScri
 /** Probability, in parts per million, that a fault is a multi-step script, if the seed has any. */
 const SCRIPT_PPM = 200_000;
 
-/** Faults to favor for each rule switch that uniformly random faults rarely expose. */
+/** Fault kinds to favor when a rule is disabled, for bugs that uniformly random faults rarely expose. */
 const FAULTS_BY_SWITCH: Partial<Record<AnySwitch, readonly FaultKind[]>> = {
   'read-without-quorum': ['depose', 'heal'],
   'no-drift-bound': ['depose', 'heal', 'campaign'],
@@ -106,7 +106,7 @@ export class FaultInjector {
     return this.faultInputs(pickRandom(this.stream, this.faults), world);
   }
 
-  // Repairs all failures. A cluster without a connected majority does nothing that the checks could observe.
+  // Repairs all failures, because a cluster without a connected majority gives the invariant checks nothing to test.
   private repairAll(world: AnyWorld): readonly WorldInput[] {
     const mended: WorldInput[] = world.network.cuts().length > 0 ? [{ kind: 'heal' }] : [];
     const full = world.nodes.filter((n) => n.disk.full).map((n): WorldInput => ({ kind: 'free-disk', node: n.id }));
@@ -237,7 +237,7 @@ export class FaultInjector {
     ];
   }
 
-  // Holds a message at its receiver, or delivers a held message long after those sent with it.
+  // Holds a message at its receiver, or delivers a previously held message so that it arrives far out of order.
   private hold(world: AnyWorld): readonly WorldInput[] {
     const s = this.stream;
     const waiting = heldFlights(world);
@@ -262,8 +262,8 @@ export class FaultInjector {
       .map((f) => (late ? { kind: 'delay', flight: f.id, byMicros } : { kind: 'drop', flight: f.id }));
   }
 
-  // Isolates the leader, restarts a second node to drop its unsynced writes, and makes a third campaign. The remaining quorum must recover
-  // the chosen values.
+  // Isolates the leader, restarts a second node to drop its unsynced writes, and starts an election on a third node. The remaining quorum
+  // must recover the chosen values.
   private usurp(world: AnyWorld, up: readonly AnySimNode[]): readonly WorldInput[] {
     const s = this.stream;
     const leader = up.find((n) => n.node.role === 'leader');
@@ -330,7 +330,7 @@ export class FaultInjector {
     const members = latestMembersOf(world);
     const intact = world.nodes.filter((n) => !this.harmed.has(n.id) && n.disk.durable > 1);
     const gone = members.filter((m) => this.harmed.has(m)).length;
-    // After a reconfiguration two majorities may be needed, so no more disks are harmed.
+    // After a reconfiguration, progress may need both the old and the new majority, so no more disks are damaged.
     if (intact.length === 0 || gone + 1 > (members.length - 1) >> 1 || this.reconfigured) return [];
     const n = pickRandom(s, intact);
     this.harmed.add(n.id);

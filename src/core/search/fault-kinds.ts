@@ -31,7 +31,7 @@ export const FAULT_WEIGHTS = [
   ['free-disk', 3],
 ] as const;
 
-/** Faults that are injected only when a rule switch needs them to expose a violation. */
+/** Fault kinds that are injected only when they are needed to expose the bug caused by a disabled protocol rule. */
 export const RARE_FAULTS = ['alone', 'rare-script'] as const;
 
 export type FaultKind = (typeof FAULT_WEIGHTS)[number][0] | (typeof RARE_FAULTS)[number];

@@ -6,7 +6,7 @@ import type { RaftSwitchName } from '../../protocols/raft/algorithm/settings.ts'
 export interface KnownSeeds {
   /** Two seeds that violate some invariant. */
   readonly any: readonly [number, number];
-  /** For each invariant that must catch the switch, a seed in which it does so while the other invariants are ignored. */
+  /** For each invariant that must detect the disabled rule, a seed that violates it when other invariants are ignored. */
   readonly byInvariant: Readonly<Record<string, number>>;
 }
 

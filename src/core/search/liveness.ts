@@ -1,6 +1,6 @@
-// Liveness search under partial link failure. A healthy world gets one permanent network fault that leaves some node connected to a
-// majority: a node that receives nothing, a chain, or a star. Clients must then keep getting replies within a few election timeouts. It
-// runs only on request, because it uses its own worlds.
+// Liveness search under partial link failure. A healthy cluster gets one permanent network fault that leaves some node connected to a
+// majority: a node that receives nothing, a chain, or a star. Clients must then keep getting replies within a few election timeouts. This
+// search is opt-in, because it needs separate simulations.
 import { randomBelow, makeRandomStream, pickRandom, type RandomStream } from '../../base/prng.ts';
 import { USER_CLIENT_ID, type Micros, type NodeId } from '../../base/units.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
@@ -30,7 +30,7 @@ export interface LivenessRun {
   readonly journal: readonly JournalEntry[];
 }
 
-/** Runs the liveness check for a seed. The outcome is `held` or `stuck`. */
+/** Runs the liveness check for a seed. The outcome is `held` if the cluster made progress, otherwise `stuck`. */
 export function checkLivenessSeed(seed: number): SeedOutcome {
   const { shape, timeouts, world, journal } = runLivenessSeed(seed);
   const held = timeouts <= MAX_STALL_TIMEOUTS;

@@ -1,5 +1,4 @@
-// The protocol-specific hooks that the explorer needs in addition to the simulator. docs/reference/model-checker.md explains why each is
-// safe.
+// The protocol-specific hooks that the model checker needs. docs/reference/model-checker.md explains why each is safe.
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { SimNode } from '../sim/sim-node.ts';
 import type { AnyWorld, World } from '../sim/world.ts';
@@ -13,15 +12,15 @@ export interface ExplorerProtocolAdapter<P extends AnyProtocol = AnyProtocol> {
   acksMatter(world: World<P>, bounds: ExplorationBounds): boolean;
   /** The node and message fields that can be ignored when `acksMatter` is false. */
   readonly ackFields: readonly string[];
-  /** Whether a message that has no effect on the node now can never have one later. */
+  /** Whether a message that the node ignores now will also be ignored in every later state. */
   isSpent(node: SimNode<P>, message: P['message'], mayCrash: boolean, acksMatter: boolean): boolean;
   /** Whether the message is a heartbeat or a heartbeat reply. */
   keepsAlive(message: P['message']): boolean;
   /** The number of log slots that elections themselves consume. */
   slotsForElections?(world: World<P>, faults: Readonly<Record<ExplorerFault, number>>): number;
   /**
-   * The clock does not advance in the explorer, so this makes the node behave as if enough time had passed. Called before every action,
-   * with the timer if one fires.
+   * Time does not advance in the model checker, so this hook makes the node behave as if enough time had passed. Called before every
+   * action, with the firing timer or null.
    */
   age?(node: P['node'], timer: P['timer'] | null): void;
 }

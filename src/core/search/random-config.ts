@@ -53,7 +53,7 @@ export const LOW_LATENCY_CONFIG: Partial<WorldConfig> = {
   heartbeatMicros: 5_000,
 };
 
-/** Few commands, so that a run spans many leases. */
+/** Clients send few commands, so that a run spans many lease periods. */
 const LEASE_CONFIG: Partial<WorldConfig> = {
   ...LOW_LATENCY_CONFIG,
   nodes: 3,
@@ -101,7 +101,7 @@ function settingsForSwitches(switches: readonly AnySwitch[]): Partial<WorldConfi
   if (switches.includes('follow-old-leader'))
     return {
       ...LEASE_CONFIG,
-      readPercent: 100, // An Accept would update the promise, while a heartbeat does not.
+      readPercent: 100, // Reads only: a write would send an Accept, which updates the follower's promise and hides the bug.
       thinkMicros: 2_000,
       readMode: 'leader-lease',
       leaseMicros: 25_000,
@@ -121,7 +121,7 @@ function settingsForSwitches(switches: readonly AnySwitch[]): Partial<WorldConfi
       lossPpm: 0,
       leaseMicros: 30_000,
       electionTimeoutMicros: 8_000,
-      checkQuorum: false, // Otherwise the leader steps down before its lease expires.
+      checkQuorum: false, // With check-quorum enabled, the leader would step down before its lease expires.
     };
   return {};
 }

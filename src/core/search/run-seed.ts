@@ -71,8 +71,8 @@ export function runSeed(seed: number, options: SearchOptions = SEARCH_DEFAULTS):
 }
 
 /**
- * Runs the first two protocols with the same settings and timed inputs. Faults target the first for odd seeds and the second for even ones.
- * Inputs that name a specific message or record are omitted, because the other run does not have it.
+ * Runs Multi-Paxos and Raft with the same settings and timed inputs. Faults are generated against one protocol, alternating by seed, and
+ * replayed on the other. Inputs that name a specific message or disk record are omitted, because the other run lacks it.
  */
 export function runSeedOnBoth(seed: number, maxEvents = SEARCH_DEFAULTS.maxEvents): readonly [SeedOutcome, SeedOutcome] {
   const config = randomSearchConfig(seed, []);

@@ -16,7 +16,7 @@ export interface FailingRun {
   readonly header: RunHeader;
   readonly journal: readonly JournalEntry[];
   readonly violation: Violation;
-  /** The `only` filter of the search that found the run. If set, only these invariants end the run. */
+  /** The invariant filter of the search that found the run. If set, only these invariants end the run. */
   readonly only?: readonly string[];
 }
 
@@ -29,7 +29,7 @@ export const shrinkFailingRun = (found: FailingRun, maxAttempts = MAX_ATTEMPTS):
   drainGenerator(shrinkIncrementally(found, maxAttempts));
 
 export interface ShrinkProgress {
-  /** Attempts made so far. `most` is the limit. */
+  /** Number of shrink attempts so far, out of a maximum of `most`. */
   readonly attempts: number;
   readonly most: number;
   /** The smallest failing run so far. */

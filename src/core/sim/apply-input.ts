@@ -21,7 +21,7 @@ import { textsOf } from '../../protocols/catalog.ts';
 /** Maximum manual message delay or disk stall: ten minutes. */
 const MAX_DELAY_MICROS: Micros = 600_000_000;
 
-/** Applies the input and returns the address of its actor. */
+/** Applies the input and returns the address of the node or client that the event is attributed to. */
 export function applyWorldInput(world: AnyWorld, input: WorldInput): Address {
   const rejection = validateInput(world, input);
   return rejection === null ? dispatchInput(world, input) : refuse(world, rejection, 'node' in input ? input.node : 0);
@@ -270,7 +270,7 @@ function applyFlightInput(world: AnyWorld, input: FlightInput): Address {
   return flight.from;
 }
 
-/** Returns a copy of the flight that arrives at `at`, regardless of its original fate. */
+/** Returns a copy of the in-flight message that arrives at `at`, even if the original was going to be lost. */
 function withArrivalAt(flight: Flight<AnyProtocol>, at: Micros): Flight<AnyProtocol> {
   const { waits: _, ...rest } = flight;
   return { ...rest, fate: 'arrive', endsAt: at, arrivesAt: at };
@@ -284,7 +284,7 @@ function releaseHeldMessages(world: AnyWorld): void {
   }
 }
 
-// Delays a flight and releases it if it is held. A message that already reached a just-resumed node is delayed from `now`.
+// Delays a message and releases it if it is held. A message that already reached a just-resumed node is delayed from `now`.
 function delayFlight({ waits: _, ...flight }: Flight<AnyProtocol>, byMicros: Micros, now: Micros): Flight<AnyProtocol> {
   const endsAt = Math.max(flight.endsAt, now) + byMicros;
   return { ...flight, endsAt, arrivesAt: Math.max(flight.arrivesAt, now) + byMicros };

@@ -80,9 +80,7 @@ export function sendNextCommand(world: AnyWorld, s: SimSession): void {
 
 /** Maximum outstanding sessions per open-loop client. Further commands are not sent. */
 const MAX_OPEN_LOOP_SESSIONS = 64;
-/**
- * Sixteen quantiles of the exponential distribution, -ln(1 - u), in thousandths. They space open-loop commands like independent arrivals.
- */
+/** Sixteen quantiles of the exponential distribution, -ln(1 - u), in thousandths. Used to approximate Poisson arrivals. */
 const ARRIVAL_GAP_QUANTILES = [32, 98, 170, 247, 330, 421, 521, 633, 758, 901, 1068, 1269, 1520, 1856, 2367, 3466];
 
 /** Sends an open-loop command regardless of earlier replies. S1: each outstanding command has its own session. */

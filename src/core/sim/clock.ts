@@ -1,4 +1,4 @@
-// A node's local clock, defined by its offset and drift from true time.
+// A node's local clock, defined by its offset and drift from the simulator's global time.
 import { randomBelow, randomBetween, makeRandomStream } from '../../base/prng.ts';
 import type { Micros, NodeId } from '../../base/units.ts';
 import type { WorldConfig } from './config.ts';
@@ -10,13 +10,13 @@ export interface NodeClock {
 
 const MILLION = 1_000_000;
 
-/** Converts true time to the clock's local time. Uses only integers and is exact below 2⁵³. */
+/** Converts global simulation time to the clock's local time. Uses only integers and is exact below 2⁵³. */
 export function localTime(c: NodeClock, now: Micros): Micros {
   const seconds = Math.floor(now / MILLION);
   return c.offsetMicros + now + seconds * c.driftPpm + Math.floor(((now - seconds * MILLION) * c.driftPpm) / MILLION);
 }
 
-/** Converts a duration on the local clock to true time. */
+/** Converts a duration on a node's local clock to global simulation time. */
 export const toTrueDuration = (c: NodeClock, micros: Micros): Micros =>
   c.driftPpm === 0 ? micros : Math.max(1, Math.ceil((micros * MILLION) / (MILLION + c.driftPpm)));
 

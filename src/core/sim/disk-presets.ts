@@ -1,4 +1,4 @@
-// Disk presets for the controls and for measurements.
+// Disk presets for the settings UI and for performance measurements.
 import type { WorldConfig } from './config.ts';
 
 /** The configuration fields that define a disk type. */
@@ -12,8 +12,8 @@ export interface DiskPreset {
 }
 
 /**
- * Typical round figures. An NVMe disk with power-loss protection syncs in 0.1 ms or less. Without it, as in most laptops, a sync takes a
- * millisecond or more, like other SSDs.
+ * Approximate typical values. An NVMe disk with power-loss protection syncs in 0.1 ms or less. Without that protection, as in most laptops,
+ * a sync takes a millisecond or more, like other SSDs.
  */
 export const DISK_PRESETS: readonly DiskPreset[] = [
   { value: 'nvme', label: 'NVMe', settings: { syncMicros: 100, diskKibPerSecond: 2_000_000, battery: false } },

@@ -36,9 +36,9 @@ export interface SimDisk<P extends AnyProtocol> {
   nextLsn: Lsn;
   sync: DiskSync | null;
   held: HeldMessages<P>[];
-  /** True if a non-lazy row or a held message needs a sync. */
+  /** True if a held message, or a row that was not written lazily, is waiting for a sync. */
   wanted: boolean;
-  /** Deadline of the group commit being collected, or null. */
+  /** Deadline of the pending group commit, or null if none is pending. */
   groupDueAt: Micros | null;
   /** Number of rows lost in the last crash, until the node restarts. */
   lost: number;
@@ -212,7 +212,7 @@ export function truncateRows(rules: AnyRules, disk: AnyDisk, index: Slot): Lsn[]
   return removed;
 }
 
-// Finds the last of the first `rows` rows that holds a checkpoint at or after `index`.
+// Finds the latest checkpoint at or after slot `index` among the disk's first `rows` rows.
 function findCheckpointRow(rules: AnyRules, disk: AnyDisk, index: Slot, rows: number): number | null {
   for (let i = rows - 1; i >= 0; i--) {
     const covers = rules.checkpointIn(disk.rows.get(i)!.record);

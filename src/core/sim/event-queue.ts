@@ -7,10 +7,7 @@ import type { Flight } from './events.ts';
 import type { AnyProtocol } from './protocol.ts';
 import type { World } from './world.ts';
 
-/**
- * A queue entry. Its owner (a node, session or client) stores the `sequence` of the current entry, which makes its other entries of that
- * kind stale.
- */
+/** An event queue entry. It is stale once its node, session or client stores a newer `sequence` for the same kind of event. */
 export interface ScheduledEvent<P extends AnyProtocol> {
   readonly at: Micros;
   readonly rank: number;
@@ -27,7 +24,7 @@ export interface ScheduledEvent<P extends AnyProtocol> {
     | { readonly kind: 'wake'; readonly node: NodeId };
 }
 
-/** T3: order within one instant: syncs, then the messages that they release to their own node, then all other events. */
+/** T3: order of simultaneous events: disk syncs, then messages from a node to itself, then all other events. */
 export const EVENT_RANK = { sync: 0, local: 1, other: 2 } as const;
 
 /** Mutable; copy with `clone()`. */
@@ -79,7 +76,7 @@ export class EventQueue<P extends AnyProtocol> {
     return found?.what.kind === 'deliver' ? found.what.flight : undefined;
   }
 
-  /** Ensures that the head of the queue is a live entry, so that peeking never changes the world. */
+  /** Discards stale entries from the head of the queue, so that peeking never has to mutate state. */
   settle(world: World<P>): void {
     for (let s = this.queue.peek(); s !== undefined; s = this.queue.peek()) {
       const live = this.liveness(world, s);

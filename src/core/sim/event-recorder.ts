@@ -18,7 +18,7 @@ function appendLazily<T>(list: readonly T[], item: T): readonly T[] {
 /** Mutable; owned by the world. */
 export class EventRecorder<P extends AnyProtocol> {
   notes: readonly P['note'][] = EMPTY_LIST;
-  /** The node that produced each note, or null if the event's actor produced them all. */
+  /** The node that emitted each protocol note, or null if the event's acting node emitted all notes. */
   noteActors: NodeId[] | null = null;
   worldNotes: readonly WorldNote<P>[] = EMPTY_LIST;
   sent: readonly Flight<P>[] = EMPTY_LIST;
@@ -42,7 +42,7 @@ export class EventRecorder<P extends AnyProtocol> {
     this.written = appendLazily(this.written, row);
   }
 
-  /** Starts recording the node of each note, for an input that affects several nodes. */
+  /** Starts tracking which node emits each protocol note. Needed for an input that affects several nodes. */
   trackNoteActors(): void {
     this.noteActors = [];
   }

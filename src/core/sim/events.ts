@@ -20,7 +20,7 @@ export interface Flight<P extends AnyProtocol> {
   readonly fate: 'arrive' | 'lost' | 'cut';
   /** The event that sent the message. */
   readonly sentBy: EventNumber;
-  /** ID of the flight that this flight duplicates. */
+  /** ID of the original message, if this message is a duplicate. */
   readonly copyOf?: number;
   /** Set if the message is held at its receiver until it is delivered manually. */
   readonly waits?: true;
@@ -46,7 +46,7 @@ interface RequestId {
   readonly sequence: number;
 }
 
-/** An action of a client or the simulator, as opposed to a node's note. */
+/** Reports an action of a client or the simulator. Nodes report their own actions in protocol notes. */
 export type WorldNote<P extends AnyProtocol> =
   | (RequestId & { readonly kind: 'invoke'; readonly operation: Operation; readonly to: NodeId; readonly attempt: number })
   | (RequestId & {
@@ -86,9 +86,9 @@ export interface EventRecord<P extends AnyProtocol> {
   /** The acting node or client, or 0 for the simulator. */
   readonly actor: Address;
   readonly happening: EventTrigger<P>;
-  /** The acting node's notes, in order. A power failure has notes from all nodes; see `noteActors`. */
+  /** State changes reported by the acting node, in order. In a power failure all nodes report; see `noteActors`. */
   readonly notes: readonly P['note'][];
-  /** The node that produced each note, or null if the actor produced them all. */
+  /** The node that emitted each entry of `notes`, or null if `actor` emitted all of them. */
   readonly noteActors: readonly NodeId[] | null;
   readonly worldNotes: readonly WorldNote<P>[];
   readonly sent: readonly Flight<P>[];

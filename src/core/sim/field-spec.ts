@@ -20,7 +20,7 @@ export const MAX_TEXT_FIELD_LENGTH = 4_000;
 interface TextField {
   readonly type: 'text';
   readonly initial: string;
-  /** Validates a value other than `initial`. */
+  /** Returns whether the text is a valid value. The default, `initial`, is exempt from this check. */
   readonly fits: (text: string) => boolean;
   /** Description of the valid values, for error messages. */
   readonly expected: string;
@@ -31,14 +31,14 @@ export type FieldSpec = (NumberFieldSpec | ChoiceField | FlagField | TextField) 
   readonly label: string;
   /** A one-sentence description of the field's effect. */
   readonly does: string;
-  /** Whether the field can change in a running world. Otherwise a change requires a new world. */
+  /** Whether the field can change while the simulation runs. Otherwise a change requires a new simulation. */
   readonly live: boolean;
   readonly group: 'cluster' | 'network' | 'disks' | 'clients';
   /** Label for the value 0 if it has a special meaning. */
   readonly zero?: string;
-  /** The first trace file version with this field, and its value in older runs if that differs from `initial`. */
+  /** The trace file version that added this field, and the value to assume in older runs if it is not the default. */
   readonly added?: { readonly version: number; readonly before?: number | string | boolean };
-  /** Subheading within the group. Fields without one come first. */
+  /** Subheading within the settings group. Fields without a subheading come first. */
   readonly part?: string;
 };
 

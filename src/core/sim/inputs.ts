@@ -7,7 +7,7 @@ import type { WorldConfig, ConfigFieldName } from './config.ts';
 import type { AnyProtocol } from './protocol.ts';
 
 export type WorldInput =
-  /** Changes a live field of the configuration. */
+  /** Changes a configuration field while the simulation runs. */
   | { readonly kind: 'set'; readonly field: ConfigFieldName; readonly value: number | string | boolean }
   /** Overrides one node's sync latency. Null removes the override. */
   | { readonly kind: 'set-node-sync'; readonly node: NodeId; readonly micros: Micros | null }
@@ -30,7 +30,7 @@ export type WorldInput =
   | { readonly kind: 'isolate'; readonly node: NodeId }
   /** Restores all links. */
   | { readonly kind: 'heal' }
-  /** These inputs target an in-flight message by its flight ID. */
+  /** These inputs target an in-flight message by its ID. */
   | { readonly kind: 'drop'; readonly flight: number }
   | { readonly kind: 'delay'; readonly flight: number; readonly byMicros: Micros }
   | { readonly kind: 'duplicate'; readonly flight: number }
@@ -59,7 +59,7 @@ export type WorldInput =
   | { readonly kind: 'cancel-reconfigure' }
   /** All nodes lose their memory and unsynced writes, all in-flight messages are lost, and the nodes restart from their disks. */
   | { readonly kind: 'power-failure' }
-  /** The user continues the run after a violation (core/history/moment.ts). The world does not change. */
+  /** The user continues the run after an invariant violation (core/history/moment.ts). The cluster state does not change. */
   | { readonly kind: 'go-on' };
 
 /** An input that targets one in-flight message. */

@@ -73,7 +73,7 @@ export class Network<P extends AnyProtocol> {
     this.isolated.clear();
   }
 
-  /** Sends a message. Returns one flight, or two if the network duplicates it. `now` is when the sender finishes processing it. */
+  /** Returns the in-flight message, or two if the network duplicates it. `now` is when the sender finishes processing it. */
   send(config: WorldConfig, from: Address, to: Address, message: P['message'], now: Micros, sentBy: EventNumber): readonly Flight<P>[] {
     const departsAt = this.throughCard(config, from, message, now);
     const flight = this.launch(config, from, to, message, departsAt, sentBy);

@@ -1,5 +1,5 @@
-// Protocol-independent node events. Each protocol maps its own notes to these events, which counters, conditions, markers, diagrams and
-// exports consume.
+// Protocol-independent node events. Each protocol maps its own notes (reports of state changes) to these events, which counters, scenario
+// conditions, timeline markers, diagrams and exports consume.
 import type { NodeId, Slot } from '../../base/units.ts';
 import type { Ballot } from '../../protocols/common/ballot.ts';
 import type { CommonNote } from '../../protocols/common/effects.ts';
@@ -8,8 +8,8 @@ import type { AnyEventRecord, EventRecord } from './events.ts';
 import type { AnyProtocol } from './protocol.ts';
 
 /**
- * The frequent events (`propose`, `vote`, `count`, `chosen` and `apply`) use the vocabulary of frames and scenarios. A note that already
- * has the shape of its event maps to itself, which avoids allocations on the hot path.
+ * The frequent events (`propose`, `vote`, `count`, `chosen` and `apply`) are named as in the UI and the scenario language. A protocol note
+ * that already has the shape of its event is reused, which avoids allocations on the hot path.
  */
 export type NodeEvent =
   | CommonNote
@@ -17,7 +17,7 @@ export type NodeEvent =
   | { readonly kind: 'recovered'; readonly ballot: Ballot }
   /** The node started an election. Pre-votes do not count. */
   | { readonly kind: 'campaigned'; readonly ballot: Ballot }
-  /** The node gave its support to a candidate. */
+  /** The node promised or granted its vote to a candidate. */
   | { readonly kind: 'supported' }
   /** The node rejected a candidate, or an entry for `slot`. */
   | { readonly kind: 'rejected'; readonly slot: Slot | null }
@@ -25,7 +25,7 @@ export type NodeEvent =
   | { readonly kind: 'count'; readonly ballot: Ballot; readonly slot: Slot | null }
   | { readonly kind: 'elected'; readonly ballot: Ballot; readonly quorum: readonly NodeId[] }
   | { readonly kind: 'stepped-down'; readonly was: 'leader' | 'candidate' }
-  /** The leader finished its work and gave up its ballot. */
+  /** The leader stepped down voluntarily after finishing its proposals. */
   | { readonly kind: 'abdicated' }
   /** The node learned of a new leader. */
   | { readonly kind: 'followed' }
@@ -56,7 +56,7 @@ export type NodeEvent =
   | { readonly kind: 'installed'; readonly index: Slot; readonly from: NodeId }
   /** The node applied a configuration entry. `members` take effect at slot `from`. */
   | { readonly kind: 'configured'; readonly slot: Slot; readonly from: Slot; readonly members: readonly NodeId[] }
-  /** Progress of a membership change. At `promises`, the leader has gained the support of a quorum of the new members. */
+  /** Progress of a membership change. At the `promises` stage, a quorum of the new members supports the leader. */
   | { readonly kind: 'membership'; readonly stage: 'draining' | 'proposed' | 'resumed' | 'promises' | 'removed' | 'handed-over' }
   | { readonly kind: 'lease-refused' }
   /** Progress of a read that bypasses the log. */
@@ -67,12 +67,12 @@ export type NodeEvent =
 /** An event record whose notes are protocol-independent. */
 export type NormalizedRecord = Omit<AnyEventRecord, 'notes'> & { readonly notes: readonly NodeEvent[] };
 
-/** The events for one note: usually one, otherwise a list. */
+/** The node event, or list of node events, that one protocol note maps to. */
 export type MappedNote = NodeEvent | readonly NodeEvent[];
 
 const isSingleEvent = (mapped: MappedNote): mapped is NodeEvent => !Array.isArray(mapped);
 
-/** The third argument holds all notes of the record. */
+/** Maps a protocol note to node events. `notes` holds all notes of the same event record. */
 type NoteMapper<Note> = (note: Note, index: number, notes: readonly Note[]) => MappedNote;
 
 function isNormalized<P extends AnyProtocol>(

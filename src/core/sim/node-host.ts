@@ -53,11 +53,9 @@ function executeEffect(world: AnyWorld, n: SimNode, e: Effect<AnyProtocol>): voi
   }
 }
 
-// Disk
-
 function holdOrSend(world: AnyWorld, n: SimNode, sends: readonly OutgoingMessage<AnyProtocol>[]): void {
   const { disk } = n;
-  // Unsafe sync policies send promises and votes before the sync. A checkpoint notification always waits, since it delays no client.
+  // Unsafe sync policies send promises and votes before the sync. A checkpoint notification delays no client, so it always waits.
   const early = repliesBeforeSync(world.config) && !sends.some((o) => world.rules.isOwnCheckpoint(o.message));
   if (disk.durable === disk.rows.length || early) {
     for (const outgoing of sends) sendFrom(world, n, outgoing);
@@ -127,12 +125,10 @@ export function stallSync(world: AnyWorld, n: SimNode, micros: Micros): void {
     n.disk.stall += micros;
     return;
   }
-  const dueAt = Math.max(world.now, sync.dueAt) + micros; // A paused node's sync may be overdue.
+  const dueAt = Math.max(world.now, sync.dueAt) + micros; // If the node is paused, the sync's due time may already be in the past.
   n.disk.sync = { ...sync, dueAt };
   n.syncTag = world.agenda.schedule(dueAt, EVENT_RANK.sync, sync.cause, { kind: 'sync', node: n.id });
 }
-
-// Timers
 
 // Postponing a timer keeps its queue entry, which is rescheduled when it becomes due (see `EventQueue.settle`).
 function setTimer(world: AnyWorld, n: SimNode, timer: TimerName, after: Micros): void {
@@ -162,8 +158,6 @@ export function onNodeTimer(world: AnyWorld, n: SimNode, timer: TimerName, s: Sc
   if (!queueIfBusy(world, n, s)) driveNode(world, n, { kind: 'timer', timer });
 }
 
-// CPU
-
 /** Handles an arriving message, or queues it if the node is busy or paused. */
 export function onMessageArrived(world: AnyWorld, n: SimNode, s: Scheduled): void {
   if (s.what.kind !== 'deliver' || deferIfPaused(world, n, s) || queueIfBusy(world, n, s)) return;
@@ -192,7 +186,7 @@ export function onNodeWake(world: AnyWorld, n: SimNode): EventTrigger<AnyProtoco
     else if (what.kind === 'timer') driveNode(world, n, { kind: 'timer', timer: what.timer });
   }
   if (n.inbox.length > 0) scheduleWake(world, n);
-  return what as EventTrigger<AnyProtocol>; // The inbox holds only messages and timers.
+  return what as EventTrigger<AnyProtocol>; // The cast is safe because the inbox holds only messages and timers.
 }
 
 // Defers the event until resume if the node is paused. Returns true if it was deferred.

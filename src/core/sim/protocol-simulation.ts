@@ -14,10 +14,10 @@ export interface ProtocolSimulation<P extends AnyProtocol> {
   /** The messages between nodes, by type. Types must be unique across protocols, because scenarios name them without a protocol. */
   readonly messages: Readonly<Record<string, MessageSpec<P['message']>>>;
   readonly records: RecordFormat<P['record']>;
-  /** The classes of the nodes, rules and checks. The keys are written into keyframes, so changing one needs a new `SNAPSHOT_VERSION`. */
+  /** Serializable protocol classes by name. Snapshots store these names, so renaming a key needs a new `SNAPSHOT_VERSION`. */
   readonly classes: ClassRegistry;
   /** Creates the invariant checks. Called before the world's first event. */
   makeChecks(world: World<P>): InvariantChecks;
-  /** Present if scenarios can give the initial state in `holds` lines. */
+  /** Present if a scenario can set the acceptors' initial state with `holds` lines. */
   readonly acceptorTables?: AcceptorTables;
 }

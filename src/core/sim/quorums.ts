@@ -1,4 +1,4 @@
-// Derives quorum sizes and witnesses from a `WorldConfig`, for code that counts votes outside the protocol.
+// Derives quorum sizes and witness nodes from a `WorldConfig`, for code that counts votes outside the protocol.
 import type { NodeId } from '../../base/units.ts';
 import { isWitness, quorumSize, type QuorumPhase, type QuorumSettings } from '../../protocols/common/quorums.ts';
 import type { WorldConfig } from './config.ts';

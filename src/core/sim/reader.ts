@@ -1,5 +1,5 @@
-// Protocol-independent, read-only view of a node, used by counters, conditions, markers and diagrams. A term is a ballot without
-// an owner, a log entry is a vote, and committed means chosen.
+// Protocol-independent, read-only view of a node, used by counters, scenario conditions, timeline markers and diagrams. Raft maps to Paxos
+// terms: a term is a ballot without an owner, a log entry is a vote, and committed means chosen.
 import type { Micros, NodeId, Slot } from '../../base/units.ts';
 import type { Entry } from '../../protocols/common/entry.ts';
 import type { Vote, Ballot } from '../../protocols/common/ballot.ts';
@@ -17,7 +17,7 @@ export interface ProtocolReader<P extends AnyProtocol> {
   ballot(node: P['node']): Ballot;
   /** The promised ballot. The node rejects leaders with a lower ballot. */
   promised(node: P['node']): Ballot;
-  /** The highest round that the node has seen. Present if a campaign input may choose its own round. */
+  /** The highest ballot round that the node has seen. Defined only if a `campaign` input may specify the round. */
   highestRound?(node: P['node']): number;
   /** The node's vote in the slot, whether or not it is chosen. */
   vote(node: P['node'], slot: Slot): Vote | undefined;
@@ -42,5 +42,5 @@ export interface ProtocolReader<P extends AnyProtocol> {
   common(record: EventRecord<P>): NormalizedRecord;
 }
 
-/** Returns the reader for a world or a run header. */
+/** Returns the node state reader for the protocol of a world or run header. */
 export const protocolReaderOf = ({ config }: { readonly config: WorldConfig }): ProtocolReader<AnyProtocol> => simulationOf(config).reader;

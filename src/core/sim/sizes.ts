@@ -6,7 +6,7 @@ import type { ClientReply, ClientRequest } from '../../protocols/common/client-m
 export const ENVELOPE_BYTES = 64;
 /** Size of a command with a short key and value, or of any other entry. */
 const ENTRY_BYTES = 64;
-/** Text up to this length is already included in the fixed sizes. */
+/** Keys and values up to this length add no bytes, because the fixed sizes already account for them. */
 const SHORT_TEXT = 16;
 
 const excessLength = (length: number): number => Math.max(0, length - SHORT_TEXT);

@@ -198,7 +198,7 @@ describe('disks', () => {
     expect(formatSession(makeSessionId(USER_CLIENT_ID + 1, 1500))).toBe('c1/1501');
     expect(() => makeSessionId(1000, 0)).toThrow('a session has a number of its own');
 
-    // The disk holds c1's 1,700th session, so each client must continue with its own 1,701st session.
+    // The disk records session 1,700 of client c1, so every client must start its new sessions at 1,701.
     const entry: Entry = {
       type: 'commands',
       commands: [{ session: makeSessionId(USER_CLIENT_ID + 1, 1699), sequence: 1, operation: { op: 'get', key: 'x' } }],

@@ -162,7 +162,7 @@ export class World<P extends AnyProtocol> {
     return w;
   }
 
-  // The methods below are internal to `sim/`, for clients and faults.
+  // The methods below are internal to `sim/`; the client and fault modules call them.
 
   note(note: WorldNote<P>): void {
     this.recorder.addWorldNote(note);
@@ -179,7 +179,7 @@ export class World<P extends AnyProtocol> {
     for (const flight of this.network.send(this.config, from, to, message, departsAt, this.events)) this.launch(flight);
   }
 
-  /** Schedules a flight's delivery. A held flight stays out of the queue. */
+  /** Schedules a message's delivery. A message held for manual delivery stays out of the event queue. */
   launch(flight: Flight<P>, rank: number = EVENT_RANK.other): void {
     if (flight.waits === true) this.agenda.hold(flight);
     else this.agenda.schedule(Math.max(this.now, flight.endsAt), rank, flight.sentBy, { kind: 'deliver', flight });
@@ -269,7 +269,7 @@ export class World<P extends AnyProtocol> {
       if (n.status === 'crashed' || this.now < n.readyAt) return { kind: 'lose', flight, why: 'down' };
       onMessageArrived(this, n, s);
     }
-    return s.what as EventTrigger<P>; // Same shape, so no allocation is needed.
+    return s.what as EventTrigger<P>; // The queue entry already has the shape of an `EventTrigger`, so it is reused.
   }
 
   private toClient(m: P['message']): void {
@@ -296,7 +296,7 @@ export class World<P extends AnyProtocol> {
     return what.kind === 'arrival' ? what.client : what.node;
   }
 
-  /** Starts the nodes and the load; called once, by `makeWorldWith`. */
+  /** Starts the nodes and the client workload. Called once, by `makeWorldForProtocol`. */
   begin(): void {
     const members = initialMembers(Math.max(this.config.nodes, this.header.disks?.length ?? 0));
     const settings = nodeSettingsOf(this);
@@ -311,7 +311,7 @@ export class World<P extends AnyProtocol> {
 /** A world of any protocol, for protocol-independent code. */
 export type AnyWorld = World<AnyProtocol>;
 
-/** Creates the initial world for a run header that names the protocol of `rules`. */
+/** Creates the initial world for a run header. `rules` must implement the protocol that the header names. */
 export function makeWorldWith<P extends AnyProtocol>(rules: Protocol<P>, header: RunHeader<P>): World<P> {
   const world = new World(rules, header);
   world.begin();

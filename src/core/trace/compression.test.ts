@@ -40,7 +40,7 @@ test('stops decompressing as soon as the size limit is exceeded', () => {
   expect(bomb.length).toBeLessThan(70_000);
   const { value, pieces } = drive(inflateText(bomb, 'The link'));
   expect(value).toEqual({ ok: false, error: 'The link unpacks to more than 32,000,000 bytes; expected at most that many.' });
-  expect(pieces).toBeLessThan(40); // The input has more than 60 chunks, and the rest is never decompressed.
+  expect(pieces).toBeLessThan(40); // The input has more than 60 chunks; decompression must stop at the size limit without reading the rest.
   expect(unpack(pack('abcdef'), 5)).toMatchObject({ ok: false });
   expect(unpack(pack('abcdef'), 6)).toEqual({ ok: true, value: 'abcdef' });
 });

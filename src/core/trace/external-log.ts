@@ -49,7 +49,7 @@ interface RawEvent extends ClockLine {
   readonly line: number;
 }
 
-/** Parses a text accepted by `looksLikeExternalLog`. */
+/** Parses text accepted by `looksLikeVectorClockLog`. */
 export function parseExternalLog(text: string): Result<ExternalLog> {
   const found = scanEvents(text);
   if (found.length > EXTERNAL_LOG_LIMITS.events)
@@ -98,7 +98,7 @@ const sortCausally = (found: readonly RawEvent[]): readonly RawEvent[] =>
 
 const knows = (later: ClockLine, earlier: ClockLine): boolean => (later.clock.get(earlier.host) ?? 0) >= earlier.clock.get(earlier.host)!;
 
-// Descriptions precede their clocks if the first clock has a line above it other than a ShiViz regular expression. Otherwise they follow.
+// Detects the line order: descriptions precede their clocks if a line other than a ShiViz regex comes before the first clock.
 function scanEvents(text: string): readonly RawEvent[] {
   const lines = text.split('\n');
   const start = lines[0]?.includes('(?<') === true ? 2 : 0;

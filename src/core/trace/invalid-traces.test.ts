@@ -237,7 +237,7 @@ describe('an invalid trace file', () => {
         const text = edits.reduce((t, { at, take, put: insert }) => t.slice(0, at) + insert + t.slice(at + take), TEXT);
         const read = readTrace(text);
         if (read.ok) return;
-        // The path and the found value take at most 120 characters each, and the expected value 400.
+        // In the error message, the path and the found value take at most 120 characters each, and the expected value 400.
         expect(read.error.length).toBeLessThan(700);
         expect(read.error).toMatch(/\.$/);
         expect(read.error).not.toMatch(/[\u0000-\u001f]/);

@@ -4,7 +4,7 @@ import { assertNever } from '../../base/assert.ts';
 import { NOOP, type Entry, type Operation, type OperationResult } from '../../protocols/common/entry.ts';
 import type { StateMachineDump } from '../../protocols/common/state-machine.ts';
 
-/** Every protocol has the `identity` record, which shared code handles. */
+/** A protocol's disk records, excluding the `identity` record, which all protocols share and common code handles. */
 export type OwnRecord<R> = Exclude<R, { readonly type: 'identity' }>;
 
 /** An object schema with a literal `type` field, whose output is an `R`. */
@@ -16,7 +16,7 @@ type RecordSchema<R> = v.VariantOptions<'type'>[number] & {
 export interface RecordFormat<R> {
   /** One schema per record type. Types must be unique across protocols, because stored rows do not name their protocol. */
   readonly schemas: readonly RecordSchema<R>[];
-  /** Copies a record with its fields in a fixed order, so that equal records serialize to equal text. The order is a stored format. */
+  /** Copies a record with a fixed field order, so that equal records serialize equally. Stored data depends on this order. */
   canonical(record: OwnRecord<R>): R;
   /** Formats a record for scenario output, such as `vote 3 1.n1 x=4`. */
   print(record: OwnRecord<R>): string;

@@ -29,7 +29,7 @@ export const titleSchema = text(ANNOTATION_LIMITS.title);
 
 const identitySchema = v.strictObject({ type: v.literal('identity'), node, incarnation: integer(0, RUN_DATA_LIMITS.round) });
 
-/** Accepts the records of every protocol, because stored rows do not name theirs. */
+/** Accepts the disk records of every protocol, because a stored row does not name its protocol. */
 export const diskRecordSchema: v.GenericSchema<unknown, AnyProtocol['record']> = v.variant('type', [
   identitySchema,
   ...Object.values(PROTOCOL_SIMULATIONS).flatMap((s) => s.records.schemas),
@@ -87,7 +87,7 @@ export const journalEntrySchema: v.GenericSchema<unknown, JournalEntry> = v.stri
   ...entryFields,
   joined: v.exactOptional(v.literal(true)),
 });
-/** A journal entry as written in a trace file, without `joined`. */
+/** A journal entry as written in a trace file, without the `joined` flag that groups inputs for undo. */
 export const tracedEntrySchema: v.GenericSchema<unknown, JournalEntry> = v.strictObject(entryFields);
 
 export const branchSchema: v.GenericSchema<unknown, RunBranch> = v.strictObject({
@@ -147,7 +147,7 @@ const headerWith = (config: v.GenericSchema<unknown, WorldConfig>): v.GenericSch
     scripted: v.exactOptional(integer(0, RUN_DATA_LIMITS.inputs)),
   });
 export const headerSchema = headerWith(configSchema);
-/** Does not fill in missing configuration fields, which a legacy engine would not know. */
+/** Header schema for legacy engines. Missing configuration fields get no defaults, because those engines do not know them. */
 export const legacyHeaderSchema = headerWith(makeConfigSchema(false));
 
 const MAX_QUOTE_LENGTH = 120;

@@ -16,7 +16,7 @@ export interface EmbeddedRun {
   readonly title: string;
   /** The event at which the page opens paused, or null to play from the start. */
   readonly event: EventNumber | null;
-  /** Show only the stage and time controls, for use in slides. */
+  /** Show only the cluster view and playback controls, for use in slides. */
   readonly embed: boolean;
 }
 
@@ -36,7 +36,7 @@ export function buildStandalonePage(template: string, run: EmbeddedRun): Result<
     : ok(filled);
 }
 
-/** Replaces the text between two markers. Returns null if a marker is missing. */
+/** Replaces the text between the delimiters `begins` and `ends`. Returns null if either is missing. */
 function replaceBetween(page: string, begins: string, ends: string, replacement: string): string | null {
   const from = page.indexOf(begins);
   const to = from < 0 ? -1 : page.indexOf(ends, from);

@@ -1,4 +1,4 @@
-// Truncates a run for an assignment, removing everything that would reveal what happens next.
+// Truncates a run for a student assignment, removing everything that would reveal what happens next.
 import type { EventNumber } from '../../base/units.ts';
 import { titleOnlyAnnotations, type Bookmark } from '../history/run-annotations.ts';
 import type { Run } from '../history/run.ts';
@@ -7,7 +7,10 @@ import type { TraceFile } from './version.ts';
 
 const ROOT_BRANCH_ID = 1;
 
-/** Returns the first `event` events of one branch, without other branches, notes or bookmarks. The remaining inputs become scripted. */
+/**
+ * Returns the first `event` events of one branch, without other branches, notes or bookmarks. The retained inputs are marked as coming from
+ * a scenario.
+ */
 export function truncateRun(run: Run, branch: number, event: EventNumber, bookmarkText?: Pick<Bookmark, 'title' | 'text'>): Run {
   const journal = toLinearRun(run, branch).journal.filter((e) => e.event < event);
   const { scripted: _, ...header } = run.header;

@@ -55,7 +55,7 @@ const V3_SETTING_DEFAULTS: JsonObject = Object.fromEntries(
   Object.entries(CONFIG_FIELDS).flatMap(([name, { added, initial }]) => (added?.version === 4 ? [[name, added.before ?? initial]] : [])),
 );
 
-/** Fills in the settings that an engine 3 configuration lacks, with values that match that engine's behavior. */
+/** Fills in the settings that engine version 3 lacked, with values that match that version's behavior. */
 export const withLegacyDefaults = (config: WorldConfig): WorldConfig => ({ ...V3_SETTING_DEFAULTS, ...config });
 
 function toVersion4(line: JsonObject, number: number): Result<JsonObject> {

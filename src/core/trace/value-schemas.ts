@@ -13,7 +13,7 @@ export const RUN_DATA_LIMITS = {
   slot: 1_000_000_000,
   round: 1_000_000_000,
   session: 10_000_000_000,
-  /** Maximum sessions per client on imported disks. Far below `session`, so that new sessions still get valid IDs. */
+  /** Maximum sessions per client on imported disks. Far below the session ID limit, so that new sessions get valid IDs. */
   sessionsUsed: 1_000_000,
   key: 64,
   value: 1_024,

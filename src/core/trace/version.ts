@@ -13,8 +13,8 @@ export const FILE_VERSION_BY_ENGINE: Readonly<Record<number, number>> = { 3: 3 }
 /** Maximum events between digests in a saved branch, so that a forged file is detected early. */
 export const MAX_DIGEST_GAP = 10_000;
 /**
- * Maximum events without a digest that the reader accepts. A run saved without being replayed has fewer digests. The limit exceeds an
- * overnight run.
+ * Maximum consecutive events without a digest that the trace reader accepts. A run saved without a replay has few digests, so the limit is
+ * larger than an overnight run.
  */
 export const MAX_UNVERIFIED_EVENTS = 100_000_000;
 

@@ -1,4 +1,4 @@
-// Routes messages to and from clients. Clients are stacked at the edge of the stage, so each path must clearly belong to one client.
+// Routes messages to and from clients. Client cards are stacked closely, so each path must clearly belong to one client.
 import {
   makePathScorer,
   boxExitPoint,
@@ -11,7 +11,7 @@ import {
 } from './path-geometry.ts';
 import type { CenteredBox } from './stage-layout.ts';
 
-/** Candidate control points: fractions between the endpoints, and overshoots beyond them in node card sizes. */
+/** Candidate Bézier control points: fractions of the distance between the endpoints, and overshoots in node card sizes. */
 const CONTROL_FRACTIONS = [0, 0.15, 0.3, 0.5, 0.7, 0.85, 1] as const;
 const CONTROL_OVERSHOOTS = [0.3, 0.6, 1, 1.6, 2.4] as const;
 /** Unit vectors: right, left, down, up. */
@@ -37,7 +37,7 @@ export function routeClientPath(from: CenteredBox, to: CenteredBox, share: numbe
   const [edge, cover] = [inflateBox(node, gap), makePathScorer(from, to, ground)];
   let best = { way: { x0: client.x, y0: client.y, cx: node.x, cy: node.y, x1: node.x, y1: node.y }, covered: Infinity, detour: Infinity };
   const others = ground.boxes.filter((b) => b !== client && b !== node);
-  // Try likely candidates first so that most of the rest can be skipped.
+  // Try the most promising paths first, so that most other candidates can be pruned.
   for (const { x: x0, y: y0, away } of exitPoints(client, node, gap, others))
     for (const cx of controlCandidates(x0, node.x, node.w, preferred.x))
       for (const cy of controlCandidates(y0, node.y, node.h, preferred.y)) {

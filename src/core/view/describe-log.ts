@@ -35,7 +35,7 @@ const describeBallot = ({ ballot }: CellFrame, t: ProtocolTexts): string => (bal
 /** Names a cell state in legends. */
 export const cellStateLabel = (state: string, t: ProtocolTexts): string => (state === 'voted' || state === 'chosen' ? t[state] : state);
 
-/** Describes which members govern the slot. Returns '' unless the frame lists a membership change. */
+/** Describes the membership in effect at the slot. Returns '' if the log shows no membership change. */
 export function describeSlotMembers(log: Pick<LogFrame, 'members'>, slot: Slot, t: ProtocolTexts): string {
   const { members = [] } = log;
   const current = members.findLast((m) => m.from <= slot) ?? members[0];
@@ -97,7 +97,7 @@ export function describeLogRow(node: NodeFrame, log: LogFrame): string {
   return `${formatAddress(node.id)}${status} ${node.witness === true ? 'is a witness and has learned' : 'has applied'} up to ${t.slot} ${node.appliedIndex}${open.length === 0 ? '' : `; ${open.join(', ')}`}.`;
 }
 
-/** Formats the window, such as `window 13–20`. */
+/** Formats the range of slots in which the leader may propose, such as `window 13–20`. */
 export function formatLogWindow(log: LogFrame): string {
   if (log.windowEnd <= log.commitIndex) return `commit ${log.commitIndex}`;
   return `window ${log.commitIndex + 1}–${log.windowEnd}`;

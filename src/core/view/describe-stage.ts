@@ -94,7 +94,7 @@ function checkpointSentences(n: NodeFrame): string[] {
   return sentences;
 }
 
-// Q3, Q4: describes the true time left on each lease at time `at`.
+// Q3, Q4: describes the time left on each lease at `at`, in global simulation time.
 function leaseSentences(n: NodeFrame, at: Micros): string[] {
   return (n.leases ?? []).map((l) => {
     const left = formatDuration(Math.max(0, l.until - at));

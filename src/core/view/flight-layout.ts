@@ -7,11 +7,11 @@ import { flightShapePath } from './palette.ts';
 import type { CenteredBox, StageLayout } from './stage-layout.ts';
 import { fitNodeTags } from './tags.ts';
 
-/** Radius of a message shape, in small-text units. A checkpoint transfer is drawn larger and fills as it progresses. */
+/** Radius of a message symbol, relative to the small font size. A checkpoint transfer is larger and fills as it progresses. */
 const FLIGHT_RADIUS = 0.68;
 const TRANSFER_RADIUS = 1.15;
 const END_GAP = 0.95;
-/** Above this count, individual messages cannot be distinguished and are drawn as flows. */
+/** Above this count, messages are too dense to tell apart and are drawn as one line per link direction. */
 export const MAX_INDIVIDUAL_FLIGHTS = 60;
 
 /** Size unit for messages, in pixels: the small text height, slightly more on large cards. */
@@ -24,7 +24,7 @@ export const isCheckpointTransfer = (f: FlightFrame): boolean => f.type === 'Ins
 export const flightSymbolPath = (f: FlightFrame, unit: number): string =>
   flightShapePath(f.shape, unit * (isCheckpointTransfer(f) ? TRANSFER_RADIUS : FLIGHT_RADIUS));
 
-/** Returns the filled part of a checkpoint transfer's square, which grows from the bottom. */
+/** Returns the progress fill of a checkpoint transfer's square symbol. The fill grows from the bottom. */
 export function transferProgressRect(unit: number, progress: number): Record<'x' | 'y' | 'width' | 'height', number> {
   const half = unit * TRANSFER_RADIUS * 0.9;
   return { x: -half, y: half - 2 * half * progress, width: 2 * half, height: 2 * half * progress };
@@ -59,7 +59,7 @@ export function cutBarPosition(from: CenteredBox, to: CenteredBox, oneWay: boole
   return { x: from.x + (to.x - from.x) * at, y: from.y + (to.y - from.y) * at };
 }
 
-/** Offset of held messages below their card, in units: close to the card, or past the start of paths to lower cards. */
+/** Offsets of held messages below their node card, in layout units. The larger offset clears paths to the cards below. */
 const HELD_NEAR = 1.5;
 const HELD_FAR = 3.4;
 /** Offset that puts held messages on the card's edge when another card is directly below. */

@@ -1,4 +1,5 @@
-// Routes messages between cards. Requests and responses bend to opposite sides, and messages for different slots use different lanes.
+// Routes messages between node cards. Requests and responses bend to opposite sides, and messages for different slots follow separate
+// parallel curves (lanes).
 import { isClientLink, routeClientPath } from './client-paths.ts';
 import type { FlightFrame } from './frame.ts';
 import {
@@ -15,12 +16,12 @@ import type { CenteredBox } from './stage-layout.ts';
 
 /** Curvature as a fraction of the path length. Each direction bends to its own left, so a request and its response do not overlap. */
 const BEND = { question: 0.13, answer: 0.2 } as const;
-/** Extra curvature per lane. Consecutive slots cycle through three lanes, and heartbeats run inside them. */
+/** Extra curvature per lane (parallel curve). Consecutive slots cycle through three lanes; heartbeats curve the least. */
 const LANE_BEND = 0.055;
 const LANE_COUNT = 3;
 /**
- * Spacing of lanes at the card, so that simultaneous messages are distinct: in multiples of the end gap, capped at a fraction of the card
- * height.
+ * Spacing between parallel message paths where they meet a card, so that simultaneous messages are distinct. In multiples of the gap
+ * between path and card, capped at a fraction of the card height.
  */
 const LANE_SPACING = 1.3;
 const MAX_LANE_SPACING_FRACTION = 0.16;
@@ -61,7 +62,8 @@ export const routeCurvedPath = (from: CenteredBox, to: CenteredBox, share: numbe
     return buildCurve(from, to, bend, chooseShift(from, to, [bend], area), area);
   });
 
-// Returns the first shift that keeps all lanes clear, or else the least obstructed shift. All lanes share it so that they stay apart.
+// Returns the first control point shift that keeps all parallel paths clear of cards, or else the least obstructed shift. The paths share
+// one shift so that they stay apart.
 function chooseShift(from: CenteredBox, to: CenteredBox, lanes: readonly Bend[], area: RoutingArea): Point {
   const [x, y] = [area.centre.x - (from.x + to.x) / 2, area.centre.y - (from.y + to.y) / 2];
   const [dx, dy] = [to.x - from.x, to.y - from.y];

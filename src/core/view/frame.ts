@@ -29,7 +29,7 @@ export interface CheckpointFrame {
   readonly installingFrom: Address;
 }
 
-/** A lease (Q3, Q4) as this node sees it, with its expiry converted from the node's clock to true time. */
+/** A lease (Q3, Q4) as this node sees it, with its expiry converted from the node's clock to global simulation time. */
 export interface LeaseFrame {
   /**
    * `leader`, `follower`: the node may serve reads locally. `bound`: the node rejects other candidates. `holder`: this leader tracks a
@@ -67,7 +67,7 @@ export interface HeldMessageFrame {
 }
 
 export interface NodeFrame {
-  /** Selects the terminology used to describe the node. Absent in engine 3 frames. */
+  /** Selects the terminology used to describe the node. Absent in frames from engine version 3. */
   readonly protocol?: ProtocolName;
   readonly id: NodeId;
   /** Region name, such as `West US`. Absent in a world without regions. */
@@ -86,7 +86,7 @@ export interface NodeFrame {
   readonly promises: { readonly from: readonly NodeId[]; readonly needed: number } | null;
   /** When the election or candidacy timer was set and when it will fire. */
   readonly timeout: { readonly setAt: Micros; readonly dueAt: Micros } | null;
-  /** Number of requests waiting for window capacity or for a leader. */
+  /** Number of client requests waiting for room in the proposal window or for a leader. */
   readonly queued: number;
   /** One sentence that describes why the node is waiting, or empty if it is not. */
   readonly waitsFor: string;
@@ -106,7 +106,7 @@ export interface NodeFrame {
   readonly processor?: { readonly busyUntil: Micros; readonly waiting: number };
   /** When the network card finishes sending its queue. Absent if bandwidth is unlimited. */
   readonly cardBusyUntil?: Micros;
-  /** Offset of the node's clock from true time, such as `+1.2 ms`. Empty if clocks are exact. */
+  /** Offset of the node's clock from global simulation time, such as `+1.2 ms`. Empty if clocks are exact. */
   readonly clock?: string;
   /** Destinations of the cut links from this node. */
   readonly cutTo: readonly NodeId[];
@@ -181,7 +181,7 @@ export interface CellFrame {
   /** Entry text, such as `x=4` or `∅`, or ''. */
   readonly text: string;
   readonly noop: boolean;
-  /** Related command, in the same format as `FlightFrame.command`. */
+  /** Related command, in the same format as `MessageFrame.command`. */
   readonly command: string;
 }
 
@@ -197,7 +197,7 @@ export interface LogFrame {
   readonly rows: readonly { readonly node: NodeId; readonly cells: readonly CellFrame[] }[];
   /** Highest slot known to any node. */
   readonly last: Slot;
-  /** The leader's commit index (or the highest of any node) and the end of its window. */
+  /** The leader's commit index (or the highest of any node) and the last slot of its proposal window. */
   readonly commitIndex: Slot;
   readonly windowEnd: Slot;
   /**
@@ -205,9 +205,9 @@ export interface LogFrame {
    * visible slots or has changed.
    */
   readonly members?: readonly { readonly from: Slot; readonly members: readonly NodeId[] }[];
-  /** Slots that the leader does not know to be chosen, below a slot that it does. */
+  /** Log gaps: slots that the leader does not know to be chosen although it knows that a later slot is. */
   readonly gaps: readonly Slot[];
-  /** Slots that some node is missing below a slot it has heard of, in ascending order. Includes slots outside the visible range. */
+  /** Slots that some node lacks although it knows of a later slot, in ascending order. Includes slots that are not visible. */
   readonly lacking: readonly Slot[];
 }
 

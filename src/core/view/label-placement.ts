@@ -30,7 +30,7 @@ const MAX_LABELS = { full: 18, medium: 10, small: 6, least: 5 } as const;
 /** Mean character width, and the horizontal padding that keeps adjacent labels distinct, both relative to the text height. */
 const CHARACTER_WIDTH = 0.6;
 const LABEL_PADDING = 0.3;
-/** Candidate baseline offsets: [horizontal in label widths, vertical in units]. */
+/** Candidate label offsets from the message: [horizontal in label widths, vertical in layout units]. */
 const CANDIDATE_OFFSETS = [
   [0, -1.25],
   [0, 2.05],

@@ -35,7 +35,7 @@ export function nodeStatusLine(n: NodeFrame, cutOff: boolean, brief: boolean): r
 export const showsAppliedIndex = (n: NodeFrame, tone: StatusTone, brief: boolean): boolean =>
   n.witness !== true && n.status !== 'crashed' && n.status !== 'damaged' && tone !== 'strong' && (!brief || tone === 'plain');
 
-/** A4, W1: only members that are not witnesses can start an election. */
+/** A4, W1: only members can start an election, and witnesses (voters without a state machine) cannot. */
 export const canStartElection = ({ membership = 'member', witness }: Pick<NodeFrame, 'membership' | 'witness'>): boolean =>
   membership === 'member' && witness !== true;
 
@@ -64,7 +64,7 @@ export const timeoutRemaining = ({ timeout }: NodeFrame, t: Micros): number =>
 /** Remaining fraction below which an election timeout is emphasized. */
 export const TIMEOUT_WARNING_FRACTION = 0.28;
 
-/** Returns the serialized fraction of the node's checkpoint. The value stays at 1 while the checkpoint waits for a sync. */
+/** Returns the progress of checkpoint serialization, from 0 to 1. Stays at 1 while the checkpoint waits for a disk sync. */
 export function checkpointProgress(n: NodeFrame, t: Micros): number {
   const taking = n.checkpoint?.taking ?? null;
   return taking === null || taking.until === null ? 1 : elapsedFraction(taking.setAt, taking.until, t);

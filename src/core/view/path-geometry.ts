@@ -24,7 +24,7 @@ const NEAR_GAP_FRACTION = 0.28;
 /** Number of points sampled along a path. Sampling with a stride finds obstructions sooner. */
 const SAMPLE_COUNT = 50;
 const STRIDE = 19;
-/** Penalty for a sample on a card. A sample that is merely too close to a card costs 1. */
+/** Penalty for a sampled path point that lies on a card. A point that is only too close to a card costs 1. */
 const ON_CARD_PENALTY = 40;
 
 /**
@@ -55,7 +55,7 @@ const round = (n: number): number => Math.round(n * 10) / 10;
 export const toSvgPathData = (p: BezierPath): string =>
   `M${round(p.x0)} ${round(p.y0)}Q${round(p.cx)} ${round(p.cy)} ${round(p.x1)} ${round(p.y1)}`;
 
-/** Routed paths per area. Flows are redrawn every frame, but paths change only when the cards move. */
+/** Caches routed paths per area. Paths are drawn every frame but change only when the cards move. */
 const PATH_CACHE = new WeakMap<RoutingArea, Map<string, BezierPath>>();
 
 export function getCachedPath(area: RoutingArea, from: CenteredBox, to: CenteredBox, share: number, find: () => BezierPath): BezierPath {

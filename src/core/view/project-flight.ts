@@ -1,4 +1,4 @@
-// Projects an in-flight message into a frame: shape, direction, color, label and formatted fields.
+// Converts an in-flight message to display data: shape, direction, color, label and formatted fields.
 import { NO_BALLOT } from '../../protocols/common/ballot.ts';
 import { formatCommandId } from '../../protocols/common/entry.ts';
 import type { AnyFlight, AnyMessage } from '../sim/events.ts';
@@ -21,7 +21,7 @@ export const projectFlight = (world: AnyWorld, f: AnyFlight): FlightFrame => ({
   fields: messageSpecOf(f.message).fields(f.message),
 });
 
-/** Projects up to `MAX_FLIGHTS` messages. Messages awaiting delivery get a queue position on their link. */
+/** Converts up to `MAX_MESSAGES_PER_FRAME` messages. Messages awaiting delivery get a queue position on their link. */
 export function projectFlights(world: AnyWorld, flights: readonly AnyFlight[]): readonly FlightFrame[] {
   const queues = new Map<string, number>();
   return flights.slice(0, MAX_FLIGHTS).map((f) => {
@@ -75,7 +75,7 @@ const SHAPE_BY_KIND: Readonly<Record<MessageKind, FlightShape>> = {
   client: 'client',
 };
 
-/** Returns the command that a message carries, or else the command in that slot on the sender. */
+/** Returns the command that a message carries, or else the command in the sender's log at the message's slot. */
 function commandIn(world: AnyWorld, f: AnyFlight): string {
   const m = f.message;
   if ('session' in m) return formatCommandId(m.session, m.sequence);

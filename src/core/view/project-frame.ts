@@ -67,7 +67,7 @@ function projectChecks(world: AnyWorld, checks: InvariantChecksView): InvariantC
   return Object.entries(checks.tried).map(([id, tried]) => ({ id, title: helpOf(world.config).checkTitles[id] ?? id, tried }));
 }
 
-// Lists all busy sessions and those of the configured workload clients. Adds one of the user's sessions if none is busy.
+// Lists the busy sessions and those of the workload clients. Adds an idle user session if no user session is busy.
 function projectClients(world: AnyWorld): ClientFrame[] {
   const shown = world.sessions.filter(
     (s) => s.state !== 'idle' || (s.client !== USER_CLIENT_ID && s.client - USER_CLIENT_ID <= world.config.clients),

@@ -1,4 +1,4 @@
-// Node positions on the ring. Uses a lookup table instead of sine and cosine so that results are identical in all browsers.
+// Positions of nodes in the circular layout. Uses a lookup table instead of sine and cosine, so all browsers agree.
 
 export type RingDirection = readonly [x: number, y: number];
 

@@ -1,5 +1,5 @@
-// Stage layout for any size and aspect ratio: a ring of node cards with clients at the edge. Searches for the largest cards that leave room
-// for messages between them. Lengths are in the drawing's own units.
+// Layout of the stage (the cluster view) for any size and aspect ratio: a ring of node cards with clients at the edge. Searches for the
+// largest cards that leave room for messages between them. Lengths are in drawing coordinates.
 import type { NodeId } from '../../base/units.ts';
 import { ringDirection, perimeterPosition, type RingDirection } from './ring.ts';
 
@@ -24,7 +24,7 @@ export interface StageLayout {
   readonly height: number;
   /** Height of small text. */
   readonly text: number;
-  /** Layout unit: `text` multiplied by the card scale. */
+  /** Layout unit: the small text height multiplied by the card scale. */
   readonly unit: number;
   readonly detail: CardDetail;
   readonly nodes: ReadonlyMap<NodeId, CenteredBox>;
@@ -41,7 +41,7 @@ export interface StageSize {
   readonly height: number;
   /** Height of small text. */
   readonly text: number;
-  /** Preferred minimum text size on cards. The layout reduces detail before going below it. */
+  /** Preferred minimum font size on cards. The layout drops card details before it uses a smaller font. */
   readonly least?: number;
 }
 
@@ -71,7 +71,7 @@ const CLIENT_CLEARANCE: Readonly<Record<CardDetail, number>> = { full: 1.9, medi
 const MARGIN = 1;
 /** Space reserved below a card for messages awaiting a disk sync. */
 const HELD_MESSAGES_HEIGHT: Readonly<Record<CardDetail, number>> = { full: 2.5, medium: 2.5, small: 2.5, least: 1.7 };
-/** Extra clearance per unit of scale above 1. Room for messages takes priority over card size. */
+/** Extra space between cards for each unit of card scale above 1. Room for messages takes priority over card size. */
 const CLEARANCE_PER_SCALE = 10;
 /** Maximum aspect ratio of the ring, in either direction. */
 const MAX_ASPECT_RATIO = 2.1;

@@ -8,14 +8,14 @@ export interface NodeTag {
   readonly key: 'full' | 'battery' | 'member' | 'change' | 'queue' | 'checkpoint' | 'install' | 'wait' | 'lease' | 'region';
   readonly text: string;
   readonly tone: 'bad' | 'warn' | 'quiet';
-  /** Width in text heights. Fits the longest text that the tag can show. */
+  /** Width as a multiple of the font size. Fits the longest text that the tag can show. */
   readonly width: number;
   readonly tooltip: string;
-  /** The text is a countdown that the painter updates. */
+  /** True if the text is a countdown that is updated between frames. */
   readonly moves?: boolean;
 }
 
-/** Sizes in text heights. */
+/** Sizes as multiples of the font size. */
 const CHARACTER_WIDTH = 0.59;
 const PAD = 1.1;
 export const TAG_GAP = 0.35;
@@ -48,7 +48,7 @@ function tag(key: NodeTag['key'], text: string, tone: NodeTag['tone'], tooltip: 
 
 function diskTags({ disk, status }: NodeFrame, brief: boolean, hasRoleHeader: boolean): NodeTag[] {
   const tags: NodeTag[] = [];
-  // Omit the tag if the card's header already shows this.
+  // Omit the full-disk tag if the card's header already shows that status.
   if (disk.full === true && !(hasRoleHeader && status === 'damaged'))
     tags.push(tag('full', 'disk full', 'bad', 'Its disk is full: writes fail.'));
   if (disk.battery === 'failed')
@@ -101,7 +101,7 @@ function waitTags({ processor, status }: NodeFrame): NodeTag[] {
 
 function regionTags({ region }: NodeFrame, brief: boolean): NodeTag[] {
   if (region === undefined) return [];
-  // Only US regions need their compass direction to be unique.
+  // Abbreviate the region name. Only US regions need their compass direction to stay unique.
   const short = region.endsWith('US') ? region : region.replace(/^(West|Central|Southeast|Site) | (South|East)$/, '');
   return [tag('region', brief ? short : region, 'quiet', `It is in ${region}.`)];
 }

@@ -24,7 +24,7 @@ export const runsFeature: Feature<{ drawers: 'runs'; commands: 'runs' }> = {
     },
   },
   importFile: async (file) => {
-    // An unreadable file is reported by the importers that follow.
+    // Treat an unreadable file as not a backup. The remaining import handlers report the error.
     if (!(await import('./state/backup-file.ts').then(({ isBackup }) => isBackup(file)).catch(() => false))) return null;
     const error = await (await import('./state/backup.ts')).restoreBackup(file, file.name);
     return error === null ? { ok: true } : { ok: false, error };

@@ -1,5 +1,5 @@
-// The inputs, effects and notes that all protocols have in common. A node performs no I/O: it returns effects, and its host executes them.
-// Rule IDs refer to the Multi-Paxos specification.
+// The inputs, effects and notes (reports of state changes) that all protocols share. A node performs no I/O: it returns effects, and its
+// host executes them. Rule IDs refer to the Multi-Paxos specification.
 import type { Address, Micros, NodeId, SessionId, Slot } from '../../base/units.ts';
 import type { Entry, CommandId } from './entry.ts';
 import type { CommandOutcome } from './state-machine.ts';
@@ -70,7 +70,7 @@ export type CommonNote =
       readonly bytes: number;
       readonly stage: 'begun' | 'written' | 'saved';
     }
-  /** D6: the log was truncated through `index`. The caller must delete the corresponding rows. */
+  /** D6: the log was truncated through `index`. The caller must delete the corresponding disk records. */
   | { readonly kind: 'truncate'; readonly index: Slot }
   /** R5: the node sent its checkpoint to a peer that needs a truncated slot. */
   | { readonly kind: 'offer'; readonly to: NodeId; readonly index: Slot; readonly bytes: number }

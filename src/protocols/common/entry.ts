@@ -38,13 +38,12 @@ export interface OperationResult {
 }
 
 /**
- * A session ID encodes the client and the session's index for that client, with 1,000 indices per block. A run that starts from the disks
- * of earlier runs opens its sessions after theirs, so a client can exceed 1,000. Those sessions use the next block and never collide with
- * another client's (S1).
+ * A session ID encodes a client ID and the session's index for that client. IDs are allocated in blocks with 1,000 indices per client. A
+ * client can need more when a run continues from earlier runs' disks; those sessions use the next block, so IDs never collide (S1).
  */
 const SESSIONS_PER_CLIENT_BLOCK = 1000;
 const SESSION_BLOCK_SIZE = 1_000_000;
-/** The highest client ID that fits in a block. */
+/** The highest client ID that can be encoded in a session ID. */
 const MAX_CLIENT_ID = SESSION_BLOCK_SIZE / SESSIONS_PER_CLIENT_BLOCK - 1;
 
 export function makeSessionId(client: number, nth: number): SessionId {

@@ -8,7 +8,7 @@ export type DisabledRules<Name> = Pick<ReadonlySet<Name>, 'has' | 'size'>;
 export interface CommonSettings {
   /** M1, RM1: the initial members, in order. Later configurations come from the log. */
   readonly members: readonly NodeId[];
-  /** E1, RE1: T. A follower's election timeout is drawn from [T, 2T). */
+  /** E1, RE1: the base election timeout T. A follower's timeout is drawn from [T, 2T). */
   readonly electionTimeoutMicros: Micros;
   /** E5, RE6: run a pre-vote before starting an election. */
   readonly preVote: boolean;

@@ -13,7 +13,7 @@ export const RAFT_INFO: ProtocolInfo = {
   },
   ownSettings: [],
   supportsStateExports: false,
-  // The model does not cover followers that reject reordered entries, after which the leader sends several in one message.
+  // The performance model does not cover followers that reject reordered entries, which the leader then resends in a batch.
   supportsPerformanceModel: false,
   supportsLogGaps: false,
 };

@@ -17,7 +17,7 @@ import { FROZEN_VERSIONS, loadEngine } from './load.ts';
 
 export interface EngineChoice {
   readonly engine: number;
-  /** A message for the user if the engine is a fallback; otherwise null. */
+  /** A message for the user if an older engine version was used as a fallback; otherwise null. */
   readonly notice: string | null;
   /** One entry for each text, in the same order. */
   readonly runs: readonly PreparedScenarioRun[];
@@ -53,14 +53,14 @@ export function unknownEngineError(engine: number): string | null {
   return `Engine ${engine} is unknown; expected ${known.join(' or ')}. ${advice} the engine line to use the current engine.`;
 }
 
-/** Executes the texts and returns one engine on which all of them finish. A scenario is one text; a lesson has one for each run. */
+/** Runs the scenario texts and returns an engine version on which all of them finish. A lesson has one text per run. */
 export async function chooseEngine(texts: readonly string[], options: ChooseEngineOptions = {}): Promise<Result<EngineChoice>> {
   const [named, otherNamed] = new Set(texts.flatMap((text) => declaredEngineVersion(text) ?? []));
   if (otherNamed !== undefined) return errorResult(`Found engine ${named} and engine ${otherNamed}; expected one engine for all runs.`);
   const unknown = named === undefined ? null : unknownEngineError(named);
   if (unknown !== null) return errorResult(unknown);
 
-  // The current parser checks every text, because frozen parsers accept some lines that they do not understand.
+  // The current parser checks every text, because legacy parsers accept some lines that they do not understand.
   const parsed: ParsedText[] = [];
   for (const text of texts) {
     const scenario = readScenario(text);
@@ -85,7 +85,10 @@ export async function chooseEngine(texts: readonly string[], options: ChooseEngi
   return named === undefined ? fallBack(parsed, options, error) : errorResult(error);
 }
 
-/** Whether the run has a violation that no rule switch, unsafe setting or failed battery explains. A fallback must neither hide nor produce one. */
+/**
+ * Whether the run has a violation that no rule switch, unsafe setting or disk battery failure explains. Falling back to an older engine
+ * must neither hide nor cause such a violation.
+ */
 export function violatesWithAllRulesOn(run: Pick<LinearRun, 'header' | 'journal'>, violation: Pick<Violation, 'event'> | null): boolean {
   if (violation === null) return false;
   let config = withLegacyDefaults(run.header.config);
@@ -128,14 +131,14 @@ async function runOnLegacyEngine(
       if (notice !== null && !isSafeFallback(walker)) return errorResult(`The run on engine ${engine} violates an invariant.`);
       runs.push({ title: walker.title, text, course: walker.course });
     } catch (error) {
-      // The engine starts its message with the name of the source, which is empty here.
+      // Engine errors start with `<source name>: `. The name is empty here, so strip the leftover colon.
       return errorResult(`${messageOf(error).replace(/^: /, '')} The text names engine ${engine}.`);
     }
   }
   return ok({ engine, notice, runs });
 }
 
-/** Executes the run to its end. Returns false if it violates an invariant with all rules on. */
+/** Executes the run to its end. Returns false if it violates an invariant although no safety rule is disabled. */
 export function isSafeFallback(walker: RunCursor): boolean {
   const history = new ClientHistory();
   while (walker.event < walker.end) history.observe(walker.on()!);

@@ -16,7 +16,7 @@ export interface SimulatorEngine {
   readonly engine: number;
   /** Request types that this engine's host supports (src/runtime/host/protocol.ts). */
   readonly requests: readonly string[];
-  /** Creates the worker side of the page protocol. */
+  /** Creates the worker-side host that handles the page's requests. */
   readonly makeHost: (deps: EngineDeps) => EngineHost;
   readonly traces: TraceOperations;
 }
@@ -45,7 +45,7 @@ export interface EngineDeps {
 export interface TraceOperations {
   /** Replays every branch and compares the digests. */
   readonly verify: (source: TraceSource) => ChunkedTask<TraceVerification>;
-  /** Describes the run's landmark events, or all events. */
+  /** Describes the run's key events, or all events. */
   readonly show: (source: TraceSource, options: { readonly events: boolean }) => ChunkedTask<ShowTraceResult>;
   /** Exports the run in another tool's format. */
   readonly write: (source: TraceSource, options: TraceExportOptions) => ChunkedTask<void>;
@@ -96,7 +96,7 @@ export interface TraceExportOptions {
 export interface GradingChallenge {
   /** Required starting state: a scenario, or a trace that ends there. Engine 3 supports only scenarios. */
   readonly scenario: string;
-  /** ID of the built-in scenario, whose text differs per engine, or null. */
+  /** ID of the built-in scenario, or null. The scenario's text depends on the engine version. */
   readonly world: string | null;
   /** Goals as conditions of the scenario language. */
   readonly goals: readonly string[];
@@ -107,7 +107,7 @@ export interface TraceGrade {
   /** The author named in the trace. */
   readonly author: string;
   readonly verdict: 'passed' | 'failed' | 'refused';
-  /** Number of actions after the scenario's own. */
+  /** Number of actions in the trace, excluding those of the starting scenario. */
   readonly acts: number;
   /** When each goal was first reached. */
   readonly goals: readonly { readonly goal: string; readonly event: EventNumber | null; readonly at: Micros | null }[];

@@ -60,7 +60,7 @@ function rewriteLines(text: string, directives: ReadonlyMap<number, Directive>, 
   if (seed === undefined) return lines.join('\n');
   const cluster = [...directives].find(([, directive]) => directive.kind === 'cluster')?.[0];
   if (cluster !== undefined) return lines.with(cluster, `${lines[cluster]!.replace(/\sseed=\S+/g, '')} seed=${seed}`).join('\n');
-  // Removing the engine line's placeholder makes up for the added line.
+  // Remove the `#` that replaced the `engine` line, so that adding the `cluster` line does not shift line numbers.
   const placeholder = lines.indexOf('#');
   return [`cluster ${DEFAULT_CONFIG.nodes} seed=${seed}`, ...lines.filter((_, index) => index !== placeholder)].join('\n');
 }

@@ -1,4 +1,4 @@
-// Loads frozen engines on demand and selects the engine for a run.
+// Loads frozen engines (bundled builds of earlier simulator versions) on demand and selects the engine for a run.
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import type { SimulatorEngine } from './engine.ts';
 

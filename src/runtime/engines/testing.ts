@@ -1,23 +1,23 @@
 // Test scenarios that behave differently on engines 3 and 4.
 import { readFileSync } from 'node:fs';
 
-/** From engine 4 on, pre-vote keeps n2 from becoming a candidate. */
+/** Waits for n2 to become a candidate, which pre-vote prevents from engine version 4 on. */
 export const NEEDS_ENGINE_3 =
   'cluster 3 seed=8\ntimeout n1\nrun until leader n1\nrun 100ms\ncut n1 -> n2\nrun until candidacy n2 within 1s\n';
 
 const staleRead = readFileSync(new URL('testdata/stale-quorum-read.txt', import.meta.url), 'utf8');
 
-/** Runs that violate I10 with all rules on. */
+/** Scenarios that violate linearizability (I10) even though no protocol rule is disabled. */
 export const STALE_READ = {
-  /** Engine 4 probes the new members first, so it misses the deadline before the violation. */
+  /** Engine 4 probes the new members first, so it misses the 30 ms deadline and the scenario fails before the violation. */
   onlyOnEngine3: staleRead.replace('chosen 2 on n1', 'chosen 2 on n1 within 30ms'),
-  /** Only engine 3 raises its ballots in the partition, so it finishes before the violation. On engine 4, `expect` fails after it. */
+  /** Only engine 3 raises ballots during the partition, so it ends at ballot 4.n1. Engine 4 runs on to the violation. */
   onlyOnEngine4: staleRead
     .replace('timeout n1', 'partition n1 | n2 | n3\nrun 11s\nheal\ntimeout n1')
     .replace(/run 20ms\n$/, 'run until violation or ballot 4.n1\nexpect ballot 4.n1\n'),
 } as const;
 
-/** Its first stop runs on every engine; its second stop needs engine 3. `header` takes fields such as `- Engine: 3`. */
+/** A lesson whose second lesson stop runs only on engine 3. `header` takes fields such as `- Engine: 3`. */
 export const lessonForEngine3 = (header = ''): string => `# A one-way link
 
 A follower stops hearing the leader.

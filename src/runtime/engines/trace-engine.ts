@@ -1,9 +1,6 @@
 import { ENGINE_VERSION, TRACE_FORMAT } from '../../core/trace/version.ts';
 
-/**
- * Returns the engine version in a trace's first line. Falls back to the current engine for other or malformed text, so that it reports the
- * error.
- */
+/** Returns the engine version in a trace's first line. For any other text, returns the current engine, which reports the error. */
 export function detectTraceEngine(text: string): number {
   if (!isTrace(text)) return ENGINE_VERSION;
   try {

@@ -26,7 +26,7 @@ interface ReplayProgress<Observer> {
 }
 
 export class BranchReplay<Observer extends ReplayObserver> {
-  /** Null while a request uses the progress, so that no other request shares it. */
+  /** Cached replay state. Null while a request is using it, so that two requests never share it. */
   private cached: ReplayProgress<Observer> | null = null;
 
   /** Shows the observer every event up to the tip. A different `queryKey` starts again with a new observer. */

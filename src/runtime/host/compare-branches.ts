@@ -1,5 +1,4 @@
-// Compares two branches by replaying both, to find the divergence point, the first differing event and each outcome. `beginComparison`
-// copies the state it needs, so the run can continue during the comparison.
+// Compares two branches by replaying copies of both, to find the divergence point, the first differing event and each outcome.
 import { formatDigest } from '../../base/digest.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { Branch } from '../../core/history/branch.ts';

@@ -1,4 +1,4 @@
-// The host of engine 3 replies first and sends state updates only after the page has painted. The page relies on the opposite order.
+// Engine 3's host sends a reply before the state update that it caused. The page needs the update first.
 import type { SimulatorEngine, EngineDeps, EngineHost } from '../engines/engine.ts';
 import { PLAYBACK_REQUESTS } from './host.ts';
 import type { EngineWorkerMessage, EngineRequestMessage } from './protocol.ts';
@@ -12,7 +12,7 @@ export function withDeferredReplies(engine: Pick<SimulatorEngine, 'makeHost'>, d
     const { id } = message;
     if (pending.delete(id)) {
       held.set(id, message);
-      // `painted` releases the frame. The held reply is sent in place of the reply to `painted`.
+      // A synthetic `painted` request makes the host send its frame. The held reply then replaces the reply to that request.
       queueMicrotask(() => host.receive({ type: 'painted', id }));
       return;
     }

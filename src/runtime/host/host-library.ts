@@ -1,5 +1,5 @@
-// One host's view of the stored runs. A host that opens a run alongside another host starts with an unstored blank run, and takes over the
-// page when it replaces that run.
+// Wraps the run library for one engine host. During an engine switch, the new host starts with an unstored blank run and becomes active
+// once the requested run replaces it.
 import { openEphemeralLibrary } from '../storage/ephemeral-library.ts';
 import type { RunLibrary } from '../storage/library.ts';
 import type { OpenedStore, RunStore } from '../storage/store.ts';
@@ -27,7 +27,7 @@ export class HostLibrary {
         return opened;
       },
       open: async (runId, options) => this.trackStore(await library.open(runId, { ...options, engine: this.engine })),
-      // Hosts of every engine list runs with `all`.
+      // Every engine's host lists runs by calling `all`, so override it to return up-to-date entries.
       all: () => library.reviewed(),
       note: (id, facts) => (id === this.blank ? this.onTakeover() : library.note(id, facts)),
       tidy: (id) => (id === this.blank ? Promise.resolve() : library.tidy(id)),

@@ -40,7 +40,7 @@ export interface HandlerContext {
   spaceTimeGeneration: number;
   /** Incremented on each request that cancels a long-running operation. */
   cancelGeneration: number;
-  /** Incremented on each interactive request, so that searches can yield to it. */
+  /** Incremented on each user-initiated request, so that a long search can detect the request and yield. */
   interactiveRequests: number;
 }
 

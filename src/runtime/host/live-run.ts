@@ -1,4 +1,4 @@
-// The open run: its timeline, time track and recorder. Owned by the host and accessed only from the queue.
+// The open run: its timeline, timeline markers and storage recorder. Accessed only from the host's task queue.
 import { errorResult, type Result } from '../../base/result.ts';
 import type { Micros } from '../../base/units.ts';
 import type { Branch } from '../../core/history/branch.ts';
@@ -107,7 +107,7 @@ export class LiveRun {
       const refused = world.apply(input, world.now).worldNotes.find((n) => n.kind === 'refused');
       return refused?.kind === 'refused' ? refused.why : null;
     } catch {
-      return null; // Engine bug: let the real run hit it and halt.
+      return null; // An exception is an engine bug. Accept the input so that the real run halts on it.
     }
   }
 }

@@ -4,7 +4,7 @@ import { Moment } from '../../core/history/moment.ts';
 import { expensiveFiles, malformedFiles, type HostileFile } from '../../core/trace/hostile-testing.ts';
 import { TestPage } from './testing.ts';
 
-/** The events that one digest confirms, plus the events executed to reach them. */
+/** Limit on events executed per file: the events that one digest verifies, plus the events executed to reach them. */
 const MAX_EVENTS = 45_000;
 /** These files have no digests, so all the events that they claim are executed. */
 const UNCONFIRMED = /^a (tip of 1000000|hundred branches)\b/;

@@ -20,7 +20,7 @@ import { LiveRun, makeTimelineOptions, RunObserver, type ObservedTimeline } from
 import { RunRecorder } from './recorder.ts';
 import { RejectedError } from './rejected-error.ts';
 
-/** Limit on digests per branch in a link, because digests do not compress. */
+/** Maximum state digests per branch in a share link, because digests do not compress. */
 const MAX_LINK_DIGESTS = 8;
 
 /** A newly created timeline, positioned at the first state to display. */

@@ -59,7 +59,7 @@ async function planChallenge(request: Extract<OpenRequest, { type: 'open-trace' 
   const challenge = unwrapOrReject(parseChallenge(text, name));
   const { title, from, engine: named } = challenge;
   const start = from.kind === 'below' ? from.text : BUILT_IN_SCENARIOS.find((w) => from.kind === 'world' && w.id === from.id)?.text;
-  // The host explains why the start is missing.
+  // The challenge's starting scenario was not found. Forward the request so that the host reports the error.
   if (start === undefined) return { engine: ENGINE_VERSION, request };
   const namedByStart = declaredEngineVersion(start);
   if (named !== null && namedByStart !== null && named !== namedByStart)

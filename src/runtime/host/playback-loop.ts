@@ -53,7 +53,7 @@ export class PlaybackLoop {
     if (!this.running) this.loop().catch(this.parts.failed);
   }
 
-  /** Pauses playback and persists the tip as the cut. Call only from the queue. */
+  /** Pauses playback and stores the branch tip as the commit point. Call only from the task queue. */
   async pause(): Promise<void> {
     this.stop(false);
     const run = this.parts.run();

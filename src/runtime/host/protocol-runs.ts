@@ -34,7 +34,7 @@ export interface RunReplies {
   'open-trace': { readonly note: string | null };
   /** `says` describes how the migrated run differs. */
   'move-run': { readonly says: string };
-  /** `notice` announces a fallback. `events` has the length of each scenario's run. */
+  /** `notice` is set if a fallback engine was chosen. `events` holds each scenario's event count. */
   'choose-engine': { readonly engine: number; readonly notice: Notice | null; readonly events: readonly number[] };
   'stop-opening': null;
   runs: readonly StoredRunSummary[];
@@ -54,7 +54,7 @@ export interface RunStartOptions {
   readonly wantedAt?: number;
   /** Start a new run from the fallback instead of opening a stored run. */
   readonly fresh?: boolean;
-  /** Tokens of tabs that have closed, which need not be probed. */
+  /** Ownership tokens of tabs known to be closed, which need no liveness probe. */
   readonly left?: readonly string[];
   /** Take over the run if another tab owns it. */
   readonly take?: boolean;
@@ -82,9 +82,9 @@ export interface StoredRunSummary {
   readonly at: Micros;
   /** Approximate size in browser storage. */
   readonly bytes: number;
-  /** True if the user has acted in the run or annotated it. `false` may be out of date, so it never justifies eviction. */
+  /** True if the user has acted in the run or annotated it. `false` may be stale, so recheck the run before evicting it. */
   readonly touched: boolean;
-  /** The run is not an unchanged built-in scenario, so it is never evicted. */
+  /** True unless the run is an unchanged built-in scenario. Custom runs are never evicted. */
   readonly custom?: boolean;
 }
 

@@ -274,7 +274,7 @@ export interface RunOutcomeSummary {
   readonly event: EventNumber;
   readonly at: Micros;
   readonly leader: { readonly node: NodeId; readonly ballot: string } | null;
-  /** Number of chosen slots, whether or not any node knows they are chosen. */
+  /** Number of slots that are chosen, including those that no node has learned yet. */
   readonly chosen: number;
   readonly acknowledged: number;
   readonly elections: number;
@@ -312,7 +312,7 @@ export interface LeaderSpan {
 export interface RunFrame {
   /** The run's ID in the list of stored runs. */
   readonly id: string;
-  /** Token with which this tab owns the run. */
+  /** This tab's ownership token for the run. */
   readonly token: string;
   readonly title: string;
   readonly author: string;
@@ -324,7 +324,7 @@ export interface RunFrame {
   readonly tipAt: Micros;
   readonly branches: readonly BranchFrame[];
   readonly marks: readonly TimelineMarker[];
-  /** Number of markers omitted because there are too many to send. */
+  /** Number of timeline markers omitted because there are too many to send. */
   readonly marksOmitted: number;
   readonly leaderSpans: readonly LeaderSpan[];
   readonly storage: StorageState;

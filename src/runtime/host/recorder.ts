@@ -1,8 +1,6 @@
-// Persists the simulated cluster. The simulation runs ahead of the store, but nothing is displayed and no request is answered until one
-// transaction has written the inputs, the rows durable at the tip, and the cut:
-// forward() -> build frame -> commit -> IndexedDB `oncomplete` -> send frame
-// State lost in a browser crash was therefore never seen, and is reproduced from the inputs. If the store fails, the full run continues in
-// memory.
+// Persists the simulated cluster. The simulation runs ahead of the store, but no frame or reply is sent until one IndexedDB transaction has
+// written the inputs, the durable disk rows and the commit point. State lost in a browser crash was therefore never displayed, and
+// replaying the inputs reproduces it. If the store fails, the full run continues in memory.
 import { pickAnnotations } from '../../core/history/run-annotations.ts';
 import { toRunBranch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
@@ -116,7 +114,7 @@ export class RunRecorder {
     if (!this.isSafe) await this.write(t);
   }
 
-  /** Like `commit`, but also moves the cut to the tip, so that the run reopens exactly there. */
+  /** Like `commit`, but also moves the commit point to the branch tip, so that the run reopens exactly there. */
   async commitAtTip(t: Timeline): Promise<void> {
     while (this.writing !== null) await this.writing;
     const { branch, event } = this.cut;

@@ -144,7 +144,7 @@ function describeEarlyEnd(file: TraceFile, t: Timeline): string | null {
   const short = file.run.branches.find((b) => (t.branches.get(b.id)?.tipEvent ?? -1) < b.tip);
   if (short === undefined) return null;
   const branch = t.branches.get(short.id);
-  if (branch !== undefined && (branch.halt !== null || branch.violated)) return null; // The trace was saved to show this failure.
+  if (branch !== undefined && (branch.halt !== null || branch.violated)) return null; // Ending early is expected if the trace records a violation or an engine halt.
   return `“${short.name}” ends at event ${branch?.tipEvent ?? short.forkEvent}; the file says ${short.tip}.${describeEngineMismatch(file)}`;
 }
 

@@ -75,7 +75,7 @@ class EngineRouter {
       );
   }
 
-  /** Engine 3 could misread a newer spelling, so the host gets the canonical one. */
+  /** Rewrites the condition in canonical syntax before forwarding it, because engine 3 could misread newer syntax. */
   private forwardCondition(message: Extract<Message, { type: 'run-until' | 'holds' }>, connection: HostConnection): void {
     const checked = checkRequest(message);
     const condition = checked.ok ? conditionForEngine3(message.condition) : checked;

@@ -1,7 +1,6 @@
-// Handles the `start` request and reopens stored runs. A stored run is replayed from its latest persisted keyframe to its cut, and
-// src/runtime/storage compares the result with the stored rows. If nothing is stored, the fallback is opened.
-// With `powerFailure`, every node then loses its memory and recovers from its durable rows, which were just verified against storage. This
-// is an ordinary input, so clients continue and undo reverts it.
+// Handles the `start` request and reopens stored runs. A stored run is replayed from its latest persisted keyframe to its commit point and
+// verified against the stored rows. If nothing is stored, the fallback run is opened. With `powerFailure`, every node then loses its memory
+// and recovers from its durable rows. The power failure is an ordinary input, so clients continue and undo reverts it.
 import { PERSIST_INTERVAL_EVENTS } from '../../core/history/keyframes.ts';
 import { restoreTimeline } from '../../core/history/restore.ts';
 import type { Run } from '../../core/history/run.ts';
@@ -134,11 +133,11 @@ export function resumeStoredRun(
   if (shown !== null && shown.session === recorder.session && shown.branch === timeline.current.id) advanceToTime(run, shown.at);
   if (powerFailure) run.act({ kind: 'power-failure' }, timeline.live.at);
   setActiveRun(context, run, timeline.live.at);
-  // Load the history as the next queued task, so that requests that need it wait.
+  // Queue the loading of older keyframes now, so that later requests that need them wait.
   void context.queue.run(() => opened.store.past.recall(timeline));
 }
 
-// Replays the events that were displayed beyond the stored cut when the page was closed.
+// Replays the events that were displayed after the stored commit point when the page was closed.
 function advanceToTime(run: LiveRun, at: number): void {
   const { timeline } = run;
   for (let n = 0; n < PERSIST_INTERVAL_EVENTS && run.blockedReason() === null && timeline.nextAt()! <= at; n++) run.forward();

@@ -32,7 +32,7 @@ async function triggerEviction(): Promise<readonly string[]> {
 
 beforeEach(() => {
   globalThis.indexedDB = new IDBFactory();
-  // Without channels, every other tab counts as closed.
+  // Without BroadcastChannel, every other tab is treated as closed.
   vi.stubGlobal('BroadcastChannel', undefined);
 });
 afterEach(() => void vi.unstubAllGlobals());

@@ -90,7 +90,7 @@ export class TimeTrackBuilder {
   }
 }
 
-/** Note kinds that add a marker or end a leader span. */
+/** Kinds of node event that add a timeline marker or end a leader span. */
 const MARKER_NOTE_KINDS: ReadonlySet<NodeEvent['kind']> = new Set([
   'elected',
   'stepped-down',

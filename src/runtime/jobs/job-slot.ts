@@ -1,4 +1,4 @@
-/** The signals of one task, named so that they can be spread into the options of `runJob`. */
+/** A task's abort signals. The field names match the options of `runJob`, so the object can be spread into them. */
 interface TaskSignals {
   readonly signal: AbortSignal;
   readonly stopSignal: AbortSignal;

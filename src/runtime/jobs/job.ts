@@ -23,10 +23,7 @@ export type Job<Input, Progress, Result> = (input: Input, context: JobContext<Pr
 /** Functions that import a job, by job name. */
 export type JobLoaders = Readonly<Record<string, () => Promise<Job<never, unknown, unknown>>>>;
 
-/**
- * src/app/jobs.ts adds its loaders to this interface, so that `runJob` is typed although this layer imports no feature.
- * @public
- */
+/** Augmented by src/app/jobs.ts, so that `runJob` is typed without this layer importing any feature. @public */
 export interface JobRegistry {}
 
 export type JobName = keyof JobRegistry;
@@ -36,7 +33,7 @@ export type JobProgress<Name extends JobName> =
   Parameters<LoadedJob<Name>> extends [unknown, JobContext<infer Progress>] ? Progress : never;
 export type JobResult<Name extends JobName> = Awaited<ReturnType<LoadedJob<Name>>>;
 
-/** The worker entry point serves jobs under this worker name, and the engine otherwise. */
+/** A worker started with this name runs background jobs. Any other worker runs the simulation engine. */
 export const JOB_WORKER_NAME = 'synod job';
 
 export const JOB_LOAD_ERROR = 'The code for this task could not be loaded. Check the network connection and try again.';

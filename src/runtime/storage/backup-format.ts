@@ -163,7 +163,7 @@ function readLine<T>(rawLine: string, position: string, schema: v.GenericSchema<
   return checked.ok ? checked.value : null;
 }
 
-/** The point of the last acknowledged commit. Written to two slots alternately, so that one slot is always intact. */
+/** Records the last acknowledged commit. Written to two file slots alternately, so that one copy is always intact. */
 export interface CommitRecord {
   readonly session: string;
   readonly progress: CommitCounts;

@@ -63,7 +63,7 @@ interface BackupWriterState {
   lines: number;
   size: number;
   baseSize: number;
-  /** Current contents, from which the next base is written. */
+  /** The backup's current contents, from which the next base snapshot is written. */
   copy: BackupContents | null;
   unflushedMarks: number;
   /** State before the last append, kept until that commit is acknowledged. */

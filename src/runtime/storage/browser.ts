@@ -20,7 +20,7 @@ const KEYFRAME_DB_SUFFIX = ' moments';
 const MARKER_SUFFIX = '-marker';
 const NO_COMMITS: CommitCounts = { commits: 0, changes: 0 };
 
-/** `home` is the path of the page's folder. */
+/** `home` is the URL path that the app is served from. */
 export const makeBrowserPlatform = (name: string, home: string): StoragePlatform => ({
   durable: () => openIndexedDb({ name, home }),
   files: () => openOpfs(name),
@@ -80,7 +80,7 @@ function openList(name: string): RunList {
   };
 }
 
-// Finds stores by any remaining part: a database, a directory or a marker.
+// Finds run stores even if only one part survives: the database, the backup directory or the run marker.
 async function storesNamed(prefix: string, home: string): Promise<readonly string[]> {
   const found = new Set<string>();
   const addName = (name: string | undefined, end = ''): void => {
@@ -138,7 +138,7 @@ async function writeRestoredRun(name: string, content: RunContent): Promise<void
   const run: StoredRun = { ...content, disks: [], damage: [], needsReplay: true };
   const durable = await openIndexedDb({ name });
   try {
-    // Another tab may be restoring the same file.
+    // Another tab may be importing the same backup file, so do not overwrite an existing run.
     if ((await durable.load({ rows: false })) !== null) return;
     await durable.reset(run, NO_COMMITS);
     await writeBackupJournal(name, run).catch((thrown: unknown) => console.warn('The restored run has no second copy:', thrown));

@@ -12,7 +12,7 @@ export function hasUserChanges({ author, notes, bookmarks, branches, journal, he
   return author !== '' || notes !== '' || bookmarks.length > 0 || branches.length > 1 || inputs > (header.scripted ?? 0);
 }
 
-/** Whether opening a built-in world and playing it produces exactly this run. */
+/** Whether opening a built-in scenario and playing it reproduces exactly this run. */
 export function isRecreatableRun(run: RunContent): boolean {
   if (run.engine !== ENGINE_VERSION || hasUserChanges(run)) return false;
   return BUILT_IN_SCENARIOS.some(({ title, text }) => title === run.title && sameJson(setupOfWorld(text), setupOf(run)));

@@ -29,7 +29,7 @@ export class KeyframeStore {
   private readonly maxKeyframes: number;
   private stamp = '';
   private latest: readonly PersistedKeyframe[] = [];
-  /** Facts as of each branch's latest keyframe. */
+  /** Serialized summary of each branch as of its latest keyframe, by branch ID. */
   private readonly facts = new Map<number, PersistedBranchFacts>();
   /** Keys of all keyframes except the latest of each branch. */
   private older: KeyframeKey[] = [];
@@ -54,7 +54,7 @@ export class KeyframeStore {
     return (this.older.length + this.facts.size) * BYTES_PER_KEYFRAME;
   }
 
-  /** Loads the latest keyframes of a session. Never rejects: without keyframes, the run replays from the start. */
+  /** Loads the latest keyframes for this session ID. Never rejects: without keyframes, the run replays from the start. */
   async open(session: string): Promise<void> {
     this.resetState(session);
     try {
@@ -181,8 +181,8 @@ export class KeyframeStore {
     this.table?.close();
   }
 
-  // Moves a keyframe that is not the latest of its branch to `older`, and returns the keys to delete. On overflow the interval doubles,
-  // which keeps the spacing even. An off-interval keyframe at a former tip stays until then.
+  // Moves a superseded keyframe to `older` and returns the keys to delete. When there are too many keyframes, the interval doubles and
+  // those off the interval, including former branch tips, are deleted.
   private demote(key: KeyframeKey): readonly KeyframeKey[] {
     if (this.interval > 1 && key[1] % this.interval !== 0) return [key];
     this.older.push(key);

@@ -34,13 +34,13 @@ export type KeyframeKey = readonly [branch: number, event: EventNumber];
 /** The keyframe data loaded when a run is opened. */
 interface LatestKeyframes {
   readonly facts: readonly PersistedBranchFacts[];
-  /** The keyframes that `facts` refer to. */
+  /** The latest keyframe of each branch. */
   readonly latest: readonly PersistedKeyframe[];
   /** Keys of all keyframes in the table. */
   readonly places: readonly KeyframeKey[];
 }
 
-/** Frozen engines use it too, so it may only be extended (src/runtime/engines/engine.ts). */
+/** Frozen (older) engines also use this interface, so members may only be added. See src/runtime/engines/engine.ts. */
 export interface KeyframeTable {
   latest(): Promise<LatestKeyframes>;
   /** Loads the whole table. Keyframes are in event order within each branch. */

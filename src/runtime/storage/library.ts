@@ -37,7 +37,7 @@ export interface RunList {
   remove(id: string): Promise<void>;
 }
 
-/** How many unchanged built-in worlds are kept besides the open run. */
+/** Maximum stored runs of unchanged built-in scenarios, not counting the open run. */
 const MAX_RECREATABLE = 8;
 
 export class RunLibrary {
@@ -117,14 +117,14 @@ export class RunLibrary {
     return entries;
   }
 
-  /** Evicts the oldest unchanged built-in worlds, except the run `open` and runs that are open in other tabs. */
+  /** Evicts the oldest runs of unchanged built-in scenarios, except the run with ID `open` and runs open in other tabs. */
   async tidy(open: string): Promise<void> {
     const surplus = (entries: readonly StoredRunEntry[]): readonly StoredRunEntry[] =>
       entries.filter((e) => looksEvictable(e) && e.id !== open).slice(MAX_RECREATABLE);
     if (surplus(await this.all()).length === 0) return;
     for (const entry of surplus(await this.reviewed()))
       await tryOrDefault(async () => {
-        // Asking the other tabs takes time, so the run is read again afterwards.
+        // The run may change while other tabs are being probed, so read it again afterwards.
         if (!(await this.isInUse(entry.id)) && looksEvictable(await this.review(entry))) await this.remove(entry.id);
       }, undefined);
   }

@@ -70,7 +70,7 @@ type RecoveryOutcome =
   | { readonly act: 'nothing'; readonly notices: readonly Notice[] }
   | (Extract<ReplayDecision, { act: 'resume' }> & { readonly lostDisks: readonly number[] });
 
-// Each plan either succeeds or yields a fallback that trusts less data. The last resort is a restart from the disks, or no run at all.
+// Tries recovery plans until one succeeds. Each fallback trusts less data, down to a restart from the disks or no run at all.
 async function executeRecovery(first: RecoveryPlan, replay: StoreReplayFunction, backends: OpenedBackends): Promise<RecoveryOutcome> {
   const { past } = backends;
   let planned = first;
@@ -145,7 +145,7 @@ async function claim(
     else if (await tabs.isThere(holder)) return false;
   }
   await durable.claim(token);
-  // Start answering other tabs immediately, because replaying the run may take a while.
+  // Start answering other tabs' liveness probes now, because replaying the run may take a while.
   tabs.hold(token, () => Promise.resolve());
   return true;
 }

@@ -181,7 +181,7 @@ export class PersistentStore implements RunStore {
     await this.writeBackup(run);
   }
 
-  // The marker only helps detect data loss, so a failed write is not an error.
+  // The run marker only helps detect data loss, so a failure to write it is ignored.
   private async mark({ session, title }: Pick<StoredRun, 'session' | 'title'>): Promise<void> {
     try {
       await this.parts.marker?.write({ session, title });

@@ -1,4 +1,4 @@
-// Table tests that map the state of IndexedDB, the backup journal and the marker to a recovery plan and its notices.
+// Table tests that map the state of IndexedDB, the backup journal and the run marker to a recovery plan and its notices.
 import { describe, expect, it } from 'vitest';
 import { makeCommit, crashJournalEntry, sampleRun } from './testing/contract-fixtures.ts';
 import type { LoadedRun, StoredRun } from './run-database.ts';

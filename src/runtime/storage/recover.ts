@@ -1,5 +1,5 @@
-// Pure recovery logic for the data found at startup in IndexedDB, the backup journal and the marker. `planRecovery` chooses what to replay,
-// and `evaluateReplay` checks the result. An emptied disk is never treated as a new node (D8), and unrecoverable loss is always reported.
+// Pure recovery logic for the data found at startup in IndexedDB, the backup journal and the run marker. A plan chooses what to replay, and
+// the replay's result is then checked. An emptied disk is never treated as a new node (D8), and unrecoverable loss is always reported.
 import type { NodeId } from '../../base/units.ts';
 import { pickAnnotations, moveBookmarksToNotes } from '../../core/history/run-annotations.ts';
 import type { Run } from '../../core/history/run.ts';
@@ -37,7 +37,7 @@ interface ReplayTarget {
   readonly session: string;
   readonly run: Run;
   readonly cut: CommitPoint;
-  /** Commit counts to write to both copies. */
+  /** Commit counts to write to both IndexedDB and the backup journal. */
   readonly progress: CommitCounts;
 }
 
@@ -57,7 +57,7 @@ export type RecoveryPlan =
   /** The journal is lost but the rows remain, so each node restarts from its stored disk. */
   | { readonly act: 'restart'; readonly from: StoredRun; readonly damaged: readonly number[]; readonly notices: readonly Notice[] };
 
-/** Chooses the copy with the later session, and then the copy with more acknowledged commits. */
+/** Chooses between IndexedDB and the backup journal: the later session ID wins, then the higher acknowledged commit count. */
 export function planRecovery(inputs: RecoveryInputs): RecoveryPlan {
   const { marker } = inputs;
   const chosen = choose(inputs);

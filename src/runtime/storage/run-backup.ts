@@ -98,8 +98,8 @@ function parseRecord(found: unknown): RunRecord {
 const COPY_SUFFIX = ' (from backup)';
 
 /**
- * The run to add, or null if its work is already stored. A version that conflicts with the stored run becomes a copy. The copy's session is
- * derived from its content, so a second import finds it.
+ * Returns the run to import, or null if its content is already stored. A run that conflicts with the stored version becomes a copy, whose
+ * session ID is derived from its content so that a second import does not duplicate it.
  */
 function missingVersion(run: RunContent, existing: ReadonlyMap<string, RunContent>): RunContent | null {
   const stored = existing.get(run.session);
@@ -110,7 +110,7 @@ function missingVersion(run: RunContent, existing: ReadonlyMap<string, RunConten
   return missingVersion({ ...run, session: `00000001-00${content}`, title: fits ? run.title + COPY_SUFFIX : run.title }, existing);
 }
 
-/** Whether `stored` has every action, branch and text of `run`. */
+/** Whether `stored` has every action, branch and annotation of `run`. */
 function contains(stored: RunContent, run: RunContent): boolean {
   return (
     stored.title === run.title &&

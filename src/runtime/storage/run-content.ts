@@ -1,4 +1,4 @@
-// Reads a stored run without executing it or taking it from the tab that has it open.
+// Reads a stored run without executing it or taking ownership from the tab that has it open.
 import { pickAnnotations } from '../../core/history/run-annotations.ts';
 import type { RunDatabase, StoredRun } from './run-database.ts';
 import type { FileDirectory } from './files.ts';

@@ -19,7 +19,7 @@ export interface CommitPoint {
 
 /** A run loaded from storage. Its rows have passed schema, bounds and checksum validation. */
 export interface StoredRun extends RunAnnotations {
-  /** ID assigned when the run starts, shared by the database, the backup journal and the marker. Later runs have higher IDs. */
+  /** ID assigned when the run starts, shared by the database, the backup journal and the run marker. Later runs have higher IDs. */
   readonly session: string;
   /** Engine version that executes the run. Defaults to the current engine. */
   readonly engine?: number;

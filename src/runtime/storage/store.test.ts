@@ -1,5 +1,5 @@
-// Integration tests of the store with a real world: recovery after crashes, data loss and tampering. Uses a fake IndexedDB and in-memory
-// files; e2e/ repeats this in a real browser.
+// Integration tests of the store with a real simulation: recovery after crashes, data loss and tampering. Uses a fake IndexedDB and
+// in-memory files; e2e/ repeats this in a real browser.
 import { titleOnlyAnnotations } from '../../core/history/run-annotations.ts';
 import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';

@@ -67,7 +67,7 @@ export interface RunStore {
   counts(): { readonly commits: number; readonly rows: number; readonly rowsOf: readonly number[] };
   /** Returns the approximate size of the store. */
   bytes(): number;
-  /** Notifies the store's opener that another tab has taken over the run. */
+  /** Calls the `lost` callback given at opening, to report that another tab has taken over the run. */
   lost(): void;
   close(): Promise<void>;
 }

@@ -40,7 +40,7 @@ export function openTabCoordinator(name: string): TabCoordinator {
   try {
     channel = new BroadcastChannel(name);
   } catch {
-    return NOOP_TAB_COORDINATOR; // Blocked by the browser's settings.
+    return NOOP_TAB_COORDINATOR; // Browser settings can block BroadcastChannel.
   }
   let held: { readonly token: string; readonly give: () => Promise<void> } | null = null;
   const sendAndWait = (message: TabMessage, expectedToken: string, timeoutMs: number): Promise<boolean> =>

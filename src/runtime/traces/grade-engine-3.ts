@@ -16,7 +16,7 @@ const { stringify } = JSON;
 
 /** Creates a grader that uses engine 3. Throws if that engine cannot run the challenge. */
 export function makeEngine3Grader(traces: TraceOperations, challenge: GradingChallenge): TraceGrader {
-  // The frozen parser only knows the canonical spelling of a condition.
+  // Engine 3 parses only canonical condition syntax, so reformat each goal.
   const spelled = challenge.goals.map((goal) => printCondition(unwrapChallengeResult(parseCondition(goal))));
   const canonical = { ...challenge, goals: spelled.map((goal) => unwrapChallengeResult(conditionForEngine3(goal))) };
   const grade = (isTrace(challenge.scenario) ? fromTrace : fromScenario)(traces, canonical);
@@ -33,7 +33,7 @@ function fromScenario(traces: TraceOperations, challenge: GradingChallenge): Tra
   return function* (source) {
     const result = yield* withStartComparison(grade(source), (value) => stringify(value, sortKeys));
     if (result.verdict !== 'refused' || challenge.world === null) return result;
-    // Engine 3 has its own text for each built-in scenario, but the page opens a challenge that names engine 3 with the current text.
+    // Engine 3 bundles its own built-in scenarios, but the page opens challenges with the current text. Retry with that text.
     try {
       const retried = yield* fromScenario(traces, { ...challenge, world: null })(source);
       return retried.verdict === 'refused' ? result : retried;
@@ -44,7 +44,7 @@ function fromScenario(traces: TraceOperations, challenge: GradingChallenge): Tra
   };
 }
 
-/** Compares the start here. The frozen grader then needs only the event at which goals begin to count, which a placeholder scenario supplies. */
+/** Checks the trace's starting state itself, then gives engine 3 a placeholder scenario that marks where goals begin to count. */
 function fromTrace(traces: TraceOperations, challenge: GradingChallenge): TraceGrader {
   const engine = detectTraceEngine(challenge.scenario);
   if (engine > 3) throw new RejectedError(`The assignment starts from a run of engine ${engine}.`);
@@ -62,8 +62,8 @@ function fromTrace(traces: TraceOperations, challenge: GradingChallenge): TraceG
 }
 
 /**
- * The frozen grader compares the start in its first step, by calling JSON.stringify on arrays. That call is the only hook into the comparison,
- * so it is replaced for this one synchronous step. No other code can run in between.
+ * Engine 3's grader compares starting states in its first step by calling JSON.stringify on arrays. There is no other hook, so
+ * JSON.stringify is replaced for that one synchronous step, during which no other code can run.
  */
 function* withStartComparison(work: ChunkedTask<TraceGrade>, keyOf: (value: readonly unknown[]) => string): ChunkedTask<TraceGrade> {
   let first: ReturnType<ChunkedTask<TraceGrade>['next']>;

@@ -14,7 +14,7 @@ interface BaseButtonProps extends Omit<ComponentPropsWithRef<'button'>, 'type'> 
   readonly size?: 'sm' | 'md' | 'lg';
   /** State of a toggle button. */
   readonly pressed?: boolean | undefined;
-  /** Shows this command's key. To run the command as well, use CommandButton. */
+  /** Shows this command's keyboard shortcut. To run the command as well, use CommandButton. */
   readonly keys?: CommandId | undefined;
   readonly tooltipSide?: 'top' | 'right' | 'bottom' | 'left';
 }

@@ -11,7 +11,7 @@ export function KeyHint({ shortcut }: { readonly shortcut: CommandId }) {
 
 export const KeyCap = ({ value }: { readonly value: ShortcutKey }) => <kbd className="kit-key">{formatShortcutKey(value)}</kbd>;
 
-/** Returns the command's key, or undefined if the command has no key or the user has disabled it. */
+/** Returns the command's keyboard shortcut, or undefined if it has none or the user has disabled it. */
 export function useActiveKey(command: CommandId | undefined): ShortcutKey | undefined {
   const key = command === undefined ? undefined : findShortcut(command)?.key;
   return useUiState((c) => (key !== undefined && (c.letterKeys || !isCharacterKey(key)) ? key : undefined));

@@ -46,7 +46,7 @@ export function Segmented<T extends string>({ value, options, onChange, disabled
 }
 
 interface ChoiceFrameProps extends Pick<ChoiceControlProps<string>, 'label' | 'sentence' | 'note' | 'bare'> {
-  /** ID of the label, by which the control is named. */
+  /** ID of the label element, which gives the control its accessible name. */
   readonly id: string;
   readonly children: ReactNode;
 }

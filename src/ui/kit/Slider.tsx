@@ -1,5 +1,5 @@
-// Labeled slider with help text and a reset button. `onChange` fires while dragging. `onCommit` fires on release or key press, and is the
-// place to send an input.
+// Labeled slider with help text and a reset button. `onChange` fires while dragging. `onCommit` fires on release or key press; use it to
+// apply the value to the simulation.
 import { useId, useMemo, useState } from 'react';
 import { RotateCcw } from 'lucide-react';
 import { Slider as Radix } from 'radix-ui';

@@ -2,7 +2,7 @@
 import type { ReactNode, RefCallback } from 'react';
 import type { AnimatedPart, ImageShape, ShapeStyle } from '../../core/view/drawing/shapes.ts';
 
-/** Returns the ref through which a painter animates a part. Progress bars are then rendered at full width, for the painter to scale. */
+/** Returns a ref for animating a shape outside React. Progress bars with a ref render at full width and are then scaled. */
 type AnimationRefs = (part: AnimatedPart) => RefCallback<SVGElement>;
 
 export const SvgShapes = ({ shapes, animate }: { readonly shapes: readonly ImageShape[]; readonly animate?: AnimationRefs }): ReactNode =>

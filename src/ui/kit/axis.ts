@@ -37,7 +37,7 @@ export interface ChartXAxis {
 /** Minimum max/min ratio at which the axis becomes logarithmic. */
 const LOG_FROM_RATIO = 8;
 
-/** Builds an x axis for the values of a swept setting. `labelWidth` returns a label's width in pixels. */
+/** Builds an x axis for the values of a parameter sweep. `labelWidth` returns a label's width in pixels. */
 export function makeSettingAxis(
   values: readonly (number | string)[],
   frame: ChartDimensions,

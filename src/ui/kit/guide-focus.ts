@@ -5,7 +5,7 @@ const focusRequest = { at: -Infinity };
 /** A focus request expires after this long. Opening a run normally takes much less. */
 const FOCUS_REQUEST_TIMEOUT_MS = 10_000;
 
-/** Call when the user starts or resumes a lesson, or opens another stop. */
+/** Call when the user starts or resumes a lesson, or opens another lesson stop. */
 export function requestLessonFocus(): void {
   focusRequest.at = performance.now();
 }

@@ -45,12 +45,12 @@ const inRem = <T>(decide: (width: number, height: number) => T): T => {
 };
 const readMode = (): LayoutMode => inRem(layoutModeForSize);
 const readShape = (): PhoneLayout => inRem(phoneLayoutForSize);
-/** An embedded slide has only the stage and the bar below it, so only the width matters. */
+/** Embed mode shows only the stage and the bar below it, so the layout depends only on the window width. */
 const readSlideMode = (): LayoutMode => inRem((width) => layoutModeForSize(width, Infinity));
 
 function subscribe(onChange: () => void): () => void {
   window.addEventListener('resize', onChange);
-  // Presenter mode changes the root's font size by an attribute.
+  // Watches the root element's attributes, because presenter mode sets one that changes the root font size.
   const observer = new MutationObserver(onChange);
   observer.observe(document.documentElement, { attributes: true, attributeFilter: ['data-presenter'] });
   return () => {

@@ -24,7 +24,7 @@ export async function tryWithNotice<T>(title: string, request: () => Promise<T>,
   try {
     return await request();
   } catch (error) {
-    // A lost engine is reported by a separate notice.
+    // A worker crash is reported by a separate notice.
     if (!(error instanceof EngineLostError)) showNotice({ id: `refused:${title}`, tone, title, text: errorMessageOf(error) });
     return null;
   }
@@ -38,7 +38,7 @@ export async function play(speed = useRunState.getState().speed): Promise<void> 
   await tryWithNotice('It does not play', () => engine.request('play', { speed, toTip: standalonePage !== null, ...until }), 'info');
 }
 
-/** Returns the option that pauses a lecture's playback at the next cue. */
+/** Returns the playback option that pauses a lecture at its next cue point. */
 async function untilNextCue(): Promise<{ readonly until?: EventNumber }> {
   const { findAdjacentBookmark } = await import('./bookmark-path.ts');
   const { run } = useRunState.getState();
@@ -99,7 +99,7 @@ export async function seekToTip(): Promise<void> {
   if (run !== null) await seek(run.tipEvent);
 }
 
-/** Applies an input at the displayed state. In the past, this forks a branch and shows a notice. */
+/** Applies an input at the playhead. If the playhead is before the end of the branch, forks a branch and shows a notice. */
 export const sendInput = (action: WorldInput): Promise<void> => sendInputs([action]);
 
 /** Applies several inputs as one action, so that one undo reverts them all. */
@@ -225,7 +225,7 @@ export async function showBranchEvent(branch: number, event: EventNumber): Promi
   await seek(event);
 }
 
-/** Selection kinds that have no details on the stage. On a phone, selecting one opens the inspector tab. */
+/** Kinds of item that are drawn on the stage. On a phone, selecting such an item opens the inspector tab. */
 const ON_STAGE: readonly SelectedItem['kind'][] = ['node', 'flight', 'client'];
 
 export function selectItem(selection: SelectedItem | null): void {

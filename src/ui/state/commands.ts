@@ -5,7 +5,7 @@ import type { RunState } from './run-state.ts';
 import type { Shortcut } from './shortcut.ts';
 import type { ProtocolTexts } from '../../core/narration/protocol-texts.ts';
 
-/** A text, or a function of the open run's protocol if the text uses its terms. */
+/** A fixed string, or a function that builds the string from the terminology of the open run's protocol. */
 export type CommandText = string | ((texts: ProtocolTexts) => string);
 
 export const resolveCommandText = (text: CommandText, texts: ProtocolTexts): string => (typeof text === 'string' ? text : text(texts));
@@ -16,7 +16,7 @@ export interface AppCommand {
   /** One sentence that describes the effect. */
   readonly tooltip?: CommandText;
   readonly shortcut?: Shortcut;
-  /** Lists the shortcut before that of a command that is registered earlier. Defaults to the end of its group. */
+  /** Places this command before the named one in the shortcut list. Defaults to the end of its group. */
   readonly before?: CommandId;
   /** Returns false to disable the command's buttons and menu items. The key stays active, so that `run` can explain the reason. */
   readonly isEnabled?: (state: RunState) => boolean;

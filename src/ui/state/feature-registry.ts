@@ -21,7 +21,7 @@ interface DrawerSpec {
   readonly railButton?: RailButtonSpec;
   /** Replaces `railButton` on phones. */
   readonly phoneButton?: RailButtonSpec;
-  /** Places the rail button before that of a drawer that is registered earlier. Defaults to the end of the rail. */
+  /** Places this drawer's rail button before that of the named drawer. Defaults to the end of the rail. */
   readonly before?: DrawerName;
   /** Shows this drawer as a tab of another drawer. */
   readonly tabOf?: DrawerName;
@@ -42,7 +42,7 @@ interface FeatureTables {
   readonly dialogs: ComponentType;
   readonly drawers: DrawerSpec;
   readonly commands: AppCommand;
-  /** Loads the handler of a URL fragment parameter. The keys are in released URLs. */
+  /** Loads the handler of a URL fragment parameter. The parameter names appear in published links, so they must not change. */
   readonly routes: () => Promise<RouteHandler>;
 }
 

@@ -12,7 +12,7 @@ export interface HistoryCheckState {
   readonly branchKey: string;
   readonly errorMessage: string;
   readonly busy: boolean;
-  /** Incremented to make the timeline reveal the reported window. */
+  /** Incremented to make the timeline show the non-linearizable time range. */
   readonly revealCount: number;
 }
 
@@ -38,7 +38,7 @@ export async function runHistoryCheck(): Promise<void> {
   }
 }
 
-/** Returns the window of the latest report, or null if the report is for another run or branch. */
+/** Returns the non-linearizable window of the latest report, or null if the report is for another run or branch. */
 export const historyWindowFor = ({ report, branchKey: of }: HistoryCheckState, run: RunFrame | null): NonlinearizableWindow | null =>
   run !== null && of === currentBranchKey(run) ? (report?.window ?? null) : null;
 

@@ -20,9 +20,9 @@ export type RunPosition = v.InferOutput<typeof RunPosition>;
 
 export const LessonPosition = v.object({
   stop: CountSchema,
-  /** Run position of the current stop, or null if unknown. */
+  /** Run position of the current lesson stop, or null if unknown. */
   place: v.nullable(RunPosition),
-  /** Position where playback toward the next stop began, after the lesson's own actions. Null if no such playback is in progress. */
+  /** Position where playback toward the next lesson stop began, after the lesson's own actions. Null if no such playback is in progress. */
   left: v.nullable(RunPosition),
 });
 export type LessonPosition = v.InferOutput<typeof LessonPosition>;

@@ -77,7 +77,7 @@ export async function openScenarioAtTime(title: string, text: string, at: Micros
   });
 }
 
-/** Opens a built-in scenario, or a lesson's run up to a stop, and leaves it paused. */
+/** Opens a built-in scenario, or a lesson's run up to a lesson stop, and leaves it paused. */
 export async function openScenarioPaused(title: string, text: string, options?: OpenRunOptions): Promise<OpenRunResult> {
   const open = async (): Promise<void> => {
     await engine.request('open-scenario', { title, scenario: text });

@@ -44,7 +44,7 @@ function write(storage: () => Storage, left: TabRecord): void {
   try {
     storage().setItem(storageKey(), JSON.stringify({ ...left, savedAt: Date.now() }));
   } catch {
-    // Storage is blocked or full. The next start queries the other tabs and resumes from the stored position.
+    // Storage is blocked or full. On the next start, the engine queries the other tabs and resumes from the stored position.
   }
 }
 

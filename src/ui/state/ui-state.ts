@@ -49,7 +49,7 @@ export interface UiState extends StoredPreferences {
   /** The message under the pointer. */
   hoverFlight: number | null;
   eventFilter: EventFilter;
-  /** First slot of the log grid, or null to follow the tip. */
+  /** First visible slot of the log grid, or null to follow the end of the log. */
   logFirst: Slot | null;
   phoneTab: PhoneTab;
   phoneView: PhoneView;
@@ -64,11 +64,11 @@ export interface UiState extends StoredPreferences {
   dialog: DialogName | null;
   /** Session ID of the run whose assignment sheet was closed, or ''. */
   hiddenSheet: string;
-  /** Contents of the `rules` dialog. */
+  /** Codes of the specification rules shown in the `rules` dialog. */
   rules: readonly string[];
   /** The elements that the lesson highlights. */
   lit: ActiveHighlight | null;
-  /** True if the lesson's current stop explains the violation, so the violation is expected. */
+  /** True if the current lesson stop explains the invariant violation, so the violation is expected. */
   told: boolean;
 }
 
@@ -124,7 +124,7 @@ export const leaveLesson = (): void => useUiState.setState({ lesson: '', lit: nu
 
 export const openDialog = (dialog: DialogName): void => useUiState.setState({ dialog });
 
-/** Opens the dialog that explains the rules with these codes. */
+/** Opens the dialog that explains the specification rules with these codes, such as `L3`. */
 export const openRulesDialog = (codes: readonly string[]): void => useUiState.setState({ rules: [...codes], dialog: 'rules' });
 
 export const closeDialog = (): void => useUiState.setState({ dialog: null });

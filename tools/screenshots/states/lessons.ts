@@ -22,14 +22,14 @@ async function beginLesson(t: PageDriver, id: string): Promise<Locator> {
   return player;
 }
 
-/** Advances the lesson to the given stop, answering every earlier question correctly. */
+/** Advances to the given lesson stop, answering every earlier question correctly. */
 async function goToStop(t: PageDriver, stop: number): Promise<Locator> {
   const player = await beginLesson(t, SAMPLE_LESSON.id);
   for (let i = 0; i < stop; i++) await goToNextStop(player, i);
   return player;
 }
 
-/** Moves to the next stop, skipping the playback in between. `option` defaults to the correct answer. */
+/** Moves to the next lesson stop, skipping the playback in between. `option` defaults to the correct answer. */
 async function goToNextStop(player: Locator, stop: number, option?: number): Promise<void> {
   const { question } = SAMPLE_LESSON.stops[stop]!;
   if (question !== null)

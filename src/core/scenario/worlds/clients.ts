@@ -34,7 +34,7 @@ command x=11 if v1 to n1
 expect leader n1 and in flight 2 Request
 `,
 
-  // [L4] There are more requests than the window allows open slots.
+  // [L4] Clients send more requests than fit in the leader's window of uncommitted slots.
   busy: `
 title More clients than the window holds
 group Clients

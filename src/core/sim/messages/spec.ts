@@ -28,9 +28,9 @@ export interface MessageSpec<M> {
   /** The slot that the message refers to. `entry` returns the entry carried for that slot. */
   slot?(m: M): Slot;
   entry?(m: M): Entry | undefined;
-  /** True for a reply that is counted in the category of the message that it answers. */
+  /** True for a reply that takes its category from the request that it answers. */
   readonly inheritsKind?: true;
-  /** True for a candidate's request for support. */
+  /** True for a candidate's election request, such as Prepare or RequestVote. */
   readonly startsElection?: true;
   /** The votes that a reply reports to a candidate. */
   voteReport?(m: M): VoteReport;
@@ -38,7 +38,7 @@ export interface MessageSpec<M> {
   copiedEntries?(m: M): readonly Entry[];
 }
 
-/** An acceptor's reply to a candidate, in protocols whose new leader learns the log from its quorum. */
+/** The accepted votes that an acceptor reports to a candidate, as in a Paxos Promise. */
 export interface VoteReport {
   readonly ballot: Ballot;
   readonly votes: readonly (Vote & { readonly slot: Slot })[];

@@ -18,11 +18,11 @@ export const MESSAGE_TYPES = Object.keys(TABLE) as readonly AnyMessageType[];
 
 export const messageSpecOf = ({ type }: { readonly type: AnyMessageType }): MessageSpec<AnyMessage> => TABLE[type]!;
 
-/** The protocol whose terms describe this message. Client messages use the terms of the default protocol. */
+/** Returns the protocol whose terminology describes this message type. Client messages use the default protocol. */
 export const protocolOfMessage = (type: string): ProtocolName =>
   protocolNames().find((name) => type in PROTOCOL_SIMULATIONS[name].messages) ?? DEFAULT_PROTOCOL;
 
-/** `answered` is the message whose delivery caused this one, if known. */
+/** Returns a message's category. `answered` is the request that `m` replies to, if known. */
 export function messageKindOf(m: AnyMessage, answered?: AnyMessage): MessageKind {
   const spec = messageSpecOf(m);
   if (spec.inheritsKind === true && answered !== undefined) return messageKindOf(answered);

@@ -1,5 +1,5 @@
 // Exports a run in the Chrome Trace Event Format, for Perfetto and chrome://tracing. Each node, disk, client and session has a track. Syncs
-// and requests are spans, messages are flow arrows, and landmarks are instant events. Times are virtual microseconds.
+// and requests are spans, messages are flow arrows, and notable events are instant events. Times are virtual microseconds.
 import { isClient, formatAddress, type Address, type Micros, type NodeId, type SessionId } from '../../../base/units.ts';
 import { formatOperation, formatSession } from '../../../protocols/common/entry.ts';
 import type { AnyFlight, AnyEventRecord } from '../../sim/events.ts';

@@ -18,7 +18,7 @@ import type { AnyProtocol } from '../../sim/protocol.ts';
 export { EXPORT_FORMATS, type ExportFormat, type ExportId } from './formats.ts';
 
 export interface ExportOptions {
-  /** Virtual time covered by each metrics row. */
+  /** Duration of virtual time covered by each row of the metrics CSV. */
   readonly every?: Micros;
   /** Number of initial events to skip, for formats that support it. */
   readonly from?: EventNumber;

@@ -11,7 +11,7 @@ export interface ExportFormat {
   readonly mime: string;
   /** Description shown to the user when choosing a format. */
   readonly sentence: string;
-  /** True if the format uses the `every` interval option. */
+  /** True if the format aggregates events into time intervals, whose length the `every` option sets. */
   readonly hasStretches?: true;
   /** True if the export can start in the middle of a run. */
   readonly startsAnywhere?: true;

@@ -21,7 +21,7 @@ export function exportedMessageLabel(m: AnyMessage): string {
   return parts.join(' ');
 }
 
-/** Maximum votes listed in a label. A node that was offline for long reports many. */
+/** Maximum votes listed in a message label. A Promise can report many votes after a long outage. */
 const MAX_VOTES = 3;
 
 /** Lists the votes in a Promise, which determine what the candidate proposes: `reports slot 1 (1.n1, x=4)`. */

@@ -7,12 +7,12 @@ import type { ProtocolReader } from '../../sim/reader.ts';
 import { isDeferred, type ExportEvent } from './replay-events.ts';
 import type { ExportWriter } from './writer.ts';
 
-/** One interval of virtual time. The fields other than `totals` are quantities that only this export reports. */
+/** Creates the CSV row for one time interval. `totals` holds the shared counters; the other fields are specific to this export. */
 const emptyRow = (from: Micros, previous?: EventTotals) => ({
   from,
   totals: makeTotals(previous?.appliedUpTo),
   events: 0,
-  /** Messages that an input put on the network again: delayed, duplicated, held or delivered by hand. */
+  /** Messages that an input rescheduled: delayed, duplicated, held or delivered manually. */
   relaunched: 0,
   delivered: 0,
   lost: 0,

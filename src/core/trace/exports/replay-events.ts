@@ -26,7 +26,7 @@ export interface ExecutedEvent<P extends AnyProtocol> extends ExportEvent {
   readonly violation: Violation | null;
 }
 
-/** Whether a paused or busy node put the event aside, to process it later. */
+/** Whether a paused or busy node deferred the event for later processing. */
 export const isDeferred = ({ worldNotes }: Pick<AnyEventRecord, 'worldNotes'>): boolean =>
   worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy');
 

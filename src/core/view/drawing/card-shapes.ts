@@ -111,8 +111,8 @@ export function drawNodeCard(stage: StageContext, node: NodeFrame, highlightedCo
   ];
 }
 
-// Every card has a halo, because the page draws its selection and focus rings on it. If two nodes believe they lead, only the node with the
-// higher ballot has its halo filled.
+// Every node card has a halo that carries the selection and focus rings. If two nodes claim leadership, only the node with the higher
+// ballot has a filled halo.
 function drawBackground(card: Card): ImageShape[] {
   const { w, h, unit, color, leads, stale } = card;
   const [r, halo] = [unit * 0.95, unit * 0.45];

@@ -5,7 +5,7 @@ import { mixColors, nodeColor, type ThemeColors } from './colors.ts';
 import { lineShape, rectShape, textShape, type ShapeStyle, type ImageShape } from './shapes.ts';
 
 const GAP_SHARE = 0.14;
-/** Positions of the fold lines in a checkpointed range, as fractions of its height. */
+/** Positions of the lines drawn across a checkpointed slot range, as fractions of its height. */
 const FOLD_LINE_POSITIONS = [0.36, 0.64] as const;
 
 /** Draws a card's strip of slots around the commit index. Checkpointed slots merge. Cells with the command `highlight` are outlined. */
@@ -40,7 +40,7 @@ export function drawFoldedCells(x: number, y: number, w: number, h: number, r: n
   ];
 }
 
-/** `tint` is the fraction of the ballot color in a chosen cell's fill. */
+/** Returns a log cell's style. `tint` is the fraction of the ballot color in a chosen cell's fill. */
 export function logCellStyle(state: CellState, color: string, c: ThemeColors, tint: number): ShapeStyle {
   switch (state) {
     case 'empty':

@@ -1,4 +1,4 @@
-// Draws the clients at the edge of the stage, each with its command and status. Clients that do not fit are counted in the last box.
+// Draws the clients beside the cluster, with their commands and status. The last box counts clients that do not fit.
 import { abbreviateEntry } from '../describe-log.ts';
 import { formatClientStatus } from '../describe-stage.ts';
 import { CLIENT_SIZES, type CenteredBox } from '../stage-layout.ts';
@@ -6,7 +6,7 @@ import type { ClientSessionGroup } from '../stage-positions.ts';
 import { boxShape, rectShape, textShape, type ImageShape } from './shapes.ts';
 import type { StageContext } from './stage-context.ts';
 
-/** Left padding, average character widths and word gap, in text heights. */
+/** Left padding, average character widths and word gap, as multiples of the font size. */
 const PADDING = 0.85;
 const CHARACTER_WIDTH = 0.57;
 const BOLD_CHARACTER_WIDTH = 0.6;

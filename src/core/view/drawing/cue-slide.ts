@@ -1,4 +1,4 @@
-// Draws a lecture cue as a slide in large type: the cluster, one sentence, the question and, once revealed, the answer.
+// Draws a lecture slide in large type: the cluster, one sentence, the question and, once revealed, the answer.
 import type { Micros } from '../../../base/units.ts';
 import type { BookmarkQuestion } from '../../history/run-annotations.ts';
 import type { Frame } from '../frame.ts';

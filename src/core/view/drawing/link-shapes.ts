@@ -12,7 +12,7 @@ import type { StageContext } from './stage-context.ts';
 export interface DrawnLink {
   /** The two node IDs, such as `1-2`. */
   readonly name: string;
-  /** The direction that is cut. `there` is from the first node to the second. */
+  /** The direction that is cut. `there` is from the first node to the second, and `back` is the reverse. */
   readonly cut: 'none' | 'both' | 'there' | 'back';
   /** Path data of the line between the nodes. */
   readonly d: string;
@@ -41,7 +41,7 @@ function drawCutBar({ layout, c }: StageContext, from: CenteredBox, to: Centered
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const scale = (messageSizeUnit(layout) * 0.85) / Math.max(1, Math.sqrt(dx * dx + dy * dy));
   const { x, y } = cutBarPosition(from, to, oneWay);
-  // Offsets along and across the link are in half bar lengths.
+  // `along` and `across` are offsets relative to the link, in units of half the cut bar's length.
   const point = (along: number, across: number): string =>
     `${(x + (dx * along - dy * across) * scale).toFixed(1)} ${(y + (dy * along + dx * across) * scale).toFixed(1)}`;
   const bar = pathShape(`M${point(0, -1)}L${point(0, 1)}`, { stroke: c.bad, width: 3, round: true });
@@ -60,7 +60,7 @@ export function drawPendingRequests({ clients, layout, c }: StageContext): Image
   });
 }
 
-/** Curvature of a flow's arc. */
+/** Curvature of the arc that represents all messages in one direction of a link. */
 const FLOW_BEND = 0.11;
 
 /**

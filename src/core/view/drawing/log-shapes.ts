@@ -1,5 +1,5 @@
-// Draws the log grid in an exported image: the ground truth, each node's row, the commit index, the window and configuration changes. Shows
-// as many slots as fit.
+// Draws the log grid in an exported image: the chosen entries, each node's row, the commit index, the proposal window and configuration
+// changes. Shows as many slots as fit.
 import type { CellFrame, Frame, NodeFrame } from '../frame.ts';
 import { configurationStartSlots, isConfigurationText, logCellLabel, logRowRoleLabel, findAmbiguousBallotSlots } from '../describe-log.ts';
 import { countFoldedCells, drawFoldedCells, logCellStyle } from './cell-shapes.ts';
@@ -34,7 +34,7 @@ interface Grid {
   readonly count: number;
 }
 
-/** Column width, row height range and slot number header height, in text heights. */
+/** Column width, row height range and slot number header height, as multiples of the font size. */
 const COLUMN_WIDTH = 3;
 const ROW_HEIGHT = { min: 1.3, max: 3.3 } as const;
 const HEADER_HEIGHT = 1.9;
@@ -76,7 +76,7 @@ const xOf = ({ frame, label, column, offset }: Grid, slot: number): number => la
 const isShown = ({ frame, offset, count }: Grid, slot: number): boolean =>
   slot >= frame.log.first + offset && slot <= frame.log.first + offset + count;
 
-/** Draws the window's background, behind the cells. */
+/** Shades the slots in the leader's proposal window, behind the cells. */
 function drawWindowBand(grid: Grid, height: number): ImageShape[] {
   const { frame, c, offset, count } = grid;
   const { commitIndex, windowEnd, first } = frame.log;

@@ -2,7 +2,7 @@
 // `paintImage` draws it on a canvas. Coordinates are relative to the enclosing group.
 import type { CenteredBox } from '../stage-layout.ts';
 
-/** A part of the stage that the page updates between frames. Exported images show its state at one time. */
+/** A part of a node or client card that the page animates between frames. Exported images show it at a fixed time. */
 export type AnimatedPart = 'sync' | 'timeout' | 'checkpoint' | 'lease' | 'clientStatus';
 
 export interface ShapeStyle {

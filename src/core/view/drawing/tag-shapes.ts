@@ -1,5 +1,5 @@
-// Draws the status tags on a card's top edge and the chip of held messages below the card. Both are layered above in-flight messages, so
-// that a departing or arriving message does not cover them.
+// Draws the status tags on a node card's top edge and, below the card, the messages waiting for a disk sync. Both are layered above
+// in-flight messages, so that a departing or arriving message does not cover them.
 import { heldMessagesOffset } from '../flight-layout.ts';
 import type { NodeFrame } from '../frame.ts';
 import { checkpointProgress, formatHeldMessages, heldMessageShape, isHeldRequest } from '../node-card.ts';
@@ -9,7 +9,7 @@ import { ballotColor } from './colors.ts';
 import { groupShape, lineShape, pathShape, progressBarShape, rectShape, textShape, type ImageShape, type ShapeStyle } from './shapes.ts';
 import type { StageContext } from './stage-context.ts';
 
-/** Tag height and offset from the card's left edge, in tag text heights. */
+/** Tag height and offset from the card's left edge, as multiples of the tag's font size. */
 const TAG_HEIGHT = 1.45;
 const TAGS_LEFT = 0.6;
 
@@ -56,7 +56,7 @@ function drawTag({ t, c }: StageContext, node: NodeFrame, tag: NodeTag, size: nu
 
 /** Maximum number of held messages that are drawn individually. */
 const MAX_HELD_MESSAGES_SHOWN = 3;
-/** Distance between their symbols, in layout units. */
+/** Distance between the symbols of held messages, in layout units. */
 const SYMBOL_PITCH = 1.15;
 
 /** Draws the messages that wait for the node's disk sync. Returns no shapes if there are none. */

@@ -5,7 +5,7 @@ import type { PastEvent, PastFlight, SpaceTimeData } from './model.ts';
 export interface CausalPast {
   readonly events: ReadonlySet<EventNumber>;
   readonly flights: ReadonlySet<number>;
-  /** Lane segments from a cause to its effect on the same actor, such as a wait or a sync. */
+  /** Intervals between a cause and its effect on the same node or client, such as a timer wait or a disk sync. */
   readonly waits: readonly { readonly from: PastEvent; readonly to: PastEvent }[];
   /** Causes that precede the time range. */
   readonly earlier: readonly EventNumber[];

@@ -30,7 +30,7 @@ export class DiskSyncCollector {
 
   add(record: AnyEventRecord): void {
     const { number, at, actor, happening: h, written, held, worldNotes } = record;
-    // A power failure record does not attribute its rows to nodes, so its syncs have no preceding write interval.
+    // A power failure's event record does not say which node wrote each row, so those syncs have no write interval.
     const actorDisk = this.disks.get(actor);
     if (actorDisk !== undefined && (written.length > 0 || held > 0)) recordWrites(actorDisk, record);
     if (h.kind === 'sync' && h.rows > 0) this.end(h.node, at, number, 'synced');
@@ -75,7 +75,7 @@ export class DiskSyncCollector {
   }
 }
 
-/** Returns an interval that is still in progress at `endsAt`. Without rows, the interval also starts then. */
+/** Returns a sync interval that is still in progress at `endsAt`. If there are no rows, it has zero length. */
 const pendingSync = (node: NodeId, rows: readonly UnsyncedRow[], endsAt: Micros): PastSync => ({
   node,
   writtenAt: rows[0]?.at ?? endsAt,

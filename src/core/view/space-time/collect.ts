@@ -34,7 +34,7 @@ export class SpaceTimeCollector {
   private readonly from: Micros;
   private readonly heartbeats: boolean;
 
-  /** Takes the state at the start of the range. */
+  /** Takes the simulation state at the start of the time range. */
   constructor({ world, event }: Moment, heartbeats: boolean) {
     this.flights = new FlightCollector(world, heartbeats);
     this.disks = new DiskSyncCollector(world);
@@ -55,8 +55,8 @@ export class SpaceTimeCollector {
   }
 
   /**
-   * Takes the state after the last event. `to` is the end of the range. If the data must be truncated, messages nearest to `focusTime` are
-   * kept.
+   * Takes the simulation state after the last event. `to` is the end of the range. If the data must be truncated, messages nearest to
+   * `focusTime` are kept.
    */
   finish({ world, event }: Moment, to: Micros, focusTime: Micros, leftOut: SpaceTimeData['leftOut']): SpaceTimeData {
     const operations = this.operations.finish();

@@ -41,7 +41,7 @@ function drawLaneBackgrounds(pen: DrawingPen, { layout, colors, selection }: Dia
 
 function drawNodeSpan(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, s: NodeStateSpan): void {
   const { layout, colors } = scene;
-  // Extend the last known state up to the playhead.
+  // Extend the node's last known state to the current playback time.
   const to = s.to >= scene.data.to ? Math.max(s.to, scene.now) : s.to;
   const [left, right] = [Math.max(axis.x(s.from), layout.gutter), Math.min(axis.x(to), layout.width)];
   if (right <= left) return;
@@ -87,7 +87,7 @@ function drawBallotLabel(pen: DrawingPen, scene: DiagramScene, lane: DiagramLane
   });
 }
 
-/** Draws a sync: outlined while written, solid while syncing, crossed out if lost. Also shows the number of held messages. */
+/** Draws a disk sync: outlined before it starts, solid while it runs, crossed out if lost. Also shows the held message count. */
 function drawSync(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, s: PastSync): void {
   const { layout, colors, highlight } = scene;
   const isHighlighted = [s.writtenBy, s.beganBy, s.endedBy].every((e) => e === null || highlight.events.has(e)) && s.endedBy !== null;
@@ -123,7 +123,7 @@ function drawOperation(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAx
   });
 }
 
-/** Draws operation labels. Where operations overlap on a lane, the first label counts the others, as on the stage. */
+/** Draws client operation labels. Where operations overlap on a lane, the first label shows a count of the others. */
 export function drawOperationLabels(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
   const { layout, colors, highlight, selection } = scene;
   const size = layout.unit;
@@ -204,7 +204,7 @@ export function drawCausalWaits(pen: DrawingPen, { highlight, layout, colors }: 
   if (points.length > 0) pen.lines(points, { stroke: colors.ink, width: Math.max(2, layout.unit * 0.2) });
 }
 
-/** Draws learned slots as a log cell above the band: tinted if chosen, solid if applied. */
+/** Draws the slots that a node learned as a log cell above its lane: tinted if chosen, solid if applied. */
 function drawLearned(
   pen: DrawingPen,
   scene: DiagramScene,
@@ -248,7 +248,7 @@ function drawCandidate(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAx
 
 function drawMarker(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, e: PastEvent, kind: MarkerKind): void {
   const { colors, layout, highlight, scrolled } = scene;
-  if (kind === 'lost') return; // The message's line already shows the loss.
+  if (kind === 'lost') return; // A lost message needs no icon, because its line already shows the loss.
   const lane = layout.laneOf.get(e.actor);
   const x = axis.x(e.at);
   const alpha = highlightAlpha(highlight, highlight.events.has(e.event));

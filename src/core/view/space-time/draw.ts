@@ -13,7 +13,7 @@ import { visibleTimeRange, flightSegmentOf, timeToX, type FlightSegment } from '
 import type { PastFlight } from './model.ts';
 import { highlightAlpha, makeTimeAxis, type DiagramScene, type DiagramTimeAxis } from './scene.ts';
 
-/** Spacing of axis ticks, in small-text heights. */
+/** Spacing of axis ticks, as a multiple of the small font size. */
 const TICK_EVERY = 7.5;
 const FUTURE_OVERLAY_ALPHA = 0.62;
 
@@ -165,7 +165,7 @@ function lineStyleOf({ colors, highlight, layout }: DiagramScene, f: PastFlight,
   };
 }
 
-/** Draws icons for the messages sent by the playhead time (`sent`), or for those sent later. */
+/** Draws icons for the messages already sent at the playhead if `sent` is true, otherwise for future messages. */
 function drawFlightIcons(pen: DrawingPen, scene: DiagramScene, visibleFlights: readonly VisibleFlight[], sent: boolean): void {
   const flightCount = visibleFlights.filter(({ flight }) => flight.shape !== 'heartbeat').length;
   const r = scene.layout.unit * (flightCount <= MAX_LABELED_FLIGHTS ? 0.4 : 0.27);
@@ -210,7 +210,7 @@ function iconPosition({ now, layout, view }: DiagramScene, f: PastFlight, segmen
   return share >= 1 - before ? end : { x: segment.x0 + dx * share, y: segment.y0 + dy * share };
 }
 
-/** Minimum distance between a label and the playhead, in small-text heights. Labels never cross the playhead. */
+/** Minimum distance between a label and the playhead, relative to the small font size. Labels never cross the playhead. */
 const PLAYHEAD_GAP = 0.4;
 
 interface LabelBox {
@@ -232,7 +232,7 @@ function drawFlightLabels(pen: DrawingPen, scene: DiagramScene, axis: DiagramTim
     if (s.moved) taken.push(s);
     pen.text(s.x, s.y, s.flight.label, {
       size,
-      // Future messages use a muted color instead of the overlay, which would make them unreadable.
+      // Labels of future messages use a muted color, because the dimming overlay would make them unreadable.
       fill: s.flight.sentAt > now ? colors.ink3 : ballotColor(colors, s.flight.ballot),
       weight: highlight.flights.has(s.flight.id) ? 600 : 500,
       anchor: 'middle',

@@ -1,5 +1,5 @@
-// During playback the collected range lags behind the current frame. This module fills the gap from the frame's in-flight messages, syncs
-// and node states. Its only guess is that a message missing from the frame has arrived.
+// During playback the diagram data lags behind the current frame. This module fills the gap from the frame's in-flight messages, syncs and
+// node states. It assumes that a message missing from the frame has arrived.
 import type { FlightFrame, Frame, NodeFrame } from '../frame.ts';
 import type { PastFlight, PastSync, SpaceTimeData, NodeStateSpan } from './model.ts';
 
@@ -24,7 +24,7 @@ export function extendToFrame(s: SpaceTimeData, frame: Frame): SpaceTimeData {
   };
 }
 
-// The message may actually have been lost. The next collected range corrects that.
+// Assumes that the message arrived. If it was lost, the next diagram update corrects the outcome.
 const finishFlight = (f: PastFlight, frame: Frame): PastFlight =>
   f.endsAt > frame.at ? { ...f, endsAt: frame.at, end: 'dropped' } : { ...f, end: f.endsAt < f.arrivesAt ? 'lost' : 'arrived' };
 

@@ -11,7 +11,7 @@ export type DiagramHit =
   | { readonly kind: 'event'; readonly event: PastEvent }
   | { readonly kind: 'node'; readonly node: NodeId };
 
-/** Hit radius in small-text heights. */
+/** Hit radius, as a multiple of the small font size. */
 const HIT_RADIUS = 0.75;
 /** Distance bonus that favors an event over a message line passing nearby. */
 const EVENT_BONUS = 0.35;
@@ -46,7 +46,7 @@ function nearestEvent(scene: DiagramScene, x: number, y: number, radius: number)
     if (dx > radius * 1.6) continue;
     const lane = layout.laneOf.get(e.actor);
     const top = lane?.y ?? layout.axis + scrolled + layout.unit * 0.7;
-    // A learned slot's cell extends the hit area above the band.
+    // The log cell drawn for a learned slot extends the event's hit area above the lane.
     const dy = e.learned !== undefined && y < top ? Math.max(0, top - y - layout.unit * 1.5) : Math.abs(top - y);
     const score = vectorLength(dx, dy) - (rank(e) * layout.unit) / 4;
     if (vectorLength(dx, dy) <= radius && (best === null || score <= best.distance)) best = { found: e, distance: score };

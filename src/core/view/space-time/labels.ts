@@ -18,7 +18,7 @@ const LINE_HEIGHT = 1.15;
 /** Lines shorter than this many pixels get no label. */
 const MIN_LABELED_LENGTH = 14;
 
-/** Returns the label of a candidate's icon: `x` is relative to the event and `y` is the baseline above the lane. */
+/** Returns the label for the start of an election: `x` is relative to the event and `y` is the baseline above the lane. */
 export function candidateLabel({ unit, band }: DiagramLayout, lane: DiagramLane, ballot: BallotFrame): Point & { readonly text: string } {
   return { x: unit * 0.6, y: lane.y - band - unit * 0.4, text: `election ${ballot.text}` };
 }

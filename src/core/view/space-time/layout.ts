@@ -44,7 +44,7 @@ export interface DiagramLayoutOptions {
   readonly unfolded: boolean;
 }
 
-/** Sizes in small-text heights. */
+/** Sizes as multiples of the small font size. */
 const GUTTER = 3.6;
 const LONG_GUTTER = 4.7;
 const AXIS = 1.9;
@@ -74,7 +74,7 @@ export function layoutDiagram(
   return { width, height: Math.max(height, top), unit, gutter, axis, lanes, laneOf, band: unit * 0.3 };
 }
 
-/** Half the height of an operation's bar on a client lane, in small-text heights. The bar contains its label. */
+/** Half the height of an operation's bar on a client lane, relative to the small font size. The bar contains its label. */
 export const OPERATION_HALF_HEIGHT = 0.62;
 
 const CLIENT_WEIGHT = 0.6;
@@ -138,7 +138,7 @@ const EDGE = 0.04;
 const FAR_EDGE = 0.92;
 /** Fraction of the viewport that may extend before the start or after the end of the run. */
 const OVERSCROLL_FRACTION = 0.3;
-/** A viewport that scrolls past in less real time than this is too fast to follow. */
+/** If playback crosses the viewport in less wall-clock time than this, smooth scrolling is too fast to read. */
 const MIN_FOLLOW_MS = 1500;
 
 /** Returns the initial scale, which fits a few round trips so that a whole command is visible. */

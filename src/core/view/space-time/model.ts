@@ -58,7 +58,7 @@ export interface PastEvent {
   readonly command?: string;
 }
 
-/** A slot that a node learned was chosen, or applied. */
+/** A slot that a node applied or learned to be chosen. */
 export interface LearnedSlot {
   readonly slot: Slot;
   /** The slot's ballot, or null if the event does not record it. */

@@ -1,4 +1,4 @@
-// Navigates and edits bookmarks and run notes. Edits are saved as the user types, and a removal can be undone from its notice. Loaded
+// Navigates and edits bookmarks and run notes. Edits are saved as the user types, and a removal can be undone from its notification. Loaded
 // lazily.
 import { create } from 'zustand';
 import { formatInteger } from '../../../base/units.ts';
@@ -103,7 +103,7 @@ export async function removeBookmark({ branch, event }: BookmarkLocation): Promi
   });
 }
 
-/** Resolves to whether the fields are stored. An empty title keeps the old title. */
+/** Saves the run's title, author and notes, and resolves to true on success. An empty title keeps the old title. */
 export async function saveRunMetadata(run: RunFrame, title: string, author: string, notes: string): Promise<boolean> {
   const fields = {
     title: stripControlChars(title).trim() || run.title,

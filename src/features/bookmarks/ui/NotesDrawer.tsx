@@ -23,7 +23,7 @@ export function NotesDrawer() {
   if (run === null) return null;
   return (
     <>
-      {/* Keyed by session, so that unsaved text from one run never ends up in another. */}
+      {/* The key resets the form when another run opens, so that unsaved text never ends up in the wrong run. */}
       <MetadataForm key={run.session} run={run} />
       {legacyEngine !== null && (
         <Section title="An earlier engine">

@@ -10,7 +10,7 @@ export type RunMetadataFields = Pick<RunFrame, 'title' | 'author' | 'notes'>;
 interface RunMetadataForm {
   readonly values: RunMetadataFields;
   readonly change: (fields: Partial<RunMetadataFields>) => void;
-  /** Saves at once. Afterwards the form shows the stored values again. */
+  /** Saves immediately. Afterwards the form shows the stored values again. */
   readonly commit: () => Promise<void>;
 }
 
@@ -26,7 +26,7 @@ export function useRunMetadataForm(run: RunFrame): RunMetadataForm {
   return {
     values: { title: run.title, author: run.author, notes: run.notes, ...typed },
     change: (fields) => {
-      // The first keystroke is saved at once, which protects the run from eviction.
+      // Save the first keystroke immediately, because an annotated run is protected from eviction from storage.
       if (isClean) void save(fields);
       setTyped((before) => ({ ...before, ...fields }));
     },

@@ -18,7 +18,7 @@ const set = (next: BranchComparisonState): void => useBranchComparison.setState(
 /** Identifies the latest comparison, so that stale results are ignored. */
 const latest = { generation: 0 };
 
-/** The older branch is shown first. */
+/** Compares two branches. The older branch is shown first. */
 export async function compareBranches(a: number, b: number): Promise<void> {
   const generation = ++latest.generation;
   set({ state: 'working', done: 0, total: 0 });

@@ -133,7 +133,7 @@ function EventLine({ event, branch, mark }: { readonly event: DescribedEvent; re
   );
 }
 
-/** Closes the dialog so that the event is visible on the stage. */
+/** Closes the dialog so that the event is visible in the cluster view. */
 function jumpToEvent(branch: number, event: number): void {
   closeDialog();
   void showBranchEvent(branch, event);

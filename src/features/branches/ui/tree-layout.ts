@@ -40,7 +40,7 @@ export function findRowForKey(rows: readonly BranchTreeRow[], from: number, key:
   return null;
 }
 
-/** Example: `From event 75 of "First run" to 190: 181.564 to 767.815 ms.` */
+/** Describes a branch's extent, such as `From event 75 of "First run" to 190: 181.564 to 767.815 ms.` */
 export function describeBranchRange({ branch, parentRow }: BranchTreeRow, rows: readonly BranchTreeRow[]): string {
   const { forkEvent, forkAt, tipEvent, tipAt } = branch;
   if (parentRow === null) return `From the beginning to ${formatTime(tipAt)} ms: ${plural(tipEvent, 'event')}.`;

@@ -5,7 +5,7 @@ import type { JobContext } from '../../../runtime/jobs/job.ts';
 import { measureComparison } from '../model/compare.ts';
 import { COMPARISON_TOPIC_IDS, MAX_COMPARISON_SEEDS, type ComparisonReport, type ProtocolComparison } from '../model/comparison.ts';
 
-/** A comparison can come from a URL. */
+/** The request is validated because it can come from a URL. */
 const comparisonSchema = v.object({
   topic: v.picklist(COMPARISON_TOPIC_IDS),
   cluster: configSchema,

@@ -16,7 +16,7 @@ export interface ProtocolComparison {
   readonly seeds: number;
 }
 
-/** The settings that a comparison copies from a run. It sets load, faults and protocol options itself. */
+/** The settings that a comparison copies from a run. The comparison sets its own load, faults and protocol options. */
 const CLUSTER_FIELDS = [
   'nodes',
   'regions',

@@ -9,7 +9,7 @@ export const OMNI_PAXOS_CITATION =
 export const OMNI_PAXOS_TIMEOUT_MS = 500;
 
 export interface OmniPaxosClaim {
-  /** From Table 1: true for stable progress, false for unavailable. */
+  /** From Table 1 of the Omni-Paxos paper: true for stable progress, false for unavailable. */
   readonly stable: boolean;
   readonly downMillis?: number;
   /** An explanation, shown only if Synod's result differs. */

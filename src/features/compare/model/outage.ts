@@ -35,11 +35,11 @@ const cutAmong = (nodes: readonly NodeId[]): readonly WorldInput[] =>
 export function measureOutage(cluster: WorldConfig, scenario: OutageScenario, title: string): OutageMeasurement {
   const nodes = scenario === 'Chain' ? 3 : 5;
   const timeout = cluster.electionTimeoutMicros;
-  // Use a short client timeout so that the result reflects the protocol's recovery time and not the clients'.
+  // Use a short client timeout, so that the result reflects the protocol's recovery time and not the clients' retry delay.
   const trial = new MeasurementTrial({ ...cluster, nodes, clients: 2, clientTimeoutMicros: timeout >> 1 });
   const leader = trial.warmUp();
   const followers = initialMembers(nodes).filter((n) => n !== leader);
-  // Node IDs break ties between ballots, so rotate the hub with the seed.
+  // The hub is the node that keeps its links. Node IDs break ties between ballots, so each seed picks another hub.
   const hub = followers[cluster.seed % followers.length]!;
   if (scenario === 'Constrained election') {
     // Long enough for the hub to miss entries, but shorter than its election timeout.

@@ -53,7 +53,7 @@ export class MeasurementTrial {
 
   /** Runs until the cluster has a stable leader, and returns that leader. */
   warmUp(): NodeId {
-    // BLE works in rounds of one timeout. Vary the warm-up by seed so that the following fault is spread evenly over a round.
+    // Ballot leader election runs in rounds. Vary the warm-up by seed so that faults are spread evenly over a round.
     this.run(WARM_UP_TIMEOUTS + ((this.world.config.seed * 61) % 100) / 100);
     if (this.leader() === null) this.run(2 * WARM_UP_TIMEOUTS);
     const leader = this.leader();

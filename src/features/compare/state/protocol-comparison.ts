@@ -28,7 +28,7 @@ interface ComparisonState {
   readonly measuring: ProtocolComparison | null;
   /** Number of completed runs in the current measurement. */
   readonly runs: number;
-  /** Serialized cluster of the open run when the leader tab was last measured, used to detect changes. */
+  /** The open run's cluster settings, serialized at the last leader placement comparison. Used to detect changes. */
   readonly seenCluster: string;
 }
 
@@ -36,7 +36,7 @@ export const useComparison = create<ComparisonState>()(() => ({ tab: 'leader', t
 
 const slot = new JobSlot();
 
-/** Returns the leader comparison for the open run, if the run has regions. */
+/** Returns the leader placement comparison for the open run, if the run has regions. */
 function leaderComparisonForRun(): { readonly comparison: ProtocolComparison | null; readonly text: string } {
   const run = useRunState.getState().frame?.config;
   if (run === undefined || !hasRegions(run)) return { comparison: null, text: '' };

@@ -72,7 +72,7 @@ function TopicPanel({ topic }: { readonly topic: ComparisonTopicId }) {
   const { comparison, report } = topicState;
   return (
     <div className="protocols-topic" data-topic={topic}>
-      {/* Collapsed in the single-column layout so that the result is visible. */}
+      {/* The settings start collapsed in the single-column layout, so that the result is visible. */}
       <details open={!matchMedia('(max-width: 60rem)').matches}>
         <summary>Settings</summary>
         <CompareForm comparison={comparison} />

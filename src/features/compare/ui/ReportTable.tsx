@@ -5,7 +5,7 @@ import { openScenarioAtTime } from '../../../ui/state/run-files.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
 
 export function ReportTable({ table: { title, head, rows } }: { readonly table: ComparisonTable }) {
-  // The roles are explicit because on phones the rows are styled as cards.
+  // ARIA roles preserve the table semantics on phones, where CSS displays the rows as cards.
   return (
     <table className="kit-table protocols-table" role="table" data-wordy={head.length <= 4 || undefined}>
       <caption>{title}</caption>

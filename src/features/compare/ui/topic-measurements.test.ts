@@ -1,4 +1,4 @@
-// Checks the "Rules that differ" measurements against hand-counted runs of the real engine.
+// Checks the measurements in the Multi-Paxos and Raft comparison table against hand-counted runs of the real engine.
 import { describe, expect, it } from 'vitest';
 import { countEvent, makeCounters } from '../../../core/metrics/counters.ts';
 import { computeRecentMetrics } from '../../../core/metrics/recent-metrics.ts';
@@ -34,7 +34,7 @@ const atEnd = (id: string, stop = -1) => {
 describe('Rules that differ', () => {
   it('measures the takeover in the lesson: a node with a short log elected, one slot reproposed, one no-op, two entries copied', () => {
     const m = atEnd('relatives');
-    // Prepare goes to four nodes, one of them down, and three promises arrive before it leads. Two syncs and a round trip take 22 ms.
+    // The candidate sends four Prepares, one to a crashed node, and gets three promises. Two syncs and a round trip take 22 ms.
     expect(m.election).toEqual({
       figure: '1 round trip, 22 ms, 7 messages',
       explanation: 'for n5’s ballot 2.n5, the last to lead. Of 2 elections in the whole run, 2 made a leader.',
@@ -62,7 +62,7 @@ describe('Rules that differ', () => {
     const m = atEnd('elections', 5);
     expect(m.election.figure).toMatch(/^1 round trip, 22 ms/);
     expect(m.election.explanation).toBe('for n5’s ballot 4.n5, the last to lead. Of 5 elections in the whole run, 4 made a leader.');
-    // n2 started an election with 3.n2 before n5 won with 2.n5. Each election is still measured separately.
+    // n2 started an election with ballot 3.n2 before n5 won with ballot 2.n5. Each election is still measured separately.
     expect(atEnd('elections', 4).election.figure).toMatch(/^1 round trip, 22 ms/);
   });
 
@@ -76,7 +76,7 @@ describe('Rules that differ', () => {
   it('gives hints instead of figures for topics that have not occurred', () => {
     const world = makePaxosWorld({ config: DEFAULT_CONFIG });
     const m = measured(world, []);
-    // Each disk has its identity record.
+    // Only the disk topic has a figure, because each disk starts with a record that identifies its node.
     for (const { name } of COMPARISON_TOPICS) expect([name, m[name].figure]).toEqual([name, name === 'disk' ? '5 records' : null]);
     for (const { name } of COMPARISON_TOPICS) expect(m[name].explanation).toMatch(/[.]$/);
   });

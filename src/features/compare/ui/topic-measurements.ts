@@ -1,5 +1,5 @@
-// Measurements for the "Rules that differ" table, taken from the current run up to the playhead. A topic that has not occurred yet gets a
-// hint on how to trigger it.
+// Measurements for the table of differences between Multi-Paxos and Raft, taken from the current run up to the playhead. If the relevant
+// event has not occurred yet, the row gets a hint on how to trigger it.
 import { formatDuration, joinWords, plural } from '../../../base/format.ts';
 import type { ReadMode } from '../../../protocols/common/client-messages.ts';
 import type { TakeoverStats } from '../../../core/metrics/protocol-stats.ts';
@@ -12,7 +12,7 @@ import type { ComparisonTopicName } from './comparison-topics.ts';
 export interface TopicMeasurement {
   /** Null if the topic has not occurred in this run so far. */
   readonly figure: string | null;
-  /** Explains the figure, or how to produce one. */
+  /** Explains the measured figure or, if there is none, how to trigger the event to be measured. */
   readonly explanation: string;
 }
 

@@ -13,7 +13,7 @@ export interface ExplorationRequest {
   readonly condition: string | null;
 }
 
-/** A reachable outcome and a shortest history that leads to it. */
+/** An outcome that the model checker reached, and a shortest sequence of actions that leads to it. */
 export interface ExploredHistoryFrame {
   readonly kind: 'chosen' | 'violation' | 'condition';
   /** For `chosen`, the slot and its possible entry. Otherwise `slot` is 0 and `text` is the violation message, if any. */
@@ -23,7 +23,7 @@ export interface ExploredHistoryFrame {
   readonly invariant: string;
   /** A description of each action. */
   readonly steps: readonly string[];
-  /** The same history as the journal of a branch that forks at the starting state. */
+  /** The same actions as simulator inputs, for a branch that forks at the starting state. */
   readonly journal: readonly JournalEntry[];
   readonly events: EventNumber;
   readonly at: Micros;
@@ -38,7 +38,7 @@ export interface ExplorationFrame {
   readonly millis: number;
   readonly firstSlot: Slot;
   readonly lastSlot: Slot;
-  /** The requested condition, as parsed. */
+  /** The condition that the user searched for, in canonical form. */
   readonly condition: string | null;
   readonly histories: readonly ExploredHistoryFrame[];
   readonly unconfirmed: number;

@@ -11,7 +11,7 @@ import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-/** The bounds and the condition can come from a URL. */
+/** The request is validated because its bounds and condition can come from a URL. */
 const requestSchema = v.object({
   trace: v.pipe(v.string(), v.maxLength(100_000_000)),
   branch: count,

@@ -40,7 +40,7 @@ const TIMELESS_CONFIG: Partial<WorldConfig> = {
   clients: 0,
 };
 
-/** Mutable; do not share. */
+/** Mutable; do not share an instance between explorations. */
 export class ActionExecutor {
   readonly world: AnyWorld;
   private readonly event: EventNumber;
@@ -73,7 +73,7 @@ export class ActionExecutor {
     else if (action.kind === 'timer') this.fire(n, action.timer);
     else recordEvent(world.apply(action, world.now));
     if (seen.length === 0) recordEvent(world.step());
-    // Self-addressed messages released by a sync precede all other events at that instant.
+    // Messages that a node sent to itself and that waited for the disk sync are delivered before any other event.
     while (hasPendingSelfMessage(world)) recordEvent(world.step());
     explorerAdapterFor(world).age?.(n.node, null); // Normalize so that equivalent states compare equal.
     return { after: clearNodeTiming(n), sent: sentMessages(seen), seen };
@@ -123,13 +123,13 @@ export class ActionExecutor {
   }
 }
 
-/** Whether the next event is a self-addressed message that a sync released at the current instant. */
+/** Whether the next event is a message from a node to itself that was waiting for the disk sync that just completed. */
 export function hasPendingSelfMessage(world: AnyWorld): boolean {
   const next = world.agenda.peek();
   return next !== undefined && next.at === world.now && next.what.kind === 'deliver' && next.what.flight.from === next.what.flight.to;
 }
 
-/** The nth new command. Each writes a distinct value. */
+/** The nth client command that the model checker submits. Each writes a distinct value. */
 export const nthExplorerCommand = (nth: number) => ({ op: 'put', key: 'x', value: `new${nth}` }) as const;
 
 /** Half of the longest lease duration, or 1 µs if leases are disabled. */

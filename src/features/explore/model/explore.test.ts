@@ -1,4 +1,4 @@
-// These clusters are small enough that the answer is known or can be computed without reductions.
+// These clusters are small enough that the result is known or can be computed without state space reductions.
 import { describe, expect, it } from 'vitest';
 import { PAXOS_SWITCH_NAMES } from '../../../protocols/paxos/algorithm/switches.ts';
 import { Moment } from '../../../core/history/moment.ts';
@@ -49,7 +49,7 @@ command x=2 to n1`;
     }
   });
 
-  // These cases exercise what the reductions depend on: late replies, actions on different nodes, and crashes.
+  // These cases exercise the assumptions of the state space reductions: late replies, actions on different nodes, and crashes.
   it.each([
     ['a leader and a command', `cluster 3 clients=0 window=1 alpha=1\ntimeout n1\nrun until leader n1\ncommand x=1 to n1`, { crashes: 0 }],
     ['a candidate that may crash', `cluster 3 clients=0\ntimeout n1\nrun until promised 1.n1 on n2`, { crashes: 1 }],

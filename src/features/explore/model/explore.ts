@@ -65,7 +65,7 @@ export function* exploreStates(
   return explorer.result(explorer.end);
 }
 
-// Prepares the initial state: delivers the self-addressed messages that a sync has released, and resumes paused nodes.
+// Prepares the initial state: resumes paused nodes and delivers the self-addressed messages whose disk sync has completed.
 function prepareStart(world: AnyWorld, checks: InvariantChecks): readonly [AnyWorld, InvariantChecks] {
   const [first, startChecks] = [world.clone(), checks.clone()];
   const deliverSelfMessages = (): void => {
@@ -215,7 +215,7 @@ class Explorer {
     const IN_FLIGHT_COLUMN = space.size + 1;
     const CHECK_STATE_COLUMN = space.size + 2;
     if (now.takes >= 0 && !space.inFlightSets.at(before[IN_FLIGHT_COLUMN]!).includes(now.takes)) return false;
-    if (now.act.kind === 'command') return false; // A command's number depends on how many came before it.
+    if (now.act.kind === 'command') return false; // Commands are numbered in submission order, so they cannot be reordered.
     const first = space.applyChecks(before[CHECK_STATE_COLUMN]!, effect, before);
     const other = space.applyChecks(first, this.effectBy[this.at]!, before);
     return other === space.applyChecks(row[CHECK_STATE_COLUMN]!, effect, row) && space.checkStates.at(other).violation === null;

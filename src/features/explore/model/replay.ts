@@ -178,7 +178,7 @@ class PathReplayer {
     return this.deliverSelfMessages();
   }
 
-  // Self-addressed messages released by a sync belong to the same action.
+  // Delivering the self-addressed messages that waited for a disk sync is part of the same action.
   private deliverSelfMessages(): boolean {
     while (this.violation === null && hasPendingSelfMessage(this.world)) if (!this.step()) return false;
     return true;
@@ -200,7 +200,7 @@ class PathReplayer {
     return true;
   }
 
-  // A node that tracks elapsed time may not resend until the next tick.
+  // Whether the resend timer fired without sending, because the node's messages were not yet old enough to resend.
   private isTooEarly({ timer }: Extract<ExplorerAction, { kind: 'timer' }>): boolean {
     return timer === 'resend' && explorerAdapterFor(this.world).age !== undefined && this.last?.sent.length === 0;
   }
@@ -272,7 +272,7 @@ class PathReplayer {
       this.pendingHeartbeats.push(...record.sent.filter((f) => explorerAdapterFor(this.world).keepsAlive(f.message)));
   }
 
-  // Client messages and messages that were already in flight are held like all others.
+  // Suspends a message's delivery. This also applies to client messages and to messages in flight before the replay.
   private hold(f: AnyFlight): void {
     if (f.waits !== true && f.fate === 'arrive' && f.from !== f.to) this.input({ kind: 'hold', flight: f.id });
   }

@@ -43,7 +43,7 @@ export interface InvariantCheckState {
 /** Fields that do not affect future behavior: statistics, record positions, and values that are equal in all states. */
 const IGNORED_FIELDS: readonly string[] = ['settings', 'replayed', 'lsn', 'nextLsn', 'upTo', 'lost', 'clock', 'counts', 'found'];
 
-/** Mutable; do not share. */
+/** Mutable; do not share an instance between explorations. */
 export class ExplorerStateSpace {
   readonly executor: ActionExecutor;
   readonly nodes = new Interner<AnySimNode>();
@@ -144,7 +144,7 @@ export class ExplorerStateSpace {
 
   private isSpent(letter: number, part: number, state: number, waits: number): boolean {
     const { message } = this.messages.at(letter);
-    // Clients receive only replies, and their request numbers never decrease [S1].
+    // The protocol check is for nodes only. A reply that a client ignores stays obsolete: request numbers never decrease [S1].
     if (part < this.size && !explorerAdapterFor(this.executor.world).isSpent(this.nodes.at(state), message, this.mayCrash, this.acksMatter))
       return false;
     const { after, sent, seen } = this.effects[this.effect(part, state, this.delivery(letter), waits)]!;

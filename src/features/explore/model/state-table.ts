@@ -5,7 +5,7 @@ const CHUNK_SHIFT = 14;
 const CHUNK = 1 << CHUNK_SHIFT;
 const MASK = CHUNK - 1;
 
-/** Mutable; do not share. */
+/** Mutable; do not share an instance between explorations. */
 export class StateTable {
   /** Number of rows. Row indexes start at 0. */
   size = 0;

@@ -49,7 +49,7 @@ command x=2 to n3`;
 const ELECT_N1 = `timeout n1
 run until leader n1`;
 
-/** A small cluster for each rule switch, set up shortly before disabling the rule can cause a violation. */
+/** For each protocol rule that can be disabled, a small cluster that is a few steps away from violating an invariant. */
 export const RULE_SWITCH_CASES: Readonly<Partial<Record<PaxosSwitchName, Omit<ExplorerTestCase, 'name'>>>> = {
   'promise-before-sync': { scenario: 'cluster 3 clients=0', bounds: { candidacies: 1, crashes: 1 } },
   'vote-before-sync': { scenario: `cluster 3 clients=0\n${ELECT_N1}\ncommand x=1 to n1`, bounds: { crashes: 1 } },

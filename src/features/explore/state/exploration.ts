@@ -105,7 +105,7 @@ function notifyIfDrawerClosed({ histories }: ExplorationFrame): void {
   });
 }
 
-/** Adds the history as a branch and plays it from the fork. Resolves to whether it succeeded. */
+/** Adds a path that the model checker found as a new branch and plays it from the fork. Resolves to true on success. */
 export async function playExploredHistory(history: ExploredHistoryFrame, name: string): Promise<boolean> {
   const { from } = useExploration.getState();
   if (from === null) return false;

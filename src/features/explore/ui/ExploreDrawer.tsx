@@ -15,7 +15,7 @@ import './explore.css';
 export function ExploreDrawer() {
   const exploring = useExploration();
   const legacyEngine = useRunState((s) => s.earlierEngine);
-  // Exploration requires the current engine.
+  // The model checker does not support runs on an older engine version.
   if (legacyEngine !== null) return <MigrateRunPrompt version={legacyEngine} />;
   return (
     <div className="kit-form explore">

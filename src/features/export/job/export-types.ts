@@ -8,7 +8,7 @@ import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
 
 interface ExportImageStyle {
   readonly theme: 'light' | 'dark';
-  /** Whether to draw the log grid next to the stage. */
+  /** Whether to draw the log grid next to the cluster view. */
   readonly log: boolean;
 }
 
@@ -74,7 +74,7 @@ export interface TextExportJob {
   readonly format: ExportId;
   readonly from: EventNumber;
   readonly to: EventNumber;
-  /** Time covered by one row of metrics. */
+  /** The virtual time interval that each row of a metrics export covers. */
   readonly every: Micros;
 }
 

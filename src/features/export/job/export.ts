@@ -16,7 +16,7 @@ import { exportTextFile } from './text-job.ts';
 /** Creates the file from the request alone, so that the export blocks neither the page nor the engine. */
 export async function exportFile(request: ExportRequest, context: JobContext<ExportProgress>): Promise<ExportResult> {
   const { file, extension, note } = await createFile(request, (says, done, total) => {
-    // The last report of a phase stays on screen while the file is finalized, so it is not throttled.
+    // The last progress report of a phase stays on screen while the file is finalized, so it is not throttled.
     if (done < total) context.report(() => ({ says, done, total }));
     else context.emit({ says, done, total });
   });

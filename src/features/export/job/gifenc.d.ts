@@ -2,7 +2,7 @@
 declare module 'gifenc' {
   export interface FrameOptions {
     readonly palette?: readonly (readonly [number, number, number])[];
-    /** Milliseconds. */
+    /** Frame duration in milliseconds. */
     readonly delay?: number;
     readonly repeat?: number;
     readonly transparent?: boolean;

@@ -17,11 +17,11 @@ export const FINAL_HOLD_SECONDS = 1.5;
 
 const MICROS_PER_SECOND = 1_000_000;
 
-/** Number of video frames excluding the final hold. The last frame shows time `to`. */
+/** Number of video frames, excluding the pause at the end. The last frame shows time `to`. */
 export const countAnimatedFrames = ({ from, to, speed, fps }: VideoPlan): number =>
   Math.ceil(((to - from) * fps) / (speed * MICROS_PER_SECOND) - 1e-9) + 1;
 
-/** Number of video frames including the final hold. */
+/** Number of video frames, including the pause at the end. */
 export const countVideoFrames = (plan: VideoPlan): number => countAnimatedFrames(plan) + Math.round(FINAL_HOLD_SECONDS * plan.fps);
 
 export const videoDurationSeconds = (plan: VideoPlan): number => countVideoFrames(plan) / plan.fps;
@@ -37,7 +37,7 @@ export const MAX_VIDEO_FRAMES: Readonly<Record<VideoFormat, number>> = { mp4: 90
 /** Maximum number of images in a ZIP export, per format. */
 export const MAX_SLIDE_IMAGES = { svg: 1000, png: 300 } as const;
 
-/** A pause in the video that displays a cue for `seconds`. */
+/** A pause in the video that displays a lecture cue for `seconds`. */
 export interface CueStill {
   readonly shown: CueContent;
   readonly seconds: number;
@@ -50,7 +50,7 @@ const CHARACTERS_PER_SECOND = 16;
 const readingSeconds = (...texts: readonly string[]): number =>
   Math.round(Math.min(MAX_READING_SECONDS, MIN_READING_SECONDS + texts.join(' ').length / CHARACTERS_PER_SECOND));
 
-/** Returns the stills for a cue: its title and question, followed by the answer if there is a question. */
+/** Returns the freeze frames for a lecture cue: its title and question, followed by the answer if there is a question. */
 export function makeCueStills({ title, question }: Pick<Bookmark, 'title' | 'question'>): readonly CueStill[] {
   const shown = { sentence: title, question: question ?? null, revealed: false };
   if (question === undefined) return [{ shown, seconds: readingSeconds(title) }];
@@ -68,7 +68,7 @@ export interface VideoCaption {
   readonly interest: 'routine' | 'notable' | 'landmark';
 }
 
-/** Minimum display time of a caption. A landmark replaces it immediately; a routine event waits for `STALE_SECONDS`. */
+/** Minimum display time of a caption. A major event replaces it immediately; a routine event waits for `STALE_SECONDS`. */
 const MIN_CAPTION_SECONDS = 1.6;
 const STALE_SECONDS = 3;
 

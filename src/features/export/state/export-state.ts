@@ -34,7 +34,7 @@ export interface ExportDialogOptions {
   readonly speed: number | null;
   readonly fps: Readonly<Record<VideoFormat, number>>;
   readonly width: Readonly<Record<VideoFormat, number>>;
-  /** Time covered by one row of metrics, in microseconds. */
+  /** The interval that each row of a metrics export covers, in microseconds. */
   readonly every: number;
   readonly opensAt: 'shown' | 'start';
   readonly embed: boolean;

@@ -6,7 +6,7 @@ import { standalonePage } from '../../../ui/state/standalone.ts';
 export interface StandaloneOptions {
   /** Event at which the page opens, paused. If null, the page plays from the start. */
   readonly event?: EventNumber | null;
-  /** Shows only the stage and the timeline, for embedding in slides. */
+  /** Shows only the cluster view and the timeline, for embedding in slides. */
   readonly embed?: boolean;
 }
 

@@ -60,7 +60,7 @@ export const EXPORT_FORMAT_GROUPS: readonly ExportFormatGroup[] = [
 
 export const VISUAL_FORMATS: ReadonlySet<string> = new Set(['picture', 'diagram', 'cues', 'slides', 'film']);
 
-/** Formats that must start at the first event, because the tools that read them need the whole prefix. */
+/** Formats that must start at the first event, because the tools that read them need all earlier events. */
 export const FORMATS_FROM_FIRST_EVENT: ReadonlySet<string> = new Set(EXPORT_FORMATS.flatMap((e) => ('startsAnywhere' in e ? [] : [e.id])));
 
 export const ALL_EXPORT_FORMATS: readonly ExportFormatOption[] = EXPORT_FORMAT_GROUPS.flatMap((g) => g.formats);

@@ -13,7 +13,7 @@ export const eventRangeEndingAt = (shown: EventNumber): EventRange => ({ from: M
 
 export const fullEventRange = (tip: EventNumber): EventRange => ({ from: 0, to: tip });
 
-/** Applies a change, clamped to the branch. If the ends cross, the unchanged end moves to match. */
+/** Updates the range, clamped to the branch's events. If `from` would exceed `to`, the unchanged bound moves to match. */
 export function updateEventRange(range: EventRange, change: Partial<EventRange>, tip: EventNumber): EventRange {
   const from = Math.max(0, Math.min(change.from ?? range.from, tip));
   const to = Math.max(0, Math.min(change.to ?? range.to, tip));

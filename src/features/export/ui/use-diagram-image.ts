@@ -30,7 +30,7 @@ export function useDiagramImage({ ask, frame, t, theme, title }: DiagramImageOpt
         if (found !== null && !stale) setSpaceTime(found);
       }
     };
-    load().catch(() => undefined); // The engine reports the error in its own notice.
+    load().catch(() => undefined); // Ignored here, because engine errors are already shown in a notification.
     return () => {
       stale = true;
     };

@@ -78,7 +78,7 @@ describe('Moodle export', () => {
   });
 
   it('embeds each image and references it from the question text', () => {
-    // Recall questions have no image.
+    // Review questions have no cluster image.
     const shown = questions.filter((q) => q.attributes['type'] === 'multichoice' && !onlyChild(q, 'idnumber').text.includes('-recall-'));
     expect(shown.length).toBe(LESSONS.flatMap((l) => l.stops.filter((s) => s.question !== null)).length);
     for (const q of shown) {

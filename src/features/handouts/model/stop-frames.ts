@@ -9,7 +9,7 @@ import { projectFrame } from '../../../core/view/project-frame.ts';
 /** Number of log slots that fit in a handout image. */
 const VISIBLE_SLOTS = 16;
 
-/** Runs the lesson and yields one frame per stop, in order. */
+/** Runs the lesson and yields the cluster state at each lesson stop, in order. */
 export function* lessonStopFrames(lesson: Lesson): Generator<Frame> {
   let first = 0;
   for (const last of lastStopOfEachRun(lesson)) {

@@ -1,5 +1,5 @@
-// Grades a solution and a near miss for every built-in assignment. A near miss is an obvious first attempt or a shortcut that avoids the
-// question.
+// Grades a correct and an almost correct solution for every built-in assignment. The latter is an obvious first attempt or a shortcut that
+// avoids the question.
 import { describe, expect, it } from 'vitest';
 import { BUILT_IN_ASSIGNMENTS } from '../model/assignments.ts';
 import { parseAssignment, printAssignment } from '../../../core/scenario/assignment.ts';

@@ -27,7 +27,7 @@ export async function chooseAssignment({ assignment: given, handIns }: GradingRe
   const load = (text: string): Promise<GradingAssignment> => loadAssignment('The assignment', text, readSibling);
   if (given !== null) return { assignment: await load(given), assignmentIds, sourceId: null };
 
-  // An assignment file among loose submissions may be the teacher's or a student's, so the copies inside the submissions take precedence.
+  // A separate assignment file may be the teacher's or a student's, so the copies embedded in the submissions take precedence.
   const candidates = unowned.filter(({ text, inArchive }) => inArchive !== true && (isChallenge(text) || isUntouched(text)));
   const candidate = candidates.length === 1 ? candidates[0] : undefined;
   const majority = findMajorityAssignment(handIns.filter(({ text }) => !isChallenge(text)));
@@ -55,7 +55,7 @@ function hasSameGoals({ name, text }: UploadedClassFile, other: GradingAssignmen
   }
 }
 
-/** Each student has one vote, for the goals and the start together. Returns null if no run contains an assignment. */
+/** Returns the assignment (goals and starting state) that most students used, or null if no run contains an assignment. */
 function findMajorityAssignment(files: readonly UploadedClassFile[]): GradingAssignment | null {
   const votes = new Map<string, { readonly assignment: GradingAssignment; readonly voters: Set<string | number> }>();
   const students = new Set<string | number>();
@@ -77,7 +77,7 @@ function findMajorityAssignment(files: readonly UploadedClassFile[]): GradingAss
   return first.assignment;
 }
 
-/** Returns null if the start of the assignment cannot be read. */
+/** Returns null if the assignment's starting state cannot be read. */
 function voteKeyOf(assignment: GradingAssignment): string | null {
   try {
     return canonicalJson([assignmentTextKey(assignment), readChallengeStart(assignment.scenario)]);

@@ -9,7 +9,7 @@ export interface GradingRequest {
   readonly handIns: readonly UploadedClassFile[];
 }
 
-/** A run to grade, or a challenge, which is only a candidate for the assignment. */
+/** An uploaded file: a student's run to grade, or a challenge file that may define the assignment. */
 export interface UploadedClassFile {
   readonly id: number;
   readonly name: string;
@@ -25,7 +25,7 @@ export interface GradingCriteria {
   readonly question: string;
   readonly goals: readonly string[];
   readonly by: Micros | null;
-  /** A message for the user if the scenario only finishes on a legacy engine. */
+  /** A warning for the user if the assignment's scenario completes only on an older engine version. */
   readonly notice?: string | null;
 }
 

@@ -12,8 +12,7 @@ import { textsOf } from '../../../protocols/catalog.ts';
 
 const MAX_DESCRIBED_ACTIONS = 12;
 /**
- * Number of actions compared to detect copying. Students who act at the same named point share a timestamp, but rarely this many times in a
- * row.
+ * Number of actions compared to detect copying. Independent students may act at the same virtual time, but rarely this many times in a row.
  */
 const FINGERPRINT_ACTIONS = 4;
 

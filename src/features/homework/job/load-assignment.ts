@@ -14,9 +14,9 @@ import { RejectedError } from '../../../runtime/host/rejected-error.ts';
 
 export interface GradingAssignment extends GradingChallenge, Assignment {
   readonly title: string;
-  /** The engine that a challenge or its scenario names, or null. */
+  /** The engine version that the challenge file or its scenario specifies, or null. */
   readonly engine: number | null;
-  /** A message for the user if the scenario only finishes on a legacy engine. */
+  /** A warning for the user if the assignment's scenario completes only on an older engine version. */
   readonly notice?: string | null;
 }
 
@@ -48,7 +48,7 @@ export function findAssignmentInTrace({ run, engine }: TraceFile): GradingAssign
   for (const { branch, event, title, text } of run.bookmarks) {
     const found = parseAssignment(text);
     if (found === null) continue;
-    // Reading upgraded the run to the current file version, whichever engine made it.
+    // Write the current file version even for an older engine, because parsing has already upgraded the run's format.
     const scenario = writeTrace(truncateRun(run, branch, event), new Map(), engine, TRACE_FILE_VERSION);
     return { title, ...found, scenario, world: null, engine: null };
   }

@@ -1,4 +1,4 @@
-// Each submission is graded on its own engine, whichever engine the challenge names.
+// Each submission is graded on the engine version that created it, regardless of the version in the assignment.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { TraceGrade, ChunkedTask } from '../../../runtime/engines/engine.ts';

@@ -32,7 +32,7 @@ export class SubmissionGrader {
     this.challenge = challenge;
   }
 
-  /** A submission that cannot be graded gets the verdict `refused` with a reason. `drive` runs work at the caller's pace. */
+  /** A submission that cannot be graded gets the verdict `refused` with a reason. `drive` lets the caller schedule the work. */
   async grade(submitted: TraceSource, drive: <T>(work: ChunkedTask<T>) => Promise<T>): Promise<TraceGrade> {
     try {
       const source = await withOwnEngine(submitted);
@@ -42,7 +42,7 @@ export class SubmissionGrader {
       const graded = await drive(this.graders.get(engine)!(source));
       if (graded.verdict !== 'passed') return graded;
       if (isTrace(source.text)) await drive(verifySubmission(graded, source, traces));
-      // Only the teacher, by naming a legacy engine, can make its bugs part of the task.
+      // Reject a run that exploits a bug in an older engine version, unless the assignment specifies that version.
       if (engine !== ENGINE_VERSION && engine !== this.challenge.engine && !isSafeFallback(traces.walk(source)))
         throw new RejectedError(
           `The run violates an invariant with all rules on, which is a bug of engine ${engine}. Redo it on the current engine.`,

@@ -86,7 +86,7 @@ interface AssignmentDraftState extends AssignmentDraft {
   /** The run session and event at which the draft was started. */
   readonly session: string;
   readonly event: number;
-  /** True once the assignment has been shared. Drafting at another point then starts a new draft. */
+  /** True once the assignment has been shared. Opening the dialog at another event then starts a new draft. */
   readonly shared: boolean;
 }
 

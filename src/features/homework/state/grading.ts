@@ -26,7 +26,7 @@ export interface GradingState {
   readonly assignmentFile: string | null;
   /** IDs of the files that belong to the assignment and are not graded. */
   readonly assignmentIds: readonly number[];
-  /** Every file of the class. A file's ID is its index. */
+  /** All files that the teacher uploaded. A file's ID is its index. */
   readonly handIns: readonly SubmissionFile[];
   readonly graded: ReadonlyMap<number, GradedSubmission>;
   readonly answers: readonly LessonAnswersFile[];
@@ -73,16 +73,16 @@ export async function importSubmissionFiles(files: readonly File[]): Promise<voi
   if (added !== null) await addSubmissions(added);
 }
 
-/** Adds files to the class and grades it again. */
+/** Adds submission files and regrades all submissions. */
 export async function addSubmissions(added: readonly SubmissionFile[]): Promise<void> {
   const { findTeacherFile } = await import('../submissions/dropped-files.ts');
   openDialog('grades');
   const found = findTeacherFile(added);
-  // Once the teacher has chosen an assignment, an untouched copy is more likely a student's.
+  // Once the teacher has chosen an assignment, an unmodified copy of it is more likely a student's submission.
   add(added, found?.kind === 'trace' && useGrading.getState().teacherFile !== null ? undefined : found);
 }
 
-/** Grades against the file given to students, or against a challenge and the scenario file that it names. */
+/** Sets the assignment to grade against: the file given to students, or a challenge file and its scenario file. */
 export async function importAssignmentFiles(files: readonly File[]): Promise<void> {
   const added = await read(files);
   if (added === null) return;
@@ -91,7 +91,7 @@ export async function importAssignmentFiles(files: readonly File[]): Promise<voi
   else add(added, teacherFile);
 }
 
-/** Grades against a challenge that came with the submissions. */
+/** Uses a challenge file that was uploaded with the submissions as the assignment to grade against. */
 export function chooseAsAssignment(id: number): void {
   add([], useGrading.getState().handIns[id]);
 }

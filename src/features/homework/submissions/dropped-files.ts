@@ -40,7 +40,7 @@ async function fileOf(entry: FileSystemFileEntry): Promise<readonly File[]> {
 export const readSubmissionFiles = (files: readonly File[]): Promise<readonly SubmissionFile[]> =>
   readSubmissions(files.map((file) => ({ path: paths.get(file) ?? (file.webkitRelativePath || file.name), source: blobSource(file) })));
 
-/** Whether the files include a platform's download, a challenge, lesson answers or a run with an assignment. */
+/** Whether the files include a learning platform's download, a challenge, lesson answers or a run with an assignment. */
 export const containsSubmissions = (files: readonly SubmissionFile[]): boolean =>
   files.some(({ kind, text, studentId }) => studentId !== '' || kind === 'answers' || kind === 'challenge' || HAS_GOALS.test(text ?? ''));
 

@@ -179,7 +179,7 @@ describe('archives', () => {
       [`s_${i}_2_a.pdf`, PDF.repeat(20_000)],
     ]);
     const archive = Buffer.from(zip(Object.fromEntries(entries.flat()) as Files));
-    // The directory overstates the size of each PDF, so unpacking one completely would fail.
+    // The ZIP directory overstates the size of each PDF, so fully decompressing a PDF would fail.
     for (let at = 0; (at = archive.indexOf('PK\x01\x02', at + 1)) > 0;)
       if (archive.readUInt32LE(at + 24) > RUN.length) archive.writeUInt32LE(10_000_000, at + 24);
     const { submissions, otherFiles } = buildRoster(await read({ 'all.zip': archive }));

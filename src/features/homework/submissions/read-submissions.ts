@@ -38,7 +38,7 @@ export const SUBMISSION_LIMITS = {
   innerArchiveBytes: 1_000 * MB,
   /** Limit on the total text of all runs, which stays in memory. */
   textBytes: 300 * MB,
-  /** Bounds the time spent on files that are read completely. */
+  /** Limit on the total size of fully read files, which bounds the import time. */
   readBytes: 8_000 * MB,
 };
 const MAX_PATH_PARTS = 40;

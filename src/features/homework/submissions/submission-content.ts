@@ -19,7 +19,7 @@ export interface SubmissionContent {
 
 export const EXPECTED_RUN_MESSAGE = 'expected the file that “Hand in” saves.';
 const MAX_LINKS = 10;
-/** Synod's links have at most 8,000 characters, which cannot inflate to more than this. */
+/** Synod's links have at most 8,000 characters, which cannot decompress to more bytes than this. */
 const MAX_LINKED_BYTES = 8_000_000;
 const EXCERPT_LENGTH = 200;
 

@@ -45,8 +45,8 @@ function parse(patterns: readonly RegExp[], fileName: string): ParsedSubmissionN
 export const parsePlatformName = (fileName: string): ParsedSubmissionName | null => parse(DISTINCTIVE_PATTERNS, fileName);
 
 /**
- * Blackboard puts an underscore between the title and the user name, and both may contain more. The shortest title that another
- * file of the download has shows where the user name starts.
+ * Blackboard joins the assignment title and the user name with an underscore, and both may contain underscores. Splits them after the
+ * shortest prefix that is also the title of another downloaded file.
  */
 export function withFullUserName(parsed: ParsedSubmissionName, titles: ReadonlySet<string>): ParsedSubmissionName {
   const end = Array.from(parsed.title.matchAll(/_/g), ({ index }) => index).find((index) => titles.has(parsed.title.slice(0, index)));

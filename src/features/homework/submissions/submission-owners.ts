@@ -10,7 +10,7 @@ export interface PathPart {
 
 export interface LocatedFile {
   readonly parts: readonly PathPart[];
-  /** The name typed into the file, or null if the file is neither a trace nor lesson answers. */
+  /** The author name recorded in the file, or null if the file is neither a trace nor lesson answers. */
   readonly author: string | null;
   readonly isSystem: boolean;
 }
@@ -18,7 +18,7 @@ export interface LocatedFile {
 export interface SubmissionOwner {
   /** The student's name, or '' if the path does not identify a student. */
   readonly student: string;
-  /** The platform's ID, or ''. */
+  /** The student's ID on the learning platform, or ''. */
   readonly studentId: string;
   /** Equal for the files of one student, and '' for a file without an owner. */
   readonly studentKey: string;
@@ -46,7 +46,7 @@ export function findSubmissionOwners(files: readonly LocatedFile[]): readonly Su
   const visit = (folder: TreeNode, isSelection: boolean): void => {
     const context = contextOf(folder, isSelection);
     for (const node of folder.children.values()) {
-      // macOS mirrors the students' file names under these names.
+      // Skip macOS metadata entries, which repeat the students' file names.
       if (node.name === '__MACOSX' || node.name.startsWith('._')) continue;
       const owner = platformOwner(node, context) ?? canvasOwner(node, context) ?? folderOwner(node, context);
       if (owner === null) visit(node, node.kind === 'parent');
@@ -93,14 +93,14 @@ function markSharedNames(root: TreeNode): void {
 /** Facts about a folder that help to interpret the names of its entries. */
 interface FolderContext {
   readonly path: string;
-  /** The entries are the files and folders that the teacher selected. */
+  /** True if this folder's entries are the top-level files and folders that the teacher selected. */
   readonly isSelection: boolean;
   readonly hasSeveralEntries: boolean;
-  /** At least half of the subfolders hold several students, so the others are probably sections too. */
+  /** True if at least half of the subfolders hold several students, so all subfolders are probably course sections. */
   readonly hasSections: boolean;
   readonly blackboardTitles: ReadonlySet<string>;
   readonly hasSeveralCanvasIds: boolean;
-  /** The archives of two courses, such as `cs_451_2026_a.zip` and `cs_452_2026_a.zip`, differ only in the apparent ID. */
+  /** Distinct IDs alone do not imply students: the course archives `cs_451_2026_a.zip` and `cs_452_2026_a.zip` have them too. */
   readonly hasSeveralCanvasNames: boolean;
   readonly hasCanvasFile: boolean;
   readonly canvasFilesHaveSeveralAuthors: boolean;
@@ -111,7 +111,7 @@ function contextOf(folder: TreeNode, isSelection: boolean): FolderContext {
   const canvasFiles = entries.filter((entry) => entry.kind === 'file' && canvasNameOf(entry) !== null);
   const subfolders = entries.filter(mayNameStudent);
   const sections = subfolders.filter((entry) => !isNamedAfterAuthor(entry) && containsClass(entry));
-  // An assignment file or a README beside the class's folder must not turn that folder into a student.
+  // An assignment file or a README next to the class's folder must not cause that folder to be treated as one student's.
   const mayBeSubmission = ({ kind, files }: TreeNode): boolean =>
     isSelection ? kind === 'folder' : kind !== 'file' || files.some(({ author }) => author !== null);
   return {
@@ -184,7 +184,7 @@ function isCanvasDownload(node: TreeNode): boolean {
   return new Set(names.map(({ id }) => id)).size > 1;
 }
 
-/** Photos such as `IMG_20260301_1200_a.jpg` also look like Canvas files, so a run must be among them. */
+/** Photos such as `IMG_20260301_1200_a.jpg` also match the Canvas pattern, so require a matching file that contains a run. */
 const hasCanvasRun = (node: TreeNode): boolean =>
   entriesOf(node).some((entry) => canvasNameOf(entry) !== null && entry.files.some(({ author }) => author !== null));
 

@@ -2,7 +2,7 @@
 import type { SubmissionFile } from './read-submissions.ts';
 
 export interface RosterEntry extends SubmissionFile {
-  /** The file's index in the class. */
+  /** The file's index among all uploaded files. */
   readonly id: number;
 }
 
@@ -15,7 +15,7 @@ export interface SubmissionRoster {
 
 export const fileNameOf = (path: string): string => path.split(/[/\\]/).at(-1)!;
 
-/** Only a student's files of the best (lowest) rank get rows. */
+/** Priority of each file kind, lowest first. Only a student's highest-priority files get rows in the grade table. */
 const RANK: Readonly<Record<SubmissionFile['kind'], number>> = {
   trace: 0,
   embedded: 1,
@@ -70,7 +70,7 @@ function disambiguateNames(
   });
 }
 
-/** Adds files to a class. The same path alone does not replace a file, because two students may choose the same file name. */
+/** Merges new submission files into the list. An equal path alone does not replace a file: two students may use one file name. */
 export function mergeSubmissions(existing: readonly SubmissionFile[], added: readonly SubmissionFile[]): readonly SubmissionFile[] {
   const addedByPath = new Map(added.map((file) => [file.path, file]));
   const isReplaced = (old: SubmissionFile): boolean => {

@@ -15,7 +15,7 @@ const LATIN_WORD = /^(?=.*[A-Za-z])(?!.*\p{Ll}(?![A-Z])\p{Lu})[A-Za-zÀ-ÖØ-ö�
 const CYRILLIC_WORD = /^([А-ЯЁЄЇ]?[а-яёєї]+|[А-ЯЁЄЇ]+)$/u;
 const CHINESE_WORD = /^\p{sc=Han}+$/u;
 
-/** Each encoding, with the form of a plausible word in it. The earlier encoding wins a tie. */
+/** Candidate encodings, each with a pattern that matches a plausible decoded word. The earlier encoding wins a tie. */
 const ENCODINGS: Readonly<Record<string, RegExp>> = {
   cp850: LATIN_WORD,
   cp852: LATIN_WORD,

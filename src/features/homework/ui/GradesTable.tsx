@@ -53,7 +53,7 @@ interface RowProps {
   readonly isOpen: boolean;
 }
 
-/** Rows are rebuilt with each batch of grades, so they are compared by value. A grade keeps its identity. */
+/** Rows are rebuilt with each batch of grades, so compare them by value. Grade objects are stable and compared by reference. */
 function sameProps(a: RowProps, b: RowProps): boolean {
   const key = ({ row, goals, isOpen }: RowProps): string => JSON.stringify([{ ...row, graded: null }, goals, isOpen]);
   return a.row.graded === b.row.graded && key(a) === key(b);

@@ -15,7 +15,7 @@ export interface GradeRow {
   readonly sharesName: boolean;
   /** Paths of the student's files that are not graded. */
   readonly otherFiles: readonly string[];
-  /** A challenge that belongs to no known student, and so may be the teacher's. */
+  /** True for a challenge file that belongs to no known student, and so may be the teacher's assignment. */
   readonly mayBeAssignment: boolean;
   readonly late: boolean;
   /** Null if the submission is not graded yet, or is unreadable (see `refusal`). */

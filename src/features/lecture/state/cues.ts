@@ -26,7 +26,7 @@ export function cueAfter(run: Run, event: EventNumber, planned: number | null): 
 
 /** The text that the audience sees next to the cluster. */
 export interface AudienceContent {
-  /** The cue's title, when exactly at the cue. Otherwise null, and the event description is shown. */
+  /** The cue's title if the playhead is exactly at the cue. If null, the current event's description is shown instead. */
   readonly sentence: string | null;
   readonly question: BookmarkQuestion | null;
   /** Character count including the answer, so that the font size does not change when it is revealed. */

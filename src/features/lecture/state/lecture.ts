@@ -85,13 +85,13 @@ function firstCue(): BookmarkFrame | undefined {
   return run === null ? undefined : cueAfter(run, -1, null);
 }
 
-/** Opens one run of a lesson with its stops as cues, and goes to the first cue. */
+/** Opens one run of a lesson, with a lecture cue for each lesson stop, and goes to the first cue. */
 const presentLessonRun = (lesson: LessonContinuation, left: readonly LectureSnapshot[] = []): Promise<void> =>
   withAudienceHidden(async () => {
     const given = await (await import('./lesson-lecture.ts')).openLessonWithCues(lesson);
     if (given === null) return;
     useLecture.setState({ continuation: given.further, revealed: [], history: left });
-    // The run opens at its end, so that position is not added to the history.
+    // The run opens at its last event. Jump to the first cue without recording that position in the back history.
     const first = firstCue();
     if (first !== undefined) await goToBookmark(first);
   });
@@ -145,7 +145,7 @@ function initLecture(): void {
     useRunState.subscribe((now, before) => now.run !== before.run && updateAudienceView()),
     useRunState.subscribe(({ run }, before) => {
       if (run?.session === before.run?.session) return;
-      // Reset progress if the cues differ. Identical cues mean that the same run was taken over by another window's engine.
+      // Reset progress if the cues differ. Identical cues mean that the same run was reopened in another window.
       const same = JSON.stringify(run?.bookmarks) === JSON.stringify(before.run?.bookmarks);
       useLecture.setState({
         cueBranch: run?.branches.find((b) => b.current)?.id ?? null,
@@ -229,7 +229,7 @@ export const stepLectureBack = (): Promise<void> =>
     }
     const { continuation: after } = view;
     if (after === null || after === further) return restoreSnapshot(view, left.slice(0, -1));
-    // The view belongs to the lesson's previous run.
+    // The snapshot was taken in the lesson's previous run, so reopen that run first.
     await withAudienceHidden(async () => {
       const { reopenPreviousLessonRun } = await import('./lesson-lecture.ts');
       if (await reopenPreviousLessonRun(after, view.run)) await restoreSnapshot(view, left.slice(0, -1));

@@ -1,4 +1,4 @@
-// Presents the open lesson as a lecture: each run is played to its last stop, with a cue at every stop. Loaded on demand.
+// Presents the open lesson as a lecture: each run is played to its last lesson stop, and each stop becomes a cue. Loaded on demand.
 import { lessonToCues, withQuestionInNotes } from '../../lessons/model/lesson-to-cues.ts';
 import { LESSONS } from '../../lessons/model/index.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
@@ -13,7 +13,7 @@ import { useUserLessons } from '../../lessons/state/user-lessons.ts';
 import { parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 
-/** The stop at which a lesson continues in another run. */
+/** The lesson stop at which a presented lesson continues in a new run. */
 export interface LessonContinuation {
   readonly lesson: Lesson;
   readonly stop: number;
@@ -25,7 +25,7 @@ export function getActiveLessonStop(): LessonContinuation | null {
   return lesson === null ? null : { lesson, stop: Math.min(lessonAt?.stop ?? lessons[id]?.stop ?? 0, lesson.stops.length - 1) };
 }
 
-/** Finds the continuation of a run presented before a page reload, by matching its title to a lesson and its cues to stops. */
+/** After a page reload, finds where a presented lesson continues by matching the run's title and cues to a lesson and its stops. */
 export function findLessonContinuation({ title, bookmarks }: RunFrame): LessonContinuation | null {
   const own = useUserLessons.getState().lessons.flatMap(({ id }) => parseUserLesson(id)?.lesson ?? []);
   const lesson = [...LESSONS, ...own].find((l) => l.title === title);
@@ -37,7 +37,7 @@ export function findLessonContinuation({ title, bookmarks }: RunFrame): LessonCo
 const continuationAfter = (lesson: Lesson, last: number): LessonContinuation | null =>
   last + 1 < lesson.stops.length ? { lesson, stop: last + 1 } : null;
 
-/** Opens the run that contains the stop and adds its cues. Returns the lesson's continuation, or null if the run did not open. */
+/** Opens the run that contains the lesson stop and adds its cues. Returns where the lesson continues, or null on failure. */
 export async function openLessonWithCues(from: LessonContinuation): Promise<{ readonly further: LessonContinuation | null } | null> {
   const { lesson, stop } = from;
   const last = lastStopOfRun(lesson, stop);
@@ -51,7 +51,7 @@ export async function openLessonWithCues(from: LessonContinuation): Promise<{ re
   return { further: continuationAfter(lesson, last) };
 }
 
-/** Reopens the stored run that precedes this stop, including the user's actions. Recreates the run if it is not stored. */
+/** Reopens the stored run that precedes this lesson stop, including the user's actions. Recreates the run if it is not stored. */
 export async function reopenPreviousLessonRun({ lesson, stop }: LessonContinuation, id: string): Promise<boolean> {
   const stored = useRunState.getState().run?.storage.kind === 'indexeddb';
   const runs = stored ? await engine.request('runs').catch(() => []) : [];

@@ -65,11 +65,11 @@ export function connectProjector(to: Window, view: () => AudienceContent, onView
   ];
   const onMessage = ({ data, source }: MessageEvent<FromProjectorMessage>): void => {
     if (source !== to || typeof data !== 'object') return;
-    // A hidden window does not paint, so acknowledge the frame for it to keep the engine running.
+    // A hidden presenter window does not paint, so forward the projector's frame acknowledgment to keep the engine running.
     if ('painted' in data && document.visibilityState === 'hidden') engine.request('painted').catch(() => undefined);
     if ('key' in data) document.body.dispatchEvent(new KeyboardEvent('keydown', { ...data.key, bubbles: true, cancelable: true }));
   };
-  // After `left`, the projector window repeats its handshake until it gets a reply.
+  // After a `left` message, the projector window repeats its handshake until it gets a reply.
   const onPageHide = (): void => {
     connection.stop();
     post({ left: true });

@@ -1,4 +1,5 @@
-// Validates a lesson by running it: every stop must be reachable, and no task's goal may already hold. Takes as long as the lesson's runs.
+// Validates a lesson by running it: every lesson stop must be reachable, and no task's goal may already hold. This simulates all of the
+// lesson's runs, so it can be slow.
 import type { Result } from '../../../base/result.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { errorToDiagnostic } from './lesson-scenarios.ts';

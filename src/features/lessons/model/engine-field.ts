@@ -1,11 +1,11 @@
-// Adds the `Engine` field to a lesson that is saved or shared, and leaves the rest of its text unchanged.
+// Adds the `Engine` field, which records the engine version, to a saved or shared lesson. The rest of its text is unchanged.
 import { NON_LF_LINE_ENDINGS } from '../../../core/scenario/clean-text.ts';
 import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import { DiagnosticCollector } from './diagnostics.ts';
 import { readLessonBlocks, type LessonBlock } from './lesson-blocks.ts';
 import { MAX_LESSON_LENGTH } from './parse-lesson.ts';
 
-/** Returns the text unchanged if it already has the field, has no stop yet, or would become too long to open. */
+/** Returns the text unchanged if it already has the field, has no lesson stop yet, or would exceed the length limit. */
 export function withEngineField(text: string, engine: number = ENGINE_VERSION): string {
   const newline = /\r\n?|\n/.exec(text)?.[0] ?? '\n';
   const field = `- Engine: ${engine}${newline}`;
@@ -20,7 +20,7 @@ export function withEngineField(text: string, engine: number = ENGINE_VERSION): 
   const firstField = blocks.find((b) => b.kind === 'field' && b.line < stop.line && parts[indexOf(b.line)]!.startsWith('- '));
   const candidates = [
     firstField === undefined ? insert(stop.line, field + newline) : insert(firstField.line, field),
-    // Under the title, in case the line of the first stop starts inside a comment.
+    // Fallback: insert the field under the title, in case the first position is inside a comment.
     insert(blocks[0]!.line + 1, field + newline),
   ];
   return candidates.find((candidate) => blocksOf(candidate).some(isEngineField)) ?? text;

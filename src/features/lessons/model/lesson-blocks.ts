@@ -36,7 +36,7 @@ export type LessonBlock = SourceLine &
     | { readonly kind: 'scenario' | 'reply' | 'prose' | 'subheading' | 'example' }
   );
 
-/** Each fragment carries the link definitions that it uses. This bounds their total length. */
+/** Each Markdown block gets a copy of the link definitions that it uses. This limits the total length of the copies. */
 const MAX_DEFINITION_CHARACTERS = 2_000_000;
 
 /** Returns no blocks if the text exceeds a limit of the Markdown parser. */
@@ -91,7 +91,7 @@ function blockSource(node: TokenNode, lines: Lines): string {
   return joined === null || joined.includes('\n') ? joinLines(linesOf(node, lines)).trimEnd() : joined;
 }
 
-/** Whether the node is a task list with a reply, which only makes sense under a question. */
+/** Whether the node is a checkbox list with quoted feedback under an item, which is valid only under a question. */
 const hasReplies = (list: TokenNode | undefined): boolean =>
   isList(list) &&
   list!.children.some((item) => parseOptionItem(itemText(item)) !== null && item.children[1]?.token.type === 'blockquote_open');
@@ -103,7 +103,7 @@ class Classifier {
   private definitionCharacters = 0;
   private section: LessonSection = 'header';
   private question: 'none' | 'heading' | 'options' = 'none';
-  /** The title and a stop are written with `#`. An underlined line in such a lesson is not a stop. */
+  /** True if the lesson uses `#` headings. An underlined (setext) heading then does not start a lesson stop. */
   private usesHashHeadings = false;
 
   constructor(diagnostics: DiagnosticCollector) {
@@ -223,7 +223,7 @@ class Classifier {
     if (found === null || !isFieldAllowedIn(this.section, found.field)) return null;
     const { field, exact } = found;
     const isTaskText = field === 'try' || field === 'done';
-    // “Try this: …” is part of a task only next to a goal.
+    // A list item such as “Try this: …” counts as a task field only if it is next to a goal field.
     if (isTaskText && !exact && !hasGoal) return null;
     return { kind: 'field', line, field, text: isTaskText || field === 'look at' ? this.fragment(found.text) : literalValue(found.text) };
   }

@@ -19,7 +19,7 @@ export const listAllowedFields = (section: LessonSection): string => Object.valu
 
 export interface ParsedLessonField {
   readonly field: LessonField;
-  /** The colon directly follows the name: “Try: …”, but not “Try this: …”. */
+  /** True if the colon directly follows the field name, as in “Try: …” but not “Try this: …”. */
   readonly exact: boolean;
   readonly text: string;
 }
@@ -33,7 +33,7 @@ export function parseLessonField(item: string): ParsedLessonField | null {
   const field = match[1]!.toLowerCase() as LessonField;
   const exact = match[2]!.endsWith(':');
   if (!exact && field !== 'look at' && field !== 'try' && field !== 'done') return null;
-  // The colon of a URL, as in “Look at [the paper](https://…)”.
+  // The colon of a URL, as in “Look at [the paper](https://…)”, does not make the item a field.
   if (field === 'look at' && /^[^:]*:\/\//.test(item)) return null;
   return { field, exact, text: item.slice(match[0].length) };
 }

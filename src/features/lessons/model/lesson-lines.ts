@@ -1,4 +1,4 @@
-// The lesson syntax within a single heading or list item.
+// Parsers for the lesson syntax inside a single heading or list item.
 import { titleToLessonId } from '../../../base/slug.ts';
 
 export interface SourceLine {
@@ -7,7 +7,7 @@ export interface SourceLine {
   readonly text: string;
 }
 
-/** Splits `Title {#name}`. */
+/** Splits a heading such as `Title {#name}` into its text and ID. */
 export function splitHeading(heading: string): { readonly text: string; readonly id: string } {
   const match = /(?<!\\)\{#([A-Za-z0-9-]{1,50})\}$/.exec(heading);
   return match === null

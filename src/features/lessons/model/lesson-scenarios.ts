@@ -14,7 +14,7 @@ export type StopTransition = Pick<LessonStop, 'acts' | 'until' | 'scenario' | 's
 
 const beginsRun = (lines: readonly SourceLine[]): boolean => lines.some((l) => /^\s*cluster\b/.test(l.text));
 
-/** Parses the scenario lines that lead to a stop. */
+/** Parses the scenario lines that lead to a lesson stop. */
 export function parseStopTransition(lines: readonly SourceLine[], first: boolean): StopTransition {
   const text = lines
     .map((l) => l.text.trimEnd())
@@ -53,7 +53,7 @@ export function isScenarioCode(lines: readonly string[]): boolean {
 const toLessonActions = (d: Directive): LessonAction[] =>
   d.kind === 'input' && !('flight' in d.input) ? Array.from({ length: d.times ?? 1 }, () => d.input as LessonAction) : [];
 
-/** For each stop, returns all scenario lines from the start of its run up to that stop. */
+/** For each lesson stop, returns all scenario lines from the start of its run up to that stop. */
 export const scenarioLinesByStop = (stops: readonly (readonly SourceLine[])[]): readonly (readonly SourceLine[])[] =>
   stops.map((_, stop) => {
     const first = stops.findLastIndex((s, i) => i <= stop && beginsRun(s));

@@ -1,5 +1,5 @@
-// Converts a lesson to a lecture with one cue per stop. The stop's title is shown to the class, its text becomes the presenter notes, and
-// its question becomes the cue's question.
+// Converts a lesson to a lecture with one cue per lesson stop. The stop's title is shown to the class, its text becomes the presenter
+// notes, and its question becomes the cue's question.
 import { ANNOTATION_LIMITS, type Bookmark, type BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import type { Lesson } from './lesson.ts';
 import { blocksToPlainText, inlineToPlainText } from '../../../core/markdown/markup.ts';
@@ -10,13 +10,16 @@ import { visitLessonStops } from './visit-stops.ts';
 
 export interface LessonCues {
   readonly cues: readonly Cue[];
-  /** Index of the run's last stop. The next stop starts another run. */
+  /** Index of the last lesson stop in this run. The following stop starts another run. */
   readonly last: number;
 }
 
 type Cue = Omit<Bookmark, 'branch'>;
 
-/** The cues of the run that contains the stop. `eventsAtStops` has an entry for each stop of the lesson; without it, the current engine is run. */
+/**
+ * Returns the lecture cues of the run that contains the lesson stop. `eventsAtStops` gives each stop's event number; if omitted, the lesson
+ * is simulated on the current engine.
+ */
 export function lessonToCues(lesson: Lesson, stop: number, eventsAtStops?: readonly number[]): LessonCues {
   const first = firstStopOfRun(lesson, stop);
   const last = lastStopOfRun(lesson, stop);
@@ -26,7 +29,7 @@ export function lessonToCues(lesson: Lesson, stop: number, eventsAtStops?: reado
   for (const event of events) {
     const cue = cueAt(lesson, at++, event);
     const before = cues.at(-1);
-    // An event can have only one cue, so further stops at the same event go into the presenter notes.
+    // An event can have only one cue, so further lesson stops at the same event go into the presenter notes.
     if (before?.event === cue.event) cues[cues.length - 1] = withNotes(before, cue);
     else cues.push(cue);
   }
@@ -37,7 +40,7 @@ function withNotes(cue: Cue, { title, text, question }: Cue): Cue {
   return { ...cue, text: joinNotes([cue.text, `${title}.`, text, ...questionNotes(question)]) };
 }
 
-/** Moves the question into the lecturer's notes, for engine 3, whose bookmarks have no questions. */
+/** Moves the question into the presenter notes, because bookmarks in engine version 3 cannot hold questions. */
 export function withQuestionInNotes({ question, ...cue }: Cue): Cue {
   return { ...cue, text: joinNotes([cue.text, ...questionNotes(question)]) };
 }

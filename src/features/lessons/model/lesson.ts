@@ -10,7 +10,7 @@ export type LessonAction = Exclude<WorldInput, FlightInput>;
 export interface Lesson {
   /** The ID used in URLs, such as `leader-dies`. */
   readonly id: string;
-  /** Plain text, like the title of a stop. */
+  /** Plain text, not Markdown. */
   readonly title: string;
   /** The Markdown blocks under the title, which say what the lesson teaches. */
   readonly intro: readonly string[];
@@ -20,14 +20,14 @@ export interface Lesson {
   readonly engine?: number;
   /** Multi-Paxos topics (`P6`) and course questions from `questions.ts` (`Q3`) that the lesson covers. */
   readonly teaches: readonly string[];
-  /** The scenario text that leads to the first stop, without a title. */
+  /** The scenario text that leads to the first lesson stop, without a title. */
   readonly scenario: string;
   /** Playback speed in virtual seconds per real second. */
   readonly pace: number;
   readonly stops: readonly LessonStop[];
   /** IDs of the prerequisite lessons. */
   readonly buildsOn?: readonly string[];
-  /** Review questions that need no cluster. They are asked at the end of later lessons. */
+  /** Review questions that can be answered without the simulation. They are asked at the end of later lessons. */
   readonly recall?: readonly LessonQuestion[];
   /** The language code of the text, such as `de`, if it is not English. */
   readonly language?: string;
@@ -50,7 +50,7 @@ export interface LessonStop {
   readonly scenario?: string;
   /** Scenario lines that lead here from the previous stop, if `acts` and `until` cannot express them. Both are then empty. */
   readonly script?: string;
-  /** Overrides the lesson's playback speed for the transition to this stop. */
+  /** Overrides the lesson's playback speed for the transition to this lesson stop. */
   readonly pace?: number;
   /** Markdown blocks. Replies are block Markdown too; questions, options, tasks and labels are inline Markdown (markup.ts). */
   readonly prose: readonly string[];
@@ -83,7 +83,7 @@ export interface LessonHighlight {
   readonly nodes?: readonly NodeId[];
   readonly slots?: readonly Slot[];
   readonly clients?: readonly ClientId[];
-  /** A short caption, such as "the row In fact". */
+  /** A short caption for the highlighted items. */
   readonly label: string;
 }
 

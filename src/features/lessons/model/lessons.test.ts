@@ -54,7 +54,7 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: 
     }
   });
 
-  // The run at each stop, memoized.
+  // The run's state at each lesson stop, memoized.
   const runAtStop = (
     (cache) =>
     (i: number): RunAtStop =>
@@ -83,7 +83,7 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: 
   // Must run last because it mutates the memoized runs. Stop i is still unmodified when stop i - 1 is advanced and compared with it.
   it('playing from stop to stop matches the scenario', () => {
     lesson.stops.forEach((stop, i) => {
-      // A script is executed as a unit.
+      // A scripted transition is executed as a whole, so it is not stepped through here.
       if (i === 0 || stop.scenario !== undefined || stop.script !== undefined) return;
       const { runner, world } = runAtStop(i - 1);
       playToStop(runner, stop);

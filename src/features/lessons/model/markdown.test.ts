@@ -15,7 +15,7 @@ import { parseLesson } from './parse-lesson.ts';
 import { rightAnswerOf } from './right-answer.ts';
 import { scenarioForStop } from './stop-scenario.ts';
 
-/** Text appended to this starts in line 9. */
+/** A minimal lesson. Text appended to it starts at line 9. */
 const START = '# Title\n\n## Stop\n\n```scenario\ncluster 3\n```\n\n';
 const QUESTION = '### Question: Which?\n\n- [ ] One\n- [x] Two\n  > Right. Because.\n';
 

@@ -3,7 +3,7 @@
 import { randomBelow, makeRandomStream } from '../../../base/prng.ts';
 import type { Lesson, LessonQuestion } from './lesson.ts';
 
-/** Returns the display order for the question at a stop, as indexes into `options`. Answers are stored by those indexes. */
+/** Returns the display order of a lesson stop's options, as indexes into `options`. Answers are stored by those indexes. */
 export function optionDisplayOrder(lesson: Lesson, stop: number): readonly number[] {
   const { id, question } = lesson.stops[stop]!;
   if (question === null) return [];
@@ -11,7 +11,7 @@ export function optionDisplayOrder(lesson: Lesson, stop: number): readonly numbe
   return orderWith(question, `${lesson.id}/${id}`, rightOptionPosition(lesson.id, questionIndex, question.options.length));
 }
 
-/** Returns the display order for one of a lesson's recall questions. */
+/** Returns the display order of the options of one of a lesson's review questions. */
 export function recallOptionOrder(lesson: Lesson, questionIndex: number): readonly number[] {
   const question = lesson.recall![questionIndex]!;
   const position = rightOptionPosition(`${lesson.id} recall`, questionIndex, question.options.length);

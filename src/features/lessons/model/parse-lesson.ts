@@ -14,13 +14,13 @@ import { lastStopOfEachRun } from './stop-scenario.ts';
 export type { LessonDiagnostic };
 
 export interface LessonParseResult {
-  /** Null if there is no stop to show. */
+  /** Null if the text has no lesson stop to show. */
   readonly lesson: Lesson | null;
   /** Errors, sorted by line. */
   readonly mistakes: readonly LessonDiagnostic[];
   /** Text that may not appear as intended. Warnings do not keep the lesson from running. */
   readonly warnings: readonly LessonDiagnostic[];
-  /** The line number of each stop's heading. */
+  /** The line number of each lesson stop's heading. */
   readonly stopLines: readonly number[];
   /**
    * For each stop, the scenario that ends there. Its line numbers match the lesson text, so errors point to the line that the author sees.
@@ -59,7 +59,7 @@ interface SectionDraft {
   readonly look: LessonHighlight[];
   readonly fields: Map<LessonField, SourceLine>;
   readonly scenario: SourceLine[];
-  /** The first code block that contains scenario lines but is only shown. */
+  /** Line of the first code block that contains scenario lines but is displayed rather than executed. */
   exampleLine?: number;
   questionDraft: QuestionDraft | null;
 }
@@ -111,7 +111,7 @@ class LessonParser {
       );
       this.questionDraft = null;
     }
-    // Text between a question and its options belongs to the stop. A recall question is asked without its stop.
+    // Text between a question and its options belongs to the lesson stop, except for review questions, which are shown alone.
     if (this.questionDraft !== null && (kind === 'option' || this.questionDraft.options.length > 0 || this.questionDraft.kind === 'recall'))
       return this.takeAnswer(block, this.questionDraft);
     if (kind === 'example') this.part.exampleLine ??= line;

@@ -15,7 +15,7 @@ import { writeLesson } from './write-lesson.ts';
 
 /** Virtual seconds per real second. At this speed a round trip on the default network takes two seconds. */
 const DEFAULT_PACE = 0.01;
-/** Maximum real playback time between two stops. */
+/** Maximum real playback time between two lesson stops. */
 const MAX_SEGMENT_SECONDS = 10;
 
 /** Fails if the run has no bookmarks or contains something that the scenario language cannot express. */
@@ -95,9 +95,7 @@ function stopOf({ title, text, question }: Bookmark, last: boolean): LessonStop 
   };
 }
 
-/**
- * The next stop, if any, reveals the answer. Returns null unless there are several answers and exactly one is right, as lessons require.
- */
+/** The next lesson stop, if any, reveals the answer. Returns null unless there are several options and exactly one is right. */
 function toLessonQuestion({ ask, answers, why }: BookmarkQuestion, last: boolean): LessonQuestion | null {
   if (answers.length < 2 || answers.filter((a) => a.right).length !== 1) return null;
   const options = answers.map(({ text, right }) => ({ text: inline(text), right, reply: right ? `Right. ${inline(why)}`.trim() : '' }));
@@ -122,7 +120,7 @@ function idAndTitle(text: string, fallback: string): Pick<Lesson, 'id' | 'title'
   return { id: titleToLessonId(title), title };
 }
 
-/** Bookmarks may share a title, but stops need distinct names. An explicit name must be ASCII. */
+/** Bookmarks may share a title, but lesson stops need distinct IDs. An explicit ID must be ASCII. */
 function withUniqueIds(stops: readonly LessonStop[]): readonly LessonStop[] {
   const used = new Set<string>();
   return stops.map((stop, i) => {

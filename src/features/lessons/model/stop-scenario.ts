@@ -4,7 +4,7 @@ import { insertEngineLine } from '../../../core/scenario/engine-line.ts';
 import { printDirective } from '../../../core/scenario/print-directive.ts';
 import type { Lesson, LessonStop } from './lesson.ts';
 
-/** Returns the scenario from the start of the stop's run up to the stop. */
+/** Returns the scenario text that leads from the start of the run to the given lesson stop. */
 export function scenarioForStop(lesson: Lesson, stop: number): string {
   const first = firstStopOfRun(lesson, stop);
   const parts = lesson.stops.slice(first + 1, stop + 1).map(stopScript);
@@ -13,7 +13,7 @@ export function scenarioForStop(lesson: Lesson, stop: number): string {
   return lesson.engine === undefined ? text : insertEngineLine(text, lesson.engine);
 }
 
-/** Returns the index of the stop that starts this stop's run. */
+/** Returns the index of the first lesson stop in the same run as `stop`. */
 export function firstStopOfRun(lesson: Lesson, stop: number): number {
   const first = lesson.stops.findLastIndex((s, i) => i <= stop && s.scenario !== undefined);
   return Math.max(0, first);
@@ -21,11 +21,11 @@ export function firstStopOfRun(lesson: Lesson, stop: number): number {
 
 export const lastStopOfRun = (lesson: Lesson, stop: number): number => lastStopOfEachRun(lesson).find((last) => last >= stop)!;
 
-/** Returns the index of the last stop of each run in the lesson. */
+/** Returns the index of the last lesson stop of each run. */
 export const lastStopOfEachRun = (lesson: Lesson): readonly number[] =>
   lesson.stops.flatMap((_, i) => (i + 1 === lesson.stops.length || lesson.stops[i + 1]!.scenario !== undefined ? [i] : []));
 
-/** Returns the scenario lines that lead to a stop from the previous stop. */
+/** Returns the scenario lines that lead to a lesson stop from the previous stop. */
 export const stopScript = ({ script, acts, until }: LessonStop): string =>
   script ??
   [...acts.map((input) => printDirective({ kind: 'input', input })), ...(until === null ? [] : [`run until ${until}`])].join('\n');

@@ -10,7 +10,7 @@ import { inlineToPlainText } from '../../../core/markdown/markup.ts';
 import { scenarioForStop } from './stop-scenario.ts';
 import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 
-/** The state of a lesson's run at a stop. */
+/** The state of the simulation at a lesson stop. */
 export interface RunAtStop {
   /** Typed for Multi-Paxos, which most lessons use. `runner.world` is the same object, typed for any protocol. */
   readonly world: World<MultiPaxos>;
@@ -21,7 +21,7 @@ export interface RunAtStop {
   readonly eventTexts: readonly string[];
 }
 
-/** Verifies a claim against the run. `reasoning` marks a hypothetical, an explanation or a question, which cannot be checked. */
+/** Verifies a sentence of a lesson against the run. `reasoning` marks an uncheckable hypothetical, explanation or question. */
 export type ClaimCheck = ((at: RunAtStop) => boolean) | 'reasoning';
 
 /** Opens the lesson's scenario up to the stop, as the page does, and replays the resulting run. */
@@ -57,7 +57,7 @@ function extractClaims(stop: LessonStop): string[] {
     .filter((s) => /\bn\d\b|[Ss]lots?( from)? \d|\d\.n\d|\b[a-z]=\d|\d ms\b/.test(s) || QUANTITY_PATTERN.test(s));
 }
 
-/** Lists a stop's problems: claims without a check, checks without a claim, and false claims. */
+/** Lists the problems in a lesson stop's text: claims without a check, checks without a claim, and false claims. */
 export function findClaimFailures(stop: LessonStop, at: RunAtStop, proofs: Readonly<Record<string, ClaimCheck>>): string[] {
   const claims = extractClaims(stop);
   const missing = claims.filter((c) => !Object.hasOwn(proofs, c)).map((c) => `no proof: ${c}`);

@@ -26,5 +26,5 @@ function fromDisk(): Texts {
   return Object.fromEntries(names.map((name) => [idOf(name), readFileSync(folder + name, 'utf8')]));
 }
 
-/** Only Vite sets `env`. */
+/** `import.meta.env` is defined only in code that Vite has bundled. */
 export const LESSON_TEXTS: Texts = (import.meta.env as unknown) === undefined ? fromDisk() : bundled();

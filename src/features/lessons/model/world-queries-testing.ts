@@ -1,4 +1,4 @@
-// Small world queries that keep the assertions of the lesson tests short.
+// Queries on the simulated cluster that keep the assertions of the lesson tests short.
 import { countEvent, makeCounters, type RunCounters } from '../../../core/metrics/counters.ts';
 import { computeRecentMetrics, type RecentMetrics } from '../../../core/metrics/recent-metrics.ts';
 import { formatBallot } from '../../../protocols/common/ballot.ts';
@@ -39,8 +39,7 @@ export const everyNode = (w: World<MultiPaxos>, predicate: (node: number) => boo
 export const jsonEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 /**
- * The counters that the Numbers drawer shows at the stop. `metricsAt` and `previousMetrics` cover the periods after and before the last
- * setting change.
+ * The run's counters at the lesson stop. `metricsAt` and `metricsBeforeChange` cover the periods after and before the last setting change.
  */
 export const countersAt = (at: RunAtStop): RunCounters => {
   const c = makeCounters();

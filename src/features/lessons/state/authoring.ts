@@ -1,4 +1,4 @@
-// Lesson editor support: the starter example, the stop at the cursor, and the live preview, which reloads when that stop's scenario
+// Lesson editor support: the starter example, the lesson stop at the cursor, and the live preview, which reloads when that stop's scenario
 // changes.
 import doc from '../../../../docs/reference/lessons.md?raw';
 import { withEngineField } from '../model/engine-field.ts';
@@ -44,11 +44,11 @@ export function downloadLesson(id: string): void {
   if (own !== undefined) void withLessonEngine(id, own.text).then((text) => downloadText(`${own.name}.md`, text, 'text/markdown'));
 }
 
-/** The text to save or share, naming the engine that the lesson runs on. */
+/** Returns the lesson text to save or share, with the engine version that the lesson runs on. */
 export const withLessonEngine = async (id: string, text: string): Promise<string> =>
   withEngineField(text, (await selectLessonEngine(id)).engine);
 
-/** Index of the stop that contains the line, or 0 if the line is above all stops. */
+/** Index of the lesson stop that contains the line, or 0 if the line is above all stops. */
 export function findStopAtLine({ stopLines }: LessonParseResult, line: number): number {
   const stop = stopLines.findLastIndex((l) => l <= line);
   return Math.max(0, stop);
@@ -56,20 +56,20 @@ export function findStopAtLine({ stopLines }: LessonParseResult, line: number): 
 
 export const isLessonOpening = (id: string): boolean => useUiState.getState().lesson === id && useLesson.getState().phase === 'opening';
 
-/** Whether the preview shows the stop with an up-to-date scenario, or is playing toward the next stop. */
+/** Whether the preview shows the lesson stop with an up-to-date scenario, or is playing toward the next stop. */
 export function isStopPreviewed(id: string, stop: number): boolean {
   const { stop: at, phase } = useLesson.getState();
   if (useUiState.getState().lesson !== id) return false;
   return phase === 'running' || (at === stop && currentStopScenario() === parseUserLesson(id)?.scenarios[stop]);
 }
 
-/** Opens the stop in the preview. Returns the error found while running it, or null. */
+/** Opens the lesson stop in the preview. Returns the error found while running its scenario, or null. */
 export async function previewStop(id: string, stop: number): Promise<LessonDiagnostic | null> {
   const lesson = parseUserLesson(id)?.lesson ?? null;
   if (lesson?.stops[stop] === undefined) return null;
   const opened = await tryOpenLessonStop(lesson, stop);
   if (opened.ok || opened.error === '') return null;
-  // The editor shows the error at its line instead.
+  // Dismiss the notification, because the editor shows the error at its line.
   dismissNotice('open');
   return errorToDiagnostic(opened.error);
 }

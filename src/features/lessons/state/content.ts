@@ -38,8 +38,8 @@ export async function initContentStore(): Promise<void> {
     if (key === PREFERENCES_KEY) showPreferences();
     else if (key?.startsWith('synod.') === true) void contentStore.sync();
   });
-  // A suspended page misses storage events, and a full localStorage causes none.
-  // Work done in a tab of an earlier release is imported only here: that tab saves as the user types, and each save would become a copy.
+  // Reload on focus, because a suspended page misses storage events and a full localStorage fires none. Edits from a tab that runs an
+  // earlier release are imported only here: that tab saves as the user types, and importing each save would create a copy.
   for (const type of ['focus', 'pageshow']) window.addEventListener(type, () => void contentStore.load());
   window.addEventListener('beforeunload', (event) => {
     if (contentStore.hasUnsavedEdits) event.preventDefault();

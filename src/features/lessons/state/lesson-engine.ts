@@ -17,7 +17,7 @@ const CURRENT_ENGINE_CHOICE: EngineChoice = { engine: ENGINE_VERSION, notice: nu
 /** Cached engine choices. Each edit creates a new `Lesson` object, so an entry is never stale. */
 const choices = new WeakMap<Lesson, EngineChoice>();
 
-/** Falls back to the current engine if the lesson completes on no engine, so that the stops before the error still open. */
+/** If no engine version can complete the lesson, selects the current one, so that lesson stops before the error still open. */
 export async function selectLessonEngine(id: string): Promise<EngineChoice> {
   const lesson = parseUserLesson(id)?.lesson ?? null;
   if (lesson === null) return CURRENT_ENGINE_CHOICE;
@@ -29,7 +29,7 @@ export async function selectLessonEngine(id: string): Promise<EngineChoice> {
   return choice;
 }
 
-/** Opens the lesson's run at a stop. With `confirm`, asks the user before replacing the open run. */
+/** Opens the lesson's run at a lesson stop. With `confirm`, asks the user before replacing the open run. */
 export async function openLessonRun(lesson: Lesson, stop: number, confirm = true): Promise<OpenRunResult> {
   const scenario = ownScenarioForStop(lesson, stop);
   const { engine: version, notice } = await selectLessonEngine(lesson.id);
@@ -39,7 +39,7 @@ export async function openLessonRun(lesson: Lesson, stop: number, confirm = true
   return opened;
 }
 
-/** Returns the event count at each stop if the lesson runs on a legacy engine, which only the worker can load. */
+/** Returns the event count at each lesson stop if the lesson runs on a legacy engine, which only the worker can load. */
 export async function countLegacyStopEvents(lesson: Lesson): Promise<readonly number[] | undefined> {
   const { engine: version } = await selectLessonEngine(lesson.id);
   if (version === ENGINE_VERSION) return undefined;

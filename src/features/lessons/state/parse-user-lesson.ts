@@ -23,7 +23,10 @@ export function parseUserLesson(id: string): ParsedUserLesson | null {
   return now;
 }
 
-/** Returns the scenario up to the stop. For a user's lesson, line numbers match the lesson text so that errors point to the right line. */
+/**
+ * Returns the scenario up to the lesson stop. For a user's lesson, line numbers match the lesson text so that errors point to the right
+ * line.
+ */
 export function ownScenarioForStop(lesson: Lesson, stop: number): string {
   const own = parseUserLesson(lesson.id);
   return own?.scenarios[stop] ?? scenarioForStop(lesson, stop);

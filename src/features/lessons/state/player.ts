@@ -37,7 +37,7 @@ useLesson.subscribe(({ stop, phase, place, left }) => {
   const { run } = useRunState.getState();
   useUiState.setState((c) => {
     c.lessonAt = { stop, place, left };
-    // Also store it per lesson, so that it survives opening other runs.
+    // Also store the position per lesson, so that it is kept when the user opens other runs.
     if (c.lesson !== '' && phase !== 'opening' && place !== null && run?.session === place.session)
       c.lessonRuns[c.lesson] = { run: run.id, at: { stop, place, left } };
   });
@@ -77,7 +77,7 @@ useUiState.subscribe((now, before) => {
   transition.speed = 0;
 });
 
-/** Scenario text of the last stop reached, as it was at that time. */
+/** Scenario text of the most recently reached lesson stop. Later edits to the lesson do not change it. */
 export const currentStopScenario = (): string => transition.scenario;
 
 /** Opens the lesson at a stop, executing its run up to that stop without animation. */
@@ -109,7 +109,7 @@ async function makeRun(lesson: Lesson, stop: number): Promise<OpenRunResult> {
   const own = useUiState.getState().lesson === lesson.id && run?.title === lesson.title && !run.readOnly;
   const disposable = own && !hasUserChanges(run);
   const opened = await openLessonRun(lesson, stop, !own);
-  // Without this, each stop would add a run to the list of stored runs.
+  // Delete the previous run, or each lesson stop would add an entry to the list of stored runs.
   if (opened.ok && disposable) engine.request('remove-run', { run: run.id }).catch(() => undefined);
   return opened;
 }
@@ -150,13 +150,13 @@ export async function resumeLesson(lesson: Lesson): Promise<void> {
   if (left === null && place !== null && now !== null && !hasRunChangedSince(place) && now.event !== place.event) await seek(place.event);
 }
 
-/** Advances to the next stop, or resumes an interrupted transition. */
+/** Advances to the next lesson stop, or resumes interrupted playback. */
 export async function advanceLesson(lesson: Lesson): Promise<void> {
   const { stop, phase, left } = useLesson.getState();
   if (phase === 'opening' || phase === 'running') return; // ignore a double click
   const next = lesson.stops[stop + 1];
   if (next === undefined) return saveProgress(lesson, { ...lessonProgressOf(lesson.id), done: true });
-  // Engine 3 lacks the `event` condition, which replaying a script needs.
+  // Engine version 3 lacks the `event` condition, which is needed to replay a script.
   const cannotReplay = next.script !== undefined && useRunState.getState().earlierEngine === 3;
   if (next.scenario !== undefined || cannotReplay) return void (await openLessonStop(lesson, stop + 1));
   transition.skips = false;
@@ -165,12 +165,12 @@ export async function advanceLesson(lesson: Lesson): Promise<void> {
   if (from !== null) await playToNextStop(lesson, from);
 }
 
-/** Jumps to the next stop without playing the rest of the transition. */
+/** Jumps to the next lesson stop without playing the remaining events. */
 export async function skipToNextStop(lesson: Lesson): Promise<void> {
   const { stop, left } = useLesson.getState();
   if (lesson.stops[stop + 1]?.script !== undefined) return void (await openLessonStop(lesson, stop + 1));
   transition.skips = true;
-  // Null while the lesson's inputs are being applied. In that case `skips` takes effect once they are done.
+  // `left` is null while the lesson's inputs are being applied. The skip then takes effect once they are done.
   if (left !== null) await playToNextStop(lesson, left);
 }
 
@@ -218,12 +218,12 @@ async function playToNextStop(lesson: Lesson, left: RunPosition, to?: string): P
       ? { reached: true, event: from }
       : await tryWithNotice(ADVANCE_ERROR_TITLE, () => engine.request('run-until', { condition: until, speed, from }));
   if (number !== transition.number) return;
-  // If the user changed the run, the next stop's text would not describe it.
+  // If the user changed the run, the next lesson stop's text would no longer match the run.
   if (reply?.reached === true && !hasRunChangedSince(left)) arriveAtStop(lesson, stop + 1, { ...left, event: reply.event });
   else useLesson.setState({ phase: 'strayed' });
 }
 
-/** Seeks to the current stop. Recreates the run if it was changed or has left the stop. */
+/** Seeks to the current lesson stop. Recreates the run if it was changed or has left the stop. */
 export async function returnToStop(lesson: Lesson): Promise<boolean> {
   const { stop, place, left } = useLesson.getState();
   if (place === null || left !== null || hasRunChangedSince(place)) return openLessonStop(lesson, stop);

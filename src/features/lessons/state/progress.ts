@@ -9,20 +9,20 @@ export interface LessonAnswer {
   readonly option: LessonOption;
 }
 
-/** The answer given at a stop. Null if there is none, or if the lesson was edited and the option is gone. */
+/** The answer given at a lesson stop. Null if there is none, or if an edit to the lesson removed that option. */
 export function answerAtStop(lesson: Lesson, progress: LessonProgress, stop: number): LessonAnswer | null {
   const question = lesson.stops[stop]?.question ?? null;
   const option = question?.options[progress.answers[String(stop)] ?? -1];
   return question === null || option === undefined ? null : { question, option };
 }
 
-/** The prediction made at the previous stop, whose reply is shown at this stop because the run has revealed the outcome. */
+/** Returns the prediction made at the previous lesson stop. Its feedback is shown now that the run has revealed the outcome. */
 export function findPredictionReply(lesson: Lesson, progress: LessonProgress, stop: number): LessonAnswer | null {
   const before = stop === 0 ? null : answerAtStop(lesson, progress, stop - 1);
   return before?.question.answered === 'as-it-happens' ? before : null;
 }
 
-/** Whether the stop's question must still be answered before the lesson can continue. */
+/** Whether the question at this lesson stop must still be answered before the lesson can continue. */
 export const isAwaitingAnswer = (lesson: Lesson, progress: LessonProgress, stop: number): boolean =>
   (lesson.stops[stop]?.question ?? null) !== null && answerAtStop(lesson, progress, stop) === null;
 
@@ -36,7 +36,7 @@ export function withAnswer(progress: LessonProgress, stop: number, option: numbe
   return { ...progress, answers: { ...progress.answers, [String(stop)]: option } };
 }
 
-/** Records that a stop was reached. The furthest stop never decreases, and a completed lesson stays completed. */
+/** Records that a lesson stop was reached. Progress never moves backward, and a completed lesson stays completed. */
 export function withStopReached(lesson: Lesson, progress: LessonProgress, stop: number): LessonProgress {
   const last = lesson.stops.length - 1;
   return { ...progress, stop: Math.min(last, Math.max(progress.stop, stop)) };

@@ -1,4 +1,4 @@
-// A stop's "look at" buttons. Hovering, focusing or clicking one highlights its target. The first is highlighted on arrival.
+// Buttons that highlight the panels that a lesson stop refers to, on hover, focus or click. The first is active initially.
 import { useEffect } from 'react';
 import { Eye } from 'lucide-react';
 import type { LessonHighlight } from '../model/lesson.ts';
@@ -29,7 +29,7 @@ export function HighlightButtons({ targets }: { readonly targets: readonly Lesso
     setHighlight(targets[0] ?? null);
     return () => setHighlight(null);
   }, [targets]);
-  // Phones show one panel above the text: the first target, or the cluster during playback.
+  // Phones show one panel above the text: the first highlighted panel, or the cluster during playback.
   useEffect(() => {
     const panel = targets[0]?.panel;
     showOnPhone(!running && (panel === 'log' || panel === 'events') ? panel : 'stage');

@@ -1,4 +1,4 @@
-// Lesson editor with a live preview. Reruns the scenario up to the stop at the cursor and lists errors by line.
+// Lesson editor with a live preview. Reruns the scenario up to the lesson stop at the cursor and lists errors by line.
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { Download, FileText, Link, PencilLine, Play, TriangleAlert } from 'lucide-react';
 import { estimateLessonMinutes } from '../model/index.ts';
@@ -61,7 +61,7 @@ function currentStopLine(id: string): number {
   return useUiState.getState().lesson === id ? (parseUserLesson(id)!.stopLines[useLesson.getState().stop] ?? 1) : 1;
 }
 
-/** Debounce delay for the preview, after typing or moving the cursor to another stop. */
+/** Debounce delay for the preview, after typing or moving the cursor to another lesson stop. */
 const PREVIEW_DEBOUNCE_MS = 700;
 
 /** Text that is not saved yet, with the stored version from which the user started typing. */
@@ -129,7 +129,7 @@ function LessonEditor({ stored }: { readonly stored: UserLesson }) {
   );
 }
 
-/** Previews the stop at the cursor and reruns it when its scenario changes. Returns any error from running it. */
+/** Previews the lesson stop at the cursor and reruns its scenario when that changes. Returns any error from the run. */
 function useLivePreview(id: string, parsed: LessonParseResult, stop: number): LessonDiagnostic | null {
   const [runResult, setRunResult] = useState<{ readonly of: string; readonly mistake: LessonDiagnostic | null }>({ of: '', mistake: null });
   const scenario = parsed.scenarios[stop] ?? '';

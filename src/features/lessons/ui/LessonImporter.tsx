@@ -96,7 +96,7 @@ async function importLesson(pending: Lesson, resolveConflict: ResolveConflict): 
   }
   await openLessonStop(parseUserLesson(id)!.lesson!, 0);
   if (drawer === 'writing' && isNewText && !pending.linked) openLessonEditor(id);
-  // Warnings are for the author, and links are mostly opened by students.
+  // Hide warnings for a lesson opened from a link: they are meant for the author, and links are mostly opened by students.
   const [warning] = pending.linked ? [] : warnings;
   if (warning !== undefined)
     showNotice({

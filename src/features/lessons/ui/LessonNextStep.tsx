@@ -1,5 +1,5 @@
-// Container for a stop's next step: the prediction, its feedback or the lesson summary. It sticks below the text if enough room remains;
-// otherwise it scrolls with the text and the footer links to it.
+// Container for the student's next step in a lesson: the prediction, its feedback or the lesson summary. It sticks below the text if enough
+// room remains; otherwise it scrolls with the text and the footer links to it.
 import { useLayoutEffect, useRef, type ReactNode, type RefObject } from 'react';
 import { create } from 'zustand';
 import { observeSize } from '../../../ui/kit/observe-size.ts';

@@ -19,7 +19,7 @@ export const BlockMarkdown = memo(function BlockMarkdown({ source }: { readonly 
   return <Markup nodes={parseBlockMarkdown(source)} emphasis="dfn" />;
 });
 
-/** Inline Markdown. Links become text inside a button. */
+/** Renders inline Markdown. With `inButton`, links are rendered as plain text. */
 export const InlineMarkdown = memo(function InlineMarkdown({
   source,
   inButton = false,

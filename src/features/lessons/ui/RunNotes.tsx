@@ -6,10 +6,10 @@ import { isUnsafeConfig } from '../../../core/sim/config.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 
-/** Matches a scenario setting that disables a rule. */
+/** Matches a scenario setting that disables a protocol rule. */
 const BROKEN_RULE_PATTERN = /\bbreak=|\bsync-policy=(early|background)/;
 
-/** Notes that all rules are enabled when a new run follows a deliberately broken one. */
+/** Tells the student that all protocol rules are enabled again, when the lesson's previous run had a rule disabled. */
 export function RulesRestoredNote({ lesson, stop }: { readonly lesson: Lesson; readonly stop: number }) {
   const config = useRunState((s) => s.frame?.config);
   const before = [lesson.scenario, ...lesson.stops.slice(0, stop).flatMap((s) => s.scenario ?? [])];
@@ -24,7 +24,7 @@ export function RulesRestoredNote({ lesson, stop }: { readonly lesson: Lesson; r
   );
 }
 
-/** Shows the violation at this stop, with its two conflicting facts. */
+/** Shows the invariant violation at this lesson stop, with the two facts that conflict. */
 export function LessonViolationNote() {
   const violation = useRunState((s) => (s.frame?.wentOn === true ? null : (s.frame?.violation ?? null)));
   const shown = violation !== null;

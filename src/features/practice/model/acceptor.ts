@@ -20,7 +20,7 @@ import {
 
 /** Questions with more slots than this are omitted. */
 const MAX_SLOTS = 7;
-/** Also offer this many slots below the first slot that the Prepare requests. */
+/** Number of extra slots offered as choices, below the first slot that the Prepare requests. */
 const SLOTS_BELOW = 2;
 
 const REPLY_TYPES: readonly MessageType[] = ['Promise', 'Accepted', 'Reject', 'HeartbeatAck'];

@@ -112,7 +112,7 @@ export const REJECT_DECISION: PracticeDecision = {
   parts: (s) => {
     const m = incomingMessage(s, 'Reject');
     const { role, ballot } = s.node;
-    // Skip a late Reject of an earlier ballot that reports a higher one: the rules allow both continuing and stepping down.
+    // Skip a late Reject of an earlier ballot that reports a higher ballot: the spec allows both continuing and stepping down.
     if (m === null || role === 'follower' || sameBallot(m.refused, ballot) !== compareBallots(m.promised, ballot) > 0) return null;
     const activity = role === 'leader' ? 'lead' : 'ask for promises';
     return [

@@ -12,7 +12,7 @@ export interface PracticeQuestion {
   readonly id: string;
   readonly prompt: string;
   readonly choices: readonly PracticeChoice[];
-  /** Allows multiple choices. `NONE_CHOICE` means none of them. */
+  /** Allows selecting several choices. `NONE_OF_THESE_CHOICE` stands for an empty selection. */
   readonly multiple?: true;
   /** The question is asked only if the question `part` was answered with `choice`. */
   readonly after?: { readonly part: string; readonly choice: string };
@@ -20,7 +20,7 @@ export interface PracticeQuestion {
   readonly decided: (effects: readonly Effect[]) => readonly string[];
   /** Returns the rule that a wrong choice violates. */
   readonly rule: (chosen: readonly string[], answers: PracticeAnswers) => string;
-  /** Whether the rules also allow a choice that differs from the engine's. */
+  /** Whether the protocol specification also allows a choice that differs from the engine's. */
   readonly allows?: (chosen: readonly string[], answers: PracticeAnswers) => boolean;
 }
 
@@ -34,7 +34,7 @@ export const yesNoChoices = (noText: string): readonly PracticeChoice[] => [
 /** The selected choice IDs, keyed by question ID. */
 export type PracticeAnswers = Readonly<Record<string, readonly string[]>>;
 
-/** A kind of situation that exercises ask about. */
+/** The exercise questions for one kind of event, such as receiving a Prepare. */
 export interface PracticeDecision {
   readonly id: string;
   /** Returns the questions, or null if the situation is of another kind. Uses only the node's state, not the engine's result. */

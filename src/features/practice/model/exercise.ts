@@ -118,7 +118,7 @@ function exerciseFromRun(level: PracticeLevel, seed: number, runSeed: number): P
 interface DecisionPoint extends Omit<ExerciseStep, 'since'> {
   /** A category based on the correct answer. Used to balance the answers in an exercise. */
   readonly kind: string;
-  /** Number of questions in the correct answer. */
+  /** Number of questions that are asked if every answer is correct. */
   readonly questionCount: number;
 }
 

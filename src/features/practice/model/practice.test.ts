@@ -1,5 +1,5 @@
-// Over many random runs, the engine's own decisions must be accepted, and its decisions with a rule disabled must be rejected under that
-// rule.
+// Over many random runs, the grader must accept the engine's decisions. With a protocol rule disabled, the grader must reject the resulting
+// decisions and cite that rule.
 import { describe as group, expect, it } from 'vitest';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { ScenarioRunner } from '../../../core/scenario/runner.ts';
@@ -93,7 +93,7 @@ group('the judge', () => {
     for (const { situation, parts } of stepsFor(decision)) {
       const move = answersFromEffects(parts, engineEffects(situation, [name]));
       const fault = gradePracticeAnswers(situation, parts, move);
-      // An accepted answer is the engine's own, except that a reply may leave at once if its promise or vote is already synced.
+      // The grader accepts only the engine's answer, except that a reply may be sent at once if its promise or vote is synced.
       const correct = engineAnswers(situation, parts);
       const slot = incomingMessage(situation, 'Accept')?.slot;
       const isPending = situation.unsynced.some((r) => (slot === undefined ? r.type === 'promise' : r.type === 'vote' && r.slot === slot));

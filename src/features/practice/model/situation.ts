@@ -21,7 +21,7 @@ export interface PracticeSituation {
   readonly input: NodeInput;
 }
 
-/** Runs the engine on a copy of the node and returns its effects. Tests can disable rules with `broken`. */
+/** Runs the engine on a copy of the node and returns its effects. Tests can disable protocol rules with `broken`. */
 export function engineEffects({ node, input, at }: PracticeSituation, broken: readonly PaxosSwitchName[] = []): readonly Effect[] {
   const copy = cloneNode(node);
   copy.settings = { ...copy.settings, broken: new Set(broken) };

@@ -31,7 +31,7 @@ export interface PracticeState {
   /** Index of the current step. Equals the step count once the exercise is finished. */
   readonly at: number;
   readonly move: PracticeAnswers;
-  /** `choosing`: composing a move. `wrong`: the move breaks a rule. `right`: the move is valid. `shown`: the answer was revealed. */
+  /** `choosing`: answering. `wrong`: an answer breaks a protocol rule. `right`: all are valid. `shown`: the solution was revealed. */
   readonly stage: 'choosing' | 'wrong' | 'right' | 'shown';
   readonly fault: PracticeMistake | null;
   /** Whether the current step has been attempted. */
@@ -74,7 +74,7 @@ export function exitExercise(): void {
 export const currentExerciseStep = ({ exercise, at }: Pick<PracticeState, 'exercise' | 'at'>): ExerciseStep | null =>
   exercise?.steps[at] ?? null;
 
-/** The part that the number keys apply to: the first unanswered part, or else the last. */
+/** The question that the number keys apply to: the first unanswered question, or else the last. */
 export function findActiveMovePart(parts: readonly PracticeQuestion[], move: PracticeAnswers): PracticeQuestion | undefined {
   const shown = applicableQuestions(parts, move);
   return shown.find((p) => (move[p.id] ?? []).length === 0) ?? shown.at(-1);
@@ -110,7 +110,7 @@ function recordFirstTry({ parts }: ExerciseStep, fault: PracticeMistake | null):
   });
 }
 
-/** Reveals the engine's move. A step that was not attempted counts as wrong. */
+/** Reveals the engine's decision. A step that was not attempted counts as wrong. */
 export function revealExerciseAnswer(): void {
   const state = usePracticeStore.getState();
   const step = currentExerciseStep(state);
@@ -125,7 +125,7 @@ export function nextExerciseStep(): void {
   if (showingSolution) revealExerciseAnswer();
 }
 
-/** Opens the exercise's run on the stage, just after the current step's event. */
+/** Opens the exercise's run in the simulator, just after the current step's event. */
 export async function openExerciseRun(): Promise<void> {
   const state = usePracticeStore.getState();
   const step = currentExerciseStep(state);

@@ -1,4 +1,4 @@
-// Feedback on a move: the rule that it breaks, or what the engine did and why.
+// Feedback on the student's answers: the protocol rule that they break, or what the engine did and why.
 import { useEffect, useRef } from 'react';
 import { Check, Eye, X } from 'lucide-react';
 import { engineAnswers, type PracticeAnswers } from '../model/decision.ts';

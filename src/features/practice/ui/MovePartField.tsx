@@ -1,11 +1,11 @@
-// One decision within an exercise move, with its choices.
+// One question of an exercise step, with its choices.
 import type { PracticeQuestion } from '../model/decision.ts';
 import { selectMoveChoice } from '../state/practice-store.ts';
 
 interface MovePartFieldProps {
   readonly part: PracticeQuestion;
   readonly chosen: readonly string[];
-  /** Whether the number keys select this part's choices. */
+  /** Whether the number keys select this question's choices. */
   readonly active: boolean;
   readonly finished: boolean;
   readonly wrong: boolean;

@@ -13,7 +13,7 @@ export const MAX_BACKUP_BYTES = 500_000_000;
 const SNIFF_BYTES = 1_000;
 
 export interface BackupFileContents {
-  /** Records of runtime/storage/run-backup.ts, which validates them. */
+  /** Run records in the format of runtime/storage/run-backup.ts, which validates them. */
   readonly runs: readonly unknown[];
   readonly items: readonly (readonly [key: string, value: unknown])[];
   readonly preferences: Partial<StoredPreferences>;

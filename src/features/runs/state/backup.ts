@@ -29,7 +29,7 @@ async function whileBusy<T>(title: string, task: () => Promise<T>): Promise<T> {
 
 export const backUpEverything = (): Promise<void> =>
   whileBusy('Backing up', async () => {
-    // The reply comes after the engine has stored all earlier requests.
+    // Wait for pending writes: the engine replies only after it has stored the results of all earlier requests.
     await engine.request('digest').catch(() => null);
     const [exported, synced] = await Promise.all([exportStoredRuns(null), contentStore.load()]);
     const runs = exported.records;

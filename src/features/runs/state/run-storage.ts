@@ -1,4 +1,4 @@
-// Copies runs out of and into storage in a job, which works even when the engine does not start. A failed job is reported as a problem.
+// Exports and imports stored runs in a worker job, which works even if the engine fails to start. Errors are returned in `problems`.
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import type { JobResult } from '../../../runtime/jobs/job.ts';
 import { errorMessageOf } from '../../../ui/state/actions.ts';
@@ -18,6 +18,6 @@ export const importStoredRuns = (records: readonly unknown[]): Promise<JobResult
     problems: [describeStorageJobError(error)],
   }));
 
-/** Storage jobs always fail in a standalone page, whose worker omits them. */
+/** Storage jobs always fail in a standalone page, because its worker does not include them. */
 export const describeStorageJobError = (error: unknown): string =>
   standalonePage === null ? errorMessageOf(error) : 'A stand-alone page does not store runs.';

@@ -42,7 +42,9 @@ export const openListedRun = (run: StoredRunSummary): Promise<boolean> =>
 export const renameStoredRun = (run: StoredRunSummary, title: string): Promise<null> =>
   withRunBusy(run, () => tryWithNotice('The run keeps its name', () => engine.request('rename-run', { run: run.id, title })));
 
-/** Deletes a run, which frees its space at once. The notice holds a copy for undo. If no copy can be made, the user must confirm again. */
+/**
+ * Deletes a run, which frees its space at once. The undo notification keeps a copy. If no copy can be made, the user must confirm again.
+ */
 export const deleteRunWithUndo = (run: StoredRunSummary): Promise<void> =>
   withRunBusy(run, async () => {
     const copy = await exportStoredRuns(run.id);

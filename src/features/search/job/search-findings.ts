@@ -10,7 +10,7 @@ import { titleOnlyAnnotations } from '../../../core/history/run-annotations.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
 import type { SearchFindingFrame, HistorySize, ReplayableRun } from './search-types.ts';
 
-/** Summarizes a seed that ended in a violation, failed or got stuck. */
+/** Summarizes a seed whose run violated an invariant, hit an engine error or stopped making progress. */
 export function describeFinding(o: SeedOutcome): SearchFindingFrame {
   const { seed, violation, header, journal } = o;
   if (violation !== null) return toViolationFrame({ header, journal, violation }, seed);

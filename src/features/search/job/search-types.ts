@@ -3,7 +3,7 @@ import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { ProtocolName } from '../../../protocols/catalog.ts';
 import type { AnySwitch } from '../../../protocols/help.ts';
 
-/** Protocol, rule switch and seed range to search. */
+/** The protocol, the rule to disable and the seed range of a search. */
 export interface ViolationSearchRequest {
   readonly protocol: ProtocolName;
   /** Rule to disable, or null to keep all rules enabled. */
@@ -24,7 +24,7 @@ export interface SearchProgress {
   readonly marks: readonly (readonly [mark: string, count: number])[];
 }
 
-/** The length of a history and the size of its cluster. */
+/** The length of a counterexample and the size of its cluster. */
 export interface HistorySize {
   /** Events up to and including the violation. */
   readonly events: number;
@@ -58,7 +58,7 @@ export interface ReplayableRun {
   readonly whyNot: string;
   /** Virtual time of the violation, where the scenario ends. Null for a trace, which opens at its end. */
   readonly at: Micros | null;
-  /** True if the run stops at the finding. False if it is stuck, or only the full client history shows the problem (I10). */
+  /** True if playback halts at the finding. False for a stuck run, or if only the full client history shows the problem (I10). */
   readonly stops: boolean;
 }
 

@@ -30,7 +30,7 @@ export async function searchForViolation(
   return { stopped: context.isStopRequested(), progress, found, ...playable };
 }
 
-/** Returns null if there is no violation to preserve. */
+/** Minimizes the failing run. Returns null if the run has no invariant violation. */
 async function shrink({ header, journal, violation }: SeedOutcome, context: JobContext<SearchUpdate>): Promise<FailingRun | null> {
   if (violation === null) return null;
   const work = shrinkIncrementally({ header, journal, violation });

@@ -72,7 +72,7 @@ function Bar({ label, value, of }: { readonly label: string; readonly value: num
   );
 }
 
-/** Coverage of the rules' corner cases. The search proves nothing about a case that it never reached. */
+/** Shows which protocol corner cases the search reached. The search proves nothing about the other cases. */
 function CoverageDetails({ progress }: { readonly progress: SearchProgress }) {
   const { reached, seldom } = summarizeSearchCoverage(progress, MAX_RARE_CASES);
   return (

@@ -21,7 +21,7 @@ export type SweepUpdate =
 
 const integerWithin = ({ min, max }: { readonly min: number; readonly max: number }) =>
   v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
-/** A sweep can come from a URL. */
+/** The request is validated because it can come from a URL. */
 const sweepSchema = v.object({
   base: configSchema,
   field: v.picklist(SWEEPABLE_FIELDS),
@@ -30,7 +30,7 @@ const sweepSchema = v.object({
   spanMicros: integerWithin(SWEEP_DURATION_BOUNDS),
 }) as v.GenericSchema<unknown, ParameterSweep>;
 
-/** Measures each value of a sweep and emits its point. */
+/** Measures each value of the swept setting and emits the result as a data point. */
 export async function measureSweep(request: ParameterSweep, context: JobContext<SweepUpdate>): Promise<void> {
   const parsed = unwrapOrReject(validateWithSchema(sweepSchema, 'The sweep', request));
   const values = checkSweepValues(parsed.field, parsed.values);

@@ -21,7 +21,7 @@ export function engineMismatchWarning(params: FragmentParams): string | null {
   return engine === ENGINE_VERSION ? null : `The link was made with engine ${engine}, and this is engine ${ENGINE_VERSION}.`;
 }
 
-/** Prints the `with` parameter: the settings that differ from the defaults, or null if none differ. */
+/** Formats the link's `with` parameter: the settings that differ from the defaults, or null if none differ. */
 export const printLinkSettings = (config: WorldConfig): string | null =>
   printConfigChange(Object.fromEntries(changedFields(DEFAULT_CONFIG, config).map((name) => [name, config[name]]))) || null;
 

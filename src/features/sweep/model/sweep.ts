@@ -51,7 +51,7 @@ export interface SweepPoint {
 
 /** Event limit for one sweep point: about ten seconds at 300,000 events per second. */
 const MAX_SWEEP_EVENTS = 3_000_000;
-/** Number of times the cost of a crash is sampled during the measured period. */
+/** Number of times that the data a crash would lose is sampled during the measured period. */
 const CRASH_SAMPLES = 20;
 const EVENTS_PER_YIELD = 500;
 

@@ -67,7 +67,7 @@ export function updateSweepRequest(change: Partial<SweepRequest>): void {
   useSweepStore.setState(({ request: ask }) => ({ request: { ...ask, ...change } }));
 }
 
-/** Applies a preset question to the request, keeping the durations. */
+/** Applies a preset to the sweep request, keeping the warm-up and measurement durations. */
 export const applySweepQuestion = ({ field, busy, also }: SweepPreset): void => updateSweepRequest({ field, values: null, busy, also });
 
 export const highlightSweepValue = (looked: SettingValue | null): void => useSweepStore.setState({ highlighted: looked });

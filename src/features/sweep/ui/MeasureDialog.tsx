@@ -1,5 +1,4 @@
-// Sweep dialog: varies one setting, simulates a separate cluster for each value, and compares the results with the model in charts and a
-// table.
+// Sweep dialog: simulates a cluster for each value of one setting and compares the results with the performance model.
 import { formatDuration } from '../../../base/format.ts';
 import { useRef, useState } from 'react';
 import { ChartSpline, Square } from 'lucide-react';

@@ -1,5 +1,5 @@
-// Plots one metric against the swept setting, with the model and the previous sweep. Hovering highlights a value in all charts, and
-// clicking opens its world. The table is the keyboard and screen reader alternative.
+// Plots one metric against the swept setting, with the performance model and the previous sweep. Hovering highlights a value in all charts;
+// clicking opens its simulation. The table is the accessible alternative.
 import { useRef, type MouseEvent } from 'react';
 import type { ConfigFieldName } from '../../../core/sim/config.ts';
 import type { SettingValue } from '../model/sweep.ts';

@@ -1,4 +1,4 @@
-// Sweep results as a table, for screen readers and export as well as reading. Each row can open its world.
+// Sweep results as an accessible, exportable table. Each row can open the simulation that produced it.
 import { formatDuration } from '../../../base/format.ts';
 import { ClipboardCopy, Download, Link, Play } from 'lucide-react';
 import { describeHowToRepeat } from '../model/measurement-link.ts';

@@ -15,7 +15,7 @@ export interface SweepChartData {
   /** Formats a y value with its unit. */
   readonly format: (y: number) => string;
   readonly measured: readonly SweepChartPoint[];
-  /** Null if the model has no prediction for this metric. */
+  /** The performance model's prediction, or null if there is none for this metric. */
   readonly model: readonly SweepChartPoint[] | null;
   readonly before: readonly SweepChartPoint[] | null;
   readonly reference: { readonly label: string; readonly places: readonly SweepChartPoint[] } | null;
@@ -59,7 +59,7 @@ function modelPhase1Share({ model }: SweepPoint): number | null {
   return phase1 + phase2 === 0 ? null : phase1 / (phase1 + phase2);
 }
 
-/** The message chart is capped at this multiple of the Basic Paxos cost. */
+/** The y axis of the message count chart is capped at this multiple of the Basic Paxos message count. */
 const MESSAGE_CAP_FACTOR = 3;
 
 export function buildSweepCharts({ sweep, points }: SweepResult, before: SweepResult | null): readonly SweepChartData[] {
@@ -85,7 +85,7 @@ const nodesAt = ({ base, field }: SweepResult['sweep'], value: SettingValue): nu
 const nullIfNoValues = (places: readonly SweepChartPoint[]): readonly SweepChartPoint[] | null =>
   places.some(([, y]) => y !== null) ? places : null;
 
-/** Phase 1 share of messages from which elections are considered to cost as much as commands. */
+/** If Phase 1 reaches this share of all messages, elections are considered to cost as much as commands. */
 const CHURN_PHASE1_SHARE = 0.4;
 
 /** Summarizes a sweep's results in a few sentences. `format` formats a value of the swept setting. */

@@ -6,9 +6,9 @@ import type { WhatIfResult } from '../model/what-if.ts';
 import { buildDisplayedFrame } from '../../../runtime/host/update-sender.ts';
 import type { FramePair, FramePairRequest } from './what-if-types.ts';
 
-/** The node cards show only a few slots, and there is no log grid. */
+/** The comparison needs only a few log slots, because it shows node cards but no log grid. */
 const VIEW = { firstSlot: null, slots: 8 };
-/** Targets within this distance are reached by stepping. Farther ones are restored from a keyframe. */
+/** A seek within this much virtual time steps through events. A longer seek restores a keyframe. */
 const NEAR_MICROS = 100_000;
 
 export function projectFramePair({ sides, until }: WhatIfResult, request: FramePairRequest): FramePair {

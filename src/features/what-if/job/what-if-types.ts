@@ -18,7 +18,7 @@ export interface ScriptActionFrame {
 export interface ReplayedActionFrame {
   /** Null if the action did not occur. */
   readonly at: Micros | null;
-  /** Why the action did not occur. '' if it did, or if an earlier action is the cause. */
+  /** Why the action did not occur. Empty if it occurred, or if an earlier action prevented it. */
   readonly not: string;
 }
 

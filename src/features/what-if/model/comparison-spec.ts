@@ -7,7 +7,7 @@ import { printConfigChange, parseConfigChange, type ConfigChange } from '../../.
 
 export interface ComparisonSpec {
   readonly change: ConfigChange;
-  /** The event from which the change applies. 0 means from the start. */
+  /** The event from which the changed settings apply. 0 means from the start. */
   readonly from: EventNumber;
   /** The number of events of the run to compare, or null for all. */
   readonly to: EventNumber | null;

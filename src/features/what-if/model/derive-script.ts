@@ -15,7 +15,7 @@ import type { WhatIfStep, WhatIfScript } from './what-if-script.ts';
 
 /** Longer runs would take too long to process (over about ten seconds). */
 export const MAX_WHAT_IF_EVENTS = 600_000;
-/** A leadership condition is preferred as a trigger only if it became true within this many round trips. */
+/** A "has a leader" or "has no leader" trigger is preferred only if it became true within this many round trips. */
 const RECENT_ROUND_TRIPS = 10;
 const EVENTS_PER_YIELD = 500;
 
@@ -57,8 +57,8 @@ export function* deriveWhatIfScript({ header, journal, events }: LinearRun): Gen
 }
 
 /**
- * Lists the candidates in order of preference: each single condition, each activity condition combined with the reply count, then the reply
- * count alone.
+ * Lists candidate triggers in order of preference: each single condition, each protocol activity condition combined with the number of
+ * client replies, then that number alone.
  */
 function candidatesOf(action: ActionDirective, { world }: Moment): readonly Condition[] {
   const { activity: underWay, leadership: led } = findTriggerCandidates(action, world);
@@ -74,7 +74,7 @@ interface ActionInterval {
   readonly from: Micros;
   readonly entry: JournalEntry;
   readonly candidates: readonly Condition[];
-  /** Maximum age of a leadership condition when another trigger is available. */
+  /** Maximum time since a leadership condition became true for it to be preferred over another trigger. */
   readonly near: Micros;
   /** Whether a condition may already hold at the start of the interval. */
   readonly already: boolean;

@@ -23,7 +23,7 @@ export function firstDifference(a: RunOutcomeTracker, b: RunOutcomeTracker): Run
   return earliest('what') ?? earliest('when');
 }
 
-/** The earlier of the difference's two times. */
+/** Returns the earlier of the times at which the difference appears in the two runs. */
 export const differenceTime = ({ at: [a, b] }: RunDifference): Micros => Math.min(a ?? Infinity, b ?? Infinity);
 
 function* checkDifferences(a: RunOutcomeTracker, b: RunOutcomeTracker): Generator<RunDifference> {

@@ -21,7 +21,7 @@ export interface CompletedRunResult {
 export type WhatIfFinding =
   /** The action at this script index cannot be performed in the alternative run. */
   | { readonly kind: 'ends'; readonly step: number; readonly why: string }
-  /** The number of actions that had no target in the other protocol. */
+  /** The number of actions skipped because their target does not exist in the other protocol's run. */
   | { readonly kind: 'skipped'; readonly acts: number }
   /** For runs of different protocols: a summary of each, even if they are equal. */
   | { readonly kind: 'protocols'; readonly found: RunPair<ProtocolRunSummary> }
@@ -32,7 +32,7 @@ export type WhatIfFinding =
   | { readonly kind: 'elections'; readonly found: RunPair<number> }
   /** The longest period without replies to waiting clients, if it exceeds an election timeout. */
   | { readonly kind: 'silence'; readonly found: RunPair<Micros> }
-  /** Replies in the same virtual time, and each run's bottleneck. */
+  /** The number of client replies in each run over the same virtual time, and each run's bottleneck. */
   | { readonly kind: 'pace'; readonly found: RunPair<number>; readonly limits: RunPair<ThroughputBottleneck | null> }
   /** Median latency. Reported when there are too few replies to compare throughput. */
   | { readonly kind: 'latency'; readonly found: RunPair<Micros> }
@@ -77,7 +77,7 @@ export function compareRunResults(
   if (a.config.protocol !== b.config.protocol) return [{ kind: 'protocols', found: [summaryOf(a), summaryOf(b)] }, ...findings, ...fate];
   const rest = a.stopped || b.stopped ? [] : [...metricFindings(a, b)];
   const faster = rest.filter((c) => c.kind === 'pace' && Math.max(...c.found) >= 2 * Math.min(...c.found));
-  // If the write has the same outcome in both runs, a twofold throughput difference is more significant.
+  // If the selected write has the same outcome in both runs, a twofold throughput difference is reported first.
   const leading = fates !== null && haveSameOutcome(fates) ? [...faster, ...fate] : [...fate, ...faster];
   return [...findings, ...leading, ...rest.filter((c) => !faster.includes(c))];
 }
@@ -118,7 +118,7 @@ function mostSignificantWrite(a: RunOutcomeTracker, b: RunOutcomeTracker): RunPa
   return best?.fates ?? null;
 }
 
-// A write that was acknowledged and then lost ranks highest. A generated write that is merely undecided in one run is ignored.
+// An acknowledged write that was lost ranks highest. A simulated client's write that is merely undecided in one run is ignored.
 function significanceOf(x: WriteOutcome, y: WriteOutcome): number {
   const broken = [x, y].filter((f) => f.end === 'lost' && f.answeredAt !== null).length;
   const decided = x.end !== 'open' && y.end !== 'open';

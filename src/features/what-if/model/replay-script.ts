@@ -44,7 +44,6 @@ export interface ReplayForkPoint {
   readonly inputs: readonly WorldInput[];
 }
 
-/** `MAX_WAIT_EVENTS` limits the wait for a single action. */
 const EVENTS_PER_YIELD = 500;
 const MAX_WAIT_EVENTS = 300_000;
 /** The timeout for an action is this multiple of its wait in the original run, and at least `MIN_WAIT_MICROS`. */
@@ -82,7 +81,7 @@ class ScriptReplayer {
   private moment: Moment;
   private at: Micros;
   private roleMapping: NodeRoleMapping = new Map();
-  /** The highest slot in any log after the last action. `shift` is the offset from the script's slots to this run's slots. */
+  /** `reached` is the highest slot in any log after the last action. `shift` converts the script's slots to this run's slots. */
   private reached: Slot;
   private shift = 0;
 
@@ -134,7 +133,7 @@ class ScriptReplayer {
     return { event, at: this.at };
   }
 
-  // A `go-on` action is skipped if no check fails in this run.
+  // Performs a `go-on` action (continue past a violation). Skips it if no invariant fails in this run.
   private *continuePastViolation(step: WhatIfStep): Generator<EventNumber, Outcome> {
     const { moment, at } = this;
     this.moment = moment.clone();

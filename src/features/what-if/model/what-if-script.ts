@@ -22,9 +22,9 @@ export interface WhatIfStep {
   readonly event: EventNumber;
   readonly at: Micros;
   readonly waited: Micros;
-  /** The highest slot in any log after the last earlier action. Slots in this step are relative to it. */
+  /** The highest slot in any log after the previous action. Slots in this step are relative to that slot. */
   readonly slot: Slot;
-  /** Set if the user wrote the condition. Its slots are then absolute. */
+  /** Set if the user wrote the trigger condition. Its slot numbers are then used as written, without an offset. */
   readonly own?: true;
   /** Perform the action at `at`, or as soon afterward as its condition holds. Skip the action if that is not possible. */
   readonly sameTime?: true;

@@ -28,7 +28,7 @@ export interface WhatIfOptions {
   /** The actions of the original run (see derive-script.ts). */
   readonly story: WhatIfScript;
   readonly change: ConfigChange;
-  /** The event from which the change applies. 0 means from the start. */
+  /** The event from which the changed settings apply. 0 means from the start. */
   readonly from: EventNumber;
   /** User-written triggers that replace the derived ones, keyed by script index. The action is performed as soon as its trigger holds. */
   readonly whens: ReadonlyMap<number, Condition>;
@@ -38,7 +38,7 @@ export interface WhatIfOptions {
 
 export interface WhatIfResult {
   readonly story: WhatIfScript;
-  /** Script indexes of the actions that are omitted because they would undo the change. */
+  /** Script indexes of the actions that are omitted because they would undo the changed settings. */
   readonly leftOut: readonly number[];
   readonly retold: ScriptReplayResult;
   /** The original run and the alternative run. */

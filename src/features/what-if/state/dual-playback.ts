@@ -9,7 +9,7 @@ import { makeBrowserFrameHost, makeFrameScheduler } from '../../../ui/state/pace
 import type { FramePair, FramePairRequest } from '../job/what-if-types.ts';
 
 interface DualPlaybackState {
-  /** Frames for React, updated less often than they are painted. Null until loaded. */
+  /** Both runs' frames for React components, which update less often than the animation. Null until loaded. */
   readonly frames: readonly [Frame | null, Frame | null];
   /** Virtual time of `frames`. */
   readonly at: Micros;
@@ -114,7 +114,7 @@ export function setDualPlaybackSpeed(speed: number): void {
   paint();
 }
 
-/** Keeps one request in flight and queues only the newest of the others. */
+/** Keeps one frame request in flight. Of the requests made meanwhile, only the newest is queued. */
 function requestFrames(q: FramePairRequest): void {
   if (provider.waits) provider.next = q;
   else if (provider.ask !== null) {

@@ -19,7 +19,7 @@ import { copyWithNotice } from '../../../ui/state/clipboard.ts';
 
 export interface WhatIfState {
   readonly change: ConfigChange;
-  /** Event at which the change takes effect. Null means the start of the run. */
+  /** Event at which the changed settings take effect. Null means the start of the run. */
   readonly from: EventNumber | null;
   /** Last event of the run when the comparison was requested. */
   readonly to: EventNumber | null;

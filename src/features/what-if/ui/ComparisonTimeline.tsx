@@ -27,7 +27,7 @@ import '../../../ui/panels/transport/transport.css';
 type Difference = WhatIfFrame['difference'];
 
 interface ComparisonTimelineProps extends Pick<WhatIfFrame, 'sides' | 'until' | 'difference'> {
-  /** The texts of each side's protocol. */
+  /** Protocol-specific UI text for each of the two runs. */
   readonly texts: readonly [ProtocolTexts, ProtocolTexts];
 }
 
@@ -89,7 +89,7 @@ function SeekDifferenceButton({ at }: { readonly at: Micros }) {
   );
 }
 
-/** Only the painter writes this element's text. */
+/** Shows the playhead time. The text is set directly on each animation frame, bypassing React. */
 function Time() {
   const ref = useRef<HTMLSpanElement>(null);
   useLayoutEffect(

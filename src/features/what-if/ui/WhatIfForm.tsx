@@ -55,10 +55,10 @@ export function WhatIfForm() {
   );
 }
 
-/** Sets a field of the change, or removes it if the value matches the run. */
+/** Overrides one setting for the replay, or removes the override if the value matches the original run. */
 function withField(change: ConfigChange, run: WorldConfig, name: ConfigFieldName, value: FieldValue): ConfigChange {
   const { switches: _rules, ...withoutRules } = change;
-  // Each protocol has its own rules.
+  // Rule switches are protocol-specific, so changing the protocol clears them.
   const { [name]: _, ...rest } = name === 'protocol' ? withoutRules : change;
   return value === run[name] ? rest : { ...rest, [name]: value };
 }

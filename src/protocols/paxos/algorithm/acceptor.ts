@@ -110,7 +110,7 @@ export function onHeartbeat(node: PaxosNode, from: Address, m: Heartbeat, now: M
   if (node.role !== 'follower' && compareBallots(m.ballot, node.ballot) > 0) stepDown(node, m.ballot, 'higher-ballot', out);
   onLeaderContact(node, from, m.ballot, now, out);
   learnCommitIndex(node, m.commitIndex, m.ballot, from, out);
-  node.checkpointAt = Math.max(node.checkpointAt, m.checkpointAt); // C4: heartbeats repeat the index for nodes that were down or missed CheckpointAt.
+  node.checkpointAt = Math.max(node.checkpointAt, m.checkpointAt); // C4: heartbeats repeat the checkpoint index for nodes that were down or missed CheckpointAt.
   grantLease(node, from, now);
 }
 
@@ -142,7 +142,7 @@ function raisePromise(node: PaxosNode, ballot: Ballot, out: Effect[]): void {
   if (node.role !== 'follower') stepDown(node, ballot, 'higher-ballot', out);
 }
 
-/** D2, D3: holds the message until the record is synced, unless a rule switch disables that rule. */
+/** D2, D3: holds the message until the record is synced, unless a rule switch disables the wait. */
 export function writeThenSend(
   node: PaxosNode,
   record: DiskRecord | null,

@@ -35,7 +35,7 @@ function advanceLeader(node: PaxosNode, now: Micros, out: Effect[]): void {
   if (node.leadership !== l) return;
   // A removed leader gets no votes for recovered slots, so a member must recover them (M6).
   if (l.nextSlot <= l.recoverTo) return stepDownIfRemoved(node, now, out);
-  advanceMembershipChange(node, l, now, out); // Runs before commands, which would take every free slot.
+  advanceMembershipChange(node, l, now, out); // Runs before client commands are proposed, because they would take every free slot.
   proposeQueued(node, l, out);
   stepDownIfRemoved(node, now, out);
   abdicateIfServed(node, now, out);

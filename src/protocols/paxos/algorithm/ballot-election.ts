@@ -12,7 +12,7 @@ import type { ProbeReply } from './messages.ts';
 import type { BallotElection, PaxosNode } from './node.ts';
 import { fixedTimer } from '../../common/effects.ts';
 
-/** E9: leaderless rounds to wait before retrying. Replies from two rounds may predate the news of another leader. */
+/** E9: leaderless probe rounds to wait before retrying. News of another leader can take two rounds to arrive. */
 const ROUNDS_BEFORE_RETRY = 3;
 
 const firstBallot = (node: NodeId): Ballot => ({ round: 1, node });
@@ -63,7 +63,7 @@ export function onProbeTimer(node: PaxosNode, now: Micros, out: Effect[]): void 
   startRound(node, out);
 }
 
-// E8: the highest ballot among quorum-connected nodes wins. If it is lower than the last elected ballot, the last winner is gone.
+// E8: elects the highest ballot among nodes that reach a quorum. If it is lower than before, the previous winner is gone.
 function elect(node: PaxosNode, ble: BallotElection, now: Micros, out: Effect[]): void {
   const replies = [makeProbeReply(node, node.id), ...ble.replies.values()];
   const top = replies.reduce((high, r) => (r.connected ? higherBallot(high, r.ballot) : high), NO_BALLOT);
@@ -77,7 +77,7 @@ function elect(node: PaxosNode, ble: BallotElection, now: Micros, out: Effect[])
   if (order > 0) out.push({ kind: 'ble', stage: 'elected', ballot: top });
   ble.elected = top;
   if (top.node !== node.id || node.role !== 'follower' || isBoundByLease(node, node.id, now)) return;
-  // E9: replace a used or superseded ballot only when no neighbor has a leader.
+  // E9: if this ballot was already used or superseded, start a new election only when no reachable peer has a leader.
   if (compareBallots(top, higherBallot(node.promised, node.leaderBallot)) <= 0 && ble.leaderless < ROUNDS_BEFORE_RETRY) return;
   node.roundSeen = Math.max(node.roundSeen, top.round - 1);
   ble.leaderless = 0;

@@ -12,7 +12,7 @@ import type { PaxosNode } from './node.ts';
 import { backOff, becomeFollower, backoffFactor, stepDown } from './role.ts';
 import { fixedTimer } from '../../common/effects.ts';
 
-/** Q3: postpones the election until the lease granted by acknowledging another node's heartbeat expires. */
+/** Q3: postpones the election until the lease that this node granted to another leader expires. */
 export function waitForLeaseExpiry(node: PaxosNode, now: Micros, out: Effect[]): void {
   const { to, until } = blockingLease(node, now);
   const wait = until - now;

@@ -59,7 +59,7 @@ function takeWitnessCheckpoint(node: PaxosNode, out: Effect[]): void {
 
 const activeWitnesses = (node: PaxosNode): readonly NodeId[] => activeMembers(node).filter((m) => isWitness(node.settings, m));
 
-// Implements `checkpoint-past-chosen`: applies entries that are only voted for as if they were chosen.
+// Implements the `checkpoint-past-chosen` rule switch: applies voted entries as if they were chosen.
 function applyUnchosenVotes(node: PaxosNode, machine: PaxosNode['machine']): Slot {
   let slot = node.appliedIndex;
   for (let vote = node.log.vote(slot + 1); vote !== undefined; vote = node.log.vote(slot + 1)) {
@@ -117,7 +117,7 @@ export function onCheckpointTimer(node: PaxosNode, out: Effect[]): void {
   out.push({ kind: 'checkpoint', index: checkpoint.index, digest: checkpoint.digest, bytes: checkpoint.bytes, stage: 'written' });
 }
 
-// D6: the log is truncated only after the sync, unless `truncate-early` is set.
+// D6: the log is truncated only after the checkpoint is synced, unless the `truncate-early` rule switch is on.
 function writeCheckpoint(node: PaxosNode, checkpoint: Checkpoint, out: Effect[]): void {
   const record = { type: 'checkpoint', checkpoint, ballot: node.promised, commitIndex: node.commitIndex } as const;
   out.push({ kind: 'write', record, then: [{ to: node.id, message: { type: 'CheckpointSaved', checkpoint } }] });
@@ -130,7 +130,7 @@ function writeCheckpoint(node: PaxosNode, checkpoint: Checkpoint, out: Effect[])
 export function onCheckpointSaved(node: PaxosNode, checkpoint: Checkpoint, out: Effect[]): void {
   if (node.taking?.index === checkpoint.index) node.taking = null;
   if (checkpoint.index <= (node.checkpoint?.index ?? 0) && !node.settings.broken.has('truncate-early')) return;
-  // F4: nodes that a thrifty leader skips always lag slightly, so the leader keeps one more checkpoint interval of its log.
+  // F4: a thrifty leader sends Accepts only to a quorum, so other nodes lag. Keep one more checkpoint interval of log for them.
   const truncateAt =
     node.settings.thrifty && node.role === 'leader' && node.installing === null ? (node.checkpoint?.index ?? 0) : checkpoint.index;
   node.checkpoint = checkpoint;
@@ -160,7 +160,7 @@ function announceCheckpointIndex(node: PaxosNode, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || l.checkpointRound !== null) return;
   const index = node.appliedIndex;
-  l.checkpointRound = { index, done: nodeBitmask(activeWitnesses(node)) }; // W2: the round does not wait for witnesses.
+  l.checkpointRound = { index, done: nodeBitmask(activeWitnesses(node)) }; // W2: a coordinated checkpoint does not wait for witnesses.
   node.checkpointAt = index;
   out.push({ kind: 'name-checkpoint', index });
   for (const to of configurationForSlot(node, index + 1).members)

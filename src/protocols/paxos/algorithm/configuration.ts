@@ -18,7 +18,7 @@ export function activeMembers(node: PaxosNode): readonly NodeId[] {
   return [...new Set(all.flatMap((c) => c.members))].sort((a, b) => a - b);
 }
 
-/** Returns the quorum size, reduced by one if `small-quorum` is set. */
+/** Returns the quorum size, reduced by one if the `small-quorum` rule switch is on. */
 export const requiredVotes = ({ settings }: PaxosNode, c: Pick<Configuration, 'members'>, phase: QuorumPhase): number =>
   Math.max(1, quorumSize(settings, c.members.length, phase) - (settings.broken.has('small-quorum') ? 1 : 0));
 

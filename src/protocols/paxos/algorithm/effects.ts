@@ -85,7 +85,7 @@ export type NodeNote =
       readonly to: NodeId;
       readonly why?: TransferRejectionReason;
     }
-  /** E4: a Basic mode leader stepped down after its command was chosen. */
+  /** E4: in Basic Paxos mode, the leader stepped down after its command was chosen. */
   | { readonly kind: 'abdicate'; readonly ballot: Ballot }
   /** E1, E3: the leader was silent for a timeout, but the node has no reason to start an election. */
   | { readonly kind: 'lose-leader'; readonly leader: NodeId }
@@ -165,8 +165,8 @@ export type NodeNote =
       readonly behind: number;
     }
   /**
-   * Q3, Q4: a lease event. `granted`: an acceptor, or a leader granting to a follower, is bound until `until`. `held`: this node may serve
-   * reads until then. `refused`: the lease blocked a Prepare. Times are on the node's local clock.
+   * Q3, Q4: a lease event. `granted`: this node granted a lease that expires at `until`. `held`: this node may serve reads until then.
+   * `refused`: the lease blocked a Prepare. Times are on the node's local clock.
    */
   | {
       readonly kind: 'lease';

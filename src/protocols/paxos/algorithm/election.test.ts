@@ -41,7 +41,7 @@ describe('a pre-vote', () => {
     const answer = (now: number, from = 3) =>
       sentMessages(deliverAt(n2, now, from, preVoteRequest(2, from)), 'PreVoteReply')[0]!.message.granted;
     expect([answer(200_999), answer(201_000)]).toEqual([false, true]);
-    expect(answer(2_000, 1)).toBe(true); // The request comes from the leader itself, so it has stopped leading.
+    expect(answer(2_000, 1)).toBe(true); // The pre-vote request comes from the leader itself, which shows that it has stopped leading.
     expect(n2.promised.round).toBe(0);
   });
 

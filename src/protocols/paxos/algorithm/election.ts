@@ -29,7 +29,7 @@ import { backoffFactor, setElectionTimer } from './role.ts';
  */
 const MAX_PRE_VOTE_ATTEMPTS = 8;
 
-/** E1: handles the election timeout. E3: in lazy mode the node only forgets the leader, unless requests are queued. */
+/** E1: handles the election timeout. E3: in lazy election mode the node only forgets the leader, unless requests are queued. */
 export function onElectionTimeout(node: PaxosNode, now: Micros, out: Effect[]): void {
   if (node.role !== 'follower') return;
   if (!isMember(node)) {
@@ -65,7 +65,7 @@ export function onCampaignRequest(
   startCampaign(node, 'asked', now, out);
 }
 
-/** E5: runs a pre-vote first, unless it is disabled or the node is in Basic mode, where every command runs Phase 1 (E4). */
+/** E5: runs a pre-vote first, unless pre-vote is off or the mode is Basic Paxos, where every command runs Phase 1 (E4). */
 export function startElection(node: PaxosNode, why: CandidacyReason, now: Micros, out: Effect[]): void {
   if (!node.settings.preVote || node.settings.election === 'basic') return startCampaign(node, why, now, out);
   if (isBoundByLease(node, node.id, now)) return waitForLeaseExpiry(node, now, out);
@@ -85,8 +85,9 @@ function forgetLeader(node: PaxosNode, out: Effect[]): void {
 }
 
 /**
- * E5: grants the pre-vote unless this node leads, has granted a lease (Q3), or within the last T has heard from another leader or promised
- * a ballot. Granting makes no promise and does not reset the election timer, so repeated pre-votes cannot suppress another node's election.
+ * E5: grants the pre-vote unless this node leads, has granted a lease (Q3), or has heard from another leader or promised a ballot within
+ * the election timeout. Granting makes no promise and does not reset the election timer, so repeated pre-votes cannot suppress another
+ * node's election.
  */
 export function onPreVote(node: PaxosNode, from: Address, m: PreVote, now: Micros, out: Effect[]): void {
   if (isRemoved(node, from)) return replyToRemovedNode(node, from, 'PreVote', out);

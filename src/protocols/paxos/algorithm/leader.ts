@@ -34,7 +34,7 @@ export function becomeLeader(node: PaxosNode, now: Micros, out: Effect[]): void 
   const l = makeLeadership(node);
   node.leadership = l;
   for (const [by, promise] of promises) mergePromise(node, l, by, promise);
-  for (const m of activeMembers(node)) l.heard.set(m, now); // Every member gets the same time to respond.
+  for (const m of activeMembers(node)) l.heard.set(m, now); // Count every member as heard from at the election, so that each gets a full timeout to respond.
   if (node.settings.broken.has('skip-phase-1')) l.promised = EVERYONE;
   l.nextSlot = l.chosenUpTo + 1;
   out.push({ kind: 'lead', ballot: l.ballot, quorum: promises.map(([n]) => n) });
@@ -93,7 +93,7 @@ export function mergePromise(node: PaxosNode, l: LeaderState, by: NodeId, promis
   l.checkpointed = Math.max(l.checkpointed, promise.checkpointIndex);
   l.recoverTo = Math.max(l.recoverTo, l.chosenUpTo);
   for (const v of promise.votes) {
-    if (v.slot < l.nextSlot) continue; // Already proposed in this ballot.
+    if (v.slot < l.nextSlot) continue; // This slot was already proposed in this ballot.
     const known = l.reported.get(v.slot);
     const order = known === undefined ? 1 : compareBallots(v.ballot, known.ballot);
     if (order > 0) l.reported.set(v.slot, { ballot: v.ballot, entry: v.entry, by: [by] });
@@ -167,7 +167,7 @@ function proposeChosen(node: PaxosNode, l: LeaderState, out: Effect[]): void {
 
 // L3: re-proposes a possibly chosen entry under the leader's ballot, or a no-op if no vote was reported.
 function proposeReported(node: PaxosNode, l: LeaderState, slot: Slot, out: Effect[]): void {
-  if (slot <= node.commitIndex || node.log.chosen(slot) !== undefined || l.proposals.has(slot)) return; // Learned or proposed in the meantime.
+  if (slot <= node.commitIndex || node.log.chosen(slot) !== undefined || l.proposals.has(slot)) return; // The slot was learned or proposed in the meantime.
   const r = l.reported.get(slot);
   if (r !== undefined && !node.settings.broken.has('own-value')) propose(node, slot, r.entry, 'adopted', out, r);
   else propose(node, slot, NOOP, 'filled', out);
@@ -255,13 +255,13 @@ export function isConfigAcknowledged(node: PaxosNode, l: LeaderState, c: Configu
 }
 
 /**
- * E4: a Basic mode leader steps down once its command is chosen, so the next command runs both phases. The commit index is announced only
- * once, so all earlier slots must be known first.
+ * E4: in Basic Paxos mode, the leader steps down once its command is chosen, so the next command runs both phases. The commit index is
+ * announced only once, so all earlier slots must be known first.
  */
 export function abdicateIfServed(node: PaxosNode, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || node.settings.election !== 'basic' || !l.served || node.commitIndex < l.nextSlot - 1) return;
-  // M6: the members of a new configuration must learn of it first.
+  // M6: do not step down until the members of a new configuration have acknowledged it.
   if (l.announces && !isConfigAcknowledged(node, l, newestConfiguration(node))) return;
   sendHeartbeat(node, now, out);
   out.push({ kind: 'abdicate', ballot: node.ballot });
@@ -278,7 +278,7 @@ export function onHeartbeatTimer(node: PaxosNode, now: Micros, out: Effect[]): v
   out.push(fixedTimer('heartbeat', node.settings.heartbeatMicros));
 }
 
-/** E6: returns a bitmask of the nodes that replied within the last 2T, the longest time that a follower waits for a leader. */
+/** E6: returns a bitmask of the nodes that replied within two election timeouts, the longest that a follower waits for a leader. */
 export function responsiveNodeBits(node: PaxosNode, l: LeaderState, now: Micros): number {
   let bits = nodeBit(node.id);
   for (const [n, at] of l.heard) if (now - at <= 2 * node.settings.electionTimeoutMicros) bits |= nodeBit(n);
@@ -299,7 +299,7 @@ export function sendHeartbeat(node: PaxosNode, now: Micros, out: Effect[]): void
 
 /** L6: resends proposals that have been open for a full interval to the members that have not voted. */
 export function resendAccepts(node: PaxosNode, now: Micros, out: Effect[]): void {
-  if (node.settings.election === 'basic' && node.leadership!.announces) sendHeartbeat(node, now, out); // Basic mode has no heartbeat timer.
+  if (node.settings.election === 'basic' && node.leadership!.announces) sendHeartbeat(node, now, out); // Basic Paxos mode has no heartbeat timer.
   const slots: Slot[] = [];
   const to = new Set<NodeId>();
   for (const [slot, p] of node.leadership!.proposals) {
@@ -308,7 +308,7 @@ export function resendAccepts(node: PaxosNode, now: Micros, out: Effect[]): void
     resendAccept(node, slot, p.entry, p.votes, to, out);
   }
   if (slots.length === 0) return;
-  node.leadership!.fastest = 0; // F4: a member of the thrifty quorum is not responding.
+  node.leadership!.fastest = 0; // F4: a member of the quorum to which Accepts are restricted (thrifty mode) is not responding.
   out.push({ kind: 'resend', what: 'Accept', slots, to: [...to] });
 }
 

@@ -45,7 +45,7 @@ describe('a learner', () => {
     expect(wait(deliverMessage(n2, 1, reply(1)))).toEqual([240_000]);
     for (const slot of [2, 3]) deliverMessage(n2, 1, reply(slot));
     deliverMessage(n2, 1, heartbeat(1, 4));
-    expect(wait(fireTimer(n2, 'catch-up'))).toEqual([60_000]); // The delay was reset when the node caught up.
+    expect(wait(fireTimer(n2, 'catch-up'))).toEqual([60_000]); // The catch-up retry delay was reset when the node caught up.
   });
 
   it('[R2] with believe-commit-index treats any vote as chosen', () => {

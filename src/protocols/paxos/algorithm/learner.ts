@@ -62,7 +62,7 @@ export function learnCommitIndex(node: PaxosNode, commitIndex: Slot, ballot: Bal
 // Delays the catch-up request, because an in-flight Accept often delivers the missing entry.
 function waitForEntries(node: PaxosNode, peer: NodeId, upTo: Slot, out: Effect[]): void {
   const alreadyWaiting = isBehind(node);
-  // A late Accept carries an older commit index. It must not replace the newer index, which under E4 is announced only once.
+  // A late Accept has an older commit index. Keep the newer index, which Basic Paxos mode (E4) announces only once.
   if (alreadyWaiting && upTo < node.behind!.upTo) return;
   node.behind = { upTo, peer, wait: alreadyWaiting ? node.behind!.wait : 0 };
   const { catchUpMicros } = node.settings;

@@ -11,9 +11,9 @@ import { fixedTimer } from '../../common/effects.ts';
 
 const MILLION = 1_000_000;
 const driftBoundPpm = (node: PaxosNode): number => (node.settings.broken.has('no-drift-bound') ? 0 : node.settings.driftBoundPpm);
-/** Lengthens a duration for the grantor, so that at least `micros` of real time passes on any clock. */
+/** Pads a lease duration for clock drift, so that the grantor waits at least `micros` of real time. */
 const addClockDrift = (node: PaxosNode, micros: Micros): Micros => Math.ceil((micros * (MILLION + driftBoundPpm(node))) / MILLION);
-/** Shortens a duration for the holder, so that at most `micros` of real time passes on any clock. */
+/** Shortens a lease duration for clock drift, so that the holder relies on it for at most `micros` of real time. */
 export const subtractClockDrift = (node: PaxosNode, micros: Micros): Micros =>
   Math.floor((micros * (MILLION - driftBoundPpm(node))) / MILLION);
 
@@ -42,8 +42,8 @@ export function releaseLease(node: PaxosNode, resigned: Ballot): void {
 }
 
 /**
- * Q3: blocks promises for a full lease period after a restart. The disk does not reveal earlier grants, because even a node that has
- * promised nothing acknowledges heartbeats (A5).
+ * Q3: blocks promises for a full lease period after a restart. The disk does not show whether a lease was granted, because a node grants
+ * one by acknowledging a heartbeat, even if it has promised nothing (A5).
  */
 export function blockPromisesOnRestart(node: PaxosNode, now: Micros): void {
   const { leaseMicros } = node.settings;
@@ -78,7 +78,7 @@ export function followerLeaseExpiry(node: PaxosNode, l: LeaderState, follower: N
   const { followerLeaseMicros } = node.settings;
   const until = now + addClockDrift(node, followerLeaseMicros);
   if (followerLeaseMicros === 0 || leaderLeaseExpiry(node, l, now) < until) return 0;
-  if (node.bound.until < until) return 0; // F2: if the leader alone is a quorum, only its grant to itself blocks other candidates.
+  if (node.bound.until < until) return 0; // F2: if the leader alone is a quorum, only the lease that it granted to itself blocks other candidates.
   if (l.transfer !== null) return 0; // H1: no lease is granted during a leadership transfer.
   if (!activeConfigurations(node).every((c) => c.members.includes(follower))) return 0;
   for (const slot of l.unapplied.keys()) if (slot > node.appliedIndex) return 0;

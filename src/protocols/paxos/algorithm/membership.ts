@@ -42,7 +42,7 @@ export function onCancelReconfigure(node: PaxosNode, out: Effect[]): void {
   l.learners = [];
 }
 
-/** M2, M3, M5: proposes the change once the new members are ready. Stop-the-world also waits for open proposals to drain. */
+/** M2, M3, M5: proposes the change once the new members are ready. The stop-the-world policy also waits for open proposals. */
 export function advanceMembershipChange(node: PaxosNode, l: LeaderState, now: Micros, out: Effect[]): void {
   const { change } = l;
   if (change === null || !areNewMembersReady(node, l, change, now, out)) return;
@@ -68,9 +68,9 @@ function areNewMembersReady(node: PaxosNode, l: LeaderState, change: MembershipC
   return change.caughtUp && isQuorum(node, change, responsiveNodeBits(node, l, now), 'both');
 }
 
-// M5: a learner has caught up when it is within α of the commit index. Under load that target keeps moving, so catch-up proceeds in rounds,
-// each aiming at the commit index at its start. A round shorter than T also counts as caught up. A learner that has not replied or has
-// applied nothing has not started.
+// M5: a learner has caught up when it is within α slots of the commit index. Under load that target keeps moving, so catch-up proceeds in
+// rounds, each aiming at the commit index at its start. A round shorter than the election timeout also counts as caught up. A learner that
+// has not replied or has applied nothing has not started.
 function haveCaughtUp(node: PaxosNode, l: LeaderState, change: MembershipChange, now: Micros): boolean {
   const applied = Math.min(Infinity, ...l.learners.map((m) => l.acks.get(m)?.appliedIndex ?? -1));
   if (applied >= Math.max(Math.min(1, node.commitIndex), node.commitIndex - node.settings.alpha)) return true;
@@ -145,9 +145,9 @@ export function stepDownIfRemoved(node: PaxosNode, now: Micros, out: Effect[]): 
 }
 
 /**
- * A4: handles another node's view of the membership. A sender with an older configuration is sent the newer one, because a member unaware
- * of its membership would reject a candidate that needs its promise. A removed node may stop notifying once a member confirms the
- * configuration (M6).
+ * A4: handles another node's view of the membership. A sender with an older configuration is sent the newer one, because a node unaware
+ * that it is a member would reject a candidate that needs its promise. A removed node stops announcing the change once a member confirms it
+ * (M6).
  */
 export function onMembers(node: PaxosNode, from: Address, m: MembersMessage, out: Effect[]): void {
   const { slot, members } = newestConfiguration(node);
@@ -158,7 +158,7 @@ export function onMembers(node: PaxosNode, from: Address, m: MembersMessage, out
   if (m.slot > node.commitIndex) requestChosenEntries(node, from, m.slot, out);
   if (m.members.includes(node.id)) return;
   if (m.slot === slot && !members.includes(from)) return; // The sender may have been removed too.
-  if (isWitness(node.settings, from)) return; // M6: a member that can lead must know of the change.
+  if (isWitness(node.settings, from)) return; // M6: a witness cannot lead, so its confirmation of the membership change is not enough.
   node.removedBy = m.slot;
   reportStage('removed', m.members, out);
   if (node.role !== 'follower') becomeFollower(node, out);

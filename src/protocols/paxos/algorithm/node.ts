@@ -24,7 +24,7 @@ export interface PaxosNode extends ReplyingNode {
   ballot: Ballot;
   /** The ballot of the last known leader. */
   leaderBallot: Ballot;
-  /** E3: true while the node waits one timeout for a candidate that it promised to become leader. */
+  /** E3: true for one election timeout after a promise, while the node waits for that candidate to become leader. */
   expecting: boolean;
   /** E5: local time when the node last heard from a leader or promised a ballot; null if not since startup. */
   heardAt: Micros | null;
@@ -101,7 +101,7 @@ export interface BallotElection {
   /** `ballot` is this node's own ballot; `elected` is the highest ballot that it has elected. */
   ballot: Ballot;
   elected: Ballot;
-  /** Bitmask of the nodes that were quorum-connected in the last round, including this node. */
+  /** Bitmask of the nodes, including this one, that could reach a quorum in the last probe round. */
   connected: number;
   /** Consecutive rounds in which neither this node nor a neighbor had a leader. */
   leaderless: number;
@@ -177,7 +177,7 @@ export interface LeaderState {
   /** Maps sessions to the sequence numbers proposed in this ballot and not yet applied. */
   readonly inFlight: Map<SessionId, number>;
   round: number;
-  /** E4: true once the leader has proposed its single command. */
+  /** E4: in Basic Paxos mode, true once the leader has proposed its single command. */
   served: boolean;
   /** B1: true once the batch timer has expired. */
   batchDue: boolean;

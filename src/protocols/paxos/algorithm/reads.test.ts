@@ -93,7 +93,7 @@ describe('a leader’s lease', () => {
   it('[Q3] starts at the send time of a heartbeat that a quorum acknowledged, and is shortened by ε', () => {
     const n1 = leaderWithX(leased);
     ack(n1, 10_000, 2, 1, 5_000);
-    expect(sentMessages(deliverAt(n1, 94_999, 105, read('leader-lease')), 'Reply')).toHaveLength(1); // 5,000 + 0.9 × 100,000
+    expect(sentMessages(deliverAt(n1, 94_999, 105, read('leader-lease')), 'Reply')).toHaveLength(1); // The lease expires at 5,000 + 0.9 × 100,000 µs, allowing for clock drift.
     expect(sentMessages(deliverAt(n1, 95_000, 105, read('leader-lease', 106_000)), 'Reply')).toEqual([]);
     const careless = leaderWithX({ ...leased, ...withDisabledRules('no-drift-bound') });
     ack(careless, 10_000, 2, 1, 5_000);
@@ -104,7 +104,7 @@ describe('a leader’s lease', () => {
     const n2 = startTestNode(2, leased);
     deliverAt(n2, 1_000, 1, { type: 'Heartbeat', ballot: makeBallot(1, 1), commitIndex: 0, sentAt: 0, round: 1, checkpointAt: 0 });
     const prepare = { type: 'Prepare', ballot: makeBallot(2, 3), firstSlot: 1 } as const;
-    expect(notesOfKind(deliverAt(n2, 110_999, 3, prepare), 'promise')).toEqual([]); // 1,000 + 1.1 × 100,000
+    expect(notesOfKind(deliverAt(n2, 110_999, 3, prepare), 'promise')).toEqual([]); // The granted lease expires at 1,000 + 1.1 × 100,000 µs, allowing for clock drift.
     expect(notesOfKind(step(n2, { kind: 'timer', timer: 'election' }, 110_999), 'candidate')).toEqual([]);
     expect(notesOfKind(deliverAt(n2, 111_000, 3, prepare), 'promise')).toHaveLength(1);
   });
@@ -133,7 +133,7 @@ describe('a follower’s lease', () => {
     });
     deliverAt(n1, 10_000, 101, { ...makePutRequest('b', 101_000, 2) });
     vote(n1, 1, 2, 11_000);
-    expect(notesOfKind(vote(n1, 2, 2, 11_000), 'chosen')).toEqual([]); // A quorum has voted, but the holder has not.
+    expect(notesOfKind(vote(n1, 2, 2, 11_000), 'chosen')).toEqual([]); // A quorum has voted, but the follower that holds the lease has not.
     expect(notesOfKind(vote(n1, 3, 2, 12_000), 'chosen')).toHaveLength(1);
   });
 

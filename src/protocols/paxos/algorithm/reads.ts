@@ -126,7 +126,7 @@ function lastVoteIn(node: PaxosNode, ballot: Ballot): Slot {
   return slot;
 }
 
-// Replies to a read, including how far the node lags behind the slots that it knows of (Q5).
+// Replies to a read, including how far this node's applied index lags behind the latest slot that it knows of (Q5).
 function serveRead(node: PaxosNode, r: PendingRequest, mode: ReadMode, out: Effect[]): void {
   const { client, session, sequence, operation } = r;
   const behind = Math.max(0, (node.behind?.upTo ?? 0) - node.appliedIndex, node.log.last() - node.appliedIndex);

@@ -51,7 +51,7 @@ function queueReason(node: PaxosNode): NoteOfKind<'queue'>['why'] {
   return l.nextSlot <= node.commitIndex + node.settings.window ? 'membership' : 'window';
 }
 
-// E3: in lazy mode, a request starts Phase 1 if the node knows no live leader. E4: in Basic mode, every request starts Phase 1.
+// Whether a request starts Phase 1: in lazy election mode if no leader is known (E3), and always in Basic Paxos mode (E4).
 function startsPhase1(node: PaxosNode): boolean {
   const { election } = node.settings;
   if (!isMember(node)) return false;
@@ -109,7 +109,7 @@ export function onBatchTimer(node: PaxosNode): void {
   node.leadership.batchWaits = false;
 }
 
-// Implements `reply-early`, which violates D5: the client gets a reply before any other node has voted.
+// Implements the `reply-early` rule switch, which violates D5: the client gets a reply before any other node has voted.
 function replyEarly(node: PaxosNode, q: PendingRequest, out: Effect[]): void {
   sendReply(node, q.client, { ...q, result: node.machine.peek(q.operation) }, out);
 }

@@ -9,19 +9,19 @@ import { redirectQueue } from './replies.ts';
 /** E2: maximum number of times that the backoff doubles. */
 const MAX_DOUBLINGS = 6;
 
-/** E1, E3: restarts the timeout after which a follower suspects its leader. Basic mode has no failure detector. */
+/** E1, E3: restarts the timeout after which a follower suspects its leader. Basic Paxos mode has no failure detector. */
 export function resetElectionTimer(node: PaxosNode, out: Effect[]): void {
   if (node.role !== 'follower' || node.settings.election === 'basic') return;
   setElectionTimer(node, 1, out);
 }
 
-/** E1: the timeout is drawn from [T, 2T). E2: `factor` widens the range. */
+/** E1: the delay is drawn from [T, 2T), where T is the election timeout. E2: `factor` widens the range. */
 export function setElectionTimer(node: PaxosNode, factor: number, out: Effect[]): void {
   const T = node.settings.electionTimeoutMicros;
   out.push({ kind: 'timer', timer: 'election', min: T, max: T + T * factor - 1 });
 }
 
-/** E2: doubles with each consecutive failed candidacy, up to a limit, so that a timeout too short for the network adapts. */
+/** E2: the backoff doubles with each failed candidacy, up to a limit, in case the timeout is too short for the network. */
 export const backoffFactor = (node: PaxosNode): number => 1 << Math.min(node.attempts, MAX_DOUBLINGS);
 
 /** E2: waits a random, increasing time before the next election. */

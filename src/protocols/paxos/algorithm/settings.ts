@@ -23,6 +23,6 @@ export interface PaxosSettings extends CommonSettings, QuorumSettings {
   readonly broken: DisabledRules<PaxosSwitchName>;
 }
 
-/** C4 needs a stable leader, so in Basic mode each node takes its own checkpoints (C3). */
+/** Coordinated checkpoints (C4) need a stable leader, so in Basic Paxos mode each node takes its own (C3). */
 export const usesCoordinatedCheckpoints = (s: Pick<PaxosSettings, 'checkpointPolicy' | 'election'>): boolean =>
   s.checkpointPolicy === 'coordinated' && s.election !== 'basic';

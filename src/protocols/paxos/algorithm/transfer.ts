@@ -61,7 +61,7 @@ function beginTransfer(node: PaxosNode, to: NodeId, stage: 'asked' | 'preferred'
   l.transfer = { to, round: l.round, goal: node.commitIndex, leasesEnd, draining: false };
 }
 
-/** H1: waits for the successor to catch up and for open slots to drain, then steps down. Aborts after 2T. */
+/** H1: waits for the successor to catch up and for open slots to drain, then steps down. Aborts after two election timeouts. */
 export function advanceTransfer(node: PaxosNode, l: LeaderState, t: LeadershipTransfer, now: Micros, out: Effect[]): void {
   if (now > t.leasesEnd + 2 * node.settings.electionTimeoutMicros || findTransferBlocker(node, t.to) !== null) {
     l.transfer = null;

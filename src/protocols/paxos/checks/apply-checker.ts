@@ -25,7 +25,7 @@ export interface LastSessionEffect {
   readonly result: OperationResult;
 }
 
-/** Applied index of a node in a run that starts from existing disks, until the node reports one. */
+/** Placeholder for a node's applied index until the node reports it, in a run that starts from existing disks. */
 const UNKNOWN = -1;
 
 /** Mutable; copy with `clone()`. */

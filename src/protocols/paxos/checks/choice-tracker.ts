@@ -25,7 +25,7 @@ interface Proposal extends Vote {
   readonly event: EventNumber;
 }
 
-/** One ballot's proposal in one slot, with a bitmask of its voters. Mutated only by `ChoiceTracker`. */
+/** One ballot's proposal in one slot, with a bitmask of its voters. Mutated only by `ChosenEntryTracker`. */
 interface Tally extends Proposal {
   voters: number;
 }
@@ -95,7 +95,7 @@ export class ChoiceTracker {
       const order = compareBallots(ballot, c.ballot);
       if (order >= 0 && sameEntry(c.entry, entry)) return null;
       if (order === 0) return twoEntriesFinding(slot, { ...c, by: c.ballot.node }, by, entry, event);
-      const conflict = this.recordProposal(by, ballot, slot, entry, event); // I1 may still need to count this proposal's votes.
+      const conflict = this.recordProposal(by, ballot, slot, entry, event); // The agreement check (I1) may still need to count this proposal's votes.
       return order > 0 ? conflictingProposalFinding(slot, c, { by, ballot, entry, event }) : conflict;
     }
     return this.recordProposal(by, ballot, slot, entry, event);
@@ -115,7 +115,7 @@ export class ChoiceTracker {
     return sameEntry(c.entry, tally.entry) ? null : twoChosenFinding(slot, c, tally, event);
   }
 
-  /** Records a chosen entry that the initial disks prove without showing a quorum of votes. */
+  /** Records an entry that the initial disks show to be chosen, even though they lack a quorum of votes for it. */
   assume(slot: Slot, choice: ChosenEntry): void {
     if (this.chosen.get(slot) !== undefined) return;
     this.chosen.set(slot, choice);

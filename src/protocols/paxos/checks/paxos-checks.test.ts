@@ -109,7 +109,7 @@ describe('I1: one entry per slot is ever chosen', () => {
   it('detects two quorums that choose different entries in different ballots', () => {
     const t = new CheckHarness();
     t.choose(7, A, 1, 1, [3, 4, 5]);
-    t.vote(1, 2, 2, 7, B); // I5 fires first: two majorities share a node, so one ballot should have seen the other's vote.
+    t.vote(1, 2, 2, 7, B); // I5 (a chosen entry stays chosen) fails first: majorities overlap, so the later ballot should have seen the vote.
     t.vote(2, 2, 2, 7, B);
     expect(t.vote(3, 2, 2, 7, B)).not.toBeNull();
     const v = t.checks.allFound(5).find((found) => found.invariant === 'I1')!;

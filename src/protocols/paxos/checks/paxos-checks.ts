@@ -21,7 +21,7 @@ import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import type { Ballot } from '../../common/ballot.ts';
 import { nodeBitmask } from '../../common/members.ts';
 
-/** Note kinds that at least one check uses. */
+/** The kinds of node notes (state change reports) that at least one invariant check uses. */
 const CHECKED_NOTE_KINDS: ReadonlySet<NodeNote['kind']> = new Set([
   'apply',
   'recover',

@@ -24,7 +24,7 @@ interface NodeCommitments {
   what: Commitment;
   /** For each slot, the encoded highest ballot in a sent Accepted. */
   votes: ChunkedArray<number>;
-  /** The highest own ballot that the node has used, with the `life` and event in which it did so. */
+  /** The highest own ballot that the node has used, with the node's start count and the event number at that time. */
   used: Ballot;
   usedIn: number;
   usedAt: EventNumber;

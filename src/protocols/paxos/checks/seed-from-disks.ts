@@ -1,5 +1,5 @@
-// Initializes the checks for a run that starts from the disks of an earlier run. The rows determine the votes, the chosen entries and the
-// resulting state. Node memory is never read.
+// Initializes the invariant checks for a run that starts from the disks of an earlier run. The disk records determine the votes, the chosen
+// entries and the resulting state. Node memory is never read.
 import type { Slot } from '../../../base/units.ts';
 import type { AppliedResult } from '../../common/effects.ts';
 import type { Entry } from '../../common/entry.ts';

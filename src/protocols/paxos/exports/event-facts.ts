@@ -1,5 +1,5 @@
-// Converts an engine event into the facts of the event-lines export (docs/reference/event-lines.md), in causal order: trigger, crashes,
-// in-memory changes, writes, sends. `event-lines.ts` numbers them.
+// Splits an engine event into facts, each a line of the event-lines export (docs/reference/event-lines.md), in causal order: trigger,
+// crashes, in-memory changes, writes, sends. `event-lines.ts` numbers them.
 import { formatDigest } from '../../../base/digest.ts';
 import { isClient, formatAddress, type Address, type NodeId } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
@@ -19,7 +19,7 @@ export interface EventFact {
 
 const nameOrNull = (a: Address): string | null => (a === 0 ? null : formatAddress(a));
 
-/** Returns the event's facts in order, excluding its trigger and messages. A crash caused by a full disk comes after the writes. */
+/** Returns the event's export lines in order, excluding its trigger and messages. A crash from a full disk follows the writes. */
 export function eventFactsOf({ record, world, violation }: ExecutedEvent<MultiPaxos>): readonly EventFact[] {
   const full = new Set(record.worldNotes.flatMap((n) => (n.kind === 'disk-full' ? [n.node] : [])));
   const before = record.worldNotes.filter((n) => !('node' in n && full.has(n.node)));
@@ -50,7 +50,7 @@ function containsRow(row: DiskRow, rows: { readonly length: number; get(i: numbe
   return false;
 }
 
-/** Converts a world note about a node, disk or client. */
+/** Converts a simulator note about a node, disk or client to export data. */
 function worldFact(n: WorldNote<MultiPaxos>, record: EventRecord<MultiPaxos>): readonly EventFact[] {
   switch (n.kind) {
     case 'invoke':
@@ -84,7 +84,7 @@ function requestedReadMode(record: EventRecord<MultiPaxos>, session: number): st
   return 'log';
 }
 
-/** Returns the facts for a client timeout, taken from the request that the client resends. */
+/** Returns the export lines for a client timeout, based on the request that the client resends. */
 export function timeoutFacts(record: EventRecord<MultiPaxos>): readonly EventFact[] {
   if (record.happening.kind !== 'client' || record.happening.what !== 'timeout') return [];
   return record.worldNotes.flatMap((n) =>
@@ -92,7 +92,7 @@ export function timeoutFacts(record: EventRecord<MultiPaxos>): readonly EventFac
   );
 }
 
-/** Returns the facts for an input and any disk fault that it causes. */
+/** Returns the export lines for an input and any disk fault that it causes. */
 export function inputFacts(input: WorldInput, record: EventRecord<MultiPaxos>): readonly EventFact[] {
   const refused = record.worldNotes.find((n) => n.kind === 'refused');
   const why = refused?.kind === 'refused' ? { refused: refused.why } : {};
@@ -109,7 +109,7 @@ const DISK_FAULTS: Partial<Record<WorldInput['kind'], string>> = {
   'battery-failure': 'battery-failed',
 };
 
-// Converts a protocol note. Notes that external tools do not need produce no facts.
+// Converts a protocol note to export data, omitting notes that external tools do not need.
 function noteFact(n: NodeNote, by: NodeId, record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): readonly EventFact[] {
   const node = formatAddress(by);
   switch (n.kind) {

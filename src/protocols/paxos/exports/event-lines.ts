@@ -1,5 +1,5 @@
-// Exports a run as event lines (docs/reference/event-lines.md) for external tools: a header, then one JSON object per fact. Output is
-// streamed while the run executes.
+// Exports a run as JSON lines for external tools (docs/reference/event-lines.md): a header, then one object per state change or message.
+// Output is streamed while the run executes.
 import { type EventNumber, formatAddress } from '../../../base/units.ts';
 import { initialMembers } from '../../../core/sim/config.ts';
 import type { EventTrigger, Flight } from '../../../core/sim/events.ts';
@@ -50,7 +50,7 @@ function headerLine({ config, disks }: RunHeader): object {
   return { format: EVENTS_FORMAT, version: EVENTS_VERSION, seed: config.seed, configuration: config, nodes, members, ...variants, ...rows };
 }
 
-/** Numbers facts and links each to its cause. Stateful; use one instance per run. */
+/** Numbers the exported lines and links each to its cause. Stateful; use one instance per run. */
 class FactNumbering {
   private next = 1;
   /** For each engine event, the number of its first line, or of its cause's line if it produced none. */
@@ -120,7 +120,7 @@ class FactNumbering {
     return [{ kind: 'deliver', node: formatAddress(to), ...this.close(id) }];
   }
 
-  // Returns drops of messages that the user dropped, that waited at a crashed node, or that a power failure destroyed.
+  // Reports messages as dropped if the user dropped them, their recipient crashed while they waited, or power failed.
   private lostMessageFacts({ record, world }: ExecutedEvent<MultiPaxos>): readonly EventFact[] {
     const facts: EventFact[] = [];
     const power = record.happening.kind === 'input' && record.happening.input.kind === 'power-failure';

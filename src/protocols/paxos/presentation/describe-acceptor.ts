@@ -7,7 +7,7 @@ import { firstCommandName, formatEntryPhrase, formatSlotRanges, type EventSenten
 import type { NoteOfKind } from '../algorithm/effects.ts';
 import { type PaxosContext, type NotesOfKind, hasNote, actingNode, actorLeads } from './narration.ts';
 
-/** A1, A2, D2. A candidate's own promise is described with its candidacy. */
+/** Describes a promise (A1, A2, D2). A candidate's own promise is described with its candidacy. */
 export function describePromise([n]: NotesOfKind<'promise'>, c: PaxosContext): EventSentence | null {
   if (hasNote(c, 'candidate')) return null;
   const ballot = formatBallot(n.ballot);
@@ -37,7 +37,7 @@ function describeReportedVotes(count: number, votes: PromiseMessage['votes'], c:
   return `It reports a vote in ${formatSlotRanges(votes.map((v) => v.slot))}.`;
 }
 
-/** A3, D3. A leader's own vote is described with its proposal. */
+/** Describes a vote (A3, D3). A leader's own vote is described with its proposal. */
 export function describeVote(notes: NotesOfKind<'vote'>, c: PaxosContext): EventSentence | null {
   const n = notes[0];
   if (hasNote(c, 'propose')) return null;

@@ -16,7 +16,7 @@ import type { NoteOfKind, CandidacyReason } from '../algorithm/effects.ts';
 
 /** Describes pre-vote requests and replies (E5). */
 export function describePreVote([n]: NotesOfKind<'pre-vote'>, c: PaxosContext): EventSentence | null {
-  if (hasNote(c, 'candidate')) return null; // The pre-vote succeeded, and the candidacy description is more informative.
+  if (hasNote(c, 'candidate')) return null; // The pre-vote succeeded, so the resulting candidacy is described instead.
   const base = { rules: ['E5'], topics: ['election', 'phase1'], interest: 'routine' } as const;
   const ballot = formatBallot(n.ballot);
   switch (n.stage) {
@@ -60,7 +60,7 @@ function preVoteDenialReason(c: PaxosContext): string {
 
 /** Describes rounds of ballot leader election (E7, E8). */
 export function describeBallotElection(notes: NotesOfKind<'ble'>, c: PaxosContext): EventSentence[] | null {
-  if (hasNote(c, 'candidate')) return null; // The candidacy description is more informative.
+  if (hasNote(c, 'candidate')) return null; // The resulting candidacy is described instead.
   return notes.map((n) => {
     const ballot = formatBallot(n.ballot);
     const [rule, phrase] = (

@@ -15,7 +15,7 @@ import {
   type EventSentence,
 } from '../../../core/narration/narration-helpers.ts';
 
-/** R1, D3. The vote that completes the quorum is described with the chosen slot. */
+/** Describes a counted vote (R1, D3). The vote that completes the quorum is described with the chosen slot. */
 export function describeVoteCounted([n]: NotesOfKind<'count'>, c: PaxosContext): EventSentence | null {
   if (c.record.notes.some((x) => x.kind === 'chosen' && x.slot === n.slot)) return null;
   const own = n.by === c.record.actor;

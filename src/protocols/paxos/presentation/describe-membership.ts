@@ -36,7 +36,7 @@ const namesWithVerb = (members: readonly number[]): string => `${formatNodeNames
 
 type StageSentence = Pick<EventSentence, 'text' | 'rules'> & { readonly weight?: number };
 
-/** Sentence for each stage. Most outweigh the proposal so that the reason comes first; `removed` comes after its cause. */
+/** The sentence for each stage. Weights put most stages before the resulting proposal, and `removed` after its cause. */
 const STAGE_SENTENCES: Readonly<Record<MembershipNote['stage'], (n: MembershipNote, c: PaxosContext) => StageSentence>> = {
   asked: (n, c) => ({
     text: (s) => `${s.start} is asked to make ${formatNodeNames(n.members)} the members. ${describeLearners(c)}`,

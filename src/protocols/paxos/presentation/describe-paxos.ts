@@ -1,4 +1,4 @@
-// The Multi-Paxos narrator: dispatches each note kind to its describer, and describes events that have no notes.
+// Describes Multi-Paxos events in English: dispatches each kind of node note to its function, and handles events without notes.
 import { joinWords, plural } from '../../../base/format.ts';
 import { formatAddress, type Address } from '../../../base/units.ts';
 import type { Message, CatchUpRequest } from '../algorithm/messages.ts';

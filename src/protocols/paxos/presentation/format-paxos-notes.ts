@@ -1,4 +1,4 @@
-// Formats Multi-Paxos notes compactly for golden scenario output.
+// Formats Multi-Paxos node notes compactly for the golden files of scenario tests.
 import { formatAddress, type NodeId, type Slot } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
 import type { NodeNote, NoteOfKind } from '../algorithm/effects.ts';

@@ -41,7 +41,7 @@ export function findGroundTruth(
   return inferFromLearned(world, tally, slot);
 }
 
-// The checker counts a vote when its Accepted is sent, which implies durability only if nodes sync first.
+// The invariant checker counts a vote when its Accepted is sent. The vote is then durable only if nodes sync before replying.
 const syncsFirst = (c: WorldConfig): boolean => !repliesBeforeSync(c) && !c.switches.includes('vote-before-sync');
 
 interface Tally extends Vote {
@@ -61,8 +61,8 @@ function tallyOf(votes: readonly StoredVotes[], slot: Slot): Tally[] {
   return tally;
 }
 
-// The quorum's votes may be outside the scanned rows or on a lost disk. A node that learned the slot proves that the quorum existed, but
-// only if no rules are switched off.
+// The votes may be too old to scan or on a lost disk. If a node learned the slot, a quorum existed, provided that no safety rule is
+// disabled.
 function inferFromLearned(world: World<MultiPaxos>, tally: readonly Tally[], slot: Slot): SlotGroundTruth | null {
   if (isUnsafeConfig(world.config)) return null;
   const informedNode = world.nodes.find((n) => n.status !== 'crashed' && n.node.log.chosen(slot) !== undefined);

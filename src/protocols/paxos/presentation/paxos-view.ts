@@ -137,7 +137,7 @@ function rowOf(n: SimNode<MultiPaxos>, votes: StoredVotes, slots: readonly Slot[
   return slots.map((slot) => runningNodeCell(n, votes.get(slot)?.[0], slot, lastSlot));
 }
 
-// A damaged node has stopped, so slots that it heard of but could not write are not gaps.
+// A node with a damaged disk has stopped, so slots that it heard of but could not write are not shown as log gaps.
 const effectiveLastSlot = (n: SimNode<MultiPaxos>): Slot => (n.status === 'damaged' ? lastSlotOnDisk(n) : nodeLastSlot(n));
 
 /** Returns the last slot at which a missing entry counts as a gap. */

@@ -1,4 +1,4 @@
-// Projects a Multi-Paxos node's membership, checkpoint and leases into a frame. Converts times from the node's clock to true time.
+// Builds display data for a Multi-Paxos node's membership, checkpoint and leases. Converts local times to simulation time.
 import { isBoundByLease, blockingLease, leaderLeaseExpiry } from '../algorithm/leases.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
 import { membershipOf } from '../simulation/paxos-reader.ts';
@@ -49,7 +49,7 @@ function projectCheckpoint(n: SimNode<MultiPaxos>): CheckpointFrame {
   };
 }
 
-// Q3, Q4: converts lease expiry from the node's clock to true time.
+// Q3, Q4: converts lease expiry from the node's clock to simulation time.
 function projectLeases(world: World<MultiPaxos>, n: SimNode<MultiPaxos>): LeaseFrame[] {
   const { node } = n;
   if (node.settings.leaseMicros === 0) return [];

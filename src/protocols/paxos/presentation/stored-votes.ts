@@ -9,7 +9,7 @@ import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 const LOOK_BACK = 768;
 /** All unsynced rows are scanned, up to this limit. */
 const MAX_UNSYNCED = 16_384;
-/** Maximum rows scanned for a record with a ballot. Learned entries have none. */
+/** Maximum disk rows scanned to find a record with a ballot. Records of learned entries have no ballot. */
 const STATE_LOOK_BACK = 512;
 
 export interface StoredVote extends Vote {

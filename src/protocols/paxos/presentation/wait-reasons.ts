@@ -41,7 +41,7 @@ function describeCandidateWait(n: SimNode<MultiPaxos>): string {
   return `Waits for ${plural(Math.max(1, ...missing), 'more promise')}.`;
 }
 
-// Covers rules L2, R1 and L4.
+// L2, R1, L4: describes why a leader is waiting.
 function describeLeaderWait(n: SimNode<MultiPaxos>, l: LeaderState, world: World<MultiPaxos>): string {
   if (n.node.commitIndex < l.chosenUpTo) return `Waits to learn what is chosen up to slot ${l.chosenUpTo}, from n${l.learnFrom}.`;
   const queued = n.node.queue.length;
@@ -77,7 +77,7 @@ export function describeReconfigWait(n: SimNode<MultiPaxos>, l: LeaderState, wor
   return `Waits for promises from a quorum of ${formatNodeList(c.members)}, who govern from slot ${c.from} on (M4).`;
 }
 
-// B1, Q2: reasons for a leader without open proposals.
+// B1, Q2: describes why a leader without open proposals is waiting.
 function describeIdleLeaderWait(n: SimNode<MultiPaxos>, l: LeaderState): string {
   const queued = n.node.queue.length;
   if (queued > 0 && l.batchWaits) return `Collects a batch: ${queued} of ${n.node.settings.batchSize} commands so far.`;
@@ -93,7 +93,7 @@ function holdersMissing(n: SimNode<MultiPaxos>, votes: number): string {
   return missing.length === 0 ? 'a follower' : formatNodeList(missing);
 }
 
-// C5, D6: reasons related to taking or installing a checkpoint.
+// C5, D6: describes a wait caused by taking or installing a checkpoint.
 function describeCheckpointWait(n: SimNode<MultiPaxos>): string {
   const { taking, installing } = n.node;
   if (installing !== null) return `Waits for the sync of the checkpoint at slot ${installing.index}, which n${installing.from} sent.`;

@@ -35,7 +35,7 @@ function isSpent(n: SimNode<MultiPaxos>, m: Message, mayCrash: boolean, acksMatt
 
 /**
  * Whether heartbeat acknowledgments can still affect behavior, through a lease, a read that bypasses the log, a membership change (Q2, Q3,
- * M5, M6) or a timer. The explorer never starts any of the first three.
+ * M5, M6) or a timer. The model checker never starts a lease, read or membership change itself.
  */
 function acksMatter({ header, sessions, nodes }: World<MultiPaxos>, bounds: ExplorationBounds): boolean {
   const { leaseMicros, followerLeaseMicros, checkpointPolicy } = header.config;
@@ -46,8 +46,8 @@ function acksMatter({ header, sessions, nodes }: World<MultiPaxos>, bounds: Expl
   );
 }
 
-// The explorer omits timers and heartbeat acknowledgments, so it rejects the Multi-Paxos features that depend on them. It would otherwise
-// wrongly report a complete search.
+// The model checker omits timers and heartbeat acknowledgments, so it rejects the Multi-Paxos features that depend on them. It would
+// otherwise wrongly report a complete search.
 function explainUnexplorable({ config, nodes }: World<MultiPaxos>): string | null {
   if (config.election === 'ble') return 'Ballot leader election cannot be explored: its rounds depend on time. Use another election mode.';
   if (config.preferredLeader !== 0) return 'A run with a preferred leader cannot be explored. Set the preferred leader to none first.';

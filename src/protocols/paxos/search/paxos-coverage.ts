@@ -1,5 +1,5 @@
-// Counts how often a search reaches the corner cases that the protocol rules exist for. Like the invariant checks, it reads only event
-// records, so the protocol is unaware of it. A count of zero means that the search proves nothing about that case.
+// Counts how often fuzzing reaches the protocol's corner cases (coverage points). Like the invariant checks, it reads only event records. A
+// count of zero means that fuzzing proves nothing about that case.
 import type { NodeNote, NodeNoteKind, NoteOfKind } from '../algorithm/effects.ts';
 import type { EventRecord, Flight, WorldNote } from '../../../core/sim/events.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
@@ -125,7 +125,7 @@ const BY_NOTE: ReadonlyMap<NodeNoteKind, readonly CoveragePoint<NodeNote>[]> = n
 const isTimer = (r: EventRecord<MultiPaxos>, timer: string): boolean => r.happening.kind === 'timer' && r.happening.timer === timer;
 const isDeliveryOf = (r: EventRecord<MultiPaxos>, type: string): boolean =>
   r.happening.kind === 'deliver' && r.happening.flight.message.type === type;
-// True if a stop-the-world change is proposed in a later event than the one that started draining.
+// True if a stop-the-world membership change had to wait for open proposals before it was proposed.
 const wasDrained = (r: EventRecord<MultiPaxos>): boolean =>
   r.notes.some((n) => n.kind === 'propose' && n.entry.type === 'configuration' && n.entry.after === 1) &&
   !r.notes.some((n) => n.kind === 'membership' && n.stage === 'draining');

@@ -1,5 +1,5 @@
-// Multi-Paxos variants in the search: ballot leader election, flexible quorums, thrifty leaders, witnesses and leadership transfers. They
-// use a separate random stream and only some seeds, so adding a variant does not change the other seeds.
+// Fuzzes Multi-Paxos variants: ballot leader election, flexible quorums, thrifty leaders, witnesses and leadership transfers. They use a
+// separate random stream and only some seeds, so adding a variant does not change the other seeds.
 import { randomBelow, randomChance, makeRandomStream, pickRandom, type RandomStream } from '../../../base/prng.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
@@ -8,7 +8,7 @@ import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import { FaultInjector } from '../../../core/search/fault-injector.ts';
 
-/** True for every fifth seed above 100, if all rules are enabled. */
+/** Whether a fuzz run uses protocol variants: every fifth seed above 100, if no safety rule is disabled. */
 export const usesPaxosVariants = ({ seed, switches }: WorldConfig): boolean => switches.length === 0 && seed > 100 && seed % 5 === 0;
 
 /** Picks the variant settings for a seed and injects its faults. Stateful; use one instance per run. */

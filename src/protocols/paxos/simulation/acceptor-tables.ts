@@ -1,4 +1,4 @@
-// Converts the `holds` lines of a scenario to disks and back, and explains why Multi-Paxos cannot reach a given table.
+// Converts a scenario's initial acceptor states (`holds` lines) to disks and back, and explains why a state is unreachable.
 import { sameJson } from '../../../base/json.ts';
 import { USER_CLIENT_ID, type Slot } from '../../../base/units.ts';
 import { formatNodeList } from '../../../base/format.ts';
@@ -137,8 +137,8 @@ class SlotTable {
     return this.promises.flatMap((p, i) => (p !== null && compareBallots(p, ballot) >= 0 ? [i] : []));
   }
 
-  // [L3] A node that voted later may have reported a vote that has since been overwritten: a vote in an intermediate ballot in which the
-  // value could also be proposed.
+  // [L3] Whether `value` could be proposed in `ballot`. Only latest votes are listed, so the leader may have seen a since overwritten vote
+  // for `value` from an intermediate ballot.
   private canPropose(ballot: Ballot, value: string): boolean {
     const promised = this.promisedTo(ballot);
     return this.quorums.some((quorum) => {

@@ -52,7 +52,7 @@ export class MultiPaxosRules implements Protocol<MultiPaxos> {
     return newestConfiguration(node);
   }
 
-  // A change here changes every golden digest.
+  // Changing this hash changes every digest in the golden test files.
   mixNode(d: Digest, node: PaxosNode): void {
     mixInteger(d, node.promised.round * 128 + node.promised.node);
     mixInteger(d, node.log.last() * 65_536 + node.commitIndex);

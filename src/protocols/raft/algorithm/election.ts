@@ -68,7 +68,7 @@ export function onRequestVote(s: RaftServer, from: Address, m: RequestVote, now:
   const { term, pre } = m;
   // RE9, RT2: a forced election is meant to replace a live leader, but only a transfer overrides the lease.
   const unforced = m.forced === undefined;
-  // RM8: a leader in a later term may have added the candidate.
+  // RM8: a candidate whose log has a later term may have been added by a newer leader, so it is not treated as a non-member.
   const outsider = !isVoter(s.log.configuration(), from) && m.lastTerm <= s.term;
   if (unforced && outsider && hasLeader(s, now)) return rejectNonMember(s, from, m, out);
   const blockedByLeader = unforced ? isBlockedByLeader(s, pre, now) : m.forced === 'asked' && isBoundByLease(s, now);
@@ -148,7 +148,7 @@ function countVote(s: RaftServer, by: Address, now: Micros, out: RaftEffect[]): 
 
 // RE5, RC2: a new leader assumes that follower logs match its own until they reject, and first appends an entry of its own term.
 function becomeLeader(s: RaftServer, votes: number, now: Micros, out: RaftEffect[]): void {
-  // With RC2 disabled, the last existing entry takes the place of the no-op.
+  // If rule RC2 (append a no-op on election) is disabled, the last existing entry takes the place of the no-op.
   const next = s.log.last() + (s.settings.broken.has('commit-earlier-terms') && s.log.last() > s.log.floor ? 0 : 1);
   const followers = new Map(otherVoters(s).map((m) => [m, makeFollowerProgress(next, now)]));
   s.role = 'leader';

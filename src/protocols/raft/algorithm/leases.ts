@@ -4,7 +4,7 @@ import { reachedByMajority, type RaftLeaderState, type RaftServer } from './serv
 
 const MILLION = 1_000_000;
 
-/** Lengthens a duration for a follower, so that at least `micros` of real time passes on any clock. */
+/** Pads a lease duration for clock drift, so that a follower waits at least `micros` of real time. */
 export const addRaftClockDrift = ({ settings }: RaftServer, micros: Micros): Micros =>
   Math.ceil((micros * (MILLION + settings.driftBoundPpm)) / MILLION);
 

@@ -21,7 +21,7 @@ export interface RaftServer extends ReplyingNode {
   heardAt: Micros | null;
   /** RR2: the server grants no votes until this time, because it forgot its lease grant in a restart. */
   barredUntil: Micros;
-  /** RM8: the committed index as of which a leader reported that this server is not a member. */
+  /** RM8: the commit index in a leader's notice that this server was removed; null if there was no notice. */
   removedAt: Slot | null;
   /** The election in progress. `votes` is a bitmask of supporters. During a pre-vote, the server is still a follower (RE6). */
   candidacy: { readonly term: number; readonly pre: boolean; readonly why: 'timeout' | 'asked' | 'transfer'; votes: number } | null;
@@ -128,7 +128,7 @@ export function reachedByMajority(s: RaftServer, getValue: (member: NodeId) => n
 
 export const otherVoters = (s: RaftServer): readonly NodeId[] => votersOf(s.log.configuration()).filter((m) => m !== s.id);
 
-/** RM7, RM8: voters may start elections, and so may a server that does not know its removal to be committed. */
+/** RM7, RM8: voters may start elections. So may a removed server, until it learns that its removal is committed. */
 export function mayCampaign(s: RaftServer): boolean {
   const c = s.log.configuration();
   if (s.removedAt !== null && c.index <= s.removedAt) return false;

@@ -1,4 +1,4 @@
-// Raft settings, and rule switches that show which invariant check detects each bug.
+// Raft settings, and rule switches that each disable one Raft rule.
 import type { CommonSettings, DisabledRules } from '../../common/settings.ts';
 
 export interface RaftSettings extends CommonSettings {

@@ -42,7 +42,7 @@ interface FirstApplyReport {
   readonly by: NodeId;
 }
 
-/** A won election, and the highest term that had a leader at that point. */
+/** An election result, with the highest term that had a leader at that point. */
 interface ElectionResult {
   readonly term: number;
   readonly node: NodeId;

@@ -6,7 +6,7 @@ import type { RaftRecord } from '../algorithm/records.ts';
 import type { SimDisk } from '../../../core/sim/disk.ts';
 import type { Raft } from '../simulation/raft.ts';
 
-/** A Raft log reconstructed from disk records. Mutable; copy with `cloneWrittenLog`. */
+/** A Raft log reconstructed from disk records. Mutable; copy with `cloneReconstructedLog`. */
 export interface WrittenLog {
   /** Index and term of the last entry covered by a snapshot. */
   floor: Slot;

@@ -1,4 +1,4 @@
-// The Raft narrator: describes log, snapshot and read notes, and events that have no notes.
+// Describes Raft events in English: log changes, snapshots, reads, and events without notes.
 import { joinWords, plural } from '../../../base/format.ts';
 import { formatCommandId, type CommandId } from '../../common/entry.ts';
 import type { Flight } from '../../../core/sim/events.ts';

@@ -1,4 +1,4 @@
-// Formats Raft notes compactly for golden scenario output.
+// Formats Raft server notes compactly for the golden files of scenario tests.
 import { formatMembers, plural } from '../../../base/format.ts';
 import { formatCommandId, formatEntry } from '../../common/entry.ts';
 import type { RaftNote } from '../algorithm/effects.ts';

@@ -2,8 +2,8 @@ import type { Raft } from '../simulation/raft.ts';
 import type { ExplorerProtocolAdapter } from '../../../core/search/protocol-adapter.ts';
 
 export const RAFT_EXPLORER_ADAPTER: ExplorerProtocolAdapter<Raft> = {
-  // Acknowledgments matter for timers, leases, reads that bypass the log, and membership changes (RE7, RR1, RR2, RM6, RM7). The explorer
-  // never starts any of the last three.
+  // Acknowledgments matter for timers, leases, reads that bypass the log, and membership changes (RE7, RR1, RR2, RM6, RM7). The model
+  // checker never starts a lease, read or membership change itself.
   acksMatter: ({ header, sessions, nodes }, bounds) =>
     bounds.timers > 0 ||
     header.config.leaseMicros > 0 ||
@@ -26,8 +26,7 @@ export const RAFT_EXPLORER_ADAPTER: ExplorerProtocolAdapter<Raft> = {
     faults.candidacies + nodes.filter(({ node }) => node.candidacy !== null || (node.leadership?.transfer ?? null) !== null).length,
 
   age(server, timer) {
-    // [RE6, RE8, RM8] Assume that the last contact with the leader was long ago. With leases, the explorer advances time explicitly
-    // instead.
+    // [RE6, RE8, RM8] Assume that the leader was last heard long ago. With leases, the model checker advances time instead.
     if (server.settings.leaseMicros === 0) server.heardAt = null;
     // [RL2] Treat every unacknowledged entry as overdue.
     if (timer === 'resend') for (const f of server.leadership?.followers.values() ?? []) f.sentAt = -Infinity;

@@ -1,4 +1,4 @@
-// Raft coverage points. See `paxos-coverage.ts`.
+// Raft corner cases (coverage points) that fuzzing should reach. See `paxos-coverage.ts`.
 import type { RaftNote } from '../algorithm/effects.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
 import type { Raft } from '../simulation/raft.ts';

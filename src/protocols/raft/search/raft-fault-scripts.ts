@@ -1,4 +1,5 @@
-// Multi-step Raft faults that random faults rarely produce. Each script targets one rule. All of them also run with every rule enabled.
+// Multi-step Raft faults that random faults rarely produce. Each script exposes the bug caused by disabling one Raft rule, and also runs
+// against correct Raft.
 import { randomBelow, randomChance, makeRandomStream, pickRandom, type RandomStream } from '../../../base/prng.ts';
 import type { NodeId } from '../../../base/units.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';

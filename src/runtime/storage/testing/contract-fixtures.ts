@@ -7,7 +7,6 @@ import { openIndexedDb } from '../indexeddb.ts';
 import { serializeDiskRow } from '../row-codec.ts';
 import { putRawRecord } from './tampering.ts';
 
-/** A store under test. */
 export interface StoreUnderTest {
   /** Opens the store as after a restart, closing any previous connection. */
   open(): Promise<RunDatabase>;
@@ -15,7 +14,7 @@ export interface StoreUnderTest {
   tamper(table: 'meta' | 'journal' | 'rows', key: string | readonly [number, number], value: unknown): Promise<void>;
 }
 
-/** Returns a test subject backed by the named IndexedDB database, real or fake. */
+/** Returns a store under test that is backed by the named IndexedDB database, real or fake. */
 export function makeIndexedDbSubject(name: string): StoreUnderTest {
   let open: RunDatabase | null = null;
   return {

@@ -1,5 +1,5 @@
-// Test harness that drives a store like the worker does, without playback, frames or branching. Runs a real world with the sync barrier,
-// journals inputs before applying them, and can restart from damaged storage.
+// Test harness that drives a store like the worker does, without playback, frames or branching. Runs a real simulation, commits before each
+// disk sync, journals inputs before applying them, and can restart from damaged storage.
 import { assert } from '../../../base/assert.ts';
 import type { EventNumber } from '../../../base/units.ts';
 import { titleOnlyAnnotations } from '../../../core/history/run-annotations.ts';
@@ -92,7 +92,7 @@ export class StoreHarness {
     this.world.apply(input, entry.at);
   }
 
-  /** Builds the commit for all rows that the syncs at the next instant make durable. */
+  /** Builds the commit for the rows that the next instant's disk syncs will make durable. */
   nextCommit(): StorageCommit {
     const ahead = this.world.clone();
     const at = ahead.nextAt();

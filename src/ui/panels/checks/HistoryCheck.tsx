@@ -46,7 +46,7 @@ function HistoryCheckResult({ report, at }: { readonly report: LinearizabilityRe
   const verdict = classifyHistoryReport(report);
   const Icon = ICONS[verdict];
   const box = useRef<HTMLDivElement>(null);
-  // The result appears at the bottom of a long drawer.
+  // Scroll to the result, because it appears at the bottom of a long drawer.
   useEffect(() => {
     box.current?.scrollIntoView({ block: 'nearest' });
   }, [report]);

@@ -46,7 +46,7 @@ export interface OperationTimeRange {
   readonly until: Micros;
 }
 
-/** Returns the time range of a window's operations, padded at both ends. */
+/** Returns the time range of the operations in a non-linearizable part of the history, padded at both ends. */
 export function operationTimeRange({ operations }: Pick<NonlinearizableWindow, 'operations'>): OperationTimeRange {
   const times = operations.flatMap((o) => (o.answeredAt === null ? [o.invokedAt] : [o.invokedAt, o.answeredAt]));
   const [first, last] = [minOf(times), maxOf(times)];

@@ -48,7 +48,7 @@ function useRecent(): readonly RecentCommand[] {
   return tracked.recent;
 }
 
-/** Fetches responses that are missing from the frame out of the event log, keyed by command ID. */
+/** Fetches responses from the event log when the frame does not include them. Keyed by command ID. */
 function useAnswers(recent: readonly RecentCommand[]): Readonly<Record<string, string>> {
   const [answers, setAnswers] = useState<Readonly<Record<string, string>>>({});
   const requested = useRef(new Set<string>());

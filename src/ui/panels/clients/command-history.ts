@@ -29,7 +29,7 @@ export function updateRecentCommands(recent: readonly RecentCommand[], frame: Pi
 }
 
 function commandOf(c: ClientFrame): RecentCommand {
-  // The age of a stale response appears only in its event description.
+  // Skip stale reads, because only the event description says how old the returned value is.
   const answered = c.state === 'idle' && c.mode !== 'stale';
   return {
     id: `${c.name}#${c.sequence}`,

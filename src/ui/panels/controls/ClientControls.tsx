@@ -4,7 +4,7 @@ import { unsectionedFields } from './field-values.ts';
 import { LiveFields } from './LiveFields.tsx';
 import { FieldSections } from './FieldSections.tsx';
 
-/** Field that does not apply to each load model. */
+/** For each load model (closed or open loop), the config field that the model ignores. */
 const UNUSED_FIELD_BY_LOAD = { closed: 'openPerSecond', open: 'thinkMicros' } as const satisfies Record<string, ConfigFieldName>;
 
 export function ClientControls() {

@@ -1,5 +1,5 @@
-// Collapsible sections of config fields, each with a one-line summary of its non-default values. Fields that need a new world edit the
-// draft.
+// Collapsible sections of config fields, each with a one-line summary of its non-default values. Fields that cannot change mid-run edit the
+// draft config of the next world.
 import { useState, type ReactNode } from 'react';
 import { ChevronRight } from 'lucide-react';
 import { DEFAULT_CONFIG, type WorldConfig, type ConfigFieldName } from '../../../core/sim/config.ts';

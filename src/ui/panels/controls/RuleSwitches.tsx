@@ -19,7 +19,7 @@ export function RuleSwitches() {
   const draft = useWorldDraft();
   if (config === undefined) return null;
   const running = config.switches;
-  // The switches apply to the next world, whose protocol may differ from the running one.
+  // Rule switches apply to the next world, whose protocol may differ from that of the running world.
   const { protocol, switches: selected } = applyDraftToConfig(config, draft);
   const { family } = textsOf({ protocol });
   const { realWorldBugs } = helpOf({ protocol });

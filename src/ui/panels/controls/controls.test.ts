@@ -85,7 +85,7 @@ describe('fields', () => {
       for (let p = 0; p <= track.last; p++) {
         const value = track.toValue(p);
         expect(parseWorldConfig({ [name]: value }), `${name} at ${p}: ${value}`).toMatchObject({ ok: true });
-        // Otherwise the arrow keys would get stuck at this position.
+        // A slider position must survive conversion to a value and back, or the arrow keys would get stuck on it.
         expect(track.toPosition(value), `${name} at ${value}`).toBe(p);
       }
       expect(track.toValue(0)).toBe(spec.min);

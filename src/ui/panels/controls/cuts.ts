@@ -5,7 +5,7 @@ import { configuredQuorumSize } from '../../../core/sim/quorums.ts';
 
 export type CutLink = readonly [Address, Address];
 
-/** Cuts between nodes, grouped into two-way and one-way cuts. */
+/** Cut links between nodes, grouped by whether both directions or only one is cut. */
 export interface GroupedCuts {
   readonly both: readonly CutLink[];
   readonly oneWay: readonly CutLink[];

@@ -63,7 +63,7 @@ interface ChoiceText {
   readonly description: string | ((protocol: ProtocolName) => string);
 }
 
-/** Labels and help text for choices whose name is not enough. */
+/** Labels and help text for the options of config fields, where the option's name is not self-explanatory. */
 const CHOICE_TEXTS: Partial<Record<ConfigFieldName, Readonly<Record<string, ChoiceText>>>> = {
   election: { ble: { label: 'BLE', description: 'Ballot leader election, as in Omni-Paxos.' } },
   protocol: Object.fromEntries(protocolNames().map((protocol) => [protocol, { label: textsOf({ protocol }).title, description: '' }])),
@@ -97,7 +97,7 @@ export function describeChoice(name: ConfigFieldName, choice: string, protocol: 
   return typeof description === 'string' ? description : description(protocol);
 }
 
-/** A protocol without follower leases does not offer reads under them. The `current` choice is always offered. */
+/** Hides the follower-lease read mode if the protocol has no follower leases, unless it is the `current` choice. */
 export const isChoiceOffered = (choice: string, current: string, protocol: ProtocolName): boolean =>
   choice === current || choice !== 'follower-lease' || usesSetting({ protocol }, 'followerLeaseMicros');
 

@@ -5,7 +5,7 @@ import { textsOf } from '../../../protocols/catalog.ts';
 
 type MembershipFrame = Pick<Frame, 'nodes' | 'leader' | 'members' | 'log' | 'config'>;
 
-/** Returns the members that govern the next slot. */
+/** Returns the cluster members that vote on the next log slot. */
 export const currentMembers = (frame: MembershipFrame): readonly NodeId[] => frame.members ?? frame.nodes.map((n) => n.id);
 
 /** Describes what the leader's pending membership change is waiting for, or returns ''. */

@@ -1,4 +1,4 @@
-// Event list filters: text, notable or all, actor and topics. Topics are collapsed by default.
+// Event list filters: by text, importance, node or client, and topic. The topic filter is collapsed by default.
 import { memo, useState } from 'react';
 import { SlidersHorizontal, X } from 'lucide-react';
 import { formatAddress, type Address } from '../../../base/units.ts';

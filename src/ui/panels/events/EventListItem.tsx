@@ -18,7 +18,7 @@ export interface EventFeedProps {
 interface EventListItemProps extends EventFeedProps {
   readonly row: EventListRow;
   readonly tabStop: number | null;
-  /** Events that sent and ended the selected message. */
+  /** The event that sent the selected message, and the event in which it was delivered or lost. */
   readonly messagePath: MessagePath;
   /** Expands the rows collapsed after this event. */
   readonly onOpen: (first: number) => void;

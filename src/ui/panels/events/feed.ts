@@ -15,7 +15,7 @@ export interface LoadedEventRange {
   readonly loading: 'none' | 'first' | 'earlier' | 'later';
   /** Error message of the last page request, or ''. */
   readonly error: string;
-  /** Number of consecutive earlier pages without a match. */
+  /** Number of consecutive pages of older events that contained no match. */
   readonly emptyPages: number;
   /** Identifies the run, branch and filter that the range was loaded for. */
   readonly key: string;
@@ -164,7 +164,7 @@ export class EventFeed {
   }
 }
 
-/** Returns the upper bound to load: the tip, or slightly past the playhead. */
+/** Returns the upper bound of the events to load: the end of the branch, or slightly past the playhead. */
 const upperBoundFor = ({ tip, shown }: EventFeedTarget): EventNumber => Math.max(0, Math.min(tip, shown + 1 + LOOKAHEAD_EVENTS));
 
 const lowerBoundOf = (page: EngineReplies['find-events']): EventNumber => (page.done ? 0 : page.searchedBackTo);

@@ -1,4 +1,4 @@
-// Finds the events that sent and ended the selected message, for highlighting in the event list.
+// Finds the events in which the selected message was sent and was delivered or lost, to highlight them in the list.
 import { useMemo } from 'react';
 import type { EventNumber } from '../../../base/units.ts';
 import { useUiState } from '../../state/ui-state.ts';

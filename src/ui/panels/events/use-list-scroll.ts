@@ -42,7 +42,7 @@ export function useEventVirtualizer(
     getItemKey: (i) => eventRowKey(rows[i]!),
     // No overscan during playback, where offscreen rows would be laid out and discarded.
     overscan: follows && playing ? 0 : 6,
-    // Unless the list is following, anchor to the end so that prepended rows do not shift the visible ones.
+    // Unless the list follows the playhead, anchor to the end so that prepended rows do not shift the visible ones.
     anchorTo: follows ? 'start' : 'end',
     rangeExtractor: (range) => {
       const indexes = defaultRangeExtractor(range);
@@ -52,7 +52,7 @@ export function useEventVirtualizer(
   });
 }
 
-/** Keeps the playhead row visible while following. `layoutKey` changes when measured row heights change. */
+/** Keeps the playhead row visible while the list follows the playhead. `layoutKey` changes with the measured row heights. */
 export function useKeepPlayheadVisible(
   virtual: EventListVirtualizer,
   box: RefObject<HTMLDivElement | null>,

@@ -1,4 +1,4 @@
-// Inspector view of an event: its description and rules, with links to the event and its cause.
+// Inspector view of an event: its description, the specification rules it applies, and links to the event and its cause.
 import { formatTime, formatAddress } from '../../../base/units.ts';
 import { seek, selectItem, showRecovery } from '../../state/actions.ts';
 import { engine } from '../../state/engine-client.ts';

@@ -53,7 +53,7 @@ interface LogBandsProps {
   readonly selected: number | null;
 }
 
-/** Background of the log grid: marks the window, the commit index, membership changes and the selected slot. */
+/** Background of the log grid: marks the pipelining window, the commit index, membership changes and the selected slot. */
 export function LogBands({ frame, first, count, selected }: LogBandsProps) {
   const { commitIndex, windowEnd } = frame.log;
   const from = Math.max(first, commitIndex + 1);
@@ -75,7 +75,7 @@ export function LogBands({ frame, first, count, selected }: LogBandsProps) {
   );
 }
 
-/** Classifies a slot for the line under its number. Undefined if the slot is beyond the window. */
+/** Classifies a slot as committed or within the pipelining window, to style its header. Undefined for later slots. */
 function slotRegionOf({ log }: Frame, slot: number): string | undefined {
   if (slot <= log.commitIndex) return 'committed';
   return slot <= log.windowEnd ? 'window' : undefined;

@@ -30,7 +30,7 @@ export function firstSlotToReveal(slot: Slot, first: Slot, columns: number): Slo
   return Math.max(1, slot - Math.floor(columns / 3));
 }
 
-/** Trims a frame's slots to the available columns: keeps the last slots while following, otherwise the first. */
+/** Trims a frame's slots to the available columns: keeps the last slots if the grid follows the log's end, else the first. */
 export function visibleSlotRange(count: number, columns: number, follows: boolean): { readonly offset: number; readonly count: number } {
   const shown = Math.min(count, columns);
   return { offset: follows ? count - shown : 0, count: shown };

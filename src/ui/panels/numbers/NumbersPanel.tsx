@@ -26,7 +26,7 @@ export function NumbersPanel() {
   return (
     <>
       {answered ? <ModelComparison frame={frame} /> : <NoMetrics />}
-      {/* Stays mounted when the user seeks backward in the chart, even to before the first reply. */}
+      {/* The charts stay mounted when the user seeks backward in them, even to a time before the first client reply. */}
       <Suspense fallback={null}>
         <OverTime />
       </Suspense>

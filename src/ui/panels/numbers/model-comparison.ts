@@ -92,7 +92,8 @@ function modelOf(frame: MetricsFrame): ModelPredictions {
 }
 
 /**
- * Describes the predicted throughput for one command at a time and for a full window. Exceeding the first requires pipelining or batching.
+ * Describes the predicted throughput for one command at a time and for a full pipelining window. Exceeding the former requires pipelining
+ * or batching.
  */
 export function describeThroughputLimits(frame: MetricsFrame): string {
   const unknown = findUnmodeledFeature(frame.config);

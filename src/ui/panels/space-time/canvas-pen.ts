@@ -1,4 +1,4 @@
-// Implements `DrawingPen` on a 2D canvas. Style changes dominate the cost of a frame with a thousand strokes.
+// Implements `DrawingPen` on a 2D canvas. Lines that share a style are drawn together, because style changes are costly.
 import type { PenFillStyle, PenLineStyle, DrawingPen, PenTextStyle } from '../../../core/view/pen.ts';
 
 const SOLID: readonly number[] = [];

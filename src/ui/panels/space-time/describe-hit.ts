@@ -19,7 +19,7 @@ export function useEventDescription(event: EventNumber | null, key: string): str
     const timer = setTimeout(() => {
       engine.request('events', { from: event, count: 1 }).then(
         ([e]) => !stale && e !== undefined && setFound({ of: `${key} ${event}`, text: e.text }),
-        () => undefined, // keep the brief description
+        () => undefined, // On failure, keep the brief local description.
       );
     }, DEBOUNCE_MS);
     return () => {
@@ -37,7 +37,7 @@ export function describeDiagramHit(hit: DiagramHit, sentence: string): string {
   return sentence === '' ? summarizePastEvent(hit.event, currentProtocolTexts()) : sentence;
 }
 
-/** The event number of an event item, otherwise null. */
+/** The event number if the diagram item is an event, otherwise null. */
 export const eventOfDiagramHit = (hit: DiagramHit | null): EventNumber | null => (hit?.kind === 'event' ? hit.event.event : null);
 
 export function isSameDiagramHit(a: DiagramHit | null, b: DiagramHit | null): boolean {

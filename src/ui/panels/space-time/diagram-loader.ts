@@ -60,7 +60,7 @@ export class DiagramDataLoader {
     this.#host = host;
   }
 
-  /** Data for the most recently needed run, or null if none has arrived. */
+  /** Loaded data of the run that the diagram last requested, or null if none has arrived. */
   get stretch(): LoadedDiagramRange | null {
     return this.#data;
   }

@@ -126,7 +126,7 @@ function usePainters(scene: StageScene, drawn: Frame): void {
     const flights = new MessagePainter();
     return scene.source.onPaint((frame, t) => flights.paint(frame, t, scene));
   }, [scene]);
-  // At very high speed the animated bars would flicker, so update them only when their cards render.
+  // At very high speed the progress bars on node cards would flicker, so update them only when the cards render.
   const veryFast = useRunState((s) => scene.source === frameSource && s.playing && s.speed >= NO_ANIMATION_SPEED);
   useLayoutEffect(() => (veryFast ? undefined : scene.source.onPaint((frame, t) => paintCards(frame, t, scene))), [scene, veryFast]);
   useLayoutEffect(() => {
@@ -189,7 +189,7 @@ function handlePointerMove(e: PointerEvent): void {
   else hoverCommand(commandUnder(target), flight);
 }
 
-/** A tag can cover a departing message. If both are under the pointer, prefer the message. */
+/** A node's status tag can cover a departing message. If both are under the pointer, prefer the message. */
 function resolveEventTarget({ target, clientX, clientY }: MouseEvent): EventTarget | null {
   if (!(target instanceof Element) || target.closest('[data-tag-of]') === null) return target;
   return document.elementsFromPoint(clientX, clientY).find((e) => e.closest('[data-flight]') !== null) ?? target;

@@ -1,4 +1,5 @@
-// Animates the cards between frames: sync progress, election timeout, checkpoint progress, remaining lease time and client wait time.
+// Animates the node and client cards between frames: sync progress, election timeout, checkpoint progress, remaining lease time and client
+// wait time.
 import { formatClientStatus } from '../../../core/view/describe-stage.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { checkpointProgress, syncProgress, timeoutRemaining, TIMEOUT_WARNING_FRACTION } from '../../../core/view/node-card.ts';

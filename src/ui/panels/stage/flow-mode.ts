@@ -6,7 +6,7 @@ import type { Frame } from '../../../core/view/frame.ts';
 /** Shortest wall-clock time across a link at which a viewer can follow a message. */
 const MIN_CROSSING_MS = 60;
 
-/** Explains why the stage shows aggregate flows, or returns '' if it shows individual messages. */
+/** Explains why the stage shows message counts per link, or returns '' if it shows individual messages. */
 export function explainFlowMode(frame: Frame, playing: boolean, speed: number): string {
   const crossing = maxLinkDelay(frame.config) / 1000 / speed;
   if (playing && crossing < MIN_CROSSING_MS) return 'Lines count messages: too fast to follow one by one';

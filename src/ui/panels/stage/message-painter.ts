@@ -69,7 +69,7 @@ export class MessagePainter {
       this.#label(this.#items.get(key)!, x, y, shown);
   }
 
-  // Other runs and branches reuse the same IDs for different messages.
+  // Returns the cached elements of a message, or discards them if another run or branch has reused the message ID.
   #itemOf(f: FlightFrame): MessageElements | undefined {
     const item = this.#items.get(f.id);
     if (item === undefined || sameMessage(item.flight, f)) return item;
@@ -88,7 +88,7 @@ export class MessagePainter {
     layer.replaceChildren();
     pathLayer.replaceChildren();
     this.#labels = appendSvgElement('g', 'stage-flight-labels', layer);
-    // Each message already has an accessible name.
+    // Hide the labels from screen readers, because each message already has an accessible name.
     this.#labels.setAttribute('aria-hidden', 'true');
   }
 

@@ -9,7 +9,7 @@ export interface StageScene {
   layout: StageLayout | null;
   /** Incremented on every layout change to invalidate cached paths. */
   version: number;
-  /** Draw aggregate flows instead of individual messages. */
+  /** Draw message counts per link instead of individual messages. */
   flows: boolean;
   /** Reduced motion: messages jump between three positions on their path. */
   still: boolean;

@@ -61,7 +61,7 @@ const clusterItems = (frame: Frame): readonly MenuItem[] => [
   },
 ];
 
-// Lists the two-way cut first. A one-way cut makes a failure detector and a leader disagree.
+// Menu items for a link, with the two-way cut first. After a one-way cut, a live leader may be suspected of failure.
 function linkItems(a: number, b: number, frame: Frame): readonly MenuItem[] {
   const cut = (from: number, to: number): boolean => frame.cuts.some(([x, y]) => x === from && y === to);
   const oneWay = (from: number, to: number): MenuItem =>

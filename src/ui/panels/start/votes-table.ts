@@ -38,7 +38,7 @@ export function votesToScenario(rows: readonly VotesRow[]): string {
 function voteClauses({ ballot, value }: VotesRow): readonly string[] {
   const [b, v] = [ballot.trim(), value.trim()];
   if (b === '' && v === '') return [];
-  // Such tables use a bare letter for the value of a single variable.
+  // Textbook vote tables write a value as a bare letter, which stands for the value of a single variable.
   return [`voted 1 ${b} ${v === '' || v === 'no-op' || v.includes('=') ? v : `v=${v}`}`];
 }
 

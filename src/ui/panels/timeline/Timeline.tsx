@@ -57,7 +57,7 @@ interface TimelineContentProps {
 function TimelineContent({ run, width, rem, zoom, headRef }: TimelineContentProps) {
   const scale = rem / 16;
   const last = run.branches.reduce((latest, b) => Math.max(latest, b.tipAt), run.tipAt);
-  // Between events the playhead is already moving toward the next one. If no event is due, time may have passed since the last.
+  // In a live run, extend the timeline to the next scheduled event, or to the playhead if no event is scheduled.
   const end = useRunState((s) => timelineEndTime(Math.max(last, s.live ? (s.frame?.nextAt ?? virtualNow()) : 0)));
   const fullScale = useMemo(() => scaleLinear([0, end], [0, width]), [end, width]);
   const x = useMemo(() => zoom.transform.rescaleX(fullScale), [zoom.transform, fullScale]);

@@ -59,7 +59,7 @@ export function TimelineTrack({ x, width, leaderSpans, tipX, zoom }: TimelineTra
       <div className="track-head">
         <span className="track-knob" />
       </div>
-      {/* Updated only by the pointer handler. */}
+      {/* The hover label is updated by the pointer handler, not by React. */}
       <div ref={hoverLabel} className="track-pointed mono" aria-hidden />
       <span id="track-keys" className="unseen">
         Arrows step one event, Page Up and Page Down go from mark to mark, Home and End to the start and to now. Plus and minus zoom, 0

@@ -1,4 +1,5 @@
-// Shows whether the playhead is at the branch's tip. In the past, it warns that an action would fork and offers to return to the tip.
+// Shows whether the playhead is at the end of the branch. If not, warns that an action would create a new branch, and offers to jump to the
+// end.
 import { GitBranch } from 'lucide-react';
 import { useRunState } from '../../state/run-state.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';

@@ -12,12 +12,12 @@ const SCHEMAS = {
     text: v.string(),
     /** The text came from a file or link and has not been edited since. */
     imported: v.optional(v.boolean()),
-    /** Why this second version of a lesson exists. */
+    /** Set on a duplicate of a lesson: whether it came from an edit conflict, a backup or a file. */
     copy: v.optional(v.picklist(['conflict', 'backup', 'file'])),
     /** Milliseconds since 1970. Orders the list of lessons. */
     created: v.optional(v.number()),
   }),
-  /** Keyed by lesson: the furthest stop reached, and the option chosen at each stop. */
+  /** Keyed by lesson: the furthest lesson stop reached, and the answer chosen at each stop. */
   progress: v.object({ stop: CountSchema, answers: v.record(v.string(), CountSchema), done: v.boolean() }),
   /** Keyed by lesson: the stored run in which the user left the lesson. */
   position: v.object({ run: v.string(), at: LessonPosition }),
@@ -65,7 +65,7 @@ export function applyEdit(items: Map<string, unknown>, key: string, before: unkn
   const current = itemAt(items, key);
   const kind = itemKindOf(key);
   if (current === null || sameJson(current, before)) return void items.set(key, after);
-  // The user did not see the current version, so it is not deleted.
+  // Ignore the deletion, because the user has not seen the item's current version.
   if (after === null) return;
   if (kind === 'progress') items.set(key, mergeProgress(...([current, before ?? NO_PROGRESS, after] as Versions<'progress'>)));
   else if (kind === 'practice') items.set(key, mergeCounts(...([current, before ?? NO_ATTEMPTS, after] as Versions<'practice'>)));
@@ -113,7 +113,7 @@ export function applyImport(items: Map<string, unknown>, key: string, value: unk
   }
 }
 
-/** The key under which `text` is stored without replacing another text: `key` itself, or a key that every tab derives from it. */
+/** Returns `key`, or a deterministically derived key if `key` already holds a lesson with different text. */
 export function keyForLesson(items: ContentItemMap, key: string, text: string): string {
   const current = itemAt<'lesson'>(items, key);
   return current === null || current.text === text ? key : keyForLesson(items, `lesson/own-${fingerprint([key, text])}`, text);

@@ -15,7 +15,7 @@ export const readContentMirror = (): readonly ContentRow[] =>
     .map(readLocalJson)
     .filter((row) => v.is(RowSchema, row));
 
-/** Copies the rows that are newer than their copies. Returns whether all of them fit. */
+/** Copies to localStorage the rows that are newer than their backups. Returns whether all of them fit. */
 export function writeContentMirror(rows: readonly ContentRow[]): boolean {
   if (rows.length === 0) return true;
   let used = listLocalKeys(PREFIX).reduce((sum, key) => sum + localItemLength(key), 0);

@@ -18,7 +18,7 @@ const TIMEOUT_MS = 5_000;
 const ChangeSchema = v.object({
   type: v.picklist(['edit', 'import']),
   writer: v.string(),
-  /** Increases with each change of a writer. It follows the clock, which also orders the changes of different writers. */
+  /** Increases with each change by the same writer. Based on the clock, so it also orders changes by different writers. */
   sequence: v.number(),
   key: v.string(),
   before: v.unknown(),
@@ -149,7 +149,7 @@ export class ContentStore {
     const [rows] = await Promise.all([exchange(), tx.done]);
     this.remember(rows);
     this.mirrorChecked = true;
-    // An item counts as migrated in the mirror only if the mirror has the item too.
+    // Copy migration markers to the localStorage backup only if the migrated items were copied too.
     if (writeContentMirror(rows.filter(({ key }) => !key.startsWith('applied/'))))
       writeContentMirror(rows.filter(({ key }) => key.startsWith('applied/legacy-')));
   }

@@ -1,4 +1,4 @@
-// With rule D8 disabled, a node that lost its disk votes again and breaks its earlier promises.
+// Shows why a node that lost its disk must not vote again [D8]: with that rule disabled, it breaks its earlier promises.
 export const emptyDiskAssignment = `
 title An empty disk votes
 about In this cluster, a node that has lost its disk may vote again. Show what goes wrong.

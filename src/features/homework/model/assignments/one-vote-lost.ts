@@ -1,4 +1,4 @@
-// Starts like `one-vote-saved.ts` but reaches the opposite outcome. Both are legal, so the client cannot assume either.
+// Starts like `one-vote-saved.ts`, but the entry is lost. Both outcomes are legal, so the client cannot assume either.
 export const oneVoteLostAssignment = `
 title One vote is left: another command wins
 about The same moment as in “save the command”. Now have another command chosen in its slot.

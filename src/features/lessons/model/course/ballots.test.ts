@@ -1,4 +1,4 @@
-// Checks every statement in "Ballots and ties" against the simulated run at that stop.
+// Checks every statement in the lesson "Ballots and ties" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { compareBallots, formatBallot } from '../../../../protocols/common/ballot.ts';
 import { courseLesson } from '../index.ts';

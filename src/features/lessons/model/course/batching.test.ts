@@ -1,4 +1,4 @@
-// Checks every statement and figure in "Many commands in one entry" against the simulated run at that stop.
+// Checks every statement and figure in the lesson "Many commands in one entry" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import { predictCapacity } from '../../../../core/metrics/performance-model.ts';
@@ -25,7 +25,7 @@ const batching = courseLesson('batching');
 
 const NODES = [1, 2, 3, 4, 5];
 const runs = new Map<string, RunAtStop>();
-/** Returns the run at a stop, memoized. */
+/** Returns the run's state at a lesson stop, memoized. */
 function runAt(id: string): RunAtStop {
   const run =
     runs.get(id) ??
@@ -99,7 +99,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   again: {
     'n3 leads 2.n3.': ({ world: w }) => leadsBallot(w, 3, '2.n3'),
     'No promise reported a vote, so slot 1 was free.': (at) =>
-      // All three commands were resent and chosen in that slot as one entry.
+      // All three commands were resent and chosen in slot 1 as one entry.
       hasEventText(at, /^n3 keeps you\/3#1 waiting: it collects commands for one entry/) &&
       chosenText(at.world, 3, 1) === BATCH_ENTRY &&
       jsonEqual(
@@ -137,7 +137,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
       printedVote(at.world, 3, 1) === `2.n3 ${BATCH_ENTRY}`,
 
     'With the promises of n2 and n5 instead, n3 would have found no vote for any of the three.': ({ world: w }) =>
-      // Their only votes in the slot are in the new ballot.
+      // In slot 1, n2 and n5 have voted only in the new ballot.
       [2, 5].every((n) => jsonEqual(syncedVoteTexts(w, n, 1), [`2.n3 ${BATCH_ENTRY}`])),
   },
 };

@@ -1,4 +1,4 @@
-// Checks every statement in "Who may lead" against the simulated run at that stop.
+// Checks every statement in the lesson "Who may lead" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import type { MessageType } from '../../../../protocols/paxos/algorithm/messages.ts';

@@ -1,4 +1,4 @@
-// Checks every statement in "The leader dies" against the simulated run at that stop.
+// Checks every statement in the lesson "The leader dies" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import { formatEntry } from '../../../../protocols/common/entry.ts';

@@ -1,4 +1,4 @@
-// Checks every statement in "What a majority is for" against the simulated run at that stop.
+// Checks every statement in the lesson "What a majority is for" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { courseLesson } from '../index.ts';
 import {

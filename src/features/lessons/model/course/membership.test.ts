@@ -1,4 +1,4 @@
-// Checks every statement in "Who counts" against the simulated run at that stop.
+// Checks every statement in the lesson "Who counts" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { configurationForSlot } from '../../../../protocols/common/members.ts';
 import { isMember, activeMembers } from '../../../../protocols/paxos/algorithm/configuration.ts';

@@ -1,4 +1,4 @@
-// Checks every statement in "Why copies need one log" against the simulated run at that stop.
+// Checks every statement in the lesson "Why copies need one log" against the simulation.
 import { describe, expect, it } from 'vitest';
 import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';

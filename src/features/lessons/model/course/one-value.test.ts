@@ -1,4 +1,4 @@
-// Checks every statement in "One value, agreed on" against the simulated run at that stop.
+// Checks every statement in the lesson "One value, agreed on" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import { courseLesson } from '../index.ts';

@@ -1,4 +1,4 @@
-// Checks every statement in "Persist before you speak" against the simulated run at that stop.
+// Checks every statement in the lesson "Persist before you speak" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';

@@ -1,4 +1,4 @@
-// Checks every statement in "The phantom write" against the simulated run at that stop.
+// Checks every statement in the lesson "The phantom write" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import type { World } from '../../../../core/sim/world.ts';

@@ -1,4 +1,4 @@
-// Checks every statement in "Why Phase 1 is paid once" against the simulated run at that stop.
+// Checks every statement in the lesson "Why Phase 1 is paid once" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { compareBallots, formatBallot } from '../../../../protocols/common/ballot.ts';
 import type { MessageType } from '../../../../protocols/paxos/algorithm/messages.ts';

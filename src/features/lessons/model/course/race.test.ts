@@ -1,4 +1,4 @@
-// Checks every statement in "Two clients, one key" against the simulated run at that stop.
+// Checks every statement in the lesson "Two clients, one key" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { checkLinearizability } from '../../../../core/checks/linearizability/check.ts';
 import { ClientHistory } from '../../../../core/checks/linearizability/client-history.ts';

@@ -1,4 +1,4 @@
-// Checks every statement and figure in "Five ways to read" against the simulated run at that stop.
+// Checks every statement and figure in the lesson "Five ways to read" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import { leaderLeaseExpiry } from '../../../../protocols/paxos/algorithm/leases.ts';

@@ -1,4 +1,4 @@
-// Checks every statement in "Back from the disk" against the simulated run at that stop.
+// Checks every statement in the lesson "Back from the disk" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import { isMember } from '../../../../protocols/paxos/algorithm/configuration.ts';

@@ -1,4 +1,4 @@
-// Checks every statement in "Raft and other relatives" against the simulated run at that stop.
+// Checks every statement in the lesson "Raft and other relatives" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { formatEntry } from '../../../../protocols/common/entry.ts';
 import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';

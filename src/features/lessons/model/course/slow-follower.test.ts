@@ -1,4 +1,4 @@
-// Checks every statement in "The slow follower and the cut log" against the simulated run at that stop.
+// Checks every statement in the lesson "The slow follower and the cut log" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { checkpointIndexOnDisk } from '../../../../protocols/paxos/checks/checkpoint-checker.ts';
 import { messageBytes } from '../../../../protocols/paxos/simulation/sizes.ts';

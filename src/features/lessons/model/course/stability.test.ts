@@ -1,4 +1,4 @@
-// Checks every statement in "Why a stable leader" against the simulated run at that stop.
+// Checks every statement in the lesson "Why a stable leader" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import type { NodeNoteKind } from '../../../../protocols/paxos/algorithm/effects.ts';

@@ -1,4 +1,4 @@
-// Checks every statement in "The stale checkpoint" against the simulated run at that stop.
+// Checks every statement in the lesson "The stale checkpoint" against the simulation.
 import { describe, expect, it } from 'vitest';
 import type { Checkpoint } from '../../../../protocols/paxos/algorithm/checkpoint.ts';
 import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';

@@ -1,4 +1,4 @@
-// Checks every statement and figure in "The sync bottleneck" against the simulated run at that stop.
+// Checks every statement and figure in the lesson "The sync bottleneck" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { formatAddress } from '../../../../base/units.ts';
 
@@ -25,7 +25,7 @@ const syncBottleneck = courseLesson('sync-bottleneck');
 const NODES = [1, 2, 3];
 
 const runs = new Map<string, RunAtStop>();
-/** Returns the run at a stop, memoized. */
+/** Returns the run's state at a lesson stop, memoized. */
 function runAt(id: string): RunAtStop {
   const stop = syncBottleneck.stops.findIndex((s) => s.id === id);
   const run = runs.get(id) ?? runLessonToStop(syncBottleneck, stop);
