@@ -6,7 +6,7 @@ import { readGradingAssignment } from '../src/features/homework/job/load-assignm
 import { findAxeViolations } from '../tools/axe.ts';
 import { waitForStablePage } from '../tools/screenshots/settle.ts';
 import { dropFiles } from './drop-files.ts';
-import { CALM_SCENARIO, expect, test, type LabPage } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
 const DRAWERS = ['Lessons', 'Disks', 'My runs'];
 const SOAK_DRAWERS = ['Worlds', 'Cluster', 'Network', 'Clients', 'Checks', 'Numbers', 'This run', 'Help'];
@@ -46,7 +46,7 @@ async function switchTheme(lab: LabPage, colorScheme: 'light' | 'dark'): Promise
 test('the start page, a crash, and each kind of selection', async ({ lab, page }) => {
   await lab.openPaused();
   await expectNoViolations(lab);
-  await lab.world(CALM_SCENARIO);
+  await lab.world(HEALTHY_SCENARIO);
   await page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
   for (const key of ['2', '.']) {
@@ -72,7 +72,7 @@ test('the start page, a crash, and each kind of selection', async ({ lab, page }
 });
 
 test('a completed sweep', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('Shift+Q');
   const dialog = page.getByRole('dialog', { name: 'Measure' });
   await dialog.getByLabel('Measured').fill('500');
@@ -82,7 +82,7 @@ test('a completed sweep', async ({ lab, page }) => {
 });
 
 test('the branch tree and branch comparison', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const { event } = await lab.digest();
   await lab.until('acknowledged 5');
   await page.evaluate((to) => window.synod.seek(to), event);
@@ -101,7 +101,7 @@ for (const { names, tag } of [
   { names: SOAK_DRAWERS, tag: ['@soak'] },
 ])
   test(`drawers: ${names.join(', ')}`, { tag }, async ({ lab, page }) => {
-    await lab.openWorld(CALM_SCENARIO);
+    await lab.openWorld(HEALTHY_SCENARIO);
     for (const name of names)
       await test.step(name, async () => {
         const drawer = await lab.openDrawer(name);
@@ -112,7 +112,7 @@ for (const { names, tag } of [
   });
 
 test('the “Find a violation” drawer', { tag: '@soak' }, async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('v');
   await expect(lab.drawer('Find a violation').getByRole('combobox')).toBeVisible();
   await expectNoViolations(lab, '.drawer');
@@ -131,7 +131,7 @@ test("the explorer's form and results", async ({ lab, page }) => {
 });
 
 test('the bookmark dialog, card and list', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('b');
   const dialog = page.getByRole('dialog', { name: 'Bookmark' });
   await dialog.getByLabel('Text').fill('What do they know?');
@@ -192,7 +192,7 @@ test('on a phone', async ({ lab, page }) => {
 
 test('with reduced motion, a message is drawn at no more than three positions', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await lab.until('in flight 1 any');
   const { flights } = await lab.frame();
   const flight = flights.find((f) => f.arrivesAt - f.sentAt > 4_000)!;
@@ -210,7 +210,7 @@ test('with reduced motion, a message is drawn at no more than three positions', 
 
 test('with forced colors, everything remains visible', async ({ lab, page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   for (const node of [1, 2, 3]) await expect(lab.card(node)).toBeVisible();
   await expect(lab.cell(0, 1)).toBeVisible();
   await page.keyboard.press('x');

@@ -1,9 +1,9 @@
 // An input at a past event forks the run. The original events remain as a branch that can be revisited, renamed, removed and restored.
 import type { Locator } from '@playwright/test';
-import { CALM_SCENARIO, expect, test, type LabPage } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
 test('an action in the past forks the run, and branches can be revisited, renamed and removed', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const early = await lab.digest();
   await lab.until('acknowledged 8');
   const old = await lab.digest();
@@ -56,7 +56,7 @@ test('an action in the past forks the run, and branches can be revisited, rename
 });
 
 test('undo reverts the last action and the events after it', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const before = await lab.digest();
   await page.keyboard.press('2');
   await page.keyboard.press('k');
@@ -73,7 +73,7 @@ test('undo reverts the last action and the events after it', async ({ lab, page 
 
 /** Creates two branches from one event: the leader crashes in one, and the other has no inputs. */
 async function makeTwoBranches(lab: LabPage): Promise<{ readonly fork: number; readonly first: number; readonly second: number }> {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const fork = (await lab.digest()).event;
   await lab.until('acknowledged 8');
   const first = (await lab.digest()).event;

@@ -1,7 +1,7 @@
-import { CALM_SCENARIO, expect, test } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, test } from './lab.ts';
 
 test('a manually sent command is chosen, applied on every node, and answered', async ({ lab }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const drawer = await lab.openDrawer('Clients');
   await drawer.getByRole('textbox', { name: 'Key' }).fill('key');
   await drawer.getByRole('textbox', { name: 'Value' }).fill('42');
@@ -20,7 +20,7 @@ test('a manually sent command is chosen, applied on every node, and answered', a
 });
 
 test('get, delete and compare-and-set also go through the log', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const drawer = await lab.openDrawer('Clients');
   const latest = drawer.getByRole('list', { name: 'Your latest commands' }).getByRole('listitem').first();
   const send = async (operation: string, expectedText: string): Promise<void> => {
@@ -42,7 +42,7 @@ test('get, delete and compare-and-set also go through the log', async ({ lab, pa
 });
 
 test('an invalid command shows an error next to its field and is not sent', async ({ lab }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const { event } = await lab.digest();
   const drawer = await lab.openDrawer('Clients');
   await drawer.getByRole('textbox', { name: 'Key' }).fill('two words');

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator } from '@playwright/test';
 import { runComparisonReport } from '../tools/measure-protocols.ts';
-import { CALM_SCENARIO, expect, test, findPageText, type LabPage } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, test, findPageText, type LabPage } from './lab.ts';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
@@ -42,7 +42,7 @@ test('one click compares leader placements, and the link and the CLI reproduce t
 });
 
 test('the shortcut opens the protocol cost comparison, which has a tab for terms and rules', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('Shift+R');
   const dialog = page.getByRole('dialog', { name: 'Compare' });
   await expect(dialog.getByRole('table', { name: /^When the leader crashes/ })).toContainText('Raft');
@@ -55,7 +55,7 @@ test('the shortcut opens the protocol cost comparison, which has a tab for terms
 });
 
 test('a running cluster can be placed in regions with a custom round-trip time', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const drawer = await lab.openDrawer('Network');
   await drawer.getByRole('combobox', { name: 'Where the cluster is' }).click();
   await page.getByRole('option', { name: 'US and Europe' }).click();
@@ -92,7 +92,7 @@ test('a link reproduces an exploration', async ({ lab, page }) => {
   const link = await copyLink(lab, drawer.getByRole('button', { name: 'Copy a link to this exploration' }));
   const found = drawer.getByRole('region', { name: 'What can still happen' });
   const resultText = await found.textContent();
-  await lab.world(CALM_SCENARIO);
+  await lab.world(HEALTHY_SCENARIO);
   await followLink(lab, link);
   await expect(found).toHaveText(resultText!);
 });

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { parseLesson } from '../src/features/lessons/model/parse-lesson.ts';
 import { expect, test, type LabPage } from './lab.ts';
-import { waitForFirstStop, answerStop } from './lesson-steps.ts';
+import { waitForFirstLessonStop, answerLessonStop } from './lesson-steps.ts';
 import type { Locator } from '@playwright/test';
 
 async function downloadFrom(lab: LabPage, trigger: () => Promise<void>): Promise<{ readonly name: string; readonly text: string }> {
@@ -79,19 +79,19 @@ test('a lesson is written in the editor, saved, opened by link and by drop, and 
     expect(link).toContain('#lesson-text=');
     await page.goto('about:blank');
     await lab.open(link);
-    await waitForFirstStop(lab, lesson!);
+    await waitForFirstLessonStop(lab, lesson!);
   });
 
   await test.step('a dropped lesson works like a built-in one', async () => {
     await player.getByRole('button', { name: 'Leave the lesson' }).click();
     await dropFile(lab, name, text);
-    await waitForFirstStop(lab, lesson!);
+    await waitForFirstLessonStop(lab, lesson!);
     // The app-assigned lesson ID determines the shuffled order of the answer options.
     const imported = {
       ...lesson!,
       id: await page.evaluate(() => JSON.parse(localStorage.getItem('synod.choices')!).state.lesson as string),
     };
-    for (const i of imported.stops.keys()) await answerStop(player, imported, i, true);
+    for (const i of imported.stops.keys()) await answerLessonStop(player, imported, i, true);
     await expect(player).toContainText('2 of your 2 predictions came true.');
   });
 });

@@ -1,11 +1,11 @@
 // Injects each disk fault by keyboard and checks the node card, stored log and event list. Also covers rejoining under a new identity after
 // disk loss (D8).
 import { KeyboardUser } from './keyboard-user.ts';
-import { CALM_SCENARIO, expect, test, findPageText, type LabPage } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, test, findPageText, type LabPage } from './lab.ts';
 
 test('a disk is filled, freed and stalled, and its node crashes at a write', async ({ lab }) => {
   const user = new KeyboardUser(lab);
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const drawer = await user.drawer(5, 'Disks');
   const faults = drawer.getByRole('list', { name: 'Faults of the disk of n2' });
   await user.choose(drawer.getByRole('radiogroup', { name: 'Whose disk' }), 'n2');
@@ -51,7 +51,7 @@ test('a node with a damaged record stays out of the protocol and rejoins under a
 
 test('a lost disk is detected (D8), and the node rejoins under a new identity, catches up and votes', async ({ lab }) => {
   const user = new KeyboardUser(lab);
-  await lab.openWorld(CALM_SCENARIO.replace('cluster 3', 'cluster 5'));
+  await lab.openWorld(HEALTHY_SCENARIO.replace('cluster 3', 'cluster 5'));
   const drawer = await user.drawer(5, 'Disks');
   await user.choose(drawer.getByRole('radiogroup', { name: 'Whose disk' }), 'n4');
   const faults = drawer.getByRole('list', { name: 'Faults of the disk of n4' });
@@ -111,7 +111,7 @@ test(
 
 test('devices and sync policies: unsafe settings are flagged, and the cost of a crash is shown', async ({ lab, page }) => {
   const user = new KeyboardUser(lab);
-  await lab.openWorld(CALM_SCENARIO.replace('clients=2', 'clients=6 think=0'));
+  await lab.openWorld(HEALTHY_SCENARIO.replace('clients=2', 'clients=6 think=0'));
   const drawer = await user.drawer(5, 'Disks');
   for (const [name, micros, battery] of [
     [/^NVMe/, 100, false],

@@ -1,6 +1,6 @@
 // Opens and uses every drawer, and checks that live controls affect the running world.
 import { BUILT_IN_SCENARIOS } from '../src/core/scenario/worlds.ts';
-import { CALM_SCENARIO, expect, test, findPageText, type LabPage } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, test, findPageText, type LabPage } from './lab.ts';
 
 /** Mean virtual time from request to acknowledgement over c1's next `commands` commands, in microseconds. */
 async function commitLatency(lab: LabPage, commands: number): Promise<number> {
@@ -18,7 +18,7 @@ async function commitLatency(lab: LabPage, commands: number): Promise<number> {
 }
 
 test('Disks: raising the sync latency slows commits in the running world', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO.replace('clients=2', 'clients=1 jitter=0ms reads=0%'));
+  await lab.openWorld(HEALTHY_SCENARIO.replace('clients=2', 'clients=1 jitter=0ms reads=0%'));
   const fast = await commitLatency(lab, 3);
   const drawer = await lab.openDrawer('Disks');
   const { event } = await lab.digest();
@@ -34,7 +34,7 @@ test('Disks: raising the sync latency slows commits in the running world', async
 });
 
 test("Disks: one node's latency can be changed by keyboard and reset", async ({ lab }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const drawer = await lab.openDrawer('Disks');
   await drawer.getByRole('radio', { name: 'Each node its own' }).click();
   const slider = drawer.getByRole('slider', { name: 'n2', exact: true });
@@ -47,7 +47,7 @@ test("Disks: one node's latency can be changed by keyboard and reset", async ({ 
 });
 
 test('Network: the leader can be partitioned off and the partition healed', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const drawer = await lab.openDrawer('Network');
   await drawer.getByRole('button', { name: 'Leader alone' }).click();
   await drawer.getByRole('button', { name: 'Cut between the sides' }).click();
@@ -60,7 +60,7 @@ test('Network: the leader can be partitioned off and the partition healed', asyn
 });
 
 test('Network: loss and delay can be changed during a run', async ({ lab }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const drawer = await lab.openDrawer('Network');
   const slider = drawer.getByRole('slider', { name: 'Loss', exact: true });
   await slider.focus();
@@ -71,7 +71,7 @@ test('Network: loss and delay can be changed during a run', async ({ lab }) => {
 });
 
 test('Cluster: changing to seven nodes offers a new world', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const drawer = await lab.openDrawer('Cluster');
   const nodes = drawer.getByRole('slider', { name: 'Nodes' });
   await nodes.focus();
@@ -84,7 +84,7 @@ test('Cluster: changing to seven nodes offers a new world', async ({ lab, page }
 });
 
 test('Cluster: disabling a rule needs confirmation and shows a warning', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const drawer = await lab.openDrawer('Cluster');
   await drawer.getByRole('switch', { name: 'Own value' }).click();
   await drawer.getByRole('button', { name: 'Begin the broken world' }).click();
@@ -93,7 +93,7 @@ test('Cluster: disabling a rule needs confirmation and shows a warning', async (
 });
 
 test('Checks: every check is listed, and a broken world stops at the failing one', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const drawer = await lab.openDrawer('Checks');
   for (const id of ['I1', 'I2', 'I3', 'I4', 'I5', 'I6', 'I7', 'I8', 'I9'])
     await expect(drawer.getByText(id, { exact: true })).toBeVisible();
@@ -137,7 +137,7 @@ test('Help: shows the glossary and links to the keyboard shortcuts', async ({ la
 });
 
 test('Events: can be filtered by text, and link to their causes', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('x');
   await lab.until('leader n2 or leader n3');
   await page.keyboard.press('/');

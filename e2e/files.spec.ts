@@ -1,8 +1,8 @@
 // A saved run reopens byte for byte. An invalid file is rejected with a message and leaves the open run unchanged.
 import { readFile } from 'node:fs/promises';
-import { CALM_SCENARIO, expect, test, type LabPage } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
-const OTHER_SCENARIO = CALM_SCENARIO.replace('title A calm cluster', 'title Another cluster').replace('seed=3', 'seed=4');
+const OTHER_SCENARIO = HEALTHY_SCENARIO.replace('title A calm cluster', 'title Another cluster').replace('seed=3', 'seed=4');
 
 /** Clicks Save and returns the downloaded file's name and text. */
 async function save(lab: LabPage): Promise<{ readonly name: string; readonly text: string }> {
@@ -20,7 +20,7 @@ async function openViaPicker(lab: LabPage, name: string, text: string): Promise<
 }
 
 test('a run with a crash and a branch has the same digests after saving and reopening', { tag: '@smoke' }, async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const early = await lab.digest();
   await page.keyboard.press('x');
   await lab.until('leader n2 or leader n3');
@@ -78,7 +78,7 @@ const BAD_FILES: readonly BadFile[] = [
 ];
 
 test('an invalid file is rejected with a message, and the open run is unchanged', async ({ lab }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const { text } = await save(lab);
   const before = await lab.digest();
   for (const { name, corrupt, expectedError } of BAD_FILES)

@@ -1,12 +1,12 @@
 // Violation search: disable a protocol rule, search for a safety violation, and play the run up to that violation.
 import { readFile } from 'node:fs/promises';
 import { openScenario } from '../src/core/scenario/open-scenario.ts';
-import { CALM_SCENARIO, expect, test, type LabPage } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
 const resultRegion = (lab: LabPage) => lab.drawer('Find a violation').getByRole('region', { name: /does not hold in seed/ });
 
 test('by keyboard: a rule is disabled, and a violation is found, shrunk, played and flagged', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const { keyboard } = page;
   await keyboard.press('v');
   const drawer = lab.drawer('Find a violation');
@@ -63,7 +63,7 @@ test('by keyboard: a rule is disabled, and a violation is found, shrunk, played 
 });
 
 test('the result can be saved as a scenario that reproduces the violation', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('v');
   const drawer = lab.drawer('Find a violation');
   await drawer.getByRole('combobox', { name: 'Rule turned off' }).click();
@@ -79,7 +79,7 @@ test('the result can be saved as a scenario that reproduces the violation', asyn
 });
 
 test('with all rules on, the search reports no violation; it can be stopped, and rejects an invalid seed range', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const checks = await lab.openDrawer('Checks');
   await checks.getByRole('radio', { name: 'Search' }).click();
   const drawer = lab.drawer('Find a violation');

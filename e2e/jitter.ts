@@ -3,7 +3,7 @@
 export const MAX_JITTER_MS = Number(process.env['SYNOD_JITTER'] ?? 0);
 
 /** Runs in the page. Randomly suspends animation frames and delays messages to workers, preserving their order. */
-export function addJitter(maxDelayMs: number): void {
+export function injectPageJitter(maxDelayMs: number): void {
   const schedule = setTimeout.bind(window);
   const request = requestAnimationFrame.bind(window);
   const delay = (): number => maxDelayMs * Math.random() ** 2;

@@ -2,10 +2,10 @@
 import '../src/app/features.ts';
 import { listShortcuts } from '../src/ui/state/commands.ts';
 import type { Locator } from '@playwright/test';
-import { CALM_SCENARIO, expect, test } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, test } from './lab.ts';
 
 test('by keyboard: send a command, drop a message, crash the leader, step back, fork and undo', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const { keyboard } = page;
 
   await test.step('N sends a command', async () => {
@@ -83,7 +83,7 @@ test('by keyboard: send a command, drop a message, crash the leader, step back, 
 });
 
 test('F6 cycles through regions, Tab through controls, and focus is visible', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   for (const part of ['.log-grid', '.events-rows', '.track']) await expect(page.locator(part)).toBeVisible(); // Each region loads separately.
   const parts = new Set<string>();
   for (let n = 0; n < 8; n++) {
@@ -105,7 +105,7 @@ test('F6 cycles through regions, Tab through controls, and focus is visible', as
 });
 
 test('? lists every shortcut, and an open dialog blocks global shortcuts', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('?');
   const dialog = page.getByRole('dialog', { name: 'Keys' });
   await expect(dialog).toContainText('Crash the leader');
@@ -130,7 +130,7 @@ test('? lists every shortcut, and an open dialog blocks global shortcuts', async
 });
 
 test('dialogs and drawers take focus and restore it when they close', { tag: '@soak' }, async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const dialog = page.getByRole('dialog');
   const expectEscapeRestoresFocus = async (from: Locator): Promise<void> => {
     await expect(dialog).toBeVisible();
@@ -159,7 +159,7 @@ test('dialogs and drawers take focus and restore it when they close', { tag: '@s
 });
 
 test('menus open by click, key or right-click, and return focus to their button', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const menu = page.getByRole('menu');
   const button = page.getByRole('button', { name: /^World: / });
   await button.click();
@@ -178,7 +178,7 @@ test('menus open by click, key or right-click, and return focus to their button'
 });
 
 test('in the log grid, arrows move focus and Enter selects', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await page.locator('.log-grid [tabindex="0"]').focus();
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('ArrowRight');
@@ -188,7 +188,7 @@ test('in the log grid, arrows move focus and Enter selects', async ({ lab, page 
 });
 
 test('Esc cancels a drawer or a dialog that is still being loaded, and the next key works', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   // Block all further script loads.
   await page.route('**/*.js', () => undefined);
   for (const key of ['n', 'Shift+Q']) {

@@ -1,17 +1,17 @@
 // Shared fixture and page object for the end-to-end tests. Tests act like a user, read state through `window.synod`, and wait for
 // conditions, never for a fixed time.
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
-import { insertEngineLine } from '../src/core/scenario/engine-line.ts';
+import { insertEngineDirective } from '../src/core/scenario/engine-line.ts';
 import type { SynodConsole } from '../src/app/console.ts';
 import type { Frame, NodeFrame } from '../src/core/view/frame.ts';
 import type { RunFrame, EngineRequestMessage } from '../src/runtime/host/protocol.ts';
-import { addJitter, MAX_JITTER_MS } from './jitter.ts';
+import { injectPageJitter, MAX_JITTER_MS } from './jitter.ts';
 
 /** Playwright's `test` with a `lab` fixture. Any uncaught error or console error fails the test. */
 export const test = base.extend<{ lab: LabPage }>({
   lab: async ({ page }, use) => {
     const errors = watchErrors(page);
-    if (MAX_JITTER_MS > 0) await page.context().addInitScript(addJitter, MAX_JITTER_MS);
+    if (MAX_JITTER_MS > 0) await page.context().addInitScript(injectPageJitter, MAX_JITTER_MS);
     await use(new LabPage(page));
     expect(errors, 'errors of the page').toEqual([]);
   },
@@ -33,7 +33,7 @@ export const findPageText = (page: Page, ...text: Parameters<Page['getByText']>)
   page.getByText(...text).and(page.locator(':not([data-testid=spoken], [data-testid=spoken] *)'));
 
 /** Overrides fields of the page's next worker request of the given type. Use it to remove a dependence on real time. */
-export const changeNextRequest = (page: Page, type: EngineRequestMessage['type'], change: Partial<EngineRequestMessage>): Promise<void> =>
+export const overrideNextRequest = (page: Page, type: EngineRequestMessage['type'], change: Partial<EngineRequestMessage>): Promise<void> =>
   page.evaluate(
     ({ type, change }) => {
       const post = Reflect.get(Worker.prototype, 'postMessage') as (this: Worker, message: unknown) => void;
@@ -47,7 +47,7 @@ export const changeNextRequest = (page: Page, type: EngineRequestMessage['type']
   );
 
 /** A healthy three-node cluster led by n1, for tests that inject their own faults. */
-export const CALM_SCENARIO = `
+export const HEALTHY_SCENARIO = `
 title A calm cluster
 cluster 3 seed=3 clients=2
 timeout n1
@@ -96,7 +96,7 @@ export class LabPage {
   /** Loads a scenario into the open page, paused at the scenario's end. */
   async world(scenario: string): Promise<void> {
     await this.pause();
-    await changeNextRequest(this.page, 'play', { type: 'pause' });
+    await overrideNextRequest(this.page, 'play', { type: 'pause' });
     const title = /^title (.*)$/m.exec(scenario)![1]!;
     await this.page.evaluate(
       async ({ title, scenario }) => {
@@ -104,7 +104,7 @@ export class LabPage {
         await window.synod.pause();
       },
       // An explicit engine version prevents a fallback to a legacy engine.
-      { title, scenario: insertEngineLine(scenario.trim()) },
+      { title, scenario: insertEngineDirective(scenario.trim()) },
     );
     await this.waitUntilPaused();
     await expect.poll(async () => (await this.run()).title).toBe(title);
@@ -129,7 +129,7 @@ export class LabPage {
   /** Runs an action that opens and plays a run, then waits for the play request. Until then, the page may show other events. */
   async waitForPlayAfter(action: () => Promise<void>): Promise<void> {
     const original = await this.page.evaluateHandle(() => Reflect.get(Worker.prototype, 'postMessage'));
-    await changeNextRequest(this.page, 'play', {});
+    await overrideNextRequest(this.page, 'play', {});
     await action();
     await this.page.waitForFunction((post) => Reflect.get(Worker.prototype, 'postMessage') === post, original);
   }

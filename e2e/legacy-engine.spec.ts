@@ -1,6 +1,6 @@
 // A run from a legacy engine opens unchanged, and migrates to the current engine only on request.
 import { readFileSync } from 'node:fs';
-import { lessonForEngine3, NEEDS_ENGINE_3 } from '../src/runtime/engines/testing.ts';
+import { lessonForEngine3, ENGINE_3_ONLY_SCENARIO } from '../src/runtime/engines/testing.ts';
 import { expect, test, type LabPage } from './lab.ts';
 
 const LEGACY_TRACE = readFileSync(new URL('../tools/released/engine-3/world-leader-dies.synod', import.meta.url), 'utf8');
@@ -19,7 +19,7 @@ const drop = (lab: LabPage, name: string, text: string): Promise<void> =>
 test('a scenario and a lesson that need a legacy engine run on it, with a notice', async ({ lab, page }) => {
   const notice = lab.notice('Opened with an earlier engine');
   await lab.openPaused();
-  await drop(lab, 'old.txt', NEEDS_ENGINE_3);
+  await drop(lab, 'old.txt', ENGINE_3_ONLY_SCENARIO);
   await expect(notice).toContainText('Running on engine 3');
   await lab.world('title New\ncluster 3');
   await expect(notice).toHaveCount(0);

@@ -7,21 +7,22 @@ export async function beginLesson(lab: LabPage, lesson: Lesson): Promise<Locator
   await lab.openPaused();
   const drawer = await lab.openDrawer('Lessons');
   await drawer.getByRole('button', { name: `Begin ${lesson.title}`, exact: true }).click();
-  return waitForFirstStop(lab, lesson);
+  return waitForFirstLessonStop(lab, lesson);
 }
 
 /** Waits for the first lesson stop and returns the lesson player's locator. */
-export async function waitForFirstStop(lab: LabPage, lesson: Lesson): Promise<Locator> {
+export async function waitForFirstLessonStop(lab: LabPage, lesson: Lesson): Promise<Locator> {
   const player = lab.page.locator('[data-part="lesson"]');
   await expect(player.getByRole('heading', { name: inlineToPlainText(lesson.stops[0]!.title) })).toBeVisible();
   return player;
 }
 
 /** Display position of an answer option after shuffling. */
-export const optionPositionOf = (lesson: Lesson, stop: number, option: number): number => optionDisplayOrder(lesson, stop).indexOf(option);
+export const shuffledOptionIndex = (lesson: Lesson, stop: number, option: number): number =>
+  optionDisplayOrder(lesson, stop).indexOf(option);
 
 /** Answers the question of a lesson stop, checks the feedback, and advances to the next lesson stop or the end. */
-export async function answerStop(player: Locator, lesson: Lesson, i: number, right: boolean): Promise<void> {
+export async function answerLessonStop(player: Locator, lesson: Lesson, i: number, right: boolean): Promise<void> {
   const stop = lesson.stops[i]!;
   await expect(player.getByRole('heading', { name: inlineToPlainText(stop.title) })).toBeVisible();
   await expect(player).toContainText(`stop ${i + 1} of ${lesson.stops.length}`);
@@ -31,7 +32,7 @@ export async function answerStop(player: Locator, lesson: Lesson, i: number, rig
   const option = question.options[chosen]!;
   // The options and the feedback must be visible without scrolling.
   for (const o of await player.locator('.lesson-option').all()) await expect(o).toBeInViewport({ ratio: 0.99 });
-  const position = optionPositionOf(lesson, i, chosen);
+  const position = shuffledOptionIndex(lesson, i, chosen);
   await expect(player.locator('.lesson-option').nth(position)).toBeEnabled();
   await player.page().keyboard.press(String(position + 1));
   // For an `as-it-happens` question, playback comes before the feedback.

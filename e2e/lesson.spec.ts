@@ -1,17 +1,17 @@
 // Works through the first three lessons, "The leader dies" with detours, and "The phantom write", whose first run deliberately violates an
 // invariant.
-import { courseLesson, LESSONS, inlineToPlainText, type Lesson, type LessonQuestion } from '../src/features/lessons/model/index.ts';
+import { getCourseLesson, LESSONS, inlineToPlainText, type Lesson, type LessonQuestion } from '../src/features/lessons/model/index.ts';
 import { runLessonToStop } from '../src/features/lessons/model/testing.ts';
-import { changeNextRequest, expect, test, findPageText, type LabPage } from './lab.ts';
-import { beginLesson, answerStop, optionPositionOf } from './lesson-steps.ts';
+import { overrideNextRequest, expect, test, findPageText, type LabPage } from './lab.ts';
+import { beginLesson, answerLessonStop, shuffledOptionIndex } from './lesson-steps.ts';
 import type { Locator } from '@playwright/test';
 
-const lesson = courseLesson('leader-dies');
+const lesson = getCourseLesson('leader-dies');
 
-const phantom = courseLesson('phantom');
+const phantom = getCourseLesson('phantom');
 
 /** This lesson waits for transient conditions: `candidacy` and `election`. */
-const stability = courseLesson('stability');
+const stability = getCourseLesson('stability');
 
 const FIRST_THREE = LESSONS.slice(0, 3);
 
@@ -24,7 +24,7 @@ test('a beginner takes the first three lessons and is asked missed questions aga
     await test.step(lesson.title, async () => {
       // Answer the second lesson incorrectly to check the feedback.
       const right = n !== 1;
-      for (const i of lesson.stops.keys()) await answerStop(player, lesson, i, right);
+      for (const i of lesson.stops.keys()) await answerLessonStop(player, lesson, i, right);
       const questionCount = lesson.stops.filter((s) => s.question !== null).length;
       await expect(player).toContainText(`${right ? questionCount : 0} of your ${questionCount} predictions came true.`);
       if (n === 1) await answerReviewQuestions(player, [missed, false], [FIRST_THREE[0]!.recall![1]!, true]);
@@ -53,7 +53,7 @@ async function answerReviewQuestions(player: Locator, ...expected: readonly (rea
 
 /** Answers the question, and slows playback enough that the next lesson stop is not reached during the test. */
 async function answerAndPlaySlowly(option: Locator): Promise<void> {
-  await changeNextRequest(option.page(), 'run-until', { speed: 0.0001 });
+  await overrideNextRequest(option.page(), 'run-until', { speed: 0.0001 });
   await option.click();
   await expect.poll(() => option.page().evaluate(() => window.synod.playing())).toBe(true);
 }
@@ -72,7 +72,7 @@ test('on a phone, the question is visible, the log is one tap away, and the stag
   const { height } = (await stage.boundingBox())!;
   await answerAndPlaySlowly(
     options.nth(
-      optionPositionOf(
+      shuffledOptionIndex(
         lesson,
         0,
         lesson.stops[0]!.question!.options.findIndex((o) => o.right),
@@ -151,7 +151,7 @@ test('a lesson shows a violation, continues past it, and then replays with all r
   const player = await beginLesson(lab, phantom);
   const banners = page.getByRole('region', { name: 'State of the run' });
   await expect(banners).toContainText('Broken on purpose: this is not Paxos.');
-  await answerStop(player, phantom, 0, true);
+  await answerLessonStop(player, phantom, 0, true);
   const violationPanel = player.getByRole('region', { name: 'I9 does not hold' });
   await expect(violationPanel).toContainText('The check I9 stopped the run here. you#1 is answered, and is not chosen.');
   await expect(banners).toContainText('That is what the lesson is here to show.');
@@ -169,7 +169,7 @@ test('a lesson shows a violation, continues past it, and then replays with all r
   expect(await lab.digest()).toMatchObject({ event: stopped.event, digest: stopped.digest });
 
   // Continue past the violation, undo the lesson's action, and return to the lesson stop.
-  await answerStop(player, phantom, 1, true);
+  await answerLessonStop(player, phantom, 1, true);
   await expect(player.getByRole('heading', { name: 'You have been told “done”' })).toBeVisible();
   await expect(banners).toContainText('I9 did not hold');
   const atReply = await lab.digest();
@@ -179,7 +179,7 @@ test('a lesson shows a violation, continues past it, and then replays with all r
   await expect.poll(() => lab.digest()).toMatchObject({ event: atReply.event, digest: atReply.digest });
 
   for (const i of phantom.stops.keys()) {
-    if (i >= 2) await answerStop(player, phantom, i, true);
+    if (i >= 2) await answerLessonStop(player, phantom, i, true);
     if (phantom.stops[i + 1]?.id === 'right') await expect(player).toContainText('In this run every rule is on.');
   }
   await expect(banners).not.toContainText('Broken on purpose');

@@ -1,9 +1,9 @@
 // A link contains the whole run and opens it at the same event. Also covers paste and drop.
 import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
-import { CALM_SCENARIO, expect, LabPage, test, watchErrors } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, LabPage, test, watchErrors } from './lab.ts';
 
-const OTHER_SCENARIO = CALM_SCENARIO.replace('title A calm cluster', 'title Another cluster').replace('seed=3', 'seed=4');
+const OTHER_SCENARIO = HEALTHY_SCENARIO.replace('title A calm cluster', 'title Another cluster').replace('seed=3', 'seed=4');
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
@@ -24,7 +24,7 @@ async function paste(page: Page, text: string): Promise<void> {
 const decompressionBomb = (bytes: number): string => `#trace=${deflateRawSync(Buffer.alloc(bytes)).toString('base64url')}&event=1`;
 
 test('in another profile, a link opens the same run and branches at the same event', async ({ lab, page, browser }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('x');
   await lab.until('leader n2 or leader n3');
   const tip = await lab.digest();
@@ -70,7 +70,7 @@ test('in another profile, a link opens the same run and branches at the same eve
 });
 
 test('a link opened by URL or paste creates a new run and keeps the previous one', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const first = await lab.digest();
   const link = await copyLink(lab);
   await lab.world(OTHER_SCENARIO);
@@ -92,7 +92,7 @@ test('a link opened by URL or paste creates a new run and keeps the previous one
 });
 
 test('a decompression bomb, a truncated link and other bad pastes are rejected, and the run is unchanged', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const before = await lab.digest();
   const link = await copyLink(lab);
   const errorNotice = lab.notice('The linked run was not opened');
@@ -132,7 +132,7 @@ test('a decompression bomb, a truncated link and other bad pastes are rejected, 
 });
 
 test('a run too large for a link shows its size and offers a file instead', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await page.evaluate(async () => {
     for (let i = 0; i < 12; i++) {
       const value = Array.from(crypto.getRandomValues(new Uint8Array(450)), (b) => b.toString(16).padStart(2, '0')).join('');
@@ -158,7 +158,7 @@ test('without clipboard access, the link is shown selected in a field', async ({
   await page.addInitScript(() => {
     navigator.clipboard.write = () => Promise.reject(new DOMException('refused', 'NotAllowedError'));
   });
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await lab.button('Copy a link to this run').click();
   const field = page.getByRole('dialog', { name: 'Link to this run' }).getByRole('textbox', { name: 'The link' });
   await expect(field).toHaveValue(/#trace=[\w-]+&event=\d+$/);
@@ -170,7 +170,7 @@ test('without clipboard access, the link is shown selected in a field', async ({
 });
 
 test('dropping a folder, several files or a binary file is rejected', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const drop = (files: readonly (readonly [string, readonly number[]])[]): Promise<void> =>
     page.evaluate((entries) => {
       const data = new DataTransfer();
@@ -192,7 +192,7 @@ test('dropping a folder, several files or a binary file is rejected', async ({ l
 });
 
 test('a second tab of the same browser opens the link in a run of its own', async ({ lab, context }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const link = await copyLink(lab);
   await lab.world(OTHER_SCENARIO);
   const second = new LabPage(await context.newPage());

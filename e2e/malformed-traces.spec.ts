@@ -1,7 +1,7 @@
 // Opens a sample of the unit tests' malformed files in the app. Each must be rejected with a notice and leave the open run unchanged.
 import { readFile } from 'node:fs/promises';
-import { hostileFiles } from '../src/core/trace/hostile-testing.ts';
-import { CALM_SCENARIO, expect, test, type LabPage } from './lab.ts';
+import { invalidTraceFiles } from '../src/core/trace/hostile-testing.ts';
+import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
 /** Only every nth generated file is used. */
 const SAMPLE_INTERVAL = 60;
@@ -28,12 +28,12 @@ async function objectPrototypeKeys({ page }: LabPage): Promise<string[][]> {
 }
 
 test('hostile files are rejected, and the open run is unchanged', { tag: '@soak' }, async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const downloading = page.waitForEvent('download');
   await lab.button('Save the run as a file').click();
   const good = await readFile(await (await downloading).path(), 'utf8');
   const before = [await lab.digest(), (await lab.frame()).event];
-  const files = [...hostileFiles(good)].filter(
+  const files = [...invalidTraceFiles(good)].filter(
     ({ name }, i) =>
       !ACCEPTED_VARIANTS.test(name) &&
       (i % SAMPLE_INTERVAL === 0 || /list of a million|a lie every|lies every 9,999|million lists deep|^line 1 has __proto__/.test(name)),

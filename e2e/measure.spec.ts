@@ -6,11 +6,11 @@ import { measureSweepPoint, type ParameterSweep } from '../src/features/sweep/mo
 import { SATURATING_WORKLOAD } from '../src/features/sweep/model/sweep-options.ts';
 import { sweepToCsv } from '../src/features/sweep/ui/csv.ts';
 import { KeyboardUser } from './keyboard-user.ts';
-import { CALM_SCENARIO, expect, test, type LabPage } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 import { readFile } from 'node:fs/promises';
 
 async function openMeasure(lab: LabPage): Promise<Locator> {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await lab.page.keyboard.press('Shift+Q');
   const dialog = lab.page.getByRole('dialog', { name: 'Measure' });
   await expect(dialog.getByText('Nothing has been measured yet')).toBeVisible();
@@ -81,7 +81,7 @@ test(
 );
 
 test('arrow keys move through the time charts bin by bin, and the data is available as a table', async ({ lab }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await lab.until('acknowledged 40');
   const user = new KeyboardUser(lab);
   const numbers = await user.drawer(8, 'Numbers');

@@ -1,10 +1,10 @@
 // Membership changes by keyboard, under both policies: a learner joins and catches up, and the leader is removed.
 import { KeyboardUser } from './keyboard-user.ts';
-import { CALM_SCENARIO, expect, test } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, test } from './lab.ts';
 
 test('a learner joins, becomes a member through the α-window, and the leader is removed by stopping the world', async ({ lab }) => {
   const user = new KeyboardUser(lab);
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const drawer = await user.drawer(3, 'Cluster');
 
   await test.step('an added node is a learner whose votes do not count', async () => {

@@ -1,7 +1,7 @@
 // A run's title, notes and bookmarks survive a reload and are saved with its file.
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { CALM_SCENARIO, expect, LabPage, test, watchErrors } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, LabPage, test, watchErrors } from './lab.ts';
 
 async function addBookmark(page: Page, title: string, text: string): Promise<void> {
   await page.locator('body').press('b');
@@ -18,7 +18,7 @@ const titles = async (lab: LabPage): Promise<string[]> => (await lab.run()).book
 /** Creates a run with notes and two bookmarks, and leaves the playhead at the second. */
 async function annotateRun(lab: LabPage): Promise<void> {
   const { page } = lab;
-  await lab.world(CALM_SCENARIO);
+  await lab.world(HEALTHY_SCENARIO);
   const drawer = await lab.openDrawer('This run');
   await expect(drawer.getByText('No bookmarks yet')).toBeVisible();
   await drawer.getByLabel('Author').fill('Ada');

@@ -1,7 +1,7 @@
 // Once loaded, the app must open again when its server is down, unresponsive, moved or updated. The first tests use the real app; the rest
 // use small pages with the same service worker.
 import { type Page } from '@playwright/test';
-import { CALM_SCENARIO, expect, test as base, findPageText } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, test as base, findPageText } from './lab.ts';
 import { readBuiltApp, TestServer, makeMinimalBuild, type RequestInterceptor } from './test-server.ts';
 
 const test = base.extend<{ site: TestServer }>({
@@ -17,7 +17,7 @@ test.use({ serviceWorkers: 'allow' });
 test('after one load, the run, lessons and export work without the server', async ({ lab, page, site }) => {
   site.files = await readBuiltApp();
   await lab.open(site.address);
-  await lab.world(CALM_SCENARIO);
+  await lab.world(HEALTHY_SCENARIO);
   await page.getByRole('button', { name: 'Help' }).click();
   await expect(findPageText(page, 'this address opens without a network')).toBeVisible();
   await site.stop();
@@ -39,7 +39,7 @@ test('after one load, the run, lessons and export work without the server', asyn
 test("if the site is taken down, the page opens with its run and offers the server's response", async ({ lab, page, site }) => {
   site.files = await readBuiltApp();
   await lab.open(site.address);
-  await lab.world(CALM_SCENARIO);
+  await lab.world(HEALTHY_SCENARIO);
   await cached(page);
   const beforeReload = await lab.digest();
   site.files = new Map();

@@ -10,7 +10,7 @@ import { openScenario } from '../src/core/scenario/open-scenario.ts';
 import { STORAGE_CONTRACT_CASES } from '../src/runtime/storage/testing/contract.ts';
 import { serveFolder } from '../src/cli/static-server.mjs';
 import { dropFiles } from './drop-files.ts';
-import { CALM_SCENARIO } from './lab.ts';
+import { HEALTHY_SCENARIO } from './lab.ts';
 import { startSeleniumBrowser, type SeleniumBrowser } from './other-browsers.ts';
 import { APP_BASE_PATH, DEV_PORT } from './playwright-config.ts';
 import type {} from './storage-contract.ts';
@@ -42,7 +42,7 @@ test('the cluster runs when the page opens, with the same digest as in Node', as
   await eventually(time).toBeGreaterThan(first);
   await eventually(() => visit.text('body')).toContain('saved on this device');
   await visit.openCalmScenario();
-  const opened = openScenario(CALM_SCENARIO);
+  const opened = openScenario(HEALTHY_SCENARIO);
   if (!opened.ok) throw new Error(opened.error);
   const { event, digest } = await visit.digest();
   const moment = Moment.first(opened.value.header);

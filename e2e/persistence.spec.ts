@@ -1,8 +1,8 @@
 // Persistence across reloads, power failures and worker crashes, plus second tabs and unavailable storage.
-import { CALM_SCENARIO, expect, LabPage, test, findPageText, watchErrors } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, LabPage, test, findPageText, watchErrors } from './lab.ts';
 
 test('reloading resumes the run at the same event', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('x');
   await lab.until('leader n2 or leader n3');
   const before = await lab.digest();
@@ -28,7 +28,7 @@ test('a playing run keeps playing after a reload', async ({ lab, page }) => {
 });
 
 test('after a power failure, every node recovers from its stored disk alone', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await lab.until('acknowledged 6');
   const applied = (await lab.frame()).log.commitIndex;
   const drawer = await lab.openDrawer('Disks');
@@ -48,7 +48,7 @@ test('after a power failure, every node recovers from its stored disk alone', as
 });
 
 test('a killed engine restarts from the stored run', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await lab.until('acknowledged 5');
   const before = await lab.digest();
   await page.evaluate(() => window.synod.killEngine());
@@ -69,7 +69,7 @@ test('an unexpected engine crash is detected, recovered from and reported', { ta
     };
     Object.assign(window, { endWorker: () => workers.at(-1)!.terminate() });
   });
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await lab.until('acknowledged 5');
   const before = await lab.digest();
   await page.evaluate(() => (window as unknown as { endWorker: () => void }).endWorker());
@@ -79,7 +79,7 @@ test('an unexpected engine crash is detected, recovered from and reported', { ta
 });
 
 test('a second tab shows the run read-only and says that it is open elsewhere', async ({ lab, context }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await lab.until('acknowledged 5');
   const before = await lab.digest();
   const page = await context.newPage();
@@ -115,7 +115,7 @@ test('without IndexedDB the run is held in memory, and a notice says so', async 
   await lab.open();
   await expect(findPageText(page, 'memory only', { exact: true })).toBeVisible();
   await expect(lab.notice('Stored in memory only')).toBeVisible();
-  await lab.world(CALM_SCENARIO);
+  await lab.world(HEALTHY_SCENARIO);
   await page.keyboard.press('x');
   await lab.until('leader n2 or leader n3');
   expect((await lab.run()).storage.kind).toBe('memory');
@@ -132,7 +132,7 @@ test('the first action requests persistent storage, and a file is offered if Saf
       return Promise.resolve(false);
     };
   });
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await expect(page.locator('body')).not.toHaveAttribute('data-asked');
   for (const kind of ['crash', 'restart', 'crash', 'restart', 'crash'] as const)
     await page.evaluate((k) => window.synod.input({ kind: k, node: 2 }), kind);

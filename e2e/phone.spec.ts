@@ -1,13 +1,13 @@
 // Touch interaction and layout on phones and tablets.
 import { findLayoutProblems } from './mobile-layout-checks.ts';
-import { CALM_SCENARIO, expect, test, findPageText } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, test, findPageText } from './lab.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, deviceScaleFactor: 2 });
 
 test('playback, crashes, the log, events, the inspector and drawers work by touch on a phone', async ({ lab, page }) => {
   await lab.open();
   await expect(page.locator('.shell')).toHaveAttribute('data-mode', 'phone');
-  await lab.world(CALM_SCENARIO);
+  await lab.world(HEALTHY_SCENARIO);
   const widths = await page.evaluate(() => [document.documentElement.scrollWidth, window.innerWidth]);
   expect(widths[0]).toBeLessThanOrEqual(widths[1]!);
 
@@ -56,7 +56,7 @@ test('playback, crashes, the log, events, the inspector and drawers work by touc
 });
 
 test('text typed right after a shortcut reaches a field that is still loading', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const { event } = await lab.digest();
   await page.keyboard.type('/promise');
   await expect(page.getByRole('textbox', { name: 'Filter the events by text' })).toHaveValue('promise');
@@ -96,7 +96,7 @@ test('on every phone and tablet size, nothing overlaps, overflows or is too smal
   await expect(page.locator('.lesson-reply')).toBeVisible();
   await page.getByRole('tab', { name: 'Cluster' }).tap();
   await expectGoodLayout('its second stop, with more buttons', SMALLEST);
-  await lab.world(CALM_SCENARIO);
+  await lab.world(HEALTHY_SCENARIO);
   await page.evaluate(() => window.synod.seek(window.synod.frame()!.event - 1));
   await lab.waitForFrame();
   await expectGoodLayout('the past', ['390x844', '375x667']);
@@ -112,7 +112,7 @@ test('on every phone and tablet size, nothing overlaps, overflows or is too smal
 });
 
 test('What if shows nine nodes and the timeline together, in portrait and landscape', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO.replace('cluster 3', 'cluster 9'));
+  await lab.openWorld(HEALTHY_SCENARIO.replace('cluster 3', 'cluster 9'));
   await page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
   await page.keyboard.press('Shift+W');
@@ -143,7 +143,7 @@ test('at 400% zoom a lesson can be read and answered, even below a banner', asyn
 
 test('a notice is dismissed automatically', async ({ lab, page }) => {
   await page.clock.install();
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await page.evaluate(() => window.synod.seek(window.synod.frame()!.event - 1));
   await lab.waitForFrame();
   await page.keyboard.press('x');

@@ -1,8 +1,8 @@
 // Raft in the app: selection, terminology, persistence, and comparison with Multi-Paxos.
-import { CALM_SCENARIO, expect, test } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, test } from './lab.ts';
 
 test('a Raft cluster starts, loses its leader, and is unchanged after a reload', { tag: '@smoke' }, async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const cluster = await lab.openDrawer('Cluster');
   await cluster.getByRole('radio', { name: 'Raft' }).click();
   await expect(cluster.getByRole('radiogroup', { name: 'Election' })).toHaveCount(0);

@@ -1,16 +1,16 @@
 // Managing stored runs, and taking over a run from another tab, including over plain HTTP.
 import { readFile } from 'node:fs/promises';
 import { chromium, type Page } from '@playwright/test';
-import { courseLesson } from '../src/features/lessons/model/index.ts';
-import { CALM_SCENARIO, expect, LabPage, test, watchErrors } from './lab.ts';
+import { getCourseLesson } from '../src/features/lessons/model/index.ts';
+import { HEALTHY_SCENARIO, expect, LabPage, test, watchErrors } from './lab.ts';
 import { APP_PORT, APP_BASE_PATH, CHROMIUM_OPTIONS } from './playwright-config.ts';
 
-const stability = courseLesson('stability');
+const stability = getCourseLesson('stability');
 
-const OTHER_SCENARIO = CALM_SCENARIO.replace('A calm cluster', 'Homework').replace('seed=3', 'seed=4');
+const OTHER_SCENARIO = HEALTHY_SCENARIO.replace('A calm cluster', 'Homework').replace('seed=3', 'seed=4');
 
 test('opening a world keeps the previous run, and each run can be opened, renamed, saved and deleted', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
   const calm = await lab.digest();
@@ -58,7 +58,7 @@ test('opening a world keeps the previous run, and each run can be opened, rename
 });
 
 test('returning to a lesson reopens its run', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const card = (target: Page) => target.getByRole('listitem').filter({ has: target.getByRole('heading', { name: stability.title }) });
   await page.keyboard.press('l');
   await card(page)
@@ -81,7 +81,7 @@ test('returning to a lesson reopens its run', async ({ lab, page }) => {
 });
 
 test('a URL that names a stored run opens it, and an unknown name shows a notice', async ({ lab, context }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const { event } = await lab.digest();
   await lab.world(OTHER_SCENARIO);
   const tab = new LabPage(await context.newPage());
@@ -96,7 +96,7 @@ test('a URL that names a stored run opens it, and an unknown name shows a notice
 /** Hands a run from one tab to another and back. */
 async function handOverBetweenTabs(first: LabPage, second: LabPage, url: string): Promise<void> {
   await first.open(url);
-  await first.world(CALM_SCENARIO);
+  await first.world(HEALTHY_SCENARIO);
   await first.until('acknowledged 5');
   const before = await first.digest();
   await second.page.goto(url);

@@ -1,4 +1,4 @@
-import { CALM_SCENARIO, expect, test, type LabPage } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
@@ -16,7 +16,7 @@ async function paste({ page }: LabPage, text: string): Promise<void> {
 }
 
 test('scenarios open from pasted text, JSON or a file, and an invalid one is rejected with its step', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const title = (): Promise<string | undefined> => page.evaluate(() => window.synod.run()?.title);
   await paste(lab, JSON.stringify({ ...JSON_FORM, steps: [{ fly: 1 }] }));
   await expect(lab.notice(/not opened$/).locator('p')).toHaveText(/^Step 1: found “fly”/);

@@ -1,7 +1,7 @@
 // Screen reader support: roles, names, focus and announcements, by keyboard alone.
 import { LESSONS, inlineToPlainText, type Lesson, type LessonQuestion } from '../src/features/lessons/model/index.ts';
 import { KeyboardUser } from './keyboard-user.ts';
-import { CALM_SCENARIO, expect, test, type LabPage } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 import type { Locator, Page } from '@playwright/test';
 
 const liveRegionOf = (page: Page): Locator => page.getByRole('log', { name: 'What was said last' });
@@ -55,7 +55,7 @@ const correctAnswerOf = ({ options }: LessonQuestion): string => inlineToPlainTe
 const isFocused = (locator: Locator): Promise<boolean> => locator.evaluateAll((all) => all.some((e) => e === document.activeElement));
 
 test('announces the selected message, the result of an action, and leader changes', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const liveRegion = liveRegionOf(page);
   await expect(liveRegion).toBeAttached(); // The live region loads after the cluster.
   await page.keyboard.press('.');
@@ -94,7 +94,7 @@ async function expectStableNames({ page }: LabPage): Promise<void> {
 }
 
 test('focus is not lost after closing a menu, dropping a message or leaving the log', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const user = new KeyboardUser(lab);
   await test.step("a node's menu returns focus to the node", async () => {
     const node = page.getByRole('button', { name: /^n2, / });

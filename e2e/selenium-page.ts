@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { expect } from '@playwright/test';
 import { Key, type WebDriver } from 'selenium-webdriver';
-import { CALM_SCENARIO } from './lab.ts';
+import { HEALTHY_SCENARIO } from './lab.ts';
 
 /** Like `expect.poll`, but also retries after an error, such as during navigation or before an element exists. */
 export const eventually = (read: () => Promise<unknown>, message?: string) =>
@@ -120,7 +120,7 @@ export class SeleniumPage {
     await this.evaluate(async (text) => {
       await window.synod.openScenario('A calm cluster', text);
       await window.synod.pause();
-    }, CALM_SCENARIO.trim());
+    }, HEALTHY_SCENARIO.trim());
     await this.expectState(await this.digest());
   }
 

@@ -1,10 +1,10 @@
 // The space-time diagram: keyboard navigation, selection shared with the event list and stage, and accessibility.
 import { findAxeViolations } from '../tools/axe.ts';
 import { waitForStablePage } from '../tools/screenshots/settle.ts';
-import { CALM_SCENARIO, expect, test, findPageText } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, test, findPageText } from './lab.ts';
 
 test('the diagram is opened, zoomed and navigated by keyboard, and all views share the selection', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await lab.until('arrival Accept');
   await page.keyboard.press('q');
   const diagram = page.getByRole('application', { name: 'Space–time diagram' });
@@ -39,7 +39,7 @@ test('the diagram is opened, zoomed and navigated by keyboard, and all views sha
 
 test('a selected message highlights its events, and a selected event hidden by the filter can be revealed', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await lab.until('in flight 1 Accept');
   await page.getByRole('radio', { name: 'All', exact: true }).click();
   const accept = (await lab.frame()).flights.find((f) => f.type === 'Accept')!;

@@ -11,7 +11,7 @@ import type { BrowserContext } from '@playwright/test';
 import { formatDigest } from '../src/base/digest.ts';
 import { Moment } from '../src/core/history/moment.ts';
 import type { Run } from '../src/core/history/run.ts';
-import { LESSONS, scenarioForStop } from '../src/features/lessons/model/index.ts';
+import { LESSONS, scenarioUpToLessonStop } from '../src/features/lessons/model/index.ts';
 import { openScenario } from '../src/core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../src/core/scenario/worlds.ts';
 import type { JournalEntry, RunHeader } from '../src/core/sim/inputs.ts';
@@ -57,7 +57,7 @@ function recordScenario(text: string, untilMicros: number): RecordedTrace {
   return generate(titleOnlyAnnotations(title), header, journal, (m) => m.event >= startEvent && m.at >= untilMicros);
 }
 
-const recordLesson = (): RecordedTrace => recordScenario(scenarioForStop(LESSONS[0]!, LESSONS[0]!.stops.length - 1), 0);
+const recordLesson = (): RecordedTrace => recordScenario(scenarioUpToLessonStop(LESSONS[0]!, LESSONS[0]!.stops.length - 1), 0);
 const world = (): RecordedTrace => recordScenario(BUILT_IN_SCENARIOS.find((w) => w.id === 'lossy')!.text, 3_000_000);
 
 function recordRandomRun(): RecordedTrace {

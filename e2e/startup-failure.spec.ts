@@ -1,6 +1,6 @@
 // If a stored run fails to open, the user can save it as a file, start a new run, or retry.
 import type { Page } from '@playwright/test';
-import { CALM_SCENARIO, expect, test } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, test } from './lab.ts';
 
 /** Returns a toggle. While it is on, `start` messages to the engine are dropped. */
 async function installStartBlocker(page: Page): Promise<(blocked: boolean) => Promise<void>> {
@@ -16,7 +16,7 @@ async function installStartBlocker(page: Page): Promise<(blocked: boolean) => Pr
 
 test('a run that fails to open can be saved and replaced, and its file opens as the same run', async ({ lab, page }, info) => {
   const blockStart = await installStartBlocker(page);
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('x');
   await lab.until('leader n2 or leader n3');
   const before = await lab.digest();
@@ -43,7 +43,7 @@ test('a run that fails to open can be saved and replaced, and its file opens as 
 
 test('retrying opens the run once the engine responds', async ({ lab, page }) => {
   const blockStart = await installStartBlocker(page);
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const before = await lab.digest();
   await blockStart(true);
   await page.reload();

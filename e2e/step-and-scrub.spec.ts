@@ -3,7 +3,7 @@ import { titleOnlyAnnotations } from '../src/core/history/run-annotations.ts';
 import { openScenario } from '../src/core/scenario/open-scenario.ts';
 import { makePaxosWorld } from '../src/protocols/paxos/simulation/paxos-world.ts';
 import { writeTrace, type TraceDigest } from '../src/core/trace/trace-file.ts';
-import { CALM_SCENARIO, expect, test } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, test } from './lab.ts';
 
 const MANY_EVENTS = 120_000;
 
@@ -22,7 +22,7 @@ function longRun(): string {
 }
 
 test('stepping back and coming forward again gives the same digest', { tag: '@smoke' }, async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await lab.until('acknowledged 5');
   const tip = await lab.digest();
   for (let n = 0; n < 5; n++) {
@@ -41,7 +41,7 @@ test('stepping back and coming forward again gives the same digest', { tag: '@sm
 });
 
 test('steps by message, commit, phase and landmark, forward and back', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   const sentence = async (): Promise<string> => (await lab.frame()).sentence;
   await lab.button('Step one message').click();
   await lab.waitForFrame();

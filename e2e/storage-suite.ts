@@ -1,7 +1,7 @@
 // Worker that runs the storage contract and data-loss cases against real IndexedDB, synchronous file access handles and the Cache API. Each
 // case uses its own storage name and deletes it afterward.
 import { DEFAULT_CONFIG } from '../src/core/sim/config.ts';
-import { makeIndexedDbSubject } from '../src/runtime/storage/testing/contract-fixtures.ts';
+import { makeIndexedDbTestStore } from '../src/runtime/storage/testing/contract-fixtures.ts';
 import { STORAGE_CONTRACT_CASES } from '../src/runtime/storage/testing/contract.ts';
 import { durableRowsByNode, replayWorld, StoreHarness } from '../src/runtime/storage/testing/store-harness.ts';
 import { serializeDiskRow } from '../src/runtime/storage/row-codec.ts';
@@ -139,7 +139,7 @@ const DATA_LOSS_CASES: readonly Case[] = [
 
 const CONTRACT_CASES: readonly Case[] = STORAGE_CONTRACT_CASES.map(({ name, run }) => [
   name,
-  (storeName) => run(makeIndexedDbSubject(storeName)),
+  (storeName) => run(makeIndexedDbTestStore(storeName)),
 ]);
 
 async function runCase([name, run]: Case, n: number): Promise<StorageSuiteResult['cases'][number]> {

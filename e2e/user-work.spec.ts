@@ -1,10 +1,10 @@
 // The user's work survives a second tab, a closed tab, dropped files and a move to another browser.
 import { readFile } from 'node:fs/promises';
 import type { Locator } from '@playwright/test';
-import { courseLesson } from '../src/features/lessons/model/index.ts';
+import { getCourseLesson } from '../src/features/lessons/model/index.ts';
 import { dropFiles } from './drop-files.ts';
 import { expect, LabPage, test } from './lab.ts';
-import { beginLesson, answerStop } from './lesson-steps.ts';
+import { beginLesson, answerLessonStop } from './lesson-steps.ts';
 
 /** The lesson has a deliberate mistake, so that it opens in the editor. */
 const lessonText = (body: string): string => `# Quorums\n\n## One\n\n${body}\n\n\`\`\`\ncluster 3\nrun until leder\n\`\`\`\n`;
@@ -50,9 +50,9 @@ test(
 );
 
 test('restarting a lesson keeps a run with notes, and clearing the answers can be undone', async ({ lab }) => {
-  const lesson = courseLesson('one-log');
+  const lesson = getCourseLesson('one-log');
   const player = await beginLesson(lab, lesson);
-  await answerStop(player, lesson, 0, true);
+  await answerLessonStop(player, lesson, 0, true);
   await expect(player).toContainText('stop 2 of');
   await (await lab.openDrawer('This run')).getByLabel('Notes').fill('Ask about this');
   await expect.poll(async () => (await lab.run()).notes).toBe('Ask about this');

@@ -1,8 +1,8 @@
 // Replays a leader crash with a different setting and compares both runs on one timeline.
-import { CALM_SCENARIO, expect, test } from './lab.ts';
+import { HEALTHY_SCENARIO, expect, test } from './lab.ts';
 
 test('the same actions replay with a window of one, side by side, and the URL reopens the comparison', async ({ lab, page }) => {
-  await lab.openWorld(CALM_SCENARIO);
+  await lab.openWorld(HEALTHY_SCENARIO);
   await lab.until('in flight 1 Accept');
   await page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');

@@ -11,7 +11,7 @@ import { least } from 'd3-array';
 import { build } from 'vite';
 import { findBrowser } from './browser.mjs';
 import type { BenchPage, EngineBenchResult, ReopenBenchResult } from './bench-page.ts';
-import { atMost, BENCH_CONFIG, seekLatencyMetrics, type BenchMetric, type BenchParams } from './bench-sections.ts';
+import { metricWithUpperLimit, BENCH_CONFIG, seekLatencyMetrics, type BenchMetric, type BenchParams } from './bench-sections.ts';
 
 export type BrowserBenchResult = { readonly name: string; readonly figures: readonly BenchMetric[] } | { readonly why: string };
 
@@ -125,7 +125,7 @@ function overheadMetrics(stored: EngineBenchResult, unstored: EngineBenchResult,
 
 function reopenMetrics({ events, millis, seekMillis, same }: ReopenBenchResult): BenchMetric[] {
   const name = `a run of ${(events / 1e6).toFixed(1)} million events`;
-  const opened = atMost(1000, `${name} opened again${same ? '' : ', and found another'}`, millis, 'ms');
+  const opened = metricWithUpperLimit(1000, `${name} opened again${same ? '' : ', and found another'}`, millis, 'ms');
   return [same ? opened : { ...opened, holds: false }, { name: `${name}: the first seek, to its middle`, value: seekMillis, unit: 'ms' }];
 }
 

@@ -2,7 +2,7 @@
 // Uses only the platform clock, so it runs both in Node and in a browser worker.
 import { Heap } from '../src/base/heap.ts';
 import { randomBelow, makeRandomStream } from '../src/base/prng.ts';
-import { NO_FAULTS } from '../src/core/search/bounds.ts';
+import { ZERO_FAULT_COUNTS } from '../src/core/search/bounds.ts';
 import { exploreStates } from '../src/features/explore/model/explore.ts';
 import { Moment } from '../src/core/history/moment.ts';
 import { Timeline } from '../src/core/history/timeline.ts';
@@ -36,7 +36,7 @@ export interface BenchMetric {
   readonly holds?: boolean;
 }
 
-export function atMost(limit: number, name: string, value: number, unit: string): BenchMetric {
+export function metricWithUpperLimit(limit: number, name: string, value: number, unit: string): BenchMetric {
   return { name, value, unit, aim: `at most ${limit}`, holds: value <= limit };
 }
 
@@ -68,8 +68,8 @@ export function benchmarkEventCost({ events, rounds }: BenchParams): BenchMetric
     ...figures,
     { name: 'world : bare loop', value: world / bare, unit: '×' },
     { name: 'world and checks : bare loop', value: checked / bare, unit: '×' },
-    atMost(8, 'world, checks and history : bare loop', total / bare, '×'),
-    atMost(0.5, 'checks, share of that', (checked - world) / total, ''),
+    metricWithUpperLimit(8, 'world, checks and history : bare loop', total / bare, '×'),
+    metricWithUpperLimit(0.5, 'checks, share of that', (checked - world) / total, ''),
     { name: 'history, share of that', value: (total - checked) / total, unit: '' },
   ];
 }
@@ -92,7 +92,7 @@ export function benchmarkExplorer({ events: states, rounds }: BenchParams): Benc
   for (let round = 0; round < rounds; round++) {
     const startedAt = performance.now();
     const work = exploreStates(moment.world, moment.checks, {
-      ...NO_FAULTS,
+      ...ZERO_FAULT_COUNTS,
       slots: 1,
       states,
     });
@@ -204,5 +204,5 @@ export function seekLatencyMetrics(name: string, millis: readonly number[]): Ben
   const durations = [...millis].sort((a, b) => a - b);
   const seeks = durations.length;
   const [p50, p95] = [durations[seeks >> 1]!, durations[Math.floor(seeks * 0.95)]!];
-  return [{ name: `${name}, p50`, value: p50, unit: 'ms' }, atMost(10, `${name}, p95`, p95, 'ms')];
+  return [{ name: `${name}, p50`, value: p50, unit: 'ms' }, metricWithUpperLimit(10, `${name}, p95`, p95, 'ms')];
 }

@@ -9,7 +9,7 @@ import { parseCountOption, parseArguments, readArgumentsOrExit, UsageError } fro
 import { benchmarkApp } from './bench-app.ts';
 import { benchmarkInBrowser } from './bench-browser.ts';
 import {
-  atMost,
+  metricWithUpperLimit,
   BENCH_CONFIG,
   benchmarkExplorer,
   clearQueueRecordings,
@@ -89,9 +89,9 @@ function benchmarkScaling({ events }: Options): BenchMetric[] {
   const late = median(tenths.slice(7)) / median(tenths.slice(1, 4));
   const million = `${((10 * events) / 1e6).toFixed(1)} million events`;
   return [
-    atMost(1.2, `last three tenths : early three tenths of ${million}`, late, '×'),
+    metricWithUpperLimit(1.2, `last three tenths : early three tenths of ${million}`, late, '×'),
     ...measureRandomSeeks(timeline, million, 400),
-    atMost(200, `heap with ${million} behind`, heap / 1e6, 'MB'),
+    metricWithUpperLimit(200, `heap with ${million} behind`, heap / 1e6, 'MB'),
   ];
 }
 

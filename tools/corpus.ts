@@ -2,7 +2,7 @@
 import type { TraceSource } from '../src/runtime/engines/engine.ts';
 import { titleOnlyAnnotations } from '../src/core/history/run-annotations.ts';
 import { LESSONS } from '../src/features/lessons/model/index.ts';
-import { lastStopOfEachRun, scenarioForStop } from '../src/features/lessons/model/stop-scenario.ts';
+import { lastStopOfEachRun, scenarioUpToLessonStop } from '../src/features/lessons/model/stop-scenario.ts';
 import { LESSON_TEXTS } from '../src/features/lessons/model/texts.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../src/features/homework/model/assignments.ts';
 import { BUILT_IN_SCENARIOS } from '../src/core/scenario/worlds.ts';
@@ -10,7 +10,7 @@ import { runSeed, SEARCH_DEFAULTS } from '../src/core/search/run-seed.ts';
 import { executeLinearRun, type LinearRun } from '../src/core/trace/exports/replay-events.ts';
 import { writeTrace, type TraceDigest } from '../src/core/trace/trace-file.ts';
 import { makeTestSubmission } from '../src/features/homework/job/submission-testing.ts';
-import { ASSIGNMENT_ATTEMPTS } from '../src/features/homework/job/solutions-testing.ts';
+import { SAMPLE_SOLUTIONS } from '../src/features/homework/job/solutions-testing.ts';
 import { readGradingAssignment } from '../src/features/homework/job/load-assignment.ts';
 import { openRunSource } from '../src/runtime/traces/open-source.ts';
 
@@ -23,7 +23,7 @@ export function* generateCorpusFiles(): Generator<TraceSource> {
   for (const { id, text } of BUILT_IN_SCENARIOS) yield* scenarioFiles(`world-${id}`, text);
   for (const lesson of LESSONS)
     for (const [i, stop] of lastStopOfEachRun(lesson).entries())
-      yield* scenarioFiles(`lesson-${lesson.id}-run-${i + 1}`, scenarioForStop(lesson, stop));
+      yield* scenarioFiles(`lesson-${lesson.id}-run-${i + 1}`, scenarioUpToLessonStop(lesson, stop));
   for (const protocol of ['multi-paxos', 'raft'] as const)
     for (let seed = 1; seed <= SEEDS_PER_PROTOCOL; seed++)
       yield traceFile(`${protocol}-seed-${seed}`, runSeed(seed, { ...SEARCH_DEFAULTS, protocol }));
@@ -33,7 +33,7 @@ export function* generateCorpusFiles(): Generator<TraceSource> {
     yield { name: `assignments/${id}.txt`, text: `${text}\n` };
     yield {
       name: `assignments/${id}.synod`,
-      text: makeTestSubmission(assignment, ASSIGNMENT_ATTEMPTS[id]!.solution, { author: 'Test student' }),
+      text: makeTestSubmission(assignment, SAMPLE_SOLUTIONS[id]!.solution, { author: 'Test student' }),
     };
   }
 }

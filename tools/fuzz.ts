@@ -5,17 +5,17 @@ import { fork } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { ProtocolName } from '../src/protocols/catalog.ts';
-import { runSeed, runSeedOnBoth, SEARCH_DEFAULTS, type SeedOutcome } from '../src/core/search/run-seed.ts';
+import { runSeed, runSeedOnBothProtocols, SEARCH_DEFAULTS, type SeedOutcome } from '../src/core/search/run-seed.ts';
 import { shrinkFailingRun, type FailingRun } from '../src/core/search/shrink.ts';
 import {
   addSeedOutcome,
   emptySearchTotals,
-  coverageByCount,
+  coverageRarestFirst,
   mergeSearchTotals,
   type SearchTotals,
 } from '../src/core/search/search-totals.ts';
-import type { AnySwitch } from '../src/protocols/help.ts';
-import { describeSwitch, switchesOf } from '../src/core/sim/switches.ts';
+import type { AnyRuleSwitch } from '../src/protocols/help.ts';
+import { describeRuleSwitch, ruleSwitchesOf } from '../src/core/sim/switches.ts';
 import { shrunkRunTitle, violatingRunToScenario } from '../src/core/scenario/write-scenario.ts';
 import {
   parseChoiceOption,
@@ -32,8 +32,8 @@ const USAGE = `npm run fuzz -- [--protocol NAME] [--seeds 1..10000] [--switch NA
 
   --protocol P   multi-paxos (the default), raft, or both: run each seed on both protocols with identical inputs
   --seeds A..B   the seeds to run (default: 1..1000)
-  --switch NAME  disable a protocol rule. Multi-Paxos: ${switchesOf('multi-paxos').join(', ')};
-                 Raft: ${switchesOf('raft').join(', ')}
+  --switch NAME  disable a protocol rule. Multi-Paxos: ${ruleSwitchesOf('multi-paxos').join(', ')};
+                 Raft: ${ruleSwitchesOf('raft').join(', ')}
   --progress     search for liveness failures: clients get no reply although a node can reach a majority
   --jobs N       the number of parallel processes (default: 1)
   --events N     the maximum number of events per seed during fault injection (default: ${SEARCH_DEFAULTS.maxEvents})
@@ -47,7 +47,7 @@ interface Options {
   readonly protocol: ProtocolName | 'both';
   readonly first: number;
   readonly last: number;
-  readonly switches: readonly AnySwitch[];
+  readonly switches: readonly AnyRuleSwitch[];
   readonly jobs: number;
   readonly maxEvents: number;
   readonly all: boolean;
@@ -120,7 +120,7 @@ function readOptions(args: readonly string[]): Options {
   if (protocol !== 'both')
     return {
       ...o,
-      switches: switches.map((option) => parseChoiceOption(option, switchesOf(protocol))),
+      switches: switches.map((option) => parseChoiceOption(option, ruleSwitchesOf(protocol))),
     };
   if (switches.length > 0) throw new UsageError('--switch needs one protocol; found both.');
   return o;
@@ -182,7 +182,7 @@ function runBatch(options: Options, job: number, from: number, tally: SearchTota
 
 function runOne(tally: SearchTotals, seed: number, { protocol, switches, maxEvents, progress }: Options): void {
   if (protocol !== 'both') return addSeedOutcome(tally, runSeed(seed, { protocol, switches, maxEvents, progress }), switches.length > 0);
-  for (const outcome of runSeedOnBoth(seed, maxEvents)) addSeedOutcome(tally, outcome, false);
+  for (const outcome of runSeedOnBothProtocols(seed, maxEvents)) addSeedOutcome(tally, outcome, false);
   tally.seeds--; // The Paxos and Raft runs count as one seed.
 }
 
@@ -245,7 +245,7 @@ function asScenario(o: SeedOutcome, minimized: FailingRun): string {
 
 function formatReport(options: Options, t: SearchTotals, minimized: FailingRun | null): string {
   const o = t.worst;
-  const broken = options.switches.map((s) => `${s}: ${describeSwitch(protocolsOf(options)[0]!, s)}`);
+  const broken = options.switches.map((s) => `${s}: ${describeRuleSwitch(protocolsOf(options)[0]!, s)}`);
   const ran = `${t.seeds} seeds${options.protocol === 'both' ? ' on both protocols' : ''}, ${t.events} events, ${t.inputs} faults and other inputs, ${t.chosen} slots chosen.`;
   if (o === null)
     return [
@@ -283,7 +283,7 @@ function formatReport(options: Options, t: SearchTotals, minimized: FailingRun |
 // Lists the coverage points with their hit counts, rarest first.
 function coverageLines(t: SearchTotals, options: Options): string[] {
   if (Object.keys(t.coverage).length === 0) return []; // this search mode records no coverage
-  const counted = protocolsOf(options).flatMap((protocol) => coverageByCount(t, protocol));
+  const counted = protocolsOf(options).flatMap((protocol) => coverageRarestFirst(t, protocol));
   const never = counted.filter(([, n]) => n === 0).length;
   return [
     `Coverage: ${counted.length - never} of ${counted.length} points reached.`,

@@ -8,7 +8,7 @@ import { DEFAULT_CONFIG, type WorldConfig } from '../src/core/sim/config.ts';
 import { DISK_PRESETS } from '../src/core/sim/disk-presets.ts';
 import type { EventRecord } from '../src/core/sim/events.ts';
 import type { WorldInput } from '../src/core/sim/inputs.ts';
-import { protocolReaderOf } from '../src/core/sim/reader.ts';
+import { nodeStateReaderOf } from '../src/core/sim/reader.ts';
 import { RunMeter } from '../src/core/metrics/meter.ts';
 import { predictSteadyLoad, predictCapacity } from '../src/core/metrics/performance-model.ts';
 import { measureSweepPoint, type ParameterSweep } from '../src/features/sweep/model/sweep.ts';
@@ -39,7 +39,7 @@ function start(change: Partial<WorldConfig>): Run {
     config: { ...DEFAULT_CONFIG, jitterMicros: 0, syncJitterPercent: 0, readPercent: 0, checkpointEvery: 0, ...change },
   });
   const meter = new RunMeter();
-  return { world, meter, see: (record) => void meter.observe(protocolReaderOf(world).common(record)) };
+  return { world, meter, see: (record) => void meter.observe(nodeStateReaderOf(world).common(record)) };
 }
 
 function runUntil(run: Run, at: Micros): void {

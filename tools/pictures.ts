@@ -10,7 +10,7 @@ import { readArgumentsOrExit } from '../src/cli/arguments.ts';
 import { requireBrowser } from './browser.mjs';
 import { selectScreenshotStates, parseScreenshotOptions, SCREENSHOT_USAGE, type ScreenshotOptions } from './screenshots/command-line.ts';
 import { SCREENSHOT_STATES } from './screenshots/states.ts';
-import { captureState, type CaptureResult, type CaptureOptions } from './screenshots/capture.ts';
+import { captureUiState, type CaptureResult, type CaptureOptions } from './screenshots/capture.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const BASE = '/courses/paxos/';
@@ -48,7 +48,7 @@ async function captureAll(options: ScreenshotOptions, names: readonly string[]):
   const totals = { taken: 0, failures: 0, differs: 0 };
   try {
     for (const name of names) {
-      const outcome = await captureState(work, name, SCREENSHOT_STATES[name]!);
+      const outcome = await captureUiState(work, name, SCREENSHOT_STATES[name]!);
       lines.push(...report(name, outcome));
       totals.taken += outcome.taken;
       totals.failures += outcome.failures.length;

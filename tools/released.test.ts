@@ -2,12 +2,12 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { chooseEngine, violatesWithAllRulesOn } from '../src/runtime/engines/choose-engine.ts';
+import { chooseEngine, isUnexpectedViolation } from '../src/runtime/engines/choose-engine.ts';
 import { detectTraceEngine } from '../src/runtime/engines/trace-engine.ts';
 import type { TraceSource, TraceOperations } from '../src/runtime/engines/engine.ts';
 import { resolveEngineVersion, FROZEN_VERSIONS, loadEngine } from '../src/runtime/engines/load.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../src/features/homework/model/assignments.ts';
-import { insertEngineLine } from '../src/core/scenario/engine-line.ts';
+import { insertEngineDirective } from '../src/core/scenario/engine-line.ts';
 import { DEFAULT_CONFIG, isUnsafeConfig } from '../src/core/sim/config.ts';
 import { EXPORT_FORMATS } from '../src/core/trace/exports/exports.ts';
 import { ENGINE_VERSION } from '../src/core/trace/version.ts';
@@ -15,7 +15,7 @@ import { unwrapOrReject } from '../src/runtime/host/handler-context.ts';
 import { importWithFutureEngine } from '../src/runtime/host/future-engine-testing.ts';
 import { loadTraceOperations } from '../src/runtime/traces/load-trace-ops.ts';
 import { generateCorpusFiles } from './corpus.ts';
-import { runCliWithFallback } from '../src/cli/testing.ts';
+import { runCliAllowingLegacy } from '../src/cli/testing.ts';
 
 const FOLDER = new URL('released/', import.meta.url);
 
@@ -103,20 +103,20 @@ describe.each(RELEASED)('released texts of engine %i', (engine) => {
       expect(source.engine, name).toBeGreaterThanOrEqual(engine);
       const walker = (await loadTraceOperations(source)).walk(source);
       walker.to(walker.end, () => undefined);
-      expect(violatesWithAllRulesOn(walker.course, walker.moment.violation), name).toBe(false);
+      expect(isUnexpectedViolation(walker.course, walker.moment.violation), name).toBe(false);
     }
   });
 
   it('scenarios give their original run when they name the engine', { tags: ['slow'] }, async () => {
     for (const source of filesOf(engine, '.txt')) {
       const { course } = (await loadTraceOperations({ ...source, engine })).walk(source);
-      expect(unwrapOrReject(await chooseEngine([insertEngineLine(source.text, engine)])).runs[0]!.course, source.name).toEqual(course);
+      expect(unwrapOrReject(await chooseEngine([insertEngineDirective(source.text, engine)])).runs[0]!.course, source.name).toEqual(course);
     }
   });
 
   it('submissions still pass their challenges', async () => {
     for (const { name, path } of filesOf(engine, '.synod', 'assignments/')) {
-      const graded = await runCliWithFallback(['grade', path.replace(/synod$/, 'txt'), path]);
+      const graded = await runCliAllowingLegacy(['grade', path.replace(/synod$/, 'txt'), path]);
       expect(graded, name).toMatchObject({ code: 0, out: expect.stringContaining('passed') });
     }
   });
@@ -124,7 +124,7 @@ describe.each(RELEASED)('released texts of engine %i', (engine) => {
 
 it('released lessons run without errors', async () => {
   const paths = RELEASED.flatMap((engine) => filesOf(engine, '.md', 'lessons/').map((file) => file.path));
-  const { code, out } = await runCliWithFallback(['lesson', ...paths]);
+  const { code, out } = await runCliAllowingLegacy(['lesson', ...paths]);
   expect(code, out).toBe(0);
 });
 

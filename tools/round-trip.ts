@@ -8,7 +8,7 @@ import { restoreTimeline } from '../src/core/history/restore.ts';
 import { drainGenerator } from '../src/core/history/searching.ts';
 import type { Run } from '../src/core/history/run.ts';
 import { Timeline } from '../src/core/history/timeline.ts';
-import { LESSONS, lastStopOfEachRun, scenarioForStop } from '../src/features/lessons/model/index.ts';
+import { LESSONS, lastStopOfEachRun, scenarioUpToLessonStop } from '../src/features/lessons/model/index.ts';
 import { openScenario } from '../src/core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../src/core/scenario/worlds.ts';
 import type { JournalEntry, RunHeader } from '../src/core/sim/inputs.ts';
@@ -34,7 +34,7 @@ const FORK_EVENTS = 120;
 type Digests = Map<number, TraceDigest[]>;
 
 /** Saves, reopens and replays the random run generated from `seed`. */
-export function roundTripSeed(seed: number): RoundTripResult {
+export function checkSeedRoundTrip(seed: number): RoundTripResult {
   const { header, journal, events } = runSeed(seed);
   return roundTrip(`seed ${seed}`, header, journal, events);
 }
@@ -51,12 +51,12 @@ export const ROUND_TRIP_SCENARIOS: readonly {
   ...LESSONS.flatMap((l) =>
     lastStopOfEachRun(l).map((last, run) => ({
       name: `lesson ${l.title}${run === 0 ? '' : `, run ${run + 1}`}`,
-      scenario: scenarioForStop(l, last),
+      scenario: scenarioUpToLessonStop(l, last),
     })),
   ),
 ];
 
-export function roundTripScenario({ name, scenario }: (typeof ROUND_TRIP_SCENARIOS)[number]): RoundTripResult {
+export function checkScenarioRoundTrip({ name, scenario }: (typeof ROUND_TRIP_SCENARIOS)[number]): RoundTripResult {
   const opened = openScenario(scenario);
   if (!opened.ok) return { name, events: 0, compared: 0, sum: '', wrong: opened.error };
   const { header, journal, startEvent } = opened.value;

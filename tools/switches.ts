@@ -5,15 +5,15 @@ import { fileURLToPath } from 'node:url';
 import { runSeed, SEARCH_DEFAULTS } from '../src/core/search/run-seed.ts';
 import { shrinkFailingRun, type FailingRun } from '../src/core/search/shrink.ts';
 import { protocolNames, type ProtocolName } from '../src/protocols/catalog.ts';
-import type { AnySwitch } from '../src/protocols/help.ts';
-import { ALL_SWITCHES, switchesOf } from '../src/core/sim/switches.ts';
+import type { AnyRuleSwitch } from '../src/protocols/help.ts';
+import { ALL_RULE_SWITCHES, ruleSwitchesOf } from '../src/core/sim/switches.ts';
 import { parseChoiceOption, parseCountOption, parseArguments, readArgumentsOrExit } from '../src/cli/arguments.ts';
 
 const USAGE = `npm run switches -- [--protocol NAME] [--searches N] [--switch NAME] [--jobs N] [--json]
 
   --protocol P   test only the switches of one protocol: multi-paxos or raft
   --searches N   the number of searches per switch (default: 20)
-  --switch NAME  test only this switch: ${ALL_SWITCHES.join(', ')}
+  --switch NAME  test only this switch: ${ALL_RULE_SWITCHES.join(', ')}
   --jobs N       the number of parallel processes (default: 2)
   --json         print the result as JSON`;
 
@@ -25,11 +25,11 @@ const SHRUNK_SEARCHES = 5;
 
 interface ProtocolSwitch {
   readonly protocol: ProtocolName;
-  readonly name: AnySwitch;
+  readonly name: AnyRuleSwitch;
 }
 
 const PROTOCOL_SWITCHES: readonly ProtocolSwitch[] = protocolNames().flatMap((protocol) =>
-  switchesOf(protocol).map((name) => ({ protocol, name })),
+  ruleSwitchesOf(protocol).map((name) => ({ protocol, name })),
 );
 
 interface Options {
@@ -176,7 +176,7 @@ if (process.argv[2] === '--as-job') {
     measure(
       {
         protocol: process.argv[3] as ProtocolName,
-        name: process.argv[4] as AnySwitch,
+        name: process.argv[4] as AnyRuleSwitch,
       },
       Number(process.argv[5]),
     ),

@@ -2,10 +2,10 @@
 import { formatAddress, type Slot } from '../base/units.ts';
 import type { ScenarioRunner } from '../core/scenario/runner.ts';
 import { printMessage } from '../core/sim/messages/table.ts';
-import type { CellFrame, LogFrame } from '../core/view/frame.ts';
+import type { LogCellFrame, LogFrame } from '../core/view/frame.ts';
 import { MAX_VISIBLE_SLOTS, projectLog } from '../core/view/project-log.ts';
 import { projectLeader, projectNode } from '../core/view/project-node.ts';
-import { protocolViewOf } from '../core/view/protocol-view.ts';
+import { frameBuilderOf } from '../core/view/protocol-view.ts';
 import type { LogSlot, NodeState, State } from './index.ts';
 
 export function readPublicState(runner: ScenarioRunner): State {
@@ -37,13 +37,13 @@ export function readPublicState(runner: ScenarioRunner): State {
 
 /** Yields the log in chunks of up to `MAX_VISIBLE_SLOTS`, starting at the first slot that some node still has. */
 function* logChunks({ world, checks }: ScenarioRunner): Generator<LogFrame> {
-  const { last } = protocolViewOf(world).extent(world);
+  const { last } = frameBuilderOf(world).extent(world);
   const minFloor = Math.min(...world.nodes.map((n) => n.node.log.floor));
   for (let first = minFloor + 1; first <= last; first += MAX_VISIBLE_SLOTS)
     yield projectLog(world, { firstSlot: first, slots: Math.min(MAX_VISIBLE_SLOTS, last - first + 1) }, checks).log;
 }
 
-function slotsOf(first: Slot, cells: readonly CellFrame[]): LogSlot[] {
+function slotsOf(first: Slot, cells: readonly LogCellFrame[]): LogSlot[] {
   return cells.flatMap(({ state, text, ballot }, i) =>
     state === 'empty' || state === 'gap' || state === 'folded'
       ? []

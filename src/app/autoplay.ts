@@ -1,5 +1,5 @@
 // The run plays on startup unless it was paused when the page closed, the URL names an event, or the page is being presented.
-import { play } from '../ui/state/actions.ts';
+import { startPlayback } from '../ui/state/actions.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
 import { isPresentingToClass } from '../ui/state/run-files.ts';
 import { DEFAULT_PLAYBACK_SPEED, useRunState } from '../ui/state/run-state.ts';
@@ -8,7 +8,7 @@ import { DEFAULT_PLAYBACK_SPEED, useRunState } from '../ui/state/run-state.ts';
 export async function startAutoplay(navigated: boolean): Promise<void> {
   const shouldPlay =
     useUiState.getState().playOnStart && !navigated && !isPresentingToClass() && useRunState.getState().run?.readOnly !== true;
-  if (shouldPlay) await play(DEFAULT_PLAYBACK_SPEED);
+  if (shouldPlay) await startPlayback(DEFAULT_PLAYBACK_SPEED);
   if (navigated) savePlayState(useRunState.getState().playing);
   useRunState.subscribe((now, before) => {
     // Playback that stops because the engine was lost does not count as a pause.

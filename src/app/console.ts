@@ -25,15 +25,15 @@ export interface SynodConsole {
   standAlone(options?: StandaloneOptions): Promise<string>;
   /** Advances immediately until the condition holds (see src/core/scenario, Conditions). */
   runUntil(condition: string): Promise<EngineReplies['run-until']>;
-  readonly play: typeof actions.play;
-  readonly pause: typeof actions.pause;
+  readonly play: typeof actions.startPlayback;
+  readonly pause: typeof actions.pausePlayback;
   readonly speed: typeof actions.setSpeed;
-  readonly step: typeof actions.step;
-  readonly seek: typeof actions.seek;
+  readonly step: typeof actions.stepPlayhead;
+  readonly seek: typeof actions.seekToEvent;
   readonly seekTime: typeof actions.seekTime;
-  readonly toTip: typeof actions.seekToTip;
+  readonly toTip: typeof actions.seekToBranchTip;
   readonly input: typeof actions.sendInput;
-  readonly undo: typeof actions.undo;
+  readonly undo: typeof actions.undoLastAction;
   readonly openScenario: typeof actions.openAndPlayScenario;
   /** Terminates the engine worker abruptly. A new worker resumes from the stored run. */
   killEngine(powerFailure?: boolean): Promise<void>;
@@ -58,7 +58,18 @@ export function markStartupComplete(): void {
 }
 
 export function installConsoleApi(): void {
-  const { play, pause, setSpeed: speed, step, seek, seekTime, seekToTip, sendInput, undo, openAndPlayScenario } = actions;
+  const {
+    startPlayback,
+    pausePlayback,
+    setSpeed: speed,
+    stepPlayhead,
+    seekToEvent,
+    seekTime,
+    seekToBranchTip,
+    sendInput,
+    undoLastAction,
+    openAndPlayScenario,
+  } = actions;
   window.synod = {
     ready: () => startUp.done && useRunState.getState().run !== null && useRunState.getState().frame !== null,
     digest: () => engine.request('digest'),
@@ -72,6 +83,17 @@ export function installConsoleApi(): void {
     standAlone: exportStandaloneHtml,
     runUntil: (condition) => engine.request('run-until', { condition, speed: null }),
     killEngine: (powerFailure = false) => engine.restart({ powerFailure }),
-    ...{ play, pause, speed, step, seek, seekTime, toTip: seekToTip, input: sendInput, undo, openScenario: openAndPlayScenario },
+    ...{
+      play: startPlayback,
+      pause: pausePlayback,
+      speed,
+      step: stepPlayhead,
+      seek: seekToEvent,
+      seekTime,
+      toTip: seekToBranchTip,
+      input: sendInput,
+      undo: undoLastAction,
+      openScenario: openAndPlayScenario,
+    },
   };
 }

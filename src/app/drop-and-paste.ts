@@ -1,8 +1,8 @@
 // Handles dropped and pasted content. Opens a run, a lesson or a link, reports unusable input, and ignores unrelated text. Loaded on demand.
-import { findFragments, type FragmentParams } from '../base/url-fragment.ts';
+import { findUrlFragments, type FragmentParams } from '../base/url-fragment.ts';
 import { looksLikeLesson, looksLikeScenario } from '../core/scenario/detect-format.ts';
 import { normalizeImportedText } from '../core/scenario/clean-text.ts';
-import { looksLikeExternalLog } from '../core/trace/external-log.ts';
+import { looksLikeVectorClockLog } from '../core/trace/external-log.ts';
 import { openTraceFile } from '../ui/state/run-files.ts';
 import { useReplacePrompt } from '../ui/state/confirm-replace.ts';
 import { isSelfContainedLink, navigate } from './router.ts';
@@ -11,7 +11,7 @@ import { listFeatureHooks } from '../ui/state/feature-registry.ts';
 import { EXPECTED_INPUT_HINT, showImportError } from '../ui/state/import-error.ts';
 
 /** Contents of a drop or paste, captured during the event because the browser revokes access afterward. */
-export interface TransferredContent extends DroppedFiles {
+export interface DropOrPasteContent extends DroppedFiles {
   readonly text: string;
 }
 
@@ -31,7 +31,7 @@ export async function importDroppedFiles(dropped: DroppedFiles): Promise<void> {
   else await openTraceFile(file);
 }
 
-export async function importPastedContent(pasted: TransferredContent): Promise<void> {
+export async function importPastedContent(pasted: DropOrPasteContent): Promise<void> {
   if (pasted.files.length + pasted.folders.length > 0) return importDroppedFiles(pasted);
   const classified = classifyImportedText(pasted.text);
   if (isConfirmationOpen()) return;
@@ -43,11 +43,11 @@ export async function importPastedContent(pasted: TransferredContent): Promise<v
 /** Classifies text by its syntax only. The content is validated when it is opened. */
 export function classifyImportedText(text: string): ImportedText {
   const trimmed = text.trim();
-  if (looksLikeLesson(trimmed) || looksLikeExternalLog(trimmed)) return { kind: 'trace', text: trimmed };
+  if (looksLikeLesson(trimmed) || looksLikeVectorClockLog(trimmed)) return { kind: 'trace', text: trimmed };
   const plain = normalizeImportedText(trimmed).trim();
   if (plain.startsWith('{') || looksLikeScenario(plain)) return { kind: 'trace', text: plain };
   // Links are checked after documents, because a lesson or a run's notes may contain a link.
-  const fragments = findFragments(trimmed);
+  const fragments = findUrlFragments(trimmed);
   const params = fragments.find(isSelfContainedLink);
   if (params !== undefined) return { kind: 'link', params };
   if (!/\s/.test(trimmed) && fragments.some((fragment) => fragment.has('event')))

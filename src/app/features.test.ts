@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { listShortcuts } from '../ui/state/commands.ts';
-import { registerFeatures, registry } from '../ui/state/feature-registry.ts';
+import { registerFeatures, featureRegistry } from '../ui/state/feature-registry.ts';
 import { PREFERENCES_KEY } from '../ui/state/preferences.ts';
 import { formatShortcutKey, toAriaKeyShortcuts } from '../ui/state/shortcut.ts';
-import { listDrawerTabs, listRailItems } from './shell/drawer-groups.ts';
+import { listDrawerTabs, listNavigationItems } from './shell/drawer-groups.ts';
 import './features.ts';
 
 describe('commands', () => {
@@ -29,7 +29,7 @@ describe('commands', () => {
 
 describe('drawers', () => {
   it('are grouped into rail buttons and tabs', () => {
-    const labels = (phone: boolean) => listRailItems(phone).map(({ label }) => label);
+    const labels = (phone: boolean) => listNavigationItems(phone).map(({ label }) => label);
     expect(labels(false).join()).toBe('Lessons,Worlds,Cluster,Network,Disks,Clients,Checks,Numbers,This run,My runs,Help');
     expect(labels(true).join()).toBe('Lessons,Worlds,Controls,Checks,Numbers,Runs,Help');
     expect(listDrawerTabs('explore', false)).toEqual(['checks', 'search', 'explore']);
@@ -52,5 +52,5 @@ describe('drawers', () => {
 });
 
 it('rejects two features that register the same name', () => {
-  expect(() => registerFeatures([...registry.features, { dialogs: { export: () => null } }])).toThrow('export');
+  expect(() => registerFeatures([...featureRegistry.features, { dialogs: { export: () => null } }])).toThrow('export');
 });

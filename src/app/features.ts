@@ -14,9 +14,9 @@ import { runsFeature } from '../features/runs/feature.ts';
 import { searchFeature } from '../features/search/feature.ts';
 import { sweepFeature } from '../features/sweep/feature.ts';
 import { whatIfFeature } from '../features/what-if/feature.ts';
-import { registerFeatures, registry, listFeatureHooks } from '../ui/state/feature-registry.ts';
+import { registerFeatures, featureRegistry, listFeatureHooks } from '../ui/state/feature-registry.ts';
 import { closeDrawer, useUiState } from '../ui/state/ui-state.ts';
-import { builtIns } from './shell/built-ins.ts';
+import { shellFeature } from './shell/built-ins.ts';
 import { CLUSTER_COMMANDS } from './commands/cluster-commands.ts';
 import { PAGE_COMMANDS } from './commands/page-commands.ts';
 import { TIME_COMMANDS } from './commands/time-commands.ts';
@@ -24,7 +24,7 @@ import { VIEW_COMMANDS } from './commands/view-commands.ts';
 
 /** This order determines the order of tabs and hooks, and breaks ties between entries with the same `before` value. */
 const FEATURES = [
-  builtIns,
+  shellFeature,
   lessonsFeature,
   homeworkFeature,
   practiceFeature,
@@ -55,7 +55,7 @@ registerFeatures([{ commands: BUILT_IN_COMMANDS }, ...FEATURES]);
 
 // The preferences are read before features are registered, so the stored drawer name is validated here.
 const storedDrawer = useUiState.getState().drawer;
-if (storedDrawer !== null && !registry.drawers.has(storedDrawer)) closeDrawer();
+if (storedDrawer !== null && !featureRegistry.drawers.has(storedDrawer)) closeDrawer();
 
 export async function startFeatures(): Promise<void> {
   await Promise.all(listFeatureHooks('start').map(async (start) => start()));

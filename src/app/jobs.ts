@@ -7,10 +7,10 @@ export const JOBS = {
   compareProtocols: async () => (await import('../features/compare/job/compare-protocols.ts')).compareProtocols,
   gradeClass: async () => (await import('../features/homework/job/grading.ts')).gradeClass,
   exportFile: async () => (await import('../features/export/job/export.ts')).exportFile,
-  loadWhatIf: async () => (await import('../features/what-if/job/what-if.ts')).loadWhatIf,
-  compareWhatIf: async () => (await import('../features/what-if/job/what-if.ts')).compareWhatIf,
-  seekWhatIf: async () => (await import('../features/what-if/job/what-if.ts')).seekWhatIf,
-  writeWhatIf: async () => (await import('../features/what-if/job/what-if.ts')).writeWhatIf,
+  loadWhatIf: async () => (await import('../features/what-if/job/what-if.ts')).loadWhatIfScript,
+  compareWhatIf: async () => (await import('../features/what-if/job/what-if.ts')).compareWhatIfRuns,
+  seekWhatIf: async () => (await import('../features/what-if/job/what-if.ts')).seekWhatIfRuns,
+  writeWhatIf: async () => (await import('../features/what-if/job/what-if.ts')).buildWhatIfExport,
 };
 
 /** Jobs that access the browser's storage. The standalone page stores nothing and omits them. */

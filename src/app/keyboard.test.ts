@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { FlightFrame } from '../core/view/frame.ts';
-import { findAdjacentFlight } from './commands/view-commands.ts';
+import type { MessageFrame } from '../core/view/frame.ts';
+import { findAdjacentMessageId } from './commands/view-commands.ts';
 import './features.ts';
 import { isKeyHandledByElement, matchShortcut, type KeyPress } from './keyboard.ts';
 
@@ -88,15 +88,15 @@ describe('findAdjacentFlight', () => {
     { id: 7, arrivesAt: 30 },
     { id: 8, arrivesAt: 10 },
     { id: 9, arrivesAt: 20 },
-  ] as FlightFrame[];
+  ] as MessageFrame[];
   const at = (flight: number) => ({ kind: 'flight', flight }) as const;
   it('cycles through in-flight messages in arrival order', () => {
-    expect(findAdjacentFlight(flights, null, 1)).toBe(8);
-    expect(findAdjacentFlight(flights, null, -1)).toBe(7);
-    expect(findAdjacentFlight(flights, at(8), 1)).toBe(9);
-    expect(findAdjacentFlight(flights, at(7), 1)).toBe(8);
-    expect(findAdjacentFlight(flights, at(8), -1)).toBe(7);
-    expect(findAdjacentFlight(flights, at(99), 1)).toBe(8);
-    expect(findAdjacentFlight([], null, 1)).toBeNull();
+    expect(findAdjacentMessageId(flights, null, 1)).toBe(8);
+    expect(findAdjacentMessageId(flights, null, -1)).toBe(7);
+    expect(findAdjacentMessageId(flights, at(8), 1)).toBe(9);
+    expect(findAdjacentMessageId(flights, at(7), 1)).toBe(8);
+    expect(findAdjacentMessageId(flights, at(8), -1)).toBe(7);
+    expect(findAdjacentMessageId(flights, at(99), 1)).toBe(8);
+    expect(findAdjacentMessageId([], null, 1)).toBeNull();
   });
 });

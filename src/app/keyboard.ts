@@ -3,7 +3,7 @@
 import { findShortcut, listShortcuts, runCommand } from '../ui/state/commands.ts';
 import type { CommandId } from '../ui/state/feature-registry.ts';
 import { isCharacterKey } from '../ui/state/shortcut.ts';
-import { closeDialog, setEmbed, useUiState } from '../ui/state/ui-state.ts';
+import { closeDialog, setEmbedMode, useUiState } from '../ui/state/ui-state.ts';
 import { isPresentingToClass } from '../ui/state/run-files.ts';
 import { dismissNotice } from '../ui/state/run-state.ts';
 
@@ -104,6 +104,6 @@ function runShortcut({ command, digit }: ShortcutMatch): void {
   // Dismiss the hint from the previous shortcut.
   dismissNotice('key');
   if (lecture === 'hall' && !inAudienceView) return;
-  if (embed && exitsEmbed) setEmbed(false);
+  if (embed && exitsEmbed) setEmbedMode(false);
   runCommand(command, digit);
 }

@@ -1,7 +1,7 @@
 // App entry point. Renders the page and starts the engine, which resumes the stored run or plays the default scenario.
 import '@fontsource-variable/inter/wght.css';
 import '@fontsource-variable/jetbrains-mono/wght.css';
-import { opensAsProjector } from '../ui/state/standalone.ts';
+import { isProjectorPage } from '../ui/state/standalone.ts';
 import { connectEngine } from '../ui/state/connect.ts';
 import { watchPageLifecycle } from '../ui/state/page-lifecycle.ts';
 import { enableOfflineCache } from '../ui/state/offline.ts';
@@ -39,5 +39,5 @@ async function startEngine(trace: string | null = null): Promise<void> {
 
 setJobWorkerFactory(() => makeWorker(JOB_WORKER_NAME));
 renderApp();
-if (opensAsProjector) void import('./projector.ts').then(({ runProjectorWindow }) => runProjectorWindow(startEngine));
+if (isProjectorPage) void import('./projector.ts').then(({ runProjectorWindow }) => runProjectorWindow(startEngine));
 else void startEngine();

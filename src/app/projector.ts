@@ -4,7 +4,7 @@ import { useUiState } from '../ui/state/ui-state.ts';
 import { startPaintingFrames } from '../ui/state/connect.ts';
 import { frameSource } from '../ui/state/frame-source.ts';
 import { preferenceSaving } from '../ui/state/preferences.ts';
-import { takeOverLecture, useAudienceView } from '../features/lecture/state/lecture.ts';
+import { takeOverLecture, useAudienceContent } from '../features/lecture/state/lecture.ts';
 import type { FromProjectorMessage, ToProjectorMessage } from '../features/lecture/state/projector.ts';
 import { PROJECTOR_HELLO } from '../features/lecture/state/projector-listener.ts';
 import { toggleFullScreen } from '../features/lecture/state/projector-window.ts';
@@ -60,14 +60,14 @@ function applyMessage(message: ToProjectorMessage): void {
     if (useRunState.getState().engine !== 'ready') useRunState.setState({ engine: 'ready' });
     frameSource.accept(message.frame);
   } else if ('run' in message) useRunState.setState({ run: message.run });
-  else if ('view' in message) useAudienceView.setState(message.view, true);
+  else if ('view' in message) useAudienceContent.setState(message.view, true);
   else if ('look' in message) useUiState.setState(message.look);
 }
 
 /** Starts a local engine and continues the lecture from the same position. */
 function continueWithOwnEngine(start: (trace: string | null) => Promise<void>, trace: string | null): void {
   const { run } = useRunState.getState();
-  const { revealed } = useAudienceView.getState();
+  const { revealed } = useAudienceContent.getState();
   history.replaceState(history.state, '', formatPageHash() ?? location.pathname);
   preferenceSaving.on = true;
   useUiState.setState({ lecture: run === null ? 'off' : 'hall' });

@@ -3,17 +3,17 @@
 import { act, cleanup, configure, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
 import type { ComponentProps } from 'react';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { switchesOf } from '../core/sim/switches.ts';
+import { ruleSwitchesOf } from '../core/sim/switches.ts';
 import { bookmarkCurrentEvent } from '../features/bookmarks/state/bookmarks.ts';
 import { makeHost } from '../runtime/host/host.ts';
 import { TestDevice } from '../runtime/host/testing.ts';
 import type * as ChoiceControls from '../ui/kit/ChoiceControls.tsx';
 import type { TooltipProps } from '../ui/kit/Tooltip.tsx';
 import { formatRuleName } from '../ui/panels/controls/rule-labels.ts';
-import { seek } from '../ui/state/actions.ts';
+import { seekToEvent } from '../ui/state/actions.ts';
 import { connectEngine } from '../ui/state/connect.ts';
 import { engine, type WorkerLike } from '../ui/state/engine-client.ts';
-import { registry, type DialogName, type DrawerName } from '../ui/state/feature-registry.ts';
+import { featureRegistry, type DialogName, type DrawerName } from '../ui/state/feature-registry.ts';
 import { useRunState } from '../ui/state/run-state.ts';
 import { PANELS, useUiState, type SelectedItem, type UiState } from '../ui/state/ui-state.ts';
 import './features.ts';
@@ -190,12 +190,12 @@ describe('a Raft run uses no Paxos terms', () => {
   it('just before each election, crash, restart and snapshot transfer', async () => {
     const { marks, tipEvent } = useRunState.getState().run!;
     for (const { event, actor } of marks.filter((mark) => mark.actor !== 0)) {
-      await act(() => seek(event));
+      await act(() => seekToEvent(event));
       await show({ selection: { kind: 'node', node: actor } });
       expect(currentFrame().event).toBe(event);
       expectRaftWording();
     }
-    await act(() => seek(tipEvent));
+    await act(() => seekToEvent(tipEvent));
   });
 
   it('in the space-time diagram', async () => {
@@ -219,13 +219,13 @@ describe('a Raft run uses no Paxos terms', () => {
     expectRaftWording();
   });
 
-  it.each([...registry.drawers.keys()].filter((name) => !EXEMPT_VIEWS.includes(name)))('in the %s drawer', async (drawer) => {
+  it.each([...featureRegistry.drawers.keys()].filter((name) => !EXEMPT_VIEWS.includes(name)))('in the %s drawer', async (drawer) => {
     await show({ drawer, closed: [...PANELS] });
     expect(document.querySelector(`[data-drawer="${drawer}"]`)).not.toBeNull();
     expectRaftWording();
   });
 
-  it.each([...registry.dialogs.keys()].filter((name) => !EXEMPT_VIEWS.includes(name)))('in the %s dialog', async (dialog) => {
+  it.each([...featureRegistry.dialogs.keys()].filter((name) => !EXEMPT_VIEWS.includes(name)))('in the %s dialog', async (dialog) => {
     await show({ dialog, closed: [...PANELS], rules: ['RE3', 'RC1'] });
     expect(document.querySelector('[role=dialog], dialog')).not.toBeNull();
     expectRaftWording();
@@ -246,7 +246,7 @@ it('offers no controls that only Multi-Paxos supports', async () => {
 it('lists Raft’s rules under “Break a rule”, and begins a broken Raft run', async () => {
   await show({ drawer: 'cluster', closed: [...PANELS] });
   const switches = within(document.querySelector<HTMLElement>('.controls-switches')!);
-  expect(switches.getAllByRole('switch')).toEqual(switchesOf('raft').map((name) => switches.getByLabelText(formatRuleName(name))));
+  expect(switches.getAllByRole('switch')).toEqual(ruleSwitchesOf('raft').map((name) => switches.getByLabelText(formatRuleName(name))));
   expect(screen.getByText(/keeps Raft safe/).textContent).toContain('is not Raft');
 
   fireEvent.click(switches.getByLabelText('Vote twice'));

@@ -4,16 +4,16 @@ import { titleToUrlSlug } from '../base/slug.ts';
 import { formatInteger } from '../base/units.ts';
 import { parseEventNumber, parseFragment, type FragmentParams } from '../base/url-fragment.ts';
 import type { StoredRunSummary } from '../runtime/host/protocol.ts';
-import { seek } from '../ui/state/actions.ts';
+import { seekToEvent } from '../ui/state/actions.ts';
 import { engine } from '../ui/state/engine-client.ts';
 import { openStoredRun } from '../ui/state/run-files.ts';
 import { showNotice, useRunState } from '../ui/state/run-state.ts';
 import { isSafari } from '../ui/state/storage-persistence.ts';
 import { wasTabReloaded } from '../ui/state/tab-state.ts';
-import { setEmbed } from '../ui/state/ui-state.ts';
+import { setEmbedMode } from '../ui/state/ui-state.ts';
 import './features.ts';
 import { startUrlSync, withUrlSyncPaused } from './url-sync.ts';
-import { listFeatureHooks, registry } from '../ui/state/feature-registry.ts';
+import { listFeatureHooks, featureRegistry } from '../ui/state/feature-registry.ts';
 
 /** Navigates to the page's URL, then keeps the URL in sync. Returns true if the URL selected a different run or event. */
 export async function startRouter(): Promise<boolean> {
@@ -22,7 +22,7 @@ export async function startRouter(): Promise<boolean> {
   window.addEventListener('hashchange', ({ newURL }) => {
     // Use the event's URL, because playback may already have overwritten `location.hash`.
     const params = parseFragment(new URL(newURL).hash);
-    setEmbed(params.has('embed'));
+    setEmbedMode(params.has('embed'));
     void navigate(params);
   });
   return navigated;
@@ -30,7 +30,9 @@ export async function startRouter(): Promise<boolean> {
 
 /** Whether a link works in any browser. A link to an event works only where the run is stored, unless the link contains the run. */
 export const isSelfContainedLink = (params: FragmentParams): boolean =>
-  params.has('trace') || opensOwnRun(params) || (!params.has('event') && [...registry.routes.keys()].some((name) => params.has(name)));
+  params.has('trace') ||
+  opensOwnRun(params) ||
+  (!params.has('event') && [...featureRegistry.routes.keys()].some((name) => params.has(name)));
 
 const opensOwnRun = (params: FragmentParams): boolean =>
   listFeatureHooks('routesWithOwnRun').some((names) => names.some((n) => params.has(n)));
@@ -44,7 +46,7 @@ export async function navigate(params: FragmentParams, isReload = false): Promis
     // The other parameters refer to the linked run, so they must not be applied to a different run.
     if (packed !== undefined && !navigated) return false;
   }
-  for (const [name, loadHandler] of registry.routes) {
+  for (const [name, loadHandler] of featureRegistry.routes) {
     const value = params.get(name);
     if (value !== undefined && (await (await loadHandler())(value, params))) navigated = true;
   }
@@ -72,7 +74,7 @@ async function openPosition(params: FragmentParams, isReload: boolean): Promise<
   const event = parseEventNumber(params.get('event'));
   if (event === null || params.has('now')) return false;
   if (event > tip) notifyEventOutOfRange(event, tip);
-  await seek(Math.min(event, tip));
+  await seekToEvent(Math.min(event, tip));
   return true;
 }
 

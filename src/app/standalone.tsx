@@ -2,8 +2,8 @@
 // then seeks to the requested event.
 import './standalone-fonts.css';
 import { DEFAULT_SCENARIO } from '../core/scenario/worlds.ts';
-import { play } from '../ui/state/actions.ts';
-import { standalonePage, opensAsProjector } from '../ui/state/standalone.ts';
+import { startPlayback } from '../ui/state/actions.ts';
+import { standalonePage, isProjectorPage } from '../ui/state/standalone.ts';
 import { openDrawer, useUiState } from '../ui/state/ui-state.ts';
 import { connectEngine } from '../ui/state/connect.ts';
 import { markRunSaved, useReplacePrompt, describeUnsavedChanges } from '../ui/state/confirm-replace.ts';
@@ -11,7 +11,7 @@ import { dismissNotice, showNotice, DEFAULT_PLAYBACK_SPEED, useRunState } from '
 import { JOB_WORKER_NAME } from '../runtime/jobs/job.ts';
 import { setJobWorkerFactory } from '../runtime/jobs/run-job.ts';
 import type { FallbackRun } from '../runtime/host/protocol.ts';
-import { isPhone } from '../ui/kit/layout-mode.ts';
+import { isPhoneLayout } from '../ui/kit/layout-mode.ts';
 import InlineWorker from './standalone-worker.ts?worker&inline';
 import { markStartupComplete } from './console.ts';
 import { renderApp } from './render-app.tsx';
@@ -40,7 +40,7 @@ async function startEngine(lecture: string | null = null): Promise<void> {
   const navigated = await startRouter();
   warnOnUnsavedChanges();
   // Do not autoplay when embedded, because the slide may not be visible yet.
-  if (event === null && !navigated && !useUiState.getState().embed) await play(DEFAULT_PLAYBACK_SPEED);
+  if (event === null && !navigated && !useUiState.getState().embed) await startPlayback(DEFAULT_PLAYBACK_SPEED);
   markStartupComplete();
 }
 
@@ -57,7 +57,7 @@ function showStandaloneNotice(): void {
 /** Opens the author's notes, if any. Skipped on phones, where the drawer would cover the log. */
 function openNotesIfPresent(): void {
   const { run } = useRunState.getState();
-  if (run === null || (run.notes === '' && run.bookmarks.length === 0) || isPhone()) return;
+  if (run === null || (run.notes === '' && run.bookmarks.length === 0) || isPhoneLayout()) return;
   openDrawer('notes');
 }
 
@@ -75,7 +75,7 @@ function notifyAtRecordingEnd(): void {
       tone: 'info',
       title: 'Here the recorded run ends',
       text: 'The cluster is alive: playing on makes new events from here. Home goes back to the start.',
-      action: { label: 'Play on', run: () => void play() },
+      action: { label: 'Play on', run: () => void startPlayback() },
     });
   });
 }
@@ -89,5 +89,5 @@ function warnOnUnsavedChanges(): void {
 
 setJobWorkerFactory(() => new InlineWorker({ name: JOB_WORKER_NAME }));
 renderApp();
-if (opensAsProjector) void import('./projector.ts').then(({ runProjectorWindow }) => runProjectorWindow(startEngine));
+if (isProjectorPage) void import('./projector.ts').then(({ runProjectorWindow }) => runProjectorWindow(startEngine));
 else void startEngine();

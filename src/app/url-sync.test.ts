@@ -3,7 +3,7 @@ import type { Frame } from '../core/view/frame.ts';
 import type { RunFrame } from '../runtime/host/protocol.ts';
 import { formatPageHash, formatPageTitle } from './url-sync.ts';
 import { useRunState } from '../ui/state/run-state.ts';
-import { setEmbed } from '../ui/state/ui-state.ts';
+import { setEmbedMode } from '../ui/state/ui-state.ts';
 import { setUrlParam } from '../ui/state/url-params.ts';
 
 describe('page URL', () => {
@@ -14,7 +14,7 @@ describe('page URL', () => {
     ['A', true, false, 'protocol=raft; from 3', '#world=a&event=1204&now&what-if=protocol%3Draft%3B%20from%203'],
   ])('has the released format for the title %s', (title, live, embed, whatIf, hash) => {
     useRunState.setState({ run: { title } as RunFrame, frame: { event: 1204 } as Frame, live });
-    setEmbed(embed);
+    setEmbedMode(embed);
     setUrlParam('what-if', whatIf);
     expect(formatPageHash()).toBe(hash);
   });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ChunkedArray } from './chunked-array.ts';
-import { digestText, digestValue, makeDigest, mixInteger, formatDigest } from './digest.ts';
+import { digestText, digestValue, makeDigest, addIntegerToDigest, formatDigest } from './digest.ts';
 import { comesBefore, Heap, type HeapKey } from './heap.ts';
 import { randomBelow, randomBetween, randomChance, cloneStream, makeRandomStream, nextUint32 } from './prng.ts';
 import { formatAddress, USER_CLIENT_ID } from './units.ts';
@@ -111,7 +111,7 @@ describe('digest', () => {
   it('depends on the values and their order', () => {
     const digestOf = (...values: number[]): number => {
       const d = makeDigest();
-      for (const v of values) mixInteger(d, v);
+      for (const v of values) addIntegerToDigest(d, v);
       return digestValue(d);
     };
     expect(digestOf(1, 2)).toBe(digestOf(1, 2));

@@ -10,7 +10,7 @@ export const makeDigest = (): Digest => ({ high: 0x2545f491, low: 0x4f6cdd1d });
 export const cloneDigest = (d: Digest): Digest => ({ high: d.high, low: d.low });
 
 /** Mixes an integer into the digest, including its bits above the low 32. */
-export function mixInteger(d: Digest, value: number): void {
+export function addIntegerToDigest(d: Digest, value: number): void {
   const upper = value > 0xffffffff || value < -0x80000000 ? Math.floor(value / 4294967296) | 0 : 0;
   d.low = Math.imul(d.low ^ (value | 0), 0x85ebca6b);
   d.low ^= d.low >>> 15;
@@ -19,9 +19,9 @@ export function mixInteger(d: Digest, value: number): void {
 }
 
 /** Mixes a string and its length into the digest. */
-export function mixText(d: Digest, text: string): void {
-  mixInteger(d, text.length);
-  for (let i = 0; i < text.length; i++) mixInteger(d, text.charCodeAt(i));
+export function addTextToDigest(d: Digest, text: string): void {
+  addIntegerToDigest(d, text.length);
+  for (let i = 0; i < text.length; i++) addIntegerToDigest(d, text.charCodeAt(i));
 }
 
 /** The digest as one safe integer, for comparing and storing. */
@@ -29,7 +29,7 @@ export const digestValue = (d: Digest): number => (d.high & 0x1fffff) * 42949672
 
 export function digestText(text: string): number {
   const d = makeDigest();
-  mixText(d, text);
+  addTextToDigest(d, text);
   return digestValue(d);
 }
 

@@ -8,7 +8,7 @@ export const plural = (n: number, singular: string, pluralForm = `${singular}s`)
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Joins words as `a, b and c`, or as `a, b, c and 4 more` if there are more than `limit`. */
-export function joinWords(words: readonly string[], limit = Infinity): string {
+export function formatWordList(words: readonly string[], limit = Infinity): string {
   if (words.length > limit) return `${words.slice(0, limit - 1).join(', ')} and ${formatInteger(words.length - limit + 1)} more`;
   return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)!}`;
 }
@@ -22,7 +22,7 @@ export function formatDuration(micros: number): string {
 
 /** Formats node IDs as `n1, n2 and n3`. */
 export function formatNodeList(nodes: readonly NodeId[]): string {
-  return joinWords(nodes.map(formatAddress));
+  return formatWordList(nodes.map(formatAddress));
 }
 
 /** Formats a membership as it appears in a log entry: `{n1 n2 n4}`. */

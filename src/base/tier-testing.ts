@@ -9,7 +9,7 @@ export interface SeedRange {
 }
 
 /** Each value is the last seed of its tier. A tier starts after the last seed of the previous tier; the first seed is 1. */
-export function seedRanges(lastSeeds: { readonly quick: number; readonly slow?: number; readonly soak?: number }): SeedRange[] {
+export function seedRangesByTier(lastSeeds: { readonly quick: number; readonly slow?: number; readonly soak?: number }): SeedRange[] {
   const ranges: SeedRange[] = [];
   for (const tier of ['quick', 'slow', 'soak'] as const) {
     const first = (ranges.at(-1)?.seeds.at(-1) ?? 0) + 1;

@@ -39,7 +39,7 @@ export const formatFragment = (values: FragmentValues, escape: (text: string) =>
     .join('&');
 
 /** Escapes a value that people read and edit: `,`, `:` and `=` are kept, and a space becomes `+`. */
-export const escapeReadably = (text: string): string =>
+export const escapeFragmentReadably = (text: string): string =>
   encodeURIComponent(text)
     .replace(/%2C|%3A|%3D/g, decodeURIComponent)
     .replaceAll('%20', '+');
@@ -51,7 +51,7 @@ export const withFragment = (url: string, fragment: string): string => `${url.re
 export const parseEventNumber = (text = ''): number | null => (/^\d{1,12}$/.test(text) ? Number(text) : null);
 
 /** Parses the fragments of all URLs in a pasted text, which may be a URL that an email client wrapped across lines, or a sentence. */
-export function findFragments(text: string): FragmentParams[] {
+export function findUrlFragments(text: string): FragmentParams[] {
   const unwrapped = /^(https?|file):\/\/[^ \t]*$/.test(text) ? text.replace(/\s+/g, '') : text;
   const isSentence = /\s/.test(unwrapped);
   return Array.from(unwrapped.matchAll(/#[^#\s"<>`]+/g), ([fragment]) =>
@@ -60,6 +60,6 @@ export function findFragments(text: string): FragmentParams[] {
 }
 
 /** Returns the distinct `trace` values in plain text or HTML, including those in links that a mail scanner has percent-encoded. */
-export const findPackedTraces = (text: string): string[] => [
+export const findTraceParams = (text: string): string[] => [
   ...new Set(Array.from(text.matchAll(/(?:[#&;]|%23)trace(?:=|%3D)([\w-]+)/gi), (match) => match[1]!)),
 ];

@@ -1,7 +1,7 @@
 // Checks state machine application from the event log alone: slots are applied in order and once, results match the checker's reference
 // machine, digests agree per slot, each command takes effect once, and no reply precedes its command's application.
-import { compareResults, ReferenceMachine } from './reference-machine.ts';
-import type { AppliedResult, EventLogHeader, EventLogLine, EventLogLineOf, ViolationReporter } from './event-file.ts';
+import { findResultViolation, ReferenceStateMachine } from './reference-machine.ts';
+import type { AppliedCommandResult, EventLogHeader, EventLogLine, EventLogLineOf, ViolationReporter } from './event-file.ts';
 
 /** Mutable. Use one instance per run. */
 export class AppliedLogChecker {
@@ -10,8 +10,8 @@ export class AppliedLogChecker {
   private readonly members = new Map<number, string>();
   /** For each session, the highest sequence number that any node has applied. */
   private readonly applied = new Map<number, number>();
-  private readonly machine = new ReferenceMachine();
-  private readonly expected = new Map<number, readonly AppliedResult[]>();
+  private readonly machine = new ReferenceStateMachine();
+  private readonly expected = new Map<number, readonly AppliedCommandResult[]>();
   private readonly witnesses: readonly string[];
   private readonly startsFromDisks: boolean;
   private readonly report: ViolationReporter;
@@ -57,7 +57,7 @@ export class AppliedLogChecker {
     if (this.startsFromDisks) return;
     if (line.slot === this.machine.slot + 1) this.expected.set(line.slot, this.machine.run(line.entry));
     const expected = this.expected.get(line.slot);
-    const violatedRule = expected === undefined ? null : compareResults(expected, line.results);
+    const violatedRule = expected === undefined ? null : findResultViolation(expected, line.results);
     if (violatedRule === null) return;
     const results = `${JSON.stringify(line.results)}; expected ${JSON.stringify(expected)}`;
     this.report(violatedRule, line, `${line.node} applies slot ${line.slot} with ${results}.`);

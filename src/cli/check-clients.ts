@@ -1,6 +1,6 @@
 // Checks linearizability from the event log alone. For each key, searches for an order of operations, each taking effect between its
 // request and reply, that explains every reply. The search is memoized (Wing and Gong; Lowe).
-import { applyToKey, type ReferenceKeyState } from './reference-machine.ts';
+import { applyReferenceOperation, type ReferenceKeyState } from './reference-machine.ts';
 import type { EventLogLine, EventLogLineOf, Operation, ViolationReporter, Result } from './event-file.ts';
 
 interface Call {
@@ -114,7 +114,7 @@ function nextCalls(calls: readonly Call[], { base, ahead }: SearchState): number
 
 function linearizeCall(calls: readonly Call[], state: SearchState, i: number): SearchState | null {
   const { operation, result } = calls[i]!;
-  const computed = applyToKey(state.item, operation);
+  const computed = applyReferenceOperation(state.item, operation);
   if (result !== null && !resultMatches(computed.result, result)) return null;
   const ahead = [...state.ahead, i].sort((a, b) => a - b);
   let { base } = state;

@@ -1,5 +1,5 @@
 // `synod check`: checks an event log for safety violations without using the engine.
-import { EventChecker, EVENT_LOG_RULES, type EventCheckResult } from './check-events.ts';
+import { EventLogChecker, EVENT_LOG_RULES, type EventLogCheckResult } from './check-events.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { readInputLines } from './files.ts';
 import { printStdout } from './output.ts';
@@ -7,8 +7,8 @@ import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 
 export async function checkCommand({ files, progress }: CliOptions): Promise<ExitCode> {
   const name = files[0]!;
-  const work = async (reporter: ProgressReporter): Promise<EventCheckResult> => {
-    const checker = new EventChecker();
+  const work = async (reporter: ProgressReporter): Promise<EventLogCheckResult> => {
+    const checker = new EventLogChecker();
     let lineCount = 0;
     for (const text of readInputLines(name)) {
       if (!checker.take(text)) break;

@@ -1,21 +1,21 @@
 // Tests the engine against the independent checker. Correct runs must pass, and each disabled rule must be caught by the expected check.
 import { describe, expect, it } from 'vitest';
-import { seedRanges } from '../base/tier-testing.ts';
+import { seedRangesByTier } from '../base/tier-testing.ts';
 import type { DiskRecord } from '../protocols/paxos/algorithm/records.ts';
-import { PAXOS_SWITCH_NAMES, type PaxosSwitchName } from '../protocols/paxos/algorithm/switches.ts';
+import { PAXOS_RULE_SWITCH_NAMES, type PaxosRuleSwitch } from '../protocols/paxos/algorithm/switches.ts';
 import { openScenario } from '../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
 import { runSeed } from '../core/search/run-seed.ts';
 import { EventLinesWriter } from '../protocols/paxos/exports/event-lines.ts';
 import { executeLinearRun, type LinearRun } from '../core/trace/exports/replay-events.ts';
 import { writeExportLines } from '../core/trace/exports/writer.ts';
-import { checkEvents, EVENT_LOG_RULES, type EventCheckResult } from './check-events.ts';
+import { checkEventLog, EVENT_LOG_RULES, type EventLogCheckResult } from './check-events.ts';
 
-const checkRun = (course: LinearRun): EventCheckResult =>
-  checkEvents(writeExportLines(new EventLinesWriter(course.header), executeLinearRun(course)));
+const checkRun = (course: LinearRun): EventLogCheckResult =>
+  checkEventLog(writeExportLines(new EventLinesWriter(course.header), executeLinearRun(course)));
 
 describe('runs with all rules on', () => {
-  for (const { seeds, label, tags } of seedRanges({ quick: 2, slow: 6, soak: 40 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ quick: 2, slow: 6, soak: 40 }))
     it(`pass every check in random worlds with random faults: ${label}`, { tags }, () => {
       for (const seed of seeds) expect([seed, checkRun(runSeed(seed)).problems]).toEqual([seed, []]);
     });
@@ -44,7 +44,7 @@ describe('runs with all rules on', () => {
 });
 
 /** Each search starts at a seed known to cause the violation. Later seeds are needed only if the engine changes. */
-const EXPECTED_VIOLATIONS: readonly (readonly [name: PaxosSwitchName, rule: string, firstSeed?: number])[] = [
+const EXPECTED_VIOLATIONS: readonly (readonly [name: PaxosRuleSwitch, rule: string, firstSeed?: number])[] = [
   ['promise-before-sync', 'sent-before-sync'],
   ['vote-before-sync', 'sent-before-sync'],
   ['own-value', 'adoption'],
@@ -140,7 +140,7 @@ describe('a lease with a disabled rule', () => {
 
   it('this file covers every rule switch', () => {
     expect([...EXPECTED_VIOLATIONS.map(([name]) => name), 'no-drift-bound', 'follow-old-leader'].sort()).toEqual(
-      [...PAXOS_SWITCH_NAMES].sort(),
+      [...PAXOS_RULE_SWITCH_NAMES].sort(),
     );
   });
 });
@@ -175,7 +175,9 @@ describe('a run that starts from existing disks', () => {
 describe('event logs from another system', () => {
   const header = { format: 'synod-events', version: 1, nodes: ['a'], members: ['a'] };
   const rulesOf = (...lines: readonly object[]): readonly string[] =>
-    checkEvents([header, ...lines.map((line, i) => ({ event: i + 1, ...line }))].map((l) => JSON.stringify(l))).problems.map((p) => p.rule);
+    checkEventLog([header, ...lines.map((line, i) => ({ event: i + 1, ...line }))].map((l) => JSON.stringify(l))).problems.map(
+      (p) => p.rule,
+    );
   const put = (session: number, value: string) => ({ session, sequence: 1, operation: { op: 'put', key: 'x', value } });
   const get = { session: 9, sequence: 1, operation: { op: 'get', key: 'x' } };
   const first = [
@@ -194,7 +196,7 @@ describe('event logs from another system', () => {
 describe('event logs from a system without versions', () => {
   const header = '{"format":"synod-events","version":1,"nodes":["a","b"],"members":["a","b"]}';
   const problemsOf = (...lines: readonly string[]): readonly string[] =>
-    checkEvents([header, ...lines.map((l, i) => `{"event":${i + 1},${l}}`)]).problems.map((p) => `${p.rule}: ${p.says}`);
+    checkEventLog([header, ...lines.map((l, i) => `{"event":${i + 1},${l}}`)]).problems.map((p) => `${p.rule}: ${p.says}`);
   const put = '"session":1,"sequence":1,"operation":{"op":"put","key":"x","value":"1"}';
   const get = (n: number): string => `"session":2,"sequence":${n},"operation":{"op":"get","key":"x"}`;
 
@@ -232,8 +234,8 @@ describe('event logs from a system without versions', () => {
 
   it('may contain blank lines and a code fence, which count toward line numbers', () => {
     const header = '{"format":"synod-events","version":1,"nodes":["a"],"members":["a"]}';
-    expect(checkEvents(['```json', header, '', '```'])).toMatchObject({ lines: 1, problems: [] });
-    expect(checkEvents([header, '', '{']).problems[0]!.says).toMatch(/^Line 3: /);
+    expect(checkEventLog(['```json', header, '', '```'])).toMatchObject({ lines: 1, problems: [] });
+    expect(checkEventLog([header, '', '{']).problems[0]!.says).toMatch(/^Line 3: /);
   });
 });
 
@@ -241,7 +243,7 @@ describe('malformed event logs', () => {
   it('are rejected', () => {
     const run = runSeed(1, { switches: [], maxEvents: 100 });
     const [header, first, second] = writeExportLines(new EventLinesWriter(run.header), executeLinearRun(run));
-    const rules = (lines: readonly string[]): readonly string[] => checkEvents(lines).problems.map((p) => p.rule);
+    const rules = (lines: readonly string[]): readonly string[] => checkEventLog(lines).problems.map((p) => p.rule);
     expect(rules([header!, first!, second!])).toEqual([]);
     for (const lines of [[], ['x'], [first!], [header!, second!, first!], [header!, '{"event":1'], [header!, 'null']])
       expect(rules(lines)).toEqual(['format']);

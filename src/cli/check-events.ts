@@ -26,7 +26,7 @@ export const EVENT_LOG_RULES: Readonly<Record<string, string>> = {
   linearizability: 'There is an order of the operations that gives what the clients saw.',
 };
 
-export interface EventCheckResult {
+export interface EventLogCheckResult {
   readonly lines: number;
   /** The first violation of each rule, in event order. */
   readonly problems: readonly RuleViolation[];
@@ -35,14 +35,14 @@ export interface EventCheckResult {
 }
 
 /** Checks an event log. The first line must be the header. */
-export function checkEvents(lines: Iterable<string>): EventCheckResult {
-  const checker = new EventChecker();
+export function checkEventLog(lines: Iterable<string>): EventLogCheckResult {
+  const checker = new EventLogChecker();
   for (const text of lines) if (!checker.take(text)) break;
   return checker.finish();
 }
 
 /** Checks an event log one line at a time. Use one instance per run. */
-export class EventChecker {
+export class EventLogChecker {
   private readonly problems = new Map<string, RuleViolation>();
   private readonly report: ViolationReporter = (rule, line, says) => {
     if (!this.problems.has(rule)) this.problems.set(rule, { rule, event: line.event, says });
@@ -80,7 +80,7 @@ export class EventChecker {
   }
 
   /** Call after the last line. */
-  finish(): EventCheckResult {
+  finish(): EventLogCheckResult {
     if (this.count === 0) this.report('format', { event: 0 }, 'There are no lines.');
     const undecided = this.rules?.finish() ?? [];
     return { lines: this.count, problems: [...this.problems.values()].sort((a, b) => a.event - b.event), undecided };

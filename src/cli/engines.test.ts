@@ -1,39 +1,39 @@
 // Tests every command that takes a scenario with one that needs a legacy engine.
 import { describe, expect, it } from 'vitest';
 import { detectTraceEngine } from '../runtime/engines/trace-engine.ts';
-import { lessonForEngine3, NEEDS_ENGINE_3, STALE_READ } from '../runtime/engines/testing.ts';
-import { declaredEngineVersion, insertEngineLine } from '../core/scenario/engine-line.ts';
+import { lessonForEngine3, ENGINE_3_ONLY_SCENARIO, STALE_READ_SCENARIOS } from '../runtime/engines/testing.ts';
+import { declaredEngineVersion, insertEngineDirective } from '../core/scenario/engine-line.ts';
 import { EXPORT_FORMATS } from '../core/trace/exports/exports.ts';
 import { ENGINE_VERSION } from '../core/trace/version.ts';
-import { runCli, runCliWithFallback } from './testing.ts';
+import { runCli, runCliAllowingLegacy } from './testing.ts';
 
-const NAMED = insertEngineLine(NEEDS_ENGINE_3, 3);
+const NAMED = insertEngineDirective(ENGINE_3_ONLY_SCENARIO, 3);
 const NOTICE: unknown = expect.stringContaining('Running on engine 3');
 
 describe('run', () => {
   it.each([[[]], [['--seed', '9', '--until', '2s']]])('writes a trace of the fallback engine, with options %j', async (options) => {
     const { out } = await runCli(['run', '-', ...options], NAMED);
-    expect(await runCliWithFallback(['run', '-', ...options], NEEDS_ENGINE_3)).toEqual({ code: 0, out, err: NOTICE });
+    expect(await runCliAllowingLegacy(['run', '-', ...options], ENGINE_3_ONLY_SCENARIO)).toEqual({ code: 0, out, err: NOTICE });
     expect(detectTraceEngine(out)).toBe(3);
     expect(await runCli(['verify', '-'], out)).toMatchObject({ code: 0, out: expect.stringContaining('equal') });
   });
 
   it('rejects a fallback that violates an invariant before --until, but reports the violation on a named engine', async () => {
-    const text = STALE_READ.onlyOnEngine3.replace(/run 20ms\n$/, '');
+    const text = STALE_READ_SCENARIOS.onlyOnEngine3.replace(/run 20ms\n$/, '');
     const args = ['run', '-', '--until', '1s'];
-    expect(await runCliWithFallback(args, text)).toEqual({ code: 3, out: '', err: expect.stringContaining('cannot be the fallback') });
-    expect(await runCli(args, insertEngineLine(text, 3))).toMatchObject({ code: 1, err: expect.stringContaining('I10') });
+    expect(await runCliAllowingLegacy(args, text)).toEqual({ code: 3, out: '', err: expect.stringContaining('cannot be the fallback') });
+    expect(await runCli(args, insertEngineDirective(text, 3))).toMatchObject({ code: 1, err: expect.stringContaining('I10') });
   });
 });
 
 it.each([...EXPORT_FORMATS.map((e) => e.id), 'svg'])('export as %s gives the same output as for the trace', async (format) => {
   const args = ['export', '-', '--format', format];
   const { out } = await runCli(args, (await runCli(['run', '-'], NAMED)).out);
-  expect(await runCliWithFallback(args, NEEDS_ENGINE_3)).toEqual({ code: 0, out, err: NOTICE });
+  expect(await runCliAllowingLegacy(args, ENGINE_3_ONLY_SCENARIO)).toEqual({ code: 0, out, err: NOTICE });
 });
 
 it('show describes the run of the fallback engine', async () =>
-  expect(await runCliWithFallback(['show', '-'], NEEDS_ENGINE_3)).toEqual({
+  expect(await runCliAllowingLegacy(['show', '-'], ENGINE_3_ONLY_SCENARIO)).toEqual({
     code: 0,
     out: expect.stringMatching(/n2 .*candidate/),
     err: NOTICE,
@@ -53,10 +53,10 @@ describe('scenario', () => {
   });
 
   it.each([[[]], [['--json']]])('writes the fallback engine, and the output gives the same run, with options %j', async (form) => {
-    const text = NEEDS_ENGINE_3.replace('cluster 3', 'cluster 3 exact');
-    const converted = await runCliWithFallback(['scenario', '-', ...form], text);
+    const text = ENGINE_3_ONLY_SCENARIO.replace('cluster 3', 'cluster 3 exact');
+    const converted = await runCliAllowingLegacy(['scenario', '-', ...form], text);
     expect([declaredEngineVersion(converted.out), converted.err]).toEqual([3, NOTICE]);
-    expect(await runCli(['run', '-'], converted.out)).toEqual(await runCli(['run', '-'], insertEngineLine(text, 3)));
+    expect(await runCli(['run', '-'], converted.out)).toEqual(await runCli(['run', '-'], insertEngineDirective(text, 3)));
   });
 });
 
@@ -69,7 +69,7 @@ describe('a lesson', () => {
     const args = [...command.split(' '), '-'];
     const named = await runCli(args, lessonForEngine3('- Engine: 3'));
     expect(named).toEqual({ code: 0, out: expect.stringContaining(expected), err: '' });
-    expect(await runCliWithFallback(args, lessonForEngine3())).toEqual({ ...named, err: NOTICE });
+    expect(await runCliAllowingLegacy(args, lessonForEngine3())).toEqual({ ...named, err: NOTICE });
   });
 
   it.each([
@@ -88,4 +88,4 @@ it.each(['run', 'show', 'explore', 'scenario'])('%s rejects an unknown engine', 
 );
 
 it('an unexpected engine fallback fails a test', () =>
-  expect(runCli(['run', '-'], NEEDS_ENGINE_3)).rejects.toThrow('relies on the fallback'));
+  expect(runCli(['run', '-'], ENGINE_3_ONLY_SCENARIO)).rejects.toThrow('relies on the fallback'));

@@ -4,8 +4,14 @@ import { capitalize, plural } from '../base/format.ts';
 import { titleOnlyAnnotations } from '../core/history/run-annotations.ts';
 import type { Run } from '../core/history/run.ts';
 import { drainGenerator } from '../core/history/searching.ts';
-import { isTrace } from '../runtime/engines/trace-engine.ts';
-import { DEFAULT_STATE_LIMIT, FAULT_LABELS, EXPLORER_FAULTS, NO_FAULTS, type ExplorationBounds } from '../core/search/bounds.ts';
+import { isTraceText } from '../runtime/engines/trace-engine.ts';
+import {
+  DEFAULT_STATE_LIMIT,
+  EXPLORER_FAULT_LABELS,
+  EXPLORER_FAULTS,
+  ZERO_FAULT_COUNTS,
+  type ExplorationBounds,
+} from '../core/search/bounds.ts';
 import type { ExplorationResult, ExplorerFinding } from '../features/explore/model/explore.ts';
 import { prepareExploration, type PreparedExploration } from '../features/explore/model/start-exploration.ts';
 import { describeExplorerAction } from '../features/explore/model/describe-action.ts';
@@ -14,7 +20,7 @@ import { ENGINE_VERSION, writeTrace } from '../core/trace/trace-file.ts';
 import { unwrapOrReject } from '../runtime/host/handler-context.ts';
 import { RejectedError } from '../runtime/host/rejected-error.ts';
 import { openRunSource, type OpenedRunSource } from '../runtime/traces/open-source.ts';
-import { textsOf } from '../protocols/catalog.ts';
+import { protocolTextsOf } from '../protocols/catalog.ts';
 import type { ProtocolTexts } from '../core/narration/protocol-texts.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { EXPLORE_BOUND_OPTIONS, type BoundOptionName } from './help.ts';
@@ -41,7 +47,7 @@ export async function exploreCommand(o: CliOptions): Promise<ExitCode> {
 async function openOnCurrentEngine(name: string): Promise<OpenedRunSource> {
   const source = await readSourceWithEngine(name);
   const { engine } = source;
-  if (engine < ENGINE_VERSION && !isTrace(source.text))
+  if (engine < ENGINE_VERSION && !isTraceText(source.text))
     throw new RejectedError(
       `${name} needs engine ${engine}, but the model checker supports only engine ${ENGINE_VERSION}. Save it as a trace with \`synod run\`, then convert the trace with \`synod move\`.`,
     );
@@ -55,7 +61,7 @@ async function openOnCurrentEngine(name: string): Promise<OpenedRunSource> {
 function startSearch(o: CliOptions, { header, journal, events: event }: LinearRun): PreparedExploration {
   const given: Partial<Record<keyof ExplorationBounds, number>> = {};
   for (const [name, n] of Object.entries(o.bounds)) given[EXPLORE_BOUND_OPTIONS[name as BoundOptionName]] = n;
-  const bounds = { ...NO_FAULTS, states: DEFAULT_STATE_LIMIT, slots: null, ...given };
+  const bounds = { ...ZERO_FAULT_COUNTS, states: DEFAULT_STATE_LIMIT, slots: null, ...given };
   return unwrapOrReject(drainGenerator(prepareExploration({ header, journal, event, bounds, condition: o.can })));
 }
 
@@ -79,7 +85,7 @@ function formatReport(title: string, search: PreparedExploration, result: Explor
   for (let slot = firstSlot; slot <= bounds.slots; slot++) {
     const entries = result.shown.filter((s) => s.what.kind === 'chosen' && s.what.slot === slot);
     const ifEmpty = result.end === 'every' ? ' nothing' : ' nothing that was found yet';
-    lines.push('', `${capitalize(textsOf(search).slot)} ${slot} can still hold${entries.length === 0 ? ifEmpty : ''}`);
+    lines.push('', `${capitalize(protocolTextsOf(search).slot)} ${slot} can still hold${entries.length === 0 ? ifEmpty : ''}`);
     for (const s of entries) lines.push(...formatFinding(s, steps));
   }
   lines.push('');
@@ -95,7 +101,9 @@ function formatReport(title: string, search: PreparedExploration, result: Explor
 }
 
 function describeFaultBounds(bounds: ExplorationBounds): string {
-  const more = EXPLORER_FAULTS.filter((f) => bounds[f] > 0).map((f) => `${FAULT_LABELS[f].label.toLowerCase()} up to ${bounds[f]}`);
+  const more = EXPLORER_FAULTS.filter((f) => bounds[f] > 0).map(
+    (f) => `${EXPLORER_FAULT_LABELS[f].label.toLowerCase()} up to ${bounds[f]}`,
+  );
   return more.length === 0 ? '' : `; ${more.join(', ')}`;
 }
 
@@ -128,7 +136,7 @@ function toRunWithBranches(title: string, { header, journal }: LinearRun, event:
   const first = { id: 0, name: 'main', parent: null, forkEvent: 0, tip: event };
   const branches = shown.map(({ what, replayed }, i) => ({
     id: i + 1,
-    name: branchNameOf(what, textsOf(header.config)),
+    name: branchNameOf(what, protocolTextsOf(header.config)),
     parent: 0,
     forkEvent: event,
     tip: replayed.events,

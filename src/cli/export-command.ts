@@ -1,7 +1,7 @@
 // `synod export`: replays a run and writes it in another tool's format, or as a standalone page, a lesson or an SVG image.
 import type { EventNumber } from '../base/units.ts';
 import type { RunCursor, TraceSource } from '../runtime/engines/engine.ts';
-import { looksLikeExternalLog, parseExternalLog } from '../core/trace/external-log.ts';
+import { looksLikeVectorClockLog, parseVectorClockLog } from '../core/trace/external-log.ts';
 import { drawExternalLogImage } from '../features/import-log/model/external-log-image.ts';
 import { renderFrameSvg } from '../core/view/drawing/frame-image.ts';
 import { toSvg } from '../core/view/drawing/to-svg.ts';
@@ -9,7 +9,7 @@ import { RejectedError } from '../runtime/host/rejected-error.ts';
 import { traceToLessonText } from '../features/export/job/lesson.ts';
 import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';
 import { EXIT_CODES, HTML_FORMAT, LESSON_FORMAT, SVG_FORMAT, type ExitCode, type CliOptions } from './command-line.ts';
-import { readInputSource } from './files.ts';
+import { readTraceSource } from './files.ts';
 import { writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { readSourceWithEngine } from './scenario-source.ts';
@@ -19,9 +19,9 @@ import { streamEngineTask } from './engine-tasks.ts';
 export async function exportCommand({ files, format, out, every, event, branch, progress }: CliOptions): Promise<ExitCode> {
   await withProgress('export', progress, async (pace) => {
     if (format === HTML_FORMAT) return writeOutput(out, [await renderStandalonePage(files[0]!, event, branch, pace)], pace);
-    if (format === LESSON_FORMAT) return writeOutput(out, [traceToLessonText(readInputSource(files[0]!, branch))], pace);
+    if (format === LESSON_FORMAT) return writeOutput(out, [traceToLessonText(readTraceSource(files[0]!, branch))], pace);
     const source = await readSourceWithEngine(files[0]!, branch);
-    if (format === SVG_FORMAT && looksLikeExternalLog(source.text)) return writeOutput(out, [renderExternalLog(source)], pace);
+    if (format === SVG_FORMAT && looksLikeVectorClockLog(source.text)) return writeOutput(out, [renderExternalLog(source)], pace);
     const traces = await loadTraceOperations(source);
     if (format === SVG_FORMAT) return writeOutput(out, renderSvgAtEvent(traces.walk(source), event, pace), pace);
     await streamEngineTask(out, traces.write(source, { format: format!, every }), pace);
@@ -30,7 +30,7 @@ export async function exportCommand({ files, format, out, every, event, branch, 
 }
 
 function renderExternalLog({ name, text }: TraceSource): string {
-  const log = parseExternalLog(text);
+  const log = parseVectorClockLog(text);
   if (!log.ok) throw new RejectedError(`${name}: ${log.error}`);
   return toSvg(drawExternalLogImage(log.value, name, 'light'));
 }

@@ -94,7 +94,7 @@ export const readScenarioText = (name: string): string =>
   name.startsWith('world:') ? unwrapOrReject(builtInScenarioText(name.slice('world:'.length))) : readInputText(name);
 
 /** Reads a file or built-in scenario as input for an engine. */
-export const readInputSource = (name: string, branch: string | null = null): TraceSource => ({
+export const readTraceSource = (name: string, branch: string | null = null): TraceSource => ({
   name,
   text: readScenarioText(name),
   branch,

@@ -10,7 +10,7 @@ import { loadAssignment, type GradingAssignment } from '../features/homework/job
 import { SubmissionGrader, makeRejectedGrade } from '../features/homework/job/submission-grader.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { readInputText, readScenarioText } from './files.ts';
-import { placeholderSubmission, readGradeArguments } from './grade-files.ts';
+import { unusableSubmission, readGradeArguments } from './grade-files.ts';
 import { printStderr } from './output.ts';
 import { withProgress } from './progress-reporter.ts';
 import { runEngineTask } from './engine-tasks.ts';
@@ -65,7 +65,7 @@ async function readClass(
     else otherFiles.push({ file: path, student, studentId, why: refusal });
   }
   return {
-    rows: names.flatMap((name, i) => (rows[i]!.length > 0 ? rows[i]! : [placeholderSubmission(name, `${name} holds no hand-ins.`)])),
+    rows: names.flatMap((name, i) => (rows[i]!.length > 0 ? rows[i]! : [unusableSubmission(name, `${name} holds no hand-ins.`)])),
     otherFiles,
   };
 }

@@ -2,7 +2,7 @@
 import { readdirSync, realpathSync, statSync, type Stats } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
-import { unusableContent } from '../features/homework/submissions/submission-content.ts';
+import { makeUnusableSubmission } from '../features/homework/submissions/submission-content.ts';
 import { NO_OWNER } from '../features/homework/submissions/submission-owners.ts';
 import {
   readSubmissions,
@@ -28,15 +28,15 @@ export async function readGradeArguments(names: readonly string[]): Promise<read
   for (const file of await readSubmissions(inputs)) byArgument[inputs[file.inputIndex]!.argument]!.push(file);
   return names.flatMap((name, argument) => {
     const files = byArgument[argument]!;
-    if (files.length === 0 && statOf(name)?.isDirectory() !== true) files.push(placeholderSubmission(name, ''));
+    if (files.length === 0 && statOf(name)?.isDirectory() !== true) files.push(unusableSubmission(name, ''));
     return files.map((file) => ({ ...(file.path === name ? readNamed(file) : file), argument, isNamed: file.path === name }));
   });
 }
 
 /** A placeholder that gives an argument a row in the grade report even though it yielded no file. */
-export const placeholderSubmission = (path: string, refusal: string): SubmissionFile => ({
+export const unusableSubmission = (path: string, refusal: string): SubmissionFile => ({
   ...NO_OWNER,
-  ...unusableContent(refusal),
+  ...makeUnusableSubmission(refusal),
   path,
   size: 0,
   inArchive: false,

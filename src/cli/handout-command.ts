@@ -8,7 +8,7 @@ import { RejectedError } from '../runtime/host/rejected-error.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { readInputText } from './files.ts';
 import { printLessonWarnings } from './lesson-command.ts';
-import { checkLessonOnItsEngine, type CheckedLesson } from './lesson-engine.ts';
+import { checkLessonWithFallback, type CheckedLesson } from './lesson-engine.ts';
 import { writeOutput } from './output.ts';
 import { withProgress } from './progress-reporter.ts';
 
@@ -31,7 +31,7 @@ async function loadLessonByName(name: string): Promise<LoadedLesson> {
     throw new RejectedError(`${name} is no lesson; expected a lesson’s text, or one of ${LESSONS.map((l) => l.id).join(', ')}.`);
   const read = parseLesson(readInputText(name));
   printLessonWarnings(name, read);
-  const checked = await checkLessonOnItsEngine(name, read);
+  const checked = await checkLessonWithFallback(name, read);
   const [mistake] = checked.mistakes;
   if (mistake !== undefined) throw new RejectedError(`${name}:${mistake.line}: ${mistake.says}`);
   return { ...checked, lesson: read.lesson! };

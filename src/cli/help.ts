@@ -1,14 +1,14 @@
 // Command definitions, from which the CLI help is generated. docs/reference/cli.md is the full reference.
-import { DEFAULT_STATE_LIMIT, FAULT_LABELS, type ExplorerFault } from '../core/search/bounds.ts';
+import { DEFAULT_STATE_LIMIT, EXPLORER_FAULT_LABELS, type ExplorerFault } from '../core/search/bounds.ts';
 import { HANDOUT_FORMATS } from '../features/handouts/model/handouts.ts';
 import { EXPORT_FORMATS } from '../core/trace/exports/formats.ts';
-import { textsOf } from '../protocols/catalog.ts';
+import { protocolTextsOf } from '../protocols/catalog.ts';
 
 /** The command prefix shown in the help: for a checkout, or for the installed package. */
 export type CliInvocation = 'npm run synod --' | 'synod';
 
 /** Default port of `synod lab`, used if it is free. */
-export const LAB_PORT = 7966;
+export const DEFAULT_LAB_PORT = 7966;
 
 export const EXIT_CODES = {
   done: 0,
@@ -200,13 +200,13 @@ function boundHelp(): Readonly<Record<BoundOptionName, string>> {
       return 'end a history when it uses a slot above N (default: the last slot in use, plus one per election in Raft)';
     return bound === 'states'
       ? `stop after N states (default: ${DEFAULT_STATE_LIMIT})`
-      : `up to N times: ${FAULT_LABELS[bound].describe(textsOf())}`;
+      : `up to N times: ${EXPLORER_FAULT_LABELS[bound].describe(protocolTextsOf())}`;
   };
   return Object.fromEntries(BOUND_NAMES.map((n) => [n, `${`${n} N`.padEnd(13)} ${describeBound(n)}`])) as Record<BoundOptionName, string>;
 }
 
 const OPTION_HELP: Readonly<Record<CliOptionName, string>> = {
-  '--port': `--port N      the port to listen on (default: ${LAB_PORT}, or any free port if ${LAB_PORT} is in use)`,
+  '--port': `--port N      the port to listen on (default: ${DEFAULT_LAB_PORT}, or any free port if ${DEFAULT_LAB_PORT} is in use)`,
   '--no-open': '--no-open     do not open a browser',
   '--seed': '--seed N      override the scenario’s seed',
   '--until': '--until T     run until this virtual time, such as 500ms or 2.5s',

@@ -3,9 +3,9 @@ import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { useCommandLine, type CliResult } from './testing.ts';
+import { useCliFixture, type CliResult } from './testing.ts';
 
-const { synod, start, at, folder } = useCommandLine();
+const { synod, start, at, folder } = useCliFixture();
 
 type Output = Omit<CliResult, 'code'>;
 

@@ -7,7 +7,7 @@ import { RejectedError } from '../runtime/host/rejected-error.ts';
 import { serveFolder } from './static-server.mjs';
 import { resolveDistFile } from './built-page.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
-import { LAB_PORT } from './help.ts';
+import { DEFAULT_LAB_PORT } from './help.ts';
 import { openBrowser } from './open-browser.ts';
 import { hasErrorCode, printStdout, printStderr } from './output.ts';
 
@@ -28,14 +28,14 @@ export async function labCommand({ port, browser }: CliOptions): Promise<ExitCod
 // Browser storage is per origin, including the port, so prefer the same port every time.
 async function listen(server: Server, port: number | null): Promise<void> {
   try {
-    await listenOn(server, port ?? LAB_PORT);
+    await listenOn(server, port ?? DEFAULT_LAB_PORT);
   } catch (error) {
     const isTaken = hasErrorCode(error, 'EADDRINUSE');
     if (port !== null || !isTaken)
-      throw new RejectedError(`Port ${port ?? LAB_PORT} cannot be used: ${isTaken ? 'another program has it' : String(error)}.`);
+      throw new RejectedError(`Port ${port ?? DEFAULT_LAB_PORT} cannot be used: ${isTaken ? 'another program has it' : String(error)}.`);
     await listenOn(server, 0);
     printStderr(
-      `Port ${LAB_PORT} is taken, perhaps by another Synod. This one has an address of its own, and does not see the runs kept at the other.`,
+      `Port ${DEFAULT_LAB_PORT} is taken, perhaps by another Synod. This one has an address of its own, and does not see the runs kept at the other.`,
     );
   }
 }

@@ -23,7 +23,7 @@ export interface CheckedLesson {
   readonly frames?: Generator<Frame>;
 }
 
-export async function checkLessonOnItsEngine(name: string, read: LessonParseResult): Promise<CheckedLesson> {
+export async function checkLessonWithFallback(name: string, read: LessonParseResult): Promise<CheckedLesson> {
   const { lesson, scenarios } = read;
   const mistakes = checkLesson(read);
   const namesOtherEngine = scenarios.some((text) => (declaredEngineVersion(text) ?? ENGINE_VERSION) !== ENGINE_VERSION);

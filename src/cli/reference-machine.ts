@@ -1,6 +1,6 @@
 // The checker's independent key-value state machine, written from docs/reference/event-lines.md. Versions are never reused, and a table of
 // each session's last request answers duplicates.
-import type { AppliedResult, Command, Entry, Operation, Result } from './event-file.ts';
+import type { AppliedCommandResult, Command, Entry, Operation, Result } from './event-file.ts';
 
 /** State of one key. `value` is undefined if the key is absent; the version survives deletion. */
 export interface ReferenceKeyState {
@@ -9,7 +9,10 @@ export interface ReferenceKeyState {
 }
 
 /** Returns the key's new state and the result of the operation. */
-export function applyToKey(item: ReferenceKeyState, o: Operation): { readonly item: ReferenceKeyState; readonly result: Result } {
+export function applyReferenceOperation(
+  item: ReferenceKeyState,
+  o: Operation,
+): { readonly item: ReferenceKeyState; readonly result: Result } {
   const present = item.value !== undefined;
   const visibleVersion = present ? item.version : 0;
   const next = item.version + 1;
@@ -21,20 +24,20 @@ export function applyToKey(item: ReferenceKeyState, o: Operation): { readonly it
 }
 
 /** Applies each chosen entry once, in slot order. Mutable; do not share. */
-export class ReferenceMachine {
+export class ReferenceStateMachine {
   slot = 0;
   private readonly items = new Map<string, ReferenceKeyState>();
   private readonly sessions = new Map<number, { readonly sequence: number; readonly result: Result }>();
 
-  run(entry: Entry): readonly AppliedResult[] {
+  run(entry: Entry): readonly AppliedCommandResult[] {
     this.slot++;
     return entry.type === 'commands' ? entry.commands.map((c) => this.command(c)) : [];
   }
 
-  private command({ session, sequence, operation }: Command): AppliedResult {
+  private command({ session, sequence, operation }: Command): AppliedCommandResult {
     const last = this.sessions.get(session);
     if (last !== undefined && sequence <= last.sequence) return { session, sequence, result: last.result, repeated: true };
-    const { item, result } = applyToKey(this.items.get(operation.key) ?? { value: undefined, version: 0 }, operation);
+    const { item, result } = applyReferenceOperation(this.items.get(operation.key) ?? { value: undefined, version: 0 }, operation);
     this.items.set(operation.key, item);
     this.sessions.set(session, { sequence, result });
     return { session, sequence, result, repeated: false };
@@ -44,7 +47,10 @@ export class ReferenceMachine {
 const sameResult = (a: Result, b: Result): boolean => a.version === b.version && a.value === b.value && a.ok === b.ok;
 
 /** Returns the name of the safety rule violated if the actual results differ from the expected ones, or null. */
-export function compareResults(expected: readonly AppliedResult[], actual: readonly AppliedResult[]): 'exactly-once' | 'results' | null {
+export function findResultViolation(
+  expected: readonly AppliedCommandResult[],
+  actual: readonly AppliedCommandResult[],
+): 'exactly-once' | 'results' | null {
   if (expected.length !== actual.length) return 'results';
   for (const [i, e] of expected.entries()) {
     const f = actual[i]!;

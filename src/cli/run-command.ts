@@ -1,7 +1,7 @@
 // `synod run` executes a scenario and writes its trace. `synod scenario` converts a scenario between text and JSON.
 import { formatDigest } from '../base/digest.ts';
 import { ok, errorResult, type Result } from '../base/result.ts';
-import { chooseEngine, unknownEngineError, violatesWithAllRulesOn, type EngineChoice } from '../runtime/engines/choose-engine.ts';
+import { chooseEngine, unknownEngineError, isUnexpectedViolation, type EngineChoice } from '../runtime/engines/choose-engine.ts';
 import type { TraceSource, RunCursor } from '../runtime/engines/engine.ts';
 import { loadEngine } from '../runtime/engines/load.ts';
 import { titleOnlyAnnotations } from '../core/history/run-annotations.ts';
@@ -14,10 +14,10 @@ import type { JournalEntry } from '../core/sim/inputs.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { ENGINE_VERSION, writeTrace, type TraceDigest } from '../core/trace/trace-file.ts';
 import { RejectedError } from '../runtime/host/rejected-error.ts';
-import { executeChecked, rejectOnAssertion } from '../runtime/traces/open-source.ts';
+import { executeBranchOrThrow, rejectOnAssertion } from '../runtime/traces/open-source.ts';
 import { formatViolationLine } from '../runtime/traces/describe-run.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
-import { readInputSource } from './files.ts';
+import { readTraceSource } from './files.ts';
 import { printStderr, writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { engineForScenario } from './scenario-source.ts';
@@ -41,12 +41,12 @@ type Step = RunCursor['moment'] & { readonly record: AnyEventRecord };
 export async function runScenarioCommand({ files, seed, until, out, progress }: CliOptions): Promise<ExitCode> {
   const printed: string[] = [];
   const options = { seed: seed ?? undefined, print: (line: string) => printed.push(sanitizeForTerminal(line)) };
-  const choice = await engineForScenario(readInputSource(files[0]!), options).catch((error: unknown) => {
+  const choice = await engineForScenario(readTraceSource(files[0]!), options).catch((error: unknown) => {
     printed.forEach(printStderr);
     throw error;
   });
   const { title, last, violation } = await withProgress('run', progress, async (reporter) => {
-    const traced = await traceScenario(choice, until, reporter);
+    const traced = await recordScenarioTrace(choice, until, reporter);
     await writeOutput(out, [traced.trace], reporter);
     return traced;
   });
@@ -57,7 +57,7 @@ export async function runScenarioCommand({ files, seed, until, out, progress }: 
 }
 
 /** Executes the scenario on the chosen engine to its last line, then continues to `until`. */
-export async function traceScenario(
+export async function recordScenarioTrace(
   { engine, notice, runs }: EngineChoice,
   until: number | null,
   reporter: ProgressReporter,
@@ -66,7 +66,7 @@ export async function traceScenario(
   const { header, journal } = course;
   const steps: Iterable<Step> =
     engine === ENGINE_VERSION
-      ? executeChecked({ header, journal, events: Infinity })
+      ? executeBranchOrThrow({ header, journal, events: Infinity })
       : rejectOnAssertion(stepsOf((await loadEngine(engine)).traces.walk({ name: title, text })));
   const digests: TraceDigest[] = [];
   let violation: Violation | null = null;
@@ -87,7 +87,7 @@ export async function traceScenario(
     if (reporter.shouldYield()) await reporter.yieldToEventLoop();
   }
   // `until` can reach past the part of the run that `chooseEngine` has checked.
-  if (notice !== null && violatesWithAllRulesOn(course, violation))
+  if (notice !== null && isUnexpectedViolation(course, violation))
     throw new RejectedError(
       `Engine ${engine} cannot be the fallback: it violates an invariant with all rules on. ${formatViolationLine(violation!)}`,
     );
@@ -114,7 +114,7 @@ const continuesPastViolation = (journal: readonly JournalEntry[], { event }: Vio
 
 /** Writes the scenario as text or JSON, including its engine version. */
 export async function scenarioCommand({ files, json, out, progress }: CliOptions): Promise<ExitCode> {
-  const read = await readWithEngine(readInputSource(files[0]!));
+  const read = await readWithEngine(readTraceSource(files[0]!));
   const written = read.ok && !json ? writeScenarioText(read.value) : read;
   if (!written.ok) throw new RejectedError(`${files[0]!}: ${written.error}`);
   const text = typeof written.value === 'string' ? written.value : writeScenarioJson(written.value);

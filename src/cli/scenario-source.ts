@@ -1,11 +1,11 @@
 // Reads a command's input file and selects its engine version. Falling back to a legacy engine is reported on stderr.
 import { chooseEngine, type ChooseEngineOptions, type EngineChoice } from '../runtime/engines/choose-engine.ts';
-import { detectTraceEngine, isTrace } from '../runtime/engines/trace-engine.ts';
+import { detectTraceEngine, isTraceText } from '../runtime/engines/trace-engine.ts';
 import type { TraceSource } from '../runtime/engines/engine.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
-import { looksLikeExternalLog } from '../core/trace/external-log.ts';
+import { looksLikeVectorClockLog } from '../core/trace/external-log.ts';
 import { RejectedError } from '../runtime/host/rejected-error.ts';
-import { readInputSource } from './files.ts';
+import { readTraceSource } from './files.ts';
 import { printStderr } from './output.ts';
 
 /** Throws if no engine can run the scenario. */
@@ -18,8 +18,8 @@ export async function engineForScenario({ name, text }: TraceSource, options?: C
 
 /** Reads a trace or a scenario. The result can be passed to `loadTraceOperations` and to the functions that it returns. */
 export async function readSourceWithEngine(name: string, branch: string | null = null): Promise<TraceSource & { readonly engine: number }> {
-  const source = readInputSource(name, branch);
-  if (isTrace(source.text) || looksLikeExternalLog(source.text)) return { ...source, engine: detectTraceEngine(source.text) };
+  const source = readTraceSource(name, branch);
+  if (isTraceText(source.text) || looksLikeVectorClockLog(source.text)) return { ...source, engine: detectTraceEngine(source.text) };
   const { engine, runs } = await engineForScenario(source);
   return { ...source, text: runs[0]!.text, engine };
 }

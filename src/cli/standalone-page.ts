@@ -1,13 +1,13 @@
 // `synod export --format html`: embeds a run in the standalone page template from dist/.
 import { readFileSync } from 'node:fs';
-import { isTrace } from '../runtime/engines/trace-engine.ts';
+import { isTraceText } from '../runtime/engines/trace-engine.ts';
 import { buildStandalonePage, STANDALONE_TEMPLATE_NAME } from '../core/trace/standalone-page.ts';
 import { RejectedError } from '../runtime/host/rejected-error.ts';
 import { readTraceOrThrow } from '../runtime/traces/open-source.ts';
 import { resolveDistFile } from './built-page.ts';
 import { readScenarioText } from './files.ts';
 import type { ProgressReporter } from './progress-reporter.ts';
-import { traceScenario } from './run-command.ts';
+import { recordScenarioTrace } from './run-command.ts';
 import { engineForScenario } from './scenario-source.ts';
 
 /** Returns a page with the run from a trace or scenario file. The page opens at `event`, or plays from the start if that is null. */
@@ -28,6 +28,6 @@ export async function renderStandalonePage(
 
 async function traceOf(name: string, reporter: ProgressReporter): Promise<{ readonly trace: string; readonly title: string }> {
   const text = readScenarioText(name);
-  if (isTrace(text)) return { trace: text, title: readTraceOrThrow({ name, text }).run.title };
-  return traceScenario(await engineForScenario({ name, text }), null, reporter);
+  if (isTraceText(text)) return { trace: text, title: readTraceOrThrow({ name, text }).run.title };
+  return recordScenarioTrace(await engineForScenario({ name, text }), null, reporter);
 }

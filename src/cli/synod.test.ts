@@ -3,7 +3,7 @@ import { lstatSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from
 import { describe, expect, it } from 'vitest';
 import { EXPORT_FORMATS } from '../core/trace/exports/exports.ts';
 import { CLI_COMMAND_NAMES, EXIT_CODES } from './help.ts';
-import { runCli, runNode, useCommandLine, useTempFolder } from './testing.ts';
+import { runCli, runNode, useCliFixture, useTempFolder } from './testing.ts';
 
 const { at, folder } = useTempFolder();
 
@@ -193,7 +193,7 @@ describe('npm run synod', () => {
 });
 
 describe('as a process', () => {
-  const { synod } = useCommandLine();
+  const { synod } = useCliFixture();
 
   it('reads standard input and writes standard output', { tags: ['slow'] }, () => {
     const { out: text } = synod(['run', 'world:leader-dies']);

@@ -16,7 +16,7 @@ export interface CliResult {
 
 /** Runs a command in the test's process, with `input` as standard input. Calls must not overlap, because the standard streams are global. */
 export const runCli = async (args: readonly string[], input = ''): Promise<CliResult> =>
-  rejectFallback(await runCliWithFallback(args, input));
+  rejectFallback(await runCliAllowingLegacy(args, input));
 
 function rejectFallback(cliResult: CliResult): CliResult {
   if (cliResult.err.includes('Running on engine'))
@@ -25,7 +25,7 @@ function rejectFallback(cliResult: CliResult): CliResult {
 }
 
 /** Like `runCli`, but allows the fallback to a legacy engine. Only for tests of the fallback and of released files. */
-export async function runCliWithFallback(args: readonly string[], input = ''): Promise<CliResult> {
+export async function runCliAllowingLegacy(args: readonly string[], input = ''): Promise<CliResult> {
   const { readSync, writeSync } = fs;
   let unread = Buffer.from(input);
   const out: string[] = [];
@@ -100,7 +100,7 @@ async function buildCli(): Promise<Bundle> {
 }
 
 /** The bundled CLI, which starts much faster than tsx, and a temporary folder. Call it outside of any test. */
-export function useCommandLine(): CliFixture {
+export function useCliFixture(): CliFixture {
   const installed = useTempFolder();
   const program = installed.at('synod.js');
   beforeAll(async () => {

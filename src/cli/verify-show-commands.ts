@@ -2,7 +2,7 @@ import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { isRejectedError } from '../runtime/host/rejected-error.ts';
 import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
-import { readInputSource } from './files.ts';
+import { readTraceSource } from './files.ts';
 import { printStdout } from './output.ts';
 import { withProgress } from './progress-reporter.ts';
 import { readSourceWithEngine } from './scenario-source.ts';
@@ -13,7 +13,7 @@ export async function verifyCommand({ files, progress }: CliOptions): Promise<Ex
   let exit: ExitCode = EXIT_CODES.done;
   for (const name of files) {
     try {
-      const source = readInputSource(name);
+      const source = readTraceSource(name);
       const traces = await loadTraceOperations(source);
       const { equal, says } = await withProgress(name, progress, (reporter) => runEngineTask(traces.verify(source), reporter));
       printStdout(sanitizeForTerminal(`${name}: ${says}`));

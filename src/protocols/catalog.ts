@@ -23,12 +23,12 @@ export interface ProtocolSource {
 
 export const protocolInfoOf = (source?: ProtocolSource): ProtocolInfo => PROTOCOL_CATALOG[source?.protocol ?? DEFAULT_PROTOCOL];
 
-export const textsOf = (source?: ProtocolSource): ProtocolTexts => protocolInfoOf(source).texts;
+export const protocolTextsOf = (source?: ProtocolSource): ProtocolTexts => protocolInfoOf(source).texts;
 
 /** Returns the message types, across all protocols, that have the given role. */
-export const messageTypesFor = (role: MessageRole): readonly AnyMessageType[] =>
+export const messageTypesWithRole = (role: MessageRole): readonly AnyMessageType[] =>
   Object.values(PROTOCOL_CATALOG).flatMap((info) => info.messageRoles[role] ?? []);
 
 /** Whether a setting has any effect in the protocol. */
-export const usesSetting = (source: ProtocolSource, name: ConfigFieldName): boolean =>
+export const protocolUsesSetting = (source: ProtocolSource, name: ConfigFieldName): boolean =>
   protocolInfoOf(source).ownSettings.includes(name) || !Object.values(PROTOCOL_CATALOG).some((p) => p.ownSettings.includes(name));

@@ -2,13 +2,13 @@
 // page load small.
 import type { ProtocolHelp } from '../core/narration/protocol-texts.ts';
 import { DEFAULT_PROTOCOL, type ProtocolName, type ProtocolSource } from './catalog.ts';
-import type { PaxosSwitchName } from './paxos/algorithm/switches.ts';
+import type { PaxosRuleSwitch } from './paxos/algorithm/switches.ts';
 import { PAXOS_HELP } from './paxos/presentation/paxos-help.ts';
-import type { RaftSwitchName } from './raft/algorithm/settings.ts';
+import type { RaftRuleSwitch } from './raft/algorithm/settings.ts';
 import { RAFT_HELP } from './raft/presentation/raft-help.ts';
 
-export type AnySwitch = PaxosSwitchName | RaftSwitchName;
+export type AnyRuleSwitch = PaxosRuleSwitch | RaftRuleSwitch;
 
 export const PROTOCOL_HELP: Readonly<Record<ProtocolName, ProtocolHelp>> = { 'multi-paxos': PAXOS_HELP, raft: RAFT_HELP };
 
-export const helpOf = (source?: ProtocolSource): ProtocolHelp => PROTOCOL_HELP[source?.protocol ?? DEFAULT_PROTOCOL];
+export const protocolHelpOf = (source?: ProtocolSource): ProtocolHelp => PROTOCOL_HELP[source?.protocol ?? DEFAULT_PROTOCOL];

@@ -10,5 +10,5 @@ export const PROTOCOL_PRESENTATIONS: Readonly<Record<ProtocolName, ProtocolPrese
   raft: RAFT_PRESENTATION,
 };
 
-export const presentationOf = ({ protocol = DEFAULT_PROTOCOL }: ProtocolSource): ProtocolPresentation<AnyProtocol> =>
+export const protocolPresentationOf = ({ protocol = DEFAULT_PROTOCOL }: ProtocolSource): ProtocolPresentation<AnyProtocol> =>
   PROTOCOL_PRESENTATIONS[protocol];

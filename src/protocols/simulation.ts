@@ -10,5 +10,5 @@ export const PROTOCOL_SIMULATIONS: Readonly<Record<ProtocolName, ProtocolSimulat
   raft: RAFT_SIMULATION,
 };
 
-export const simulationOf = ({ protocol = DEFAULT_PROTOCOL }: ProtocolSource): ProtocolSimulation<AnyProtocol> =>
+export const protocolSimulationOf = ({ protocol = DEFAULT_PROTOCOL }: ProtocolSource): ProtocolSimulation<AnyProtocol> =>
   PROTOCOL_SIMULATIONS[protocol];

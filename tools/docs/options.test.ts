@@ -3,8 +3,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { printOptionValue } from '../../src/core/scenario/options.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, type ConfigFieldName } from '../../src/core/sim/fields.ts';
-import { describeSwitch, switchesOf } from '../../src/core/sim/switches.ts';
-import { protocolNames, usesSetting } from '../../src/protocols/catalog.ts';
+import { describeRuleSwitch, ruleSwitchesOf } from '../../src/core/sim/switches.ts';
+import { protocolNames, protocolUsesSetting } from '../../src/protocols/catalog.ts';
 
 const PAGE = 'docs/reference/options.md';
 const GENERATED_PART = /(?<=<!-- BEGIN GENERATED.*-->\n)[^]*(?=<!-- END GENERATED -->)/;
@@ -30,7 +30,7 @@ function formatRange(name: ConfigFieldName): string {
 
 function optionRow(name: ConfigFieldName): string[] {
   const { option, initial, live, does } = CONFIG_FIELDS[name];
-  const protocols = protocolNames().filter((protocol) => usesSetting({ protocol }, name));
+  const protocols = protocolNames().filter((protocol) => protocolUsesSetting({ protocol }, name));
   return [
     option === undefined ? '' : code(option),
     code(name),
@@ -57,7 +57,9 @@ const formatSwitchSection = (): string[] => [
   'A switch disables one protocol rule, so that an [invariant](invariants.md) can fail. For example: `cluster 5 break=reply-early,own-value`.',
   formatTable(
     ['Protocol', 'Switch', 'Effect'],
-    protocolNames().flatMap((protocol) => switchesOf(protocol).map((name) => [code(protocol), code(name), describeSwitch(protocol, name)])),
+    protocolNames().flatMap((protocol) =>
+      ruleSwitchesOf(protocol).map((name) => [code(protocol), code(name), describeRuleSwitch(protocol, name)]),
+    ),
   ),
 ];
 

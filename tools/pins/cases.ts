@@ -2,16 +2,16 @@
 // compares the current code with it.
 const TEST_DATA_DIR = 'tools/pins/testdata';
 
-export const CLI_PINS_FILE = `${TEST_DATA_DIR}/cli.jsonl`;
-export const LIBRARY_PINS_FILE = `${TEST_DATA_DIR}/library.d.ts.txt`;
+export const CLI_BASELINE_FILE = `${TEST_DATA_DIR}/cli.jsonl`;
+export const LIBRARY_BASELINE_FILE = `${TEST_DATA_DIR}/library.d.ts.txt`;
 
 /**
  * How much of a command's output must match the baseline. `fields` compares the names and types of JSON fields. `values` also compares
  * their values, so use it only for output that a new engine does not change.
  */
-export type PinLevel = 'exit code' | 'fields' | 'values';
+export type BaselineStrictness = 'exit code' | 'fields' | 'values';
 
-export interface CommandPin {
+export interface CommandBaseline {
   readonly command: string;
   readonly code: number | null;
   readonly fields?: readonly string[];
@@ -19,7 +19,7 @@ export interface CommandPin {
 }
 
 /** Each command starts with the name of its npm script. `@` stands for the test data folder. */
-export const PINNED_COMMANDS: Readonly<Record<string, PinLevel>> = {
+export const BASELINE_COMMANDS: Readonly<Record<string, BaselineStrictness>> = {
   'synod grade @/challenge.txt @/passed.synod --json': 'values',
   'synod grade @/challenge.txt @/passed.synod @/failed.synod @/tampered.synod @/raft.synod @/missing --json': 'values',
   'synod grade @/challenge.txt @/failed.synod': 'values',

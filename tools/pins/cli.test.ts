@@ -2,13 +2,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { runCli, runNode } from '../../src/cli/testing.ts';
-import { PINNED_COMMANDS, CLI_PINS_FILE, splitCommand, type CommandPin } from './cases.ts';
+import { BASELINE_COMMANDS, CLI_BASELINE_FILE, splitCommand, type CommandBaseline } from './cases.ts';
 import { listJsonFields, parseJsonOutput } from './json-output.ts';
 
-const PINS = readFileSync(CLI_PINS_FILE, 'utf8')
+const PINS = readFileSync(CLI_BASELINE_FILE, 'utf8')
   .trimEnd()
   .split('\n')
-  .map((line) => JSON.parse(line) as CommandPin);
+  .map((line) => JSON.parse(line) as CommandBaseline);
 
 function missingFields(pinned: readonly string[], output: string): string[] {
   const current = new Set(listJsonFields(parseJsonOutput(output)));
@@ -16,7 +16,7 @@ function missingFields(pinned: readonly string[], output: string): string[] {
 }
 
 describe('released commands', () => {
-  it('are all recorded', () => expect(PINS.map((pin) => pin.command)).toEqual(Object.keys(PINNED_COMMANDS)));
+  it('are all recorded', () => expect(PINS.map((pin) => pin.command)).toEqual(Object.keys(BASELINE_COMMANDS)));
 
   for (const pin of PINS) {
     const [script, ...args] = splitCommand(pin.command);

@@ -1,10 +1,10 @@
 // The library keeps every public type of the release. Additions are allowed.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { LIBRARY_PINS_FILE } from './cases.ts';
+import { LIBRARY_BASELINE_FILE } from './cases.ts';
 import { emitDeclarations, listDeclarations } from './declarations.ts';
 
-const RELEASED = readFileSync(LIBRARY_PINS_FILE, 'utf8');
+const RELEASED = readFileSync(LIBRARY_BASELINE_FILE, 'utf8');
 
 function missingFrom(declarations: string): string[] {
   const current = listDeclarations(declarations);

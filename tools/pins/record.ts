@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArguments, readArgumentsOrExit, UsageError } from '../../src/cli/arguments.ts';
-import { PINNED_COMMANDS, LIBRARY_PINS_FILE, CLI_PINS_FILE, splitCommand, type CommandPin } from './cases.ts';
+import { BASELINE_COMMANDS, LIBRARY_BASELINE_FILE, CLI_BASELINE_FILE, splitCommand, type CommandBaseline } from './cases.ts';
 import { emitDeclarations } from './declarations.ts';
 import { listJsonFields, parseJsonOutput } from './json-output.ts';
 
@@ -13,7 +13,7 @@ const checkout = readArgumentsOrExit('npx tsx tools/pins/record.ts CHECKOUT', (a
   return positionals[0]!;
 });
 
-const pins = Object.entries(PINNED_COMMANDS).map(([command, level]): CommandPin => {
+const pins = Object.entries(BASELINE_COMMANDS).map(([command, level]): CommandBaseline => {
   const [script, ...args] = splitCommand(command);
   const program = join(checkout, `tools/${script}.ts`);
   const { status: code, stdout } = spawnSync(process.execPath, ['--import', 'tsx', program, ...args], { encoding: 'utf8' });
@@ -22,5 +22,5 @@ const pins = Object.entries(PINNED_COMMANDS).map(([command, level]): CommandPin 
   return level === 'values' ? { command, code, values } : { command, code, fields: listJsonFields(values) };
 });
 
-writeFileSync(CLI_PINS_FILE, pins.map((pin) => `${JSON.stringify(pin)}\n`).join(''));
-writeFileSync(LIBRARY_PINS_FILE, emitDeclarations(readFileSync(join(checkout, 'src/api/index.ts'), 'utf8')));
+writeFileSync(CLI_BASELINE_FILE, pins.map((pin) => `${JSON.stringify(pin)}\n`).join(''));
+writeFileSync(LIBRARY_BASELINE_FILE, emitDeclarations(readFileSync(join(checkout, 'src/api/index.ts'), 'utf8')));

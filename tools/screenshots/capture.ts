@@ -26,7 +26,7 @@ export interface CaptureResult {
 }
 
 /** Captures one UI state in every requested screen size and theme. */
-export async function captureState(options: CaptureOptions, name: string, state: ScreenshotSetup): Promise<CaptureResult> {
+export async function captureUiState(options: CaptureOptions, name: string, state: ScreenshotSetup): Promise<CaptureResult> {
   const failures: string[] = [];
   const differs: string[] = [];
   const seen = new Map<string, string[]>();

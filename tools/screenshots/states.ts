@@ -1,27 +1,27 @@
 // All UI states to capture, each with the steps that produce it. Add new UI states here.
-import { DIALOG_STATES } from './states/dialogs.ts';
-import { DRAWER_STATES } from './states/drawers.ts';
-import { HOMEWORK_STATES } from './states/homework.ts';
-import { INSPECTOR_STATES } from './states/inspector.ts';
-import { STORAGE_STATES } from './states/storage.ts';
-import { LECTURE_STATES } from './states/lecture.ts';
-import { LESSON_STATES } from './states/lessons.ts';
-import { MENU_STATES } from './states/menus.ts';
-import { PRACTICE_STATES } from './states/practice.ts';
-import { RAFT_STATES } from './states/raft.ts';
-import { STAGE_STATES } from './states/stage.ts';
+import { DIALOG_SCREENSHOTS } from './states/dialogs.ts';
+import { DRAWER_SCREENSHOTS } from './states/drawers.ts';
+import { HOMEWORK_SCREENSHOTS } from './states/homework.ts';
+import { INSPECTOR_SCREENSHOTS } from './states/inspector.ts';
+import { STORAGE_SCREENSHOTS } from './states/storage.ts';
+import { LECTURE_SCREENSHOTS } from './states/lecture.ts';
+import { LESSON_SCREENSHOTS } from './states/lessons.ts';
+import { MENU_SCREENSHOTS } from './states/menus.ts';
+import { PRACTICE_SCREENSHOTS } from './states/practice.ts';
+import { RAFT_SCREENSHOTS } from './states/raft.ts';
+import { STAGE_SCREENSHOTS } from './states/stage.ts';
 import type { ScreenshotSetups } from './page-driver.ts';
 
 export const SCREENSHOT_STATES: ScreenshotSetups = {
-  ...STAGE_STATES,
-  ...MENU_STATES,
-  ...DRAWER_STATES,
-  ...DIALOG_STATES,
-  ...INSPECTOR_STATES,
-  ...LESSON_STATES,
-  ...HOMEWORK_STATES,
-  ...LECTURE_STATES,
-  ...PRACTICE_STATES,
-  ...RAFT_STATES,
-  ...STORAGE_STATES,
+  ...STAGE_SCREENSHOTS,
+  ...MENU_SCREENSHOTS,
+  ...DRAWER_SCREENSHOTS,
+  ...DIALOG_SCREENSHOTS,
+  ...INSPECTOR_SCREENSHOTS,
+  ...LESSON_SCREENSHOTS,
+  ...HOMEWORK_SCREENSHOTS,
+  ...LECTURE_SCREENSHOTS,
+  ...PRACTICE_SCREENSHOTS,
+  ...RAFT_SCREENSHOTS,
+  ...STORAGE_SCREENSHOTS,
 };

@@ -5,7 +5,7 @@ import { openFilePicker } from '../../ui/kit/HiddenFileInput.tsx';
 import { copyRunLink, saveRunAsFile } from '../../ui/state/actions.ts';
 import type { AppCommand } from '../../ui/state/commands.ts';
 import { cycleTheme, openDialog, toggleDrawer } from '../../ui/state/ui-state.ts';
-import { listRailItems } from '../shell/drawer-groups.ts';
+import { listNavigationItems } from '../shell/drawer-groups.ts';
 
 export const PAGE_COMMANDS = {
   worlds: { label: 'Worlds', icon: Globe, shortcut: { key: 'W', group: 'Page', exitsEmbed: true }, run: () => toggleDrawer('worlds') },
@@ -28,6 +28,6 @@ export const PAGE_COMMANDS = {
 } satisfies Record<string, AppCommand>;
 
 function toggleRailDrawer(position = 1): void {
-  const item = listRailItems(false)[position - 1];
+  const item = listNavigationItems(false)[position - 1];
   if (item !== undefined) toggleDrawer(item.drawer);
 }

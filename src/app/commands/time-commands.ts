@@ -1,7 +1,16 @@
 // Commands that move the playhead or change the playback speed.
 import { ChevronsRight, CornerUpRight, FastForward, Goal, SkipBack, StepBack, Undo2 } from 'lucide-react';
 import { nextSpeed } from '../../ui/panels/transport/SpeedControls.tsx';
-import { continuePastViolation, seek, seekToTip, setSpeed, step, stepBack, togglePlay, undo } from '../../ui/state/actions.ts';
+import {
+  continuePastViolation,
+  seekToEvent,
+  seekToBranchTip,
+  setSpeed,
+  stepPlayhead,
+  stepBack,
+  togglePlay,
+  undoLastAction,
+} from '../../ui/state/actions.ts';
 import { isRunReady, type AppCommand } from '../../ui/state/commands.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
@@ -15,7 +24,7 @@ export const TIME_COMMANDS = {
     tooltip: 'One event on: whatever happens next',
     shortcut: { key: 'ArrowRight', group: 'Time', description: 'One event on', repeats: true },
     isEnabled: isRunReady,
-    run: () => step('event', 1),
+    run: () => stepPlayhead('event', 1),
   },
   back: {
     label: 'One step back',
@@ -30,31 +39,31 @@ export const TIME_COMMANDS = {
     tooltip: 'On to just after the next message arrives',
     shortcut: { key: 'M', group: 'Time', description: 'On to the next message that arrives', repeats: true },
     isEnabled: isRunReady,
-    run: () => step('message', 1),
+    run: () => stepPlayhead('message', 1),
   },
   messageBack: {
     label: 'Back to the message before',
     shortcut: { key: 'Shift+M', group: 'Time', repeats: true },
-    run: () => step('message', -1),
+    run: () => stepPlayhead('message', -1),
   },
   commit: {
     label: 'Step one commit',
     tooltip: (t) => `On to just after the next ${t.entry} is ${t.chosen}`,
     shortcut: { key: 'C', group: 'Time', description: (t) => `On to the next ${t.entry} that is ${t.chosen}`, repeats: true },
     isEnabled: isRunReady,
-    run: () => step('commit', 1),
+    run: () => stepPlayhead('commit', 1),
   },
   commitBack: {
     label: 'Step back one commit',
     shortcut: { key: 'Shift+C', group: 'Time', description: (t) => `Back to the ${t.entry} ${t.chosen} before`, repeats: true },
-    run: () => step('commit', -1),
+    run: () => stepPlayhead('commit', -1),
   },
   phase: {
     label: 'Step one phase',
     tooltip: (t) => `On to the next change of phase: ${t.phaseChanges}`,
     shortcut: { key: 'P', group: 'Time', description: 'On to the next change of phase', repeats: true },
     isEnabled: isRunReady,
-    run: () => step('phase', 1),
+    run: () => stepPlayhead('phase', 1),
   },
   hurry: {
     label: 'Hurry to the next interesting event',
@@ -62,12 +71,12 @@ export const TIME_COMMANDS = {
     tooltip: 'Hurry to the next interesting event: an election, a crash, a gap filled',
     shortcut: { key: 'H', group: 'Time', repeats: true },
     isEnabled: isRunReady,
-    run: () => step('landmark', 1),
+    run: () => stepPlayhead('landmark', 1),
   },
   hurryBack: {
     label: 'Back to the interesting event before',
     shortcut: { key: 'Shift+H', group: 'Time', repeats: true },
-    run: () => step('landmark', -1),
+    run: () => stepPlayhead('landmark', -1),
   },
   until: {
     label: 'Go on until…',
@@ -89,14 +98,14 @@ export const TIME_COMMANDS = {
     icon: SkipBack,
     shortcut: { key: 'Home', group: 'Time' },
     isEnabled: isRunReady,
-    run: () => seek(0),
+    run: () => seekToEvent(0),
   },
   tip: {
     label: 'Return to now',
     icon: CornerUpRight,
     tooltip: 'Return to now: the end of this branch',
     shortcut: { key: 'End', group: 'Time', description: 'To now: the end of the branch' },
-    run: seekToTip,
+    run: seekToBranchTip,
   },
   slower: { label: 'Half as fast', shortcut: { key: '[', group: 'Time', repeats: true }, run: () => changeSpeed(-1) },
   faster: { label: 'Twice as fast', shortcut: { key: ']', group: 'Time', repeats: true }, run: () => changeSpeed(1) },
@@ -105,6 +114,6 @@ export const TIME_COMMANDS = {
     icon: Undo2,
     shortcut: { key: 'Control+Z', group: 'Time' },
     isEnabled: ({ run }) => run !== null && run.canUndo && !run.readOnly,
-    run: undo,
+    run: undoLastAction,
   },
 } satisfies Record<string, AppCommand>;

@@ -1,6 +1,6 @@
 // Commands that change the selection or the visible panels.
 import { sortByArrival } from '../../core/view/flight-layout.ts';
-import type { FlightFrame } from '../../core/view/frame.ts';
+import type { MessageFrame } from '../../core/view/frame.ts';
 import { focusWhenRendered } from '../../ui/kit/focus-target.ts';
 import { selectItem } from '../../ui/state/actions.ts';
 import { runCommand, type AppCommand } from '../../ui/state/commands.ts';
@@ -49,14 +49,14 @@ function toggleNodeSelection(node = 1): void {
 }
 
 function selectFlight(direction: 1 | -1): void {
-  const next = findAdjacentFlight(latestFrame()?.flights ?? [], useUiState.getState().selection, direction);
+  const next = findAdjacentMessageId(latestFrame()?.flights ?? [], useUiState.getState().selection, direction);
   if (next !== null) selectItem({ kind: 'flight', flight: next });
 }
 
 /**
  * Returns the ID of the next or previous in-flight message in arrival order, wrapping around. With no selection, returns the first or last.
  */
-export function findAdjacentFlight(flights: readonly FlightFrame[], selection: SelectedItem | null, direction: 1 | -1): number | null {
+export function findAdjacentMessageId(flights: readonly MessageFrame[], selection: SelectedItem | null, direction: 1 | -1): number | null {
   const order = sortByArrival(flights);
   if (order.length === 0) return null;
   const currentIndex = selection?.kind === 'flight' ? order.findIndex((f) => f.id === selection.flight) : -1;

@@ -2,7 +2,7 @@
 import { createElement, type ReactNode } from 'react';
 import { closeDialog, useUiState } from '../../ui/state/ui-state.ts';
 import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
-import { registry, listFeatureHooks } from '../../ui/state/feature-registry.ts';
+import { featureRegistry, listFeatureHooks } from '../../ui/state/feature-registry.ts';
 
 export function Dialogs(): ReactNode {
   const name = useUiState((c) => c.dialog);
@@ -10,7 +10,7 @@ export function Dialogs(): ReactNode {
     <>
       {name !== null && (
         <NoticeBoundary key={name} onError={closeDialog}>
-          {createElement(registry.dialogs.get(name)!)}
+          {createElement(featureRegistry.dialogs.get(name)!)}
         </NoticeBoundary>
       )}
       {listFeatureHooks('Overlay').map((Overlay, i) => (

@@ -8,7 +8,7 @@ import { PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { Button, IconButton } from '../../ui/kit/Button.tsx';
 import { restoreFocus, captureFocusChain } from '../../ui/kit/focus-restore.ts';
 import { Segmented } from '../../ui/kit/Segmented.tsx';
-import { type DrawerName, registry } from '../../ui/state/feature-registry.ts';
+import { type DrawerName, featureRegistry } from '../../ui/state/feature-registry.ts';
 import { listDrawerTabs } from './drawer-groups.ts';
 import { CommandButton } from '../../ui/kit/CommandButton.tsx';
 import './drawer.css';
@@ -31,7 +31,7 @@ interface DrawerFrameProps {
 
 function DrawerFrame({ name, sheet, isInitialRender }: DrawerFrameProps) {
   const frame = useDrawerFocus(name, isInitialRender);
-  const { title, Content } = registry.drawers.get(name)!;
+  const { title, Content } = featureRegistry.drawers.get(name)!;
   const tabs = listDrawerTabs(name, sheet);
   return (
     <aside
@@ -85,7 +85,10 @@ function Tabs({ name, among }: { readonly name: DrawerName; readonly among: read
       bare
       label="Which of these"
       value={name}
-      options={among.map((value) => ({ value, label: registry.drawers.get(value)!.tabLabel ?? registry.drawers.get(value)!.title }))}
+      options={among.map((value) => ({
+        value,
+        label: featureRegistry.drawers.get(value)!.tabLabel ?? featureRegistry.drawers.get(value)!.title,
+      }))}
       onChange={openDrawer}
     />
   );

@@ -1,7 +1,7 @@
 // Captures files dropped anywhere on the page, and text or links pasted outside a text field. app/drop-and-paste.ts classifies and opens them.
 import { useEffect, useState } from 'react';
 import { FolderOpen } from 'lucide-react';
-import type { TransferredContent } from '../drop-and-paste.ts';
+import type { DropOrPasteContent } from '../drop-and-paste.ts';
 
 export function DropZone() {
   const [over, setOver] = useState(false);
@@ -53,7 +53,7 @@ function listen(setOver: (over: boolean) => void): () => void {
 }
 
 /** Copies the data synchronously, because the browser exposes it only during the event. */
-function readDataTransfer(data: DataTransfer | null): TransferredContent {
+function readDataTransfer(data: DataTransfer | null): DropOrPasteContent {
   const entries = [...(data?.items ?? [])].map((item) => (item.kind === 'file' ? item.webkitGetAsEntry() : null));
   const folders = entries.filter((entry) => entry !== null).filter((entry): entry is FileSystemDirectoryEntry => entry.isDirectory);
   // Folders also appear in `files`, but cannot be read as files.

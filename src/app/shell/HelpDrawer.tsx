@@ -6,7 +6,7 @@ import { Section } from '../../ui/kit/Panel.tsx';
 import { MarkerIcon, MARKER_DESCRIPTIONS } from '../../ui/panels/timeline/marker-icons.tsx';
 import { EssentialShortcuts } from './ShortcutList.tsx';
 import { useLayoutMode } from '../../ui/kit/layout-mode.ts';
-import { helpOf } from '../../protocols/help.ts';
+import { protocolHelpOf } from '../../protocols/help.ts';
 import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
 import { cellStateLabel } from '../../core/view/describe-log.ts';
 import { CommandButton } from '../../ui/kit/CommandButton.tsx';
@@ -14,7 +14,7 @@ import './help.css';
 
 export function HelpDrawer() {
   const offline = useOfflineReady();
-  const help = useRunState((s) => helpOf(s.frame?.config));
+  const help = useRunState((s) => protocolHelpOf(s.frame?.config));
   const t = useProtocolTexts();
   const phone = useLayoutMode() === 'phone';
   return (

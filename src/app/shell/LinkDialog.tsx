@@ -3,11 +3,11 @@ import { closeDialog } from '../../ui/state/ui-state.ts';
 import { describeChatLinkLimits } from '../../ui/state/link-length.ts';
 import { Dialog } from '../../ui/kit/Dialog.tsx';
 import { formatInteger } from '../../base/units.ts';
-import { useUncopiedLink } from '../../ui/state/share.ts';
+import { useManualCopyLink } from '../../ui/state/share.ts';
 import './link-dialog.css';
 
 export function LinkDialog() {
-  const { url, subject } = useUncopiedLink();
+  const { url, subject } = useManualCopyLink();
   return (
     <Dialog
       open

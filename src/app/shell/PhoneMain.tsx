@@ -10,7 +10,7 @@ import { StatusBanners } from './StatusBanners.tsx';
 import { Drawer } from './Drawer.tsx';
 import { classifyNodeCount, usePhoneLayout } from '../../ui/kit/layout-mode.ts';
 import { EventList, GuidePanel, Inspector, PanelPlaceholder, StageHints } from './Workspace.tsx';
-import { firstTabOf } from './drawer-groups.ts';
+import { firstDrawerInGroup } from './drawer-groups.ts';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import { useActiveGuide } from '../../ui/state/active-guide.ts';
 import type { FeatureGuide } from '../../ui/state/feature-hooks.ts';
@@ -37,7 +37,7 @@ export function PhoneMain() {
   const nodes = useRunState((s) => s.frame?.nodes.length ?? 0);
   const landscape = usePhoneLayout() === 'lying';
   // Control drawers leave the stage visible so that their effect can be seen; other drawers cover it. In landscape there is room for both.
-  const covered = !landscape && drawer !== null && firstTabOf(drawer, true) !== 'cluster';
+  const covered = !landscape && drawer !== null && firstDrawerInGroup(drawer, true) !== 'cluster';
   return (
     <div className="phone" data-covered={covered || undefined} data-nodes={classifyNodeCount(nodes)}>
       {landscape && <StatusBanners />}

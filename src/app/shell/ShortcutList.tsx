@@ -1,4 +1,4 @@
-import { KeyCap, useActiveKey } from '../../ui/kit/KeyHint.tsx';
+import { KeyCap, useEnabledShortcut } from '../../ui/kit/KeyHint.tsx';
 import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
 import { resolveCommandText, listShortcuts, type ListedShortcut } from '../../ui/state/commands.ts';
 import type { CommandId } from '../../ui/state/feature-registry.ts';
@@ -39,7 +39,7 @@ export function ShortcutList() {
 const renderRow = (shortcut: ListedShortcut) => <KeyRow key={shortcut.id} shortcut={shortcut} />;
 
 function KeyRow({ shortcut }: { readonly shortcut: ListedShortcut }) {
-  const enabled = useActiveKey(shortcut.id) !== undefined;
+  const enabled = useEnabledShortcut(shortcut.id) !== undefined;
   return (
     <div className="key-row" data-off={!enabled || undefined}>
       <dt>

@@ -3,14 +3,14 @@ import { ChevronDown, ChevronUp, Hammer, Lock, OctagonAlert, type LucideIcon } f
 import { useState, type ReactNode } from 'react';
 import { repliesBeforeSync } from '../../core/sim/config.ts';
 import { describeUnsafeQuorums } from '../../core/sim/quorums.ts';
-import { describeSwitch } from '../../core/sim/switches.ts';
-import { saveRunAsFile, seek } from '../../ui/state/actions.ts';
+import { describeRuleSwitch } from '../../core/sim/switches.ts';
+import { saveRunAsFile, seekToEvent } from '../../ui/state/actions.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import { takeOverRun, useOtherTabs } from '../../ui/state/other-tabs.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { Button, IconButton } from '../../ui/kit/Button.tsx';
 import { formatInteger } from '../../base/units.ts';
-import { textsOf } from '../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../protocols/catalog.ts';
 import { CommandButton } from '../../ui/kit/CommandButton.tsx';
 
 export function StatusBanners() {
@@ -34,13 +34,13 @@ function BrokenWorldBanner() {
   if (config === undefined) return null;
   const early = repliesBeforeSync(config) ? [EARLY_REPLY_WARNINGS[config.syncPolicy === 'early' ? 'early' : 'background']] : [];
   const warnings = [
-    ...config.switches.map((name) => describeSwitch(config.protocol, name)),
+    ...config.switches.map((name) => describeRuleSwitch(config.protocol, name)),
     ...early,
     describeUnsafeQuorums(config),
   ].filter((s) => s !== null);
   if (warnings.length === 0) return null;
   return (
-    <Banner tone="bad" icon={Hammer} title={`Broken on purpose: this is not ${textsOf(config).family}.`} broken>
+    <Banner tone="bad" icon={Hammer} title={`Broken on purpose: this is not ${protocolTextsOf(config).family}.`} broken>
       {warnings.join(' ')}
     </Banner>
   );
@@ -66,7 +66,7 @@ function ViolationBanner() {
       title={`${violation.invariant} ${continued ? 'did' : 'does'} not hold at event ${formatInteger(violation.event)}.`}
       action={
         event !== violation.event + 1 ? (
-          <Button size="sm" onClick={() => void seek(violation.event + 1)}>
+          <Button size="sm" onClick={() => void seekToEvent(violation.event + 1)}>
             Show it
           </Button>
         ) : (

@@ -7,10 +7,10 @@ import { queueAnnouncement } from '../../ui/state/announcements.ts';
 import type { TimelineMarker } from '../../core/narration/described-event.ts';
 import { sortByArrival } from '../../core/view/flight-layout.ts';
 import type { Frame } from '../../core/view/frame.ts';
-import { describeFlightFrame, describeNodeFrame } from '../../core/view/describe-stage.ts';
+import { describeInFlightMessage, describeNodeFrame } from '../../core/view/describe-stage.ts';
 import { formatSpeed } from '../../ui/kit/format.ts';
 import { describeCurrentFrame } from '../../ui/panels/start/describe-status.ts';
-import { textsOf } from '../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../protocols/catalog.ts';
 import { capitalize } from '../../base/format.ts';
 
 export type AnnouncedRunState = Pick<RunState, 'frame' | 'run' | 'playing' | 'speed'>;
@@ -46,7 +46,7 @@ export function announceRunChange(now: AnnouncedRunState, before: AnnouncedRunSt
 }
 
 const describeLeader = ({ leader, config }: Frame): string =>
-  leader === null ? 'Nobody leads.' : `n${leader.node} leads ${textsOf(config).nameBallot(leader.ballot.text)}.`;
+  leader === null ? 'Nobody leads.' : `n${leader.node} leads ${protocolTextsOf(config).nameBallot(leader.ballot.text)}.`;
 
 /** Whether the current event's description already contains the text. */
 function isInEventDescription(phrase: string): boolean {
@@ -64,7 +64,7 @@ function leaderAnnouncement(): string {
 
 function chosenAnnouncement(): string {
   const { log, config } = latest.state!.frame!;
-  const t = textsOf(config);
+  const t = protocolTextsOf(config);
   const first = announced.chosen + 1;
   const last = log.commitIndex;
   announced.chosen = last;
@@ -118,5 +118,5 @@ function describeSelection(selection: SelectedItem, frame: Frame | null): string
   if (selection.kind !== 'flight' || frame === null) return '';
   const order = sortByArrival(frame.flights);
   const index = order.findIndex((f) => f.id === selection.flight);
-  return index === -1 ? '' : `Selected: ${describeFlightFrame(order[index]!)}. Message ${index + 1} of ${order.length}.`;
+  return index === -1 ? '' : `Selected: ${describeInFlightMessage(order[index]!)}. Message ${index + 1} of ${order.length}.`;
 }

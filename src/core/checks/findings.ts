@@ -1,21 +1,21 @@
 // Formatting helpers for violations. A violation is written for students: one summary sentence, then the two
 // conflicting facts.
-import { joinWords } from '../../base/format.ts';
+import { formatWordList } from '../../base/format.ts';
 import { formatAddress, type EventNumber, type NodeId, type Slot } from '../../base/units.ts';
 import type { Ballot } from '../../protocols/common/ballot.ts';
 import { type OperationResult } from '../../protocols/common/entry.ts';
 import type { Violation } from '../sim/events.ts';
 
 /** Title of invariant I10, which `ReadChecker` checks for every protocol. */
-export const READ_CHECK_TITLE = 'No answer is older than what a client had been told before, and a stale one is a state that was.';
+export const READ_INVARIANT_TITLE = 'No answer is older than what a client had been told before, and a stale one is a state that was.';
 
 /** Number of times that each invariant was checked. Mutable; copy with a spread. */
-export type CheckCounts = Record<string, number>;
+export type InvariantCheckCounts = Record<string, number>;
 
 /** A violation without its event number, which `observe` adds. */
 export type InvariantFinding = Omit<Violation, 'event'>;
 
-export function makeFinding(
+export function makeInvariantFinding(
   invariant: string,
   nodes: readonly NodeId[],
   slot: Slot | null,
@@ -40,7 +40,7 @@ export function nodesInBitmask(mask: number): NodeId[] {
 }
 
 /** Formats nodes as `n1, n2 and n3`, or `nobody` for an empty list. */
-export const formatNodesOrNobody = (nodes: readonly NodeId[]): string => joinWords(nodes.map(formatAddress)) || 'nobody';
+export const formatNodesOrNobody = (nodes: readonly NodeId[]): string => formatWordList(nodes.map(formatAddress)) || 'nobody';
 
 export const formatEventPrefix = (event: EventNumber): string => (event < 0 ? 'Before this run' : `At event ${event}`);
 

@@ -3,7 +3,7 @@ import type { Ballot } from '../../protocols/common/ballot.ts';
 import type { Entry } from '../../protocols/common/entry.ts';
 import type { AnyEventRecord, Violation } from '../sim/events.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import { simulationOf } from '../../protocols/simulation.ts';
+import { protocolSimulationOf } from '../../protocols/simulation.ts';
 
 /** The protocol-independent interface of the invariant checks. Mutable; clone it whenever the world is cloned. */
 export interface InvariantChecks {
@@ -20,4 +20,4 @@ export interface InvariantChecks {
 }
 
 /** Creates the checks for the world's protocol. Call before the world's first event. */
-export const makeInvariantChecks = (world: AnyWorld): InvariantChecks => simulationOf(world.config).makeChecks(world);
+export const makeInvariantChecks = (world: AnyWorld): InvariantChecks => protocolSimulationOf(world.config).makeChecks(world);

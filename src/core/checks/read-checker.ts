@@ -5,9 +5,15 @@ import type { EventNumber, NodeId, SessionId, Slot } from '../../base/units.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import type { AppliedResult } from '../../protocols/common/effects.ts';
 import type { ClientReply } from '../../protocols/common/client-messages.ts';
-import type { WorldNote } from '../sim/events.ts';
+import type { SimulatorNote } from '../sim/events.ts';
 import { formatCommandId, type Command, type OperationResult } from '../../protocols/common/entry.ts';
-import { formatEventPrefix, makeFinding, formatOperationResult, type InvariantFinding, type CheckCounts } from './findings.ts';
+import {
+  formatEventPrefix,
+  makeInvariantFinding,
+  formatOperationResult,
+  type InvariantFinding,
+  type InvariantCheckCounts,
+} from './findings.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 
 /** The state of a key starting at a slot. Immutable. */
@@ -84,7 +90,7 @@ export class ReadChecker {
     }
   }
 
-  onWorldNote(n: WorldNote<AnyProtocol>, event: EventNumber): void {
+  onWorldNote(n: SimulatorNote<AnyProtocol>, event: EventNumber): void {
     if (n.kind === 'invoke' && n.attempt === 1) {
       const acknowledged = this.told.get(n.operation.key);
       this.asked.set(n.session, {
@@ -97,7 +103,7 @@ export class ReadChecker {
   }
 
   /** I10: checks the reply to a read that bypassed the log. */
-  onReply(node: NodeId, m: ClientReply, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
+  onReply(node: NodeId, m: ClientReply, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | null {
     if (m.mode === 'log') return null;
     const pendingRead = this.asked.get(m.session);
     if (pendingRead === undefined || pendingRead.sequence !== m.sequence) return null;
@@ -127,7 +133,7 @@ export class ReadChecker {
    * I11: checks a lease read when it is confirmed, but reports a violation only when it is answered. A leader that first learns of a
    * membership change never answers it (Q3, M4).
    */
-  onLeaseRead(node: NodeId, note: ReadProgress, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
+  onLeaseRead(node: NodeId, note: ReadProgress, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | null {
     if (note.stage === 'answered') {
       const o = this.outlived.get(note.session);
       return o?.node === node && o.sequence === note.sequence ? o.finding : null;
@@ -141,7 +147,7 @@ export class ReadChecker {
     if (other === null) return null;
     const leaseBallot = formatBallot(note.ballot!);
     const newerBallot = formatBallot(other.ballot);
-    const found = makeFinding(
+    const found = makeInvariantFinding(
       'I11',
       [node, other.ballot.node],
       null,
@@ -189,7 +195,14 @@ const replyFact = (node: NodeId, m: ClientReply, event: EventNumber): string =>
 function impossibleState(node: NodeId, m: ClientReply, event: EventNumber, key: string, shown: KeyVersion | undefined): InvariantFinding {
   const state = shown?.value === undefined ? 'is absent' : `is ${shown.value}, version ${shown.version}`;
   const says = 'A read shows a state that the log never gave.';
-  return makeFinding('I10', [node], m.appliedIndex, says, replyFact(node, m, event), `After slot ${m.appliedIndex} ${key} ${state}.`);
+  return makeInvariantFinding(
+    'I10',
+    [node],
+    m.appliedIndex,
+    says,
+    replyFact(node, m, event),
+    `After slot ${m.appliedIndex} ${key} ${state}.`,
+  );
 }
 
 function staleRead(node: NodeId, reply: string, request: OutstandingRequest, list: readonly KeyVersion[]): InvariantFinding {
@@ -197,5 +210,12 @@ function staleRead(node: NodeId, reply: string, request: OutstandingRequest, lis
   const newer = list.findLast((v) => v.slot === since);
   const state = newer === undefined ? `the state after slot ${since}` : `version ${newer.version}, from slot ${newer.slot}`;
   const says = 'A read shows an older state than one that a client had been told of before the read was sent.';
-  return makeFinding('I10', [node], since, says, `${formatEventPrefix(sinceEvent)} a client had been told of ${key} in ${state}.`, reply);
+  return makeInvariantFinding(
+    'I10',
+    [node],
+    since,
+    says,
+    `${formatEventPrefix(sinceEvent)} a client had been told of ${key} in ${state}.`,
+    reply,
+  );
 }

@@ -1,6 +1,6 @@
 // For every rule switch, each listed invariant must detect the bug on its own.
 import { describe, expect, it } from 'vitest';
-import { PAXOS_SWITCH_NAMES, type PaxosSwitchName } from '../../protocols/paxos/algorithm/switches.ts';
+import { PAXOS_RULE_SWITCH_NAMES, type PaxosRuleSwitch } from '../../protocols/paxos/algorithm/switches.ts';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import type { EventRecord } from '../sim/events.ts';
 import type { WorldInput } from '../sim/inputs.ts';
@@ -12,7 +12,7 @@ import { PaxosChecks } from '../../protocols/paxos/checks/paxos-checks.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
 describe('every rule switch causes a detected violation', () => {
-  for (const name of PAXOS_SWITCH_NAMES)
+  for (const name of PAXOS_RULE_SWITCH_NAMES)
     it.each(Object.entries(PAXOS_VIOLATION_SEEDS[name].byInvariant))(`${name}: detected by %s on its own, in seed %i`, (id, seed) => {
       expect(runSeed(seed, { ...SEARCH_DEFAULTS, switches: [name], only: [id] }).violation?.invariant).toBe(id);
     });
@@ -24,7 +24,7 @@ describe('every rule switch causes a detected violation', () => {
   });
 
   it('the first violation names its nodes and two facts in complete sentences', () => {
-    for (const name of PAXOS_SWITCH_NAMES) {
+    for (const name of PAXOS_RULE_SWITCH_NAMES) {
       const seed = PAXOS_VIOLATION_SEEDS[name].any[0];
       const v = runSeed(seed, { ...SEARCH_DEFAULTS, switches: [name] }).violation!;
       expect(Object.keys(PAXOS_CHECK_TITLES)).toContain(v.invariant);
@@ -39,7 +39,7 @@ describe('every rule switch causes a detected violation', () => {
  * Partitions a leader with a lease from its peers but not from the client. A new leader acknowledges a write, and then the old leader gets
  * a read. Returns 'I10' if that invariant fired, and null otherwise.
  */
-function staleLeaseRead(seed: number, switches: readonly PaxosSwitchName[]): string | null {
+function staleLeaseRead(seed: number, switches: readonly PaxosRuleSwitch[]): string | null {
   const config = {
     ...DEFAULT_CONFIG,
     seed,

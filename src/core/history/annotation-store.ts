@@ -3,7 +3,7 @@ import type { EventNumber, Micros } from '../../base/units.ts';
 import { ANNOTATION_LIMITS, pickBookmarkFields, moveBookmarksToNotes, type RunAnnotations, type Bookmark } from './run-annotations.ts';
 
 /** A bookmark with its virtual time, which is known once its event has been executed. */
-export interface PlacedBookmark extends Bookmark {
+export interface TimedBookmark extends Bookmark {
   readonly at: Micros;
 }
 
@@ -15,7 +15,7 @@ export class AnnotationStore {
   title: string;
   author: string;
   notes: string;
-  private readonly placed: ByBranchAndEvent<PlacedBookmark> = new Map();
+  private readonly placed: ByBranchAndEvent<TimedBookmark> = new Map();
   /** Bookmarks whose event has not been executed yet. */
   private readonly pending: ByBranchAndEvent<Bookmark> = new Map();
 
@@ -37,16 +37,16 @@ export class AnnotationStore {
   }
 
   /** Returns the bookmarks whose time is known, sorted by branch and event. */
-  bookmarks(): readonly PlacedBookmark[] {
+  bookmarks(): readonly TimedBookmark[] {
     return allValues(this.placed).sort(compareBookmarks);
   }
 
-  at(branch: number, event: EventNumber): PlacedBookmark | undefined {
+  at(branch: number, event: EventNumber): TimedBookmark | undefined {
     return this.placed.get(branch)?.get(event);
   }
 
   /** Adds a bookmark, or replaces the bookmark at the same point. */
-  put(bookmark: PlacedBookmark): Result<null> {
+  put(bookmark: TimedBookmark): Result<null> {
     const { branch, event } = bookmark;
     const isNew = this.at(branch, event) === undefined;
     if (isNew && allValues(this.placed).length >= ANNOTATION_LIMITS.bookmarks)
@@ -55,7 +55,7 @@ export class AnnotationStore {
     return ok(null);
   }
 
-  remove(branch: number, event: EventNumber): Result<PlacedBookmark> {
+  remove(branch: number, event: EventNumber): Result<TimedBookmark> {
     const found = this.at(branch, event);
     if (found === undefined) return errorResult(`There is no bookmark at event ${event} of branch ${branch}.`);
     this.placed.get(branch)!.delete(event);

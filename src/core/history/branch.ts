@@ -40,7 +40,7 @@ export interface Branch {
 }
 
 /** Returns the branch's inputs, excluding inherited ones. */
-export const ownJournal = (b: Branch): readonly JournalEntry[] => b.journal.slice(b.inherited);
+export const uninheritedInputs = (b: Branch): readonly JournalEntry[] => b.journal.slice(b.inherited);
 
 /** True if the journal has scripted inputs at or after the tip that have not been applied yet. */
 export const hasPendingInputs = (b: Branch): boolean => (b.journal.at(-1)?.event ?? -1) >= b.tipEvent;
@@ -58,7 +58,7 @@ export function lastActionInputs({ journal, tipEvent }: Branch): readonly Journa
 export const isEmptyBranch = (b: Branch): boolean => b.parent !== null && b.journal.length === b.inherited && b.tipEvent === b.forkEvent;
 
 /** Converts a branch to the form used in storage and files. */
-export const toRunBranch = (b: Branch): RunBranch => ({
+export const toStoredBranch = (b: Branch): RunBranch => ({
   id: b.id,
   name: b.name,
   parent: b.parent?.id ?? null,
@@ -67,7 +67,7 @@ export const toRunBranch = (b: Branch): RunBranch => ({
 });
 
 /** Like `toStoredBranch`, but extends a halted branch by one event so that replaying it halts again. */
-export const toReplayableBranch = (b: Branch): RunBranch => ({ ...toRunBranch(b), tip: b.halt === null ? b.tipEvent : b.tipEvent + 1 });
+export const toReplayableBranch = (b: Branch): RunBranch => ({ ...toStoredBranch(b), tip: b.halt === null ? b.tipEvent : b.tipEvent + 1 });
 
 /** Initial number of events between recorded digests. The interval grows as the run gets longer. */
 const DIGEST_EVERY = 1000;
@@ -76,7 +76,7 @@ const MAX_DIGESTS = 4096;
 const MAX_DIGEST_DISTANCE = 8 * DIGEST_EVERY;
 
 /** Explains why a branch cannot advance from the state at its tip, or returns null if it can. */
-export function describeStop({ journal, halt }: Branch, tip: Moment): string | null {
+export function describeBranchStop({ journal, halt }: Branch, tip: Moment): string | null {
   const { violation } = tip;
   if (violation !== null && tip.stops(journal))
     return `The run stopped at event ${violation.event}: ${violation.invariant} does not hold. Step back, and act there to go another way; or go on in spite of it.`;
@@ -90,7 +90,7 @@ export function describeStop({ journal, halt }: Branch, tip: Moment): string | n
 export function findInputError({ kind }: WorldInput, branch: Branch, tip: Moment | null): string | null {
   const violated = tip !== null && branch.halt === null && tip.stops(branch.journal);
   if (kind === 'go-on') return violated ? null : 'No violation stops the run here: there is nothing to go on in spite of.';
-  return tip === null ? null : describeStop(branch, tip);
+  return tip === null ? null : describeBranchStop(branch, tip);
 }
 
 /** Records the run digest if one is due. Call after every newly executed event. */

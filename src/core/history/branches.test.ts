@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { branchInputsFrom, inputAtFork, findDivergenceEvent } from './divergence.ts';
-import { restorePrunedBranches } from './restore.ts';
+import { restoreDeletedBranches } from './restore.ts';
 import { drainGenerator } from './searching.ts';
 import { applyUserInput, crashInput, makeTestTimeline, advanceTimeline, referenceDigest, makeTwiceForkedTimeline } from './testing.ts';
 
@@ -145,13 +145,13 @@ describe('branches', () => {
     if (!pruned.ok) throw new Error(pruned.error);
     t.seek(77);
     const shown = t.shown.world.digest();
-    expect(drainGenerator(restorePrunedBranches(t, pruned.value))).toEqual({ ok: true, value: null });
+    expect(drainGenerator(restoreDeletedBranches(t, pruned.value))).toEqual({ ok: true, value: null });
     expect([t.current.id, t.shown.event, t.shown.world.digest()]).toEqual([1, 77, shown]);
     expect(t.run()).toEqual({ ...original, current: 1 });
     expect([2, 3].map((id) => t.momentOf(t.branches.get(id)!, t.branches.get(id)!.tipEvent).world.digest())).toEqual(digests);
     const again = t.prune(3);
     t.prune(2);
-    expect(again.ok && drainGenerator(restorePrunedBranches(t, again.value))).toMatchObject({
+    expect(again.ok && drainGenerator(restoreDeletedBranches(t, again.value))).toMatchObject({
       ok: false,
       error: 'The branch that “crash (2)” left is not there any more.',
     });

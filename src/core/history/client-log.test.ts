@@ -5,7 +5,7 @@ import { PAXOS_VIOLATION_SEEDS } from '../search/known-seeds-testing.ts';
 import { runSeed, SEARCH_DEFAULTS } from '../search/run-seed.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import { ClientHistory, MAX_HISTORY_OPERATIONS } from '../checks/linearizability/client-history.ts';
-import { checkClientHistory, checkTimelineClients } from './client-log.ts';
+import { checkClientHistory, checkTimelineLinearizable } from './client-log.ts';
 import { drainGenerator } from './searching.ts';
 import { Timeline } from './timeline.ts';
 
@@ -17,7 +17,7 @@ function runTimeline(header: RunHeader, events: number): Timeline {
   return t;
 }
 
-const checkClients = (t: Timeline) => drainGenerator(checkTimelineClients(t));
+const checkClients = (t: Timeline) => drainGenerator(checkTimelineLinearizable(t));
 
 describe('client history check', () => {
   it('finds the history linearizable (I10) with all rules enabled, and counts operations and keys', () => {

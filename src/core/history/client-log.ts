@@ -16,7 +16,7 @@ export interface CheckedClientHistory extends LinearizabilityResult {
 }
 
 /** Checks the client history up to the displayed point by replaying the run, or only its last part if it is long. Yields between chunks. */
-export function* checkTimelineClients(t: Timeline): Generator<void, CheckedClientHistory> {
+export function* checkTimelineLinearizable(t: Timeline): Generator<void, CheckedClientHistory> {
   const { event, counters } = t.shown;
   const start = t.latestWith((m) =>
     counters.acknowledged <= MAX_HISTORY_OPERATIONS

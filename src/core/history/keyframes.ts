@@ -14,7 +14,7 @@ const MAX_KEYFRAMES = 1000;
 const INITIAL_INTERVAL = 1024;
 
 /** Number of events between persisted keyframes. Replaying this many takes a fraction of a second. */
-export const PERSIST_INTERVAL_EVENTS = 65_536;
+export const KEYFRAME_SAVE_INTERVAL = 65_536;
 
 /** A saved simulation state of a branch, used as a starting point for replay. */
 export interface Keyframe {

@@ -2,9 +2,9 @@ import type { EventNumber, Micros } from '../../base/units.ts';
 import { makeInvariantChecks, type InvariantChecks } from '../checks/invariant-checks.ts';
 import type { Violation, AnyEventRecord } from '../sim/events.ts';
 import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
-import { protocolReaderOf } from '../sim/reader.ts';
+import { nodeStateReaderOf } from '../sim/reader.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
-import { cloneCounters, countEvent, makeCounters, type RunCounters } from '../metrics/counters.ts';
+import { cloneCounters, updateRunCounters, makeRunCounters, type RunCounters } from '../metrics/counters.ts';
 
 /**
  * The simulation state after one event: the world, invariant checks, counters and journal position. Mutable; `clone()` returns an
@@ -32,7 +32,7 @@ export class Moment {
   /** Returns the state before the first event. */
   static first(header: RunHeader): Moment {
     const world = makeAnyWorld(header);
-    return new Moment(world, makeInvariantChecks(world), makeCounters());
+    return new Moment(world, makeInvariantChecks(world), makeRunCounters());
   }
 
   /** The number of events executed so far. */
@@ -76,7 +76,7 @@ export class Moment {
     } else record = world.step();
     if (record === null) return null;
     this.record = record;
-    countEvent(this.counters, protocolReaderOf(world).common(record));
+    updateRunCounters(this.counters, nodeStateReaderOf(world).common(record));
     // The checks keep running after a violation, because they track which entries are actually chosen.
     const found = this.checks.observe(record, world);
     this.violation ??= found;

@@ -2,7 +2,7 @@
 // progress and stay responsive. Inputs beyond a tip stay in the journal and apply when reached.
 import { errorResult, ok, type Result } from '../../base/result.ts';
 import type { SavedBranchStates } from './saved-branch.ts';
-import type { PrunedBranches, Run, RunBranch } from './run.ts';
+import type { DeletedBranches, Run, RunBranch } from './run.ts';
 import { Timeline, type TimelineOptions } from './timeline.ts';
 
 /** Number of events replayed so far, out of `total`. */
@@ -62,9 +62,9 @@ function placeBookmarks(t: Timeline): void {
  * Restores deleted branches by replaying them, without changing the displayed state. Fails if their parent is gone or the branch limit is
  * reached.
  */
-export function* restorePrunedBranches(
+export function* restoreDeletedBranches(
   t: Timeline,
-  { branches, journal, bookmarks }: PrunedBranches,
+  { branches, journal, bookmarks }: DeletedBranches,
 ): Generator<RestoreProgress, Result<null>> {
   const [first] = branches;
   if (first === undefined || t.branches.get(first.parent!) === undefined)

@@ -3,7 +3,7 @@
 import type { EventNumber } from '../../base/units.ts';
 import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
 import type { RunAnnotations } from './run-annotations.ts';
-import type { PlacedBookmark } from './annotation-store.ts';
+import type { TimedBookmark } from './annotation-store.ts';
 
 export const FIRST_BRANCH_NAME = 'First run';
 
@@ -19,11 +19,11 @@ export interface RunBranch {
 }
 
 /** Deleted branches, parents first, with the data needed to restore them. */
-export interface PrunedBranches {
+export interface DeletedBranches {
   readonly branches: readonly RunBranch[];
   /** Each branch's own journal entries in order, by branch ID. */
   readonly journal: ReadonlyMap<number, readonly JournalEntry[]>;
-  readonly bookmarks: readonly PlacedBookmark[];
+  readonly bookmarks: readonly TimedBookmark[];
 }
 
 /** Returns all inputs of a branch, including those inherited from its ancestors. */

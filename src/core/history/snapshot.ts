@@ -16,7 +16,7 @@ import { PROTOCOL_SIMULATIONS } from '../../protocols/simulation.ts';
 /** Version of the in-memory layout of `Moment`, excluding the settings. */
 export const SNAPSHOT_VERSION = 3;
 /** Snapshot layout version plus the number of settings. Settings are only ever added, so the count identifies the set. */
-export const SNAPSHOT_STAMP = `${SNAPSHOT_VERSION}.${CONFIG_FIELD_NAMES.length}`;
+export const SNAPSHOT_FORMAT_ID = `${SNAPSHOT_VERSION}.${CONFIG_FIELD_NAMES.length}`;
 
 // The classes reachable from a `Moment`. The keys are written into stored keyframes, so changing one needs a new `SNAPSHOT_VERSION`.
 // The cast is needed because the constructor of `Moment` is private.

@@ -1,7 +1,7 @@
 // Predicates for stepping by event, delivery, newly chosen slot or phase start. Stepping to the next major event depends on event
 // descriptions (`src/core/trace`), so the caller supplies that predicate.
 import type { AnyEventRecord } from '../sim/events.ts';
-import { protocolReaderOf } from '../sim/reader.ts';
+import { nodeStateReaderOf } from '../sim/reader.ts';
 import type { AnyWorld } from '../sim/world.ts';
 
 /** Tests an event. `world` is the state after the event. */
@@ -14,7 +14,7 @@ export const isDelivery: EventPredicate = ({ happening }) => happening.kind === 
 
 /** Matches an event in which a node is the first to learn that a slot is chosen. */
 export function isSlotNewlyChosen(record: AnyEventRecord, world: AnyWorld): boolean {
-  const reader = protocolReaderOf(world);
+  const reader = nodeStateReaderOf(world);
   const { actor, notes } = reader.common(record);
   return notes.some(
     (n) => n.kind === 'chosen' && world.nodes.every((other) => other.id === actor || reader.chosen(other.node, n.slot) === undefined),
@@ -23,7 +23,7 @@ export function isSlotNewlyChosen(record: AnyEventRecord, world: AnyWorld): bool
 
 /** Matches the start of an election, a node becoming leader, or the first Accept of a ballot. */
 export function isPhaseStart(record: AnyEventRecord, world: AnyWorld): boolean {
-  const reader = protocolReaderOf(world);
+  const reader = nodeStateReaderOf(world);
   return reader.common(record).notes.some((n) => {
     if (n.kind === 'campaigned' || n.kind === 'elected') return true;
     if (n.kind !== 'propose') return false;

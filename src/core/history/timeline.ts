@@ -6,25 +6,25 @@ import { errorResult, ok, type Result } from '../../base/result.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { Violation, AnyEventRecord } from '../sim/events.ts';
 import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
-import { textsOf } from '../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../protocols/catalog.ts';
 import { titleOnlyAnnotations, type Bookmark } from './run-annotations.ts';
 import {
-  toRunBranch,
+  toStoredBranch,
   toReplayableBranch,
-  describeStop,
+  describeBranchStop,
   findInputError,
   hasPendingInputs,
   isEmptyBranch,
   lastActionInputs,
   recordDigestIfDue,
-  ownJournal,
+  uninheritedInputs,
   type Branch,
 } from './branch.ts';
 import { RunBranches, findForkParent, type BranchIdentity } from './branches.ts';
-import { PERSIST_INTERVAL_EVENTS, KeyframeIndex, type Keyframe } from './keyframes.ts';
+import { KEYFRAME_SAVE_INTERVAL, KeyframeIndex, type Keyframe } from './keyframes.ts';
 import { Moment } from './moment.ts';
 import type { SavedBranchState } from './saved-branch.ts';
-import { FIRST_BRANCH_NAME, type PrunedBranches, type Run, type RunBranch } from './run.ts';
+import { FIRST_BRANCH_NAME, type DeletedBranches, type Run, type RunBranch } from './run.ts';
 import type { JournaledAction, TimelineOptions } from './timeline-options.ts';
 import { AnnotationStore } from './annotation-store.ts';
 
@@ -79,7 +79,7 @@ export class Timeline {
   }
 
   stopped(): string | null {
-    return describeStop(this.current, this.live);
+    return describeBranchStop(this.current, this.live);
   }
 
   get violation(): Violation | null {
@@ -182,7 +182,7 @@ export class Timeline {
     recordDigestIfDue(current, live);
     this.annotations.resolveTime(current.id, live.event, live.at);
     this.options.observer?.onEvent(current, record, live);
-    if (live.event % PERSIST_INTERVAL_EVENTS === 0) this.options.persist?.(this);
+    if (live.event % KEYFRAME_SAVE_INTERVAL === 0) this.options.persist?.(this);
   }
 
   // The failed step left the state partly updated, so rebuild it up to the previous event.
@@ -281,12 +281,16 @@ export class Timeline {
   }
 
   /** Deletes a branch and its descendants, and returns their data for undo. Switches to the parent if the current branch is deleted. */
-  prune(id: number): Result<PrunedBranches> {
+  prune(id: number): Result<DeletedBranches> {
     const found = this.branches.prunable(id);
     if (!found.ok) return found;
     const deleted = this.branches.subtree(found.value);
     const bookmarks = this.annotations.bookmarks().filter((m) => deleted.some((b) => b.id === m.branch));
-    const pruned = { branches: deleted.map(toReplayableBranch), journal: new Map(deleted.map((b) => [b.id, ownJournal(b)])), bookmarks };
+    const pruned = {
+      branches: deleted.map(toReplayableBranch),
+      journal: new Map(deleted.map((b) => [b.id, uninheritedInputs(b)])),
+      bookmarks,
+    };
     if (deleted.includes(this.current)) this.switchTo(found.value.parent!.id);
     for (const b of deleted.reverse()) if (this.branches.get(b.id) === b) this.drop(b);
     return ok(pruned);
@@ -315,8 +319,8 @@ export class Timeline {
     return {
       ...this.annotations.about(),
       header: this.header,
-      branches: all.map(toRunBranch),
-      journal: new Map(all.map((b) => [b.id, ownJournal(b)])),
+      branches: all.map(toStoredBranch),
+      journal: new Map(all.map((b) => [b.id, uninheritedInputs(b)])),
       current: this.current.id,
     };
   }
@@ -392,7 +396,7 @@ export class Timeline {
   }
 
   private nameOf(action: WorldInput, without: boolean): string {
-    const name = this.options.describeAction?.(action, textsOf(this.header.config));
+    const name = this.options.describeAction?.(action, protocolTextsOf(this.header.config));
     if (name === undefined) return `Branch ${this.branches.next}`;
     return without ? `Without “${name}”` : name;
   }

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import { RunMeter } from './meter.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
-import { countEvent, makeCounters } from './counters.ts';
+import { updateRunCounters, makeRunCounters } from './counters.ts';
 import { TrendCollector } from './trend.ts';
-import { PAXOS_READER } from '../../protocols/paxos/simulation/paxos-reader.ts';
+import { PAXOS_STATE_READER } from '../../protocols/paxos/simulation/paxos-reader.ts';
 
 const WORLDS: readonly (readonly [string, Partial<WorldConfig>])[] = [
   ['time-outs that are too short', { electionTimeoutMicros: 30_000 }],
@@ -16,14 +16,14 @@ const WORLDS: readonly (readonly [string, Partial<WorldConfig>])[] = [
 describe('messages and commands', () => {
   it.each(WORLDS)('are counted the same by all counters: %s', (_, change) => {
     const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, ...change } });
-    const [meter, counters, trend] = [new RunMeter(), makeCounters(), new TrendCollector()];
+    const [meter, counters, trend] = [new RunMeter(), makeRunCounters(), new TrendCollector()];
     const rejects = { Prepare: 0, Accept: 0 };
     const others = { phase1: 0, phase2: 0 };
     const done = new Set<string>();
     while (world.now < 5_000_000) {
       const record = world.step()!;
-      meter.observe(PAXOS_READER.common(record));
-      countEvent(counters, PAXOS_READER.common(record));
+      meter.observe(PAXOS_STATE_READER.common(record));
+      updateRunCounters(counters, PAXOS_STATE_READER.common(record));
       trend.observe(record, world);
       for (const n of record.notes)
         if (n.kind === 'apply') for (const r of n.results) if (!r.repeated) done.add(`${r.session}#${r.sequence}`);

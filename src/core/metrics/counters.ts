@@ -2,16 +2,16 @@
 // react quickly to setting changes.
 import type { Micros } from '../../base/units.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
-import type { NodeEvent, NormalizedRecord } from '../sim/node-event.ts';
+import type { NodeEvent, NormalizedEventRecord } from '../sim/node-event.ts';
 import {
   addCatchUpStats,
-  addDeliveryStats,
-  addNoteStats,
+  addVoteReportStats,
+  addNodeEventStats,
   addReadStats,
   EMPTY_PROTOCOL_STATS,
   type ProtocolStats,
 } from './protocol-stats.ts';
-import { addToTotals, type ClientReplyNote, type EventTotals, type TotalsObserver } from './totals.ts';
+import { addEventToTotals, type ClientReplyNote, type EventTotals, type TotalsObserver } from './totals.ts';
 
 /** Number of recent reply samples retained. */
 export const MAX_REPLY_SAMPLES = 256;
@@ -51,7 +51,7 @@ export interface RunCounters extends EventTotals {
 }
 
 // A single literal makes `updateRunCounters` about 20% faster in V8 than spreading `makeEventTotals()`.
-export const makeCounters = (): RunCounters => ({
+export const makeRunCounters = (): RunCounters => ({
   messages: 0,
   phase1: 0,
   phase2: 0,
@@ -78,15 +78,15 @@ const COUNTER_DETAILS: TotalsObserver<RunCounters> = {
   onNodeEvent(c, n, record) {
     if (n.kind === 'membership') countPause(c, record.at, n.stage);
     else if (n.kind === 'elected') c.drainingSince = null;
-    c.beside = addNoteStats(c.beside, n, record, c.phase1);
+    c.beside = addNodeEventStats(c.beside, n, record, c.phase1);
   },
 };
 
 /** Updates the counters for one event. This is a hot path, so each message and note is visited once. */
-export function countEvent(c: RunCounters, record: NormalizedRecord): void {
+export function updateRunCounters(c: RunCounters, record: NormalizedEventRecord): void {
   const { happening: h } = record;
-  if (c.beside.candidacies.length > 0) c.beside = addDeliveryStats(c.beside, record);
-  const reply = addToTotals(c, record, COUNTER_DETAILS);
+  if (c.beside.candidacies.length > 0) c.beside = addVoteReportStats(c.beside, record);
+  const reply = addEventToTotals(c, record, COUNTER_DETAILS);
   if (reply !== null) sampleReply(c, record.at, reply);
   // Only inputs have a null cause.
   if (record.cause === null && h.kind === 'input' && (h.input.kind === 'set' || h.input.kind === 'set-node-sync'))

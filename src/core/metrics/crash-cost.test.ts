@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import type { World } from '../sim/world.ts';
-import { estimateCrashCost } from './crash-cost.ts';
+import { estimatePowerFailureLoss } from './crash-cost.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
 const LOADED: WorldConfig = { ...DEFAULT_CONFIG, clients: 8, thinkMicros: 0, checkpointEvery: 0, readPercent: 0 };
@@ -34,7 +34,7 @@ describe('the predicted cost of a power failure', () => {
     let unacknowledged = 0;
     for (let events = 500; events < 700; events += 7) {
       const { world } = run(LOADED, events);
-      const cost = estimateCrashCost(world);
+      const cost = estimatePowerFailureLoss(world);
       expect(cost.acknowledged).toBe(0);
       unacknowledged += cost.unacknowledged;
     }
@@ -45,7 +45,7 @@ describe('the predicted cost of a power failure', () => {
     let maxLost = 0;
     for (let events = 600; events < 2_600; events += 200) {
       const { world, answered } = run({ ...LOADED, syncPolicy: 'background', groupMicros: 200_000, syncMicros: 5_000 }, events);
-      const { acknowledged } = estimateCrashCost(world);
+      const { acknowledged } = estimatePowerFailureLoss(world);
       expect(countLostCommands(world, answered)).toBe(acknowledged);
       maxLost = Math.max(maxLost, acknowledged);
     }

@@ -4,12 +4,12 @@
 import type { Slot } from '../../base/units.ts';
 import type { Command, Entry } from '../../protocols/common/entry.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
-import { protocolReaderOf, type ProtocolReader } from '../sim/reader.ts';
+import { nodeStateReaderOf, type NodeStateReader } from '../sim/reader.ts';
 import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
 
 /** Counts of commands that would be missing from every disk. */
-export interface CrashCost {
+export interface PowerFailureLoss {
   /** Commands whose clients already have a reply. */
   readonly acknowledged: number;
   readonly unacknowledged: number;
@@ -22,15 +22,15 @@ const MAX_UNSYNCED_ROWS = 4096;
  * copies are too.
  */
 const MAX_LOOKBACK_ROWS = 256;
-const NO_COST: CrashCost = { acknowledged: 0, unacknowledged: 0 };
+const NO_COST: PowerFailureLoss = { acknowledged: 0, unacknowledged: 0 };
 
 const commandKey = (c: Command): string => `${c.session}#${c.sequence}`;
 
-export function estimateCrashCost(world: AnyWorld): CrashCost {
+export function estimatePowerFailureLoss(world: AnyWorld): PowerFailureLoss {
   const cached = new Map<Slot, Map<string, Command>>();
   const inCache = world.nodes.map((n) => collectCachedVotes(world, n, cached));
   if (cached.size === 0) return NO_COST;
-  for (const [i, n] of world.nodes.entries()) excludeDurable(protocolReaderOf(world), n, inCache[i]!, cached);
+  for (const [i, n] of world.nodes.entries()) excludeDurable(nodeStateReaderOf(world), n, inCache[i]!, cached);
   const answered = answeredUpTo(world);
   const cost = { acknowledged: 0, unacknowledged: 0 };
   for (const commands of cached.values())
@@ -44,7 +44,7 @@ function collectCachedVotes(world: AnyWorld, n: AnySimNode, cached: Map<Slot, Ma
   const { rows, durable } = n.disk;
   const slots = new Set<Slot>();
   for (let i = durable; i < Math.min(rows.length, durable + MAX_UNSYNCED_ROWS); i++) {
-    const record = protocolReaderOf(world).voteIn(rows.get(i)!.record);
+    const record = nodeStateReaderOf(world).voteIn(rows.get(i)!.record);
     if (record === null || record.entry.type !== 'commands') continue;
     if (world.nodes.some((other) => record.slot <= other.node.log.floor)) continue;
     slots.add(record.slot);
@@ -58,7 +58,7 @@ function collectCachedVotes(world: AnyWorld, n: AnySimNode, cached: Map<Slot, Ma
 // Removes commands that are durable on this node. A running node's last vote in a slot is durable unless it is in the cache. In other
 // cases, the disk rows are read.
 function excludeDurable(
-  read: ProtocolReader<AnyProtocol>,
+  read: NodeStateReader<AnyProtocol>,
   n: AnySimNode,
   inCache: ReadonlySet<Slot>,
   cached: Map<Slot, Map<string, Command>>,

@@ -17,7 +17,10 @@ const CLASS_BY_KIND: Readonly<Record<MessageKind, MessageClass>> = {
 };
 
 /** Returns null unless this event sent the message over the network. */
-export function classifyFlight(f: AnyFlight, { number, happening }: Pick<AnyEventRecord, 'number' | 'happening'>): MessageClass | null {
+export function classifySentMessage(
+  f: AnyFlight,
+  { number, happening }: Pick<AnyEventRecord, 'number' | 'happening'>,
+): MessageClass | null {
   if (f.from === f.to || f.sentBy !== number) return null;
   return CLASS_BY_KIND[messageKindOf(f.message, happening.kind === 'deliver' ? happening.flight.message : undefined)];
 }

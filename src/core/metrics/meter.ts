@@ -1,25 +1,25 @@
 // Measures one interval of a run: its totals, messages by class, and latencies. Only the newest latencies are retained.
 import type { Micros } from '../../base/units.ts';
-import type { NormalizedRecord } from '../sim/node-event.ts';
+import type { NormalizedEventRecord } from '../sim/node-event.ts';
 import type { MessageClass } from './message-class.ts';
 import { latencyPercentiles, type LatencyPercentiles } from './percentiles.ts';
-import { addToTotals, makeTotals, type ClientReplyNote, type EventTotals, type TotalsObserver } from './totals.ts';
+import { addEventToTotals, makeEventTotals, type ClientReplyNote, type EventTotals, type TotalsObserver } from './totals.ts';
 
 const MAX_LATENCIES = 65_536;
 
 /** Metrics since the meter was created or `reset`. */
 export class RunMeter implements TotalsObserver<EventTotals> {
-  totals = makeTotals();
+  totals = makeEventTotals();
   messages: Record<MessageClass, number> = { phase1: 0, phase2: 0, client: 0, learning: 0, heartbeat: 0 };
   private latencies: Micros[] = [];
   private since: Micros | null = null;
   private until: Micros = 0;
 
   /** Returns the reply that a client received in this event, if any. */
-  observe(record: NormalizedRecord): ClientReplyNote | null {
+  observe(record: NormalizedEventRecord): ClientReplyNote | null {
     this.since ??= record.at;
     this.until = record.at;
-    const reply = addToTotals(this.totals, record, this);
+    const reply = addEventToTotals(this.totals, record, this);
     if (reply === null) return null;
     if (this.latencies.length >= MAX_LATENCIES) this.latencies.splice(0, MAX_LATENCIES >> 1);
     this.latencies.push(reply.afterMicros);
@@ -46,6 +46,6 @@ export class RunMeter implements TotalsObserver<EventTotals> {
 
   /** Starts a new interval of the same run. */
   reset(): void {
-    Object.assign(this, new RunMeter(), { totals: makeTotals(this.totals.appliedUpTo) });
+    Object.assign(this, new RunMeter(), { totals: makeEventTotals(this.totals.appliedUpTo) });
   }
 }

@@ -4,7 +4,7 @@ import type { Micros } from '../../base/units.ts';
 import { repliesBeforeSync, BATTERY_CACHE_MICROS, type WorldConfig } from '../sim/config.ts';
 import { transferMicros, voteBytes } from '../sim/sizes.ts';
 import { hasRegions } from '../sim/regions.ts';
-import { protocolInfoOf, textsOf } from '../../protocols/catalog.ts';
+import { protocolInfoOf, protocolTextsOf } from '../../protocols/catalog.ts';
 
 export interface CapacityPrediction {
   /** Time from proposal to commit on an idle cluster. Includes Phase 1 in Basic mode. */
@@ -77,7 +77,7 @@ const NO_PREDICTION: SteadyLoadPrediction = { phase1: null, phase2: null, perSec
 /** Names a feature of the configuration that the model does not support, or returns null. */
 export function findUnmodeledFeature(c: WorldConfig): string | null {
   if (hasRegions(c)) return 'regions';
-  if (!protocolInfoOf(c).supportsPerformanceModel) return textsOf(c).title;
+  if (!protocolInfoOf(c).supportsPerformanceModel) return protocolTextsOf(c).title;
   if (c.thrifty) return 'thrifty leaders';
   return c.quorum2 > 0 || (c.quorum1 > 0 && c.election === 'basic') ? 'flexible quorums' : null;
 }

@@ -3,14 +3,14 @@
 import type { Micros, NodeId, Slot } from '../../base/units.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
-import { envelopeBytes } from '../sim/sizes.ts';
+import { bytesWithEnvelope } from '../sim/sizes.ts';
 import type { AnyMessage } from '../sim/events.ts';
-import type { NormalizedRecord, NodeEvent } from '../sim/node-event.ts';
+import type { NormalizedEventRecord, NodeEvent } from '../sim/node-event.ts';
 import type { VoteReport } from '../sim/messages/spec.ts';
 import { messageSpecOf } from '../sim/messages/table.ts';
 
 /** Statistics of the most recent successful election. */
-export interface TakeoverStats {
+export interface LastElectionStats {
   readonly node: NodeId;
   readonly ballot: string;
   /** Duration of the candidacy. */
@@ -45,7 +45,7 @@ interface Candidacy {
 }
 
 export interface ProtocolStats {
-  readonly takeOver: TakeoverStats | null;
+  readonly takeOver: LastElectionStats | null;
   /** The latest unsuccessful or pending candidacy of each node. */
   readonly candidacies: readonly Candidacy[];
   /** Number of slots that a leader saw chosen while a lower slot was not. */
@@ -76,10 +76,10 @@ export const EMPTY_PROTOCOL_STATS: ProtocolStats = {
 export function addCatchUpStats(b: ProtocolStats, message: AnyMessage): ProtocolStats {
   const entries = messageSpecOf(message).copiedEntries?.(message);
   if (entries === undefined) return b;
-  return { ...b, copied: b.copied + entries.length, copiedBytes: b.copiedBytes + envelopeBytes(entries.map((entry) => ({ entry }))) };
+  return { ...b, copied: b.copied + entries.length, copiedBytes: b.copiedBytes + bytesWithEnvelope(entries.map((entry) => ({ entry }))) };
 }
 
-export function addDeliveryStats(b: ProtocolStats, { happening: h, actor }: NormalizedRecord): ProtocolStats {
+export function addVoteReportStats(b: ProtocolStats, { happening: h, actor }: NormalizedEventRecord): ProtocolStats {
   if (h.kind !== 'deliver') return b;
   const report = messageSpecOf(h.flight.message).voteReport?.(h.flight.message);
   return report === undefined ? b : addPromiseStats(b, actor, h.flight.from, report);
@@ -98,7 +98,7 @@ function addPromiseStats(b: ProtocolStats, to: NodeId, from: NodeId, m: VoteRepo
 }
 
 /** Updates the statistics for a node event, if relevant. `phase1` is the Phase 1 message count including this event. */
-export function addNoteStats(b: ProtocolStats, n: NodeEvent, record: NormalizedRecord, phase1: number): ProtocolStats {
+export function addNodeEventStats(b: ProtocolStats, n: NodeEvent, record: NormalizedEventRecord, phase1: number): ProtocolStats {
   const { actor, at } = record;
   switch (n.kind) {
     case 'campaigned': {
@@ -134,14 +134,14 @@ function addProposalStats(b: ProtocolStats, node: NodeId, n: NodeEvent & { kind:
 }
 
 // R3: a slot that is chosen but not applied in the same event lies above a gap.
-function addChosenStats(b: ProtocolStats, n: NodeEvent & { kind: 'chosen' }, record: NormalizedRecord): ProtocolStats {
+function addChosenStats(b: ProtocolStats, n: NodeEvent & { kind: 'chosen' }, record: NormalizedEventRecord): ProtocolStats {
   const { takeOver: t } = b;
   if (n.how === 'catch-up' && t?.node === record.actor) return { ...b, takeOver: { ...t, fetched: t.fetched + 1 } };
   if (n.how !== 'quorum' || record.notes.some((x) => x.kind === 'apply' && x.slot === n.slot)) return b;
   return { ...b, aboveHole: b.aboveHole + 1 };
 }
 
-function takeOver(b: ProtocolStats, node: NodeId, n: NodeEvent & { kind: 'elected' }, at: Micros, phase1: number): TakeoverStats {
+function takeOver(b: ProtocolStats, node: NodeId, n: NodeEvent & { kind: 'elected' }, at: Micros, phase1: number): LastElectionStats {
   const s = b.candidacies.find((x) => x.node === node && sameBallot(x.ballot, n.ballot));
   const promises = s?.promises ?? [];
   const own = promises.find(([by]) => by === node)?.[1];
@@ -157,7 +157,7 @@ function takeOver(b: ProtocolStats, node: NodeId, n: NodeEvent & { kind: 'electe
     quorum: n.quorum,
     ahead: others.filter(([, p]) => own !== undefined && isLater(p, own)).map(([by]) => by),
     votes: others.reduce((sum, [, p]) => sum + p.votes.length, 0),
-    bytes: others.reduce((sum, [, p]) => sum + envelopeBytes(p.votes), 0),
+    bytes: others.reduce((sum, [, p]) => sum + bytesWithEnvelope(p.votes), 0),
     learned: [...reported].filter((slot) => !ownSlots.has(slot)).length,
     adopted: 0,
     filled: 0,

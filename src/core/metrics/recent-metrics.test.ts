@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
-import { cloneCounters, countEvent, makeCounters, MAX_REPLY_SAMPLES } from './counters.ts';
+import { cloneCounters, updateRunCounters, makeRunCounters, MAX_REPLY_SAMPLES } from './counters.ts';
 import { computeRecentMetrics } from './recent-metrics.ts';
-import { PAXOS_READER } from '../../protocols/paxos/simulation/paxos-reader.ts';
+import { PAXOS_STATE_READER } from '../../protocols/paxos/simulation/paxos-reader.ts';
 
 const run = (events: number) => {
   const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, thinkMicros: 0, jitterMicros: 0 } });
-  const counters = makeCounters();
+  const counters = makeRunCounters();
   const advance = (more: number): void => {
-    for (let i = 0; i < more; i++) countEvent(counters, PAXOS_READER.common(world.step()!));
+    for (let i = 0; i < more; i++) updateRunCounters(counters, PAXOS_STATE_READER.common(world.step()!));
   };
   advance(events);
   return { world, counters, go: advance };
@@ -37,8 +37,11 @@ describe('recent performance metrics', () => {
   test.each(['stop-the-world', 'alpha-window'] as const)('M2, M3: measure how long a reconfiguration pauses commands: %s', (policy) => {
     const { world, counters, go: advance } = run(2_000);
     expect(counters.pauseMicros).toBeNull();
-    countEvent(counters, PAXOS_READER.common(world.apply({ kind: 'add-node' }, world.now)));
-    countEvent(counters, PAXOS_READER.common(world.apply({ kind: 'reconfigure', members: [1, 2, 3, 4, 5, 6], policy }, world.now)));
+    updateRunCounters(counters, PAXOS_STATE_READER.common(world.apply({ kind: 'add-node' }, world.now)));
+    updateRunCounters(
+      counters,
+      PAXOS_STATE_READER.common(world.apply({ kind: 'reconfigure', members: [1, 2, 3, 4, 5, 6], policy }, world.now)),
+    );
     advance(2_000);
     if (policy === 'alpha-window') expect(counters.pauseMicros).toBe(0);
     // The pause lasts at least the round trip that chooses the configuration.
@@ -49,7 +52,7 @@ describe('recent performance metrics', () => {
   test('retain the previous samples for comparison when a setting changes', () => {
     const { world, counters, go: advance } = run(4_000);
     const set = (value: number): void => {
-      countEvent(counters, PAXOS_READER.common(world.apply({ kind: 'set', field: 'syncMicros', value }, world.now)));
+      updateRunCounters(counters, PAXOS_STATE_READER.common(world.apply({ kind: 'set', field: 'syncMicros', value }, world.now)));
     };
     const previous = computeRecentMetrics(counters, world.now)!;
     set(20_000);
@@ -73,7 +76,7 @@ describe('recent performance metrics', () => {
 
   test('are reset by a setting change', () => {
     const { world, counters } = run(6_000);
-    countEvent(counters, PAXOS_READER.common(world.apply({ kind: 'set', field: 'syncMicros', value: 8_000 }, world.now)));
+    updateRunCounters(counters, PAXOS_STATE_READER.common(world.apply({ kind: 'set', field: 'syncMicros', value: 8_000 }, world.now)));
     expect(computeRecentMetrics(counters, world.now)).toBeNull();
     expect(counters.acknowledged).toBeGreaterThan(0);
   });

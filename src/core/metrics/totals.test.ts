@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { Moment } from '../history/moment.ts';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import type { JournalEntry } from '../sim/inputs.ts';
-import { protocolReaderOf } from '../sim/reader.ts';
+import { nodeStateReaderOf } from '../sim/reader.ts';
 import { MetricsCsvWriter } from '../trace/exports/metrics.ts';
 import { describeEvent } from '../narration/describe.ts';
 import { RunMeter } from './meter.ts';
@@ -14,7 +14,7 @@ const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b
 it.each(['multi-paxos', 'raft'] as const)('the counters, the meter, the trend and the CSV export agree on a %s run', (protocol) => {
   const moment = Moment.first({ config: { ...DEFAULT_CONFIG, protocol, lossPpm: 50_000, duplicatePpm: 50_000 } });
   const { world, counters } = moment;
-  const reader = protocolReaderOf(world);
+  const reader = nodeStateReaderOf(world);
   const [meter, trend, csv] = [new RunMeter(), new TrendCollector(), new MetricsCsvWriter(100_000, reader)];
   const lines = [...csv.begin()];
   const journal: JournalEntry[] = [];

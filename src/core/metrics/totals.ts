@@ -1,9 +1,9 @@
 // Defines how events are counted. `RunCounters`, `RunMeter`, `TrendCollector` and the CSV export all aggregate these totals.
 import type { Slot } from '../../base/units.ts';
-import type { AnyMessage, WorldNote } from '../sim/events.ts';
-import type { NodeEvent, NormalizedRecord } from '../sim/node-event.ts';
+import type { AnyMessage, SimulatorNote } from '../sim/events.ts';
+import type { NodeEvent, NormalizedEventRecord } from '../sim/node-event.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
-import { classifyFlight, type MessageClass } from './message-class.ts';
+import { classifySentMessage, type MessageClass } from './message-class.ts';
 
 /** Mutable counts over a sequence of events. Stored keyframes and legacy engine 3 depend on these field names. */
 export interface EventTotals {
@@ -28,7 +28,7 @@ export interface EventTotals {
 }
 
 /** To count a later interval of a run, pass the previous interval's `appliedUpTo`, so that commands are not counted again. */
-export const makeTotals = (appliedUpTo: Slot = 0): EventTotals => ({
+export const makeEventTotals = (appliedUpTo: Slot = 0): EventTotals => ({
   messages: 0,
   phase1: 0,
   phase2: 0,
@@ -42,22 +42,22 @@ export const makeTotals = (appliedUpTo: Slot = 0): EventTotals => ({
 });
 
 /** A reply that a client received. `afterMicros` is the request's latency. */
-export type ClientReplyNote = Extract<WorldNote<AnyProtocol>, { kind: 'answered' }>;
+export type ClientReplyNote = Extract<SimulatorNote<AnyProtocol>, { kind: 'answered' }>;
 
 /** Lets an aggregator collect more detail in the same pass over an event. Each method is called after the item is counted. */
 export interface TotalsObserver<T> {
   onMessage(totals: T, name: MessageClass, message: AnyMessage): void;
   /** For speed, not called for the events that every node repeats per slot: append, count, apply, and commit by index. */
-  onNodeEvent?(totals: T, event: NodeEvent, record: NormalizedRecord): void;
+  onNodeEvent?(totals: T, event: NodeEvent, record: NormalizedEventRecord): void;
 }
 
 /**
  * Adds an event to `totals`. Returns the reply that a client received in this event, if any; an event delivers at most one. This function runs
  * for every event and must not allocate.
  */
-export function addToTotals<T extends EventTotals>(
+export function addEventToTotals<T extends EventTotals>(
   totals: T,
-  record: NormalizedRecord,
+  record: NormalizedEventRecord,
   observer?: TotalsObserver<T>,
 ): ClientReplyNote | null {
   const { sent, notes, worldNotes } = record;
@@ -72,13 +72,13 @@ export function addToTotals<T extends EventTotals>(
   return null;
 }
 
-function addMessages<T extends EventTotals>(totals: T, record: NormalizedRecord, observer?: TotalsObserver<T>): void {
+function addMessages<T extends EventTotals>(totals: T, record: NormalizedEventRecord, observer?: TotalsObserver<T>): void {
   let last: AnyMessage | null = null;
   let name: MessageClass | null = null;
   for (const f of record.sent) {
     if (f.from === f.to) continue;
     // Classify a broadcast message only once.
-    if (f.message !== last) name = classifyFlight(f, record);
+    if (f.message !== last) name = classifySentMessage(f, record);
     last = f.message;
     if (name === null) continue;
     totals.messages++;
@@ -88,7 +88,7 @@ function addMessages<T extends EventTotals>(totals: T, record: NormalizedRecord,
   }
 }
 
-function addNodeEvent<T extends EventTotals>(totals: T, n: NodeEvent, record: NormalizedRecord, observer?: TotalsObserver<T>): void {
+function addNodeEvent<T extends EventTotals>(totals: T, n: NodeEvent, record: NormalizedEventRecord, observer?: TotalsObserver<T>): void {
   switch (n.kind) {
     case 'vote':
     case 'count':

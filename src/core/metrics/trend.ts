@@ -2,10 +2,10 @@
 // merged when there are too many, and latency samples are halved when a bin is full.
 import type { Micros } from '../../base/units.ts';
 import type { AnyEventRecord } from '../sim/events.ts';
-import { protocolReaderOf } from '../sim/reader.ts';
+import { nodeStateReaderOf } from '../sim/reader.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { latencyPercentiles, type LatencyPercentiles } from './percentiles.ts';
-import { addToTotals, makeTotals } from './totals.ts';
+import { addEventToTotals, makeEventTotals } from './totals.ts';
 
 interface BinCounts {
   answered: number;
@@ -40,7 +40,7 @@ export class TrendCollector {
   private width = INITIAL_BIN_MICROS;
   private bins: Bin[] = [];
   private queued = 0;
-  private readonly totals = makeTotals();
+  private readonly totals = makeEventTotals();
 
   /** `world` is the state after the event. */
   observe(record: AnyEventRecord, world: AnyWorld): void {
@@ -48,7 +48,7 @@ export class TrendCollector {
     this.queued = leaderQueueLength(world);
     bin.queued = Math.max(bin.queued, this.queued);
     const { phase1, phase2 } = this.totals;
-    const reply = addToTotals(this.totals, protocolReaderOf(world).common(record));
+    const reply = addEventToTotals(this.totals, nodeStateReaderOf(world).common(record));
     bin.phase1 += this.totals.phase1 - phase1;
     bin.phase2 += this.totals.phase2 - phase2;
     if (reply === null) return;
@@ -84,7 +84,7 @@ export class TrendCollector {
 function leaderQueueLength(world: AnyWorld): number {
   let max = 0;
   for (const n of world.nodes)
-    if (n.status !== 'crashed' && n.node.role === 'leader') max = Math.max(max, protocolReaderOf(world).queued(n.node));
+    if (n.status !== 'crashed' && n.node.role === 'leader') max = Math.max(max, nodeStateReaderOf(world).queued(n.node));
   return max;
 }
 

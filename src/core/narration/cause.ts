@@ -2,7 +2,7 @@
 // records.
 import { formatTime, type EventNumber } from '../../base/units.ts';
 import type { AnyEventRecord, AnyFlight } from '../sim/events.ts';
-import { clientPossessive, type ProtocolNarrator } from './narration-helpers.ts';
+import { formatClientPossessive, type ProtocolNarrator } from './narration-helpers.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 
 /** Returns the number of the causing event. Null for inputs, and for timers and commands scheduled before the first event. */
@@ -12,7 +12,7 @@ export function causingEventOf(record: AnyEventRecord): EventNumber | null {
 }
 
 /** Returns '' if no event in the run caused this one. */
-export function causeText(record: AnyEventRecord, narrator: ProtocolNarrator<AnyProtocol>): string {
+export function describeEventCause(record: AnyEventRecord, narrator: ProtocolNarrator<AnyProtocol>): string {
   const { happening: h } = record;
   const cause = causingEventOf(record);
   if (cause === null) return '';
@@ -28,10 +28,10 @@ export function causeText(record: AnyEventRecord, narrator: ProtocolNarrator<Any
     case 'timer':
       return narrator.timerCause(h.timer);
     case 'client':
-      return h.what === 'timeout' ? `${clientPossessive(h.client)} unanswered request` : `${clientPossessive(h.client)} wait`;
+      return h.what === 'timeout' ? `${formatClientPossessive(h.client)} unanswered request` : `${formatClientPossessive(h.client)} wait`;
     case 'input':
       return '';
   }
 }
 
-const sentText = (f: AnyFlight): string => `${clientPossessive(f.from)} ${f.message.type} at ${formatTime(f.sentAt)}`;
+const sentText = (f: AnyFlight): string => `${formatClientPossessive(f.from)} ${f.message.type} at ${formatTime(f.sentAt)}`;

@@ -7,10 +7,16 @@ import type { AnyProtocol } from '../sim/protocol.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
 import { describeInputEvent } from './describe-input.ts';
 import { messageSlotAndCommand, formatMessageName, messageTopicOf, messageTypeTopicOf } from './describe-message.ts';
-import { clientWithVerb, routineSentence, type NarrationContext, type ProtocolNarrator, type EventSentence } from './narration-helpers.ts';
+import {
+  formatClientAndVerb,
+  routineEventSentence,
+  type NarrationContext,
+  type ProtocolNarrator,
+  type EventSentence,
+} from './narration-helpers.ts';
 
 /** `hasSentences` is true if other sentences already describe the event. Returns null if there is nothing to add. */
-export function describeHappening(
+export function describeEventTrigger(
   h: EventTrigger<AnyProtocol>,
   c: NarrationContext<AnyProtocol>,
   narrator: ProtocolNarrator<AnyProtocol>,
@@ -23,24 +29,24 @@ export function describeHappening(
     case 'deliver':
       return describeDelivery(h.flight, c) ?? narrator.delivered(h.flight, c);
     case 'group':
-      return routineSentence(`n${h.node}’s time for a group of records is over: nothing waits for a sync.`, ['disk']);
+      return routineEventSentence(`n${h.node}’s time for a group of records is over: nothing waits for a sync.`, ['disk']);
     case 'sync':
       return narrator.sync(h, c);
     case 'timer':
       return narrator.timer(h, c);
     case 'client':
-      return routineSentence(`${formatAddress(h.client)} sends nothing more: the load was taken away.`, ['client']);
+      return routineEventSentence(`${formatAddress(h.client)} sends nothing more: the load was taken away.`, ['client']);
   }
 }
 
 function describeClientRequest(receiver: string, m: ClientRequest, { record, world }: NarrationContext<AnyProtocol>): EventSentence {
   const command = formatCommandId(m.session, m.sequence);
   const redirect = record.sent.find((f) => f.message.type === 'Redirect')?.message;
-  if (redirect?.type !== 'Redirect') return routineSentence(`${receiver} has ${command}.`, ['client'], [], { command });
+  if (redirect?.type !== 'Redirect') return routineEventSentence(`${receiver} has ${command}.`, ['client'], [], { command });
   const where = redirect.leader === 0 ? 'knows no leader and says so' : `does not lead and names n${redirect.leader}`;
   if (isConfiguredWitness(world.config, record.actor))
-    return routineSentence(`${receiver} is a witness and cannot answer ${command}. It ${where}.`, ['client'], ['W1'], { command });
-  return routineSentence(`${receiver} ${where}: it does not propose ${command}.`, ['client'], ['L7'], { command });
+    return routineEventSentence(`${receiver} is a witness and cannot answer ${command}. It ${where}.`, ['client'], ['W1'], { command });
+  return routineEventSentence(`${receiver} ${where}: it does not propose ${command}.`, ['client'], ['L7'], { command });
 }
 
 type LossTrigger = Extract<EventTrigger<AnyProtocol>, { kind: 'lose' }>;
@@ -69,10 +75,12 @@ function describeDelivery({ from, to, message: m }: AnyFlight, c: NarrationConte
   const node = c.world.nodes[to - 1];
   if (node?.status === 'damaged' && node.disk.full) {
     const text = `${receiver} has stopped, since its disk is full: it does not handle ${peer}’s ${m.type}.`;
-    return routineSentence(text, [messageTypeTopicOf(m.type), 'disk']);
+    return routineEventSentence(text, [messageTypeTopicOf(m.type), 'disk']);
   }
   if (m.type === 'Request') return describeClientRequest(receiver, m, c);
   if (m.type !== 'Reply' && m.type !== 'Redirect') return null;
   const command = formatCommandId(m.session, m.sequence);
-  return routineSentence(`${clientWithVerb(to, 'has', 'have')} the answer to ${command} already.`, ['client'], ['S1'], { command });
+  return routineEventSentence(`${formatClientAndVerb(to, 'has', 'have')} the answer to ${command} already.`, ['client'], ['S1'], {
+    command,
+  });
 }

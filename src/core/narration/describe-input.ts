@@ -5,13 +5,13 @@ import { formatShortOperation } from '../../protocols/common/entry.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import { type ConfigFieldName } from '../sim/config.ts';
 import { CONFIG_FIELDS } from '../sim/fields.ts';
-import type { FlightInput, WorldInput } from '../sim/inputs.ts';
+import type { MessageInput, WorldInput } from '../sim/inputs.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
 import type { EventTopic } from './described-event.ts';
 import { formatMessageName } from './describe-message.ts';
 import { READ_MODE_LABELS } from './read-modes.ts';
-import { textsOf } from '../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../protocols/catalog.ts';
 import type { ProtocolTexts } from './protocol-texts.ts';
 import { formatNodeNames, type NarrationContext, type EventSentence } from './narration-helpers.ts';
 
@@ -148,7 +148,7 @@ const TOPICS: Readonly<Record<WorldInput['kind'], EventTopic>> = {
 function inputEventText(input: WorldInput, c: NarrationContext<AnyProtocol>): string | null {
   switch (input.kind) {
     case 'set':
-      return `“${settingLabel(input.field, textsOf(c.world.config))}” is ${typeof input.value === 'boolean' ? 'switched' : 'set to'} ${formatSettingValue(input.field, input.value)}.`;
+      return `“${settingLabel(input.field, protocolTextsOf(c.world.config))}” is ${typeof input.value === 'boolean' ? 'switched' : 'set to'} ${formatSettingValue(input.field, input.value)}.`;
     case 'set-node-sync':
       return input.micros === null
         ? `n${input.node}’s syncs take as long as the others’ again.`
@@ -177,7 +177,7 @@ function inputEventText(input: WorldInput, c: NarrationContext<AnyProtocol>): st
     case 'resume':
       return `n${input.node} is resumed: it handles what has waited.`;
     case 'lose-disk':
-      return `n${input.node}’s disk is emptied: ${textsOf(c.world.config).diskEmptied}.`;
+      return `n${input.node}’s disk is emptied: ${protocolTextsOf(c.world.config).diskEmptied}.`;
     case 'damage':
       return `Record ${input.lsn} of n${input.node}’s log is damaged where it lies.`;
     case 'partition':
@@ -207,9 +207,9 @@ function inputEventText(input: WorldInput, c: NarrationContext<AnyProtocol>): st
 const noElectionReason = (node: NodeId, { world }: NarrationContext<AnyProtocol>): string =>
   world.node(node).node.role === 'leader' ? 'leads already' : isConfiguredWitness(world.config, node) ? 'is a witness' : 'is no member';
 
-function describeFlightInput(input: Exclude<FlightInput, { kind: 'drop' }>, c: NarrationContext<AnyProtocol>): string {
+function describeFlightInput(input: Exclude<MessageInput, { kind: 'drop' }>, c: NarrationContext<AnyProtocol>): string {
   const flight = c.record.sent.at(-1);
-  if (flight === undefined) return `${describeInput(input, textsOf(c.world.config))}.`;
+  if (flight === undefined) return `${describeInput(input, protocolTextsOf(c.world.config))}.`;
   const what = `${formatMessageName(flight.message, flight.from)} to ${formatAddress(flight.to)}`;
   if (input.kind === 'duplicate') return `${what} is duplicated: it will arrive twice.`;
   if (input.kind === 'hold') return `${what} is held: it waits at ${formatAddress(flight.to)} until it is delivered.`;

@@ -2,25 +2,25 @@
 import { formatExactDuration, plural } from '../../base/format.ts';
 import { formatAddress, USER_CLIENT_ID } from '../../base/units.ts';
 import { formatCommandId, formatShortOperation, type Operation, type OperationResult } from '../../protocols/common/entry.ts';
-import type { WorldNote } from '../sim/events.ts';
+import type { SimulatorNote } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { describeInput, lowercaseFirst } from './describe-input.ts';
 import { readModeRuleOf } from './read-modes.ts';
-import { textsOf } from '../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../protocols/catalog.ts';
 import type { ProtocolTexts } from './protocol-texts.ts';
 import { messageSlotAndCommand, formatMessageName } from './describe-message.ts';
-import { clientWithVerb, routineSentence, type NarrationContext, type EventSentence } from './narration-helpers.ts';
-import { presentationOf } from '../../protocols/presentation.ts';
+import { formatClientAndVerb, routineEventSentence, type NarrationContext, type EventSentence } from './narration-helpers.ts';
+import { protocolPresentationOf } from '../../protocols/presentation.ts';
 
-type WorldNoteOf<K extends WorldNote<AnyProtocol>['kind']> = Extract<WorldNote<AnyProtocol>, { kind: K }>;
+type WorldNoteOf<K extends SimulatorNote<AnyProtocol>['kind']> = Extract<SimulatorNote<AnyProtocol>, { kind: K }>;
 
 /** Returns null if another sentence already covers the note. */
-export function describeWorldNote(n: WorldNote<AnyProtocol>, c: NarrationContext<AnyProtocol>): EventSentence | null {
+export function describeWorldNote(n: SimulatorNote<AnyProtocol>, c: NarrationContext<AnyProtocol>): EventSentence | null {
   switch (n.kind) {
     case 'invoke':
       return describeInvoke(n, c);
     case 'answered':
-      return describeAnswered(n, textsOf(c.world.config));
+      return describeAnswered(n, protocolTextsOf(c.world.config));
     case 'redirected':
       return describeRedirected(n, c);
     case 'crashed':
@@ -30,7 +30,9 @@ export function describeWorldNote(n: WorldNote<AnyProtocol>, c: NarrationContext
     case 'sync-begins':
       return describeSyncStart(n, c);
     case 'deferred':
-      return routineSentence(`n${n.node} is paused: ${describeQueuedEvent(c)} waits until it is resumed.`, ['fault'], [], { weight: 60 });
+      return routineEventSentence(`n${n.node} is paused: ${describeQueuedEvent(c)} waits until it is resumed.`, ['fault'], [], {
+        weight: 60,
+      });
     case 'busy':
       return describeBusy(n, c);
     case 'truncated':
@@ -59,7 +61,7 @@ function describeInvoke(n: WorldNoteOf<'invoke'>, c: NarrationContext<AnyProtoco
       ...common,
       weight: 60,
       text: () =>
-        `${clientWithVerb(n.client, 'has', 'have')} no answer in time: whether ${what} took effect is unknown. The same request, ${command}, goes to ${to}.`,
+        `${formatClientAndVerb(n.client, 'has', 'have')} no answer in time: whether ${what} took effect is unknown. The same request, ${command}, goes to ${to}.`,
       rules: ['S1', 'S2'],
       interest: 'notable',
     };
@@ -68,7 +70,7 @@ function describeInvoke(n: WorldNoteOf<'invoke'>, c: NarrationContext<AnyProtoco
     ...common,
     weight: 50,
     text: () =>
-      `${clientWithVerb(n.client, 'sends', 'send')} ${what} to ${to}${again ? ' again, under the same number' : ''} (${command}).`,
+      `${formatClientAndVerb(n.client, 'sends', 'send')} ${what} to ${to}${again ? ' again, under the same number' : ''} (${command}).`,
     rules: ['S1'],
     interest: byHand ? 'notable' : 'routine',
   };
@@ -79,7 +81,7 @@ function describeAnswered(n: WorldNoteOf<'answered'>, t: ProtocolTexts): EventSe
   return {
     weight: 50,
     text: () =>
-      `${clientWithVerb(n.client, 'has', 'have')} the answer to ${command} after ${formatExactDuration(n.afterMicros)}: ${describeClientResult(n.operation, n.result)}${staleText(n, t)}.`,
+      `${formatClientAndVerb(n.client, 'has', 'have')} the answer to ${command} after ${formatExactDuration(n.afterMicros)}: ${describeClientResult(n.operation, n.result)}${staleText(n, t)}.`,
     rules: n.mode === 'log' ? ['R4', 'D5'] : [readModeRuleOf(n.mode)],
     topics: ['client'],
     interest: n.client === USER_CLIENT_ID ? 'notable' : 'routine',
@@ -115,7 +117,7 @@ function describeRedirected(n: WorldNoteOf<'redirected'>, c: NarrationContext<An
   const command = formatCommandId(n.session, n.sequence);
   const text =
     n.leader === 0
-      ? `${from} knows no leader: ${clientWithVerb(n.client, 'asks', 'ask').replace('You', 'you')} another node in a while.`
+      ? `${from} knows no leader: ${formatClientAndVerb(n.client, 'asks', 'ask').replace('You', 'you')} another node in a while.`
       : `${from} does not lead and names n${n.leader} as the leader.`;
   return { weight: 60, text: () => text, rules: ['L7'], topics: ['client'], interest: 'routine', command };
 }
@@ -152,11 +154,11 @@ function describeQueuedEvent({ record: { happening: h } }: NarrationContext<AnyP
 
 function describeBusy(n: WorldNoteOf<'busy'>, c: NarrationContext<AnyProtocol>): EventSentence {
   const behind = n.waiting === 1 ? '' : `, behind ${plural(n.waiting - 1, 'other')}`;
-  return routineSentence(`n${n.node} is busy: ${describeQueuedEvent(c)} waits its turn${behind}.`, ['network'], [], { weight: 60 });
+  return routineEventSentence(`n${n.node} is busy: ${describeQueuedEvent(c)} waits its turn${behind}.`, ['network'], [], { weight: 60 });
 }
 
 function describeDiskFull(n: WorldNoteOf<'disk-full'>, c: NarrationContext<AnyProtocol>): EventSentence {
-  const sent = presentationOf(c.world.config).narrator.sentBeforeFailure?.(c) ?? '';
+  const sent = protocolPresentationOf(c.world.config).narrator.sentBeforeFailure?.(c) ?? '';
   const left = sent === '' ? '' : ` ${sent}`;
   const text = `n${n.node}’s disk is full: a write failed, so nothing that waited for it leaves, and the node stops.${left}`;
   return { weight: 93, text: () => text, rules: ['D2', 'D3'], topics: ['fault', 'disk'], interest: 'landmark' };
@@ -174,7 +176,7 @@ function describeDropped({ flight: { from, to, message } }: WorldNoteOf<'dropped
 
 function describeRejectedInput(n: WorldNoteOf<'refused'>, c: NarrationContext<AnyProtocol>): EventSentence {
   const h = c.record.happening;
-  const prefix = h.kind === 'input' ? `“${describeInput(h.input, textsOf(c.world.config))}” changes nothing: ` : '';
+  const prefix = h.kind === 'input' ? `“${describeInput(h.input, protocolTextsOf(c.world.config))}” changes nothing: ` : '';
   const why = prefix === '' ? n.why : lowercaseFirst(n.why);
   return { weight: 99, text: () => `${prefix}${why}`, rules: [], topics: ['input'], interest: 'notable' };
 }

@@ -8,7 +8,7 @@ import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts'
 import type { DescribedEvent } from './described-event.ts';
 import { describeEvent, describeInput, timelineMarkersOf } from './describe.ts';
 import { DESCRIBED_NOTE_KINDS } from '../../protocols/paxos/presentation/describe-paxos.ts';
-import { nodeInput, runTestScript, TEST_SCRIPTS, putInput } from '../trace/testing.ts';
+import { makeNodeInput, runTestScript, SCRIPTED_TEST_RUNS, makePutCommandInput } from '../trace/testing.ts';
 import { PAXOS_TEXTS } from '../../protocols/paxos/presentation/paxos-texts.ts';
 
 const line = (d: DescribedEvent): string =>
@@ -32,7 +32,7 @@ describe('event descriptions', () => {
   it('match the golden file, with one example of each pattern', () => {
     const out: string[] = [];
     const seen = new Set<string>();
-    for (const play of TEST_SCRIPTS) {
+    for (const play of SCRIPTED_TEST_RUNS) {
       out.push(`# ${play.name}`);
       runTestScript(play, (record, world) => {
         const d = describeEvent(record, world);
@@ -52,7 +52,7 @@ describe('event descriptions', () => {
   it('cover every kind of node note, world note and input', () => {
     const kinds = new Set<string>();
     const inputs = new Set<string>();
-    for (const play of TEST_SCRIPTS)
+    for (const play of SCRIPTED_TEST_RUNS)
       runTestScript(play, (record) => {
         kinds.add(record.happening.kind);
         for (const n of record.notes) kinds.add(n.kind);
@@ -81,7 +81,7 @@ describe('event descriptions', () => {
 
   it('are well-formed sentences of bounded length', () => {
     const malformed: DescribedEvent[] = [];
-    for (const play of TEST_SCRIPTS)
+    for (const play of SCRIPTED_TEST_RUNS)
       runTestScript(play, (record, world) => {
         const described = describeEvent(record, world);
         const { text, causeText, cause } = described;
@@ -98,7 +98,7 @@ describe('event descriptions', () => {
   it('explain why a node ignores a request to start an election', () => {
     const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, nodes: 3 } });
     world.apply({ kind: 'add-node' }, 0);
-    const record = world.apply(nodeInput('campaign', 4), 0);
+    const record = world.apply(makeNodeInput('campaign', 4), 0);
     expect(describeEvent(record, world).text).toBe('n4 is no member: it starts no election.');
   });
 
@@ -128,13 +128,13 @@ describe('event descriptions', () => {
 
 describe('input labels', () => {
   it.each<[WorldInput, string]>([
-    [nodeInput('crash', 1), 'Crash n1'],
-    [nodeInput('restart', 1), 'Restart n1'],
-    [nodeInput('pause', 2), 'Pause n2'],
-    [nodeInput('resume', 2), 'Resume n2'],
-    [nodeInput('lose-disk', 2), 'Empty n2’s disk'],
-    [nodeInput('isolate', 2), 'Isolate n2'],
-    [nodeInput('campaign', 3), 'Start an election on n3'],
+    [makeNodeInput('crash', 1), 'Crash n1'],
+    [makeNodeInput('restart', 1), 'Restart n1'],
+    [makeNodeInput('pause', 2), 'Pause n2'],
+    [makeNodeInput('resume', 2), 'Resume n2'],
+    [makeNodeInput('lose-disk', 2), 'Empty n2’s disk'],
+    [makeNodeInput('isolate', 2), 'Isolate n2'],
+    [makeNodeInput('campaign', 3), 'Start an election on n3'],
     [{ kind: 'damage', node: 1, lsn: 12 }, 'Damage record 12 of n1’s log'],
     [
       {
@@ -152,8 +152,8 @@ describe('input labels', () => {
     [{ kind: 'drop', flight: 7 }, 'Drop message 7'],
     [{ kind: 'delay', flight: 7, byMicros: 12_500 }, 'Delay message 7 by 12.5 ms'],
     [{ kind: 'duplicate', flight: 7 }, 'Duplicate message 7'],
-    [putInput('x', '4'), 'Send x=4'],
-    [putInput('x', '4', 2), 'Send x=4 to n2'],
+    [makePutCommandInput('x', '4'), 'Send x=4'],
+    [makePutCommandInput('x', '4', 2), 'Send x=4 to n2'],
     [{ kind: 'set', field: 'syncMicros', value: 850 }, 'Set sync latency, all nodes to 850 µs'],
     [{ kind: 'set', field: 'lossPpm', value: 15_000 }, 'Set loss to 1.5 %'],
     [{ kind: 'set', field: 'electionTimeoutMicros', value: 10_000_000 }, 'Set election time-out to 10 s'],

@@ -1,17 +1,23 @@
 // Describes an event in sentences, with its reason and protocol rules, for the event list, screen readers, exports and scenarios. The most
 // important sentence comes first. Uses only the event record and the world state after the event.
-import type { AnyNote, AnyEventRecord } from '../sim/events.ts';
+import type { AnyProtocolNote, AnyEventRecord } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import { causingEventOf, causeText } from './cause.ts';
+import { causingEventOf, describeEventCause } from './cause.ts';
 import type { DescribedEvent } from './described-event.ts';
 import { describeWorldNote } from './describe-world-notes.ts';
-import { describeHappening } from './describe-happening.ts';
+import { describeEventTrigger } from './describe-happening.ts';
 import { recoveredNodes } from './recovery.ts';
-import { PRONOUN_SUBJECT, namedSubject, type NarrationContext, type ProtocolNarrator, type EventSentence } from './narration-helpers.ts';
+import {
+  ACTOR_PRONOUN_FORMS,
+  actorNameForms,
+  type NarrationContext,
+  type ProtocolNarrator,
+  type EventSentence,
+} from './narration-helpers.ts';
 import { isClient } from '../../base/units.ts';
-import { presentationOf } from '../../protocols/presentation.ts';
-import { protocolReaderOf } from '../sim/reader.ts';
+import { protocolPresentationOf } from '../../protocols/presentation.ts';
+import { nodeStateReaderOf } from '../sim/reader.ts';
 
 export { describeInput } from './describe-input.ts';
 export { timelineMarkersOf } from './timeline-markers.ts';
@@ -19,13 +25,13 @@ export { timelineMarkersOf } from './timeline-markers.ts';
 /** Maximum number of sentences per event. */
 const MAX_SENTENCES = 5;
 
-const narratorOf = (world: AnyWorld): ProtocolNarrator<AnyProtocol> => presentationOf(world.config).narrator;
+const narratorOf = (world: AnyWorld): ProtocolNarrator<AnyProtocol> => protocolPresentationOf(world.config).narrator;
 
 /** Describes an event. `world` is the state after the event. */
 export function describeEvent(record: AnyEventRecord, world: AnyWorld): DescribedEvent {
   const parts = collectSentences({ record, world });
   const first = parts[0]!;
-  const recovered = recoveredNodes(protocolReaderOf(world).common(record));
+  const recovered = recoveredNodes(nodeStateReaderOf(world).common(record));
   return {
     event: record.number,
     at: record.at,
@@ -33,7 +39,7 @@ export function describeEvent(record: AnyEventRecord, world: AnyWorld): Describe
     text: joinSentences(parts, record),
     rules: [...new Set(parts.flatMap((s) => s.rules).flatMap(narratorOf(world).rulesFor))],
     cause: causingEventOf(record),
-    causeText: causeText(record, narratorOf(world)),
+    causeText: describeEventCause(record, narratorOf(world)),
     interest: highestInterest(parts),
     topics: [...new Set(parts.flatMap((s) => s.topics))],
     command: parts.find((s) => s.command)?.command ?? '',
@@ -46,7 +52,7 @@ function collectSentences(c: NarrationContext<AnyProtocol>): EventSentence[] {
   // A node whose write failed loses the other effects of the event.
   const stopped = c.record.worldNotes.some((n) => n.kind === 'disk-full');
   const parts = [...(stopped ? [] : describeNotes(c)), ...c.record.worldNotes.flatMap((n) => describeWorldNote(n, c) ?? [])];
-  const happening = describeHappening(c.record.happening, c, narratorOf(c.world), parts.length > 0);
+  const happening = describeEventTrigger(c.record.happening, c, narratorOf(c.world), parts.length > 0);
   if (happening !== null) parts.push(happening);
   if (parts.length === 0) parts.push(NO_VISIBLE_EFFECT);
   return parts.sort((a, b) => b.weight - a.weight); // The sort is stable, so ties stay in chronological order.
@@ -62,14 +68,14 @@ const NO_VISIBLE_EFFECT: EventSentence = {
 
 // Joins the sentences. The actor becomes "it" if it was also the subject of the previous sentence.
 function joinSentences(parts: readonly EventSentence[], record: AnyEventRecord): string {
-  const named = namedSubject(record.actor);
+  const named = actorNameForms(record.actor);
   const allowsPronoun = record.actor !== 0 && !isClient(record.actor);
   let subject = named;
   const sentences: string[] = [];
   for (const s of parts.slice(0, MAX_SENTENCES)) {
     const text = s.text(subject);
     sentences.push(text);
-    subject = allowsPronoun && (text.startsWith(named.start) || text.startsWith(PRONOUN_SUBJECT.start)) ? PRONOUN_SUBJECT : named;
+    subject = allowsPronoun && (text.startsWith(named.start) || text.startsWith(ACTOR_PRONOUN_FORMS.start)) ? ACTOR_PRONOUN_FORMS : named;
   }
   return sentences.join(' ');
 }
@@ -79,11 +85,11 @@ function highestInterest(parts: readonly EventSentence[]): DescribedEvent['inter
   return parts.some((s) => s.interest === 'notable') ? 'notable' : 'routine';
 }
 
-const isRecovery = (notes: readonly AnyNote[], { record, world }: NarrationContext<AnyProtocol>): boolean =>
-  protocolReaderOf(world).common({ ...record, notes, noteActors: null }).notes[0]?.kind === 'recovered';
+const isRecovery = (notes: readonly AnyProtocolNote[], { record, world }: NarrationContext<AnyProtocol>): boolean =>
+  nodeStateReaderOf(world).common({ ...record, notes, noteActors: null }).notes[0]?.kind === 'recovered';
 
 function describeNotes(c: NarrationContext<AnyProtocol>): EventSentence[] {
-  const groups = new Map<AnyNote['kind'], AnyNote[]>();
+  const groups = new Map<AnyProtocolNote['kind'], AnyProtocolNote[]>();
   for (const note of c.record.notes) {
     const group = groups.get(note.kind);
     if (group === undefined) groups.set(note.kind, [note]);

@@ -9,7 +9,7 @@ export interface DescribedEvent {
   readonly text: string;
   /** IDs of the SPEC.md rules that the event illustrates: `['A1', 'D2']`. */
   readonly rules: readonly string[];
-  /** Number of the causing event. `causeText` is its short description ("n1's Prepare at 402.730"). */
+  /** Number of the causing event. `describeEventCause` is its short description ("n1's Prepare at 402.730"). */
   readonly cause: EventNumber | null;
   readonly causeText: string;
   /** Importance to the user. Elections, crashes, gaps, chosen slots, violations and user actions rank above routine. */

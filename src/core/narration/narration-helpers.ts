@@ -1,5 +1,5 @@
 // Shared types and formatting helpers for event descriptions. Long lists are abbreviated, and the output uses typographic apostrophes.
-import { joinWords } from '../../base/format.ts';
+import { formatWordList } from '../../base/format.ts';
 import { formatAddress, USER_CLIENT_ID, type Address, type ClientId, type Slot } from '../../base/units.ts';
 import { formatCommandId, formatShortEntry, type Entry } from '../../protocols/common/entry.ts';
 import type { EventRecord, Flight, EventTrigger } from '../sim/events.ts';
@@ -15,7 +15,7 @@ export interface NarrationContext<P extends AnyProtocol> {
 }
 
 /** The grammatical forms that refer to the acting node or client in an event description, by name or by pronoun. */
-export interface SentenceSubject {
+export interface ActorWordForms {
   /** At the start of a sentence: `n3` or `It`. */
   readonly start: string;
   /** Within a sentence: `n3` or `it`. */
@@ -28,7 +28,7 @@ export interface SentenceSubject {
 export interface EventSentence {
   /** Sentences are ordered by descending weight. */
   readonly weight: number;
-  readonly text: (s: SentenceSubject) => string;
+  readonly text: (s: ActorWordForms) => string;
   readonly rules: readonly string[];
   readonly topics: readonly EventTopic[];
   readonly interest: DescribedEvent['interest'];
@@ -36,22 +36,23 @@ export interface EventSentence {
   readonly command?: string;
 }
 
-export const namedSubject = (actor: Address): SentenceSubject => ({
+export const actorNameForms = (actor: Address): ActorWordForms => ({
   start: formatAddress(actor),
   inner: formatAddress(actor),
   own: `${formatAddress(actor)}’s`,
 });
-export const PRONOUN_SUBJECT: SentenceSubject = { start: 'It', inner: 'it', own: 'Its' };
+export const ACTOR_PRONOUN_FORMS: ActorWordForms = { start: 'It', inner: 'it', own: 'Its' };
 
 /** Formats a client and a verb in agreement: `c1 sends` or `You send`. */
-export const clientWithVerb = (client: ClientId, thirdPerson: string, secondPerson: string): string =>
+export const formatClientAndVerb = (client: ClientId, thirdPerson: string, secondPerson: string): string =>
   client === USER_CLIENT_ID ? `You ${secondPerson}` : `${formatAddress(client)} ${thirdPerson}`;
 
 /** Formats a client's possessive: `c1's` or `your`. */
-export const clientPossessive = (client: ClientId): string => (client === USER_CLIENT_ID ? 'your' : `${formatAddress(client)}’s`);
+export const formatClientPossessive = (client: ClientId): string => (client === USER_CLIENT_ID ? 'your' : `${formatAddress(client)}’s`);
 
 /** Formats a sorted list of up to nine nodes: `n2, n3 and n4`. */
-export const formatNodeNames = (nodes: readonly Address[]): string => joinWords([...nodes].sort((a, b) => a - b).map(formatAddress), 9);
+export const formatNodeNames = (nodes: readonly Address[]): string =>
+  formatWordList([...nodes].sort((a, b) => a - b).map(formatAddress), 9);
 
 /** Formats slot numbers: `slot 14`, `slots 13 and 15`, `slots 13–20`. */
 export const formatSlotRanges = (slots: readonly Slot[]): string => `${slots.length === 1 ? 'slot' : 'slots'} ${ranges(slots)}`;
@@ -64,7 +65,7 @@ function ranges(slots: readonly Slot[]): string {
     if (last !== undefined && s <= last[1] + 1) last[1] = s;
     else runs.push([s, s]);
   }
-  return joinWords(
+  return formatWordList(
     runs.flatMap(([a, b]) => (b === a ? [`${a}`] : b === a + 1 ? [`${a}`, `${b}`] : [`${a}–${b}`])),
     5,
   );
@@ -83,7 +84,7 @@ export function firstCommandName(entry: Entry): string {
 /** Formats an ordinal: words up to `sixth`, then `7th` and so on. */
 export const formatOrdinalWord = (n: number): string => ['zeroth', 'first', 'second', 'third', 'fourth', 'fifth', 'sixth'][n] ?? `${n}th`;
 
-export const routineSentence = (
+export const routineEventSentence = (
   text: string,
   topics: readonly EventTopic[],
   rules: readonly string[] = [],

@@ -5,14 +5,14 @@ import type { SimNode } from '../sim/sim-node.ts';
 import type { ExportId } from '../trace/exports/formats.ts';
 import type { ExecutedEvent } from '../trace/exports/replay-events.ts';
 import type { ExportWriter } from '../trace/exports/writer.ts';
-import type { ProtocolView } from '../view/protocol-view.ts';
+import type { ProtocolFrameBuilder } from '../view/protocol-view.ts';
 import type { ProtocolNarrator } from './narration-helpers.ts';
 import type { RecoveryStep } from './recovery.ts';
 
 /** Everything needed to describe, draw and export a protocol's runs. Each protocol exports one from its `presentation.ts`. */
 export interface ProtocolPresentation<P extends AnyProtocol> {
   readonly narrator: ProtocolNarrator<P>;
-  readonly view: ProtocolView<P>;
+  readonly view: ProtocolFrameBuilder<P>;
   /** Formats a note compactly for golden scenario output. */
   formatNote(note: P['note']): string;
   /** Explains a restart step by step. `rows` are the disk rows before it, including torn ones. `node` is the state after `record`. */

@@ -4,7 +4,7 @@ import type { ConfigFieldName } from '../sim/config.ts';
 import type { BallotFrame } from '../view/frame.ts';
 import type { MarkerKind } from '../view/marker-icons.ts';
 
-/** Short texts for every view. They are part of the first page load. Look them up with `textsOf`. */
+/** Short texts for every view. They are part of the first page load. Look them up with `protocolTextsOf`. */
 export interface ProtocolTexts {
   readonly title: string;
   /** The algorithm's name in the warning about disabled protocol rules, as in "this is not Paxos". */
@@ -82,7 +82,7 @@ export interface ProtocolTexts {
 
 type Definitions = readonly (readonly [term: string, definition: string])[];
 
-/** Long texts, which only lazily loaded drawers and dialogs may import. Look them up with `helpOf`. */
+/** Long texts, which only lazily loaded drawers and dialogs may import. Look them up with `protocolHelpOf`. */
 export interface ProtocolHelp {
   /** Path of the specification, relative to `src/protocols`. */
   readonly specFile: string;

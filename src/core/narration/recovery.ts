@@ -4,7 +4,7 @@ import type { AnyEventRecord } from '../sim/events.ts';
 import type { DiskRow } from '../sim/inputs.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { World } from '../sim/world.ts';
-import type { NormalizedRecord } from '../sim/node-event.ts';
+import type { NormalizedEventRecord } from '../sim/node-event.ts';
 
 /** The node state recovered up to a given step. */
 export interface RecoveredState {
@@ -30,13 +30,13 @@ export interface RecoveryStep {
 }
 
 /** Returns the nodes that recovered from disk in an event, excluding newly added nodes. */
-export function recoveredNodes(record: NormalizedRecord): readonly NodeId[] {
+export function recoveredNodes(record: NormalizedEventRecord): readonly NodeId[] {
   if (record.worldNotes.some((n) => n.kind === 'added')) return [];
   return record.notes.flatMap((n, i) => (n.kind === 'recovered' ? [record.noteActors?.[i] ?? record.actor] : []));
 }
 
 /** Returns the disk rows that a node read on restart. `before` is the world before the event `record`. */
-export function rowsAtRecovery<P extends AnyProtocol>(before: World<P>, record: AnyEventRecord, node: NodeId): readonly DiskRow<P>[] {
+export function diskRowsAtRecovery<P extends AnyProtocol>(before: World<P>, record: AnyEventRecord, node: NodeId): readonly DiskRow<P>[] {
   const { rows } = before.node(node).disk;
   const crash = record.worldNotes.find((n) => n.kind === 'crashed' && n.node === node); // A power failure crashes and restarts a node in the same event.
   const lost = new Set(crash?.kind === 'crashed' ? crash.lost : []);

@@ -1,30 +1,30 @@
 // Timeline markers for significant events. Violation markers are added by the code that runs the invariant checks.
-import { joinWords } from '../../base/format.ts';
+import { formatWordList } from '../../base/format.ts';
 import { formatAddress } from '../../base/units.ts';
 import { formatBallot } from '../../protocols/common/ballot.ts';
-import type { WorldNote, AnyEventRecord } from '../sim/events.ts';
+import type { SimulatorNote, AnyEventRecord } from '../sim/events.ts';
 import type { WorldInput } from '../sim/inputs.ts';
 import { isHeartbeat } from '../sim/messages/table.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
-import { protocolReaderOf } from '../sim/reader.ts';
+import { nodeStateReaderOf } from '../sim/reader.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import type { TimelineMarker } from './described-event.ts';
 import { describeInput } from './describe-input.ts';
 import { formatMessageName } from './describe-message.ts';
 import { recoveredNodes } from './recovery.ts';
 import { formatEntryPhrase, formatNodeNames, formatSlotRanges } from './narration-helpers.ts';
-import { textsOf } from '../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../protocols/catalog.ts';
 import type { ProtocolTexts } from './protocol-texts.ts';
-import type { NodeEvent, NormalizedRecord } from '../sim/node-event.ts';
+import type { NodeEvent, NormalizedEventRecord } from '../sim/node-event.ts';
 
 type MarkerText = [kind: TimelineMarker['kind'], text: string];
 
 /** Returns an event's markers, at most one per kind. `world` is the state after the event. */
 export function timelineMarkersOf(source: AnyEventRecord, world: AnyWorld): TimelineMarker[] {
-  const record = protocolReaderOf(world).common(source);
+  const record = nodeStateReaderOf(world).common(source);
   const { number: event, at, actor } = record;
   const refused = record.worldNotes.some((n) => n.kind === 'refused');
-  const texts = textsOf(world.config);
+  const texts = protocolTextsOf(world.config);
   const found = [...markersFromNotes(record.notes, actor, texts), ...markersFromTrigger(record, refused, texts)];
   if (record.noteActors === null) found.push(...markersFromWorldNotes(record.worldNotes));
   return found.map(([kind, text]) => ({ event, at, kind, actor, text }));
@@ -45,14 +45,14 @@ function markersFromNotes(notes: readonly NodeEvent[], actor: number, t: Protoco
   const adopted = proposed.filter((n) => n.why === 'adopted').map((n) => `${formatEntryPhrase(n.entry)} ${t.inSlot} ${n.slot}`);
   if (filled.length === 1) found.push(['filled', `No-op ${t.inSlot} ${filled[0]!.slot}`]);
   if (filled.length > 1) found.push(['filled', `No-op in ${formatSlotRanges(filled.map((n) => n.slot))}`]);
-  if (adopted.length > 0) found.push(['adopted', `Adopted: ${joinWords(adopted, 3)}`]);
+  if (adopted.length > 0) found.push(['adopted', `Adopted: ${formatWordList(adopted, 3)}`]);
   return found;
 }
 
 // Every node applies the entry, but only the node that first saw it chosen creates a timeline marker.
 const isFirstToLearn = (notes: readonly NodeEvent[]): boolean => notes.some((n) => n.kind === 'chosen' && n.how === 'quorum');
 
-function markersFromWorldNotes(notes: readonly WorldNote<AnyProtocol>[]): MarkerText[] {
+function markersFromWorldNotes(notes: readonly SimulatorNote<AnyProtocol>[]): MarkerText[] {
   const found: MarkerText[] = [];
   for (const n of notes) {
     if (n.kind === 'crashed')
@@ -63,7 +63,7 @@ function markersFromWorldNotes(notes: readonly WorldNote<AnyProtocol>[]): Marker
   return found;
 }
 
-function markersFromTrigger(record: NormalizedRecord, refused: boolean, t: ProtocolTexts): MarkerText[] {
+function markersFromTrigger(record: NormalizedEventRecord, refused: boolean, t: ProtocolTexts): MarkerText[] {
   const h = record.happening;
   if (h.kind === 'lose' && h.why === 'loss' && !isHeartbeat(h.flight.message))
     return [['lost', `${formatMessageName(h.flight.message, h.flight.from)} to ${formatAddress(h.flight.to)} lost`]];

@@ -58,7 +58,7 @@ export function printAcceptorState({ node, promised, votes }: InitialAcceptorSta
 }
 
 /** Converts between a scenario's `holds` lines (initial acceptor states) and disk contents. */
-export interface AcceptorTables {
+export interface AcceptorStateCodec {
   /** Explains why the protocol cannot reach these states, or returns null if they may be reachable. */
   explainUnreachable(table: readonly InitialAcceptorState[], nodes: number, config: WorldConfig): string | null;
   toDisks(table: readonly InitialAcceptorState[], nodes: number): readonly (readonly DiskRow[])[];

@@ -6,8 +6,8 @@ import { formatAddress, type Address, type Slot } from '../../base/units.ts';
 import { formatBallot } from '../../protocols/common/ballot.ts';
 import { formatOperation } from '../../protocols/common/entry.ts';
 import type { Condition, NodeScope } from './condition.ts';
-import { OCCURRENCE_ARGUMENTS, type EventOccurrence, type OccurrenceName } from './occurrences.ts';
-import { printPattern, parseMessagePattern } from './message-pattern.ts';
+import { EVENT_CONDITION_ARGS, type EventCondition, type EventConditionName } from './occurrences.ts';
+import { printMessagePattern, parseMessagePattern } from './message-pattern.ts';
 import {
   tryParse,
   NO_OP_KEYWORD,
@@ -45,9 +45,9 @@ const STATE_KEYWORDS =
 
 /** Returns the "expected" part of an error message: the closest keyword, or the full list. */
 function describeExpected(found: string): string {
-  const near = nearestWord(found, [...STATE_KEYWORDS.split(/, | or /), ...Object.keys(OCCURRENCE_ARGUMENTS)]);
+  const near = nearestWord(found, [...STATE_KEYWORDS.split(/, | or /), ...Object.keys(EVENT_CONDITION_ARGS)]);
   return near === null
-    ? `a condition: ${STATE_KEYWORDS}, or a moment: ${Object.keys(OCCURRENCE_ARGUMENTS).join(', ')}`
+    ? `a condition: ${STATE_KEYWORDS}, or a moment: ${Object.keys(EVENT_CONDITION_ARGS).join(', ')}`
     : `a condition, perhaps “${near}”`;
 }
 
@@ -62,8 +62,8 @@ const RAFT_ALIASES: ReadonlyMap<string, string> = new Map([
 function consumeSimpleCondition(words: TokenReader): Condition {
   const written = words.take(describeExpected(''));
   const word = RAFT_ALIASES.get(written) ?? written;
-  if (Object.hasOwn(OCCURRENCE_ARGUMENTS, word) && word !== 'configuration')
-    return { kind: 'moment', moment: consumeOccurrence(words, word as OccurrenceName) };
+  if (Object.hasOwn(EVENT_CONDITION_ARGS, word) && word !== 'configuration')
+    return { kind: 'moment', moment: consumeOccurrence(words, word as EventConditionName) };
   switch (word) {
     case 'leader':
       return { kind: 'leader', node: words.nodeIf(), ballot: null };
@@ -193,8 +193,8 @@ function consumeAcknowledged(words: TokenReader): Condition {
   return { kind: 'acknowledged', count: words.count('how many answers, or an operation as x=4', 0, Number.MAX_SAFE_INTEGER) };
 }
 
-function consumeOccurrence(words: TokenReader, name: OccurrenceName): EventOccurrence {
-  const takes = OCCURRENCE_ARGUMENTS[name];
+function consumeOccurrence(words: TokenReader, name: EventConditionName): EventCondition {
+  const takes = EVENT_CONDITION_ARGS[name];
   if (takes === 'pattern') return { name, who: null, slot: null, pattern: parseMessagePattern(words) };
   const slot = takes === 'slot' ? words.slotIf() : null;
   const next = words.peek();
@@ -231,7 +231,7 @@ export function printCondition(c: Condition): string {
     case 'open':
       return `open ${c.slots}`;
     case 'in-flight':
-      return `in flight ${c.count} ${printPattern(c.pattern)}`;
+      return `in flight ${c.count} ${printMessagePattern(c.pattern)}`;
     case 'all-synced':
       return `synced${node(c.node)}`;
     case 'torn':
@@ -269,10 +269,10 @@ export function printCondition(c: Condition): string {
   }
 }
 
-function printOccurrence(m: EventOccurrence): string {
+function printOccurrence(m: EventCondition): string {
   const parts: string[] = [m.name === 'no-op-chosen' ? 'no-op' : m.name];
   if (m.slot !== null) parts.push(String(m.slot));
   if (m.who !== null) parts.push(formatAddress(m.who));
-  if (m.pattern !== null) parts.push(printPattern(m.pattern));
+  if (m.pattern !== null) parts.push(printMessagePattern(m.pattern));
   return parts.join(' ');
 }

@@ -8,13 +8,13 @@ import { type Vote, sameBallot, type Ballot } from '../../protocols/common/ballo
 import type { Violation, AnyEventRecord } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
-import { protocolReaderOf, type MembershipStatus, type ProtocolReader } from '../sim/reader.ts';
+import { nodeStateReaderOf, type MembershipStatus, type NodeStateReader } from '../sim/reader.ts';
 import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { syncedVotes } from '../sim/disk.ts';
 import { findChosenByQuorum, holdsLease } from './ground-truth.ts';
-import { occursInEvent, type EventOccurrence } from './occurrences.ts';
-import { matchesPattern, type MessagePattern } from './message-pattern.ts';
+import { matchesEventCondition, type EventCondition } from './occurrences.ts';
+import { matchesMessagePattern, type MessagePattern } from './message-pattern.ts';
 import { NO_OP_KEYWORD } from './token-reader.ts';
 
 export { parseCondition, printCondition } from './condition-syntax.ts';
@@ -73,13 +73,13 @@ export type Condition =
   | { readonly kind: 'violation'; readonly invariant: string | null }
   /** At least this many events have been executed. */
   | { readonly kind: 'events'; readonly events: EventNumber }
-  | { readonly kind: 'moment'; readonly moment: EventOccurrence }
+  | { readonly kind: 'moment'; readonly moment: EventCondition }
   | { readonly kind: 'all'; readonly of: readonly Condition[] }
   | { readonly kind: 'any'; readonly of: readonly Condition[] };
 
 /** Evaluates the condition on the world right after the event `record`. If `record` is null, event-based conditions are false. */
 export function conditionHolds(c: Condition, record: AnyEventRecord | null, world: AnyWorld, violation: Violation | null = null): boolean {
-  const reader = protocolReaderOf(world);
+  const reader = nodeStateReaderOf(world);
   switch (c.kind) {
     case 'leader':
       return liveNodes(world).some(
@@ -114,7 +114,7 @@ export function conditionHolds(c: Condition, record: AnyEventRecord | null, worl
     case 'open':
       return liveNodes(world).some((n) => reader.open(n.node) >= c.slots);
     case 'in-flight':
-      return world.flights().filter((f) => matchesPattern(c.pattern, f)).length >= c.count;
+      return world.flights().filter((f) => matchesMessagePattern(c.pattern, f)).length >= c.count;
     case 'unsynced':
       return world.nodes.some((n) => (c.node ?? n.id) === n.id && n.disk.durable < n.disk.rows.length);
     case 'all-synced':
@@ -145,7 +145,7 @@ export function conditionHolds(c: Condition, record: AnyEventRecord | null, worl
     case 'violation':
       return violation !== null && (c.invariant ?? violation.invariant) === violation.invariant;
     case 'moment':
-      return record !== null && occursInEvent(c.moment, reader.common(record));
+      return record !== null && matchesEventCondition(c.moment, reader.common(record));
     case 'all':
       return c.of.every((part) => conditionHolds(part, record, world, violation));
     case 'any':
@@ -165,14 +165,14 @@ function holdsInScope(world: AnyWorld, where: NodeScope, predicate: (n: AnySimNo
   return where === 'everywhere' ? nodes.length > 0 && nodes.every(predicate) : nodes.some((n) => n.id === where && predicate(n));
 }
 
-function votesOf(reader: ProtocolReader<AnyProtocol>, n: AnySimNode, slot: Slot, synced: boolean): readonly Vote[] {
+function votesOf(reader: NodeStateReader<AnyProtocol>, n: AnySimNode, slot: Slot, synced: boolean): readonly Vote[] {
   if (synced) return syncedVotes(n.disk, slot, reader);
   const vote = reader.vote(n.node, slot);
   return vote === undefined ? [] : [vote];
 }
 
 // Slots covered by a checkpoint are chosen, but their content is no longer known.
-function isKnownChosen(reader: ProtocolReader<AnyProtocol>, { node }: AnySimNode, c: ContentFilter & { readonly slot: Slot }): boolean {
+function isKnownChosen(reader: NodeStateReader<AnyProtocol>, { node }: AnySimNode, c: ContentFilter & { readonly slot: Slot }): boolean {
   const entry = reader.chosen(node, c.slot);
   return entry === undefined ? c.content === null && c.slot <= node.commitIndex : matchesContent(entry, c);
 }
@@ -184,7 +184,7 @@ function matchesContent(entry: Entry, { content }: ContentFilter): boolean {
 }
 
 // A gap is a slot that the node does not know to be chosen, below a slot that it knows to be chosen.
-function hasGap(reader: ProtocolReader<AnyProtocol>, n: AnySimNode, slot: Slot | null): boolean {
+function hasGap(reader: NodeStateReader<AnyProtocol>, n: AnySimNode, slot: Slot | null): boolean {
   const { log, commitIndex } = n.node;
   const first = slot ?? commitIndex + 1;
   if (first <= commitIndex || reader.chosen(n.node, first) !== undefined) return false;

@@ -5,7 +5,7 @@ import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';
 import type { WorldInput } from '../sim/inputs.ts';
 import { CONFIG_OPTION_NAMES, printOptionValue, parseConfigOption, applyConfigOption } from './options.ts';
 import { tryParse, printMicros, throwUnexpected } from './token-reader.ts';
-import { switchesOf } from '../sim/switches.ts';
+import { ruleSwitchesOf } from '../sim/switches.ts';
 
 /** The configuration fields that differ in the alternative run. */
 export type ConfigChange = Partial<WorldConfig>;
@@ -13,7 +13,7 @@ export type ConfigChange = Partial<WorldConfig>;
 /** Returns the alternative run's configuration. Raises α to the window size, because α would otherwise cap the window [M3]. */
 export function applyConfigChange(config: WorldConfig, change: ConfigChange): WorldConfig {
   const changed = { ...config, ...change };
-  const switches = changed.switches.filter((name) => switchesOf(changed.protocol).includes(name));
+  const switches = changed.switches.filter((name) => ruleSwitchesOf(changed.protocol).includes(name));
   return { ...changed, switches, alpha: Math.max(changed.alpha, changed.window) };
 }
 

@@ -1,12 +1,12 @@
 // Describes a condition in English, for the goals of an assignment. `printCondition` prints the condition syntax instead.
 import { assertNever } from '../../base/assert.ts';
-import { capitalize, joinWords, formatNodeList, plural } from '../../base/format.ts';
+import { capitalize, formatWordList, formatNodeList, plural } from '../../base/format.ts';
 import { formatInteger, formatAddress, type Address } from '../../base/units.ts';
 import { formatBallot } from '../../protocols/common/ballot.ts';
 import type { ProtocolTexts } from '../narration/protocol-texts.ts';
 import type { Condition, NodeScope } from './condition.ts';
-import type { EventOccurrence } from './occurrences.ts';
-import { printPattern } from './message-pattern.ts';
+import type { EventCondition } from './occurrences.ts';
+import { printMessagePattern } from './message-pattern.ts';
 
 /** Returns one sentence without a final period, such as `Every node has applied slot 9`. */
 export function describeCondition(c: Condition, t: ProtocolTexts): string {
@@ -54,7 +54,7 @@ function describeClause(c: Condition, t: ProtocolTexts): string {
     case 'open':
       return `a leader has ${plural(c.slots, `open ${t.entry}`, `open ${t.entries}`)}`;
     case 'in-flight':
-      return `${plural(c.count, 'message')} “${printPattern(c.pattern)}” ${c.count === 1 ? 'is' : 'are'} under way`;
+      return `${plural(c.count, 'message')} “${printMessagePattern(c.pattern)}” ${c.count === 1 ? 'is' : 'are'} under way`;
     case 'unsynced':
       return `${describeActor(c.node)} has a record that is not synced`;
     case 'all-synced':
@@ -90,7 +90,9 @@ function describeClause(c: Condition, t: ProtocolTexts): string {
     case 'moment':
       return describeOccurrence(c.moment, t);
     case 'all':
-      return c.of.length === 2 ? c.of.map(describePart).join(', while ') : `${joinWords(c.of.map(describePart))}, all at the same time`;
+      return c.of.length === 2
+        ? c.of.map(describePart).join(', while ')
+        : `${formatWordList(c.of.map(describePart))}, all at the same time`;
     case 'any':
       return c.of.map(describePart).join(', or ');
     default:
@@ -101,7 +103,7 @@ function describeClause(c: Condition, t: ProtocolTexts): string {
 const STATUS_PHRASES = { up: 'is up', crashed: 'is down', paused: 'is paused' } as const;
 
 /** The verb phrase for each event-based condition. `#` is replaced by the slot, if the condition names one. */
-const occurrencePhrases = (t: ProtocolTexts): Readonly<Record<EventOccurrence['name'], string>> => ({
+const occurrencePhrases = (t: ProtocolTexts): Readonly<Record<EventCondition['name'], string>> => ({
   election: 'is elected',
   candidacy: 'starts an election',
   'step-down': 'steps down',
@@ -143,11 +145,11 @@ const occurrencePhrases = (t: ProtocolTexts): Readonly<Record<EventOccurrence['n
   arrival: 'arrives',
   loss: 'is lost',
 });
-const CLIENT_OCCURRENCES: readonly EventOccurrence['name'][] = ['retry', 'redirect', 'answer'];
+const CLIENT_OCCURRENCES: readonly EventCondition['name'][] = ['retry', 'redirect', 'answer'];
 
-function describeOccurrence({ name, who: by, slot, pattern }: EventOccurrence, t: ProtocolTexts): string {
+function describeOccurrence({ name, who: by, slot, pattern }: EventCondition, t: ProtocolTexts): string {
   const template = occurrencePhrases(t)[name];
-  if (pattern !== null) return `a message “${printPattern(pattern)}” ${template}`;
+  if (pattern !== null) return `a message “${printMessagePattern(pattern)}” ${template}`;
   const phrase = template.replace(' #', slot === null ? '' : ` ${t.inSlot} ${slot}`);
   return `${describeActor(by, CLIENT_OCCURRENCES.includes(name) ? 'a client' : 'a node')} ${phrase}`;
 }

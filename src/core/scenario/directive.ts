@@ -3,7 +3,7 @@ import type { Micros, NodeId } from '../../base/units.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import { validateConfigConsistency, DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import { CONFIG_FIELDS } from '../sim/fields.ts';
-import type { FlightInput, WorldInput } from '../sim/inputs.ts';
+import type { MessageInput, WorldInput } from '../sim/inputs.ts';
 import { printCondition, consumeCondition } from './condition-syntax.ts';
 import type { Condition } from './condition.ts';
 import { parseEngineVersion } from './engine-line.ts';
@@ -11,7 +11,15 @@ import { EXACT_TIMING_CONFIG, CONFIG_OPTION_NAMES, parseConfigOption, applyConfi
 import { parseMessagePattern, type MessagePattern } from './message-pattern.ts';
 import { SHOW_TOPICS, type ShowTopic } from './show.ts';
 import { parseAcceptorState, type InitialAcceptorState } from './acceptor-state.ts';
-import { tryParse, LineSettings, ParseError, readDistinctNodes, readOperation, throwUnexpected, TokenReader } from './token-reader.ts';
+import {
+  tryParse,
+  DuplicateSettingGuard,
+  ParseError,
+  readDistinctNodes,
+  readOperation,
+  throwUnexpected,
+  TokenReader,
+} from './token-reader.ts';
 
 export type MetadataFieldName = 'title' | 'about' | 'try' | 'group' | 'engine';
 export type TraceLevel = 'none' | 'protocol' | 'all';
@@ -25,7 +33,7 @@ export type Directive =
   /** An action on matching messages: the oldest in flight, the nth oldest, all in flight, or the next to be sent. */
   | {
       readonly kind: 'message';
-      readonly act: FlightInput['kind'];
+      readonly act: MessageInput['kind'];
       readonly which: 'oldest' | 'all' | 'next' | number;
       readonly pattern: MessagePattern;
       readonly byMicros: Micros;
@@ -149,7 +157,7 @@ function takeCluster(words: TokenReader): Directive {
   if (nodes === 0) throwUnexpected(words.peek(), 'the nodes: n1 n2 n3, or how many');
   let config: WorldConfig = { ...DEFAULT_CONFIG, nodes };
   if (words.takeIf('exact')) config = { ...config, ...EXACT_TIMING_CONFIG };
-  const settings = new LineSettings();
+  const settings = new DuplicateSettingGuard();
   while (!words.done) {
     const word = words.take('an option');
     const option = parseConfigOption(word, nodes);
@@ -232,7 +240,7 @@ function takeLink(words: TokenReader): { readonly from: NodeId; readonly to: Nod
   return from === to ? throwUnexpected(`n${to}`, 'another node') : { from, to };
 }
 
-function takeMessageAction(act: FlightInput['kind'], words: TokenReader): Directive {
+function takeMessageAction(act: MessageInput['kind'], words: TokenReader): Directive {
   const which = words.takeIf('all') ? 'all' : words.takeIf('next') ? 'next' : (takeOrdinal(words) ?? 'oldest');
   const pattern = parseMessagePattern(words);
   if (act === 'delay') words.require('by', 'by and a time');

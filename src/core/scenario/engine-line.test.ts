@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { declaredEngineVersion, insertEngineLine, removeEngineLine } from './engine-line.ts';
+import { declaredEngineVersion, insertEngineDirective, removeEngineDirective } from './engine-line.ts';
 import { looksLikeScenario } from './detect-format.ts';
 import { readScenario, writeScenarioJson } from './scenario-json.ts';
 
@@ -10,16 +10,16 @@ describe('the engine line', () => {
   it.each(['cluster 3\nrun 1ms', '# Why.\r\ntitle A\r\n\r\ncluster 3', 'title A', JSON_SCENARIO])(
     'is added to and removed from %j',
     (text) => {
-      const named = insertEngineLine(text, 3);
+      const named = insertEngineDirective(text, 3);
       expect([declaredEngineVersion(text), declaredEngineVersion(named), looksLikeScenario(named)]).toEqual([null, 3, true]);
-      expect(insertEngineLine(named, 4)).toBe(named);
+      expect(insertEngineDirective(named, 4)).toBe(named);
       expect(readScenario(named)).toMatchObject({ value: { engine: 3 } });
-      expect(readScenario(removeEngineLine(named))).toMatchObject({ value: { engine: null } });
+      expect(readScenario(removeEngineDirective(named))).toMatchObject({ value: { engine: null } });
     },
   );
 
   it('keeps line numbers when it is removed', () =>
-    expect(readScenario(removeEngineLine('engine 3\ncluster 3\nfly'))).toMatchObject({ error: expect.stringMatching(/^Line 3:/) }));
+    expect(readScenario(removeEngineDirective('engine 3\ncluster 3\nfly'))).toMatchObject({ error: expect.stringMatching(/^Line 3:/) }));
 
   it('survives conversion to JSON', () => {
     const read = readScenario('engine 3\ncluster 3');
@@ -41,7 +41,7 @@ describe('the engine line', () => {
       fc.property(fc.array(line, { maxLength: 6 }), fc.constantFrom('\n', '\r\n'), (lines, lineBreak) => {
         const text = lines.join(lineBreak);
         const [named, read] = [declaredEngineVersion(text), readScenario(text)];
-        return !read.ok || (read.value.engine === named && declaredEngineVersion(removeEngineLine(text)) === null);
+        return !read.ok || (read.value.engine === named && declaredEngineVersion(removeEngineDirective(text)) === null);
       }),
       { seed: 1, numRuns: 1000 },
     );

@@ -18,7 +18,7 @@ export function declaredEngineVersion(text: string): number | null {
 }
 
 /** Replaces the `engine` directive with an empty comment, for engines that cannot parse it. Line numbers and blocks are kept. */
-export function removeEngineLine(text: string): string {
+export function removeEngineDirective(text: string): string {
   if (declaredEngineVersion(text) === null) return text;
   if (isJson(text)) return JSON.stringify({ ...parseObject(text), engine: undefined });
   const lines = text.split('\n');
@@ -26,7 +26,7 @@ export function removeEngineLine(text: string): string {
 }
 
 /** Adds the `engine` directive after the leading comments and the title, unless the text already names an engine. */
-export function insertEngineLine(text: string, version: number = ENGINE_VERSION): string {
+export function insertEngineDirective(text: string, version: number = ENGINE_VERSION): string {
   if (declaredEngineVersion(text) !== null) return text;
   if (isJson(text)) {
     const json = parseObject(text);
@@ -38,8 +38,8 @@ export function insertEngineLine(text: string, version: number = ENGINE_VERSION)
 }
 
 /** Adds the `engine` line at the end of a scenario, so that error messages keep the line numbers of the user's file. */
-export const appendEngineLine = (text: string, version: number): string =>
-  isJson(text) || declaredEngineVersion(text) !== null ? insertEngineLine(text, version) : `${text}\n\nengine ${version}`;
+export const appendEngineDirective = (text: string, version: number): string =>
+  isJson(text) || declaredEngineVersion(text) !== null ? insertEngineDirective(text, version) : `${text}\n\nengine ${version}`;
 
 function findEngineLine(lines: readonly string[]): { readonly index: number; readonly version: number } | null {
   let inExpectedOutput = false;

@@ -1,18 +1,18 @@
 // The events between two inputs, and the scenario line that advances exactly to their end. Prefers a condition that first holds at the last
 // event, then a duration, then an event count.
 import { formatAddress, type Micros } from '../../base/units.ts';
-import type { NormalizedRecord } from '../sim/node-event.ts';
+import type { NormalizedEventRecord } from '../sim/node-event.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { printCondition, type Condition } from './condition.ts';
-import { occursInEvent, type EventOccurrence, type OccurrenceName } from './occurrences.ts';
+import { matchesEventCondition, type EventCondition, type EventConditionName } from './occurrences.ts';
 import { printMicros } from './token-reader.ts';
 
 /** Longer intervals are expressed as a duration instead of a condition to wait for. */
 const MAX_EVENTS_FOR_CONDITION = 20_000;
 
-export class EventInterval {
+export class EventsBetweenInputs {
   private readonly from: Micros;
-  readonly records: NormalizedRecord[] = [];
+  readonly records: NormalizedEventRecord[] = [];
 
   /** `from` is the scenario time at which the interval begins. */
   constructor(from: Micros) {
@@ -34,15 +34,15 @@ export class EventInterval {
   }
 
   // Returns a condition that matches the last event and no earlier event in the interval, or null.
-  private moment(last: NormalizedRecord): Condition | null {
+  private moment(last: NormalizedEventRecord): Condition | null {
     for (const moment of candidateOccurrences(last))
-      if (occursInEvent(moment, last) && !this.records.some((r) => r !== last && occursInEvent(moment, r)))
+      if (matchesEventCondition(moment, last) && !this.records.some((r) => r !== last && matchesEventCondition(moment, r)))
         return { kind: 'moment', moment };
     return null;
   }
 }
 
-const PREFERRED_OCCURRENCES: readonly OccurrenceName[] = [
+const PREFERRED_OCCURRENCES: readonly EventConditionName[] = [
   'election',
   'step-down',
   'candidacy',
@@ -53,10 +53,10 @@ const PREFERRED_OCCURRENCES: readonly OccurrenceName[] = [
   'recovery',
 ];
 
-function candidateOccurrences(r: NormalizedRecord): EventOccurrence[] {
+function candidateOccurrences(r: NormalizedEventRecord): EventCondition[] {
   const blank = { who: null, slot: null, pattern: null };
   const who = r.actor;
-  const candidates: EventOccurrence[] = PREFERRED_OCCURRENCES.map((name) => ({ ...blank, name, who }));
+  const candidates: EventCondition[] = PREFERRED_OCCURRENCES.map((name) => ({ ...blank, name, who }));
   for (const n of r.notes) {
     if (n.kind === 'propose' && n.why !== 'new')
       candidates.push({ ...blank, name: n.why === 'filled' ? 'filling' : 'adoption', slot: n.slot, who });

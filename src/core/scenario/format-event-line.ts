@@ -4,13 +4,13 @@ import { assertNever } from '../../base/assert.ts';
 import { isClient, formatAddress, type Address, type Micros, type NodeId } from '../../base/units.ts';
 import { formatOperation } from '../../protocols/common/entry.ts';
 import type { ProtocolName } from '../../protocols/catalog.ts';
-import type { EventTrigger, WorldNote, AnyFlight, AnyMessage, AnyEventRecord } from '../sim/events.ts';
+import type { EventTrigger, SimulatorNote, AnyFlight, AnyMessage, AnyEventRecord } from '../sim/events.ts';
 import { isHeartbeat, printMessage } from '../sim/messages/table.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { TraceLevel } from './directive.ts';
 import { formatDiskRecord } from '../trace/record-table.ts';
-import { presentationOf } from '../../protocols/presentation.ts';
-import { simulationOf } from '../../protocols/simulation.ts';
+import { protocolPresentationOf } from '../../protocols/presentation.ts';
+import { protocolSimulationOf } from '../../protocols/simulation.ts';
 
 /** Returns null if the trace level omits the event. */
 export function formatEventLine(record: AnyEventRecord, level: TraceLevel, protocol: ProtocolName): string | null {
@@ -29,7 +29,7 @@ export function formatEventLine(record: AnyEventRecord, level: TraceLevel, proto
 export const printTimeInMillis = (at: Micros): string => (at / 1000).toFixed(3);
 
 const isLeaderElected = (r: AnyEventRecord, protocol: ProtocolName): boolean =>
-  simulationOf({ protocol })
+  protocolSimulationOf({ protocol })
     .reader.common(r)
     .notes.some((n) => n.kind === 'elected');
 
@@ -71,7 +71,7 @@ const LOSS_REASON_LABELS = { loss: 'lost', cut: 'link cut', down: 'node down', h
 // If an input affects several nodes, each note is prefixed with its node.
 function formatNotes(r: AnyEventRecord, protocol: ProtocolName): string[] {
   return r.notes.map(
-    (n, i) => (r.noteActors === null ? '' : `${formatAddress(r.noteActors[i]!)} `) + presentationOf({ protocol }).formatNote(n),
+    (n, i) => (r.noteActors === null ? '' : `${formatAddress(r.noteActors[i]!)} `) + protocolPresentationOf({ protocol }).formatNote(n),
   );
 }
 
@@ -88,7 +88,7 @@ function formatWorldNotes(r: AnyEventRecord): string[] {
   });
 }
 
-function formatWorldNote(n: WorldNote<AnyProtocol>): string {
+function formatWorldNote(n: SimulatorNote<AnyProtocol>): string {
   switch (n.kind) {
     case 'invoke':
       return `asks ${formatAddress(n.to)} for ${formatOperation(n.operation)} (#${n.sequence}${n.attempt > 1 ? `, attempt ${n.attempt}` : ''})`;

@@ -2,7 +2,7 @@
 // explains it.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { PAXOS_SWITCH_NAMES } from '../../protocols/paxos/algorithm/switches.ts';
+import { PAXOS_RULE_SWITCH_NAMES } from '../../protocols/paxos/algorithm/switches.ts';
 import { makeAnyWorld } from '../sim/world.ts';
 import { runScenario } from './run-scenario.ts';
 
@@ -11,7 +11,7 @@ const files = readdirSync(folder).filter((f) => f.endsWith('.txt'));
 
 describe('golden scenarios', () => {
   it('cover every Multi-Paxos rule switch', () => {
-    for (const name of PAXOS_SWITCH_NAMES) expect(files).toContain(`broken-${name}.txt`);
+    for (const name of PAXOS_RULE_SWITCH_NAMES) expect(files).toContain(`broken-${name}.txt`);
   });
 
   it.each(files)('%s', (file) => {

@@ -2,14 +2,14 @@
 import type { Slot } from '../../base/units.ts';
 import { localTime } from '../sim/clock.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
-import { protocolReaderOf } from '../sim/reader.ts';
+import { nodeStateReaderOf } from '../sim/reader.ts';
 import type { SimNode, AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld, World } from '../sim/world.ts';
 import { compareBallots, type Vote } from '../../protocols/common/ballot.ts';
 
 /** Returns the leader with the highest ballot, or null. */
 export function findCurrentLeader<P extends AnyProtocol>(world: World<P>): SimNode<P> | null {
-  const reader = protocolReaderOf(world);
+  const reader = nodeStateReaderOf(world);
   let best: SimNode<P> | null = null;
   for (const n of world.nodes) {
     if (n.status === 'crashed' || n.node.role !== 'leader') continue;
@@ -21,10 +21,10 @@ export function findCurrentLeader<P extends AnyProtocol>(world: World<P>): SimNo
 export const highestLogSlot = (world: AnyWorld): Slot => Math.max(...world.nodes.map((n) => n.node.log.last()));
 
 /** Returns the entry that is in fact chosen in the slot, whether or not any running node knows it, or null. */
-export const findChosenByQuorum = (world: AnyWorld, slot: Slot): Vote | null => protocolReaderOf(world).findChosen(world, slot);
+export const findChosenByQuorum = (world: AnyWorld, slot: Slot): Vote | null => nodeStateReaderOf(world).findChosen(world, slot);
 
 /** Whether the node may serve reads locally, according to its own clock. */
 export function holdsLease(world: AnyWorld, n: AnySimNode): boolean {
   const now = localTime(n.clock, world.now);
-  return now < protocolReaderOf(world).leaseUntil(n.node, now);
+  return now < nodeStateReaderOf(world).leaseUntil(n.node, now);
 }

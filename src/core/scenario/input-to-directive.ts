@@ -1,15 +1,15 @@
 // Converts an input to the equivalent directive. An in-flight message is identified by a pattern instead of its ID.
 import type { AnyFlight } from '../sim/events.ts';
-import type { FlightInput, WorldInput } from '../sim/inputs.ts';
+import type { MessageInput, WorldInput } from '../sim/inputs.ts';
 import { messageBallotOf, messageSlotOf } from '../sim/messages/table.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import type { Directive } from './directive.ts';
-import { matchesPattern, type MessagePattern } from './message-pattern.ts';
+import { matchesMessagePattern, type MessagePattern } from './message-pattern.ts';
 
 /** A directive that applies an input or acts on in-flight messages. */
 export type ActionDirective = Extract<Directive, { readonly kind: 'input' | 'message' }>;
 
-const isFlightInput = (i: WorldInput): i is FlightInput => 'flight' in i;
+const isFlightInput = (i: WorldInput): i is MessageInput => 'flight' in i;
 
 /** `world` is the state just before the input. Returns null if the input refers to a message that is not in flight. */
 export function inputToDirective(input: WorldInput, world: AnyWorld): ActionDirective | null {
@@ -28,7 +28,7 @@ export function inputToDirective(input: WorldInput, world: AnyWorld): ActionDire
  */
 function findFlightPattern(flight: AnyFlight, flights: readonly AnyFlight[]): { readonly pattern: MessagePattern; readonly place: number } {
   const patterns = patternsOf(flight);
-  const matchIndex = (p: MessagePattern): number => flights.filter((f) => matchesPattern(p, f)).indexOf(flight);
+  const matchIndex = (p: MessagePattern): number => flights.filter((f) => matchesMessagePattern(p, f)).indexOf(flight);
   const pattern = patterns.find((p) => matchIndex(p) === 0) ?? patterns.at(-1)!;
   return { pattern, place: matchIndex(pattern) };
 }

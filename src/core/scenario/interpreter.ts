@@ -7,9 +7,9 @@ import { describeEvent } from '../narration/describe.ts';
 import { ENGINE_VERSION } from '../trace/version.ts';
 import { conditionHolds, printCondition, type Condition } from './condition.ts';
 import type { Directive, TraceLevel } from './directive.ts';
-import { matchesPattern, printPattern } from './message-pattern.ts';
-import { MAX_WAIT_EVENTS, ScenarioRunner, type RunnerStopReason } from './runner.ts';
-import { showWorld, type ShowTopic } from './show.ts';
+import { matchesMessagePattern, printMessagePattern } from './message-pattern.ts';
+import { MAX_EVENTS_PER_WAIT, ScenarioRunner, type RunnerStopReason } from './runner.ts';
+import { formatWorldState, type ShowTopic } from './show.ts';
 import { printTimeInMillis, formatEventLine } from './format-event-line.ts';
 import { printMicros } from './token-reader.ts';
 
@@ -114,11 +114,13 @@ export class ScenarioInterpreter {
   }
 
   private onMessage(d: MessageDirective): void {
-    const flights = d.which === 'next' ? [this.next(d)] : this.runner.world.flights().filter((f) => matchesPattern(d.pattern, f));
+    const flights = d.which === 'next' ? [this.next(d)] : this.runner.world.flights().filter((f) => matchesMessagePattern(d.pattern, f));
     const nth = typeof d.which === 'number' ? d.which : 1;
     if (flights.length < nth) {
       const found = flights.length === 0 ? 'No message' : `Only ${flights.length} of ${nth} messages`;
-      throw new ScenarioStuckError(`${found} “${printPattern(d.pattern)}” is under way at ${printTimeInMillis(this.runner.clock)} ms.`);
+      throw new ScenarioStuckError(
+        `${found} “${printMessagePattern(d.pattern)}” is under way at ${printTimeInMillis(this.runner.clock)} ms.`,
+      );
     }
     for (const { id: flight } of d.which === 'all' ? flights : flights.slice(nth - 1, nth))
       this.input(d.act === 'delay' ? { kind: 'delay', flight, byMicros: d.byMicros } : { kind: d.act, flight });
@@ -127,8 +129,8 @@ export class ScenarioInterpreter {
   private next(d: MessageDirective): { readonly id: number } {
     const sent = this.runner.runUntilSent(d.pattern);
     if (typeof sent !== 'string') return sent;
-    this.checkStopReason(sent, `No message “${printPattern(d.pattern)}” was sent`);
-    throw new ScenarioStuckError(`No message “${printPattern(d.pattern)}” was sent.`);
+    this.checkStopReason(sent, `No message “${printMessagePattern(d.pattern)}” was sent`);
+    throw new ScenarioStuckError(`No message “${printMessagePattern(d.pattern)}” was sent.`);
   }
 
   // Throws if the runner stopped early. A violation is not an error: the scenario continues so that it can inspect the result.
@@ -139,7 +141,7 @@ export class ScenarioInterpreter {
     if (stop === 'nothing')
       throw new ScenarioStuckError(`${subject === '' ? 'The run ended' : subject}: nothing is scheduled any more after ${time}.`);
     const { events, maxEvents } = this.runner;
-    const bound = events >= maxEvents ? `the ${maxEvents} events that a scenario may have` : `${MAX_WAIT_EVENTS} events`;
+    const bound = events >= maxEvents ? `the ${maxEvents} events that a scenario may have` : `${MAX_EVENTS_PER_WAIT} events`;
     throw new ScenarioStuckError(`${subject === '' ? 'The run ended' : subject} within ${bound}, up to ${time}.`);
   }
 
@@ -149,7 +151,7 @@ export class ScenarioInterpreter {
       this.print(this.eventDescriptions ?? []);
       if (this.eventDescriptions !== null) this.eventDescriptions = [];
     } else if (show === 'checks') this.print(this.showChecks());
-    else this.print(showWorld(show, this.runner.world, nodes));
+    else this.print(formatWorldState(show, this.runner.world, nodes));
   }
 
   private showChecks(): string[] {

@@ -13,7 +13,7 @@ import {
   type AnyMessageType,
 } from '../sim/messages/table.ts';
 import {
-  LineSettings,
+  DuplicateSettingGuard,
   NO_OP_KEYWORD,
   readBallot,
   readMemberSets,
@@ -54,7 +54,7 @@ export function parseMessagePattern(words: TokenReader): MessagePattern {
   const type =
     first === 'any' ? 'any' : (MESSAGE_TYPES.find((t) => t.toLowerCase() === first.toLowerCase()) ?? throwUnexpected(first, expected));
   let pattern: MessagePattern = { type, slot: null, ballot: null, content: null, from: null, to: null };
-  const settings = new LineSettings();
+  const settings = new DuplicateSettingGuard();
   for (let word = words.peek(); word !== undefined && !END_WORDS.includes(word); word = words.peek()) {
     const fields = takeFields(words);
     for (const name of Object.keys(fields) as (keyof Fields)[]) {
@@ -105,7 +105,7 @@ function takeContent(words: TokenReader): string {
   );
 }
 
-export function matchesPattern(p: MessagePattern, f: AnyFlight): boolean {
+export function matchesMessagePattern(p: MessagePattern, f: AnyFlight): boolean {
   if (p.type !== 'any' && p.type !== f.message.type) return false;
   if (p.from !== null && p.from !== f.from) return false;
   if (p.to !== null && p.to !== f.to) return false;
@@ -123,7 +123,7 @@ function contentOf(m: AnyMessage): string {
   return m.type === 'Request' ? formatOperation(m.operation) : '';
 }
 
-export function printPattern(p: MessagePattern): string {
+export function printMessagePattern(p: MessagePattern): string {
   const parts: string[] = [p.type];
   if (p.slot !== null) parts.push(p.lastSlot === undefined ? String(p.slot) : `${p.slot}..${p.lastSlot}`);
   if (p.ballot !== null) parts.push(formatBallot(p.ballot));

@@ -1,10 +1,10 @@
 // Event conditions ("occurrences") hold only right after a matching event. Each is evaluated on a single event record.
 import type { Address, Slot } from '../../base/units.ts';
-import { matchesPattern, type MessagePattern } from './message-pattern.ts';
-import type { NormalizedRecord, NodeEvent } from '../sim/node-event.ts';
+import { matchesMessagePattern, type MessagePattern } from './message-pattern.ts';
+import type { NormalizedEventRecord, NodeEvent } from '../sim/node-event.ts';
 
 /** The arguments of each event condition: a node or client (`who`), a slot and a node (`slot`), or a message pattern. */
-export const OCCURRENCE_ARGUMENTS = {
+export const EVENT_CONDITION_ARGS = {
   election: 'who',
   candidacy: 'who',
   'step-down': 'who',
@@ -46,16 +46,16 @@ export const OCCURRENCE_ARGUMENTS = {
   loss: 'pattern',
 } as const satisfies Record<string, 'who' | 'slot' | 'pattern'>;
 
-export type OccurrenceName = keyof typeof OCCURRENCE_ARGUMENTS;
+export type EventConditionName = keyof typeof EVENT_CONDITION_ARGS;
 
-export interface EventOccurrence {
-  readonly name: OccurrenceName | 'no-op-chosen';
+export interface EventCondition {
+  readonly name: EventConditionName | 'no-op-chosen';
   readonly who: Address | null;
   readonly slot: Slot | null;
   readonly pattern: MessagePattern | null;
 }
 
-export function occursInEvent(m: EventOccurrence, record: NormalizedRecord): boolean {
+export function matchesEventCondition(m: EventCondition, record: NormalizedEventRecord): boolean {
   switch (m.name) {
     case 'write':
       return record.written.length > 0 && matchesActor(m, record.actor);
@@ -70,11 +70,11 @@ export function occursInEvent(m: EventOccurrence, record: NormalizedRecord): boo
     case 'disk-full':
       return record.worldNotes.some((n) => n.kind === 'disk-full' && matchesActor(m, n.node));
     case 'sent':
-      return record.sent.some((f) => f.from !== f.to && matchesPattern(m.pattern!, f));
+      return record.sent.some((f) => f.from !== f.to && matchesMessagePattern(m.pattern!, f));
     case 'arrival':
-      return record.happening.kind === 'deliver' && matchesPattern(m.pattern!, record.happening.flight);
+      return record.happening.kind === 'deliver' && matchesMessagePattern(m.pattern!, record.happening.flight);
     case 'loss':
-      return record.happening.kind === 'lose' && matchesPattern(m.pattern!, record.happening.flight);
+      return record.happening.kind === 'lose' && matchesMessagePattern(m.pattern!, record.happening.flight);
     default: {
       const matchesNote = NOTE_MATCHERS[m.name];
       return record.notes.some((n, i) => matchesNote(n) && matchesActor(m, record.noteActors?.[i] ?? record.actor) && matchesSlot(m, n));
@@ -82,8 +82,8 @@ export function occursInEvent(m: EventOccurrence, record: NormalizedRecord): boo
   }
 }
 
-const matchesActor = (m: EventOccurrence, who: Address): boolean => m.who === null || m.who === who;
-const matchesSlot = (m: EventOccurrence, n: NodeEvent): boolean => m.slot === null || ('slot' in n && n.slot === m.slot);
+const matchesActor = (m: EventCondition, who: Address): boolean => m.who === null || m.who === who;
+const matchesSlot = (m: EventCondition, n: NodeEvent): boolean => m.slot === null || ('slot' in n && n.slot === m.slot);
 
 /** The event conditions that are matched against the notes reported by a node. */
 const NOTE_MATCHERS = {

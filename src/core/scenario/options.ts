@@ -4,9 +4,9 @@ import type { Micros, NodeId } from '../../base/units.ts';
 import { validateConfigField, type WorldConfig, type ConfigFieldName } from '../sim/config.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';
 import { parseRoundTrip } from '../sim/region-fields.ts';
-import type { AnySwitch } from '../../protocols/help.ts';
-import { ALL_SWITCHES } from '../sim/switches.ts';
-import { LineSettings, printMicros, readMicros, readPpm, ParseError, throwUnexpected } from './token-reader.ts';
+import type { AnyRuleSwitch } from '../../protocols/help.ts';
+import { ALL_RULE_SWITCHES } from '../sim/switches.ts';
+import { DuplicateSettingGuard, printMicros, readMicros, readPartsPerMillion, ParseError, throwUnexpected } from './token-reader.ts';
 
 /** The option name of each configurable field. `nodes` has none because it is derived from the node list. */
 export const CONFIG_OPTION_NAMES = Object.fromEntries(
@@ -17,7 +17,7 @@ export type ConfigOption =
   | { readonly kind: 'field'; readonly field: ConfigFieldName; readonly value: number | string | boolean }
   /** Null `micros` resets the node to the cluster's sync time. */
   | { readonly kind: 'node-sync'; readonly node: NodeId; readonly micros: Micros | null }
-  | { readonly kind: 'break'; readonly switches: readonly AnySwitch[] };
+  | { readonly kind: 'break'; readonly switches: readonly AnyRuleSwitch[] };
 
 const OPTION_LIST = [...Object.values(CONFIG_OPTION_NAMES), 'sync.n1', 'break'].join('=, ');
 
@@ -36,15 +36,17 @@ export function parseConfigOption(word: string, nodes: number): ConfigOption {
 }
 
 function rejectConflictingRoundTrips(list: string): void {
-  const settings = new LineSettings();
+  const settings = new DuplicateSettingGuard();
   for (const word of list.split(',')) {
     const trip = parseRoundTrip(word);
     if (trip !== null) settings.once(`round trip between ${[trip.a, trip.b].sort().join(' and ')}`, word, trip.micros);
   }
 }
 
-const readSwitch = (word: string): AnySwitch =>
-  (ALL_SWITCHES as readonly string[]).includes(word) ? (word as AnySwitch) : throwUnexpected(word, `a switch: ${ALL_SWITCHES.join(', ')}`);
+const readSwitch = (word: string): AnyRuleSwitch =>
+  (ALL_RULE_SWITCHES as readonly string[]).includes(word)
+    ? (word as AnyRuleSwitch)
+    : throwUnexpected(word, `a switch: ${ALL_RULE_SWITCHES.join(', ')}`);
 
 function readNodeSync(node: NodeId, value: string, nodes: number): ConfigOption {
   if (node < 1 || node > nodes) return throwUnexpected(`sync.n${node}`, `a node of n1 to n${nodes}`);
@@ -63,7 +65,7 @@ function readValue(field: ConfigFieldName, value: string): number | string | boo
     case 'µs':
       return (value === '0' ? 0 : readMicros(value)) ?? throwUnexpected(value, 'a time, as 150us, 3ms or 2s');
     case 'ppm':
-      return (value === '0' ? 0 : readPpm(value)) ?? throwUnexpected(value, 'a share, as 5% or 300ppm');
+      return (value === '0' ? 0 : readPartsPerMillion(value)) ?? throwUnexpected(value, 'a share, as 5% or 300ppm');
     case '%':
       return /^\d{1,3}%?$/.test(value) ? parseInt(value, 10) : throwUnexpected(value, 'a share, as 20%');
     case '':

@@ -5,8 +5,8 @@ import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { RunHeader } from '../sim/inputs.ts';
 import { isDirective, parseDirective, type Directive } from './directive.ts';
 import { tryParse, TokenReader } from './token-reader.ts';
-import { simulationOf } from '../../protocols/simulation.ts';
-import { textsOf } from '../../protocols/catalog.ts';
+import { protocolSimulationOf } from '../../protocols/simulation.ts';
+import { protocolTextsOf } from '../../protocols/catalog.ts';
 
 interface ScenarioStep {
   /** Source location for error messages: `Line 7`, or `Step 3` in JSON. */
@@ -140,9 +140,11 @@ function readInitialDisks({ steps, nodes }: ParserState): Result<Pick<Scenario, 
   const lines = steps.flatMap(({ where, directive: d }) => (d.kind === 'holds' ? [{ where, held: d.held }] : []));
   if (lines.length === 0) return ok({});
   const config = configOf(steps);
-  const { acceptorTables } = simulationOf(config);
+  const { acceptorTables } = protocolSimulationOf(config);
   if (acceptorTables === undefined)
-    return errorResult(`${lines[0]!.where}: found a table of promises and votes; expected none in a cluster of ${textsOf(config).title}.`);
+    return errorResult(
+      `${lines[0]!.where}: found a table of promises and votes; expected none in a cluster of ${protocolTextsOf(config).title}.`,
+    );
   const table = lines.map((l) => l.held);
   const reason = acceptorTables.explainUnreachable(table, nodes, config);
   return reason === null

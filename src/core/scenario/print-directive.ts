@@ -7,21 +7,21 @@ import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
 import type { WorldInput, RunHeader } from '../sim/inputs.ts';
 import type { Directive } from './directive.ts';
 import { CONFIG_OPTION_NAMES, printOptionValue } from './options.ts';
-import { printPattern } from './message-pattern.ts';
+import { printMessagePattern } from './message-pattern.ts';
 import { printAcceptorState } from './acceptor-state.ts';
 import { printMicros, throwUnexpected } from './token-reader.ts';
-import { simulationOf } from '../../protocols/simulation.ts';
+import { protocolSimulationOf } from '../../protocols/simulation.ts';
 
 export function printDirective(d: Directive): string {
   switch (d.kind) {
     case 'head':
       return `${d.name} ${d.text}`;
     case 'cluster':
-      return printCluster(d.config);
+      return printClusterDirective(d.config);
     case 'holds':
       return printAcceptorState(d.held);
     case 'input':
-      return `${printInput(d.input) ?? throwUnexpected(`the input “${d.input.kind}”`, 'one that a scenario has words for')}${d.times === undefined ? '' : ` ${d.times} times`}`;
+      return `${printInputDirective(d.input) ?? throwUnexpected(`the input “${d.input.kind}”`, 'one that a scenario has words for')}${d.times === undefined ? '' : ` ${d.times} times`}`;
     case 'message':
       return printMessageDirective(d);
     case 'crash-after-write':
@@ -45,7 +45,7 @@ export function printDirective(d: Directive): string {
 
 function printMessageDirective(d: Extract<Directive, { kind: 'message' }>): string {
   const which = d.which === 'oldest' ? '' : `${typeof d.which === 'number' ? formatOrdinal(d.which) : d.which} `;
-  return `${d.act} ${which}${printPattern(d.pattern)}${d.act === 'delay' ? ` by ${printMicros(d.byMicros)}` : ''}`;
+  return `${d.act} ${which}${printMessagePattern(d.pattern)}${d.act === 'delay' ? ` by ${printMicros(d.byMicros)}` : ''}`;
 }
 
 export const formatOrdinal = (n: number): string =>
@@ -53,13 +53,13 @@ export const formatOrdinal = (n: number): string =>
 
 /** Prints a run's initial state as `cluster` and `holds` lines. */
 export function printRunHeader({ config, disks }: RunHeader): readonly string[] {
-  const table = disks === undefined ? [] : simulationOf(config).acceptorTables?.fromDisks(disks);
+  const table = disks === undefined ? [] : protocolSimulationOf(config).acceptorTables?.fromDisks(disks);
   const held = table ?? throwUnexpected('disks of an earlier run', 'a run that begins with empty disks, or with a table of votes');
-  return [printCluster(config), ...held.map(printAcceptorState)];
+  return [printClusterDirective(config), ...held.map(printAcceptorState)];
 }
 
 /** Prints `cluster n1 n2 n3 seed=7 …`, with only the options that differ from the defaults. */
-export function printCluster(config: WorldConfig): string {
+export function printClusterDirective(config: WorldConfig): string {
   const nodes = Array.from({ length: config.nodes }, (_, i) => `n${i + 1}`);
   const options = CONFIG_FIELD_NAMES.flatMap((f) =>
     f === 'nodes' || config[f] === DEFAULT_CONFIG[f] ? [] : [`${CONFIG_OPTION_NAMES[f]}=${printOptionValue(f, config[f])}`],
@@ -72,7 +72,7 @@ export function printCluster(config: WorldConfig): string {
 /**
  * Prints an input as a scenario line. Returns null if the language cannot express it directly, such as an input that names a message by ID.
  */
-export function printInput(i: WorldInput): string | null {
+export function printInputDirective(i: WorldInput): string | null {
   switch (i.kind) {
     case 'set':
       return i.field === 'nodes' ? null : `set ${CONFIG_OPTION_NAMES[i.field]}=${printOptionValue(i.field, i.value)}`;

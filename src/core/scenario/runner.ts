@@ -6,11 +6,11 @@ import type { Violation, AnyFlight, AnyEventRecord } from '../sim/events.ts';
 import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { conditionHolds, type Condition } from './condition.ts';
-import { matchesPattern, type MessagePattern } from './message-pattern.ts';
+import { matchesMessagePattern, type MessagePattern } from './message-pattern.ts';
 
 /** Default event limit for a whole scenario. `MAX_EVENTS_PER_WAIT` is the limit for a single wait. */
 const MAX_EVENTS = 1_000_000;
-export const MAX_WAIT_EVENTS = 100_000;
+export const MAX_EVENTS_PER_WAIT = 100_000;
 
 export type EventRecordListener = (record: AnyEventRecord, world: AnyWorld) => void;
 
@@ -77,7 +77,9 @@ export class ScenarioRunner {
   /** Executes events until a matching message is sent, and returns that message. */
   runUntilSent(pattern: MessagePattern): AnyFlight | RunnerStopReason {
     let found: AnyFlight | undefined;
-    const stop = this.runUntilRecord((r) => (found = r.sent.find((f) => f.from !== f.to && matchesPattern(pattern, f))) !== undefined);
+    const stop = this.runUntilRecord(
+      (r) => (found = r.sent.find((f) => f.from !== f.to && matchesMessagePattern(pattern, f))) !== undefined,
+    );
     return stop ?? found!;
   }
 
@@ -93,7 +95,7 @@ export class ScenarioRunner {
 
   private until(within: Micros | null, predicate: () => boolean): RunnerStopReason | null {
     const end = within === null ? Infinity : this.clock + within;
-    for (let n = 0; n < MAX_WAIT_EVENTS; n++) {
+    for (let n = 0; n < MAX_EVENTS_PER_WAIT; n++) {
       if ((this.world.nextAt() ?? 0) > end) return 'time';
       const stop = this.step();
       if (stop !== null) return stop;

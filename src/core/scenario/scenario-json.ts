@@ -8,7 +8,7 @@ import { validateWithSchema, configSchema, titleSchema } from '../trace/schema.t
 import { findDuplicateKey } from './duplicate-key.ts';
 import { isJson } from './engine-line.ts';
 import { parseScenario, type ScenarioBlock, type Scenario } from './parse-scenario.ts';
-import { printCluster } from './print-directive.ts';
+import { printClusterDirective } from './print-directive.ts';
 import { blockToJsonSteps, jsonStepToLine } from './scenario-steps.ts';
 import { tryParse } from './token-reader.ts';
 
@@ -76,7 +76,7 @@ function assemble(json: ScenarioJson): Result<Scenario> {
   const { nodes, nodeSyncMicros } = json.cluster ?? DEFAULT_CONFIG;
   if (nodeSyncMicros.slice(nodes).some((micros) => micros !== null))
     return errorResult(`The cluster: found nodeSyncMicros for ${nodeSyncMicros.length} nodes; expected at most ${nodes}.`);
-  if (json.cluster !== undefined) addLine(printCluster(json.cluster), 'The cluster');
+  if (json.cluster !== undefined) addLine(printClusterDirective(json.cluster), 'The cluster');
   for (const [i, step] of json.steps.entries()) {
     const location = `Step ${i + 1}`;
     const line = tryParse(location, () => jsonStepToLine(step));

@@ -7,7 +7,7 @@ import { validateWithSchema, inputSchema } from '../trace/schema.ts';
 import { consumeCondition } from './condition-syntax.ts';
 import { MAX_INPUT_REPEATS, type Directive } from './directive.ts';
 import type { ScenarioBlock } from './parse-scenario.ts';
-import { printPattern, parseMessagePattern } from './message-pattern.ts';
+import { printMessagePattern, parseMessagePattern } from './message-pattern.ts';
 import { printDirective } from './print-directive.ts';
 import { SHOW_TOPICS } from './show.ts';
 import { printAcceptorState, parseAcceptorState } from './acceptor-state.ts';
@@ -129,7 +129,7 @@ export function directiveToJsonStep(d: Exclude<Directive, { kind: 'head' | 'clus
       return { holds: printAcceptorState(d.held).replace('holds ', '') };
     case 'message': {
       const which = d.which === 'oldest' ? {} : { which: d.which };
-      return { message: d.act, ...which, of: printPattern(d.pattern), ...(d.act === 'delay' ? { byMicros: d.byMicros } : {}) };
+      return { message: d.act, ...which, of: printMessagePattern(d.pattern), ...(d.act === 'delay' ? { byMicros: d.byMicros } : {}) };
     }
     case 'crash-after-write':
       return { crashAfterWrite: d.node };

@@ -3,11 +3,11 @@
 import type { EventNumber } from '../../base/units.ts';
 import type { AnyEventRecord } from '../sim/events.ts';
 import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
-import { protocolReaderOf } from '../sim/reader.ts';
+import { nodeStateReaderOf } from '../sim/reader.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { inputToDirective } from './input-to-directive.ts';
-import { printDirective, printInput } from './print-directive.ts';
-import { EventInterval } from './event-interval.ts';
+import { printDirective, printInputDirective } from './print-directive.ts';
+import { EventsBetweenInputs } from './event-interval.ts';
 import { throwUnexpected } from './token-reader.ts';
 
 /** Transcribes one run. Throws a `ParseError` for anything that the scenario language cannot express. */
@@ -15,7 +15,7 @@ export class ScenarioTranscriber {
   readonly world: AnyWorld;
   private readonly onEvent: (record: AnyEventRecord, world: AnyWorld) => void;
   private written: string[] = [];
-  private interval = new EventInterval(0);
+  private interval = new EventsBetweenInputs(0);
 
   constructor(header: RunHeader, onEvent: (record: AnyEventRecord, world: AnyWorld) => void = () => undefined) {
     this.world = makeAnyWorld(header);
@@ -26,7 +26,7 @@ export class ScenarioTranscriber {
   step(): boolean {
     const record = this.world.step();
     if (record === null) return false;
-    this.interval.records.push(protocolReaderOf(this.world).common(record));
+    this.interval.records.push(nodeStateReaderOf(this.world).common(record));
     this.onEvent(record, this.world);
     return true;
   }
@@ -40,7 +40,7 @@ export class ScenarioTranscriber {
   input({ input, at }: JournalEntry): void {
     const { world } = this;
     const directive = inputToDirective(input, world);
-    const line = directive?.kind === 'message' ? printDirective(directive) : printInput(input);
+    const line = directive?.kind === 'message' ? printDirective(directive) : printInputDirective(input);
     const record = world.apply(input, at);
     this.onEvent(record, world);
     if (record.worldNotes.some((n) => n.kind === 'refused') || isSelfLinkInput(input)) return;
@@ -48,13 +48,13 @@ export class ScenarioTranscriber {
       ...this.interval.lines(at, world),
       line ?? throwUnexpected(`the input “${input.kind}”`, 'one that a scenario has words for'),
     );
-    this.interval = new EventInterval(at);
+    this.interval = new EventsBetweenInputs(at);
   }
 
   /** Returns the scenario lines transcribed since the previous call, up to the current state, and clears the buffer. */
   take(): readonly string[] {
     const lines = [...this.takeInputs(), ...this.interval.lines(this.world.now, this.world)];
-    this.interval = new EventInterval(this.world.now);
+    this.interval = new EventsBetweenInputs(this.world.now);
     return lines;
   }
 

@@ -5,24 +5,24 @@ import { formatAddress, type NodeId } from '../../base/units.ts';
 import { formatBallot } from '../../protocols/common/ballot.ts';
 import { formatEntry, formatOperation, formatSession } from '../../protocols/common/entry.ts';
 import { localTime } from '../sim/clock.ts';
-import { printResult } from '../sim/messages/client.ts';
+import { printOperationResult } from '../sim/messages/client.ts';
 import { printMessage } from '../sim/messages/table.ts';
 import type { AnyFlight } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
-import { protocolReaderOf, type ProtocolReader } from '../sim/reader.ts';
+import { nodeStateReaderOf, type NodeStateReader } from '../sim/reader.ts';
 import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { findChosenByQuorum } from './ground-truth.ts';
 import { formatDiskRecord } from '../trace/record-table.ts';
-import { textsOf } from '../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../protocols/catalog.ts';
 import { printTimeInMillis } from './format-event-line.ts';
 
 export const SHOW_TOPICS = ['nodes', 'log', 'disks', 'flights', 'clients', 'state', 'clocks', 'events', 'checks'] as const;
 export type ShowTopic = (typeof SHOW_TOPICS)[number];
 
 /** Formats the `show` topics that depend only on the current state. The interpreter handles `events` and `checks`. */
-export function showWorld(show: Exclude<ShowTopic, 'events' | 'checks'>, world: AnyWorld, nodeFilter: readonly NodeId[]): string[] {
+export function formatWorldState(show: Exclude<ShowTopic, 'events' | 'checks'>, world: AnyWorld, nodeFilter: readonly NodeId[]): string[] {
   const nodes = world.nodes.filter((n) => nodeFilter.length === 0 || nodeFilter.includes(n.id));
   const isShown = (f: AnyFlight): boolean => nodeFilter.length === 0 || nodeFilter.includes(f.from) || nodeFilter.includes(f.to);
   switch (show) {
@@ -51,8 +51,8 @@ const showFlight = (f: AnyFlight): string =>
 const orNone = (lines: string[]): string[] => (lines.length === 0 ? ['none'] : lines);
 
 function showNode(world: AnyWorld, n: AnySimNode): string {
-  const reader = protocolReaderOf(world);
-  const t = textsOf(world.config);
+  const reader = nodeStateReaderOf(world);
+  const t = protocolTextsOf(world.config);
   const { node } = n;
   if (n.status === 'crashed') return `n${n.id} crashed`;
   if (n.status === 'damaged') return `n${n.id} damaged: ${node.damage!}`;
@@ -77,7 +77,7 @@ function showNode(world: AnyWorld, n: AnySimNode): string {
 /** One row per slot: the entry chosen by the votes on disk, then a cell for each node. */
 function showLog(world: AnyWorld, nodes: readonly AnySimNode[]): string[] {
   const last = Math.max(0, ...world.nodes.map((n) => n.node.log.last()));
-  const rows = [[textsOf(world.config).slot, 'in fact', ...nodes.map((n) => formatAddress(n.id))]];
+  const rows = [[protocolTextsOf(world.config).slot, 'in fact', ...nodes.map((n) => formatAddress(n.id))]];
   for (let slot = 1; slot <= last; slot++) {
     const fact = findChosenByQuorum(world, slot);
     const cut = nodes.some((n) => slot <= n.node.log.floor);
@@ -94,7 +94,7 @@ function showLog(world: AnyWorld, nodes: readonly AnySimNode[]): string[] {
  * by a checkpoint.
  */
 function showCell(world: AnyWorld, n: AnySimNode, slot: number): string {
-  const reader = protocolReaderOf(world);
+  const reader = nodeStateReaderOf(world);
   const { log } = n.node;
   if (n.status === 'crashed') return 'down';
   if (slot <= log.floor) return 'folded';
@@ -103,10 +103,10 @@ function showCell(world: AnyWorld, n: AnySimNode, slot: number): string {
   if (chosen !== undefined)
     return `${formatEntry(chosen)} ${slot <= n.node.appliedIndex && !isConfiguredWitness(world.config, n.id) ? 'applied' : 'chosen'}`;
   if (vote === undefined) return '-';
-  return `${formatEntry(vote.entry)} ${formatBallot(vote.ballot)} ${isSynced(reader, n, slot) ? textsOf(world.config).voted : 'written'}`;
+  return `${formatEntry(vote.entry)} ${formatBallot(vote.ballot)} ${isSynced(reader, n, slot) ? protocolTextsOf(world.config).voted : 'written'}`;
 }
 
-function isSynced(reader: ProtocolReader<AnyProtocol>, n: AnySimNode, slot: number): boolean {
+function isSynced(reader: NodeStateReader<AnyProtocol>, n: AnySimNode, slot: number): boolean {
   for (let i = n.disk.durable; i < n.disk.rows.length; i++) {
     const { record } = n.disk.rows.get(i)!;
     if (reader.voteIn(record)?.slot === slot) return false;
@@ -126,7 +126,7 @@ function showDisk(n: AnySimNode): string[] {
 
 function showSession(s: AnyWorld['sessions'][number]): string {
   const name = formatSession(s.id);
-  const before = s.last === null ? '' : `, before that ${formatOperation(s.last.operation)}: ${printResult(s.last.result)}`;
+  const before = s.last === null ? '' : `, before that ${formatOperation(s.last.operation)}: ${printOperationResult(s.last.result)}`;
   if (s.operation === null) return `${name} idle, ${s.acknowledged} answered${before}`;
   const outcome = s.state === 'unknown' ? ', outcome unknown' : '';
   return `${name} waits for ${formatOperation(s.operation)} (#${s.sequence}) at ${formatAddress(s.to)}, attempt ${s.attempt}${outcome}${before}`;

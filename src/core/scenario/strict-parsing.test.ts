@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { parseChallenge } from './challenge.ts';
 import { parseDirective, type Directive } from './directive.ts';
 import { findDuplicateKey } from './duplicate-key.ts';
-import { OCCURRENCE_ARGUMENTS } from './occurrences.ts';
+import { EVENT_CONDITION_ARGS } from './occurrences.ts';
 import { openScenario } from './open-scenario.ts';
 import { printDirective } from './print-directive.ts';
 import { readScenario } from './scenario-json.ts';
@@ -146,7 +146,7 @@ const LINES = [
     add-node; reconfigure n1 n2 by stop-the-world; cancel reconfigure; stall n1 by 5ms; fill-disk n1; free-disk n1; battery-failure n1
     lose-disk n1; damage n1 3; run 1s; step; run until sent Accept 2 within 1s; show log n1; show checks; trace all`),
   ...CONDITIONS.map((condition) => `expect ${condition}`),
-  ...Object.entries(OCCURRENCE_ARGUMENTS).map(([name, takes]) => `expect ${name}${takes === 'pattern' ? ' Accept' : ''}`),
+  ...Object.entries(EVENT_CONDITION_ARGS).map(([name, takes]) => `expect ${name}${takes === 'pattern' ? ' Accept' : ''}`),
 ].map((line) => line.split(' '));
 
 /** Optional keywords that only label the next token, so removing them does not change the parsed line. */

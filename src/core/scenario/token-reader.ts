@@ -25,7 +25,7 @@ export function tryParse<T>(where: string, read: () => T): Result<T> {
 }
 
 /** Tracks the settings parsed from one scenario line, so that a later token cannot overwrite an earlier value. */
-export class LineSettings {
+export class DuplicateSettingGuard {
   private readonly given = new Map<string, string>();
 
   /** Returns `value`. Rejects `word` if the line already gave this setting a different value. */
@@ -181,7 +181,7 @@ export function printMicros(micros: Micros): string {
 }
 
 /** Parses `5%` or `300ppm` into parts per million. */
-export function readPpm(word: string): number | null {
+export function readPartsPerMillion(word: string): number | null {
   const share = /^(\d{1,7}(?:\.\d{1,4})?)(%|ppm)$/.exec(word);
   if (share === null) return null;
   const ppm = share[2] === '%' ? Math.round(Number(share[1]) * 10_000) : Number(share[1]);

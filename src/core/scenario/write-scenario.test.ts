@@ -1,6 +1,6 @@
 // A violating run from the search, once shrunk and written as a scenario, must reproduce the same violation.
 import { describe, expect, it } from 'vitest';
-import { PAXOS_SWITCH_NAMES, type PaxosSwitchName } from '../../protocols/paxos/algorithm/switches.ts';
+import { PAXOS_RULE_SWITCH_NAMES, type PaxosRuleSwitch } from '../../protocols/paxos/algorithm/switches.ts';
 import { PAXOS_VIOLATION_SEEDS } from '../search/known-seeds-testing.ts';
 import { runSeed, SEARCH_DEFAULTS } from '../search/run-seed.ts';
 import { shrinkFailingRun, type FailingRun } from '../search/shrink.ts';
@@ -9,14 +9,14 @@ import { violatingRunToScenario } from './write-scenario.ts';
 
 const SHRINK_ATTEMPTS = 120;
 
-function violatingRun(name: PaxosSwitchName, seed: number): FailingRun {
+function violatingRun(name: PaxosRuleSwitch, seed: number): FailingRun {
   const { header, journal, violation } = runSeed(seed, { ...SEARCH_DEFAULTS, switches: [name] });
   expect(violation).not.toBeNull();
   return { header, journal, violation: violation! };
 }
 
 describe('writing a violating run as a scenario', () => {
-  for (const name of PAXOS_SWITCH_NAMES)
+  for (const name of PAXOS_RULE_SWITCH_NAMES)
     for (const [i, seed] of PAXOS_VIOLATION_SEEDS[name].any.entries())
       it(`${name}, seed ${seed}: the scenario reproduces the violation`, { tags: [i === 0 ? 'slow' : 'soak'] }, () => {
         const shrunk = shrinkFailingRun(violatingRun(name, seed), SHRINK_ATTEMPTS);

@@ -4,7 +4,7 @@ import { errorResult, type Result } from '../../base/result.ts';
 import { makeInvariantChecks } from '../checks/invariant-checks.ts';
 import type { Violation } from '../sim/events.ts';
 import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
-import { insertEngineLine } from './engine-line.ts';
+import { insertEngineDirective } from './engine-line.ts';
 import { openScenario } from './open-scenario.ts';
 import { printRunHeader } from './print-directive.ts';
 import { ScenarioTranscriber } from './scenario-transcriber.ts';
@@ -18,7 +18,7 @@ export interface ViolatingRun {
 
 /** Returns the scenario text, after running it to verify that it reproduces the violation. */
 export function violatingRunToScenario(found: ViolatingRun, title = `${found.violation.invariant} is violated`): Result<string> {
-  const written = tryParse('The run', () => insertEngineLine(write(found, title)));
+  const written = tryParse('The run', () => insertEngineDirective(write(found, title)));
   if (!written.ok) return written;
   const opened = openScenario(written.value);
   if (!opened.ok) return opened;

@@ -16,7 +16,9 @@ export interface ExplorationBounds extends Readonly<Record<ExplorerFault, number
 }
 
 /** The label and one-sentence description of each fault kind. */
-export const FAULT_LABELS: Readonly<Record<ExplorerFault, { readonly label: string; readonly describe: (t: ProtocolTexts) => string }>> = {
+export const EXPLORER_FAULT_LABELS: Readonly<
+  Record<ExplorerFault, { readonly label: string; readonly describe: (t: ProtocolTexts) => string }>
+> = {
   candidacies: { label: 'Time-outs', describe: () => 'A node times out and starts an election.' },
   crashes: {
     label: 'Crashes',
@@ -37,7 +39,7 @@ export const MAX_FAULT_COUNT = 15;
 const MAX_EXPLORED_STATES = 20_000_000;
 export const DEFAULT_STATE_LIMIT = 2_000_000;
 
-export const NO_FAULTS: Readonly<Record<ExplorerFault, number>> = {
+export const ZERO_FAULT_COUNTS: Readonly<Record<ExplorerFault, number>> = {
   candidacies: 0,
   crashes: 0,
   copies: 0,
@@ -48,10 +50,11 @@ export const NO_FAULTS: Readonly<Record<ExplorerFault, number>> = {
 };
 
 /** Validates the bounds. The error message gives the allowed range. */
-export function checkBounds(b: ExplorationBounds): Result<ExplorationBounds> {
+export function checkExplorationBounds(b: ExplorationBounds): Result<ExplorationBounds> {
   const inRange = (n: number, min: number, max: number): boolean => Number.isSafeInteger(n) && n >= min && n <= max;
   for (const f of EXPLORER_FAULTS)
-    if (!inRange(b[f], 0, MAX_FAULT_COUNT)) return errorResult(`${FAULT_LABELS[f].label} is ${b[f]}; expected 0 to ${MAX_FAULT_COUNT}.`);
+    if (!inRange(b[f], 0, MAX_FAULT_COUNT))
+      return errorResult(`${EXPLORER_FAULT_LABELS[f].label} is ${b[f]}; expected 0 to ${MAX_FAULT_COUNT}.`);
   if (!inRange(b.slots, 1, 1_000_000_000)) return errorResult(`The last slot is ${b.slots}; expected 1 or more.`);
   if (!inRange(b.states, 1, MAX_EXPLORED_STATES))
     return errorResult(`The number of states is ${b.states}; expected 1 to ${MAX_EXPLORED_STATES}.`);
@@ -60,7 +63,7 @@ export function checkBounds(b: ExplorationBounds): Result<ExplorationBounds> {
 
 const BITS_PER_FAULT = 4;
 /** Extracts one fault's count from the packed counters `used`. */
-export const faultCount = (used: number, f: ExplorerFault): number =>
+export const unpackFaultCount = (used: number, f: ExplorerFault): number =>
   (used >> (EXPLORER_FAULTS.indexOf(f) * BITS_PER_FAULT)) & MAX_FAULT_COUNT;
 /** The value to add to the packed counters to increment one fault's count. */
-export const faultIncrement = (f: ExplorerFault): number => 1 << (EXPLORER_FAULTS.indexOf(f) * BITS_PER_FAULT);
+export const packedFaultIncrement = (f: ExplorerFault): number => 1 << (EXPLORER_FAULTS.indexOf(f) * BITS_PER_FAULT);

@@ -6,14 +6,14 @@ import type { NodeId } from '../../base/units.ts';
 import type { AnyEventRecord, AnyFlight } from '../sim/events.ts';
 import type { WorldInput } from '../sim/inputs.ts';
 import type { AnySimNode } from '../sim/sim-node.ts';
-import type { AnySwitch } from '../../protocols/help.ts';
+import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { chainPartitionInputs, randomPartitionGroups } from './network-faults.ts';
 import type { FaultScript } from './fault-script.ts';
 import { randomSettingInput } from './settings.ts';
 import { FAULT_WEIGHTS, RARE_FAULTS, type FaultKind } from './fault-kinds.ts';
 import { messageKindOf, messageSlotOf, messageSpecOf } from '../sim/messages/table.ts';
-import { protocolReaderOf } from '../sim/reader.ts';
+import { nodeStateReaderOf } from '../sim/reader.ts';
 
 /** A protocol-specific multi-step fault. It may change the cluster membership. */
 export type FaultScriptFactory = (world: AnyWorld, s: RandomStream) => FaultScript;
@@ -21,7 +21,7 @@ export type FaultScriptFactory = (world: AnyWorld, s: RandomStream) => FaultScri
 const SCRIPT_PPM = 200_000;
 
 /** Fault kinds to favor when a rule is disabled, for bugs that uniformly random faults rarely expose. */
-const FAULTS_BY_SWITCH: Partial<Record<AnySwitch, readonly FaultKind[]>> = {
+const FAULTS_BY_SWITCH: Partial<Record<AnyRuleSwitch, readonly FaultKind[]>> = {
   'read-without-quorum': ['depose', 'heal'],
   'no-drift-bound': ['depose', 'heal', 'campaign'],
   'two-memberships': ['reshape', 'add-node'],
@@ -41,7 +41,7 @@ const RECOVERY_ACTIONS: readonly FaultKind[] = ['restart', 'resume', 'heal', 'fr
 const MAX_SEARCH_NODES = 9;
 
 interface FaultOptions {
-  readonly switches?: readonly AnySwitch[];
+  readonly switches?: readonly AnyRuleSwitch[];
   /** Fault kinds that do not apply to the run. */
   readonly without?: readonly FaultKind[];
   readonly scripts?: readonly FaultScriptFactory[];
@@ -351,7 +351,7 @@ export function latestMembersOf(world: AnyWorld): readonly NodeId[] {
 }
 
 const isElection = (record: AnyEventRecord, world: AnyWorld): boolean =>
-  protocolReaderOf(world)
+  nodeStateReaderOf(world)
     .common(record)
     .notes.some((n) => n.kind === 'elected');
 

@@ -1,16 +1,16 @@
 // Seeds in which the random search finds a violation when one rule is switched off. Tests replay these seeds instead of searching for them.
 // After a change to the engine or the search, `npm run fuzz -- --switch NAME --all` lists replacements.
-import type { PaxosSwitchName } from '../../protocols/paxos/algorithm/switches.ts';
-import type { RaftSwitchName } from '../../protocols/raft/algorithm/settings.ts';
+import type { PaxosRuleSwitch } from '../../protocols/paxos/algorithm/switches.ts';
+import type { RaftRuleSwitch } from '../../protocols/raft/algorithm/settings.ts';
 
-export interface KnownSeeds {
+export interface ViolatingSeeds {
   /** Two seeds that violate some invariant. */
   readonly any: readonly [number, number];
   /** For each invariant that must detect the disabled rule, a seed that violates it when other invariants are ignored. */
   readonly byInvariant: Readonly<Record<string, number>>;
 }
 
-export const PAXOS_VIOLATION_SEEDS: Readonly<Record<PaxosSwitchName, KnownSeeds>> = {
+export const PAXOS_VIOLATION_SEEDS: Readonly<Record<PaxosRuleSwitch, ViolatingSeeds>> = {
   'promise-before-sync': { any: [5, 12], byInvariant: { I3: 5, I4: 15 } },
   'vote-before-sync': { any: [1, 4], byInvariant: { I3: 4, I4: 1, I1: 8, I9: 8 } },
   'own-value': { any: [1, 4], byInvariant: { I5: 1, I1: 1 } },
@@ -34,7 +34,7 @@ export const PAXOS_VIOLATION_SEEDS: Readonly<Record<PaxosSwitchName, KnownSeeds>
   'believe-commit-index': { any: [40, 62], byInvariant: { I6: 40, I7: 40 } },
 };
 
-export const RAFT_VIOLATION_SEEDS: Readonly<Record<RaftSwitchName, number>> = {
+export const RAFT_VIOLATION_SEEDS: Readonly<Record<RaftRuleSwitch, number>> = {
   'vote-twice': 2,
   'any-log': 1,
   'no-consistency-check': 1,

@@ -3,7 +3,7 @@ import type { AnyProtocol } from '../sim/protocol.ts';
 import type { SimNode } from '../sim/sim-node.ts';
 import type { AnyWorld, World } from '../sim/world.ts';
 import type { ExplorationBounds, ExplorerFault } from './bounds.ts';
-import { searchOf } from '../../protocols/search.ts';
+import { searchSupportOf } from '../../protocols/search.ts';
 
 export interface ExplorerProtocolAdapter<P extends AnyProtocol = AnyProtocol> {
   /** Returns the reason why the state cannot be explored, or null if it can. */
@@ -25,4 +25,4 @@ export interface ExplorerProtocolAdapter<P extends AnyProtocol = AnyProtocol> {
   age?(node: P['node'], timer: P['timer'] | null): void;
 }
 
-export const explorerAdapterFor = (world: AnyWorld): ExplorerProtocolAdapter => searchOf(world.config).explorer;
+export const explorerAdapterFor = (world: AnyWorld): ExplorerProtocolAdapter => searchSupportOf(world.config).explorer;

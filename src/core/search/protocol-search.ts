@@ -18,7 +18,7 @@ interface SeedPlan {
 }
 
 /** A protocol's support for the random search and the model checker. Each protocol exports one from its `search.ts`. */
-export interface ProtocolSearch<P extends AnyProtocol> {
+export interface ProtocolSearchSupport<P extends AnyProtocol> {
   readonly coveragePoints: readonly string[];
   makeCoverageCounter(): CoverageCounter<P>;
   /** `config` is the random configuration of the seed. */

@@ -3,13 +3,13 @@
 import { randomBelow, randomChance, makeRandomStream, pickRandom, type RandomStream } from '../../base/prng.ts';
 import type { Micros } from '../../base/units.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
-import type { AnySwitch } from '../../protocols/help.ts';
+import type { AnyRuleSwitch } from '../../protocols/help.ts';
 
 const NODES = [1, 2, 3, 3, 3, 3, 3, 3, 4, 4, 5, 5, 5, 5, 5, 5, 6, 7, 7, 9];
 const ELECTIONS = ['eager', 'eager', 'eager', 'eager', 'lazy', 'basic'] as const;
 
 /** Returns the initial configuration for a seed. Deterministic. */
-export function randomSearchConfig(seed: number, switches: readonly AnySwitch[]): WorldConfig {
+export function randomSearchConfig(seed: number, switches: readonly AnyRuleSwitch[]): WorldConfig {
   const s = makeRandomStream(seed, 'search config');
   const nodes = pickRandom(s, NODES);
   const network = randomNetwork(s);
@@ -65,7 +65,7 @@ const LEASE_CONFIG: Partial<WorldConfig> = {
 };
 
 // Returns settings that expose a disabled rule, such as reads for a read rule or clock drift for a lease rule.
-function settingsForSwitches(switches: readonly AnySwitch[]): Partial<WorldConfig> {
+function settingsForSwitches(switches: readonly AnyRuleSwitch[]): Partial<WorldConfig> {
   const reading = { readPercent: 50, clients: 8, keys: 1, thinkMicros: 2_000 };
   if (switches.includes('read-without-quorum')) return { ...reading, readMode: 'quorum' };
   // Slots are chosen above a gap while a follower is granted a lease.
@@ -127,7 +127,7 @@ function settingsForSwitches(switches: readonly AnySwitch[]): Partial<WorldConfi
 }
 
 // Enables optional features in a fraction of the seeds. Each group has its own random stream, so adding a group does not affect the others.
-function randomFeatures(s: RandomStream, roundTrip: Micros, switches: readonly AnySwitch[]): Partial<WorldConfig> {
+function randomFeatures(s: RandomStream, roundTrip: Micros, switches: readonly AnyRuleSwitch[]): Partial<WorldConfig> {
   return {
     ...randomCheckpoints(s, roundTrip),
     alpha: pickRandom(s, [1, 2, 4, 8]),
@@ -171,7 +171,7 @@ function randomCheckpoints(s: RandomStream, roundTrip: Micros): Partial<WorldCon
 }
 
 // A lease is useless if it expires before the next heartbeat. Clock drift matters only with leases.
-function randomReads(s: RandomStream, roundTrip: Micros, switches: readonly AnySwitch[]): Partial<WorldConfig> {
+function randomReads(s: RandomStream, roundTrip: Micros, switches: readonly AnyRuleSwitch[]): Partial<WorldConfig> {
   const leased = randomChance(s, switches.includes('no-drift-bound') ? 1_000_000 : 250_000);
   const readMode = pickRandom(s, [
     'log',

@@ -17,15 +17,15 @@ import { findHistoryViolation } from './history-violation.ts';
 import { checkLivenessSeed } from './liveness.ts';
 import { recoveryInputs } from './settings.ts';
 import { replayJournal } from '../history/replay-journal.ts';
-import { searchOf } from '../../protocols/search.ts';
+import { searchSupportOf } from '../../protocols/search.ts';
 import type { CoverageCounter } from './protocol-search.ts';
 import { protocolNames, type ProtocolName, DEFAULT_PROTOCOL } from '../../protocols/catalog.ts';
-import type { AnySwitch } from '../../protocols/help.ts';
+import type { AnyRuleSwitch } from '../../protocols/help.ts';
 
 export interface SearchOptions {
   /** Defaults to Multi-Paxos. */
   readonly protocol?: ProtocolName;
-  readonly switches: readonly AnySwitch[];
+  readonly switches: readonly AnyRuleSwitch[];
   /** Maximum number of events in the fault phase. The recovery phase is not counted. */
   readonly maxEvents: number;
   /** If set, only these invariants end the run. Used to test whether a specific check detects a bug by itself. */
@@ -65,7 +65,7 @@ export function runSeed(seed: number, options: SearchOptions = SEARCH_DEFAULTS):
   if (options.progress === true) return checkLivenessSeed(seed);
   const { protocol = DEFAULT_PROTOCOL, switches, maxEvents, only } = options;
   const config = { ...randomSearchConfig(seed, switches), protocol };
-  const plan = searchOf(config).planSeed(config);
+  const plan = searchSupportOf(config).planSeed(config);
   const run = new SeedRun({ ...config, ...plan.config }, only);
   return run.finish(() => run.injectFaults(plan.faults, maxEvents));
 }
@@ -74,7 +74,7 @@ export function runSeed(seed: number, options: SearchOptions = SEARCH_DEFAULTS):
  * Runs Multi-Paxos and Raft with the same settings and timed inputs. Faults are generated against one protocol, alternating by seed, and
  * replayed on the other. Inputs that name a specific message or disk record are omitted, because the other run lacks it.
  */
-export function runSeedOnBoth(seed: number, maxEvents = SEARCH_DEFAULTS.maxEvents): readonly [SeedOutcome, SeedOutcome] {
+export function runSeedOnBothProtocols(seed: number, maxEvents = SEARCH_DEFAULTS.maxEvents): readonly [SeedOutcome, SeedOutcome] {
   const config = randomSearchConfig(seed, []);
   const runs = protocolNames()
     .slice(0, 2)
@@ -103,7 +103,7 @@ class SeedRun {
     this.only = only;
     this.world = makeAnyWorld({ config });
     this.checks = makeInvariantChecks(this.world);
-    this.coverage = searchOf(config).makeCoverageCounter();
+    this.coverage = searchSupportOf(config).makeCoverageCounter();
   }
 
   /** Runs the fault phase, the recovery phase and the final history check. */

@@ -1,6 +1,6 @@
 import type { ProtocolName } from '../../protocols/catalog.ts';
 import type { SeedOutcome } from './run-seed.ts';
-import { searchOf } from '../../protocols/search.ts';
+import { searchSupportOf } from '../../protocols/search.ts';
 
 /** Running totals of a random search. Mutable. Totals from several processes can be merged. */
 export interface SearchTotals {
@@ -60,7 +60,7 @@ export function mergeSearchTotals(totals: readonly SearchTotals[]): SearchTotals
 }
 
 /** Returns every coverage point with its hit count, rarest first. */
-export const coverageByCount = (t: SearchTotals, protocol: ProtocolName): readonly (readonly [mark: string, count: number])[] =>
-  searchOf({ protocol })
+export const coverageRarestFirst = (t: SearchTotals, protocol: ProtocolName): readonly (readonly [mark: string, count: number])[] =>
+  searchSupportOf({ protocol })
     .coveragePoints.map((mark) => [mark, t.coverage[mark] ?? 0] as const)
     .sort((a, b) => a[1] - b[1]);

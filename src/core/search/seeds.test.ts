@@ -1,7 +1,7 @@
 // Fuzzes Multi-Paxos. With all rules enabled, no invariant may fail and every request must be answered after recovery. With a rule
 // disabled, the search must find a violation that replays exactly and can be minimized.
 import { describe, expect, it } from 'vitest';
-import { seedRanges } from '../../base/tier-testing.ts';
+import { seedRangesByTier } from '../../base/tier-testing.ts';
 import { parseWorldConfig } from '../sim/config.ts';
 import { replayRun, runSeed, SEARCH_DEFAULTS, type SeedOutcome } from './run-seed.ts';
 import { shrinkFailingRun } from './shrink.ts';
@@ -9,7 +9,7 @@ import { shrinkFailingRun } from './shrink.ts';
 const summary = (o: SeedOutcome): unknown => ({ seed: o.seed, kind: o.kind, why: o.why, violation: o.violation });
 
 describe('with all rules enabled', () => {
-  for (const { seeds, label, tags } of seedRanges({ quick: 30, slow: 150, soak: 600 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ quick: 30, slow: 150, soak: 600 }))
     it(`${label}: every invariant holds, every request is answered, the replicas converge`, { tags }, () => {
       for (const seed of seeds) expect(summary(runSeed(seed))).toEqual({ seed, kind: 'held', why: '', violation: null });
     });

@@ -10,13 +10,13 @@ import { CONFIG_FIELDS } from './fields.ts';
 import { crashDisk, makeDisk } from './disk.ts';
 import { EVENT_RANK } from './event-queue.ts';
 import type { Flight } from './events.ts';
-import type { FlightInput, WorldInput } from './inputs.ts';
-import { driveNode, rescheduleDeferred, stallSync } from './node-host.ts';
+import type { MessageInput, WorldInput } from './inputs.ts';
+import { stepNodeAndRunEffects, rescheduleDeferredEvents, stallSync } from './node-host.ts';
 import type { AnyProtocol } from './protocol.ts';
 import { bootNode, makeSimNode, nodeSettingsOf, type SimNode } from './sim-node.ts';
 import type { AnyWorld } from './world.ts';
-import { protocolReaderOf } from './reader.ts';
-import { textsOf } from '../../protocols/catalog.ts';
+import { nodeStateReaderOf } from './reader.ts';
+import { protocolTextsOf } from '../../protocols/catalog.ts';
 
 /** Maximum manual message delay or disk stall: ten minutes. */
 const MAX_DELAY_MICROS: Micros = 600_000_000;
@@ -162,7 +162,7 @@ function applyNodeInput(world: AnyWorld, input: SingleNodeInput, n: SimNode<AnyP
       const { deferred } = n;
       n.status = 'up';
       n.deferred = [];
-      rescheduleDeferred(world, n, deferred);
+      rescheduleDeferredEvents(world, n, deferred);
       break;
     }
     case 'lose-disk':
@@ -172,7 +172,7 @@ function applyNodeInput(world: AnyWorld, input: SingleNodeInput, n: SimNode<AnyP
       damage(world, n, input.lsn);
       break;
     case 'campaign':
-      driveNode(world, n, input);
+      stepNodeAndRunEffects(world, n, input);
       break;
     case 'stall':
       stallSync(world, n, input.micros);
@@ -243,7 +243,7 @@ function applyLinkInput(world: AnyWorld, input: Extract<WorldInput, { kind: 'par
   }
 }
 
-function applyFlightInput(world: AnyWorld, input: FlightInput): Address {
+function applyFlightInput(world: AnyWorld, input: MessageInput): Address {
   const flight = world.agenda.takeFlight(input.flight);
   if (flight === undefined) return refuse(world, `Message ${input.flight} is not under way any more.`);
   switch (input.kind) {
@@ -309,7 +309,7 @@ function sendToLeader(world: AnyWorld, input: Extract<WorldInput, { kind: 'trans
     const what = input.kind === 'transfer' ? 'a leadership transfer' : 'a change of members';
     return refuse(world, `Nobody leads; ${what} is asked of the leader.`);
   }
-  driveNode(world, world.node(leader), input);
+  stepNodeAndRunEffects(world, world.node(leader), input);
   return leader;
 }
 
@@ -346,7 +346,7 @@ function likelyLeader(world: AnyWorld, fallback: NodeId): NodeId {
 // E10: validates the `round` and `proposer` options of a campaign input.
 function validateCampaign(world: AnyWorld, input: WorldInput): string | null {
   if (input.kind !== 'campaign' || (input.round === undefined && input.proposer === undefined)) return null;
-  const seen = protocolReaderOf(world).highestRound?.(world.node(input.node).node);
-  if (seen === undefined) return `${textsOf(world.config).title} has no ballots and no proposers; expected a plain time-out.`;
+  const seen = nodeStateReaderOf(world).highestRound?.(world.node(input.node).node);
+  if (seen === undefined) return `${protocolTextsOf(world.config).title} has no ballots and no proposers; expected a plain time-out.`;
   return (input.round ?? Infinity) > seen ? null : `n${input.node} has seen ballot ${seen}; expected a higher number.`;
 }

@@ -1,5 +1,5 @@
 // The client section of the configuration field table in `fields.ts`.
-import { choiceField, countField, microsField, percentField, type FieldSpec } from './field-spec.ts';
+import { choiceField, countField, microsField, percentField, type ConfigFieldSpec } from './field-spec.ts';
 
 export const CLIENT_FIELDS = {
   load: {
@@ -78,4 +78,4 @@ export const CLIENT_FIELDS = {
     group: 'clients',
     part: 'Reads and keys',
   },
-} as const satisfies Readonly<Record<string, FieldSpec>>;
+} as const satisfies Readonly<Record<string, ConfigFieldSpec>>;

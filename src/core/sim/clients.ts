@@ -8,7 +8,7 @@ import type { WorldConfig } from './config.ts';
 import type { AnyWorld } from './world.ts';
 
 /** A client session, with at most one outstanding request (S1). Mutable and owned by the world; copy with `cloneSession`. */
-export interface SimSession {
+export interface SimClientSession {
   readonly id: SessionId;
   readonly client: ClientId;
   sequence: number;
@@ -33,9 +33,9 @@ export interface SimSession {
   timer: number;
 }
 
-export const cloneSession = (s: SimSession): SimSession => ({ ...s });
+export const cloneSession = (s: SimClientSession): SimClientSession => ({ ...s });
 
-export function makeSession(client: ClientId, nth: number, to: NodeId): SimSession {
+export function makeClientSession(client: ClientId, nth: number, to: NodeId): SimClientSession {
   const id = makeSessionId(client, nth);
   return {
     id,
@@ -59,7 +59,7 @@ const CAS_WRITE_PPM = 120_000;
 const DELETE_WRITE_PPM = 30_000;
 
 /** Draws a client's next operation. `last` is its previous result, which supplies the expected version for compare-and-set. */
-function drawOperation(config: WorldConfig, stream: RandomStream, last: SimSession['last']): Operation {
+function drawOperation(config: WorldConfig, stream: RandomStream, last: SimClientSession['last']): Operation {
   const key =
     config.hotPercent > 0 && randomBelow(stream, 100) < config.hotPercent
       ? KEYS[0]!
@@ -73,7 +73,7 @@ function drawOperation(config: WorldConfig, stream: RandomStream, last: SimSessi
 }
 
 /** Sends a closed-loop client's next command after its think time. */
-export function sendNextCommand(world: AnyWorld, s: SimSession): void {
+export function sendNextCommand(world: AnyWorld, s: SimClientSession): void {
   if (s.client - USER_CLIENT_ID > world.config.clients || world.config.load === 'open') return; // The client was removed, or the load is open-loop.
   sendNewRequest(world, s, drawOperation(world.config, world.clientStream, s.last), world.config.readMode);
 }
@@ -93,17 +93,17 @@ export function onOpenLoopArrival(world: AnyWorld, client: ClientId): void {
   if (s === undefined)
     world.note({ kind: 'refused', why: `${MAX_OPEN_LOOP_SESSIONS} commands of this client wait for an answer already.` });
   else sendNewRequest(world, s, drawOperation(config, world.clientStream, s.last), config.readMode);
-  scheduleArrival(world, client);
+  scheduleOpenLoopArrival(world, client);
 }
 
 /** Schedules an open-loop client's next command. */
-export function scheduleArrival(world: AnyWorld, client: ClientId): void {
+export function scheduleOpenLoopArrival(world: AnyWorld, client: ClientId): void {
   const mean = Math.ceil(1_000_000 / world.config.openPerSecond);
   world.scheduleArrival(client, Math.max(1, Math.floor((mean * pickRandom(world.clientStream, ARRIVAL_GAP_QUANTILES)) / 979)));
 }
 
 /** Sends a new request. The session must have no outstanding request. */
-export function sendNewRequest(world: AnyWorld, s: SimSession, operation: Operation, mode: ReadMode = 'log'): void {
+export function sendNewRequest(world: AnyWorld, s: SimClientSession, operation: Operation, mode: ReadMode = 'log'): void {
   s.sequence++;
   s.mode = operation.op === 'get' ? mode : 'log';
   // Simulated clients spread follower reads across the nodes. The user picks the node explicitly.
@@ -117,7 +117,7 @@ export function sendNewRequest(world: AnyWorld, s: SimSession, operation: Operat
 }
 
 /** Retries a timed-out request at the next node. Its outcome is unknown. */
-export function onClientTimeout(world: AnyWorld, s: SimSession): void {
+export function onClientTimeout(world: AnyWorld, s: SimClientSession): void {
   if (s.operation === null) return;
   s.state = 'unknown';
   s.attempt++;
@@ -125,7 +125,7 @@ export function onClientTimeout(world: AnyWorld, s: SimSession): void {
   send(world, s);
 }
 
-export function onClientReply(world: AnyWorld, s: SimSession, m: ClientReply): void {
+export function onClientReply(world: AnyWorld, s: SimClientSession, m: ClientReply): void {
   if (s.operation === null || m.sequence !== s.sequence) return;
   const afterMicros = world.now - s.since;
   const { client, id: session, sequence, operation } = s;
@@ -140,7 +140,7 @@ export function onClientReply(world: AnyWorld, s: SimSession, m: ClientReply): v
 }
 
 /** Follows a redirect. If no leader is known, waits and then tries the next node. */
-export function onClientRedirect(world: AnyWorld, s: SimSession, m: RedirectMessage): void {
+export function onClientRedirect(world: AnyWorld, s: SimClientSession, m: RedirectMessage): void {
   if (s.operation === null || m.sequence !== s.sequence) return;
   world.note({ kind: 'redirected', client: s.client, session: s.id, sequence: s.sequence, leader: m.leader });
   if (m.leader === 0 || m.leader === s.to) {
@@ -153,11 +153,11 @@ export function onClientRedirect(world: AnyWorld, s: SimSession, m: RedirectMess
 }
 
 /** Resends the request after a redirect that named no leader. */
-export function resendClientRequest(world: AnyWorld, s: SimSession): void {
+export function resendClientRequest(world: AnyWorld, s: SimClientSession): void {
   if (s.operation !== null) send(world, s);
 }
 
-function send(world: AnyWorld, s: SimSession): void {
+function send(world: AnyWorld, s: SimClientSession): void {
   const operation = s.operation!;
   const { client, id: session, sequence, to, attempt } = s;
   world.note({ kind: 'invoke', client, session, sequence, operation, to, attempt });
@@ -166,7 +166,7 @@ function send(world: AnyWorld, s: SimSession): void {
 }
 
 // Moves to the next node in round-robin order, so that every node is eventually tried.
-function rotateTarget(world: AnyWorld, s: SimSession): void {
+function rotateTarget(world: AnyWorld, s: SimClientSession): void {
   s.turn = s.to = nextNode(world, s.turn);
 }
 

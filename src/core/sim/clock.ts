@@ -17,7 +17,7 @@ export function localTime(c: NodeClock, now: Micros): Micros {
 }
 
 /** Converts a duration on a node's local clock to global simulation time. */
-export const toTrueDuration = (c: NodeClock, micros: Micros): Micros =>
+export const localToGlobalDuration = (c: NodeClock, micros: Micros): Micros =>
   c.driftPpm === 0 ? micros : Math.max(1, Math.ceil((micros * MILLION) / (MILLION + c.driftPpm)));
 
 /** Derives a node's clock from the seed and the node ID. */

@@ -4,8 +4,8 @@ import { errorResult, ok, type Result } from '../../base/result.ts';
 import { MAX_TEXT_FIELD_LENGTH, type FieldValueOf } from './field-spec.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, type ConfigFieldName, type ConfigFieldTable } from './fields.ts';
 import { describeUnsafeQuorums } from './quorums.ts';
-import type { AnySwitch } from '../../protocols/help.ts';
-import { ALL_SWITCHES, switchesOf } from './switches.ts';
+import type { AnyRuleSwitch } from '../../protocols/help.ts';
+import { ALL_RULE_SWITCHES, ruleSwitchesOf } from './switches.ts';
 
 export type { ConfigFieldName };
 
@@ -13,7 +13,7 @@ export type { ConfigFieldName };
 export type WorldConfig = { readonly [Name in ConfigFieldName]: FieldValueOf<ConfigFieldTable[Name]> } & {
   /** Per-node overrides of `syncMicros`, indexed by node ID minus 1. Null means no override. */
   readonly nodeSyncMicros: readonly (Micros | null)[];
-  readonly switches: readonly AnySwitch[];
+  readonly switches: readonly AnyRuleSwitch[];
 };
 
 /** Defaults chosen so that a run is easy to follow. */
@@ -68,7 +68,7 @@ export function parseWorldConfig(found: unknown): Result<WorldConfig> {
 
 /** Checks that individually valid fields are consistent with each other. */
 export function validateConfigConsistency(config: WorldConfig): Result<WorldConfig> {
-  const known = switchesOf(config.protocol);
+  const known = ruleSwitchesOf(config.protocol);
   const foreign = config.switches.find((name) => !known.includes(name));
   return foreign === undefined ? ok(config) : errorResult(`“${foreign}”; expected a switch of ${config.protocol}: ${known.join(', ')}.`);
 }
@@ -90,8 +90,8 @@ function checkNodeSync(value: unknown): Result<unknown> {
 }
 
 function checkSwitches(value: unknown): Result<unknown> {
-  if (Array.isArray(value) && value.every((v) => (ALL_SWITCHES as readonly unknown[]).includes(v))) return ok([...new Set(value)]);
-  return errorResult(`switches is ${quoteValue(value)}; expected a list of ${ALL_SWITCHES.join(', ')}.`);
+  if (Array.isArray(value) && value.every((v) => (ALL_RULE_SWITCHES as readonly unknown[]).includes(v))) return ok([...new Set(value)]);
+  return errorResult(`switches is ${quoteValue(value)}; expected a list of ${ALL_RULE_SWITCHES.join(', ')}.`);
 }
 
 // Limits values quoted in error messages, because the input may be megabytes long.

@@ -1,5 +1,5 @@
 // The disk section of the configuration field table in `fields.ts`.
-import { choiceField, countField, flagField, microsField, percentField, ppmField, type FieldSpec } from './field-spec.ts';
+import { choiceField, countField, flagField, microsField, percentField, partsPerMillionField, type ConfigFieldSpec } from './field-spec.ts';
 
 export const DISK_FIELDS = {
   syncMicros: {
@@ -73,7 +73,7 @@ export const DISK_FIELDS = {
     group: 'disks',
   },
   stallPpm: {
-    ...ppmField(0),
+    ...partsPerMillionField(0),
     option: 'stalls',
     label: 'Stalls',
     does: 'The percentage of syncs that stall.',
@@ -90,4 +90,4 @@ export const DISK_FIELDS = {
     group: 'disks',
     part: 'Jitter and stalls',
   },
-} as const satisfies Readonly<Record<string, FieldSpec>>;
+} as const satisfies Readonly<Record<string, ConfigFieldSpec>>;

@@ -9,7 +9,7 @@ import type { DiskRow } from './inputs.ts';
 import type { AnyProtocol, OutgoingMessage, Protocol } from './protocol.ts';
 import { transferMicros } from './sizes.ts';
 import type { Vote } from '../../protocols/common/ballot.ts';
-import type { ProtocolReader } from './reader.ts';
+import type { NodeStateReader } from './reader.ts';
 
 /** A sync in progress. */
 export interface DiskSync {
@@ -183,7 +183,7 @@ export function crashDisk(
 }
 
 /** Discards unsynced rows and held messages when a node halts itself. Returns the lost LSNs. */
-export function dropUnsynced(disk: AnyDisk): Lsn[] {
+export function dropUnsyncedRows(disk: AnyDisk): Lsn[] {
   const lost: Lsn[] = [];
   for (let i = disk.durable; i < disk.rows.length; i++) lost.push(disk.rows.get(i)!.lsn);
   disk.rows.truncate(disk.durable);
@@ -195,7 +195,7 @@ export function dropUnsynced(disk: AnyDisk): Lsn[] {
  * D6: removes the durable rows that precede the checkpoint and are covered by it: votes and learned entries through `index`, and older
  * promises and checkpoints (the checkpoint includes the promise). Returns their LSNs.
  */
-export function truncateRows(rules: AnyRules, disk: AnyDisk, index: Slot): Lsn[] {
+export function truncateCheckpointedRows(rules: AnyRules, disk: AnyDisk, index: Slot): Lsn[] {
   const at = findCheckpointRow(rules, disk, index, disk.durable) ?? findCheckpointRow(rules, disk, index, disk.rows.length) ?? -1;
   const removed: Lsn[] = [];
   const retainedRows: DiskRow<AnyProtocol>[] = [];
@@ -258,7 +258,7 @@ export function maxSessionsPerClient(rules: AnyRules, disks: readonly (readonly 
 }
 
 /** Returns the synced, undamaged votes for a slot, in write order. */
-export function syncedVotes<P extends AnyProtocol>(disk: SimDisk<P>, slot: Slot, reader: ProtocolReader<P>): readonly Vote[] {
+export function syncedVotes<P extends AnyProtocol>(disk: SimDisk<P>, slot: Slot, reader: NodeStateReader<P>): readonly Vote[] {
   const votes: Vote[] = [];
   for (let i = 0; i < disk.durable; i++) {
     const { record, flaw } = disk.rows.get(i)!;

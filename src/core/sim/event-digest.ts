@@ -1,16 +1,16 @@
 // Defines how each event contributes to the run digest (T7). Any change here changes every golden digest.
-import { mixInteger, type Digest } from '../../base/digest.ts';
+import { addIntegerToDigest, type Digest } from '../../base/digest.ts';
 import type { EventRecord } from './events.ts';
 import type { AnyProtocol } from './protocol.ts';
 
 /** Hashes an event's time, actor, kind, messages and writes. The protocol hashes the resulting node state (`mixNode`). */
 export function mixEventIntoDigest(d: Digest, r: EventRecord<AnyProtocol>): void {
   const { kind } = r.happening;
-  mixInteger(d, r.at);
+  addIntegerToDigest(d, r.at);
   // Skip the dynamic lookup for the two most common kinds.
-  mixInteger(d, r.actor * 8 + (kind === 'deliver' ? KIND.deliver : kind === 'sync' ? KIND.sync : KIND[kind]));
-  for (const f of r.sent) mixInteger(d, f.arrivesAt * 128 + f.to);
-  for (const w of r.written) mixInteger(d, w.lsn);
+  addIntegerToDigest(d, r.actor * 8 + (kind === 'deliver' ? KIND.deliver : kind === 'sync' ? KIND.sync : KIND[kind]));
+  for (const f of r.sent) addIntegerToDigest(d, f.arrivesAt * 128 + f.to);
+  for (const w of r.written) addIntegerToDigest(d, w.lsn);
 }
 
 const KIND = { deliver: 1, lose: 2, group: 3, sync: 4, timer: 5, client: 6, input: 7 } as const;

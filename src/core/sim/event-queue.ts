@@ -2,7 +2,7 @@
 // client leaves a stale entry, which is dropped when it reaches the head.
 import { Heap } from '../../base/heap.ts';
 import type { ClientId, EventNumber, Micros, NodeId } from '../../base/units.ts';
-import type { SimSession } from './clients.ts';
+import type { SimClientSession } from './clients.ts';
 import type { Flight } from './events.ts';
 import type { AnyProtocol } from './protocol.ts';
 import type { World } from './world.ts';
@@ -18,7 +18,7 @@ export interface ScheduledEvent<P extends AnyProtocol> {
     | { readonly kind: 'sync'; readonly node: NodeId }
     | { readonly kind: 'group'; readonly node: NodeId }
     | { readonly kind: 'timer'; readonly node: NodeId; readonly timer: P['timer'] }
-    | { readonly kind: 'client'; readonly session: SimSession['id']; readonly what: 'next' | 'timeout' | 'retry' }
+    | { readonly kind: 'client'; readonly session: SimClientSession['id']; readonly what: 'next' | 'timeout' | 'retry' }
     | { readonly kind: 'arrival'; readonly client: ClientId }
     /** The node processes the next item in its inbox. */
     | { readonly kind: 'wake'; readonly node: NodeId };

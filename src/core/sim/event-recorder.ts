@@ -1,7 +1,7 @@
 // Collects the results of the current event for its `EventRecord`. Lists are allocated lazily, because most events do little and the
 // allocations would cost more than the event itself.
 import type { NodeId } from '../../base/units.ts';
-import type { Flight, WorldNote } from './events.ts';
+import type { Flight, SimulatorNote } from './events.ts';
 import type { DiskRow } from './inputs.ts';
 import type { AnyProtocol } from './protocol.ts';
 
@@ -20,7 +20,7 @@ export class EventRecorder<P extends AnyProtocol> {
   notes: readonly P['note'][] = EMPTY_LIST;
   /** The node that emitted each protocol note, or null if the event's acting node emitted all notes. */
   noteActors: NodeId[] | null = null;
-  worldNotes: readonly WorldNote<P>[] = EMPTY_LIST;
+  worldNotes: readonly SimulatorNote<P>[] = EMPTY_LIST;
   sent: readonly Flight<P>[] = EMPTY_LIST;
   written: readonly DiskRow<P>[] = EMPTY_LIST;
   held = 0;
@@ -30,7 +30,7 @@ export class EventRecorder<P extends AnyProtocol> {
     this.noteActors?.push(by);
   }
 
-  addWorldNote(note: WorldNote<P>): void {
+  addWorldNote(note: SimulatorNote<P>): void {
     this.worldNotes = appendLazily(this.worldNotes, note);
   }
 

@@ -47,7 +47,7 @@ interface RequestId {
 }
 
 /** Reports an action of a client or the simulator. Nodes report their own actions in protocol notes. */
-export type WorldNote<P extends AnyProtocol> =
+export type SimulatorNote<P extends AnyProtocol> =
   | (RequestId & { readonly kind: 'invoke'; readonly operation: Operation; readonly to: NodeId; readonly attempt: number })
   | (RequestId & {
       readonly kind: 'answered';
@@ -90,7 +90,7 @@ export interface EventRecord<P extends AnyProtocol> {
   readonly notes: readonly P['note'][];
   /** The node that emitted each entry of `notes`, or null if `actor` emitted all of them. */
   readonly noteActors: readonly NodeId[] | null;
-  readonly worldNotes: readonly WorldNote<P>[];
+  readonly worldNotes: readonly SimulatorNote<P>[];
   readonly sent: readonly Flight<P>[];
   readonly written: readonly DiskRow<P>[];
   /** Number of messages waiting for `written` to be synced. */
@@ -114,4 +114,4 @@ export interface Violation {
 export type AnyEventRecord = EventRecord<AnyProtocol>;
 export type AnyFlight = Flight<AnyProtocol>;
 export type AnyMessage = AnyProtocol['message'];
-export type AnyNote = AnyProtocol['note'];
+export type AnyProtocolNote = AnyProtocol['note'];

@@ -25,7 +25,7 @@ interface TextField {
   /** Description of the valid values, for error messages. */
   readonly expected: string;
 }
-export type FieldSpec = (NumberFieldSpec | ChoiceField | FlagField | TextField) & {
+export type ConfigFieldSpec = (NumberFieldSpec | ChoiceField | FlagField | TextField) & {
   /** The option name in scenarios, as in `sync=3ms`. */
   readonly option?: string;
   readonly label: string;
@@ -57,7 +57,7 @@ const numberField =
 
 export const microsField = numberField('µs');
 export const countField = numberField('');
-export const ppmField = (initial: number, max = 900_000): NumberFieldSpec => numberField('ppm')(0, max, initial);
+export const partsPerMillionField = (initial: number, max = 900_000): NumberFieldSpec => numberField('ppm')(0, max, initial);
 export const percentField = (max: number, initial: number): NumberFieldSpec => numberField('%')(0, max, initial);
 export const flagField = (initial: boolean): FlagField => ({ type: 'flag', initial });
 

@@ -2,7 +2,7 @@
 // world (as a journaled input). All other code that depends on the fields is derived from this table.
 import { CLIENT_FIELDS } from './client-fields.ts';
 import { DISK_FIELDS } from './disk-fields.ts';
-import { choiceField, countField, flagField, microsField, ppmField, type FieldSpec } from './field-spec.ts';
+import { choiceField, countField, flagField, microsField, partsPerMillionField, type ConfigFieldSpec } from './field-spec.ts';
 import { QUORUM_FIELDS } from './quorum-fields.ts';
 import { REGION_FIELDS } from './region-fields.ts';
 import { DEFAULT_PROTOCOL, protocolNames } from '../../protocols/catalog.ts';
@@ -195,7 +195,7 @@ const FIELD_TABLE = {
     zero: 'none',
   },
   driftPpm: {
-    ...ppmField(0, 500_000),
+    ...partsPerMillionField(0, 500_000),
     option: 'drift',
     label: 'Clock drift',
     does: 'The maximum clock rate error, ε. Each node gets a random rate within this bound, and leases allow for the error.',
@@ -277,7 +277,7 @@ const FIELD_TABLE = {
     group: 'network',
   },
   lossPpm: {
-    ...ppmField(0),
+    ...partsPerMillionField(0),
     option: 'loss',
     label: 'Loss',
     does: 'The percentage of messages that are lost.',
@@ -285,7 +285,7 @@ const FIELD_TABLE = {
     group: 'network',
   },
   duplicatePpm: {
-    ...ppmField(0),
+    ...partsPerMillionField(0),
     option: 'duplicates',
     label: 'Duplication',
     does: 'The percentage of messages that are delivered twice.',
@@ -312,9 +312,9 @@ const FIELD_TABLE = {
   ...REGION_FIELDS,
   ...DISK_FIELDS,
   ...CLIENT_FIELDS,
-} as const satisfies Readonly<Record<string, FieldSpec>>;
+} as const satisfies Readonly<Record<string, ConfigFieldSpec>>;
 
 export type ConfigFieldTable = typeof FIELD_TABLE;
 export type ConfigFieldName = keyof ConfigFieldTable;
-export const CONFIG_FIELDS: Readonly<Record<ConfigFieldName, FieldSpec>> = FIELD_TABLE;
+export const CONFIG_FIELDS: Readonly<Record<ConfigFieldName, ConfigFieldSpec>> = FIELD_TABLE;
 export const CONFIG_FIELD_NAMES = Object.keys(CONFIG_FIELDS) as readonly ConfigFieldName[];

@@ -63,7 +63,7 @@ export type WorldInput =
   | { readonly kind: 'go-on' };
 
 /** An input that targets one in-flight message. */
-export type FlightInput = Extract<WorldInput, { readonly flight: number }>;
+export type MessageInput = Extract<WorldInput, { readonly flight: number }>;
 
 /** `input` takes effect as event number `event`, at virtual time `at`. */
 export interface JournalEntry {

@@ -2,7 +2,7 @@
 // conditions, timeline markers, diagrams and exports consume.
 import type { NodeId, Slot } from '../../base/units.ts';
 import type { Ballot } from '../../protocols/common/ballot.ts';
-import type { CommonNote } from '../../protocols/common/effects.ts';
+import type { CommonNodeNote } from '../../protocols/common/effects.ts';
 import type { Entry } from '../../protocols/common/entry.ts';
 import type { AnyEventRecord, EventRecord } from './events.ts';
 import type { AnyProtocol } from './protocol.ts';
@@ -12,7 +12,7 @@ import type { AnyProtocol } from './protocol.ts';
  * that already has the shape of its event is reused, which avoids allocations on the hot path.
  */
 export type NodeEvent =
-  | CommonNote
+  | CommonNodeNote
   /** The node started from its disk, which holds `ballot` as its highest ballot or term. */
   | { readonly kind: 'recovered'; readonly ballot: Ballot }
   /** The node started an election. Pre-votes do not count. */
@@ -65,27 +65,27 @@ export type NodeEvent =
   | { readonly kind: 'ignore' };
 
 /** An event record whose notes are protocol-independent. */
-export type NormalizedRecord = Omit<AnyEventRecord, 'notes'> & { readonly notes: readonly NodeEvent[] };
+export type NormalizedEventRecord = Omit<AnyEventRecord, 'notes'> & { readonly notes: readonly NodeEvent[] };
 
 /** The node event, or list of node events, that one protocol note maps to. */
-export type MappedNote = NodeEvent | readonly NodeEvent[];
+export type NodeEventOrList = NodeEvent | readonly NodeEvent[];
 
-const isSingleEvent = (mapped: MappedNote): mapped is NodeEvent => !Array.isArray(mapped);
+const isSingleEvent = (mapped: NodeEventOrList): mapped is NodeEvent => !Array.isArray(mapped);
 
 /** Maps a protocol note to node events. `notes` holds all notes of the same event record. */
-type NoteMapper<Note> = (note: Note, index: number, notes: readonly Note[]) => MappedNote;
+type NoteMapper<Note> = (note: Note, index: number, notes: readonly Note[]) => NodeEventOrList;
 
 function isNormalized<P extends AnyProtocol>(
   record: EventRecord<P>,
   mapNote: NoteMapper<P['note']>,
-): record is EventRecord<P> & NormalizedRecord {
+): record is EventRecord<P> & NormalizedEventRecord {
   const { notes } = record;
   for (let i = 0; i < notes.length; i++) if (mapNote(notes[i]!, i, notes) !== notes[i]) return false;
   return true;
 }
 
 /** Maps a record's notes to node events. This runs for every event, so it copies the record only if a note changes. */
-export function normalizeRecord<P extends AnyProtocol>(record: EventRecord<P>, mapNote: NoteMapper<P['note']>): NormalizedRecord {
+export function normalizeEventRecord<P extends AnyProtocol>(record: EventRecord<P>, mapNote: NoteMapper<P['note']>): NormalizedEventRecord {
   if (isNormalized(record, mapNote)) return record;
   const { number, at, cause, actor, happening, worldNotes, sent, written, held } = record;
   const mapped = record.notes.map(mapNote);
@@ -94,7 +94,7 @@ export function normalizeRecord<P extends AnyProtocol>(record: EventRecord<P>, m
   return { number, at, cause, actor, happening, notes, noteActors, worldNotes, sent, written, held };
 }
 
-function flatten(mapped: readonly MappedNote[]): readonly NodeEvent[] {
+function flatten(mapped: readonly NodeEventOrList[]): readonly NodeEvent[] {
   const events: NodeEvent[] = [];
   for (const item of mapped)
     if (isSingleEvent(item)) events.push(item);

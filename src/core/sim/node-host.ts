@@ -1,12 +1,21 @@
 // Hosts a pure protocol node: feeds it inputs and executes its effects (messages, writes, timers) on the simulated CPU, disk and clock.
 import { randomBetween, randomChance } from '../../base/prng.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
-import { textsOf } from '../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../protocols/catalog.ts';
 import { EVENT_RANK, type ScheduledEvent as ScheduledOf } from './event-queue.ts';
 import { repliesBeforeSync } from './config.ts';
-import { beginSync, drawSyncLatency, dropUnsynced, endSync, holdUntilSync, syncReadiness, truncateRows, writeDiskRow } from './disk.ts';
+import {
+  beginSync,
+  drawSyncLatency,
+  dropUnsyncedRows,
+  endSync,
+  holdUntilSync,
+  syncReadiness,
+  truncateCheckpointedRows,
+  writeDiskRow,
+} from './disk.ts';
 import type { EventTrigger } from './events.ts';
-import { localTime, toTrueDuration } from './clock.ts';
+import { localTime, localToGlobalDuration } from './clock.ts';
 import type { SimNode as NodeOf } from './sim-node.ts';
 import type { AnyWorld } from './world.ts';
 import type { AnyProtocol, Effect, NodeInput, OutgoingMessage } from './protocol.ts';
@@ -19,7 +28,7 @@ type TimerName = AnyProtocol['timer'];
 const actsAt = (n: SimNode, now: Micros): Micros => Math.max(now, n.readyAt);
 
 /** Passes one input to a node, executes the resulting effects and accounts for the CPU time. */
-export function driveNode(world: AnyWorld, n: SimNode, input: NodeInput<AnyProtocol>): void {
+export function stepNodeAndRunEffects(world: AnyWorld, n: SimNode, input: NodeInput<AnyProtocol>): void {
   if (input.kind === 'message') n.busyUntil = Math.max(n.busyUntil, world.now) + world.config.receiveMicros;
   for (const effect of world.rules.step(n.node, input, localTime(n.clock, actsAt(n, world.now)))) {
     if (n.status === 'damaged' && n.disk.full) break; // A full disk stopped the node partway through its effects.
@@ -41,12 +50,12 @@ function executeEffect(world: AnyWorld, n: SimNode, e: Effect<AnyProtocol>): voi
       if (e.then.length > 0) holdOrSend(world, n, e.then);
       return;
     case 'timer':
-      return setTimer(world, n, e.timer, toTrueDuration(n.clock, randomBetween(world.timerStream, e.min, e.max)));
+      return setTimer(world, n, e.timer, localToGlobalDuration(n.clock, randomBetween(world.timerStream, e.min, e.max)));
     case 'cancel':
       n.timers.delete(e.timer);
       return dropFiredTimer(n, e.timer);
     case 'truncate':
-      world.note({ kind: 'truncated', node: n.id, lsns: truncateRows(world.rules, n.disk, e.index) });
+      world.note({ kind: 'truncated', node: n.id, lsns: truncateCheckpointedRows(world.rules, n.disk, e.index) });
       return world.recorder.addNote(e, n.id);
     default:
       return world.recorder.addNote(e, n.id);
@@ -74,10 +83,10 @@ function sendFrom(world: AnyWorld, n: SimNode, { to, message }: OutgoingMessage<
 // Stops a node after a failed write. Its memory is ahead of its disk, so no dependent effect may run.
 function stopOnFullDisk(world: AnyWorld, n: SimNode): void {
   n.status = 'damaged';
-  n.node = { ...n.node, damage: `its disk is full: ${textsOf(world.config).diskFull}` };
+  n.node = { ...n.node, damage: `its disk is full: ${protocolTextsOf(world.config).diskFull}` };
   n.timers.clear();
   n.inbox = [];
-  const lost = dropUnsynced(n.disk);
+  const lost = dropUnsyncedRows(n.disk);
   world.note({ kind: 'disk-full', node: n.id });
   world.note({ kind: 'crashed', node: n.id, lost, torn: false });
 }
@@ -155,13 +164,13 @@ function dropFiredTimer(n: SimNode, timer: TimerName): void {
 export function onNodeTimer(world: AnyWorld, n: SimNode, timer: TimerName, s: Scheduled): void {
   if (deferIfPaused(world, n, s)) return;
   n.timers.delete(timer);
-  if (!queueIfBusy(world, n, s)) driveNode(world, n, { kind: 'timer', timer });
+  if (!queueIfBusy(world, n, s)) stepNodeAndRunEffects(world, n, { kind: 'timer', timer });
 }
 
 /** Handles an arriving message, or queues it if the node is busy or paused. */
 export function onMessageArrived(world: AnyWorld, n: SimNode, s: Scheduled): void {
   if (s.what.kind !== 'deliver' || deferIfPaused(world, n, s) || queueIfBusy(world, n, s)) return;
-  driveNode(world, n, { kind: 'message', from: s.what.flight.from, message: s.what.flight.message });
+  stepNodeAndRunEffects(world, n, { kind: 'message', from: s.what.flight.from, message: s.what.flight.message });
 }
 
 // Queues the event in FIFO order if the node's CPU is busy. Returns true if it was queued.
@@ -182,8 +191,8 @@ export function onNodeWake(world: AnyWorld, n: SimNode): EventTrigger<AnyProtoco
   const s = n.inbox.shift()!;
   const { what } = s;
   if (!deferIfPaused(world, n, s)) {
-    if (what.kind === 'deliver') driveNode(world, n, { kind: 'message', from: what.flight.from, message: what.flight.message });
-    else if (what.kind === 'timer') driveNode(world, n, { kind: 'timer', timer: what.timer });
+    if (what.kind === 'deliver') stepNodeAndRunEffects(world, n, { kind: 'message', from: what.flight.from, message: what.flight.message });
+    else if (what.kind === 'timer') stepNodeAndRunEffects(world, n, { kind: 'timer', timer: what.timer });
   }
   if (n.inbox.length > 0) scheduleWake(world, n);
   return what as EventTrigger<AnyProtocol>; // The cast is safe because the inbox holds only messages and timers.
@@ -198,7 +207,7 @@ function deferIfPaused(world: AnyWorld, n: SimNode, s: Scheduled): boolean {
 }
 
 /** Reschedules the events that were deferred while the node was paused. */
-export function rescheduleDeferred(world: AnyWorld, n: SimNode, deferred: readonly Scheduled[]): void {
+export function rescheduleDeferredEvents(world: AnyWorld, n: SimNode, deferred: readonly Scheduled[]): void {
   for (const d of deferred) {
     const sequence = world.agenda.schedule(world.now, d.rank, d.cause, d.what);
     if (d.what.kind === 'timer') retag(world, n, d.what.timer, sequence, d.cause);

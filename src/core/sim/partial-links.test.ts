@@ -2,7 +2,7 @@
 // election timeouts and leadership stabilizes (E5, E6).
 import { expect, it } from 'vitest';
 import { randomBelow, randomChance, makeRandomStream, pickRandom, type RandomStream } from '../../base/prng.ts';
-import { seedRanges } from '../../base/tier-testing.ts';
+import { seedRangesByTier } from '../../base/tier-testing.ts';
 import type { NodeId } from '../../base/units.ts';
 import { DEFAULT_CONFIG } from './config.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
@@ -40,7 +40,7 @@ function longestSilence(world: World<MultiPaxos>, spanMicros: number): { readonl
   return { silence: Math.max(silence, world.now - last), elections };
 }
 
-for (const { seeds, label, tags } of seedRanges({ quick: 2, slow: 8, soak: 20 }))
+for (const { seeds, label, tags } of seedRangesByTier({ quick: 2, slow: 8, soak: 20 }))
   it(`[E5] [E6] clients are answered within 8T of the fault, and few elections follow: ${label}`, { tags }, () => {
     for (const seed of seeds) {
       const s = makeRandomStream(seed, 'partial links');

@@ -1,23 +1,23 @@
 import type { ClassRegistry } from '../../base/graph-serializer.ts';
 import type { InvariantChecks } from '../checks/invariant-checks.ts';
-import type { AcceptorTables } from '../scenario/acceptor-state.ts';
-import type { RecordFormat } from '../trace/record-format.ts';
+import type { AcceptorStateCodec } from '../scenario/acceptor-state.ts';
+import type { DiskRecordFormat } from '../trace/record-format.ts';
 import type { MessageSpec } from './messages/spec.ts';
 import type { AnyProtocol, Protocol } from './protocol.ts';
-import type { ProtocolReader } from './reader.ts';
+import type { NodeStateReader } from './reader.ts';
 import type { World } from './world.ts';
 
 /** Everything needed to run, check and store a protocol. Each protocol exports one from its `simulation.ts`. */
 export interface ProtocolSimulation<P extends AnyProtocol> {
   readonly rules: Protocol<P>;
-  readonly reader: ProtocolReader<P>;
+  readonly reader: NodeStateReader<P>;
   /** The messages between nodes, by type. Types must be unique across protocols, because scenarios name them without a protocol. */
   readonly messages: Readonly<Record<string, MessageSpec<P['message']>>>;
-  readonly records: RecordFormat<P['record']>;
+  readonly records: DiskRecordFormat<P['record']>;
   /** Serializable protocol classes by name. Snapshots store these names, so renaming a key needs a new `SNAPSHOT_VERSION`. */
   readonly classes: ClassRegistry;
   /** Creates the invariant checks. Called before the world's first event. */
   makeChecks(world: World<P>): InvariantChecks;
   /** Present if a scenario can set the acceptors' initial state with `holds` lines. */
-  readonly acceptorTables?: AcceptorTables;
+  readonly acceptorTables?: AcceptorStateCodec;
 }

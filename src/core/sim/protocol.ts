@@ -5,7 +5,7 @@ import type { Micros, NodeId, SessionId, Slot } from '../../base/units.ts';
 import type { HostEffect, NodeInputOf, AddressedMessage } from '../../protocols/common/effects.ts';
 import type { WorldConfig } from './config.ts';
 import type { CommonSettings, DisabledRules } from '../../protocols/common/settings.ts';
-import type { AnySwitch } from '../../protocols/help.ts';
+import type { AnyRuleSwitch } from '../../protocols/help.ts';
 
 /**
  * The node, message, note, record and timer types of each protocol. A protocol adds its own entry through module augmentation, so shared
@@ -20,7 +20,7 @@ export interface ProtocolTypes {
 export type AnyProtocol = ProtocolTypes[keyof ProtocolTypes];
 
 /** Settings passed to every node. Each protocol reads only the fields it knows. */
-export type NodeSettings = WorldConfig & CommonSettings & { readonly broken: DisabledRules<AnySwitch> };
+export type NodeSettings = WorldConfig & CommonSettings & { readonly broken: DisabledRules<AnyRuleSwitch> };
 
 export type OutgoingMessage<P extends AnyProtocol> = AddressedMessage<P['message']>;
 

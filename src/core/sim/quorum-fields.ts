@@ -1,5 +1,5 @@
 // Leader and quorum settings. Part of the settings table in `fields.ts`.
-import { countField, flagField, type FieldSpec } from './field-spec.ts';
+import { countField, flagField, type ConfigFieldSpec } from './field-spec.ts';
 
 export const QUORUM_FIELDS = {
   preferredLeader: {
@@ -56,4 +56,4 @@ export const QUORUM_FIELDS = {
     zero: 'none',
     added: { version: 4 },
   },
-} as const satisfies Readonly<Record<string, FieldSpec>>;
+} as const satisfies Readonly<Record<string, ConfigFieldSpec>>;

@@ -6,13 +6,13 @@ import type { Vote, Ballot } from '../../protocols/common/ballot.ts';
 import type { WorldConfig } from './config.ts';
 import type { EventRecord } from './events.ts';
 import type { AnyProtocol } from './protocol.ts';
-import type { NormalizedRecord } from './node-event.ts';
-import { simulationOf } from '../../protocols/simulation.ts';
+import type { NormalizedEventRecord } from './node-event.ts';
+import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import type { World } from './world.ts';
 
 export type MembershipStatus = 'member' | 'learner' | 'removed';
 
-export interface ProtocolReader<P extends AnyProtocol> {
+export interface NodeStateReader<P extends AnyProtocol> {
   /** The node's own ballot if it is a leader or candidate, otherwise its promised ballot. */
   ballot(node: P['node']): Ballot;
   /** The promised ballot. The node rejects leaders with a lower ballot. */
@@ -39,8 +39,9 @@ export interface ProtocolReader<P extends AnyProtocol> {
   /** Local time until which the node may answer reads without contacting other nodes. */
   leaseUntil(node: P['node'], now: Micros): Micros;
   /** Maps the record's notes to protocol-independent events. */
-  common(record: EventRecord<P>): NormalizedRecord;
+  common(record: EventRecord<P>): NormalizedEventRecord;
 }
 
 /** Returns the node state reader for the protocol of a world or run header. */
-export const protocolReaderOf = ({ config }: { readonly config: WorldConfig }): ProtocolReader<AnyProtocol> => simulationOf(config).reader;
+export const nodeStateReaderOf = ({ config }: { readonly config: WorldConfig }): NodeStateReader<AnyProtocol> =>
+  protocolSimulationOf(config).reader;

@@ -1,7 +1,7 @@
 // Settings that place nodes and clients in regions, and their text syntax. `regions.ts` derives link delays from them.
 import { ms, type Micros } from '../../base/units.ts';
 import { CLOUD_REGIONS, isCloudRegion } from './cloud-regions.ts';
-import type { FieldSpec } from './field-spec.ts';
+import type { ConfigFieldSpec } from './field-spec.ts';
 
 export const ROUND_TRIP_BOUNDS_MS = { min: 0.02, max: 10_000 } as const;
 const MAX_REGIONS = 32;
@@ -59,4 +59,4 @@ export const REGION_FIELDS = {
     does: 'Custom round-trip times, which override the measured values.',
     added: { version: 4 },
   },
-} as const satisfies Readonly<Record<string, FieldSpec>>;
+} as const satisfies Readonly<Record<string, ConfigFieldSpec>>;

@@ -3,7 +3,7 @@ import { ms, formatAddress, USER_CLIENT_ID } from '../../base/units.ts';
 import { parseWorldConfig, DEFAULT_CONFIG, type WorldConfig } from './config.ts';
 import { settingsForRegions, suggestLongerTimeouts } from './deployments.ts';
 import { predictSteadyLoad } from '../metrics/performance-model.ts';
-import { linkDelay, maxLinkDelay, regionLabel, regionOf } from './regions.ts';
+import { linkDelay, maxLinkDelay, regionLabel, regionOfAddress } from './regions.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 
 const THREE_REGIONS: WorldConfig = {
@@ -31,7 +31,7 @@ it('a message takes half of the round trip between its regions, also after a nod
 it("repeats short region lists and places the user's client with the first client", () => {
   const config = { ...THREE_REGIONS, clientRegions: 'site-a,japan-east' };
   const labels = [4, USER_CLIENT_ID, USER_CLIENT_ID + 1, USER_CLIENT_ID + 2, USER_CLIENT_ID + 3].map((address) =>
-    regionLabel(regionOf(config, address)),
+    regionLabel(regionOfAddress(config, address)),
   );
   expect(labels).toEqual(['West US', 'Site A', 'Site A', 'Japan East', 'Site A']);
 });

@@ -38,13 +38,13 @@ export function regionPlacementOf(config: LinkDelayConfig): RegionPlacement {
 }
 
 /** Returns the region of a node or client. Requires `hasRegions(config)`. */
-export function regionOf(config: LinkDelayConfig, address: Address): string {
+export function regionOfAddress(config: LinkDelayConfig, address: Address): string {
   const { nodes, clients } = regionPlacementOf(config);
   return isClient(address) ? clients[Math.max(0, address - USER_CLIENT_ID - 1) % clients.length]! : nodes[(address - 1) % nodes.length]!;
 }
 
 /** Returns the distinct regions assigned to nodes or clients. */
-export function regionsOf(config: LinkDelayConfig): readonly string[] {
+export function distinctRegionsOf(config: LinkDelayConfig): readonly string[] {
   const { nodes, clients } = regionPlacementOf(config);
   return [...new Set([...nodes, ...clients])];
 }
@@ -59,11 +59,11 @@ export const roundTripBetween = (config: LinkDelayConfig, a: string, b: string):
 
 /** Returns the one-way delay of a link, without jitter. */
 export const linkDelay = (config: LinkDelayConfig, from: Address, to: Address): Micros =>
-  hasRegions(config) ? roundTripBetween(config, regionOf(config, from), regionOf(config, to)) >> 1 : config.delayMicros;
+  hasRegions(config) ? roundTripBetween(config, regionOfAddress(config, from), regionOfAddress(config, to)) >> 1 : config.delayMicros;
 
 /** Returns the delay of the slowest link. Timeouts and time scales are derived from it. */
 export function maxLinkDelay(config: LinkDelayConfig): Micros {
-  const regions = regionsOf(config);
+  const regions = distinctRegionsOf(config);
   return Math.max(config.delayMicros, ...regions.flatMap((a) => regions.map((b) => roundTripBetween(config, a, b) >> 1)));
 }
 

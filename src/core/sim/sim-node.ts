@@ -4,7 +4,7 @@ import { initialMembers, type WorldConfig } from './config.ts';
 import { cloneDisk, removeTornTail, describeDiskDamage, makeDisk, diskRecords, recoveryMicros, type SimDisk } from './disk.ts';
 import type { DiskRow } from './inputs.ts';
 import type { ScheduledEvent } from './event-queue.ts';
-import { driveNode } from './node-host.ts';
+import { stepNodeAndRunEffects } from './node-host.ts';
 import type { AnyProtocol, Protocol, NodeSettings } from './protocol.ts';
 import type { AnyWorld } from './world.ts';
 
@@ -86,7 +86,7 @@ export function bootNode(world: AnyWorld, n: SimNode<AnyProtocol>, isNew = false
   n.disk.lost = 0;
   n.readyAt = world.now + (isNew ? 0 : recoveryMicros(world.rules, n.disk, world.config));
   n.busyUntil = n.readyAt;
-  driveNode(world, n, { kind: 'start', isNew });
+  stepNodeAndRunEffects(world, n, { kind: 'start', isNew });
 }
 
 /** Derives the node settings from the configuration. Membership and lease settings keep their initial values. */

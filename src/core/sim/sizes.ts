@@ -20,7 +20,7 @@ export function entryBytes(e: Entry): number {
 }
 
 /** Size of a message or record that carries these entries. */
-export const envelopeBytes = (entries: readonly { readonly entry: Entry }[]): number =>
+export const bytesWithEnvelope = (entries: readonly { readonly entry: Entry }[]): number =>
   entries.reduce((sum, e) => sum + entryBytes(e.entry), ENVELOPE_BYTES);
 
 /** Size of a client request or reply. The same for all protocols. */

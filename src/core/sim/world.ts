@@ -10,27 +10,27 @@ import { makeSessionId } from '../../protocols/common/entry.ts';
 import { EventQueue, EVENT_RANK, type ScheduledEvent } from './event-queue.ts';
 import {
   cloneSession,
-  makeSession,
+  makeClientSession,
   onOpenLoopArrival,
   onClientTimeout,
   onClientRedirect,
   onClientReply,
   resendClientRequest,
-  scheduleArrival,
+  scheduleOpenLoopArrival,
   sendNextCommand,
-  type SimSession,
+  type SimClientSession,
 } from './clients.ts';
 import { initialMembers, type WorldConfig } from './config.ts';
 import { maxSessionsPerClient } from './disk.ts';
 import { EventRecorder } from './event-recorder.ts';
-import type { EventRecord, Flight, EventTrigger, WorldNote } from './events.ts';
+import type { EventRecord, Flight, EventTrigger, SimulatorNote } from './events.ts';
 import { applyWorldInput } from './apply-input.ts';
 import type { WorldInput, RunHeader } from './inputs.ts';
 import { mixEventIntoDigest } from './event-digest.ts';
 import { Network } from './network.ts';
 import { onMessageArrived, onGroupCommitDue, onSyncComplete, onNodeTimer, onNodeWake } from './node-host.ts';
 import { bootNode, cloneSimNode, makeSimNode, nodeSettingsOf, type SimNode } from './sim-node.ts';
-import { simulationOf } from '../../protocols/simulation.ts';
+import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import type { AnyProtocol, Protocol } from './protocol.ts';
 
 /** One simulated cluster with its network and clients. Mutable; `clone()` returns an independent copy that shares immutable data. */
@@ -45,7 +45,7 @@ export class World<P extends AnyProtocol> {
   /** The number of executed events, which is also the next event's number. */
   events: EventNumber = 0;
   nodes: readonly SimNode<P>[] = [];
-  sessions: SimSession[] = [];
+  sessions: SimClientSession[] = [];
   network: Network<P>;
   clientStream: RandomStream;
   faultStream: RandomStream;
@@ -112,7 +112,7 @@ export class World<P extends AnyProtocol> {
     return found;
   }
 
-  session(id: SimSession['id']): SimSession | undefined {
+  session(id: SimClientSession['id']): SimClientSession | undefined {
     for (const s of this.sessions) if (s.id === id) return s;
     return undefined;
   }
@@ -164,7 +164,7 @@ export class World<P extends AnyProtocol> {
 
   // The methods below are internal to `sim/`; the client and fault modules call them.
 
-  note(note: WorldNote<P>): void {
+  note(note: SimulatorNote<P>): void {
     this.recorder.addWorldNote(note);
   }
 
@@ -186,7 +186,7 @@ export class World<P extends AnyProtocol> {
     this.recorder.addFlight(flight);
   }
 
-  scheduleClient(s: SimSession, what: 'next' | 'timeout' | 'retry', after: Micros): void {
+  scheduleClient(s: SimClientSession, what: 'next' | 'timeout' | 'retry', after: Micros): void {
     s.timer = this.agenda.schedule(this.now + after, EVENT_RANK.other, this.events, { kind: 'client', session: s.id, what });
   }
 
@@ -201,8 +201,8 @@ export class World<P extends AnyProtocol> {
   }
 
   /** Opens a client session with an ID that no earlier run on these disks has used (S1). */
-  open(client: ClientId, nth: number, to: NodeId): SimSession {
-    const s = makeSession(client, this.firstSession + nth, to);
+  open(client: ClientId, nth: number, to: NodeId): SimClientSession {
+    const s = makeClientSession(client, this.firstSession + nth, to);
     this.sessions.push(s);
     this.network.join(client);
     return s;
@@ -214,7 +214,7 @@ export class World<P extends AnyProtocol> {
       const client = USER_CLIENT_ID + i;
       const s = this.sessions.find((x) => x.client === client) ?? this.open(client, 0, this.nodes[(i - 1) % this.nodes.length]!.id);
       if (this.config.load === 'open') {
-        if (!this.agenda.arrivals.has(client)) scheduleArrival(this, client);
+        if (!this.agenda.arrivals.has(client)) scheduleOpenLoopArrival(this, client);
       } else if (s.state === 'idle' && s.timer < 0)
         this.scheduleClient(s, 'next', randomBetween(this.clientStream, 1, Math.max(1, this.config.thinkMicros)));
     }
@@ -280,7 +280,7 @@ export class World<P extends AnyProtocol> {
     else onClientRedirect(this, s, m);
   }
 
-  private onClient(id: SimSession['id'], what: 'next' | 'timeout' | 'retry'): EventTrigger<P> {
+  private onClient(id: SimClientSession['id'], what: 'next' | 'timeout' | 'retry'): EventTrigger<P> {
     const s = this.session(id)!;
     s.timer = -1;
     if (what === 'next') sendNextCommand(this, s);
@@ -312,11 +312,11 @@ export class World<P extends AnyProtocol> {
 export type AnyWorld = World<AnyProtocol>;
 
 /** Creates the initial world for a run header. `rules` must implement the protocol that the header names. */
-export function makeWorldWith<P extends AnyProtocol>(rules: Protocol<P>, header: RunHeader<P>): World<P> {
+export function makeWorldForProtocol<P extends AnyProtocol>(rules: Protocol<P>, header: RunHeader<P>): World<P> {
   const world = new World(rules, header);
   world.begin();
   return world;
 }
 
 /** Creates the initial world for a run header. */
-export const makeAnyWorld = (header: RunHeader): AnyWorld => makeWorldWith(simulationOf(header.config).rules, header);
+export const makeAnyWorld = (header: RunHeader): AnyWorld => makeWorldForProtocol(protocolSimulationOf(header.config).rules, header);

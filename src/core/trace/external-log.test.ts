@@ -1,6 +1,6 @@
 // Tests parsing of each ShiViz log layout, and that the diagram has exactly one arrow per message.
 import { describe, expect, it } from 'vitest';
-import { looksLikeExternalLog, parseExternalLog, type ExternalLog } from './external-log.ts';
+import { looksLikeVectorClockLog, parseVectorClockLog, type VectorClockLog } from './external-log.ts';
 import { drawExternalLogImage } from '../../features/import-log/model/external-log-image.ts';
 import { toSvg } from '../view/drawing/to-svg.ts';
 
@@ -11,8 +11,8 @@ const EVENTS: readonly (readonly [says: string, clock: string])[] = [
   ['hears of it', 'a2 {"a2":1,"a1":2,"p1":1}'],
   ['has a promise', 'p1 {"p1":2,"a1":2}'],
 ];
-const log = (text: string): ExternalLog => {
-  const read = parseExternalLog(text);
+const log = (text: string): VectorClockLog => {
+  const read = parseVectorClockLog(text);
   if (!read.ok) throw new Error(read.error);
   return read.value;
 };
@@ -28,7 +28,7 @@ describe('external log', () => {
     ['another order', EVENTS.map(([description, clock]) => `${description}\n${clock}`).reverse()],
   ])('parses a log with %s', (_, lines) => {
     const text = lines.join('\n');
-    expect(looksLikeExternalLog(text)).toBe(true);
+    expect(looksLikeVectorClockLog(text)).toBe(true);
     expect(log(text).events).toEqual([
       { host: 'p1', says: 'sends prepare 5', from: [] },
       { host: 'a1', says: 'promises 5', from: [0] },
@@ -46,13 +46,13 @@ describe('external log', () => {
 
   it('rejects a duplicate event with its line number, and a log that is too long', () => {
     const twice = [...EVENTS, EVENTS[1]!].flat().join('\n');
-    expect(parseExternalLog(twice)).toMatchObject({ error: 'Line 12: found event 1 of a1 a second time; expected it once.' });
+    expect(parseVectorClockLog(twice)).toMatchObject({ error: 'Line 12: found event 1 of a1 a second time; expected it once.' });
     const long = Array.from({ length: 3_000 }, (_, i) => `x\np1 {"p1":${i + 1}}`).join('\n');
-    expect(parseExternalLog(long)).toMatchObject({ error: expect.stringContaining('expected at most 2,000') });
+    expect(parseVectorClockLog(long)).toMatchObject({ error: expect.stringContaining('expected at most 2,000') });
   });
 
   it('does not mistake other Synod formats for an external log', () => {
     for (const text of ['cluster 3\nrun 1s', '{"format":"synod-trace"}\n{"type":"end"}', '{\n"cluster": { "nodes": 3 }\n}', 'x {"y":1}'])
-      expect(looksLikeExternalLog(text)).toBe(false);
+      expect(looksLikeVectorClockLog(text)).toBe(false);
   });
 });

@@ -10,7 +10,7 @@ interface ExternalLogEvent {
   readonly from: readonly number[];
 }
 
-export interface ExternalLog {
+export interface VectorClockLog {
   readonly hosts: readonly string[];
   readonly events: readonly ExternalLogEvent[];
 }
@@ -21,7 +21,7 @@ const CLOCK_LINE = /^\s*(\S+)\s+(\{.*\})\s*$/;
 const MAX_SCAN_LENGTH = 20_000;
 
 /** Whether one of the first lines has a host and a vector clock that includes that host. */
-export const looksLikeExternalLog = (text: string): boolean =>
+export const looksLikeVectorClockLog = (text: string): boolean =>
   text
     .slice(0, MAX_SCAN_LENGTH)
     .split(/[\r\n]+/, 12)
@@ -50,7 +50,7 @@ interface RawEvent extends ClockLine {
 }
 
 /** Parses text accepted by `looksLikeVectorClockLog`. */
-export function parseExternalLog(text: string): Result<ExternalLog> {
+export function parseVectorClockLog(text: string): Result<VectorClockLog> {
   const found = scanEvents(text);
   if (found.length > EXTERNAL_LOG_LIMITS.events)
     return errorResult(

@@ -3,8 +3,8 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { CONFIG_FIELDS } from '../sim/fields.ts';
-import { ALL_SWITCHES } from '../sim/switches.ts';
-import { branchSchema, tracedEntrySchema, diskRowSchema } from './schema.ts';
+import { ALL_RULE_SWITCHES } from '../sim/switches.ts';
+import { branchSchema, traceJournalEntrySchema, diskRowSchema } from './schema.ts';
 import { bookmarkLineSchema, digestLineSchema, diskLineSchema, endLineSchema, headerLineSchema } from './trace-lines.ts';
 import { TRACE_FILE_VERSION } from './version.ts';
 
@@ -53,7 +53,7 @@ function currentSyntax(): string[] {
     row: diskRowSchema,
     branch: branchSchema,
     bookmark: bookmarkLineSchema,
-    input: tracedEntrySchema,
+    input: traceJournalEntrySchema,
     digest: digestLineSchema,
     end: endLineSchema,
   };
@@ -62,7 +62,7 @@ function currentSyntax(): string[] {
     return `config.${name}: ${values}`;
   });
   const paths = Object.entries(lines).flatMap(([name, form]) => schemaPaths(form as unknown as SchemaNode, name));
-  return [...new Set([...paths, ...fields, ...ALL_SWITCHES.map((name) => `config.switches = ${name}`)])].sort();
+  return [...new Set([...paths, ...fields, ...ALL_RULE_SWITCHES.map((name) => `config.switches = ${name}`)])].sort();
 }
 
 it(`the trace schema matches file version ${TRACE_FILE_VERSION}`, () => {

@@ -2,7 +2,7 @@
 // expensive to replay.
 import { randomBetween, makeRandomStream, pickRandom } from '../../base/prng.ts';
 
-export interface HostileFile {
+export interface InvalidTraceFile {
   readonly name: string;
   readonly text: string;
 }
@@ -24,13 +24,13 @@ const VALUES: readonly (readonly [string, unknown])[] = [
 ];
 
 /** Yields all invalid files. `good` must be a valid trace with branches, inputs, bookmarks and digests. */
-export function* hostileFiles(good: string): Generator<HostileFile> {
-  yield* malformedFiles(good);
-  yield* expensiveFiles(good);
+export function* invalidTraceFiles(good: string): Generator<InvalidTraceFile> {
+  yield* malformedTraceFiles(good);
+  yield* oversizedTraceFiles(good);
 }
 
 /** Yields the invalid files that are cheap to create and reject. */
-export function* malformedFiles(good: string): Generator<HostileFile> {
+export function* malformedTraceFiles(good: string): Generator<InvalidTraceFile> {
   const lines = good.trimEnd().split('\n');
   yield* truncatedFiles(good);
   yield* lineMutations(lines);
@@ -41,7 +41,7 @@ export function* malformedFiles(good: string): Generator<HostileFile> {
 }
 
 /** Yields the invalid files that are huge or claim a very long run. */
-export function* expensiveFiles(good: string): Generator<HostileFile> {
+export function* oversizedTraceFiles(good: string): Generator<InvalidTraceFile> {
   const lines = good.trimEnd().split('\n');
   yield* oversizedFiles(lines);
   yield* longRunFiles(lines);
@@ -51,7 +51,7 @@ const join = (lines: readonly string[]): string => `${lines.join('\n')}\n`;
 const parse = (line: string): Line => JSON.parse(line) as Line;
 const replaceLine = (lines: readonly string[], i: number, line: string): string => join(lines.map((l, k) => (k === i ? line : l)));
 
-function* truncatedFiles(good: string): Generator<HostileFile> {
+function* truncatedFiles(good: string): Generator<InvalidTraceFile> {
   for (let n = 0; n < 60; n++) {
     const at = Math.floor((good.length * n) / 60);
     yield { name: `cut off at character ${at}`, text: good.slice(0, at) };
@@ -59,7 +59,7 @@ function* truncatedFiles(good: string): Generator<HostileFile> {
   }
 }
 
-function* lineMutations(lines: readonly string[]): Generator<HostileFile> {
+function* lineMutations(lines: readonly string[]): Generator<InvalidTraceFile> {
   for (const [i, line] of lines.entries()) {
     const name = (what: string): string => `line ${i + 1} ${what}`;
     yield { name: name('is missing'), text: join(lines.filter((_, k) => k !== i)) };
@@ -78,7 +78,7 @@ function* lineMutations(lines: readonly string[]): Generator<HostileFile> {
   }
 }
 
-function* wrongTypeFiles(lines: readonly string[]): Generator<HostileFile> {
+function* wrongTypeFiles(lines: readonly string[]): Generator<InvalidTraceFile> {
   for (const [i, line] of lines.entries()) {
     const parsed = parse(line);
     for (const field of Object.keys(parsed))
@@ -97,7 +97,7 @@ function* wrongTypeFiles(lines: readonly string[]): Generator<HostileFile> {
     }
 }
 
-function* unsafeJsonFiles(lines: readonly string[]): Generator<HostileFile> {
+function* unsafeJsonFiles(lines: readonly string[]): Generator<InvalidTraceFile> {
   for (const field of ['__proto__', 'constructor', 'toString', '\\u005f\\u005fproto__'])
     for (const [i, line] of lines.entries())
       yield { name: `line ${i + 1} has ${field}`, text: replaceLine(lines, i, line.replace('{', `{"${field}":{"ok":1},`)) };
@@ -113,7 +113,7 @@ function* unsafeJsonFiles(lines: readonly string[]): Generator<HostileFile> {
       yield { name: `line ${i + 1} has ${half}`, text: replaceLine(lines, i, lines[i]!.replace(/("(?:title|name)":")/, `$1${half}`)) };
 }
 
-function* wrongEncodingFiles(good: string): Generator<HostileFile> {
+function* wrongEncodingFiles(good: string): Generator<InvalidTraceFile> {
   const wide = (text: string, order: 'LE' | 'BE'): string => [...text].map((c) => (order === 'LE' ? `${c}\u0000` : `\u0000${c}`)).join('');
   yield { name: 'UTF-16, little end first', text: wide(good, 'LE') };
   yield { name: 'UTF-16, big end first', text: wide(good, 'BE') };
@@ -124,7 +124,7 @@ function* wrongEncodingFiles(good: string): Generator<HostileFile> {
   yield { name: 'bytes', text: Array.from({ length: 5_000 }, (_, i) => String.fromCharCode((i * 7919) & 255)).join('') };
 }
 
-function* oversizedFiles(lines: readonly string[]): Generator<HostileFile> {
+function* oversizedFiles(lines: readonly string[]): Generator<InvalidTraceFile> {
   const many = (line: string, n: number): string => `${line}\n`.repeat(n);
   yield {
     name: 'a line of four million characters',
@@ -148,7 +148,7 @@ function* oversizedFiles(lines: readonly string[]): Generator<HostileFile> {
 }
 
 // Replaces, deletes or duplicates a few characters, chosen by seed.
-function* scrambledFiles(good: string): Generator<HostileFile> {
+function* scrambledFiles(good: string): Generator<InvalidTraceFile> {
   for (let seed = 1; seed <= 80; seed++) {
     const random = makeRandomStream(seed, 'hostile');
     let text = good;
@@ -162,9 +162,9 @@ function* scrambledFiles(good: string): Generator<HostileFile> {
 }
 
 /** Yields files with valid lines that claim a long run, with missing or false digests. */
-function* longRunFiles(lines: readonly string[]): Generator<HostileFile> {
+function* longRunFiles(lines: readonly string[]): Generator<InvalidTraceFile> {
   const header = parse(lines[0]!);
-  const file = (name: string, config: Line, body: readonly object[]): HostileFile => {
+  const file = (name: string, config: Line, body: readonly object[]): InvalidTraceFile => {
     const all = [{ ...header, config: { ...(header['config'] as Line), ...config } }, ...body];
     return { name, text: join([...all, { type: 'end', current: 0, lines: all.length }].map((l) => JSON.stringify(l))) };
   };

@@ -5,7 +5,7 @@ import { NOOP, type Entry, type Operation, type OperationResult } from '../../pr
 import type { StateMachineDump } from '../../protocols/common/state-machine.ts';
 
 /** A protocol's disk records, excluding the `identity` record, which all protocols share and common code handles. */
-export type OwnRecord<R> = Exclude<R, { readonly type: 'identity' }>;
+export type ProtocolSpecificRecord<R> = Exclude<R, { readonly type: 'identity' }>;
 
 /** An object schema with a literal `type` field, whose output is an `R`. */
 type RecordSchema<R> = v.VariantOptions<'type'>[number] & {
@@ -13,13 +13,13 @@ type RecordSchema<R> = v.VariantOptions<'type'>[number] & {
   readonly '~types'?: { readonly output: R } | undefined;
 };
 
-export interface RecordFormat<R> {
+export interface DiskRecordFormat<R> {
   /** One schema per record type. Types must be unique across protocols, because stored rows do not name their protocol. */
   readonly schemas: readonly RecordSchema<R>[];
   /** Copies a record with a fixed field order, so that equal records serialize equally. Stored data depends on this order. */
-  canonical(record: OwnRecord<R>): R;
+  canonical(record: ProtocolSpecificRecord<R>): R;
   /** Formats a record for scenario output, such as `vote 3 1.n1 x=4`. */
-  print(record: OwnRecord<R>): string;
+  print(record: ProtocolSpecificRecord<R>): string;
   /** Explains why no node could have written this sequence of records, or returns null. */
   findDiskError?(records: readonly R[]): string | null;
 }

@@ -88,7 +88,7 @@ export const journalEntrySchema: v.GenericSchema<unknown, JournalEntry> = v.stri
   joined: v.exactOptional(v.literal(true)),
 });
 /** A journal entry as written in a trace file, without the `joined` flag that groups inputs for undo. */
-export const tracedEntrySchema: v.GenericSchema<unknown, JournalEntry> = v.strictObject(entryFields);
+export const traceJournalEntrySchema: v.GenericSchema<unknown, JournalEntry> = v.strictObject(entryFields);
 
 export const branchSchema: v.GenericSchema<unknown, RunBranch> = v.strictObject({
   id: integer(0, RUN_DATA_LIMITS.branches * 1_000),

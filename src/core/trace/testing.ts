@@ -11,14 +11,14 @@ import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts
 
 /** An input, or a function that builds an input from the in-flight messages. */
 type ScriptedInput = WorldInput | ((flights: readonly Flight<MultiPaxos>[]) => WorldInput);
-export interface TestScript {
+export interface ScriptedTestRun {
   readonly name: string;
   readonly config: Partial<WorldConfig>;
   readonly events: number;
   readonly inputs: Readonly<Record<number, ScriptedInput>>;
 }
 
-export const nodeInput = (
+export const makeNodeInput = (
   kind: 'crash' | 'restart' | 'pause' | 'resume' | 'lose-disk' | 'isolate' | 'campaign',
   n: number,
 ): WorldInput => ({
@@ -28,31 +28,31 @@ export const nodeInput = (
 const onFlight =
   (kind: 'drop' | 'duplicate' | 'hold' | 'deliver'): ScriptedInput =>
   (flights) => ({ kind, flight: flights[0]?.id ?? 0 });
-export const putInput = (key: string, value: string, to?: number): WorldInput => ({
+export const makePutCommandInput = (key: string, value: string, to?: number): WorldInput => ({
   kind: 'command',
   operation: { op: 'put', key, value },
   ...(to === undefined ? {} : { to }),
 });
 
-export const TEST_SCRIPTS: readonly TestScript[] = [
+export const SCRIPTED_TEST_RUNS: readonly ScriptedTestRun[] = [
   {
     name: 'crashes, restarts, power',
     config: { seed: 9 },
     events: 1400,
     inputs: {
-      220: nodeInput('crash', 3),
-      330: nodeInput('restart', 3),
-      420: nodeInput('crash', 2),
-      421: nodeInput('restart', 4),
-      600: nodeInput('restart', 2),
+      220: makeNodeInput('crash', 3),
+      330: makeNodeInput('restart', 3),
+      420: makeNodeInput('crash', 2),
+      421: makeNodeInput('restart', 4),
+      600: makeNodeInput('restart', 2),
       700: { kind: 'power-failure' },
-      900: nodeInput('crash', 1),
+      900: makeNodeInput('crash', 1),
       901: { kind: 'damage', node: 1, lsn: 2 },
       902: { kind: 'damage', node: 1, lsn: 9999 },
-      905: nodeInput('restart', 1),
-      950: nodeInput('crash', 5),
-      951: nodeInput('lose-disk', 5),
-      952: nodeInput('restart', 5),
+      905: makeNodeInput('restart', 1),
+      950: makeNodeInput('crash', 5),
+      951: makeNodeInput('lose-disk', 5),
+      952: makeNodeInput('restart', 5),
       1000: { kind: 'power-failure' },
     },
   },
@@ -61,9 +61,9 @@ export const TEST_SCRIPTS: readonly TestScript[] = [
     config: { seed: 5, election: 'lazy', clients: 3, lossPpm: 60_000, duplicatePpm: 50_000, window: 1, groupSize: 4 },
     events: 2500,
     inputs: {
-      100: putInput('x', '1', 2),
-      120: nodeInput('pause', 2),
-      160: nodeInput('resume', 2),
+      100: makePutCommandInput('x', '1', 2),
+      120: makeNodeInput('pause', 2),
+      160: makeNodeInput('resume', 2),
       200: {
         kind: 'partition',
         groups: [
@@ -72,7 +72,7 @@ export const TEST_SCRIPTS: readonly TestScript[] = [
         ],
       },
       420: { kind: 'heal' },
-      600: nodeInput('isolate', 1),
+      600: makeNodeInput('isolate', 1),
       700: { kind: 'mend', from: 1, to: 2 },
       710: { kind: 'cut', from: 3, to: 4 },
       800: { kind: 'heal' },
@@ -85,7 +85,7 @@ export const TEST_SCRIPTS: readonly TestScript[] = [
     config: { seed: 3, nodes: 3, clients: 1 },
     events: 700,
     inputs: {
-      60: putInput('x', '4'),
+      60: makePutCommandInput('x', '4'),
       90: { kind: 'command', operation: { op: 'get', key: 'x' } },
       120: { kind: 'command', operation: { op: 'cas', key: 'x', expect: 7, value: '9' } },
       150: { kind: 'command', operation: { op: 'cas', key: 'x', expect: 1, value: '9' } },
@@ -102,9 +102,9 @@ export const TEST_SCRIPTS: readonly TestScript[] = [
       303: { kind: 'set', field: 'nodes', value: 5 },
       304: { kind: 'set-node-sync', node: 2, micros: 8_000 },
       305: { kind: 'set-node-sync', node: 2, micros: null },
-      310: nodeInput('campaign', 1),
-      311: nodeInput('campaign', 2),
-      312: nodeInput('campaign', 3),
+      310: makeNodeInput('campaign', 1),
+      311: makeNodeInput('campaign', 2),
+      312: makeNodeInput('campaign', 3),
     },
   },
   {
@@ -124,7 +124,7 @@ export const TEST_SCRIPTS: readonly TestScript[] = [
     name: 'a slow disk, a torn record',
     config: { seed: 1, nodes: 3, syncMicros: 25_000, clients: 6 },
     events: 500,
-    inputs: { 200: nodeInput('crash', 2), 260: nodeInput('restart', 2) },
+    inputs: { 200: makeNodeInput('crash', 2), 260: makeNodeInput('restart', 2) },
   },
   { name: 'rules off: an answer too early', config: { seed: 2, nodes: 3, switches: ['reply-early'] }, events: 200, inputs: {} },
   {
@@ -138,12 +138,12 @@ export const TEST_SCRIPTS: readonly TestScript[] = [
     config: { seed: 4, clients: 2, thinkMicros: 1_000, nodeSyncMicros: [null, null, null, null, 60_000] },
     events: 2400,
     inputs: {
-      150: nodeInput('isolate', 5),
+      150: makeNodeInput('isolate', 5),
       900: { kind: 'heal' },
-      901: nodeInput('campaign', 5),
-      1300: nodeInput('isolate', 5),
+      901: makeNodeInput('campaign', 5),
+      1300: makeNodeInput('isolate', 5),
       1700: { kind: 'heal' },
-      1760: nodeInput('campaign', 5),
+      1760: makeNodeInput('campaign', 5),
     },
   },
   {
@@ -151,10 +151,10 @@ export const TEST_SCRIPTS: readonly TestScript[] = [
     config: { seed: 12, checkpointEvery: 6, clients: 3, thinkMicros: 1_000, syncMicros: 4_000 },
     events: 1600,
     inputs: {
-      250: nodeInput('crash', 4),
-      900: nodeInput('restart', 4),
-      1300: nodeInput('crash', 2),
-      1320: nodeInput('restart', 2),
+      250: makeNodeInput('crash', 4),
+      900: makeNodeInput('restart', 4),
+      1300: makeNodeInput('crash', 2),
+      1320: makeNodeInput('restart', 2),
       1400: { kind: 'power-failure' },
     },
   },
@@ -169,7 +169,7 @@ export const TEST_SCRIPTS: readonly TestScript[] = [
       checkpointWaitMicros: 60_000,
     },
     events: 1100,
-    inputs: { 500: nodeInput('crash', 3), 800: nodeInput('restart', 3) },
+    inputs: { 500: makeNodeInput('crash', 3), 800: makeNodeInput('restart', 3) },
   },
   {
     name: 'checkpoints in quiet moments',
@@ -198,8 +198,8 @@ export const TEST_SCRIPTS: readonly TestScript[] = [
       900: { kind: 'add-node' },
       1000: { kind: 'reconfigure', members: [3, 4, 5], policy: 'stop-the-world' },
       1800: { kind: 'reconfigure', members: [1, 2], policy: 'alpha-window' },
-      1900: nodeInput('campaign', 3),
-      2500: nodeInput('isolate', 1),
+      1900: makeNodeInput('campaign', 3),
+      2500: makeNodeInput('isolate', 1),
       2600: { kind: 'heal' },
     },
   },
@@ -231,12 +231,12 @@ export const TEST_SCRIPTS: readonly TestScript[] = [
     },
     events: 900,
     inputs: {
-      300: nodeInput('campaign', 1),
-      301: nodeInput('campaign', 2),
-      302: nodeInput('campaign', 3),
-      500: nodeInput('crash', 2),
-      520: nodeInput('restart', 2),
-      521: nodeInput('campaign', 2),
+      300: makeNodeInput('campaign', 1),
+      301: makeNodeInput('campaign', 2),
+      302: makeNodeInput('campaign', 3),
+      500: makeNodeInput('crash', 2),
+      520: makeNodeInput('restart', 2),
+      521: makeNodeInput('campaign', 2),
     },
   },
   {
@@ -253,13 +253,13 @@ export const TEST_SCRIPTS: readonly TestScript[] = [
     },
     events: 1400,
     inputs: {
-      500: nodeInput('isolate', 2),
+      500: makeNodeInput('isolate', 2),
       620: { kind: 'heal' },
       800: { kind: 'set', field: 'readMode', value: 'stale' },
       900: { kind: 'battery-failure', node: 1 },
       910: { kind: 'command', operation: { op: 'get', key: 'x' }, mode: 'stale', to: 2 },
-      950: nodeInput('crash', 1),
-      960: nodeInput('restart', 1),
+      950: makeNodeInput('crash', 1),
+      960: makeNodeInput('restart', 1),
     },
   },
   {
@@ -269,7 +269,7 @@ export const TEST_SCRIPTS: readonly TestScript[] = [
     inputs: {
       400: { kind: 'transfer', to: 3 },
       410: { kind: 'transfer', to: 1 },
-      850: nodeInput('crash', 2),
+      850: makeNodeInput('crash', 2),
       851: { kind: 'transfer', to: 2 },
     },
   },
@@ -277,7 +277,12 @@ export const TEST_SCRIPTS: readonly TestScript[] = [
     name: 'ballot leader election, a thrifty leader, a witness',
     config: { seed: 22, nodes: 3, election: 'ble', thrifty: true, witnesses: 1, checkpointEvery: 10 },
     events: 1000,
-    inputs: { 200: putInput('x', '1', 3), 210: { kind: 'transfer', to: 3 }, 400: nodeInput('isolate', 2), 700: { kind: 'heal' } },
+    inputs: {
+      200: makePutCommandInput('x', '1', 3),
+      210: { kind: 'transfer', to: 3 },
+      400: makeNodeInput('isolate', 2),
+      700: { kind: 'heal' },
+    },
   },
   {
     name: 'rules off: reads that ask nobody',
@@ -302,23 +307,23 @@ export const TEST_SCRIPTS: readonly TestScript[] = [
     config: { seed: 7, nodes: 3, thinkMicros: 0, clients: 6, switches: ['own-value'] },
     events: 900,
     inputs: {
-      200: nodeInput('crash', 1),
-      300: nodeInput('restart', 1),
-      420: nodeInput('crash', 2),
-      500: nodeInput('restart', 2),
-      600: nodeInput('crash', 3),
+      200: makeNodeInput('crash', 1),
+      300: makeNodeInput('restart', 1),
+      420: makeNodeInput('crash', 2),
+      500: makeNodeInput('restart', 2),
+      600: makeNodeInput('crash', 3),
     },
   },
   {
     name: 'rules off: no Phase 1, requests twice',
     config: { seed: 8, nodes: 3, clientTimeoutMicros: 30_000, switches: ['skip-phase-1'] },
     events: 500,
-    inputs: { 250: nodeInput('crash', 1) },
+    inputs: { 250: makeNodeInput('crash', 1) },
   },
 ];
 
 /** Runs a script, calling `onEvent` with each record and the world after it. */
-export function runTestScript(script: TestScript, onEvent: (record: EventRecord<MultiPaxos>, world: World<MultiPaxos>) => void): void {
+export function runTestScript(script: ScriptedTestRun, onEvent: (record: EventRecord<MultiPaxos>, world: World<MultiPaxos>) => void): void {
   const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, ...script.config } });
   for (let i = 0; i < script.events; i++) {
     const scripted = script.inputs[i];
@@ -356,7 +361,7 @@ export function makeTwoBranchRun(
     { id: 0, name: 'first', parent: null, forkEvent: 0, tip },
     { id: 1, name: 'Crash n1', parent: 0, forkEvent: Math.floor(tip / 2), tip: Math.floor(tip / 2) + 1 },
   ];
-  const crash: JournalEntry = { event: branches[1]!.forkEvent, at: 10_000_000, input: nodeInput('crash', 1) };
+  const crash: JournalEntry = { event: branches[1]!.forkEvent, at: 10_000_000, input: makeNodeInput('crash', 1) };
   const run: Run = {
     ...titleOnlyAnnotations(title),
     header,
@@ -384,7 +389,7 @@ export const SAMPLE_TRACE = (() => {
   const header = { config: { ...DEFAULT_CONFIG, seed: 11, nodes: 3 } };
   const world = makePaxosWorld(header);
   while (world.events < 40) world.step();
-  const { run, digests } = makeTwoBranchRun(header, [{ event: 40, at: world.now, input: putInput('x', '4') }], 300);
+  const { run, digests } = makeTwoBranchRun(header, [{ event: 40, at: world.now, input: makePutCommandInput('x', '4') }], 300);
   const bookmarks = [
     { branch: 0, event: 120, title: 'n1 leads', text: 'Who voted?\nAnd “why”?', question: QUESTION },
     { branch: 1, event: 151, title: '<b>n1</b> is gone', text: '' },

@@ -6,7 +6,7 @@ import { titleOnlyAnnotations } from '../history/run-annotations.ts';
 import type { Run } from '../history/run.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { DiskRow, WorldInput, JournalEntry } from '../sim/inputs.ts';
-import { computeDigests, TEST_SCRIPTS, runTestScript, putInput, makeTwoBranchRun, SAMPLE_TRACE } from './testing.ts';
+import { computeDigests, SCRIPTED_TEST_RUNS, runTestScript, makePutCommandInput, makeTwoBranchRun, SAMPLE_TRACE } from './testing.ts';
 import { ENGINE_VERSION, TRACE_FILE_VERSION, readTrace, writeTrace, type TraceFile } from './trace-file.ts';
 
 const parseOrThrow = (text: string): TraceFile => {
@@ -34,12 +34,12 @@ const disks: DiskRow[][] = [
 ];
 const small = makeTwoBranchRun(
   { config: { ...DEFAULT_CONFIG, seed: 11, nodes: 3 }, disks },
-  [{ event: 40, at: 30_000_000, input: putInput('x', '<b>&"é∅\u2028') }],
+  [{ event: 40, at: 30_000_000, input: makePutCommandInput('x', '<b>&"é∅\u2028') }],
   0,
 );
 const TEXT = writeTrace(SAMPLE_TRACE.run, SAMPLE_TRACE.digests);
 describe('a trace file', () => {
-  it.each(TEST_SCRIPTS.map((p) => [p.name, p] as const))('round-trips a run that replays identically: %s', (_name, script) => {
+  it.each(SCRIPTED_TEST_RUNS.map((p) => [p.name, p] as const))('round-trips a run that replays identically: %s', (_name, script) => {
     const journal: JournalEntry[] = [];
     const config: WorldConfig = { ...DEFAULT_CONFIG, ...script.config };
     let tip = 0;

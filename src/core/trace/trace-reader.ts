@@ -7,15 +7,15 @@ import { MAX_BRANCHES } from '../history/branches.ts';
 import type { Run, RunBranch } from '../history/run.ts';
 import { maxSessionsPerClient } from '../sim/disk.ts';
 import type { DiskRow, JournalEntry } from '../sim/inputs.ts';
-import { textsOf } from '../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../protocols/catalog.ts';
 import { quoteForError, type JsonObject } from './read-lines.ts';
 import { RUN_DATA_LIMITS } from './value-schemas.ts';
-import { branchSchema, validateWithSchema, diskRowSchema, tracedEntrySchema } from './schema.ts';
+import { branchSchema, validateWithSchema, diskRowSchema, traceJournalEntrySchema } from './schema.ts';
 import { bookmarkLineSchema, parseTraceHeader, digestLineSchema, diskLineSchema, endLineSchema, type TraceHeader } from './trace-lines.ts';
 import { upgradeTraceLine } from './upgrade.ts';
 import { ENGINE_VERSION, TRACE_FILE_VERSION, MAX_UNVERIFIED_EVENTS, TRACE_FORMAT, type TraceDigest, type TraceFile } from './version.ts';
-import { simulationOf } from '../../protocols/simulation.ts';
-import { recordFormatOf } from './record-table.ts';
+import { protocolSimulationOf } from '../../protocols/simulation.ts';
+import { diskRecordFormatOf } from './record-table.ts';
 
 /** A branch that is still being parsed. */
 interface PartialBranch {
@@ -70,7 +70,7 @@ export class TraceReader {
     if (this.current === null)
       return errorResult(`The file ends after line ${lines}, without its end line: the rest is missing. Expected a line of type end.`);
     const { title, author, notes, config, engine, scripted } = this.header;
-    const { rules, records } = simulationOf(config);
+    const { rules, records } = protocolSimulationOf(config);
     for (const [i, rows] of this.disks.entries()) {
       const error = records.findDiskError?.(rows.map((row) => row.record)) ?? null;
       if (error !== null) return errorResult(`The disk of n${i + 1}: ${error}.`);
@@ -143,8 +143,10 @@ export class TraceReader {
       return errorResult(`${where}: found record ${row.value.lsn} after record ${last}; expected a higher number.`);
     const { protocol } = this.header!.config;
     const { record } = row.value;
-    if (record.type !== 'identity' && recordFormatOf(record) !== simulationOf({ protocol }).records)
-      return errorResult(`${where}: found a record of type ${record.type}; expected one that ${textsOf({ protocol }).title} writes.`);
+    if (record.type !== 'identity' && diskRecordFormatOf(record) !== protocolSimulationOf({ protocol }).records)
+      return errorResult(
+        `${where}: found a record of type ${record.type}; expected one that ${protocolTextsOf({ protocol }).title} writes.`,
+      );
     rows.push(row.value);
     return ok(null);
   }
@@ -201,7 +203,7 @@ export class TraceReader {
     if (!b.ok) return b;
     if (++this.inputs > RUN_DATA_LIMITS.inputs)
       return errorResult(`${where}: found more than ${formatInteger(RUN_DATA_LIMITS.inputs)} inputs; expected at most that many.`);
-    const read = validateWithSchema(tracedEntrySchema, where, rest);
+    const read = validateWithSchema(traceJournalEntrySchema, where, rest);
     if (!read.ok) return read;
     const { event, at } = read.value;
     const { branch, journal } = b.value;

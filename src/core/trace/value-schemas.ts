@@ -37,9 +37,9 @@ export const membersSchema = v.pipe(v.array(nodeSchema), v.minLength(1), v.maxLe
 export const microsSchema = integerSchema(0, RUN_DATA_LIMITS.micros);
 export const eventNumberSchema = integerSchema(0, RUN_DATA_LIMITS.events);
 /** A position in the log, or 0 for none. */
-export const indexSchema = integerSchema(0, RUN_DATA_LIMITS.slot);
+export const logIndexSchema = integerSchema(0, RUN_DATA_LIMITS.slot);
 export const slotSchema = integerSchema(1, RUN_DATA_LIMITS.slot);
-export const roundSchema = integerSchema(0, RUN_DATA_LIMITS.round);
+export const ballotRoundSchema = integerSchema(0, RUN_DATA_LIMITS.round);
 export const digestSchema = integerSchema(0, Number.MAX_SAFE_INTEGER);
 export const bytesSchema = integerSchema(0, RUN_DATA_LIMITS.bytes);
 

@@ -1,9 +1,9 @@
 // Text for the log grid: cell labels, and cell and row descriptions for screen readers and the line below the grid.
 import { formatAddress, type Slot } from '../../base/units.ts';
 import { formatNodeList } from '../../base/format.ts';
-import { textsOf } from '../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../protocols/catalog.ts';
 import type { ProtocolTexts } from '../narration/protocol-texts.ts';
-import type { CellFrame, LogFrame, NodeFrame } from './frame.ts';
+import type { LogCellFrame, LogFrame, NodeFrame } from './frame.ts';
 
 /** Longer entries are truncated in a cell. The full text appears below the grid and in the inspector. */
 const MAX_CELL_CHARACTERS = 5;
@@ -27,10 +27,10 @@ function abbreviateMembers(text: string): string {
   return members.length > 3 ? `{${members.length} n}` : `{${members.map((m) => m.slice(1)).join(' ')}}`;
 }
 
-const describeEntry = (cell: CellFrame): string =>
+const describeEntry = (cell: LogCellFrame): string =>
   cell.noop ? 'a no-op (∅)' : isConfigurationText(cell.text) ? `the configuration ${cell.text}` : cell.text;
 
-const describeBallot = ({ ballot }: CellFrame, t: ProtocolTexts): string => (ballot === null ? '' : ` ${t.describeEntryBallot(ballot)}`);
+const describeBallot = ({ ballot }: LogCellFrame, t: ProtocolTexts): string => (ballot === null ? '' : ` ${t.describeEntryBallot(ballot)}`);
 
 /** Names a cell state in legends. */
 export const cellStateLabel = (state: string, t: ProtocolTexts): string => (state === 'voted' || state === 'chosen' ? t[state] : state);
@@ -49,7 +49,7 @@ export const configurationStartSlots = ({ members = [], first, count }: Pick<Log
   members.slice(1).flatMap((m) => (m.from >= first && m.from < first + count ? [m.from] : []));
 
 /** Describes a slot's ground truth according to the votes on all disks. */
-export function describeTruthCell(cell: CellFrame, slot: Slot, t: ProtocolTexts): string {
+export function describeGroundTruthCell(cell: LogCellFrame, slot: Slot, t: ProtocolTexts): string {
   if (cell.state === 'folded') return `In fact, ${t.slot} ${slot}: ${t.chosen}, and under a ${t.checkpoint}.`;
   if (cell.state === 'empty') return `In fact, ${t.slot} ${slot}: nothing is ${t.chosen} yet.`;
   const ballot = describeBallot(cell, t);
@@ -58,7 +58,7 @@ export function describeTruthCell(cell: CellFrame, slot: Slot, t: ProtocolTexts)
 }
 
 /** Describes a slot as one node sees it. */
-export function describeLogCell(cell: CellFrame, slot: Slot, node: number, t: ProtocolTexts): string {
+export function describeLogCell(cell: LogCellFrame, slot: Slot, node: number, t: ProtocolTexts): string {
   const where = `${formatAddress(node)}, ${t.slot} ${slot}`;
   const ballot = describeBallot(cell, t);
   switch (cell.state) {
@@ -83,7 +83,7 @@ export function describeLogCell(cell: CellFrame, slot: Slot, node: number, t: Pr
 
 /** Describes a node's row in one sentence: its applied index and the pending slots above it. */
 export function describeLogRow(node: NodeFrame, log: LogFrame): string {
-  const t = textsOf(node);
+  const t = protocolTextsOf(node);
   const cells = log.rows.find((r) => r.node === node.id)?.cells ?? [];
   const open = cells.flatMap((c, i) => {
     if (c.state === 'empty' || c.state === 'applied' || c.state === 'folded') return [];
@@ -98,7 +98,7 @@ export function describeLogRow(node: NodeFrame, log: LogFrame): string {
 }
 
 /** Formats the range of slots in which the leader may propose, such as `window 13–20`. */
-export function formatLogWindow(log: LogFrame): string {
+export function formatProposalWindow(log: LogFrame): string {
   if (log.windowEnd <= log.commitIndex) return `commit ${log.commitIndex}`;
   return `window ${log.commitIndex + 1}–${log.windowEnd}`;
 }
@@ -134,4 +134,4 @@ export function findAmbiguousBallotSlots({ first, rows }: Pick<LogFrame, 'first'
 }
 
 /** Returns the text shown in a cell of the log grid. */
-export const logCellLabel = (cell: CellFrame): string => (cell.state === 'gap' ? 'none' : cell.noop ? '∅' : abbreviateEntry(cell.text));
+export const logCellLabel = (cell: LogCellFrame): string => (cell.state === 'gap' ? 'none' : cell.noop ? '∅' : abbreviateEntry(cell.text));

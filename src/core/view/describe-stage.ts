@@ -1,16 +1,16 @@
 // Text alternative of the stage, for screen readers and accessible names. Contains exactly the information that the stage shows.
-import { capitalize, formatDuration, joinWords, formatNodeList, plural } from '../../base/format.ts';
+import { capitalize, formatDuration, formatWordList, formatNodeList, plural } from '../../base/format.ts';
 import { formatAddress, USER_CLIENT_ID, type Address, type Micros } from '../../base/units.ts';
-import { textsOf } from '../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../protocols/catalog.ts';
 import type { ProtocolTexts } from '../narration/protocol-texts.ts';
-import type { ClientFrame, FlightFrame, Frame, HeldMessageFrame, NodeFrame } from './frame.ts';
+import type { ClientFrame, MessageFrame, Frame, HeldMessageFrame, NodeFrame } from './frame.ts';
 
 /** Maximum number of messages listed individually. */
 const MAX_LISTED_FLIGHTS = 12;
 
 /** Describes the current leader or election, for the panel header. */
 export function describeLeadership(frame: Frame): string {
-  const t = textsOf(frame.config);
+  const t = protocolTextsOf(frame.config);
   const down = frame.nodes.filter((n) => n.status === 'crashed').length;
   if (frame.leader !== null) return `n${frame.leader.node} leads ${t.nameBallot(frame.leader.ballot.text)}${describeStaleLeaders(frame)}`;
   if (down === frame.nodes.length) return frame.nodes.length === 1 ? 'The node is down' : 'All nodes are down';
@@ -50,7 +50,7 @@ export const summarizeNode = (n: NodeFrame): string => `n${n.id}, ${describeNode
 
 /** Describes a node in full, such as `n2, follower, has promised 3.n3. Chosen up to slot 12, applied up to slot 12.` */
 export function describeNodeFrame(n: NodeFrame, at: Micros | null = null): string {
-  const t = textsOf(n);
+  const t = protocolTextsOf(n);
   const parts = [summarizeNode(n)];
   if (n.region !== undefined) parts.push(`It is in ${n.region}.`);
   const applied = n.witness === true ? '' : `, applied up to ${t.slot} ${n.appliedIndex}`;
@@ -63,7 +63,7 @@ export function describeNodeFrame(n: NodeFrame, at: Micros | null = null): strin
 }
 
 export function describeNodeStatus(n: NodeFrame): string {
-  const t = textsOf(n);
+  const t = protocolTextsOf(n);
   const ballot = n.ballot === null ? '' : ` ${n.ballot.text}`;
   if (n.status === 'crashed') return n.disk.lost > 0 ? `crashed, ${plural(n.disk.lost, 'unsynced record')} lost` : 'crashed';
   if (n.status === 'damaged') return n.disk.full === true ? 'its disk is full' : 'its disk is damaged';
@@ -85,7 +85,7 @@ function followerLabel(n: NodeFrame): string {
 }
 
 function checkpointSentences(n: NodeFrame): string[] {
-  const t = textsOf(n);
+  const t = protocolTextsOf(n);
   const c = n.checkpoint;
   if (c === undefined) return [];
   const truncated = n.logFloor === c.index ? ', and its log is cut up to there' : '';
@@ -113,7 +113,7 @@ function diskSentences({ disk }: NodeFrame): string[] {
     );
   if (disk.heldCount > 0)
     sentences.push(
-      `Its disk holds back ${plural(disk.heldCount, 'message')}: ${joinWords(disk.held.slice(0, 3).map(describeHeldMessage))}${disk.heldCount > 3 ? ' and more' : ''}.`,
+      `Its disk holds back ${plural(disk.heldCount, 'message')}: ${formatWordList(disk.held.slice(0, 3).map(describeHeldMessage))}${disk.heldCount > 3 ? ' and more' : ''}.`,
     );
   return sentences;
 }
@@ -132,12 +132,12 @@ function cutSentences(frame: Frame): string[] {
 
 function flightsSentence(frame: Frame): string {
   if (frame.flightCount === 0) return 'No message is under way.';
-  const listed = frame.flights.slice(0, MAX_LISTED_FLIGHTS).map(describeFlightFrame);
+  const listed = frame.flights.slice(0, MAX_LISTED_FLIGHTS).map(describeInFlightMessage);
   return `${plural(frame.flightCount, 'message is', 'messages are')} under way: ${listed.join('; ')}${frame.flightCount > listed.length ? '; and more' : ''}.`;
 }
 
 /** Describes a message, such as `Accept 14 ∅ from n3 to n2`. */
-export const describeFlightFrame = (f: FlightFrame): string =>
+export const describeInFlightMessage = (f: MessageFrame): string =>
   `${f.label}${f.ballot !== null && !f.label.includes(f.ballot.text) ? ` in ${f.ballot.text}` : ''} from ${formatAddress(f.from)} to ${formatAddress(f.to)}${f.duplicate ? ', a copy' : ''}${f.waits === undefined ? '' : ', waits to be delivered'}`;
 
 /** Formats a client's status, such as `waiting 31 ms`, `unknown · try 2` or `answered`. */

@@ -1,9 +1,9 @@
 // Layout of in-flight messages, shared by the stage and exported images: sizes, and obstacles for paths and labels.
 import type { Address } from '../../base/units.ts';
-import type { FlightFrame, Frame } from './frame.ts';
+import type { MessageFrame, Frame } from './frame.ts';
 import type { RoutingArea, Point } from './path-geometry.ts';
 import type { Rect } from './label-placement.ts';
-import { flightShapePath } from './palette.ts';
+import { messageShapePath } from './palette.ts';
 import type { CenteredBox, StageLayout } from './stage-layout.ts';
 import { fitNodeTags } from './tags.ts';
 
@@ -12,17 +12,17 @@ const FLIGHT_RADIUS = 0.68;
 const TRANSFER_RADIUS = 1.15;
 const END_GAP = 0.95;
 /** Above this count, messages are too dense to tell apart and are drawn as one line per link direction. */
-export const MAX_INDIVIDUAL_FLIGHTS = 60;
+export const MAX_INDIVIDUAL_MESSAGES = 60;
 
 /** Size unit for messages, in pixels: the small text height, slightly more on large cards. */
 export const messageSizeUnit = ({ unit, text }: Pick<StageLayout, 'unit' | 'text'>): number =>
   Math.max(10.5, Math.min(unit, Math.max(22, text)));
 
-export const isCheckpointTransfer = (f: FlightFrame): boolean => f.type === 'InstallCheckpoint';
+export const isCheckpointTransfer = (f: MessageFrame): boolean => f.type === 'InstallCheckpoint';
 
 /** Returns the SVG path of a message's symbol, centered on the origin. */
-export const flightSymbolPath = (f: FlightFrame, unit: number): string =>
-  flightShapePath(f.shape, unit * (isCheckpointTransfer(f) ? TRANSFER_RADIUS : FLIGHT_RADIUS));
+export const messageSymbolPath = (f: MessageFrame, unit: number): string =>
+  messageShapePath(f.shape, unit * (isCheckpointTransfer(f) ? TRANSFER_RADIUS : FLIGHT_RADIUS));
 
 /** Returns the progress fill of a checkpoint transfer's square symbol. The fill grows from the bottom. */
 export function transferProgressRect(unit: number, progress: number): Record<'x' | 'y' | 'width' | 'height', number> {
@@ -31,10 +31,10 @@ export function transferProgressRect(unit: number, progress: number): Record<'x'
 }
 
 /** Whether a message is hovered and this node or client is neither its sender nor its receiver. */
-export const isUnrelatedToHover = (hovered: Pick<FlightFrame, 'from' | 'to'> | null, address: Address): boolean =>
+export const isUnrelatedToHoveredMessage = (hovered: Pick<MessageFrame, 'from' | 'to'> | null, address: Address): boolean =>
   hovered !== null && hovered.from !== address && hovered.to !== address;
 
-export const sortByArrival = <T extends Pick<FlightFrame, 'id' | 'arrivesAt'>>(flights: readonly T[]): readonly T[] =>
+export const sortByArrival = <T extends Pick<MessageFrame, 'id' | 'arrivesAt'>>(flights: readonly T[]): readonly T[] =>
   [...flights].sort((a, b) => a.arrivesAt - b.arrivesAt || a.id - b.id);
 
 const ROUTING_AREA_CACHE = new WeakMap<StageLayout, RoutingArea>();
@@ -54,7 +54,7 @@ export function routingAreaOf(layout: StageLayout): RoutingArea {
 }
 
 /** Position of the bar on a cut link: the midpoint for a two-way cut, closer to the receiver for a one-way cut. */
-export function cutBarPosition(from: CenteredBox, to: CenteredBox, oneWay: boolean): Point {
+export function cutLinkMarkerPosition(from: CenteredBox, to: CenteredBox, oneWay: boolean): Point {
   const at = oneWay ? 0.56 : 0.5;
   return { x: from.x + (to.x - from.x) * at, y: from.y + (to.y - from.y) * at };
 }
@@ -85,7 +85,7 @@ function barRects({ cuts }: Frame, layout: StageLayout): Rect[] {
   return cuts.flatMap(([a, b]) => {
     const [from, to] = [layout.nodes.get(a), layout.nodes.get(b)];
     if (from === undefined || to === undefined) return [];
-    const { x, y } = cutBarPosition(from, to, !cuts.some(([c, d]) => c === b && d === a));
+    const { x, y } = cutLinkMarkerPosition(from, to, !cuts.some(([c, d]) => c === b && d === a));
     return [{ left: x - r, right: x + r, top: y - r, bottom: y + r }];
   });
 }

@@ -1,7 +1,7 @@
 // Routes messages between node cards. Requests and responses bend to opposite sides, and messages for different slots follow separate
 // parallel curves (lanes).
 import { isClientLink, routeClientPath } from './client-paths.ts';
-import type { FlightFrame } from './frame.ts';
+import type { MessageFrame } from './frame.ts';
 import {
   makePathScorer,
   boxExitPoint,
@@ -31,8 +31,8 @@ const CENTER_SHIFTS = [0.16, 0.3, 0.45, 0.62, 0.8, 0, -0.2, 1.1, 1.5, 2, 2.6, -0
 /** Candidate sideways shifts as fractions of the path length, for paths that pass through the center. */
 const SIDEWAYS_SHIFTS = [-0.08, -0.16, -0.24, 0.08, 0.16, -0.4, 0.3] as const;
 
-export function routeFlightPath(
-  f: Pick<FlightFrame, 'answer' | 'slot' | 'shape'>,
+export function routeMessagePath(
+  f: Pick<MessageFrame, 'answer' | 'slot' | 'shape'>,
   from: CenteredBox,
   to: CenteredBox,
   area: RoutingArea,

@@ -7,7 +7,7 @@ import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import type { ProtocolName } from '../../protocols/catalog.ts';
 import type { WorldConfig } from '../sim/config.ts';
 import type { Violation } from '../sim/events.ts';
-import type { CrashCost } from '../metrics/crash-cost.ts';
+import type { PowerFailureLoss } from '../metrics/crash-cost.ts';
 
 /** A ballot for display. `node` determines the color, and `text` is always shown with the color. */
 export interface BallotFrame {
@@ -113,14 +113,14 @@ export interface NodeFrame {
 }
 
 /** Message category, which selects the shape: phase1 is a diamond, phase2 a circle, client a pill, catch-up a square, heartbeat a dot. */
-export type FlightShape = 'phase1' | 'phase2' | 'client' | 'catch-up' | 'heartbeat';
+export type MessageShape = 'phase1' | 'phase2' | 'client' | 'catch-up' | 'heartbeat';
 
-export interface FlightFrame {
+export interface MessageFrame {
   readonly id: number;
   readonly from: Address;
   readonly to: Address;
   readonly type: string;
-  readonly shape: FlightShape;
+  readonly shape: MessageShape;
   /** True for a response. Requests are drawn hollow and dashed, responses filled and solid, and they curve to opposite sides. */
   readonly answer: boolean;
   /** Determines the message's color. Null for client and catch-up messages. */
@@ -172,10 +172,10 @@ export interface ClientFrame {
  * gap: not known to be chosen, but below a chosen or voted slot and within the slots the node has heard of.
  * folded: covered by a checkpoint and truncated from the log.
  */
-export type CellState = 'empty' | 'written' | 'voted' | 'chosen' | 'applied' | 'gap' | 'folded';
+export type LogCellState = 'empty' | 'written' | 'voted' | 'chosen' | 'applied' | 'gap' | 'folded';
 
-export interface CellFrame {
-  readonly state: CellState;
+export interface LogCellFrame {
+  readonly state: LogCellState;
   /** Ballot of the vote, or null if there is no vote. */
   readonly ballot: BallotFrame | null;
   /** Entry text, such as `x=4` or `∅`, or ''. */
@@ -193,8 +193,8 @@ export interface LogFrame {
    * Ground truth from the synced votes on all disks, regardless of what any node knows: 'chosen' (a quorum voted), 'applied' (also applied
    * by some node) or 'empty'.
    */
-  readonly truth: readonly CellFrame[];
-  readonly rows: readonly { readonly node: NodeId; readonly cells: readonly CellFrame[] }[];
+  readonly truth: readonly LogCellFrame[];
+  readonly rows: readonly { readonly node: NodeId; readonly cells: readonly LogCellFrame[] }[];
   /** Highest slot known to any node. */
   readonly last: Slot;
   /** The leader's commit index (or the highest of any node) and the last slot of its proposal window. */
@@ -217,7 +217,7 @@ export interface LogFrame {
  */
 interface LogStripFrame {
   readonly first: Slot;
-  readonly rows: readonly { readonly node: NodeId; readonly cells: readonly CellFrame[] }[];
+  readonly rows: readonly { readonly node: NodeId; readonly cells: readonly LogCellFrame[] }[];
 }
 
 /** Details of one slot, computed on request. */
@@ -268,7 +268,7 @@ export interface Frame {
   readonly unknownSettings?: readonly string[];
   readonly nodes: readonly NodeFrame[];
   readonly clients: readonly ClientFrame[];
-  readonly flights: readonly FlightFrame[];
+  readonly flights: readonly MessageFrame[];
   /** Total number of in-flight messages. May exceed the length of `flights`, which is capped. */
   readonly flightCount: number;
   /** Directed links that are cut. */
@@ -284,7 +284,7 @@ export interface Frame {
   /** Members of the configuration for the next slot to be chosen (M1). */
   readonly members?: readonly NodeId[];
   /** Cost of crashing and restarting all nodes at this point. */
-  readonly crashCost?: CrashCost;
+  readonly crashCost?: PowerFailureLoss;
   /** Description of the last executed event. */
   readonly sentence: string;
 }

@@ -1,10 +1,10 @@
 import { plural } from '../../base/format.ts';
-import { textsOf } from '../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../protocols/catalog.ts';
 import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
 
 /** Describes why a node of any protocol cannot process events, or returns null if it can. */
-export function describeNodeBlocker(n: AnySimNode, world: AnyWorld): string | null {
+export function describeWhyNodeIsBlocked(n: AnySimNode, world: AnyWorld): string | null {
   if (n.status === 'crashed') return 'Waits to be restarted.';
   if (n.status === 'paused')
     return n.deferred.length === 0
@@ -13,6 +13,6 @@ export function describeNodeBlocker(n: AnySimNode, world: AnyWorld): string | nu
   if (n.status === 'damaged') return `Takes no part: ${n.node.damage ?? 'its disk cannot be trusted'}.`;
   if (n.readyAt > world.now) return 'Reads its log, and hears nothing meanwhile.';
   if (n.busyUntil > world.now && n.inbox.length > 0)
-    return `Its processor is busy${n.node.taking === null ? '' : ` with a ${textsOf(world.config).checkpoint}`}; ${plural(n.inbox.length, 'event waits', 'events wait')} for it.`;
+    return `Its processor is busy${n.node.taking === null ? '' : ` with a ${protocolTextsOf(world.config).checkpoint}`}; ${plural(n.inbox.length, 'event waits', 'events wait')} for it.`;
   return null;
 }

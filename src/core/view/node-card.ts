@@ -1,8 +1,8 @@
 // Text, status and progress values of a node card. core/view/drawing/card-shapes.ts draws them.
 import type { Micros } from '../../base/units.ts';
-import { messageTypesFor, textsOf } from '../../protocols/catalog.ts';
+import { messageTypesWithRole, protocolTextsOf } from '../../protocols/catalog.ts';
 import { elapsedFraction } from './flight-motion.ts';
-import type { DiskFrame, FlightShape, HeldMessageFrame, NodeFrame } from './frame.ts';
+import type { DiskFrame, MessageShape, HeldMessageFrame, NodeFrame } from './frame.ts';
 
 type StatusTone = 'plain' | 'strong' | 'warn' | 'bad';
 
@@ -25,7 +25,7 @@ export function nodeStatusLine(n: NodeFrame, cutOff: boolean, brief: boolean): r
   }
   if (n.status === 'damaged') return [brief ? 'stopped' : n.disk.full === true ? 'has stopped' : 'takes no part', 'bad'];
   if (n.role === 'candidate' && n.promises !== null)
-    return [`${n.promises.from.length} of ${n.promises.needed} ${textsOf(n).promises}`, 'strong'];
+    return [`${n.promises.from.length} of ${n.promises.needed} ${protocolTextsOf(n).promises}`, 'strong'];
   if (cutOff) return ['cut off', 'bad'];
   if (n.disk.sync !== null) return [`syncing ${n.disk.sync.covers - n.disk.synced}`, 'warn'];
   return pending > 0 ? [`${pending} written`, 'plain'] : ['synced', 'plain'];
@@ -40,7 +40,7 @@ export const canStartElection = ({ membership = 'member', witness }: Pick<NodeFr
   membership === 'member' && witness !== true;
 
 /** Whether all links from this node to other nodes are cut. */
-export const isCutOff = (n: NodeFrame, nodes: number): boolean => nodes > 1 && n.cutTo.length === nodes - 1;
+export const isNodeIsolated = (n: NodeFrame, nodes: number): boolean => nodes > 1 && n.cutTo.length === nodes - 1;
 
 /** The disk bar shows the tail of the log: up to this many synced rows, plus all unsynced rows. */
 const MAX_SYNCED_ROWS_SHOWN = 16;
@@ -79,7 +79,7 @@ export function formatHeldMessages(held: readonly HeldMessageFrame[], count: num
   return verbose ? `${count} held` : String(count);
 }
 
-const ELECTION_TYPES = new Set<string>([...messageTypesFor('electionRequest'), ...messageTypesFor('electionReply')]);
-const REQUEST_TYPES = new Set<string>([...messageTypesFor('electionRequest'), ...messageTypesFor('replicate')]);
+const ELECTION_TYPES = new Set<string>([...messageTypesWithRole('electionRequest'), ...messageTypesWithRole('electionReply')]);
+const REQUEST_TYPES = new Set<string>([...messageTypesWithRole('electionRequest'), ...messageTypesWithRole('replicate')]);
 export const isHeldRequest = (h: HeldMessageFrame): boolean => REQUEST_TYPES.has(h.type);
-export const heldMessageShape = (h: HeldMessageFrame): FlightShape => (ELECTION_TYPES.has(h.type) ? 'phase1' : 'phase2');
+export const heldMessageShape = (h: HeldMessageFrame): MessageShape => (ELECTION_TYPES.has(h.type) ? 'phase1' : 'phase2');

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../base/units.ts';
 import type { ProtocolTexts } from '../narration/protocol-texts.ts';
 import { capitalize } from '../../base/format.ts';
-import type { BallotFrame, FlightShape } from './frame.ts';
+import type { BallotFrame, MessageShape } from './frame.ts';
 
 /** Number of node colors. A tenth node would reuse the first color. */
 export const NODE_COLOR_COUNT = 9;
@@ -14,14 +14,14 @@ export const ballotCssColor = (ballot: Pick<BallotFrame, 'node'> | null): string
   ballot === null ? 'var(--ink-2)' : nodeCssColor(ballot.node);
 
 /** Legend label for each message shape. */
-export const flightShapeLabel = (shape: FlightShape, t: ProtocolTexts): string =>
+export const messageShapeLabel = (shape: MessageShape, t: ProtocolTexts): string =>
   shape === 'phase1' || shape === 'phase2' ? t[shape] : capitalize(shape);
 
 /** Message shapes in legend order. */
-export const FLIGHT_SHAPES: readonly FlightShape[] = ['phase1', 'phase2', 'client', 'catch-up', 'heartbeat'];
+export const MESSAGE_SHAPES: readonly MessageShape[] = ['phase1', 'phase2', 'client', 'catch-up', 'heartbeat'];
 
 /** Returns the SVG path of a message shape, centered on the origin with a radius of about `r`. */
-export function flightShapePath(shape: FlightShape, r: number): string {
+export function messageShapePath(shape: MessageShape, r: number): string {
   switch (shape) {
     case 'phase1': {
       const d = r * 1.22;
@@ -43,7 +43,7 @@ export function flightShapePath(shape: FlightShape, r: number): string {
 }
 
 /** Returns the path of a message shape in a legend, where the shapes have similar sizes. */
-export const legendShapePath = (shape: FlightShape, r: number): string =>
-  flightShapePath(shape, r * (shape === 'client' ? 0.92 : shape === 'heartbeat' ? 1.2 : 1));
+export const legendShapePath = (shape: MessageShape, r: number): string =>
+  messageShapePath(shape, r * (shape === 'client' ? 0.92 : shape === 'heartbeat' ? 1.2 : 1));
 
 export const circlePath = (r: number): string => `M${-r} 0A${r} ${r} 0 1 1 ${r} 0A${r} ${r} 0 1 1 ${-r} 0Z`;

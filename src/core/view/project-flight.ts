@@ -5,45 +5,45 @@ import type { AnyFlight, AnyMessage } from '../sim/events.ts';
 import type { MessageKind } from '../sim/messages/spec.ts';
 import { messageBallotOf, messageEntryOf, messageKindOf, messageSlotOf, messageSpecOf } from '../sim/messages/table.ts';
 import type { OutgoingMessage, AnyProtocol } from '../sim/protocol.ts';
-import { protocolReaderOf } from '../sim/reader.ts';
+import { nodeStateReaderOf } from '../sim/reader.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import type { FlightFrame, FlightShape, HeldMessageFrame } from './frame.ts';
+import type { MessageFrame, MessageShape, HeldMessageFrame } from './frame.ts';
 import { toBallotFrame, entryCommandName } from './labels.ts';
-import { protocolViewOf } from './protocol-view.ts';
+import { frameBuilderOf } from './protocol-view.ts';
 
 /** Maximum number of messages listed in a frame. The rest are only counted. */
-export const MAX_FLIGHTS = 240;
+export const MAX_MESSAGES_PER_FRAME = 240;
 
-export const projectFlight = (world: AnyWorld, f: AnyFlight): FlightFrame => ({
-  ...projectFlightAppearance(world, f),
+export const toMessageFrame = (world: AnyWorld, f: AnyFlight): MessageFrame => ({
+  ...toMessageAppearance(world, f),
   sentBy: f.sentBy,
   ...(f.fate === 'arrive' ? {} : { lostAt: f.endsAt }),
   fields: messageSpecOf(f.message).fields(f.message),
 });
 
 /** Converts up to `MAX_MESSAGES_PER_FRAME` messages. Messages awaiting delivery get a queue position on their link. */
-export function projectFlights(world: AnyWorld, flights: readonly AnyFlight[]): readonly FlightFrame[] {
+export function toMessageFrames(world: AnyWorld, flights: readonly AnyFlight[]): readonly MessageFrame[] {
   const queues = new Map<string, number>();
-  return flights.slice(0, MAX_FLIGHTS).map((f) => {
-    if (f.waits !== true) return projectFlight(world, f);
+  return flights.slice(0, MAX_MESSAGES_PER_FRAME).map((f) => {
+    if (f.waits !== true) return toMessageFrame(world, f);
     const link = `${f.from}>${f.to}`;
     const waits = queues.get(link) ?? 0;
     queues.set(link, waits + 1);
-    return { ...projectFlight(world, f), waits };
+    return { ...toMessageFrame(world, f), waits };
   });
 }
 
 /** Display fields common to in-flight and past messages. */
-export type FlightAppearance = Omit<FlightFrame, 'sentBy' | 'lostAt' | 'waits' | 'fields'>;
+export type MessageAppearance = Omit<MessageFrame, 'sentBy' | 'lostAt' | 'waits' | 'fields'>;
 
-export function projectFlightAppearance(world: AnyWorld, f: AnyFlight): FlightAppearance {
+export function toMessageAppearance(world: AnyWorld, f: AnyFlight): MessageAppearance {
   const m = f.message;
   return {
     id: f.id,
     from: f.from,
     to: f.to,
     type: m.type,
-    shape: protocolViewOf(world).flightShape?.(world, f) ?? SHAPE_BY_KIND[messageKindOf(m)],
+    shape: frameBuilderOf(world).flightShape?.(world, f) ?? SHAPE_BY_KIND[messageKindOf(m)],
     answer: messageSpecOf(m).answers,
     ballot: messageBallot(m),
     label: messageSpecOf(m).label(m),
@@ -55,16 +55,16 @@ export function projectFlightAppearance(world: AnyWorld, f: AnyFlight): FlightAp
   };
 }
 
-export const projectHeldMessage = ({ to, message }: OutgoingMessage<AnyProtocol>): HeldMessageFrame => ({
+export const toHeldMessageFrame = ({ to, message }: OutgoingMessage<AnyProtocol>): HeldMessageFrame => ({
   to,
   type: message.type,
   label: messageSpecOf(message).label(message),
   ballot: messageBallot(message),
 });
 
-const messageBallot = (m: AnyMessage): FlightFrame['ballot'] => toBallotFrame(messageBallotOf(m) ?? NO_BALLOT);
+const messageBallot = (m: AnyMessage): MessageFrame['ballot'] => toBallotFrame(messageBallotOf(m) ?? NO_BALLOT);
 
-const SHAPE_BY_KIND: Readonly<Record<MessageKind, FlightShape>> = {
+const SHAPE_BY_KIND: Readonly<Record<MessageKind, MessageShape>> = {
   phase1: 'phase1',
   phase2: 'phase2',
   heartbeat: 'heartbeat',
@@ -80,6 +80,6 @@ function commandIn(world: AnyWorld, f: AnyFlight): string {
   const m = f.message;
   if ('session' in m) return formatCommandId(m.session, m.sequence);
   if (messageKindOf(m) !== 'phase2') return '';
-  const entry = messageEntryOf(m) ?? protocolReaderOf(world).vote(world.node(f.from).node, messageSlotOf(m))?.entry;
+  const entry = messageEntryOf(m) ?? nodeStateReaderOf(world).vote(world.node(f.from).node, messageSlotOf(m))?.entry;
   return entry === undefined ? '' : entryCommandName(entry);
 }

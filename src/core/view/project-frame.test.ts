@@ -7,7 +7,7 @@ import type { WorldInput } from '../sim/inputs.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import type { World } from '../sim/world.ts';
 import type { Frame } from './frame.ts';
-import { MAX_FLIGHTS, projectFlight } from './project-flight.ts';
+import { MAX_MESSAGES_PER_FRAME, toMessageFrame } from './project-flight.ts';
 import { describePaxosSlot } from '../../protocols/paxos/presentation/slot-detail.ts';
 import { projectFrame } from './project-frame.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
@@ -165,7 +165,7 @@ describe('messages', () => {
       w.step();
       if (i % 400 === 300) applyInput(w, { kind: 'campaign', node: 1 + (i % 5) });
       if (i % 4 > 0) continue;
-      for (const f of w.flights().map((x) => projectFlight(w, x))) {
+      for (const f of w.flights().map((x) => toMessageFrame(w, x))) {
         kinds.set(f.type, `${f.shape} ${f.answer ? 'answer' : 'question'}`);
         expect(f.label).not.toBe('');
         expect(f.fields.length).toBeGreaterThan(0);
@@ -201,10 +201,10 @@ describe('messages', () => {
       heartbeatMicros: 1_000_000,
     });
     applyInput(w, { kind: 'campaign', node: 1 });
-    stepUntil(w, () => w.flights().length > MAX_FLIGHTS, 100_000);
+    stepUntil(w, () => w.flights().length > MAX_MESSAGES_PER_FRAME, 100_000);
     const f = project(w);
-    expect(f.flights).toHaveLength(MAX_FLIGHTS);
-    expect(f.flightCount).toBeGreaterThan(MAX_FLIGHTS);
+    expect(f.flights).toHaveLength(MAX_MESSAGES_PER_FRAME);
+    expect(f.flightCount).toBeGreaterThan(MAX_MESSAGES_PER_FRAME);
   });
 });
 

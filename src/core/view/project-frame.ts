@@ -2,17 +2,17 @@
 // visible content. Never mutates the world.
 import { isClient, USER_CLIENT_ID, type NodeId } from '../../base/units.ts';
 import { formatOperation, formatSession } from '../../protocols/common/entry.ts';
-import type { SimSession } from '../sim/clients.ts';
+import type { SimClientSession } from '../sim/clients.ts';
 import type { Violation } from '../sim/events.ts';
-import { estimateCrashCost } from '../metrics/crash-cost.ts';
+import { estimatePowerFailureLoss } from '../metrics/crash-cost.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import type { InvariantCheckFrame, ClientFrame, CountersFrame, Frame } from './frame.ts';
-import { projectFlights } from './project-flight.ts';
+import { toMessageFrames } from './project-flight.ts';
 import { projectLog, type LogViewport } from './project-log.ts';
 import { projectLeader, projectNode } from './project-node.ts';
 import { describeCommandOutcome } from './describe-result.ts';
-import { type ChosenValueLookup, protocolViewOf } from './protocol-view.ts';
-import { helpOf } from '../../protocols/help.ts';
+import { type ChosenValueLookup, frameBuilderOf } from './protocol-view.ts';
+import { protocolHelpOf } from '../../protocols/help.ts';
 
 export type { LogViewport } from './project-log.ts';
 
@@ -22,7 +22,7 @@ export interface InvariantChecksView extends ChosenValueLookup {
 }
 
 /** Run-level data that the world does not track, supplied by the caller. */
-export interface FrameExtras {
+export interface FrameRunData {
   readonly violation?: Violation | null;
   readonly counters?: Partial<CountersFrame>;
 }
@@ -33,7 +33,7 @@ export function projectFrame(
   view: LogViewport,
   checks: InvariantChecksView | null,
   sentence: string,
-  extras: FrameExtras = {},
+  extras: FrameRunData = {},
 ): Frame {
   const flights = world.flights();
   const cuts = world.network.cuts();
@@ -46,14 +46,14 @@ export function projectFrame(
     config: world.config,
     nodes: world.nodes.map((n) => projectNode(world, n, cutFrom(n.id))),
     clients: projectClients(world),
-    flights: projectFlights(world, flights),
+    flights: toMessageFrames(world, flights),
     flightCount: flights.length,
     cuts,
     log,
     strip,
     leader: projectLeader(world),
-    members: protocolViewOf(world).members(world, log.commitIndex + 1),
-    crashCost: estimateCrashCost(world),
+    members: frameBuilderOf(world).members(world, log.commitIndex + 1),
+    crashCost: estimatePowerFailureLoss(world),
     checks: checks === null ? [] : projectChecks(world, checks),
     violation: extras.violation ?? null,
     counters: { ...ZERO_COUNTERS, acknowledged: world.sessions.reduce((sum, s) => sum + s.acknowledged, 0), ...extras.counters },
@@ -64,7 +64,7 @@ export function projectFrame(
 const ZERO_COUNTERS: CountersFrame = { messages: 0, phase1: 0, phase2: 0, acknowledged: 0, elections: 0, noops: 0 };
 
 function projectChecks(world: AnyWorld, checks: InvariantChecksView): InvariantCheckFrame[] {
-  return Object.entries(checks.tried).map(([id, tried]) => ({ id, title: helpOf(world.config).checkTitles[id] ?? id, tried }));
+  return Object.entries(checks.tried).map(([id, tried]) => ({ id, title: protocolHelpOf(world.config).checkTitles[id] ?? id, tried }));
 }
 
 // Lists the busy sessions and those of the workload clients. Adds an idle user session if no user session is busy.
@@ -79,7 +79,7 @@ function projectClients(world: AnyWorld): ClientFrame[] {
   return shown.sort((a, b) => a.id - b.id).map(projectClient);
 }
 
-function projectClient(s: SimSession): ClientFrame {
+function projectClient(s: SimClientSession): ClientFrame {
   const operation = s.operation ?? s.last?.operation ?? null;
   return {
     id: s.client,

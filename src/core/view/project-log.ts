@@ -3,7 +3,7 @@
 import type { Slot } from '../../base/units.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import type { Frame, LogFrame } from './frame.ts';
-import { type ChosenValueLookup, protocolViewOf } from './protocol-view.ts';
+import { type ChosenValueLookup, frameBuilderOf } from './protocol-view.ts';
 
 export const MAX_VISIBLE_SLOTS = 200;
 
@@ -19,10 +19,10 @@ export interface LogViewport {
 const slotsFrom = (first: Slot, count: number): readonly Slot[] => Array.from({ length: count }, (_, i) => first + i);
 
 const rowsOf = (world: AnyWorld, slots: readonly Slot[]): LogFrame['rows'] =>
-  world.nodes.map((n) => ({ node: n.id, cells: protocolViewOf(world).row(n, slots) }));
+  world.nodes.map((n) => ({ node: n.id, cells: frameBuilderOf(world).row(n, slots) }));
 
 export function projectLog(world: AnyWorld, view: LogViewport, checks: ChosenValueLookup | null): Required<Pick<Frame, 'log' | 'strip'>> {
-  const extent = protocolViewOf(world).extent(world);
+  const extent = frameBuilderOf(world).extent(world);
   const { last, commitIndex } = extent;
   const count = Math.min(MAX_VISIBLE_SLOTS, Math.max(1, Math.floor(view.slots)));
   const first = Math.max(1, view.firstSlot === null ? firstSlotAtTail(last, count) : Math.floor(view.firstSlot));
@@ -30,7 +30,7 @@ export function projectLog(world: AnyWorld, view: LogViewport, checks: ChosenVal
   const log: LogFrame = {
     first,
     count,
-    truth: protocolViewOf(world).truth(world, slots, checks),
+    truth: frameBuilderOf(world).truth(world, slots, checks),
     rows: rowsOf(world, slots),
     ...extent,
     windowEnd: commitIndex + world.config.window,
@@ -42,7 +42,7 @@ export function projectLog(world: AnyWorld, view: LogViewport, checks: ChosenVal
 
 // M1: returns configurations only if membership has ever changed.
 function membersShown(world: AnyWorld, first: Slot, last: Slot): Pick<LogFrame, 'members'> {
-  const all = protocolViewOf(world).configurations(world);
+  const all = frameBuilderOf(world).configurations(world);
   if (all.length === 1 && all[0]!.slot === 0) return {};
   const shown = all.filter((c, i) => c.from <= last && (all[i + 1]?.from ?? Infinity) > first);
   return { members: shown.map((c) => ({ from: c.from, members: c.members })) };

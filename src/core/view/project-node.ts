@@ -3,13 +3,13 @@ import { formatDuration } from '../../base/format.ts';
 import { NO_BALLOT } from '../../protocols/common/ballot.ts';
 import { findCurrentLeader } from '../scenario/ground-truth.ts';
 import { localTime } from '../sim/clock.ts';
-import { protocolReaderOf } from '../sim/reader.ts';
-import { hasRegions, regionLabel, regionOf } from '../sim/regions.ts';
+import { nodeStateReaderOf } from '../sim/reader.ts';
+import { hasRegions, regionLabel, regionOfAddress } from '../sim/regions.ts';
 import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import type { DiskFrame, Frame, NodeFrame } from './frame.ts';
-import { projectHeldMessage } from './project-flight.ts';
-import { protocolViewOf } from './protocol-view.ts';
+import { toHeldMessageFrame } from './project-flight.ts';
+import { frameBuilderOf } from './protocol-view.ts';
 import { toBallotFrame } from './labels.ts';
 
 /** Maximum number of messages awaiting a sync that are listed individually. */
@@ -19,12 +19,12 @@ export function projectNode(world: AnyWorld, n: AnySimNode, cutTo: NodeFrame['cu
   const down = n.status === 'crashed';
   return {
     id: n.id,
-    ...(hasRegions(world.config) && { region: regionLabel(regionOf(world.config, n.id)) }),
+    ...(hasRegions(world.config) && { region: regionLabel(regionOfAddress(world.config, n.id)) }),
     status: n.status,
     protocol: world.config.protocol,
-    ...protocolViewOf(world).card(world, n),
+    ...frameBuilderOf(world).card(world, n),
     disk: projectDisk(world, n),
-    queued: down ? 0 : protocolReaderOf(world).queued(n.node),
+    queued: down ? 0 : nodeStateReaderOf(world).queued(n.node),
     processor: { busyUntil: down ? 0 : n.busyUntil, waiting: n.inbox.length },
     ...(world.config.cardKibPerSecond > 0 ? { cardBusyUntil: world.network.cardBusyUntil(n.id) } : {}),
     clock: clockText(world, n),
@@ -38,7 +38,7 @@ function projectDisk(world: AnyWorld, n: AnySimNode): DiskFrame {
   let heldCount = 0;
   for (const { sends } of disk.held) {
     heldCount += sends.length;
-    for (const s of sends) if (held.length < MAX_HELD) held.push(projectHeldMessage(s));
+    for (const s of sends) if (held.length < MAX_HELD) held.push(toHeldMessageFrame(s));
   }
   const { sync } = disk;
   return {
@@ -58,7 +58,7 @@ function projectDisk(world: AnyWorld, n: AnySimNode): DiskFrame {
 export function projectLeader(world: AnyWorld): Frame['leader'] {
   const best = findCurrentLeader(world);
   if (best === null) return null;
-  const ballot = toBallotFrame(protocolReaderOf(world).ballot(best.node)) ?? toBallotFrame({ ...NO_BALLOT, node: best.id })!;
+  const ballot = toBallotFrame(nodeStateReaderOf(world).ballot(best.node)) ?? toBallotFrame({ ...NO_BALLOT, node: best.id })!;
   return { node: best.id, ballot };
 }
 

@@ -5,29 +5,29 @@ import type { AnyProtocol } from '../sim/protocol.ts';
 import type { SimNode } from '../sim/sim-node.ts';
 import type { AnyWorld, World } from '../sim/world.ts';
 import type { InvariantChecks } from '../checks/invariant-checks.ts';
-import { presentationOf } from '../../protocols/presentation.ts';
-import type { CellFrame, LogFrame, NodeFrame, SlotDetail, FlightShape } from './frame.ts';
+import { protocolPresentationOf } from '../../protocols/presentation.ts';
+import type { LogCellFrame, LogFrame, NodeFrame, SlotDetail, MessageShape } from './frame.ts';
 import type { Flight } from '../sim/events.ts';
 
 /** Chosen values recorded by the invariant checker, which remembers quorums whose votes have since been replaced. */
 export type ChosenValueLookup = Partial<Pick<InvariantChecks, 'chosen'>>;
 
 /** The `NodeFrame` fields that a protocol supplies. */
-export type ProtocolCardFields = Omit<NodeFrame, 'id' | 'status' | 'disk' | 'queued' | 'cutTo'>;
+export type ProtocolNodeFields = Omit<NodeFrame, 'id' | 'status' | 'disk' | 'queued' | 'cutTo'>;
 
-export interface ProtocolView<P extends AnyProtocol> {
-  card(world: World<P>, n: SimNode<P>): ProtocolCardFields;
+export interface ProtocolFrameBuilder<P extends AnyProtocol> {
+  card(world: World<P>, n: SimNode<P>): ProtocolNodeFields;
   /** Returns the last slot, the commit index and the missing slots. */
   extent(world: World<P>): Pick<LogFrame, 'last' | 'commitIndex' | 'gaps' | 'lacking'>;
   /** `row` returns one node's cells and `truth` the ground truth cells. `slots` must be consecutive. */
-  row(n: SimNode<P>, slots: readonly Slot[]): readonly CellFrame[];
-  truth(world: World<P>, slots: readonly Slot[], checks: ChosenValueLookup | null): readonly CellFrame[];
+  row(n: SimNode<P>, slots: readonly Slot[]): readonly LogCellFrame[];
+  truth(world: World<P>, slots: readonly Slot[], checks: ChosenValueLookup | null): readonly LogCellFrame[];
   /** Returns configurations sorted by starting slot. The initial configuration has `slot` 0. */
   configurations(world: World<P>): readonly Configuration[];
   members(world: World<P>, next: Slot): readonly NodeId[];
   slot(world: World<P>, slot: Slot, checks: ChosenValueLookup | null): SlotDetail;
   /** Returns the shape of a message whose type alone does not determine it, otherwise null. */
-  flightShape?(world: World<P>, flight: Flight<P>): FlightShape | null;
+  flightShape?(world: World<P>, flight: Flight<P>): MessageShape | null;
 }
 
-export const protocolViewOf = (world: AnyWorld): ProtocolView<AnyProtocol> => presentationOf(world.config).view;
+export const frameBuilderOf = (world: AnyWorld): ProtocolFrameBuilder<AnyProtocol> => protocolPresentationOf(world.config).view;

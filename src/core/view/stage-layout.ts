@@ -7,9 +7,9 @@ import { ringDirection, perimeterPosition, type RingDirection } from './ring.ts'
  * Detail level of a node card. `full`: everything, with text. `medium`: name, ballot, log and disk. `small`: name, ballot and disk.
  * `least`: same as `small`, tightly packed.
  */
-export type CardDetail = 'full' | 'medium' | 'small' | 'least';
+export type CardDetailLevel = 'full' | 'medium' | 'small' | 'least';
 /** Detail level of a client card: `box` has two lines, `chip` has one. */
-export type ClientDetail = 'box' | 'chip';
+export type ClientDetailLevel = 'box' | 'chip';
 
 /** A rectangle whose `x` and `y` are its center. */
 export interface CenteredBox {
@@ -26,11 +26,11 @@ export interface StageLayout {
   readonly text: number;
   /** Layout unit: the small text height multiplied by the card scale. */
   readonly unit: number;
-  readonly detail: CardDetail;
+  readonly detail: CardDetailLevel;
   readonly nodes: ReadonlyMap<NodeId, CenteredBox>;
   /** Center of the ring of nodes. */
   readonly centre: { readonly x: number; readonly y: number };
-  readonly clientDetail: ClientDetail;
+  readonly clientDetail: ClientDetailLevel;
   /** Boxes of the visible clients, in order. If `hiddenClients` is nonzero, the last box represents them. */
   readonly clients: readonly CenteredBox[];
   readonly hiddenClients: number;
@@ -46,7 +46,7 @@ export interface StageSize {
 }
 
 interface CardFit {
-  readonly detail: CardDetail;
+  readonly detail: CardDetailLevel;
   readonly scale: number;
   /** If set, nodes line the edges of the stage with this many on each side. Otherwise they form a ring. */
   readonly nodesPerSide?: number;
@@ -55,22 +55,22 @@ interface CardFit {
 type ClientPlacement = 'corners' | 'pairs' | 'left' | 'top' | 'two' | 'one';
 
 /** Card width and height, and the minimum clearance between neighboring cards, in units. */
-const CARD_SIZES: Readonly<Record<CardDetail, { readonly w: number; readonly h: number; readonly clearance: number }>> = {
+const CARD_SIZES: Readonly<Record<CardDetailLevel, { readonly w: number; readonly h: number; readonly clearance: number }>> = {
   full: { w: 13.8, h: 7.7, clearance: 4.6 },
   medium: { w: 10.2, h: 6.7, clearance: 2.3 },
   small: { w: 7.9, h: 3.9, clearance: 1.8 },
   least: { w: 4.9, h: 3.8, clearance: 0.8 },
 };
-export const CLIENT_SIZES: Readonly<Record<ClientDetail, { readonly w: number; readonly h: number }>> = {
+export const CLIENT_SIZES: Readonly<Record<ClientDetailLevel, { readonly w: number; readonly h: number }>> = {
   box: { w: 10.4, h: 3.7 },
   chip: { w: 8.4, h: 2 },
 };
 const CLIENT_GAP = 0.7;
 /** Minimum clearance between a client and a card, so that messages between them are visible. */
-const CLIENT_CLEARANCE: Readonly<Record<CardDetail, number>> = { full: 1.9, medium: 1.2, small: 0.7, least: 0.4 };
+const CLIENT_CLEARANCE: Readonly<Record<CardDetailLevel, number>> = { full: 1.9, medium: 1.2, small: 0.7, least: 0.4 };
 const MARGIN = 1;
 /** Space reserved below a card for messages awaiting a disk sync. */
-const HELD_MESSAGES_HEIGHT: Readonly<Record<CardDetail, number>> = { full: 2.5, medium: 2.5, small: 2.5, least: 1.7 };
+const HELD_MESSAGES_HEIGHT: Readonly<Record<CardDetailLevel, number>> = { full: 2.5, medium: 2.5, small: 2.5, least: 1.7 };
 /** Extra space between cards for each unit of card scale above 1. Room for messages takes priority over card size. */
 const CLEARANCE_PER_SCALE = 10;
 /** Maximum aspect ratio of the ring, in either direction. */
@@ -111,7 +111,7 @@ const edgesFor = (size: StageSize, fit: CardFit): readonly ClientPlacement[] => 
 
 function arrange(size: StageSize, nodes: readonly NodeId[], clients: number, fit: CardFit, edge: ClientPlacement): StageLayout {
   const unit = size.text * fit.scale;
-  const clientDetail: ClientDetail = fit.detail === 'full' ? 'box' : 'chip';
+  const clientDetail: ClientDetailLevel = fit.detail === 'full' ? 'box' : 'chip';
   const clientUnit = size.text * Math.min(fit.scale, 1.3);
   const places = placeClients(size, clientDetail, clientUnit, clients, edge);
   const area = ringArea(size, places, edge, clientUnit, clients);
@@ -135,7 +135,7 @@ function arrange(size: StageSize, nodes: readonly NodeId[], clients: number, fit
   };
 }
 
-function placeClients(size: StageSize, detail: ClientDetail, unit: number, count: number, edge: ClientPlacement): CenteredBox[] {
+function placeClients(size: StageSize, detail: ClientDetailLevel, unit: number, count: number, edge: ClientPlacement): CenteredBox[] {
   const w = CLIENT_SIZES[detail].w * unit;
   const h = CLIENT_SIZES[detail].h * unit;
   const step = edge === 'top' ? w + CLIENT_GAP * unit : h + CLIENT_GAP * unit;
@@ -166,7 +166,7 @@ function placeNodes(
   area: CenteredBox,
   nodes: readonly NodeId[],
   directions: readonly RingDirection[],
-  detail: CardDetail,
+  detail: CardDetailLevel,
   unit: number,
 ): Map<NodeId, CenteredBox> {
   const w = CARD_SIZES[detail].w * unit;

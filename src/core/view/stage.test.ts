@@ -6,14 +6,14 @@ import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import type { World } from '../sim/world.ts';
 import { routingAreaOf } from './flight-layout.ts';
-import type { FlightFrame, FlightShape } from './frame.ts';
+import type { MessageFrame, MessageShape } from './frame.ts';
 import { pointOnPath, toSvgPathData, type RoutingArea } from './path-geometry.ts';
 import { clearanceBetween, layoutStage, type CenteredBox, type StageLayout } from './stage-layout.ts';
-import { flightProgress, snapFlightProgress, flightOpacity } from './flight-motion.ts';
-import { ballotCssColor, flightShapePath, FLIGHT_SHAPES } from './palette.ts';
+import { messageProgress, snapMessageProgress, messageOpacity } from './flight-motion.ts';
+import { ballotCssColor, messageShapePath, MESSAGE_SHAPES } from './palette.ts';
 import { projectFrame } from './project-frame.ts';
 import { describeClientFrame, describeLeadership, describeStage } from './describe-stage.ts';
-import { routeFlightPath } from './flight-paths.ts';
+import { routeMessagePath } from './flight-paths.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
 const ids = (n: number): number[] => Array.from({ length: n }, (_, i) => i + 1);
@@ -51,7 +51,7 @@ function findBadPaths(l: StageLayout): string[] {
   const area = routingAreaOf(l);
   const nodes = [...l.nodes].map(([n, box]) => [`n${n}`, box] as const);
   const clients = l.clients.map((box, i) => [`c${i + 1}`, box] as const);
-  const between = (a: string, b: string): readonly Pick<FlightFrame, 'answer' | 'slot' | 'shape'>[] =>
+  const between = (a: string, b: string): readonly Pick<MessageFrame, 'answer' | 'slot' | 'shape'>[] =>
     [a, b].some((x) => x.startsWith('c'))
       ? [{ answer: b.startsWith('c'), slot: 0, shape: 'client' }]
       : [false, true].flatMap((answer) => [0, 1, 2].map((slot) => ({ answer, slot, shape: 'phase2' as const })));
@@ -61,7 +61,7 @@ function findBadPaths(l: StageLayout): string[] {
       .filter(([b]) => a !== b && !(a.startsWith('c') && b.startsWith('c')))
       .flatMap(([b, to]) => between(a, b).map((f) => ({ b, to, f })))
       .filter(({ to, f }) => {
-        const route = routeFlightPath(f, from, to, area);
+        const route = routeMessagePath(f, from, to, area);
         const others = area.boxes.filter((box) => box !== from && box !== to);
         return Array.from({ length: 41 }, (_, i) => pointOnPath(route, i / 40)).some(
           ({ x, y }) => x < 0 || y < 0 || x > l.width || y > l.height || others.some((box) => overlaps({ x, y, w: 0, h: 0 }, box)),
@@ -149,8 +149,8 @@ describe('motion', () => {
   const a: CenteredBox = { x: 100, y: 400, w: 100, h: 60 };
   const b: CenteredBox = { x: 500, y: 400, w: 100, h: 60 };
   const area: RoutingArea = { width: 1000, height: 1000, centre: { x: 300, y: 400 }, gap: 0, boxes: [a, b], clients: [] };
-  const route = (from: CenteredBox, to: CenteredBox, answer: boolean, slot = 3, shape: FlightShape = 'phase2') =>
-    routeFlightPath({ answer, slot, shape }, from, to, area);
+  const route = (from: CenteredBox, to: CenteredBox, answer: boolean, slot = 3, shape: MessageShape = 'phase2') =>
+    routeMessagePath({ answer, slot, shape }, from, to, area);
 
   it('bends a request and its response to opposite sides', () => {
     const there = pointOnPath(route(a, b, false), 0.5);
@@ -181,14 +181,14 @@ describe('motion', () => {
         [client, a],
         [a, client],
       ] as const) {
-        const p = routeFlightPath({ answer: false, slot: 2, shape }, from, to, near);
+        const p = routeMessagePath({ answer: false, slot: 2, shape }, from, to, near);
         for (const end of [pointOnPath(p, 0), pointOnPath(p, 1)]) expect(overlaps({ ...end, w: 1, h: 1 }, a)).toBe(false);
       }
   });
 
   it('starts simultaneous messages side by side', () => {
     const roomy: RoutingArea = { ...area, gap: 12 };
-    const lanes = [3, 4, 5].map((slot) => routeFlightPath({ answer: false, slot, shape: 'phase2' }, a, b, roomy).y0);
+    const lanes = [3, 4, 5].map((slot) => routeMessagePath({ answer: false, slot, shape: 'phase2' }, a, b, roomy).y0);
     expect(Math.abs(lanes[0]! - lanes[1]!)).toBeGreaterThan(6);
     expect(Math.abs(lanes[1]! - lanes[2]!)).toBeGreaterThan(6);
   });
@@ -196,7 +196,7 @@ describe('motion', () => {
   it('routes around a card between the endpoints', () => {
     const between: CenteredBox = { x: 300, y: 380, w: 80, h: 60 };
     const around: RoutingArea = { ...area, centre: { x: 300, y: 700 }, gap: 6, boxes: [a, b, between] };
-    const path = routeFlightPath({ answer: false, slot: 0, shape: 'phase1' }, a, b, around);
+    const path = routeMessagePath({ answer: false, slot: 0, shape: 'phase1' }, a, b, around);
     for (let p = 0; p <= 1; p += 0.05) expect(overlaps({ ...pointOnPath(path, p), w: 1, h: 1 }, between)).toBe(false);
   });
 
@@ -210,16 +210,16 @@ describe('motion', () => {
 
   it('moves a message with virtual time, and stops and fades a lost message', () => {
     const f = { sentAt: 1000, arrivesAt: 11_000 };
-    expect([0, 1000, 6000, 11_000, 20_000].map((t) => flightProgress(f, t))).toEqual([0, 0, 0.5, 1, 1]);
+    expect([0, 1000, 6000, 11_000, 20_000].map((t) => messageProgress(f, t))).toEqual([0, 0, 0.5, 1, 1]);
     const lost = { ...f, lostAt: 6000 };
-    expect(flightProgress(lost, 20_000)).toBe(0.5);
-    expect(flightOpacity(lost, 1000)).toBe(1);
-    expect(flightOpacity(lost, 6000)).toBe(0);
-    expect(flightOpacity(f, 99_999)).toBe(1);
+    expect(messageProgress(lost, 20_000)).toBe(0.5);
+    expect(messageOpacity(lost, 1000)).toBe(1);
+    expect(messageOpacity(lost, 6000)).toBe(0);
+    expect(messageOpacity(f, 99_999)).toBe(1);
   });
 
   it('snaps to three positions with reduced motion', () => {
-    expect(new Set(Array.from({ length: 101 }, (_, i) => snapFlightProgress(i / 100)))).toEqual(new Set([1 / 6, 1 / 2, 5 / 6]));
+    expect(new Set(Array.from({ length: 101 }, (_, i) => snapMessageProgress(i / 100)))).toEqual(new Set([1 / 6, 1 / 2, 5 / 6]));
   });
 });
 
@@ -227,7 +227,7 @@ describe('palette', () => {
   it('colors a ballot by its owner and gives each message kind a distinct shape', () => {
     expect(ballotCssColor({ node: 3 })).toBe('var(--n3)');
     expect(ballotCssColor(null)).toBe('var(--ink-2)');
-    expect(new Set(FLIGHT_SHAPES.map((s) => flightShapePath(s, 8))).size).toBe(FLIGHT_SHAPES.length);
+    expect(new Set(MESSAGE_SHAPES.map((s) => messageShapePath(s, 8))).size).toBe(MESSAGE_SHAPES.length);
   });
 });
 
@@ -272,7 +272,7 @@ describe('stage description', () => {
   it('keeps message labels short', () => {
     const w = world();
     for (let i = 0; i < 500; i++) w.step();
-    const flights: readonly FlightFrame[] = project(w).flights;
+    const flights: readonly MessageFrame[] = project(w).flights;
     expect(flights.every((f) => f.label.length < 40)).toBe(true);
   });
 });

@@ -1,10 +1,10 @@
 // Status tags on the top edge of a node card, most severe first. Computes only text and widths; core/view/drawing/tag-shapes.ts draws them.
 import { formatDuration, plural } from '../../base/format.ts';
-import { textsOf } from '../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../protocols/catalog.ts';
 import type { LeaseFrame, NodeFrame } from './frame.ts';
-import type { CardDetail } from './stage-layout.ts';
+import type { CardDetailLevel } from './stage-layout.ts';
 
-export interface NodeTag {
+export interface NodeStatusTag {
   readonly key: 'full' | 'battery' | 'member' | 'change' | 'queue' | 'checkpoint' | 'install' | 'wait' | 'lease' | 'region';
   readonly text: string;
   readonly tone: 'bad' | 'warn' | 'quiet';
@@ -23,14 +23,14 @@ export const TAG_GAP = 0.35;
 const WIDEST_LEASE_TEXT = 'lease 888 ms';
 
 /** Returns the tags that fit in `room`, abbreviated if the full texts do not all fit. */
-export function fitNodeTags(n: NodeFrame, detail: CardDetail, room: number): readonly NodeTag[] {
+export function fitNodeTags(n: NodeFrame, detail: CardDetailLevel, room: number): readonly NodeStatusTag[] {
   const hasRoleHeader = detail === 'full';
   const fullTags = allTags(n, hasRoleHeader, detail === 'small' || detail === 'least');
   const tags = widthOf(fullTags) <= room ? fullTags : allTags(n, hasRoleHeader, true);
   return tags.filter((_, i) => widthOf(tags.slice(0, i + 1)) <= room);
 }
 
-const allTags = (n: NodeFrame, hasRoleHeader: boolean, brief: boolean): readonly NodeTag[] => [
+const allTags = (n: NodeFrame, hasRoleHeader: boolean, brief: boolean): readonly NodeStatusTag[] => [
   ...diskTags(n, brief, hasRoleHeader),
   ...memberTags(n, hasRoleHeader),
   ...changeTags(n, brief),
@@ -40,14 +40,14 @@ const allTags = (n: NodeFrame, hasRoleHeader: boolean, brief: boolean): readonly
   ...regionTags(n, brief),
 ];
 
-const widthOf = (tags: readonly NodeTag[]): number => tags.reduce((sum, t) => sum + t.width + TAG_GAP, -TAG_GAP);
+const widthOf = (tags: readonly NodeStatusTag[]): number => tags.reduce((sum, t) => sum + t.width + TAG_GAP, -TAG_GAP);
 
-function tag(key: NodeTag['key'], text: string, tone: NodeTag['tone'], tooltip: string): NodeTag {
+function tag(key: NodeStatusTag['key'], text: string, tone: NodeStatusTag['tone'], tooltip: string): NodeStatusTag {
   return { key, text, tone, width: text.length * CHARACTER_WIDTH + PAD, tooltip };
 }
 
-function diskTags({ disk, status }: NodeFrame, brief: boolean, hasRoleHeader: boolean): NodeTag[] {
-  const tags: NodeTag[] = [];
+function diskTags({ disk, status }: NodeFrame, brief: boolean, hasRoleHeader: boolean): NodeStatusTag[] {
+  const tags: NodeStatusTag[] = [];
   // Omit the full-disk tag if the card's header already shows that status.
   if (disk.full === true && !(hasRoleHeader && status === 'damaged'))
     tags.push(tag('full', 'disk full', 'bad', 'Its disk is full: writes fail.'));
@@ -57,7 +57,7 @@ function diskTags({ disk, status }: NodeFrame, brief: boolean, hasRoleHeader: bo
 }
 
 // M5, A4: a full-detail card shows a follower's membership in its header, so it needs no tag.
-function memberTags(n: NodeFrame, hasRoleHeader: boolean): NodeTag[] {
+function memberTags(n: NodeFrame, hasRoleHeader: boolean): NodeStatusTag[] {
   if (n.unaware === true && !(hasRoleHeader && n.role === 'follower'))
     return [tag('member', 'removed', 'quiet', 'The members have changed without it, and it has not heard of that.')];
   if (n.membership === undefined || n.membership === 'member')
@@ -70,7 +70,7 @@ function memberTags(n: NodeFrame, hasRoleHeader: boolean): NodeTag[] {
 }
 
 // M2, M3: the leader's pending membership change and the number of requests it blocks.
-function changeTags({ change = '', queued }: NodeFrame, brief: boolean): NodeTag[] {
+function changeTags({ change = '', queued }: NodeFrame, brief: boolean): NodeStatusTag[] {
   if (change === '') return [];
   const tags = [tag('change', brief ? 'members' : 'changes members', 'warn', change)];
   if (queued > 0) tags.push(tag('queue', `${queued} queued`, 'warn', `${plural(queued, 'request waits', 'requests wait')} for it.`));
@@ -78,8 +78,8 @@ function changeTags({ change = '', queued }: NodeFrame, brief: boolean): NodeTag
 }
 
 // C3, C5: a checkpoint that is being taken or installed.
-function checkpointTags(n: NodeFrame, brief: boolean): NodeTag[] {
-  const t = textsOf(n);
+function checkpointTags(n: NodeFrame, brief: boolean): NodeStatusTag[] {
+  const t = protocolTextsOf(n);
   const { checkpoint: c, status } = n;
   if (c === undefined || status === 'crashed') return [];
   if (c.installingFrom !== 0) {
@@ -93,20 +93,20 @@ function checkpointTags(n: NodeFrame, brief: boolean): NodeTag[] {
   return [tag('checkpoint', text, 'warn', `Its ${t.checkpoint} at ${t.slot} ${index} ${phase}.`)];
 }
 
-function waitTags({ processor, status }: NodeFrame): NodeTag[] {
+function waitTags({ processor, status }: NodeFrame): NodeStatusTag[] {
   const waiting = processor?.waiting ?? 0;
   if (waiting === 0 || status === 'crashed') return [];
   return [tag('wait', `${waiting} wait`, 'quiet', `${waiting} wait for its processor.`)];
 }
 
-function regionTags({ region }: NodeFrame, brief: boolean): NodeTag[] {
+function regionTags({ region }: NodeFrame, brief: boolean): NodeStatusTag[] {
   if (region === undefined) return [];
   // Abbreviate the region name. Only US regions need their compass direction to stay unique.
   const short = region.endsWith('US') ? region : region.replace(/^(West|Central|Southeast|Site) | (South|East)$/, '');
   return [tag('region', brief ? short : region, 'quiet', `It is in ${region}.`)];
 }
 
-function leaseTags(n: NodeFrame, brief: boolean): NodeTag[] {
+function leaseTags(n: NodeFrame, brief: boolean): NodeStatusTag[] {
   const lease = findReadLease(n);
   if (lease === null) return [];
   const tooltip = 'Under a lease: it may answer reads alone until the lease runs out.';

@@ -1,7 +1,7 @@
 // Assignments: creating, solving and grading them.
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
-import { setAssignmentSheetShown, useIsAssignmentSheetOpen } from './state/active-assignment.ts';
+import { setAssignmentPanelOpen, useIsAssignmentPanelOpen } from './state/active-assignment.ts';
 
 export const homeworkFeature: Feature<{ dialogs: 'assign' | 'grades'; drawers: 'homework' }> = {
   dialogs: {
@@ -19,8 +19,8 @@ export const homeworkFeature: Feature<{ dialogs: 'assign' | 'grades'; drawers: '
   guide: {
     tabLabel: 'Assignment',
     Panel: lazyComponent(async () => (await import('./ui/AssignmentPanel.tsx')).AssignmentPanel),
-    useIsOpen: useIsAssignmentSheetOpen,
-    close: () => setAssignmentSheetShown(false),
+    useIsOpen: useIsAssignmentPanelOpen,
+    close: () => setAssignmentPanelOpen(false),
     showsBookmarks: true,
   },
 };

@@ -2,7 +2,7 @@
 import { Presentation } from 'lucide-react';
 import { runCommand } from '../../ui/state/commands.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
-import { togglePresenter, useUiState } from '../../ui/state/ui-state.ts';
+import { togglePresenterMode, useUiState } from '../../ui/state/ui-state.ts';
 import { startPresenting, toggleFullScreen } from './state/projector-window.ts';
 import { listenForProjector } from './state/projector-listener.ts';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
@@ -25,7 +25,7 @@ export const lectureFeature: Feature<{ commands: 'cueNext' | 'cueBack' | 'presen
       label: 'Large letters',
       shortcut: { key: 'F', group: 'Page', description: 'Presenter mode: large letters', inAudienceView: true },
       before: 'theme',
-      run: () => (useUiState.getState().lecture === 'hall' ? toggleFullScreen() : togglePresenter()),
+      run: () => (useUiState.getState().lecture === 'hall' ? toggleFullScreen() : togglePresenterMode()),
     },
     lecture: {
       label: 'Two screens',

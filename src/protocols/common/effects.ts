@@ -42,7 +42,7 @@ export type HostEffect<Message, Record, Timer> =
   | { readonly kind: 'busy'; readonly micros: Micros };
 
 /** Returns the effect that sets a timer with an exact delay. */
-export const fixedTimer = <Timer extends string>(timer: Timer, micros: Micros): HostEffect<never, never, Timer> => ({
+export const fixedTimerEffect = <Timer extends string>(timer: Timer, micros: Micros): HostEffect<never, never, Timer> => ({
   kind: 'timer',
   timer,
   min: micros,
@@ -53,7 +53,7 @@ export const fixedTimer = <Timer extends string>(timer: Timer, micros: Micros): 
 export type AppliedResult = CommandId & CommandOutcome;
 
 /** Notes about applied entries, checkpoints and client requests. A note describes a change of a node's in-memory state. */
-export type CommonNote =
+export type CommonNodeNote =
   /** R3: the node applied a slot. `digest` covers the resulting state and sessions. */
   | {
       readonly kind: 'apply';

@@ -26,7 +26,7 @@ export function nodeBitmask(nodes: Iterable<NodeId>): number {
 }
 
 /** Counts the members whose bit is set. */
-export function countMembers(members: readonly NodeId[], bits: number): number {
+export function countMembersInMask(members: readonly NodeId[], bits: number): number {
   let n = 0;
   for (const m of members) if ((bits & nodeBit(m)) !== 0) n++;
   return n;

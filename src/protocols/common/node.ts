@@ -2,7 +2,7 @@ import type { NodeId, Slot, Micros } from '../../base/units.ts';
 import type { CommonSettings } from './settings.ts';
 import type { StateMachine } from './state-machine.ts';
 
-/** The fields that every protocol's node has. Shared code reads everything else through the protocol's `ProtocolReader`. */
+/** The fields that every protocol's node has. Shared code reads everything else through the protocol's `NodeStateReader`. */
 export interface CommonNodeState {
   readonly id: NodeId;
   settings: CommonSettings;

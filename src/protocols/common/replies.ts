@@ -1,7 +1,7 @@
 // Replies and redirects to clients. Rule IDs are given for Multi-Paxos, then for Raft.
 import type { Address, ClientId, SessionId } from '../../base/units.ts';
 import type { ClientMessage, ReadMode } from './client-messages.ts';
-import type { AppliedResult, CommonNote, HostEffect } from './effects.ts';
+import type { AppliedResult, CommonNodeNote, HostEffect } from './effects.ts';
 import type { Command, CommandId } from './entry.ts';
 import type { CommonNodeState } from './node.ts';
 
@@ -16,7 +16,7 @@ export interface ReplyingNode extends CommonNodeState {
 
 /** The effect list of any protocol. */
 interface Effects {
-  push(effect: HostEffect<ClientMessage, never, never> | CommonNote): unknown;
+  push(effect: HostEffect<ClientMessage, never, never> | CommonNodeNote): unknown;
 }
 
 export function sendReply(

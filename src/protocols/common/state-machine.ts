@@ -1,7 +1,7 @@
 // The replicated state machine: a versioned key-value store, plus a session table that makes each command take effect once (S1–S4). The
 // digest covers both and is updated incrementally, so that replicas can be compared at every index (I7).
 import { assertNever } from '../../base/assert.ts';
-import { cloneDigest, digestValue, makeDigest, mixInteger, mixText, type Digest } from '../../base/digest.ts';
+import { cloneDigest, digestValue, makeDigest, addIntegerToDigest, addTextToDigest, type Digest } from '../../base/digest.ts';
 import type { SessionId } from '../../base/units.ts';
 import type { Command, Operation, OperationResult } from './entry.ts';
 
@@ -124,9 +124,9 @@ export class StateMachine {
   private put(key: string, value: string | undefined, version: number): void {
     const old = this.items.get(key);
     const part = makeDigest();
-    mixText(part, key);
-    mixText(part, value ?? '\u0000absent');
-    mixInteger(part, version);
+    addTextToDigest(part, key);
+    addTextToDigest(part, value ?? '\u0000absent');
+    addIntegerToDigest(part, version);
     if (old) this.xorIntoDigest(old.part);
     this.xorIntoDigest(part);
     this.items.set(key, { value, version, part });
@@ -134,10 +134,10 @@ export class StateMachine {
 
   private recordReply(session: SessionId, sequence: number, result: OperationResult): void {
     const part = makeDigest();
-    mixInteger(part, session);
-    mixInteger(part, sequence);
-    mixInteger(part, result.version * 4 + (result.ok === undefined ? 0 : result.ok ? 1 : 2));
-    mixText(part, result.value ?? '');
+    addIntegerToDigest(part, session);
+    addIntegerToDigest(part, sequence);
+    addIntegerToDigest(part, result.version * 4 + (result.ok === undefined ? 0 : result.ok ? 1 : 2));
+    addTextToDigest(part, result.value ?? '');
     const old = this.sessions.get(session);
     if (old) this.xorIntoDigest(old.part);
     this.xorIntoDigest(part);

@@ -2,20 +2,20 @@ import type { ProtocolSimulation } from '../../core/sim/protocol-simulation.ts';
 import { SlotLog } from './algorithm/log.ts';
 import { ApplyChecker } from './checks/apply-checker.ts';
 import { CheckpointChecker } from './checks/checkpoint-checker.ts';
-import { ChoiceTracker } from './checks/choice-tracker.ts';
+import { ChosenEntryTracker } from './checks/choice-tracker.ts';
 import { MembershipTracker } from './checks/membership-tracker.ts';
 import { PaxosChecks } from './checks/paxos-checks.ts';
 import { PromiseChecker } from './checks/promise-checker.ts';
 import { ReplyChecker } from './checks/reply-checker.ts';
 import { acceptorStatesToDisks, disksToAcceptorStates, explainUnreachableState } from './simulation/acceptor-tables.ts';
 import { PAXOS_MESSAGES } from './simulation/messages.ts';
-import { MULTI_PAXOS, MultiPaxosRules, type MultiPaxos } from './simulation/multi-paxos.ts';
-import { PAXOS_READER } from './simulation/paxos-reader.ts';
+import { MULTI_PAXOS, MultiPaxosProtocol, type MultiPaxos } from './simulation/multi-paxos.ts';
+import { PAXOS_STATE_READER } from './simulation/paxos-reader.ts';
 import { PAXOS_RECORD_FORMAT } from './simulation/record-format.ts';
 
 export const PAXOS_SIMULATION: ProtocolSimulation<MultiPaxos> = {
   rules: MULTI_PAXOS,
-  reader: PAXOS_READER,
+  reader: PAXOS_STATE_READER,
   messages: PAXOS_MESSAGES,
   records: PAXOS_RECORD_FORMAT,
   classes: {
@@ -23,9 +23,9 @@ export const PAXOS_SIMULATION: ProtocolSimulation<MultiPaxos> = {
     Applied: ApplyChecker,
     Checkpoints: CheckpointChecker,
     Checks: PaxosChecks,
-    Choices: ChoiceTracker,
+    Choices: ChosenEntryTracker,
     Memberships: MembershipTracker,
-    MultiPaxosRules,
+    MultiPaxosRules: MultiPaxosProtocol,
     Promises: PromiseChecker,
     SlotLog,
   },

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { makeWorld } from '../../api/index.ts';
 import { LESSONS } from '../../features/lessons/model/index.ts';
-import { lastStopOfEachRun, scenarioForStop } from '../../features/lessons/model/stop-scenario.ts';
+import { lastStopOfEachRun, scenarioUpToLessonStop } from '../../features/lessons/model/stop-scenario.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../../features/homework/model/assignments.ts';
 import { parseChallenge } from '../../core/scenario/challenge.ts';
-import { insertEngineLine } from '../../core/scenario/engine-line.ts';
+import { insertEngineDirective } from '../../core/scenario/engine-line.ts';
 import { openScenario } from '../../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
 import { DEFAULT_CONFIG } from '../../core/sim/config.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import { chooseEngine, violatesWithAllRulesOn } from './choose-engine.ts';
+import { chooseEngine, isUnexpectedViolation } from './choose-engine.ts';
 import { loadEngine } from './load.ts';
-import { NEEDS_ENGINE_3, STALE_READ } from './testing.ts';
+import { ENGINE_3_ONLY_SCENARIO, STALE_READ_SCENARIOS } from './testing.ts';
 
 /** Returns the chosen engine version or the error message. */
 async function engineOrError(...texts: string[]): Promise<number | string> {
@@ -24,7 +24,8 @@ describe('a text that names its engine', () => {
     expect(await chooseEngine([`engine ${engine}\nrun until leader`])).toMatchObject({ value: { engine, notice: null } }),
   );
 
-  it('never falls back', async () => expect(await engineOrError(insertEngineLine(NEEDS_ENGINE_3))).toMatch(/^Line 7: .* did not come/));
+  it('never falls back', async () =>
+    expect(await engineOrError(insertEngineDirective(ENGINE_3_ONLY_SCENARIO))).toMatch(/^Line 7: .* did not come/));
 
   it('reports errors with the original line numbers', async () =>
     expect(await engineOrError('engine 3\n\ncluster 3 protocol=raft')).toMatch(/^Line 3: .* The text names engine 3\.$/));
@@ -45,7 +46,7 @@ describe('a text that names its engine', () => {
   );
 
   it('is never run on another engine by the library', () => {
-    expect(makeWorld(insertEngineLine('run until leader')).is('leader')).toBe(true);
+    expect(makeWorld(insertEngineDirective('run until leader')).is('leader')).toBe(true);
     expect(() => makeWorld('engine 3\nrun 1ms')).toThrow(`found engine 3; only engine ${ENGINE_VERSION}`);
     expect(() => makeWorld().do('engine 99')).toThrow('found engine 99');
   });
@@ -57,7 +58,7 @@ describe('the lax parser of engine 3', () => {
   it.each(['drop Accept 2 1', 'drop Accept please x=1'])('never receives the line %j, which it would misparse', async (line) => {
     expect((await loadEngine(3)).traces.walk({ name: '', text: start + line }).end).toBeGreaterThan(0);
     expect(await engineOrError(start + line)).toMatch(/^Line 6: found/);
-    expect(await engineOrError(insertEngineLine(start + line, 3))).toMatch(/^Line 7: found/);
+    expect(await engineOrError(insertEngineDirective(start + line, 3))).toMatch(/^Line 7: found/);
   });
 
   it('gets newer spellings in the form that it understands', async () => {
@@ -74,38 +75,38 @@ describe('the lax parser of engine 3', () => {
 describe('the fallback', () => {
   it('is used only if the current engine cannot finish, and gives the reason', async () => {
     expect(await chooseEngine(['run until leader'])).toMatchObject({ value: { engine: ENGINE_VERSION, notice: null } });
-    expect(await chooseEngine([NEEDS_ENGINE_3])).toMatchObject({
+    expect(await chooseEngine([ENGINE_3_ONLY_SCENARIO])).toMatchObject({
       value: { engine: 3, notice: expect.stringMatching(/^Running on engine 3, .* Line 6: “candidacy n2” did not come/) },
     });
   });
 
   it('reports the error of the current engine if no engine finishes', async () => {
-    const text = `${NEEDS_ENGINE_3}expect chosen 999`;
+    const text = `${ENGINE_3_ONLY_SCENARIO}expect chosen 999`;
     expect(await chooseEngine([text])).toEqual(openScenario(text));
   });
 
   it('uses one engine for all runs of a lesson', async () => {
-    expect(await engineOrError('run until leader', NEEDS_ENGINE_3)).toBe(3);
-    expect(await engineOrError('cluster 3 protocol=raft', NEEDS_ENGINE_3)).toMatch(/did not come/);
+    expect(await engineOrError('run until leader', ENGINE_3_ONLY_SCENARIO)).toBe(3);
+    expect(await engineOrError('cluster 3 protocol=raft', ENGINE_3_ONLY_SCENARIO)).toMatch(/did not come/);
   });
 
   it('does not produce a violation with all rules on', async () => {
-    const text = STALE_READ.onlyOnEngine3;
-    expect(await engineOrError(insertEngineLine(text, 3))).toBe(3);
+    const text = STALE_READ_SCENARIOS.onlyOnEngine3;
+    expect(await engineOrError(insertEngineDirective(text, 3))).toBe(3);
     expect(await engineOrError(text.replace(/run 20ms\n$/, ''))).toBe(3);
     expect(await engineOrError(text)).toMatch(/did not come within 30ms, up to [\d.]+ ms\.$/);
   });
 
   it('does not hide a violation with all rules on', async () => {
-    const text = STALE_READ.onlyOnEngine4;
-    expect(await engineOrError(insertEngineLine(text, 3))).toBe(3);
+    const text = STALE_READ_SCENARIOS.onlyOnEngine4;
+    expect(await engineOrError(insertEngineDirective(text, 3))).toBe(3);
     expect(await engineOrError(text)).toMatch(/does not hold .* violates I10 with all rules on/);
   });
 
   it('treats an unsafe setting as a disabled rule only after it is set', () => {
     const journal = [{ event: 10, at: 0, input: { kind: 'set', field: 'syncPolicy', value: 'early' } }] as const;
     const run = { header: { config: DEFAULT_CONFIG }, journal };
-    expect([5, 15].map((event) => violatesWithAllRulesOn(run, { event }))).toEqual([true, false]);
+    expect([5, 15].map((event) => isUnexpectedViolation(run, { event }))).toEqual([true, false]);
   });
 
   it('is not needed by any built-in world, assignment or lesson', async () => {
@@ -114,7 +115,7 @@ describe('the fallback', () => {
       if (!read.ok) throw new Error(read.error);
       return read.value.from.kind === 'below' ? [read.value.from.text] : [];
     });
-    const runs = LESSONS.flatMap((lesson) => lastStopOfEachRun(lesson).map((stop) => scenarioForStop(lesson, stop)));
+    const runs = LESSONS.flatMap((lesson) => lastStopOfEachRun(lesson).map((stop) => scenarioUpToLessonStop(lesson, stop)));
     for (const text of [...BUILT_IN_SCENARIOS.map((w) => w.text), ...starts, ...runs])
       expect(await engineOrError(text), text).toBe(ENGINE_VERSION);
   });

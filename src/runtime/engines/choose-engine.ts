@@ -79,7 +79,7 @@ export async function chooseEngine(texts: readonly string[], options: ChooseEngi
     }));
     return ok({ engine: ENGINE_VERSION, notice: null, runs });
   }
-  const violation = current.find(({ opened }) => violatesWithAllRulesOn(opened, opened.violation))?.opened.violation;
+  const violation = current.find(({ opened }) => isUnexpectedViolation(opened, opened.violation))?.opened.violation;
   if (violation)
     return errorResult(`${error} Event ${violation.event} violates ${violation.invariant} with all rules on: ${violation.says}`);
   return named === undefined ? fallBack(parsed, options, error) : errorResult(error);
@@ -89,7 +89,7 @@ export async function chooseEngine(texts: readonly string[], options: ChooseEngi
  * Whether the run has a violation that no rule switch, unsafe setting or disk battery failure explains. Falling back to an older engine
  * must neither hide nor cause such a violation.
  */
-export function violatesWithAllRulesOn(run: Pick<LinearRun, 'header' | 'journal'>, violation: Pick<Violation, 'event'> | null): boolean {
+export function isUnexpectedViolation(run: Pick<LinearRun, 'header' | 'journal'>, violation: Pick<Violation, 'event'> | null): boolean {
   if (violation === null) return false;
   let config = withLegacyDefaults(run.header.config);
   for (const { event, input } of run.journal) {
@@ -144,7 +144,7 @@ export function isSafeFallback(walker: RunCursor): boolean {
   while (walker.event < walker.end) history.observe(walker.on()!);
   // Linearizability is checked over the whole history, not at each event.
   const violation = walker.moment.violation ?? (checkLinearizability(history).window === null ? null : { event: walker.end });
-  return !violatesWithAllRulesOn(walker.course, violation);
+  return !isUnexpectedViolation(walker.course, violation);
 }
 
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));

@@ -3,9 +3,9 @@ import { ok, errorResult, type Result } from '../../base/result.ts';
 import { DEFAULT_CONFIG } from '../../core/sim/config.ts';
 import { parseCondition, printCondition, type Condition } from '../../core/scenario/condition.ts';
 import type { Directive } from '../../core/scenario/directive.ts';
-import { isJson, removeEngineLine } from '../../core/scenario/engine-line.ts';
+import { isJson, removeEngineDirective } from '../../core/scenario/engine-line.ts';
 import type { Scenario } from '../../core/scenario/parse-scenario.ts';
-import { printPattern, type MessagePattern } from '../../core/scenario/message-pattern.ts';
+import { printMessagePattern, type MessagePattern } from '../../core/scenario/message-pattern.ts';
 import { printDirective } from '../../core/scenario/print-directive.ts';
 import { directiveToJsonStep } from '../../core/scenario/scenario-steps.ts';
 
@@ -16,7 +16,7 @@ export function rewriteForLegacyEngine(text: string, scenario: Scenario, seed?: 
     const number = /^(?:Line|Step) (\d+)$/.exec(where)?.[1];
     if (number !== undefined) directives.set(Number(number) - 1, directive);
   }
-  return (isJson(text) ? rewriteJson : rewriteLines)(removeEngineLine(text), directives, seed);
+  return (isJson(text) ? rewriteJson : rewriteLines)(removeEngineDirective(text), directives, seed);
 }
 
 /** Frozen parsers read unknown words in a message pattern as a text filter, so they only get the canonical spelling. */
@@ -45,7 +45,9 @@ export function conditionForEngine3(text: string): Result<string> {
 
 function unsupportedPattern(where: string, patterns: readonly MessagePattern[]): string | null {
   const found = patterns.find(({ lastSlot, content }) => lastSlot !== undefined || content?.includes(' '));
-  return found ? `${where}: found “${printPattern(found)}”; engine 3 supports neither slot ranges nor contents of several words.` : null;
+  return found
+    ? `${where}: found “${printMessagePattern(found)}”; engine 3 supports neither slot ranges nor contents of several words.`
+    : null;
 }
 
 function patternsIn(condition: Condition): readonly MessagePattern[] {

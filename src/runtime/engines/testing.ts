@@ -2,13 +2,13 @@
 import { readFileSync } from 'node:fs';
 
 /** Waits for n2 to become a candidate, which pre-vote prevents from engine version 4 on. */
-export const NEEDS_ENGINE_3 =
+export const ENGINE_3_ONLY_SCENARIO =
   'cluster 3 seed=8\ntimeout n1\nrun until leader n1\nrun 100ms\ncut n1 -> n2\nrun until candidacy n2 within 1s\n';
 
 const staleRead = readFileSync(new URL('testdata/stale-quorum-read.txt', import.meta.url), 'utf8');
 
 /** Scenarios that violate linearizability (I10) even though no protocol rule is disabled. */
-export const STALE_READ = {
+export const STALE_READ_SCENARIOS = {
   /** Engine 4 probes the new members first, so it misses the 30 ms deadline and the scenario fails before the violation. */
   onlyOnEngine3: staleRead.replace('chosen 2 on n1', 'chosen 2 on n1 within 30ms'),
   /** Only engine 3 raises ballots during the partition, so it ends at ballot 4.n1. Engine 4 runs on to the violation. */
@@ -27,14 +27,14 @@ ${header}
 ## A leader
 
 ~~~scenario
-${NEEDS_ENGINE_3.slice(0, NEEDS_ENGINE_3.indexOf('cut'))}~~~
+${ENGINE_3_ONLY_SCENARIO.slice(0, ENGINE_3_ONLY_SCENARIO.indexOf('cut'))}~~~
 
 n1 leads.
 
 ## A candidate
 
 ~~~scenario
-${NEEDS_ENGINE_3.slice(NEEDS_ENGINE_3.indexOf('cut'))}~~~
+${ENGINE_3_ONLY_SCENARIO.slice(ENGINE_3_ONLY_SCENARIO.indexOf('cut'))}~~~
 
 n2 has timed out.
 

@@ -2,7 +2,7 @@ import { ENGINE_VERSION, TRACE_FORMAT } from '../../core/trace/version.ts';
 
 /** Returns the engine version in a trace's first line. For any other text, returns the current engine, which reports the error. */
 export function detectTraceEngine(text: string): number {
-  if (!isTrace(text)) return ENGINE_VERSION;
+  if (!isTraceText(text)) return ENGINE_VERSION;
   try {
     const { engine } = JSON.parse(firstLine(text)) as { readonly engine?: unknown };
     return Number.isSafeInteger(engine) ? (engine as number) : ENGINE_VERSION;
@@ -12,7 +12,7 @@ export function detectTraceEngine(text: string): number {
 }
 
 /** Distinguishes a trace from a scenario by the format name in the first line, regardless of field order. */
-export const isTrace = (text: string): boolean => firstLine(text).includes(`"${TRACE_FORMAT}"`);
+export const isTraceText = (text: string): boolean => firstLine(text).includes(`"${TRACE_FORMAT}"`);
 
 function firstLine(text: string): string {
   const end = text.indexOf('\n');

@@ -3,7 +3,7 @@ import type { Branch } from '../../core/history/branch.ts';
 import { inputAtFork } from '../../core/history/divergence.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import { describeInput } from '../../core/narration/describe-input.ts';
-import { textsOf } from '../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../protocols/catalog.ts';
 import type { ProtocolTexts } from '../../core/narration/protocol-texts.ts';
 import type { BranchFrame } from './protocol.ts';
 
@@ -16,7 +16,7 @@ export const toBranchFrame = (t: Timeline, b: Branch): BranchFrame => ({
   tipEvent: b.tipEvent,
   tipAt: b.tipAt,
   current: b === t.current,
-  did: describeDivergence(b, textsOf(t.header.config)),
+  did: describeDivergence(b, protocolTextsOf(t.header.config)),
   acts: t.userInputCountOf(b),
   stops: b.halt !== null ? 'halt' : b.violated ? 'violation' : null,
 });

@@ -1,7 +1,7 @@
 // Handlers that add, rename, remove, restore and compare branches. Removals and restores are persisted before the reply.
-import { restorePrunedBranches } from '../../core/history/restore.ts';
+import { restoreDeletedBranches } from '../../core/history/restore.ts';
 import { findForkParent } from '../../core/history/branches.ts';
-import { beginComparison } from './compare-branches.ts';
+import { beginBranchComparison } from './compare-branches.ts';
 import { queueMutation, queueQuery, unwrapOrReject } from './handler-context.ts';
 import type { RequestHandler } from './host.ts';
 import { assertRunWritable } from './live-run.ts';
@@ -21,7 +21,7 @@ export const handleAddBranch: RequestHandler<'add-branch'> = (context, { branch,
     const id = t.branches.next;
     const newBranch = { id, name: t.branches.uniqueName(name), parent: findForkParent(from, event).id, forkEvent: event, tip };
     const pruned = { branches: [newBranch], journal: new Map([[id, journal]]), bookmarks: [] };
-    unwrapOrReject(await context.queue.drive(restorePrunedBranches(t, pruned)));
+    unwrapOrReject(await context.queue.drive(restoreDeletedBranches(t, pruned)));
     run.recorder.recordRestoredBranches(pruned);
     unwrapOrReject(t.switchTo(id));
     t.seek(event);
@@ -60,7 +60,7 @@ export const handleRestoreBranches: RequestHandler<'restore-branches'> = (contex
     const { pruned } = run;
     if (pruned === null) throw new RejectedError('No branch was removed that could be had back.');
     await context.pump.pause();
-    unwrapOrReject(await context.queue.drive(restorePrunedBranches(run.timeline, pruned)));
+    unwrapOrReject(await context.queue.drive(restoreDeletedBranches(run.timeline, pruned)));
     run.pruned = null;
     run.recorder.recordRestoredBranches(pruned);
     return null;
@@ -73,7 +73,7 @@ export const handleCompareBranches: RequestHandler<'compare-branches'> = async (
     const [a, b] = [timeline.branches.get(first), timeline.branches.get(second)];
     if (a === undefined || b === undefined) throw new RejectedError(`There is no branch ${a === undefined ? first : second}.`);
     if (a === b) throw new RejectedError(`“${a.name}” was to be compared with itself; expected two branches.`);
-    return beginComparison(timeline, a, b);
+    return beginBranchComparison(timeline, a, b);
   });
   const slice = context.queue.slice();
   let lastReportAt = context.deps.now();

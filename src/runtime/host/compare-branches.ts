@@ -8,7 +8,7 @@ import type { Timeline } from '../../core/history/timeline.ts';
 import type { JournalEntry } from '../../core/sim/inputs.ts';
 import type { DescribedEvent } from '../../core/narration/described-event.ts';
 import { describeInput } from '../../core/narration/describe-input.ts';
-import { textsOf } from '../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../protocols/catalog.ts';
 import { findFirstDifferingSlot, summarizeOutcome } from './outcome.ts';
 import type { ComparedBranch, BranchComparison } from './protocol.ts';
 import { describeCheckedEvent } from './describe-checked-event.ts';
@@ -42,7 +42,7 @@ interface BranchCursor {
 }
 
 /** Copies the required state from the timeline, so the returned generator is independent of it. */
-export function beginComparison(t: Timeline, a: Branch, b: Branch): Generator<CompareProgress, BranchComparison> {
+export function beginBranchComparison(t: Timeline, a: Branch, b: Branch): Generator<CompareProgress, BranchComparison> {
   const divergence = findDivergenceEvent(a, b);
   const until = Math.min(a.tipAt, b.tipAt);
   const makeCursor = (branch: Branch): BranchCursor => ({
@@ -91,7 +91,7 @@ const sideOf = (s: BranchCursor, divergence: EventNumber, differs: EventNumber |
     name: s.branch.name,
     acts: inputs
       .slice(0, MAX_ACTIONS_SHOWN)
-      .map(({ event, at, input }) => ({ event, at, text: describeInput(input, textsOf(s.moment.world.config)) })),
+      .map(({ event, at, input }) => ({ event, at, text: describeInput(input, protocolTextsOf(s.moment.world.config)) })),
     actCount: inputs.length,
     events: s.events,
     differs,

@@ -11,19 +11,26 @@ import {
 } from './branch-handlers.ts';
 import { handleCheckHistory } from './history-handler.ts';
 import {
-  handleDigest,
+  handleStateDigest,
   handleListEvents,
   handleFindEvents,
   handleSlotDetail,
   handleStoredRows,
   handleSetLogView,
-  handleTrend,
+  handleMetricsTrend,
 } from './query-handlers.ts';
 import { handleRecoveryDetail } from './recovery-handler.ts';
-import { handleCreateLink, handleOpenConfig, handleOpenScenario, handleOpenTrace, handleSave, handleStopOpening } from './open-handlers.ts';
+import {
+  handleCreateLink,
+  handleOpenConfig,
+  handleOpenScenario,
+  handleOpenTrace,
+  handleExportTrace,
+  handleStopOpening,
+} from './open-handlers.ts';
 import { handleMigrateRun, handleOpenRun, handleRemoveRun, handleRenameRun, handleListRuns, handleSaveRun } from './stored-run-handlers.ts';
 import { handleStart } from './start-handler.ts';
-import { handlePastFlight, handleSpaceTime } from './space-time-handlers.ts';
+import { handleMessageDetail, handleSpaceTime } from './space-time-handlers.ts';
 import {
   handleCheckCondition,
   handlePause,
@@ -50,7 +57,7 @@ export const requestHandlers: RequestHandlerMap = {
   'rename-run': handleRenameRun,
   'remove-run': handleRemoveRun,
   'save-run': handleSaveRun,
-  save: handleSave,
+  save: handleExportTrace,
   link: handleCreateLink,
   play: handlePlay,
   pause: handlePause,
@@ -68,7 +75,7 @@ export const requestHandlers: RequestHandlerMap = {
   'stored-rows': handleStoredRows,
   recovery: handleRecoveryDetail,
   'space-time': handleSpaceTime,
-  'past-flight': handlePastFlight,
+  'past-flight': handleMessageDetail,
   'switch-branch': handleSwitchBranch,
   'rename-branch': handleRenameBranch,
   'remove-branch': handleRemoveBranch,
@@ -81,10 +88,10 @@ export const requestHandlers: RequestHandlerMap = {
   'put-bookmark': handlePutBookmark,
   'remove-bookmark': handleRemoveBookmark,
   'check-history': handleCheckHistory,
-  trend: handleTrend,
+  trend: handleMetricsTrend,
   assignment: handleExportAssignment,
   goals: handleCheckGoals,
-  digest: handleDigest,
+  digest: handleStateDigest,
   painted: (context) => {
     context.sender.painted();
     return Promise.resolve(null);

@@ -1,5 +1,5 @@
 // Checks the client history on demand and formats the result for the page. Read-only.
-import { checkTimelineClients } from '../../core/history/client-log.ts';
+import { checkTimelineLinearizable } from '../../core/history/client-log.ts';
 import { clientOfSession, formatCommandId, formatOperation } from '../../protocols/common/entry.ts';
 import {
   formatClientResult,
@@ -14,7 +14,7 @@ import type { HistoryOperation, NonlinearizableWindow } from './protocol.ts';
 export const handleCheckHistory: RequestHandler<'check-history'> = (context) =>
   queueQuery(context, async ({ timeline }) => {
     const { event } = timeline.shown;
-    const verdict = await context.queue.drive(checkTimelineClients(timeline));
+    const verdict = await context.queue.drive(checkTimelineLinearizable(timeline));
     const { operations, unknown, stale, keys, forgotten, undecided, window } = verdict;
     return { event, operations, unknown, stale, keys, forgotten, undecided, window: window === null ? null : describeWindow(window) };
   });

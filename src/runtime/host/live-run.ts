@@ -3,7 +3,7 @@ import { errorResult, type Result } from '../../base/result.ts';
 import type { Micros } from '../../base/units.ts';
 import type { Branch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
-import type { PrunedBranches } from '../../core/history/run.ts';
+import type { DeletedBranches } from '../../core/history/run.ts';
 import type { Timeline, JournaledAction, TimelineObserver, TimelineOptions } from '../../core/history/timeline.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
 import type { WorldInput } from '../../core/sim/inputs.ts';
@@ -61,7 +61,7 @@ export class LiveRun {
   readonly watch: RunObserver;
   readonly recorder: RunRecorder;
   /** The most recently removed branches, kept so that they can be restored. */
-  pruned: PrunedBranches | null = null;
+  pruned: DeletedBranches | null = null;
 
   constructor(timeline: Timeline, runObserver: RunObserver, recorder: RunRecorder) {
     this.timeline = timeline;

@@ -1,7 +1,7 @@
 // Opens about a thousand hostile trace files. Each is either rejected with its location and cause, or opened as a valid run.
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Moment } from '../../core/history/moment.ts';
-import { expensiveFiles, malformedFiles, type HostileFile } from '../../core/trace/hostile-testing.ts';
+import { oversizedTraceFiles, malformedTraceFiles, type InvalidTraceFile } from '../../core/trace/hostile-testing.ts';
 import { TestPage } from './testing.ts';
 
 /** Limit on events executed per file: the events that one digest verifies, plus the events executed to reach them. */
@@ -13,7 +13,7 @@ const MAY_OPEN =
   /^(line \d+( and the one before are swapped| comes last|: (name|title|text|author|notes|parent) is )|scrambled|a hundred branches|a tip of \d+ and no digest)/;
 
 /** Returns the error message, or null if the file opened. */
-async function tryToOpen(page: TestPage, { name, text }: HostileFile): Promise<string | null> {
+async function tryToOpen(page: TestPage, { name, text }: InvalidTraceFile): Promise<string | null> {
   try {
     await page.request('open-trace', { name, text });
     return null;
@@ -47,7 +47,7 @@ async function pageWithRun(): Promise<TestPage> {
 }
 
 /** Opens each file derived from a valid trace, and returns how many were rejected. */
-async function openAll(derive: (good: string) => Iterable<HostileFile>): Promise<number> {
+async function openAll(derive: (good: string) => Iterable<InvalidTraceFile>): Promise<number> {
   const page = await pageWithRun();
   const counter = countSteps();
   let refused = 0;
@@ -72,10 +72,10 @@ async function openAll(derive: (good: string) => Iterable<HostileFile>): Promise
 
 describe('hostile files are rejected with a short error, after bounded work, and leave the open run unchanged', () => {
   it('malformed files', async () => {
-    expect(await openAll(malformedFiles)).toBeGreaterThan(900);
+    expect(await openAll(malformedTraceFiles)).toBeGreaterThan(900);
   });
 
   it('huge files and endless runs', { tags: ['soak'] }, async () => {
-    expect(await openAll(expensiveFiles)).toBeGreaterThan(15);
+    expect(await openAll(oversizedTraceFiles)).toBeGreaterThan(15);
   });
 });

@@ -3,8 +3,8 @@ import { expect, it, vi } from 'vitest';
 import { makeWorld } from '../../api/index.ts';
 import type { SimulatorEngine } from '../engines/engine.ts';
 import { loadEngine } from '../engines/load.ts';
-import { NEEDS_ENGINE_3 } from '../engines/testing.ts';
-import { insertEngineLine } from '../../core/scenario/engine-line.ts';
+import { ENGINE_3_ONLY_SCENARIO } from '../engines/testing.ts';
+import { insertEngineDirective } from '../../core/scenario/engine-line.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { importWithFutureEngine } from './future-engine-testing.ts';
 import { currentEngineTraces } from '../traces/current-traces.ts';
@@ -22,9 +22,9 @@ it('the fallback tries the newest legacy engine first', async () => {
   // The future engine draws different election timeouts.
   const election = 'cluster 5 exact seed=1\nrun until leader';
   const needsEarlier = `${election}\nexpect leader ${makeWorld(election).read().leader}`;
-  expect((await later.chooseEngine([insertEngineLine(needsEarlier, 3)])).ok).toBe(true);
+  expect((await later.chooseEngine([insertEngineDirective(needsEarlier, 3)])).ok).toBe(true);
   const choices = await Promise.all(
-    [election, insertEngineLine(election), needsEarlier, NEEDS_ENGINE_3].map((t) => later.chooseEngine([t])),
+    [election, insertEngineDirective(election), needsEarlier, ENGINE_3_ONLY_SCENARIO].map((t) => later.chooseEngine([t])),
   );
   expect(choices.map((c) => c.ok && c.value.engine)).toEqual([ENGINE_VERSION + 1, ENGINE_VERSION, ENGINE_VERSION, 3]);
 });

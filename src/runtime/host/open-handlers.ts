@@ -59,7 +59,7 @@ export const handleStopOpening: RequestHandler<'stop-opening'> = (context) => {
   return Promise.resolve(null);
 };
 
-export const handleSave: RequestHandler<'save'> = (context) => queueQuery(context, ({ timeline }) => timelineToTraceFile(timeline));
+export const handleExportTrace: RequestHandler<'save'> = (context) => queueQuery(context, ({ timeline }) => timelineToTraceFile(timeline));
 
 export function timelineToTraceFile(timeline: Timeline): { readonly name: string; readonly text: string } {
   const { run, digests } = prepareRunForTrace(timeline);

@@ -1,7 +1,7 @@
 // Tests persistence: the commit barrier, resuming after a kill, power failure, store failures and multiple tabs.
 import { describe, expect, it } from 'vitest';
 import { makeRandomStream, randomBelow } from '../../base/prng.ts';
-import { seedRanges } from '../../base/tier-testing.ts';
+import { seedRangesByTier } from '../../base/tier-testing.ts';
 import type { RunDatabase } from '../storage/run-database.ts';
 import { makeStorageFailure } from '../storage/failure.ts';
 import { testConfig, TestDevice, TestPage, PAINT_WAIT_MS } from './testing.ts';
@@ -91,7 +91,7 @@ describe('resuming', () => {
     expect(again.frame.playing).toBe(false);
   });
 
-  for (const { seeds, label, tags } of seedRanges({ quick: 1, slow: 2, soak: 12 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ quick: 1, slow: 2, soak: 12 }))
     it(`keeps all acknowledged commands and matching disks after two kills at random commits: ${label}`, { tags }, async () => {
       for (const seed of seeds) {
         const random = makeRandomStream(seed, 'kills');

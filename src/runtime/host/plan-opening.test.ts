@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { detectTraceEngine } from '../engines/trace-engine.ts';
-import { NEEDS_ENGINE_3 } from '../engines/testing.ts';
+import { ENGINE_3_ONLY_SCENARIO } from '../engines/testing.ts';
 import { parseAssignment } from '../../core/scenario/assignment.ts';
 import { readTrace } from '../../core/trace/trace-file.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
@@ -14,8 +14,8 @@ const engineOfRun = async (page: TestPage): Promise<number> => detectTraceEngine
 
 it('opens a scenario on the fallback engine with a notice, and keeps that engine after a reload', async () => {
   const page = await openPage();
-  expect(await page.request('open-trace', { name: 'old.txt', text: NEEDS_ENGINE_3 })).toEqual({ note: null });
-  expect(await page.request('open-scenario', { title: 'Old', scenario: NEEDS_ENGINE_3 })).toBeNull();
+  expect(await page.request('open-trace', { name: 'old.txt', text: ENGINE_3_ONLY_SCENARIO })).toEqual({ note: null });
+  expect(await page.request('open-scenario', { title: 'Old', scenario: ENGINE_3_ONLY_SCENARIO })).toBeNull();
   expect([await engineOfRun(page), page.run.title, page.notices]).toEqual([3, 'Old', ['engine', 'engine']]);
   const digest = await page.request('digest');
   page.kill();
@@ -42,7 +42,7 @@ it('gives a legacy engine only conditions that the current parser understands', 
 });
 
 it.each([
-  ['needs the fallback', `from below\n${NEEDS_ENGINE_3}`],
+  ['needs the fallback', `from below\n${ENGINE_3_ONLY_SCENARIO}`],
   ['names the engine', 'engine 3\nfrom world:calm'],
   ['names the engine in its scenario', 'from below\nengine 3\nrun until leader'],
   ['starts from an old trace', `from below\n${readFileSync('tools/released/engine-3/world-calm.synod', 'utf8')}`],

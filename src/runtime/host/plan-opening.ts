@@ -5,7 +5,7 @@ import { resolveEngineVersion } from '../engines/load.ts';
 import { ANNOTATION_LIMITS, type Bookmark } from '../../core/history/run-annotations.ts';
 import { printAssignment } from '../../core/scenario/assignment.ts';
 import { isChallenge, parseChallenge } from '../../core/scenario/challenge.ts';
-import { appendEngineLine, declaredEngineVersion } from '../../core/scenario/engine-line.ts';
+import { appendEngineDirective, declaredEngineVersion } from '../../core/scenario/engine-line.ts';
 import { isScenarioFile } from '../../core/scenario/detect-format.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
@@ -16,7 +16,7 @@ import { openRunSource } from '../traces/open-source.ts';
 
 export type OpenRequest = Extract<EngineRequest, { type: 'open-scenario' | 'open-trace' }>;
 
-export interface OpeningPlan {
+export interface OpenRunPlan {
   readonly engine: number;
   readonly request: EngineRequest;
   /** A message for the user if the engine is a fallback. */
@@ -28,7 +28,7 @@ export interface OpeningPlan {
 const FIRST_BRANCH = 1;
 
 /** @throws Refused if no engine can run the scenario */
-export async function planOpening(request: OpenRequest): Promise<OpeningPlan> {
+export async function planOpenRequest(request: OpenRequest): Promise<OpenRunPlan> {
   if (request.type === 'open-scenario') return planScenario(request, request.title, request.scenario);
   if (isChallenge(request.text)) return planChallenge(request);
   if (isScenarioFile(request.text)) return planScenario(request, '', request.text);
@@ -44,17 +44,17 @@ export async function chooseEngineForPage(scenarios: readonly string[]): Promise
 const pageNotice = (text: string | null): Notice | null =>
   text === null ? null : { id: 'engine', tone: 'warning', title: 'Opened with an earlier engine', text };
 
-async function planScenario(request: OpenRequest, title: string, text: string, assignment?: string): Promise<OpeningPlan> {
+async function planScenario(request: OpenRequest, title: string, text: string, assignment?: string): Promise<OpenRunPlan> {
   const { engine, notice, runs } = unwrapOrReject(await chooseEngine([text]));
   if (engine === ENGINE_VERSION) return { engine, request };
   const run = runs[0]!;
-  const plan: OpeningPlan = { engine, notice: pageNotice(notice), request: { type: 'open-scenario', title, scenario: run.text } };
+  const plan: OpenRunPlan = { engine, notice: pageNotice(notice), request: { type: 'open-scenario', title, scenario: run.text } };
   return assignment === undefined
     ? plan
     : { ...plan, bookmark: bookmarkOf(FIRST_BRANCH, run.course.events, title || run.title, assignment) };
 }
 
-async function planChallenge(request: Extract<OpenRequest, { type: 'open-trace' }>): Promise<OpeningPlan> {
+async function planChallenge(request: Extract<OpenRequest, { type: 'open-trace' }>): Promise<OpenRunPlan> {
   const { name, text } = request;
   const challenge = unwrapOrReject(parseChallenge(text, name));
   const { title, from, engine: named } = challenge;
@@ -65,7 +65,7 @@ async function planChallenge(request: Extract<OpenRequest, { type: 'open-trace' 
   if (named !== null && namedByStart !== null && named !== namedByStart)
     throw new RejectedError(`${name}: the scenario names engine ${namedByStart}; expected the challenge’s engine ${named}.`);
   if (isScenarioFile(start))
-    return planScenario(request, title, named === null ? start : appendEngineLine(start, named), printAssignment(challenge));
+    return planScenario(request, title, named === null ? start : appendEngineDirective(start, named), printAssignment(challenge));
   const engine = resolveEngineVersion(detectTraceEngine(start));
   if (engine === ENGINE_VERSION) return { engine, request };
   const trace = openRunSource({ name, text: start });

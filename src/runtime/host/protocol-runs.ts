@@ -97,7 +97,7 @@ export interface FallbackRun {
 }
 
 /** Number of events replayed so far while opening a run, and the total. */
-export interface OpeningProgress {
+export interface RunLoadProgress {
   readonly done: EventNumber;
   readonly total: EventNumber;
 }

@@ -7,11 +7,11 @@ import type { GoalProgress } from '../../core/scenario/goal-tracker.ts';
 import type { WorldInput, JournalEntry } from '../../core/sim/inputs.ts';
 import type { DescribedEvent, EventTopic, TimelineMarker } from '../../core/narration/described-event.ts';
 import type { RecoveryStep } from '../../core/narration/recovery.ts';
-import type { FlightFrame, Frame, NodeStatus, SlotDetail } from '../../core/view/frame.ts';
+import type { MessageFrame, Frame, NodeStatus, SlotDetail } from '../../core/view/frame.ts';
 import type { SpaceTimeData } from '../../core/view/space-time/model.ts';
-import type { OpeningProgress, RunReplies, RunRequest } from './protocol-runs.ts';
+import type { RunLoadProgress, RunReplies, RunRequest } from './protocol-runs.ts';
 
-export type { FallbackRun, StoredRunSummary, OpeningProgress, LastViewedPosition, RunStartOptions } from './protocol-runs.ts';
+export type { FallbackRun, StoredRunSummary, RunLoadProgress, LastViewedPosition, RunStartOptions } from './protocol-runs.ts';
 
 export type EngineRequest =
   | RunRequest
@@ -144,7 +144,7 @@ export interface EngineReplies extends RunReplies {
   recovery: { readonly at: Micros; readonly total: number; readonly steps: readonly RecoveryStep[] };
   'space-time': (SpaceTimeData & { readonly branch: number }) | null;
   'past-flight': {
-    readonly flight: FlightFrame;
+    readonly flight: MessageFrame;
     /** Null if the message is still in flight. */
     readonly ended: { readonly event: EventNumber; readonly at: Micros; readonly lost: boolean } | null;
   };
@@ -364,7 +364,7 @@ export type EngineWorkerMessage =
   /** `engine` is the version of the engine that executes the run. */
   | { readonly type: 'run'; readonly run: RunFrame; readonly engine?: number }
   /** Progress of replaying a run before it is displayed. Null when finished. */
-  | { readonly type: 'opening'; readonly progress: OpeningProgress | null }
+  | { readonly type: 'opening'; readonly progress: RunLoadProgress | null }
   /** Progress of a long branch comparison. `total` is an upper bound. */
   | { readonly type: 'comparing'; readonly done: number; readonly total: number }
   | { readonly type: 'notice'; readonly notice: Notice }

@@ -8,7 +8,7 @@ import type { AnyWorld } from '../../core/sim/world.ts';
 import { encodeStoredRow } from '../storage/row-codec.ts';
 import type { RunStore } from '../storage/store.ts';
 import type { DescribedEvent } from '../../core/narration/described-event.ts';
-import { protocolViewOf } from '../../core/view/protocol-view.ts';
+import { frameBuilderOf } from '../../core/view/protocol-view.ts';
 import { queueQuery } from './handler-context.ts';
 import type { RequestHandler } from './host.ts';
 import type { LiveRun } from './live-run.ts';
@@ -31,7 +31,7 @@ export const handleSetLogView: RequestHandler<'view'> = (context, { firstSlot, s
 };
 
 export const handleSlotDetail: RequestHandler<'slot-detail'> = (context, { slot }) =>
-  queueQuery(context, ({ timeline }) => protocolViewOf(timeline.shown.world).slot(timeline.shown.world, slot, timeline.shown.checks));
+  queueQuery(context, ({ timeline }) => frameBuilderOf(timeline.shown.world).slot(timeline.shown.world, slot, timeline.shown.checks));
 
 export const handleListEvents: RequestHandler<'events'> = (context, { from, count }) =>
   queueQuery(context, async ({ timeline }) => {
@@ -113,12 +113,12 @@ function cachedRows({ timeline }: LiveRun, node: NodeId): StoredRow[] {
   return rows;
 }
 
-export const handleTrend: RequestHandler<'trend'> = async (context) => {
+export const handleMetricsTrend: RequestHandler<'trend'> = async (context) => {
   const { branch, tip, tipAt, observer } = await context.trend.toTip(context, () => new TrendCollector());
   return { branch, event: tip, at: tipAt, ...observer.series() };
 };
 
-export const handleDigest: RequestHandler<'digest'> = (context) =>
+export const handleStateDigest: RequestHandler<'digest'> = (context) =>
   queueQuery(context, async ({ timeline, recorder }) => {
     await recorder.commitAtTip(timeline);
     const { world, event } = timeline.shown;

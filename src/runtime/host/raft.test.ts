@@ -10,7 +10,7 @@ import { runSeed, SEARCH_DEFAULTS } from '../../core/search/run-seed.ts';
 import { decodeStoredRow, encodeStoredRow } from '../storage/row-codec.ts';
 import type { LinearRun } from '../../core/trace/exports/replay-events.ts';
 import { exportLinearRun } from '../../core/trace/exports/exports.ts';
-import { EXPORT_FORMATS, findExportError } from '../../core/trace/exports/formats.ts';
+import { EXPORT_FORMATS, checkExportSupport } from '../../core/trace/exports/formats.ts';
 import { timelineMarkersOf } from '../../core/narration/timeline-markers.ts';
 import { readTrace, writeTrace } from '../../core/trace/trace-file.ts';
 import { describeStage } from '../../core/view/describe-stage.ts';
@@ -89,7 +89,7 @@ describe('random runs of Raft', () => {
 
   it('are exported in every format that is not defined by ballots', () => {
     const run = RANDOM[0]!;
-    const refused = EXPORT_FORMATS.filter(({ id }) => findExportError(id, run.header.config) !== null);
+    const refused = EXPORT_FORMATS.filter(({ id }) => checkExportSupport(id, run.header.config) !== null);
     expect(refused.map((f) => f.id)).toEqual(['events', 'itf']);
     for (const { id } of EXPORT_FORMATS.filter((f) => !refused.includes(f))) {
       const text = [...exportLinearRun(run, id)].map((part) => part.text).join('');

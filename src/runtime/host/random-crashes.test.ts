@@ -4,7 +4,7 @@ import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { randomBelow, makeRandomStream } from '../../base/prng.ts';
-import { seedRanges } from '../../base/tier-testing.ts';
+import { seedRangesByTier } from '../../base/tier-testing.ts';
 import { Timeline } from '../../core/history/timeline.ts';
 import type { WorldConfig } from '../../core/sim/config.ts';
 import type { WorldInput, RunHeader } from '../../core/sim/inputs.ts';
@@ -171,7 +171,7 @@ describe('the default world, with a checkpoint every 50 slots', () => {
 describe('a run without its journal', () => {
   const nothingLost = ({ kind }: WorldInput): boolean => kind !== 'lose-disk' && kind !== 'damage';
 
-  for (const { seeds, label, tags } of seedRanges({ quick: 1, slow: 4, soak: 16 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ quick: 1, slow: 4, soak: 16 }))
     it(`continues from the checkpoints and logs on its disks without violations: ${label}`, { tags }, async () => {
       for (const seed of seeds) {
         const device = new TestDevice();

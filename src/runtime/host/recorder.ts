@@ -2,9 +2,9 @@
 // written the inputs, the durable disk rows and the commit point. State lost in a browser crash was therefore never displayed, and
 // replaying the inputs reproduces it. If the store fails, the full run continues in memory.
 import { pickAnnotations } from '../../core/history/run-annotations.ts';
-import { toRunBranch } from '../../core/history/branch.ts';
+import { toStoredBranch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
-import type { PrunedBranches } from '../../core/history/run.ts';
+import type { DeletedBranches } from '../../core/history/run.ts';
 import type { JournaledAction, Timeline } from '../../core/history/timeline.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
 import type { StorageCommit, CommitPoint } from '../storage/run-database.ts';
@@ -97,7 +97,7 @@ export class RunRecorder {
     this.aboutChanged = true;
   }
 
-  recordRestoredBranches({ journal, bookmarks }: PrunedBranches): void {
+  recordRestoredBranches({ journal, bookmarks }: DeletedBranches): void {
     this.branchesChanged = true;
     this.aboutChanged ||= bookmarks.length > 0;
     for (const [branch, entries] of journal) for (const entry of entries) this.inputs.push({ branch, entry });
@@ -196,6 +196,6 @@ export class RunRecorder {
   }
 }
 
-const branchesOf = (t: Timeline): ReturnType<typeof toRunBranch>[] => [...t.branches.all()].map(toRunBranch);
+const branchesOf = (t: Timeline): ReturnType<typeof toStoredBranch>[] => [...t.branches.all()].map(toStoredBranch);
 
 const cutOf = (t: Timeline, { event, at }: Moment): CommitPoint => ({ branch: t.current.id, event, at });

@@ -1,11 +1,11 @@
 // Describes how a node recovered from its disk by replaying the event on a copy of the state. Read-only.
 import { formatAddress } from '../../base/units.ts';
-import { recoveredNodes, rowsAtRecovery } from '../../core/narration/recovery.ts';
+import { recoveredNodes, diskRowsAtRecovery } from '../../core/narration/recovery.ts';
 import { queueQuery } from './handler-context.ts';
 import type { RequestHandler } from './host.ts';
 import { RejectedError } from './rejected-error.ts';
-import { presentationOf } from '../../protocols/presentation.ts';
-import { protocolReaderOf } from '../../core/sim/reader.ts';
+import { protocolPresentationOf } from '../../protocols/presentation.ts';
+import { nodeStateReaderOf } from '../../core/sim/reader.ts';
 
 export const handleRecoveryDetail: RequestHandler<'recovery'> = (context, { node, event, from, count }) =>
   queueQuery(context, ({ timeline }) => {
@@ -14,9 +14,9 @@ export const handleRecoveryDetail: RequestHandler<'recovery'> = (context, { node
     const moment = timeline.momentAt(event);
     const before = moment.world.clone();
     const record = moment.step(timeline.current.journal)!;
-    if (!recoveredNodes(protocolReaderOf(before).common(record)).includes(node))
+    if (!recoveredNodes(nodeStateReaderOf(before).common(record)).includes(node))
       throw new RejectedError(`At event ${event} ${formatAddress(node)} does not come back from its disk.`);
     const after = moment.world.node(node);
-    const steps = presentationOf(before.config).describeRecovery(rowsAtRecovery(before, record, node), after, record);
+    const steps = protocolPresentationOf(before.config).describeRecovery(diskRowsAtRecovery(before, record, node), after, record);
     return { at: record.at, total: steps.length, steps: steps.slice(from, from + count) };
   });

@@ -1,13 +1,13 @@
 // Tests that a long run reopens from its latest persisted keyframe, with its history and without a full replay.
 import { describe, expect, it, vi } from 'vitest';
-import { PERSIST_INTERVAL_EVENTS } from '../../core/history/keyframes.ts';
+import { KEYFRAME_SAVE_INTERVAL } from '../../core/history/keyframes.ts';
 import { Moment } from '../../core/history/moment.ts';
 import { Timeline } from '../../core/history/timeline.ts';
 import { makeMemoryKeyframeTable } from '../storage/testing/memory-fakes.ts';
 import { KeyframeStore } from '../storage/keyframe-store.ts';
 import { testConfig, TestPage, PAINT_WAIT_MS } from './testing.ts';
 
-const EVENTS = 2 * PERSIST_INTERVAL_EVENTS + 5_000;
+const EVENTS = 2 * KEYFRAME_SAVE_INTERVAL + 5_000;
 
 /** Returns a paused page whose run has at least `EVENTS` events. */
 async function longRun(): Promise<TestPage> {
@@ -37,7 +37,7 @@ function countEvents(): { events: number } {
 describe('a long run', () => {
   it('reopens without a full replay, with the same history, branches and markers', { tags: ['slow'] }, async () => {
     const page = await longRun();
-    await page.request('seek', { event: PERSIST_INTERVAL_EVENTS + 100 });
+    await page.request('seek', { event: KEYFRAME_SAVE_INTERVAL + 100 });
     await page.request('input', { input: { kind: 'crash', node: 1 } });
     await page.request('step', { unit: 'commit', direction: 1 });
     await page.request('put-bookmark', { bookmark: { branch: page.run.branches[0]!.id, event: 70_000, title: 'Here', text: '' } });
@@ -52,7 +52,7 @@ describe('a long run', () => {
 
     const counted = countEvents();
     const again = await TestPage.open(page.device);
-    expect(counted.events).toBeLessThan(PERSIST_INTERVAL_EVENTS + 1000);
+    expect(counted.events).toBeLessThan(KEYFRAME_SAVE_INTERVAL + 1000);
     vi.restoreAllMocks();
     expect(again.notices).toEqual([]);
     expect(await again.request('digest')).toEqual(tip);
@@ -111,9 +111,9 @@ describe('a long run', () => {
     const past = new KeyframeStore(table, true, 4);
     past.begin('a run');
     const t = new Timeline({ config: testConfig() }, [], { persist: (now) => void past.keep(now, now.current, null) });
-    while (t.tipEvent < 15 * PERSIST_INTERVAL_EVENTS) t.forward();
+    while (t.tipEvent < 15 * KEYFRAME_SAVE_INTERVAL) t.forward();
     await past.keep(t, t.current, null);
-    const events = [...table.moments.values()].map((m) => m.event / PERSIST_INTERVAL_EVENTS);
+    const events = [...table.moments.values()].map((m) => m.event / KEYFRAME_SAVE_INTERVAL);
     expect(events).toEqual([4, 8, 12, 15]);
   });
 });

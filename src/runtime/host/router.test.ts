@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 import { FROZEN_VERSIONS } from '../engines/load.ts';
-import { PERSIST_INTERVAL_EVENTS } from '../../core/history/keyframes.ts';
+import { KEYFRAME_SAVE_INTERVAL } from '../../core/history/keyframes.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { importWithFutureEngine } from './future-engine-testing.ts';
 import type { TestPage } from './testing.ts';
@@ -17,7 +17,7 @@ const engineIn = (text: string): number => Number(/"engine":(\d+)/.exec(text)![1
 const load = async () => ({
   Page: (await import('./testing.ts')).TestPage,
   makeRouter: (await import('./router.ts')).makeEngineRouter,
-  rescued: (await import('../../features/runs/job/rescue-run.ts')).rescueRunAsTrace,
+  rescued: (await import('../../features/runs/job/rescue-run.ts')).recoverRunAsTrace,
 });
 // If the current engine is the same as the latest frozen one, simulate a future release.
 const isFrozen = FROZEN === ENGINE_VERSION;
@@ -116,7 +116,7 @@ describe('a legacy engine run', () => {
     expect(digestsIn(text).at(-1)).toBe(digestsIn(trace).at(-1));
     // Play far enough that the current engine would persist a keyframe.
     await page.request('play', { speed: 1000 });
-    while (page.run.tipEvent < PERSIST_INTERVAL_EVENTS) await page.advance(50);
+    while (page.run.tipEvent < KEYFRAME_SAVE_INTERVAL) await page.advance(50);
     await page.request('pause');
     expect((await page.request('digest')).disksMatchStore).toBe(true);
     await page.request('open-scenario', { title: 'New', scenario: TEST_SCENARIO });

@@ -11,7 +11,7 @@ import { unwrapOrReject } from './handler-context.ts';
 import { requestHandlers } from './handlers.ts';
 import { withDeferredReplies } from './deferred-replies.ts';
 import { makeHost, type HostDeps } from './host.ts';
-import { chooseEngineForPage, planOpening, type OpeningPlan } from './plan-opening.ts';
+import { chooseEngineForPage, planOpenRequest, type OpenRunPlan } from './plan-opening.ts';
 import type { EngineWorkerMessage, EngineReplies, EngineRequest, EngineRequestMessage as Message } from './protocol.ts';
 import { HostLibrary } from './host-library.ts';
 import { migrateTrace, type MigrationResult } from '../traces/migrate.ts';
@@ -135,10 +135,10 @@ class EngineRouter {
     this.deps.post({ type: 'reply', id: message.id, ok: true, value: await chooseEngineForPage(message.scenarios) });
   }
 
-  private async plan(request: Message): Promise<OpeningPlan> {
+  private async plan(request: Message): Promise<OpenRunPlan> {
     if (request.type === 'open-trace' || request.type === 'open-scenario') {
       unwrapOrReject(checkRequest(request));
-      return planOpening(request);
+      return planOpenRequest(request);
     }
     const runEngine = 'run' in request ? await this.storedRunEngine(request.run) : null;
     return { engine: resolveEngineVersion(runEngine ?? ENGINE_VERSION), request };
@@ -172,7 +172,7 @@ class EngineRouter {
 
   /** Sends a translated request to a frozen host, and replies in the form that the page's original request expects. */
   private async executePlan(
-    plan: OpeningPlan,
+    plan: OpenRunPlan,
     original: EngineRequest,
     connection: HostConnection,
     onReply: (reply: Reply) => void,

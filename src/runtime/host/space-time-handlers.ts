@@ -1,11 +1,11 @@
 // Read-only handlers for the space-time diagram: a time range of the run, and the details of one message. Both replay on copies. A new
 // range request cancels the previous one.
 import type { EventNumber } from '../../base/units.ts';
-import { projectFlight } from '../../core/view/project-flight.ts';
+import { toMessageFrame } from '../../core/view/project-flight.ts';
 import { queueQuery } from './handler-context.ts';
 import type { RequestHandler } from './host.ts';
 import { RejectedError } from './rejected-error.ts';
-import { beginSpaceTime } from './space-time.ts';
+import { collectSpaceTimeData } from './space-time.ts';
 
 /** Maximum events searched, after a message is sent, for its delivery or loss. */
 const MAX_DELIVERY_SEARCH = 20_000;
@@ -15,7 +15,7 @@ export const handleSpaceTime: RequestHandler<'space-time'> = async (context, req
   const generation = ++context.spaceTimeGeneration;
   const job = await queueQuery(context, ({ timeline }) => ({
     branch: timeline.current.id,
-    work: context.spaceTimeGeneration === generation ? beginSpaceTime(timeline, request) : null,
+    work: context.spaceTimeGeneration === generation ? collectSpaceTimeData(timeline, request) : null,
   }));
   if (job.work === null) return null;
   const slice = context.queue.slice();
@@ -27,14 +27,14 @@ export const handleSpaceTime: RequestHandler<'space-time'> = async (context, req
   }
 };
 
-export const handlePastFlight: RequestHandler<'past-flight'> = (context, { flight, sentBy }) =>
+export const handleMessageDetail: RequestHandler<'past-flight'> = (context, { flight, sentBy }) =>
   queueQuery(context, ({ timeline: t }) => {
     if (sentBy >= t.tipEvent) throw new RejectedError(`There is no event ${sentBy} in this branch; expected one below ${t.tipEvent}.`);
     const moment = t.momentAt(sentBy);
     const { journal } = t.current;
     const found = moment.step(journal)!.sent.find((f) => f.id === flight);
     if (found === undefined) throw new RejectedError(`Event ${sentBy} does not send message ${flight}.`);
-    const sent = projectFlight(moment.world, found);
+    const sent = toMessageFrame(moment.world, found);
     let ended: { readonly event: EventNumber; readonly at: number; readonly lost: boolean } | null = null;
     for (let n = 0; n < MAX_DELIVERY_SEARCH && ended === null && moment.event < t.tipEvent; n++) {
       const { happening: h, worldNotes, number, at } = moment.step(journal)!;

@@ -21,7 +21,7 @@ const MAX_EVENTS_BEFORE = 5000;
 const EVENTS_PER_YIELD = 200;
 
 /** Copies the required state from the timeline, so the returned generator is independent of it. */
-export function beginSpaceTime(t: Timeline, query: SpaceTimeQuery): Generator<void, SpaceTimeData> {
+export function collectSpaceTimeData(t: Timeline, query: SpaceTimeQuery): Generator<void, SpaceTimeData> {
   const { current } = t;
   const about = Math.max(query.from, Math.min(query.about, query.to));
   const focusEvent = t.momentOfTime(current, about).event;

@@ -1,7 +1,7 @@
 // Handles the `start` request and reopens stored runs. A stored run is replayed from its latest persisted keyframe to its commit point and
 // verified against the stored rows. If nothing is stored, the fallback run is opened. With `powerFailure`, every node then loses its memory
 // and recovers from its durable rows. The power failure is an ordinary input, so clients continue and undo reverts it.
-import { PERSIST_INTERVAL_EVENTS } from '../../core/history/keyframes.ts';
+import { KEYFRAME_SAVE_INTERVAL } from '../../core/history/keyframes.ts';
 import { restoreTimeline } from '../../core/history/restore.ts';
 import type { Run } from '../../core/history/run.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
@@ -140,5 +140,5 @@ export function resumeStoredRun(
 // Replays the events that were displayed after the stored commit point when the page was closed.
 function advanceToTime(run: LiveRun, at: number): void {
   const { timeline } = run;
-  for (let n = 0; n < PERSIST_INTERVAL_EVENTS && run.blockedReason() === null && timeline.nextAt()! <= at; n++) run.forward();
+  for (let n = 0; n < KEYFRAME_SAVE_INTERVAL && run.blockedReason() === null && timeline.nextAt()! <= at; n++) run.forward();
 }

@@ -5,7 +5,7 @@ import type { RunDatabase } from '../storage/run-database.ts';
 import { RunLibrary, makeMemoryRunList } from '../storage/library.ts';
 import { makeMemoryFiles } from '../storage/files.ts';
 import { makeMemoryDatabase, makeMemoryTables } from '../storage/memory-database.ts';
-import { makeMemoryKeyframeTable, makeMemoryMarker } from '../storage/testing/memory-fakes.ts';
+import { makeMemoryKeyframeTable, makeMemoryRunMarker } from '../storage/testing/memory-fakes.ts';
 import { openRunStore, type StoragePlatform } from '../storage/open-store.ts';
 import { readRunContent } from '../storage/run-content.ts';
 import { makeHost, type HostDeps } from './host.ts';
@@ -40,7 +40,7 @@ export class TestDevice {
   private clock = 0;
   readonly tables = makeMemoryTables();
   readonly files = makeMemoryFiles();
-  readonly marker = makeMemoryMarker();
+  readonly marker = makeMemoryRunMarker();
   readonly moments = makeMemoryKeyframeTable();
   /** Wraps the database to count, fail or hang operations. */
   wrap: (durable: RunDatabase) => RunDatabase = (d) => d;

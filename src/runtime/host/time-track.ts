@@ -5,11 +5,11 @@ import type { Branch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import { formatBallot } from '../../protocols/common/ballot.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
-import { protocolReaderOf } from '../../core/sim/reader.ts';
+import { nodeStateReaderOf } from '../../core/sim/reader.ts';
 import type { TimelineMarker } from '../../core/narration/described-event.ts';
 import { timelineMarkersOf } from '../../core/narration/timeline-markers.ts';
 import type { LeaderSpan, RunFrame } from './protocol.ts';
-import type { NormalizedRecord, NodeEvent } from '../../core/sim/node-event.ts';
+import type { NormalizedEventRecord, NodeEvent } from '../../core/sim/node-event.ts';
 
 const MAX_MARKS = 600;
 const MAX_LEADER_SPANS = 400;
@@ -46,7 +46,7 @@ export class TimeTrackBuilder {
   private readonly branches = new Map<number, BranchTimeTrack>();
 
   onEvent(branch: Branch, event: AnyEventRecord, moment: Moment): void {
-    const record = protocolReaderOf(moment.world).common(event);
+    const record = nodeStateReaderOf(moment.world).common(event);
     const violated = moment.violation !== null && moment.violation.event === record.number;
     if (!violated && !mayMark(record)) return;
     const track = this.of(branch);
@@ -101,7 +101,7 @@ const MARKER_NOTE_KINDS: ReadonlySet<NodeEvent['kind']> = new Set([
 ]);
 
 // Fast path: most events add no marker and end no leader span, which can be checked without allocating.
-function mayMark({ happening, notes, worldNotes }: NormalizedRecord): boolean {
+function mayMark({ happening, notes, worldNotes }: NormalizedEventRecord): boolean {
   if (happening.kind === 'lose' || happening.kind === 'input') return true;
   for (const n of notes) if (MARKER_NOTE_KINDS.has(n.kind) || (n.kind === 'propose' && n.why !== 'new')) return true;
   return worldNotes.some((n) => n.kind === 'crashed' || n.kind === 'dropped');
@@ -121,7 +121,7 @@ function dropMarkers(track: BranchTimeTrack): void {
   track.omitted += before - track.marks.length;
 }
 
-function updateLeaderSpans(track: BranchTimeTrack, record: NormalizedRecord): void {
+function updateLeaderSpans(track: BranchTimeTrack, record: NormalizedEventRecord): void {
   const { number, at, actor, notes, worldNotes } = record;
   for (const n of worldNotes) if (n.kind === 'crashed') endLeaderSpan(track, n.node, number, at);
   for (const n of notes) {

@@ -8,7 +8,7 @@ import { projectFrame, type LogViewport } from '../../core/view/project-frame.ts
 import { toBranchFrame } from './branch-frame.ts';
 import type { LiveRun } from './live-run.ts';
 import type { Playhead } from './playhead.ts';
-import type { EngineWorkerMessage, Notice, OpeningProgress, RunFrame } from './protocol.ts';
+import type { EngineWorkerMessage, Notice, RunLoadProgress, RunFrame } from './protocol.ts';
 import { describeCheckedEvent } from './describe-checked-event.ts';
 import type { HostDeps } from './host.ts';
 
@@ -46,7 +46,7 @@ export class UpdateSender {
   }
 
   /** Reports replay progress for a run that is being opened. Throttled. */
-  opening(progress: OpeningProgress): void {
+  opening(progress: RunLoadProgress): void {
     const tick = this.deps.now();
     if (tick - this.openingSentAt < RUN_UPDATE_INTERVAL_MS) return;
     this.openingSentAt = tick;

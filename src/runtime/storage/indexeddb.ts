@@ -2,10 +2,10 @@
 // Durability is 'relaxed'. In measurements, neither mode lost an acknowledged transaction to SIGKILL, and 'strict' cost a third of the
 // throughput (2,500-3,500 versus 4,300-4,700 commits per second). The backup journal is flushed, so it covers power failures.
 import { openDB, unwrap, type DBSchema, type IDBPDatabase } from 'idb';
-import type { RunDatabase, LoadResult, StoredRow } from './run-database.ts';
+import type { RunDatabase, RunLoadResult, StoredRow } from './run-database.ts';
 import { makeStorageFailure, toStorageFailure } from './failure.ts';
-import { makeStoreIndex, planCommit, planReset, type StoreIndex, type TransactionPlan, indexJournal } from './store-index.ts';
-import { RunAssembler, isNodeIndex, type StoredJournalEntry, type StoredMetaRecord } from './store-layout.ts';
+import { makeStoreIndex, planCommit, planRunRewrite, type StoreIndex, type TransactionPlan, indexJournal } from './store-index.ts';
+import { StoredRunAssembler, isNodeIndex, type StoredJournalEntry, type StoredMetaRecord } from './store-layout.ts';
 
 /** Record in the meta store that identifies the tab allowed to write. */
 interface OwnerRecord {
@@ -67,7 +67,7 @@ export async function openIndexedDb(
       }),
     load: ({ rows } = { rows: true }) => withStorageErrors(() => load(connection.use(), ledger, rows)),
     commit: (commit, progress) => withStorageErrors(() => write(planCommit(ledger, commit, progress), false)),
-    reset: (run, progress) => withStorageErrors(() => write(planReset(ledger, run, progress), true)),
+    reset: (run, progress) => withStorageErrors(() => write(planRunRewrite(ledger, run, progress), true)),
     rows: (node, from, count) => withStorageErrors(() => readRows(connection.use(), ledger, node, from, count)),
     counts: () => ledger.lsns.map((l) => l.length),
     close: connection.close,
@@ -195,11 +195,11 @@ async function executePlan(db: Database, plan: TransactionPlan, fresh: boolean, 
 const ownerIn = (found: StoredMetaRecord | OwnerRecord | undefined): string => (found !== undefined && 'token' in found ? found.token : '');
 
 // Reads in one transaction to get a consistent snapshot even if another tab is writing.
-async function load(db: Database, ledger: StoreIndex, withRows: boolean): Promise<LoadResult> {
+async function load(db: Database, ledger: StoreIndex, withRows: boolean): Promise<RunLoadResult> {
   const tx = db.transaction(STORES, 'readonly');
   const texts = (await tx.objectStore('meta').getAll()).filter((t): t is StoredMetaRecord => t.key !== 'owner');
   const entries = await tx.objectStore('journal').getAll();
-  const assembly = new RunAssembler(texts, entries);
+  const assembly = new StoredRunAssembler(texts, entries);
   const lsns: number[][] = [];
   for (let range: IDBKeyRange | null = null; withRows;) {
     const page: StoredRow[] = await tx.objectStore('rows').getAll(range, ROWS_PER_PAGE);

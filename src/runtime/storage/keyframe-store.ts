@@ -1,10 +1,10 @@
 // Persists keyframes at regular intervals, so that opening and seeking are fast however long the run is. When there are too many, every
 // other keyframe is dropped. The journal is always kept, so a full replay remains possible.
-import { digestValue, makeDigest, mixText, formatDigest } from '../../base/digest.ts';
+import { digestValue, makeDigest, addTextToDigest, formatDigest } from '../../base/digest.ts';
 import { deserializeGraph, serializeGraph } from '../../base/graph-serializer.ts';
 import type { EventNumber } from '../../base/units.ts';
 import type { Branch } from '../../core/history/branch.ts';
-import { PERSIST_INTERVAL_EVENTS, type Keyframe } from '../../core/history/keyframes.ts';
+import { KEYFRAME_SAVE_INTERVAL, type Keyframe } from '../../core/history/keyframes.ts';
 import {
   captureBranchMetadata,
   type BranchMetadata,
@@ -13,12 +13,12 @@ import {
 } from '../../core/history/saved-branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import { fullJournalOf, type Run } from '../../core/history/run.ts';
-import { deserializeMoment, SNAPSHOT_STAMP, serializeMoment } from '../../core/history/snapshot.ts';
+import { deserializeMoment, SNAPSHOT_FORMAT_ID, serializeMoment } from '../../core/history/snapshot.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import type { JournalEntry } from '../../core/sim/inputs.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { toStorageFailure } from './failure.ts';
-import type { KeyframeTableChange, KeyframeTable, KeyframeKey, PersistedBranchFacts, PersistedKeyframe } from './keyframe-table.ts';
+import type { KeyframeTableChange, KeyframeTable, KeyframeKey, PersistedBranchSummary, PersistedKeyframe } from './keyframe-table.ts';
 
 /** Maximum persisted keyframes per run, excluding the latest of each branch. */
 const MAX_KEYFRAMES = 256;
@@ -30,7 +30,7 @@ export class KeyframeStore {
   private stamp = '';
   private latest: readonly PersistedKeyframe[] = [];
   /** Serialized summary of each branch as of its latest keyframe, by branch ID. */
-  private readonly facts = new Map<number, PersistedBranchFacts>();
+  private readonly facts = new Map<number, PersistedBranchSummary>();
   /** Keys of all keyframes except the latest of each branch. */
   private older: KeyframeKey[] = [];
   private interval = 1;
@@ -75,7 +75,7 @@ export class KeyframeStore {
   }
 
   private resetState(session: string): void {
-    this.stamp = `${session} ${ENGINE_VERSION}.${SNAPSHOT_STAMP}`;
+    this.stamp = `${session} ${ENGINE_VERSION}.${SNAPSHOT_FORMAT_ID}`;
     this.latest = [];
     this.facts.clear();
     this.older = [];
@@ -130,7 +130,7 @@ export class KeyframeStore {
   /** Persists the times of bookmarks after they change. Otherwise finding them would require a replay. */
   async keepBookmarks(t: Timeline): Promise<void> {
     if (this.table === null || !this.mayWrite) return;
-    const changed: PersistedBranchFacts[] = [];
+    const changed: PersistedBranchSummary[] = [];
     for (const [id, { event, text }] of this.facts) {
       const branch = t.branches.get(id);
       if (branch === undefined) continue;
@@ -147,11 +147,11 @@ export class KeyframeStore {
     if (this.table === null || !this.mayWrite) return;
     for (const branch of t.branches.all()) {
       this.sum = new InputDigest(branch.journal);
-      const past = branch.keyframes.filter((k) => k.event > 0 && k.event < branch.tipEvent && k.event % PERSIST_INTERVAL_EVENTS === 0);
+      const past = branch.keyframes.filter((k) => k.event > 0 && k.event < branch.tipEvent && k.event % KEYFRAME_SAVE_INTERVAL === 0);
       const moments = past.map((k) => this.save(branch.id, k.moment()));
       this.older.push(...past.map((k): KeyframeKey => [branch.id, k.event]));
       if (moments.length > 0) await this.write({ moments, facts: [], gone: [] });
-      if (branch.tipEvent > PERSIST_INTERVAL_EVENTS) await this.keep(t, branch, observerState(branch));
+      if (branch.tipEvent > KEYFRAME_SAVE_INTERVAL) await this.keep(t, branch, observerState(branch));
     }
   }
 
@@ -188,7 +188,7 @@ export class KeyframeStore {
     this.older.push(key);
     const gone: KeyframeKey[] = [];
     while (this.older.length > this.maxKeyframes) {
-      this.interval = Math.max(PERSIST_INTERVAL_EVENTS, this.interval) * 2;
+      this.interval = Math.max(KEYFRAME_SAVE_INTERVAL, this.interval) * 2;
       const isOnInterval = ([, event]: KeyframeKey): boolean => event % this.interval === 0;
       gone.push(...this.older.filter((p) => !isOnInterval(p)));
       this.older = this.older.filter(isOnInterval);
@@ -203,7 +203,7 @@ export class KeyframeStore {
 
 const keyframeOf = ({ event, at, text }: PersistedKeyframe): Keyframe => ({ event, at, moment: () => deserializeMoment(text) });
 
-const savedFacts = (branch: number, facts: BranchMetadata): PersistedBranchFacts => ({
+const savedFacts = (branch: number, facts: BranchMetadata): PersistedBranchSummary => ({
   branch,
   event: facts.event,
   text: serializeGraph(facts, {}),
@@ -222,7 +222,7 @@ class InputDigest {
   /** Returns the digest of the inputs before `event`, which must not decrease between calls. */
   before(event: EventNumber): string {
     for (; this.count < this.journal.length && this.journal[this.count]!.event < event; this.count++)
-      mixText(this.digest, JSON.stringify(this.journal[this.count]));
+      addTextToDigest(this.digest, JSON.stringify(this.journal[this.count]));
     return `${this.count} ${formatDigest(digestValue(this.digest))}`;
   }
 }

@@ -16,7 +16,7 @@ export interface PersistedKeyframe {
 }
 
 /** Serialized summary of a branch as of its latest persisted keyframe. */
-export interface PersistedBranchFacts {
+export interface PersistedBranchSummary {
   readonly branch: number;
   readonly event: EventNumber;
   readonly text: string;
@@ -25,7 +25,7 @@ export interface PersistedBranchFacts {
 /** The changes written to the keyframe table in one transaction. */
 export interface KeyframeTableChange {
   readonly moments: readonly PersistedKeyframe[];
-  readonly facts: readonly PersistedBranchFacts[];
+  readonly facts: readonly PersistedBranchSummary[];
   readonly gone: readonly KeyframeKey[];
 }
 
@@ -33,7 +33,7 @@ export type KeyframeKey = readonly [branch: number, event: EventNumber];
 
 /** The keyframe data loaded when a run is opened. */
 interface LatestKeyframes {
-  readonly facts: readonly PersistedBranchFacts[];
+  readonly facts: readonly PersistedBranchSummary[];
   /** The latest keyframe of each branch. */
   readonly latest: readonly PersistedKeyframe[];
   /** Keys of all keyframes in the table. */
@@ -44,7 +44,7 @@ interface LatestKeyframes {
 export interface KeyframeTable {
   latest(): Promise<LatestKeyframes>;
   /** Loads the whole table. Keyframes are in event order within each branch. */
-  load(): Promise<{ readonly moments: readonly PersistedKeyframe[]; readonly facts: readonly PersistedBranchFacts[] }>;
+  load(): Promise<{ readonly moments: readonly PersistedKeyframe[]; readonly facts: readonly PersistedBranchSummary[] }>;
   write(change: KeyframeTableChange): Promise<void>;
   clear(): Promise<void>;
   close(): void;
@@ -52,7 +52,7 @@ export interface KeyframeTable {
 
 interface Tables extends DBSchema {
   moments: { key: [number, number]; value: PersistedKeyframe };
-  facts: { key: number; value: PersistedBranchFacts };
+  facts: { key: number; value: PersistedBranchSummary };
 }
 
 export async function openKeyframeTable(name: string): Promise<KeyframeTable> {

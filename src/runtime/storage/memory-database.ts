@@ -1,8 +1,8 @@
 // In-memory run database, used when IndexedDB is unavailable. Its data is lost when the tab closes.
-import type { StorageCommit, RunDatabase, LoadResult, CommitCounts, StoredRow, StoredRun } from './run-database.ts';
+import type { StorageCommit, RunDatabase, RunLoadResult, CommitCounts, StoredRow, StoredRun } from './run-database.ts';
 import { makeStorageFailure } from './failure.ts';
-import { makeStoreIndex, planCommit, planReset, type TransactionPlan, indexJournal, type StoreIndex } from './store-index.ts';
-import { RunAssembler, type StoredJournalEntry, type StoredMetaRecord } from './store-layout.ts';
+import { makeStoreIndex, planCommit, planRunRewrite, type TransactionPlan, indexJournal, type StoreIndex } from './store-index.ts';
+import { StoredRunAssembler, type StoredJournalEntry, type StoredMetaRecord } from './store-layout.ts';
 
 /** The database's contents, exposed so that tests can corrupt them. */
 export interface MemoryTables {
@@ -34,7 +34,7 @@ export function makeMemoryDatabase(tables: MemoryTables = makeMemoryTables()): R
     },
     reset: async (run: StoredRun, progress: CommitCounts) => {
       assertOwner();
-      const plan = planReset(ledger, run, progress);
+      const plan = planRunRewrite(ledger, run, progress);
       tables.meta.clear();
       tables.journal.clear();
       tables.rows.length = 0;
@@ -46,9 +46,9 @@ export function makeMemoryDatabase(tables: MemoryTables = makeMemoryTables()): R
   };
 }
 
-function load(tables: MemoryTables, ledger: StoreIndex): LoadResult {
+function load(tables: MemoryTables, ledger: StoreIndex): RunLoadResult {
   const entries = [...tables.journal.values()].flat();
-  const assembly = new RunAssembler([...tables.meta.values()], entries);
+  const assembly = new StoredRunAssembler([...tables.meta.values()], entries);
   for (const rows of tables.rows) assembly.addRows(rows);
   const found = assembly.finish();
   if (found === null || 'unreadable' in found) return found;

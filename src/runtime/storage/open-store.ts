@@ -13,11 +13,11 @@ import { KeyframeStore } from './keyframe-store.ts';
 import {
   planRecovery,
   restartFromDisks,
-  evaluateReplay,
-  type PrimaryState,
+  evaluateRecoveryReplay,
+  type DatabaseState,
   type RecoveryPlan,
-  type BackupState,
-  type ReplayDecision,
+  type BackupJournalState,
+  type ReplayRecoveryDecision,
 } from './recover.ts';
 import { openBackupJournal, type BackupJournal } from './backup-journal.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
@@ -40,9 +40,9 @@ export interface StoragePlatform {
 interface OpenedBackends {
   durable: RunDatabase;
   why: string | null;
-  readonly first: PrimaryState;
+  readonly first: DatabaseState;
   readonly second: BackupJournal | null;
-  readonly secondState: BackupState;
+  readonly secondState: BackupJournalState;
   readonly marked: RunMarkerData | null;
   readonly past: KeyframeStore;
   /** This tab's ownership token, or null if another tab owns the run. */
@@ -68,7 +68,7 @@ export async function openRunStore(platform: StoragePlatform, options: OpenStore
 
 type RecoveryOutcome =
   | { readonly act: 'nothing'; readonly notices: readonly Notice[] }
-  | (Extract<ReplayDecision, { act: 'resume' }> & { readonly lostDisks: readonly number[] });
+  | (Extract<ReplayRecoveryDecision, { act: 'resume' }> & { readonly lostDisks: readonly number[] });
 
 // Tries recovery plans until one succeeds. Each fallback trusts less data, down to a restart from the disks or no run at all.
 async function executeRecovery(first: RecoveryPlan, replay: StoreReplayFunction, backends: OpenedBackends): Promise<RecoveryOutcome> {
@@ -78,10 +78,10 @@ async function executeRecovery(first: RecoveryPlan, replay: StoreReplayFunction,
     if (planned.act === 'nothing') return { act: 'nothing', notices: planned.notices };
     if (planned.act === 'restart') return restart(planned, replay, backends);
     const { run, cut } = planned;
-    let settled = evaluateReplay(planned, await replay(run, cut.branch, cut.event, past));
+    let settled = evaluateRecoveryReplay(planned, await replay(run, cut.branch, cut.event, past));
     if (settled.act === 'instead' && past.isUsed) {
       past.doubt();
-      settled = evaluateReplay(planned, await replay(run, cut.branch, cut.event, past));
+      settled = evaluateRecoveryReplay(planned, await replay(run, cut.branch, cut.event, past));
     }
     if (settled.act === 'resume') return { ...settled, lostDisks: [] };
     planned = settled.plan;
@@ -150,7 +150,7 @@ async function claim(
   return true;
 }
 
-async function loadPrimary(durable: RunDatabase): Promise<PrimaryState> {
+async function loadPrimary(durable: RunDatabase): Promise<DatabaseState> {
   try {
     const loaded = await durable.load();
     if (loaded === null) return { kind: 'nothing' };

@@ -3,7 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { makeCommit, crashJournalEntry, sampleRun } from './testing/contract-fixtures.ts';
 import type { LoadedRun, StoredRun } from './run-database.ts';
 import { applyBackupChange, toBackupContents } from './backup-format.ts';
-import { planRecovery, restartFromDisks, evaluateReplay, type PrimaryState, type RecoveryPlan, type BackupState } from './recover.ts';
+import {
+  planRecovery,
+  restartFromDisks,
+  evaluateRecoveryReplay,
+  type DatabaseState,
+  type RecoveryPlan,
+  type BackupJournalState,
+} from './recover.ts';
 import type { LoadedBackup } from './backup-journal.ts';
 
 const S1 = '00000001-00000000000000aa';
@@ -20,7 +27,7 @@ const loadedOf = (change: Partial<LoadedRun> = {}, run: Partial<StoredRun> = {})
   damagedNodes: [],
   ...change,
 });
-const first = (change: Partial<LoadedRun> = {}, run: Partial<StoredRun> = {}): PrimaryState => ({
+const first = (change: Partial<LoadedRun> = {}, run: Partial<StoredRun> = {}): DatabaseState => ({
   kind: 'run',
   loaded: loadedOf(change, run),
 });
@@ -28,7 +35,7 @@ const first = (change: Partial<LoadedRun> = {}, run: Partial<StoredRun> = {}): P
 function second(
   commits: number,
   change: Partial<LoadedBackup> & { readonly session?: string; readonly changes?: number } = {},
-): BackupState {
+): BackupJournalState {
   const { session = S1, changes = 1, ...rest } = change;
   const copy = toBackupContents(sampleRun({ session }), { commits: Math.min(commits, 5), changes });
   return {
@@ -42,8 +49,8 @@ const marker = { session: S1, title: 'Old' };
 
 interface PlanCase {
   readonly name: string;
-  readonly first: PrimaryState;
-  readonly second: BackupState;
+  readonly first: DatabaseState;
+  readonly second: BackupJournalState;
   readonly marker?: typeof marker | null;
   readonly act: RecoveryPlan['act'];
   readonly session?: string;
@@ -211,7 +218,7 @@ const differingDisks = [disks[0]!, disks[1]!.slice(0, 2), disks[2]!];
 
 describe('replay evaluation', () => {
   it('resumes without writing when the disks match', () => {
-    expect(evaluateReplay(compare([]), { ok: true, cut, disks })).toMatchObject({
+    expect(evaluateRecoveryReplay(compare([]), { ok: true, cut, disks })).toMatchObject({
       act: 'resume',
       write: false,
       notices: [],
@@ -220,32 +227,32 @@ describe('replay evaluation', () => {
   });
 
   it("restores a damaged node's rows exactly and notifies the user", () => {
-    const settled = evaluateReplay(compare([1]), { ok: true, cut, disks: differingDisks });
+    const settled = evaluateRecoveryReplay(compare([1]), { ok: true, cut, disks: differingDisks });
     expect(settled).toMatchObject({ act: 'resume', write: true, run: { disks: differingDisks } });
     expect(settled.act === 'resume' && settled.notices.map((n) => n.title)).toEqual(['n2: stored rows rebuilt']);
   });
 
   it('restarts from the stored rows when intact rows differ from the replay', () => {
-    const settled = evaluateReplay(compare([]), { ok: true, cut, disks: differingDisks });
+    const settled = evaluateRecoveryReplay(compare([]), { ok: true, cut, disks: differingDisks });
     expect(settled).toMatchObject({ act: 'instead', plan: { act: 'restart', damaged: [], from: { disks } } });
     expect(settled.act === 'instead' && settled.plan.notices[0]?.text).toContain('does not give the rows that n2 had stored');
   });
 
   it('restarts from the disks when the replay fails', () => {
-    const settled = evaluateReplay(compare([2]), { ok: false, why: 'Event 7 failed.' });
+    const settled = evaluateRecoveryReplay(compare([2]), { ok: false, why: 'Event 7 failed.' });
     expect(settled).toMatchObject({ act: 'instead', plan: { act: 'restart', damaged: [2] } });
   });
 
   it('falls back to IndexedDB, then to no run, when the backup journal cannot be replayed', () => {
-    const rebuild = (found: PrimaryState): RecoveryPlan => planRecovery({ first: found, second: second(20), marker: null });
+    const rebuild = (found: DatabaseState): RecoveryPlan => planRecovery({ first: found, second: second(20), marker: null });
     const failed = { ok: false, why: 'Event 7 failed.' } as const;
     const behind = rebuild(first());
-    expect(behind.act === 'rebuild' && evaluateReplay(behind, failed)).toMatchObject({
+    expect(behind.act === 'rebuild' && evaluateRecoveryReplay(behind, failed)).toMatchObject({
       act: 'instead',
       plan: { act: 'compare', notices: [{ id: 'storage-not-rebuilt' }] },
     });
     const empty = rebuild(NOTHING);
-    expect(empty.act === 'rebuild' && evaluateReplay(empty, failed)).toMatchObject({
+    expect(empty.act === 'rebuild' && evaluateRecoveryReplay(empty, failed)).toMatchObject({
       act: 'instead',
       plan: { act: 'nothing', notices: [{ id: 'storage-not-rebuilt' }] },
     });

@@ -13,7 +13,7 @@ import { advanceTipToCommit } from './store-layout.ts';
 import type { Notice } from '../host/protocol.ts';
 import type { StoreReplayResult } from './store.ts';
 
-export type PrimaryState =
+export type DatabaseState =
   | { readonly kind: 'nothing' }
   /** IndexedDB is missing or fails to open. */
   | { readonly kind: 'unavailable'; readonly why: string }
@@ -21,14 +21,14 @@ export type PrimaryState =
   | { readonly kind: 'unreadable'; readonly why: string }
   | { readonly kind: 'run'; readonly loaded: LoadedRun };
 
-export type BackupState =
+export type BackupJournalState =
   | { readonly kind: 'nothing' }
   | { readonly kind: 'unavailable'; readonly why: string }
   | { readonly kind: 'run'; readonly found: LoadedBackup };
 
 export interface RecoveryInputs {
-  readonly first: PrimaryState;
-  readonly second: BackupState;
+  readonly first: DatabaseState;
+  readonly second: BackupJournalState;
   readonly marker: RunMarkerData | null;
 }
 
@@ -68,7 +68,8 @@ export function planRecovery(inputs: RecoveryInputs): RecoveryPlan {
 
 function choose({ first, second, marker }: RecoveryInputs): RecoveryPlan {
   const found = second.kind === 'run' ? second.found : null;
-  if (first.kind === 'run' && (found === null || !isPrimaryBehind(first.loaded, found))) return planFromPrimary(first.loaded, second);
+  if (first.kind === 'run' && (found === null || !isDatabaseBehindBackup(first.loaded, found)))
+    return planFromPrimary(first.loaded, second);
   if (found !== null) return planFromBackup(found, first);
   if (first.kind === 'unreadable') return { act: 'nothing', notices: [STORAGE_NOTICES.unreadable(first.why)] };
   if (marker === null) return { act: 'nothing', notices: [] };
@@ -79,7 +80,7 @@ function choose({ first, second, marker }: RecoveryInputs): RecoveryPlan {
 }
 
 /** Whether the backup journal has a later run or acknowledged commits that IndexedDB lacks. */
-export function isPrimaryBehind({ run, progress }: LoadedRun, found: LoadedBackup): boolean {
+export function isDatabaseBehindBackup({ run, progress }: LoadedRun, found: LoadedBackup): boolean {
   const { session } = found.copy.head;
   return session === run.session ? progress.commits < recoverableCommits(found) : session > run.session;
 }
@@ -88,7 +89,7 @@ export function isPrimaryBehind({ run, progress }: LoadedRun, found: LoadedBacku
 const recoverableCommits = ({ whole, acknowledged, copy }: LoadedBackup): number =>
   whole ? acknowledged.commits : Math.min(acknowledged.commits, copy.progress.commits);
 
-function planFromPrimary(loaded: LoadedRun, second: BackupState): RecoveryPlan {
+function planFromPrimary(loaded: LoadedRun, second: BackupJournalState): RecoveryPlan {
   const found = second.kind === 'run' ? second.found : null;
   const { progress, journalWhole, aboutWhole, damagedNodes } = loaded;
   const notices: Notice[] = [];
@@ -123,7 +124,7 @@ function planFromPrimary(loaded: LoadedRun, second: BackupState): RecoveryPlan {
   return { act: 'restart', from: run, damaged: damagedNodes, notices: [...notices, STORAGE_NOTICES.journalGone(run.damage)] };
 }
 
-function planFromBackup(found: LoadedBackup, first: PrimaryState): RecoveryPlan {
+function planFromBackup(found: LoadedBackup, first: DatabaseState): RecoveryPlan {
   const { head, progress } = found.copy;
   const notices: Notice[] = [];
   const stored = first.kind === 'run' ? first.loaded : null;
@@ -146,13 +147,13 @@ function planFromBackup(found: LoadedBackup, first: PrimaryState): RecoveryPlan 
   };
 }
 
-function rebuiltNotice(title: string, first: PrimaryState): Notice {
+function rebuiltNotice(title: string, first: DatabaseState): Notice {
   if (first.kind === 'unavailable') return STORAGE_NOTICES.rebuiltInMemory(title, first.why);
   if (first.kind === 'unreadable') return STORAGE_NOTICES.rebuiltFromUnreadable(title, first.why);
   return first.kind === 'nothing' ? STORAGE_NOTICES.rebuiltFromNothing(title) : STORAGE_NOTICES.rebuiltFromBehind(title);
 }
 
-export type ReplayDecision =
+export type ReplayRecoveryDecision =
   /** Resume `run`. If `write` is set, rewrite IndexedDB from it. */
   | {
       readonly act: 'resume';
@@ -165,10 +166,10 @@ export type ReplayDecision =
   | { readonly act: 'instead'; readonly plan: RecoveryPlan };
 
 /** Decides from a replay's result whether to resume the run or fall back to another plan. */
-export function evaluateReplay(
+export function evaluateRecoveryReplay(
   planned: Extract<RecoveryPlan, { act: 'compare' | 'rebuild' }>,
   replayed: StoreReplayResult,
-): ReplayDecision {
+): ReplayRecoveryDecision {
   if (planned.act === 'rebuild') return evaluateRebuild(planned, replayed);
   const { damaged, rows } = planned;
   if (!replayed.ok) return restartInstead(planned, STORAGE_NOTICES.notReplayed(replayed.why));
@@ -181,14 +182,14 @@ export function evaluateReplay(
   return { act: 'resume', run, progress: planned.progress, write: planned.write || damaged.length > 0, notices };
 }
 
-function evaluateRebuild(planned: Extract<RecoveryPlan, { act: 'rebuild' }>, replayed: StoreReplayResult): ReplayDecision {
+function evaluateRebuild(planned: Extract<RecoveryPlan, { act: 'rebuild' }>, replayed: StoreReplayResult): ReplayRecoveryDecision {
   const { progress, notices, otherwise } = planned;
   if (replayed.ok) return { act: 'resume', run: toStoredRun(planned, replayed.cut, replayed.disks), progress, write: true, notices };
   const failure = STORAGE_NOTICES.notRebuilt(planned.run.title, replayed.why);
   return { act: 'instead', plan: { ...otherwise, notices: [failure, ...otherwise.notices] } };
 }
 
-function restartInstead(planned: Extract<RecoveryPlan, { act: 'compare' }>, why: Notice): ReplayDecision {
+function restartInstead(planned: Extract<RecoveryPlan, { act: 'compare' }>, why: Notice): ReplayRecoveryDecision {
   const from = toStoredRun(planned, planned.cut, planned.rows);
   return { act: 'instead', plan: { act: 'restart', from, damaged: planned.damaged, notices: [...planned.notices, why] } };
 }

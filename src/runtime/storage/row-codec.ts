@@ -6,7 +6,7 @@ import { NO_BALLOT } from '../../protocols/common/ballot.ts';
 import type { DiskRow } from '../../core/sim/inputs.ts';
 import { parseJsonWithSchema, diskRecordSchema } from '../../core/trace/schema.ts';
 import type { StoredRow } from './run-database.ts';
-import { recordFormatOf } from '../../core/trace/record-table.ts';
+import { diskRecordFormatOf } from '../../core/trace/record-table.ts';
 
 /** Returns the checksum of a text and its position, as 14 hexadecimal digits. */
 export const storageChecksum = (position: string, text: string): string => formatDigest(digestText(`${position} ${text}`));
@@ -46,4 +46,4 @@ export function decodeStoredRow(stored: StoredRow): { readonly row: DiskRow; rea
 const rowPosition = (node: number, lsn: Lsn, after: Lsn): string => `row ${node} ${lsn} ${after}`;
 
 const canonical = (r: DiskRow['record']): DiskRow['record'] =>
-  r.type === 'identity' ? { type: r.type, node: r.node, incarnation: r.incarnation } : recordFormatOf(r).canonical(r);
+  r.type === 'identity' ? { type: r.type, node: r.node, incarnation: r.incarnation } : diskRecordFormatOf(r).canonical(r);

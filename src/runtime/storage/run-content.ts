@@ -2,7 +2,7 @@
 import { pickAnnotations } from '../../core/history/run-annotations.ts';
 import type { RunDatabase, StoredRun } from './run-database.ts';
 import type { FileDirectory } from './files.ts';
-import { isPrimaryBehind } from './recover.ts';
+import { isDatabaseBehindBackup } from './recover.ts';
 import { openBackupJournal } from './backup-journal.ts';
 import { advanceTipToCommit } from './store-layout.ts';
 
@@ -24,7 +24,7 @@ export async function readRunContent(durable: RunDatabase | null, files: FileDir
     'run' in loaded &&
     loaded.journalWhole &&
     loaded.aboutWhole &&
-    (backup === null || !isPrimaryBehind(loaded, backup))
+    (backup === null || !isDatabaseBehindBackup(loaded, backup))
   )
     return loaded.run;
   if (backup?.whole !== true) throw new Error('The stored run is damaged.');

@@ -82,7 +82,7 @@ export interface LoadedRun {
 }
 
 /** Null if the store is empty, or `unreadable` if the header is corrupt. */
-export type LoadResult = LoadedRun | { readonly unreadable: string } | null;
+export type RunLoadResult = LoadedRun | { readonly unreadable: string } | null;
 
 export interface RunDatabase {
   readonly kind: 'memory' | 'indexeddb';
@@ -91,7 +91,7 @@ export interface RunDatabase {
   /** Takes ownership. Later writes by other tabs fail, including tabs that were suspended. @throws StorageFailure */
   claim(token: string): Promise<void>;
   /** With `rows: false`, disks may be omitted and no commit may follow. @throws StorageFailure */
-  load(options?: { readonly rows: boolean }): Promise<LoadResult>;
+  load(options?: { readonly rows: boolean }): Promise<RunLoadResult>;
   /** Resolves once the commit is durable. @throws StorageFailure (quota exceeded, closed by another version, or aborted) */
   commit(commit: StorageCommit, progress: CommitCounts): Promise<void>;
   /** Replaces the store's contents with this run in one transaction. */

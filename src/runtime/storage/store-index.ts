@@ -85,7 +85,7 @@ export function planCommit(storeIndex: StoreIndex, commit: StorageCommit, progre
 }
 
 /** Plans writing a whole run. The caller must clear the store first. */
-export function planReset(storeIndex: StoreIndex, run: StoredRun, progress: CommitCounts): TransactionPlan {
+export function planRunRewrite(storeIndex: StoreIndex, run: StoredRun, progress: CommitCounts): TransactionPlan {
   const fresh = makeStoreIndex();
   const plan = planCommit(fresh, toFullCommit(run), progress);
   const settle = (): void => {

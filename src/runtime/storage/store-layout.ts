@@ -15,7 +15,7 @@ import {
   titleSchema,
 } from '../../core/trace/schema.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import type { CommitPoint, LoadResult, CommitCounts, StoredBranch, StoredRow, StoredRun } from './run-database.ts';
+import type { CommitPoint, RunLoadResult, CommitCounts, StoredBranch, StoredRow, StoredRun } from './run-database.ts';
 import { decodeStoredRow, storageChecksum } from './row-codec.ts';
 
 /** A checksummed record in the meta table. */
@@ -133,7 +133,7 @@ export function encodeStoredEntry(branch: number, n: number, entry: JournalEntry
 }
 
 /** Reassembles a run from its stored records and reports any damage. Disk rows are added in pages. */
-export class RunAssembler {
+export class StoredRunAssembler {
   private readonly damage: string[] = [];
   private readonly damaged = new Set<number>();
   private readonly disks: DiskRow[][] = [];
@@ -168,7 +168,7 @@ export class RunAssembler {
   }
 
   /** Returns the assembled run, or null if the store is empty. */
-  finish(): LoadResult {
+  finish(): RunLoadResult {
     if (this.texts.length === 0 && this.entries.length === 0 && this.disks.length === 0) return null;
     const header = this.read('header', storedHeaderSchema, 'The stored header');
     if (!header.ok) return { unreadable: header.error };

@@ -10,7 +10,7 @@ import { makeStorageFailure } from './failure.ts';
 import { makeMemoryFiles, type MemoryFiles } from './files.ts';
 import { openIndexedDb } from './indexeddb.ts';
 import { durableRowsByNode, replayWorld, StoreHarness, replayStoredRun } from './testing/store-harness.ts';
-import { makeMemoryKeyframeTable, makeMemoryMarker } from './testing/memory-fakes.ts';
+import { makeMemoryKeyframeTable, makeMemoryRunMarker } from './testing/memory-fakes.ts';
 import { openRunStore, type StoragePlatform } from './open-store.ts';
 import { NOOP_TAB_COORDINATOR } from './tab-ownership.ts';
 import { serializeDiskRow } from './row-codec.ts';
@@ -22,7 +22,7 @@ const name = 'synod';
 
 interface Machine {
   readonly files: MemoryFiles;
-  readonly marker: ReturnType<typeof makeMemoryMarker>;
+  readonly marker: ReturnType<typeof makeMemoryRunMarker>;
   readonly notices: Notice[];
   change: (platform: StoragePlatform) => StoragePlatform;
   start(): Promise<StoreHarness>;
@@ -36,7 +36,7 @@ beforeEach(() => {
 
 function makeMachine(): Machine {
   const files = makeMemoryFiles();
-  const marker = makeMemoryMarker();
+  const marker = makeMemoryRunMarker();
   const notices: Notice[] = [];
   const platform: StoragePlatform = {
     durable: () => openIndexedDb({ name }),

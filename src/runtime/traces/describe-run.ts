@@ -1,14 +1,14 @@
 // Describes a run as text: its metadata, its landmarks or all events, its scenario's output and the final node states.
 import type { OutputChunk, ShowTraceResult, TraceSource, ChunkedTask } from '../engines/engine.ts';
 import { formatBookmarkQuestion } from '../../core/history/run-annotations.ts';
-import { showWorld } from '../../core/scenario/show.ts';
+import { formatWorldState } from '../../core/scenario/show.ts';
 import { printTimeInMillis } from '../../core/scenario/format-event-line.ts';
 import type { Violation } from '../../core/sim/events.ts';
 import type { AnyWorld } from '../../core/sim/world.ts';
 import { describeEvent } from '../../core/narration/describe.ts';
 import { sanitizeForTerminal } from '../../core/trace/sanitize-terminal.ts';
 import { describeEngineMismatch } from '../../core/trace/engine-mismatch.ts';
-import { hasDigestMismatch, executeChecked, openRunSource, type OpenedRunSource } from './open-source.ts';
+import { hasDigestMismatch, executeBranchOrThrow, openRunSource, type OpenedRunSource } from './open-source.ts';
 
 export const formatViolationLine = (v: Violation): string => `Event ${v.event} breaks ${v.invariant}: ${v.says} ${v.facts.join(' ')}`;
 
@@ -21,7 +21,7 @@ export function* describeRunAsText(source: TraceSource, { events }: { readonly e
   let last: AnyWorld | null = null;
   const toPart = (text: string): OutputChunk => ({ text, done: last?.events ?? 0, total: course.events });
   yield toPart(sanitizeForTerminal(formatHeader(opened)));
-  for (const { record, world, violation } of executeChecked(course)) {
+  for (const { record, world, violation } of executeBranchOrThrow(course)) {
     last = world;
     broken ??= violation;
     if (different === null && hasDigestMismatch(digests, world)) different = world.events;
@@ -31,7 +31,7 @@ export function* describeRunAsText(source: TraceSource, { events }: { readonly e
     );
   }
   for (const line of printed) yield toPart(`${sanitizeForTerminal(line)}\n`);
-  if (last !== null) for (const line of showWorld('nodes', last, [])) yield toPart(`${line}\n`);
+  if (last !== null) for (const line of formatWorldState('nodes', last, [])) yield toPart(`${line}\n`);
   if (broken !== null) yield toPart(`${formatViolationLine(broken)}\n`);
   if (different !== null)
     yield toPart(

@@ -2,12 +2,12 @@
 // so key order matters, and it cannot start from a trace.
 import { sortKeys } from '../../base/json.ts';
 import { conditionForEngine3, rewriteForLegacyEngine } from '../engines/legacy-scenario.ts';
-import { detectTraceEngine, isTrace } from '../engines/trace-engine.ts';
+import { detectTraceEngine, isTraceText } from '../engines/trace-engine.ts';
 import type { GradingChallenge, TraceGrade, TraceOperations, ChunkedTask } from '../engines/engine.ts';
 import { parseCondition, printCondition } from '../../core/scenario/condition.ts';
 import { readScenario } from '../../core/scenario/scenario-json.ts';
 import { isRejectedError, RejectedError } from '../host/rejected-error.ts';
-import { describeGoals, unwrapChallengeResult, readChallengeStart, describeStartMismatch, type TraceGrader } from './grade.ts';
+import { describeGoalResults, unwrapChallengeResult, readChallengeStart, describeStartMismatch, type TraceGrader } from './grade.ts';
 import { openRunSource } from './open-source.ts';
 
 /** The largest count that engine 3 accepts in a `step` line. */
@@ -19,11 +19,11 @@ export function makeEngine3Grader(traces: TraceOperations, challenge: GradingCha
   // Engine 3 parses only canonical condition syntax, so reformat each goal.
   const spelled = challenge.goals.map((goal) => printCondition(unwrapChallengeResult(parseCondition(goal))));
   const canonical = { ...challenge, goals: spelled.map((goal) => unwrapChallengeResult(conditionForEngine3(goal))) };
-  const grade = (isTrace(challenge.scenario) ? fromTrace : fromScenario)(traces, canonical);
+  const grade = (isTraceText(challenge.scenario) ? fromTrace : fromScenario)(traces, canonical);
   return function* (source) {
     const result = yield* grade(source);
     const goals = result.goals.map((reached, i) => ({ ...reached, goal: challenge.goals[i]! }));
-    return { ...result, goals, why: result.verdict === 'refused' ? result.why : describeGoals(goals) };
+    return { ...result, goals, why: result.verdict === 'refused' ? result.why : describeGoalResults(goals) };
   };
 }
 
@@ -53,7 +53,7 @@ function fromTrace(traces: TraceOperations, challenge: GradingChallenge): TraceG
   for (let left = start.startEvent; left > 0; left -= MAX_STEP) lines.push(`step ${Math.min(left, MAX_STEP)}`);
   const grade = traces.grader({ ...challenge, scenario: lines.join('\n') });
   return function* (source) {
-    const mismatch = isTrace(source.text)
+    const mismatch = isTraceText(source.text)
       ? describeStartMismatch(openRunSource(source).course, start)
       : 'It is a scenario; expected a saved run.';
     if (mismatch !== null) throw new RejectedError(mismatch);

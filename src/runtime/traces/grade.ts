@@ -1,17 +1,17 @@
 // Grades a trace against a challenge: the trace must start from the challenge's scenario and reach its goals. Digests are verified during
 // replay to detect edited traces.
 import { sameJson } from '../../base/json.ts';
-import { isTrace } from '../engines/trace-engine.ts';
+import { isTraceText } from '../engines/trace-engine.ts';
 import type { GradingChallenge, TraceGrade, OutputChunk, TraceSource, ChunkedTask } from '../engines/engine.ts';
 import { parseCondition } from '../../core/scenario/condition.ts';
-import { removeEngineLine } from '../../core/scenario/engine-line.ts';
+import { removeEngineDirective } from '../../core/scenario/engine-line.ts';
 import { GoalTracker, type TrackedGoal } from '../../core/scenario/goal-tracker.ts';
 import { openScenario, type OpenedScenario } from '../../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
 import type { LinearRun } from '../../core/trace/exports/replay-events.ts';
 import { describeEngineMismatch } from '../../core/trace/engine-mismatch.ts';
 import { isRejectedError, RejectedError } from '../host/rejected-error.ts';
-import { hasDigestMismatch, executeChecked, openRunSource, type OpenedRunSource } from './open-source.ts';
+import { hasDigestMismatch, executeBranchOrThrow, openRunSource, type OpenedRunSource } from './open-source.ts';
 import type { Result } from '../../base/result.ts';
 
 interface ParsedChallenge {
@@ -25,7 +25,7 @@ export type TraceGrader = (source: TraceSource) => ChunkedTask<TraceGrade>;
 type ChallengeStart = Pick<OpenedScenario, 'header' | 'journal' | 'startEvent'>;
 
 /** Creates a grader for the current engine. Throws if it cannot read the challenge. */
-export function makeGrader({ scenario, world, goals, by }: GradingChallenge): TraceGrader {
+export function makeChallengeGrader({ scenario, world, goals, by }: GradingChallenge): TraceGrader {
   const from = readChallengeStart(BUILT_IN_SCENARIOS.find((w) => w.id === world)?.text ?? scenario);
   // Do not limit node IDs: a goal may name a node that is added later.
   const read = goals.map((text) => ({ text, condition: unwrapChallengeResult(parseCondition(text)) }));
@@ -34,7 +34,7 @@ export function makeGrader({ scenario, world, goals, by }: GradingChallenge): Tr
 
 /** Returns the state in which students start: the end of the given scenario or trace. */
 export function readChallengeStart(text: string): ChallengeStart {
-  if (!isTrace(text)) return unwrapChallengeResult(openScenario(removeEngineLine(text)));
+  if (!isTraceText(text)) return unwrapChallengeResult(openScenario(removeEngineDirective(text)));
   const { course } = openRunSource({ name: 'The assignment', text });
   return { header: course.header, journal: course.journal, startEvent: course.events };
 }
@@ -55,14 +55,14 @@ function* grade(challenge: ParsedChallenge, source: TraceSource): ChunkedTask<Tr
     if (mismatch !== null) throw new RejectedError(mismatch);
     const goals = yield* checkGoals(challenge, opened);
     const acts = course.journal.filter((e) => e.event >= challenge.from.startEvent).length;
-    return { author, verdict: goals.every((g) => g.event !== null) ? 'passed' : 'failed', acts, goals, why: describeGoals(goals) };
+    return { author, verdict: goals.every((g) => g.event !== null) ? 'passed' : 'failed', acts, goals, why: describeGoalResults(goals) };
   } catch (error) {
     if (!isRejectedError(error)) throw error;
     return { author, verdict: 'refused', acts: 0, goals: none, why: error.message };
   }
 }
 
-export function describeGoals(goals: TraceGrade['goals']): string {
+export function describeGoalResults(goals: TraceGrade['goals']): string {
   const missed = goals.filter((g) => g.event === null).map((g) => g.goal);
   return missed.length === 0 ? 'Every goal is reached.' : `Not reached: ${missed.join('; ')}.`;
 }
@@ -82,7 +82,7 @@ function* checkGoals(
   { course, digests, file }: OpenedRunSource,
 ): Generator<OutputChunk, TraceGrade['goals']> {
   const watch = new GoalTracker(goals, from.startEvent, by);
-  for (const { record, world, violation } of executeChecked(course)) {
+  for (const { record, world, violation } of executeBranchOrThrow(course)) {
     yield { text: '', done: world.events, total: course.events };
     if (hasDigestMismatch(digests, world))
       throw new RejectedError(describeDigestMismatch(world.events, file === null ? '' : describeEngineMismatch(file)));

@@ -1,12 +1,12 @@
 // Opens trace or scenario text as a run, and executes one of its branches.
 import type { TraceSource } from '../engines/engine.ts';
-import { isTrace } from '../engines/trace-engine.ts';
+import { isTraceText } from '../engines/trace-engine.ts';
 import { openScenario, type LinePrinter } from '../../core/scenario/open-scenario.ts';
 import type { AnyWorld } from '../../core/sim/world.ts';
 import { toLinearRun, executeLinearRun, type LinearRun, type ExecutedEvent } from '../../core/trace/exports/replay-events.ts';
 import { sanitizeForTerminal } from '../../core/trace/sanitize-terminal.ts';
 import { readTrace, type TraceFile } from '../../core/trace/trace-file.ts';
-import { looksLikeExternalLog } from '../../core/trace/external-log.ts';
+import { looksLikeVectorClockLog } from '../../core/trace/external-log.ts';
 import { RejectedError } from '../host/rejected-error.ts';
 import type { AnyProtocol } from '../../core/sim/protocol.ts';
 
@@ -21,8 +21,8 @@ export interface OpenedRunSource {
 
 /** Opens a trace or scenario. `print` receives a scenario's output. Throws if the text is invalid. */
 export function openRunSource({ name, text, branch = null }: TraceSource, print?: LinePrinter): OpenedRunSource {
-  if (isTrace(text)) return openedBranch(name, readTraceOrThrow({ name, text }), branch);
-  if (looksLikeExternalLog(text))
+  if (isTraceText(text)) return openedBranch(name, readTraceOrThrow({ name, text }), branch);
+  if (looksLikeVectorClockLog(text))
     throw new RejectedError(`${name} is the log of another program; expected a run. "export ${name} --format svg" draws it.`);
   if (branch !== null) throw new RejectedError(`${name} is a scenario and has no branches; expected a trace for --branch.`);
   const opened = openScenario(text, undefined, print);
@@ -67,7 +67,8 @@ export function hasDigestMismatch(digests: ReadonlyMap<number, number>, world: A
 }
 
 /** Executes a branch event by event. Throws if its journal is impossible. */
-export const executeChecked = (course: LinearRun): Generator<ExecutedEvent<AnyProtocol>> => rejectOnAssertion(executeLinearRun(course));
+export const executeBranchOrThrow = (course: LinearRun): Generator<ExecutedEvent<AnyProtocol>> =>
+  rejectOnAssertion(executeLinearRun(course));
 
 /** Yields `items`, converting an engine assertion failure, as caused by an impossible journal, to a user-facing error. */
 export function* rejectOnAssertion<T>(items: Iterable<T>): Generator<T> {

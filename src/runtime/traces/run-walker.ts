@@ -18,7 +18,7 @@ const MAX_LOG_SLOTS = 16;
 const EVENTS_PER_REPORT = 500;
 const INITIAL_DESCRIPTION = 'Nothing has happened yet.';
 
-export function makeRunWalker(source: TraceSource): RunCursor {
+export function makeRunCursor(source: TraceSource): RunCursor {
   const { title, course } = openRunSource(source);
   return new RunWalker(title, course);
 }

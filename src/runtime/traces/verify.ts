@@ -5,7 +5,7 @@ import { toLinearRun } from '../../core/trace/exports/replay-events.ts';
 import { describeEngineMismatch } from '../../core/trace/engine-mismatch.ts';
 import type { TraceFile } from '../../core/trace/trace-file.ts';
 import { RejectedError } from '../host/rejected-error.ts';
-import { executeChecked, openRunSource } from './open-source.ts';
+import { executeBranchOrThrow, openRunSource } from './open-source.ts';
 
 export function* verifyTraceDigests(source: TraceSource): ChunkedTask<TraceVerification> {
   const { file } = openRunSource(source);
@@ -23,7 +23,7 @@ function* findFirstMismatch(file: TraceFile): Generator<OutputChunk, string | nu
     const course = toLinearRun(file.run, b.id);
     let equal = 0;
     let tip = 0;
-    for (const { world } of executeChecked(course)) {
+    for (const { world } of executeBranchOrThrow(course)) {
       tip = world.events;
       const digest = expected.get(tip);
       if (digest !== undefined && digest !== world.digest())

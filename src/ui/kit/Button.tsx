@@ -1,6 +1,6 @@
 import type { ComponentPropsWithRef } from 'react';
 import type { LucideIcon } from 'lucide-react';
-import { useActiveKey } from './KeyHint.tsx';
+import { useEnabledShortcut } from './KeyHint.tsx';
 import { Tooltip } from './Tooltip.tsx';
 import type { CommandId } from '../state/feature-registry.ts';
 import { toAriaKeyShortcuts } from '../state/shortcut.ts';
@@ -43,7 +43,7 @@ export function IconButton({ label, tooltip = label, ...rest }: IconButtonProps)
 }
 
 function BaseButton({ icon: Icon, variant = 'plain', size = 'md', pressed, keys, className, children, ...rest }: BaseButtonProps) {
-  const key = useActiveKey(keys);
+  const key = useEnabledShortcut(keys);
   return (
     <button
       type="button"

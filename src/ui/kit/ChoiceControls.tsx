@@ -1,7 +1,7 @@
 import { useId } from 'react';
 import { Check, ChevronDown } from 'lucide-react';
 import { Select as RadixSelect, Switch as RadixSwitch } from 'radix-ui';
-import { ChoiceFrame, type ChoiceControlProps } from './Segmented.tsx';
+import { ChoiceFieldLayout, type ChoiceControlProps } from './Segmented.tsx';
 import './choose.css';
 
 export { Segmented, type ChoiceOption } from './Segmented.tsx';
@@ -9,7 +9,7 @@ export { Segmented, type ChoiceOption } from './Segmented.tsx';
 export function Select<T extends string>({ value, options, onChange, disabled, ...frame }: ChoiceControlProps<T>) {
   const id = useId();
   return (
-    <ChoiceFrame {...frame} id={id}>
+    <ChoiceFieldLayout {...frame} id={id}>
       <RadixSelect.Root value={value} onValueChange={(v) => onChange(v as T)} disabled={disabled ?? false}>
         <RadixSelect.Trigger className="kit-select" aria-labelledby={id}>
           <RadixSelect.Value />
@@ -31,7 +31,7 @@ export function Select<T extends string>({ value, options, onChange, disabled, .
           </RadixSelect.Content>
         </RadixSelect.Portal>
       </RadixSelect.Root>
-    </ChoiceFrame>
+    </ChoiceFieldLayout>
   );
 }
 

@@ -26,7 +26,7 @@ export interface ChoiceControlProps<T extends string> {
 export function Segmented<T extends string>({ value, options, onChange, disabled, ...frame }: ChoiceControlProps<T>) {
   const id = useId();
   return (
-    <ChoiceFrame {...frame} id={id}>
+    <ChoiceFieldLayout {...frame} id={id}>
       <RadioGroup.Root
         className="kit-segmented"
         orientation="horizontal"
@@ -41,7 +41,7 @@ export function Segmented<T extends string>({ value, options, onChange, disabled
           </RadioGroup.Item>
         ))}
       </RadioGroup.Root>
-    </ChoiceFrame>
+    </ChoiceFieldLayout>
   );
 }
 
@@ -51,7 +51,7 @@ interface ChoiceFrameProps extends Pick<ChoiceControlProps<string>, 'label' | 's
   readonly children: ReactNode;
 }
 
-export function ChoiceFrame({ id, label, sentence, note, bare = false, children }: ChoiceFrameProps) {
+export function ChoiceFieldLayout({ id, label, sentence, note, bare = false, children }: ChoiceFrameProps) {
   return (
     <div className="kit-choose">
       <div id={id} className={bare ? 'unseen' : 'kit-choose-label'}>

@@ -1,9 +1,9 @@
 // Renders shapes as SVG elements. Styles are presentation attributes, so any CSS rule, such as a hover style, overrides them.
 import type { ReactNode, RefCallback } from 'react';
-import type { AnimatedPart, ImageShape, ShapeStyle } from '../../core/view/drawing/shapes.ts';
+import type { AnimatedCardPart, ImageShape, ShapeStyle } from '../../core/view/drawing/shapes.ts';
 
 /** Returns a ref for animating a shape outside React. Progress bars with a ref render at full width and are then scaled. */
-type AnimationRefs = (part: AnimatedPart) => RefCallback<SVGElement>;
+type AnimationRefs = (part: AnimatedCardPart) => RefCallback<SVGElement>;
 
 export const SvgShapes = ({ shapes, animate }: { readonly shapes: readonly ImageShape[]; readonly animate?: AnimationRefs }): ReactNode =>
   renderShapes(shapes, animate);

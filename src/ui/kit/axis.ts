@@ -38,7 +38,7 @@ export interface ChartXAxis {
 const LOG_FROM_RATIO = 8;
 
 /** Builds an x axis for the values of a parameter sweep. `labelWidth` returns a label's width in pixels. */
-export function makeSettingAxis(
+export function makeSweepXAxis(
   values: readonly (number | string)[],
   frame: ChartDimensions,
   labelWidth: (value: number | string) => number,

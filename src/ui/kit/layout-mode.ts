@@ -59,11 +59,11 @@ function subscribe(onChange: () => void): () => void {
   };
 }
 
-export const isPhone = (): boolean => readMode() === 'phone';
+export const isPhoneLayout = (): boolean => readMode() === 'phone';
 
 /** Closes the drawer on phones, where it covers the stage. Call after a drawer action whose result appears on the stage. */
 export function closeDrawerOnPhone(): void {
-  if (isPhone()) closeDrawer();
+  if (isPhoneLayout()) closeDrawer();
 }
 
 export const useLayoutMode = (slide = false): LayoutMode => useSyncExternalStore(subscribe, slide ? readSlideMode : readMode);

@@ -1,2 +1,2 @@
 /** The theme that the page shows now, with `system` resolved. */
-export const pageTheme = (): 'light' | 'dark' => (document.documentElement.dataset['theme'] === 'dark' ? 'dark' : 'light');
+export const resolvedPageTheme = (): 'light' | 'dark' => (document.documentElement.dataset['theme'] === 'dark' ? 'dark' : 'light');

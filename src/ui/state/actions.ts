@@ -32,7 +32,7 @@ export async function tryWithNotice<T>(title: string, request: () => Promise<T>,
 
 export const errorMessageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
-export async function play(speed = useRunState.getState().speed): Promise<void> {
+export async function startPlayback(speed = useRunState.getState().speed): Promise<void> {
   // A standalone page is a recording, so playback pauses at its end. Playing again continues from there.
   const until = useUiState.getState().lecture === 'off' ? {} : await untilNextCue();
   await tryWithNotice('It does not play', () => engine.request('play', { speed, toTip: standalonePage !== null, ...until }), 'info');
@@ -46,10 +46,10 @@ async function untilNextCue(): Promise<{ readonly until?: EventNumber }> {
   const cue = run === null || frame === null ? undefined : findAdjacentBookmark(run, frame.event, 1);
   return cue === undefined ? {} : { until: cue.event };
 }
-export async function pause(): Promise<void> {
+export async function pausePlayback(): Promise<void> {
   await tryWithNotice('It does not pause', () => engine.request('pause'));
 }
-export const togglePlay = (): Promise<void> => (useRunState.getState().playing ? pause() : play());
+export const togglePlay = (): Promise<void> => (useRunState.getState().playing ? pausePlayback() : startPlayback());
 
 const sendSpeed = coalesceCalls((speed: number) => engine.request('speed', { speed }));
 
@@ -61,7 +61,7 @@ export async function setSpeed(speed: number): Promise<void> {
 
 const steps = { waiting: 0 };
 
-export async function step(unit: StepUnit, direction: 1 | -1): Promise<void> {
+export async function stepPlayhead(unit: StepUnit, direction: 1 | -1): Promise<void> {
   if (steps.waiting >= MAX_STEPS_WAITING) return;
   steps.waiting++;
   try {
@@ -78,25 +78,25 @@ export async function stepBack(): Promise<void> {
   if (steps.waiting >= MAX_STEPS_WAITING) return;
   steps.waiting++;
   const back = await tryWithNotice('It stays where it is', undoLastStep, 'info').finally(() => steps.waiting--);
-  if (back === false) await step('event', -1);
+  if (back === false) await stepPlayhead('event', -1);
 }
 
-export const stepToNextLandmark = (): Promise<void> => step('landmark', 1);
+export const stepToNextMajorEvent = (): Promise<void> => stepPlayhead('landmark', 1);
 
 const sendSeek = coalesceCalls((to: { event: EventNumber } | { at: Micros }) =>
   'event' in to ? engine.request('seek', to) : engine.request('seek-time', to),
 );
 
-export async function seek(event: EventNumber): Promise<void> {
+export async function seekToEvent(event: EventNumber): Promise<void> {
   await tryWithNotice('That moment cannot be shown', () => sendSeek({ event }));
 }
 export async function seekTime(at: Micros): Promise<void> {
   await tryWithNotice('That moment cannot be shown', () => sendSeek({ at: Math.round(at) }));
 }
 /** Seeks to the tip of the branch, where playback creates new events. */
-export async function seekToTip(): Promise<void> {
+export async function seekToBranchTip(): Promise<void> {
   const run = useRunState.getState().run;
-  if (run !== null) await seek(run.tipEvent);
+  if (run !== null) await seekToEvent(run.tipEvent);
 }
 
 /** Applies an input at the playhead. If the playhead is before the end of the branch, forks a branch and shows a notice. */
@@ -120,7 +120,7 @@ function notifyForked(): void {
     tone: 'info',
     title: 'A new branch begins here',
     text: `You acted in the past. What had happened after this moment is kept${old === undefined ? '' : ` as “${old.name}”`}, below the time track.`,
-    action: { label: 'Undo', run: () => void undo() },
+    action: { label: 'Undo', run: () => void undoLastAction() },
   });
 }
 
@@ -132,15 +132,15 @@ export const isolateNode = (node: NodeId): Promise<void> => sendInput({ kind: 'i
 export const requestElection = (node: NodeId): Promise<void> => sendInput({ kind: 'campaign', node });
 export const partitionNetwork = (groups: readonly (readonly NodeId[])[]): Promise<void> => sendInput({ kind: 'partition', groups });
 export const healNetwork = (): Promise<void> => sendInput({ kind: 'heal' });
-export const dropFlight = (flight: number): Promise<void> => sendInput({ kind: 'drop', flight });
+export const dropInFlightMessage = (flight: number): Promise<void> => sendInput({ kind: 'drop', flight });
 /** Delays an in-flight message by 20 ms. */
-export const delayFlight = (flight: number): Promise<void> => sendInput({ kind: 'delay', flight, byMicros: 20_000 });
-export const duplicateFlight = (flight: number): Promise<void> => sendInput({ kind: 'duplicate', flight });
-export const holdFlight = (flight: number): Promise<void> => sendInput({ kind: 'hold', flight });
+export const delayInFlightMessage = (flight: number): Promise<void> => sendInput({ kind: 'delay', flight, byMicros: 20_000 });
+export const duplicateInFlightMessage = (flight: number): Promise<void> => sendInput({ kind: 'duplicate', flight });
+export const holdInFlightMessage = (flight: number): Promise<void> => sendInput({ kind: 'hold', flight });
 /** Delivers an in-flight message now. If paused, also steps to its arrival. */
-export async function deliverFlight(flight: number): Promise<void> {
+export async function deliverInFlightMessage(flight: number): Promise<void> {
   await sendInput({ kind: 'deliver', flight });
-  if (!useRunState.getState().playing) await step('message', 1);
+  if (!useRunState.getState().playing) await stepPlayhead('message', 1);
 }
 export const sendCommand = (operation: Operation, to?: NodeId, mode?: ReadMode): Promise<void> =>
   sendInput({ kind: 'command', operation, ...(to === undefined ? {} : { to }), ...(mode === undefined || mode === 'log' ? {} : { mode }) });
@@ -148,7 +148,8 @@ export const sendCommand = (operation: Operation, to?: NodeId, mode?: ReadMode):
 export const continuePastViolation = (): Promise<void> => sendInput({ kind: 'go-on' });
 export const setConfigField = (field: ConfigFieldName, value: number | string | boolean): Promise<void> =>
   sendInput({ kind: 'set', field, value });
-export const setNodeSync = (node: NodeId, micros: Micros | null): Promise<void> => sendInput({ kind: 'set-node-sync', node, micros });
+export const setNodeSyncLatency = (node: NodeId, micros: Micros | null): Promise<void> =>
+  sendInput({ kind: 'set-node-sync', node, micros });
 export const stallNode = (node: NodeId, micros: Micros): Promise<void> => sendInput({ kind: 'stall', node, micros });
 export const fillDisk = (node: NodeId): Promise<void> => sendInput({ kind: 'fill-disk', node });
 export const freeDisk = (node: NodeId): Promise<void> => sendInput({ kind: 'free-disk', node });
@@ -156,9 +157,9 @@ export const failDiskBattery = (node: NodeId): Promise<void> => sendInput({ kind
 export const loseDisk = (node: NodeId): Promise<void> => sendInput({ kind: 'lose-disk', node });
 export const damageRecord = (node: NodeId, lsn: Lsn): Promise<void> => sendInput({ kind: 'damage', node, lsn });
 export const addNode = (): Promise<void> => sendInput({ kind: 'add-node' });
-export const reconfigure = (members: readonly NodeId[], policy: MembershipPolicy): Promise<void> =>
+export const requestMemberChange = (members: readonly NodeId[], policy: MembershipPolicy): Promise<void> =>
   sendInput({ kind: 'reconfigure', members, policy });
-export const cancelReconfigure = (): Promise<void> => sendInput({ kind: 'cancel-reconfigure' });
+export const cancelMemberChange = (): Promise<void> => sendInput({ kind: 'cancel-reconfigure' });
 
 /** Replaces a node whose disk cannot be trusted with a new node that has an empty disk (D8). */
 export async function replaceDamagedNode(damaged: NodeId, policy: MembershipPolicy): Promise<void> {
@@ -169,7 +170,7 @@ export async function replaceDamagedNode(damaged: NodeId, policy: MembershipPoli
   await sendInputs([{ kind: 'add-node' }, { kind: 'reconfigure', members, policy }]);
 }
 
-export async function undo(): Promise<void> {
+export async function undoLastAction(): Promise<void> {
   const reply = await tryWithNotice('Nothing was undone', () => engine.request('undo'));
   if (reply === null) return;
   const text = reply.undone === null ? 'On this branch nothing has been done by hand.' : `${reply.undone}.`.replace(/\.\.$/, '.');
@@ -192,7 +193,7 @@ export async function triggerPowerFailure(): Promise<void> {
     tone: 'info',
     title: 'The power failed',
     text: 'The engine was killed. Every node has been restarted from the rows stored on this device, and from nothing else.',
-    action: { label: 'Undo', run: () => void undo() },
+    action: { label: 'Undo', run: () => void undoLastAction() },
   });
 }
 
@@ -222,7 +223,7 @@ async function restoreBranches(): Promise<void> {
 /** Switches to a branch and seeks to just after `event`. */
 export async function showBranchEvent(branch: number, event: EventNumber): Promise<void> {
   await switchBranch(branch);
-  await seek(event);
+  await seekToEvent(event);
 }
 
 /** Kinds of item that are drawn on the stage. On a phone, selecting such an item opens the inspector tab. */
@@ -249,7 +250,7 @@ export function showRecovery(node: NodeId, event: EventNumber): void {
   setPanelOpen('inspector', true);
   useUiState.setState({ selection: { kind: 'recovery', node, event }, phoneTab: 'inspector' });
 }
-export function hoverCommand(command: string, flight: number | null = null): void {
+export function setHoveredCommand(command: string, flight: number | null = null): void {
   const now = useUiState.getState();
   if (now.hoverCommand === command && now.hoverFlight === flight) return;
   useUiState.setState({ hoverCommand: command, hoverFlight: flight });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RunFrame } from '../../runtime/host/protocol.ts';
-import { findAdjacentBookmark, bookmarkAt, bookmarksOffPath, bookmarksOnPath } from './bookmark-path.ts';
+import { findAdjacentBookmark, bookmarkAt, bookmarksOnOtherBranches, bookmarksOnBranchPath } from './bookmark-path.ts';
 
 const branch = (id: number, parent: number | null, forkEvent: number, current = false) => ({ id, parent, forkEvent, current });
 const bookmark = (branchId: number, event: number) => ({
@@ -19,8 +19,8 @@ const titles = (list: readonly { readonly title: string }[]): string[] => list.m
 
 describe('bookmarks', () => {
   it("on the current path include ancestors' bookmarks up to the fork, in order", () => {
-    expect(titles(bookmarksOnPath(run))).toEqual(['1/40', '1/100', '2/130', '3/155']);
-    expect(titles(bookmarksOffPath(run))).toEqual(['1/120', '2/160']);
+    expect(titles(bookmarksOnBranchPath(run))).toEqual(['1/40', '1/100', '2/130', '3/155']);
+    expect(titles(bookmarksOnOtherBranches(run))).toEqual(['1/120', '2/160']);
   });
   it('can be navigated from any event', () => {
     expect(findAdjacentBookmark(run, 40, 1)?.title).toBe('1/100');

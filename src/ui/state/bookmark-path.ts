@@ -16,25 +16,26 @@ function currentPathOf(branches: readonly BranchFrame[]): ReadonlyMap<number, Ev
   return path;
 }
 
-export const isOnCurrentPath = ({ branches }: Run, { branch, event }: Pick<BookmarkFrame, 'branch' | 'event'>): boolean =>
+export const isOnCurrentBranchPath = ({ branches }: Run, { branch, event }: Pick<BookmarkFrame, 'branch' | 'event'>): boolean =>
   event <= (currentPathOf(branches).get(branch) ?? -1);
 
 /** Returns the bookmarks on the current branch and on its ancestors up to each fork, in event order. */
-export function bookmarksOnPath({ bookmarks, branches }: Run): readonly BookmarkFrame[] {
+export function bookmarksOnBranchPath({ bookmarks, branches }: Run): readonly BookmarkFrame[] {
   const path = currentPathOf(branches);
   return bookmarks.filter((b) => b.event <= (path.get(b.branch) ?? -1)).sort((a, b) => a.event - b.event);
 }
 
 /** Returns the bookmarks that are only on other branches. */
-export function bookmarksOffPath(run: Run): readonly BookmarkFrame[] {
-  const onPath = new Set(bookmarksOnPath(run));
+export function bookmarksOnOtherBranches(run: Run): readonly BookmarkFrame[] {
+  const onPath = new Set(bookmarksOnBranchPath(run));
   return run.bookmarks.filter((b) => !onPath.has(b));
 }
 
-export const bookmarkAt = (run: Run, event: EventNumber): BookmarkFrame | undefined => bookmarksOnPath(run).find((b) => b.event === event);
+export const bookmarkAt = (run: Run, event: EventNumber): BookmarkFrame | undefined =>
+  bookmarksOnBranchPath(run).find((b) => b.event === event);
 
 /** Returns the next or previous bookmark in the current branch's history, relative to `event`. */
 export function findAdjacentBookmark(run: Run, event: EventNumber, direction: 1 | -1): BookmarkFrame | undefined {
-  const path = bookmarksOnPath(run);
+  const path = bookmarksOnBranchPath(run);
   return direction === 1 ? path.find((b) => b.event > event) : path.findLast((b) => b.event < event);
 }

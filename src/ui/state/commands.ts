@@ -1,6 +1,6 @@
 // A command is one user action. The key handler, the shortcut list, tooltips, buttons and menu items all read its definition.
 import type { LucideIcon } from 'lucide-react';
-import { registry, type CommandId } from './feature-registry.ts';
+import { featureRegistry, type CommandId } from './feature-registry.ts';
 import type { RunState } from './run-state.ts';
 import type { Shortcut } from './shortcut.ts';
 import type { ProtocolTexts } from '../../core/narration/protocol-texts.ts';
@@ -25,12 +25,12 @@ export interface AppCommand {
 }
 
 export function getCommand(id: CommandId): AppCommand {
-  const command = registry.commands.get(id);
+  const command = featureRegistry.commands.get(id);
   if (command === undefined) throw new Error(`The command ${id} is not registered. Import app/features.ts first.`);
   return command;
 }
 
-export const findShortcut = (id: CommandId): Shortcut | undefined => registry.commands.get(id)?.shortcut;
+export const findShortcut = (id: CommandId): Shortcut | undefined => featureRegistry.commands.get(id)?.shortcut;
 
 export const runCommand = (id: CommandId, target?: number): void => void getCommand(id).run(target);
 
@@ -41,6 +41,8 @@ export interface ListedShortcut extends Shortcut {
 
 /** Returns the commands that have a key, in the order of the shortcut list. */
 export const listShortcuts = (): readonly ListedShortcut[] =>
-  [...registry.commands].flatMap(([id, { label, shortcut }]) => (shortcut === undefined ? [] : [{ id, description: label, ...shortcut }]));
+  [...featureRegistry.commands].flatMap(([id, { label, shortcut }]) =>
+    shortcut === undefined ? [] : [{ id, description: label, ...shortcut }],
+  );
 
 export const isRunReady = ({ engine, frame }: RunState): boolean => engine === 'ready' && frame !== null;

@@ -1,6 +1,6 @@
 // Asks for confirmation before replacing a run that is not persisted and has unsaved changes.
 import { create } from 'zustand';
-import { joinWords } from '../../base/format.ts';
+import { formatWordList } from '../../base/format.ts';
 import { formatInteger } from '../../base/units.ts';
 import type { RunFrame } from '../../runtime/host/protocol.ts';
 import { useRunState } from './run-state.ts';
@@ -34,7 +34,7 @@ export function describeUnsavedChanges(run: RunFrame | null, saved: string): str
   if (run.acts > 0) parts.push('what you did in it');
   if (hasAnnotations) parts.push('what is written about it');
   if (run.branches.length > 1) parts.push(`${run.branches.length} branches`);
-  return joinWords(parts);
+  return formatWordList(parts);
 }
 
 /** Resolves with the user's answer, or immediately with 'replace' if nothing would be lost. */

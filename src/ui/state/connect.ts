@@ -4,7 +4,7 @@ import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { engine, type WorkerLike } from './engine-client.ts';
 import { frameSource, type FrameMessage } from './frame-source.ts';
 import { makeBrowserFrameHost, makeFrameScheduler } from './paced-frames.ts';
-import type { FallbackRun, OpeningProgress } from '../../runtime/host/protocol.ts';
+import type { FallbackRun, RunLoadProgress } from '../../runtime/host/protocol.ts';
 import { handleRunTakenOver } from './other-tabs.ts';
 import { rememberOpenRun, getEngineStartOptions } from './tab-state.ts';
 import { currentPlaybackPosition } from './page-lifecycle.ts';
@@ -48,7 +48,7 @@ export function connectEngine(makeWorker: () => WorkerLike, fallback: FallbackRu
 /** Time and event count of the first progress report, used to estimate the remaining time. */
 const opening = { since: 0, from: 0 };
 
-function updateOpeningProgress(progress: OpeningProgress | null): void {
+function updateOpeningProgress(progress: RunLoadProgress | null): void {
   if (progress === null) return useRunState.setState({ opening: null });
   const { done, total } = progress;
   const now = performance.now();

@@ -4,7 +4,7 @@ import type { Micros } from '../../base/units.ts';
 import type { EngineListener } from './engine-client.ts';
 import type { OpenRunResult } from './run-files.ts';
 import type { ProtocolName } from '../../protocols/catalog.ts';
-import type { AnySwitch } from '../../protocols/help.ts';
+import type { AnyRuleSwitch } from '../../protocols/help.ts';
 
 /** A panel next to the stage that leads the user through a run. */
 export interface FeatureGuide {
@@ -43,7 +43,7 @@ export interface FeatureHooks {
   readonly Overlay?: ComponentType;
 
   /** Called by “Break a rule”, to search for a violation that the switch causes. */
-  readonly searchWithSwitch?: (protocol: ProtocolName, switchName: AnySwitch) => Promise<void>;
+  readonly searchWithSwitch?: (protocol: ProtocolName, switchName: AnyRuleSwitch) => Promise<void>;
   /** Called by the space-time diagram's export button, with the visible time range. */
   readonly exportDiagram?: (span: { readonly from: Micros; readonly to: Micros } | null) => Promise<void>;
 }

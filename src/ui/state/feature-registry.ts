@@ -83,10 +83,10 @@ interface Registry {
 }
 
 /** Empty until app/features.ts is imported, and constant afterward. */
-export const registry: Registry = { features: [], dialogs: new Map(), drawers: new Map(), commands: new Map(), routes: new Map() };
+export const featureRegistry: Registry = { features: [], dialogs: new Map(), drawers: new Map(), commands: new Map(), routes: new Map() };
 
 export function registerFeatures(features: readonly AnyFeature[]): void {
-  Object.assign(registry, {
+  Object.assign(featureRegistry, {
     features,
     dialogs: mergeTables(features.map((f) => f.dialogs)),
     drawers: mergeTables(features.map((f) => f.drawers)),
@@ -97,7 +97,7 @@ export function registerFeatures(features: readonly AnyFeature[]): void {
 
 /** Returns one hook of every feature that has it, in the order of the feature list. */
 export const listFeatureHooks = <Name extends keyof FeatureHooks>(name: Name): readonly NonNullable<FeatureHooks[Name]>[] =>
-  registry.features.map((feature: FeatureHooks) => feature[name]).filter((hook) => hook !== undefined);
+  featureRegistry.features.map((feature: FeatureHooks) => feature[name]).filter((hook) => hook !== undefined);
 
 /** Keeps the order of the entries, except that an entry with `before` is inserted before the entry of that name. */
 function mergeTables<Entry extends object>(tables: readonly (Readonly<Record<string, Entry>> | undefined)[]): ReadonlyMap<string, Entry> {

@@ -1,11 +1,11 @@
 // Decodes a file as plain text, or explains why it is not text. The page and the CLI read every scenario, challenge and trace through this
 // module. Callers validate the content.
-import { findPackedTraces } from '../../base/url-fragment.ts';
+import { findTraceParams } from '../../base/url-fragment.ts';
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import { EMBEDDED_RUN_ELEMENT_ID } from '../../core/trace/standalone-page.ts';
 import { looksLikeLesson, looksLikeScenario } from '../../core/scenario/detect-format.ts';
 import { normalizeImportedText, NON_LF_LINE_ENDINGS, stripAnsiColors } from '../../core/scenario/clean-text.ts';
-import { looksLikeExternalLog } from '../../core/trace/external-log.ts';
+import { looksLikeVectorClockLog } from '../../core/trace/external-log.ts';
 
 interface FileSignature {
   /** The file's leading bytes, as characters. */
@@ -73,7 +73,7 @@ function tryDecode(bytes: Uint8Array, encoding: string): string | null {
 
 /** Cleans and checks text that is already decoded, such as pasted text. */
 export function cleanImportedText(text: string, name: string): Result<string> {
-  if (looksLikeExternalLog(text)) return ok(text.replace(NON_LF_LINE_ENDINGS, '\n'));
+  if (looksLikeVectorClockLog(text)) return ok(text.replace(NON_LF_LINE_ENDINGS, '\n'));
   const isLesson = looksLikeLesson(stripAnsiColors(text));
   // A lesson is prose, so its parser cleans only the scenarios inside it.
   const plain = isLesson ? stripAnsiColors(text) : normalizeImportedText(text);
@@ -110,4 +110,4 @@ const isOneLine = (head: string): boolean => /^title [^\n]* cluster (n1|[1-9])\b
 /** Detects a URL on its own or in a sentence, or a Windows or macOS shortcut file. */
 const containsLink = (head: string): boolean =>
   /^(\[InternetShortcut\]|https?:\/\/|<\?xml[^]*<key>URL<)/i.test(head) ||
-  (!head.startsWith('{') && !looksLikeScenario(head) && findPackedTraces(head).length > 0);
+  (!head.startsWith('{') && !looksLikeScenario(head) && findTraceParams(head).length > 0);

@@ -1,6 +1,6 @@
 import type { EventNumber } from '../../base/units.ts';
-import { seek, switchBranch } from './actions.ts';
-import { isOnCurrentPath } from './bookmark-path.ts';
+import { seekToEvent, switchBranch } from './actions.ts';
+import { isOnCurrentBranchPath } from './bookmark-path.ts';
 import { useRunState } from './run-state.ts';
 
 export interface BookmarkLocation {
@@ -11,6 +11,6 @@ export interface BookmarkLocation {
 /** Seeks to a bookmark, switching branches if necessary. */
 export async function goToBookmark({ branch, event }: BookmarkLocation): Promise<void> {
   const { run } = useRunState.getState();
-  if (run !== null && !isOnCurrentPath(run, { branch, event })) await switchBranch(branch);
-  await seek(event);
+  if (run !== null && !isOnCurrentBranchPath(run, { branch, event })) await switchBranch(branch);
+  await seekToEvent(event);
 }

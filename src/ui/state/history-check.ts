@@ -39,7 +39,9 @@ export async function runHistoryCheck(): Promise<void> {
 }
 
 /** Returns the non-linearizable window of the latest report, or null if the report is for another run or branch. */
-export const historyWindowFor = ({ report, branchKey: of }: HistoryCheckState, run: RunFrame | null): NonlinearizableWindow | null =>
-  run !== null && of === currentBranchKey(run) ? (report?.window ?? null) : null;
+export const nonlinearizableWindowFor = (
+  { report, branchKey: of }: HistoryCheckState,
+  run: RunFrame | null,
+): NonlinearizableWindow | null => (run !== null && of === currentBranchKey(run) ? (report?.window ?? null) : null);
 
-export const showWindowOnTimeline = (): void => useHistoryCheck.setState(({ revealCount: shows }) => ({ revealCount: shows + 1 }));
+export const revealNonlinearizableWindow = (): void => useHistoryCheck.setState(({ revealCount: shows }) => ({ revealCount: shows + 1 }));

@@ -26,7 +26,7 @@ function storedVersion({ title, author, notes, bookmarks }: RunFrame, text: RunT
 }
 
 /** Resolves to true when the text is stored. Rejects like `engine.request`. */
-export async function saveRunText(run: RunFrame, text: RunText): Promise<true> {
+export async function saveNoteOrBookmark(run: RunFrame, text: RunText): Promise<true> {
   const key = prefixOf(run) + ('event' in text ? `${text.branch}.${text.event}` : 'about');
   const earlier = readLocalJson(key);
   const draft = {
@@ -47,7 +47,7 @@ export async function saveRunText(run: RunFrame, text: RunText): Promise<true> {
   return true;
 }
 
-export function watchRunDrafts(): void {
+export function watchUnsavedRunTexts(): void {
   resendDrafts(useRunState.getState().run);
   useRunState.subscribe(({ run }, before) => {
     if (run?.token !== before.run?.token) resendDrafts(run);
@@ -59,7 +59,7 @@ function resendDrafts(run: RunFrame | null): void {
   for (const key of listLocalKeys(prefixOf(run))) {
     const draft = readLocalJson(key);
     if (v.is(Draft, draft) && draft.replaces.includes(storedVersion(run, draft.text)))
-      saveRunText(run, draft.text).catch((error: unknown) => console.warn('A draft was not restored:', error));
+      saveNoteOrBookmark(run, draft.text).catch((error: unknown) => console.warn('A draft was not restored:', error));
     else removeLocalItem(key);
   }
 }

@@ -1,10 +1,10 @@
 // Latest state reported by the engine worker, for React components. Animations at 60 Hz read `frame-source.ts` instead.
 import { create } from 'zustand';
 import type { Frame } from '../../core/view/frame.ts';
-import type { Notice, OpeningProgress, RunFrame } from '../../runtime/host/protocol.ts';
+import type { Notice, RunLoadProgress, RunFrame } from '../../runtime/host/protocol.ts';
 
 /** Replay progress of a run that is being opened. */
-export interface RunOpeningStatus extends OpeningProgress {
+export interface RunOpeningStatus extends RunLoadProgress {
   /** Estimated time remaining, or null if not known yet. */
   readonly leftMillis: number | null;
 }

@@ -90,9 +90,9 @@ function notifyTooLong({ length }: Extract<ShareLinkResult, { ok: false }>, { wh
 }
 
 /** The link that the link dialog offers for manual copying, and the kind of item that the link contains. */
-export const useUncopiedLink = create(() => ({ url: '', subject: '' }));
+export const useManualCopyLink = create(() => ({ url: '', subject: '' }));
 
 function showLink(url: string, subject: string): void {
-  useUncopiedLink.setState({ url, subject });
+  useManualCopyLink.setState({ url, subject });
   openDialog('link');
 }

@@ -40,7 +40,7 @@ export const standalonePage: StandalonePageData | null = typeof document === 'un
 
 /** URL fragment of the projector window (projector-window.ts). */
 export const PROJECTOR_HASH = '#projector';
-export const opensAsProjector: boolean = typeof location !== 'undefined' && location.hash === PROJECTOR_HASH;
+export const isProjectorPage: boolean = typeof location !== 'undefined' && location.hash === PROJECTOR_HASH;
 
-export const opensEmbedded: boolean =
+export const startsInEmbedMode: boolean =
   standalonePage?.embed === true || (typeof location !== 'undefined' && parseFragment(location.hash).has('embed'));

@@ -12,13 +12,13 @@ export interface TrendState {
   readonly error: string;
 }
 
-export const useTrend = create<TrendState>()(() => ({ trend: null, error: '' }));
+export const useMetricsTrend = create<TrendState>()(() => ({ trend: null, error: '' }));
 
 /** Minimum real time between fetches, to keep the charts from flickering. */
 const REFRESH_INTERVAL_MS = 700;
 
 /** Keeps the metrics up to date. Returns a function that unsubscribes. */
-export function subscribeToTrend(): () => void {
+export function subscribeToMetricsTrend(): () => void {
   const subscription = { ended: false, busy: false, stale: false, timer: undefined as ReturnType<typeof setTimeout> | undefined };
   const fetchTrend = async (): Promise<void> => {
     subscription.busy = true;
@@ -28,7 +28,7 @@ export function subscribeToTrend(): () => void {
       (error: unknown) => ({ error: errorMessageOf(error) }),
     );
     if (subscription.ended) return;
-    useTrend.setState(answer);
+    useMetricsTrend.setState(answer);
     subscription.timer = setTimeout(() => {
       subscription.busy = false;
       if (subscription.stale) void fetchTrend();
@@ -44,6 +44,6 @@ export function subscribeToTrend(): () => void {
     subscription.ended = true;
     clearTimeout(subscription.timer);
     stop();
-    useTrend.setState({ trend: null, error: '' });
+    useMetricsTrend.setState({ trend: null, error: '' });
   };
 }

@@ -4,7 +4,7 @@ import { create } from 'zustand';
 import { immer } from 'zustand/middleware/immer';
 import type { ClientId, EventNumber, NodeId, Slot } from '../../base/units.ts';
 import type { EventFilter } from '../../runtime/host/protocol.ts';
-import { opensAsProjector, opensEmbedded } from './standalone.ts';
+import { isProjectorPage, startsInEmbedMode } from './standalone.ts';
 import type { ContentItem } from './content/content-items.ts';
 import { readPreferences, savePreferences, type StoredPreferences } from './preferences.ts';
 import type { DialogName, DrawerName } from './feature-registry.ts';
@@ -98,8 +98,8 @@ export const useUiState = create<UiState>()(
     phoneTab: 'lesson',
     phoneView: 'stage',
     diagramScale: null,
-    embed: opensEmbedded,
-    lecture: opensAsProjector ? 'projector' : 'off',
+    embed: startsInEmbedMode,
+    lecture: isProjectorPage ? 'projector' : 'off',
     dialog: null,
     hiddenSheet: '',
     rules: [],
@@ -157,6 +157,6 @@ const THEMES = ['system', 'light', 'dark'] as const;
 
 export const cycleTheme = (): void => useUiState.setState((c) => ({ theme: THEMES[(THEMES.indexOf(c.theme) + 1) % THEMES.length]! }));
 
-export const togglePresenter = (): void => useUiState.setState((c) => ({ presenter: !c.presenter }));
+export const togglePresenterMode = (): void => useUiState.setState((c) => ({ presenter: !c.presenter }));
 
-export const setEmbed = (embed: boolean): void => useUiState.setState({ embed });
+export const setEmbedMode = (embed: boolean): void => useUiState.setState({ embed });

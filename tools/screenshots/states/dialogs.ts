@@ -28,7 +28,7 @@ async function openProtocolComparison(t: PageDriver, tab: string): Promise<void>
   await expect(dialog.getByRole('table').first()).toBeVisible({ timeout: 60_000 });
 }
 
-export const DIALOG_STATES: ScreenshotSetups = {
+export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
   'dialog-protocols-leader': (t) => openProtocolComparison(t, 'Leader and regions'),
   'dialog-protocols-costs': (t) => openProtocolComparison(t, 'Paxos or Raft'),
   'dialog-protocols-outages': (t) => openProtocolComparison(t, 'Partial connectivity'),

@@ -52,7 +52,7 @@ async function explore(t: PageDriver, scenario: string): Promise<Locator> {
   return drawer;
 }
 
-export const DRAWER_STATES: ScreenshotSetups = {
+export const DRAWER_SCREENSHOTS: ScreenshotSetups = {
   'drawer-lessons': drawerAt(1),
   'drawer-worlds': drawerAt(2),
   'drawer-worlds-found': async (t) => {

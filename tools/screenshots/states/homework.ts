@@ -58,7 +58,7 @@ async function gradeSampleClass(t: PageDriver): Promise<Locator> {
   return dialog;
 }
 
-export const HOMEWORK_STATES: ScreenshotSetups = {
+export const HOMEWORK_SCREENSHOTS: ScreenshotSetups = {
   'drawer-assignments': async (t) => {
     await t.open();
     await t.drawer(1);

@@ -43,7 +43,7 @@ async function restartAndSelectNode(t: PageDriver): Promise<void> {
   await t.lab.waitForFrame();
 }
 
-export const INSPECTOR_STATES: ScreenshotSetups = {
+export const INSPECTOR_SCREENSHOTS: ScreenshotSetups = {
   'inspector-leader': node('slow-disk', 1),
   'inspector-follower': node('slow-disk', 2, 'in flight 2 any'),
   'inspector-candidate': async (t) => {

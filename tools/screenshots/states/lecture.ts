@@ -35,7 +35,7 @@ async function openCueExport(t: PageDriver, format: 'Slides from the cues' | 'Fi
   await t.exportDialog(format);
 }
 
-export const LECTURE_STATES: ScreenshotSetups = {
+export const LECTURE_SCREENSHOTS: ScreenshotSetups = {
   'dialog-cue': async (t) => {
     await openPreparedLecture(t);
     await t.dialog('b');

@@ -65,7 +65,7 @@ const FIRST_STOPS: ScreenshotSetups = Object.fromEntries(
   ]),
 );
 
-export const LESSON_STATES: ScreenshotSetups = {
+export const LESSON_SCREENSHOTS: ScreenshotSetups = {
   ...FIRST_STOPS,
   'lesson-running': async (t) => {
     const player = await beginLesson(t, SAMPLE_LESSON.id);

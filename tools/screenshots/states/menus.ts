@@ -14,7 +14,7 @@ async function rightClickCenter(t: PageDriver, target: Locator): Promise<void> {
   await expect(t.page.getByRole('menu')).toBeVisible();
 }
 
-export const MENU_STATES: ScreenshotSetups = {
+export const MENU_SCREENSHOTS: ScreenshotSetups = {
   'menu-node': async (t) => {
     await t.world('leader-dies');
     await t.menu(t.lab.card(2));

@@ -13,7 +13,7 @@ async function openExercise(t: PageDriver, fragment: string, steps = 0): Promise
   return dialog;
 }
 
-export const PRACTICE_STATES: ScreenshotSetups = {
+export const PRACTICE_SCREENSHOTS: ScreenshotSetups = {
   'practice-begin': async (t) => {
     await t.open();
     await t.dialog('Shift+N');

@@ -5,7 +5,7 @@ import type { ScreenshotSetups } from '../page-driver.ts';
 const FAILOVER =
   'title A failover in Raft\ncluster 5 protocol=raft clients=2\ntimeout n1\nrun until committed 6\ncrash n1\nrun until leader\nrun 6ms';
 
-export const RAFT_STATES: ScreenshotSetups = {
+export const RAFT_SCREENSHOTS: ScreenshotSetups = {
   'raft-failover': (t) => t.scenario(FAILOVER),
   'raft-server': async (t) => {
     await t.scenario(FAILOVER);

@@ -90,7 +90,7 @@ async function openBranchMenu(t: PageDriver): Promise<void> {
 
 const jsonFile = (name: string, text: string) => ({ name, mimeType: 'application/json', buffer: Buffer.from(text) });
 
-export const STORAGE_STATES: ScreenshotSetups = {
+export const STORAGE_SCREENSHOTS: ScreenshotSetups = {
   'time-past': seekIntoPast,
   'time-branches': createBranchedRun,
   'time-rename': async (t) => {

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Operation, OperationResult } from '../../../protocols/common/entry.ts';
-import type { PaxosSwitchName } from '../../../protocols/paxos/algorithm/switches.ts';
+import type { PaxosRuleSwitch } from '../../../protocols/paxos/algorithm/switches.ts';
 import { DEFAULT_CONFIG } from '../../sim/config.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { checkLinearizability, checkOperationsLinearizable } from './check.ts';
@@ -144,7 +144,7 @@ function bruteForceLinearizable(remaining: readonly ClientOperation[], state: Ke
 }
 
 describe('simulated runs', () => {
-  function run(switches: readonly PaxosSwitchName[], seed: number, faults: boolean): ClientHistory {
+  function run(switches: readonly PaxosRuleSwitch[], seed: number, faults: boolean): ClientHistory {
     const world = makePaxosWorld({
       config: { ...DEFAULT_CONFIG, seed, switches, clients: 6, thinkMicros: 1000, keys: 2, readPercent: 40, lossPpm: faults ? 30_000 : 0 },
     });

@@ -1,6 +1,6 @@
 // I10: checks that the client history is linearizable. Keys are independent, so each is checked separately (locality, Herlihy and Wing
 // 1990).
-import { findSmallestWindow, type NonLinearizableWindow } from './counterexample.ts';
+import { shrinkCounterexample, type NonLinearizableWindow } from './counterexample.ts';
 import { linearize } from './linearize.ts';
 import { ABSENT_KEY_STATE, type KeyState } from './key-model.ts';
 import type { ClientHistory, ClientOperation } from './client-history.ts';
@@ -38,7 +38,7 @@ export function checkOperationsLinearizable(
   for (const key of [...byKey.keys()].sort()) {
     const verdict = linearize(byKey.get(key)!, initial);
     if (verdict.gaveUp) undecided.push(key);
-    else if (!verdict.linearizable) window ??= findSmallestWindow(key, byKey.get(key)!, initial);
+    else if (!verdict.linearizable) window ??= shrinkCounterexample(key, byKey.get(key)!, initial);
   }
   const unknown = operations.filter((o) => o.answered === null).length;
   return { operations: operations.length, unknown, keys: byKey.size, window, undecided };

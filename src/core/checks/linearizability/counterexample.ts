@@ -23,7 +23,7 @@ const isNonLinearizable = (operations: readonly ClientOperation[], initial: KeyS
 };
 
 /** Requires operations on one key that are not linearizable from `initial`. */
-export function findSmallestWindow(
+export function shrinkCounterexample(
   key: string,
   operations: readonly ClientOperation[],
   initial: KeyState = ABSENT_KEY_STATE,

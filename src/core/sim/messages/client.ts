@@ -2,7 +2,7 @@
 import { formatAddress } from '../../../base/units.ts';
 import { plural } from '../../../base/format.ts';
 import { formatCommandId, formatOperation, formatSession, type OperationResult } from '../../../protocols/common/entry.ts';
-import { describeSlotBound, type MessageTable } from './spec.ts';
+import { formatSlotOrNothingYet, type MessageTable } from './spec.ts';
 import type { ReadMode, ClientMessage } from '../../../protocols/common/client-messages.ts';
 
 export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
@@ -25,12 +25,12 @@ export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
     label: (m) => replyText(m.result),
     name: (m) => `answer to ${formatCommandId(m.session, m.sequence)}`,
     line: (m) =>
-      `Reply ${formatCommandId(m.session, m.sequence)} ${printResult(m.result)}${modeSuffix(m.mode)}${m.behind === 0 ? '' : `, ${m.behind} behind`}`,
+      `Reply ${formatCommandId(m.session, m.sequence)} ${printOperationResult(m.result)}${modeSuffix(m.mode)}${m.behind === 0 ? '' : `, ${m.behind} behind`}`,
     fields: (m) => [
       ['Session', formatSession(m.session)],
       ['Request', `number ${m.sequence}`],
       ['Result', describeOperationResult(m.result)],
-      ['Applied up to', describeSlotBound(m.appliedIndex)],
+      ['Applied up to', formatSlotOrNothingYet(m.appliedIndex)],
       ...(m.mode === 'log'
         ? []
         : ([
@@ -80,7 +80,7 @@ export function describeOperationResult(r: OperationResult): string {
 }
 
 /** Formats a result compactly: `v2`, `4 v2`, `no effect, v2`, `absent`. */
-export function printResult(r: OperationResult): string {
+export function printOperationResult(r: OperationResult): string {
   const version = r.version === 0 ? 'absent' : `v${r.version}`;
   if (r.value !== undefined) return `${r.value} ${version}`;
   return r.ok === false ? `no effect, ${version}` : version;

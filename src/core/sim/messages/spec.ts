@@ -51,7 +51,7 @@ export type MessageTable<M extends { readonly type: string }> = { readonly [T in
 export const MAX_LISTED_ENTRIES = 6;
 
 export const formatOverflowSuffix = (n: number): string => (n > MAX_LISTED_ENTRIES ? ` and ${n - MAX_LISTED_ENTRIES} more` : '');
-export const describeSlotBound = (slot: Slot): string => (slot === 0 ? 'nothing yet' : `slot ${slot}`);
+export const formatSlotOrNothingYet = (slot: Slot): string => (slot === 0 ? 'nothing yet' : `slot ${slot}`);
 
 export function describeLogEntry(entry: Entry): string {
   if (entry.type === 'noop') return '∅, a no-op';

@@ -4,7 +4,7 @@ import { isClient, formatAddress, type Address, type Micros, type NodeId, type S
 import { formatOperation, formatSession } from '../../../protocols/common/entry.ts';
 import type { AnyFlight, AnyEventRecord } from '../../sim/events.ts';
 import { isHeartbeat } from '../../sim/messages/table.ts';
-import { isDeferred, type ExportEvent } from './replay-events.ts';
+import { isEventDeferred, type ExportEvent } from './replay-events.ts';
 import { exportedMessageLabel } from './labels.ts';
 import type { ExportWriter } from './writer.ts';
 
@@ -78,7 +78,7 @@ export class ChromeTraceWriter implements ExportWriter {
   }
 
   private *messages({ happening: h, worldNotes, sent, at }: AnyEventRecord): Generator<TraceEvent> {
-    if (h.kind === 'deliver' && !isDeferred({ worldNotes }) && this.inFlight.delete(h.flight.id)) yield* this.arrow(h.flight, at, 'f');
+    if (h.kind === 'deliver' && !isEventDeferred({ worldNotes }) && this.inFlight.delete(h.flight.id)) yield* this.arrow(h.flight, at, 'f');
     if (h.kind === 'lose') this.inFlight.delete(h.flight.id);
     for (const n of worldNotes) if (n.kind === 'dropped') this.inFlight.delete(n.flight.id);
     for (const flight of sent) {

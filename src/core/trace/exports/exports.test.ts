@@ -5,7 +5,7 @@ import { runInNewContext } from 'node:vm';
 import { csvParse } from 'd3-dsv';
 import { parseEDNString } from 'edn-data';
 import { describe, expect, it } from 'vitest';
-import { PAXOS_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
+import { PAXOS_STATE_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
 import { runSeed } from '../../search/run-seed.ts';
 import { ClientHistoryWriter } from './client-history.ts';
 import { EdnHistoryFormatter } from './edn.ts';
@@ -130,7 +130,7 @@ describe('client history in EDN', () => {
 describe('metrics', () => {
   it('parse as CSV with integer columns whose sums match the run', () => {
     for (const run of RUNS) {
-      const rows = csvParse(textOf(new MetricsCsvWriter(100_000, PAXOS_READER), run));
+      const rows = csvParse(textOf(new MetricsCsvWriter(100_000, PAXOS_STATE_READER), run));
       const sum = (column: string): number => rows.reduce((n, r) => n + Number(r[column]), 0);
       rows.forEach((r, i) => {
         for (const column of rows.columns) expect(r[column]).toMatch(/^\d+$/);

@@ -1,7 +1,7 @@
 // Entry point for all text exports. Output is generated lazily in chunks, so the caller can pause, report progress or cancel.
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { RunHeader } from '../../sim/inputs.ts';
-import { protocolReaderOf } from '../../sim/reader.ts';
+import { nodeStateReaderOf } from '../../sim/reader.ts';
 import { ChromeTraceWriter } from './chrome.ts';
 import { ClientHistoryWriter } from './client-history.ts';
 import { EdnHistoryFormatter } from './edn.ts';
@@ -11,7 +11,7 @@ import { MermaidWriter } from './mermaid.ts';
 import { MetricsCsvWriter } from './metrics.ts';
 import { ShivizLogWriter } from './shiviz.ts';
 import type { ExportWriter } from './writer.ts';
-import { presentationOf } from '../../../protocols/presentation.ts';
+import { protocolPresentationOf } from '../../../protocols/presentation.ts';
 import { assert } from '../../../base/assert.ts';
 import type { AnyProtocol } from '../../sim/protocol.ts';
 
@@ -49,18 +49,18 @@ const RECORD_WRITERS = {
     const edn = new EdnHistoryFormatter();
     return new ClientHistoryWriter((line) => edn.format(line));
   },
-  csv: (header, every) => new MetricsCsvWriter(every, protocolReaderOf(header)),
+  csv: (header, every) => new MetricsCsvWriter(every, nodeStateReaderOf(header)),
 } satisfies Readonly<Record<string, WriterFactory<ExportEvent>>>;
 
 function makeWriter(id: ExportId, header: RunHeader, every: Micros, from: EventNumber): ExportWriter<ExecutedEvent<AnyProtocol>> {
-  if (isRecordOnlyFormat(id)) return RECORD_WRITERS[id](header, every, from);
-  const writer = presentationOf(header.config).exporters?.[id]?.(header);
+  if (needsOnlyEventRecords(id)) return RECORD_WRITERS[id](header, every, from);
+  const writer = protocolPresentationOf(header.config).exporters?.[id]?.(header);
   assert(writer !== undefined, 'the protocol supports the export format', { id });
   return writer;
 }
 
 /** True if the format needs only event records, so that legacy engines can export it too. */
-export const isRecordOnlyFormat = (id: string): id is keyof typeof RECORD_WRITERS => Object.hasOwn(RECORD_WRITERS, id);
+export const needsOnlyEventRecords = (id: string): id is keyof typeof RECORD_WRITERS => Object.hasOwn(RECORD_WRITERS, id);
 
 export const findExportFormat = (id: string): (ExportFormat & { readonly id: ExportId }) | undefined =>
   EXPORT_FORMATS.find((e) => e.id === id);

@@ -7,11 +7,11 @@ import { initialMembers, type WorldConfig } from '../../sim/config.ts';
 import type { AnyFlight } from '../../sim/events.ts';
 import type { RunHeader } from '../../sim/inputs.ts';
 import { isHeartbeat } from '../../sim/messages/table.ts';
-import type { NormalizedRecord } from '../../sim/node-event.ts';
-import { protocolReaderOf } from '../../sim/reader.ts';
-import { textsOf } from '../../../protocols/catalog.ts';
+import type { NormalizedEventRecord } from '../../sim/node-event.ts';
+import { nodeStateReaderOf } from '../../sim/reader.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 import type { ProtocolTexts } from '../../narration/protocol-texts.ts';
-import { isDeferred, type ExportEvent } from './replay-events.ts';
+import { isEventDeferred, type ExportEvent } from './replay-events.ts';
 import { exportedMessageLabel } from './labels.ts';
 import type { ExportWriter } from './writer.ts';
 
@@ -36,7 +36,7 @@ export class MermaidWriter implements ExportWriter {
 
   *take({ record }: ExportEvent): Generator<string> {
     if (record.number < this.from) return;
-    for (const line of linesOf(protocolReaderOf({ config: this.config }).common(record), textsOf(this.config))) {
+    for (const line of linesOf(nodeStateReaderOf({ config: this.config }).common(record), protocolTextsOf(this.config))) {
       this.size += line.length + 3;
       if (this.isFull()) return yield `  Note over n1: The run goes on after event ${record.number}.`;
       yield `  ${line}`;
@@ -52,10 +52,10 @@ export class MermaidWriter implements ExportWriter {
   }
 }
 
-function linesOf(r: NormalizedRecord, t: ProtocolTexts): readonly string[] {
+function linesOf(r: NormalizedEventRecord, t: ProtocolTexts): readonly string[] {
   const { happening: h } = r;
   const lines: string[] = [];
-  if ((h.kind === 'deliver' || h.kind === 'lose') && !isDeferred(r)) lines.push(...arrow(h.flight, h.kind === 'lose' ? '-x' : '->>'));
+  if ((h.kind === 'deliver' || h.kind === 'lose') && !isEventDeferred(r)) lines.push(...arrow(h.flight, h.kind === 'lose' ? '-x' : '->>'));
   for (const n of r.worldNotes) if (n.kind === 'dropped') lines.push(...arrow(n.flight, '-x'));
   for (const n of r.worldNotes) if (n.kind === 'crashed') lines.push(note(n.node, `crashes, ${n.lost.length} records lost`));
   r.notes.forEach((n, i) => {

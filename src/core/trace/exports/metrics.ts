@@ -1,16 +1,16 @@
 // Exports run metrics as CSV (RFC 4180). All values are integers, and latencies are in microseconds.
 import type { Micros } from '../../../base/units.ts';
 import type { AnyProtocol } from '../../sim/protocol.ts';
-import { addToTotals, makeTotals, type EventTotals } from '../../metrics/totals.ts';
-import type { NormalizedRecord } from '../../sim/node-event.ts';
-import type { ProtocolReader } from '../../sim/reader.ts';
-import { isDeferred, type ExportEvent } from './replay-events.ts';
+import { addEventToTotals, makeEventTotals, type EventTotals } from '../../metrics/totals.ts';
+import type { NormalizedEventRecord } from '../../sim/node-event.ts';
+import type { NodeStateReader } from '../../sim/reader.ts';
+import { isEventDeferred, type ExportEvent } from './replay-events.ts';
 import type { ExportWriter } from './writer.ts';
 
 /** Creates the CSV row for one time interval. `totals` holds the shared counters; the other fields are specific to this export. */
 const emptyRow = (from: Micros, previous?: EventTotals) => ({
   from,
-  totals: makeTotals(previous?.appliedUpTo),
+  totals: makeEventTotals(previous?.appliedUpTo),
   events: 0,
   /** Messages that an input rescheduled: delayed, duplicated, held or delivered manually. */
   relaunched: 0,
@@ -50,11 +50,11 @@ const COLUMNS: Readonly<Record<string, (row: Row) => number>> = {
 /** Writes one CSV row per interval of virtual time, including intervals without events. */
 export class MetricsCsvWriter implements ExportWriter {
   private readonly every: Micros;
-  private readonly read: ProtocolReader<AnyProtocol>;
+  private readonly read: NodeStateReader<AnyProtocol>;
   private row = emptyRow(0);
   private readonly chosen = new Set<number>();
 
-  constructor(every: Micros, read: ProtocolReader<AnyProtocol>) {
+  constructor(every: Micros, read: NodeStateReader<AnyProtocol>) {
     this.read = read;
     this.every = every;
   }
@@ -81,18 +81,18 @@ const print = (row: Row): string =>
     .map((column) => column(row))
     .join(',');
 
-function count(row: Row, r: NormalizedRecord, chosen: Set<number>): void {
+function count(row: Row, r: NormalizedEventRecord, chosen: Set<number>): void {
   const { happening: h } = r;
-  const latency = addToTotals(row.totals, r)?.afterMicros ?? 0;
+  const latency = addEventToTotals(row.totals, r)?.afterMicros ?? 0;
   row.latencySum += latency;
   row.maxLatency = Math.max(row.maxLatency, latency);
   row.events++;
   row.relaunched += r.sent.filter((f) => f.from !== f.to && f.sentBy !== r.number).length;
   row.written += r.written.length;
   row.requests += r.worldNotes.filter((n) => n.kind === 'invoke' && n.attempt === 1).length;
-  if (h.kind === 'deliver' && h.flight.from !== h.flight.to && !isDeferred(r)) row.delivered++;
+  if (h.kind === 'deliver' && h.flight.from !== h.flight.to && !isEventDeferred(r)) row.delivered++;
   if (h.kind === 'lose') row.lost++;
-  if (h.kind === 'sync' && !isDeferred(r)) {
+  if (h.kind === 'sync' && !isEventDeferred(r)) {
     row.syncs++;
     row.synced += h.rows;
   }

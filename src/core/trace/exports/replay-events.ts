@@ -27,7 +27,7 @@ export interface ExecutedEvent<P extends AnyProtocol> extends ExportEvent {
 }
 
 /** Whether a paused or busy node deferred the event for later processing. */
-export const isDeferred = ({ worldNotes }: Pick<AnyEventRecord, 'worldNotes'>): boolean =>
+export const isEventDeferred = ({ worldNotes }: Pick<AnyEventRecord, 'worldNotes'>): boolean =>
   worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy');
 
 /** A single branch flattened for replay: the header, all inputs and the event count. */

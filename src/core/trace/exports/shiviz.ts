@@ -2,7 +2,7 @@
 // clock). Hosts are nodes and clients. Events without a host, such as power failures and link cuts, are omitted.
 import { formatAddress, type Address } from '../../../base/units.ts';
 import type { AnyEventRecord } from '../../sim/events.ts';
-import { isDeferred, type ExportEvent } from './replay-events.ts';
+import { isEventDeferred, type ExportEvent } from './replay-events.ts';
 import type { ExportWriter } from './writer.ts';
 
 type VectorClock = ReadonlyMap<Address, number>;
@@ -26,7 +26,7 @@ export class ShivizLogWriter implements ExportWriter {
     // A message sent by an unlogged event carries its sender's previous clock.
     for (const f of record.sent) this.sent.set(f.id, this.sent.get(f.copyOf ?? f.id) ?? clock ?? this.clocks.get(f.from) ?? new Map());
     // A paused or busy node will receive the message again, so its clock is kept.
-    if ((h.kind === 'deliver' || h.kind === 'lose') && !isDeferred(record)) this.sent.delete(h.flight.id);
+    if ((h.kind === 'deliver' || h.kind === 'lose') && !isEventDeferred(record)) this.sent.delete(h.flight.id);
     if (clock === undefined) return [];
     const printed = JSON.stringify(Object.fromEntries([...clock].map(([host, n]) => [formatAddress(host), n])));
     return [said().text.replaceAll(/\s+/g, ' '), `${formatAddress(actor)} ${printed}`];

@@ -4,7 +4,7 @@ import { isStaleLeader } from '../describe-stage.ts';
 import type { NodeFrame } from '../frame.ts';
 import {
   diskBarSegments,
-  isCutOff,
+  isNodeIsolated,
   nodeRoleLabel,
   nodeStatusLine,
   showsAppliedIndex,
@@ -12,11 +12,11 @@ import {
   timeoutRemaining,
   TIMEOUT_WARNING_FRACTION,
 } from '../node-card.ts';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 import { drawLogStrip } from './cell-shapes.ts';
 import { mixColors, nodeColor } from './colors.ts';
 import { groupShape, pathShape, progressBarShape, rectShape, textShape, type ImageShape, type ShapeStyle } from './shapes.ts';
-import type { StageContext } from './stage-context.ts';
+import type { StageDrawContext } from './stage-context.ts';
 
 /**
  * Card measurements for each detail level, in layout units. A `cellHeight` of 0 omits the log cells and the status line. The "paused" bar
@@ -73,7 +73,7 @@ const CARD_DIMENSIONS = {
   },
 } as const;
 
-interface Card extends StageContext {
+interface Card extends StageDrawContext {
   readonly node: NodeFrame;
   readonly w: number;
   readonly h: number;
@@ -86,7 +86,7 @@ interface Card extends StageContext {
 }
 
 /** Returns the card's shapes, relative to its top left corner. Log cells that hold `highlightedCommand` are outlined. */
-export function drawNodeCard(stage: StageContext, node: NodeFrame, highlightedCommand = ''): ImageShape[] {
+export function drawNodeCard(stage: StageDrawContext, node: NodeFrame, highlightedCommand = ''): ImageShape[] {
   const { frame, layout, c } = stage;
   const { w, h } = layout.nodes.get(node.id)!;
   const { unit } = layout;
@@ -200,7 +200,7 @@ function hatchPath(x: number, width: number, h: number): string {
 
 function drawStatusLine({ node, frame, layout, unit, c }: Card, width: number): ImageShape[] {
   const brief = layout.detail === 'medium';
-  const [label, tone] = nodeStatusLine(node, isCutOff(node, frame.nodes.length), brief);
+  const [label, tone] = nodeStatusLine(node, isNodeIsolated(node, frame.nodes.length), brief);
   const fill = { plain: c.ink2, strong: c.ink, warn: c.warn, bad: c.bad }[tone];
   const status = textShape(0, 0, label, unit, fill, tone === 'strong' || node.status === 'crashed' ? { weight: 600 } : {});
   if (!showsAppliedIndex(node, tone, brief)) return [status];
@@ -218,7 +218,7 @@ function drawTimeoutBar({ node, w, h, unit, t, c }: Card): ImageShape {
   const style = { className: 'stage-timeout-left', fill: remaining < TIMEOUT_WARNING_FRACTION ? c.ink : c.ink3 };
   const target = rectShape(0, -unit / 2, width, unit, 0, { className: 'stage-timeout-hit' });
   const bar = progressBarShape('timeout', remaining, rectShape(0, 0, width, height, height / 2, style));
-  const description = node.role === 'candidate' ? textsOf(node).candidateTimeout : FOLLOWER_TIMEOUT;
+  const description = node.role === 'candidate' ? protocolTextsOf(node).candidateTimeout : FOLLOWER_TIMEOUT;
   return groupShape(inset, h - height / 2, [target, bar], { description });
 }
 

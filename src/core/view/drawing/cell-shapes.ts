@@ -1,6 +1,6 @@
 // Draws the small log cells on node cards, and styles the cells of the exported log grid. The border and fill show the slot's state, and the
 // color shows the ballot's owner.
-import type { CellFrame, CellState } from '../frame.ts';
+import type { LogCellFrame, LogCellState } from '../frame.ts';
 import { mixColors, nodeColor, type ThemeColors } from './colors.ts';
 import { lineShape, rectShape, textShape, type ShapeStyle, type ImageShape } from './shapes.ts';
 
@@ -9,12 +9,12 @@ const GAP_SHARE = 0.14;
 const FOLD_LINE_POSITIONS = [0.36, 0.64] as const;
 
 /** Draws a card's strip of slots around the commit index. Checkpointed slots merge. Cells with the command `highlight` are outlined. */
-export function drawLogStrip(cells: readonly CellFrame[], width: number, h: number, highlight: string, c: ThemeColors): ImageShape[] {
+export function drawLogStrip(cells: readonly LogCellFrame[], width: number, h: number, highlight: string, c: ThemeColors): ImageShape[] {
   const pitch = width / Math.max(1, cells.length);
   const w = pitch * (1 - GAP_SHARE);
   const [r, symbolSize] = [Math.min(w, h) * 0.24, Math.min(w, h) * 1.12];
-  const folded = countFoldedCells(cells);
-  const shapes: ImageShape[] = folded === 0 ? [] : drawFoldedCells(0, 0, (folded - 1) * pitch + w, h, r, c);
+  const folded = countCheckpointedCells(cells);
+  const shapes: ImageShape[] = folded === 0 ? [] : drawCheckpointedCells(0, 0, (folded - 1) * pitch + w, h, r, c);
   cells.slice(folded).forEach((cell, i) => {
     const x = (folded + i) * pitch;
     const color = cell.ballot === null ? c.ink3 : nodeColor(c, cell.ballot.node);
@@ -28,12 +28,12 @@ export function drawLogStrip(cells: readonly CellFrame[], width: number, h: numb
 }
 
 /** Counts the leading cells that are covered by a checkpoint. */
-export function countFoldedCells(cells: readonly CellFrame[]): number {
+export function countCheckpointedCells(cells: readonly LogCellFrame[]): number {
   const first = cells.findIndex((cell) => cell.state !== 'folded');
   return first < 0 ? cells.length : first;
 }
 
-export function drawFoldedCells(x: number, y: number, w: number, h: number, r: number, c: ThemeColors): ImageShape[] {
+export function drawCheckpointedCells(x: number, y: number, w: number, h: number, r: number, c: ThemeColors): ImageShape[] {
   return [
     rectShape(x, y, w, h, r, logCellStyle('folded', c.ink3, c, 0)),
     ...FOLD_LINE_POSITIONS.map((at) => lineShape(x + r, y + h * at, x + w - r, y + h * at, { stroke: c.ink3, width: 1, opacity: 0.7 })),
@@ -41,7 +41,7 @@ export function drawFoldedCells(x: number, y: number, w: number, h: number, r: n
 }
 
 /** Returns a log cell's style. `tint` is the fraction of the ballot color in a chosen cell's fill. */
-export function logCellStyle(state: CellState, color: string, c: ThemeColors, tint: number): ShapeStyle {
+export function logCellStyle(state: LogCellState, color: string, c: ThemeColors, tint: number): ShapeStyle {
   switch (state) {
     case 'empty':
       return { fill: c.cell };

@@ -11,13 +11,13 @@ import { groupShape, lineShape, pathShape, rectShape, textShape, type ImageShape
 import { drawStageShapes } from './stage-shapes.ts';
 import type { VectorImage } from './to-svg.ts';
 
-export interface CueContent {
+export interface LectureSlideContent {
   readonly sentence: string;
   readonly question: BookmarkQuestion | null;
   readonly revealed: boolean;
 }
 
-export interface CueSlideOptions {
+export interface LectureSlideOptions {
   readonly theme: ImageTheme;
   readonly width: number;
   readonly height: number;
@@ -29,7 +29,11 @@ export interface CueSlideOptions {
 const MIN_TEXT_FRACTION = 1 / 80;
 const QUESTION_WIDTH_FRACTION = 0.36;
 
-export function drawCueSlide(frame: Frame, shown: CueContent, { theme, width, height, t = frame.at }: CueSlideOptions): VectorImage {
+export function drawLectureSlide(
+  frame: Frame,
+  shown: LectureSlideContent,
+  { theme, width, height, t = frame.at }: LectureSlideOptions,
+): VectorImage {
   const c = THEME_COLORS[theme];
   const size = width * MIN_TEXT_FRACTION;
   const { sentence, question, revealed } = shown;
@@ -66,7 +70,7 @@ function drawSentence(sentence: string, width: number, height: number, size: num
   ];
 }
 
-type QuestionContent = BookmarkQuestion & Pick<CueContent, 'revealed'>;
+type QuestionContent = BookmarkQuestion & Pick<LectureSlideContent, 'revealed'>;
 
 /** Font sizes to try, largest first, as multiples of the smallest text size. */
 const FONT_SCALES = [1.7, 1.45, 1.25, 1.1, 1];

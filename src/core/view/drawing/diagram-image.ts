@@ -1,13 +1,13 @@
 // Draws the space-time diagram for a time range as an exportable image, with a title, time and legend.
 import { formatTime, type Micros } from '../../../base/units.ts';
 import type { Frame } from '../frame.ts';
-import { drawSpaceTime } from '../space-time/draw.ts';
+import { drawSpaceTimeDiagram } from '../space-time/draw.ts';
 import { placeDiagramLabels } from '../space-time/labels.ts';
 import { layoutDiagram } from '../space-time/layout.ts';
 import { NO_HIGHLIGHT } from '../space-time/causes.ts';
 import { describeDiagramRange } from '../space-time/describe-diagram.ts';
 import type { SpaceTimeData } from '../space-time/model.ts';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 import { THEME_COLORS, type ImageTheme } from './image-themes.ts';
 import { drawImageHeader, SLIDE_SIZE } from './frame-image.ts';
 import { drawDiagramLegend } from './legend-shapes.ts';
@@ -39,12 +39,12 @@ export function drawDiagramImage(frame: Frame, data: SpaceTimeData, options: Dia
   const c = THEME_COLORS[theme];
   const pad = TEXT_SIZE * 2;
   const inner = width - 2 * pad;
-  const [top, legend] = [pad + TEXT_SIZE * 3.9, drawDiagramLegend(TEXT_SIZE * 0.92, inner, c, textsOf(frame.config))];
+  const [top, legend] = [pad + TEXT_SIZE * 3.9, drawDiagramLegend(TEXT_SIZE * 0.92, inner, c, protocolTextsOf(frame.config))];
   const room = height - top - legend.height - pad * 1.5;
   const layout = layoutDiagram(data, { width: inner, height: room, unit: TEXT_SIZE, unfolded });
   const scale = ((inner - layout.gutter) / Math.max(1, to - from)) * 1000;
   const pen = new ShapeRecordingPen();
-  drawSpaceTime(pen, {
+  drawSpaceTimeDiagram(pen, {
     data,
     layout,
     view: { scale, x: (-from / 1000) * scale },
@@ -56,7 +56,7 @@ export function drawDiagramImage(frame: Frame, data: SpaceTimeData, options: Dia
     scrolled: 0,
     heartbeats,
   });
-  const description = describeDiagramRange(data, from, Math.min(to, t), heartbeats, textsOf(frame.config));
+  const description = describeDiagramRange(data, from, Math.min(to, t), heartbeats, protocolTextsOf(frame.config));
   return {
     width,
     height: height + layout.height - room,

@@ -4,7 +4,7 @@ import { plural } from '../../../base/format.ts';
 import { formatTime, type Micros } from '../../../base/units.ts';
 import type { Frame } from '../frame.ts';
 import { describeLeadership, describeStage } from '../describe-stage.ts';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 import { THEME_COLORS, type ImageTheme } from './image-themes.ts';
 import type { ThemeColors } from './colors.ts';
 import { drawCellLegend, drawMessageLegend } from './legend-shapes.ts';
@@ -107,7 +107,7 @@ function logPanel(frame: Frame, options: FrameImageOptions, width: number, heigh
   const pad = size * 1.1;
   const inner = width - 2 * pad;
   const folded = frame.log.rows.some((r) => r.cells.some((cell) => cell.state === 'folded'));
-  const legend = drawCellLegend(size * 0.92, inner, folded, c, textsOf(frame.config));
+  const legend = drawCellLegend(size * 0.92, inner, folded, c, protocolTextsOf(frame.config));
   const top = pad + size * 1.9;
   const gridSize = { width: inner, height: height - top - legend.height - pad * 2, text: size };
   const grid = drawLogGrid(frame, gridSize, options.logFromStart === true, c);
@@ -128,7 +128,7 @@ const CAPTION_LINES = 2;
 function drawFooter(frame: Frame, options: FrameImageOptions, width: number, size: number, c: ThemeColors): ShapeBlock {
   const caption = size * 1.25;
   const lines = wrapToWidth(frame.sentence, caption, width, CAPTION_LINES);
-  const legend = drawMessageLegend(size * 0.92, width, c, textsOf(frame.config));
+  const legend = drawMessageLegend(size * 0.92, width, c, protocolTextsOf(frame.config));
   const below = caption * 1.4 * CAPTION_LINES + size * 0.7;
   return {
     shapes: [

@@ -1,6 +1,6 @@
 // Draws the legends of exported images. Each legend lists only the symbols that its kind of image can contain.
-import type { CellState } from '../frame.ts';
-import { flightShapeLabel, FLIGHT_SHAPES, legendShapePath } from '../palette.ts';
+import type { LogCellState } from '../frame.ts';
+import { messageShapeLabel, MESSAGE_SHAPES, legendShapePath } from '../palette.ts';
 import type { ProtocolTexts } from '../../narration/protocol-texts.ts';
 import { cellStateLabel } from '../describe-log.ts';
 import { logCellStyle } from './cell-shapes.ts';
@@ -36,10 +36,10 @@ function layoutEntries(entries: readonly LegendEntry[], size: number, width: num
 
 export function drawMessageLegend(size: number, width: number, c: ThemeColors, t: ProtocolTexts): ShapeBlock {
   const r = size * 0.4;
-  const shapes = FLIGHT_SHAPES.map((shape): LegendEntry => {
+  const shapes = MESSAGE_SHAPES.map((shape): LegendEntry => {
     const wide = shape === 'client' ? r * 3 : r * 2.2;
     const symbol = pathShape(legendShapePath(shape, r), { stroke: c.ink3, width: 1.6 });
-    return { sign: [groupShape(wide / 2, 0, [symbol])], width: wide, label: flightShapeLabel(shape, t) };
+    return { sign: [groupShape(wide / 2, 0, [symbol])], width: wide, label: messageShapeLabel(shape, t) };
   });
   return layoutEntries([...shapes, textEntry('hollow asks, filled answers'), textEntry(t.colorLegend)], size, width, c);
 }
@@ -49,7 +49,7 @@ const LEGEND_STATES = ['written', 'voted', 'chosen', 'applied'] as const;
 export function drawCellLegend(size: number, width: number, folded: boolean, c: ThemeColors, t: ProtocolTexts): ShapeBlock {
   const side = size * 0.95;
   const raised = (shapes: readonly ImageShape[]): ImageShape[] => [groupShape(0, -side / 2, shapes)];
-  const swatch = (state: CellState): ImageShape[] =>
+  const swatch = (state: LogCellState): ImageShape[] =>
     raised([rectShape(0, 0, side, side, side * 0.22, logCellStyle(state, c.ink2, c, 0.22))]);
   const entries = LEGEND_STATES.map((state): LegendEntry => ({ sign: swatch(state), width: side, label: cellStateLabel(state, t) }));
   if (folded) entries.push({ sign: swatch('folded'), width: side, label: `under a ${t.checkpoint}` });

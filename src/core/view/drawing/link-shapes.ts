@@ -1,13 +1,13 @@
 // Draws the lines between cards: network links, pending client requests, and message flows.
-import { cutBarPosition, messageSizeUnit, routingAreaOf } from '../flight-layout.ts';
+import { cutLinkMarkerPosition, messageSizeUnit, routingAreaOf } from '../flight-layout.ts';
 import { routeClientRequest, routeCurvedPath } from '../flight-paths.ts';
-import type { FlightFrame } from '../frame.ts';
+import type { MessageFrame } from '../frame.ts';
 import { pointOnPath, toSvgPathData } from '../path-geometry.ts';
 import { boxesOverlap, type CenteredBox } from '../stage-layout.ts';
 import { clientBoxIndexes, findStageBox } from '../stage-positions.ts';
 import { ballotColor } from './colors.ts';
 import { groupShape, lineShape, pathShape, rectShape, textShape, type ImageShape, type ShapeStyle } from './shapes.ts';
-import type { StageContext } from './stage-context.ts';
+import type { StageDrawContext } from './stage-context.ts';
 
 export interface DrawnLink {
   /** The two node IDs, such as `1-2`. */
@@ -19,7 +19,7 @@ export interface DrawnLink {
   readonly shapes: readonly ImageShape[];
 }
 
-export function drawNetworkLinks(stage: StageContext): DrawnLink[] {
+export function drawNetworkLinks(stage: StageDrawContext): DrawnLink[] {
   const { frame, layout, c } = stage;
   const cuts = new Set(frame.cuts.map(([a, b]) => `${a}>${b}`));
   const pairs = frame.nodes.flatMap((a, i) => frame.nodes.slice(i + 1).map((b) => [a, b] as const));
@@ -37,10 +37,10 @@ export function drawNetworkLinks(stage: StageContext): DrawnLink[] {
 }
 
 /** Draws a bar across the link. A one-way cut also has an arrow in the blocked direction. */
-function drawCutBar({ layout, c }: StageContext, from: CenteredBox, to: CenteredBox, oneWay: boolean): ImageShape[] {
+function drawCutBar({ layout, c }: StageDrawContext, from: CenteredBox, to: CenteredBox, oneWay: boolean): ImageShape[] {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const scale = (messageSizeUnit(layout) * 0.85) / Math.max(1, Math.sqrt(dx * dx + dy * dy));
-  const { x, y } = cutBarPosition(from, to, oneWay);
+  const { x, y } = cutLinkMarkerPosition(from, to, oneWay);
   // `along` and `across` are offsets relative to the link, in units of half the cut bar's length.
   const point = (along: number, across: number): string =>
     `${(x + (dx * along - dy * across) * scale).toFixed(1)} ${(y + (dy * along + dx * across) * scale).toFixed(1)}`;
@@ -50,7 +50,7 @@ function drawCutBar({ layout, c }: StageContext, from: CenteredBox, to: Centered
 }
 
 /** Draws a thin line from each waiting client to the node it contacted, along the request's path. */
-export function drawPendingRequests({ clients, layout, c }: StageContext): ImageShape[] {
+export function drawPendingRequests({ clients, layout, c }: StageDrawContext): ImageShape[] {
   const indexes = clientBoxIndexes(clients);
   const style: ShapeStyle = { stroke: c.lineStrong, dash: [1, 6], round: true, opacity: 0.7 };
   return clients.flatMap((g) => {
@@ -67,7 +67,7 @@ const FLOW_BEND = 0.11;
  * Draws one line and one message count per link direction, in place of individual messages. A count is omitted if it would overlap a card
  * or a larger count; the line width still indicates it.
  */
-export function drawMessageFlows({ frame, clients, layout, c }: StageContext): { lines: ImageShape[]; counts: ImageShape[] } {
+export function drawMessageFlows({ frame, clients, layout, c }: StageDrawContext): { lines: ImageShape[]; counts: ImageShape[] } {
   const indexes = clientBoxIndexes(clients);
   const unit = messageSizeUnit(layout);
   const flows = groupByDirection(frame.flights).flatMap((flights) => {
@@ -97,8 +97,8 @@ export function drawMessageFlows({ frame, clients, layout, c }: StageContext): {
   return { lines, counts };
 }
 
-function groupByDirection(flights: readonly FlightFrame[]): FlightFrame[][] {
-  const groups = new Map<string, FlightFrame[]>();
+function groupByDirection(flights: readonly MessageFrame[]): MessageFrame[][] {
+  const groups = new Map<string, MessageFrame[]>();
   for (const f of flights) {
     const key = `${f.from}>${f.to}`;
     const group = groups.get(key);

@@ -1,8 +1,8 @@
 // Draws the log grid in an exported image: the chosen entries, each node's row, the commit index, the proposal window and configuration
 // changes. Shows as many slots as fit.
-import type { CellFrame, Frame, NodeFrame } from '../frame.ts';
+import type { LogCellFrame, Frame, NodeFrame } from '../frame.ts';
 import { configurationStartSlots, isConfigurationText, logCellLabel, logRowRoleLabel, findAmbiguousBallotSlots } from '../describe-log.ts';
-import { countFoldedCells, drawFoldedCells, logCellStyle } from './cell-shapes.ts';
+import { countCheckpointedCells, drawCheckpointedCells, logCellStyle } from './cell-shapes.ts';
 import { ballotColor, mixColors, nodeColor, type ThemeColors } from './colors.ts';
 import { estimateTextWidth } from './text-width.ts';
 import {
@@ -107,16 +107,16 @@ function drawSlotNumbers(grid: Grid): ImageShape[] {
   });
 }
 
-function drawRow(grid: Grid, cells: readonly CellFrame[], y: number, node: NodeFrame | null): ImageShape {
+function drawRow(grid: Grid, cells: readonly LogCellFrame[], y: number, node: NodeFrame | null): ImageShape {
   const { c, offset, count, column, row, text: size, label } = grid;
   const shown = cells.slice(offset, offset + count);
   const down = node !== null && (node.status === 'crashed' || node.status === 'damaged');
   const gap = Math.min(3, column * 0.05);
   const [w, h] = [column - 2 * gap, row - 2 * gap];
-  const folded = countFoldedCells(shown);
+  const folded = countCheckpointedCells(shown);
   const ambiguousSlots = node === null ? new Set<number>() : findAmbiguousBallotSlots(grid.frame.log);
   const shapes: ImageShape[] = rowLabel(node, label - size * 0.6, row / 2 + size * 0.36, size, c);
-  if (folded > 0) shapes.push(...drawFoldedCells(label + gap, gap, folded * column - 2 * gap, h, size * 0.35, c));
+  if (folded > 0) shapes.push(...drawCheckpointedCells(label + gap, gap, folded * column - 2 * gap, h, size * 0.35, c));
   shown.slice(folded).forEach((cell, i) => {
     const x = label + (folded + i) * column + gap;
     const showBallot = ambiguousSlots.has(grid.frame.log.first + offset + folded + i) && h > size * 2;
@@ -128,7 +128,7 @@ function drawRow(grid: Grid, cells: readonly CellFrame[], y: number, node: NodeF
 type CellRect = Pick<RectShape, 'x' | 'y' | 'w' | 'h'>;
 
 /** Draws a log grid cell. `faded` is for a node that is down. `showBallot` adds the ballot below the entry. */
-function drawGridCell({ c, text }: Grid, cell: CellFrame, { x, y, w, h }: CellRect, faded: boolean, showBallot: boolean): ImageShape[] {
+function drawGridCell({ c, text }: Grid, cell: LogCellFrame, { x, y, w, h }: CellRect, faded: boolean, showBallot: boolean): ImageShape[] {
   const size = text * 0.9;
   const color = ballotColor(c, cell.ballot);
   const r = Math.min(w, h) * 0.18;

@@ -3,7 +3,7 @@
 import type { CenteredBox } from '../stage-layout.ts';
 
 /** A part of a node or client card that the page animates between frames. Exported images show it at a fixed time. */
-export type AnimatedPart = 'sync' | 'timeout' | 'checkpoint' | 'lease' | 'clientStatus';
+export type AnimatedCardPart = 'sync' | 'timeout' | 'checkpoint' | 'lease' | 'clientStatus';
 
 export interface ShapeStyle {
   readonly fill?: string;
@@ -35,7 +35,7 @@ export interface RectShape extends ShapeStyle {
   readonly r: number;
   /** Fraction of the width that is drawn. Defaults to 1. */
   readonly progress?: number;
-  readonly animated?: AnimatedPart;
+  readonly animated?: AnimatedCardPart;
 }
 
 export interface TextShape {
@@ -52,7 +52,7 @@ export interface TextShape {
   /** Color of an outline around the glyphs, usually the background color, which separates the text from lines behind it. */
   readonly halo?: string;
   readonly className?: string;
-  readonly animated?: AnimatedPart;
+  readonly animated?: AnimatedCardPart;
 }
 
 export interface GroupShape {
@@ -99,11 +99,11 @@ export function rectShape(x: number, y: number, w: number, h: number, r: number,
 }
 
 /** Creates a bar that is filled to `progress`. The bar has its own group, so that scaling it keeps its left edge in place. */
-export const progressBarShape = (animated: AnimatedPart, progress: number, bar: RectShape): GroupShape =>
+export const progressBarShape = (animated: AnimatedCardPart, progress: number, bar: RectShape): GroupShape =>
   groupShape(bar.x, bar.y, [{ ...bar, x: 0, y: 0, animated, progress }]);
 
 /** Places shapes at the top left corner of a box. */
-export const boxShape = (box: CenteredBox, shapes: readonly ImageShape[], description: string): GroupShape =>
+export const groupShapeAtBox = (box: CenteredBox, shapes: readonly ImageShape[], description: string): GroupShape =>
   groupShape(box.x - box.w / 2, box.y - box.h / 2, shapes, { description });
 
 /** Rounds a coordinate to two decimal places for output. */

@@ -5,7 +5,7 @@ import type { ClientSessionGroup } from '../stage-positions.ts';
 import type { ThemeColors } from './colors.ts';
 
 /** Shared input of the functions that draw the stage (the cluster view), for both the page and exported images. */
-export interface StageContext {
+export interface StageDrawContext {
   readonly frame: Frame;
   readonly layout: StageLayout;
   readonly clients: readonly ClientSessionGroup[];

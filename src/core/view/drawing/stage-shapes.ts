@@ -1,19 +1,19 @@
 // Assembles the stage of an exported image at time `t`. The page (`StageSvg`) assembles the same parts in the same order, and animates the
 // in-flight messages instead of drawing them from shapes.
 import type { Micros } from '../../../base/units.ts';
-import { describeClientFrame, describeFlightFrame, describeNodeFrame } from '../describe-stage.ts';
+import { describeClientFrame, describeInFlightMessage, describeNodeFrame } from '../describe-stage.ts';
 import {
-  flightSymbolPath,
+  messageSymbolPath,
   isCheckpointTransfer,
   labelObstacles,
-  MAX_INDIVIDUAL_FLIGHTS,
+  MAX_INDIVIDUAL_MESSAGES,
   messageSizeUnit,
   routingAreaOf,
   transferProgressRect,
 } from '../flight-layout.ts';
-import { flightOpacity, flightProgress } from '../flight-motion.ts';
-import { routeFlightPath } from '../flight-paths.ts';
-import type { FlightFrame, Frame } from '../frame.ts';
+import { messageOpacity, messageProgress } from '../flight-motion.ts';
+import { routeMessagePath } from '../flight-paths.ts';
+import type { MessageFrame, Frame } from '../frame.ts';
 import { placeLabels, type MessageLabel } from '../label-placement.ts';
 import { pointOnPath, toSvgPathData } from '../path-geometry.ts';
 import { layoutStage, type StageSize } from '../stage-layout.ts';
@@ -22,24 +22,24 @@ import { drawNodeCard } from './card-shapes.ts';
 import { drawClientCard, drawClientOverflow, visibleClients } from './client-shapes.ts';
 import { ballotColor, type ThemeColors } from './colors.ts';
 import { drawMessageFlows, drawNetworkLinks, drawPendingRequests } from './link-shapes.ts';
-import { boxShape, groupShape, pathShape, rectShape, textShape, type ImageShape } from './shapes.ts';
-import type { StageContext } from './stage-context.ts';
+import { groupShapeAtBox, groupShape, pathShape, rectShape, textShape, type ImageShape } from './shapes.ts';
+import type { StageDrawContext } from './stage-context.ts';
 import { drawHeldMessages, drawNodeTags } from './tag-shapes.ts';
 
 export function drawStageShapes(frame: Frame, size: StageSize, t: Micros, c: ThemeColors): ImageShape[] {
   const clients = groupClients(frame.clients);
   const nodeIds = frame.nodes.map((n) => n.id);
   const layout = layoutStage(size, nodeIds, clients.length);
-  const stage: StageContext = { frame, layout, clients, t, c };
-  const flows = frame.flightCount > MAX_INDIVIDUAL_FLIGHTS ? drawMessageFlows(stage) : null;
+  const stage: StageDrawContext = { frame, layout, clients, t, c };
+  const flows = frame.flightCount > MAX_INDIVIDUAL_MESSAGES ? drawMessageFlows(stage) : null;
   const { lines, symbols } = flows === null ? drawFlights(stage) : { lines: flows.lines, symbols: flows.counts };
   return [
     ...drawNetworkLinks(stage).flatMap((link) => link.shapes),
     ...drawPendingRequests(stage),
     ...lines,
-    ...frame.nodes.map((n) => boxShape(layout.nodes.get(n.id)!, drawNodeCard(stage, n), describeNodeFrame(n))),
+    ...frame.nodes.map((n) => groupShapeAtBox(layout.nodes.get(n.id)!, drawNodeCard(stage, n), describeNodeFrame(n))),
     ...visibleClients(stage).map((g, i) =>
-      boxShape(layout.clients[i]!, drawClientCard(stage, g, layout.clients[i]!), describeClientFrame(g.shown, t)),
+      groupShapeAtBox(layout.clients[i]!, drawClientCard(stage, g, layout.clients[i]!), describeClientFrame(g.shown, t)),
     ),
     ...drawClientOverflow(stage),
     ...symbols,
@@ -49,7 +49,7 @@ export function drawStageShapes(frame: Frame, size: StageSize, t: Micros, c: The
 }
 
 /** Returns the messages' paths, which go below the cards, and their symbols and labels, which go above the cards. */
-function drawFlights(stage: StageContext): { lines: ImageShape[]; symbols: ImageShape[] } {
+function drawFlights(stage: StageDrawContext): { lines: ImageShape[]; symbols: ImageShape[] } {
   const { frame, layout, clients, t, c } = stage;
   const unit = messageSizeUnit(layout);
   const indexes = clientBoxIndexes(clients);
@@ -57,17 +57,17 @@ function drawFlights(stage: StageContext): { lines: ImageShape[]; symbols: Image
   const heartbeats: MessageLabel[] = [];
   const lines: ImageShape[] = [];
   const symbols: ImageShape[] = [];
-  const faded = (f: FlightFrame) => (flightOpacity(f, t) < 1 ? { opacity: flightOpacity(f, t) } : {});
+  const faded = (f: MessageFrame) => (messageOpacity(f, t) < 1 ? { opacity: messageOpacity(f, t) } : {});
   for (const f of frame.flights) {
     const [from, to] = [findStageBox(layout, indexes, f.from), findStageBox(layout, indexes, f.to)];
     if (from === undefined || to === undefined) continue;
-    const route = routeFlightPath(f, from, to, routingAreaOf(layout));
-    const { x, y } = pointOnPath(route, flightProgress(f, t));
-    const opacity = (f.shape === 'heartbeat' ? 0.14 : 0.34) * flightOpacity(f, t);
+    const route = routeMessagePath(f, from, to, routingAreaOf(layout));
+    const { x, y } = pointOnPath(route, messageProgress(f, t));
+    const opacity = (f.shape === 'heartbeat' ? 0.14 : 0.34) * messageOpacity(f, t);
     lines.push(
       pathShape(toSvgPathData(route), { stroke: ballotColor(c, f.ballot), width: 1.4, opacity, ...(!f.answer && { dash: [4, 4] }) }),
     );
-    symbols.push(groupShape(x, y, drawFlightSymbol(stage, f), { description: `${describeFlightFrame(f)}.`, ...faded(f) }));
+    symbols.push(groupShape(x, y, drawFlightSymbol(stage, f), { description: `${describeInFlightMessage(f)}.`, ...faded(f) }));
     (f.shape === 'heartbeat' ? heartbeats : labels).push({ key: f.id, text: f.label, x, y, unit });
   }
   for (const { key, x, y, shown } of placeLabels(labels, layout, labelObstacles(frame, layout), heartbeats)) {
@@ -78,11 +78,11 @@ function drawFlights(stage: StageContext): { lines: ImageShape[]; symbols: Image
   return { lines, symbols };
 }
 
-function drawFlightSymbol({ layout, t, c }: StageContext, f: FlightFrame): ImageShape[] {
+function drawFlightSymbol({ layout, t, c }: StageDrawContext, f: MessageFrame): ImageShape[] {
   const unit = messageSizeUnit(layout);
   const color = ballotColor(c, f.ballot);
-  const symbol = pathShape(flightSymbolPath(f, unit), { fill: f.answer ? color : c.surface, stroke: color, width: 2.2, round: true });
+  const symbol = pathShape(messageSymbolPath(f, unit), { fill: f.answer ? color : c.surface, stroke: color, width: 2.2, round: true });
   if (!isCheckpointTransfer(f)) return [symbol];
-  const { x, y, width, height } = transferProgressRect(unit, flightProgress(f, t));
+  const { x, y, width, height } = transferProgressRect(unit, messageProgress(f, t));
   return [symbol, rectShape(x, y, width, height, 0, { fill: color, opacity: 0.75 })];
 }

@@ -3,17 +3,17 @@
 import { heldMessagesOffset } from '../flight-layout.ts';
 import type { NodeFrame } from '../frame.ts';
 import { checkpointProgress, formatHeldMessages, heldMessageShape, isHeldRequest } from '../node-card.ts';
-import { flightShapePath } from '../palette.ts';
-import { findReadLease, fitNodeTags, formatLeaseTag, TAG_GAP, type NodeTag } from '../tags.ts';
+import { messageShapePath } from '../palette.ts';
+import { findReadLease, fitNodeTags, formatLeaseTag, TAG_GAP, type NodeStatusTag } from '../tags.ts';
 import { ballotColor } from './colors.ts';
 import { groupShape, lineShape, pathShape, progressBarShape, rectShape, textShape, type ImageShape, type ShapeStyle } from './shapes.ts';
-import type { StageContext } from './stage-context.ts';
+import type { StageDrawContext } from './stage-context.ts';
 
 /** Tag height and offset from the card's left edge, as multiples of the tag's font size. */
 const TAG_HEIGHT = 1.45;
 const TAGS_LEFT = 0.6;
 
-export function drawNodeTags(stage: StageContext, node: NodeFrame): ImageShape[] {
+export function drawNodeTags(stage: StageDrawContext, node: NodeFrame): ImageShape[] {
   const { nodes, unit, text, detail } = stage.layout;
   const box = nodes.get(node.id)!;
   // Tags use the small text size, slightly more on large cards and less on small cards.
@@ -30,7 +30,7 @@ export function drawNodeTags(stage: StageContext, node: NodeFrame): ImageShape[]
 }
 
 // A tag is muted unless it reports a problem.
-function drawTag({ t, c }: StageContext, node: NodeFrame, tag: NodeTag, size: number): ImageShape[] {
+function drawTag({ t, c }: StageDrawContext, node: NodeFrame, tag: NodeStatusTag, size: number): ImageShape[] {
   const [w, h] = [tag.width * size, TAG_HEIGHT * size];
   const color = { bad: c.bad, warn: c.warn, quiet: c.ink2 }[tag.tone];
   const shapes: ImageShape[] = [
@@ -60,7 +60,7 @@ const MAX_HELD_MESSAGES_SHOWN = 3;
 const SYMBOL_PITCH = 1.15;
 
 /** Draws the messages that wait for the node's disk sync. Returns no shapes if there are none. */
-export function drawHeldMessages({ layout, c }: StageContext, node: NodeFrame): ImageShape[] {
+export function drawHeldMessages({ layout, c }: StageDrawContext, node: NodeFrame): ImageShape[] {
   const { held, heldCount } = node.disk;
   if (heldCount === 0) return [];
   const { unit } = layout;
@@ -74,7 +74,7 @@ export function drawHeldMessages({ layout, c }: StageContext, node: NodeFrame): 
   const symbols = shown.map((message, i) => {
     const color = ballotColor(c, message.ballot);
     const style = { fill: isHeldRequest(message) ? c.surface : color, stroke: color, width: 1.6 };
-    return groupShape(r + unit * i * SYMBOL_PITCH, 0, [pathShape(flightShapePath(heldMessageShape(message), unit * 0.42), style)]);
+    return groupShape(r + unit * i * SYMBOL_PITCH, 0, [pathShape(messageShapePath(heldMessageShape(message), unit * 0.42), style)]);
   });
   return [
     groupShape(box.x + box.w / 2 - width - unit * 0.7, box.y + box.h / 2 + drop, [

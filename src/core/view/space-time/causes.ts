@@ -1,12 +1,12 @@
 // Computes an event's causal past within a time range, to highlight it in the diagram and describe it in text.
 import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
-import type { PastEvent, PastFlight, SpaceTimeData } from './model.ts';
+import type { DiagramEvent, DiagramMessage, SpaceTimeData } from './model.ts';
 
 export interface CausalPast {
   readonly events: ReadonlySet<EventNumber>;
   readonly flights: ReadonlySet<number>;
   /** Intervals between a cause and its effect on the same node or client, such as a timer wait or a disk sync. */
-  readonly waits: readonly { readonly from: PastEvent; readonly to: PastEvent }[];
+  readonly waits: readonly { readonly from: DiagramEvent; readonly to: DiagramEvent }[];
   /** Causes that precede the time range. */
   readonly earlier: readonly EventNumber[];
 }
@@ -21,7 +21,7 @@ export function findCausalPast({ events, flights, first }: CausalData, event: Ev
   const drawn = new Set(flights.map((f) => f.id));
   const found = new Set<EventNumber>();
   const flightIds = new Set<number>();
-  const waits: { from: PastEvent; to: PastEvent }[] = [];
+  const waits: { from: DiagramEvent; to: DiagramEvent }[] = [];
   const earlier = new Set<EventNumber>();
   const open = [event];
   for (let next = open.pop(); next !== undefined; next = open.pop()) {
@@ -43,7 +43,7 @@ export function findCausalPast({ events, flights, first }: CausalData, event: Ev
 }
 
 /** Returns the message and all its transitive causes. A message sent before the time range has no known causes. */
-function findFlightCausalPast(s: CausalData, flight: PastFlight): CausalPast {
+function findFlightCausalPast(s: CausalData, flight: DiagramMessage): CausalPast {
   const past = flight.sentBy === null ? EMPTY_CAUSAL_PAST : findCausalPast(s, flight.sentBy);
   const end = flight.endedBy === null ? [] : [flight.endedBy];
   return { ...past, events: new Set([...past.events, ...end]), flights: new Set([...past.flights, flight.id]) };

@@ -3,7 +3,7 @@
 import type { EventNumber, Micros, NodeId } from '../../../base/units.ts';
 import type { AnyEventRecord } from '../../sim/events.ts';
 import type { AnyWorld } from '../../sim/world.ts';
-import type { PastSync } from './model.ts';
+import type { DiagramDiskSync } from './model.ts';
 
 /** A row awaiting a sync, and the number of messages held until then. */
 interface UnsyncedRow {
@@ -15,13 +15,13 @@ interface UnsyncedRow {
 
 interface DiskState {
   waiting: UnsyncedRow[];
-  sync: PastSync | null;
+  sync: DiagramDiskSync | null;
 }
 
 /** Accumulates disk syncs from event records. Mutable; do not share. */
 export class DiskSyncCollector {
   private readonly disks = new Map<NodeId, DiskState>();
-  private readonly done: PastSync[] = [];
+  private readonly done: DiagramDiskSync[] = [];
 
   /** `world` is the state before the first event. */
   constructor(world: AnyWorld) {
@@ -42,8 +42,8 @@ export class DiskSyncCollector {
   }
 
   /** Returns all intervals. Those still in progress are cut off at `to`, the end of the range. */
-  finish(to: Micros): PastSync[] {
-    const open: PastSync[] = [];
+  finish(to: Micros): DiagramDiskSync[] {
+    const open: DiagramDiskSync[] = [];
     for (const [node, { sync, waiting }] of this.disks) {
       if (sync !== null) open.push({ ...sync, endsAt: to });
       if (waiting.length > 0) open.push(pendingSync(node, waiting, to));
@@ -76,7 +76,7 @@ export class DiskSyncCollector {
 }
 
 /** Returns a sync interval that is still in progress at `endsAt`. If there are no rows, it has zero length. */
-const pendingSync = (node: NodeId, rows: readonly UnsyncedRow[], endsAt: Micros): PastSync => ({
+const pendingSync = (node: NodeId, rows: readonly UnsyncedRow[], endsAt: Micros): DiagramDiskSync => ({
   node,
   writtenAt: rows[0]?.at ?? endsAt,
   began: null,

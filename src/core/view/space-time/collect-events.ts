@@ -6,10 +6,10 @@ import type { Moment } from '../../history/moment.ts';
 import { formatCommandId } from '../../../protocols/common/entry.ts';
 import type { AnyEventRecord } from '../../sim/events.ts';
 import { messageKindOf } from '../../sim/messages/table.ts';
-import { protocolReaderOf } from '../../sim/reader.ts';
+import { nodeStateReaderOf } from '../../sim/reader.ts';
 import { causingEventOf } from '../../narration/cause.ts';
 import { timelineMarkersOf } from '../../narration/timeline-markers.ts';
-import type { LearnedSlot, PastEvent } from './model.ts';
+import type { LearnedSlot, DiagramEvent } from './model.ts';
 import { toBallotFrame } from '../labels.ts';
 import type { NodeEvent } from '../../sim/node-event.ts';
 
@@ -18,13 +18,13 @@ const MAX_TRACKED_QUORUMS = 2000;
 
 /** Accumulates diagram events from event records. Mutable; do not share. */
 export class DiagramEventCollector {
-  readonly all: PastEvent[] = [];
+  readonly all: DiagramEvent[] = [];
   /** Events at which a response was counted, keyed by node, ballot and slot. */
   private readonly counted = new Map<string, EventNumber[]>();
 
   /** `moment` is the state just after the event. */
   add(record: AnyEventRecord, moment: Moment): void {
-    const { number: event, at, actor, happening: h, notes } = protocolReaderOf(moment.world).common(record);
+    const { number: event, at, actor, happening: h, notes } = nodeStateReaderOf(moment.world).common(record);
     const actorNotes = record.noteActors === null ? notes : [];
     this.count(actorNotes, record);
     const learned = learnedOf(actorNotes);
@@ -83,14 +83,14 @@ function learnedOf(notes: readonly NodeEvent[]): LearnedSlot[] {
   return [...found.values()];
 }
 
-function collectMarkers(record: AnyEventRecord, { world, violation }: Moment): NonNullable<PastEvent['marks']> {
+function collectMarkers(record: AnyEventRecord, { world, violation }: Moment): NonNullable<DiagramEvent['marks']> {
   const marks = timelineMarkersOf(record, world).map(({ kind, text }) => ({ kind, text }));
   if (violation !== null && violation.event === record.number)
     marks.unshift({ kind: 'violation', text: `${violation.invariant}: ${violation.says}` });
   return marks;
 }
 
-function roleChangeFields(n: NodeEvent): Pick<PastEvent, 'becomes' | 'ballot'> {
+function roleChangeFields(n: NodeEvent): Pick<DiagramEvent, 'becomes' | 'ballot'> {
   if (n.kind !== 'campaigned' && n.kind !== 'elected') return {};
   const ballot = toBallotFrame(n.ballot);
   return ballot === null ? {} : { becomes: n.kind === 'elected' ? 'leader' : 'candidate', ballot };

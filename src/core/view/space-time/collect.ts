@@ -4,18 +4,18 @@ import type { ClientId, EventNumber, Micros, NodeId } from '../../../base/units.
 import type { Moment } from '../../history/moment.ts';
 import { formatCommandId, formatOperation, type Operation } from '../../../protocols/common/entry.ts';
 import type { AnyFlight, AnyEventRecord } from '../../sim/events.ts';
-import { protocolReaderOf } from '../../sim/reader.ts';
+import { nodeStateReaderOf } from '../../sim/reader.ts';
 import type { AnySimNode } from '../../sim/sim-node.ts';
 import type { AnyWorld } from '../../sim/world.ts';
-import { projectFlightAppearance } from '../project-flight.ts';
+import { toMessageAppearance } from '../project-flight.ts';
 import { toBallotFrame } from '../labels.ts';
 import { DiskSyncCollector } from './collect-disks.ts';
 import { DiagramEventCollector } from './collect-events.ts';
 import {
-  MAX_PAST_FLIGHTS,
-  type FlightOutcome,
-  type PastFlight,
-  type PastOperation,
+  MAX_DIAGRAM_MESSAGES,
+  type MessageOutcome,
+  type DiagramMessage,
+  type DiagramOperation,
   type SpaceTimeData,
   type NodeStateSpan,
 } from './model.ts';
@@ -25,10 +25,10 @@ const SHARE_BEFORE = 0.6;
 
 /** Accumulates the diagram data for one time range. Mutable; do not share. */
 export class SpaceTimeCollector {
-  private readonly flights: FlightCollector;
+  private readonly flights: MessageCollector;
   private readonly disks: DiskSyncCollector;
   private readonly events = new DiagramEventCollector();
-  private readonly nodes: NodeSpanCollector;
+  private readonly nodes: NodeStateSpanCollector;
   private readonly operations: OperationCollector;
   private readonly first: number;
   private readonly from: Micros;
@@ -36,9 +36,9 @@ export class SpaceTimeCollector {
 
   /** Takes the simulation state at the start of the time range. */
   constructor({ world, event }: Moment, heartbeats: boolean) {
-    this.flights = new FlightCollector(world, heartbeats);
+    this.flights = new MessageCollector(world, heartbeats);
     this.disks = new DiskSyncCollector(world);
-    this.nodes = new NodeSpanCollector(world);
+    this.nodes = new NodeStateSpanCollector(world);
     this.operations = new OperationCollector(world);
     this.first = event;
     this.from = world.now;
@@ -78,12 +78,12 @@ export class SpaceTimeCollector {
       leftOut,
       heartbeats: this.heartbeats,
     };
-    return truncateSpaceTime(base, focusTime, MAX_PAST_FLIGHTS);
+    return truncateDiagramData(base, focusTime, MAX_DIAGRAM_MESSAGES);
   }
 }
 
 /** Truncates the range to at most `maxFlights` messages around `focusTime`. */
-export function truncateSpaceTime(s: SpaceTimeData, focusTime: Micros, maxFlights: number): SpaceTimeData {
+export function truncateDiagramData(s: SpaceTimeData, focusTime: Micros, maxFlights: number): SpaceTimeData {
   const { flights } = s;
   if (flights.length <= maxFlights) return s;
   const before = flights.findIndex((f) => f.sentAt > focusTime);
@@ -117,15 +117,15 @@ function clipToRange(s: SpaceTimeData, from: Micros, to: Micros, leftOut: SpaceT
 }
 
 /** Marks a message that ends after `to` as still in flight. */
-const clipFlight = (f: PastFlight, to: Micros): PastFlight =>
+const clipFlight = (f: DiagramMessage, to: Micros): DiagramMessage =>
   f.end === 'under way' || f.endsAt <= to ? f : { ...f, end: 'under way', endedBy: null };
 
-type MutableFlight = { -readonly [K in keyof PastFlight]: PastFlight[K] };
+type MutableFlight = { -readonly [K in keyof DiagramMessage]: DiagramMessage[K] };
 
 const END_BY_LOSS_REASON = { loss: 'lost', cut: 'cut', down: 'down', hand: 'dropped' } as const;
 
 /** Tracks each message in a time range from send to arrival, loss or drop. Mutable; do not share. */
-export class FlightCollector {
+export class MessageCollector {
   private readonly all = new Map<number, MutableFlight>();
   /** If false, only heartbeats that had an effect are kept. */
   private readonly heartbeats: boolean;
@@ -145,20 +145,20 @@ export class FlightCollector {
   }
 
   /** Returns the messages in send order. `effectiveEvents` are the events that had a visible effect. */
-  finish(effectiveEvents: ReadonlySet<EventNumber>): PastFlight[] {
-    const shouldKeep = (f: PastFlight): boolean =>
+  finish(effectiveEvents: ReadonlySet<EventNumber>): DiagramMessage[] {
+    const shouldKeep = (f: DiagramMessage): boolean =>
       this.heartbeats || f.shape !== 'heartbeat' || (f.endedBy !== null && effectiveEvents.has(f.endedBy));
     return [...this.all.values()].filter(shouldKeep);
   }
 
   private sent(f: AnyFlight, world: AnyWorld): void {
     if (f.from === f.to) return; // Messages to self do not use the network.
-    const appearance = projectFlightAppearance(world, f);
+    const appearance = toMessageAppearance(world, f);
     this.all.set(f.id, { ...appearance, endsAt: f.endsAt, end: 'under way', sentBy: f.sentBy, endedBy: null });
   }
 
   // A message queued for a busy processor or a paused node is delivered twice. Only the first delivery counts as its arrival.
-  private ended(f: Pick<AnyFlight, 'id'>, at: Micros, by: EventNumber, end: FlightOutcome): void {
+  private ended(f: Pick<AnyFlight, 'id'>, at: Micros, by: EventNumber, end: MessageOutcome): void {
     const known = this.all.get(f.id);
     if (known === undefined || known.end !== 'under way') return;
     known.end = end;
@@ -169,7 +169,7 @@ export class FlightCollector {
 }
 
 /** Tracks each node's status, role, leader and ballot as time spans. Mutable; do not share. */
-export class NodeSpanCollector {
+export class NodeStateSpanCollector {
   private readonly now = new Map<NodeId, NodeStateSpan>();
   private readonly done: NodeStateSpan[] = [];
 
@@ -202,7 +202,7 @@ function nodeSpanOf(world: AnyWorld, n: AnySimNode, at: Micros): NodeStateSpan {
   const { node, status, id } = n;
   const base = { node: id, from: at, to: at, status };
   if (status === 'crashed') return { ...base, role: 'follower', leader: 0, ballot: null };
-  const ballot = toBallotFrame(protocolReaderOf(world).ballot(node));
+  const ballot = toBallotFrame(nodeStateReaderOf(world).ballot(node));
   return { ...base, role: node.role, leader: node.leader, ballot };
 }
 
@@ -211,8 +211,8 @@ const isSameState = (a: NodeStateSpan, b: NodeStateSpan): boolean =>
 
 /** Tracks client operations from request to response. Mutable; do not share. */
 export class OperationCollector {
-  private readonly open = new Map<number, PastOperation>();
-  private readonly done: PastOperation[] = [];
+  private readonly open = new Map<number, DiagramOperation>();
+  private readonly done: DiagramOperation[] = [];
 
   constructor(world: AnyWorld) {
     for (const s of world.sessions)
@@ -231,11 +231,11 @@ export class OperationCollector {
     }
   }
 
-  finish(): PastOperation[] {
+  finish(): DiagramOperation[] {
     return [...this.done, ...this.open.values()];
   }
 }
 
-function startOperation(client: ClientId, command: string, operation: Operation, from: Micros): PastOperation {
+function startOperation(client: ClientId, command: string, operation: Operation, from: Micros): DiagramOperation {
   return { client, command, label: formatOperation(operation), from, to: null, askedBy: null, answeredBy: null };
 }

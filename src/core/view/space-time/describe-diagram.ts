@@ -1,22 +1,22 @@
 // Describes the space-time diagram in text, for screen readers and the hover status line.
-import { formatDuration, joinWords, plural } from '../../../base/format.ts';
+import { formatDuration, formatWordList, plural } from '../../../base/format.ts';
 import { formatTime, formatAddress, type Micros } from '../../../base/units.ts';
 import type { ProtocolTexts } from '../../narration/protocol-texts.ts';
 import type { CausalPast } from './causes.ts';
-import type { PastEvent, PastFlight, PastSync, SpaceTimeData, NodeStateSpan } from './model.ts';
+import type { DiagramEvent, DiagramMessage, DiagramDiskSync, SpaceTimeData, NodeStateSpan } from './model.ts';
 
 /** Maximum number of messages, syncs or events listed individually. */
 const MAX_LISTED = 40;
 
 /** Describes a message, such as `n1’s Accept 14 x=4 to n2: sent at 402.730 ms, arrived at 412.611 ms, after 9.88 ms.` */
-export function describePastFlight(f: PastFlight): string {
+export function describeDiagramMessage(f: DiagramMessage): string {
   const subject = `${formatAddress(f.from)}’s ${f.label}${f.label.startsWith(f.type) ? '' : ` (${f.type})`} to ${formatAddress(f.to)}`;
   const ballot = f.ballot === null || f.label.includes(f.ballot.text) ? '' : ` in ${f.ballot.text}`;
   const copy = f.duplicate ? ', a copy' : '';
   return `${subject}${ballot}${copy}: sent at ${formatTime(f.sentAt)} ms, ${describeOutcome(f)}.`;
 }
 
-function describeOutcome(f: PastFlight): string {
+function describeOutcome(f: DiagramMessage): string {
   const at = `at ${formatTime(f.endsAt)} ms`;
   switch (f.end) {
     case 'arrived':
@@ -34,7 +34,7 @@ function describeOutcome(f: PastFlight): string {
   }
 }
 
-const describePastSync = (s: PastSync): string => {
+const describePastSync = (s: DiagramDiskSync): string => {
   const rows = plural(s.rows, 'record');
   const held = s.held === 0 ? '' : `; ${plural(s.held, 'message waited', 'messages waited')} for it`;
   if (s.end === 'lost')
@@ -46,11 +46,11 @@ const describePastSync = (s: PastSync): string => {
 };
 
 /** Returns a short placeholder, such as `n2 at 412.611 ms`, shown until the event's full description loads. */
-export function summarizePastEvent(e: PastEvent, t: ProtocolTexts): string {
+export function summarizeDiagramEvent(e: DiagramEvent, t: ProtocolTexts): string {
   const marks = (e.marks ?? []).map((m) => m.text);
   const learned = (e.learned ?? []).map((l) => `${t.slot} ${l.slot} ${l.applied ? 'applied' : `known ${t.chosen}`}`);
   const actorName = e.actor === 0 ? 'The world' : formatAddress(e.actor);
-  return `${actorName} at ${formatTime(e.at)} ms${[...marks, ...learned].length === 0 ? '' : `: ${joinWords([...marks, ...learned])}`}.`;
+  return `${actorName} at ${formatTime(e.at)} ms${[...marks, ...learned].length === 0 ? '' : `: ${formatWordList([...marks, ...learned])}`}.`;
 }
 
 /** Summarizes an event's causal past. Returns '' if it has no causes. */
@@ -66,7 +66,7 @@ export function describeCausalPast({ events, flights, earlier }: Pick<CausalPast
 export function describeTruncatedRange({ leftOut, from, to }: Pick<SpaceTimeData, 'leftOut' | 'from' | 'to'>): string {
   if (!leftOut.earlier && !leftOut.later) return '';
   const parts = [...(leftOut.earlier ? [`before ${formatTime(from)}`] : []), ...(leftOut.later ? [`after ${formatTime(to)}`] : [])];
-  return `Too much to draw at once: what happened ${joinWords(parts)} ms is left out. Zoom in to see it.`;
+  return `Too much to draw at once: what happened ${formatWordList(parts)} ms is left out. Zoom in to see it.`;
 }
 
 export interface DiagramDescription {
@@ -95,8 +95,8 @@ export function describeDiagramRange(
     summary:
       `${span}: ${plural(flights.length, 'message')}${lost === 0 ? '' : `, ${lost} of them lost`}, ${plural(syncs.length, 'sync')}. ${describeTruncatedRange(s)}`.trim(),
     nodes: s.nodes.map((n) => describeNodeHistory(spans, n)),
-    happenings: limitList(events.map((e) => summarizePastEvent(e, t))),
-    messages: limitList(flights.map(describePastFlight)),
+    happenings: limitList(events.map((e) => summarizeDiagramEvent(e, t))),
+    messages: limitList(flights.map(describeDiagramMessage)),
     syncs: limitList(syncs.map(describePastSync)),
   };
 }

@@ -6,9 +6,9 @@ import { circlePath } from '../palette.ts';
 import type { DrawingPen } from '../pen.ts';
 import { nodeColor, type ThemeColors } from '../drawing/colors.ts';
 import { estimateTextWidth } from '../drawing/text-width.ts';
-import { candidateLabel } from './labels.ts';
-import { OPERATION_HALF_HEIGHT, type DiagramLane } from './layout.ts';
-import type { PastEvent, PastOperation, PastSync, NodeStateSpan } from './model.ts';
+import { electionStartLabel } from './labels.ts';
+import { OPERATION_BAR_HALF_HEIGHT, type DiagramLane } from './layout.ts';
+import type { DiagramEvent, DiagramOperation, DiagramDiskSync, NodeStateSpan } from './model.ts';
 import { highlightAlpha, DIMMED_ALPHA, type DiagramScene, type DiagramTimeAxis } from './scene.ts';
 
 /** Opacity of a follower's band. */
@@ -88,7 +88,7 @@ function drawBallotLabel(pen: DrawingPen, scene: DiagramScene, lane: DiagramLane
 }
 
 /** Draws a disk sync: outlined before it starts, solid while it runs, crossed out if lost. Also shows the held message count. */
-function drawSync(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, s: PastSync): void {
+function drawSync(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, s: DiagramDiskSync): void {
   const { layout, colors, highlight } = scene;
   const isHighlighted = [s.writtenBy, s.beganBy, s.endedBy].every((e) => e === null || highlight.events.has(e)) && s.endedBy !== null;
   const alpha = highlightAlpha(highlight, isHighlighted);
@@ -110,11 +110,11 @@ function drawSync(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, l
   pen.text(written, y + h + size * 0.95, label, { size, fill: colors.ink3, alpha, halo: colors.surface });
 }
 
-function drawOperation(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, o: PastOperation): void {
+function drawOperation(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, o: DiagramOperation): void {
   const { layout, colors, highlight, selection, data } = scene;
   const isHighlighted = o.command === selection.command || (o.answeredBy !== null && highlight.events.has(o.answeredBy));
   const [left, right] = [Math.max(axis.x(o.from), layout.gutter - 4), axis.x(o.to ?? Math.max(data.to, scene.now))];
-  const h = layout.unit * OPERATION_HALF_HEIGHT;
+  const h = layout.unit * OPERATION_BAR_HALF_HEIGHT;
   pen.rect(left, lane.y - h, Math.max(2, right - left), 2 * h, h, {
     fill: colors.cell,
     stroke: isHighlighted ? colors.ink : colors.lineStrong,
@@ -141,7 +141,7 @@ export function drawOperationLabels(pen: DrawingPen, scene: DiagramScene, axis: 
 }
 
 interface OperationLabel {
-  readonly of: PastOperation;
+  readonly of: DiagramOperation;
   readonly lane: DiagramLane;
   readonly left: number;
   readonly right: number;
@@ -183,7 +183,7 @@ export function drawEventMarkers(pen: DrawingPen, scene: DiagramScene, axis: Dia
 }
 
 /** Circles the selected event and its causes on their lanes. */
-function drawTick(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, e: PastEvent, lane: DiagramLane | undefined): void {
+function drawTick(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, e: DiagramEvent, lane: DiagramLane | undefined): void {
   const { highlight, layout, colors, selection } = scene;
   if (lane === undefined || !highlight.events.has(e.event)) return;
   const isSelected = e.event === selection.event;
@@ -196,7 +196,7 @@ function drawTick(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, e
 }
 
 /** Highlights the lane segments from a cause to its effect on the same actor. */
-export function drawCausalWaits(pen: DrawingPen, { highlight, layout, colors }: DiagramScene, axis: DiagramTimeAxis): void {
+export function drawCausalLaneSegments(pen: DrawingPen, { highlight, layout, colors }: DiagramScene, axis: DiagramTimeAxis): void {
   const points = highlight.waits.flatMap(({ from, to }) => {
     const lane = layout.laneOf.get(from.actor);
     return lane === undefined ? [] : [axis.x(from.at), lane.y, axis.x(to.at), lane.y];
@@ -210,7 +210,7 @@ function drawLearned(
   scene: DiagramScene,
   axis: DiagramTimeAxis,
   lane: DiagramLane,
-  e: PastEvent,
+  e: DiagramEvent,
   ends: Map<DiagramLane, number>,
 ): void {
   const { layout, colors, highlight, selection } = scene;
@@ -237,16 +237,16 @@ function drawLearned(
   pen.text(x, y + h / 2 + size * 0.36, label, { size, fill: applied ? colors.onNode : colors.ink, anchor: 'middle', weight: 600, alpha });
 }
 
-function drawCandidate(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, e: PastEvent): void {
+function drawCandidate(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, e: DiagramEvent): void {
   const { colors, layout, highlight } = scene;
   const color = nodeColor(colors, e.ballot!.node);
   const alpha = highlightAlpha(highlight, highlight.events.has(e.event));
   drawIcon(pen, scene, axis.x(e.at), lane.y, { d: MARKER_ICONS.election.d, filled: false }, color, alpha);
-  const label = candidateLabel(layout, lane, e.ballot!);
+  const label = electionStartLabel(layout, lane, e.ballot!);
   pen.text(axis.x(e.at) + label.x, label.y, label.text, { size: layout.unit, fill: color, weight: 600, halo: colors.surface, alpha });
 }
 
-function drawMarker(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, e: PastEvent, kind: MarkerKind): void {
+function drawMarker(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, e: DiagramEvent, kind: MarkerKind): void {
   const { colors, layout, highlight, scrolled } = scene;
   if (kind === 'lost') return; // A lost message needs no icon, because its line already shows the loss.
   const lane = layout.laneOf.get(e.actor);
@@ -259,7 +259,7 @@ function drawMarker(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis,
   if (world) drawIcon(pen, scene, x, layout.axis + scrolled + layout.unit * 0.7, MARKER_ICONS[kind], color, alpha);
 }
 
-function markerColor(c: ThemeColors, { colour: color }: MarkerIconShape, e: PastEvent): string {
+function markerColor(c: ThemeColors, { colour: color }: MarkerIconShape, e: DiagramEvent): string {
   if (color === null) return e.actor === 0 || isClient(e.actor) ? c.ink2 : nodeColor(c, e.actor);
   return color === 'ink-2' ? c.ink2 : c[color];
 }

@@ -1,23 +1,23 @@
 // Draws the space-time diagram, back to front: lanes, messages, an overlay that dims the future, past events, labels, the axis and lane
 // names. The output depends only on the scene.
 import { MARKER_ICONS } from '../marker-icons.ts';
-import { flightShapePath } from '../palette.ts';
+import { messageShapePath } from '../palette.ts';
 import { vectorLength, type Point } from '../path-geometry.ts';
 import type { DrawingPen, PenLineStyle } from '../pen.ts';
 import { nodeColor, ballotColor } from '../drawing/colors.ts';
 import { estimateTextWidth } from '../drawing/text-width.ts';
 import { formatTick, computeTimeTicks, type TimeAxisTicks } from '../ticks.ts';
-import { drawLanes, drawEventMarkers, drawOperationLabels, drawCausalWaits } from './draw-lanes.ts';
-import { candidateLabel } from './labels.ts';
-import { visibleTimeRange, flightSegmentOf, timeToX, type FlightSegment } from './layout.ts';
-import type { PastFlight } from './model.ts';
+import { drawLanes, drawEventMarkers, drawOperationLabels, drawCausalLaneSegments } from './draw-lanes.ts';
+import { electionStartLabel } from './labels.ts';
+import { visibleTimeRange, messageSegmentOf, timeToX, type MessageSegment } from './layout.ts';
+import type { DiagramMessage } from './model.ts';
 import { highlightAlpha, makeTimeAxis, type DiagramScene, type DiagramTimeAxis } from './scene.ts';
 
 /** Spacing of axis ticks, as a multiple of the small font size. */
 const TICK_EVERY = 7.5;
 const FUTURE_OVERLAY_ALPHA = 0.62;
 
-export function drawSpaceTime(pen: DrawingPen, scene: DiagramScene): void {
+export function drawSpaceTimeDiagram(pen: DrawingPen, scene: DiagramScene): void {
   const { layout } = scene;
   const axis = makeTimeAxis(scene);
   pen.within(layout.gutter, 0, layout.width - layout.gutter, layout.height, () => {
@@ -26,7 +26,7 @@ export function drawSpaceTime(pen: DrawingPen, scene: DiagramScene): void {
     drawLanes(pen, scene, axis);
     drawFlightLines(pen, scene, visibleFlights);
     drawFlightIcons(pen, scene, visibleFlights, false);
-    drawCausalWaits(pen, scene, axis);
+    drawCausalLaneSegments(pen, scene, axis);
     drawEventMarkers(pen, scene, { ...axis, from: Math.floor(scene.now) + 1 });
     drawFutureOverlay(pen, scene, axis);
     // Draw past events after the overlay so that those on the playhead are not half dimmed.
@@ -124,9 +124,9 @@ const MAX_FLIGHTS_WITH_ICONS = 420;
 const HEARTBEAT_ALPHA = 0.45;
 
 interface VisibleFlight {
-  readonly flight: PastFlight;
+  readonly flight: DiagramMessage;
   /** The message's line, up to its arrival or loss. */
-  readonly way: FlightSegment;
+  readonly way: MessageSegment;
 }
 
 function findVisibleFlights({ data, layout, view, heartbeats, highlight }: DiagramScene, axis: DiagramTimeAxis): VisibleFlight[] {
@@ -134,14 +134,14 @@ function findVisibleFlights({ data, layout, view, heartbeats, highlight }: Diagr
   for (const flight of data.flights) {
     if (flight.endsAt < axis.from || flight.sentAt > axis.to) continue;
     if (!heartbeats && flight.shape === 'heartbeat' && !highlight.flights.has(flight.id)) continue;
-    const segment = flightSegmentOf(layout, view, flight);
+    const segment = messageSegmentOf(layout, view, flight);
     if (segment !== null) visibleFlights.push({ flight, way: segment });
   }
   return visibleFlights;
 }
 
 function drawFlightLines(pen: DrawingPen, scene: DiagramScene, visibleFlights: readonly VisibleFlight[]): void {
-  const batches = new Map<string, { readonly points: number[]; readonly of: PastFlight; readonly isLit: boolean }>();
+  const batches = new Map<string, { readonly points: number[]; readonly of: DiagramMessage; readonly isLit: boolean }>();
   for (const { flight: f, way } of visibleFlights) {
     const isLit = scene.highlight.flights.has(f.id);
     const key = `${f.ballot?.node ?? 0} ${f.answer} ${f.shape === 'heartbeat'} ${isLit} ${f.shape === 'client'}`;
@@ -154,7 +154,7 @@ function drawFlightLines(pen: DrawingPen, scene: DiagramScene, visibleFlights: r
     pen.lines(points, lineStyleOf(scene, of, isLit));
 }
 
-function lineStyleOf({ colors, highlight, layout }: DiagramScene, f: PastFlight, isLit: boolean): PenLineStyle {
+function lineStyleOf({ colors, highlight, layout }: DiagramScene, f: DiagramMessage, isLit: boolean): PenLineStyle {
   const faint = f.shape === 'heartbeat';
   const thin = Math.max(1, layout.unit * 0.1);
   return {
@@ -178,12 +178,19 @@ function drawFlightIcons(pen: DrawingPen, scene: DiagramScene, visibleFlights: r
   }
 }
 
-const isLost = ({ end }: PastFlight): boolean => end !== 'arrived' && end !== 'under way';
+const isLost = ({ end }: DiagramMessage): boolean => end !== 'arrived' && end !== 'under way';
 
-function drawFlightIcon(pen: DrawingPen, { colors, highlight }: DiagramScene, f: PastFlight, at: Point, r: number, isLit: boolean): void {
+function drawFlightIcon(
+  pen: DrawingPen,
+  { colors, highlight }: DiagramScene,
+  f: DiagramMessage,
+  at: Point,
+  r: number,
+  isLit: boolean,
+): void {
   const color = ballotColor(colors, f.ballot);
   const alpha = highlightAlpha(highlight, isLit) * (f.shape === 'heartbeat' && !isLit ? HEARTBEAT_ALPHA : 1);
-  pen.sign(flightShapePath(f.shape, r), at.x, at.y, 1, {
+  pen.sign(messageShapePath(f.shape, r), at.x, at.y, 1, {
     fill: f.answer ? color : colors.surface,
     stroke: color,
     width: isLit ? 2 : 1.4,
@@ -191,7 +198,7 @@ function drawFlightIcon(pen: DrawingPen, { colors, highlight }: DiagramScene, f:
   });
 }
 
-function drawLost(pen: DrawingPen, { colors, layout, highlight }: DiagramScene, segment: FlightSegment, isLit: boolean): void {
+function drawLost(pen: DrawingPen, { colors, layout, highlight }: DiagramScene, segment: MessageSegment, isLit: boolean): void {
   const scale = (layout.unit * 0.95) / 14;
   pen.sign(MARKER_ICONS.lost.d, segment.x1 - 7 * scale, segment.y1 - 7 * scale, scale, {
     fill: colors.warn,
@@ -200,7 +207,7 @@ function drawLost(pen: DrawingPen, { colors, layout, highlight }: DiagramScene, 
 }
 
 /** Returns the position of a message's icon: its current position while in flight, and otherwise just short of its destination. */
-function iconPosition({ now, layout, view }: DiagramScene, f: PastFlight, segment: FlightSegment, r: number): Point {
+function iconPosition({ now, layout, view }: DiagramScene, f: DiagramMessage, segment: MessageSegment, r: number): Point {
   const [dx, dy] = [segment.x1 - segment.x0, segment.y1 - segment.y0];
   const length = vectorLength(dx, dy);
   const before = length === 0 ? 0 : Math.min(0.5, (r * 1.1) / length);
@@ -245,7 +252,7 @@ const countLabeledFlights = ({ data }: DiagramScene, { from, to }: DiagramTimeAx
   data.flights.reduce((sum, f) => sum + (f.shape !== 'heartbeat' && f.endsAt >= from && f.sentAt <= to ? 1 : 0), 0);
 
 interface FlightLabelBox extends LabelBox {
-  readonly flight: PastFlight;
+  readonly flight: DiagramMessage;
   /** Whether the label was shifted to avoid the playhead. */
   readonly moved: boolean;
 }
@@ -281,7 +288,7 @@ const candidateLabelBoxes = ({ data, layout }: DiagramScene, axis: DiagramTimeAx
   data.events.flatMap((e) => {
     const lane = layout.laneOf.get(e.actor);
     if (e.becomes !== 'candidate' || e.ballot === undefined || lane === undefined || e.at < axis.from || e.at > axis.to) return [];
-    const { x, y, text } = candidateLabel(layout, lane, e.ballot);
+    const { x, y, text } = electionStartLabel(layout, lane, e.ballot);
     const width = estimateTextWidth(text, layout.unit);
     return [{ x: axis.x(e.at) + x + width / 2, y, width }];
   });

@@ -1,14 +1,14 @@
 // Hit testing and keyboard navigation for the space-time diagram. The nearest event, message, sync or node name wins; ties go to the more
 // significant event.
 import type { EventNumber, Micros, NodeId } from '../../../base/units.ts';
-import { flightSegmentOf, type DiagramLayout, type FlightSegment } from './layout.ts';
-import type { PastEvent, PastFlight, SpaceTimeData } from './model.ts';
+import { messageSegmentOf, type DiagramLayout, type MessageSegment } from './layout.ts';
+import type { DiagramEvent, DiagramMessage, SpaceTimeData } from './model.ts';
 import { makeTimeAxis, type DiagramScene } from './scene.ts';
 import { vectorLength } from '../path-geometry.ts';
 
 export type DiagramHit =
-  | { readonly kind: 'flight'; readonly flight: PastFlight }
-  | { readonly kind: 'event'; readonly event: PastEvent }
+  | { readonly kind: 'flight'; readonly flight: DiagramMessage }
+  | { readonly kind: 'event'; readonly event: DiagramEvent }
   | { readonly kind: 'node'; readonly node: NodeId };
 
 /** Hit radius, as a multiple of the small font size. */
@@ -36,10 +36,10 @@ interface HitCandidate<T> {
   readonly distance: number;
 }
 
-function nearestEvent(scene: DiagramScene, x: number, y: number, radius: number): HitCandidate<PastEvent> | null {
+function nearestEvent(scene: DiagramScene, x: number, y: number, radius: number): HitCandidate<DiagramEvent> | null {
   const { layout, data, heartbeats, scrolled } = scene;
   const axis = makeTimeAxis(scene);
-  let best: HitCandidate<PastEvent> | null = null;
+  let best: HitCandidate<DiagramEvent> | null = null;
   for (const e of data.events) {
     if (e.faint === true && !heartbeats) continue;
     const dx = Math.abs(axis.x(e.at) - x);
@@ -54,13 +54,13 @@ function nearestEvent(scene: DiagramScene, x: number, y: number, radius: number)
   return best;
 }
 
-const rank = (e: PastEvent): number => (e.marks !== undefined || e.becomes !== undefined ? 2 : e.learned !== undefined ? 1 : 0);
+const rank = (e: DiagramEvent): number => (e.marks !== undefined || e.becomes !== undefined ? 2 : e.learned !== undefined ? 1 : 0);
 
-function nearestFlight(scene: DiagramScene, x: number, y: number, radius: number): HitCandidate<PastFlight> | null {
-  let best: HitCandidate<PastFlight> | null = null;
+function nearestFlight(scene: DiagramScene, x: number, y: number, radius: number): HitCandidate<DiagramMessage> | null {
+  let best: HitCandidate<DiagramMessage> | null = null;
   for (const f of scene.data.flights) {
     if (f.shape === 'heartbeat' && !scene.heartbeats) continue;
-    const segment = flightSegmentOf(scene.layout, scene.view, f);
+    const segment = messageSegmentOf(scene.layout, scene.view, f);
     if (segment === null || segment.x0 > x + radius || segment.x1 < x - radius) continue;
     const score = distanceTo(segment, x, y);
     if (score <= radius && (best === null || score < best.distance)) best = { found: f, distance: score };
@@ -68,7 +68,7 @@ function nearestFlight(scene: DiagramScene, x: number, y: number, radius: number
   return best;
 }
 
-function distanceTo({ x0, y0, x1, y1 }: FlightSegment, x: number, y: number): number {
+function distanceTo({ x0, y0, x1, y1 }: MessageSegment, x: number, y: number): number {
   const [dx, dy] = [x1 - x0, y1 - y0];
   const share = Math.max(0, Math.min(1, ((x - x0) * dx + (y - y0) * dy) / (dx * dx + dy * dy || 1)));
   return vectorLength(x0 + dx * share - x, y0 + dy * share - y);
@@ -90,26 +90,26 @@ function syncAt(scene: DiagramScene, x: number, y: number): DiagramHit | null {
 }
 
 /** Returns the visible events in order. Keyboard navigation skips all others. */
-export const navigableEvents = (s: Pick<SpaceTimeData, 'events'>, heartbeats: boolean): readonly PastEvent[] =>
+export const navigableEvents = (s: Pick<SpaceTimeData, 'events'>, heartbeats: boolean): readonly DiagramEvent[] =>
   heartbeats ? s.events : s.events.filter((e) => e.faint !== true);
 
 /** Returns the next or previous event. Without a selection, returns the last event at or before the playhead. */
-export function findAdjacentEvent(events: readonly PastEvent[], from: EventNumber | null, now: Micros, by: 1 | -1): PastEvent | null {
+export function findAdjacentEvent(events: readonly DiagramEvent[], from: EventNumber | null, now: Micros, by: 1 | -1): DiagramEvent | null {
   if (from === null) return events.findLast((e) => e.at <= now) ?? events[0] ?? null;
   return (by === 1 ? events.find((e) => e.event > from) : events.findLast((e) => e.event < from)) ?? null;
 }
 
 /** Returns the event closest in time on the next lane above or below that has events. */
 export function findEventOnAdjacentLane(
-  events: readonly PastEvent[],
+  events: readonly DiagramEvent[],
   { lanes, laneOf }: Pick<DiagramLayout, 'lanes' | 'laneOf'>,
-  from: PastEvent,
+  from: DiagramEvent,
   by: 1 | -1,
-): PastEvent | null {
+): DiagramEvent | null {
   const currentLane = laneOf.get(from.actor);
   const start = currentLane === undefined ? -1 : lanes.indexOf(currentLane);
   for (let i = start + by; i >= 0 && i < lanes.length; i += by) {
-    let best: PastEvent | null = null;
+    let best: DiagramEvent | null = null;
     for (const e of events)
       if (laneOf.get(e.actor) === lanes[i] && (best === null || Math.abs(e.at - from.at) < Math.abs(best.at - from.at))) best = e;
     if (best !== null) return best;

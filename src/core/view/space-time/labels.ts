@@ -2,12 +2,12 @@
 // Placement depends on the scale but not on the viewport, so labels stay put while panning.
 import { estimateTextWidth } from '../drawing/text-width.ts';
 import type { BallotFrame } from '../frame.ts';
-import { flightSegmentOf, type DiagramLayout, type DiagramLane, type FlightSegment } from './layout.ts';
-import type { PastFlight, SpaceTimeData } from './model.ts';
+import { messageSegmentOf, type DiagramLayout, type DiagramLane, type MessageSegment } from './layout.ts';
+import type { DiagramMessage, SpaceTimeData } from './model.ts';
 import type { Point } from '../path-geometry.ts';
 
 export interface DiagramLabel {
-  readonly flight: PastFlight;
+  readonly flight: DiagramMessage;
   /** `x` is in pixels from time 0, and `y` is the baseline. */
   readonly x: number;
   readonly y: number;
@@ -19,7 +19,11 @@ const LINE_HEIGHT = 1.15;
 const MIN_LABELED_LENGTH = 14;
 
 /** Returns the label for the start of an election: `x` is relative to the event and `y` is the baseline above the lane. */
-export function candidateLabel({ unit, band }: DiagramLayout, lane: DiagramLane, ballot: BallotFrame): Point & { readonly text: string } {
+export function electionStartLabel(
+  { unit, band }: DiagramLayout,
+  lane: DiagramLane,
+  ballot: BallotFrame,
+): Point & { readonly text: string } {
   return { x: unit * 0.6, y: lane.y - band - unit * 0.4, text: `election ${ballot.text}` };
 }
 
@@ -34,7 +38,7 @@ export function placeDiagramLabels(
   for (const e of events) {
     const lane = layout.laneOf.get(e.actor);
     if (e.becomes !== 'candidate' || e.ballot === undefined || lane === undefined) continue;
-    const { x, y, text } = candidateLabel(layout, lane, e.ballot);
+    const { x, y, text } = electionStartLabel(layout, lane, e.ballot);
     taken.take((e.at / 1000) * scale + x, y - layout.unit * 0.36, estimateTextWidth(text, layout.unit) + 4);
   }
   const labeledKeys = new Set<string>();
@@ -45,7 +49,7 @@ export function placeDiagramLabels(
     // A client's operation is already labeled on its lane.
     if ((f.shape === 'heartbeat' || f.shape === 'client') && !isPriority) continue;
     const key = `${f.sentBy ?? f.id} ${f.from} ${f.label}`;
-    const segment = labeledKeys.has(key) ? null : flightSegmentOf(layout, zero, f);
+    const segment = labeledKeys.has(key) ? null : messageSegmentOf(layout, zero, f);
     if (segment === null || Math.abs(segment.x1 - segment.x0) + Math.abs(segment.y1 - segment.y0) < MIN_LABELED_LENGTH) continue;
     const width = estimateTextWidth(f.label, layout.unit) + 4;
     const spot = candidatePositions(f, segment, layout).find(({ x, y }) => taken.isFree(x - width / 2, y, width));
@@ -58,7 +62,7 @@ export function placeDiagramLabels(
 }
 
 /** Returns candidate positions between the lanes that the line crosses, or the line's midpoint if it crosses none. */
-function candidatePositions(f: PastFlight, segment: FlightSegment, { lanes }: DiagramLayout): Point[] {
+function candidatePositions(f: DiagramMessage, segment: MessageSegment, { lanes }: DiagramLayout): Point[] {
   const [top, bottom] = segment.y0 < segment.y1 ? [segment.y0, segment.y1] : [segment.y1, segment.y0];
   const between = lanes.flatMap((lane, i) => {
     const next = lanes[i + 1];

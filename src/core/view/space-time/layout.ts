@@ -3,7 +3,7 @@
 import { formatAddress, type Address, type Micros, type NodeId } from '../../../base/units.ts';
 import type { WorldConfig } from '../../sim/config.ts';
 import { maxLinkDelay, type LinkDelayConfig } from '../../sim/regions.ts';
-import type { PastFlight, SpaceTimeData } from './model.ts';
+import type { DiagramMessage, SpaceTimeData } from './model.ts';
 
 /** Zoom and pan. `scale` is in pixels per millisecond; `x` is the position of time 0 in pixels right of the gutter. */
 export interface DiagramViewport {
@@ -75,7 +75,7 @@ export function layoutDiagram(
 }
 
 /** Half the height of an operation's bar on a client lane, relative to the small font size. The bar contains its label. */
-export const OPERATION_HALF_HEIGHT = 0.62;
+export const OPERATION_BAR_HALF_HEIGHT = 0.62;
 
 const CLIENT_WEIGHT = 0.6;
 const weightOf = (node: NodeId | null): number => (node === null ? CLIENT_WEIGHT : 1);
@@ -105,14 +105,14 @@ export const visibleTimeRange = (layout: DiagramLayout, view: DiagramViewport): 
 });
 
 /** A message's line from the sender's lane to the receiver's lane, or to the point where it is lost. */
-export interface FlightSegment {
+export interface MessageSegment {
   readonly x0: number;
   readonly y0: number;
   readonly x1: number;
   readonly y1: number;
 }
 
-export function flightSegmentOf(layout: DiagramLayout, view: DiagramViewport, f: PastFlight): FlightSegment | null {
+export function messageSegmentOf(layout: DiagramLayout, view: DiagramViewport, f: DiagramMessage): MessageSegment | null {
   const from = layout.laneOf.get(f.from);
   const to = layout.laneOf.get(f.to);
   if (from === undefined || to === undefined) return null;
@@ -124,7 +124,7 @@ export function flightSegmentOf(layout: DiagramLayout, view: DiagramViewport, f:
 
 /** Returns the signed offset from a lane's center to the edge of its band. */
 const bandOffset = ({ band, unit }: DiagramLayout, lane: DiagramLane, down: boolean): number =>
-  (lane.node === null ? unit * OPERATION_HALF_HEIGHT : band) * (down ? 1 : -1);
+  (lane.node === null ? unit * OPERATION_BAR_HALF_HEIGHT : band) * (down ? 1 : -1);
 
 /** Zoom limits in pixels per millisecond. */
 export const MIN_DIAGRAM_SCALE = 0.02;
@@ -157,7 +157,7 @@ export function initialDiagramRange(config: Delays, t: Micros): { readonly from:
 export const clampDiagramScale = (scale: number): number => Math.max(MIN_DIAGRAM_SCALE, Math.min(MAX_DIAGRAM_SCALE, scale));
 
 /** Whether playback is too fast for smooth scrolling, in which case the diagram advances one range at a time. */
-export function isTooFastToFollow(layout: DiagramLayout, view: DiagramViewport, speed: number): boolean {
+export function isTooFastToAutoScroll(layout: DiagramLayout, view: DiagramViewport, speed: number): boolean {
   const { from, to } = visibleTimeRange(layout, view);
   return (to - from) / 1000 / speed < MIN_FOLLOW_MS;
 }

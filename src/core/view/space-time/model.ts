@@ -1,7 +1,7 @@
 // Data model of the space-time diagram. `SpaceTimeCollector` builds it in the worker; the renderer and the text alternative read it.
 import type { Address, ClientId, EventNumber, Micros, NodeId, Slot } from '../../../base/units.ts';
 import type { TimelineMarker } from '../../narration/described-event.ts';
-import type { BallotFrame, FlightFrame, NodeStatus, NodeRole } from '../frame.ts';
+import type { BallotFrame, MessageFrame, NodeStatus, NodeRole } from '../frame.ts';
 
 /** The messages, events, node states, syncs and client operations between `from` and `to`. */
 export interface SpaceTimeData {
@@ -13,33 +13,33 @@ export interface SpaceTimeData {
   readonly nodes: readonly NodeId[];
   /** Clients that were active in the range. */
   readonly clients: readonly ClientId[];
-  readonly flights: readonly PastFlight[];
-  readonly events: readonly PastEvent[];
+  readonly flights: readonly DiagramMessage[];
+  readonly events: readonly DiagramEvent[];
   readonly stretches: readonly NodeStateSpan[];
-  readonly syncs: readonly PastSync[];
-  readonly operations: readonly PastOperation[];
+  readonly syncs: readonly DiagramDiskSync[];
+  readonly operations: readonly DiagramOperation[];
   /** Whether the requested range was truncated before `from` or after `to`. */
   readonly leftOut: { readonly earlier: boolean; readonly later: boolean };
   /** If false, `flights` includes only the heartbeats that had an effect. */
   readonly heartbeats: boolean;
 }
 
-export type FlightOutcome = 'arrived' | 'lost' | 'cut' | 'down' | 'dropped' | 'under way';
+export type MessageOutcome = 'arrived' | 'lost' | 'cut' | 'down' | 'dropped' | 'under way';
 
 /** A message's whole lifetime. Its line runs from (`sentAt`, `from`) toward (`arrivesAt`, `to`) and stops at `endsAt`. */
-export interface PastFlight extends Pick<
-  FlightFrame,
+export interface DiagramMessage extends Pick<
+  MessageFrame,
   'id' | 'from' | 'to' | 'type' | 'shape' | 'answer' | 'ballot' | 'label' | 'sentAt' | 'arrivesAt' | 'duplicate' | 'command' | 'slot'
 > {
   readonly endsAt: Micros;
-  readonly end: FlightOutcome;
+  readonly end: MessageOutcome;
   /** The event that sent the message, or null if unknown. */
   readonly sentBy: EventNumber | null;
   /** The event at which the message arrived or was lost, or null if it is still in flight. */
   readonly endedBy: EventNumber | null;
 }
 
-export interface PastEvent {
+export interface DiagramEvent {
   readonly event: EventNumber;
   readonly at: Micros;
   readonly actor: Address;
@@ -81,7 +81,7 @@ export interface NodeStateSpan {
 }
 
 /** One disk sync, from the first write it covers to its completion. */
-export interface PastSync {
+export interface DiagramDiskSync {
   readonly node: NodeId;
   readonly writtenAt: Micros;
   /** Start of the sync, or null if the written rows are still waiting for it. */
@@ -97,7 +97,7 @@ export interface PastSync {
 }
 
 /** A client operation from its first attempt to its response. */
-export interface PastOperation {
+export interface DiagramOperation {
   readonly client: ClientId;
   readonly command: string;
   readonly label: string;
@@ -109,4 +109,4 @@ export interface PastOperation {
 }
 
 /** Maximum number of messages in a diagram. More would be indistinguishable. */
-export const MAX_PAST_FLIGHTS = 1500;
+export const MAX_DIAGRAM_MESSAGES = 1500;

@@ -13,14 +13,14 @@ import { projectFrame } from '../project-frame.ts';
 import { PAXOS_TEXTS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
 import { RAFT_TEXTS } from '../../../protocols/raft/presentation/raft-texts.ts';
 import { findCausalPast, computeHighlight, NO_HIGHLIGHT, type DiagramSelection } from './causes.ts';
-import { truncateSpaceTime, SpaceTimeCollector } from './collect.ts';
-import { drawSpaceTime } from './draw.ts';
+import { truncateDiagramData, SpaceTimeCollector } from './collect.ts';
+import { drawSpaceTimeDiagram } from './draw.ts';
 import { placeDiagramLabels } from './labels.ts';
-import { followPlayhead, layoutDiagram, xToTime, flightSegmentOf, timeToX, zoomViewport } from './layout.ts';
+import { followPlayhead, layoutDiagram, xToTime, messageSegmentOf, timeToX, zoomViewport } from './layout.ts';
 import type { SpaceTimeData } from './model.ts';
 import { hitTestDiagram, findEventOnAdjacentLane, findAdjacentEvent, navigableEvents } from './hit-test.ts';
 import type { DiagramScene } from './scene.ts';
-import { describeCausalPast, describePastFlight, describeDiagramRange } from './describe-diagram.ts';
+import { describeCausalPast, describeDiagramMessage, describeDiagramRange } from './describe-diagram.ts';
 
 const GOLDEN = `title Golden
 cluster 3 seed=3 clients=1 jitter=0 sync=2ms
@@ -101,13 +101,13 @@ describe('collection', () => {
 
   it('keeps the messages nearest to the focus time and reports truncation', () => {
     const focusTime = run.flights[20]!.sentAt;
-    const part = truncateSpaceTime(run, focusTime, 10);
+    const part = truncateDiagramData(run, focusTime, 10);
     expect(part.flights).toHaveLength(10);
     expect(part.leftOut).toEqual({ earlier: true, later: true });
     expect(part.from).toBeLessThanOrEqual(focusTime);
     expect(part.to).toBeGreaterThanOrEqual(focusTime);
     expect(part.events.every((e) => e.at >= part.from && e.at <= part.to)).toBe(true);
-    expect(truncateSpaceTime(run, focusTime, 100_000)).toBe(run);
+    expect(truncateDiagramData(run, focusTime, 100_000)).toBe(run);
   });
 });
 
@@ -170,14 +170,14 @@ function textsOf(at: DiagramScene): { readonly text: string; readonly left: numb
     const left = x - width * { start: 0, middle: 0.5, end: 1 }[anchor];
     texts.push({ text, left, right: left + width });
   };
-  drawSpaceTime(pen, at);
+  drawSpaceTimeDiagram(pen, at);
   return texts;
 }
 
 describe('drawing', () => {
   const drawn = (change: Partial<DiagramScene> = {}): string[] => {
     const pen = new LogPen();
-    drawSpaceTime(pen, scene(change));
+    drawSpaceTimeDiagram(pen, scene(change));
     return pen.log;
   };
 
@@ -244,7 +244,7 @@ describe('interaction', () => {
   it('hit-tests message lines and node names', () => {
     const s = scene();
     const f = run.flights.find((x) => x.type === 'Prepare' && x.to === 3)!;
-    const segment = flightSegmentOf(s.layout, s.view, f)!;
+    const segment = messageSegmentOf(s.layout, s.view, f)!;
     const hit = hitTestDiagram(s, segment.x0 + (segment.x1 - segment.x0) * 0.7, segment.y0 + (segment.y1 - segment.y0) * 0.7);
     expect(hit?.kind === 'flight' && hit.flight.id).toBe(f.id);
     expect(hitTestDiagram(s, 3, s.layout.lanes.at(-1)!.y)).toEqual({ kind: 'node', node: 3 });
@@ -282,7 +282,7 @@ describe('text alternative', () => {
     expect(words.summary).toMatch(/^From 0\.000 to [\d.,]+ ms: \d+ messages/);
     expect(words.nodes[0]).toContain('crashed from');
     expect(words.nodes[0]).toContain('leads 1.n1');
-    expect(describePastFlight(run.flights.find((f) => f.type === 'Prepare')!)).toMatch(
+    expect(describeDiagramMessage(run.flights.find((f) => f.type === 'Prepare')!)).toMatch(
       /^n1’s Prepare 1\.n1 to n\d: sent at [\d.]+ ms, arrived at [\d.]+ ms, after 10 ms\.$/,
     );
   });

@@ -4,11 +4,11 @@ import { create } from 'zustand';
 import { formatInteger } from '../../../base/units.ts';
 import { pickBookmarkFields, type Bookmark, type BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
-import { tryWithNotice, seek } from '../../../ui/state/actions.ts';
+import { tryWithNotice, seekToEvent } from '../../../ui/state/actions.ts';
 import { findAdjacentBookmark, bookmarkAt } from '../../../ui/state/bookmark-path.ts';
 import { closeDialog, openDialog } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
-import { saveRunText } from '../../../ui/state/run-drafts.ts';
+import { saveNoteOrBookmark } from '../../../ui/state/run-drafts.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { goToBookmark, type BookmarkLocation } from '../../../ui/state/go-to-bookmark.ts';
 
@@ -44,7 +44,7 @@ export async function bookmarkCurrentEvent(): Promise<void> {
   const { event } = frame;
   if (playing) {
     await tryWithNotice('It does not pause', () => engine.request('pause'));
-    await seek(event);
+    await seekToEvent(event);
   }
   const existing = bookmarkAt(run, event);
   if (existing !== undefined) return openBookmarkEditor(existing);
@@ -76,7 +76,7 @@ export async function saveBookmark(b: Bookmark, { title, text, question }: Bookm
   };
   const { run } = useRunState.getState();
   if (run === null || JSON.stringify(bookmark) === JSON.stringify(pickBookmarkFields(b))) return;
-  await tryWithNotice('The bookmark stays as it was', () => saveRunText(run, bookmark));
+  await tryWithNotice('The bookmark stays as it was', () => saveNoteOrBookmark(run, bookmark));
 }
 
 /** Removes empty answers. Returns null if the question text is empty. */
@@ -111,7 +111,7 @@ export async function saveRunMetadata(run: RunFrame, title: string, author: stri
     notes: stripControlChars(notes),
   };
   if (fields.title === run.title && fields.author === run.author && fields.notes === run.notes) return true;
-  return (await tryWithNotice('The notes were not saved', () => saveRunText(run, fields))) !== null;
+  return (await tryWithNotice('The notes were not saved', () => saveNoteOrBookmark(run, fields))) !== null;
 }
 
 const toSingleLine = (text: string): string => stripControlChars(text.replaceAll(/\s+/g, ' ')).trim();

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { Bookmark, Check, ChevronLeft, ChevronRight, Eye, Pencil, X } from 'lucide-react';
 import type { BookmarkQuestion } from '../../../core/history/run-annotations.ts';
-import { bookmarksOnPath } from '../../../ui/state/bookmark-path.ts';
+import { bookmarksOnBranchPath } from '../../../ui/state/bookmark-path.ts';
 import { openBookmarkEditor } from '../state/bookmarks.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
@@ -14,7 +14,7 @@ export function BookmarkCard() {
   const run = useRunState((s) => s.run);
   const event = useRunState((s) => s.frame?.event);
   if (run === null || event === undefined) return null;
-  const bookmarks = bookmarksOnPath(run);
+  const bookmarks = bookmarksOnBranchPath(run);
   const index = bookmarks.findIndex((b) => b.event === event);
   const bookmark = bookmarks[index];
   if (bookmark === undefined) return null;

@@ -1,7 +1,7 @@
 // Drawer for a run's title, author, notes and bookmarks, which are all stored and exported with the run.
 import { plural } from '../../../base/format.ts';
 import { Bookmark, ChevronLeft, ChevronRight, Pencil, Trash2 } from 'lucide-react';
-import { findAdjacentBookmark, bookmarksOffPath, bookmarksOnPath } from '../../../ui/state/bookmark-path.ts';
+import { findAdjacentBookmark, bookmarksOnOtherBranches, bookmarksOnBranchPath } from '../../../ui/state/bookmark-path.ts';
 import { goToBookmark } from '../../../ui/state/go-to-bookmark.ts';
 import { openBookmarkEditor, removeBookmark } from '../state/bookmarks.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
@@ -57,8 +57,8 @@ function MetadataForm({ run }: { readonly run: RunFrame }) {
 }
 
 function Bookmarks({ run }: { readonly run: RunFrame }) {
-  const here = bookmarksOnPath(run);
-  const elsewhere = bookmarksOffPath(run);
+  const here = bookmarksOnBranchPath(run);
+  const elsewhere = bookmarksOnOtherBranches(run);
   const names = new Map(run.branches.map((b) => [b.id, b.name]));
   return (
     <Section title="Bookmarks" note={run.bookmarks.length === 0 ? undefined : formatInteger(run.bookmarks.length)}>

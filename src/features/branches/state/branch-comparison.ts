@@ -39,7 +39,7 @@ export function compareWithCurrentBranch(other?: number): void {
 }
 
 /** Cancels any running comparison and clears the result. */
-export function stopComparing(): void {
+export function stopBranchComparison(): void {
   latest.generation++;
   if (useBranchComparison.getState().state === 'working') void engine.request('stop-comparing').catch(() => undefined);
   set({ state: 'idle' });

@@ -3,7 +3,7 @@ import { ArrowLeft } from 'lucide-react';
 import { plural } from '../../../base/format.ts';
 import { showBranchEvent } from '../../../ui/state/actions.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
-import { stopComparing, type BranchComparisonState } from '../state/branch-comparison.ts';
+import { stopBranchComparison, type BranchComparisonState } from '../state/branch-comparison.ts';
 import type { DescribedEvent } from '../../../core/narration/described-event.ts';
 import type { ComparedBranch, BranchComparison } from '../../../runtime/host/protocol.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
@@ -17,7 +17,7 @@ export function BranchComparisonView({ comparing }: { readonly comparing: Active
   return (
     <>
       <div className="compared-back">
-        <Button icon={ArrowLeft} variant="quiet" size="sm" onClick={stopComparing}>
+        <Button icon={ArrowLeft} variant="quiet" size="sm" onClick={stopBranchComparison}>
           {comparing.state === 'working' ? 'Stop, and back to the tree' : 'Back to the tree'}
         </Button>
       </div>

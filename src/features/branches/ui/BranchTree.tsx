@@ -6,7 +6,7 @@ import { switchBranch } from '../../../ui/state/actions.ts';
 import { Chip } from '../../../ui/kit/Chip.tsx';
 import { formatInteger, formatTime } from '../../../base/units.ts';
 import { RenameField } from '../../../ui/panels/timeline/RenameField.tsx';
-import { describeBranchRange, findRowForKey, type BranchTreeRow } from './tree-layout.ts';
+import { describeBranchRange, findRowForNavigationKey, type BranchTreeRow } from './tree-layout.ts';
 
 interface BranchTreeProps {
   readonly rows: readonly BranchTreeRow[];
@@ -23,7 +23,7 @@ export function BranchTree({ rows, selected, renaming, onSelect, onKey, onRename
   const end = Math.max(0, ...rows.map((r) => r.branch.tipAt));
   const handleKeyDown = (event: KeyboardEvent): void => {
     const selectedIndex = rows.findIndex((r) => r.branch.id === selected);
-    const next = findRowForKey(rows, selectedIndex, event.key);
+    const next = findRowForNavigationKey(rows, selectedIndex, event.key);
     if (next !== null) onSelect(next.branch.id);
     if (next === null && !onKey(event.key) && !event.key.startsWith('Arrow')) return;
     event.preventDefault();

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { removeBranch, renameBranch, switchBranch } from '../../../ui/state/actions.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
-import { compareBranches, stopComparing, useBranchComparison } from '../state/branch-comparison.ts';
+import { compareBranches, stopBranchComparison, useBranchComparison } from '../state/branch-comparison.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { BranchFrame } from '../../../runtime/host/protocol.ts';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
@@ -18,7 +18,7 @@ const DESCRIPTION =
 
 export function BranchesDialog() {
   const comparing = useBranchComparison();
-  useEffect(() => stopComparing, []);
+  useEffect(() => stopBranchComparison, []);
   const title = comparing.state === 'idle' ? 'Branches' : 'Two branches compared';
   return (
     <Dialog open onClose={closeDialog} title={title} width="wide" text={comparing.state === 'idle' ? DESCRIPTION : undefined}>

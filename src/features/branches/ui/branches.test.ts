@@ -2,7 +2,13 @@ import { describe, expect, it } from 'vitest';
 import type { BranchFrame, RunOutcomeSummary } from '../../../runtime/host/protocol.ts';
 import { PAXOS_TEXTS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
 import { buildOutcomeRows } from './OutcomeTable.tsx';
-import { defaultComparisonBranch, countDescendants, layoutBranchTree, describeBranchRange, findRowForKey } from './tree-layout.ts';
+import {
+  defaultComparisonBranch,
+  countDescendants,
+  layoutBranchTree,
+  describeBranchRange,
+  findRowForNavigationKey,
+} from './tree-layout.ts';
 
 const branch = (id: number, parent: number | null, forkAt: number, tipAt: number, current = false): BranchFrame => ({
   ...{ id, name: `b${id}`, parent, forkAt, tipAt, current, did: '', acts: 0, stops: null },
@@ -38,7 +44,7 @@ describe('branch tree', () => {
       for (const between of rows.slice((parentRow ?? row) + 1, row)) expect(between.from).toBeGreaterThanOrEqual(from);
   });
   it('supports arrow key navigation', () => {
-    const targetId = (from: number, key: string): number | undefined => findRowForKey(rows, from, key)?.branch.id;
+    const targetId = (from: number, key: string): number | undefined => findRowForNavigationKey(rows, from, key)?.branch.id;
     expect([targetId(0, 'ArrowDown'), targetId(1, 'ArrowUp'), targetId(0, 'ArrowRight'), targetId(3, 'ArrowLeft')]).toEqual([3, 1, 3, 2]);
     expect([
       targetId(0, 'ArrowUp'),

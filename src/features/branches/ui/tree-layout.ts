@@ -28,7 +28,7 @@ export function layoutBranchTree(branches: readonly BranchFrame[]): readonly Bra
 }
 
 /** Returns the row that a navigation key moves to, or null. Left moves to the parent and Right to the first child. */
-export function findRowForKey(rows: readonly BranchTreeRow[], from: number, key: string): BranchTreeRow | null {
+export function findRowForNavigationKey(rows: readonly BranchTreeRow[], from: number, key: string): BranchTreeRow | null {
   const currentRow = rows[from];
   if (currentRow === undefined) return rows[0] ?? null;
   if (key === 'ArrowUp') return rows[from - 1] ?? null;

@@ -2,12 +2,12 @@
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import { plural } from '../../../base/format.ts';
 import type { ProtocolComparison, ComparisonReport } from './comparison.ts';
-import { costReport } from './cost-report.ts';
+import { measureProtocolCosts } from './cost-report.ts';
 import { leaderPlacementReport } from './leader-report.ts';
 import { outageReport } from './outage-report.ts';
 import { UnmeasurableError, type MeasurementTask } from './trial.ts';
 
-const REPORTS = { leader: leaderPlacementReport, costs: costReport, outages: outageReport };
+const REPORTS = { leader: leaderPlacementReport, costs: measureProtocolCosts, outages: outageReport };
 
 export function* measureComparison(comparison: ProtocolComparison): MeasurementTask<Result<ComparisonReport>> {
   const { nodes } = comparison.cluster;

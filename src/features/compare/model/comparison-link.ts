@@ -11,10 +11,10 @@ import {
   COMPARISON_TOPIC_IDS,
   type ProtocolComparison,
 } from './comparison.ts';
-import { formatMeasurementFragment, invalidLinkParam, parseLinkSettings, printLinkSettings } from '../../sweep/model/measurement-link.ts';
+import { formatMeasurementFragment, invalidLinkParam, parseLinkSettings, formatLinkSettings } from '../../sweep/model/measurement-link.ts';
 
 export const comparisonFragment = ({ topic, seeds, cluster }: ProtocolComparison): string =>
-  formatMeasurementFragment({ compare: topic, seeds, with: printLinkSettings(cluster) });
+  formatMeasurementFragment({ compare: topic, seeds, with: formatLinkSettings(cluster) });
 
 export function parseComparisonFragment(params: FragmentParams): Result<ProtocolComparison> {
   const topic = COMPARISON_TOPIC_IDS.find((t) => t === params.get('compare'));

@@ -1,14 +1,14 @@
 // Measures the cost of each protocol under a stable leader and during a leader failover.
-import { formatDuration, joinWords } from '../../../base/format.ts';
+import { formatDuration, formatWordList } from '../../../base/format.ts';
 import { COMPARED_PROTOCOLS, type ReportCell, type ProtocolComparison, type ComparisonReport } from './comparison.ts';
 import { FAILOVER_CLIENTS, measureFailover, type FailoverMeasurement } from './failover.ts';
-import { BLE_NOTE, latencyColumnHeader, describeComparisonCluster, describeSeeds } from './setup-notes.ts';
+import { BALLOT_ELECTION_NOTE, latencyColumnHeader, describeComparisonCluster, describeSeeds } from './setup-notes.ts';
 import { clientRegionsOf, measureSteadyState, type SteadyStateMeasurement } from './steady-state.ts';
 import { measureEachSeed, meanOf, type MeasurementTask } from './trial.ts';
 
 const STEADY_COLUMNS = ['Protocol', 'Messages per command', 'Other messages per second', 'Round trips', 'Commit'];
 
-export function* costReport({ cluster, seeds }: ProtocolComparison): MeasurementTask<ComparisonReport> {
+export function* measureProtocolCosts({ cluster, seeds }: ProtocolComparison): MeasurementTask<ComparisonReport> {
   const regions = clientRegionsOf(cluster);
   const measured: {
     readonly name: string;
@@ -25,7 +25,7 @@ export function* costReport({ cluster, seeds }: ProtocolComparison): Measurement
   const elections = measured.map(({ failovers }) => meanTimeCell(failovers, (f) => f.electionMicros).text);
   return {
     question: 'Is Multi-Paxos or Raft faster?',
-    answer: `A commit takes ${joinWords(commits)}. After a crash, they have a new leader in ${joinWords(elections)}.`,
+    answer: `A commit takes ${formatWordList(commits)}. After a crash, they have a new leader in ${formatWordList(elections)}.`,
     tables: [
       {
         title: 'Under a stable leader, n1',
@@ -54,7 +54,7 @@ export function* costReport({ cluster, seeds }: ProtocolComparison): Measurement
     notes: [
       'A new Multi-Paxos leader proposes every open slot again, and fills gaps with no-ops. A new Raft leader sends only what a follower lacks, and begins its term with one no-op.',
       `The first answer also waits for a client to give up on the old leader, which takes ${formatDuration(cluster.clientTimeoutMicros)}.`,
-      `“Round trips” is the commit time divided by the round trip to the nearest majority; it includes the sync. ${BLE_NOTE}`,
+      `“Round trips” is the commit time divided by the round trip to the nearest majority; it includes the sync. ${BALLOT_ELECTION_NOTE}`,
       `${describeComparisonCluster(cluster)} ${describeSeeds(seeds)}`,
     ],
   };

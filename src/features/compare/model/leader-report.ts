@@ -1,11 +1,18 @@
 // Measures commit latency with the leader in each region, to show whether a central leader is faster.
 import type { Micros } from '../../../base/units.ts';
-import { formatDuration, joinWords } from '../../../base/format.ts';
+import { formatDuration, formatWordList } from '../../../base/format.ts';
 import { CLOUD_LATENCY_SOURCE, isCloudRegion } from '../../../core/sim/cloud-regions.ts';
 import { initialMembers } from '../../../core/sim/config.ts';
-import { hasRegions, regionPlacementOf, regionLabel, regionOf, regionsOf, roundTripBetween } from '../../../core/sim/regions.ts';
+import {
+  hasRegions,
+  regionPlacementOf,
+  regionLabel,
+  regionOfAddress,
+  distinctRegionsOf,
+  roundTripBetween,
+} from '../../../core/sim/regions.ts';
 import { COMPARED_PROTOCOLS, type ReportCell, type ProtocolComparison, type MeasuredRun, type ComparisonReport } from './comparison.ts';
-import { BLE_NOTE, latencyColumnHeader, describeComparisonCluster, describeSeeds } from './setup-notes.ts';
+import { BALLOT_ELECTION_NOTE, latencyColumnHeader, describeComparisonCluster, describeSeeds } from './setup-notes.ts';
 import { clientRegionsOf, measureSteadyState } from './steady-state.ts';
 import { measureEachSeed, meanOf, UnmeasurableError, type MeasurementTask } from './trial.ts';
 
@@ -24,7 +31,7 @@ const TIE_PERCENT = 3;
 const isFaster = (a: Micros, b: Micros): boolean => a * (100 + TIE_PERCENT) < b * 100;
 
 export function* leaderPlacementReport({ cluster, seeds }: ProtocolComparison): MeasurementTask<ComparisonReport> {
-  const nodeRegions = hasRegions(cluster) ? initialMembers(cluster.nodes).map((n) => regionOf(cluster, n)) : [];
+  const nodeRegions = hasRegions(cluster) ? initialMembers(cluster.nodes).map((n) => regionOfAddress(cluster, n)) : [];
   const regions = [...new Set(nodeRegions)];
   if (regions.length < 2) throw new UnmeasurableError('All nodes are in one place. Move a node to another region.');
   const distances = regions.map((a) => meanOf(regions, (b) => roundTripBetween(cluster, a, b)));
@@ -56,9 +63,9 @@ export function* leaderPlacementReport({ cluster, seeds }: ProtocolComparison): 
     })),
     notes: [
       'A commit waits only for the nearest majority. A client also waits for its own round trip to the leader.',
-      `The middle is the region with the shortest round trips to the others. The answer uses the first table; times within ${TIE_PERCENT} % count as equal. ${BLE_NOTE}`,
+      `The middle is the region with the shortest round trips to the others. The answer uses the first table; times within ${TIE_PERCENT} % count as equal. ${BALLOT_ELECTION_NOTE}`,
       `${describeComparisonCluster(cluster)} ${describeSeeds(seeds)}`,
-      ...(regionsOf(cluster).filter(isCloudRegion).length > 1
+      ...(distinctRegionsOf(cluster).filter(isCloudRegion).length > 1
         ? [`Round trips between cloud regions${except}: ${CLOUD_LATENCY_SOURCE}.`]
         : []),
     ],
@@ -70,7 +77,7 @@ type Metric = 'commit' | 'meanLatency';
 const bestOf = (placements: readonly LeaderPlacement[], metric: Metric): readonly LeaderPlacement[] =>
   placements.filter((placement) => !placements.some((other) => isFaster(other[metric], placement[metric])));
 const formatPlacements = (placements: readonly LeaderPlacement[], metric: Metric): string =>
-  joinWords(placements.map((p) => `${p.name} (${formatDuration(p[metric])})`));
+  formatWordList(placements.map((p) => `${p.name} (${formatDuration(p[metric])})`));
 
 function rowOf(placement: LeaderPlacement, all: readonly LeaderPlacement[]): readonly ReportCell[] {
   const marked = (metric: Metric): ReportCell => ({

@@ -1,10 +1,10 @@
 // Formats a report as Markdown, for the page's download and for `npm run measure`.
 import type { ReportCell, ProtocolComparison, ComparisonReport, ComparisonTable } from './comparison.ts';
-import { describeHowToRepeat } from '../../sweep/model/measurement-link.ts';
+import { describeHowToRemeasure } from '../../sweep/model/measurement-link.ts';
 import { comparisonFragment } from './comparison-link.ts';
 
 export function reportAsMarkdown(comparison: ProtocolComparison, { question, answer, tables, notes }: ComparisonReport): string {
-  const instructions = describeHowToRepeat(comparisonFragment(comparison));
+  const instructions = describeHowToRemeasure(comparisonFragment(comparison));
   return `${[`## ${question}`, answer, ...tables.map(tableText), ...notes, instructions].join('\n\n')}\n`;
 }
 

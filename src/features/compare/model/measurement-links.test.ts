@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { parseFragment } from '../../../base/url-fragment.ts';
 import { ok } from '../../../base/result.ts';
-import { NO_FAULTS } from '../../../core/search/bounds.ts';
+import { ZERO_FAULT_COUNTS } from '../../../core/search/bounds.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { ParameterSweep } from '../../sweep/model/sweep.ts';
 import { defaultSweepValues, SWEEPABLE_FIELDS } from '../../sweep/model/sweep-options.ts';
@@ -32,8 +32,8 @@ it('round-trips a sweep of any setting', () => {
 
 it('round-trips an exploration', () => {
   for (const request of [
-    { faults: NO_FAULTS, condition: '' },
-    { faults: { ...NO_FAULTS, crashes: 2, timers: 1 }, condition: 'chosen 1 x=a&b+#' },
+    { faults: ZERO_FAULT_COUNTS, condition: '' },
+    { faults: { ...ZERO_FAULT_COUNTS, crashes: 2, timers: 1 }, condition: 'chosen 1 x=a&b+#' },
   ])
     expect(parseExplorationFragment(parseFragment(explorationFragment('abc', 12, request)))).toEqual(ok(request));
 });
@@ -56,7 +56,7 @@ it('formats links as released', () => {
   expect(comparisonFragment({ topic: 'costs', seeds: 20, cluster })).toBe(`compare=costs&seeds=20&with=nodes=3${engine}`);
   const sweep: ParameterSweep = { base: DEFAULT_CONFIG, field: 'window', values: [1, 4], warmUpMicros: 1_000_000, spanMicros: 1_000_000 };
   expect(sweepFragment(sweep)).toBe(`measure=window&values=1,4&warm-up=1s&span=1s${engine}`);
-  expect(explorationFragment('abc', 12, { faults: NO_FAULTS, condition: '' })).toBe(`trace=abc&event=12&explore=none${engine}`);
+  expect(explorationFragment('abc', 12, { faults: ZERO_FAULT_COUNTS, condition: '' })).toBe(`trace=abc&event=12&explore=none${engine}`);
 });
 
 it('warns about a link from a different engine version', () => {

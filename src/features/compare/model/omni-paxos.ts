@@ -8,7 +8,7 @@ export const OMNI_PAXOS_CITATION =
 /** The election timeout at which the authors measured `downMillis`. */
 export const OMNI_PAXOS_TIMEOUT_MS = 500;
 
-export interface OmniPaxosClaim {
+export interface OmniPaxosPaperResult {
   /** From Table 1 of the Omni-Paxos paper: true for stable progress, false for unavailable. */
   readonly stable: boolean;
   readonly downMillis?: number;
@@ -21,7 +21,7 @@ export interface OutageProtocolVariant {
   /** Whether pre-vote and check-quorum are enabled. */
   readonly guards: boolean;
   /** Null if the paper does not cover this variant. */
-  readonly claims: Readonly<Record<OutageScenario, OmniPaxosClaim>> | null;
+  readonly claims: Readonly<Record<OutageScenario, OmniPaxosPaperResult>> | null;
 }
 
 export const OUTAGE_PROTOCOL_VARIANTS: readonly OutageProtocolVariant[] = [

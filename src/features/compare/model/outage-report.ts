@@ -1,8 +1,8 @@
 // Reports which protocols recover in each partial-connectivity scenario, next to the claims of the Omni-Paxos paper.
-import { formatDuration, joinWords, plural } from '../../../base/format.ts';
+import { formatDuration, formatWordList, plural } from '../../../base/format.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { ReportCell, ProtocolComparison, ComparisonReport } from './comparison.ts';
-import { OMNI_PAXOS_CITATION, OMNI_PAXOS_TIMEOUT_MS, OUTAGE_PROTOCOL_VARIANTS, type OmniPaxosClaim } from './omni-paxos.ts';
+import { OMNI_PAXOS_CITATION, OMNI_PAXOS_TIMEOUT_MS, OUTAGE_PROTOCOL_VARIANTS, type OmniPaxosPaperResult } from './omni-paxos.ts';
 import {
   measureOutage,
   OUTAGE_LENGTH_IN_TIMEOUTS,
@@ -11,7 +11,7 @@ import {
   type OutageMeasurement,
   type OutageOutcome,
 } from './outage.ts';
-import { BLE_NOTE, describeSeeds } from './setup-notes.ts';
+import { BALLOT_ELECTION_NOTE, describeSeeds } from './setup-notes.ts';
 import { measureEachSeed, meanOf, type MeasurementTask } from './trial.ts';
 
 const OUTCOME_CELLS: Readonly<Record<OutageOutcome, ReportCell>> = {
@@ -45,7 +45,7 @@ export function* outageReport({ seeds }: ProtocolComparison): MeasurementTask<Co
   const claimed = OUTAGE_PROTOCOL_VARIANTS.filter((v) => v.claims !== null).length * OUTAGE_SCENARIOS.length;
   return {
     question: 'Which protocol recovers when only some links fail?',
-    answer: `Stable in all three scenarios: ${joinWords(survivors) || 'none'}. Synod agrees with ${claimed - differences.length} of the ${claimed} claims of the Omni-Paxos paper that it can test.`,
+    answer: `Stable in all three scenarios: ${formatWordList(survivors) || 'none'}. Synod agrees with ${claimed - differences.length} of the ${claimed} claims of the Omni-Paxos paper that it can test.`,
     tables: [
       {
         title: 'Partial connectivity (PV/CQ: pre-vote and check-quorum are on; T: one election time-out)',
@@ -57,7 +57,7 @@ export function* outageReport({ seeds }: ProtocolComparison): MeasurementTask<Co
       'Quorum loss: five nodes, and only the links of one follower, the hub, still work. Constrained election: the same, but the hub has lost the leader too, and its log is behind. Chain: three nodes, and only the links of the hub work.',
       ...differences,
       `The links stay cut for ${OUTAGE_LENGTH_IN_TIMEOUTS} T, with T = ${formatDuration(DEFAULT_CONFIG.electionTimeoutMicros)}. “Stable” means answers and no new leader in the second half. The paper’s table knows only stable and unavailable, so leaders that keep changing count as agreeing with “unavailable”. “Down” is the longest time without an answer. ${describeSeeds(seeds)} A cell names the worst outcome, and its run is the worst one.`,
-      `${BLE_NOTE} Its row has the paper’s claims for Omni-Paxos, but its log replication is that of Multi-Paxos.`,
+      `${BALLOT_ELECTION_NOTE} Its row has the paper’s claims for Omni-Paxos, but its log replication is that of Multi-Paxos.`,
       OMNI_PAXOS_CITATION,
     ],
   };
@@ -65,7 +65,7 @@ export function* outageReport({ seeds }: ProtocolComparison): MeasurementTask<Co
 
 const formatTimeouts = (n: number): string => `${n.toFixed(1)} T`;
 
-function describeClaim({ stable, downMillis }: OmniPaxosClaim, differs: boolean): string {
+function describeClaim({ stable, downMillis }: OmniPaxosPaperResult, differs: boolean): string {
   const down =
     downMillis === undefined ? '' : `, ${stable ? '' : 'but measured '}down ${formatTimeouts(downMillis / OMNI_PAXOS_TIMEOUT_MS)}`;
   return `Paper${differs ? ' differs' : ''}: ${stable ? 'stable' : 'unavailable'}${down}`;

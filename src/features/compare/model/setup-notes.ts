@@ -1,9 +1,9 @@
 // Report text that describes a comparison's setup.
-import { formatDuration, joinWords } from '../../../base/format.ts';
+import { formatDuration, formatWordList } from '../../../base/format.ts';
 import { initialMembers, type WorldConfig } from '../../../core/sim/config.ts';
-import { hasRegions, regionLabel, regionOf } from '../../../core/sim/regions.ts';
+import { hasRegions, regionLabel, regionOfAddress } from '../../../core/sim/regions.ts';
 
-export const BLE_NOTE = 'BLE is ballot leader election, the election of Omni-Paxos.';
+export const BALLOT_ELECTION_NOTE = 'BLE is ballot leader election, the election of Omni-Paxos.';
 
 export const describeSeeds = (seeds: number): string =>
   seeds === 1 ? 'Figures are from seed 1, in virtual time.' : `Figures are means over seeds 1 to ${seeds}, in virtual time.`;
@@ -11,7 +11,7 @@ export const describeSeeds = (seeds: number): string =>
 export function describeComparisonCluster(c: WorldConfig): string {
   const delay = `${formatDuration(c.delayMicros)} one way`;
   const where = hasRegions(c)
-    ? `${joinWords(initialMembers(c.nodes).map((n) => `n${n} in ${regionLabel(regionOf(c, n))}`))}; ${delay} within a region`
+    ? `${formatWordList(initialMembers(c.nodes).map((n) => `n${n} in ${regionLabel(regionOfAddress(c, n))}`))}; ${delay} within a region`
     : `${c.nodes} nodes, ${delay}`;
   return `The cluster: ${where}, jitter ${formatDuration(c.jitterMicros)}, sync ${formatDuration(c.syncMicros)}, election time-out ${formatDuration(c.electionTimeoutMicros)}.`;
 }

@@ -2,8 +2,8 @@
 import type { Micros, NodeId, Slot } from '../../../base/units.ts';
 import { initialMembers, type WorldConfig } from '../../../core/sim/config.ts';
 import { RunMeter } from '../../../core/metrics/meter.ts';
-import { protocolReaderOf } from '../../../core/sim/reader.ts';
-import { hasRegions, linkDelay, regionPlacementOf, regionOf } from '../../../core/sim/regions.ts';
+import { nodeStateReaderOf } from '../../../core/sim/reader.ts';
+import { hasRegions, linkDelay, regionPlacementOf, regionOfAddress } from '../../../core/sim/regions.ts';
 import type { MeasuredRun } from './comparison.ts';
 import { meanOf, noStableLeaderError, MeasurementTrial } from './trial.ts';
 
@@ -45,10 +45,10 @@ export function measureSteadyState(cluster: WorldConfig, leader: NodeId, title: 
   const latencies = regions.map((): Micros[] => []);
   const meter = new RunMeter();
   trial.run(MEASURED_TIMEOUTS, (event) => {
-    const r = protocolReaderOf(trial.world).common(event);
+    const r = nodeStateReaderOf(trial.world).common(event);
     const reply = meter.observe(r);
     if (meter.totals.elections > 0) throw noStableLeaderError();
-    if (reply !== null) latencies[hasRegions(config) ? regions.indexOf(regionOf(config, reply.client)) : 0]!.push(reply.afterMicros);
+    if (reply !== null) latencies[hasRegions(config) ? regions.indexOf(regionOfAddress(config, reply.client)) : 0]!.push(reply.afterMicros);
     if (r.actor !== leader) return;
     for (const n of r.notes) {
       if (n.kind === 'propose') proposedAt.set(n.slot, r.at);

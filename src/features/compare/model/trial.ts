@@ -1,6 +1,6 @@
 // A single measured run. It records its inputs so that it can be opened as a scenario.
 import type { Micros, NodeId } from '../../../base/units.ts';
-import { printCluster, printInput } from '../../../core/scenario/print-directive.ts';
+import { printClusterDirective, printInputDirective } from '../../../core/scenario/print-directive.ts';
 import { printMicros } from '../../../core/scenario/token-reader.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import type { AnyEventRecord } from '../../../core/sim/events.ts';
@@ -28,7 +28,7 @@ export class MeasurementTrial {
   constructor(cluster: WorldConfig) {
     const config = { ...cluster, checkpointEvery: 0, readPercent: 0, thinkMicros: Math.round(cluster.electionTimeoutMicros / 10) };
     this.world = makeAnyWorld({ config });
-    this.lines = [printCluster(config)];
+    this.lines = [printClusterDirective(config)];
   }
 
   /** Runs for the given number of election timeouts. */
@@ -47,7 +47,7 @@ export class MeasurementTrial {
   apply(...inputs: readonly WorldInput[]): void {
     for (const input of inputs) {
       this.world.apply(input, this.now);
-      this.lines.push(printInput(input)!);
+      this.lines.push(printInputDirective(input)!);
     }
   }
 

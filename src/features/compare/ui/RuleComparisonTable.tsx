@@ -3,8 +3,8 @@
 import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/format.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { measureRuleTopics, type TopicMeasurement } from './topic-measurements.ts';
-import { COMPARISON_TOPICS, type ComparisonTopic } from './comparison-topics.ts';
+import { measureProtocolDifferences, type DifferenceMeasurement } from './topic-measurements.ts';
+import { PROTOCOL_DIFFERENCES, type ProtocolDifference } from './comparison-topics.ts';
 import './raft.css';
 
 export function RuleComparisonTable() {
@@ -18,7 +18,7 @@ export function RuleComparisonTable() {
           The figures are from this run, up to the moment shown: {formatTime(paxos.at)} ms, {plural(paxos.event, 'event')}.
         </p>
       )}
-      <Table measured={paxos === null ? null : measureRuleTopics(paxos)} />
+      <Table measured={paxos === null ? null : measureProtocolDifferences(paxos)} />
       <p className="raft-source">
         Raft by Ongaro and Ousterhout, <cite>In Search of an Understandable Consensus Algorithm</cite>, 2014, extended version. Rules such
         as L3 are those of this laboratory’s own list.
@@ -27,7 +27,7 @@ export function RuleComparisonTable() {
   );
 }
 
-function Table({ measured }: { readonly measured: ReturnType<typeof measureRuleTopics> | null }) {
+function Table({ measured }: { readonly measured: ReturnType<typeof measureProtocolDifferences> | null }) {
   return (
     <table className="kit-table raft" role="table">
       <caption className="unseen">Rules that differ</caption>
@@ -41,7 +41,7 @@ function Table({ measured }: { readonly measured: ReturnType<typeof measureRuleT
         </tr>
       </thead>
       <tbody role="rowgroup">
-        {COMPARISON_TOPICS.map((topic) => (
+        {PROTOCOL_DIFFERENCES.map((topic) => (
           <Row key={topic.name} topic={topic} measured={measured?.[topic.name]} />
         ))}
       </tbody>
@@ -49,7 +49,7 @@ function Table({ measured }: { readonly measured: ReturnType<typeof measureRuleT
   );
 }
 
-function Row({ topic, measured }: { readonly topic: ComparisonTopic; readonly measured: TopicMeasurement | undefined }) {
+function Row({ topic, measured }: { readonly topic: ProtocolDifference; readonly measured: DifferenceMeasurement | undefined }) {
   return (
     <tr role="row" data-topic={topic.name}>
       <th scope="row" role="rowheader">

@@ -10,7 +10,7 @@ interface TopicText {
   readonly source: string;
 }
 
-export const COMPARISON_TOPICS = [
+export const PROTOCOL_DIFFERENCES = [
   {
     name: 'command',
     title: 'A command under a stable leader',
@@ -107,5 +107,5 @@ export const COMPARISON_TOPICS = [
   },
 ] as const satisfies readonly TopicText[];
 
-export type ComparisonTopic = (typeof COMPARISON_TOPICS)[number];
-export type ComparisonTopicName = ComparisonTopic['name'];
+export type ProtocolDifference = (typeof PROTOCOL_DIFFERENCES)[number];
+export type ProtocolDifferenceName = ProtocolDifference['name'];

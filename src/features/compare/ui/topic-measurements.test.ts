@@ -1,6 +1,6 @@
 // Checks the measurements in the Multi-Paxos and Raft comparison table against hand-counted runs of the real engine.
 import { describe, expect, it } from 'vitest';
-import { countEvent, makeCounters } from '../../../core/metrics/counters.ts';
+import { updateRunCounters, makeRunCounters } from '../../../core/metrics/counters.ts';
 import { computeRecentMetrics } from '../../../core/metrics/recent-metrics.ts';
 import { LESSONS } from '../../lessons/model/index.ts';
 import { runLessonToStop } from '../../lessons/model/testing.ts';
@@ -9,16 +9,16 @@ import type { EventRecord } from '../../../core/sim/events.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
-import { measureRuleTopics } from './topic-measurements.ts';
-import { COMPARISON_TOPICS } from './comparison-topics.ts';
-import { PAXOS_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
+import { measureProtocolDifferences } from './topic-measurements.ts';
+import { PROTOCOL_DIFFERENCES } from './comparison-topics.ts';
+import { PAXOS_STATE_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 
 function measured(world: World<MultiPaxos>, records: readonly EventRecord<MultiPaxos>[]) {
-  const counters = makeCounters();
-  for (const r of records) countEvent(counters, PAXOS_READER.common(r));
+  const counters = makeRunCounters();
+  for (const r of records) updateRunCounters(counters, PAXOS_STATE_READER.common(r));
   const { answers, before: _before, ...counted } = counters;
-  return measureRuleTopics(
+  return measureProtocolDifferences(
     projectFrame(world, { firstSlot: null, slots: 8 }, null, '', {
       counters: { ...counted, recent: computeRecentMetrics({ answers }, world.now) },
     }),
@@ -77,12 +77,12 @@ describe('Rules that differ', () => {
     const world = makePaxosWorld({ config: DEFAULT_CONFIG });
     const m = measured(world, []);
     // Only the disk topic has a figure, because each disk starts with a record that identifies its node.
-    for (const { name } of COMPARISON_TOPICS) expect([name, m[name].figure]).toEqual([name, name === 'disk' ? '5 records' : null]);
-    for (const { name } of COMPARISON_TOPICS) expect(m[name].explanation).toMatch(/[.]$/);
+    for (const { name } of PROTOCOL_DIFFERENCES) expect([name, m[name].figure]).toEqual([name, name === 'disk' ? '5 records' : null]);
+    for (const { name } of PROTOCOL_DIFFERENCES) expect(m[name].explanation).toMatch(/[.]$/);
   });
 
   it('has a source for every row', () => {
-    expect(new Set(COMPARISON_TOPICS.map((t) => t.name)).size).toBe(COMPARISON_TOPICS.length);
-    for (const t of COMPARISON_TOPICS) expect(t.source).toMatch(/^(§\d|figure 2)/);
+    expect(new Set(PROTOCOL_DIFFERENCES.map((t) => t.name)).size).toBe(PROTOCOL_DIFFERENCES.length);
+    for (const t of PROTOCOL_DIFFERENCES) expect(t.source).toMatch(/^(§\d|figure 2)/);
   });
 });

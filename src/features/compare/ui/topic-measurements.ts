@@ -1,15 +1,15 @@
 // Measurements for the table of differences between Multi-Paxos and Raft, taken from the current run up to the playhead. If the relevant
 // event has not occurred yet, the row gets a hint on how to trigger it.
-import { formatDuration, joinWords, plural } from '../../../base/format.ts';
+import { formatDuration, formatWordList, plural } from '../../../base/format.ts';
 import type { ReadMode } from '../../../protocols/common/client-messages.ts';
-import type { TakeoverStats } from '../../../core/metrics/protocol-stats.ts';
+import type { LastElectionStats } from '../../../core/metrics/protocol-stats.ts';
 import { repliesBeforeSync } from '../../../core/sim/config.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
-import type { ComparisonTopicName } from './comparison-topics.ts';
+import type { ProtocolDifferenceName } from './comparison-topics.ts';
 
-export interface TopicMeasurement {
+export interface DifferenceMeasurement {
   /** Null if the topic has not occurred in this run so far. */
   readonly figure: string | null;
   /** Explains the measured figure or, if there is none, how to trigger the event to be measured. */
@@ -18,15 +18,16 @@ export interface TopicMeasurement {
 
 type MeasuredFrame = Pick<Frame, 'config' | 'counters' | 'nodes'>;
 
-const observed = (figure: string, explanation = ''): TopicMeasurement => ({ figure, explanation });
-const notObserved = (explanation: string): TopicMeasurement => ({ figure: null, explanation });
+const observed = (figure: string, explanation = ''): DifferenceMeasurement => ({ figure, explanation });
+const notObserved = (explanation: string): DifferenceMeasurement => ({ figure: null, explanation });
 
 const NO_ELECTION = 'Nobody has led yet: play until somebody does.';
 
-export function measureRuleTopics(frame: MeasuredFrame): Readonly<Record<ComparisonTopicName, TopicMeasurement>> {
+export function measureProtocolDifferences(frame: MeasuredFrame): Readonly<Record<ProtocolDifferenceName, DifferenceMeasurement>> {
   const { counters: c } = frame;
   const t = c.beside?.takeOver ?? null;
-  const election = (of: (t: TakeoverStats) => TopicMeasurement): TopicMeasurement => (t === null ? notObserved(NO_ELECTION) : of(t));
+  const election = (of: (t: LastElectionStats) => DifferenceMeasurement): DifferenceMeasurement =>
+    t === null ? notObserved(NO_ELECTION) : of(t);
   return {
     command: measureCommand(c),
     election: election((last) => measureElection(last, c)),
@@ -48,7 +49,7 @@ export function measureRuleTopics(frame: MeasuredFrame): Readonly<Record<Compari
 }
 
 // Uses recent replies under the current settings, like the Numbers panel. Falls back to the whole run if there are too few.
-function measureCommand(c: Frame['counters']): TopicMeasurement {
+function measureCommand(c: Frame['counters']): DifferenceMeasurement {
   const recent = c.recent ?? null;
   const { commands = 0, phase1, phase2, phase1Rounds = 0, phase2Rounds = 0 } = recent ?? c;
   if (commands === 0) return notObserved('No command has been chosen: send one (N), or let clients send.');
@@ -61,14 +62,14 @@ function measureCommand(c: Frame['counters']): TopicMeasurement {
 
 const formatRoundTrips = (n: string): string => `${n} round ${n === '1' ? 'trip' : 'trips'}`;
 
-function measureElection(t: TakeoverStats, { phase1Rounds = 0, elections }: Frame['counters']): TopicMeasurement {
+function measureElection(t: LastElectionStats, { phase1Rounds = 0, elections }: Frame['counters']): DifferenceMeasurement {
   return observed(
     `${plural(t.asked, 'round trip')}, ${formatDuration(t.micros)}, ${plural(t.messages, 'message')}`,
     `for n${t.node}’s ballot ${t.ballot}, the last to lead. Of ${plural(phase1Rounds, 'election')} in the whole run, ${formatInteger(elections)} made a leader.`,
   );
 }
 
-function measureEligibility(t: TakeoverStats): TopicMeasurement {
+function measureEligibility(t: LastElectionStats): DifferenceMeasurement {
   const others = t.quorum.filter((n) => n !== t.node);
   if (t.ahead.length === 0)
     return observed(
@@ -77,35 +78,35 @@ function measureEligibility(t: TakeoverStats): TopicMeasurement {
     );
   return observed(
     `${t.ahead.length} of ${others.length} ahead`,
-    `In n${t.node}’s quorum, ${joinWords(t.ahead.map((n) => `n${n}`))} had a later last vote: by Raft’s comparison refused, here promised.`,
+    `In n${t.node}’s quorum, ${formatWordList(t.ahead.map((n) => `n${n}`))} had a later last vote: by Raft’s comparison refused, here promised.`,
   );
 }
 
-const measurePromises = (t: TakeoverStats): TopicMeasurement =>
+const measurePromises = (t: LastElectionStats): DifferenceMeasurement =>
   observed(
     `${plural(t.votes, 'vote')}, about ${formatInteger(t.bytes)} bytes`,
     `reported to n${t.node} by its quorum; in ${plural(t.learned, 'slot')} of them it had no vote itself.`,
   );
 
-const measureRepair = (t: TakeoverStats): TopicMeasurement =>
+const measureRepair = (t: LastElectionStats): DifferenceMeasurement =>
   observed(
     `${plural(t.adopted, 'slot')} again, ${plural(t.filled, 'no-op')}`,
     `proposed by n${t.node} when it took over; ${plural(t.fetched, 'entry', 'entries')} fetched.`,
   );
 
-function measureHoles({ beside }: Frame['counters']): TopicMeasurement {
+function measureHoles({ beside }: Frame['counters']): DifferenceMeasurement {
   const above = beside?.aboveHole ?? 0;
   if (above > 0) return observed(plural(above, 'slot'), 'known chosen by their leader while one below was not.');
   return notObserved('Send two commands at once, pause, and drop the Accepts of the first (D).');
 }
 
-function measureReproposals({ beside }: Frame['counters']): TopicMeasurement {
+function measureReproposals({ beside }: Frame['counters']): DifferenceMeasurement {
   const adopted = beside?.adopted ?? 0;
   if (adopted > 0) return observed(plural(adopted, 'slot'), 'proposed again in a later leader’s ballot.');
   return notObserved('No leader has taken over with slots open: crash one while commands are under way (X).');
 }
 
-function measureCatchUp({ beside }: Frame['counters']): TopicMeasurement {
+function measureCatchUp({ beside }: Frame['counters']): DifferenceMeasurement {
   const { copied = 0, copiedBytes = 0, checkpointsSent = 0, checkpointsSentBytes = 0 } = beside ?? {};
   if (copied + checkpointsSent === 0) return notObserved('Nobody has lagged: crash a follower (K), wait for commands, restart it (R).');
   return observed(
@@ -114,7 +115,7 @@ function measureCatchUp({ beside }: Frame['counters']): TopicMeasurement {
   );
 }
 
-function measureCheckpoints({ config, counters: { beside } }: MeasuredFrame): TopicMeasurement {
+function measureCheckpoints({ config, counters: { beside } }: MeasuredFrame): DifferenceMeasurement {
   const taken = beside?.checkpoints ?? 0;
   if (taken > 0) return observed(plural(taken, 'checkpoint'), 'saved on the nodes’ disks.');
   return notObserved(
@@ -132,7 +133,7 @@ const READ_MODE_LABELS: readonly (readonly [ReadMode, string])[] = [
   ['stale', 'stale'],
 ];
 
-function measureReads({ beside }: Frame['counters']): TopicMeasurement {
+function measureReads({ beside }: Frame['counters']): DifferenceMeasurement {
   const usedModes = READ_MODE_LABELS.flatMap(([mode, how]) => {
     const n = beside?.reads[mode] ?? 0;
     return n === 0 ? [] : [{ n, text: `${formatInteger(n)} ${how}` }];
@@ -142,7 +143,7 @@ function measureReads({ beside }: Frame['counters']): TopicMeasurement {
   return observed(plural(total, 'read'), `${usedModes.map((w) => w.text).join(', ')}.`);
 }
 
-function measureDisk({ config, nodes }: MeasuredFrame): TopicMeasurement {
+function measureDisk({ config, nodes }: MeasuredFrame): DifferenceMeasurement {
   const synced = nodes.reduce((sum, n) => sum + n.disk.synced, 0);
   const early = repliesBeforeSync(config) || config.switches.some((s) => s === 'promise-before-sync' || s === 'vote-before-sync');
   if (early) return observed(plural(synced, 'record'), 'on the disks; but in this world answers leave before their sync: a rule is off.');

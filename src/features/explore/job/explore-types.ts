@@ -14,7 +14,7 @@ export interface ExplorationRequest {
 }
 
 /** An outcome that the model checker reached, and a shortest sequence of actions that leads to it. */
-export interface ExploredHistoryFrame {
+export interface ExploredPath {
   readonly kind: 'chosen' | 'violation' | 'condition';
   /** For `chosen`, the slot and its possible entry. Otherwise `slot` is 0 and `text` is the violation message, if any. */
   readonly slot: Slot;
@@ -29,7 +29,7 @@ export interface ExploredHistoryFrame {
   readonly at: Micros;
 }
 
-export interface ExplorationFrame {
+export interface ExplorationReport {
   readonly protocol: ProtocolName;
   /** Why the exploration ended (see features/explore/model/explore.ts), or null while it is running. */
   readonly end: 'every' | 'states' | 'violation' | 'asked' | null;
@@ -40,6 +40,6 @@ export interface ExplorationFrame {
   readonly lastSlot: Slot;
   /** The condition that the user searched for, in canonical form. */
   readonly condition: string | null;
-  readonly histories: readonly ExploredHistoryFrame[];
+  readonly histories: readonly ExploredPath[];
   readonly unconfirmed: number;
 }

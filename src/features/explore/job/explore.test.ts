@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { NO_FAULTS } from '../../../core/search/bounds.ts';
+import { ZERO_FAULT_COUNTS } from '../../../core/search/bounds.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { titleOnlyAnnotations } from '../../../core/history/run-annotations.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
 import { RejectedError } from '../../../runtime/host/rejected-error.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
-import type { ExplorationFrame, ExplorationRequest } from './explore-types.ts';
+import type { ExplorationReport, ExplorationRequest } from './explore-types.ts';
 import { exploreRun } from './explore.ts';
 
 const opened = openScenario('cluster 3 clients=0\ntimeout n1\nrun until leader n1\ncommand x=1 to n1');
@@ -20,11 +20,11 @@ const request = {
   trace,
   branch: 0,
   event,
-  bounds: { ...NO_FAULTS, slots: null, states: 10_000 },
+  bounds: { ...ZERO_FAULT_COUNTS, slots: null, states: 10_000 },
   condition: null,
 } as const;
 
-const runExploration = (input: ExplorationRequest, stopAtFirstReport = false): Promise<ExplorationFrame> =>
+const runExploration = (input: ExplorationRequest, stopAtFirstReport = false): Promise<ExplorationReport> =>
   exploreRun(input, makeTestJobContext(() => stopAtFirstReport).context);
 
 it('reports which entries can still be chosen, with a history for each', async () => {

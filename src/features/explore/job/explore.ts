@@ -6,7 +6,7 @@ import { describeExplorerAction } from '../model/describe-action.ts';
 import { toLinearRun } from '../../../core/trace/exports/replay-events.ts';
 import { validateWithSchema } from '../../../core/trace/schema.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
-import type { ExplorationFrame, ExplorationRequest, ExploredHistoryFrame } from './explore-types.ts';
+import type { ExplorationReport, ExplorationRequest, ExploredPath } from './explore-types.ts';
 import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 
@@ -21,12 +21,12 @@ const requestSchema = v.object({
 });
 
 /** Explores the states reachable from a point in the run. If stopped, returns the results found so far. */
-export async function exploreRun(request: ExplorationRequest, context: JobContext<ExplorationFrame>): Promise<ExplorationFrame> {
+export async function exploreRun(request: ExplorationRequest, context: JobContext<ExplorationReport>): Promise<ExplorationReport> {
   const { trace, branch, ...start } = unwrapOrReject(validateWithSchema(requestSchema, 'The exploration', request));
   const { header, journal } = toLinearRun(unwrapOrReject(readTrace(trace)).run, branch);
   const prepared = await context.drive(prepareExploration({ header, journal, ...start }));
   const { work, protocol, firstSlot, bounds, condition } = unwrapOrReject(prepared);
-  const toFrame = ({ states, tried, unconfirmed, shown }: ExplorationResult, end: ExplorationFrame['end']): ExplorationFrame => {
+  const toFrame = ({ states, tried, unconfirmed, shown }: ExplorationResult, end: ExplorationReport['end']): ExplorationReport => {
     const histories = shown.map(historyFrame);
     const millis = context.elapsedMs();
     return { protocol, end, states, tried, millis, firstSlot, lastSlot: bounds.slots, condition, histories, unconfirmed };
@@ -39,7 +39,7 @@ export async function exploreRun(request: ExplorationRequest, context: JobContex
   }
 }
 
-function historyFrame({ what, acts, replayed }: ExplorerFinding): ExploredHistoryFrame {
+function historyFrame({ what, acts, replayed }: ExplorerFinding): ExploredPath {
   const { journal, events, at } = replayed;
   const violation = what.kind === 'violation' ? what.violation : { says: '', invariant: '' };
   const { slot, entry: text } = what.kind === 'chosen' ? what : { slot: 0, entry: violation.says };

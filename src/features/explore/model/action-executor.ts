@@ -3,7 +3,7 @@
 import { assert } from '../../../base/assert.ts';
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import { EventQueue, EVENT_RANK } from '../../../core/sim/event-queue.ts';
-import { cloneSession, type SimSession } from '../../../core/sim/clients.ts';
+import { cloneSession, type SimClientSession } from '../../../core/sim/clients.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import type { AnyEventRecord, AnyFlight } from '../../../core/sim/events.ts';
 import { cloneSimNode, type AnySimNode } from '../../../core/sim/sim-node.ts';
@@ -79,7 +79,7 @@ export class ActionExecutor {
     return { after: clearNodeTiming(n), sent: sentMessages(seen), seen };
   }
 
-  onClients(before: readonly SimSession[], action: ExplorerClientAction, waits: number): ActionOutcome<readonly SimSession[]> {
+  onClients(before: readonly SimClientSession[], action: ExplorerClientAction, waits: number): ActionOutcome<readonly SimClientSession[]> {
     const { world } = this;
     this.begin(waits);
     world.sessions = before.map(cloneSession);
@@ -92,7 +92,7 @@ export class ActionExecutor {
   private applyClientAction(action: ExplorerClientAction): AnyEventRecord | null {
     const { world } = this;
     if (action.kind === 'command')
-      return world.apply({ kind: 'command', operation: nthExplorerCommand(action.nth), to: action.to }, world.now);
+      return world.apply({ kind: 'command', operation: makeExplorerCommand(action.nth), to: action.to }, world.now);
     if (action.kind === 'deliver') this.arrive(action.letter);
     else
       world.session(action.session)!.timer = this.schedule(EVENT_RANK.other, { kind: 'client', session: action.session, what: 'timeout' });
@@ -130,7 +130,7 @@ export function hasPendingSelfMessage(world: AnyWorld): boolean {
 }
 
 /** The nth client command that the model checker submits. Each writes a distinct value. */
-export const nthExplorerCommand = (nth: number) => ({ op: 'put', key: 'x', value: `new${nth}` }) as const;
+export const makeExplorerCommand = (nth: number) => ({ op: 'put', key: 'x', value: `new${nth}` }) as const;
 
 /** Half of the longest lease duration, or 1 µs if leases are disabled. */
 export const halfLeaseMicros = (c: WorldConfig): Micros => Math.max(1, Math.ceil(Math.max(c.leaseMicros, c.followerLeaseMicros) / 2));
@@ -154,7 +154,7 @@ export function clearNodeTiming(n: AnySimNode): AnySimNode {
   return n;
 }
 
-export const clearSessionTiming = (s: SimSession): SimSession => ({
+export const clearSessionTiming = (s: SimClientSession): SimClientSession => ({
   ...s,
   since: 0,
   timer: -1,

@@ -3,7 +3,7 @@ import { formatAddress } from '../../../base/units.ts';
 import { formatOperation } from '../../../protocols/common/entry.ts';
 import { formatMessageName } from '../../../core/narration/describe-message.ts';
 import type { ExplorerAction } from './actions.ts';
-import { nthExplorerCommand } from './action-executor.ts';
+import { makeExplorerCommand } from './action-executor.ts';
 
 export function describeExplorerAction(action: ExplorerAction): string {
   switch (action.kind) {
@@ -24,7 +24,7 @@ export function describeExplorerAction(action: ExplorerAction): string {
     case 'restart':
       return `n${action.node} comes back.`;
     case 'command':
-      return `You send ${formatOperation(nthExplorerCommand(action.nth))} to n${action.to}.`;
+      return `You send ${formatOperation(makeExplorerCommand(action.nth))} to n${action.to}.`;
     case 'retry':
       return 'A client waits no longer, and asks the next node.';
     case 'wait':

@@ -1,7 +1,7 @@
 // Example: `#trace=…&event=12&explore=candidacies:1,crashes:1&condition=leader+n3`.
 import type { FragmentParams } from '../../../base/url-fragment.ts';
 import { ok, type Result } from '../../../base/result.ts';
-import { EXPLORER_FAULTS, MAX_FAULT_COUNT, NO_FAULTS, type ExplorerFault } from '../../../core/search/bounds.ts';
+import { EXPLORER_FAULTS, MAX_FAULT_COUNT, ZERO_FAULT_COUNTS, type ExplorerFault } from '../../../core/search/bounds.ts';
 import { formatMeasurementFragment, invalidLinkParam } from '../../sweep/model/measurement-link.ts';
 
 export interface ExplorationOptions {
@@ -21,7 +21,7 @@ export const explorationFragment = (trace: string, event: number, { faults, cond
 
 export function parseExplorationFragment(params: FragmentParams): Result<ExplorationOptions> {
   const text = params.get('explore') ?? '';
-  const faults = { ...NO_FAULTS };
+  const faults = { ...ZERO_FAULT_COUNTS };
   for (const word of text === 'none' ? [] : text.split(',')) {
     const [, name, times] = /^(\w+):(\d+)$/.exec(word) ?? [];
     const fault = EXPLORER_FAULTS.find((f) => f === name);

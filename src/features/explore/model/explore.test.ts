@@ -1,11 +1,11 @@
 // These clusters are small enough that the result is known or can be computed without state space reductions.
 import { describe, expect, it } from 'vitest';
-import { PAXOS_SWITCH_NAMES } from '../../../protocols/paxos/algorithm/switches.ts';
+import { PAXOS_RULE_SWITCH_NAMES } from '../../../protocols/paxos/algorithm/switches.ts';
 import { Moment } from '../../../core/history/moment.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { exploreStates, type ExplorationResult } from './explore.ts';
-import { NO_FAULTS } from '../../../core/search/bounds.ts';
-import { RULE_SWITCH_CASES, DUELING_CANDIDATES_SCENARIO, exploreScenario } from './testing.ts';
+import { ZERO_FAULT_COUNTS } from '../../../core/search/bounds.ts';
+import { DISABLED_RULE_TEST_CASES, DUELING_CANDIDATES_SCENARIO, exploreScenario } from './testing.ts';
 
 const summarizeFindings = ({ shown }: ExplorationResult): string[] =>
   shown
@@ -53,10 +53,10 @@ command x=2 to n1`;
   it.each([
     ['a leader and a command', `cluster 3 clients=0 window=1 alpha=1\ntimeout n1\nrun until leader n1\ncommand x=1 to n1`, { crashes: 0 }],
     ['a candidate that may crash', `cluster 3 clients=0\ntimeout n1\nrun until promised 1.n1 on n2`, { crashes: 1 }],
-    ['a vote, and another candidate', RULE_SWITCH_CASES['own-value']!.scenario, { candidacies: 1 }],
+    ['a vote, and another candidate', DISABLED_RULE_TEST_CASES['own-value']!.scenario, { candidacies: 1 }],
     [
       'the same with rule L3 off',
-      RULE_SWITCH_CASES['own-value']!.scenario.replace('clients=0', 'clients=0 break=own-value'),
+      DISABLED_RULE_TEST_CASES['own-value']!.scenario.replace('clients=0', 'clients=0 break=own-value'),
       { candidacies: 1 },
     ],
   ])('gives the same result without reductions: %s', { tags: ['soak'] }, (_, scenario, bounds) => {
@@ -66,7 +66,7 @@ command x=2 to n1`;
     const moment = Moment.first(header);
     while (moment.event < startEvent) moment.step(journal);
     const exploreWith = (on: boolean): readonly [ExplorationResult['end'], readonly string[], readonly number[]] => {
-      const all = { ...NO_FAULTS, slots: 1, states: 400_000, ...bounds };
+      const all = { ...ZERO_FAULT_COUNTS, slots: 1, states: 400_000, ...bounds };
       const work = exploreStates(moment.world, moment.checks, all, null, { order: on, spent: on });
       let step = work.next();
       while (step.done !== true) step = work.next();
@@ -80,10 +80,10 @@ command x=2 to n1`;
 });
 
 describe('with a rule disabled', () => {
-  it.each(PAXOS_SWITCH_NAMES.filter((name) => RULE_SWITCH_CASES[name] !== undefined))(
+  it.each(PAXOS_RULE_SWITCH_NAMES.filter((name) => DISABLED_RULE_TEST_CASES[name] !== undefined))(
     '%s: finds a violation that the simulator confirms',
     (name) => {
-      const { scenario, bounds } = RULE_SWITCH_CASES[name]!;
+      const { scenario, bounds } = DISABLED_RULE_TEST_CASES[name]!;
       const broken = exploreScenario(scenario.replace('clients=0', `clients=0 break=${name}`), bounds);
       const violation = broken.shown.find((s) => s.what.kind === 'violation');
       expect([broken.end, violation?.replayed.violation?.invariant]).toEqual(['violation', expect.stringMatching(/^I\d+$/)]);

@@ -5,11 +5,11 @@ import type { InvariantChecks } from '../../../core/checks/invariant-checks.ts';
 import type { Violation } from '../../../core/sim/events.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import type { ExplorerAction } from './actions.ts';
-import { faultIncrement, faultCount, type ExplorationBounds } from '../../../core/search/bounds.ts';
+import { packedFaultIncrement, unpackFaultCount, type ExplorationBounds } from '../../../core/search/bounds.ts';
 import type { ReachabilityQuery } from './reachability-query.ts';
 import { replayFinding, type ConfirmedReplay } from './replay.ts';
 import { hasPendingSelfMessage } from './action-executor.ts';
-import { ExplorerStateSpace, waitCount } from './state-space.ts';
+import { ExplorerStateSpace, waitActionCount } from './state-space.ts';
 import { StateTable } from './state-table.ts';
 
 /** A reachable outcome, and a shortest sequence of actions that leads to it. */
@@ -160,7 +160,7 @@ class Explorer {
     const found: number[] = [];
     const offer = (label: number): void => {
       const { fault } = space.acts.at(label);
-      if (fault === null || faultCount(used, fault) < bounds[fault]) found.push(label);
+      if (fault === null || unpackFaultCount(used, fault) < bounds[fault]) found.push(label);
     };
     for (let part = 0; part <= space.size; part++) for (const label of space.spontaneousActions(part, row[part]!)) offer(label);
     let last = -1;
@@ -170,7 +170,7 @@ class Explorer {
       found.push(space.delivery(messageId));
       if (bounds.copies > 0) offer(space.duplicateDelivery(messageId));
     }
-    if (bounds.commands > 0) for (let n = 1; n <= space.size; n++) offer(space.command(1 + faultCount(used, 'commands'), n));
+    if (bounds.commands > 0) for (let n = 1; n <= space.size; n++) offer(space.command(1 + unpackFaultCount(used, 'commands'), n));
     if (bounds.waits > 0) offer(space.wait());
     return found.sort((a, b) => a - b);
   }
@@ -182,9 +182,9 @@ class Explorer {
     const CHECK_STATE_COLUMN = space.size + 2;
     const FAULTS_COLUMN = space.size + 3;
     after.set(row);
-    if (fault !== null) after[FAULTS_COLUMN] = row[FAULTS_COLUMN]! + faultIncrement(fault);
+    if (fault !== null) after[FAULTS_COLUMN] = row[FAULTS_COLUMN]! + packedFaultIncrement(fault);
     if (part < 0) return this.visit(label, -1); // Only time passes.
-    const waits = waitCount(row[FAULTS_COLUMN]!);
+    const waits = waitActionCount(row[FAULTS_COLUMN]!);
     const effect = space.effect(part, row[part]!, label, waits);
     if (this.isRedundantOrder(label, effect)) return;
     this.tried++;

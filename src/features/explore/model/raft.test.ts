@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { Moment } from '../../../core/history/moment.ts';
-import type { RaftSwitchName } from '../../../protocols/raft/algorithm/settings.ts';
+import type { RaftRuleSwitch } from '../../../protocols/raft/algorithm/settings.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
-import { NO_FAULTS, type ExplorationBounds } from '../../../core/search/bounds.ts';
+import { ZERO_FAULT_COUNTS, type ExplorationBounds } from '../../../core/search/bounds.ts';
 import { exploreStates, type ExplorationResult } from './explore.ts';
 import { exploreScenario } from './testing.ts';
 
@@ -46,7 +46,10 @@ describe('exploring Raft', () => {
   ])('gives the same result without reductions: %s', (_, scenario, bounds) => {
     const { world, checks } = momentOf(scenario);
     const [reduced, unreduced] = [true, false].map((on): ExplorationResult => {
-      const work = exploreStates(world, checks, { ...NO_FAULTS, slots: 3, states: 100_000, ...bounds }, null, { order: on, spent: on });
+      const work = exploreStates(world, checks, { ...ZERO_FAULT_COUNTS, slots: 3, states: 100_000, ...bounds }, null, {
+        order: on,
+        spent: on,
+      });
       for (let step = work.next(); ; step = work.next()) if (step.done === true) return step.value;
     }) as [ExplorationResult, ExplorationResult];
     expect([reduced.end, unreduced.end, summarizeFindings(reduced)]).toEqual(['every', 'every', summarizeFindings(unreduced)]);
@@ -57,7 +60,7 @@ describe('exploring Raft', () => {
 type Case = readonly [cluster: string, lines: string, bounds: Partial<ExplorationBounds>, check: string, steps: number];
 
 const WITH_ISOLATED_LEADER = `${WITH_LEADER}; partition n1 | n2 n3`;
-const DISABLED_RULE_CASES: Readonly<Record<RaftSwitchName, Case>> = {
+const DISABLED_RULE_CASES: Readonly<Record<RaftRuleSwitch, Case>> = {
   'vote-twice': ['3 exact', 'cut n1 -> n3; cut n3 -> n1; timeout n1; timeout n3', {}, 'R1', 8],
   'any-log': [
     '3 exact',

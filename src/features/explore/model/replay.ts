@@ -11,7 +11,7 @@ import type { AnyWorld } from '../../../core/sim/world.ts';
 import type { ExplorerAction, ExplorerMessage } from './actions.ts';
 import { toCanonicalString } from './canonical.ts';
 import type { ExplorerFinding } from './explore.ts';
-import { halfLeaseMicros, hasPendingSelfMessage, nthExplorerCommand } from './action-executor.ts';
+import { halfLeaseMicros, hasPendingSelfMessage, makeExplorerCommand } from './action-executor.ts';
 
 type Outcome = ExplorerFinding['what'];
 
@@ -142,7 +142,7 @@ class PathReplayer {
       case 'retry':
         return this.untilRetry(action.session);
       case 'command':
-        return this.applyAfterGap({ kind: 'command', operation: nthExplorerCommand(action.nth), to: action.to });
+        return this.applyAfterGap({ kind: 'command', operation: makeExplorerCommand(action.nth), to: action.to });
       case 'crash':
       case 'restart':
       case 'campaign':

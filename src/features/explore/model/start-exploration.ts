@@ -8,7 +8,7 @@ import { explorerAdapterFor } from '../../../core/search/protocol-adapter.ts';
 import type { ProtocolName } from '../../../protocols/catalog.ts';
 import type { JournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
-import { checkBounds, type ExplorationBounds } from '../../../core/search/bounds.ts';
+import { checkExplorationBounds, type ExplorationBounds } from '../../../core/search/bounds.ts';
 import { exploreStates, type ExplorationResult } from './explore.ts';
 import { ReachabilityQuery } from './reachability-query.ts';
 import { firstUnchosenSlot } from './state-space.ts';
@@ -59,7 +59,7 @@ export function* prepareExploration(setup: ExplorationSetup): Generator<EventNum
   const unsupported = adapter.explainUnexplorable?.(world) ?? null;
   if (unsupported !== null) return errorResult(unsupported);
   const slots = bounds.slots ?? defaultSlotBound(world, checks) + (adapter.slotsForElections?.(world, bounds) ?? 0);
-  const checked = checkBounds({ ...bounds, slots });
+  const checked = checkExplorationBounds({ ...bounds, slots });
   if (!checked.ok) return checked;
   return ok({
     protocol: header.config.protocol,

@@ -4,12 +4,12 @@ import { isClient, type NodeId, type Slot } from '../../../base/units.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
 import type { InvariantChecks } from '../../../core/checks/invariant-checks.ts';
 import { explorerAdapterFor } from '../../../core/search/protocol-adapter.ts';
-import type { SimSession } from '../../../core/sim/clients.ts';
+import type { SimClientSession } from '../../../core/sim/clients.ts';
 import type { Violation } from '../../../core/sim/events.ts';
 import { cloneSimNode, type AnySimNode } from '../../../core/sim/sim-node.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import type { ExplorerAction, ExplorerClientAction, ExplorerMessage, ExplorerNodeAction } from './actions.ts';
-import { faultCount, type ExplorationBounds, type ExplorerFault } from '../../../core/search/bounds.ts';
+import { unpackFaultCount, type ExplorationBounds, type ExplorerFault } from '../../../core/search/bounds.ts';
 import { toCanonicalString } from './canonical.ts';
 import { Interner, IntegerMemo } from './interner.ts';
 import { ActionExecutor, clearNodeTiming, clearSessionTiming, type ObservedEvent } from './action-executor.ts';
@@ -47,7 +47,7 @@ const IGNORED_FIELDS: readonly string[] = ['settings', 'replayed', 'lsn', 'nextL
 export class ExplorerStateSpace {
   readonly executor: ActionExecutor;
   readonly nodes = new Interner<AnySimNode>();
-  readonly clients = new Interner<readonly SimSession[]>();
+  readonly clients = new Interner<readonly SimClientSession[]>();
   readonly messages = new Interner<ExplorerMessage>();
   readonly inFlightSets = new Interner<readonly number[]>();
   readonly checkStates = new Interner<InvariantCheckState>();
@@ -233,7 +233,7 @@ export class ExplorerStateSpace {
     return this.nodes.intern(toCanonicalString(n, this.skip), n);
   }
 
-  private sessions(s: readonly SimSession[]): number {
+  private sessions(s: readonly SimClientSession[]): number {
     return this.clients.intern(toCanonicalString(s, this.skip), s);
   }
 
@@ -264,4 +264,4 @@ export function firstUnchosenSlot(world: AnyWorld, checks: InvariantChecks): Slo
   return slot;
 }
 
-export const waitCount = (used: number): number => faultCount(used, 'waits');
+export const waitActionCount = (used: number): number => unpackFaultCount(used, 'waits');

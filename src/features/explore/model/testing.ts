@@ -1,7 +1,7 @@
 // Small clusters and helpers for the explorer's tests and benchmark command.
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
-import type { PaxosSwitchName } from '../../../protocols/paxos/algorithm/switches.ts';
-import { NO_FAULTS, type ExplorationBounds } from '../../../core/search/bounds.ts';
+import type { PaxosRuleSwitch } from '../../../protocols/paxos/algorithm/switches.ts';
+import { ZERO_FAULT_COUNTS, type ExplorationBounds } from '../../../core/search/bounds.ts';
 import type { ExplorationResult } from './explore.ts';
 import { prepareExploration, type PreparedExploration } from './start-exploration.ts';
 
@@ -20,7 +20,7 @@ function prepareFromScenario(scenario: string, bounds: Partial<ExplorationBounds
     header,
     journal,
     event,
-    bounds: { ...NO_FAULTS, slots: null, states: 1_000_000, ...bounds },
+    bounds: { ...ZERO_FAULT_COUNTS, slots: null, states: 1_000_000, ...bounds },
     condition,
   });
   for (;;) {
@@ -50,7 +50,7 @@ const ELECT_N1 = `timeout n1
 run until leader n1`;
 
 /** For each protocol rule that can be disabled, a small cluster that is a few steps away from violating an invariant. */
-export const RULE_SWITCH_CASES: Readonly<Partial<Record<PaxosSwitchName, Omit<ExplorerTestCase, 'name'>>>> = {
+export const DISABLED_RULE_TEST_CASES: Readonly<Partial<Record<PaxosRuleSwitch, Omit<ExplorerTestCase, 'name'>>>> = {
   'promise-before-sync': { scenario: 'cluster 3 clients=0', bounds: { candidacies: 1, crashes: 1 } },
   'vote-before-sync': { scenario: `cluster 3 clients=0\n${ELECT_N1}\ncommand x=1 to n1`, bounds: { crashes: 1 } },
   'own-value': {

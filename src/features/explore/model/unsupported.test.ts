@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
-import { NO_FAULTS } from '../../../core/search/bounds.ts';
+import { ZERO_FAULT_COUNTS } from '../../../core/search/bounds.ts';
 import { prepareExploration } from './start-exploration.ts';
 
 function errorOf(options: string, extraLines = ''): string {
@@ -11,7 +11,7 @@ function errorOf(options: string, extraLines = ''): string {
     header,
     journal,
     event,
-    bounds: { ...NO_FAULTS, slots: null, states: 1_000 },
+    bounds: { ...ZERO_FAULT_COUNTS, slots: null, states: 1_000 },
     condition: null,
   }).next();
   if (prepared.done !== true) throw new Error('The run is longer than expected.');

@@ -3,8 +3,8 @@
 import { create } from 'zustand';
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { ExplorerFault } from '../../../core/search/bounds.ts';
-import type { ExplorationFrame, ExploredHistoryFrame } from '../job/explore-types.ts';
-import { tryWithNotice, play } from '../../../ui/state/actions.ts';
+import type { ExplorationReport, ExploredPath } from '../job/explore-types.ts';
+import { tryWithNotice, startPlayback } from '../../../ui/state/actions.ts';
 import { openDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
@@ -31,7 +31,7 @@ export interface ExplorationState {
   readonly options: ExplorationOptions;
   readonly stage: 'idle' | 'going' | 'exploring' | 'done' | 'failed';
   readonly from: ExplorationStart | null;
-  readonly frame: ExplorationFrame | null;
+  readonly frame: ExplorationReport | null;
   /** Error message if the exploration failed. */
   readonly error: string;
   /** True while a stop request is pending. */
@@ -51,7 +51,7 @@ export const useExploration = create<ExplorationState>()(() => ({ options: DEFAU
 
 export const isExploring = ({ stage }: Pick<ExplorationState, 'stage'>): boolean => stage === 'going' || stage === 'exploring';
 
-export const setExplorationFault = (fault: ExplorerFault, times: number): void =>
+export const setExplorationFaultLimit = (fault: ExplorerFault, times: number): void =>
   useExploration.setState(({ options }) => ({ options: { ...options, faults: { ...options.faults, [fault]: times } } }));
 
 export const setExplorationCondition = (condition: string): void =>
@@ -91,10 +91,10 @@ export function stopExploring(): void {
   }
 }
 
-const showPartialResult = (frame: ExplorationFrame): void => useExploration.setState({ stage: 'exploring', frame });
+const showPartialResult = (frame: ExplorationReport): void => useExploration.setState({ stage: 'exploring', frame });
 const fail = (error: string): void => useExploration.setState({ stage: 'failed', error, stopping: false });
 
-function notifyIfDrawerClosed({ histories }: ExplorationFrame): void {
+function notifyIfDrawerClosed({ histories }: ExplorationReport): void {
   if (useUiState.getState().drawer === 'explore') return;
   showNotice({
     id: 'explored',
@@ -106,12 +106,12 @@ function notifyIfDrawerClosed({ histories }: ExplorationFrame): void {
 }
 
 /** Adds a path that the model checker found as a new branch and plays it from the fork. Resolves to true on success. */
-export async function playExploredHistory(history: ExploredHistoryFrame, name: string): Promise<boolean> {
+export async function playExploredPath(history: ExploredPath, name: string): Promise<boolean> {
   const { from } = useExploration.getState();
   if (from === null) return false;
   const { branch, event } = from;
   const { journal, events: tip } = history;
   const reply = await tryWithNotice('The history is not played', () => engine.request('add-branch', { branch, event, name, journal, tip }));
-  if (reply !== null) await play();
+  if (reply !== null) await startPlayback();
   return reply !== null;
 }

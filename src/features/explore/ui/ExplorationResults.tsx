@@ -2,26 +2,26 @@
 // as a branch.
 import { OctagonAlert, Play } from 'lucide-react';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
-import { playExploredHistory, type ExplorationStart } from '../state/exploration.ts';
-import type { ExplorationFrame, ExploredHistoryFrame } from '../job/explore-types.ts';
+import { playExploredPath, type ExplorationStart } from '../state/exploration.ts';
+import type { ExplorationReport, ExploredPath } from '../job/explore-types.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { formatInteger } from '../../../base/units.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import {
   exploredBranchName,
-  describeCheckOutcome,
+  describeInvariantOutcome,
   describeConditionOutcome,
   describeExplorationEnd,
   describeExplorationStart,
   describeSlotOutcomes,
   describeStepCount,
-  describeUnconfirmed,
+  describeUnconfirmedFindings,
 } from './explore-labels.ts';
 import type { ExplorationOptions } from '../model/exploration-link.ts';
 
 interface ExplorationResultsProps {
   readonly from: ExplorationStart;
-  readonly frame: ExplorationFrame;
+  readonly frame: ExplorationReport;
   readonly request: ExplorationOptions;
 }
 
@@ -63,7 +63,7 @@ export function ExplorationResults({ from, frame, request }: ExplorationResultsP
             )}
           </ResultGroup>
         )}
-        <ResultGroup label={describeCheckOutcome(violation !== undefined, frame.end)}>
+        <ResultGroup label={describeInvariantOutcome(violation !== undefined, frame.end)}>
           {violation !== undefined && (
             <ResultItem history={violation} name={exploredBranchName(violation, frame)}>
               <span className="explore-broken">
@@ -74,7 +74,7 @@ export function ExplorationResults({ from, frame, request }: ExplorationResultsP
           )}
         </ResultGroup>
       </ul>
-      {frame.unconfirmed > 0 && <p className="kit-sentence">{describeUnconfirmed(frame.unconfirmed)}</p>}
+      {frame.unconfirmed > 0 && <p className="kit-sentence">{describeUnconfirmedFindings(frame.unconfirmed)}</p>}
       {frame.end === 'every' && Object.values(request.faults).every((n) => n === 0) && (
         <p className="kit-sentence">Time-outs and crashes were left out: with one of them, more may be possible.</p>
       )}
@@ -92,7 +92,7 @@ function ResultGroup({ label, children }: { readonly label: string; readonly chi
 }
 
 interface ResultItemProps {
-  readonly history: ExploredHistoryFrame;
+  readonly history: ExploredPath;
   readonly name: string;
   readonly children: ReactNode;
 }
@@ -101,7 +101,7 @@ function ResultItem({ history, name, children }: ResultItemProps) {
   const [busy, setBusy] = useState(false);
   const playAsBranch = async (): Promise<void> => {
     setBusy(true);
-    if (await playExploredHistory(history, name)) closeDrawerOnPhone();
+    if (await playExploredPath(history, name)) closeDrawerOnPhone();
     setBusy(false);
   };
   return (

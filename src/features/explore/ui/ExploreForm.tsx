@@ -1,9 +1,9 @@
 // Form for an exploration's fault budgets and optional condition.
 import { Split, Square } from 'lucide-react';
-import { FAULT_LABELS, type ExplorerFault } from '../../../core/search/bounds.ts';
+import { EXPLORER_FAULT_LABELS, type ExplorerFault } from '../../../core/search/bounds.ts';
 import {
   setExplorationCondition,
-  setExplorationFault,
+  setExplorationFaultLimit,
   isExploring,
   startExploring,
   stopExploring,
@@ -25,12 +25,12 @@ export function ExploreForm({ exploring }: { readonly exploring: ExplorationStat
   const renderBudget = (fault: ExplorerFault) => (
     <Segmented
       key={fault}
-      label={FAULT_LABELS[fault].label}
-      sentence={FAULT_LABELS[fault].describe(t)}
+      label={EXPLORER_FAULT_LABELS[fault].label}
+      sentence={EXPLORER_FAULT_LABELS[fault].describe(t)}
       value={String(options.faults[fault])}
       options={BUDGET_OPTIONS.map((value) => ({ value, label: value }))}
       disabled={busy}
-      onChange={(value) => setExplorationFault(fault, Number(value))}
+      onChange={(value) => setExplorationFaultLimit(fault, Number(value))}
     />
   );
   return (

@@ -1,10 +1,10 @@
 import { capitalize, plural } from '../../../base/format.ts';
 import type { ExplorationState, ExplorationStart } from '../state/exploration.ts';
-import type { ExplorationFrame, ExploredHistoryFrame } from '../job/explore-types.ts';
+import type { ExplorationReport, ExploredPath } from '../job/explore-types.ts';
 import { formatInteger, formatTime } from '../../../base/units.ts';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 
-type EndReason = ExplorationFrame['end'];
+type EndReason = ExplorationReport['end'];
 
 /** Status text for screen readers. It changes only when the stage changes. */
 export function describeExplorationStage({ stage, frame, stopping }: ExplorationState): string {
@@ -14,7 +14,7 @@ export function describeExplorationStage({ stage, frame, stopping }: Exploration
   return stage === 'done' ? `${describeExplorationEnd(frame!)} ${formatInteger(frame!.histories.length)} found.` : '';
 }
 
-export function describeExplorationEnd({ end }: ExplorationFrame): string {
+export function describeExplorationEnd({ end }: ExplorationReport): string {
   switch (end) {
     case null:
       return 'Trying:';
@@ -31,9 +31,9 @@ export function describeExplorationEnd({ end }: ExplorationFrame): string {
 export const describeExplorationStart = ({ event, at }: ExplorationStart): string =>
   `From event ${formatInteger(event)}, at ${formatTime(at)} ms`;
 
-export function describeSlotOutcomes(slot: number, entries: number, frame: ExplorationFrame): string {
+export function describeSlotOutcomes(slot: number, entries: number, frame: ExplorationReport): string {
   const { end } = frame;
-  const position = `${capitalize(textsOf(frame).slot)} ${slot}`;
+  const position = `${capitalize(protocolTextsOf(frame).slot)} ${slot}`;
   if (entries > 0) return `${position} can still hold`;
   return end === 'every' ? `${position} stays open` : `${position}: nothing found${end === null ? ' yet' : ''}`;
 }
@@ -43,15 +43,15 @@ export function describeConditionOutcome(condition: string, reachable: boolean, 
   return end === 'every' ? `“${condition}” cannot come any more` : `“${condition}” has not come${end === null ? ' yet' : ''}`;
 }
 
-export function describeCheckOutcome(fails: boolean, end: EndReason): string {
+export function describeInvariantOutcome(fails: boolean, end: EndReason): string {
   if (fails) return 'A check can fail';
   return end === 'every' ? 'No check can fail' : `No check has failed${end === null ? ' yet' : ''}`;
 }
 
 export const describeStepCount = (n: number): string => (n === 0 ? 'It is so already' : `after ${plural(n, 'step')}`);
 
-export const describeUnconfirmed = (n: number): string =>
+export const describeUnconfirmedFindings = (n: number): string =>
   `${n === 1 ? 'One thing' : `${n} things`} more can come by the rules of the protocol, but not with the time-outs of this run.`;
 
-export const exploredBranchName = ({ kind, slot, text, invariant }: ExploredHistoryFrame, frame: ExplorationFrame): string =>
-  kind === 'chosen' ? `${capitalize(textsOf(frame).slot)} ${slot}: ${text}` : kind === 'violation' ? `${invariant} fails` : text;
+export const exploredBranchName = ({ kind, slot, text, invariant }: ExploredPath, frame: ExplorationReport): string =>
+  kind === 'chosen' ? `${capitalize(protocolTextsOf(frame).slot)} ${slot}: ${text}` : kind === 'violation' ? `${invariant} fails` : text;

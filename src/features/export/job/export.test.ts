@@ -10,7 +10,7 @@ import { videoFrameTime, countAnimatedFrames } from '../model/video-timing.ts';
 import { THEME_COLORS } from '../../../core/view/drawing/image-themes.ts';
 import type { ExportedFile, TextExportJob } from './export-types.ts';
 import { writeRunExport } from '../../../runtime/traces/write.ts';
-import { makeRunWalker as walkOf } from '../../../runtime/traces/run-walker.ts';
+import { makeRunCursor as walkOf } from '../../../runtime/traces/run-walker.ts';
 import { generateVideoFrames } from './video-job.ts';
 import { buildGifPalette } from './gif.ts';
 import { renderHtmlIndex, renderMarkdownIndex } from './index-pages.ts';

@@ -1,7 +1,7 @@
 import { plural } from '../../../base/format.ts';
 import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
-import { makeCueStills } from '../model/video-timing.ts';
-import { drawCueSlide } from '../../../core/view/drawing/cue-slide.ts';
+import { makeCueFreezeFrames } from '../model/video-timing.ts';
+import { drawLectureSlide } from '../../../core/view/drawing/cue-slide.ts';
 import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
 import type { ExportedFile, LectureSlidesJob } from './export-types.ts';
 import { RejectedError } from '../../../runtime/host/rejected-error.ts';
@@ -27,15 +27,15 @@ export async function exportLectureSlides(
   report: ProgressCallback,
 ): Promise<ExportedFile> {
   if (cues.length === 0) throw new RejectedError('This run has no cues. B makes one of the moment that is shown.');
-  const count = cues.reduce((sum, cue) => sum + makeCueStills(cue).length, 0);
+  const count = cues.reduce((sum, cue) => sum + makeCueFreezeFrames(cue).length, 0);
   const writer = as === 'pdf' ? makePdfWriter(title) : makeZipWriter(as);
   let slideNumber = 0;
   for (const cue of cues) {
     walk.to(cue.event, report);
     const frame = walk.frame();
-    for (const { shown } of makeCueStills(cue)) {
+    for (const { shown } of makeCueFreezeFrames(cue)) {
       slideNumber++;
-      await writer.add(drawCueSlide(frame, shown, { ...SIZE, theme }), String(slideNumber).padStart(String(count).length, '0'));
+      await writer.add(drawLectureSlide(frame, shown, { ...SIZE, theme }), String(slideNumber).padStart(String(count).length, '0'));
       report('Drawing', slideNumber, count);
     }
   }

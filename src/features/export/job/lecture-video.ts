@@ -2,8 +2,8 @@
 import { plural } from '../../../base/format.ts';
 import { formatInteger } from '../../../base/units.ts';
 import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
-import { MAX_VIDEO_FRAMES, countAnimatedFrames, makeCueStills, type VideoPlan } from '../model/video-timing.ts';
-import { drawCueSlide, type CueContent } from '../../../core/view/drawing/cue-slide.ts';
+import { MAX_VIDEO_FRAMES, countAnimatedFrames, makeCueFreezeFrames, type VideoPlan } from '../model/video-timing.ts';
+import { drawLectureSlide, type LectureSlideContent } from '../../../core/view/drawing/cue-slide.ts';
 import type { ExportedFile, VideoExportJob } from './export-types.ts';
 import { RejectedError } from '../../../runtime/host/rejected-error.ts';
 import { generateVideoFrames, type FrameEncoderFactory } from './video-job.ts';
@@ -22,7 +22,7 @@ export async function exportLectureVideo(
 ): Promise<ExportedFile> {
   const cues = job.cues ?? [];
   const transitions = planTransitions(job, walk.fork(), report);
-  const stills = cues.map(makeCueStills);
+  const stills = cues.map(makeCueFreezeFrames);
   const count =
     stills.flat().reduce((sum, s) => sum + s.seconds * job.fps, 0) +
     transitions.reduce((sum, w) => sum + (w === null ? 0 : countAnimatedFrames(w)), 0);
@@ -34,8 +34,13 @@ export async function exportLectureVideo(
   const { canvas, context } = makeCanvas(job.width, 2 * Math.round((job.width * 9) / 32));
   const encoder = await makeEncoder(canvas, job);
   let done = 0;
-  const add = async (frame: Parameters<typeof drawCueSlide>[0], shown: CueContent, t: number, seconds: number): Promise<void> => {
-    paintImage(context, drawCueSlide(frame, shown, { ...DRAWING_SIZE, theme: job.theme, t }), job.width / DRAWING_SIZE.width);
+  const add = async (
+    frame: Parameters<typeof drawLectureSlide>[0],
+    shown: LectureSlideContent,
+    t: number,
+    seconds: number,
+  ): Promise<void> => {
+    paintImage(context, drawLectureSlide(frame, shown, { ...DRAWING_SIZE, theme: job.theme, t }), job.width / DRAWING_SIZE.width);
     await encoder.add(seconds);
     done += seconds * job.fps;
     report('Drawing and encoding', Math.round(done), Math.round(count));

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   CaptionScheduler,
-  FINAL_HOLD_SECONDS,
+  LAST_FRAME_HOLD_SECONDS,
   videoFrameTime,
   countAnimatedFrames,
   countVideoFrames,
@@ -35,7 +35,7 @@ describe('video timing', () => {
   it('plays 200 ms in four seconds at 1/20 speed and holds the last frame', () => {
     const p = { from: 1_000_000, to: 1_200_000, speed: 0.05, fps: 30 };
     expect(countAnimatedFrames(p)).toBe(121);
-    expect(countVideoFrames(p)).toBe(121 + FINAL_HOLD_SECONDS * 30);
+    expect(countVideoFrames(p)).toBe(121 + LAST_FRAME_HOLD_SECONDS * 30);
     expect(videoFrameTime(p, 60)).toBe(1_100_000);
   });
 });

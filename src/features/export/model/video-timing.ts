@@ -2,7 +2,7 @@
 // rendering starts.
 import type { Micros } from '../../../base/units.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
-import type { CueContent } from '../../../core/view/drawing/cue-slide.ts';
+import type { LectureSlideContent } from '../../../core/view/drawing/cue-slide.ts';
 
 export interface VideoPlan {
   readonly from: Micros;
@@ -13,7 +13,7 @@ export interface VideoPlan {
 }
 
 /** How long the last frame is held, so that a looping video does not restart abruptly. */
-export const FINAL_HOLD_SECONDS = 1.5;
+export const LAST_FRAME_HOLD_SECONDS = 1.5;
 
 const MICROS_PER_SECOND = 1_000_000;
 
@@ -22,7 +22,7 @@ export const countAnimatedFrames = ({ from, to, speed, fps }: VideoPlan): number
   Math.ceil(((to - from) * fps) / (speed * MICROS_PER_SECOND) - 1e-9) + 1;
 
 /** Number of video frames, including the pause at the end. */
-export const countVideoFrames = (plan: VideoPlan): number => countAnimatedFrames(plan) + Math.round(FINAL_HOLD_SECONDS * plan.fps);
+export const countVideoFrames = (plan: VideoPlan): number => countAnimatedFrames(plan) + Math.round(LAST_FRAME_HOLD_SECONDS * plan.fps);
 
 export const videoDurationSeconds = (plan: VideoPlan): number => countVideoFrames(plan) / plan.fps;
 
@@ -38,8 +38,8 @@ export const MAX_VIDEO_FRAMES: Readonly<Record<VideoFormat, number>> = { mp4: 90
 export const MAX_SLIDE_IMAGES = { svg: 1000, png: 300 } as const;
 
 /** A pause in the video that displays a lecture cue for `seconds`. */
-export interface CueStill {
-  readonly shown: CueContent;
+export interface CueFreezeFrame {
+  readonly shown: LectureSlideContent;
   readonly seconds: number;
 }
 
@@ -51,7 +51,7 @@ const readingSeconds = (...texts: readonly string[]): number =>
   Math.round(Math.min(MAX_READING_SECONDS, MIN_READING_SECONDS + texts.join(' ').length / CHARACTERS_PER_SECOND));
 
 /** Returns the freeze frames for a lecture cue: its title and question, followed by the answer if there is a question. */
-export function makeCueStills({ title, question }: Pick<Bookmark, 'title' | 'question'>): readonly CueStill[] {
+export function makeCueFreezeFrames({ title, question }: Pick<Bookmark, 'title' | 'question'>): readonly CueFreezeFrame[] {
   const shown = { sentence: title, question: question ?? null, revealed: false };
   if (question === undefined) return [{ shown, seconds: readingSeconds(title) }];
   const questionSeconds = readingSeconds(title, question.ask, ...question.answers.map((a) => a.text));

@@ -3,9 +3,9 @@ import { useMemo } from 'react';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import { updateExportOptions, useExportState } from '../state/export-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { MAX_VIDEO_FRAMES, makeCueStills } from '../model/video-timing.ts';
+import { MAX_VIDEO_FRAMES, makeCueFreezeFrames } from '../model/video-timing.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { drawCueSlide } from '../../../core/view/drawing/cue-slide.ts';
+import { drawLectureSlide } from '../../../core/view/drawing/cue-slide.ts';
 import { plural } from '../../../base/format.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
@@ -26,7 +26,7 @@ export function CueSlideFields({ cues }: CuesProps) {
         This run has no cues yet. Close this, go to a moment, and press B: it gets a sentence, and a question if you like.
       </p>
     );
-  const slides = cues.flatMap(makeCueStills).length;
+  const slides = cues.flatMap(makeCueFreezeFrames).length;
   return (
     <Segmented
       label="File"
@@ -71,7 +71,7 @@ function useDurationText(cues: readonly Bookmark[], speed: number): string {
   const { filmAs: as, fps } = useExportState((s) => s.options);
   const placed = useRunState((s) => s.run?.bookmarks ?? []);
   const times = cues.map((c) => placed.find((b) => b.branch === c.branch && b.event === c.event)?.at ?? 0);
-  const readingSeconds = cues.flatMap(makeCueStills).reduce((sum, s) => sum + s.seconds, 0);
+  const readingSeconds = cues.flatMap(makeCueFreezeFrames).reduce((sum, s) => sum + s.seconds, 0);
   const seconds = readingSeconds + ((times.at(-1) ?? 0) - (times[0] ?? 0)) / 1_000_000 / speed;
   const maxSeconds = MAX_VIDEO_FRAMES[as] / fps[as];
   const length = `From ${plural(cues.length, 'cue')}: a film of about ${formatInteger(Math.round(seconds))} seconds.`;
@@ -82,7 +82,7 @@ function useDurationText(cues: readonly Bookmark[], speed: number): string {
 export function CuePreview({ cues, frame, theme }: CuesProps & { readonly frame: Frame; readonly theme: 'light' | 'dark' }) {
   const cue = cues.find((c) => c.event === frame.event);
   const picture = useMemo(
-    () => (cue === undefined ? null : drawCueSlide(frame, makeCueStills(cue)[0]!.shown, { ...SIZE, theme })),
+    () => (cue === undefined ? null : drawLectureSlide(frame, makeCueFreezeFrames(cue)[0]!.shown, { ...SIZE, theme })),
     [cue, frame, theme],
   );
   return picture === null ? null : <ImagePreview picture={picture} />;

@@ -1,7 +1,7 @@
 // Dialog that exports the run as images, a video, a standalone page or text for other tools.
 import { useDeferredValue, useMemo, useState } from 'react';
 import { pickBookmarkFields } from '../../../core/history/run-annotations.ts';
-import { bookmarksOnPath } from '../../../ui/state/bookmark-path.ts';
+import { bookmarksOnBranchPath } from '../../../ui/state/bookmark-path.ts';
 import { closeDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { cancelExport, updateExportOptions, startExport, startMainThreadExport, useExportState } from '../state/export-state.ts';
 import { latestFrame, virtualNow } from '../../../ui/state/frame-source.ts';
@@ -18,14 +18,14 @@ import { isCueVideo, buildExportJob, buildPageExport, type ExportSettings } from
 import { CueVideoFields, CuePreview, CueSlideFields, VideoSourceField } from './CueFields.tsx';
 import { VideoFields } from './VideoFields.tsx';
 import { ExportFormatList, ExportFormatSelect } from './FormatList.tsx';
-import { ALL_EXPORT_FORMATS, VIDEO_SPEEDS, FORMATS_FROM_FIRST_EVENT, nearestByRatio, VISUAL_FORMATS } from './formats.ts';
+import { ALL_EXPORT_FORMATS, VIDEO_SPEEDS, FULL_HISTORY_FORMATS, nearestOnLogScale, VISUAL_FORMATS } from './formats.ts';
 import { ExportThemeField, ThemeAndLogFields, ImageFormatFields } from './ImageStyleFields.tsx';
 import { ImagePreview } from './ImagePreview.tsx';
 import { ExportStatus } from './ExportStatus.tsx';
 import { eventRangeEndingAt, fullEventRange, type EventRange } from './range.ts';
 import { EventRangeFields, useEventRangeTimes } from './EventRangeFields.tsx';
 import { useDiagramImage } from './use-diagram-image.ts';
-import { pageTheme } from '../../../ui/kit/page-theme.ts';
+import { resolvedPageTheme } from '../../../ui/kit/page-theme.ts';
 import './export.css';
 
 export function ExportDialog() {
@@ -49,16 +49,16 @@ function ExportForm({ frame, t, logFromStart }: Pick<ExportSettings, 't' | 'logF
   const tip = useRunState((s) => s.run?.tipEvent ?? frame.event);
   const speed = useRunState((s) => s.speed);
   const run = useRunState((s) => s.run);
-  const cues = useMemo(() => (run === null ? [] : bookmarksOnPath(run).map(pickBookmarkFields)), [run]);
+  const cues = useMemo(() => (run === null ? [] : bookmarksOnBranchPath(run).map(pickBookmarkFields)), [run]);
   const [partialRange, setPartialRange] = useState<EventRange>(() => eventRangeEndingAt(frame.event));
   const [fullRange, setFullRange] = useState<EventRange>(() => fullEventRange(tip));
-  const fromStart = FORMATS_FROM_FIRST_EVENT.has(request.format);
-  const theme = request.theme ?? pageTheme();
+  const fromStart = FULL_HISTORY_FORMATS.has(request.format);
+  const theme = request.theme ?? resolvedPageTheme();
   const settings: ExportSettings = {
     ask: request,
     range: fromStart ? fullRange : partialRange,
     theme,
-    speed: request.speed ?? nearestByRatio(VIDEO_SPEEDS, speed),
+    speed: request.speed ?? nearestOnLogScale(VIDEO_SPEEDS, speed),
     frame,
     t,
     logFromStart,
@@ -111,7 +111,7 @@ interface FormatOptionsProps {
 
 function FormatOptions({ settings, title, tip, onRange }: FormatOptionsProps) {
   const { ask: request, range, frame, theme, cues } = settings;
-  const fromStart = FORMATS_FROM_FIRST_EVENT.has(request.format);
+  const fromStart = FULL_HISTORY_FORMATS.has(request.format);
   const fields = <EventRangeFields range={range} shown={frame.event} tip={tip} canEditStart={!fromStart} onChange={onRange} />;
   if (request.format === 'page') return <PageFields />;
   if (request.format === 'lesson') return null;

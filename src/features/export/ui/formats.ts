@@ -61,7 +61,7 @@ export const EXPORT_FORMAT_GROUPS: readonly ExportFormatGroup[] = [
 export const VISUAL_FORMATS: ReadonlySet<string> = new Set(['picture', 'diagram', 'cues', 'slides', 'film']);
 
 /** Formats that must start at the first event, because the tools that read them need all earlier events. */
-export const FORMATS_FROM_FIRST_EVENT: ReadonlySet<string> = new Set(EXPORT_FORMATS.flatMap((e) => ('startsAnywhere' in e ? [] : [e.id])));
+export const FULL_HISTORY_FORMATS: ReadonlySet<string> = new Set(EXPORT_FORMATS.flatMap((e) => ('startsAnywhere' in e ? [] : [e.id])));
 
 export const ALL_EXPORT_FORMATS: readonly ExportFormatOption[] = EXPORT_FORMAT_GROUPS.flatMap((g) => g.formats);
 
@@ -73,5 +73,5 @@ export const VIDEO_FRAME_RATES = { mp4: [24, 30, 60], webm: [24, 30, 60], gif: [
 export const VIDEO_WIDTHS = { mp4: [1280, 1920, 2560], webm: [1280, 1920, 2560], gif: [640, 800, 1280] } as const;
 
 /** Returns the value closest to `target` on a logarithmic scale. */
-export const nearestByRatio = (values: readonly number[], target: number): number =>
+export const nearestOnLogScale = (values: readonly number[], target: number): number =>
   values.reduce((best, v) => (Math.abs(Math.log(v / target)) < Math.abs(Math.log(best / target)) ? v : best));

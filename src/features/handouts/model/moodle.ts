@@ -5,7 +5,7 @@ import { rightAnswerOf } from '../../lessons/model/right-answer.ts';
 import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { lessonStopFrames } from './stop-frames.ts';
-import { renderInlineHtml, renderBlocksHtml, renderHandoutImage, renderRunInHtml } from './markup.ts';
+import { renderInlineHtml, renderBlocksHtml, renderHandoutImage, renderContinuationHtml } from './markup.ts';
 import { makeMoodleIdAllocator, type MoodleIdAllocator } from './moodle-ids.ts';
 
 export function* generateMoodleXml(lessons: readonly Lesson[], frames = lessonStopFrames): Generator<string> {
@@ -24,7 +24,7 @@ export function* generateMoodleXml(lessons: readonly Lesson[], frames = lessonSt
 function renderCategory({ title, intro }: Lesson): string {
   return `<question type="category">
 <category>${text(`$course$/top/Synod/${title.replaceAll('/', '//')}`)}</category>
-<info format="html">${text(renderRunInHtml(intro))}</info>
+<info format="html">${text(renderContinuationHtml(intro))}</info>
 </question>
 `;
 }

@@ -6,7 +6,7 @@ import { parseAssignment, printAssignment } from '../../../core/scenario/assignm
 import { readGradingAssignment, type GradingAssignment } from './load-assignment.ts';
 import { SubmissionGrader } from './submission-grader.ts';
 import { makeTestSubmission } from './submission-testing.ts';
-import { ASSIGNMENT_ATTEMPTS } from './solutions-testing.ts';
+import { SAMPLE_SOLUTIONS } from './solutions-testing.ts';
 import type { ChunkedTask } from '../../../runtime/engines/engine.ts';
 
 const runToCompletion = <T>(work: ChunkedTask<T>): Promise<T> => {
@@ -22,7 +22,7 @@ const gradingAssignment = (text: string): GradingAssignment =>
   });
 
 it('has a solution and a near miss for every assignment', () => {
-  expect(Object.keys(ASSIGNMENT_ATTEMPTS).sort()).toEqual(BUILT_IN_ASSIGNMENTS.map((a) => a.id).sort());
+  expect(Object.keys(SAMPLE_SOLUTIONS).sort()).toEqual(BUILT_IN_ASSIGNMENTS.map((a) => a.id).sort());
   expect(BUILT_IN_ASSIGNMENTS.length).toBeGreaterThanOrEqual(15);
 });
 
@@ -40,9 +40,9 @@ describe.each(BUILT_IN_ASSIGNMENTS.map((a) => [a.id, a] as const))('%s', (id, { 
       by: assignment.by,
     });
   });
-  it('can be solved', async () => expect(await verdict(ASSIGNMENT_ATTEMPTS[id]!.solution)).toBe('passed'));
+  it('can be solved', async () => expect(await verdict(SAMPLE_SOLUTIONS[id]!.solution)).toBe('passed'));
   it('is not solved by an almost correct solution or by doing nothing', async () => {
-    expect(await verdict(ASSIGNMENT_ATTEMPTS[id]!.nearMiss)).toBe('failed');
+    expect(await verdict(SAMPLE_SOLUTIONS[id]!.nearMiss)).toBe('failed');
     expect(await verdict('')).toBe('failed');
   });
 });

@@ -11,7 +11,7 @@ import { readChallengeStart } from '../../../runtime/traces/grade.ts';
 const ADD_YOUR_FILE = 'Add your assignment file.';
 
 /** Returns a key that is equal for two copies of an assignment, even if they run on different engines. */
-export const assignmentTextKey = (a: GradingAssignment): string => JSON.stringify([a.title, a.question, a.goals, a.by]);
+export const assignmentContentKey = (a: GradingAssignment): string => JSON.stringify([a.title, a.question, a.goals, a.by]);
 
 /** @throws RejectedError if the assignment is invalid or cannot be determined */
 export async function chooseAssignment({ assignment: given, handIns }: GradingRequest): Promise<ChosenAssignment<GradingAssignment>> {
@@ -48,7 +48,7 @@ function isUntouched(text: string): boolean {
 
 function hasSameGoals({ name, text }: UploadedClassFile, other: GradingAssignment, readSibling: (path: string) => string): boolean {
   try {
-    return assignmentTextKey({ ...readGradingAssignment(name, text, readSibling), title: other.title }) === assignmentTextKey(other);
+    return assignmentContentKey({ ...readGradingAssignment(name, text, readSibling), title: other.title }) === assignmentContentKey(other);
   } catch (error) {
     if (!isRejectedError(error)) throw error;
     return false;
@@ -80,7 +80,7 @@ function findMajorityAssignment(files: readonly UploadedClassFile[]): GradingAss
 /** Returns null if the assignment's starting state cannot be read. */
 function voteKeyOf(assignment: GradingAssignment): string | null {
   try {
-    return canonicalJson([assignmentTextKey(assignment), readChallengeStart(assignment.scenario)]);
+    return canonicalJson([assignmentContentKey(assignment), readChallengeStart(assignment.scenario)]);
   } catch (error) {
     if (!isRejectedError(error)) throw error;
     return null;

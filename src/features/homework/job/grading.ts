@@ -3,12 +3,12 @@ import { isChallenge } from '../../../core/scenario/challenge.ts';
 import { describeInput } from '../../../core/narration/describe-input.ts';
 import { toLinearRun } from '../../../core/trace/exports/replay-events.ts';
 import { readTrace, type TraceFile } from '../../../core/trace/trace-file.ts';
-import { chooseAssignment, assignmentTextKey } from './grading-assignment.ts';
+import { chooseAssignment, assignmentContentKey } from './grading-assignment.ts';
 import type { GradingUpdate, GradedSubmission, GradingRequest } from './grading-types.ts';
 import { findAssignmentInTrace, type GradingAssignment } from './load-assignment.ts';
 import { SubmissionGrader } from './submission-grader.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 
 const MAX_DESCRIBED_ACTIONS = 12;
 /**
@@ -46,10 +46,10 @@ function summarizeSubmission(file: TraceFile, assignment: GradingAssignment): ty
   return {
     protocol: run.header.config.protocol,
     answer: run.notes,
-    did: actions.slice(0, MAX_DESCRIBED_ACTIONS).map((e) => describeInput(e.input, textsOf(run.header.config))),
+    did: actions.slice(0, MAX_DESCRIBED_ACTIONS).map((e) => describeInput(e.input, protocolTextsOf(run.header.config))),
     acts: actions.length === 0 ? '' : canonicalJson(actions),
     firstActs: actions.length <= FINGERPRINT_ACTIONS ? '' : canonicalJson(actions.slice(0, FINGERPRINT_ACTIONS)),
-    altered: own !== null && assignmentTextKey(own) !== assignmentTextKey(assignment),
+    altered: own !== null && assignmentContentKey(own) !== assignmentContentKey(assignment),
     tip: events,
   };
 }

@@ -2,11 +2,11 @@
 // submission).
 import type { Result } from '../../../base/result.ts';
 import { chooseEngine, unknownEngineError } from '../../../runtime/engines/choose-engine.ts';
-import { isTrace } from '../../../runtime/engines/trace-engine.ts';
+import { isTraceText } from '../../../runtime/engines/trace-engine.ts';
 import type { GradingChallenge } from '../../../runtime/engines/engine.ts';
 import { parseAssignment, type Assignment } from '../../../core/scenario/assignment.ts';
 import { parseChallenge, type ChallengeStart } from '../../../core/scenario/challenge.ts';
-import { appendEngineLine, declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
+import { appendEngineDirective, declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { builtInScenarioText } from '../../../core/scenario/worlds.ts';
 import { truncateRun } from '../../../core/trace/truncate-run.ts';
 import { TRACE_FILE_VERSION, readTrace, writeTrace, type TraceFile } from '../../../core/trace/trace-file.ts';
@@ -24,9 +24,9 @@ export interface GradingAssignment extends GradingChallenge, Assignment {
 export async function loadAssignment(name: string, text: string, readOtherFile: (file: string) => string): Promise<GradingAssignment> {
   const assignment = readGradingAssignment(name, text, readOtherFile);
   const { scenario, world, engine } = assignment;
-  if (isTrace(scenario) || world !== null) return assignment;
+  if (isTraceText(scenario) || world !== null) return assignment;
   const { fromLine } = unwrap(parseChallenge(text, name));
-  const choice = await chooseEngine([engine === null ? scenario : appendEngineLine(scenario, engine)]);
+  const choice = await chooseEngine([engine === null ? scenario : appendEngineDirective(scenario, engine)]);
   const { notice } = unwrap(choice, `${name}, line ${fromLine}: `);
   return { ...assignment, notice };
 }
@@ -36,7 +36,7 @@ export async function loadAssignment(name: string, text: string, readOtherFile: 
  * invalid line.
  */
 export function readGradingAssignment(name: string, text: string, readOtherFile: (file: string) => string): GradingAssignment {
-  if (!isTrace(text)) return assignmentFromChallenge(name, text, readOtherFile);
+  if (!isTraceText(text)) return assignmentFromChallenge(name, text, readOtherFile);
   const found = findAssignmentInTrace(unwrap(readTrace(text), `${name}: `));
   if (found === null)
     throw new RejectedError(`${name} is a run without an assignment; expected one with a question and goals, or a challenge.`);
@@ -58,7 +58,7 @@ export function findAssignmentInTrace({ run, engine }: TraceFile): GradingAssign
 function assignmentFromChallenge(name: string, text: string, readOtherFile: (file: string) => string): GradingAssignment {
   const { title, question, goals, by, from, fromLine, engine: named } = unwrap(parseChallenge(text, name));
   const scenario = readStartText(from, readOtherFile);
-  const inScenario = isTrace(scenario) || from.kind === 'world' ? null : declaredEngineVersion(scenario);
+  const inScenario = isTraceText(scenario) || from.kind === 'world' ? null : declaredEngineVersion(scenario);
   const engine = named ?? inScenario;
   if (inScenario !== null && inScenario !== engine)
     throw new RejectedError(

@@ -5,7 +5,7 @@ interface AssignmentAttempts {
   readonly nearMiss: string;
 }
 
-export const ASSIGNMENT_ATTEMPTS: Readonly<Record<string, AssignmentAttempts>> = {
+export const SAMPLE_SOLUTIONS: Readonly<Record<string, AssignmentAttempts>> = {
   'first-leader': {
     solution: 'crash n1\ntimeout n3\nrun until leader n3',
     nearMiss: 'crash n1\ntimeout n2\nrun until leader n2\nrun 200ms',

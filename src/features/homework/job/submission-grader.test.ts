@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { TraceGrade, ChunkedTask } from '../../../runtime/engines/engine.ts';
 import { loadEngine } from '../../../runtime/engines/load.ts';
-import { STALE_READ } from '../../../runtime/engines/testing.ts';
+import { STALE_READ_SCENARIOS } from '../../../runtime/engines/testing.ts';
 import { titleOnlyAnnotations } from '../../../core/history/run-annotations.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
 import { readGradingAssignment, loadAssignment } from './load-assignment.ts';
@@ -66,7 +66,7 @@ describe('engine 3', () => {
   });
 
   it('does not pass a run that violates an invariant with all rules on, unless the challenge names the engine', async () => {
-    const scenario = STALE_READ.onlyOnEngine3;
+    const scenario = STALE_READ_SCENARIOS.onlyOnEngine3;
     const challenge = `goal violation\nfrom below\n${/^cluster .*/m.exec(scenario)![0]}`;
     for (const run of [await onEngine3(scenario), `engine 3\n${scenario}`]) {
       for (const line of ['', 'engine 4\n'])

@@ -1,6 +1,6 @@
 // Grades a submission on the engine that created it, for the page and the CLI.
 import { chooseEngine, isSafeFallback } from '../../../runtime/engines/choose-engine.ts';
-import { detectTraceEngine, isTrace } from '../../../runtime/engines/trace-engine.ts';
+import { detectTraceEngine, isTraceText } from '../../../runtime/engines/trace-engine.ts';
 import type {
   GradingChallenge,
   TraceGrade,
@@ -41,7 +41,7 @@ export class SubmissionGrader {
       if (!this.graders.has(engine)) this.graders.set(engine, graderFor(engine, traces, this.challenge));
       const graded = await drive(this.graders.get(engine)!(source));
       if (graded.verdict !== 'passed') return graded;
-      if (isTrace(source.text)) await drive(verifySubmission(graded, source, traces));
+      if (isTraceText(source.text)) await drive(verifySubmission(graded, source, traces));
       // Reject a run that exploits a bug in an older engine version, unless the assignment specifies that version.
       if (engine !== ENGINE_VERSION && engine !== this.challenge.engine && !isSafeFallback(traces.walk(source)))
         throw new RejectedError(
@@ -57,7 +57,7 @@ export class SubmissionGrader {
 }
 
 async function withOwnEngine(source: TraceSource): Promise<TraceSource & { readonly engine: number }> {
-  if (isTrace(source.text)) return { ...source, engine: resolveEngineVersion(detectTraceEngine(source.text)) };
+  if (isTraceText(source.text)) return { ...source, engine: resolveEngineVersion(detectTraceEngine(source.text)) };
   const choice = await chooseEngine([source.text]);
   if (!choice.ok) throw new RejectedError(`${source.name}: ${choice.error}`);
   return { ...source, text: choice.value.runs[0]!.text, engine: choice.value.engine };

@@ -2,10 +2,10 @@
 import { crashAfterReplyAssignment } from './assignments/crash-after-reply.ts';
 import { bareMajorityAssignment } from './assignments/bare-majority.ts';
 import { manualDeliveryAssignment } from './assignments/manual-delivery.ts';
-import { cutOffLeaderAssignment } from './assignments/cut-off-leader.ts';
+import { isolatedLeaderAssignment } from './assignments/cut-off-leader.ts';
 import { emptyDiskAssignment } from './assignments/empty-disk.ts';
 import { firstLeaderAssignment } from './assignments/first-leader.ts';
-import { fiveLogsAssignment } from './assignments/five-logs.ts';
+import { powerFailureAssignment } from './assignments/five-logs.ts';
 import { followerGapAssignment } from './assignments/follower-gap.ts';
 import { ignoredVotesAssignment } from './assignments/ignored-votes.ts';
 import { lostReplyAssignment } from './assignments/lost-answer.ts';
@@ -13,12 +13,12 @@ import { twoBallotsAssignment } from './assignments/majority-of-two-ballots.ts';
 import { fillGapAssignment } from './assignments/fill-the-gap.ts';
 import { staleLeaderAssignment } from './assignments/old-leader-refused.ts';
 import { leaderReturnsAssignment } from './assignments/old-leader-returns.ts';
-import { oneVoteLostAssignment } from './assignments/one-vote-lost.ts';
-import { oneVoteSavedAssignment } from './assignments/one-vote-saved.ts';
-import { ownVoteAssignment } from './assignments/own-vote.ts';
+import { minorityVoteLostAssignment } from './assignments/one-vote-lost.ts';
+import { minorityVoteKeptAssignment } from './assignments/one-vote-saved.ts';
+import { leaderVoteAssignment } from './assignments/own-vote.ts';
 import { replaceNodeAssignment } from './assignments/replace-a-node.ts';
 import { duelingLeadersAssignment } from './assignments/rival-ballots.ts';
-import { tooFarBehindAssignment } from './assignments/too-far-behind.ts';
+import { laggingFollowerAssignment } from './assignments/too-far-behind.ts';
 import { twoLeadersAssignment } from './assignments/two-leaders.ts';
 
 export interface BuiltInAssignment {
@@ -37,16 +37,16 @@ export const BUILT_IN_ASSIGNMENTS: readonly BuiltInAssignment[] = [
   defineAssignment('follower-gap', followerGapAssignment),
   defineAssignment('old-leader-refused', staleLeaderAssignment),
   defineAssignment('mend-the-gap', fillGapAssignment),
-  defineAssignment('cut-off-leader', cutOffLeaderAssignment),
+  defineAssignment('cut-off-leader', isolatedLeaderAssignment),
   defineAssignment('answered-and-dead', crashAfterReplyAssignment),
-  defineAssignment('one-vote-saved', oneVoteSavedAssignment),
-  defineAssignment('one-vote-lost', oneVoteLostAssignment),
+  defineAssignment('one-vote-saved', minorityVoteKeptAssignment),
+  defineAssignment('one-vote-lost', minorityVoteLostAssignment),
   defineAssignment('old-leader-returns', leaderReturnsAssignment),
-  defineAssignment('five-logs', fiveLogsAssignment),
+  defineAssignment('five-logs', powerFailureAssignment),
   defineAssignment('two-leaders', twoLeadersAssignment),
   defineAssignment('lost-answer', lostReplyAssignment),
-  defineAssignment('own-vote', ownVoteAssignment),
-  defineAssignment('too-far-behind', tooFarBehindAssignment),
+  defineAssignment('own-vote', leaderVoteAssignment),
+  defineAssignment('too-far-behind', laggingFollowerAssignment),
   defineAssignment('replace-a-node', replaceNodeAssignment),
   defineAssignment('rival-ballots', duelingLeadersAssignment),
   defineAssignment('majority-of-two-ballots', twoBallotsAssignment),

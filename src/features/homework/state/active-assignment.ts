@@ -27,13 +27,13 @@ export function useAssignmentBookmark(): BookmarkFrame | null {
   return bookmark === undefined || parsedText !== text ? null : bookmark;
 }
 
-export function useIsAssignmentSheetOpen(): boolean {
+export function useIsAssignmentPanelOpen(): boolean {
   const hidden = useUiState((c) => c.hiddenSheet);
   const session = useRunState((s) => s.run?.session ?? '');
   return useAssignmentBookmark() !== null && hidden !== session;
 }
 
-export function setAssignmentSheetShown(shown: boolean): void {
+export function setAssignmentPanelOpen(shown: boolean): void {
   const session = useRunState.getState().run?.session ?? '';
   useUiState.setState((c) => {
     c.hiddenSheet = shown ? '' : session;

@@ -4,7 +4,7 @@ import { replaceUnsafeFileNameCharacters } from '../../../base/slug.ts';
 import type { Micros } from '../../../base/units.ts';
 import { parseAssignment, printAssignment, type Assignment } from '../../../core/scenario/assignment.ts';
 import type { BookmarkFrame, EngineReplies } from '../../../runtime/host/protocol.ts';
-import { tryWithNotice, pause } from '../../../ui/state/actions.ts';
+import { tryWithNotice, pausePlayback } from '../../../ui/state/actions.ts';
 import { bookmarkAt } from '../../../ui/state/bookmark-path.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { downloadText, openTraceFile } from '../../../ui/state/run-files.ts';
@@ -62,7 +62,7 @@ export async function previewAssignment(draft: AssignmentDraft): Promise<boolean
 
 /** Downloads the run as a submission file named after the student. */
 export async function downloadSubmission(assigned: BookmarkFrame, author: string): Promise<void> {
-  await pause();
+  await pausePlayback();
   const saved = await tryWithNotice('Nothing was handed in', () => engine.request('save'));
   if (saved === null) return;
   const name = `${sanitizeFileName(author)} - ${sanitizeFileName(assigned.title)}.synod.json`;
@@ -98,7 +98,7 @@ export const useAssignmentDraft = create<AssignmentDraftState>()(() => EMPTY);
 /** Starts a draft at the displayed event, prefilled from its bookmark if there is one. An edited draft is kept. */
 export async function startAssignmentDraft(): Promise<void> {
   // Pause, because the displayed state is the students' starting point.
-  if (useRunState.getState().playing) await pause();
+  if (useRunState.getState().playing) await pausePlayback();
   const { run, frame } = useRunState.getState();
   const { session, event, question, goals, shared: given } = useAssignmentDraft.getState();
   if (run === null || frame === null || (run.session === session && frame.event === event)) return;

@@ -4,7 +4,7 @@ import { fingerprint } from '../../../base/fingerprint.ts';
 import { pickBookmarkFields } from '../../../core/history/run-annotations.ts';
 import type { GradingUpdate, GradedSubmission, GradingCriteria } from '../job/grading-types.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
-import { seek } from '../../../ui/state/actions.ts';
+import { seekToEvent } from '../../../ui/state/actions.ts';
 import { readAnswersFile, type LessonAnswersFile } from '../../lessons/state/answers.ts';
 import { closeDialog, openDialog } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
@@ -75,9 +75,9 @@ export async function importSubmissionFiles(files: readonly File[]): Promise<voi
 
 /** Adds submission files and regrades all submissions. */
 export async function addSubmissions(added: readonly SubmissionFile[]): Promise<void> {
-  const { findTeacherFile } = await import('../submissions/dropped-files.ts');
+  const { findTeacherAssignmentFile } = await import('../submissions/dropped-files.ts');
   openDialog('grades');
-  const found = findTeacherFile(added);
+  const found = findTeacherAssignmentFile(added);
   // Once the teacher has chosen an assignment, an unmodified copy of it is more likely a student's submission.
   add(added, found?.kind === 'trace' && useGrading.getState().teacherFile !== null ? undefined : found);
 }
@@ -194,7 +194,7 @@ export async function openSubmission(id: number, event: number | null): Promise<
   if (!(await openTraceFile({ name: fileNameOf(path), text })).ok) return;
   // Once this request is answered, the page has received the new run.
   const { event: tip } = await engine.request('digest');
-  await seek(event ?? tip);
+  await seekToEvent(event ?? tip);
   const now = useRunState.getState().run;
   useGrading.setState({ open: now === null ? null : { id, run: now.id, contents: fingerprintContents(now) } });
   closeDialog();

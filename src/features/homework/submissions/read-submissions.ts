@@ -4,9 +4,9 @@ import { formatInteger } from '../../../base/units.ts';
 import { detectBinaryFormat } from '../../../ui/state/file-text.ts';
 import {
   submissionAuthorOf,
-  EXPECTED_RUN_MESSAGE,
+  EXPECTED_SUBMISSION_MESSAGE,
   readSubmissionContent,
-  unusableContent,
+  makeUnusableSubmission,
   type SubmissionContent,
 } from './submission-content.ts';
 import { findSubmissionOwners, type SubmissionOwner, type PathPart } from './submission-owners.ts';
@@ -99,7 +99,9 @@ class SubmissionReader {
     const { name } = location.parts.at(-1)!;
     const contents = await this.contentsOf(location, name, source).catch((error: unknown) => {
       const message = error instanceof Error ? error.message : String(error);
-      return [location.depth > 0 ? damagedFileError(name) : unusableContent(`${name} cannot be read: ${message.replace(/\.$/, '')}.`)];
+      return [
+        location.depth > 0 ? damagedFileError(name) : makeUnusableSubmission(`${name} cannot be read: ${message.replace(/\.$/, '')}.`),
+      ];
     });
     for (const content of contents) {
       const isSystem = content.kind === 'unusable' && (name === 'index.html' || SYSTEM_FILE.test(location.path));
@@ -112,7 +114,7 @@ class SubmissionReader {
     const head = await source.read(0, FILE_HEADER_BYTES);
     if (isZip(head)) return this.readArchive(location, name, source);
     const binaryKind = detectBinaryFormat(head);
-    if (binaryKind !== null) return [unusableContent(`${name} is ${binaryKind}; ${EXPECTED_RUN_MESSAGE}`)];
+    if (binaryKind !== null) return [makeUnusableSubmission(`${name} is ${binaryKind}; ${EXPECTED_SUBMISSION_MESSAGE}`)];
     const sizeError = this.checkSize(name, source.size, this.limits.fileBytes);
     if (sizeError !== null) return [sizeError];
     const contents = readSubmissionContent(source.size <= FILE_HEADER_BYTES ? head : await source.read(0, source.size), name);
@@ -129,14 +131,15 @@ class SubmissionReader {
     name: string,
     source: ByteSource,
   ): Promise<readonly SubmissionContent[]> {
-    if (depth === this.limits.archiveDepth) return [unusableContent(`${name} is nested inside ${depth} other archives. Unpack it first.`)];
+    if (depth === this.limits.archiveDepth)
+      return [makeUnusableSubmission(`${name} is nested inside ${depth} other archives. Unpack it first.`)];
     const sizeError = depth === 0 ? null : this.checkSize(name, source.size, this.limits.innerArchiveBytes);
     if (sizeError !== null) return [sizeError];
     const archive = await openZip(source).catch(() => null);
     if (archive === null) return [damagedFileError(name)];
     const { paths } = archive;
-    if (paths.length === 0) return [unusableContent(`${name} is an empty archive; expected hand-ins in it.`)];
-    if (isOfficeDocument(name, paths)) return [unusableContent(`${name} is an Office document; ${EXPECTED_RUN_MESSAGE}`)];
+    if (paths.length === 0) return [makeUnusableSubmission(`${name} is an empty archive; expected hand-ins in it.`)];
+    if (isOfficeDocument(name, paths)) return [makeUnusableSubmission(`${name} is an Office document; ${EXPECTED_SUBMISSION_MESSAGE}`)];
     if (!this.reserve('files', paths.length)) return [overLimitError(name, `${formatInteger(this.limits.files)} files`)];
     const outer = parts.with(-1, { name, kind: 'archive' });
     for (const file of archive.files())
@@ -148,7 +151,7 @@ class SubmissionReader {
   }
 
   private checkSize(name: string, size: number, maxBytes: number): SubmissionContent | null {
-    if (size > maxBytes) return unusableContent(`${name} is larger than the limit of ${formatMegabytes(maxBytes)}.`);
+    if (size > maxBytes) return makeUnusableSubmission(`${name} is larger than the limit of ${formatMegabytes(maxBytes)}.`);
     return this.reserve('readBytes', size) ? null : overLimitError(name, `${formatMegabytes(this.limits.readBytes)} of unpacked files`);
   }
 
@@ -165,6 +168,8 @@ const isOfficeDocument = (name: string, paths: readonly string[]): boolean =>
 
 const formatMegabytes = (bytes: number): string => `${formatInteger(bytes / MB)} MB`;
 const damagedFileError = (name: string): SubmissionContent =>
-  unusableContent(`${name} cannot be unpacked: it is damaged, incomplete, password-protected or compressed with an unsupported method.`);
+  makeUnusableSubmission(
+    `${name} cannot be unpacked: it is damaged, incomplete, password-protected or compressed with an unsupported method.`,
+  );
 const overLimitError = (name: string, limit: string): SubmissionContent =>
-  unusableContent(`${name} exceeds the limit of ${limit} per class. Grade it separately.`);
+  makeUnusableSubmission(`${name} exceeds the limit of ${limit} per class. Grade it separately.`);

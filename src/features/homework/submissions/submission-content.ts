@@ -1,6 +1,6 @@
 // Classifies the content of one submitted file. A text or link submission may carry a run; links are decoded here and never fetched.
-import { findPackedTraces } from '../../../base/url-fragment.ts';
-import { isTrace } from '../../../runtime/engines/trace-engine.ts';
+import { findTraceParams } from '../../../base/url-fragment.ts';
+import { isTraceText } from '../../../runtime/engines/trace-engine.ts';
 import { isChallenge } from '../../../core/scenario/challenge.ts';
 import { looksLikeScenario } from '../../../core/scenario/detect-format.ts';
 import { fromBase64url, inflateText } from '../../../core/trace/compression.ts';
@@ -17,16 +17,16 @@ export interface SubmissionContent {
   readonly refusal: string;
 }
 
-export const EXPECTED_RUN_MESSAGE = 'expected the file that “Hand in” saves.';
+export const EXPECTED_SUBMISSION_MESSAGE = 'expected the file that “Hand in” saves.';
 const MAX_LINKS = 10;
 /** Synod's links have at most 8,000 characters, which cannot decompress to more bytes than this. */
 const MAX_LINKED_BYTES = 8_000_000;
 const EXCERPT_LENGTH = 200;
 
-export const unusableContent = (refusal: string): SubmissionContent => ({ kind: 'unusable', text: null, refusal });
+export const makeUnusableSubmission = (refusal: string): SubmissionContent => ({ kind: 'unusable', text: null, refusal });
 
 /** Whether the text is a file of lesson answers. Its fields may be in any order. */
-export const isAnswersFile = (text: string): boolean => !isTrace(text) && /^\s*\{[^]*"format"\s*:\s*"synod-answers"/.test(text);
+export const isAnswersFile = (text: string): boolean => !isTraceText(text) && /^\s*\{[^]*"format"\s*:\s*"synod-answers"/.test(text);
 
 /** Returns one result, or one per run if the file has links to several runs. */
 export function readSubmissionContent(bytes: Uint8Array, name: string): readonly SubmissionContent[] {
@@ -35,16 +35,20 @@ export function readSubmissionContent(bytes: Uint8Array, name: string): readonly
   if (known !== null) return [known];
   const raw = new TextDecoder(detectEncoding(bytes)).decode(bytes);
   const embedded = raw.includes(`id="${EMBEDDED_RUN_ELEMENT_ID}"`) ? [] : readEmbedded(raw, name);
-  return embedded.length > 0 ? embedded : [unusableContent(read.ok ? `${name} is not a Synod run; ${EXPECTED_RUN_MESSAGE}` : read.error)];
+  return embedded.length > 0
+    ? embedded
+    : [makeUnusableSubmission(read.ok ? `${name} is not a Synod run; ${EXPECTED_SUBMISSION_MESSAGE}` : read.error)];
 }
 
 function classify(text: string, name: string): SubmissionContent | null {
-  if (isTrace(text)) return { kind: 'trace', text, refusal: '' };
-  if (isChallenge(text)) return { kind: 'challenge', text, refusal: `${name} is a challenge, not a run; ${EXPECTED_RUN_MESSAGE}` };
+  if (isTraceText(text)) return { kind: 'trace', text, refusal: '' };
+  if (isChallenge(text)) return { kind: 'challenge', text, refusal: `${name} is a challenge, not a run; ${EXPECTED_SUBMISSION_MESSAGE}` };
   if (looksLikeScenario(text)) return { kind: 'scenario', text, refusal: '' };
   if (!isAnswersFile(text)) return null;
   const answers = readAnswersFile(text, name);
-  return answers.ok ? { kind: 'answers', text, refusal: `${name} contains lesson answers, not a run.` } : unusableContent(answers.error);
+  return answers.ok
+    ? { kind: 'answers', text, refusal: `${name} contains lesson answers, not a run.` }
+    : makeUnusableSubmission(answers.error);
 }
 
 function readEmbedded(raw: string, name: string): readonly SubmissionContent[] {
@@ -52,19 +56,20 @@ function readEmbedded(raw: string, name: string): readonly SubmissionContent[] {
   const text = isHtml ? htmlToText(raw) : raw;
   const jsonLines = text.split(/[\r\n]/).filter((line) => /^\s*\{.*\}\s*$/.test(line));
   const pasted = cleanImportedText(jsonLines.map((line) => `${line.trim()}\n`).join(''), name);
-  if (pasted.ok && isTrace(pasted.value)) return [{ kind: 'embedded', text: pasted.value, refusal: '' }];
+  if (pasted.ok && isTraceText(pasted.value)) return [{ kind: 'embedded', text: pasted.value, refusal: '' }];
   const linked = readLinks(`${raw}\n${text}`, name);
   if (linked.length > 0 || !isHtml) return linked;
   if (/_link\.html$/.test(name)) {
     const url = decodeEntities(/(?:url=|href=")([^"\s>]+)/i.exec(raw)?.[1] ?? '');
-    return [unusableContent(`${name} is a link that does not contain a run${excerpt(url)}. Synod does not download links.`)];
+    return [makeUnusableSubmission(`${name} is a link that does not contain a run${excerpt(url)}. Synod does not download links.`)];
   }
-  return [unusableContent(`${name} is a text submission without a run${excerpt(text)}.`)];
+  return [makeUnusableSubmission(`${name} is a text submission without a run${excerpt(text)}.`)];
 }
 
 function readLinks(text: string, name: string): readonly SubmissionContent[] {
-  const payloads = findPackedTraces(text);
-  if (payloads.length > MAX_LINKS) return [unusableContent(`${name} has links to ${payloads.length} runs; expected at most ${MAX_LINKS}.`)];
+  const payloads = findTraceParams(text);
+  if (payloads.length > MAX_LINKS)
+    return [makeUnusableSubmission(`${name} has links to ${payloads.length} runs; expected at most ${MAX_LINKS}.`)];
   const results = payloads.map((payload) => decodeLink(payload, `The link in ${name}`));
   // The visible text of a link is often a shortened copy of its URL.
   const runs = results.filter(({ kind }) => kind === 'embedded');
@@ -73,15 +78,15 @@ function readLinks(text: string, name: string): readonly SubmissionContent[] {
 
 function decodeLink(payload: string, subject: string): SubmissionContent {
   const bytes = fromBase64url(payload);
-  if (bytes === null) return unusableContent(`${subject} cannot be unpacked: a part of it is missing.`);
+  if (bytes === null) return makeUnusableSubmission(`${subject} cannot be unpacked: a part of it is missing.`);
   const inflating = inflateText(bytes, subject, MAX_LINKED_BYTES);
   let step = inflating.next();
   while (step.done !== true) step = inflating.next();
   const result = step.value;
-  if (!result.ok) return unusableContent(result.error);
-  return isTrace(result.value)
+  if (!result.ok) return makeUnusableSubmission(result.error);
+  return isTraceText(result.value)
     ? { kind: 'embedded', text: result.value, refusal: '' }
-    : unusableContent(`${subject} does not contain a run.`);
+    : makeUnusableSubmission(`${subject} does not contain a run.`);
 }
 
 /** Extracts the text of a rich-text editor's output. The result is only searched and quoted, never rendered as HTML. */

@@ -42,16 +42,16 @@ function parse(patterns: readonly RegExp[], fileName: string): ParsedSubmissionN
 }
 
 /** Parses a Moodle, Blackboard or Brightspace name. */
-export const parsePlatformName = (fileName: string): ParsedSubmissionName | null => parse(DISTINCTIVE_PATTERNS, fileName);
+export const parseLmsFileName = (fileName: string): ParsedSubmissionName | null => parse(DISTINCTIVE_PATTERNS, fileName);
 
 /**
  * Blackboard joins the assignment title and the user name with an underscore, and both may contain underscores. Splits them after the
  * shortest prefix that is also the title of another downloaded file.
  */
-export function withFullUserName(parsed: ParsedSubmissionName, titles: ReadonlySet<string>): ParsedSubmissionName {
+export function withFullBlackboardUserName(parsed: ParsedSubmissionName, titles: ReadonlySet<string>): ParsedSubmissionName {
   const end = Array.from(parsed.title.matchAll(/_/g), ({ index }) => index).find((index) => titles.has(parsed.title.slice(0, index)));
   return end === undefined ? parsed : { ...parsed, name: parsed.key.slice(end + 1), id: parsed.key.slice(end + 1) };
 }
 
 /** Ordinary names such as `cs_451_2026_fall.zip` match too, so the caller must check the context. */
-export const parseCanvasName = (fileName: string): ParsedSubmissionName | null => parse(CANVAS_PATTERNS, fileName);
+export const parseCanvasLmsFileName = (fileName: string): ParsedSubmissionName | null => parse(CANVAS_PATTERNS, fileName);

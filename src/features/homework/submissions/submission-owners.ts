@@ -1,6 +1,6 @@
 // Decides which student each file belongs to: by the platform's ID, or else by a folder that holds one student's work.
 // When in doubt a file gets no owner, because a file without an owner has its own row and cannot be merged with another student's.
-import { parseCanvasName, parsePlatformName, withFullUserName, type ParsedSubmissionName } from './submission-names.ts';
+import { parseCanvasLmsFileName, parseLmsFileName, withFullBlackboardUserName, type ParsedSubmissionName } from './submission-names.ts';
 
 export interface PathPart {
   readonly name: string;
@@ -8,7 +8,7 @@ export interface PathPart {
   readonly kind: 'parent' | 'folder' | 'archive' | 'file';
 }
 
-export interface LocatedFile {
+export interface SubmissionFileLocation {
   readonly parts: readonly PathPart[];
   /** The author name recorded in the file, or null if the file is neither a trace nor lesson answers. */
   readonly author: string | null;
@@ -31,7 +31,7 @@ interface TreeNode extends PathPart {
   readonly path: string;
   readonly children: Map<string, TreeNode>;
   /** All files at or below this node. */
-  readonly files: LocatedFile[];
+  readonly files: SubmissionFileLocation[];
   /** Several students have a folder of this name, such as `part1`. */
   hasSharedName?: boolean;
 }
@@ -41,8 +41,8 @@ const GENERIC_NAME =
   /^(?!submission_\d{3})(late|on.?time|(re)?submissions?|hand.?ins?|homework|hw|assignment|section|class|tutorial|seminar|lab|src|code|docs?|reports?|runs?|files|images|screenshots|solutions?)([ _-]*\d+|[ _-]+[a-z])?$/i;
 
 /** Returns the owner of each file, in the order of `files`. */
-export function findSubmissionOwners(files: readonly LocatedFile[]): readonly SubmissionOwner[] {
-  const owners = new Map<LocatedFile, SubmissionOwner>();
+export function findSubmissionOwners(files: readonly SubmissionFileLocation[]): readonly SubmissionOwner[] {
+  const owners = new Map<SubmissionFileLocation, SubmissionOwner>();
   const visit = (folder: TreeNode, isSelection: boolean): void => {
     const context = contextOf(folder, isSelection);
     for (const node of folder.children.values()) {
@@ -59,7 +59,7 @@ export function findSubmissionOwners(files: readonly LocatedFile[]): readonly Su
   return files.map((file) => owners.get(file) ?? NO_OWNER);
 }
 
-function buildTree(files: readonly LocatedFile[]): TreeNode {
+function buildTree(files: readonly SubmissionFileLocation[]): TreeNode {
   const root: TreeNode = { name: '', kind: 'parent', path: '', children: new Map(), files: [...files] };
   for (const file of files) {
     let node = root;
@@ -119,7 +119,7 @@ function contextOf(folder: TreeNode, isSelection: boolean): FolderContext {
     hasSections: 2 * sections.length >= subfolders.length,
     isSelection,
     hasSeveralEntries: entries.filter(mayBeSubmission).length > 1,
-    blackboardTitles: new Set(entries.flatMap((entry) => parsePlatformName(entry.name)?.title ?? [])),
+    blackboardTitles: new Set(entries.flatMap((entry) => parseLmsFileName(entry.name)?.title ?? [])),
     hasSeveralCanvasIds: isCanvasDownload(folder),
     hasSeveralCanvasNames: new Set(entries.flatMap((entry) => canvasNameOf(entry)?.name ?? [])).size > 1,
     hasCanvasFile: canvasFiles.length > 0,
@@ -135,10 +135,10 @@ const ownerFrom = ({ name, id, key, late }: ParsedSubmissionName, scope = ''): S
 });
 
 function platformOwner(node: TreeNode, { blackboardTitles }: FolderContext): SubmissionOwner | null {
-  const parsed = parsePlatformName(node.name);
+  const parsed = parseLmsFileName(node.name);
   // A course folder such as `451 - Distributed Systems - 2026-03-01` has the form of a Brightspace name.
   const isCourse = /^\d+ - /.test(node.name) && (node.kind === 'parent' || containsClass(node));
-  return parsed === null || isCourse ? null : ownerFrom(withFullUserName(parsed, blackboardTitles));
+  return parsed === null || isCourse ? null : ownerFrom(withFullBlackboardUserName(parsed, blackboardTitles));
 }
 
 function canvasOwner(node: TreeNode, context: FolderContext): SubmissionOwner | null {
@@ -175,7 +175,7 @@ const mayNameStudent = (node: TreeNode): boolean =>
 
 /** Canvas names files, never folders. `hw_1_2026_ada.json` only resembles a Canvas name. */
 function canvasNameOf({ kind, name }: TreeNode): ParsedSubmissionName | null {
-  const parsed = kind === 'file' || kind === 'archive' ? parseCanvasName(name) : null;
+  const parsed = kind === 'file' || kind === 'archive' ? parseCanvasLmsFileName(name) : null;
   return parsed === null || GENERIC_NAME.test(parsed.name) ? null : parsed;
 }
 
@@ -190,7 +190,7 @@ const hasCanvasRun = (node: TreeNode): boolean =>
 
 const containsDownload = (node: TreeNode): boolean =>
   (isCanvasDownload(node) && hasCanvasRun(node)) ||
-  entriesOf(node).some((entry) => parsePlatformName(entry.name) !== null || containsDownload(entry));
+  entriesOf(node).some((entry) => parseLmsFileName(entry.name) !== null || containsDownload(entry));
 
 function containsClass(node: TreeNode): boolean {
   const branches = (folder: TreeNode): boolean => entriesOf(folder).filter(mayNameStudent).length > 1 || entriesOf(folder).some(branches);
@@ -198,10 +198,11 @@ function containsClass(node: TreeNode): boolean {
 }
 
 /** Each run without an author name counts as a distinct author. */
-const hasSeveralAuthors = (files: readonly LocatedFile[]): boolean =>
+const hasSeveralAuthors = (files: readonly SubmissionFileLocation[]): boolean =>
   new Set(files.flatMap(({ author }, i) => (author === null ? [] : [wordsOf(author).join(' ') || i]))).size > 1;
 
-const hasSeveralNamedAuthors = (files: readonly LocatedFile[]): boolean => hasSeveralAuthors(files.filter(({ author }) => author !== ''));
+const hasSeveralNamedAuthors = (files: readonly SubmissionFileLocation[]): boolean =>
+  hasSeveralAuthors(files.filter(({ author }) => author !== ''));
 
 /** `Lovelace` and `lovelace_ada` are both named after Ada Lovelace. */
 function isNamedAfterAuthor(node: TreeNode): boolean {

@@ -3,9 +3,9 @@
 import { useEffect, useRef, useState } from 'react';
 import { ClipboardList, FileCheck, RotateCcw, X } from 'lucide-react';
 import { parseAssignment, type Assignment } from '../../../core/scenario/assignment.ts';
-import { setAssignmentSheetShown, useAssignmentBookmark } from '../state/active-assignment.ts';
+import { setAssignmentPanelOpen, useAssignmentBookmark } from '../state/active-assignment.ts';
 import { downloadSubmission } from '../state/assignment-actions.ts';
-import { isOnCurrentPath } from '../../../ui/state/bookmark-path.ts';
+import { isOnCurrentBranchPath } from '../../../ui/state/bookmark-path.ts';
 import { goToBookmark } from '../../../ui/state/go-to-bookmark.ts';
 import { useGrading } from '../state/grading.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
@@ -13,7 +13,7 @@ import type { BookmarkFrame, RunFrame } from '../../../runtime/host/protocol.ts'
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { focusIfFree } from '../../../ui/kit/guide-focus.ts';
+import { focusGuideIfAllowed } from '../../../ui/kit/guide-focus.ts';
 import { useRunMetadataForm } from '../../bookmarks/ui/use-run-metadata-form.ts';
 import { GoalChecklist } from './GoalChecklist.tsx';
 import { SubmissionNavBar } from './SubmissionNavBar.tsx';
@@ -24,7 +24,7 @@ export function AssignmentPanel() {
   const run = useRunState((s) => s.run);
   const heading = useRef<HTMLHeadingElement>(null);
   const shown = bookmark === null ? '' : run?.session;
-  useEffect(() => focusIfFree(heading.current), [shown]);
+  useEffect(() => focusGuideIfAllowed(heading.current), [shown]);
   const assignment = bookmark === null ? null : parseAssignment(bookmark.text);
   if (bookmark === null || run === null || assignment === null) return null;
   return (
@@ -48,7 +48,7 @@ export function AssignmentPanel() {
           tooltip="Close the assignment; Assignments, behind Lessons, brings it back"
           variant="quiet"
           size="sm"
-          onClick={() => setAssignmentSheetShown(false)}
+          onClick={() => setAssignmentPanelOpen(false)}
         />
       </header>
       <SubmissionNavBar />
@@ -70,7 +70,7 @@ function AssignmentForm({ run, bookmark, assignment }: AssignmentFormProps) {
   const isReviewing = useGrading((g) => g.open?.run === run.id);
   const { author, notes } = values;
   const readOnly = run.readOnly || isReviewing;
-  const isOffBranch = !isOnCurrentPath(run, bookmark);
+  const isOffBranch = !isOnCurrentBranchPath(run, bookmark);
   const submit = async (): Promise<void> => {
     if (author.trim() === '') return setNameError('Write your name first: the file bears it.');
     await commit();

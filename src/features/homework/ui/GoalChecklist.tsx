@@ -4,7 +4,7 @@ import { Circle, CircleCheck } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
 import type { Assignment } from '../../../core/scenario/assignment.ts';
 import type { GoalProgress } from '../../../core/scenario/goal-tracker.ts';
-import { seek, errorMessageOf } from '../../../ui/state/actions.ts';
+import { seekToEvent, errorMessageOf } from '../../../ui/state/actions.ts';
 import { engine, EngineLostError } from '../../../ui/state/engine-client.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
@@ -62,7 +62,7 @@ function GoalItem({ goal, reached }: { readonly goal: string; readonly reached: 
         <span className="unseen">{event === null ? ' (not reached)' : ' (reached)'}</span>
       </span>
       {event !== null && (
-        <Button size="sm" variant="quiet" tooltip="Show the moment" onClick={() => void seek(event + 1)}>
+        <Button size="sm" variant="quiet" tooltip="Show the moment" onClick={() => void seekToEvent(event + 1)}>
           {formatTime(reached!.at!)} ms
         </Button>
       )}

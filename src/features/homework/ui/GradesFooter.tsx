@@ -6,7 +6,7 @@ import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import type { CsvDecimalStyle } from '../../../ui/kit/csv.ts';
 import { FilePicker } from './FilePicker.tsx';
-import { formatGradesCsv, MAX_CSV_NAMES, formatLessonAnswersCsv } from './grades-csv.ts';
+import { formatGradesCsv, MAX_NAMES_PER_CSV_CELL, formatLessonAnswersCsv } from './grades-csv.ts';
 import { buildGradeRows, type GradeRow } from './grade-rows.ts';
 
 interface GradesFooterProps {
@@ -22,7 +22,7 @@ export function GradesFooter({ grading, rows, lessons }: GradesFooterProps) {
   const save = (decimals: CsvDecimalStyle): void =>
     lessons
       ? downloadText('answers.csv', formatLessonAnswersCsv(answers, decimals), 'text/csv')
-      : downloadText('grades.csv', formatGradesCsv(buildGradeRows(grading, MAX_CSV_NAMES), assignment!, decimals), 'text/csv');
+      : downloadText('grades.csv', formatGradesCsv(buildGradeRows(grading, MAX_NAMES_PER_CSV_CELL), assignment!, decimals), 'text/csv');
   return (
     <>
       <GradingProgress grading={grading} rows={rows} />

@@ -8,7 +8,7 @@ import { fileNameOf } from '../submissions/submission-roster.ts';
 import type { GradedSubmission } from '../job/grading-types.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
-import { describeClassGoals } from './describe-goal.ts';
+import { describeGradingGoals } from './describe-goal.ts';
 import { gradingErrorOf, type GradeRow } from './grade-rows.ts';
 
 interface TableProps {
@@ -19,7 +19,7 @@ interface TableProps {
 }
 
 export function GradesTable({ rows, goals, open }: TableProps) {
-  const goalLabels = describeClassGoals(goals, rows);
+  const goalLabels = describeGradingGoals(goals, rows);
   return (
     <div className="kit-table-frame grades-table" tabIndex={0} role="group" aria-label="Students and goals, table">
       <table className="kit-table">

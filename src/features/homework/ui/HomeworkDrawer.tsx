@@ -2,7 +2,7 @@
 import { ClipboardCheck, ClipboardList, ClipboardPen, Play } from 'lucide-react';
 import { BUILT_IN_ASSIGNMENTS, type BuiltInAssignment } from '../model/assignments.ts';
 import { openTraceFile } from '../../../ui/state/actions.ts';
-import { setAssignmentSheetShown, useAssignmentBookmark } from '../state/active-assignment.ts';
+import { setAssignmentPanelOpen, useAssignmentBookmark } from '../state/active-assignment.ts';
 import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
@@ -51,7 +51,7 @@ function ReopenAssignment() {
   return (
     <div className="kit-stack homework-hidden">
       <p>This run is the assignment “{assigned.title}”.</p>
-      <Button icon={ClipboardList} variant="primary" onClick={() => setAssignmentSheetShown(true)}>
+      <Button icon={ClipboardList} variant="primary" onClick={() => setAssignmentPanelOpen(true)}>
         Show it
       </Button>
     </div>
@@ -62,7 +62,7 @@ function BuiltInAssignmentItem({ assignment, current }: { readonly assignment: B
   const open = async (): Promise<void> => {
     requestLessonFocus();
     if (!(await openTraceFile({ name: assignment.title, text: assignment.text })).ok) return;
-    setAssignmentSheetShown(true);
+    setAssignmentPanelOpen(true);
     closeDrawerOnPhone();
   };
   return (

@@ -1,6 +1,6 @@
 import { parseCondition } from '../../../core/scenario/condition.ts';
 import { describeCondition } from '../../../core/scenario/describe-condition.ts';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 import type { GradeRow } from './grade-rows.ts';
 
@@ -10,7 +10,7 @@ export function describeGoal(goal: string, t: ProtocolTexts): string {
 }
 
 /** Describes the goals in the terminology of the protocol that the submissions use. */
-export function describeClassGoals(goals: readonly string[], rows: readonly GradeRow[]): readonly string[] {
+export function describeGradingGoals(goals: readonly string[], rows: readonly GradeRow[]): readonly string[] {
   const gradedRow = rows.find((r) => r.graded !== null && r.graded.grade.verdict !== 'refused');
-  return goals.map((goal) => describeGoal(goal, textsOf(gradedRow?.graded ?? undefined)));
+  return goals.map((goal) => describeGoal(goal, protocolTextsOf(gradedRow?.graded ?? undefined)));
 }

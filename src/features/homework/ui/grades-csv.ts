@@ -3,13 +3,13 @@
 import { tallyClassAnswers, type LessonAnswersFile } from '../../lessons/state/answers.ts';
 import { formatCsv, type CsvDecimalStyle } from '../../../ui/kit/csv.ts';
 import type { GradingCriteria } from '../job/grading-types.ts';
-import { describeClassGoals } from './describe-goal.ts';
+import { describeGradingGoals } from './describe-goal.ts';
 import type { GradeRow } from './grade-rows.ts';
 
 const VERDICTS = { passed: 'passed', failed: 'not all goals', refused: 'cannot be judged' } as const;
 
 /** Keeps a list of similar submissions small enough for a spreadsheet cell. */
-export const MAX_CSV_NAMES = 300;
+export const MAX_NAMES_PER_CSV_CELL = 300;
 
 export function formatGradesCsv(rows: readonly GradeRow[], { goals }: GradingCriteria, decimals: CsvDecimalStyle): string {
   const head = ['student', 'name in the file', 'file', 'late', 'verdict', 'goals reached', 'goals'];
@@ -47,7 +47,7 @@ export function formatGradesCsv(rows: readonly GradeRow[], { goals }: GradingCri
       r.otherFiles.join(', '),
     ];
   });
-  return formatCsv([[...head, ...describeClassGoals(goals, rows).map((g) => `${g} (ms)`), ...tail], ...lines], decimals);
+  return formatCsv([[...head, ...describeGradingGoals(goals, rows).map((g) => `${g} (ms)`), ...tail], ...lines], decimals);
 }
 
 export function formatLessonAnswersCsv(answers: readonly LessonAnswersFile[], decimals: CsvDecimalStyle): string {

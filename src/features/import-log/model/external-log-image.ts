@@ -1,6 +1,6 @@
 // Draws an external program's log as a space-time diagram: one vertical line per host, time running downward, an arrow per message, and
 // each event's description at the right.
-import type { ExternalLog } from '../../../core/trace/external-log.ts';
+import type { VectorClockLog } from '../../../core/trace/external-log.ts';
 import { THEME_COLORS, type ImageTheme } from '../../../core/view/drawing/image-themes.ts';
 import { lineShape, pathShape, roundCoordinate, textShape, type ImageShape } from '../../../core/view/drawing/shapes.ts';
 import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
@@ -13,7 +13,7 @@ const DESCRIPTION_WIDTH = 520;
 const MAX_DESCRIPTION_LENGTH = 90;
 const MAX_HOST_LENGTH = 14;
 
-export function drawExternalLogImage({ hosts, events }: ExternalLog, title: string, theme: ImageTheme): VectorImage {
+export function drawExternalLogImage({ hosts, events }: VectorClockLog, title: string, theme: ImageTheme): VectorImage {
   const colors = THEME_COLORS[theme];
   const lane = Math.max(48, Math.min(96, 640 / hosts.length));
   const x = (host: string): number => MARGIN + lane * (hosts.indexOf(host) + 0.5);

@@ -1,16 +1,16 @@
 // Shows a log imported from another program in a dialog, without changing the open run.
 import { create } from 'zustand';
-import { looksLikeExternalLog, parseExternalLog, type ExternalLog } from '../../../core/trace/external-log.ts';
+import { looksLikeVectorClockLog, parseVectorClockLog, type VectorClockLog } from '../../../core/trace/external-log.ts';
 import { openDialog } from '../../../ui/state/ui-state.ts';
 import type { OpenRunResult } from '../../../ui/state/run-files.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
 
-export const useExternalLog = create<{ readonly name: string; readonly log: ExternalLog | null }>()(() => ({ name: '', log: null }));
+export const useExternalLog = create<{ readonly name: string; readonly log: VectorClockLog | null }>()(() => ({ name: '', log: null }));
 
 /** Returns null if the text is not an external log. */
 export function showExternalLog(name: string, text: string): OpenRunResult | null {
-  if (!looksLikeExternalLog(text)) return null;
-  const log = parseExternalLog(text);
+  if (!looksLikeVectorClockLog(text)) return null;
+  const log = parseVectorClockLog(text);
   if (!log.ok) {
     showNotice({ id: 'open', tone: 'error', title: `${name} was not drawn`, text: log.error });
     return log;

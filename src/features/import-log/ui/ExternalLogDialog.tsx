@@ -5,13 +5,13 @@ import { plural } from '../../../base/format.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { downloadText } from '../../../ui/state/run-files.ts';
 import { useExternalLog } from '../state/external-log.ts';
-import type { ExternalLog } from '../../../core/trace/external-log.ts';
+import type { VectorClockLog } from '../../../core/trace/external-log.ts';
 import { drawExternalLogImage } from '../model/external-log-image.ts';
 import { toSvg } from '../../../core/view/drawing/to-svg.ts';
 import { ImagePreview } from '../../export/ui/ImagePreview.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { pageTheme } from '../../../ui/kit/page-theme.ts';
+import { resolvedPageTheme } from '../../../ui/kit/page-theme.ts';
 import './other-log.css';
 
 export function ExternalLogDialog() {
@@ -19,8 +19,8 @@ export function ExternalLogDialog() {
   return log === null ? null : <DiagramDialog name={name} log={log} />;
 }
 
-function DiagramDialog({ name, log }: { readonly name: string; readonly log: ExternalLog }) {
-  const picture = useMemo(() => drawExternalLogImage(log, name, pageTheme()), [log, name]);
+function DiagramDialog({ name, log }: { readonly name: string; readonly log: VectorClockLog }) {
+  const picture = useMemo(() => drawExternalLogImage(log, name, resolvedPageTheme()), [log, name]);
   return (
     <Dialog
       open

@@ -2,24 +2,25 @@
 import type { BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import type { EventNumber } from '../../../base/units.ts';
 import type { BookmarkFrame, RunFrame } from '../../../runtime/host/protocol.ts';
-import { bookmarksOnPath } from '../../../ui/state/bookmark-path.ts';
+import { bookmarksOnBranchPath } from '../../../ui/state/bookmark-path.ts';
 
 type Run = Pick<RunFrame, 'bookmarks' | 'branches'>;
 
 export const cueKeyOf = ({ branch, event }: Pick<BookmarkFrame, 'branch' | 'event'>): string => `${branch} ${event}`;
 
 /** Returns the latest cue at or before `event` on the current path. Its question stays visible until the next cue. */
-export const cueAt = (run: Run, event: EventNumber): BookmarkFrame | undefined => bookmarksOnPath(run).findLast((b) => b.event <= event);
+export const cueAt = (run: Run, event: EventNumber): BookmarkFrame | undefined =>
+  bookmarksOnBranchPath(run).findLast((b) => b.event <= event);
 
 /**
  * Returns the next cue. If the lecturer has forked to a branch with no further cues, continues with those on `planned`, the branch that the
  * lecture follows.
  */
 export function cueAfter(run: Run, event: EventNumber, planned: number | null): BookmarkFrame | undefined {
-  const next = bookmarksOnPath(run).find((b) => b.event > event);
+  const next = bookmarksOnBranchPath(run).find((b) => b.event > event);
   const last = cueAt(run, event);
   if (next !== undefined || last === undefined) return next;
-  const plannedCues = bookmarksOnPath({ ...run, branches: run.branches.map((b) => ({ ...b, current: b.id === planned })) });
+  const plannedCues = bookmarksOnBranchPath({ ...run, branches: run.branches.map((b) => ({ ...b, current: b.id === planned })) });
   const index = plannedCues.findIndex((b) => cueKeyOf(b) === cueKeyOf(last));
   return index < 0 ? undefined : plannedCues[index + 1];
 }

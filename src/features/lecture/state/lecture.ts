@@ -3,7 +3,7 @@
 import { create } from 'zustand';
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';
-import { tryWithNotice, pause } from '../../../ui/state/actions.ts';
+import { tryWithNotice, pausePlayback } from '../../../ui/state/actions.ts';
 import { goToBookmark } from '../../../ui/state/go-to-bookmark.ts';
 import { showGuideOnPhone, useUiState, type UiState } from '../../../ui/state/ui-state.ts';
 import {
@@ -55,7 +55,7 @@ const INITIAL_LECTURE_STATE: LectureState = {
 export const useLecture = create<LectureState>()(() => INITIAL_LECTURE_STATE);
 
 /** Content shown to the audience, computed from this window's lecture or received from the presenter window. */
-export const useAudienceView = create<AudienceContent>()(() => EMPTY_AUDIENCE_CONTENT);
+export const useAudienceContent = create<AudienceContent>()(() => EMPTY_AUDIENCE_CONTENT);
 
 const watch = { stop: (): void => undefined };
 
@@ -71,7 +71,7 @@ export async function startLecture(where: 'two' | 'one', opened: Window | null):
 }
 
 async function showFirstCue(): Promise<void> {
-  await pause();
+  await pausePlayback();
   if (useUiState.getState().lesson !== '' && useRunState.getState().run?.bookmarks.length === 0) {
     const open = (await import('./lesson-lecture.ts')).getActiveLessonStop();
     if (open !== null) return presentLessonRun(open);
@@ -106,7 +106,7 @@ async function withAudienceHidden(open: () => Promise<void>): Promise<void> {
 export function attachProjectorWindow(window: Window): void {
   if (useUiState.getState().lecture === 'off') initLecture();
   useUiState.setState({ lecture: 'desk' });
-  connectProjector(window, useAudienceView.getState, (changed) => useAudienceView.subscribe(changed));
+  connectProjector(window, useAudienceContent.getState, (changed) => useAudienceContent.subscribe(changed));
 }
 
 /** Continues the lecture in the projector window, with its own engine, after the presenter window has closed. */
@@ -137,7 +137,7 @@ function initLecture(): void {
       : run === null || frame === null
         ? EMPTY_AUDIENCE_CONTENT
         : buildAudienceContent(run, frame.event, revealed);
-    if (JSON.stringify(view) !== JSON.stringify(useAudienceView.getState())) useAudienceView.setState(view, true);
+    if (JSON.stringify(view) !== JSON.stringify(useAudienceContent.getState())) useAudienceContent.setState(view, true);
   };
   const unsubscribers = [
     frameSource.onFrame(updateAudienceView),

@@ -3,7 +3,7 @@
 import { ChevronLeft, ChevronRight, Expand, MonitorUp, Pause, Play, X } from 'lucide-react';
 import { togglePlay } from '../../../ui/state/actions.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
-import { endLecture, useAudienceView } from '../state/lecture.ts';
+import { endLecture, useAudienceContent } from '../state/lecture.ts';
 import { startPresenting, toggleFullScreen } from '../state/projector-window.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
@@ -17,7 +17,7 @@ export function AudienceView() {
   const frame = useRunState((s) => s.frame);
   const playing = useRunState((s) => s.playing);
   const isProjector = useUiState((c) => c.lecture === 'projector');
-  const { sentence, question, length, revealed, blank } = useAudienceView();
+  const { sentence, question, length, revealed, blank } = useAudienceContent();
   return (
     <main className="hall" data-asks={question !== null || undefined} data-projects={isProjector || undefined}>
       <Caption text={sentence ?? (frame === null ? 'The cluster is starting.' : describeCurrentFrame(frame, playing))} />

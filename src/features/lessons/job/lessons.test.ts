@@ -1,7 +1,7 @@
 // Plays each lesson through the worker, with and without real-time pacing. The state at each lesson stop must match the end of its scenario
 // exactly, so that advancing to a stop and returning to it give the same run.
 import { describe, expect, it } from 'vitest';
-import { LESSONS, lastStopOfEachRun, scenarioForStop, type Lesson, type LessonStop } from '../model/index.ts';
+import { LESSONS, lastStopOfEachRun, scenarioUpToLessonStop, type Lesson, type LessonStop } from '../model/index.ts';
 import { TestPage } from '../../../runtime/host/testing.ts';
 
 async function advanceToStop(page: TestPage, stop: LessonStop, speed: number | null): Promise<void> {
@@ -17,13 +17,13 @@ async function advanceToStop(page: TestPage, stop: LessonStop, speed: number | n
 async function takeLesson(lesson: Lesson, paced: boolean): Promise<void> {
   const page = await TestPage.open();
   const reference = await TestPage.open();
-  await page.request('open-scenario', { title: lesson.title, scenario: scenarioForStop(lesson, 0) });
+  await page.request('open-scenario', { title: lesson.title, scenario: scenarioUpToLessonStop(lesson, 0) });
   for (const [i, stop] of lesson.stops.entries()) {
     if (i === 0) continue;
     if (stop.scenario === undefined && stop.script === undefined)
       await advanceToStop(page, stop, paced ? (stop.pace ?? lesson.pace) : null);
-    else await page.request('open-scenario', { title: lesson.title, scenario: scenarioForStop(lesson, i) });
-    await reference.request('open-scenario', { title: lesson.title, scenario: scenarioForStop(lesson, i) });
+    else await page.request('open-scenario', { title: lesson.title, scenario: scenarioUpToLessonStop(lesson, i) });
+    await reference.request('open-scenario', { title: lesson.title, scenario: scenarioUpToLessonStop(lesson, i) });
     expect([stop.id, await page.request('digest')]).toEqual([stop.id, await reference.request('digest')]);
   }
 }
@@ -41,7 +41,7 @@ describe.each(LESSONS.map((l, i) => [l.title, l, i] as const))('%s', (_title, le
     { tags: ['slow'] },
     async (last) => {
       const page = await TestPage.open();
-      await page.request('open-scenario', { title: lesson.title, scenario: scenarioForStop(lesson, last) });
+      await page.request('open-scenario', { title: lesson.title, scenario: scenarioUpToLessonStop(lesson, last) });
       const digest = await page.request('digest');
       const { name, text } = await page.request('save');
       expect(new TextEncoder().encode(text).length).toBeLessThan(10_000);

@@ -6,7 +6,7 @@ import { readLessonBlocks, type LessonBlock } from './lesson-blocks.ts';
 import { MAX_LESSON_LENGTH } from './parse-lesson.ts';
 
 /** Returns the text unchanged if it already has the field, has no lesson stop yet, or would exceed the length limit. */
-export function withEngineField(text: string, engine: number = ENGINE_VERSION): string {
+export function withEngineVersionField(text: string, engine: number = ENGINE_VERSION): string {
   const newline = /\r\n?|\n/.exec(text)?.[0] ?? '\n';
   const field = `- Engine: ${engine}${newline}`;
   if (text.length + field.length + newline.length > MAX_LESSON_LENGTH) return text;

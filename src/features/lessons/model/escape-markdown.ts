@@ -3,7 +3,7 @@
 /** Markdown ignores an underscore inside a word, and `&` or `<` before a space, so those are left unescaped for readability. */
 const INLINE_MARKS = /[\\`*[\]~{]|[<&](?! )|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])|(?<!\S)#|(?<=%)%/gu;
 
-export const escapeInline = (text: string): string =>
+export const escapeInlineMarkdown = (text: string): string =>
   text.replace(/\S+ ?/g, (word) => {
     const escaped = word.replace(INLINE_MARKS, '\\$&');
     // Backslashes are literal inside a bare URL, so such a word must not be recognized as a URL.
@@ -17,4 +17,4 @@ export const escapeBlockStart = (markdown: string): string =>
     .replace(/^(\d+)([.)])(?!\S)/, '$1\\$2')
     .replace(/^[•–—]/, (bullet) => `&#${bullet.charCodeAt(0)};`);
 
-export const escapeParagraph = (text: string): string => escapeBlockStart(escapeInline(text));
+export const escapeParagraph = (text: string): string => escapeBlockStart(escapeInlineMarkdown(text));

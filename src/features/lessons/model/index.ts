@@ -9,7 +9,7 @@ export { estimateLessonMinutes } from './duration.ts';
 export { inlineToPlainText } from '../../../core/markdown/markup.ts';
 export { optionDisplayOrder } from './option-order.ts';
 export { lessonsAnswering, COURSE_QUESTIONS } from './questions.ts';
-export { lastStopOfEachRun, scenarioForStop } from './stop-scenario.ts';
+export { lastStopOfEachRun, scenarioUpToLessonStop } from './stop-scenario.ts';
 
 export interface LessonPart {
   readonly title: string;
@@ -37,7 +37,7 @@ export const LESSON_PARTS: readonly LessonPart[] = [
 export const LESSONS: readonly Lesson[] = LESSON_PARTS.flatMap((p) => p.lessons);
 
 /** Returns the course lesson with this ID, which must exist. */
-export function courseLesson(id: string): Lesson {
+export function getCourseLesson(id: string): Lesson {
   const lesson = LESSONS.find((l) => l.id === id);
   assert(lesson !== undefined, 'the course has the lesson', { id });
   return lesson;

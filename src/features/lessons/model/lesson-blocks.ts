@@ -3,7 +3,7 @@ import { normalizeImportedText, NON_LF_LINE_ENDINGS } from '../../../core/scenar
 import type { DiagnosticCollector } from './diagnostics.ts';
 import { readFrontMatter } from './front-matter.ts';
 import {
-  shortenForMessage,
+  truncateForDiagnostic,
   listAllowedFields,
   LESSON_HEADER_FIELDS,
   isFieldAllowedIn,
@@ -165,7 +165,7 @@ class Classifier {
       if (question === null || question.text === '')
         this.diagnostics.error(
           line,
-          `Found “${shortenForMessage(text)}”; expected “### Predict: …”, “### Question: …” or “### Recall: …”, followed by the question.`,
+          `Found “${truncateForDiagnostic(text)}”; expected “### Predict: …”, “### Question: …” or “### Recall: …”, followed by the question.`,
         );
       this.question = 'heading';
       this.blocks.push({ kind: 'question', line, type: question?.type ?? 'question', text: this.fragment(question?.text ?? text) });
@@ -236,7 +236,7 @@ class Classifier {
     else if (parseLessonField(text)?.exact === true || (value !== undefined && (nextToFields || parseLessonSpeed(value) !== null)))
       this.diagnostics.warn(
         line,
-        `“${shortenForMessage(text)}” is shown as a list item. The fields allowed here are ${listAllowedFields(this.section)}.`,
+        `“${truncateForDiagnostic(text)}” is shown as a list item. The fields allowed here are ${listAllowedFields(this.section)}.`,
       );
   }
 }

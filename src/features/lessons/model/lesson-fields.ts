@@ -39,10 +39,10 @@ export function parseLessonField(item: string): ParsedLessonField | null {
 }
 
 /** Shortens a text to one line, for quoting in a message. */
-export const shortenForMessage = (text: string): string => (text.length > 60 ? `${text.slice(0, 60)}…` : text).replaceAll('\n', ' ');
+export const truncateForDiagnostic = (text: string): string => (text.length > 60 ? `${text.slice(0, 60)}…` : text).replaceAll('\n', ' ');
 
 /** Parses a `Look at` value such as `log n2 n3 slot 2: no vote on n2, n3`. Returns an error message if it is invalid. */
-export function parseLookAtField(text: string): LessonHighlight | string {
+export function parseHighlightField(text: string): LessonHighlight | string {
   const colon = text.indexOf(':');
   const label = text.slice(colon + 1).trim();
   const [name = '', ...words] = text
@@ -50,14 +50,15 @@ export function parseLookAtField(text: string): LessonHighlight | string {
     .split(/[\s,]+/)
     .filter((w) => w !== '' && w !== 'the' && w !== 'and');
   if (colon < 0 || label === '')
-    return `Found “${shortenForMessage(text)}”; expected a few words after a colon, as “Look at log n2 slot 2: no vote on n2”.`;
+    return `Found “${truncateForDiagnostic(text)}”; expected a few words after a colon, as “Look at log n2 slot 2: no vote on n2”.`;
   const panel = LESSON_PANELS.find((p) => p === name);
-  if (panel === undefined) return `Found “${shortenForMessage(name)}”; expected what to look at: ${LESSON_PANELS.join(', ')}.`;
+  if (panel === undefined) return `Found “${truncateForDiagnostic(name)}”; expected what to look at: ${LESSON_PANELS.join(', ')}.`;
   const nodes = numbersOf(words, /^n([1-9]\d?)$/);
   const slots = numbersOf(words, /^([1-9]\d{0,8})$/);
   const clients = [...(words.includes('you') ? [USER_CLIENT_ID] : []), ...numbersOf(words, /^c([1-9]\d?)$/).map((c) => USER_CLIENT_ID + c)];
   const invalidWord = words.find((w) => !/^(n[1-9]\d?|[1-9]\d{0,8}|c[1-9]\d?|you|slots?)$/.test(w));
-  if (invalidWord !== undefined) return `Found “${shortenForMessage(invalidWord)}”; expected nodes, slots or clients, as “n2 slot 14 you”.`;
+  if (invalidWord !== undefined)
+    return `Found “${truncateForDiagnostic(invalidWord)}”; expected nodes, slots or clients, as “n2 slot 14 you”.`;
   return {
     panel,
     ...(nodes.length > 0 ? { nodes } : {}),

@@ -10,12 +10,12 @@ import type { LessonDiagnostic } from './diagnostics.ts';
 import type { SourceLine } from './lesson-lines.ts';
 import type { Lesson, LessonAction, LessonStop } from './lesson.ts';
 
-export type StopTransition = Pick<LessonStop, 'acts' | 'until' | 'scenario' | 'script'>;
+export type LessonStopTransition = Pick<LessonStop, 'acts' | 'until' | 'scenario' | 'script'>;
 
 const beginsRun = (lines: readonly SourceLine[]): boolean => lines.some((l) => /^\s*cluster\b/.test(l.text));
 
 /** Parses the scenario lines that lead to a lesson stop. */
-export function parseStopTransition(lines: readonly SourceLine[], first: boolean): StopTransition {
+export function parseStopTransition(lines: readonly SourceLine[], first: boolean): LessonStopTransition {
   const text = lines
     .map((l) => l.text.trimEnd())
     .join('\n')
@@ -61,7 +61,7 @@ export const scenarioLinesByStop = (stops: readonly (readonly SourceLine[])[]): 
   });
 
 /** Builds a scenario whose lines have the same numbers as in the lesson's file, so that its errors name the right line. */
-export function buildAlignedScenario(
+export function buildLineAlignedScenario(
   lines: readonly SourceLine[],
   { title, about, engine }: Lesson,
   titleLine: number,

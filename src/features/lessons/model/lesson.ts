@@ -2,10 +2,10 @@
 // condition that lead to it, text to read, things to look at, and an optional question and task. Conditions and scenario lines use the
 // scenario language (src/core/scenario).
 import type { ClientId, NodeId, Slot } from '../../../base/units.ts';
-import type { FlightInput, WorldInput } from '../../../core/sim/inputs.ts';
+import type { MessageInput, WorldInput } from '../../../core/sim/inputs.ts';
 
 /** An input that a lesson can apply: any input that does not target a specific in-flight message. */
-export type LessonAction = Exclude<WorldInput, FlightInput>;
+export type LessonAction = Exclude<WorldInput, MessageInput>;
 
 export interface Lesson {
   /** The ID used in URLs, such as `leader-dies`. */

@@ -7,13 +7,13 @@ import { declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { looksLikeLesson } from '../../../core/scenario/detect-format.ts';
 import { bookmarkSchema } from '../../../core/trace/schema.ts';
 import { lessonToCues } from './lesson-to-cues.ts';
-import { withEngineField } from './engine-field.ts';
+import { withEngineVersionField } from './engine-field.ts';
 import { extractExampleLesson } from './guide.ts';
 import type { Lesson } from './lesson.ts';
 import { blocksToPlainText, inlineToPlainText } from '../../../core/markdown/markup.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { rightAnswerOf } from './right-answer.ts';
-import { scenarioForStop } from './stop-scenario.ts';
+import { scenarioUpToLessonStop } from './stop-scenario.ts';
 
 /** A minimal lesson. Text appended to it starts at line 9. */
 const START = '# Title\n\n## Stop\n\n```scenario\ncluster 3\n```\n\n';
@@ -152,7 +152,7 @@ describe('the header', () => {
   it('names the engine of every run that does not name its own', () => {
     const text = '# T\n- Engine: 3\n## A\n## B\n```scenario\ncluster 5\n```\n## C\n```scenario\nengine 4\ncluster 3\n```';
     expect(parseLesson(text).scenarios.map(declaredEngineVersion)).toEqual([3, 3, 4]);
-    expect([0, 1, 2].map((stop) => declaredEngineVersion(scenarioForStop(lessonOf(text), stop)))).toEqual([3, 3, 4]);
+    expect([0, 1, 2].map((stop) => declaredEngineVersion(scenarioUpToLessonStop(lessonOf(text), stop)))).toEqual([3, 3, 4]);
   });
 
   it.each([
@@ -163,9 +163,9 @@ describe('the header', () => {
     '# T\n<!--\n- Engine: 3\n--> ## A',
     '    # T\n\n    Intro\n\n    ## A',
   ])('gets the Engine field on saving: %j', (text) => {
-    const saved = withEngineField(text, 4);
+    const saved = withEngineVersionField(text, 4);
     expect(lessonOf(saved)).toEqual({ ...lessonOf(text), engine: 4 });
-    expect(withEngineField(saved, 5)).toBe(saved);
+    expect(withEngineVersionField(saved, 5)).toBe(saved);
   });
 });
 
@@ -225,7 +225,7 @@ describe('any input', () => {
             prose.forEach(blocksToPlainText);
             for (const option of question?.options ?? []) expect(inlineToPlainText(option.text)).not.toContain('\n');
           }
-          expect(lessonOf(withEngineField(text, 4))).toEqual({ engine: 4, ...lesson });
+          expect(lessonOf(withEngineVersionField(text, 4))).toEqual({ engine: 4, ...lesson });
         },
       ),
       { numRuns: 500 },

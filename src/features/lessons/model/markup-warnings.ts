@@ -1,6 +1,6 @@
 // Warns about valid Markdown that will probably not look as its author expects.
 import type { DiagnosticCollector } from './diagnostics.ts';
-import { shortenForMessage } from './lesson-fields.ts';
+import { truncateForDiagnostic } from './lesson-fields.ts';
 import type { SourceLine } from './lesson-lines.ts';
 import { visitTokens, type TokenNode } from '../../../core/markdown/markdown-parser.ts';
 import { isEmbeddedImage, isSafeLink } from '../../../core/markdown/markup.ts';
@@ -21,10 +21,10 @@ export function warnAboutMarkup(nodes: readonly TokenNode[], lines: readonly Sou
     if (token.map !== null) line = lines[token.map[0]]?.line ?? line;
     const url = String(token.attrGet('href') ?? token.attrGet('src') ?? '');
     if (token.type === 'link_open' && !isSafeLink(url))
-      warn(`The link to “${shortenForMessage(url)}” is shown as text. Links must start with https://, http:// or mailto:.`);
+      warn(`The link to “${truncateForDiagnostic(url)}” is shown as text. Links must start with https://, http:// or mailto:.`);
     if (token.type === 'image' && !isEmbeddedImage(url))
       warn(
-        `The image “${shortenForMessage(url)}” is replaced by its description. Only PNG, JPEG, GIF and WebP images in a data: URL are shown.`,
+        `The image “${truncateForDiagnostic(url)}” is replaced by its description. Only PNG, JPEG, GIF and WebP images in a data: URL are shown.`,
       );
     if (token.type === 'em_open' && /\d/.test(previous))
       warn('An asterisk after a number starts emphasis here. For multiplication, write “\\*” or use backticks.');

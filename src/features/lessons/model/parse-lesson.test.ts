@@ -4,7 +4,7 @@ import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import { checkLesson } from './check-lesson.ts';
 import { LESSONS } from './index.ts';
 import { parseLesson } from './parse-lesson.ts';
-import { scenarioForStop } from './stop-scenario.ts';
+import { scenarioUpToLessonStop } from './stop-scenario.ts';
 import { LESSON_TEXTS } from './texts.ts';
 import { writeLesson } from './write-lesson.ts';
 
@@ -100,7 +100,7 @@ describe('parseLesson', () => {
     const { lesson, mistakes } = parseLesson(SMALL.replace('crash n1\nrun until leader', 'drop Accept n1 -> n2\nrun 5ms'));
     expect(mistakes).toEqual([]);
     expect(lesson!.stops[1]).toMatchObject({ acts: [], until: null, script: 'drop Accept n1 -> n2\nrun 5ms' });
-    expect(scenarioForStop(lesson!, 1)).toContain('run until sent Accept\n\ndrop Accept n1 -> n2\nrun 5ms');
+    expect(scenarioUpToLessonStop(lesson!, 1)).toContain('run until sent Accept\n\ndrop Accept n1 -> n2\nrun 5ms');
   });
 
   it('reports each error with its line and the found and expected text', () => {

@@ -4,9 +4,9 @@ import { parseCondition } from '../../../core/scenario/condition-syntax.ts';
 import { parseEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { DiagnosticCollector, MAX_DIAGNOSTICS, type LessonDiagnostic } from './diagnostics.ts';
 import { readLessonBlocks, type LessonBlock } from './lesson-blocks.ts';
-import { shortenForMessage, LESSON_FIELD_LABELS, parseLookAtField, parseLessonSpeed, type LessonField } from './lesson-fields.ts';
+import { truncateForDiagnostic, LESSON_FIELD_LABELS, parseHighlightField, parseLessonSpeed, type LessonField } from './lesson-fields.ts';
 import type { QuestionKind, SourceLine } from './lesson-lines.ts';
-import { buildAlignedScenario, parseStopTransition, scenarioLinesByStop, findScenarioErrors } from './lesson-scenarios.ts';
+import { buildLineAlignedScenario, parseStopTransition, scenarioLinesByStop, findScenarioErrors } from './lesson-scenarios.ts';
 import type { Lesson, LessonStop, LessonHighlight, LessonOption, LessonQuestion } from './lesson.ts';
 import { blocksToPlainText } from '../../../core/markdown/markup.ts';
 import { lastStopOfEachRun } from './stop-scenario.ts';
@@ -84,7 +84,7 @@ class LessonParser {
   private scenarios(lesson: Lesson, head: SectionDraft): readonly string[] {
     const engineLine = (head.fields.get('engine') ?? head).line;
     const scenarios = scenarioLinesByStop(this.stops.map((s) => s.scenario)).map((run) =>
-      buildAlignedScenario(run, lesson, head.line, engineLine),
+      buildLineAlignedScenario(run, lesson, head.line, engineLine),
     );
     const found: LessonDiagnostic[] = [];
     for (const last of lastStopOfEachRun(lesson)) found.push(...findScenarioErrors(scenarios[last]!, MAX_DIAGNOSTICS - found.length));
@@ -168,7 +168,7 @@ class LessonParser {
 
   private takeField({ line, text }: SourceLine, field: LessonField, part: SectionDraft): void {
     if (field === 'look at') {
-      const lookAt = parseLookAtField(text);
+      const lookAt = parseHighlightField(text);
       if (typeof lookAt === 'string') this.reportError(line, lookAt);
       else part.look.push(lookAt);
     } else if (part.fields.has(field)) this.reportError(line, `Found a second “${LESSON_FIELD_LABELS[field]}” here; expected one.`);
@@ -283,4 +283,4 @@ class LessonParser {
   }
 }
 
-const quoted = (text: string): string => `“${shortenForMessage(text)}”`;
+const quoted = (text: string): string => `“${truncateForDiagnostic(text)}”`;

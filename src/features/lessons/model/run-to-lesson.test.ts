@@ -12,7 +12,7 @@ import { runToLesson } from './run-to-lesson.ts';
 import { blocksToPlainText, inlineToPlainText } from '../../../core/markdown/markup.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { rightAnswerOf } from './right-answer.ts';
-import { scenarioForStop } from './stop-scenario.ts';
+import { scenarioUpToLessonStop } from './stop-scenario.ts';
 
 /** Builds a run with a bookmark at each of these events. */
 function runWithBookmarks(header: RunHeader, journal: readonly JournalEntry[], events: readonly number[]): Run {
@@ -80,7 +80,7 @@ describe('exporting a run as a lesson', () => {
     expect(lesson!.stops.map((s) => s.prose.map(blocksToPlainText))).toEqual(cues.map(() => ['# See', '- this', 'and that']));
     expect(new Set(lesson!.stops.map((s) => s.id)).size).toBe(4);
     cues.forEach((event, i) => {
-      const opened = openScenario(scenarioForStop(lesson!, i));
+      const opened = openScenario(scenarioUpToLessonStop(lesson!, i));
       if (!opened.ok) throw new Error(opened.error);
       const { startEvent, ...lessonRun } = opened.value;
       expect(stateAt(lessonRun.header, lessonRun.journal, startEvent)).toEqual(stateAt(header, journal, event));

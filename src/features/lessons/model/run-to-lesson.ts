@@ -8,7 +8,7 @@ import { printRunHeader } from '../../../core/scenario/print-directive.ts';
 import { ScenarioTranscriber } from '../../../core/scenario/scenario-transcriber.ts';
 import { tryParse } from '../../../core/scenario/token-reader.ts';
 import { toLinearRun, type LinearRun } from '../../../core/trace/exports/replay-events.ts';
-import { escapeInline, escapeParagraph } from './escape-markdown.ts';
+import { escapeInlineMarkdown, escapeParagraph } from './escape-markdown.ts';
 import { titleToLessonId } from '../../../base/slug.ts';
 import type { Lesson, LessonStop, LessonQuestion } from './lesson.ts';
 import { writeLesson } from './write-lesson.ts';
@@ -111,7 +111,7 @@ function openQuestion({ ask, answers, why }: BookmarkQuestion): readonly string[
 const oneLine = (text: string): string => text.replace(/[\s\u0085]+/g, ' ').trim();
 
 // A run's notes and bookmarks are plain text, so Markdown characters in them are escaped.
-const inline = (text: string): string => escapeInline(oneLine(text));
+const inline = (text: string): string => escapeInlineMarkdown(oneLine(text));
 const paragraphs = (lines: readonly string[]): readonly string[] =>
   lines.map((line) => escapeParagraph(oneLine(line))).filter((p) => p !== '');
 

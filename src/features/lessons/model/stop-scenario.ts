@@ -1,16 +1,16 @@
 // Converts a lesson to scenario text. Opening that text replays the lesson's run up to a stop, regardless of what the student did in
 // between.
-import { insertEngineLine } from '../../../core/scenario/engine-line.ts';
+import { insertEngineDirective } from '../../../core/scenario/engine-line.ts';
 import { printDirective } from '../../../core/scenario/print-directive.ts';
 import type { Lesson, LessonStop } from './lesson.ts';
 
 /** Returns the scenario text that leads from the start of the run to the given lesson stop. */
-export function scenarioForStop(lesson: Lesson, stop: number): string {
+export function scenarioUpToLessonStop(lesson: Lesson, stop: number): string {
   const first = firstStopOfRun(lesson, stop);
-  const parts = lesson.stops.slice(first + 1, stop + 1).map(stopScript);
+  const parts = lesson.stops.slice(first + 1, stop + 1).map(lessonTransitionScript);
   const opening = lesson.stops[first]!.scenario ?? lesson.scenario;
   const text = [`title ${lesson.title}`, `about ${lesson.about}`, opening.trim(), ...parts].filter((p) => p !== '').join('\n\n') + '\n';
-  return lesson.engine === undefined ? text : insertEngineLine(text, lesson.engine);
+  return lesson.engine === undefined ? text : insertEngineDirective(text, lesson.engine);
 }
 
 /** Returns the index of the first lesson stop in the same run as `stop`. */
@@ -26,6 +26,6 @@ export const lastStopOfEachRun = (lesson: Lesson): readonly number[] =>
   lesson.stops.flatMap((_, i) => (i + 1 === lesson.stops.length || lesson.stops[i + 1]!.scenario !== undefined ? [i] : []));
 
 /** Returns the scenario lines that lead to a lesson stop from the previous stop. */
-export const stopScript = ({ script, acts, until }: LessonStop): string =>
+export const lessonTransitionScript = ({ script, acts, until }: LessonStop): string =>
   script ??
   [...acts.map((input) => printDirective({ kind: 'input', input })), ...(until === null ? [] : [`run until ${until}`])].join('\n');

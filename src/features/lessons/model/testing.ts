@@ -7,7 +7,7 @@ import type { World } from '../../../core/sim/world.ts';
 import { describeEvent } from '../../../core/narration/describe.ts';
 import type { Lesson, LessonStop } from './lesson.ts';
 import { inlineToPlainText } from '../../../core/markdown/markup.ts';
-import { scenarioForStop } from './stop-scenario.ts';
+import { scenarioUpToLessonStop } from './stop-scenario.ts';
 import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 
 /** The state of the simulation at a lesson stop. */
@@ -22,11 +22,11 @@ export interface RunAtStop {
 }
 
 /** Verifies a sentence of a lesson against the run. `reasoning` marks an uncheckable hypothetical, explanation or question. */
-export type ClaimCheck = ((at: RunAtStop) => boolean) | 'reasoning';
+export type LessonClaimCheck = ((at: RunAtStop) => boolean) | 'reasoning';
 
 /** Opens the lesson's scenario up to the stop, as the page does, and replays the resulting run. */
 export function runLessonToStop(lesson: Lesson, stop: number): RunAtStop {
-  const opened = openScenario(scenarioForStop(lesson, stop));
+  const opened = openScenario(scenarioUpToLessonStop(lesson, stop));
   if (!opened.ok) throw new Error(opened.error);
   const { header, journal, startEvent, startAt } = opened.value;
   const records: EventRecord<MultiPaxos>[] = [];
@@ -58,7 +58,7 @@ function extractClaims(stop: LessonStop): string[] {
 }
 
 /** Lists the problems in a lesson stop's text: claims without a check, checks without a claim, and false claims. */
-export function findClaimFailures(stop: LessonStop, at: RunAtStop, proofs: Readonly<Record<string, ClaimCheck>>): string[] {
+export function findLessonClaimFailures(stop: LessonStop, at: RunAtStop, proofs: Readonly<Record<string, LessonClaimCheck>>): string[] {
   const claims = extractClaims(stop);
   const missing = claims.filter((c) => !Object.hasOwn(proofs, c)).map((c) => `no proof: ${c}`);
   const unused = Object.keys(proofs)

@@ -3,7 +3,7 @@ import { parseScenario, type Scenario } from '../../../core/scenario/parse-scena
 import { scenarioToHeader, runScenarioBlock } from '../../../core/scenario/run-scenario.ts';
 import { ScenarioInterpreter } from '../../../core/scenario/interpreter.ts';
 import type { Lesson } from './lesson.ts';
-import { scenarioForStop } from './stop-scenario.ts';
+import { scenarioUpToLessonStop } from './stop-scenario.ts';
 
 /** Executes a lesson's run once, yielding at each lesson stop from `first` (the start of the run) to `last`. */
 export function* visitLessonStops(lesson: Lesson, first: number, last: number): Generator<ScenarioInterpreter> {
@@ -21,7 +21,7 @@ export function* visitLessonStops(lesson: Lesson, first: number, last: number): 
 }
 
 function parseStopScenario(lesson: Lesson, stop: number): Scenario {
-  const scenario = parseScenario(scenarioForStop(lesson, stop));
+  const scenario = parseScenario(scenarioUpToLessonStop(lesson, stop));
   assert(scenario.ok, 'a lesson is a scenario', { lesson: lesson.id, stop });
   return scenario.value;
 }

@@ -1,5 +1,5 @@
 // Queries on the simulated cluster that keep the assertions of the lesson tests short.
-import { countEvent, makeCounters, type RunCounters } from '../../../core/metrics/counters.ts';
+import { updateRunCounters, makeRunCounters, type RunCounters } from '../../../core/metrics/counters.ts';
 import { computeRecentMetrics, type RecentMetrics } from '../../../core/metrics/recent-metrics.ts';
 import { formatBallot } from '../../../protocols/common/ballot.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
@@ -7,18 +7,19 @@ import type { Message, MessageType } from '../../../protocols/paxos/algorithm/me
 import { syncedVotes } from '../../../core/sim/disk.ts';
 import type { World } from '../../../core/sim/world.ts';
 import type { RunAtStop } from './testing.ts';
-import { PAXOS_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
+import { PAXOS_STATE_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 
-export const chosenText = (w: World<MultiPaxos>, node: number, slot: number): string => formatEntry(w.node(node).node.log.chosen(slot)!);
+export const chosenEntryText = (w: World<MultiPaxos>, node: number, slot: number): string =>
+  formatEntry(w.node(node).node.log.chosen(slot)!);
 export const knowsChosen = (w: World<MultiPaxos>, node: number, slot: number): boolean => w.node(node).node.log.chosen(slot) !== undefined;
 /** Formats a node's vote, such as `1.n1 x=4`. Empty if the node has no vote in the slot. */
-export const printedVote = (w: World<MultiPaxos>, node: number, slot: number): string => {
+export const nodeVoteText = (w: World<MultiPaxos>, node: number, slot: number): string => {
   const v = w.node(node).node.log.vote(slot);
   return v === undefined ? '' : `${formatBallot(v.ballot)} ${formatEntry(v.entry)}`;
 };
 export const syncedVoteTexts = (w: World<MultiPaxos>, node: number, slot: number): string[] =>
-  syncedVotes(w.node(node).disk, slot, PAXOS_READER).map((v) => `${formatBallot(v.ballot)} ${formatEntry(v.entry)}`);
+  syncedVotes(w.node(node).disk, slot, PAXOS_STATE_READER).map((v) => `${formatBallot(v.ballot)} ${formatEntry(v.entry)}`);
 export const leadsBallot = (w: World<MultiPaxos>, node: number, ballot: string): boolean =>
   w.node(node).status === 'up' && w.node(node).node.role === 'leader' && formatBallot(w.node(node).node.ballot) === ballot;
 export const appliedIndexes = (w: World<MultiPaxos>, ...nodes: number[]): number[] => nodes.map((n) => w.node(n).node.appliedIndex);
@@ -30,7 +31,7 @@ export const inFlightOfType = (w: World<MultiPaxos>, type: MessageType): string[
     .filter((f) => f.message.type === type)
     .map((f) => `n${f.from}>n${f.to}${slotText(f.message)}`);
 const slotText = (m: Message): string => ('slot' in m ? ` ${m.slot}` : '');
-export const countedVotes = (w: World<MultiPaxos>, node: number, slot: number): number => {
+export const countVotesReceived = (w: World<MultiPaxos>, node: number, slot: number): number => {
   const votes = w.node(node).node.leadership?.proposals.get(slot)?.votes ?? 0;
   return [1, 2, 3, 4, 5].filter((n) => (votes & (1 << n)) !== 0).length;
 };
@@ -42,12 +43,12 @@ export const jsonEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) 
  * The run's counters at the lesson stop. `metricsAt` and `metricsBeforeChange` cover the periods after and before the last setting change.
  */
 export const countersAt = (at: RunAtStop): RunCounters => {
-  const c = makeCounters();
-  for (const r of at.records) countEvent(c, PAXOS_READER.common(r));
+  const c = makeRunCounters();
+  for (const r of at.records) updateRunCounters(c, PAXOS_STATE_READER.common(r));
   return c;
 };
 export const metricsAt = (at: RunAtStop): RecentMetrics => computeRecentMetrics(countersAt(at), at.world.now)!;
-export const previousMetrics = (at: RunAtStop): RecentMetrics => {
+export const metricsBeforeChange = (at: RunAtStop): RecentMetrics => {
   const c = countersAt(at);
   return computeRecentMetrics({ answers: c.before }, c.changedAt)!;
 };

@@ -2,10 +2,10 @@
 import { formatAddress } from '../../../base/units.ts';
 import { printMicros } from '../../../core/scenario/token-reader.ts';
 import { ENGINE_VERSION } from '../../../core/trace/version.ts';
-import { escapeInline } from './escape-markdown.ts';
+import { escapeInlineMarkdown } from './escape-markdown.ts';
 import type { Lesson, LessonStop, LessonHighlight, LessonQuestion } from './lesson.ts';
 import { titleToLessonId } from '../../../base/slug.ts';
-import { stopScript } from './stop-scenario.ts';
+import { lessonTransitionScript } from './stop-scenario.ts';
 
 /** Target line width in characters. Words are never split. */
 const LINE_WIDTH = 120;
@@ -23,14 +23,14 @@ export function writeLesson(lesson: Lesson): string {
     heading('#', lesson),
     ...lesson.intro.map((block) => wrap(block)),
     fields.join('\n'),
-    ...lesson.stops.map((stop, i) => writeStop(stop, i === 0 ? lesson.scenario : (stop.scenario ?? stopScript(stop)))),
+    ...lesson.stops.map((stop, i) => writeStop(stop, i === 0 ? lesson.scenario : (stop.scenario ?? lessonTransitionScript(stop)))),
     ...recall.map((q) => writeQuestion('Recall', q)),
   ];
   return `${parts.filter((p) => p !== '').join('\n\n')}\n`;
 }
 
 const heading = (marks: string, { title, id }: { readonly title: string; readonly id: string }): string =>
-  `${marks} ${escapeInline(title)}${id === titleToLessonId(title) ? '' : ` {#${id}}`}`;
+  `${marks} ${escapeInlineMarkdown(title)}${id === titleToLessonId(title) ? '' : ` {#${id}}`}`;
 
 const printPace = (pace: number): string => `${printMicros(Math.round(pace * 1_000_000)).replace(/(?<=\d)(?=[a-z])/, ' ')} a second`;
 

@@ -1,7 +1,7 @@
 // Lesson editor support: the starter example, the lesson stop at the cursor, and the live preview, which reloads when that stop's scenario
 // changes.
 import doc from '../../../../docs/reference/lessons.md?raw';
-import { withEngineField } from '../model/engine-field.ts';
+import { withEngineVersionField } from '../model/engine-field.ts';
 import { extractExampleLesson } from '../model/guide.ts';
 import { errorToDiagnostic } from '../model/lesson-scenarios.ts';
 import { titleToLessonId } from '../../../base/slug.ts';
@@ -13,12 +13,12 @@ import { selectLessonEngine } from './lesson-engine.ts';
 import { findUserLesson, useUserLessons } from './user-lessons.ts';
 import { dismissNotice } from '../../../ui/state/run-state.ts';
 import { parseUserLesson } from './parse-user-lesson.ts';
-import { currentStopScenario, tryOpenLessonStop, useLesson } from './player.ts';
+import { lastLessonStopScenario, tryOpenLessonStop, useLesson } from './player.ts';
 
 export { doc as HOW_TO_WRITE };
 
 /** The example lesson from the authoring guide. */
-const EXAMPLE_LESSON_TEXT = withEngineField(extractExampleLesson(doc));
+const EXAMPLE_LESSON_TEXT = withEngineVersionField(extractExampleLesson(doc));
 
 export function openLessonEditor(id: string): void {
   useUiState.setState({ writing: id, drawer: 'writing' });
@@ -41,15 +41,15 @@ export const lessonNameFromText = (text: string): string => parseLesson(text).le
 
 export function downloadLesson(id: string): void {
   const own = findUserLesson(id);
-  if (own !== undefined) void withLessonEngine(id, own.text).then((text) => downloadText(`${own.name}.md`, text, 'text/markdown'));
+  if (own !== undefined) void withLessonEngineVersion(id, own.text).then((text) => downloadText(`${own.name}.md`, text, 'text/markdown'));
 }
 
 /** Returns the lesson text to save or share, with the engine version that the lesson runs on. */
-export const withLessonEngine = async (id: string, text: string): Promise<string> =>
-  withEngineField(text, (await selectLessonEngine(id)).engine);
+export const withLessonEngineVersion = async (id: string, text: string): Promise<string> =>
+  withEngineVersionField(text, (await selectLessonEngine(id)).engine);
 
 /** Index of the lesson stop that contains the line, or 0 if the line is above all stops. */
-export function findStopAtLine({ stopLines }: LessonParseResult, line: number): number {
+export function findLessonStopAtLine({ stopLines }: LessonParseResult, line: number): number {
   const stop = stopLines.findLastIndex((l) => l <= line);
   return Math.max(0, stop);
 }
@@ -57,14 +57,14 @@ export function findStopAtLine({ stopLines }: LessonParseResult, line: number): 
 export const isLessonOpening = (id: string): boolean => useUiState.getState().lesson === id && useLesson.getState().phase === 'opening';
 
 /** Whether the preview shows the lesson stop with an up-to-date scenario, or is playing toward the next stop. */
-export function isStopPreviewed(id: string, stop: number): boolean {
+export function isLessonStopPreviewed(id: string, stop: number): boolean {
   const { stop: at, phase } = useLesson.getState();
   if (useUiState.getState().lesson !== id) return false;
-  return phase === 'running' || (at === stop && currentStopScenario() === parseUserLesson(id)?.scenarios[stop]);
+  return phase === 'running' || (at === stop && lastLessonStopScenario() === parseUserLesson(id)?.scenarios[stop]);
 }
 
 /** Opens the lesson stop in the preview. Returns the error found while running its scenario, or null. */
-export async function previewStop(id: string, stop: number): Promise<LessonDiagnostic | null> {
+export async function previewLessonStop(id: string, stop: number): Promise<LessonDiagnostic | null> {
   const lesson = parseUserLesson(id)?.lesson ?? null;
   if (lesson?.stops[stop] === undefined) return null;
   const opened = await tryOpenLessonStop(lesson, stop);

@@ -2,7 +2,7 @@
 import { sameJson } from '../../../base/json.ts';
 import { standalonePage } from '../../../ui/state/standalone.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
-import { CONTENT_STATE_FIELDS, itemsOfKind, type ContentItemMap } from '../../../ui/state/content/content-items.ts';
+import { CONTENT_STATE_FIELDS, contentItemsOfKind, type ContentItemMap } from '../../../ui/state/content/content-items.ts';
 import { ContentStore } from '../../../ui/state/content/content-store.ts';
 import {
   PREFERENCES_KEY,
@@ -13,7 +13,7 @@ import {
 } from '../../../ui/state/preferences.ts';
 import { readLocalState } from '../../../ui/state/local-storage.ts';
 import { findUserLesson, useUserLessons } from './user-lessons.ts';
-import { watchRunDrafts } from '../../../ui/state/run-drafts.ts';
+import { watchUnsavedRunTexts } from '../../../ui/state/run-drafts.ts';
 import { dismissNotice, showNotice } from '../../../ui/state/run-state.ts';
 
 export const contentStore = new ContentStore({ changed: showItems, synced: reportSync }, standalonePage === null);
@@ -44,7 +44,7 @@ export async function initContentStore(): Promise<void> {
   window.addEventListener('beforeunload', (event) => {
     if (contentStore.hasUnsavedEdits) event.preventDefault();
   });
-  watchRunDrafts();
+  watchUnsavedRunTexts();
   const { writing } = readLocalState(LEGACY_LESSONS_KEY);
   if (readPreferences().writing === undefined && typeof writing === 'string') useUiState.setState({ writing });
   await contentStore.load();
@@ -58,7 +58,7 @@ function showPreferences(): void {
 }
 
 function showItems(items: ContentItemMap): void {
-  const lessons = itemsOfKind(items, 'lesson')
+  const lessons = contentItemsOfKind(items, 'lesson')
     .map(([id, lesson]) => ({ ...lesson, id }))
     .sort((a, b) => (a.created ?? 0) - (b.created ?? 0) || a.id.length - b.id.length || (a.id < b.id ? -1 : 1));
   if (useUserLessons.getState().loaded && lessons.some(({ id, copy }) => copy === 'conflict' && findUserLesson(id) === undefined))
@@ -71,7 +71,7 @@ function showItems(items: ContentItemMap): void {
   useUserLessons.setState({ lessons });
   showing = true;
   for (const [kind, field] of CONTENT_STATE_FIELDS) {
-    const values = Object.fromEntries(itemsOfKind(items, kind));
+    const values = Object.fromEntries(contentItemsOfKind(items, kind));
     if (!sameJson(values, useUiState.getState()[field])) useUiState.setState({ [field]: values });
   }
   showing = false;

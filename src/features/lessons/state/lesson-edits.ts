@@ -50,10 +50,10 @@ export function replaceUserLesson({ id, ...before }: UserLesson, text: string, s
 /** Name given to a lesson without a readable title. Lessons with this name are never treated as versions of each other. */
 export const UNTITLED_LESSON_NAME = 'without-a-title';
 
-export type LessonImport = { readonly action: 'add' } | { readonly action: 'open' | 'replace' | 'ask'; readonly stored: UserLesson };
+export type LessonImportPlan = { readonly action: 'add' } | { readonly action: 'open' | 'replace' | 'ask'; readonly stored: UserLesson };
 
 /** Decides what to do with a lesson from a file or link. Only a lesson that was never edited here is replaced without asking. */
-export function planLessonImport(name: string, text: string): LessonImport {
+export function planLessonImport(name: string, text: string): LessonImportPlan {
   const versions = useUserLessons.getState().lessons.filter((lesson) => lesson.name === name);
   const same = versions.find((lesson) => normalize(lesson.text) === normalize(text));
   if (same !== undefined) return { action: 'open', stored: same };

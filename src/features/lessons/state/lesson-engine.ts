@@ -7,7 +7,7 @@ import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { openScenarioPaused, type OpenRunResult } from '../../../ui/state/run-files.ts';
-import { parseUserLesson, ownScenarioForStop } from './parse-user-lesson.ts';
+import { parseUserLesson, sourceScenarioForStop } from './parse-user-lesson.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 
 type EngineChoice = Pick<EngineReplies['choose-engine'], 'engine' | 'notice'>;
@@ -21,7 +21,7 @@ const choices = new WeakMap<Lesson, EngineChoice>();
 export async function selectLessonEngine(id: string): Promise<EngineChoice> {
   const lesson = parseUserLesson(id)?.lesson ?? null;
   if (lesson === null) return CURRENT_ENGINE_CHOICE;
-  const scenarios = lastStopOfEachRun(lesson).map((stop) => ownScenarioForStop(lesson, stop));
+  const scenarios = lastStopOfEachRun(lesson).map((stop) => sourceScenarioForStop(lesson, stop));
   const [named] = scenarios.flatMap((text) => declaredEngineVersion(text) ?? []);
   if (named !== undefined) return { engine: named, notice: null };
   const choice = choices.get(lesson) ?? (await engine.request('choose-engine', { scenarios }).catch(() => CURRENT_ENGINE_CHOICE));
@@ -31,7 +31,7 @@ export async function selectLessonEngine(id: string): Promise<EngineChoice> {
 
 /** Opens the lesson's run at a lesson stop. With `confirm`, asks the user before replacing the open run. */
 export async function openLessonRun(lesson: Lesson, stop: number, confirm = true): Promise<OpenRunResult> {
-  const scenario = ownScenarioForStop(lesson, stop);
+  const scenario = sourceScenarioForStop(lesson, stop);
   const { engine: version, notice } = await selectLessonEngine(lesson.id);
   const announced = useUiState.getState().lesson === lesson.id && useRunState.getState().earlierEngine === version;
   const opened = await openScenarioPaused(lesson.title, withEngineLine(scenario, version), { confirm, forLesson: true });
@@ -43,7 +43,7 @@ export async function openLessonRun(lesson: Lesson, stop: number, confirm = true
 export async function countLegacyStopEvents(lesson: Lesson): Promise<readonly number[] | undefined> {
   const { engine: version } = await selectLessonEngine(lesson.id);
   if (version === ENGINE_VERSION) return undefined;
-  const scenarios = lesson.stops.map((_, stop) => withEngineLine(ownScenarioForStop(lesson, stop), version));
+  const scenarios = lesson.stops.map((_, stop) => withEngineLine(sourceScenarioForStop(lesson, stop), version));
   return (await engine.request('choose-engine', { scenarios })).events;
 }
 

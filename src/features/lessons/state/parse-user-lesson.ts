@@ -1,7 +1,7 @@
 // Parses the user's lessons for the lesson player, caching the result until the text changes.
 import type { Lesson } from '../model/lesson.ts';
 import { parseLesson, type LessonParseResult } from '../model/parse-lesson.ts';
-import { scenarioForStop } from '../model/stop-scenario.ts';
+import { scenarioUpToLessonStop } from '../model/stop-scenario.ts';
 import { findUserLesson } from './user-lessons.ts';
 
 interface ParsedUserLesson extends LessonParseResult {
@@ -27,7 +27,7 @@ export function parseUserLesson(id: string): ParsedUserLesson | null {
  * Returns the scenario up to the lesson stop. For a user's lesson, line numbers match the lesson text so that errors point to the right
  * line.
  */
-export function ownScenarioForStop(lesson: Lesson, stop: number): string {
+export function sourceScenarioForStop(lesson: Lesson, stop: number): string {
   const own = parseUserLesson(lesson.id);
-  return own?.scenarios[stop] ?? scenarioForStop(lesson, stop);
+  return own?.scenarios[stop] ?? scenarioUpToLessonStop(lesson, stop);
 }

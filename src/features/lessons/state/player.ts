@@ -8,7 +8,7 @@ import { create } from 'zustand';
 import { FIRST_BRANCH_NAME } from '../../../core/history/run.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { LESSONS } from '../model/index.ts';
-import { tryWithNotice, seek, setSpeed, type OpenRunResult } from '../../../ui/state/actions.ts';
+import { tryWithNotice, seekToEvent, setSpeed, type OpenRunResult } from '../../../ui/state/actions.ts';
 import { showGuideOnPhone, useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import type { LessonProgress } from '../../../ui/state/content/content-items.ts';
@@ -17,10 +17,10 @@ import { openStoredRun } from '../../../ui/state/run-files.ts';
 import { openLessonRun } from './lesson-engine.ts';
 import { useUserLessons } from './user-lessons.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
-import { parseUserLesson, ownScenarioForStop } from './parse-user-lesson.ts';
+import { parseUserLesson, sourceScenarioForStop } from './parse-user-lesson.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
 import { requestLessonFocus } from '../../../ui/kit/guide-focus.ts';
-import { EMPTY_LESSON_PROGRESS, withAnswer, withStopReached } from './progress.ts';
+import { EMPTY_LESSON_PROGRESS, withAnswer, withLessonStopReached } from './progress.ts';
 
 export interface LessonState extends LessonPosition {
   /**
@@ -78,7 +78,7 @@ useUiState.subscribe((now, before) => {
 });
 
 /** Scenario text of the most recently reached lesson stop. Later edits to the lesson do not change it. */
-export const currentStopScenario = (): string => transition.scenario;
+export const lastLessonStopScenario = (): string => transition.scenario;
 
 /** Opens the lesson at a stop, executing its run up to that stop without animation. */
 export const openLessonStop = async (lesson: Lesson, stop: number): Promise<boolean> => (await tryOpenLessonStop(lesson, stop)).ok;
@@ -89,7 +89,7 @@ export async function tryOpenLessonStop(lesson: Lesson, stop: number): Promise<O
   const before = useLesson.getState();
   useLesson.setState({ stop, phase: 'opening' });
   // The lesson text may be edited while the run is being created.
-  const scenario = ownScenarioForStop(lesson, stop);
+  const scenario = sourceScenarioForStop(lesson, stop);
   const opened = await makeRun(lesson, stop);
   if (number !== transition.number) return { ok: false, error: '' };
   if (!opened.ok) {
@@ -147,7 +147,8 @@ export async function resumeLesson(lesson: Lesson): Promise<void> {
   const { stop, place, left } = stored.at;
   useLesson.setState({ stop: Math.min(stop, lesson.stops.length - 1), place, left, phase: left === null ? 'there' : 'strayed' });
   const now = await fetchRunPosition();
-  if (left === null && place !== null && now !== null && !hasRunChangedSince(place) && now.event !== place.event) await seek(place.event);
+  if (left === null && place !== null && now !== null && !hasRunChangedSince(place) && now.event !== place.event)
+    await seekToEvent(place.event);
 }
 
 /** Advances to the next lesson stop, or resumes interrupted playback. */
@@ -166,7 +167,7 @@ export async function advanceLesson(lesson: Lesson): Promise<void> {
 }
 
 /** Jumps to the next lesson stop without playing the remaining events. */
-export async function skipToNextStop(lesson: Lesson): Promise<void> {
+export async function skipToNextLessonStop(lesson: Lesson): Promise<void> {
   const { stop, left } = useLesson.getState();
   if (lesson.stops[stop + 1]?.script !== undefined) return void (await openLessonStop(lesson, stop + 1));
   transition.skips = true;
@@ -177,7 +178,7 @@ export async function skipToNextStop(lesson: Lesson): Promise<void> {
 // Applies the lesson's inputs at the current stop. Returns the start of the transition, or null on failure or cancellation.
 async function applyStopInputs(lesson: Lesson, acts: Lesson['stops'][number]['acts']): Promise<RunPosition | null> {
   useLesson.setState({ phase: 'running' });
-  if (!(await returnToStop(lesson))) return null;
+  if (!(await returnToLessonStop(lesson))) return null;
   const number = ++transition.number;
   useLesson.setState({ phase: 'running', left: null });
   const left = await tryWithNotice(ADVANCE_ERROR_TITLE, async () => {
@@ -191,7 +192,7 @@ async function applyStopInputs(lesson: Lesson, acts: Lesson['stops'][number]['ac
 
 // Executes the whole script first to find its last event, then rewinds and plays it.
 async function replayScript(lesson: Lesson): Promise<void> {
-  if (!(await returnToStop(lesson))) return;
+  if (!(await returnToLessonStop(lesson))) return;
   const { stop, place } = useLesson.getState();
   const number = ++transition.number;
   useLesson.setState({ phase: 'opening' });
@@ -200,7 +201,7 @@ async function replayScript(lesson: Lesson): Promise<void> {
   if (number !== transition.number) return;
   if (end === null || place === null) return useLesson.setState({ phase: 'there' });
   const left = { ...end, event: place.event };
-  await seek(left.event);
+  await seekToEvent(left.event);
   useLesson.setState({ place: left });
   if (number === transition.number) await playToNextStop(lesson, left, `event ${end.event}`);
 }
@@ -224,10 +225,10 @@ async function playToNextStop(lesson: Lesson, left: RunPosition, to?: string): P
 }
 
 /** Seeks to the current lesson stop. Recreates the run if it was changed or has left the stop. */
-export async function returnToStop(lesson: Lesson): Promise<boolean> {
+export async function returnToLessonStop(lesson: Lesson): Promise<boolean> {
   const { stop, place, left } = useLesson.getState();
   if (place === null || left !== null || hasRunChangedSince(place)) return openLessonStop(lesson, stop);
-  if (useRunState.getState().playing || (await fetchRunPosition())?.event !== place.event) await seek(place.event);
+  if (useRunState.getState().playing || (await fetchRunPosition())?.event !== place.event) await seekToEvent(place.event);
   return true;
 }
 
@@ -257,11 +258,11 @@ export async function restartLesson(lesson: Lesson): Promise<void> {
   showNotice({ id: `answers:${lesson.id}`, tone: 'info', title: 'Your answers were cleared', text, action: { label: 'Undo', run: undo } });
 }
 
-function arriveAtStop(lesson: Lesson, stop: number, place: RunPosition | null, scenario = ownScenarioForStop(lesson, stop)): void {
+function arriveAtStop(lesson: Lesson, stop: number, place: RunPosition | null, scenario = sourceScenarioForStop(lesson, stop)): void {
   transition.scenario = scenario;
   useLesson.setState({ stop, phase: 'there', place, left: null });
   showGuideOnPhone();
-  saveProgress(lesson, withStopReached(lesson, lessonProgressOf(lesson.id), stop));
+  saveProgress(lesson, withLessonStopReached(lesson, lessonProgressOf(lesson.id), stop));
 }
 
 /** Asks the engine for the current position, since the displayed frame may be stale. Null if the engine has crashed. */

@@ -10,25 +10,25 @@ export interface LessonAnswer {
 }
 
 /** The answer given at a lesson stop. Null if there is none, or if an edit to the lesson removed that option. */
-export function answerAtStop(lesson: Lesson, progress: LessonProgress, stop: number): LessonAnswer | null {
+export function answerAtLessonStop(lesson: Lesson, progress: LessonProgress, stop: number): LessonAnswer | null {
   const question = lesson.stops[stop]?.question ?? null;
   const option = question?.options[progress.answers[String(stop)] ?? -1];
   return question === null || option === undefined ? null : { question, option };
 }
 
 /** Returns the prediction made at the previous lesson stop. Its feedback is shown now that the run has revealed the outcome. */
-export function findPredictionReply(lesson: Lesson, progress: LessonProgress, stop: number): LessonAnswer | null {
-  const before = stop === 0 ? null : answerAtStop(lesson, progress, stop - 1);
+export function findPredictionFeedback(lesson: Lesson, progress: LessonProgress, stop: number): LessonAnswer | null {
+  const before = stop === 0 ? null : answerAtLessonStop(lesson, progress, stop - 1);
   return before?.question.answered === 'as-it-happens' ? before : null;
 }
 
 /** Whether the question at this lesson stop must still be answered before the lesson can continue. */
 export const isAwaitingAnswer = (lesson: Lesson, progress: LessonProgress, stop: number): boolean =>
-  (lesson.stops[stop]?.question ?? null) !== null && answerAtStop(lesson, progress, stop) === null;
+  (lesson.stops[stop]?.question ?? null) !== null && answerAtLessonStop(lesson, progress, stop) === null;
 
 /** Counts the correct answers (`right`) among all answers given (`of`). */
 export function scoreLesson(lesson: Lesson, progress: LessonProgress): { readonly right: number; readonly of: number } {
-  const answers = lesson.stops.map((_, i) => answerAtStop(lesson, progress, i)).filter((a) => a !== null);
+  const answers = lesson.stops.map((_, i) => answerAtLessonStop(lesson, progress, i)).filter((a) => a !== null);
   return { right: answers.filter((a) => a.option.right).length, of: answers.length };
 }
 
@@ -37,7 +37,7 @@ export function withAnswer(progress: LessonProgress, stop: number, option: numbe
 }
 
 /** Records that a lesson stop was reached. Progress never moves backward, and a completed lesson stays completed. */
-export function withStopReached(lesson: Lesson, progress: LessonProgress, stop: number): LessonProgress {
+export function withLessonStopReached(lesson: Lesson, progress: LessonProgress, stop: number): LessonProgress {
   const last = lesson.stops.length - 1;
   return { ...progress, stop: Math.min(last, Math.max(progress.stop, stop)) };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { courseLesson, LESSONS } from '../model/index.ts';
+import { getCourseLesson, LESSONS } from '../model/index.ts';
 import type { Lesson } from '../model/lesson.ts';
 import type { LessonProgress, RecallResults } from '../../../ui/state/content/content-items.ts';
 import { selectRecallCards, findMissedRecallCards, withRecallAnswer, type RecallCard } from './recall.ts';
@@ -22,7 +22,7 @@ function completeLessons(lessons: readonly Lesson[], answer: (card: RecallCard) 
 const keys = (cards: readonly RecallCard[]): string[] => cards.map((c) => c.key);
 
 function buildsOn(lesson: Lesson, id: string): boolean {
-  return (lesson.buildsOn ?? []).some((before) => before === id || buildsOn(courseLesson(before), id));
+  return (lesson.buildsOn ?? []).some((before) => before === id || buildsOn(getCourseLesson(before), id));
 }
 
 describe('recall questions at the end of a lesson', () => {
@@ -47,7 +47,7 @@ describe('recall questions at the end of a lesson', () => {
   });
 
   it('start with a lesson that had wrong predictions', () => {
-    const [one, two, three] = ['race', 'persist-first', 'membership'].map(courseLesson);
+    const [one, two, three] = ['race', 'persist-first', 'membership'].map(getCourseLesson);
     const wrong = { stop: 0, answers: { 0: two!.stops[0]!.question!.options.findIndex((o) => !o.right) }, done: true };
     const lessons = { [one!.id]: { ...wrong, answers: {} }, [two!.id]: wrong };
     expect(selectRecallCards(LESSONS, { lessons, recalled: {} }, three!, MAX_CARDS).map((c) => c.lesson.id)).toEqual([
@@ -57,7 +57,7 @@ describe('recall questions at the end of a lesson', () => {
   });
 
   it('are also asked when the user starts in the middle of the course', () => {
-    expect(keys(selectRecallCards(LESSONS, { lessons: {}, recalled: {} }, courseLesson('gaps'), MAX_CARDS))).toEqual([
+    expect(keys(selectRecallCards(LESSONS, { lessons: {}, recalled: {} }, getCourseLesson('gaps'), MAX_CARDS))).toEqual([
       'leader-dies/0',
       'leader-dies/1',
     ]);

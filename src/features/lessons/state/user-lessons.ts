@@ -17,11 +17,11 @@ export const isUserLessonId = (id: string): boolean => id.startsWith('own-');
 export const findUserLesson = (id: string): UserLesson | undefined => useUserLessons.getState().lessons.find((l) => l.id === id);
 
 /** A lesson to import: either a text with its file name, or the ID of a built-in lesson. */
-export type PendingLesson =
+export type QueuedLessonImport =
   | { readonly kind: 'text'; readonly name: string; readonly text: string; readonly linked?: true }
   | { readonly kind: 'course'; readonly id: string };
 
 /** Holds a lesson import that has not been processed yet. */
-export const usePendingLesson = create<{ readonly lesson: PendingLesson | null }>()(() => ({ lesson: null }));
+export const usePendingLesson = create<{ readonly lesson: QueuedLessonImport | null }>()(() => ({ lesson: null }));
 
-export const queueLessonImport = (lesson: PendingLesson): void => usePendingLesson.setState({ lesson });
+export const queueLessonImport = (lesson: QueuedLessonImport): void => usePendingLesson.setState({ lesson });

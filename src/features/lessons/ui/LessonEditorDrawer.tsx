@@ -21,12 +21,12 @@ import {
   createLessonFromExample,
   HOW_TO_WRITE,
   isLessonOpening,
-  isStopPreviewed,
+  isLessonStopPreviewed,
   lessonNameFromText,
   downloadLesson,
-  previewStop,
-  findStopAtLine,
-  withLessonEngine,
+  previewLessonStop,
+  findLessonStopAtLine,
+  withLessonEngineVersion,
 } from '../state/authoring.ts';
 import './writing.css';
 
@@ -46,7 +46,7 @@ function EmptyEditor() {
       text="A lesson is a text: what to read, what the cluster does, and what to predict. It is shown beside the text while you write."
       action={
         <span className="kit-actions writing-begin">
-          <Button variant="primary" onClick={() => void previewStop(createLessonFromExample(), 0)}>
+          <Button variant="primary" onClick={() => void previewLessonStop(createLessonFromExample(), 0)}>
             Begin with an example
           </Button>
           <Button onClick={openFilePicker}>Open a file</Button>
@@ -83,7 +83,7 @@ function LessonEditor({ stored }: { readonly stored: UserLesson }) {
     setDraft(null);
   });
   const parsed = parseUserLesson(id)!;
-  const stop = findStopAtLine(parsed, line);
+  const stop = findLessonStopAtLine(parsed, line);
   const runResult = useLivePreview(id, parsed, stop);
   const mistakes = runResult === null ? parsed.mistakes : [...parsed.mistakes, runResult];
   const phone = useLayoutMode() === 'phone';
@@ -94,11 +94,11 @@ function LessonEditor({ stored }: { readonly stored: UserLesson }) {
         <Button size="sm" icon={Download} onClick={() => (saveNow(), downloadLesson(id))}>
           Save as a file
         </Button>
-        <Button size="sm" icon={Link} onClick={() => void copyLessonLink(withLessonEngine(id, text), () => downloadLesson(id))}>
+        <Button size="sm" icon={Link} onClick={() => void copyLessonLink(withLessonEngineVersion(id, text), () => downloadLesson(id))}>
           Copy a link
         </Button>
         {phone && (
-          <Button size="sm" icon={Play} onClick={() => (saveNow(), void previewStop(id, stop).then(closeDrawer))}>
+          <Button size="sm" icon={Play} onClick={() => (saveNow(), void previewLessonStop(id, stop).then(closeDrawer))}>
             Show it
           </Button>
         )}
@@ -141,7 +141,8 @@ function useLivePreview(id: string, parsed: LessonParseResult, stop: number): Le
     const show = (): void => {
       // Wait if a run is still opening, because it may be from an older text.
       if (isLessonOpening(id)) timer = setTimeout(show, PREVIEW_DEBOUNCE_MS);
-      else if (!isStopPreviewed(id, stop)) void previewStop(id, stop).then((mistake) => setRunResult({ of: scenario, mistake }));
+      else if (!isLessonStopPreviewed(id, stop))
+        void previewLessonStop(id, stop).then((mistake) => setRunResult({ of: scenario, mistake }));
     };
     let timer = setTimeout(show, PREVIEW_DEBOUNCE_MS);
     return () => clearTimeout(timer);

@@ -6,14 +6,14 @@ import { useUiState } from '../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { focusIfFree } from '../../../ui/kit/guide-focus.ts';
+import { focusGuideIfAllowed } from '../../../ui/kit/guide-focus.ts';
 import { scrollToNextStep, useNextStepOffscreen } from './LessonNextStep.tsx';
 import {
-  returnToStop,
+  returnToLessonStop,
   advanceLesson,
   hasRunChangedSince,
   openLessonStop,
-  skipToNextStop,
+  skipToNextLessonStop,
   useLesson,
   type LessonState,
 } from '../state/player.ts';
@@ -35,7 +35,7 @@ export function LessonFooter({ lesson }: { readonly lesson: Lesson }) {
   const skip = useRef<HTMLButtonElement>(null);
   // The button that started playback is removed or disabled, so move focus to "Skip ahead".
   useEffect(() => {
-    if (phase === 'running') focusIfFree(skip.current);
+    if (phase === 'running') focusGuideIfAllowed(skip.current);
   }, [phase]);
   return (
     <footer className="kit-row lesson-foot">
@@ -44,7 +44,7 @@ export function LessonFooter({ lesson }: { readonly lesson: Lesson }) {
       )}
       <Status className="lesson-note">{describePhase(phase, isOffStop, acted, asking, below)}</Status>
       {phase === 'running' && (
-        <Button ref={skip} icon={FastForward} onClick={() => void skipToNextStop(lesson)}>
+        <Button ref={skip} icon={FastForward} onClick={() => void skipToNextLessonStop(lesson)}>
           Skip ahead
         </Button>
       )}
@@ -52,7 +52,7 @@ export function LessonFooter({ lesson }: { readonly lesson: Lesson }) {
         <Button
           icon={CornerUpLeft}
           tooltip={acted ? 'Replays the lesson up to this stop. The run with your actions stays in My runs.' : 'To the moment of this stop'}
-          onClick={() => void returnToStop(lesson)}
+          onClick={() => void returnToLessonStop(lesson)}
         >
           Back to the stop
         </Button>
@@ -91,7 +91,7 @@ function useFocusOnceAnswered(stop: number, asking: boolean) {
   const continueButton = useRef<HTMLButtonElement>(null);
   const before = useRef({ stop, asking });
   useEffect(() => {
-    if (before.current.stop === stop && before.current.asking && !asking) focusIfFree(continueButton.current);
+    if (before.current.stop === stop && before.current.asking && !asking) focusGuideIfAllowed(continueButton.current);
     before.current = { stop, asking };
   }, [stop, asking]);
   return continueButton;

@@ -6,7 +6,7 @@ import { LESSONS } from '../model/index.ts';
 import { MAX_LESSON_LENGTH, parseLesson } from '../model/parse-lesson.ts';
 import { closeDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { addUserLesson, planLessonImport, replaceUserLesson, UNTITLED_LESSON_NAME } from '../state/lesson-edits.ts';
-import { usePendingLesson, useUserLessons, type PendingLesson as Lesson } from '../state/user-lessons.ts';
+import { usePendingLesson, useUserLessons, type QueuedLessonImport as Lesson } from '../state/user-lessons.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
 import { parseUserLesson } from '../state/parse-user-lesson.ts';
 import { Button } from '../../../ui/kit/Button.tsx';

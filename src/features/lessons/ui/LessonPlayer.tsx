@@ -9,13 +9,13 @@ import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { PredictionQuestion, PredictionFeedback } from './PredictionQuestion.tsx';
 import { LessonStopDots } from './LessonStopDots.tsx';
 import { LessonSummary } from './LessonSummary.tsx';
-import { focusIfFree } from '../../../ui/kit/guide-focus.ts';
+import { focusGuideIfAllowed } from '../../../ui/kit/guide-focus.ts';
 import { LessonFooter } from './LessonFooter.tsx';
 import { LessonHighlightStyle } from './LessonHighlightStyle.tsx';
 import { HighlightButtons } from './HighlightButtons.tsx';
 import { LessonNextStep } from './LessonNextStep.tsx';
 import { answerLessonQuestion, findLessonById, useLesson } from '../state/player.ts';
-import { answerAtStop, EMPTY_LESSON_PROGRESS, findPredictionReply } from '../state/progress.ts';
+import { answerAtLessonStop, EMPTY_LESSON_PROGRESS, findPredictionFeedback } from '../state/progress.ts';
 import { LessonProse } from './LessonProse.tsx';
 import { PaxosRolesTable } from './PaxosRolesTable.tsx';
 import { LessonViolationNote, RulesRestoredNote } from './RunNotes.tsx';
@@ -87,12 +87,12 @@ function Player({ lesson }: { readonly lesson: Lesson }) {
 function StopContent({ lesson, stop }: { readonly lesson: Lesson; readonly stop: number }) {
   const progress = useUiState((c) => c.lessons[lesson.id]) ?? EMPTY_LESSON_PROGRESS;
   const { title, until, prose, look, question, task } = lesson.stops[stop]!;
-  const pendingFeedback = findPredictionReply(lesson, progress, stop);
-  const givenAnswer = answerAtStop(lesson, progress, stop);
+  const pendingFeedback = findPredictionFeedback(lesson, progress, stop);
+  const givenAnswer = answerAtLessonStop(lesson, progress, stop);
   const ended = progress.done && stop === lesson.stops.length - 1;
   const heading = useRef<HTMLHeadingElement>(null);
   // Focus the heading at each new lesson stop so that screen readers announce it.
-  useEffect(() => focusIfFree(heading.current), [stop]);
+  useEffect(() => focusGuideIfAllowed(heading.current), [stop]);
   const prediction = question !== null && <StopPrediction lesson={lesson} stop={stop} />;
   const replied = givenAnswer !== null && question?.answered === 'at-once';
   return (
@@ -122,7 +122,7 @@ function StopPrediction({ lesson, stop }: { readonly lesson: Lesson; readonly st
   const progress = useUiState((c) => c.lessons[lesson.id]) ?? EMPTY_LESSON_PROGRESS;
   const moving = useLesson((l) => l.phase !== 'there');
   const question = lesson.stops[stop]!.question!;
-  const givenAnswer = answerAtStop(lesson, progress, stop);
+  const givenAnswer = answerAtLessonStop(lesson, progress, stop);
   const shown = givenAnswer !== null && question.answered === 'at-once';
   return (
     <>

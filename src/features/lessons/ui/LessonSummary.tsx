@@ -8,7 +8,7 @@ import type { LessonProgress } from '../../../ui/state/content/content-items.ts'
 import { SubmitLessonAnswers } from './SubmitLessonAnswers.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { focusIfFree } from '../../../ui/kit/guide-focus.ts';
+import { focusGuideIfAllowed } from '../../../ui/kit/guide-focus.ts';
 import { restartLesson } from '../state/player.ts';
 import { scoreLesson } from '../state/progress.ts';
 import { selectRecallCards } from '../state/recall.ts';
@@ -26,7 +26,7 @@ export function LessonSummary({ lesson, progress }: LessonSummaryProps) {
   const [cards] = useState(() => selectRecallCards(LESSONS, useUiState.getState(), lesson, MAX_REVIEW_QUESTIONS));
   const [reviewing, setReviewing] = useState(cards.length > 0);
   const section = useRef<HTMLElement>(null);
-  useEffect(() => focusIfFree(section.current), []);
+  useEffect(() => focusGuideIfAllowed(section.current), []);
   return (
     <section ref={section} className="lesson-finish" aria-label="End of the lesson" tabIndex={-1}>
       <Award className="kit-icon" aria-hidden />

@@ -1,7 +1,7 @@
 // Lists the lessons with their duration and progress, grouped by topic or by course question.
 import { useState } from 'react';
 import { CircleCheck, Cpu, FolderOpen, PencilLine, Play, Printer, RotateCcw, Trash2 } from 'lucide-react';
-import { joinWords, plural } from '../../../base/format.ts';
+import { formatWordList, plural } from '../../../base/format.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { lessonsAnswering, LESSON_PARTS, LESSONS, estimateLessonMinutes, COURSE_QUESTIONS } from '../model/index.ts';
 import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
@@ -193,7 +193,7 @@ function Prerequisites({ lesson: { buildsOn = [] } }: { readonly lesson: Lesson 
   const progressById = useUiState((c) => c.lessons);
   const before = LESSONS.filter((l) => buildsOn.includes(l.id) && progressById[l.id]?.done !== true);
   return before.length === 0 ? null : (
-    <p className="kit-fine-print lesson-facts">Builds on {joinWords(before.map((l) => `“${l.title}”`))}</p>
+    <p className="kit-fine-print lesson-facts">Builds on {formatWordList(before.map((l) => `“${l.title}”`))}</p>
   );
 }
 

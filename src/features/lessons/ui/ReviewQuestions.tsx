@@ -4,7 +4,7 @@ import { ArrowRight } from 'lucide-react';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { PredictionQuestion, PredictionFeedback } from './PredictionQuestion.tsx';
-import { focusIfFree } from '../../../ui/kit/guide-focus.ts';
+import { focusGuideIfAllowed } from '../../../ui/kit/guide-focus.ts';
 import { withRecallAnswer, type RecallCard } from '../state/recall.ts';
 
 interface ReviewQuestionsProps {
@@ -22,7 +22,7 @@ export function ReviewQuestions({ cards, onDone }: ReviewQuestionsProps) {
   const last = at === cards.length - 1;
   const continueButton = useRef<HTMLButtonElement>(null);
   useEffect(() => {
-    if (chosen !== null) focusIfFree(continueButton.current);
+    if (chosen !== null) focusGuideIfAllowed(continueButton.current);
   }, [chosen]);
   const choose = (index: number): void => {
     setChosen(index);

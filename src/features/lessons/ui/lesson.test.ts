@@ -3,14 +3,14 @@ import { LESSONS, optionDisplayOrder, type Lesson } from '../model/index.ts';
 import { buildHighlightCss } from './LessonHighlightStyle.tsx';
 import { rightAnswerOf } from '../model/right-answer.ts';
 import {
-  answerAtStop,
+  answerAtLessonStop,
   isAwaitingAnswer,
   EMPTY_LESSON_PROGRESS,
-  findPredictionReply,
+  findPredictionFeedback,
   formatLessonProgress,
   scoreLesson,
   withAnswer,
-  withStopReached,
+  withLessonStopReached,
 } from '../state/progress.ts';
 
 const makeQuestion = (answered: 'as-it-happens' | 'at-once') => ({
@@ -47,14 +47,14 @@ describe('progress in a lesson', () => {
     expect(isAwaitingAnswer(lesson, EMPTY_LESSON_PROGRESS, 0)).toBe(true);
     const withResponse = withAnswer(EMPTY_LESSON_PROGRESS, 0, 1);
     expect(isAwaitingAnswer(lesson, withResponse, 0)).toBe(false);
-    expect(findPredictionReply(lesson, withResponse, 0)).toBeNull();
-    expect(findPredictionReply(lesson, withResponse, 1)?.option.reply).toBe('Right. It is so.');
+    expect(findPredictionFeedback(lesson, withResponse, 0)).toBeNull();
+    expect(findPredictionFeedback(lesson, withResponse, 1)?.option.reply).toBe('Right. It is so.');
     expect(isAwaitingAnswer(lesson, withResponse, 1)).toBe(false);
   });
   it('replies immediately to an at-once question, and not again at the next stop', () => {
     const withResponse = withAnswer(EMPTY_LESSON_PROGRESS, 2, 0);
-    expect(answerAtStop(lesson, withResponse, 2)?.option.right).toBe(false);
-    expect(findPredictionReply(lesson, withResponse, 3)).toBeNull();
+    expect(answerAtLessonStop(lesson, withResponse, 2)?.option.right).toBe(false);
+    expect(findPredictionFeedback(lesson, withResponse, 3)).toBeNull();
   });
   it('returns the correct answer and its reason', () => {
     expect(rightAnswerOf(makeQuestion('at-once'))).toEqual({ text: 'That', reason: 'It is so.' });
@@ -63,9 +63,9 @@ describe('progress in a lesson', () => {
     expect(scoreLesson(lesson, withAnswer(withAnswer(EMPTY_LESSON_PROGRESS, 0, 1), 2, 0))).toEqual({ right: 1, of: 2 });
   });
   it('remembers the furthest stop, capped at the last stop', () => {
-    const far = withStopReached(lesson, EMPTY_LESSON_PROGRESS, 2);
-    expect(withStopReached(lesson, far, 0).stop).toBe(2);
-    expect(withStopReached(lesson, far, 9).stop).toBe(2);
+    const far = withLessonStopReached(lesson, EMPTY_LESSON_PROGRESS, 2);
+    expect(withLessonStopReached(lesson, far, 0).stop).toBe(2);
+    expect(withLessonStopReached(lesson, far, 9).stop).toBe(2);
   });
   it('is formatted as text', () => {
     expect(formatLessonProgress(lesson, undefined)).toBe('not begun');
@@ -73,8 +73,8 @@ describe('progress in a lesson', () => {
     expect(formatLessonProgress(lesson, { ...EMPTY_LESSON_PROGRESS, done: true })).toBe('done');
   });
   it('ignores an answer that no longer exists in an edited lesson', () => {
-    expect(answerAtStop(lesson, withAnswer(EMPTY_LESSON_PROGRESS, 0, 7), 0)).toBeNull();
-    expect(answerAtStop(lesson, withAnswer(EMPTY_LESSON_PROGRESS, 1, 0), 1)).toBeNull();
+    expect(answerAtLessonStop(lesson, withAnswer(EMPTY_LESSON_PROGRESS, 0, 7), 0)).toBeNull();
+    expect(answerAtLessonStop(lesson, withAnswer(EMPTY_LESSON_PROGRESS, 1, 0), 1)).toBeNull();
   });
 });
 
@@ -83,8 +83,8 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, courseIt
     let progress = EMPTY_LESSON_PROGRESS;
     const questionCount = courseItem.stops.filter((s) => s.question !== null).length;
     courseItem.stops.forEach(({ id, question }, i) => {
-      progress = withStopReached(courseItem, progress, i);
-      const due = findPredictionReply(courseItem, progress, i);
+      progress = withLessonStopReached(courseItem, progress, i);
+      const due = findPredictionFeedback(courseItem, progress, i);
       if (due !== null) expect([id, due.option.right, due.option.reply]).toEqual([id, right, expect.stringMatching(/\S/)]);
       expect([id, isAwaitingAnswer(courseItem, progress, i)]).toEqual([id, question !== null]);
       if (question === null) return;
@@ -92,7 +92,7 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, courseIt
       expect([id, rightAnswerOf(question).reason]).toEqual([id, expect.stringMatching(/^(?!Right\b).+\.$/)]);
       const chosen = optionDisplayOrder(courseItem, i).find((option) => question.options[option]!.right === right)!;
       progress = withAnswer(progress, i, chosen);
-      expect(answerAtStop(courseItem, progress, i)?.option.right).toBe(right);
+      expect(answerAtLessonStop(courseItem, progress, i)?.option.right).toBe(right);
     });
     expect(scoreLesson(courseItem, progress)).toEqual({ right: right ? questionCount : 0, of: questionCount });
   });

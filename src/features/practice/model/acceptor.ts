@@ -7,7 +7,7 @@ import type { MessageType } from '../../../protocols/paxos/algorithm/messages.ts
 import type { PaxosNode } from '../../../protocols/paxos/algorithm/node.ts';
 import type { DiskRecord } from '../../../protocols/paxos/algorithm/records.ts';
 import { beginDiskReplay, replayRecord } from '../../../protocols/paxos/algorithm/recovery.ts';
-import { NONE_CHOICE, type PracticeChoice, type PracticeDecision, type PracticeQuestion } from './decision.ts';
+import { NONE_OF_THESE_CHOICE, type PracticeChoice, type PracticeQuestionSet, type PracticeQuestion } from './decision.ts';
 import {
   engineEffects,
   incomingMessage,
@@ -26,7 +26,7 @@ const SLOTS_BELOW = 2;
 const REPLY_TYPES: readonly MessageType[] = ['Promise', 'Accepted', 'Reject', 'HeartbeatAck'];
 
 /** Handling a Prepare [A1, A2, D2]. */
-export const PREPARE_DECISION: PracticeDecision = {
+export const PREPARE_QUESTIONS: PracticeQuestionSet = {
   id: 'prepare',
   parts: (s) => {
     const m = incomingMessage(s, 'Prepare');
@@ -43,7 +43,7 @@ export const PREPARE_DECISION: PracticeDecision = {
 };
 
 /** Handling an Accept [A3, D3]. */
-export const ACCEPT_DECISION: PracticeDecision = {
+export const ACCEPT_QUESTIONS: PracticeQuestionSet = {
   id: 'accept',
   parts: (s) => {
     const m = incomingMessage(s, 'Accept');
@@ -59,7 +59,7 @@ export const ACCEPT_DECISION: PracticeDecision = {
 };
 
 /** Handling a heartbeat [A5, R2]. Asked only if the node has something to learn or must reject the heartbeat. */
-export const HEARTBEAT_DECISION: PracticeDecision = {
+export const HEARTBEAT_QUESTIONS: PracticeQuestionSet = {
   id: 'heartbeat',
   parts: (s) => {
     const m = incomingMessage(s, 'Heartbeat');
@@ -159,7 +159,7 @@ function reportedVotesQuestion(s: PracticeSituation, slots: readonly Slot[]): Pr
   return {
     id: 'reports',
     prompt: 'Which of its votes does the Promise report?',
-    choices: [...slots.map(slotChoice), NONE_CHOICE],
+    choices: [...slots.map(slotChoice), NONE_OF_THESE_CHOICE],
     multiple: true,
     after: { part: 'answer', choice: 'Promise' },
     decided: (effects) => {
@@ -175,7 +175,7 @@ function chosenSlotsQuestion(s: PracticeSituation, slots: readonly Slot[], upTo:
   return {
     id: 'chosen',
     prompt: `The leader says: chosen up to slot ${upTo}. In which slots may n${s.node.id} take its own vote for the chosen entry?`,
-    choices: [...slots.map(slotChoice), NONE_CHOICE],
+    choices: [...slots.map(slotChoice), NONE_OF_THESE_CHOICE],
     multiple: true,
     after: { part: 'answer', choice: 'HeartbeatAck' },
     decided: (effects) => toSlotChoiceIds(effects.flatMap((e) => (e.kind === 'chosen' ? [e.slot] : []))),
@@ -192,4 +192,5 @@ export const slotsBetween = (from: Slot, to: Slot): readonly Slot[] =>
 
 export const slotChoice = (slot: Slot): PracticeChoice => ({ id: String(slot), text: `Slot ${slot}` });
 
-export const toSlotChoiceIds = (slots: readonly Slot[]): readonly string[] => (slots.length === 0 ? [NONE_CHOICE.id] : slots.map(String));
+export const toSlotChoiceIds = (slots: readonly Slot[]): readonly string[] =>
+  slots.length === 0 ? [NONE_OF_THESE_CHOICE.id] : slots.map(String);

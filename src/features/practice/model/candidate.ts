@@ -7,14 +7,14 @@ import type { Effect } from '../../../protocols/paxos/algorithm/effects.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
 import type { PromiseMessage, ReportedVote } from '../../../protocols/paxos/algorithm/messages.ts';
 import { slotsBetween } from './acceptor.ts';
-import { yesNoChoices, type PracticeChoice, type PracticeDecision, type PracticeQuestion } from './decision.ts';
+import { yesNoChoices, type PracticeChoice, type PracticeQuestionSet, type PracticeQuestion } from './decision.ts';
 import { incomingMessage, plannedSends, incomingSender, type PracticeSituation } from './situation.ts';
 
 /** Skip situations that require proposals in more slots than this. */
 const MAX_SLOTS = 4;
 
 /** [E1, D1] The election timer fires. */
-export const TIMEOUT_DECISION: PracticeDecision = {
+export const TIMEOUT_QUESTIONS: PracticeQuestionSet = {
   id: 'time-out',
   parts: (s) => {
     const { input, node } = s;
@@ -53,7 +53,7 @@ export const TIMEOUT_DECISION: PracticeDecision = {
 };
 
 /** [L1, L3] A candidate receives a promise for its ballot, possibly its own. */
-export const PROMISE_DECISION: PracticeDecision = {
+export const PROMISE_QUESTIONS: PracticeQuestionSet = {
   id: 'promise',
   parts: (s) => {
     const m = incomingMessage(s, 'Promise');
@@ -107,7 +107,7 @@ function proposalQuestion(slot: Slot, reported: readonly ReportedVote[]): Practi
 const entryOf = (e: Extract<Effect, { kind: 'propose' }>): string => (e.why === 'new' ? 'new' : formatEntry(e.entry));
 
 /** [L7, E2] A leader or candidate receives a Reject. */
-export const REJECT_DECISION: PracticeDecision = {
+export const REJECT_QUESTIONS: PracticeQuestionSet = {
   id: 'reject',
   parts: (s) => {
     const m = incomingMessage(s, 'Reject');

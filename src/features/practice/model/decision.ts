@@ -24,7 +24,7 @@ export interface PracticeQuestion {
   readonly allows?: (chosen: readonly string[], answers: PracticeAnswers) => boolean;
 }
 
-export const NONE_CHOICE: PracticeChoice = { id: 'none', text: 'None' };
+export const NONE_OF_THESE_CHOICE: PracticeChoice = { id: 'none', text: 'None' };
 
 export const yesNoChoices = (noText: string): readonly PracticeChoice[] => [
   { id: 'yes', text: 'Yes' },
@@ -35,7 +35,7 @@ export const yesNoChoices = (noText: string): readonly PracticeChoice[] => [
 export type PracticeAnswers = Readonly<Record<string, readonly string[]>>;
 
 /** The exercise questions for one kind of event, such as receiving a Prepare. */
-export interface PracticeDecision {
+export interface PracticeQuestionSet {
   readonly id: string;
   /** Returns the questions, or null if the situation is of another kind. Uses only the node's state, not the engine's result. */
   readonly parts: (s: PracticeSituation) => readonly PracticeQuestion[] | null;

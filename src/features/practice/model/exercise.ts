@@ -9,10 +9,10 @@ import { cloneSimNode, type SimNode } from '../../../core/sim/sim-node.ts';
 import { asPaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { describeEvent } from '../../../core/narration/describe.ts';
-import { ACCEPT_DECISION, HEARTBEAT_DECISION, PREPARE_DECISION } from './acceptor.ts';
-import { PROMISE_DECISION, REJECT_DECISION, TIMEOUT_DECISION } from './candidate.ts';
-import { engineAnswers, type PracticeDecision, type PracticeAnswers, type PracticeQuestion } from './decision.ts';
-import { ACCEPTED_DECISION, REQUEST_DECISION } from './leader.ts';
+import { ACCEPT_QUESTIONS, HEARTBEAT_QUESTIONS, PREPARE_QUESTIONS } from './acceptor.ts';
+import { PROMISE_QUESTIONS, REJECT_QUESTIONS, TIMEOUT_QUESTIONS } from './candidate.ts';
+import { engineAnswers, type PracticeQuestionSet, type PracticeAnswers, type PracticeQuestion } from './decision.ts';
+import { ACCEPTED_QUESTIONS, REQUEST_QUESTIONS } from './leader.ts';
 import { generatePracticeRun } from './random-run.ts';
 import type { PracticeSituation } from './situation.ts';
 import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
@@ -23,13 +23,13 @@ export interface PracticeLevel {
   readonly title: string;
   readonly about: string;
   readonly nodes: number;
-  readonly decisions: readonly PracticeDecision[];
+  readonly decisions: readonly PracticeQuestionSet[];
   /** IDs of the questions that this level omits. */
   readonly without: readonly string[];
 }
 
-const FOLLOWER_DECISIONS = [PREPARE_DECISION, ACCEPT_DECISION, HEARTBEAT_DECISION];
-const LEADER_DECISIONS = [TIMEOUT_DECISION, PROMISE_DECISION, ACCEPTED_DECISION, REQUEST_DECISION, REJECT_DECISION];
+const FOLLOWER_DECISIONS = [PREPARE_QUESTIONS, ACCEPT_QUESTIONS, HEARTBEAT_QUESTIONS];
+const LEADER_DECISIONS = [TIMEOUT_QUESTIONS, PROMISE_QUESTIONS, ACCEPTED_QUESTIONS, REQUEST_QUESTIONS, REJECT_QUESTIONS];
 
 export const PRACTICE_LEVELS: readonly PracticeLevel[] = [
   {
@@ -37,7 +37,7 @@ export const PRACTICE_LEVELS: readonly PracticeLevel[] = [
     title: 'Promise, vote or refuse',
     about: 'What an acceptor answers, and what must be on its disk first.',
     nodes: 3,
-    decisions: [PREPARE_DECISION, ACCEPT_DECISION],
+    decisions: [PREPARE_QUESTIONS, ACCEPT_QUESTIONS],
     without: ['reports'],
   },
   {

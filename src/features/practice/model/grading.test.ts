@@ -5,7 +5,7 @@ import {
   applicableQuestions,
   engineAnswers,
   gradePracticeAnswers,
-  NONE_CHOICE,
+  NONE_OF_THESE_CHOICE,
   type PracticeAnswers,
   type PracticeQuestion,
 } from './decision.ts';
@@ -79,6 +79,6 @@ function randomSingleAnswer(parts: readonly PracticeQuestion[], stream: RandomSt
 
 function randomChoices({ choices, multiple: many }: PracticeQuestion, stream: RandomStream): readonly string[] {
   if (many !== true) return [choices[randomBelow(stream, choices.length)]!.id];
-  const some = choices.filter((c) => c.id !== NONE_CHOICE.id && randomBelow(stream, 2) === 0).map((c) => c.id);
-  return some.length === 0 ? [NONE_CHOICE.id] : some;
+  const some = choices.filter((c) => c.id !== NONE_OF_THESE_CHOICE.id && randomBelow(stream, 2) === 0).map((c) => c.id);
+  return some.length === 0 ? [NONE_OF_THESE_CHOICE.id] : some;
 }

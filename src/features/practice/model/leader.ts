@@ -7,13 +7,13 @@ import { formatEntry, formatOperation } from '../../../protocols/common/entry.ts
 import type { ClientRequest } from '../../../protocols/common/client-messages.ts';
 import type { LeaderState } from '../../../protocols/paxos/algorithm/node.ts';
 import { toSlotChoiceIds, slotsBetween, slotChoice } from './acceptor.ts';
-import { NONE_CHOICE, yesNoChoices, type PracticeChoice, type PracticeDecision, type PracticeQuestion } from './decision.ts';
+import { NONE_OF_THESE_CHOICE, yesNoChoices, type PracticeChoice, type PracticeQuestionSet, type PracticeQuestion } from './decision.ts';
 import { incomingMessage, plannedSends, incomingSender, type PracticeSituation } from './situation.ts';
 
 const MAX_SLOTS = 6;
 
 /** Handling an Accepted message [R1, R3]. */
-export const ACCEPTED_DECISION: PracticeDecision = {
+export const ACCEPTED_QUESTIONS: PracticeQuestionSet = {
   id: 'accepted',
   parts: (s) => {
     const m = incomingMessage(s, 'Accepted');
@@ -39,7 +39,7 @@ function appliedSlotsQuestion(slots: readonly Slot[]): PracticeQuestion {
   return {
     id: 'applied',
     prompt: 'Which slots can it apply now?',
-    choices: [...slots.map(slotChoice), NONE_CHOICE],
+    choices: [...slots.map(slotChoice), NONE_OF_THESE_CHOICE],
     multiple: true,
     after: { part: 'chosen', choice: 'yes' },
     decided: (effects) => toSlotChoiceIds(effects.flatMap((e) => (e.kind === 'apply' ? [e.slot] : []))),
@@ -48,7 +48,7 @@ function appliedSlotsQuestion(slots: readonly Slot[]): PracticeQuestion {
 }
 
 /** Handling a client request [L4, L5, S2]. */
-export const REQUEST_DECISION: PracticeDecision = {
+export const REQUEST_QUESTIONS: PracticeQuestionSet = {
   id: 'request',
   parts: (s) => {
     const m = incomingMessage(s, 'Request');

@@ -7,7 +7,7 @@ import { formatEntry } from '../../../protocols/common/entry.ts';
 import type { PaxosNode } from '../../../protocols/paxos/algorithm/node.ts';
 import { incomingMessage, type PracticeSituation } from './situation.ts';
 
-export interface SlotKnowledge {
+export interface LocalSlotState {
   readonly slot: Slot;
   /** Empty if the node has not voted in this slot. */
   readonly entry: string;
@@ -22,7 +22,7 @@ export interface SlotKnowledge {
 
 export interface NodeKnowledge {
   readonly facts: readonly (readonly [string, string])[];
-  readonly slots: readonly SlotKnowledge[];
+  readonly slots: readonly LocalSlotState[];
   /** [L1] The promises received for the node's ballot, with their reported votes. */
   readonly promises: readonly { readonly from: string; readonly votes: string; readonly chosenUpTo: Slot }[] | null;
 }
@@ -80,7 +80,7 @@ function shownSlots(s: PracticeSituation): readonly Slot[] {
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => first + i);
 }
 
-function slotOf({ node, unsynced }: PracticeSituation, slot: Slot): SlotKnowledge {
+function slotOf({ node, unsynced }: PracticeSituation, slot: Slot): LocalSlotState {
   const vote = node.log.vote(slot);
   const chosen = node.log.chosen(slot);
   const open = node.leadership?.proposals.get(slot);

@@ -3,14 +3,14 @@
 import { describe as group, expect, it } from 'vitest';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { ScenarioRunner } from '../../../core/scenario/runner.ts';
-import type { PaxosSwitchName } from '../../../protocols/paxos/algorithm/switches.ts';
+import type { PaxosRuleSwitch } from '../../../protocols/paxos/algorithm/switches.ts';
 import {
   applicableQuestions,
   engineAnswers,
   isFullyAnswered,
   gradePracticeAnswers,
   answersFromEffects,
-  NONE_CHOICE,
+  NONE_OF_THESE_CHOICE,
   type PracticeAnswers,
 } from './decision.ts';
 import { PRACTICE_LEVELS, makeExercise, type ExerciseStep } from './exercise.ts';
@@ -76,7 +76,7 @@ group('the judge', () => {
     }
   });
 
-  it.each<[PaxosSwitchName, string, string]>([
+  it.each<[PaxosRuleSwitch, string, string]>([
     ['promise-before-sync', 'prepare', 'D2'],
     ['vote-before-sync', 'accept', 'D3'],
     ['ignore-promise', 'accept', 'A3'],
@@ -144,9 +144,9 @@ group('the judge', () => {
 });
 
 const toggled = (chosen: readonly string[], id: string): readonly string[] => {
-  const others = chosen.filter((c) => c !== id && c !== NONE_CHOICE.id);
-  const now = id === NONE_CHOICE.id || chosen.includes(id) ? others : [...others, id];
-  return id === NONE_CHOICE.id || now.length === 0 ? [NONE_CHOICE.id] : now;
+  const others = chosen.filter((c) => c !== id && c !== NONE_OF_THESE_CHOICE.id);
+  const now = id === NONE_OF_THESE_CHOICE.id || chosen.includes(id) ? others : [...others, id];
+  return id === NONE_OF_THESE_CHOICE.id || now.length === 0 ? [NONE_OF_THESE_CHOICE.id] : now;
 };
 
 it('counts first attempts per rule, up to the first wrong answer', () => {

@@ -2,7 +2,7 @@
 // over. The run is recorded as a scenario so that the user can inspect it afterward.
 import { randomBelow, randomBetween, randomChance, makeRandomStream, pickRandom, type RandomStream } from '../../../base/prng.ts';
 import { ms, type Micros, type NodeId } from '../../../base/units.ts';
-import { printCluster, printInput } from '../../../core/scenario/print-directive.ts';
+import { printClusterDirective, printInputDirective } from '../../../core/scenario/print-directive.ts';
 import { ScenarioRunner, type EventRecordListener } from '../../../core/scenario/runner.ts';
 import { printMicros } from '../../../core/scenario/token-reader.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
@@ -57,7 +57,7 @@ class RunGenerator {
   constructor(title: string, config: WorldConfig, listen: EventRecordListener) {
     this.runner = new ScenarioRunner({ config }, listen);
     this.stream = makeRandomStream(config.seed, 'practice');
-    this.lines = [`title ${title}`, printCluster(config)];
+    this.lines = [`title ${title}`, printClusterDirective(config)];
   }
 
   runFor(micros: Micros): void {
@@ -101,7 +101,7 @@ class RunGenerator {
 
   private do(input: WorldInput): void {
     this.runner.input(input);
-    this.lines.push(printInput(input)!);
+    this.lines.push(printInputDirective(input)!);
   }
 
   private readonly up = (): readonly NodeId[] => this.runner.world.nodes.filter((n) => n.status === 'up').map((n) => n.id);

@@ -6,7 +6,7 @@ import type { Message, MessageType } from '../../../protocols/paxos/algorithm/me
 import { cloneNode, type PaxosNode } from '../../../protocols/paxos/algorithm/node.ts';
 import type { DiskRecord } from '../../../protocols/paxos/algorithm/records.ts';
 import { step } from '../../../protocols/paxos/algorithm/step.ts';
-import type { PaxosSwitchName } from '../../../protocols/paxos/algorithm/switches.ts';
+import type { PaxosRuleSwitch } from '../../../protocols/paxos/algorithm/switches.ts';
 
 export interface PracticeSituation {
   /** The event number in the run. */
@@ -22,7 +22,7 @@ export interface PracticeSituation {
 }
 
 /** Runs the engine on a copy of the node and returns its effects. Tests can disable protocol rules with `broken`. */
-export function engineEffects({ node, input, at }: PracticeSituation, broken: readonly PaxosSwitchName[] = []): readonly Effect[] {
+export function engineEffects({ node, input, at }: PracticeSituation, broken: readonly PaxosRuleSwitch[] = []): readonly Effect[] {
   const copy = cloneNode(node);
   copy.settings = { ...copy.settings, broken: new Set(broken) };
   return step(copy, input, at);

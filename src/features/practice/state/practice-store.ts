@@ -6,7 +6,7 @@ import {
   engineAnswers,
   isFullyAnswered,
   gradePracticeAnswers,
-  NONE_CHOICE,
+  NONE_OF_THESE_CHOICE,
   type PracticeMistake,
   type PracticeAnswers,
   type PracticeQuestion,
@@ -20,7 +20,7 @@ import {
   type ExerciseStep,
 } from '../model/exercise.ts';
 import { recordFirstAttempt, type ScoresByRule } from '../model/score.ts';
-import { seek } from '../../../ui/state/actions.ts';
+import { seekToEvent } from '../../../ui/state/actions.ts';
 import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { openScenarioPaused } from '../../../ui/state/run-files.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
@@ -75,12 +75,12 @@ export const currentExerciseStep = ({ exercise, at }: Pick<PracticeState, 'exerc
   exercise?.steps[at] ?? null;
 
 /** The question that the number keys apply to: the first unanswered question, or else the last. */
-export function findActiveMovePart(parts: readonly PracticeQuestion[], move: PracticeAnswers): PracticeQuestion | undefined {
+export function findActiveQuestion(parts: readonly PracticeQuestion[], move: PracticeAnswers): PracticeQuestion | undefined {
   const shown = applicableQuestions(parts, move);
   return shown.find((p) => (move[p.id] ?? []).length === 0) ?? shown.at(-1);
 }
 
-export function selectMoveChoice(part: PracticeQuestion, choice: string): void {
+export function selectExerciseChoice(part: PracticeQuestion, choice: string): void {
   const { move, stage } = usePracticeStore.getState();
   if (stage === 'right' || stage === 'shown') return;
   const chosen = move[part.id] ?? [];
@@ -90,10 +90,10 @@ export function selectMoveChoice(part: PracticeQuestion, choice: string): void {
 
 function toggleChoice(chosen: readonly string[], choice: string): readonly string[] {
   if (chosen.includes(choice)) return chosen.filter((c) => c !== choice);
-  return choice === NONE_CHOICE.id ? [choice] : [...chosen.filter((c) => c !== NONE_CHOICE.id), choice];
+  return choice === NONE_OF_THESE_CHOICE.id ? [choice] : [...chosen.filter((c) => c !== NONE_OF_THESE_CHOICE.id), choice];
 }
 
-export function checkExerciseMove(): void {
+export function checkExerciseAnswers(): void {
   const state = usePracticeStore.getState();
   const step = currentExerciseStep(state);
   if (step === null || state.stage !== 'choosing' || !isFullyAnswered(step.parts, state.move)) return;
@@ -133,7 +133,7 @@ export async function openExerciseRun(): Promise<void> {
   const { level, seed, scenario } = state.exercise;
   const opened = await openScenarioPaused(`Be the node: ${level.id} ${seed}`, scenario);
   if (!opened.ok) return;
-  await seek(step.situation.event + 1);
+  await seekToEvent(step.situation.event + 1);
   showNotice({
     id: 'practice',
     tone: 'info',

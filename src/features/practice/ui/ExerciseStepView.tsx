@@ -9,11 +9,11 @@ import { NodeKnowledgeView } from './NodeKnowledgeView.tsx';
 import { IncomingEvent } from './IncomingEvent.tsx';
 import { MovePartField } from './MovePartField.tsx';
 import {
-  checkExerciseMove,
-  selectMoveChoice,
+  checkExerciseAnswers,
+  selectExerciseChoice,
   exitExercise,
   nextExerciseStep,
-  findActiveMovePart,
+  findActiveQuestion,
   usePracticeStore,
 } from '../state/practice-store.ts';
 import { MoveFeedback } from './MoveFeedback.tsx';
@@ -27,7 +27,7 @@ interface StepProps {
 export function ExerciseStepView({ exercise, step, at }: StepProps) {
   const { move, stage, fault } = usePracticeStore();
   const finished = stage === 'right' || stage === 'shown';
-  const activePart = finished ? undefined : findActiveMovePart(step.parts, move);
+  const activePart = finished ? undefined : findActiveQuestion(step.parts, move);
   const view = useRef<HTMLDivElement>(null);
   // Take focus on mount so that the keyboard shortcuts work immediately.
   useEffect(() => view.current?.focus({ preventScroll: true }), []);
@@ -69,17 +69,17 @@ function onKey(event: KeyboardEvent, step: ExerciseStep): void {
   if (event.key === 'Enter' && !(event.target instanceof HTMLButtonElement && !finished && event.target.ariaPressed === 'false')) {
     event.preventDefault();
     if (finished) nextExerciseStep();
-    else checkExerciseMove();
+    else checkExerciseAnswers();
     return;
   }
-  const part = findActiveMovePart(step.parts, move);
+  const part = findActiveQuestion(step.parts, move);
   const choice = /^[1-9]$/.test(event.key) ? part?.choices[Number(event.key) - 1] : undefined;
   if (part === undefined || choice === undefined || finished) return;
   event.preventDefault();
-  selectMoveChoice(part, choice.id);
+  selectExerciseChoice(part, choice.id);
   const now = usePracticeStore.getState();
   const selected = now.move[part.id]?.includes(choice.id) === true;
-  const activePart = findActiveMovePart(step.parts, now.move);
+  const activePart = findActiveQuestion(step.parts, now.move);
   // The buttons do not have focus, so announce the selection and the next question to screen readers.
   queueAnnouncement(
     'selection',

@@ -1,6 +1,6 @@
 // One question of an exercise step, with its choices.
 import type { PracticeQuestion } from '../model/decision.ts';
-import { selectMoveChoice } from '../state/practice-store.ts';
+import { selectExerciseChoice } from '../state/practice-store.ts';
 
 interface MovePartFieldProps {
   readonly part: PracticeQuestion;
@@ -26,7 +26,7 @@ export function MovePartField({ part, chosen, active, finished, wrong }: MovePar
             className="practice-choice"
             aria-pressed={chosen.includes(choice.id)}
             aria-disabled={finished}
-            onClick={() => selectMoveChoice(part, choice.id)}
+            onClick={() => selectExerciseChoice(part, choice.id)}
           >
             {active && i < 9 && (
               <kbd className="practice-key" aria-hidden>

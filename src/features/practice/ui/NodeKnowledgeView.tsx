@@ -1,7 +1,7 @@
 // Shows the node's local state and log, and nothing that only other nodes know.
 import { useMemo } from 'react';
 import { HardDrive } from 'lucide-react';
-import { describeNodeKnowledge, type NodeKnowledge, type SlotKnowledge } from '../model/node-knowledge.ts';
+import { describeNodeKnowledge, type NodeKnowledge, type LocalSlotState } from '../model/node-knowledge.ts';
 import type { PracticeSituation } from '../model/situation.ts';
 
 export function NodeKnowledgeView({ situation }: { readonly situation: PracticeSituation }) {
@@ -28,7 +28,7 @@ export const FactList = ({ facts }: Pick<NodeKnowledge, 'facts'>) => (
   </dl>
 );
 
-function Log({ slots }: { readonly slots: readonly SlotKnowledge[] }) {
+function Log({ slots }: { readonly slots: readonly LocalSlotState[] }) {
   const leads = slots.some((s) => s.votes !== null);
   return (
     <table className="kit-table practice-log">

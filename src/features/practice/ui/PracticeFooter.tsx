@@ -3,7 +3,13 @@ import { ArrowRight, Eye, Network } from 'lucide-react';
 import { isFullyAnswered } from '../model/decision.ts';
 import type { ExerciseStep } from '../model/exercise.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { checkExerciseMove, nextExerciseStep, revealExerciseAnswer, openExerciseRun, usePracticeStore } from '../state/practice-store.ts';
+import {
+  checkExerciseAnswers,
+  nextExerciseStep,
+  revealExerciseAnswer,
+  openExerciseRun,
+  usePracticeStore,
+} from '../state/practice-store.ts';
 
 export function PracticeFooter({ step }: { readonly step: ExerciseStep }) {
   const { stage, move, exercise, at } = usePracticeStore();
@@ -27,7 +33,7 @@ export function PracticeFooter({ step }: { readonly step: ExerciseStep }) {
       <Button icon={Eye} onClick={revealExerciseAnswer}>
         Show the answer
       </Button>
-      <Button variant="primary" disabled={stage === 'wrong' || !isFullyAnswered(step.parts, move)} onClick={checkExerciseMove}>
+      <Button variant="primary" disabled={stage === 'wrong' || !isFullyAnswered(step.parts, move)} onClick={checkExerciseAnswers}>
         Check
       </Button>
     </>

@@ -1,5 +1,5 @@
 // Short labels for the rules that exercises cover, by rule code.
-import { joinWords } from '../../../base/format.ts';
+import { formatWordList } from '../../../base/format.ts';
 
 export const PRACTICE_RULE_LABELS: Readonly<Record<string, string>> = {
   A1: 'when to promise',
@@ -25,4 +25,4 @@ export const PRACTICE_RULE_LABELS: Readonly<Record<string, string>> = {
 };
 
 const formatRuleLabel = (code: string): string => `${PRACTICE_RULE_LABELS[code] ?? 'a rule'} (${code})`;
-export const formatRuleLabels = (codes: readonly string[]): string => joinWords(codes.map(formatRuleLabel));
+export const formatRuleLabels = (codes: readonly string[]): string => formatWordList(codes.map(formatRuleLabel));

@@ -1,6 +1,6 @@
 // Tests exporting a stored run as a trace without executing it.
 import { expect, it } from 'vitest';
-import { rescueRunAsTrace } from './rescue-run.ts';
+import { recoverRunAsTrace } from './rescue-run.ts';
 import { TestDevice, TestPage } from '../../../runtime/host/testing.ts';
 
 async function storeTestRun(): Promise<{ device: TestDevice; digest: unknown }> {
@@ -15,7 +15,7 @@ async function storeTestRun(): Promise<{ device: TestDevice; digest: unknown }> 
 }
 
 async function rescueAndReopen(device: TestDevice): Promise<unknown> {
-  const found = await rescueRunAsTrace(device.platform());
+  const found = await recoverRunAsTrace(device.platform());
   if (!found.ok) throw new Error(found.error);
   const page = await TestPage.open();
   expect(await page.request('open-trace', found.value)).toEqual({ note: null });
@@ -34,5 +34,5 @@ it('rescues the same run from the backup journal if the database cannot be read'
 });
 
 it('returns an error if nothing can be read', async () => {
-  expect(await rescueRunAsTrace(new TestDevice().platform())).toEqual({ ok: false, error: 'Nothing is stored of this run.' });
+  expect(await recoverRunAsTrace(new TestDevice().platform())).toEqual({ ok: false, error: 'Nothing is stored of this run.' });
 });

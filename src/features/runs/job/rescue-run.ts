@@ -10,7 +10,7 @@ import { openBackupJournal } from '../../../runtime/storage/backup-journal.ts';
 import { writeTrace, type TraceDigest } from '../../../core/trace/trace-file.ts';
 import { titleToFileName } from '../../../base/slug.ts';
 
-export interface RescuedTrace {
+export interface RecoveredTraceFile {
   readonly name: string;
   readonly text: string;
 }
@@ -22,7 +22,7 @@ type RescuedRun = Pick<
 
 const STORE_TIMEOUT_MS = 6_000;
 
-export async function rescueRunAsTrace(platform: StoragePlatform): Promise<Result<RescuedTrace>> {
+export async function recoverRunAsTrace(platform: StoragePlatform): Promise<Result<RecoveredTraceFile>> {
   const errors: string[] = [];
   for (const read of [readDatabase, readBackupJournal]) {
     try {
@@ -72,7 +72,7 @@ async function digestsOf({ moments }: StoragePlatform, run: RescuedRun): Promise
   }
 }
 
-function fileOf(stored: RescuedRun, digests: ReadonlyMap<number, readonly TraceDigest[]>): RescuedTrace {
+function fileOf(stored: RescuedRun, digests: ReadonlyMap<number, readonly TraceDigest[]>): RecoveredTraceFile {
   return { name: `${titleToFileName(stored.title)}.synod.json`, text: writeTrace(traceOf(stored), digests, stored.engine) };
 }
 

@@ -4,7 +4,7 @@ import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
 import { openBrowserLibrary, makeBrowserPlatform } from '../../../runtime/storage/browser.ts';
 import { toStorageFailure } from '../../../runtime/storage/failure.ts';
 import { exportRuns, importRuns, type ExportedRuns, type ImportedRuns } from '../../../runtime/storage/run-backup.ts';
-import { rescueRunAsTrace, type RescuedTrace } from './rescue-run.ts';
+import { recoverRunAsTrace, type RecoveredTraceFile } from './rescue-run.ts';
 
 interface StorageRequest {
   /** Path of the page's folder, which selects the set of stored runs. */
@@ -12,10 +12,10 @@ interface StorageRequest {
 }
 
 /** Exports a run as a trace file. A null `run` selects the most recently used run. */
-export async function rescueRun({ home, run }: StorageRequest & { readonly run: string | null }): Promise<RescuedTrace> {
+export async function rescueRun({ home, run }: StorageRequest & { readonly run: string | null }): Promise<RecoveredTraceFile> {
   const rescued = await withStorageErrors(async () => {
     const id = run ?? (await openBrowserLibrary(home).all())[0]?.id;
-    return id === undefined ? errorResult('This browser keeps no run of this page.') : rescueRunAsTrace(makeBrowserPlatform(id, home));
+    return id === undefined ? errorResult('This browser keeps no run of this page.') : recoverRunAsTrace(makeBrowserPlatform(id, home));
   });
   return unwrapOrReject(rescued);
 }

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { fingerprint } from '../../../base/fingerprint.ts';
 import { ok, errorResult, type Result } from '../../../base/result.ts';
-import { isValidItem } from '../../../ui/state/content/content-items.ts';
+import { isValidContentItem } from '../../../ui/state/content/content-items.ts';
 import { detectEncoding } from '../../../ui/state/file-text.ts';
 import { parsePreferences, sharedPreferences, type StoredPreferences } from '../../../ui/state/preferences.ts';
 
@@ -61,7 +61,7 @@ export async function readBackup(file: Blob): Promise<Result<ParsedBackup>> {
     if (!v.is(BodySchema, found)) return errorResult(DAMAGED);
     const runs = intactData(found.runs);
     const items = intactData(found.items).filter(
-      (item): item is [string, unknown] => v.is(ItemSchema, item) && isValidItem(item[0], item[1]),
+      (item): item is [string, unknown] => v.is(ItemSchema, item) && isValidContentItem(item[0], item[1]),
     );
     const damaged = found.runs.length + found.items.length - runs.length - items.length;
     return ok({ runs, items, preferences: sharedPreferences(parsePreferences(found.preferences)), damaged });

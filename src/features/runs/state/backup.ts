@@ -1,10 +1,10 @@
 // "Back up everything" and restore: all runs, lessons, answers and preferences in one file.
 import { create } from 'zustand';
 import { sameJson } from '../../../base/json.ts';
-import { joinWords, plural } from '../../../base/format.ts';
+import { formatWordList, plural } from '../../../base/format.ts';
 import { MAX_BACKUP_BYTES, readBackup, writeBackup, type BackupFileContents } from './backup-file.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
-import { itemIdOf, isValidItem, keyForLesson, itemKindOf, type ContentItem } from '../../../ui/state/content/content-items.ts';
+import { itemIdOf, isValidContentItem, keyForLesson, itemKindOf, type ContentItem } from '../../../ui/state/content/content-items.ts';
 import { contentStore } from '../../lessons/state/content.ts';
 import { downloadFile } from '../../../ui/state/download.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
@@ -33,7 +33,7 @@ export const backUpEverything = (): Promise<void> =>
     await engine.request('digest').catch(() => null);
     const [exported, synced] = await Promise.all([exportStoredRuns(null), contentStore.load()]);
     const runs = exported.records;
-    const items = [...contentStore.items].filter(([key, value]) => isValidItem(key, value));
+    const items = [...contentStore.items].filter(([key, value]) => isValidContentItem(key, value));
     const file = writeBackup({ runs, items, preferences: sharedPreferences(useUiState.getState()) });
     if (file.size > MAX_BACKUP_BYTES) {
       const text = `It would exceed ${MAX_BACKUP_BYTES / 1e6} MB. Save the largest runs as files, delete them, and try again.`;
@@ -63,7 +63,7 @@ export const restoreBackup = (file: Blob, name: string): Promise<string | null> 
     const before = contentStore.items;
     if (!(await contentStore.import(remapLessonIds(items))))
       problems.push('The lessons and answers could not be stored. Keep the backup file.');
-    const changed = [...contentStore.items].filter(([key, value]) => isValidItem(key, value) && !sameJson(before.get(key), value));
+    const changed = [...contentStore.items].filter(([key, value]) => isValidContentItem(key, value) && !sameJson(before.get(key), value));
     useUiState.setState({ ...preferences, ...sharedPreferences(readPreferences()) });
     const imported = runs.length === 0 ? { added: 0, problems: [] } : await importStoredRuns(runs);
     problems.push(...imported.problems);
@@ -86,7 +86,7 @@ function remapLessonIds(items: BackupFileContents['items']): BackupFileContents[
 function describe(runs: number, items: BackupFileContents['items']): string {
   const lessons = items.filter(([key]) => itemKindOf(key) === 'lesson').length;
   const parts = [runs > 0 && plural(runs, 'run'), lessons > 0 && plural(lessons, 'lesson'), items.length > lessons && 'your progress'];
-  return parts.some(Boolean) ? joinWords(parts.filter((part) => part !== false)) : '';
+  return parts.some(Boolean) ? formatWordList(parts.filter((part) => part !== false)) : '';
 }
 
 function report(title: string, summary: string, problems: readonly string[]): void {

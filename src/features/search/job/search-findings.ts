@@ -8,10 +8,10 @@ import { replayRun, type SeedOutcome } from '../../../core/search/run-seed.ts';
 import type { FailingRun } from '../../../core/search/shrink.ts';
 import { titleOnlyAnnotations } from '../../../core/history/run-annotations.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
-import type { SearchFindingFrame, HistorySize, ReplayableRun } from './search-types.ts';
+import type { SearchFindingSummary, CounterexampleSize, ReplayableRun } from './search-types.ts';
 
 /** Summarizes a seed whose run violated an invariant, hit an engine error or stopped making progress. */
-export function describeFinding(o: SeedOutcome): SearchFindingFrame {
+export function describeFinding(o: SeedOutcome): SearchFindingSummary {
   const { seed, violation, header, journal } = o;
   if (violation !== null) return toViolationFrame({ header, journal, violation }, seed);
   const { nodes, clients } = header.config;
@@ -26,19 +26,19 @@ export function describeFinding(o: SeedOutcome): SearchFindingFrame {
   };
 }
 
-function toViolationFrame(found: FailingRun, seed: number): SearchFindingFrame {
+function toViolationFrame(found: FailingRun, seed: number): SearchFindingSummary {
   const { invariant, says, facts, event } = found.violation;
-  return { seed, kind: 'violation', invariant, says, facts, event, size: historySizeOf(found) };
+  return { seed, kind: 'violation', invariant, says, facts, event, size: counterexampleSizeOf(found) };
 }
 
-export function historySizeOf({ header, journal, violation }: FailingRun): HistorySize {
+export function counterexampleSizeOf({ header, journal, violation }: FailingRun): CounterexampleSize {
   const { nodes, clients } = header.config;
   return { events: violation.event + 1, inputs: journal.length, nodes, clients };
 }
 
 export interface PlayableFinding {
   /** The minimized history, with events numbered as they appear once opened. Null if there is none. */
-  readonly small: SearchFindingFrame | null;
+  readonly small: SearchFindingSummary | null;
   readonly play: ReplayableRun;
 }
 

@@ -1,13 +1,13 @@
 // Input, progress and result of the violation search job.
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { ProtocolName } from '../../../protocols/catalog.ts';
-import type { AnySwitch } from '../../../protocols/help.ts';
+import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 
 /** The protocol, the rule to disable and the seed range of a search. */
 export interface ViolationSearchRequest {
   readonly protocol: ProtocolName;
   /** Rule to disable, or null to keep all rules enabled. */
-  readonly switchName: AnySwitch | null;
+  readonly switchName: AnyRuleSwitch | null;
   readonly first: number;
   readonly last: number;
 }
@@ -25,7 +25,7 @@ export interface SearchProgress {
 }
 
 /** The length of a counterexample and the size of its cluster. */
-export interface HistorySize {
+export interface CounterexampleSize {
   /** Events up to and including the violation. */
   readonly events: number;
   readonly inputs: number;
@@ -34,7 +34,7 @@ export interface HistorySize {
 }
 
 /** A problem that the search found in one seed. */
-export interface SearchFindingFrame {
+export interface SearchFindingSummary {
   readonly seed: number;
   /**
    * `violation`: an invariant check failed. `stuck`: requests stay unanswered without faults. `failed`: the engine reached an impossible
@@ -46,7 +46,7 @@ export interface SearchFindingFrame {
   readonly says: string;
   readonly facts: readonly string[];
   readonly event: EventNumber;
-  readonly size: HistorySize;
+  readonly size: CounterexampleSize;
 }
 
 /** A finding in a form that the page can open: a scenario or, if none can be written, a trace. */
@@ -66,14 +66,14 @@ export interface SearchResult {
   /** True if the search was stopped before all seeds ran or shrinking finished. */
   readonly stopped: boolean;
   readonly progress: SearchProgress;
-  readonly found: SearchFindingFrame | null;
+  readonly found: SearchFindingSummary | null;
   /** The finding after shrinking, or null if there was nothing to shrink. */
-  readonly small: SearchFindingFrame | null;
+  readonly small: SearchFindingSummary | null;
   readonly play: ReplayableRun | null;
 }
 
 export type SearchUpdate =
   | { readonly type: 'progress'; readonly progress: SearchProgress }
   /** A problem was found. Shrinking starts next. */
-  | { readonly type: 'found'; readonly progress: SearchProgress; readonly found: SearchFindingFrame }
-  | { readonly type: 'smaller'; readonly attempts: number; readonly most: number; readonly size: HistorySize };
+  | { readonly type: 'found'; readonly progress: SearchProgress; readonly found: SearchFindingSummary }
+  | { readonly type: 'smaller'; readonly attempts: number; readonly most: number; readonly size: CounterexampleSize };

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { PAXOS_COVERAGE_POINTS } from '../../../protocols/paxos/search/paxos-coverage.ts';
-import type { AnySwitch } from '../../../protocols/help.ts';
+import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
 import type { SearchResult, SearchUpdate } from './search-types.ts';
 import { searchForViolation } from './search.ts';
 
 /** Requests a stop at the first update of type `stopAt`. */
-async function runSearch(switchName: AnySwitch | null, first: number, last: number, stopAt?: SearchUpdate['type']) {
+async function runSearch(switchName: AnyRuleSwitch | null, first: number, last: number, stopAt?: SearchUpdate['type']) {
   const { context, progress: updates } = makeTestJobContext<SearchUpdate>(({ type }) => type === stopAt);
   return { result: await searchForViolation({ protocol: 'multi-paxos', switchName, first, last }, context), updates };
 }

@@ -1,8 +1,8 @@
 import { runSeed, SEARCH_DEFAULTS, type SeedOutcome } from '../../../core/search/run-seed.ts';
 import { shrinkIncrementally, type FailingRun } from '../../../core/search/shrink.ts';
-import { addSeedOutcome, emptySearchTotals, coverageByCount } from '../../../core/search/search-totals.ts';
+import { addSeedOutcome, emptySearchTotals, coverageRarestFirst } from '../../../core/search/search-totals.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
-import { describeFinding, historySizeOf, toPlayableFinding } from './search-findings.ts';
+import { describeFinding, counterexampleSizeOf, toPlayableFinding } from './search-findings.ts';
 import type { SearchProgress, SearchResult, SearchUpdate, ViolationSearchRequest } from './search-types.ts';
 
 /** Runs the seeds in order until one has a finding, then shrinks the finding. If stopped, returns the counts or smallest history so far. */
@@ -14,7 +14,7 @@ export async function searchForViolation(
   const totals = emptySearchTotals();
   const currentProgress = (): SearchProgress => {
     const { seeds, events, inputs, chosen } = totals;
-    return { seeds, events, inputs, chosen, millis: context.elapsedMs(), marks: coverageByCount(totals, protocol) };
+    return { seeds, events, inputs, chosen, millis: context.elapsedMs(), marks: coverageRarestFirst(totals, protocol) };
   };
   for (let seed = first; seed <= last && !context.isStopRequested() && totals.worst === null; seed++) {
     addSeedOutcome(totals, runSeed(seed, options), switchName !== null);
@@ -38,7 +38,7 @@ async function shrink({ header, journal, violation }: SeedOutcome, context: JobC
     const step = work.next();
     if (step.done === true) return step.value;
     const { attempts, most, best } = step.value;
-    context.report(() => ({ type: 'smaller', attempts, most, size: historySizeOf(best) }));
+    context.report(() => ({ type: 'smaller', attempts, most, size: counterexampleSizeOf(best) }));
     await context.yieldIfDue();
     if (context.isStopRequested()) return best;
   }

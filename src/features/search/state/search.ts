@@ -1,7 +1,7 @@
 // State of the search for a violation. Each search runs in its own worker and continues when the drawer is closed. Loaded with the drawer.
 import { create } from 'zustand';
-import { switchesOf } from '../../../core/sim/switches.ts';
-import type { SearchFindingFrame, SearchUpdate, SearchProgress, SearchResult, ViolationSearchRequest } from '../job/search-types.ts';
+import { ruleSwitchesOf } from '../../../core/sim/switches.ts';
+import type { SearchFindingSummary, SearchUpdate, SearchProgress, SearchResult, ViolationSearchRequest } from '../job/search-types.ts';
 import { openDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { downloadText, openScenarioAtTime, openTraceFile, type OpenRunResult } from '../../../ui/state/run-files.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
@@ -16,7 +16,7 @@ export interface SearchState {
   /** Request of the current or most recent search. */
   readonly activeRequest: ViolationSearchRequest | null;
   readonly progress: SearchProgress | null;
-  readonly found: SearchFindingFrame | null;
+  readonly found: SearchFindingSummary | null;
   readonly smaller: Omit<Extract<SearchUpdate, { type: 'smaller' }>, 'type'> | null;
   readonly result: SearchResult | null;
   /** Error message if the search failed. */
@@ -56,9 +56,9 @@ export const isSearching = (s: Pick<SearchState, 'stage'>): boolean => s.stage =
 export function updateSearchRequest(change: Partial<ViolationSearchRequest>): void {
   const request = { ...useSearch.getState().request, ...change };
   const supportsSwitch = (protocol: ProtocolName): boolean =>
-    request.switchName === null || switchesOf(protocol).includes(request.switchName);
+    request.switchName === null || ruleSwitchesOf(protocol).includes(request.switchName);
   if (!supportsSwitch(request.protocol)) {
-    if (change.switchName === undefined) request.switchName = switchesOf(request.protocol)[0]!;
+    if (change.switchName === undefined) request.switchName = ruleSwitchesOf(request.protocol)[0]!;
     else request.protocol = protocolNames().find(supportsSwitch)!;
   }
   useSearch.setState({ request });

@@ -1,9 +1,9 @@
 // Form that starts and stops a violation search, given a protocol, an optional rule to disable, and a seed range.
 import { useState, type SyntheticEvent } from 'react';
 import { Hammer, Search, Square } from 'lucide-react';
-import { protocolNames, type ProtocolName, textsOf } from '../../../protocols/catalog.ts';
-import { type AnySwitch, helpOf } from '../../../protocols/help.ts';
-import { describeSwitch, switchesOf } from '../../../core/sim/switches.ts';
+import { protocolNames, type ProtocolName, protocolTextsOf } from '../../../protocols/catalog.ts';
+import { type AnyRuleSwitch, protocolHelpOf } from '../../../protocols/help.ts';
+import { describeRuleSwitch, ruleSwitchesOf } from '../../../core/sim/switches.ts';
 import type { ViolationSearchRequest } from '../job/search-types.ts';
 import {
   updateSearchRequest,
@@ -24,7 +24,11 @@ import { Segmented } from '../../../ui/kit/Segmented.tsx';
 const NONE = 'none';
 const ruleOptionsOf = (protocol: ProtocolName) => [
   { value: NONE, label: 'None: every rule is on', sentence: 'Nothing should ever be found.' },
-  ...switchesOf(protocol).map((name) => ({ value: name as string, label: formatRuleName(name), sentence: describeSwitch(protocol, name) })),
+  ...ruleSwitchesOf(protocol).map((name) => ({
+    value: name as string,
+    label: formatRuleName(name),
+    sentence: describeRuleSwitch(protocol, name),
+  })),
 ];
 
 export function SearchForm({ search }: { readonly search: SearchState }) {
@@ -56,7 +60,7 @@ export function SearchForm({ search }: { readonly search: SearchState }) {
       <Segmented
         label="Protocol"
         value={request.protocol}
-        options={protocolNames().map((value) => ({ value, label: textsOf({ protocol: value }).title }))}
+        options={protocolNames().map((value) => ({ value, label: protocolTextsOf({ protocol: value }).title }))}
         disabled={busy}
         onChange={(protocol) => updateSearchRequest({ protocol })}
       />
@@ -65,7 +69,7 @@ export function SearchForm({ search }: { readonly search: SearchState }) {
         value={request.switchName ?? NONE}
         options={ruleOptionsOf(request.protocol)}
         disabled={busy}
-        onChange={(value) => updateSearchRequest({ switchName: value === NONE ? null : (value as AnySwitch) })}
+        onChange={(value) => updateSearchRequest({ switchName: value === NONE ? null : (value as AnyRuleSwitch) })}
       />
       <RuleSwitchDescription ask={request} />
       <div className="search-seeds">
@@ -92,12 +96,12 @@ function RuleSwitchDescription({ ask: { protocol, switchName } }: { readonly ask
         Every rule is on: nothing should be found. Should something be, it is a fault of this engine, and its file shows it again.
       </p>
     );
-  const realWorldBug = helpOf({ protocol }).realWorldBugs[switchName];
+  const realWorldBug = protocolHelpOf({ protocol }).realWorldBugs[switchName];
   return (
     <div className="search-rule">
       <p>
         <Hammer className="kit-icon" aria-hidden />
-        {describeSwitch(protocol, switchName)}
+        {describeRuleSwitch(protocol, switchName)}
       </p>
       {realWorldBug !== undefined && <p className="kit-sentence">{realWorldBug}</p>}
     </div>

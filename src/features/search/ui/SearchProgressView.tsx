@@ -3,13 +3,13 @@ import type { SearchState } from '../state/search.ts';
 import type { SearchProgress } from '../job/search-types.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { Section } from '../../../ui/kit/Panel.tsx';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 import { capitalize } from '../../../base/format.ts';
 import {
   summarizeSearchCoverage,
   describeSearchFinding,
   formatSearchRate,
-  formatHistorySize,
+  formatCounterexampleSize,
   formatOccurrences,
 } from './describe-search.ts';
 
@@ -18,7 +18,7 @@ const MAX_RARE_CASES = 12;
 
 export function SearchProgressView({ search, progress }: { readonly search: SearchState; readonly progress: SearchProgress }) {
   const { activeRequest, stage, found, smaller } = search;
-  const t = textsOf(activeRequest!);
+  const t = protocolTextsOf(activeRequest!);
   const total = activeRequest!.last - activeRequest!.first + 1;
   const top = useRef<HTMLDivElement>(null);
   // Scroll into view, since the form above can fill a small drawer.
@@ -36,8 +36,8 @@ export function SearchProgressView({ search, progress }: { readonly search: Sear
           <Bar label="Made smaller" value={smaller?.attempts ?? 0} of={smaller?.most ?? 1} />
           <p className="kit-sentence">
             {smaller === null
-              ? `It has ${formatHistorySize(found.size)}.`
-              : `Attempt ${formatInteger(smaller.attempts)} of ${formatInteger(smaller.most)} at most: from ${formatHistorySize(found.size)} to ${formatHistorySize(smaller.size)}.`}
+              ? `It has ${formatCounterexampleSize(found.size)}.`
+              : `Attempt ${formatInteger(smaller.attempts)} of ${formatInteger(smaller.most)} at most: from ${formatCounterexampleSize(found.size)} to ${formatCounterexampleSize(smaller.size)}.`}
           </p>
         </Section>
       )}

@@ -1,7 +1,7 @@
 // Result cards of a violation search: the violation with its facts, minimized size and actions, or a report that nothing was found.
 import { CircleCheck, Copy, Download, OctagonAlert, Play, SkipBack } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import type { ViolationSearchRequest, SearchFindingFrame, ReplayableRun, SearchResult } from '../job/search-types.ts';
+import type { ViolationSearchRequest, SearchFindingSummary, ReplayableRun, SearchResult } from '../job/search-types.ts';
 import {
   updateSearchRequest,
   copyCounterexample,
@@ -13,7 +13,13 @@ import {
 import { Button } from '../../../ui/kit/Button.tsx';
 import { formatInteger } from '../../../base/units.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
-import { toFuzzCommand, describeSearchCaveat, describeEmptySearch, describeSearchFinding, historySizeRows } from './describe-search.ts';
+import {
+  toFuzzCommand,
+  describeSearchCaveat,
+  describeNoViolationFound,
+  describeSearchFinding,
+  counterexampleSizeRows,
+} from './describe-search.ts';
 
 export function ViolationCard({ result }: { readonly result: SearchResult }) {
   const found = result.found!;
@@ -43,7 +49,7 @@ export function ViolationCard({ result }: { readonly result: SearchResult }) {
   );
 }
 
-function SizeTable({ found, result: { small, stopped } }: { readonly found: SearchFindingFrame; readonly result: SearchResult }) {
+function SizeTable({ found, result: { small, stopped } }: { readonly found: SearchFindingSummary; readonly result: SearchResult }) {
   return (
     <table className="kit-table-compact search-sizes">
       <thead>
@@ -54,7 +60,7 @@ function SizeTable({ found, result: { small, stopped } }: { readonly found: Sear
         </tr>
       </thead>
       <tbody>
-        {historySizeRows(found.size, small?.size ?? null).map(([name, before, after]) => (
+        {counterexampleSizeRows(found.size, small?.size ?? null).map(([name, before, after]) => (
           <tr key={name}>
             <th scope="row">{name}</th>
             <td>{before}</td>
@@ -66,7 +72,7 @@ function SizeTable({ found, result: { small, stopped } }: { readonly found: Sear
   );
 }
 
-function ViolationActions({ play, found }: { readonly play: ReplayableRun; readonly found: SearchFindingFrame }) {
+function ViolationActions({ play, found }: { readonly play: ReplayableRun; readonly found: SearchFindingSummary }) {
   const [errorMessage, setErrorMessage] = useState('');
   const open = async (from: 'before' | 'start'): Promise<void> => {
     const opened = await playCounterexample(from);
@@ -122,7 +128,7 @@ function ViolationActions({ play, found }: { readonly play: ReplayableRun; reado
 }
 
 /** A caveat to show before the result is opened. Usually ''. */
-function describeCaveat({ stops, scenario, whyNot }: ReplayableRun, { kind }: SearchFindingFrame): string {
+function describeCaveat({ stops, scenario, whyNot }: ReplayableRun, { kind }: SearchFindingSummary): string {
   if (kind === 'stuck') return 'No check is broken: the world is calm, and goes on without an answer.';
   if (kind === 'failed') return 'The engine halts there, and says why.';
   if (scenario === null) return `It cannot be written as a scenario${whyNot === '' ? '' : `: ${whyNot}`} The run itself can be opened.`;
@@ -145,7 +151,7 @@ export function NoViolationCard({ result, query }: { readonly result: SearchResu
         <CircleCheck className="kit-icon" aria-hidden />
         Nothing was found
       </h3>
-      <p>{describeEmptySearch(progress, stopped)}</p>
+      <p>{describeNoViolationFound(progress, stopped)}</p>
       <p className="kit-sentence">{describeSearchCaveat(query, stopped)}</p>
       {from <= to && (
         <Button size="sm" onClick={searchNextRange}>

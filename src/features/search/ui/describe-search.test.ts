@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_SEARCH_REQUEST, useSearch } from '../state/search.ts';
-import type { SearchFindingFrame, SearchProgress } from '../job/search-types.ts';
+import type { SearchFindingSummary, SearchProgress } from '../job/search-types.ts';
 import {
   toFuzzCommand,
   summarizeSearchCoverage,
   describeSearchFinding,
-  describeEmptySearch,
+  describeNoViolationFound,
   formatSearchRate,
   describeSearchStage,
   formatOccurrences,
-  historySizeRows,
+  counterexampleSizeRows,
 } from './describe-search.ts';
 
 const progress: SearchProgress = {
@@ -25,20 +25,22 @@ const progress: SearchProgress = {
   ],
 };
 const size = { events: 497, inputs: 56, nodes: 3, clients: 3 };
-const found: SearchFindingFrame = { seed: 1234, kind: 'violation', invariant: 'I9', says: 'It is gone.', facts: [], event: 496, size };
+const found: SearchFindingSummary = { seed: 1234, kind: 'violation', invariant: 'I9', says: 'It is gone.', facts: [], event: 496, size };
 
 describe('search descriptions', () => {
   it('reports how much was searched, and whether the search was stopped', () => {
-    expect(describeEmptySearch(progress, false)).toBe('No check failed in 1,200 seeds: 1,700,000 events, 1 fault or other input.');
-    expect(describeEmptySearch({ ...progress, seeds: 1 }, true)).toMatch(/^No check failed in 1 seed: .* The search was stopped there\.$/);
+    expect(describeNoViolationFound(progress, false)).toBe('No check failed in 1,200 seeds: 1,700,000 events, 1 fault or other input.');
+    expect(describeNoViolationFound({ ...progress, seeds: 1 }, true)).toMatch(
+      /^No check failed in 1 seed: .* The search was stopped there\.$/,
+    );
     expect(formatSearchRate(progress)).toBe('170,000 a second');
     expect(formatSearchRate({ ...progress, millis: 10 })).toBe('');
   });
   it('reports the violation and its size before and after minimization', () => {
     expect(describeSearchFinding(found)).toBe('I9 does not hold in seed 1,234.');
     expect(describeSearchFinding({ ...found, kind: 'stuck' })).toBe('Seed 1,234 gets stuck.');
-    expect(historySizeRows(size, { ...size, inputs: 2 })[1]).toEqual(['Faults and other inputs', '56', '2']);
-    expect(historySizeRows(size, null)[0]).toEqual(['Events', '497', '']);
+    expect(counterexampleSizeRows(size, { ...size, inputs: 2 })[1]).toEqual(['Faults and other inputs', '56', '2']);
+    expect(counterexampleSizeRows(size, null)[0]).toEqual(['Events', '497', '']);
   });
   it('reports coverage, rarest cases first', () => {
     expect(summarizeSearchCoverage(progress, 2)).toEqual({ reached: 2, seldom: progress.marks.slice(0, 2) });

@@ -1,6 +1,6 @@
 // Text that describes the progress and result of a violation search.
 import { plural } from '../../../base/format.ts';
-import type { ViolationSearchRequest, SearchFindingFrame, HistorySize, SearchProgress } from '../job/search-types.ts';
+import type { ViolationSearchRequest, SearchFindingSummary, CounterexampleSize, SearchProgress } from '../job/search-types.ts';
 import type { SearchState } from '../state/search.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
@@ -15,13 +15,13 @@ export function describeSearchStage({ stage, found, result, error, stopping }: S
   return result!.found === null ? 'Nothing was found.' : `${describeSearchFinding(result!.found)} The search is over.`;
 }
 
-export function describeSearchFinding({ kind, invariant, seed }: SearchFindingFrame): string {
+export function describeSearchFinding({ kind, invariant, seed }: SearchFindingSummary): string {
   if (kind === 'violation') return `${invariant} does not hold in seed ${formatInteger(seed)}.`;
   return kind === 'stuck' ? `Seed ${formatInteger(seed)} gets stuck.` : `The engine fails in seed ${formatInteger(seed)}.`;
 }
 
 /** Reports exactly how much was searched without finding a violation. */
-export function describeEmptySearch({ seeds, events, inputs }: SearchProgress, stopped: boolean): string {
+export function describeNoViolationFound({ seeds, events, inputs }: SearchProgress, stopped: boolean): string {
   const summary = `No check failed in ${plural(seeds, 'seed')}: ${plural(events, 'event')}, ${plural(inputs, 'fault or other input', 'faults and other inputs')}.`;
   return stopped ? `${summary} The search was stopped there.` : summary;
 }
@@ -50,8 +50,11 @@ export function summarizeSearchCoverage(
 export const formatOccurrences = (n: number): string => (n === 0 ? 'never' : n === 1 ? 'once' : `${formatInteger(n)} times`);
 
 /** Rows of name, original size and minimized size. Pass null for `after` if nothing was minimized. */
-export function historySizeRows(before: HistorySize, after: HistorySize | null): readonly (readonly [string, string, string])[] {
-  const row = (name: string, of: keyof HistorySize): readonly [string, string, string] => [
+export function counterexampleSizeRows(
+  before: CounterexampleSize,
+  after: CounterexampleSize | null,
+): readonly (readonly [string, string, string])[] {
+  const row = (name: string, of: keyof CounterexampleSize): readonly [string, string, string] => [
     name,
     formatInteger(before[of]),
     after === null ? '' : formatInteger(after[of]),
@@ -59,7 +62,7 @@ export function historySizeRows(before: HistorySize, after: HistorySize | null):
   return [row('Events', 'events'), row('Faults and other inputs', 'inputs'), row('Nodes', 'nodes'), row('Clients', 'clients')];
 }
 
-export const formatHistorySize = ({ events, inputs, nodes, clients }: HistorySize): string =>
+export const formatCounterexampleSize = ({ events, inputs, nodes, clients }: CounterexampleSize): string =>
   `${plural(events, 'event')}, ${plural(inputs, 'input')}, ${plural(nodes, 'node')}, ${plural(clients, 'client')}`;
 
 /** The CLI command that runs the same search. */

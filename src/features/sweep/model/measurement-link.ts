@@ -1,19 +1,20 @@
 // The parts that links to sweeps, comparisons and explorations have in common. Such a link contains only the parameters and the engine
 // version, so opening the link repeats the measurement.
-import { escapeReadably, formatFragment, type FragmentParams, type FragmentValues } from '../../../base/url-fragment.ts';
+import { escapeFragmentReadably, formatFragment, type FragmentParams, type FragmentValues } from '../../../base/url-fragment.ts';
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import { parseWorldConfig, DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import { changedFields, printConfigChange, parseConfigChange } from '../../../core/scenario/config-change.ts';
 
 export const formatMeasurementFragment = (values: FragmentValues): string =>
-  formatFragment({ ...values, engine: ENGINE_VERSION }, escapeReadably);
+  formatFragment({ ...values, engine: ENGINE_VERSION }, escapeFragmentReadably);
 
 export const invalidLinkParam = <T>(params: FragmentParams, name: string, expected: string): Result<T> =>
   errorResult(`The link has ${name}=${(params.get(name) ?? '').slice(0, 40)}; expected ${expected}.`);
 
 /** Instructions for an exported file, which cannot know the URL at which Synod is served. */
-export const describeHowToRepeat = (fragment: string): string => `To measure it again, add this to the address of Synod: \`#${fragment}\``;
+export const describeHowToRemeasure = (fragment: string): string =>
+  `To measure it again, add this to the address of Synod: \`#${fragment}\``;
 
 /** Returns a warning if the link was created with a different engine version, otherwise null. */
 export function engineMismatchWarning(params: FragmentParams): string | null {
@@ -22,7 +23,7 @@ export function engineMismatchWarning(params: FragmentParams): string | null {
 }
 
 /** Formats the link's `with` parameter: the settings that differ from the defaults, or null if none differ. */
-export const printLinkSettings = (config: WorldConfig): string | null =>
+export const formatLinkSettings = (config: WorldConfig): string | null =>
   printConfigChange(Object.fromEntries(changedFields(DEFAULT_CONFIG, config).map((name) => [name, config[name]]))) || null;
 
 export function parseLinkSettings(params: FragmentParams, fallback: WorldConfig): Result<WorldConfig> {

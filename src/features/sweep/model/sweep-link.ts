@@ -5,7 +5,7 @@ import { printMicros, readMicros } from '../../../core/scenario/token-reader.ts'
 import { DEFAULT_CONFIG, type ConfigFieldName } from '../../../core/sim/config.ts';
 import type { ParameterSweep } from './sweep.ts';
 import { checkSweepValues, SWEEP_DURATION_BOUNDS, WARM_UP_BOUNDS } from './sweep-options.ts';
-import { formatMeasurementFragment, invalidLinkParam, parseLinkSettings, printLinkSettings } from './measurement-link.ts';
+import { formatMeasurementFragment, invalidLinkParam, parseLinkSettings, formatLinkSettings } from './measurement-link.ts';
 
 export const sweepFragment = ({ field, values, warmUpMicros, spanMicros, base }: ParameterSweep): string =>
   formatMeasurementFragment({
@@ -14,7 +14,7 @@ export const sweepFragment = ({ field, values, warmUpMicros, spanMicros, base }:
     'warm-up': printMicros(warmUpMicros),
     span: printMicros(spanMicros),
     // A sweep starts new clusters, which do not include nodes that the run added later.
-    with: printLinkSettings({ ...base, nodeSyncMicros: base.nodeSyncMicros.slice(0, 9) }),
+    with: formatLinkSettings({ ...base, nodeSyncMicros: base.nodeSyncMicros.slice(0, 9) }),
   });
 
 export function parseSweepFragment(params: FragmentParams): Result<ParameterSweep> {

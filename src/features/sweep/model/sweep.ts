@@ -2,9 +2,9 @@
 // period. Only virtual time is used, so results are identical on every machine. Existing runs are not affected.
 import type { Micros } from '../../../base/units.ts';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
-import { protocolReaderOf } from '../../../core/sim/reader.ts';
+import { nodeStateReaderOf } from '../../../core/sim/reader.ts';
 import { makeAnyWorld, type AnyWorld } from '../../../core/sim/world.ts';
-import { estimateCrashCost } from '../../../core/metrics/crash-cost.ts';
+import { estimatePowerFailureLoss } from '../../../core/metrics/crash-cost.ts';
 import { RunMeter } from '../../../core/metrics/meter.ts';
 import { predictSteadyLoad, type SteadyLoadPrediction } from '../../../core/metrics/performance-model.ts';
 
@@ -77,7 +77,7 @@ export function* measureSweepPoint(sweep: ParameterSweep, value: SettingValue): 
   for (let sample = 1; sample <= CRASH_SAMPLES && world.events < MAX_SWEEP_EVENTS; sample++) {
     yield* runUntil(world, warmUpMicros + Math.round((sweep.spanMicros * sample) / CRASH_SAMPLES), meter);
     for (const n of world.nodes) crash.records += (n.disk.rows.length - n.disk.durable) / (world.nodes.length * CRASH_SAMPLES);
-    crash.gone = Math.max(crash.gone, estimateCrashCost(world).acknowledged);
+    crash.gone = Math.max(crash.gone, estimatePowerFailureLoss(world).acknowledged);
   }
   const spanMicros = world.events < MAX_SWEEP_EVENTS ? sweep.spanMicros : world.now - from;
   const { messages } = meter;
@@ -107,7 +107,7 @@ export function* measureSweepPoint(sweep: ParameterSweep, value: SettingValue): 
 
 function* runUntil(world: AnyWorld, at: Micros, meter: RunMeter): Generator<Micros, void> {
   while (world.events < MAX_SWEEP_EVENTS && (world.nextAt() ?? Infinity) <= at) {
-    meter.observe(protocolReaderOf(world).common(world.step()!));
+    meter.observe(nodeStateReaderOf(world).common(world.step()!));
     if (world.events % EVENTS_PER_YIELD === 0) yield world.now;
   }
 }

@@ -4,7 +4,7 @@ import type { SweepPoint } from '../model/sweep.ts';
 import { SWEEP_PRESETS } from '../model/sweep-options.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import {
-  applySweepQuestion,
+  applySweepPreset,
   updateSweepRequest,
   DEFAULT_SWEEP_REQUEST,
   startSweep,
@@ -39,7 +39,7 @@ describe('sweep request', () => {
   });
   it('is replaced by a preset question, except for the durations', () => {
     updateSweepRequest({ spanMicros: 3_000_000, values: [1] });
-    applySweepQuestion(SWEEP_PRESETS.find((q) => q.id === 'window')!);
+    applySweepPreset(SWEEP_PRESETS.find((q) => q.id === 'window')!);
     const sweep = buildSweep(useSweepStore.getState().request, DEFAULT_CONFIG);
     expect(sweep).toMatchObject({ field: 'window', values: [1, 2, 4, 8, 16, 32], spanMicros: 3_000_000 });
     expect(sweep.base).toMatchObject({ clients: 16, thinkMicros: 0, election: 'eager' });

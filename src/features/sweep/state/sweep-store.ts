@@ -68,7 +68,7 @@ export function updateSweepRequest(change: Partial<SweepRequest>): void {
 }
 
 /** Applies a preset to the sweep request, keeping the warm-up and measurement durations. */
-export const applySweepQuestion = ({ field, busy, also }: SweepPreset): void => updateSweepRequest({ field, values: null, busy, also });
+export const applySweepPreset = ({ field, busy, also }: SweepPreset): void => updateSweepRequest({ field, values: null, busy, also });
 
 export const highlightSweepValue = (looked: SettingValue | null): void => useSweepStore.setState({ highlighted: looked });
 

@@ -8,7 +8,7 @@ import type { SettingValue } from '../model/sweep.ts';
 import { SWEEP_PRESETS, type SweepPreset } from '../model/sweep-options.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import {
-  applySweepQuestion,
+  applySweepPreset,
   clearPreviousSweep,
   highlightSweepValue,
   openSweepPoint,
@@ -25,8 +25,8 @@ import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { textsOf } from '../../../protocols/catalog.ts';
-import { helpOf } from '../../../protocols/help.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
+import { protocolHelpOf } from '../../../protocols/help.ts';
 import { settingLabel } from '../../../core/narration/describe-input.ts';
 import { buildSweepCharts, summarizeSweep } from './sweep-charts.ts';
 import { SweepTable } from './SweepTable.tsx';
@@ -62,7 +62,7 @@ function MeasureDialogContent({ run }: { readonly run: WorldConfig }) {
     if (matchMedia('(max-width: 60rem)').matches) results.current?.scrollIntoView({ block: 'start' });
   };
   const question = (q: SweepPreset): void => {
-    applySweepQuestion(q);
+    applySweepPreset(q);
     setValid(true);
     start();
   };
@@ -112,7 +112,7 @@ function Results({ state, now }: { readonly state: SweepState; readonly now: Swe
   const open = (value: SettingValue): void => {
     const point = now.points.find((p) => p.value === value);
     if (point !== undefined)
-      void openSweepPoint(now.sweep, point, `${settingLabel(field, textsOf(now.sweep.base))} ${formatSweptValue(value)}`);
+      void openSweepPoint(now.sweep, point, `${settingLabel(field, protocolTextsOf(now.sweep.base))} ${formatSweptValue(value)}`);
   };
   const values = [...now.sweep.values, ...(before?.points.map((p) => p.value) ?? [])];
   return (
@@ -142,8 +142,12 @@ function ResultsSummary({ now, before }: { readonly now: SweepResult; readonly b
   const findings = summarizeSweep(now, (value) => formatSweepValue(field, value));
   return (
     <div className="measure-lead">
-      <h3>{settingLabel(field, textsOf(base))}</h3>
-      <p>{findings === '' ? (question?.says(textsOf(base), helpOf(base)) ?? describeSetting(field, base.protocol)) : findings}</p>
+      <h3>{settingLabel(field, protocolTextsOf(base))}</h3>
+      <p>
+        {findings === ''
+          ? (question?.says(protocolTextsOf(base), protocolHelpOf(base)) ?? describeSetting(field, base.protocol))
+          : findings}
+      </p>
       <p className="kit-sentence">
         {describeSettings(base, field)} {formatDuration(spanMicros)} each. Press a point to open its world.
       </p>
@@ -183,7 +187,7 @@ function describeDifference(then: WorldConfig, now: WorldConfig, varied: ConfigF
   const other = (Object.keys(CONFIG_FIELDS) as ConfigFieldName[]).filter((f) => f !== varied && f !== 'alpha' && then[f] !== now[f]);
   return other.length === 0
     ? ''
-    : `, with ${other.map((f) => `${settingLabel(f, textsOf(now))} ${formatFieldValue(f, then[f])}`).join(', ')}`;
+    : `, with ${other.map((f) => `${settingLabel(f, protocolTextsOf(now))} ${formatFieldValue(f, then[f])}`).join(', ')}`;
 }
 
 /** The progress bar updates continuously; screen readers get one announcement per value. */

@@ -11,7 +11,7 @@ import { describeSetting, formatFieldValue } from '../../../ui/panels/controls/f
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { NumberField, TextField } from '../../../ui/kit/Field.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
-import { textsOf, usesSetting, DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
+import { protocolTextsOf, protocolUsesSetting, DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 import { settingLabel } from '../../../core/narration/describe-input.ts';
 import { parseSweepValues, sweepValuesHint, displayUnitOf, serializeSweepValues } from './values.ts';
 
@@ -27,8 +27,8 @@ interface MeasureFormProps {
 
 export function MeasureForm({ ask, run, sweep, busy, onQuestion, onValidityChange }: MeasureFormProps) {
   const protocol = sweep.base.protocol ?? DEFAULT_PROTOCOL;
-  const t = textsOf(sweep.base);
-  const fields = SWEEPABLE_FIELDS.filter((field) => field === ask.field || usesSetting({ protocol }, field));
+  const t = protocolTextsOf(sweep.base);
+  const fields = SWEEPABLE_FIELDS.filter((field) => field === ask.field || protocolUsesSetting({ protocol }, field));
   return (
     <div className="kit-sections">
       <section aria-label="Questions">

@@ -3,7 +3,7 @@
 import { useRef, type MouseEvent } from 'react';
 import type { ConfigFieldName } from '../../../core/sim/config.ts';
 import type { SettingValue } from '../model/sweep.ts';
-import { findNearestValue, makeSettingAxis, makeYAxis, type ChartDimensions } from '../../../ui/kit/axis.ts';
+import { findNearestValue, makeSweepXAxis, makeYAxis, type ChartDimensions } from '../../../ui/kit/axis.ts';
 import { useElementMetrics } from '../../../ui/kit/use-width.ts';
 import { describeSweepChart, type SweepChartData, type SweepChartPoint } from './sweep-charts.ts';
 import { SweepLineLabels, SweepLines, type ScaledChartProps } from './SweepLines.tsx';
@@ -63,7 +63,7 @@ interface ChartSvgProps extends SweepChartProps {
 }
 
 function ChartSvg({ chart, field, values, highlightedValue, onHighlight, onOpen, frame, em }: ChartSvgProps) {
-  const xAxis = makeSettingAxis(values, frame, (v) => (serializeSweepValue(field, v).length + 2) * CHAR_WIDTH * em);
+  const xAxis = makeSweepXAxis(values, frame, (v) => (serializeSweepValue(field, v).length + 2) * CHAR_WIDTH * em);
   const yOf = makeYAxis(allYValues(chart), frame, chart.cap);
   const highlightX = highlightedValue === null ? null : xAxis.x(highlightedValue);
   const floor = frame.height - frame.bottom;

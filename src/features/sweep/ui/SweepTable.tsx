@@ -1,7 +1,7 @@
 // Sweep results as an accessible, exportable table. Each row can open the simulation that produced it.
 import { formatDuration } from '../../../base/format.ts';
 import { ClipboardCopy, Download, Link, Play } from 'lucide-react';
-import { describeHowToRepeat } from '../model/measurement-link.ts';
+import { describeHowToRemeasure } from '../model/measurement-link.ts';
 import { sweepFragment } from '../model/sweep-link.ts';
 import { copyMeasurementLink } from '../state/measurement-links.ts';
 import { downloadText } from '../../../ui/state/run-files.ts';
@@ -11,7 +11,7 @@ import type { SettingValue, SweepPoint } from '../model/sweep.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { formatInteger } from '../../../base/units.ts';
 import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 import { settingLabel } from '../../../core/narration/describe-input.ts';
 import { sweepToCsv } from './csv.ts';
@@ -48,13 +48,13 @@ const columnsFor = (
 
 export function SweepTable({ measured, highlightedValue: looked, onOpen }: SweepTableProps) {
   const { sweep, points } = measured;
-  const t = textsOf(sweep.base);
+  const t = protocolTextsOf(sweep.base);
   const columns = columnsFor(t);
   const label = settingLabel(sweep.field, t);
   const short = points.filter((p) => p.spanMicros < sweep.spanMicros);
   const fragment = sweepFragment(sweep);
   const saveWithLink = (): void =>
-    downloadText('measured.txt', `${sweepToCsv(measured)}\n${describeHowToRepeat(fragment)}\n`, 'text/plain');
+    downloadText('measured.txt', `${sweepToCsv(measured)}\n${describeHowToRemeasure(fragment)}\n`, 'text/plain');
   return (
     <section className="measure-figures" aria-label="Figures">
       <div className="kit-row-wrap measure-figures-head">

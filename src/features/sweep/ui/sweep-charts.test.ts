@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { SweepPoint } from '../model/sweep.ts';
 import type { SweepResult } from '../state/sweep-store.ts';
-import { findNearestValue, makeSettingAxis, makeYAxis, type ChartDimensions } from '../../../ui/kit/axis.ts';
+import { findNearestValue, makeSweepXAxis, makeYAxis, type ChartDimensions } from '../../../ui/kit/axis.ts';
 import { buildSweepCharts, describeSweepChart, summarizeSweep } from './sweep-charts.ts';
 import { sweepToCsv } from './csv.ts';
 import { placeLineLabels } from './line-labels.ts';
@@ -92,11 +92,11 @@ describe('axes', () => {
   });
   test('are logarithmic for wide ranges without zero, and categorical for names', () => {
     const room = (): number => 30;
-    expect(makeSettingAxis([1, 32], FRAME, room).kind).toBe('log');
-    expect(makeSettingAxis([0, 32], FRAME, room).kind).toBe('linear');
-    expect(makeSettingAxis(['each', 'group'], FRAME, room).kind).toBe('names');
-    expect(makeSettingAxis([5], FRAME, room).x(5)).toBeGreaterThan(FRAME.left);
-    const many = makeSettingAxis([0, 1, 2, 3, 100], FRAME, room);
+    expect(makeSweepXAxis([1, 32], FRAME, room).kind).toBe('log');
+    expect(makeSweepXAxis([0, 32], FRAME, room).kind).toBe('linear');
+    expect(makeSweepXAxis(['each', 'group'], FRAME, room).kind).toBe('names');
+    expect(makeSweepXAxis([5], FRAME, room).x(5)).toBeGreaterThan(FRAME.left);
+    const many = makeSweepXAxis([0, 1, 2, 3, 100], FRAME, room);
     expect(many.labels).toEqual([0, 100]);
     expect(findNearestValue([0, 1, 100], many.x, FRAME.width)).toBe(100);
   });
@@ -134,7 +134,7 @@ describe('the charts of a sweep', () => {
       );
       const labels = placeLineLabels(
         c,
-        makeSettingAxis([5_000, 10_000], FRAME, () => 20),
+        makeSweepXAxis([5_000, 10_000], FRAME, () => 20),
         y,
         FRAME,
         11,

@@ -1,11 +1,11 @@
 // Builds the chart data of a sweep (measured values, model, previous sweep and Basic Paxos reference), and its text summaries.
-import { joinWords, formatDuration } from '../../../base/format.ts';
+import { formatWordList, formatDuration } from '../../../base/format.ts';
 import type { SweepResult } from '../state/sweep-store.ts';
 import type { SettingValue, SweepPoint } from '../model/sweep.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
-import { textsOf, usesSetting } from '../../../protocols/catalog.ts';
+import { protocolTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
 
 export type SweepChartPoint = readonly [value: SettingValue, y: number | null];
 
@@ -65,7 +65,7 @@ const MESSAGE_CAP_FACTOR = 3;
 export function buildSweepCharts({ sweep, points }: SweepResult, before: SweepResult | null): readonly SweepChartData[] {
   const basic: readonly SweepChartPoint[] = points.map((p) => [p.value, basicMessages(nodesAt(sweep, p.value))]);
   const highest = Math.max(0, ...basic.map(([, y]) => y ?? 0));
-  return sweepMetrics(textsOf(sweep.base)).map(({ id, title, of, model, format, integerTicks = false }) => ({
+  return sweepMetrics(protocolTextsOf(sweep.base)).map(({ id, title, of, model, format, integerTicks = false }) => ({
     id,
     title,
     format,
@@ -73,7 +73,8 @@ export function buildSweepCharts({ sweep, points }: SweepResult, before: SweepRe
     measured: points.map((p) => [p.value, of(p)] as const),
     model: model === undefined ? null : nullIfNoValues(points.map((p) => [p.value, model(p)] as const)),
     before: before === null ? null : before.points.map((p) => [p.value, of(p)] as const),
-    reference: id === 'messages' && highest > 0 && usesSetting(sweep.base, 'election') ? { label: 'Basic Paxos', places: basic } : null,
+    reference:
+      id === 'messages' && highest > 0 && protocolUsesSetting(sweep.base, 'election') ? { label: 'Basic Paxos', places: basic } : null,
     cap: id === 'messages' && highest > 0 ? MESSAGE_CAP_FACTOR * highest : Infinity,
   }));
 }
@@ -102,10 +103,12 @@ export function summarizeSweep({ sweep, points }: SweepResult, format: (value: S
   ];
   if (churned.length > 0)
     sentences.push(
-      `At ${joinWords(churned.map((p) => format(p.value)))} elections cost as much as commands, or more${!usesSetting(sweep.base, 'election') ? '' : ': Phase 1 is paid again and again, as in Basic Paxos'}.`,
+      `At ${formatWordList(churned.map((p) => format(p.value)))} elections cost as much as commands, or more${!protocolUsesSetting(sweep.base, 'election') ? '' : ': Phase 1 is paid again and again, as in Basic Paxos'}.`,
     );
   if (gone.length > 0)
-    sentences.push(`At ${joinWords(gone.map((p) => format(p.value)))} a power failure would have taken back what clients had been told.`);
+    sentences.push(
+      `At ${formatWordList(gone.map((p) => format(p.value)))} a power failure would have taken back what clients had been told.`,
+    );
   return sentences.join(' ');
 }
 

@@ -5,7 +5,7 @@ import type { ConfigFieldName } from '../../../core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { SettingValue } from '../model/sweep.ts';
 import { checkSweepValues, MAX_SWEEP_VALUES } from '../model/sweep-options.ts';
-import { choiceLabel, formatFieldNumber } from '../../../ui/panels/controls/field-values.ts';
+import { fieldChoiceLabel, formatFieldNumber } from '../../../ui/panels/controls/field-values.ts';
 
 /** The display unit of a setting, and the number of internal units in one display unit. */
 export function displayUnitOf(field: ConfigFieldName): { readonly unit: string; readonly factor: number } {
@@ -17,7 +17,7 @@ export function displayUnitOf(field: ConfigFieldName): { readonly unit: string; 
 
 /** Formats a value for display, with its unit: `12.5 ms`, `never`, `Each record`. */
 export const formatSweepValue = (field: ConfigFieldName, value: SettingValue): string =>
-  typeof value === 'number' ? formatFieldNumber(field, value) : choiceLabel(field, value);
+  typeof value === 'number' ? formatFieldNumber(field, value) : fieldChoiceLabel(field, value);
 
 /** Formats a value for the input field, without a unit: `12.5`, `each`. */
 export const serializeSweepValue = (field: ConfigFieldName, value: SettingValue): string =>

@@ -6,7 +6,7 @@ import type { WhatIfResult } from '../model/what-if.ts';
 import type { TimeTrackBuilder } from '../../../runtime/host/time-track.ts';
 import type { ScriptActionFrame, ReplayedActionFrame, WhatIfTrackFrame, WhatIfFrame } from './what-if-types.ts';
 
-export const toScriptFrames = (script: WhatIfScript): readonly ScriptActionFrame[] =>
+export const toScriptActionFrames = (script: WhatIfScript): readonly ScriptActionFrame[] =>
   script.map((s) => ({ act: describeStepAction(s), says: describeStepTrigger(s), when: printTriggerCondition(s), at: s.at }));
 
 /** Builds the frame for a what-if comparison. Both runs are identical up to event `from`. */

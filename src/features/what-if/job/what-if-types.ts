@@ -59,7 +59,7 @@ export interface FramePair {
   readonly frames: readonly [Frame, Frame];
 }
 
-export interface WhatIfFile {
+export interface WhatIfExportFile {
   readonly name: string;
   readonly text: string;
 }

@@ -3,7 +3,7 @@ import { titleOnlyAnnotations } from '../../../core/history/run-annotations.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { writeTrace, readTrace } from '../../../core/trace/trace-file.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
-import { compareWhatIf, loadWhatIf, seekWhatIf, writeWhatIf } from './what-if.ts';
+import { compareWhatIfRuns, loadWhatIfScript, seekWhatIfRuns, buildWhatIfExport } from './what-if.ts';
 
 const opened = openScenario(
   'cluster 3 clients=2 seed=3\ntimeout n1\nrun until acknowledged 2\nrun until in flight 1 Accept\ncrash n1\nrun 400ms',
@@ -17,36 +17,36 @@ const { context } = makeTestJobContext();
 
 // This test must come first, because the jobs share the loaded run.
 it('rejects a comparison before a run is loaded', async () => {
-  await expect(compareWhatIf('window=1', context)).rejects.toThrow(/expected a run first/);
+  await expect(compareWhatIfRuns('window=1', context)).rejects.toThrow(/expected a run first/);
 });
 
 it('lists the actions, compares the runs and shows both at any time', async () => {
-  const script = await loadWhatIf({ trace, branch: 0 }, context);
+  const script = await loadWhatIfScript({ trace, branch: 0 }, context);
   expect(script.map((s) => s.act)).toEqual(['Start an election on n1', 'Crash n1, the leader']);
-  const frame = await compareWhatIf('sync=20ms', context);
+  const frame = await compareWhatIfRuns('sync=20ms', context);
   expect(frame.verdict[0]).toMatch(/\.$/);
   expect(frame.difference!.at).toBeGreaterThan(0);
-  const shown = seekWhatIf({ type: 'show', at: frame.difference!.at });
+  const shown = seekWhatIfRuns({ type: 'show', at: frame.difference!.at });
   expect(shown.frames.map((f) => f.config.syncMicros)).toEqual([1_000, 20_000]);
-  const next = seekWhatIf({ type: 'step', from: shown.at, direction: 1 });
+  const next = seekWhatIfRuns({ type: 'step', from: shown.at, direction: 1 });
   expect(next.at).toBe(shown.nextAt);
-  expect(seekWhatIf({ type: 'step', from: next.at, direction: -1 }).at).toBe(shown.frames.reduce((t, f) => Math.max(t, f.at), 0));
-  const end = seekWhatIf({ type: 'show', at: frame.until * 2 });
+  expect(seekWhatIfRuns({ type: 'step', from: next.at, direction: -1 }).at).toBe(shown.frames.reduce((t, f) => Math.max(t, f.at), 0));
+  const end = seekWhatIfRuns({ type: 'show', at: frame.until * 2 });
   expect(end).toMatchObject({ at: frame.until, nextAt: null });
 });
 
 it('exports the alternative run as a trace and the actions as a scenario', async () => {
-  await loadWhatIf({ trace, branch: 0 }, context);
-  const scenario = writeWhatIf('scenario');
+  await loadWhatIfScript({ trace, branch: 0 }, context);
+  const scenario = buildWhatIfExport('scenario');
   expect(openScenario(scenario.text)).toMatchObject({ ok: true, value: { title: 'A crash' } });
-  await compareWhatIf('window=1', context);
-  const other = writeWhatIf('trace');
+  await compareWhatIfRuns('window=1', context);
+  const other = buildWhatIfExport('trace');
   expect(readTrace(other.text)).toMatchObject({ ok: true, value: { run: { header: { config: { window: 1 } } } } });
 });
 
 it('rejects invalid and out-of-order requests', async () => {
-  await loadWhatIf({ trace, branch: 0 }, context);
-  await expect(compareWhatIf('window=8', context)).rejects.toThrow(/expected a setting that differs/);
-  await expect(compareWhatIf('widow=8', context)).rejects.toThrow(/expected an option/);
-  expect(() => seekWhatIf({ type: 'show', at: 1 })).toThrow(/expected a comparison first/);
+  await loadWhatIfScript({ trace, branch: 0 }, context);
+  await expect(compareWhatIfRuns('window=8', context)).rejects.toThrow(/expected a setting that differs/);
+  await expect(compareWhatIfRuns('widow=8', context)).rejects.toThrow(/expected an option/);
+  expect(() => seekWhatIfRuns({ type: 'show', at: 1 })).toThrow(/expected a comparison first/);
 });

@@ -13,9 +13,9 @@ import { prepareRunForTrace } from '../../../runtime/host/replay-trace.ts';
 import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
 import { RejectedError } from '../../../runtime/host/rejected-error.ts';
 import { TimeTrackBuilder } from '../../../runtime/host/time-track.ts';
-import { toScriptFrames, toWhatIfFrame } from './what-if-frame.ts';
+import { toScriptActionFrames, toWhatIfFrame } from './what-if-frame.ts';
 import { projectFramePair } from './what-if-seek.ts';
-import type { FramePair, FramePairRequest, ScriptActionFrame, WhatIfFile, WhatIfFrame, WhatIfProgress } from './what-if-types.ts';
+import type { FramePair, FramePairRequest, ScriptActionFrame, WhatIfExportFile, WhatIfFrame, WhatIfProgress } from './what-if-types.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 
 const PROGRESS_LABELS: Readonly<Record<WhatIfPhaseProgress['part'], string>> = {
@@ -43,7 +43,7 @@ function requireComparison(): WhatIfResult {
 }
 
 /** Loads a branch of a trace and returns its script of actions. */
-export async function loadWhatIf(
+export async function loadWhatIfScript(
   { trace, branch }: { readonly trace: string; readonly branch: number },
   context: JobContext<WhatIfProgress>,
 ): Promise<readonly ScriptActionFrame[]> {
@@ -58,11 +58,11 @@ export async function loadWhatIf(
   );
   script = { title: run.title, course, story: derivedScript };
   comparison = null;
-  return toScriptFrames(derivedScript);
+  return toScriptActionFrames(derivedScript);
 }
 
 /** `specText` holds the changes in URL syntax (see `parseComparisonSpec`). */
-export async function compareWhatIf(specText: string, context: JobContext<WhatIfProgress>): Promise<WhatIfFrame> {
+export async function compareWhatIfRuns(specText: string, context: JobContext<WhatIfProgress>): Promise<WhatIfFrame> {
   const { course, story } = requireScript();
   const spec = unwrapOrReject(parseComparisonSpec(specText));
   const tracks = [new TimeTrackBuilder(), new TimeTrackBuilder()] as const;
@@ -73,10 +73,10 @@ export async function compareWhatIf(specText: string, context: JobContext<WhatIf
   return toWhatIfFrame(comparison, spec.from, tracks);
 }
 
-export const seekWhatIf = (request: FramePairRequest): FramePair => projectFramePair(requireComparison(), request);
+export const seekWhatIfRuns = (request: FramePairRequest): FramePair => projectFramePair(requireComparison(), request);
 
 /** Exports the alternative run as a trace, or the original run's actions as a scenario. */
-export function writeWhatIf(format: 'trace' | 'scenario'): WhatIfFile {
+export function buildWhatIfExport(format: 'trace' | 'scenario'): WhatIfExportFile {
   const { title, course, story } = requireScript();
   if (format === 'scenario')
     return { name: `${titleToFileName(title)}.txt`, text: unwrapOrReject(whatIfScriptToScenario(course, story, title)) };

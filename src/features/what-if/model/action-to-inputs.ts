@@ -1,7 +1,7 @@
 // Converts a script action to the equivalent inputs in another world.
 import { isClient, type NodeId } from '../../../base/units.ts';
 import type { ActionDirective } from '../../../core/scenario/input-to-directive.ts';
-import { matchesPattern, printPattern } from '../../../core/scenario/message-pattern.ts';
+import { matchesMessagePattern, printMessagePattern } from '../../../core/scenario/message-pattern.ts';
 import type { WorldInput } from '../../../core/sim/inputs.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 
@@ -19,10 +19,10 @@ export const isNetworkAction = (action: ActionDirective): boolean =>
 /** Returns an error message if no in-flight message matches. `nodes` is the size of the original cluster at that point. */
 export function actionToInputs(action: ActionDirective, world: AnyWorld, nodes: number): readonly WorldInput[] | string {
   if (action.kind === 'input') return [action.input.kind === 'partition' ? withNewNodes(action.input, world, nodes) : action.input];
-  const matching = world.flights().filter((f) => matchesPattern(action.pattern, f));
+  const matching = world.flights().filter((f) => matchesMessagePattern(action.pattern, f));
   const nth = typeof action.which === 'number' ? action.which : 1;
   const flights = action.which === 'all' ? matching : matching.slice(nth - 1, nth);
-  if (flights.length === 0) return `No message “${printPattern(action.pattern)}” is under way then.`;
+  if (flights.length === 0) return `No message “${printMessagePattern(action.pattern)}” is under way then.`;
   return flights.map(({ id: flight }): WorldInput =>
     action.act === 'delay' ? { kind: 'delay', flight, byMicros: action.byMicros } : { kind: action.act, flight },
   );

@@ -6,7 +6,7 @@ import { formatOperation } from '../../../protocols/common/entry.ts';
 import type { Violation } from '../../../core/sim/events.ts';
 import type { ThroughputBottleneck } from '../../../core/metrics/performance-model.ts';
 import { formatNodeNames } from '../../../core/narration/narration-helpers.ts';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 import type { WriteOutcome } from './run-outcome.ts';
 import type { RunDifference } from './difference.ts';
 import { describeStepAction, type WhatIfScript } from './what-if-script.ts';
@@ -54,7 +54,7 @@ const formatOneDecimal = (n: number): string => String(Math.round(n * 10) / 10);
 
 function describeSummary({ protocol, answered, latency, silence, elections }: ProtocolRunSummary): string {
   const times = latency === null ? '' : `, median ${formatDuration(latency)}, longest pause ${formatDuration(silence)}`;
-  return `${textsOf({ protocol }).title}: ${plural(answered, 'answer')}${times}, ${plural(elections, 'leader')}.`;
+  return `${protocolTextsOf({ protocol }).title}: ${plural(answered, 'answer')}${times}, ${plural(elections, 'leader')}.`;
 }
 
 function describeViolations([original, alternative]: RunPair<Violation | null>): string {

@@ -1,10 +1,10 @@
 // Describes in English when a script action happens. For the editable scenario syntax, see `printTriggerCondition`.
 import { formatAddress } from '../../../base/units.ts';
-import { formatDuration, joinWords, plural } from '../../../base/format.ts';
+import { formatDuration, formatWordList, plural } from '../../../base/format.ts';
 import { printCondition, type Condition } from '../../../core/scenario/condition.ts';
 import type { MessagePattern } from '../../../core/scenario/message-pattern.ts';
 import { protocolOfMessage } from '../../../core/sim/messages/table.ts';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 import type { WhatIfStep } from './what-if-script.ts';
 
 export function describeStepTrigger({ when, after }: Pick<WhatIfStep, 'when' | 'after'>): string {
@@ -15,7 +15,7 @@ export function describeStepTrigger({ when, after }: Pick<WhatIfStep, 'when' | '
 
 /** Returns a qualifier such as ` for slot 8 from n5 to n1`, or an empty string. */
 export function describePatternFields({ type, slot, from, to }: MessagePattern): string {
-  const t = textsOf({ protocol: protocolOfMessage(type) });
+  const t = protocolTextsOf({ protocol: protocolOfMessage(type) });
   return [
     slot === null ? '' : ` for ${t.slot} ${slot}`,
     from === null ? '' : ` from ${formatAddress(from)}`,
@@ -42,7 +42,7 @@ function describeTriggerCondition(c: Condition): string {
     case 'violation':
       return 'a check fails';
     case 'all':
-      return joinWords(c.of.map(describeTriggerCondition));
+      return formatWordList(c.of.map(describeTriggerCondition));
     default:
       return `“${printCondition(c)}” holds`;
   }

@@ -1,7 +1,7 @@
 // Finds where two runs first differ. A difference in outcome takes priority over a difference in timing. Leaders are compared in election
 // order, and chosen entries slot by slot.
 import { formatAddress, type Micros, type Slot } from '../../../base/units.ts';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 import type { RunOutcomeTracker, ChosenSlotRecord } from './run-outcome.ts';
 
 export interface RunDifference {
@@ -14,7 +14,7 @@ export interface RunDifference {
 }
 
 /** Returns the first difference, ordered by the earlier of its two times, or null. */
-export function firstDifference(a: RunOutcomeTracker, b: RunOutcomeTracker): RunDifference | null {
+export function firstRunDifference(a: RunOutcomeTracker, b: RunOutcomeTracker): RunDifference | null {
   const differences = [...checkDifferences(a, b), ...leaderDifferences(a, b), ...slotDifferences(a, b)];
   const earliest = (kind: RunDifference['in']): RunDifference | null =>
     differences
@@ -55,6 +55,6 @@ function* slotDifferences(a: RunOutcomeTracker, b: RunOutcomeTracker): Generator
 }
 
 function describeChoice(slot: Slot, { entry, protocol }: ChosenSlotRecord): string {
-  const t = textsOf({ protocol });
+  const t = protocolTextsOf({ protocol });
   return `${entry === '∅' ? 'a no-op' : entry} is ${t.chosen} ${t.inSlot} ${slot}`;
 }

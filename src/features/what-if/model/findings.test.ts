@@ -14,7 +14,7 @@ import type { World } from '../../../core/sim/world.ts';
 import type { WriteOutcome } from './run-outcome.ts';
 import { changedFields, applyConfigChange, type ConfigChange } from '../../../core/scenario/config-change.ts';
 import { describeWhatIfFinding } from './describe-findings.ts';
-import { makeRandomWhatIfRun, runFromScenario, deriveScriptSync } from './testing.ts';
+import { makeRandomWhatIfRun, runFromScenario, deriveWhatIfScriptSync } from './testing.ts';
 import type { WhatIfFinding } from './findings.ts';
 import { runWhatIf, type WhatIfResult } from './what-if.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
@@ -35,7 +35,7 @@ const CHANGES: readonly ConfigChange[] = [
 ];
 
 function runComparison(course: LinearRun, change: ConfigChange): WhatIfResult {
-  const answer = drainGenerator(runWhatIf({ course, story: deriveScriptSync(course), change, from: 0, whens: new Map() }));
+  const answer = drainGenerator(runWhatIf({ course, story: deriveWhatIfScriptSync(course), change, from: 0, whens: new Map() }));
   if (!answer.ok) throw new Error(answer.error);
   return answer.value;
 }

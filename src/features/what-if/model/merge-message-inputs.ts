@@ -1,7 +1,7 @@
 // Merges simultaneous identical inputs on all messages of one kind into a single action, such as `drop all Accept 8 n5 -> any`, which also
 // works in a run with a different number of such messages.
 import type { ActionDirective } from '../../../core/scenario/input-to-directive.ts';
-import { matchesPattern, type MessagePattern } from '../../../core/scenario/message-pattern.ts';
+import { matchesMessagePattern, type MessagePattern } from '../../../core/scenario/message-pattern.ts';
 import type { JournalEntry } from '../../../core/sim/inputs.ts';
 import { messageSlotOf } from '../../../core/sim/messages/table.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
@@ -22,7 +22,7 @@ export function mergeMessageInputs(
   if (flight === undefined) return null;
   const slot = messageSlotOf(flight.message) || null;
   const pattern: MessagePattern = { type: flight.message.type, slot, ballot: null, content: null, from: flight.from, to: null };
-  const matching = flights.filter((f) => matchesPattern(pattern, f));
+  const matching = flights.filter((f) => matchesMessagePattern(pattern, f));
   const byMicros = first.kind === 'delay' ? first.byMicros : 0;
   const allIdentical = matching.every(({ id }, i) => {
     const entry = entries[index + i];

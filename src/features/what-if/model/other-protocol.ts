@@ -2,10 +2,10 @@
 // action runs at the same virtual time instead. An action on a message waits for the equivalent message type.
 import type { MessagePattern } from '../../../core/scenario/message-pattern.ts';
 import { MESSAGE_ROLES } from '../../../core/sim/protocol-info.ts';
-import { messageTypesFor } from '../../../protocols/catalog.ts';
+import { messageTypesWithRole } from '../../../protocols/catalog.ts';
 import type { WhatIfStep } from './what-if-script.ts';
 
-const EQUIVALENT_MESSAGE_TYPES = MESSAGE_ROLES.map(messageTypesFor);
+const EQUIVALENT_MESSAGE_TYPES = MESSAGE_ROLES.map(messageTypesWithRole);
 
 /** A pattern for any slot. Heartbeats have no slot, so they do not match. */
 const ANY_SLOT = { slot: 1, lastSlot: Number.MAX_SAFE_INTEGER };

@@ -13,7 +13,7 @@ import {
 import type { ProtocolName } from '../../../protocols/catalog.ts';
 import type { AnyEventRecord } from '../../../core/sim/events.ts';
 import { RunMeter } from '../../../core/metrics/meter.ts';
-import { protocolReaderOf } from '../../../core/sim/reader.ts';
+import { nodeStateReaderOf } from '../../../core/sim/reader.ts';
 import type { NodeEvent } from '../../../core/sim/node-event.ts';
 
 /** A successful election. */
@@ -65,7 +65,7 @@ export class RunOutcomeTracker {
   private readonly open = new Map<Slot, Set<string>>();
 
   observe(event: AnyEventRecord, moment: Moment): void {
-    const record = protocolReaderOf(moment.world).common(event);
+    const record = nodeStateReaderOf(moment.world).common(event);
     this.meter.observe(record);
     if (moment.violation !== null) this.violatedAt ??= record.at;
     for (const n of record.notes) this.note(n, event);

@@ -53,7 +53,7 @@ function randomInput(stream: RandomStream, { shown: { world } }: Timeline): Worl
   ]);
 }
 
-export const deriveScriptSync = (course: LinearRun): WhatIfScript => drainGenerator(deriveWhatIfScript(course));
+export const deriveWhatIfScriptSync = (course: LinearRun): WhatIfScript => drainGenerator(deriveWhatIfScript(course));
 
 /** Returns the run that a user gets by opening the scenario. */
 export function runFromScenario(text: string): LinearRun {

@@ -2,7 +2,7 @@
 // comment if its timing differs from the original run.
 import { sameJson } from '../../../base/json.ts';
 import { errorResult, type Result } from '../../../base/result.ts';
-import { insertEngineLine } from '../../../core/scenario/engine-line.ts';
+import { insertEngineDirective } from '../../../core/scenario/engine-line.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { printDirective, printRunHeader } from '../../../core/scenario/print-directive.ts';
 import { tryParse, printMicros } from '../../../core/scenario/token-reader.ts';
@@ -18,7 +18,7 @@ export function whatIfScriptToScenario({ header, journal, events }: LinearRun, s
   const scriptedEntries = journal.filter((e) => e.event < events && script.some((s) => s.event === e.event));
   const same = sameJson(opened.value.journal, scriptedEntries);
   const note = same ? [] : ['# Some of this comes at a slightly different time than in the run.'];
-  return { ok: true, value: insertEngineLine([...note, ...written.value].join('\n')) };
+  return { ok: true, value: insertEngineDirective([...note, ...written.value].join('\n')) };
 }
 
 function linesOf(step: WhatIfStep): readonly string[] {

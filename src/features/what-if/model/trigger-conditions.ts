@@ -7,7 +7,7 @@ import type { ActionDirective } from '../../../core/scenario/input-to-directive.
 import type { MessagePattern } from '../../../core/scenario/message-pattern.ts';
 import type { WorldInput } from '../../../core/sim/inputs.ts';
 import { isHeartbeat, messageSlotOf } from '../../../core/sim/messages/table.ts';
-import { messageTypesFor } from '../../../protocols/catalog.ts';
+import { messageTypesWithRole } from '../../../protocols/catalog.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 
 export interface TriggerCandidates {
@@ -46,7 +46,9 @@ export function replyCountCondition(world: AnyWorld): Condition | null {
 }
 
 // Message types in order of preference: elections before replication. Among several slots, the highest is used.
-const DISTINCTIVE_MESSAGE_TYPES = (['electionReply', 'electionRequest', 'replicate', 'replicateReply'] as const).flatMap(messageTypesFor);
+const DISTINCTIVE_MESSAGE_TYPES = (['electionReply', 'electionRequest', 'replicate', 'replicateReply'] as const).flatMap(
+  messageTypesWithRole,
+);
 
 function activityConditions(world: AnyWorld): Condition[] {
   const flights = world.flights();

@@ -9,10 +9,10 @@ import { mappedNodeId, applyRoleMapping, withSwappedRole } from './role-mapping.
 import { replayWhatIfScript } from './replay-script.ts';
 import { describeStepTrigger } from './describe-trigger.ts';
 import { describeStepAction, printTriggerCondition } from './what-if-script.ts';
-import { makeRandomWhatIfRun, runFromScenario, deriveScriptSync } from './testing.ts';
+import { makeRandomWhatIfRun, runFromScenario, deriveWhatIfScriptSync } from './testing.ts';
 import { whatIfScriptToScenario } from './to-scenario.ts';
 
-const replay = ({ header, journal, events }: LinearRun, story = deriveScriptSync({ header, journal, events })) =>
+const replay = ({ header, journal, events }: LinearRun, story = deriveWhatIfScriptSync({ header, journal, events })) =>
   drainGenerator(replayWhatIfScript(header, story));
 describe('what-if script', () => {
   it('reproduces every built-in scenario when replayed with the same settings', () => {
@@ -35,7 +35,7 @@ describe('what-if script', () => {
 
   it("describes each action's trigger and prints it in the scenario language", () => {
     const course = runFromScenario(BUILT_IN_SCENARIOS.find((w) => w.id === 'leader-dies')!.text);
-    for (const step of deriveScriptSync(course)) {
+    for (const step of deriveWhatIfScriptSync(course)) {
       expect(describeStepAction(step)).toMatch(/^[A-Z]/);
       expect(describeStepTrigger(step)).toMatch(/^When [^“]*$|later$|^At the same moment$/);
       if (printTriggerCondition(step) !== '')
@@ -46,14 +46,14 @@ describe('what-if script', () => {
   it('uses Raft terminology for a Raft run', () => {
     const text =
       'cluster 3 exact protocol=raft\ntimeout n1\nrun until in flight 1 AppendEntries 1 n1 -> n2\ndrop AppendEntries 1 n1 -> n2\nrun 1ms';
-    const drop = deriveScriptSync(runFromScenario(text)).at(-1)!;
+    const drop = deriveWhatIfScriptSync(runFromScenario(text)).at(-1)!;
     for (const words of [describeStepAction(drop), describeStepTrigger(drop)]) expect(words).toContain('AppendEntries for index 1');
   });
 
   it('gives the same scenario whatever the key order of the journal', () => {
     const course = runFromScenario(BUILT_IN_SCENARIOS.find((w) => w.id === 'race')!.text);
     const reordered = { ...course, journal: course.journal.map(({ event, at, input }) => ({ input, at, event })) };
-    expect(whatIfScriptToScenario(reordered, deriveScriptSync(course), 'Race')).toEqual({
+    expect(whatIfScriptToScenario(reordered, deriveWhatIfScriptSync(course), 'Race')).toEqual({
       ok: true,
       value: expect.not.stringContaining('different time'),
     });
@@ -62,7 +62,7 @@ describe('what-if script', () => {
   it('converts to a scenario that runs', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const course = makeRandomWhatIfRun(seed);
-      const text = whatIfScriptToScenario(course, deriveScriptSync(course), 'What I did');
+      const text = whatIfScriptToScenario(course, deriveWhatIfScriptSync(course), 'What I did');
       if (!text.ok) throw new Error(`seed ${seed}: ${text.error}`);
       expect(text.value).toMatch(/^engine \d+$/m);
       expect(openScenario(text.value)).toMatchObject({ ok: true });

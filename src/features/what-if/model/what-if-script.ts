@@ -7,7 +7,7 @@ import type { ActionDirective } from '../../../core/scenario/input-to-directive.
 import { formatOrdinal } from '../../../core/scenario/print-directive.ts';
 import type { WorldInput } from '../../../core/sim/inputs.ts';
 import { describeInput } from '../../../core/narration/describe-input.ts';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 import { describePatternFields } from './describe-trigger.ts';
 
 export interface WhatIfStep {
@@ -45,7 +45,7 @@ export function describeStepAction({ act, leader }: Pick<WhatIfStep, 'act' | 'le
   if (act.kind === 'input') {
     const { input } = act;
     const onLeader = LEADER_TARGETED_INPUTS.includes(input.kind) && 'node' in input && input.node === leader;
-    return `${describeInput(input, textsOf())}${onLeader ? ', the leader' : ''}`;
+    return `${describeInput(input, protocolTextsOf())}${onLeader ? ', the leader' : ''}`;
   }
   const which = act.which === 'all' ? 'every' : typeof act.which === 'number' ? `the ${formatOrdinal(act.which)}` : 'the';
   const by = act.act === 'delay' ? ` by ${formatDuration(act.byMicros)}` : '';

@@ -16,7 +16,7 @@ import {
   applyConfigChange,
   type ConfigChange,
 } from '../../../core/scenario/config-change.ts';
-import { firstDifference, type RunDifference } from './difference.ts';
+import { firstRunDifference, type RunDifference } from './difference.ts';
 import { ComparedRun } from './compared-run.ts';
 import { adaptStepToOtherProtocol } from './other-protocol.ts';
 import { replayWhatIfScript, type ReplayForkPoint, type ScriptReplayResult } from './replay-script.ts';
@@ -85,7 +85,7 @@ export function* runWhatIf(options: WhatIfOptions): Generator<WhatIfPhaseProgres
     yield* withProgress('following', side.until(until, side === alternative));
     side.account.end(until);
   }
-  const difference = firstDifference(original.account, alternative.account);
+  const difference = firstRunDifference(original.account, alternative.account);
   const verdict = compareRunResults(resultOf(original), resultOf(alternative), retold.ends, changesProtocol ? retold.skipped.length : 0);
   return ok({ story: script, leftOut, retold, sides: [original, alternative], until, difference, verdict });
 }

@@ -5,7 +5,7 @@ import type { EventNumber } from '../../../base/units.ts';
 import { printCondition } from '../../../core/scenario/condition.ts';
 import { type ConfigChange } from '../../../core/scenario/config-change.ts';
 import { printComparisonSpec, parseComparisonSpec } from '../model/comparison-spec.ts';
-import type { ScriptActionFrame, WhatIfFile, WhatIfFrame, WhatIfProgress } from '../job/what-if-types.ts';
+import type { ScriptActionFrame, WhatIfExportFile, WhatIfFrame, WhatIfProgress } from '../job/what-if-types.ts';
 import { errorMessageOf } from '../../../ui/state/actions.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
@@ -139,12 +139,12 @@ function fail(error: string): void {
   useWhatIf.setState(({ story }) => ({ stage: story === null ? 'telling' : 'choosing', progress: null, error }));
 }
 
-async function openAlternativeRun({ name, text }: WhatIfFile): Promise<void> {
+async function openAlternativeRun({ name, text }: WhatIfExportFile): Promise<void> {
   dismissWhatIfDialog();
   await openTraceFile({ name, text });
 }
 
-async function copyScenario({ name, text }: WhatIfFile): Promise<void> {
+async function copyScenario({ name, text }: WhatIfExportFile): Promise<void> {
   const copied = await copyWithNotice(text, 'what-if', 'The scenario is copied', 'Paste it into a file, or onto this page to run it.');
   if (!copied) downloadText(name, text, 'text/plain');
 }

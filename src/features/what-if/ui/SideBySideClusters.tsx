@@ -5,7 +5,7 @@ import type { Frame } from '../../../core/view/frame.ts';
 import { describeLeadership, describeStage } from '../../../core/view/describe-stage.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 import { classifyNodeCount, useLayoutMode } from '../../../ui/kit/layout-mode.ts';
-import { explainFlowMode } from '../../../ui/panels/stage/flow-mode.ts';
+import { explainMessageAggregation } from '../../../ui/panels/stage/flow-mode.ts';
 import { StageSvg } from '../../../ui/panels/stage/StageSvg.tsx';
 import { useStageSize } from '../../../ui/panels/stage/use-stage-size.ts';
 import '../../../ui/panels/stage/stage.css';
@@ -57,7 +57,7 @@ function Cluster({ side, name }: { readonly side: Side; readonly name: string })
 function ClusterStage({ frame, side }: { readonly frame: Frame; readonly side: Side }) {
   const ref = useRef<HTMLDivElement>(null);
   const size = useStageSize(ref);
-  const flows = useDualPlayback((s) => explainFlowMode(frame, s.playing, s.speed) !== '');
+  const flows = useDualPlayback((s) => explainMessageAggregation(frame, s.playing, s.speed) !== '');
   return (
     <div ref={ref} className="stage-body">
       {size !== null && size.width > 0 && size.height > 0 && (

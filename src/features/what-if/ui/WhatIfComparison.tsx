@@ -10,13 +10,13 @@ import { formatRuleName } from '../../../ui/panels/controls/rule-labels.ts';
 import { SideBySideClusters } from './SideBySideClusters.tsx';
 import { ComparisonTimeline } from './ComparisonTimeline.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { textsOf, DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
+import { protocolTextsOf, DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 import { settingLabel } from '../../../core/narration/describe-input.ts';
 
 export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfFrame; readonly change: ConfigChange }) {
   const protocol = useRunState((s) => s.frame?.config.protocol ?? DEFAULT_PROTOCOL);
-  const texts = [textsOf({ protocol }), textsOf({ protocol: change.protocol ?? protocol })] as const;
+  const texts = [protocolTextsOf({ protocol }), protocolTextsOf({ protocol: change.protocol ?? protocol })] as const;
   const thisRun = change.protocol === undefined ? 'This run' : `This run: ${texts[0].title}`;
   const [first, ...rest] = frame.verdict;
   return (
@@ -50,7 +50,7 @@ function describeChange(change: ConfigChange, t: ProtocolTexts): string {
     .map(([name, value]) => {
       if (name === 'switches')
         return change.switches!.length === 0 ? 'every rule holds' : `without “${change.switches!.map(formatRuleName).join('”, “')}”`;
-      if (name === 'protocol') return textsOf({ protocol: change.protocol }).title;
+      if (name === 'protocol') return protocolTextsOf({ protocol: change.protocol }).title;
       if (name === 'nodeSyncMicros') return 'other disks';
       return `${settingLabel(name, t).toLowerCase()} ${formatFieldValue(name as ConfigFieldName, value as string)}`;
     })

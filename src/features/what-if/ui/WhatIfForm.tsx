@@ -5,8 +5,8 @@ import { ChevronRight } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
 import { DEFAULT_CONFIG, type WorldConfig, type ConfigFieldName } from '../../../core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
-import type { AnySwitch } from '../../../protocols/help.ts';
-import { describeSwitch, switchesOf } from '../../../core/sim/switches.ts';
+import type { AnyRuleSwitch } from '../../../protocols/help.ts';
+import { describeRuleSwitch, ruleSwitchesOf } from '../../../core/sim/switches.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { updateWhatIfOptions, useWhatIf } from '../state/what-if.ts';
 import { canChangeLive, type ConfigChange } from '../../../core/scenario/config-change.ts';
@@ -76,21 +76,21 @@ function RuleSelect({ change, run, busy }: { readonly change: ConfigChange; read
       label: broken ? `As here: without “${run.switches.map(formatRuleName).join('”, “')}”` : 'None: every rule holds, as here',
     },
     ...(broken ? [{ value: ALL_RULES, label: 'None: every rule holds' }] : []),
-    ...switchesOf(protocol).map((name) => ({
+    ...ruleSwitchesOf(protocol).map((name) => ({
       value: name as string,
       label: formatRuleName(name),
-      sentence: describeSwitch(protocol, name),
+      sentence: describeRuleSwitch(protocol, name),
     })),
   ];
   const choose = (chosen: string): void => {
     const { switches: _, ...rest } = change;
-    const switches = chosen === ALL_RULES ? [] : [chosen as AnySwitch];
+    const switches = chosen === ALL_RULES ? [] : [chosen as AnyRuleSwitch];
     updateWhatIfOptions({ change: chosen === UNCHANGED ? rest : { ...rest, switches } });
   };
   const sentence =
     value === UNCHANGED || value === ALL_RULES
       ? 'Takes away one rule that keeps the protocol safe.'
-      : describeSwitch(protocol, value as AnySwitch);
+      : describeRuleSwitch(protocol, value as AnyRuleSwitch);
   return <Select label="Rule turned off" value={value} options={options} sentence={sentence} disabled={busy} onChange={choose} />;
 }
 

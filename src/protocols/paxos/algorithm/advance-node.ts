@@ -7,7 +7,7 @@ import { takeDueCheckpoint } from './checkpoint.ts';
 import type { AppliedResult } from '../../common/effects.ts';
 import type { Effect } from './effects.ts';
 import type { Entry } from '../../common/entry.ts';
-import { abdicateIfServed, proposeRecovered, becomeLeader } from './leader.ts';
+import { stepDownIfBasicPaxosDone, proposeRecovered, becomeLeader } from './leader.ts';
 import { applyConfiguration, stepDownIfRemoved, advanceMembershipChange } from './membership.ts';
 import type { PaxosNode } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
@@ -38,7 +38,7 @@ function advanceLeader(node: PaxosNode, now: Micros, out: Effect[]): void {
   advanceMembershipChange(node, l, now, out); // Runs before client commands are proposed, because they would take every free slot.
   proposeQueued(node, l, out);
   stepDownIfRemoved(node, now, out);
-  abdicateIfServed(node, now, out);
+  stepDownIfBasicPaxosDone(node, now, out);
 }
 
 /** R3: applies the chosen prefix in slot order, never past a gap. Returns whether any slot was applied. */

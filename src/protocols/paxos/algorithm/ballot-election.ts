@@ -5,12 +5,12 @@ import { replyToRemovedNode } from './acceptor.ts';
 import { compareBallots, higherBallot, NO_BALLOT, type Ballot } from '../../common/ballot.ts';
 import { startCampaign } from './candidate.ts';
 import { nodeBit, nodeBitmask } from '../../common/members.ts';
-import { isMember, isQuorumOfAll, isRemoved, mayLead, activeMembers } from './configuration.ts';
+import { isMember, isQuorumOfAllConfigs, isRemoved, mayLead, activeMembers } from './configuration.ts';
 import type { Effect } from './effects.ts';
 import { isBoundByLease } from './leases.ts';
 import type { ProbeReply } from './messages.ts';
 import type { BallotElection, PaxosNode } from './node.ts';
-import { fixedTimer } from '../../common/effects.ts';
+import { fixedTimerEffect } from '../../common/effects.ts';
 
 /** E9: leaderless probe rounds to wait before retrying. News of another leader can take two rounds to arrive. */
 const ROUNDS_BEFORE_RETRY = 3;
@@ -25,7 +25,7 @@ export function startBallotElection(node: PaxosNode, out: Effect[]): void {
 
 function startRound(node: PaxosNode, out: Effect[]): void {
   if (isMember(node)) sendProbes(node, out);
-  out.push(fixedTimer('probe', node.settings.electionTimeoutMicros));
+  out.push(fixedTimerEffect('probe', node.settings.electionTimeoutMicros));
 }
 
 export function sendProbes(node: PaxosNode, out: Effect[]): void {
@@ -52,7 +52,11 @@ function makeProbeReply(node: PaxosNode, requester: Address): ProbeReply {
 export function onProbeTimer(node: PaxosNode, now: Micros, out: Effect[]): void {
   const ble = node.ble!;
   const wasQuorumConnected = (ble.connected & nodeBit(node.id)) !== 0;
-  const isQuorumConnected = isQuorumOfAll(node, nodeBitmask([node.id, ...ble.replies.keys()]), node.role === 'leader' ? 'phase2' : 'both');
+  const isQuorumConnected = isQuorumOfAllConfigs(
+    node,
+    nodeBitmask([node.id, ...ble.replies.keys()]),
+    node.role === 'leader' ? 'phase2' : 'both',
+  );
   ble.connected = isQuorumConnected ? nodeBit(node.id) : 0;
   for (const [n, reply] of ble.replies) if (reply.connected) ble.connected |= nodeBit(n);
   ble.ballot = higherBallot(ble.ballot, node.ballot);

@@ -3,21 +3,21 @@
 import type { Address, Micros } from '../../../base/units.ts';
 import { makePromise, trackHighestRound } from './acceptor.ts';
 import { compareBallots, sameBallot, type Ballot } from '../../common/ballot.ts';
-import { nodeBitmask, countMembers } from '../../common/members.ts';
-import { activeConfigurations, isQuorumOfAll, activeMembers, requiredVotes } from './configuration.ts';
-import { type Effect, type CandidacyReason, ignore } from './effects.ts';
+import { nodeBitmask, countMembersInMask } from '../../common/members.ts';
+import { activeConfigurations, isQuorumOfAllConfigs, activeMembers, requiredVotes } from './configuration.ts';
+import { type Effect, type CandidacyReason, reportIgnored } from './effects.ts';
 import { isBoundByLease, blockingLease } from './leases.ts';
 import type { Message, OutgoingMessage, Prepare, PromiseMessage, Reject } from './messages.ts';
 import type { PaxosNode } from './node.ts';
 import { backOff, becomeFollower, backoffFactor, stepDown } from './role.ts';
-import { fixedTimer } from '../../common/effects.ts';
+import { fixedTimerEffect } from '../../common/effects.ts';
 
 /** Q3: postpones the election until the lease that this node granted to another leader expires. */
 export function waitForLeaseExpiry(node: PaxosNode, now: Micros, out: Effect[]): void {
   const { to, until } = blockingLease(node, now);
   const wait = until - now;
   out.push({ kind: 'lease', what: 'refused', whose: 'leader', node: to, until });
-  out.push(fixedTimer('election', wait));
+  out.push(fixedTimerEffect('election', wait));
 }
 
 /** Starts Phase 1 with a ballot higher than any the node has seen. D1: no Prepare is sent before that ballot is synced. */
@@ -44,7 +44,7 @@ export function startCampaign(node: PaxosNode, why: CandidacyReason, now: Micros
   if (node.settings.broken.has('skip-phase-1')) return;
   const timeout = node.settings.electionTimeoutMicros * backoffFactor(node);
   out.push({ kind: 'timer', timer: 'candidacy', min: timeout, max: 2 * timeout - 1 });
-  out.push(fixedTimer('resend', node.settings.resendMicros));
+  out.push(fixedTimerEffect('resend', node.settings.resendMicros));
 }
 
 function writeOwnPromise(node: PaxosNode, prepare: Prepare, own: PromiseMessage, out: Effect[]): void {
@@ -81,9 +81,9 @@ export function resendPrepare(node: PaxosNode, out: Effect[]): void {
 /** L1: counts a promise for this node's current candidacy. */
 export function onPromise(node: PaxosNode, from: Address, m: PromiseMessage, out: Effect[]): void {
   const c = node.candidacy;
-  if (c === null || !sameBallot(c.ballot, m.ballot)) return ignore(m.type, 'stale', out);
-  if (c.promises.has(from)) return ignore(m.type, 'repeated', out);
-  if (!activeMembers(node).includes(from)) return ignore(m.type, 'stale', out);
+  if (c === null || !sameBallot(c.ballot, m.ballot)) return reportIgnored(m.type, 'stale', out);
+  if (c.promises.has(from)) return reportIgnored(m.type, 'repeated', out);
+  if (!activeMembers(node).includes(from)) return reportIgnored(m.type, 'stale', out);
   c.promises.set(from, m);
   reportPromiseCount(node, c.ballot, from, nodeBitmask(c.promises.keys()), out);
 }
@@ -91,19 +91,25 @@ export function onPromise(node: PaxosNode, from: Address, m: PromiseMessage, out
 /** `promised` is a bitmask of the nodes that have promised the ballot so far. */
 export function reportPromiseCount(node: PaxosNode, ballot: Ballot, by: Address, promised: number, out: Effect[]): void {
   const next = activeConfigurations(node)[0]!;
-  out.push({ kind: 'promised', ballot, by, count: countMembers(next.members, promised), needed: requiredVotes(node, next, 'phase1') });
+  out.push({
+    kind: 'promised',
+    ballot,
+    by,
+    count: countMembersInMask(next.members, promised),
+    needed: requiredVotes(node, next, 'phase1'),
+  });
 }
 
 /** L1: whether a quorum of every active configuration has promised the candidate's ballot. */
 export const isElected = (node: PaxosNode): boolean =>
   node.candidacy !== null &&
-  (node.settings.broken.has('skip-phase-1') || isQuorumOfAll(node, nodeBitmask(node.candidacy.promises.keys()), 'phase1'));
+  (node.settings.broken.has('skip-phase-1') || isQuorumOfAllConfigs(node, nodeBitmask(node.candidacy.promises.keys()), 'phase1'));
 
 /** E2, L7: steps down if an acceptor has promised a higher ballot. */
 export function onReject(node: PaxosNode, m: Reject, out: Effect[]): void {
   trackHighestRound(node, m.promised);
   const current = node.role !== 'follower' && sameBallot(node.ballot, m.refused);
-  if (!current || compareBallots(m.promised, node.ballot) <= 0) return ignore(m.type, 'stale', out);
+  if (!current || compareBallots(m.promised, node.ballot) <= 0) return reportIgnored(m.type, 'stale', out);
   stepDown(node, m.promised, 'higher-ballot', out);
 }
 
@@ -115,6 +121,6 @@ export function onCandidacyTimeout(node: PaxosNode, out: Effect[]): void {
 }
 
 /** E4: starts a new ballot if requests are queued while there is no leader. */
-export function campaignForQueue(node: PaxosNode, now: Micros, out: Effect[]): void {
+export function campaignIfRequestsQueued(node: PaxosNode, now: Micros, out: Effect[]): void {
   if (node.queue.length > 0) startCampaign(node, 'request', now, out);
 }

@@ -4,14 +4,14 @@ import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots } from '../../common/ballot.ts';
 import { nodeBit, nodeBitmask, configurationForSlot, type Configuration } from '../../common/members.ts';
 import { isQuorum, activeMembers, newestConfiguration, activeReplicas } from './configuration.ts';
-import { type Effect, ignore } from './effects.ts';
+import { type Effect, reportIgnored } from './effects.ts';
 import type { CheckpointAt, InstallCheckpoint, Truncate } from './messages.ts';
 import type { PaxosNode } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
 import { replyAfterInstall } from '../../common/replies.ts';
 import { usesCoordinatedCheckpoints } from './settings.ts';
 import { StateMachine, type StateMachineDump, checkpointBytes } from '../../common/state-machine.ts';
-import { fixedTimer } from '../../common/effects.ts';
+import { fixedTimerEffect } from '../../common/effects.ts';
 import { checkpointCostMicros } from '../../common/node.ts';
 
 /** C2: a snapshot of the applied state. Immutable; shared by disk, memory and messages. */
@@ -85,10 +85,10 @@ export function takeDueCheckpoint(node: PaxosNode, applied: boolean, out: Effect
   if (checkpointMode !== 'idle') return beginCheckpoint(node, out);
   // C5: wait until the node has been idle for a while, but no longer than `checkpointWaitMicros`.
   const idleMicros = Math.max(1, checkpointWaitMicros >> 3);
-  out.push(fixedTimer('checkpoint-idle', idleMicros));
+  out.push(fixedTimerEffect('checkpoint-idle', idleMicros));
   if (node.checkpointPutOff) return;
   node.checkpointPutOff = true;
-  out.push(fixedTimer('checkpoint-bound', checkpointWaitMicros));
+  out.push(fixedTimerEffect('checkpoint-bound', checkpointWaitMicros));
 }
 
 /** C5: starts a deferred checkpoint once the node is idle or the deadline has passed. */
@@ -106,7 +106,7 @@ function beginCheckpoint(node: PaxosNode, out: Effect[], checkpoint: Checkpoint 
   if (!node.leadership?.checkpointRound) out.push({ kind: 'cancel', timer: 'checkpoint-bound' });
   out.push({ kind: 'checkpoint', index: checkpoint.index, digest: checkpoint.digest, bytes: checkpoint.bytes, stage: 'begun' });
   if (checkpointMode === 'blocking') out.push({ kind: 'busy', micros: cost });
-  out.push(fixedTimer('checkpoint', cost));
+  out.push(fixedTimerEffect('checkpoint', cost));
 }
 
 /** Writes the checkpoint to disk once serialization has finished. */
@@ -166,7 +166,7 @@ function announceCheckpointIndex(node: PaxosNode, out: Effect[]): void {
   for (const to of configurationForSlot(node, index + 1).members)
     if (to !== node.id && !isWitness(node.settings, to))
       out.push({ kind: 'send', to, message: { type: 'CheckpointAt', ballot: l.ballot, index } });
-  out.push(fixedTimer('checkpoint-bound', node.settings.checkpointWaitMicros));
+  out.push(fixedTimerEffect('checkpoint-bound', node.settings.checkpointWaitMicros));
   beginCheckpoint(node, out);
 }
 
@@ -197,7 +197,7 @@ export function onCheckpointDeadline(node: PaxosNode, out: Effect[]): void {
   const round = node.leadership?.checkpointRound;
   if (round === undefined || round === null) return onCheckpointDue(node, out);
   if (isQuorum(node, configurationForSlot(node, round.index + 1), round.done, 'phase2')) return endRound(node, out);
-  out.push(fixedTimer('checkpoint-bound', node.settings.checkpointWaitMicros));
+  out.push(fixedTimerEffect('checkpoint-bound', node.settings.checkpointWaitMicros));
 }
 
 function endRound(node: PaxosNode, out: Effect[]): void {
@@ -219,11 +219,11 @@ export function onTruncate(node: PaxosNode, m: Truncate, out: Effect[]): void {
 
 /** R5: sends the checkpoint in place of a truncated slot, unless the same checkpoint is probably still in flight. */
 export function offerCheckpoint(node: PaxosNode, to: Address, now: Micros, out: Effect[]): void {
-  if (isWitness(node.settings, node.id)) return ignore('CatchUpRequest', 'witness', out);
+  if (isWitness(node.settings, node.id)) return reportIgnored('CatchUpRequest', 'witness', out);
   const checkpoint = isWitness(node.settings, to) ? withoutState(node.checkpoint!) : node.checkpoint!;
   const offer = node.offers.get(to);
   if (offer !== undefined && offer.index === checkpoint.index && now - offer.at < OFFER_TICKS * node.settings.resendMicros)
-    return ignore('CatchUpRequest', 'repeated', out);
+    return reportIgnored('CatchUpRequest', 'repeated', out);
   node.offers.set(to, { index: checkpoint.index, at: now });
   out.push({ kind: 'offer', to, index: checkpoint.index, bytes: checkpoint.bytes });
   out.push({ kind: 'send', to, message: { type: 'InstallCheckpoint', checkpoint } });
@@ -236,7 +236,7 @@ export function offerCheckpoint(node: PaxosNode, to: Address, now: Micros, out: 
 export function installCheckpoint(node: PaxosNode, from: Address, m: InstallCheckpoint, out: Effect[]): boolean {
   const { checkpoint } = m;
   if (checkpoint.index <= node.appliedIndex) {
-    ignore('InstallCheckpoint', 'stale', out);
+    reportIgnored('InstallCheckpoint', 'stale', out);
     out.push({ kind: 'send', to: from, message: { type: 'Installed', index: node.appliedIndex } });
     return false;
   }

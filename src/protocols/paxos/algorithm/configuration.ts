@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../base/units.ts';
 import type { PaxosNode } from './node.ts';
 import { isWitness, quorumSize, type QuorumPhase } from '../../common/quorums.ts';
-import { configurationForSlot, countMembers, type Configuration } from '../../common/members.ts';
+import { configurationForSlot, countMembersInMask, type Configuration } from '../../common/members.ts';
 
 /** Returns the configurations for the next unchosen slot and all later slots. A leader needs a quorum of each (L1). */
 export function activeConfigurations(node: PaxosNode): readonly Configuration[] {
@@ -24,10 +24,10 @@ export const requiredVotes = ({ settings }: PaxosNode, c: Pick<Configuration, 'm
 
 /** Whether the nodes in `bits` form a quorum of the configuration. */
 export const isQuorum = (node: PaxosNode, c: Pick<Configuration, 'members'>, bits: number, phase: QuorumPhase): boolean =>
-  countMembers(c.members, bits) >= requiredVotes(node, c, phase);
+  countMembersInMask(c.members, bits) >= requiredVotes(node, c, phase);
 
 /** Whether the nodes in `bits` form a quorum of every active configuration (L1). */
-export const isQuorumOfAll = (node: PaxosNode, bits: number, phase: QuorumPhase): boolean =>
+export const isQuorumOfAllConfigs = (node: PaxosNode, bits: number, phase: QuorumPhase): boolean =>
   activeConfigurations(node).every((c) => isQuorum(node, c, bits, phase));
 
 /** M1: the newest configuration that this node has applied. */

@@ -4,7 +4,7 @@ import type { Ballot } from '../../common/ballot.ts';
 import type { Entry } from '../../common/entry.ts';
 import type { Message, MessageType } from './messages.ts';
 import type { DiskRecord } from './records.ts';
-import type { CommonNote, HostEffect, NodeInputOf } from '../../common/effects.ts';
+import type { CommonNodeNote, HostEffect, NodeInputOf } from '../../common/effects.ts';
 import type { ReadMode } from '../../common/client-messages.ts';
 
 export type TimerName =
@@ -30,7 +30,7 @@ export type Effect = HostEffect<Message, DiskRecord, TimerName> | NodeNote;
 
 /** Describes an in-memory state change of a node, for the event list, exports and invariant checks. */
 export type NodeNote =
-  | CommonNote
+  | CommonNodeNote
   | {
       readonly kind: 'recover';
       readonly replayed: number;
@@ -190,6 +190,6 @@ export type NodeNoteKind = NodeNote['kind'];
 
 export type NoteOfKind<K extends NodeNoteKind> = Extract<NodeNote, { kind: K }>;
 
-export function ignore(what: MessageType, why: NoteOfKind<'ignore'>['why'], out: Effect[]): void {
+export function reportIgnored(what: MessageType, why: NoteOfKind<'ignore'>['why'], out: Effect[]): void {
   out.push({ kind: 'ignore', what, why });
 }

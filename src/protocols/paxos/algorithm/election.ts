@@ -4,18 +4,18 @@ import type { Address, Micros } from '../../../base/units.ts';
 import { replyToRemovedNode, trackHighestRound } from './acceptor.ts';
 import type { Ballot } from '../../common/ballot.ts';
 import { startCampaign, waitForLeaseExpiry } from './candidate.ts';
-import { nodeBit, countMembers } from '../../common/members.ts';
+import { nodeBit, countMembersInMask } from '../../common/members.ts';
 import {
   activeConfigurations,
   isMember,
-  isQuorumOfAll,
+  isQuorumOfAllConfigs,
   isRemoved,
   mayLead,
   activeMembers,
   requiredVotes,
   newestConfiguration,
 } from './configuration.ts';
-import { type Effect, type CandidacyReason, type NodeInput, ignore } from './effects.ts';
+import { type Effect, type CandidacyReason, type NodeInput, reportIgnored } from './effects.ts';
 import { isBoundByLease } from './leases.ts';
 import type { PreVote, PreVoteReply } from './messages.ts';
 import type { PaxosNode } from './node.ts';
@@ -101,17 +101,17 @@ export function onPreVote(node: PaxosNode, from: Address, m: PreVote, now: Micro
 export function onPreVoteReply(node: PaxosNode, from: Address, m: PreVoteReply, now: Micros, out: Effect[]): void {
   trackHighestRound(node, m.promised);
   const p = node.preVote;
-  if (p === null) return ignore('PreVoteReply', 'stale', out);
+  if (p === null) return reportIgnored('PreVoteReply', 'stale', out);
   p.granted = m.granted ? p.granted | nodeBit(from) : p.granted & ~nodeBit(from);
   const next = activeConfigurations(node)[0]!;
-  const count = countMembers(next.members, p.granted);
+  const count = countMembersInMask(next.members, p.granted);
   const needed = requiredVotes(node, next, 'both');
   out.push({ kind: 'pre-vote', stage: 'counted', ballot: m.ballot, node: from, granted: m.granted, count, needed });
   campaignIfPreVoteWon(node, now, out);
 }
 
 function campaignIfPreVoteWon(node: PaxosNode, now: Micros, out: Effect[]): void {
-  if (node.preVote !== null && isQuorumOfAll(node, node.preVote.granted, 'both')) startCampaign(node, node.preVote.why, now, out);
+  if (node.preVote !== null && isQuorumOfAllConfigs(node, node.preVote.granted, 'both')) startCampaign(node, node.preVote.why, now, out);
 }
 
 /**

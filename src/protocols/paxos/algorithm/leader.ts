@@ -3,11 +3,11 @@ import { assert } from '../../../base/assert.ts';
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { writeThenSend, writeVote } from './acceptor.ts';
 import { compareBallots, NO_BALLOT, sameBallot } from '../../common/ballot.ts';
-import { startCampaign, campaignForQueue } from './candidate.ts';
+import { startCampaign, campaignIfRequestsQueued } from './candidate.ts';
 import { recordMemberCheckpoint } from './checkpoint.ts';
-import { nodeBit, countMembers, configurationForSlot, type Configuration } from '../../common/members.ts';
-import { isQuorum, isQuorumOfAll, activeMembers, requiredVotes, newestConfiguration } from './configuration.ts';
-import { type Effect, ignore } from './effects.ts';
+import { nodeBit, countMembersInMask, configurationForSlot, type Configuration } from '../../common/members.ts';
+import { isQuorum, isQuorumOfAllConfigs, activeMembers, requiredVotes, newestConfiguration } from './configuration.ts';
+import { type Effect, reportIgnored } from './effects.ts';
 import { NOOP, type Entry } from '../../common/entry.ts';
 import { advanceCommitIndex, requestChosenEntries, markChosen } from './learner.ts';
 import { grantLease, leasesAllowCommit } from './leases.ts';
@@ -16,7 +16,7 @@ import type { LeaderState, PaxosNode, HighestReportedVote } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
 import { becomeFollower, stepDown } from './role.ts';
 import { recordFastestQuorum, acceptRecipients } from './thrifty.ts';
-import { fixedTimer } from '../../common/effects.ts';
+import { fixedTimerEffect } from '../../common/effects.ts';
 
 /** L2: a leader that cannot learn the chosen entries starts a new election after this many timeouts. */
 const MAX_LEARN_TRIES = 3;
@@ -78,8 +78,8 @@ function makeLeadership(node: PaxosNode): LeaderState {
 
 function setLeaderTimers(node: PaxosNode, out: Effect[]): void {
   const { heartbeatMicros, resendMicros, election } = node.settings;
-  if (election !== 'basic') out.push(fixedTimer('heartbeat', heartbeatMicros));
-  out.push(fixedTimer('resend', resendMicros));
+  if (election !== 'basic') out.push(fixedTimerEffect('heartbeat', heartbeatMicros));
+  out.push(fixedTimerEffect('resend', resendMicros));
 }
 
 /** L2, L3, M4: merges one promise into the leader's state: the chosen and checkpointed indices, and the highest-ballot vote per slot. */
@@ -113,7 +113,7 @@ function trackUnappliedConfig(l: LeaderState, slot: Slot, entry: Entry): void {
 export function learnChosenPrefix(node: PaxosNode, out: Effect[]): void {
   const { learnFrom, chosenUpTo } = node.leadership!;
   requestChosenEntries(node, learnFrom, chosenUpTo, out);
-  out.push(fixedTimer('learn', node.settings.electionTimeoutMicros));
+  out.push(fixedTimerEffect('learn', node.settings.electionTimeoutMicros));
 }
 
 /**
@@ -201,13 +201,13 @@ export function propose(
 /** R1: counts a vote. A quorum of votes in this ballot chooses the slot. */
 export function onAccepted(node: PaxosNode, from: Address, m: Accepted, now: Micros, out: Effect[]): void {
   const l = node.leadership;
-  if (l === null || !sameBallot(l.ballot, m.ballot)) return ignore('Accepted', 'stale', out);
+  if (l === null || !sameBallot(l.ballot, m.ballot)) return reportIgnored('Accepted', 'stale', out);
   const p = l.proposals.get(m.slot);
-  if (p === undefined || (p.votes & nodeBit(from)) !== 0) return ignore('Accepted', 'repeated', out);
+  if (p === undefined || (p.votes & nodeBit(from)) !== 0) return reportIgnored('Accepted', 'repeated', out);
   p.votes |= nodeBit(from);
   l.heard.set(from, now);
   const c = configurationForSlot(node, m.slot);
-  const count = countMembers(c.members, p.votes);
+  const count = countMembersInMask(c.members, p.votes);
   const needed = requiredVotes(node, c, 'phase2');
   out.push({ kind: 'count', slot: m.slot, ballot: m.ballot, by: from, count, needed });
   if (count < needed) return;
@@ -246,7 +246,7 @@ export function onHeartbeatAck(node: PaxosNode, from: Address, m: HeartbeatAck, 
 }
 
 /** M6: whether a quorum of the configuration has acknowledged applying it, including a member that can lead (W1). */
-export function isConfigAcknowledged(node: PaxosNode, l: LeaderState, c: Configuration): boolean {
+export function isMembershipAcked(node: PaxosNode, l: LeaderState, c: Configuration): boolean {
   let acknowledged = c.members.includes(node.id) ? nodeBit(node.id) : 0;
   for (const [n, ack] of l.acks) if (ack.appliedIndex >= c.slot) acknowledged |= nodeBit(n);
   return (
@@ -258,24 +258,24 @@ export function isConfigAcknowledged(node: PaxosNode, l: LeaderState, c: Configu
  * E4: in Basic Paxos mode, the leader steps down once its command is chosen, so the next command runs both phases. The commit index is
  * announced only once, so all earlier slots must be known first.
  */
-export function abdicateIfServed(node: PaxosNode, now: Micros, out: Effect[]): void {
+export function stepDownIfBasicPaxosDone(node: PaxosNode, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || node.settings.election !== 'basic' || !l.served || node.commitIndex < l.nextSlot - 1) return;
   // M6: do not step down until the members of a new configuration have acknowledged it.
-  if (l.announces && !isConfigAcknowledged(node, l, newestConfiguration(node))) return;
+  if (l.announces && !isMembershipAcked(node, l, newestConfiguration(node))) return;
   sendHeartbeat(node, now, out);
   out.push({ kind: 'abdicate', ballot: node.ballot });
   becomeFollower(node, out);
-  campaignForQueue(node, now, out);
+  campaignIfRequestsQueued(node, now, out);
 }
 
 export function onHeartbeatTimer(node: PaxosNode, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null) return;
-  if (node.settings.checkQuorum && !isQuorumOfAll(node, responsiveNodeBits(node, l, now), 'phase2'))
+  if (node.settings.checkQuorum && !isQuorumOfAllConfigs(node, responsiveNodeBits(node, l, now), 'phase2'))
     return stepDown(node, NO_BALLOT, 'no-quorum', out);
   sendHeartbeat(node, now, out);
-  out.push(fixedTimer('heartbeat', node.settings.heartbeatMicros));
+  out.push(fixedTimerEffect('heartbeat', node.settings.heartbeatMicros));
 }
 
 /** E6: returns a bitmask of the nodes that replied within two election timeouts, the longest that a follower waits for a leader. */

@@ -4,12 +4,12 @@ import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { sameBallot, type Ballot } from '../../common/ballot.ts';
 import { installCheckpoint, offerCheckpoint } from './checkpoint.ts';
 import { isMember, activeReplicas } from './configuration.ts';
-import { type Effect, type NoteOfKind, ignore } from './effects.ts';
+import { type Effect, type NoteOfKind, reportIgnored } from './effects.ts';
 import type { Entry } from '../../common/entry.ts';
 import type { CatchUpReply, CatchUpRequest, InstallCheckpoint } from './messages.ts';
 import type { PaxosNode } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
-import { resetElectionTimer, stepDownIfOvertaken } from './role.ts';
+import { resetElectionTimer, stepDownIfSuperseded } from './role.ts';
 
 /** R2: maximum number of slots beyond its commit index that a follower scans at once. */
 const MAX_LOOK_AHEAD = 128;
@@ -109,13 +109,13 @@ export function onCatchUpRequest(node: PaxosNode, from: Address, m: CatchUpReque
     if (entry === undefined) break;
     entries.push(entry);
   }
-  if (entries.length === 0) return ignore('CatchUpRequest', 'stale', out);
+  if (entries.length === 0) return reportIgnored('CatchUpRequest', 'stale', out);
   out.push({ kind: 'send', to: from, message: { type: 'CatchUpReply', fromSlot: m.fromSlot, entries, commitIndex: node.commitIndex } });
 }
 
 /** Learned entries are written lazily, because they can be learned again after a crash. */
 export function onCatchUpReply(node: PaxosNode, from: Address, m: CatchUpReply, out: Effect[]): void {
-  stepDownIfOvertaken(node, m.fromSlot + m.entries.length - 1, (slot) => m.entries[slot - m.fromSlot], out);
+  stepDownIfSuperseded(node, m.fromSlot + m.entries.length - 1, (slot) => m.entries[slot - m.fromSlot], out);
   const before = node.commitIndex;
   m.entries.forEach((entry, i) => {
     const slot = m.fromSlot + i;
@@ -125,7 +125,7 @@ export function onCatchUpReply(node: PaxosNode, from: Address, m: CatchUpReply, 
     markChosen(node, slot, node.leaderBallot, entry, 'catch-up', out);
   });
   advanceCommitIndex(node);
-  if (node.commitIndex === before) ignore('CatchUpReply', 'repeated', out);
+  if (node.commitIndex === before) reportIgnored('CatchUpReply', 'repeated', out);
   else if (node.commitIndex < m.commitIndex) requestChosenEntries(node, from, m.commitIndex, out);
 }
 
@@ -135,10 +135,10 @@ const hasProposalUpTo = (node: PaxosNode, index: Slot): boolean =>
 
 /** C6, R5: installs the checkpoint and requests any later entries that are still missing. */
 export function onInstallCheckpoint(node: PaxosNode, from: Address, m: InstallCheckpoint, out: Effect[]): void {
-  stepDownIfOvertaken(node, m.checkpoint.index, () => undefined, out);
+  stepDownIfSuperseded(node, m.checkpoint.index, () => undefined, out);
   // L2, R2: a leader with open proposals in these slots does not need the checkpoint, and could not tell from it whether its own entries
   // were chosen.
-  if (hasProposalUpTo(node, m.checkpoint.index)) return ignore('InstallCheckpoint', 'proposing', out);
+  if (hasProposalUpTo(node, m.checkpoint.index)) return reportIgnored('InstallCheckpoint', 'proposing', out);
   const wasMember = isMember(node);
   if (!installCheckpoint(node, from, m, out)) return;
   // M5: a node that has just become a member may start elections.

@@ -7,7 +7,7 @@ import { nodeBit, type Configuration } from '../../common/members.ts';
 import { activeConfigurations, requiredVotes } from './configuration.ts';
 import type { Effect } from './effects.ts';
 import type { LeaderState, PaxosNode, Proposal } from './node.ts';
-import { fixedTimer } from '../../common/effects.ts';
+import { fixedTimerEffect } from '../../common/effects.ts';
 
 const MILLION = 1_000_000;
 const driftBoundPpm = (node: PaxosNode): number => (node.settings.broken.has('no-drift-bound') ? 0 : node.settings.driftBoundPpm);
@@ -98,6 +98,6 @@ export function leasesAllowCommit(node: PaxosNode, p: Proposal, now: Micros, out
     else if ((votes & nodeBit(holder)) === 0) next = next === 0 ? until : Math.min(next, until);
   }
   if (next === 0) return true;
-  out.push(fixedTimer('lease', next - now));
+  out.push(fixedTimerEffect('lease', next - now));
   return false;
 }

@@ -4,9 +4,9 @@ import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { nodeBit, configurationForSlot } from '../../common/members.ts';
 import { isMember, isQuorum, newestConfiguration } from './configuration.ts';
 import type { MembershipPolicy } from '../../common/effects.ts';
-import { type Effect, type NoteOfKind, ignore } from './effects.ts';
+import { type Effect, type NoteOfKind, reportIgnored } from './effects.ts';
 import type { Entry } from '../../common/entry.ts';
-import { responsiveNodeBits, isConfigAcknowledged, learnChosenPrefix, mayPropose, mergePromise, propose, sendHeartbeat } from './leader.ts';
+import { responsiveNodeBits, isMembershipAcked, learnChosenPrefix, mayPropose, mergePromise, propose, sendHeartbeat } from './leader.ts';
 import { requestChosenEntries } from './learner.ts';
 import type { MembersMessage, Prepare, PromiseMessage } from './messages.ts';
 import type { LeaderState, MembershipChange, PaxosNode } from './node.ts';
@@ -114,7 +114,7 @@ function requestPromises(node: PaxosNode, l: LeaderState, out: Effect[]): void {
 
 /** M4: merges a promise from a member of a new configuration. Its votes apply to slots that this leader has not proposed yet. */
 export function onLatePromise(node: PaxosNode, l: LeaderState, from: Address, m: PromiseMessage, out: Effect[]): void {
-  if ((l.promised & nodeBit(from)) !== 0) return ignore('Promise', 'repeated', out);
+  if ((l.promised & nodeBit(from)) !== 0) return reportIgnored('Promise', 'repeated', out);
   const before = l.promised;
   const chosenBefore = l.chosenUpTo;
   mergePromise(node, l, from, m);
@@ -136,7 +136,7 @@ export function retryMissingPromises(node: PaxosNode, out: Effect[]): void {
 export function stepDownIfRemoved(node: PaxosNode, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   const c = configurationForSlot(node, node.commitIndex + 1);
-  if (l === null || c.slot === 0 || isMember(node) || l.proposals.size > 0 || !isConfigAcknowledged(node, l, c)) return;
+  if (l === null || c.slot === 0 || isMember(node) || l.proposals.size > 0 || !isMembershipAcked(node, l, c)) return;
   sendHeartbeat(node, now, out);
   reportStage('handed-over', c.members, out);
   becomeFollower(node, out);

@@ -3,7 +3,7 @@ import { assertNever } from '../../../base/assert.ts';
 import type { Address, Micros, Slot } from '../../../base/units.ts';
 import { NO_BALLOT, sameBallot, type Ballot } from '../../common/ballot.ts';
 import { nodeBit } from '../../common/members.ts';
-import { type Effect, ignore } from './effects.ts';
+import { type Effect, reportIgnored } from './effects.ts';
 import { isPhase1Complete, sendHeartbeat } from './leader.ts';
 import { highestChosenSlot } from './learner.ts';
 import { leaderLeaseExpiry, followerLeaseExpiry, subtractClockDrift } from './leases.ts';
@@ -11,7 +11,7 @@ import type { ReadMode, ClientRequest } from '../../common/client-messages.ts';
 import type { LeaseGrant, LeaseRequest } from './messages.ts';
 import type { FollowerRead, LeaderRead, LeaderState, PaxosNode } from './node.ts';
 import { sendRedirect, type PendingRequest, sendReply } from '../../common/replies.ts';
-import { isQuorumOfAll } from './configuration.ts';
+import { isQuorumOfAllConfigs } from './configuration.ts';
 
 /** Maximum pending reads per node. Further reads are redirected. */
 const MAX_PENDING_READS = 1000;
@@ -56,7 +56,7 @@ function confirmReads(node: PaxosNode, l: LeaderState, out: Effect[]): void {
     if (read.confirmed) continue;
     let bits = nodeBit(node.id);
     for (const [n, ack] of l.acks) if (ack.round >= read.round) bits |= nodeBit(n);
-    if (!isQuorumOfAll(node, bits, 'phase2')) continue;
+    if (!isQuorumOfAllConfigs(node, bits, 'phase2')) continue;
     read.confirmed = true;
     const { session, sequence, mode, index } = read;
     out.push({ kind: 'read', session, sequence, mode, stage: 'confirmed', by: 'quorum', ballot: l.ballot, index, behind: 0 });
@@ -138,7 +138,7 @@ function serveRead(node: PaxosNode, r: PendingRequest, mode: ReadMode, out: Effe
 /** Q4: the leader grants or denies a follower's lease request. */
 export function onLeaseRequest(node: PaxosNode, from: Address, m: LeaseRequest, now: Micros, out: Effect[]): void {
   const l = node.leadership;
-  if (l === null || !sameBallot(l.ballot, m.ballot)) return ignore('LeaseRequest', 'not-leading', out);
+  if (l === null || !sameBallot(l.ballot, m.ballot)) return reportIgnored('LeaseRequest', 'not-leading', out);
   const until = isPhase1Complete(node, l) ? followerLeaseExpiry(node, l, from, now) : 0;
   if (until > 0) node.holders.set(from, until);
   out.push({ kind: 'lease', what: until > 0 ? 'granted' : 'refused', whose: 'follower', node: from, until });
@@ -152,7 +152,7 @@ export function onLeaseGrant(node: PaxosNode, from: Address, m: LeaseGrant, now:
   const current = node.leader === from && sameBallot(node.leaderBallot, m.ballot);
   if (current && m.lastsMicros === 0) return redirectReads(node, out);
   const until = m.sentAt + subtractClockDrift(node, m.lastsMicros);
-  if (!current || until <= Math.max(now, node.followerLease.until)) return ignore('LeaseGrant', 'stale', out);
+  if (!current || until <= Math.max(now, node.followerLease.until)) return reportIgnored('LeaseGrant', 'stale', out);
   node.followerLease = { until, upTo: m.upTo, ballot: m.ballot };
   out.push({ kind: 'lease', what: 'held', whose: 'follower', node: node.id, until });
   admitFollowerReads(node, now, out);

@@ -10,7 +10,7 @@ import type { LeaderState, PaxosNode } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
 import { onRead } from './reads.ts';
 import { sendRedirect, sendReply, type PendingRequest, replyIfDuplicate } from '../../common/replies.ts';
-import { fixedTimer } from '../../common/effects.ts';
+import { fixedTimerEffect } from '../../common/effects.ts';
 
 /** Maximum queued requests per node. Further requests are redirected. */
 const MAX_QUEUED_REQUESTS = 1000;
@@ -98,7 +98,7 @@ function waitsForBatch(node: PaxosNode, l: LeaderState, out: Effect[]): boolean 
     l.batchWaits = false;
     return false;
   }
-  if (!l.batchWaits) out.push(fixedTimer('batch', batchMicros));
+  if (!l.batchWaits) out.push(fixedTimerEffect('batch', batchMicros));
   l.batchWaits = true;
   return true;
 }

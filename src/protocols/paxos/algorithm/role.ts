@@ -73,7 +73,7 @@ export function stepDown(node: PaxosNode, seen: Ballot, why: NoteOfKind<'step-do
  * L7: steps down if a slot up to `upTo` was chosen with an entry that this leader neither proposed nor could expect from Phase 1.
  * Announcing a commit index past that slot would make followers treat the leader's own entry as chosen (R2).
  */
-export function stepDownIfOvertaken(node: PaxosNode, upTo: Slot, entryAt: (slot: Slot) => Entry | undefined, out: Effect[]): void {
+export function stepDownIfSuperseded(node: PaxosNode, upTo: Slot, entryAt: (slot: Slot) => Entry | undefined, out: Effect[]): void {
   const l = node.leadership;
   if (l === null) return;
   for (let slot = node.commitIndex + 1; slot <= upTo; slot++) {

@@ -1,6 +1,6 @@
 import type { Micros } from '../../../base/units.ts';
 import type { QuorumSettings } from '../../common/quorums.ts';
-import type { PaxosSwitchName } from './switches.ts';
+import type { PaxosRuleSwitch } from './switches.ts';
 import type { CommonSettings, DisabledRules } from '../../common/settings.ts';
 
 export interface PaxosSettings extends CommonSettings, QuorumSettings {
@@ -20,7 +20,7 @@ export interface PaxosSettings extends CommonSettings, QuorumSettings {
   /** Q4: follower lease duration; 0 disables follower leases. */
   readonly followerLeaseMicros: Micros;
   /** Disabled rules. Empty for correct Paxos. */
-  readonly broken: DisabledRules<PaxosSwitchName>;
+  readonly broken: DisabledRules<PaxosRuleSwitch>;
 }
 
 /** Coordinated checkpoints (C4) need a stable leader, so in Basic Paxos mode each node takes its own (C3). */

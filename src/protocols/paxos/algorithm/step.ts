@@ -16,7 +16,7 @@ import {
   onCheckpointTimer,
   onTruncate,
 } from './checkpoint.ts';
-import { type Effect, type NodeInput, type TimerName, ignore } from './effects.ts';
+import { type Effect, type NodeInput, type TimerName, reportIgnored } from './effects.ts';
 import { onCampaignRequest, onElectionTimeout, onPreVote, onPreVoteReply } from './election.ts';
 import { onAccepted, onHeartbeatAck, onHeartbeatTimer, onLearnTimeout, onLeaseTimer, resendAccepts } from './leader.ts';
 import { advanceCommitIndex, onCatchUpReply, onCatchUpRequest, onCatchUpTimer, onInstallCheckpoint } from './learner.ts';
@@ -28,21 +28,21 @@ import { advanceNode } from './advance-node.ts';
 import { onLeaseGrant, onLeaseRequest } from './reads.ts';
 import { reportIfQueued, onBatchTimer, onRequest } from './requests.ts';
 import { resetElectionTimer } from './role.ts';
-import { recordProbeReply, onTakeOver, onTransfer, probeIfPreferred, transferToPreferred } from './transfer.ts';
-import { fixedTimer } from '../../common/effects.ts';
+import { recordProbeReply, onTakeOver, onTransfer, probeIfPreferredLeader, transferToPreferredLeader } from './transfer.ts';
+import { fixedTimerEffect } from '../../common/effects.ts';
 
 /** Handles one input and returns the effects in execution order. `now` is the node's local time. */
 export function step(node: PaxosNode, input: NodeInput, now: Micros): Effect[] {
   const out: Effect[] = [];
   if (node.damage !== null && input.kind !== 'start') {
-    if (input.kind === 'message') ignore(input.message.type, 'damaged', out);
+    if (input.kind === 'message') reportIgnored(input.message.type, 'damaged', out);
     return out;
   }
   handle(node, input, now, out);
   if (node.damage !== null) return out;
   advanceNode(node, now, out);
   if (input.kind === 'message' && input.message.type === 'Heartbeat')
-    acknowledgeHeartbeat(node, input.from, input.message, probeIfPreferred(node, now, out), out);
+    acknowledgeHeartbeat(node, input.from, input.message, probeIfPreferredLeader(node, now, out), out);
   if (input.kind === 'message' && input.message.type === 'Request') reportIfQueued(node, input.message, out);
   return out;
 }
@@ -106,7 +106,7 @@ function onMessage(node: PaxosNode, from: Address, m: Message, now: Micros, out:
       return onHeartbeat(node, from, m, now, out);
     case 'HeartbeatAck':
       onHeartbeatAck(node, from, m, now, out);
-      if (m.readyToLead === true && from === node.settings.preferredLeader) transferToPreferred(node, now, out);
+      if (m.readyToLead === true && from === node.settings.preferredLeader) transferToPreferredLeader(node, now, out);
       return;
     case 'CatchUpRequest':
       return onCatchUpRequest(node, from, m, now, out);
@@ -182,7 +182,7 @@ function onTimer(node: PaxosNode, timer: TimerName, now: Micros, out: Effect[]):
 // L6: resends unanswered messages.
 function onResendTimer(node: PaxosNode, now: Micros, out: Effect[]): void {
   if (node.role === 'follower') return;
-  out.push(fixedTimer('resend', node.settings.resendMicros));
+  out.push(fixedTimerEffect('resend', node.settings.resendMicros));
   if (node.role === 'candidate') return resendPrepare(node, out);
   retryMissingPromises(node, out);
   resendAccepts(node, now, out);

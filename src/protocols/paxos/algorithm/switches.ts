@@ -1,7 +1,7 @@
 // Rule switches: each disables one Paxos safety rule. Correct Paxos has all switches off.
 
 /** Maps each switch name to a one-sentence description of the broken rule. */
-export const PAXOS_SWITCHES = {
+export const PAXOS_RULE_SWITCHES = {
   'promise-before-sync': 'An acceptor sends its promise before syncing it to disk (rule D2 off).',
   'vote-before-sync': 'An acceptor sends Accepted, and the leader counts its own vote, before the vote is synced (rule D3 off).',
   'own-value': 'A new leader proposes its own values in slots for which its quorum reported votes (rule L3 off).',
@@ -26,6 +26,6 @@ export const PAXOS_SWITCHES = {
   'believe-commit-index': 'A follower treats its votes up to the commit index as chosen, regardless of their ballots (rule R2 off).',
 } as const;
 
-export type PaxosSwitchName = keyof typeof PAXOS_SWITCHES;
+export type PaxosRuleSwitch = keyof typeof PAXOS_RULE_SWITCHES;
 
-export const PAXOS_SWITCH_NAMES = Object.keys(PAXOS_SWITCHES) as readonly PaxosSwitchName[];
+export const PAXOS_RULE_SWITCH_NAMES = Object.keys(PAXOS_RULE_SWITCHES) as readonly PaxosRuleSwitch[];

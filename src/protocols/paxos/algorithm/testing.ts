@@ -1,5 +1,5 @@
 // Test helpers for driving a node one input at a time and inspecting its effects.
-import type { PaxosSwitchName } from './switches.ts';
+import type { PaxosRuleSwitch } from './switches.ts';
 import type { Effect, NodeNote, NodeNoteKind, TimerName } from './effects.ts';
 import type { Entry } from '../../common/entry.ts';
 import type { Message, MessageType } from './messages.ts';
@@ -40,7 +40,7 @@ export const makeTestSettings = (overrides: Partial<PaxosSettings> = {}): PaxosS
   ...overrides,
 });
 
-export const withDisabledRules = (...names: PaxosSwitchName[]): Partial<PaxosSettings> => ({ broken: new Set(names) });
+export const withDisabledRules = (...names: PaxosRuleSwitch[]): Partial<PaxosSettings> => ({ broken: new Set(names) });
 
 /** Starts a node from these disk records, or as a new node if there are none. */
 export function startTestNode(id: number, overrides: Partial<PaxosSettings> = {}, records: readonly DiskRecord[] = []): PaxosNode {

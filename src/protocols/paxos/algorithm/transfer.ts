@@ -6,8 +6,8 @@ import { sendProbes } from './ballot-election.ts';
 import { compareBallots, NO_BALLOT } from '../../common/ballot.ts';
 import { startCampaign } from './candidate.ts';
 import { nodeBit } from '../../common/members.ts';
-import { activeConfigurations, isQuorumOfAll, mayLead } from './configuration.ts';
-import { type Effect, type TransferRejectionReason, ignore } from './effects.ts';
+import { activeConfigurations, isQuorumOfAllConfigs, mayLead } from './configuration.ts';
+import { type Effect, type TransferRejectionReason, reportIgnored } from './effects.ts';
 import { isPhase1Complete, sendHeartbeat } from './leader.ts';
 import { learnCommitIndex } from './learner.ts';
 import { releaseLease } from './leases.ts';
@@ -26,9 +26,9 @@ export function onTransfer(node: PaxosNode, to: NodeId, now: Micros, out: Effect
 }
 
 /** H3: the preferred leader probes its peers on every heartbeat. Returns whether a quorum has replied since the previous heartbeat. */
-export function probeIfPreferred(node: PaxosNode, now: Micros, out: Effect[]): boolean {
+export function probeIfPreferredLeader(node: PaxosNode, now: Micros, out: Effect[]): boolean {
   if (node.settings.preferredLeader !== node.id || node.settings.election === 'basic' || !mayLead(node)) return false;
-  const ready = isQuorumOfAll(node, node.reached, 'both') && now >= node.barredUntil;
+  const ready = isQuorumOfAllConfigs(node, node.reached, 'both') && now >= node.barredUntil;
   node.reached = nodeBit(node.id);
   sendProbes(node, out);
   return ready;
@@ -40,7 +40,7 @@ export function recordProbeReply(node: PaxosNode, from: Address): void {
 }
 
 /** H3: starts a transfer after the preferred leader reports that it is ready. */
-export function transferToPreferred(node: PaxosNode, now: Micros, out: Effect[]): void {
+export function transferToPreferredLeader(node: PaxosNode, now: Micros, out: Effect[]): void {
   const to = node.settings.preferredLeader;
   if (node.leadership?.transfer === null && findTransferBlocker(node, to) === null) beginTransfer(node, to, 'preferred', now, out);
 }
@@ -91,7 +91,7 @@ function resign(node: PaxosNode, l: LeaderState, to: NodeId, out: Effect[]): voi
 /** H2: the successor starts an election without a pre-vote, unless it has seen a higher ballot. */
 export function onTakeOver(node: PaxosNode, from: Address, m: TakeOver, now: Micros, out: Effect[]): void {
   const late = compareBallots(m.ballot, node.promised) < 0 || compareBallots(m.ballot, node.leaderBallot) < 0;
-  if (late || node.role !== 'follower' || !mayLead(node)) return ignore('TakeOver', 'stale', out);
+  if (late || node.role !== 'follower' || !mayLead(node)) return reportIgnored('TakeOver', 'stale', out);
   trackHighestRound(node, m.ballot);
   learnCommitIndex(node, m.commitIndex, m.ballot, from, out);
   releaseLease(node, m.ballot);

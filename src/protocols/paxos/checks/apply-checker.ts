@@ -4,10 +4,15 @@ import { ChunkedArray } from '../../../base/chunked-array.ts';
 import { formatDigest } from '../../../base/digest.ts';
 import type { NodeId, SessionId, Slot } from '../../../base/units.ts';
 import type { AppliedResult } from '../../common/effects.ts';
-import type { ChoiceTracker } from './choice-tracker.ts';
+import type { ChosenEntryTracker } from './choice-tracker.ts';
 import type { ReadChecker } from '../../../core/checks/read-checker.ts';
 import { formatCommandId, formatEntry, type OperationResult, sameEntry } from '../../common/entry.ts';
-import { makeFinding, formatOperationResult, type InvariantFinding, type CheckCounts } from '../../../core/checks/findings.ts';
+import {
+  makeInvariantFinding,
+  formatOperationResult,
+  type InvariantFinding,
+  type InvariantCheckCounts,
+} from '../../../core/checks/findings.ts';
 import type { NoteOfKind } from '../algorithm/effects.ts';
 
 /** The result reported by the first node to apply a slot. Immutable. */
@@ -19,7 +24,7 @@ interface FirstApplyReport {
 }
 
 /** A session's last command that took effect. Immutable. */
-export interface LastSessionEffect {
+export interface LastAppliedCommand {
   readonly sequence: number;
   readonly slot: Slot;
   readonly result: OperationResult;
@@ -32,7 +37,7 @@ const UNKNOWN = -1;
 export class ApplyChecker {
   private upTo: Slot[];
   private announced = new ChunkedArray<FirstApplyReport>();
-  private effects = new Map<SessionId, LastSessionEffect>();
+  private effects = new Map<SessionId, LastAppliedCommand>();
 
   constructor(nodes: number, known: boolean) {
     this.upTo = Array.from({ length: nodes + 1 }, () => (known ? 0 : UNKNOWN));
@@ -43,7 +48,7 @@ export class ApplyChecker {
     return this.upTo[node]!;
   }
 
-  effect(session: SessionId): LastSessionEffect | undefined {
+  effect(session: SessionId): LastAppliedCommand | undefined {
     return this.effects.get(session);
   }
 
@@ -72,9 +77,9 @@ export class ApplyChecker {
   onApply(
     node: NodeId,
     note: NoteOfKind<'apply'>,
-    choices: ChoiceTracker,
+    choices: ChosenEntryTracker,
     reads: ReadChecker,
-    tried: CheckCounts,
+    tried: InvariantCheckCounts,
     out: InvariantFinding[],
   ): void {
     const orderFinding = this.checkOrder(node, note, choices, tried);
@@ -100,7 +105,12 @@ export class ApplyChecker {
     return copy;
   }
 
-  private checkOrder(node: NodeId, note: NoteOfKind<'apply'>, choices: ChoiceTracker, tried: CheckCounts): InvariantFinding | null {
+  private checkOrder(
+    node: NodeId,
+    note: NoteOfKind<'apply'>,
+    choices: ChosenEntryTracker,
+    tried: InvariantCheckCounts,
+  ): InvariantFinding | null {
     tried.I6!++;
     const { slot, entry } = note;
     const before = this.upTo[node] ?? 0;
@@ -110,7 +120,7 @@ export class ApplyChecker {
     if (c !== undefined && (c.entry === entry || sameEntry(c.entry, entry))) return null;
     const applies = `n${node} applies ${formatEntry(entry)} in slot ${slot}.`;
     if (c === undefined)
-      return makeFinding(
+      return makeInvariantFinding(
         'I6',
         [node],
         slot,
@@ -118,7 +128,7 @@ export class ApplyChecker {
         applies,
         `In slot ${slot} ${choices.describeVotes(slot)}: not a quorum.`,
       );
-    return makeFinding(
+    return makeInvariantFinding(
       'I6',
       [node],
       slot,
@@ -128,7 +138,7 @@ export class ApplyChecker {
     );
   }
 
-  private checkSlotResult(node: NodeId, note: NoteOfKind<'apply'>, tried: CheckCounts): InvariantFinding | null {
+  private checkSlotResult(node: NodeId, note: NoteOfKind<'apply'>, tried: InvariantCheckCounts): InvariantFinding | null {
     const { slot, digest, results } = note;
     const first = this.announced.get(slot);
     if (first === undefined) {
@@ -143,7 +153,12 @@ export class ApplyChecker {
   }
 
   // I8: in slot order, a command takes effect if and only if its sequence number is above its session's last.
-  private checkFirstApply(node: NodeId, slot: Slot, results: readonly AppliedResult[], tried: CheckCounts): InvariantFinding | null {
+  private checkFirstApply(
+    node: NodeId,
+    slot: Slot,
+    results: readonly AppliedResult[],
+    tried: InvariantCheckCounts,
+  ): InvariantFinding | null {
     for (const r of results) {
       tried.I8!++;
       const last = this.effects.get(r.session);
@@ -157,7 +172,7 @@ export class ApplyChecker {
   private effectsDiffer(node: NodeId, slot: Slot, results: readonly AppliedResult[], first: FirstApplyReport): InvariantFinding {
     const r = results.find((x) => !x.repeated && (this.effects.get(x.session)?.slot ?? slot) !== slot) ?? results[0];
     const name = r === undefined ? 'A command' : formatCommandId(r.session, r.sequence);
-    return makeFinding(
+    return makeInvariantFinding(
       'I8',
       first.by === 0 ? [node] : [first.by, node],
       slot,
@@ -176,7 +191,7 @@ function countEffects(results: readonly AppliedResult[]): number {
 
 function outOfOrderFinding(node: NodeId, slot: Slot, before: Slot): InvariantFinding {
   const summary = slot <= before ? `n${node} applies slot ${slot} a second time.` : `n${node} applies past a gap.`;
-  return makeFinding(
+  return makeInvariantFinding(
     'I6',
     [node],
     slot,
@@ -186,10 +201,10 @@ function outOfOrderFinding(node: NodeId, slot: Slot, before: Slot): InvariantFin
   );
 }
 
-function wrongEffectFinding(node: NodeId, slot: Slot, r: AppliedResult, last: LastSessionEffect | undefined): InvariantFinding {
+function wrongEffectFinding(node: NodeId, slot: Slot, r: AppliedResult, last: LastAppliedCommand | undefined): InvariantFinding {
   const name = formatCommandId(r.session, r.sequence);
   if (last === undefined || r.sequence > last.sequence)
-    return makeFinding(
+    return makeInvariantFinding(
       'I8',
       [node],
       slot,
@@ -197,7 +212,7 @@ function wrongEffectFinding(node: NodeId, slot: Slot, r: AppliedResult, last: La
       `No command of that session with number ${r.sequence} or above took effect before slot ${slot}.`,
       `n${node} applies ${name} in slot ${slot} without effect.`,
     );
-  return makeFinding(
+  return makeInvariantFinding(
     'I8',
     [node],
     slot,
@@ -209,7 +224,7 @@ function wrongEffectFinding(node: NodeId, slot: Slot, r: AppliedResult, last: La
 
 function digestMismatchFinding(node: NodeId, slot: Slot, digest: number, first: FirstApplyReport): InvariantFinding {
   const by = first.by === 0 ? 'the disks that this run began with' : `n${first.by}`;
-  return makeFinding(
+  return makeInvariantFinding(
     'I7',
     first.by === 0 ? [node] : [first.by, node],
     slot,

@@ -3,8 +3,8 @@
 import type { NodeId, Slot } from '../../../base/units.ts';
 import { formatDigest } from '../../../base/digest.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
-import type { ChoiceTracker } from './choice-tracker.ts';
-import { makeFinding, type InvariantFinding, type CheckCounts } from '../../../core/checks/findings.ts';
+import type { ChosenEntryTracker } from './choice-tracker.ts';
+import { makeInvariantFinding, type InvariantFinding, type InvariantCheckCounts } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import type { NoteOfKind } from '../algorithm/effects.ts';
 
@@ -29,9 +29,9 @@ export class CheckpointChecker {
   onCheckpoint(
     node: NodeId,
     note: NoteOfKind<'checkpoint' | 'install'>,
-    choices: ChoiceTracker,
+    choices: ChosenEntryTracker,
     expectedDigest: number | undefined,
-    tried: CheckCounts,
+    tried: InvariantCheckCounts,
   ): InvariantFinding | null {
     tried.I12!++;
     const { index, digest } = note;
@@ -42,7 +42,7 @@ export class CheckpointChecker {
   }
 
   /** I12: checks a log truncation that a node reports. */
-  onTruncate(n: SimNode<MultiPaxos>, index: Slot, tried: CheckCounts): InvariantFinding | null {
+  onTruncate(n: SimNode<MultiPaxos>, index: Slot, tried: InvariantCheckCounts): InvariantFinding | null {
     tried.I12!++;
     const durable = checkpointIndexOnDisk(n, n.disk.durable);
     if (index <= durable) {
@@ -53,7 +53,7 @@ export class CheckpointChecker {
       durable === 0
         ? `No checkpoint on its disk is synced.`
         : `The newest checkpoint on its disk that is synced covers slots up to ${durable}.`;
-    return makeFinding(
+    return makeInvariantFinding(
       'I12',
       [n.id],
       index,
@@ -82,9 +82,9 @@ export class CheckpointChecker {
   }
 }
 
-function pastChosenFinding(node: NodeId, index: Slot, choices: ChoiceTracker): InvariantFinding {
+function pastChosenFinding(node: NodeId, index: Slot, choices: ChosenEntryTracker): InvariantFinding {
   const slot = choices.chosenPrefix() + 1;
-  return makeFinding(
+  return makeInvariantFinding(
     'I12',
     [node],
     slot,
@@ -95,7 +95,7 @@ function pastChosenFinding(node: NodeId, index: Slot, choices: ChoiceTracker): I
 }
 
 function digestMismatchFinding(node: NodeId, index: Slot, digest: number, expectedDigest: number): InvariantFinding {
-  return makeFinding(
+  return makeInvariantFinding(
     'I7',
     [node],
     index,

@@ -7,11 +7,11 @@ import { formatEntry, sameEntry, type Entry } from '../../common/entry.ts';
 import type { MembershipTracker } from './membership-tracker.ts';
 import {
   formatEventPrefix,
-  makeFinding,
+  makeInvariantFinding,
   nodesInBitmask,
   formatNodesOrNobody,
   type InvariantFinding,
-  type CheckCounts,
+  type InvariantCheckCounts,
 } from '../../../core/checks/findings.ts';
 
 /** A slot's chosen entry, set by the first quorum of votes in one ballot. Immutable. */
@@ -31,7 +31,7 @@ interface Tally extends Proposal {
 }
 
 /** Mutable; copy with `clone()`. */
-export class ChoiceTracker {
+export class ChosenEntryTracker {
   private chosen = new ChunkedArray<ChosenEntry>();
   /** Tallies for slots that are not chosen yet or have proposals from several ballots. */
   private open = new Map<Slot, Tally[]>();
@@ -85,7 +85,14 @@ export class ChoiceTracker {
   }
 
   /** I2, I5: checks an entry that node `by` proposed or wrote a vote for. */
-  onProposal(by: NodeId, ballot: Ballot, slot: Slot, entry: Entry, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
+  onProposal(
+    by: NodeId,
+    ballot: Ballot,
+    slot: Slot,
+    entry: Entry,
+    event: EventNumber,
+    tried: InvariantCheckCounts,
+  ): InvariantFinding | null {
     tried.I2!++;
     if (slot <= this.floor) return null;
     const c = this.chosen.get(slot);
@@ -102,7 +109,7 @@ export class ChoiceTracker {
   }
 
   /** I1: counts an `Accepted` sent by node `by`. Returns the chosen entry if this vote completes the first quorum. */
-  onVote(by: NodeId, ballot: Ballot, slot: Slot, event: EventNumber, tried: CheckCounts): InvariantFinding | ChosenEntry | null {
+  onVote(by: NodeId, ballot: Ballot, slot: Slot, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | ChosenEntry | null {
     tried.I1!++;
     if (slot <= this.floor) return null;
     const c = this.chosen.get(slot);
@@ -130,8 +137,8 @@ export class ChoiceTracker {
     return voted.length === 0 ? 'nobody has voted in it' : voted.map((t) => `only ${formatVotes(t)}`).join('; ');
   }
 
-  clone(): ChoiceTracker {
-    const copy = new ChoiceTracker(this.members.clone());
+  clone(): ChosenEntryTracker {
+    const copy = new ChosenEntryTracker(this.members.clone());
     copy.floor = this.floor;
     copy.prefix = this.prefix;
     copy.chosen = this.chosen.clone();
@@ -160,7 +167,7 @@ export class ChoiceTracker {
     return null;
   }
 
-  private choose(slot: Slot, t: Tally, event: EventNumber, tried: CheckCounts): InvariantFinding | ChosenEntry {
+  private choose(slot: Slot, t: Tally, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | ChosenEntry {
     const choice: ChosenEntry = { ballot: t.ballot, entry: t.entry, event, voters: t.voters };
     this.chosen.set(slot, choice);
     if (t.entry.type === 'configuration') this.members.onChosen(slot, t.entry);
@@ -182,7 +189,7 @@ const chosenFact = (slot: Slot, c: ChosenEntry): string =>
   `${formatEventPrefix(c.event)} ${formatEntry(c.entry)} was chosen in slot ${slot}: ${formatNodesOrNobody(nodesInBitmask(c.voters))} had voted for it in ballot ${formatBallot(c.ballot)}.`;
 
 function twoChosenFinding(slot: Slot, c: ChosenEntry, t: Tally, event: EventNumber): InvariantFinding {
-  return makeFinding(
+  return makeInvariantFinding(
     'I1',
     nodesInBitmask(c.voters | t.voters),
     slot,
@@ -193,7 +200,7 @@ function twoChosenFinding(slot: Slot, c: ChosenEntry, t: Tally, event: EventNumb
 }
 
 function twoEntriesFinding(slot: Slot, known: Proposal, by: NodeId, entry: Entry, event: EventNumber): InvariantFinding {
-  return makeFinding(
+  return makeInvariantFinding(
     'I2',
     [known.by, by],
     slot,
@@ -204,7 +211,7 @@ function twoEntriesFinding(slot: Slot, known: Proposal, by: NodeId, entry: Entry
 }
 
 function conflictingProposalFinding(slot: Slot, c: ChosenEntry, { by, ballot, entry, event }: Proposal): InvariantFinding {
-  return makeFinding(
+  return makeInvariantFinding(
     'I5',
     [by, ...nodesInBitmask(c.voters)],
     slot,

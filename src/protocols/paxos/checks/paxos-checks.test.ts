@@ -6,7 +6,7 @@ import type { Message } from '../algorithm/messages.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
 import { makeBallot, makePutEntry } from '../algorithm/testing.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
-import type { EventRecord, EventTrigger, Violation, WorldNote } from '../../../core/sim/events.ts';
+import type { EventRecord, EventTrigger, Violation, SimulatorNote } from '../../../core/sim/events.ts';
 import type { WorldInput } from '../../../core/sim/inputs.ts';
 import { runSeed } from '../../../core/search/run-seed.ts';
 import { makePaxosWorld } from '../simulation/paxos-world.ts';
@@ -24,7 +24,7 @@ class CheckHarness {
   /** Feeds one event to the checks and returns the violation, if any. */
   feed(
     actor: number,
-    what: { sent?: Message[]; written?: DiskRecord[]; notes?: NodeNote[]; worldNotes?: WorldNote<MultiPaxos>[]; input?: WorldInput },
+    what: { sent?: Message[]; written?: DiskRecord[]; notes?: NodeNote[]; worldNotes?: SimulatorNote<MultiPaxos>[]; input?: WorldInput },
   ): Violation | null {
     const number = this.number++;
     const happening: EventTrigger<MultiPaxos> = what.input

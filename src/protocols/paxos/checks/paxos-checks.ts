@@ -10,13 +10,18 @@ import { initialMembers } from '../../../core/sim/config.ts';
 import { ReplyChecker } from './reply-checker.ts';
 import { ApplyChecker } from './apply-checker.ts';
 import { CheckpointChecker, checkpointIndexOnDisk } from './checkpoint-checker.ts';
-import { ChoiceTracker, type ChosenEntry } from './choice-tracker.ts';
+import { ChosenEntryTracker, type ChosenEntry } from './choice-tracker.ts';
 import { seedChecksFromDisks } from './seed-from-disks.ts';
 import { MembershipTracker } from './membership-tracker.ts';
 import { PromiseChecker } from './promise-checker.ts';
 import { ReadChecker } from '../../../core/checks/read-checker.ts';
-import { emptyCheckCounts } from './titles.ts';
-import { makeFinding, formatNodesOrNobody, type InvariantFinding, type CheckCounts } from '../../../core/checks/findings.ts';
+import { emptyInvariantCounts } from './titles.ts';
+import {
+  makeInvariantFinding,
+  formatNodesOrNobody,
+  type InvariantFinding,
+  type InvariantCheckCounts,
+} from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import type { Ballot } from '../../common/ballot.ts';
 import { nodeBitmask } from '../../common/members.ts';
@@ -35,8 +40,8 @@ const CHECKED_NOTE_KINDS: ReadonlySet<NodeNote['kind']> = new Set([
 
 /** All Multi-Paxos checks for one run. Create them before the world's first event. Mutable; clone them whenever the world is cloned. */
 export class PaxosChecks {
-  private counts: CheckCounts = emptyCheckCounts();
-  private choices: ChoiceTracker;
+  private counts: InvariantCheckCounts = emptyInvariantCounts();
+  private choices: ChosenEntryTracker;
   private promises: PromiseChecker;
   private applied: ApplyChecker;
   private answers = new ReplyChecker();
@@ -50,7 +55,7 @@ export class PaxosChecks {
   constructor(world: World<MultiPaxos>) {
     const { nodes } = world;
     const fresh = world.header.disks === undefined && world.events === 0;
-    this.choices = new ChoiceTracker(new MembershipTracker(initialMembers(world.header.config.nodes), quorumSettings(world.config)));
+    this.choices = new ChosenEntryTracker(new MembershipTracker(initialMembers(world.header.config.nodes), quorumSettings(world.config)));
     this.checkpoints = new CheckpointChecker(nodes.length);
     this.promises = new PromiseChecker(nodes.length);
     this.applied = new ApplyChecker(nodes.length, fresh);
@@ -215,7 +220,7 @@ export class PaxosChecks {
     if (this.choices.isForgotten(slot) || this.choices.get(slot) !== undefined) return;
     const summary = `n${node} takes slot ${slot} for chosen without a quorum of the members that govern it.`;
     const governed = `Slot ${slot} is governed by ${formatNodesOrNobody(members.membersForSlot(slot))}.`;
-    this.report(makeFinding('I13', [node], slot, summary, governed, `In it ${this.choices.describeVotes(slot)}.`));
+    this.report(makeInvariantFinding('I13', [node], slot, summary, governed, `In it ${this.choices.describeVotes(slot)}.`));
   }
 
   private onSend(flight: Flight<MultiPaxos>, event: EventNumber): InvariantFinding | null {

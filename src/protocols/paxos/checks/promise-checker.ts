@@ -7,10 +7,10 @@ import type { SimDisk } from '../../../core/sim/disk.ts';
 import {
   formatEventPrefix,
   encodeBallot,
-  makeFinding,
+  makeInvariantFinding,
   formatEncodedBallot,
   type InvariantFinding,
-  type CheckCounts,
+  type InvariantCheckCounts,
 } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
@@ -61,12 +61,12 @@ export class PromiseChecker {
   }
 
   /** I3: checks a sent `Promise`. */
-  onPromise(node: NodeId, ballot: Ballot, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
+  onPromise(node: NodeId, ballot: Ballot, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | null {
     return this.checkCommitment(node, ballot, 'promise', 0, event, tried);
   }
 
   /** I3: checks a sent `Accepted`. */
-  onVote(node: NodeId, ballot: Ballot, slot: Slot, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
+  onVote(node: NodeId, ballot: Ballot, slot: Slot, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | null {
     const found = this.checkCommitment(node, ballot, 'vote', slot, event, tried);
     if (found !== null) return found;
     const { votes } = this.words[node]!;
@@ -77,7 +77,7 @@ export class PromiseChecker {
   }
 
   /** I2: checks the ballot of a sent `Prepare` or `Accept`. */
-  onOwnBallot(node: NodeId, ballot: Ballot, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
+  onOwnBallot(node: NodeId, ballot: Ballot, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | null {
     tried.I2!++;
     const w = this.words[node]!;
     if (sameBallot(ballot, w.used) && w.usedIn === w.life && ballot.node === node) return null;
@@ -124,7 +124,7 @@ export class PromiseChecker {
   /**
    * I4: compares the node's sent promises and votes with its disk at a crash or restart. Linear in the log size, like the restart itself.
    */
-  onCrash(node: NodeId, disk: SimDisk<MultiPaxos>, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
+  onCrash(node: NodeId, disk: SimDisk<MultiPaxos>, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | null {
     const w = this.words[node]!;
     if (w.harmedAt !== null) return null;
     tried.I4!++;
@@ -144,7 +144,7 @@ export class PromiseChecker {
     what: Commitment,
     slot: Slot,
     event: EventNumber,
-    tried: CheckCounts,
+    tried: InvariantCheckCounts,
   ): InvariantFinding | null {
     tried.I3!++;
     const w = this.words[node]!;
@@ -197,7 +197,7 @@ function brokenPromiseFinding(
 ): InvariantFinding {
   const low = formatBallot(ballot);
   const action = what === 'promise' ? `promises ballot ${low}` : `votes in slot ${slot} in ballot ${low}`;
-  return makeFinding(
+  return makeInvariantFinding(
     'I3',
     [node],
     what === 'vote' ? slot : null,
@@ -208,7 +208,7 @@ function brokenPromiseFinding(
 }
 
 function lostDiskFinding(node: NodeId, ballot: Ballot, what: Commitment, event: EventNumber, harmedAt: EventNumber): InvariantFinding {
-  return makeFinding(
+  return makeInvariantFinding(
     'I4',
     [node],
     null,
@@ -219,7 +219,7 @@ function lostDiskFinding(node: NodeId, ballot: Ballot, what: Commitment, event: 
 }
 
 function lostPromiseFinding(node: NodeId, w: NodeCommitments, promised: number, event: EventNumber): InvariantFinding {
-  return makeFinding(
+  return makeInvariantFinding(
     'I4',
     [node],
     null,
@@ -230,7 +230,7 @@ function lostPromiseFinding(node: NodeId, w: NodeCommitments, promised: number, 
 }
 
 function lostVoteFinding(node: NodeId, slot: Slot, sent: number, stored: number, event: EventNumber): InvariantFinding {
-  return makeFinding(
+  return makeInvariantFinding(
     'I4',
     [node],
     slot,
@@ -241,7 +241,7 @@ function lostVoteFinding(node: NodeId, slot: Slot, sent: number, stored: number,
 }
 
 function foreignBallotFinding(node: NodeId, ballot: Ballot, event: EventNumber): InvariantFinding {
-  return makeFinding(
+  return makeInvariantFinding(
     'I2',
     [node, ballot.node],
     null,
@@ -252,7 +252,7 @@ function foreignBallotFinding(node: NodeId, ballot: Ballot, event: EventNumber):
 }
 
 function reusedBallotFinding(node: NodeId, ballot: Ballot, event: EventNumber, w: NodeCommitments): InvariantFinding {
-  return makeFinding(
+  return makeInvariantFinding(
     'I2',
     [node],
     null,

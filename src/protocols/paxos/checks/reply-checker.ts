@@ -5,17 +5,17 @@ import { formatBallot } from '../../common/ballot.ts';
 import type { ClientReply } from '../../common/client-messages.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { ApplyChecker } from './apply-checker.ts';
-import type { ChoiceTracker } from './choice-tracker.ts';
+import type { ChosenEntryTracker } from './choice-tracker.ts';
 import { summarizeDisk } from './promise-checker.ts';
 import { formatCommandId, formatEntry, type Entry, type OperationResult } from '../../common/entry.ts';
 import {
   formatEventPrefix,
   encodeBallot,
-  makeFinding,
+  makeInvariantFinding,
   formatNodesOrNobody,
   formatOperationResult,
   type InvariantFinding,
-  type CheckCounts,
+  type InvariantCheckCounts,
 } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { nodeBitmask } from '../../common/members.ts';
@@ -46,7 +46,7 @@ export class ReplyChecker {
   }
 
   /** I9, I8: checks a reply as it is sent. */
-  onReply(node: NodeId, m: ClientReply, event: EventNumber, applied: ApplyChecker, tried: CheckCounts): InvariantFinding | null {
+  onReply(node: NodeId, m: ClientReply, event: EventNumber, applied: ApplyChecker, tried: InvariantCheckCounts): InvariantFinding | null {
     tried.I9!++;
     const c = this.chosen.get(m.session);
     if (c === undefined || c.sequence < m.sequence) return notChosenFinding(node, m, event, c);
@@ -62,9 +62,9 @@ export class ReplyChecker {
     crashed: SimNode<MultiPaxos>,
     nodes: readonly SimNode<MultiPaxos>[],
     harmed: (node: NodeId) => boolean,
-    choices: ChoiceTracker,
+    choices: ChosenEntryTracker,
     event: EventNumber,
-    tried: CheckCounts,
+    tried: InvariantCheckCounts,
   ): InvariantFinding | null {
     tried.I9!++;
     const disks = new Map<NodeId, ReturnType<typeof summarizeDisk>>();
@@ -84,7 +84,7 @@ export class ReplyChecker {
       const name = formatCommandId(session, answer.sequence);
       const summary = `${name} was answered, and is not chosen any more.`;
       const first = `${formatEventPrefix(answer.event)} ${name} was answered: slot ${answer.slot} was chosen in ballot ${formatBallot(c.ballot)}, for ${formatEntry(c.entry)}.`;
-      return makeFinding(
+      return makeInvariantFinding(
         'I9',
         nodes.map((n) => n.id),
         answer.slot,
@@ -116,12 +116,12 @@ function notChosenFinding(node: NodeId, m: ClientReply, event: EventNumber, c: C
     c === undefined
       ? 'No command of that session is chosen in any slot.'
       : `The last command of that session that is chosen is number ${c.sequence}, in slot ${c.slot}.`;
-  return makeFinding('I9', [node], null, `${name} is answered, and is not chosen.`, replyFact(node, m, event), known);
+  return makeInvariantFinding('I9', [node], null, `${name} is answered, and is not chosen.`, replyFact(node, m, event), known);
 }
 
 function noEffectFinding(node: NodeId, m: ClientReply, event: EventNumber): InvariantFinding {
   const name = formatCommandId(m.session, m.sequence);
-  return makeFinding(
+  return makeInvariantFinding(
     'I8',
     [node],
     null,
@@ -133,7 +133,7 @@ function noEffectFinding(node: NodeId, m: ClientReply, event: EventNumber): Inva
 
 function wrongResultFinding(node: NodeId, m: ClientReply, event: EventNumber, slot: Slot, result: OperationResult): InvariantFinding {
   const name = formatCommandId(m.session, m.sequence);
-  return makeFinding(
+  return makeInvariantFinding(
     'I8',
     [node],
     slot,

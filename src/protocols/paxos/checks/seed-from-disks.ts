@@ -11,10 +11,10 @@ import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
 import type { ReplyChecker } from './reply-checker.ts';
 import type { ApplyChecker } from './apply-checker.ts';
-import type { ChosenEntry, ChoiceTracker } from './choice-tracker.ts';
+import type { ChosenEntry, ChosenEntryTracker } from './choice-tracker.ts';
 import type { PromiseChecker } from './promise-checker.ts';
 import type { ReadChecker } from '../../../core/checks/read-checker.ts';
-import { emptyCheckCounts } from './titles.ts';
+import { emptyInvariantCounts } from './titles.ts';
 import type { InvariantFinding } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
@@ -28,7 +28,7 @@ const BEFORE_RUN = -1;
 /** Seeds the checks. Returns a finding if the votes on the disks already violate an invariant, which no correct run can cause. */
 export function seedChecksFromDisks(
   { nodes, config }: World<MultiPaxos>,
-  choices: ChoiceTracker,
+  choices: ChosenEntryTracker,
   promises: PromiseChecker,
   applied: ApplyChecker,
   answers: ReplyChecker,
@@ -51,7 +51,7 @@ const checkpointsOn = (n: SimNode<MultiPaxos>): Checkpoint[] =>
   [...intactRecords(n.disk)].flatMap((r) => (r.type === 'checkpoint' ? [r.checkpoint] : []));
 
 // Every slot under the newest checkpoint is chosen. If a log still has such a slot, the highest-ballot vote holds the chosen entry.
-function seedCovered(nodes: readonly SimNode<MultiPaxos>[], index: Slot, choices: ChoiceTracker): void {
+function seedCovered(nodes: readonly SimNode<MultiPaxos>[], index: Slot, choices: ChosenEntryTracker): void {
   const best = new Map<Slot, ChosenEntry>();
   for (const n of nodes)
     for (const record of intactRecords(n.disk)) {
@@ -68,7 +68,7 @@ function seedCovered(nodes: readonly SimNode<MultiPaxos>[], index: Slot, choices
 function replay(
   nodes: readonly SimNode<MultiPaxos>[],
   checkpoints: readonly Checkpoint[],
-  choices: ChoiceTracker,
+  choices: ChosenEntryTracker,
   applied: ApplyChecker,
   answers: ReplyChecker,
   reads: ReadChecker,
@@ -99,8 +99,8 @@ function replay(
 }
 
 // A synced vote counts, whether or not its message was sent.
-function seedVotes(n: SimNode<MultiPaxos>, choices: ChoiceTracker, promises: PromiseChecker): readonly InvariantFinding[] {
-  const tried = emptyCheckCounts();
+function seedVotes(n: SimNode<MultiPaxos>, choices: ChosenEntryTracker, promises: PromiseChecker): readonly InvariantFinding[] {
+  const tried = emptyInvariantCounts();
   const findings: InvariantFinding[] = [];
   for (const record of intactRecords(n.disk)) {
     if (record.type === 'identity' || record.type === 'learned') continue;
@@ -115,7 +115,7 @@ function seedVotes(n: SimNode<MultiPaxos>, choices: ChoiceTracker, promises: Pro
 }
 
 // Every learned slot is chosen, as is every slot up to a recorded commit index. A learned entry takes precedence over a vote.
-function seedChosenMarks(n: SimNode<MultiPaxos>, choices: ChoiceTracker): void {
+function seedChosenMarks(n: SimNode<MultiPaxos>, choices: ChosenEntryTracker): void {
   const entries = new Map<Slot, { entry: Entry; learned: boolean; ballot: { round: number; node: number } }>();
   let upTo = 0;
   for (const record of intactRecords(n.disk)) {

@@ -1,4 +1,4 @@
-import { READ_CHECK_TITLE, type CheckCounts } from '../../../core/checks/findings.ts';
+import { READ_INVARIANT_TITLE, type InvariantCheckCounts } from '../../../core/checks/findings.ts';
 
 /** Titles of the Multi-Paxos invariants I1–I13, which must hold after every event. */
 export const PAXOS_CHECK_TITLES: Readonly<Record<string, string>> = {
@@ -11,13 +11,13 @@ export const PAXOS_CHECK_TITLES: Readonly<Record<string, string>> = {
   I7: 'Nodes that have applied the same slots have the same state.',
   I8: 'Each command takes effect at most once, and with the result that its client is told.',
   I9: 'An answered command is chosen, and stays so through every crash.',
-  I10: READ_CHECK_TITLE,
+  I10: READ_INVARIANT_TITLE,
   I11: 'While a read is answered under a lease, no other node has completed a higher ballot since.',
   I12: 'A checkpoint holds chosen slots only, and a log is cut only below one that is synced.',
   I13: 'A quorum is counted over the members that govern the slot.',
 };
 
-export const emptyCheckCounts = (): CheckCounts => ({
+export const emptyInvariantCounts = (): InvariantCheckCounts => ({
   I1: 0,
   I2: 0,
   I3: 0,

@@ -4,14 +4,14 @@ import { formatDigest } from '../../../base/digest.ts';
 import { isClient, formatAddress, type Address, type NodeId } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
 import type { NodeNote, NoteOfKind } from '../algorithm/effects.ts';
-import type { EventRecord, WorldNote } from '../../../core/sim/events.ts';
+import type { EventRecord, SimulatorNote } from '../../../core/sim/events.ts';
 import type { DiskRow, WorldInput } from '../../../core/sim/inputs.ts';
 import type { World } from '../../../core/sim/world.ts';
 import type { ExecutedEvent } from '../../../core/trace/exports/replay-events.ts';
 import { toExternalJson, inputToExternalJson } from './external-json.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
-export interface EventFact {
+export interface EventLineData {
   readonly kind: string;
   readonly node: string | null;
   readonly [field: string]: unknown;
@@ -20,7 +20,7 @@ export interface EventFact {
 const nameOrNull = (a: Address): string | null => (a === 0 ? null : formatAddress(a));
 
 /** Returns the event's export lines in order, excluding its trigger and messages. A crash from a full disk follows the writes. */
-export function eventFactsOf({ record, world, violation }: ExecutedEvent<MultiPaxos>): readonly EventFact[] {
+export function eventLineDataOf({ record, world, violation }: ExecutedEvent<MultiPaxos>): readonly EventLineData[] {
   const full = new Set(record.worldNotes.flatMap((n) => (n.kind === 'disk-full' ? [n.node] : [])));
   const before = record.worldNotes.filter((n) => !('node' in n && full.has(n.node)));
   const after = record.worldNotes.filter((n) => 'node' in n && full.has(n.node));
@@ -33,13 +33,13 @@ export function eventFactsOf({ record, world, violation }: ExecutedEvent<MultiPa
   ];
 }
 
-function violationFact(v: NonNullable<ExecutedEvent<MultiPaxos>['violation']>): EventFact {
+function violationFact(v: NonNullable<ExecutedEvent<MultiPaxos>['violation']>): EventLineData {
   const { invariant, slot, says, facts } = v;
   return { kind: 'violation', node: null, invariant, nodes: v.nodes.map(formatAddress), slot, says, facts };
 }
 
 // A power failure has no acting node, so the writer is found by searching the disks for the row.
-function writeFact(row: DiskRow, record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): EventFact {
+function writeFact(row: DiskRow, record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): EventLineData {
   const writer =
     record.actor > 0 && !isClient(record.actor) ? record.actor : (world.nodes.find((n) => containsRow(row, n.disk.rows))?.id ?? 0);
   return { kind: 'write', node: nameOrNull(writer), lsn: row.lsn, record: toExternalJson(row.record) };
@@ -51,7 +51,7 @@ function containsRow(row: DiskRow, rows: { readonly length: number; get(i: numbe
 }
 
 /** Converts a simulator note about a node, disk or client to export data. */
-function worldFact(n: WorldNote<MultiPaxos>, record: EventRecord<MultiPaxos>): readonly EventFact[] {
+function worldFact(n: SimulatorNote<MultiPaxos>, record: EventRecord<MultiPaxos>): readonly EventLineData[] {
   switch (n.kind) {
     case 'invoke':
       return [clientFact('invoke', n, { mode: requestedReadMode(record, n.session), to: formatAddress(n.to), attempt: n.attempt })];
@@ -70,9 +70,9 @@ function worldFact(n: WorldNote<MultiPaxos>, record: EventRecord<MultiPaxos>): r
   }
 }
 
-type ClientNote = Extract<WorldNote<MultiPaxos>, { kind: 'invoke' | 'answered' }>;
+type ClientNote = Extract<SimulatorNote<MultiPaxos>, { kind: 'invoke' | 'answered' }>;
 
-function clientFact(kind: string, n: ClientNote, more: object): EventFact {
+function clientFact(kind: string, n: ClientNote, more: object): EventLineData {
   const { session, sequence, operation } = n;
   const client = formatAddress(n.client);
   return { kind, node: client, client, session, sequence, operation, ...more };
@@ -85,7 +85,7 @@ function requestedReadMode(record: EventRecord<MultiPaxos>, session: number): st
 }
 
 /** Returns the export lines for a client timeout, based on the request that the client resends. */
-export function timeoutFacts(record: EventRecord<MultiPaxos>): readonly EventFact[] {
+export function timeoutFacts(record: EventRecord<MultiPaxos>): readonly EventLineData[] {
   if (record.happening.kind !== 'client' || record.happening.what !== 'timeout') return [];
   return record.worldNotes.flatMap((n) =>
     n.kind === 'invoke' ? [clientFact('timeout', n, { mode: requestedReadMode(record, n.session) })] : [],
@@ -93,10 +93,10 @@ export function timeoutFacts(record: EventRecord<MultiPaxos>): readonly EventFac
 }
 
 /** Returns the export lines for an input and any disk fault that it causes. */
-export function inputFacts(input: WorldInput, record: EventRecord<MultiPaxos>): readonly EventFact[] {
+export function inputFacts(input: WorldInput, record: EventRecord<MultiPaxos>): readonly EventLineData[] {
   const refused = record.worldNotes.find((n) => n.kind === 'refused');
   const why = refused?.kind === 'refused' ? { refused: refused.why } : {};
-  const facts: EventFact[] = [{ kind: 'input', node: null, input: inputToExternalJson(input), ...why }];
+  const facts: EventLineData[] = [{ kind: 'input', node: null, input: inputToExternalJson(input), ...why }];
   const what = refused === undefined ? DISK_FAULTS[input.kind] : undefined;
   if (what !== undefined && 'node' in input)
     facts.push({ kind: 'fault', node: formatAddress(input.node), what, ...('lsn' in input ? { lsn: input.lsn } : {}) });
@@ -110,7 +110,7 @@ const DISK_FAULTS: Partial<Record<WorldInput['kind'], string>> = {
 };
 
 // Converts a protocol note to export data, omitting notes that external tools do not need.
-function noteFact(n: NodeNote, by: NodeId, record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): readonly EventFact[] {
+function noteFact(n: NodeNote, by: NodeId, record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): readonly EventLineData[] {
   const node = formatAddress(by);
   switch (n.kind) {
     case 'recover':
@@ -143,12 +143,12 @@ function noteFact(n: NodeNote, by: NodeId, record: EventRecord<MultiPaxos>, worl
   }
 }
 
-function restartFact(n: NoteOfKind<'recover'>, node: string, checkpoint: number): EventFact {
+function restartFact(n: NoteOfKind<'recover'>, node: string, checkpoint: number): EventLineData {
   const { replayed, applied, damage } = n;
   return { kind: 'restart', node, replayed, promised: formatBallot(n.promised), applied, checkpoint, damage };
 }
 
-function truncateFact(index: number, by: NodeId, record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): EventFact {
+function truncateFact(index: number, by: NodeId, record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): EventLineData {
   const lsns = record.worldNotes.flatMap((w) => (w.kind === 'truncated' && w.node === by ? w.lsns : []));
   return { kind: 'truncate', node: formatAddress(by), index, digest: formatDigest(world.node(by).node.checkpoint?.digest ?? 0), lsns };
 }

@@ -6,7 +6,7 @@ import type { EventTrigger, Flight } from '../../../core/sim/events.ts';
 import type { RunHeader } from '../../../core/sim/inputs.ts';
 import { hasFlexibleQuorums, isConfiguredWitness, configuredQuorumSize } from '../../../core/sim/quorums.ts';
 import { causingEventOf } from '../../../core/narration/cause.ts';
-import { eventFactsOf, inputFacts, timeoutFacts, type EventFact } from './event-facts.ts';
+import { eventLineDataOf, inputFacts, timeoutFacts, type EventLineData } from './event-facts.ts';
 import type { ExecutedEvent } from '../../../core/trace/exports/replay-events.ts';
 import { toExternalJson } from './external-json.ts';
 import type { ExportWriter } from '../../../core/trace/exports/writer.ts';
@@ -65,12 +65,12 @@ class FactNumbering {
     const cause = this.causeLine(executed);
     const first = this.next;
     const lines: object[] = [];
-    const put = (fact: EventFact, by: number | null): void => {
+    const put = (fact: EventLineData, by: number | null): void => {
       const { kind, node, ...fields } = fact;
       const event = this.next++;
       lines.push({ event, step: record.number, at: record.at, node, kind, cause: lines.length === 0 ? cause : by, ...fields });
     };
-    const [head, ...more] = [...this.triggerFacts(executed), ...this.lostMessageFacts(executed), ...eventFactsOf(executed)];
+    const [head, ...more] = [...this.triggerFacts(executed), ...this.lostMessageFacts(executed), ...eventLineDataOf(executed)];
     if (head !== undefined) put(head, cause);
     for (const fact of more) put(fact, first);
     for (const flight of record.sent) this.launch(flight, record.happening, (fact) => put(fact, first));
@@ -88,7 +88,7 @@ class FactNumbering {
     return cause === null ? null : (this.lineOf[cause] ?? null);
   }
 
-  private triggerFacts(executed: ExecutedEvent<MultiPaxos>): readonly EventFact[] {
+  private triggerFacts(executed: ExecutedEvent<MultiPaxos>): readonly EventLineData[] {
     const { record } = executed;
     const { happening: h } = record;
     switch (h.kind) {
@@ -108,7 +108,7 @@ class FactNumbering {
   }
 
   // A message queued at a paused or busy node counts as delivered only when it is handled.
-  private delivered(flight: Flight<MultiPaxos>, { record }: ExecutedEvent<MultiPaxos>): readonly EventFact[] {
+  private delivered(flight: Flight<MultiPaxos>, { record }: ExecutedEvent<MultiPaxos>): readonly EventLineData[] {
     const { id, to } = flight;
     const waits = this.waiting.get(to) ?? new Set();
     this.waiting.set(to, waits);
@@ -121,8 +121,8 @@ class FactNumbering {
   }
 
   // Reports messages as dropped if the user dropped them, their recipient crashed while they waited, or power failed.
-  private lostMessageFacts({ record, world }: ExecutedEvent<MultiPaxos>): readonly EventFact[] {
-    const facts: EventFact[] = [];
+  private lostMessageFacts({ record, world }: ExecutedEvent<MultiPaxos>): readonly EventLineData[] {
+    const facts: EventLineData[] = [];
     const power = record.happening.kind === 'input' && record.happening.input.kind === 'power-failure';
     const inFlight = power ? new Set(world.flights().map((f) => f.id)) : null;
     if (inFlight !== null)
@@ -136,7 +136,7 @@ class FactNumbering {
     return facts;
   }
 
-  private dropFact(id: number, node: string | null, why: string): EventFact {
+  private dropFact(id: number, node: string | null, why: string): EventLineData {
     return { kind: 'drop', node, ...this.close(id), why };
   }
 
@@ -147,7 +147,7 @@ class FactNumbering {
   }
 
   // A manually delayed or duplicated message is requeued with its existing ID and must not be reported as sent again.
-  private launch(flight: Flight<MultiPaxos>, happening: EventTrigger<MultiPaxos>, put: (fact: EventFact) => void): void {
+  private launch(flight: Flight<MultiPaxos>, happening: EventTrigger<MultiPaxos>, put: (fact: EventLineData) => void): void {
     const { id, from, to, message, copyOf } = flight;
     if (this.open.has(id)) return;
     const line = this.next;

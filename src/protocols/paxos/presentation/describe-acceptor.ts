@@ -5,10 +5,10 @@ import type { PromiseMessage } from '../algorithm/messages.ts';
 import { messageTypeTopicOf } from '../../../core/narration/describe-message.ts';
 import { firstCommandName, formatEntryPhrase, formatSlotRanges, type EventSentence } from '../../../core/narration/narration-helpers.ts';
 import type { NoteOfKind } from '../algorithm/effects.ts';
-import { type PaxosContext, type NotesOfKind, hasNote, actingNode, actorLeads } from './narration.ts';
+import { type PaxosEventContext, type NotesOfKind, hasNote, actingNode, isActingNodeLeader } from './narration.ts';
 
 /** Describes a promise (A1, A2, D2). A candidate's own promise is described with its candidacy. */
-export function describePromise([n]: NotesOfKind<'promise'>, c: PaxosContext): EventSentence | null {
+export function describePromise([n]: NotesOfKind<'promise'>, c: PaxosEventContext): EventSentence | null {
   if (hasNote(c, 'candidate')) return null;
   const ballot = formatBallot(n.ballot);
   const reported = findOutgoingPromise(c)?.votes ?? [];
@@ -26,7 +26,7 @@ export function describePromise([n]: NotesOfKind<'promise'>, c: PaxosContext): E
   };
 }
 
-function describeReportedVotes(count: number, votes: PromiseMessage['votes'], c: PaxosContext): string {
+function describeReportedVotes(count: number, votes: PromiseMessage['votes'], c: PaxosEventContext): string {
   const h = c.record.happening;
   const from =
     h.kind === 'deliver' && h.flight.message.type === 'Prepare' && h.flight.message.firstSlot > 1
@@ -38,7 +38,7 @@ function describeReportedVotes(count: number, votes: PromiseMessage['votes'], c:
 }
 
 /** Describes a vote (A3, D3). A leader's own vote is described with its proposal. */
-export function describeVote(notes: NotesOfKind<'vote'>, c: PaxosContext): EventSentence | null {
+export function describeVote(notes: NotesOfKind<'vote'>, c: PaxosEventContext): EventSentence | null {
   const n = notes[0];
   if (hasNote(c, 'propose')) return null;
   const vote = `for ${formatEntryPhrase(n.entry)} in slot ${n.slot}, in ballot ${formatBallot(n.ballot)}`;
@@ -55,7 +55,7 @@ export function describeVote(notes: NotesOfKind<'vote'>, c: PaxosContext): Event
 }
 
 /** Describes a rejection under A1, A3 or A5. It does not wait for a sync (D4). */
-export function describeRejection([n]: NotesOfKind<'refuse'>, c: PaxosContext): EventSentence {
+export function describeRejection([n]: NotesOfKind<'refuse'>, c: PaxosEventContext): EventSentence {
   const rule = n.what === 'Prepare' ? 'A1' : n.what === 'Accept' ? 'A3' : 'A5';
   const h = c.record.happening;
   const whose = h.kind === 'deliver' ? `${formatAddress(h.flight.from)}’s ${n.what}` : `the ${n.what}`;
@@ -71,7 +71,7 @@ export function describeRejection([n]: NotesOfKind<'refuse'>, c: PaxosContext): 
   };
 }
 
-export function describeFollow([n]: NotesOfKind<'follow'>): EventSentence {
+export function describeNewLeaderSeen([n]: NotesOfKind<'follow'>): EventSentence {
   return {
     weight: 20,
     text: (s) => `${s.start} follows n${n.leader} from now on, the leader in ballot ${formatBallot(n.ballot)}.`,
@@ -81,7 +81,7 @@ export function describeFollow([n]: NotesOfKind<'follow'>): EventSentence {
   };
 }
 
-export function describeIgnoredMessage([n]: NotesOfKind<'ignore'>, c: PaxosContext): EventSentence {
+export function describeIgnoredMessage([n]: NotesOfKind<'ignore'>, c: PaxosEventContext): EventSentence {
   const h = c.record.happening;
   const what =
     h.kind === 'deliver' ? `${h.flight.from === h.flight.to ? 'its own' : `${formatAddress(h.flight.from)}’s`} ${n.what}` : `the ${n.what}`;
@@ -95,7 +95,7 @@ export function describeIgnoredMessage([n]: NotesOfKind<'ignore'>, c: PaxosConte
   };
 }
 
-function ignoreReason(n: NoteOfKind<'ignore'>, c: PaxosContext): string {
+function ignoreReason(n: NoteOfKind<'ignore'>, c: PaxosEventContext): string {
   switch (n.why) {
     case 'damaged':
       return 'its disk cannot be trusted, so it takes no part';
@@ -113,19 +113,19 @@ function ignoreReason(n: NoteOfKind<'ignore'>, c: PaxosContext): string {
     case 'stale':
       if (n.what === 'InstallCheckpoint') return 'it has applied as much already';
       if (n.what === 'LeaseGrant') return 'that lease is over, or it was another leader’s';
-      if (n.what === 'Promise' && actorLeads(c)) return 'a quorum has promised, and it leads already';
+      if (n.what === 'Promise' && isActingNodeLeader(c)) return 'a quorum has promised, and it leads already';
       return n.what === 'CatchUpRequest' ? 'it knows no chosen entry that is asked for' : `it belongs to ${staleBallot(c)}`;
   }
 }
 
-function repeatedVote(c: PaxosContext): string {
+function repeatedVote(c: PaxosEventContext): string {
   const h = c.record.happening;
   const slot = h.kind === 'deliver' && h.flight.message.type === 'Accepted' ? h.flight.message.slot : 0;
   const chosen = actingNode(c)?.log.chosen(slot) !== undefined;
   return chosen ? `slot ${slot} is chosen already` : 'that vote is counted already';
 }
 
-function staleBallot(c: PaxosContext): string {
+function staleBallot(c: PaxosEventContext): string {
   const h = c.record.happening;
   const m = h.kind === 'deliver' ? h.flight.message : null;
   const ballot = m === null ? null : m.type === 'Reject' ? m.refused : 'ballot' in m ? m.ballot : null;
@@ -133,7 +133,7 @@ function staleBallot(c: PaxosContext): string {
 }
 
 // Describes whether the reply waits for a sync or was sent immediately, because all is synced or the rule is disabled.
-function describeSyncWait(c: PaxosContext, type: 'Promise' | 'Accepted'): string {
+function describeSyncWait(c: PaxosEventContext, type: 'Promise' | 'Accepted'): string {
   if (c.record.held > 0) return ` Its ${type} waits for the sync.`;
   if (!c.record.sent.some((f) => f.message.type === type)) return '';
   return c.record.written.length > 0
@@ -142,7 +142,7 @@ function describeSyncWait(c: PaxosContext, type: 'Promise' | 'Accepted'): string
 }
 
 /** Returns the Promise that the event sent or held for a sync. */
-function findOutgoingPromise(c: PaxosContext): PromiseMessage | undefined {
+function findOutgoingPromise(c: PaxosEventContext): PromiseMessage | undefined {
   const held = c.record.held > 0 ? (c.world.nodes[c.record.actor - 1]?.disk.held ?? []) : [];
   const messages = [...held.flatMap((h) => h.sends.map((o) => o.message)), ...c.record.sent.map((f) => f.message)];
   return messages.reverse().find((m): m is PromiseMessage => m.type === 'Promise');

@@ -4,7 +4,7 @@ import { formatInteger, formatAddress } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
 import { usesCoordinatedCheckpoints } from '../algorithm/settings.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
-import { type NotesOfKind, type PaxosContext, hasNote, actingNode } from './narration.ts';
+import { type NotesOfKind, type PaxosEventContext, hasNote, actingNode } from './narration.ts';
 import type { EventSentence } from '../../../core/narration/narration-helpers.ts';
 
 const CHECKPOINT_DEFAULTS = { topics: ['checkpoint', 'disk'], interest: 'routine' } as const;
@@ -13,7 +13,7 @@ const CHECKPOINT_DEFAULTS = { topics: ['checkpoint', 'disk'], interest: 'routine
 const formatByteSize = (bytes: number): string =>
   bytes < 1024 ? `${bytes} bytes` : `${formatInteger(Math.round(bytes / 102.4) / 10)} KiB`;
 
-export function describeCheckpoint([n]: NotesOfKind<'checkpoint'>, c: PaxosContext): EventSentence | null {
+export function describeCheckpoint([n]: NotesOfKind<'checkpoint'>, c: PaxosEventContext): EventSentence | null {
   const coordinated = usesCoordinatedCheckpoints(c.world.config);
   switch (n.stage) {
     case 'begun':
@@ -57,7 +57,7 @@ const MODE_PHRASES = {
   idle: 'it has applied nothing for a while, or has waited for long enough',
 } as const;
 
-const waitsForSync = (c: PaxosContext): string => (hasNote(c, 'truncate') ? '' : ' Its log is not cut before that is synced.');
+const waitsForSync = (c: PaxosEventContext): string => (hasNote(c, 'truncate') ? '' : ' Its log is not cut before that is synced.');
 
 export function describeCheckpointRequest([n]: NotesOfKind<'name-checkpoint'>): EventSentence {
   return {
@@ -70,7 +70,7 @@ export function describeCheckpointRequest([n]: NotesOfKind<'name-checkpoint'>): 
 }
 
 /** Describes a log truncation (D6), including the number of records removed. */
-export function describeTruncation([n]: NotesOfKind<'truncate'>, c: PaxosContext): EventSentence {
+export function describeTruncation([n]: NotesOfKind<'truncate'>, c: PaxosEventContext): EventSentence {
   const removed = c.record.worldNotes.reduce((sum, w) => sum + (w.kind === 'truncated' ? w.lsns.length : 0), 0);
   const early = c.record.notes.some((x) => (x.kind === 'checkpoint' && x.stage === 'written') || x.kind === 'install');
   const why = early ? 'its checkpoint there is not synced yet, and that rule is switched off' : truncationReason(c);
@@ -83,7 +83,7 @@ export function describeTruncation([n]: NotesOfKind<'truncate'>, c: PaxosContext
   };
 }
 
-function truncationReason(c: PaxosContext): string {
+function truncationReason(c: PaxosEventContext): string {
   const h = c.record.happening;
   const type = h.kind === 'deliver' ? h.flight.message.type : '';
   if (type === 'CheckpointSaved') return 'its checkpoint there is synced';
@@ -103,7 +103,7 @@ export function describeCheckpointOffer([n]: NotesOfKind<'offer'>): EventSentenc
   };
 }
 
-export function describeCheckpointInstall([n]: NotesOfKind<'install'>, c: PaxosContext): EventSentence {
+export function describeCheckpointInstall([n]: NotesOfKind<'install'>, c: PaxosEventContext): EventSentence {
   const promised = actingNode(c)?.promised;
   const promiseClause = promised === undefined || promised.round === 0 ? '' : `, and its promise ${formatBallot(promised)} stays`;
   return {

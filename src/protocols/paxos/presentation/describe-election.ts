@@ -1,9 +1,9 @@
 // Describes elections and a new leader's first proposals (E1–E9, D1, L1–L7).
-import { joinWords, plural } from '../../../base/format.ts';
+import { formatWordList, plural } from '../../../base/format.ts';
 import { type Slot, formatAddress } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
 import { formatShortEntry } from '../../common/entry.ts';
-import { type NotesOfKind, ownVoteCounts, type PaxosContext, hasNote } from './narration.ts';
+import { type NotesOfKind, ownVoteCounts, type PaxosEventContext, hasNote } from './narration.ts';
 import {
   firstCommandName,
   formatEntryPhrase,
@@ -15,7 +15,7 @@ import { localTime } from '../../../core/sim/clock.ts';
 import type { NoteOfKind, CandidacyReason } from '../algorithm/effects.ts';
 
 /** Describes pre-vote requests and replies (E5). */
-export function describePreVote([n]: NotesOfKind<'pre-vote'>, c: PaxosContext): EventSentence | null {
+export function describePreVote([n]: NotesOfKind<'pre-vote'>, c: PaxosEventContext): EventSentence | null {
   if (hasNote(c, 'candidate')) return null; // The pre-vote succeeded, so the resulting candidacy is described instead.
   const base = { rules: ['E5'], topics: ['election', 'phase1'], interest: 'routine' } as const;
   const ballot = formatBallot(n.ballot);
@@ -49,7 +49,7 @@ export function describePreVote([n]: NotesOfKind<'pre-vote'>, c: PaxosContext): 
   }
 }
 
-function preVoteDenialReason(c: PaxosContext): string {
+function preVoteDenialReason(c: PaxosEventContext): string {
   const sim = c.world.node(c.record.actor);
   const { node } = sim;
   if (node.role === 'leader') return 'it leads';
@@ -59,7 +59,7 @@ function preVoteDenialReason(c: PaxosContext): string {
 }
 
 /** Describes rounds of ballot leader election (E7, E8). */
-export function describeBallotElection(notes: NotesOfKind<'ble'>, c: PaxosContext): EventSentence[] | null {
+export function describeBallotElection(notes: NotesOfKind<'ble'>, c: PaxosEventContext): EventSentence[] | null {
   if (hasNote(c, 'candidate')) return null; // The resulting candidacy is described instead.
   return notes.map((n) => {
     const ballot = formatBallot(n.ballot);
@@ -75,7 +75,7 @@ export function describeBallotElection(notes: NotesOfKind<'ble'>, c: PaxosContex
   });
 }
 
-export function describeCandidacy([n]: NotesOfKind<'candidate'>, c: PaxosContext): EventSentence | null {
+export function describeCandidacy([n]: NotesOfKind<'candidate'>, c: PaxosEventContext): EventSentence | null {
   if (hasNote(c, 'lead')) return null; // The node leads immediately because Phase 1 is disabled.
   const after = hasNote(c, 'chosen'); // E4: one command has finished and the next election starts.
   const rules = {
@@ -98,7 +98,7 @@ export function describeCandidacy([n]: NotesOfKind<'candidate'>, c: PaxosContext
   };
 }
 
-function candidacyReason(why: CandidacyReason, c: PaxosContext): string {
+function candidacyReason(why: CandidacyReason, c: PaxosEventContext): string {
   return {
     timeout: 'it has heard no leader for a whole time-out',
     retry: 'its wait after the last, failed attempt is over',
@@ -110,7 +110,7 @@ function candidacyReason(why: CandidacyReason, c: PaxosContext): string {
   }[why];
 }
 
-export function describePromiseCounted([n]: NotesOfKind<'promised'>, c: PaxosContext): EventSentence | null {
+export function describePromiseCounted([n]: NotesOfKind<'promised'>, c: PaxosEventContext): EventSentence | null {
   if (hasNote(c, 'lead')) return null;
   const own = n.by === c.record.actor;
   // M4: a promise that arrives after the quorum is still recorded.
@@ -159,7 +159,7 @@ export function describeStepDown([n]: NotesOfKind<'step-down'>): EventSentence {
   };
 }
 
-export function describeAbdication([n]: NotesOfKind<'abdicate'>): EventSentence {
+export function describeBasicPaxosStepDown([n]: NotesOfKind<'abdicate'>): EventSentence {
   return {
     weight: 10,
     text: (s) => `${s.start} gives up ${formatBallot(n.ballot)}: in Basic mode nobody stays leader.`,
@@ -169,7 +169,7 @@ export function describeAbdication([n]: NotesOfKind<'abdicate'>): EventSentence 
   };
 }
 
-export function describeLeaderLost([n]: NotesOfKind<'lose-leader'>, c: PaxosContext): EventSentence {
+export function describeLeaderLost([n]: NotesOfKind<'lose-leader'>, c: PaxosEventContext): EventSentence {
   const then = c.world.config.election === 'lazy' ? ' In this mode the next request starts an election.' : '';
   return {
     weight: 55,
@@ -180,7 +180,7 @@ export function describeLeaderLost([n]: NotesOfKind<'lose-leader'>, c: PaxosCont
   };
 }
 
-export function describeBackoff([n]: NotesOfKind<'back-off'>, c: PaxosContext): EventSentence {
+export function describeBackoff([n]: NotesOfKind<'back-off'>, c: PaxosEventContext): EventSentence {
   const timedOut = !hasNote(c, 'step-down');
   const ble = c.world.config.election === 'ble';
   const noQuorum = timedOut ? ' found no quorum in time and' : '';
@@ -195,7 +195,7 @@ export function describeBackoff([n]: NotesOfKind<'back-off'>, c: PaxosContext): 
 }
 
 /** L3, L4: returns one sentence each for no-op, adopted and new proposals. */
-export function describeProposals(notes: NotesOfKind<'propose'>, c: PaxosContext): EventSentence[] {
+export function describeProposals(notes: NotesOfKind<'propose'>, c: PaxosEventContext): EventSentence[] {
   const describers = { filled: describeNoopProposals, adopted: describeAdoptedProposals, new: describeNewProposals };
   return Object.entries(describers).flatMap(([why, describe]) => {
     const matching = notes.filter((n) => n.why === why);
@@ -203,7 +203,7 @@ export function describeProposals(notes: NotesOfKind<'propose'>, c: PaxosContext
   });
 }
 
-function describeNoopProposals(notes: readonly NoteOfKind<'propose'>[], c: PaxosContext): EventSentence {
+function describeNoopProposals(notes: readonly NoteOfKind<'propose'>[], c: PaxosEventContext): EventSentence {
   const slots = notes.map((n) => n.slot);
   const ballot = formatBallot(notes[0]!.ballot);
   const own = c.world.config.switches.includes('own-value');
@@ -222,10 +222,10 @@ function describeNoopProposals(notes: readonly NoteOfKind<'propose'>[], c: Paxos
   };
 }
 
-function describeAdoptedProposals(notes: readonly NoteOfKind<'propose'>[], c: PaxosContext): EventSentence {
+function describeAdoptedProposals(notes: readonly NoteOfKind<'propose'>[], c: PaxosEventContext): EventSentence {
   const first = notes[0]!;
   const bySlot = (n: NoteOfKind<'propose'>): string => `${formatEntryPhrase(n.entry)} in slot ${n.slot}`;
-  const what = notes.length <= 3 ? joinWords(notes.map(bySlot)) : `what was reported in ${formatSlotRanges(notes.map((n) => n.slot))}`;
+  const what = notes.length <= 3 ? formatWordList(notes.map(bySlot)) : `what was reported in ${formatSlotRanges(notes.map((n) => n.slot))}`;
   const learning = c.record.happening.kind === 'timer';
   return {
     weight: 68,
@@ -246,15 +246,15 @@ function describeHighestBallot(notes: readonly NoteOfKind<'propose'>[]): string 
   const ballots = [...new Set(notes.map((n) => formatBallot(n.from!)))];
   return ballots.length === 1
     ? `the highest ballot reported was ${ballots[0]!}`
-    : `the highest ballots reported were ${joinWords(ballots, 4)}`;
+    : `the highest ballots reported were ${formatWordList(ballots, 4)}`;
 }
 
-function describeNewProposals(notes: readonly NoteOfKind<'propose'>[], c: PaxosContext): EventSentence {
+function describeNewProposals(notes: readonly NoteOfKind<'propose'>[], c: PaxosEventContext): EventSentence {
   const first = notes[0]!;
   const slots = notes.map((n) => n.slot);
   const what =
     notes.length <= 3
-      ? joinWords(notes.map((n) => `${formatShortEntry(n.entry)} in slot ${n.slot}`))
+      ? formatWordList(notes.map((n) => `${formatShortEntry(n.entry)} in slot ${n.slot}`))
       : `${plural(notes.length, 'command')} in ${formatSlotRanges(slots)}`;
   const early = c.record.sent.some((f) => f.message.type === 'Reply') && !hasNote(c, 'apply');
   return {
@@ -270,7 +270,7 @@ function describeNewProposals(notes: readonly NoteOfKind<'propose'>[], c: PaxosC
   };
 }
 
-function describeOwnVote(slots: readonly Slot[], c: PaxosContext): string {
+function describeOwnVote(slots: readonly Slot[], c: PaxosEventContext): string {
   if (!slots.some((s) => ownVoteCounts(c, s))) return 'Its own vote counts for nothing: it is no member there.';
   return c.world.config.switches.includes('vote-before-sync')
     ? 'Its own vote counts before it is synced: that rule is switched off.'

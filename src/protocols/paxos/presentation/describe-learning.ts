@@ -1,22 +1,22 @@
 // Describes vote counting, chosen and applied slots, queued requests and recovery (R1–R4, S2, L4, L6, D7, D8).
-import { capitalize, formatExactDuration, joinWords, plural } from '../../../base/format.ts';
+import { capitalize, formatExactDuration, formatWordList, plural } from '../../../base/format.ts';
 import { type Slot, formatAddress } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
 import { clientOfSession, formatCommandId, type CommandId } from '../../common/entry.ts';
-import { type NotesOfKind, ownVoteCounts, type PaxosContext, hasNote, actingNode } from './narration.ts';
+import { type NotesOfKind, ownVoteCounts, type PaxosEventContext, hasNote, actingNode } from './narration.ts';
 import {
-  clientPossessive,
+  formatClientPossessive,
   firstCommandName,
   formatEntryPhrase,
   formatNodeNames,
   formatOrdinalWord,
   formatSlotRanges,
-  type SentenceSubject,
+  type ActorWordForms,
   type EventSentence,
 } from '../../../core/narration/narration-helpers.ts';
 
 /** Describes a counted vote (R1, D3). The vote that completes the quorum is described with the chosen slot. */
-export function describeVoteCounted([n]: NotesOfKind<'count'>, c: PaxosContext): EventSentence | null {
+export function describeVoteCounted([n]: NotesOfKind<'count'>, c: PaxosEventContext): EventSentence | null {
   if (c.record.notes.some((x) => x.kind === 'chosen' && x.slot === n.slot)) return null;
   const own = n.by === c.record.actor;
   const entry = actingNode(c)?.log.vote(n.slot)?.entry;
@@ -34,7 +34,7 @@ export function describeVoteCounted([n]: NotesOfKind<'count'>, c: PaxosContext):
   };
 }
 
-export function describeChosen(notes: NotesOfKind<'chosen'>, c: PaxosContext): EventSentence[] {
+export function describeChosenSlots(notes: NotesOfKind<'chosen'>, c: PaxosEventContext): EventSentence[] {
   const n = notes[0];
   const sentence: EventSentence = {
     weight: n.how === 'commit-index' ? 56 : 65,
@@ -49,7 +49,7 @@ export function describeChosen(notes: NotesOfKind<'chosen'>, c: PaxosContext): E
   return gap === null ? [sentence] : [sentence, gap];
 }
 
-function chosenText(notes: NotesOfKind<'chosen'>, c: PaxosContext, s: SentenceSubject): string {
+function chosenText(notes: NotesOfKind<'chosen'>, c: PaxosEventContext, s: ActorWordForms): string {
   const n = notes[0];
   const slots = notes.map((x) => x.slot);
   const what = notes.length === 1 ? `${formatEntryPhrase(n.entry)} is chosen in slot ${n.slot}` : `${formatSlotRanges(slots)} are chosen`;
@@ -72,7 +72,7 @@ function chosenText(notes: NotesOfKind<'chosen'>, c: PaxosContext, s: SentenceSu
 }
 
 // R3: describes a slot chosen above slots that this node does not know to be chosen.
-function describeGap(slot: Slot, c: PaxosContext): EventSentence | null {
+function describeGap(slot: Slot, c: PaxosEventContext): EventSentence | null {
   const node = actingNode(c);
   if (node === undefined || slot <= node.commitIndex) return null;
   const missing: Slot[] = [];
@@ -88,7 +88,7 @@ function describeGap(slot: Slot, c: PaxosContext): EventSentence | null {
   };
 }
 
-export function describeApplied(notes: NotesOfKind<'apply'>, c: PaxosContext): EventSentence {
+export function describeAppliedSlots(notes: NotesOfKind<'apply'>, c: PaxosEventContext): EventSentence {
   const n = notes[0];
   const slots = notes.map((x) => x.slot);
   const what = notes.length === 1 ? `${formatEntryPhrase(n.entry)} (slot ${n.slot})` : formatSlotRanges(slots);
@@ -107,14 +107,14 @@ export function describeApplied(notes: NotesOfKind<'apply'>, c: PaxosContext): E
 }
 
 function describeRepeats(repeats: readonly CommandId[]): string {
-  const which = joinWords(
+  const which = formatWordList(
     repeats.map((r) => formatCommandId(r.session, r.sequence)),
     4,
   );
   return `${which} had taken effect before: the session table gives the old answer and nothing changes.`;
 }
 
-export function describeQueuedRequest([n]: NotesOfKind<'queue'>, c: PaxosContext): EventSentence {
+export function describeQueuedRequest([n]: NotesOfKind<'queue'>, c: PaxosEventContext): EventSentence {
   const command = formatCommandId(n.session, n.sequence);
   const why = {
     window: `the window of ${plural(c.world.config.window, 'slot')} beyond the commit index is full`,
@@ -136,7 +136,7 @@ export function describeQueuedRequest([n]: NotesOfKind<'queue'>, c: PaxosContext
 
 export function describeDuplicateRequest([n]: NotesOfKind<'known'>): EventSentence {
   const command = formatCommandId(n.session, n.sequence);
-  const own = clientPossessive(clientOfSession(n.session));
+  const own = formatClientPossessive(clientOfSession(n.session));
   return {
     weight: 45,
     text: (s) =>
@@ -150,7 +150,7 @@ export function describeDuplicateRequest([n]: NotesOfKind<'known'>): EventSenten
   };
 }
 
-export function describeCatchUpRequest([n]: NotesOfKind<'ask'>, c: PaxosContext): EventSentence {
+export function describeCatchUpRequest([n]: NotesOfKind<'ask'>, c: PaxosEventContext): EventSentence {
   const leads = hasNote(c, 'lead');
   return {
     weight: leads ? 72 : 46,
@@ -163,7 +163,7 @@ export function describeCatchUpRequest([n]: NotesOfKind<'ask'>, c: PaxosContext)
   };
 }
 
-export function describeResend([n]: NotesOfKind<'resend'>, c: PaxosContext): EventSentence {
+export function describeResend([n]: NotesOfKind<'resend'>, c: PaxosEventContext): EventSentence {
   const what = n.what === 'Prepare' ? 'its Prepare' : `its ${n.slots.length === 1 ? 'Accept' : 'Accepts'} for ${formatSlotRanges(n.slots)}`;
   const thrifty = n.what === 'Accept' && c.world.config.thrifty;
   const they = n.to.length === 1 ? 'which has' : 'which have';
@@ -181,7 +181,7 @@ export function describeResend([n]: NotesOfKind<'resend'>, c: PaxosContext): Eve
   };
 }
 
-export function describeNodeRecovery(notes: NotesOfKind<'recover'>, c: PaxosContext): EventSentence | null {
+export function describeNodeRecovery(notes: NotesOfKind<'recover'>, c: PaxosEventContext): EventSentence | null {
   const n = notes[0];
   if (c.record.noteActors !== null) return describeClusterRecovery(notes, c);
   if (c.record.worldNotes.some((w) => w.kind === 'added')) return null; // A newly added node has nothing to recover.
@@ -200,7 +200,7 @@ export function describeNodeRecovery(notes: NotesOfKind<'recover'>, c: PaxosCont
   };
 }
 
-function describeClusterRecovery(notes: NotesOfKind<'recover'>, c: PaxosContext): EventSentence {
+function describeClusterRecovery(notes: NotesOfKind<'recover'>, c: PaxosEventContext): EventSentence {
   const actors = c.record.notes.flatMap((x, i) => (x.kind === 'recover' ? [{ node: c.record.noteActors![i]!, damage: x.damage }] : []));
   const intact = actors.filter((a) => a.damage === null).map((a) => a.node);
   const damaged = actors.filter((a) => a.damage !== null).map((a) => a.node);

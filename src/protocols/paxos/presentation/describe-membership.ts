@@ -1,11 +1,11 @@
 // Describes the stages of a membership change (M1–M7, A4).
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
-import { type NotesOfKind, type PaxosContext, actingNode, actorLeads } from './narration.ts';
+import { type NotesOfKind, type PaxosEventContext, actingNode, isActingNodeLeader } from './narration.ts';
 import { formatNodeNames, type EventSentence } from '../../../core/narration/narration-helpers.ts';
 import type { NoteOfKind } from '../algorithm/effects.ts';
 
 /** Describes an applied configuration entry (M1). Recovery may apply several, and only the last is described. */
-export function describeConfigApplied(notes: NotesOfKind<'configuration'>, c: PaxosContext): EventSentence {
+export function describeConfigApplied(notes: NotesOfKind<'configuration'>, c: PaxosEventContext): EventSentence {
   const n = notes[notes.length - 1]!;
   const soon = n.from === n.slot + 1;
   const first = c.record.notes.some((x) => x.kind === 'chosen' && x.how === 'quorum');
@@ -22,7 +22,7 @@ export function describeConfigApplied(notes: NotesOfKind<'configuration'>, c: Pa
 
 type MembershipNote = NoteOfKind<'membership'>;
 
-export function describeMembershipStages(notes: NotesOfKind<'membership'>, c: PaxosContext): EventSentence[] {
+export function describeMembershipStages(notes: NotesOfKind<'membership'>, c: PaxosEventContext): EventSentence[] {
   return notes.map((n) => {
     const { text, rules, weight = 62 } = STAGE_SENTENCES[n.stage](n, c);
     return { weight, text, rules, topics: ['membership'], interest: LANDMARKS.has(n.stage) ? 'landmark' : 'notable' };
@@ -37,7 +37,7 @@ const namesWithVerb = (members: readonly number[]): string => `${formatNodeNames
 type StageSentence = Pick<EventSentence, 'text' | 'rules'> & { readonly weight?: number };
 
 /** The sentence for each stage. Weights put most stages before the resulting proposal, and `removed` after its cause. */
-const STAGE_SENTENCES: Readonly<Record<MembershipNote['stage'], (n: MembershipNote, c: PaxosContext) => StageSentence>> = {
+const STAGE_SENTENCES: Readonly<Record<MembershipNote['stage'], (n: MembershipNote, c: PaxosEventContext) => StageSentence>> = {
   asked: (n, c) => ({
     text: (s) => `${s.start} is asked to make ${formatNodeNames(n.members)} the members. ${describeLearners(c)}`,
     rules: ['M1', 'M5'],
@@ -45,7 +45,7 @@ const STAGE_SENTENCES: Readonly<Record<MembershipNote['stage'], (n: MembershipNo
   }),
   refused: (n, c) => ({
     text: (s) =>
-      actorLeads(c)
+      isActingNodeLeader(c)
         ? `${s.start} does not make ${formatNodeNames(n.members)} the members: ${n.members.every((m) => isConfiguredWitness(c.world.config, m)) ? 'witnesses cannot lead' : 'the last change is not in force yet'}.`
         : `${s.start} does not make ${formatNodeNames(n.members)} the members: it does not lead.`,
     rules: ['M7'],
@@ -56,7 +56,8 @@ const STAGE_SENTENCES: Readonly<Record<MembershipNote['stage'], (n: MembershipNo
     weight: 63,
   }),
   'not-cancelled': (_, c) => ({
-    text: (s) => `${s.start} ${actorLeads(c) ? 'has no change of members left to give up' : 'does not lead, and gives no change up'}.`,
+    text: (s) =>
+      `${s.start} ${isActingNodeLeader(c) ? 'has no change of members left to give up' : 'does not lead, and gives no change up'}.`,
     rules: ['M7'],
   }),
   'caught-up': (n) => ({
@@ -94,23 +95,23 @@ const STAGE_SENTENCES: Readonly<Record<MembershipNote['stage'], (n: MembershipNo
 };
 
 // Describes the nodes that must catch up as learners first (M5).
-function describeLearners(c: PaxosContext): string {
+function describeLearners(c: PaxosEventContext): string {
   const learners = actingNode(c)?.leadership?.learners ?? [];
   if (learners.length === 0) return 'All of them are members already.';
   return `${formatNodeNames(learners)} ${learners.length === 1 ? 'catches' : 'catch'} up first, as ${learners.length === 1 ? 'a learner' : 'learners'}.`;
 }
 
-const proposalOf = (c: PaxosContext): NoteOfKind<'propose'> | undefined =>
+const proposalOf = (c: PaxosEventContext): NoteOfKind<'propose'> | undefined =>
   c.record.notes.find((x): x is NoteOfKind<'propose'> => x.kind === 'propose' && x.entry.type === 'configuration');
 
-function describeEffectiveSlot(c: PaxosContext): string {
+function describeEffectiveSlot(c: PaxosEventContext): string {
   const p = proposalOf(c);
   return p === undefined || p.entry.type !== 'configuration'
     ? ''
     : `: chosen in slot ${p.slot}, they govern from slot ${p.slot + p.entry.after} on`;
 }
 
-function policyRule(c: PaxosContext): string[] {
+function policyRule(c: PaxosEventContext): string[] {
   const p = proposalOf(c);
   return p === undefined || p.entry.type !== 'configuration' ? [] : [p.entry.after === 1 ? 'M2' : 'M3'];
 }

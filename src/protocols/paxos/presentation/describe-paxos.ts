@@ -1,15 +1,15 @@
 // Describes Multi-Paxos events in English: dispatches each kind of node note to its function, and handles events without notes.
-import { joinWords, plural } from '../../../base/format.ts';
+import { formatWordList, plural } from '../../../base/format.ts';
 import { formatAddress, type Address } from '../../../base/units.ts';
 import type { Message, CatchUpRequest } from '../algorithm/messages.ts';
 import { formatBallot } from '../../common/ballot.ts';
 import type { EventRecord, Flight, EventTrigger } from '../../../core/sim/events.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
-import { describeFollow, describeIgnoredMessage, describePromise, describeRejection, describeVote } from './describe-acceptor.ts';
-import { type NotesOfKind, ownVoteCounts, type PaxosContext } from './narration.ts';
+import { describeNewLeaderSeen, describeIgnoredMessage, describePromise, describeRejection, describeVote } from './describe-acceptor.ts';
+import { type NotesOfKind, ownVoteCounts, type PaxosEventContext } from './narration.ts';
 import {
   describeBallotElection,
-  describeAbdication,
+  describeBasicPaxosStepDown,
   describeBackoff,
   describeCandidacy,
   describeLeaderElected,
@@ -28,9 +28,9 @@ import {
   describeTruncation,
 } from './describe-checkpoint.ts';
 import {
-  describeApplied,
+  describeAppliedSlots,
   describeCatchUpRequest,
-  describeChosen,
+  describeChosenSlots,
   describeVoteCounted,
   describeDuplicateRequest,
   describeQueuedRequest,
@@ -44,7 +44,7 @@ import { describeLeaderTransfer } from './describe-transfer.ts';
 import type { NodeNoteKind, TimerName } from '../algorithm/effects.ts';
 import {
   formatNodeNames,
-  routineSentence,
+  routineEventSentence,
   formatSlotRanges,
   type ProtocolNarrator,
   type EventSentence,
@@ -54,7 +54,7 @@ import type { EventTopic } from '../../../core/narration/described-event.ts';
 
 /** One describer per note kind, enforced by the type. Notes of the same kind are described together. */
 const NOTE_DESCRIBERS: {
-  readonly [K in NodeNoteKind]: (notes: NotesOfKind<K>, c: PaxosContext) => EventSentence | readonly EventSentence[] | null;
+  readonly [K in NodeNoteKind]: (notes: NotesOfKind<K>, c: PaxosEventContext) => EventSentence | readonly EventSentence[] | null;
 } = {
   recover: describeNodeRecovery,
   promise: describePromise,
@@ -67,15 +67,15 @@ const NOTE_DESCRIBERS: {
   transfer: describeLeaderTransfer,
   ble: describeBallotElection,
   thrifty: describeThriftyQuorum,
-  abdicate: describeAbdication,
+  abdicate: describeBasicPaxosStepDown,
   'lose-leader': describeLeaderLost,
   'back-off': describeBackoff,
-  follow: describeFollow,
+  follow: describeNewLeaderSeen,
   propose: describeProposals,
   vote: describeVote,
   count: describeVoteCounted,
-  chosen: describeChosen,
-  apply: describeApplied,
+  chosen: describeChosenSlots,
+  apply: describeAppliedSlots,
   checkpoint: describeCheckpoint,
   'name-checkpoint': describeCheckpointRequest,
   truncate: describeTruncation,
@@ -105,9 +105,9 @@ export const PAXOS_NARRATOR: ProtocolNarrator<MultiPaxos> = {
 };
 
 const nodeSentence = (node: Address, topic: EventTopic, rules: readonly string[], phrase: string): EventSentence =>
-  routineSentence(`${formatAddress(node)} ${phrase}.`, [topic], rules);
+  routineEventSentence(`${formatAddress(node)} ${phrase}.`, [topic], rules);
 
-function describeDelivery({ from, to, message: m }: Flight<MultiPaxos>, c: PaxosContext): EventSentence {
+function describeDelivery({ from, to, message: m }: Flight<MultiPaxos>, c: PaxosEventContext): EventSentence {
   const peer = formatAddress(from);
   const { config } = c.world;
   switch (m.type) {
@@ -157,10 +157,10 @@ function describeDelivery({ from, to, message: m }: Flight<MultiPaxos>, c: Paxos
   }
 }
 
-function describeCatchUpReply(nodeName: string, peer: string, m: CatchUpRequest, { record }: PaxosContext): EventSentence {
+function describeCatchUpReply(nodeName: string, peer: string, m: CatchUpRequest, { record }: PaxosEventContext): EventSentence {
   const reply = record.sent.find((f) => f.message.type === 'CatchUpReply')?.message;
   const slots = reply?.type === 'CatchUpReply' ? reply.entries.map((_, i) => m.fromSlot + i) : [];
-  return routineSentence(
+  return routineEventSentence(
     `${nodeName} sends ${peer} the ${slots.length === 1 ? 'entry' : 'entries'} of ${formatSlotRanges(slots)}: what is known to be chosen may be copied freely.`,
     ['catch-up'],
     ['R2'],
@@ -169,7 +169,7 @@ function describeCatchUpReply(nodeName: string, peer: string, m: CatchUpRequest,
 }
 
 /** Describes the records that a sync made durable and the messages that it released (D2, D3). */
-function describeSync(h: Extract<EventTrigger<MultiPaxos>, { kind: 'sync' }>, c: PaxosContext): EventSentence {
+function describeSync(h: Extract<EventTrigger<MultiPaxos>, { kind: 'sync' }>, c: PaxosEventContext): EventSentence {
   const { record } = c;
   const releasedText = describeReleasedMessages(c);
   const types = new Set(record.sent.map((f) => f.message.type));
@@ -180,7 +180,7 @@ function describeSync(h: Extract<EventTrigger<MultiPaxos>, { kind: 'sync' }>, c:
     ...(types.has('CheckpointSaved') ? ['D6'] : []),
   ];
   const first = record.sent[0]?.message;
-  return routineSentence(
+  return routineEventSentence(
     `${formatAddress(h.node)}’s sync is complete: ${plural(h.rows, 'record')} ${h.rows === 1 ? 'is' : 'are'} safe${describeSyncedCheckpoint(record)}.${releasedText}`,
     ['disk'],
     rules,
@@ -193,7 +193,7 @@ function describeSyncedCheckpoint(record: EventRecord<MultiPaxos>): string {
   return saved?.type === 'CheckpointSaved' ? `, its checkpoint of slot ${saved.checkpoint.index} among them` : '';
 }
 
-function describeReleasedMessages(c: PaxosContext): string {
+function describeReleasedMessages(c: PaxosEventContext): string {
   const { record } = c;
   const own = record.sent.filter((f) => f.to === record.actor);
   const out = record.sent.filter((f) => f.to !== record.actor);
@@ -202,12 +202,12 @@ function describeReleasedMessages(c: PaxosContext): string {
     const flights = out.filter((f) => f.message.type === type);
     parts.push(`${type}${formatSlotSuffix(flights)} to ${formatNodeNames([...new Set(flights.map((f) => f.to))])}`);
   }
-  const sentText = parts.length === 0 ? '' : ` What waited for it leaves: ${joinWords(parts, 4)}.`;
+  const sentText = parts.length === 0 ? '' : ` What waited for it leaves: ${formatWordList(parts, 4)}.`;
   return sentText + describeOwnVotes(own, c);
 }
 
 // Describes the node's own promise and votes, which count once they are synced.
-function describeOwnVotes(own: readonly Flight<MultiPaxos>[], c: PaxosContext): string {
+function describeOwnVotes(own: readonly Flight<MultiPaxos>[], c: PaxosEventContext): string {
   const of = (type: Message['type']): Flight<MultiPaxos>[] => own.filter((f) => f.message.type === type);
   const votes = of('Accepted').filter(({ message: m }) => m.type === 'Accepted' && ownVoteCounts(c, m.slot));
   const promise = of('Promise').length > 0 ? ' Its own promise can be counted now.' : '';
@@ -220,7 +220,7 @@ function formatSlotSuffix(flights: readonly Flight<MultiPaxos>[]): string {
   return slots.length === 0 ? '' : ` for ${formatSlotRanges([...new Set(slots)])}`;
 }
 
-function describeTimer(h: Extract<EventTrigger<MultiPaxos>, { kind: 'timer' }>, c: PaxosContext): EventSentence {
+function describeTimer(h: Extract<EventTrigger<MultiPaxos>, { kind: 'timer' }>, c: PaxosEventContext): EventSentence {
   const nodeName = formatAddress(h.node);
   const node = c.world.nodes[h.node - 1]?.node;
   switch (h.timer) {
@@ -252,10 +252,10 @@ function describeTimer(h: Extract<EventTrigger<MultiPaxos>, { kind: 'timer' }>, 
       return nodeSentence(h.node, 'checkpoint', ['C5'], 'takes no checkpoint: one is being written, or nothing was applied since the last');
     }
     case 'lease':
-      return routineSentence(`A lease that ${nodeName} had granted is over: no slot waits for its holder any more.`, ['read'], ['Q4']);
+      return routineEventSentence(`A lease that ${nodeName} had granted is over: no slot waits for its holder any more.`, ['read'], ['Q4']);
     case 'election':
     case 'candidacy':
-      return routineSentence(
+      return routineEventSentence(
         `${nodeName}’s ${h.timer === 'election' ? 'election time-out' : 'time-out as a candidate'} ends without effect.`,
         ['election'],
         ['E1'],
@@ -278,7 +278,7 @@ const TIMER_CAUSES: Readonly<Record<TimerName, string>> = {
   lease: 'the lease that it had noted',
 };
 
-function describeSentAccepts({ record }: PaxosContext): string {
+function describeSentAccepts({ record }: PaxosEventContext): string {
   const slots = record.sent.flatMap(({ message: m }) => (m.type === 'Accept' ? [m.slot] : []));
   return slots.length === 0 ? '' : `Its Accepts for ${formatSlotRanges([...new Set(slots)])} have left: they do not wait for its own vote.`;
 }

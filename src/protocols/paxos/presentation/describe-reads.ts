@@ -4,15 +4,15 @@ import { formatTime, formatAddress } from '../../../base/units.ts';
 import { clientOfSession, formatCommandId } from '../../common/entry.ts';
 import { leaderLeaseExpiry } from '../algorithm/leases.ts';
 import { localTime } from '../../../core/sim/clock.ts';
-import { type NotesOfKind, type PaxosContext, actorLeads } from './narration.ts';
-import { clientPossessive, type SentenceSubject, type EventSentence } from '../../../core/narration/narration-helpers.ts';
+import { type NotesOfKind, type PaxosEventContext, isActingNodeLeader } from './narration.ts';
+import { formatClientPossessive, type ActorWordForms, type EventSentence } from '../../../core/narration/narration-helpers.ts';
 import { readModeRuleOf } from '../../../core/narration/read-modes.ts';
 import type { NoteOfKind } from '../algorithm/effects.ts';
 
 type ReadNote = NoteOfKind<'read'>;
 
 /** Returns one sentence per read stage. A read confirmed and answered in the same event gets a single sentence. */
-export function describeReads(notes: NotesOfKind<'read'>, c: PaxosContext): EventSentence[] {
+export function describeReads(notes: NotesOfKind<'read'>, c: PaxosEventContext): EventSentence[] {
   const of = (stage: ReadNote['stage']): ReadNote[] => notes.filter((n) => n.stage === stage);
   const answered = of('answered');
   const atOnce = (n: ReadNote): boolean => answered.some((a) => a.session === n.session && a.sequence === n.sequence);
@@ -24,9 +24,9 @@ export function describeReads(notes: NotesOfKind<'read'>, c: PaxosContext): Even
   ];
 }
 
-type ReadDescriber = (n: ReadNote, s: SentenceSubject, c: PaxosContext, reads: string) => string;
+type ReadDescriber = (n: ReadNote, s: ActorWordForms, c: PaxosEventContext, reads: string) => string;
 
-function stageSentences(notes: readonly ReadNote[], c: PaxosContext, weight: number, toText: ReadDescriber): EventSentence[] {
+function stageSentences(notes: readonly ReadNote[], c: PaxosEventContext, weight: number, toText: ReadDescriber): EventSentence[] {
   const n = notes[0];
   if (n === undefined) return [];
   const reads = `${readName(n, c)}${notes.length === 1 ? '' : ` and ${plural(notes.length - 1, 'other read')}`}`;
@@ -43,18 +43,18 @@ function stageSentences(notes: readonly ReadNote[], c: PaxosContext, weight: num
 }
 
 // Formats "c2's read of x". The key comes from the client's outstanding operation.
-function readName(n: ReadNote, c: PaxosContext): string {
+function readName(n: ReadNote, c: PaxosEventContext): string {
   const session = c.world.session(n.session);
   const key = session?.sequence === n.sequence ? session.operation?.key : undefined;
-  return `${clientPossessive(clientOfSession(n.session))} read${key === undefined ? '' : ` of ${key}`}`;
+  return `${formatClientPossessive(clientOfSession(n.session))} read${key === undefined ? '' : ` of ${key}`}`;
 }
 
 const describeReadRequested: ReadDescriber = (n, s, c, reads) =>
-  n.mode === 'follower-lease' && !actorLeads(c)
+  n.mode === 'follower-lease' && !isActingNodeLeader(c)
     ? `${s.start} holds no lease: it asks the leader for one before it answers ${reads}.`
     : `${s.start} remembers its commit index, ${n.index}, for ${reads}, and asks a quorum whether it still leads.`;
 
-function describeReadConfirmed(n: ReadNote, s: SentenceSubject, c: PaxosContext, reads: string, answers: boolean): string {
+function describeReadConfirmed(n: ReadNote, s: ActorWordForms, c: PaxosEventContext, reads: string, answers: boolean): string {
   const then = answers ? `it answers ${reads}` : `it answers ${reads} once slot ${n.index} is applied`;
   if (n.by === 'nothing') return `${s.start} asks nobody whether it still leads, and ${then}: that rule is switched off.`;
   if (n.by === 'quorum') return `A quorum has acknowledged a heartbeat that ${s.inner} sent after ${reads} came: it led then, and ${then}.`;
@@ -62,10 +62,10 @@ function describeReadConfirmed(n: ReadNote, s: SentenceSubject, c: PaxosContext,
   const leaseDescribed = c.record.notes.some((x) => x.kind === 'lease' && x.what === 'held');
   if (leaseDescribed) return `${s.start} ${then.slice('it '.length)}${alone}.`;
   const until = leaseExpiryOf(n, c);
-  return `${s.own} ${n.mode === 'follower-lease' && !actorLeads(c) ? '' : 'own '}lease lasts until ${formatTime(until)} on its clock: ${then}${alone}.`;
+  return `${s.own} ${n.mode === 'follower-lease' && !isActingNodeLeader(c) ? '' : 'own '}lease lasts until ${formatTime(until)} on its clock: ${then}${alone}.`;
 }
 
-function leaseExpiryOf(n: ReadNote, c: PaxosContext): number {
+function leaseExpiryOf(n: ReadNote, c: PaxosEventContext): number {
   const sim = c.world.node(c.record.actor);
   const { leadership } = sim.node;
   return leadership === null || n.mode === 'quorum'
@@ -80,7 +80,7 @@ const describeReadAnswered: ReadDescriber = (n, s, _c, reads) => {
 };
 
 /** Describes a lease event (Q3, Q4). Times are on the acting node's local clock. */
-export function describeLeaseEvent([n]: NotesOfKind<'lease'>, c: PaxosContext): EventSentence {
+export function describeLeaseEvent([n]: NotesOfKind<'lease'>, c: PaxosEventContext): EventSentence {
   const until = `${formatTime(n.until)} on its clock`;
   const base = { topics: ['read'], rules: [n.whose === 'leader' ? 'Q3' : 'Q4'] } as const;
   if (n.what === 'held') return { ...base, weight: 63, text: (s) => `${s.start} holds a lease until ${until}.`, interest: 'routine' };
@@ -103,7 +103,7 @@ export function describeLeaseEvent([n]: NotesOfKind<'lease'>, c: PaxosContext): 
 }
 
 // Explains that a node bound by a lease rejects all candidates, including itself.
-function describeLeaseBlock(s: SentenceSubject, c: PaxosContext, n: NoteOfKind<'lease'>, until: string): string {
+function describeLeaseBlock(s: ActorWordForms, c: PaxosEventContext, n: NoteOfKind<'lease'>, until: string): string {
   const h = c.record.happening;
   const why =
     n.node === 0

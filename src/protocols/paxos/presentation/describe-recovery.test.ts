@@ -6,10 +6,10 @@ import type { EventRecord } from '../../../core/sim/events.ts';
 import type { WorldInput } from '../../../core/sim/inputs.ts';
 import { makePaxosWorld } from '../simulation/paxos-world.ts';
 import type { World } from '../../../core/sim/world.ts';
-import { recoveredNodes, rowsAtRecovery, type RecoveryStep } from '../../../core/narration/recovery.ts';
+import { recoveredNodes, diskRowsAtRecovery, type RecoveryStep } from '../../../core/narration/recovery.ts';
 import { describePaxosRecovery } from './describe-recovery.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
-import { PAXOS_READER } from '../simulation/paxos-reader.ts';
+import { PAXOS_STATE_READER } from '../simulation/paxos-reader.ts';
 
 /** Runs `events` events, applies the inputs, and returns the recovery steps of each node that the last input restarted. */
 function recoveryStepsAfter(config: Partial<WorldConfig>, events: number, ...inputs: WorldInput[]): Map<number, readonly RecoveryStep[]> {
@@ -29,9 +29,9 @@ function applyAndDescribe(
     record = world.apply(input, world.now);
     const done = record;
     stepsByNode = new Map(
-      recoveredNodes(PAXOS_READER.common(done)).map((n) => [
+      recoveredNodes(PAXOS_STATE_READER.common(done)).map((n) => [
         n,
-        describePaxosRecovery(rowsAtRecovery(before, done, n), world.node(n), done),
+        describePaxosRecovery(diskRowsAtRecovery(before, done, n), world.node(n), done),
       ]),
     );
   }

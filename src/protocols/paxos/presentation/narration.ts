@@ -6,19 +6,19 @@ import type { NodeNoteKind, NoteOfKind } from '../algorithm/effects.ts';
 import type { PaxosNode } from '../algorithm/node.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
-export type PaxosContext = NarrationContext<MultiPaxos>;
+export type PaxosEventContext = NarrationContext<MultiPaxos>;
 
 /** All notes of one kind from an event, in order. Never empty. */
 export type NotesOfKind<K extends NodeNoteKind> = readonly [NoteOfKind<K>, ...NoteOfKind<K>[]];
 
-export const hasNote = (c: PaxosContext, kind: NodeNoteKind): boolean => c.record.notes.some((n) => n.kind === kind);
+export const hasNote = (c: PaxosEventContext, kind: NodeNoteKind): boolean => c.record.notes.some((n) => n.kind === kind);
 
-export const actingNode = (c: PaxosContext): PaxosNode | undefined => c.world.nodes[c.record.actor - 1]?.node;
+export const actingNode = (c: PaxosEventContext): PaxosNode | undefined => c.world.nodes[c.record.actor - 1]?.node;
 
-export const actorLeads = (c: PaxosContext): boolean => actingNode(c)?.role === 'leader';
+export const isActingNodeLeader = (c: PaxosEventContext): boolean => actingNode(c)?.role === 'leader';
 
 /** True if the acting node is a member for the slot, so that its own vote counts (M1, R1). A removed leader is not (M6). */
-export function ownVoteCounts(c: PaxosContext, slot: Slot): boolean {
+export function ownVoteCounts(c: PaxosEventContext, slot: Slot): boolean {
   const node = actingNode(c);
   return node === undefined || configurationForSlot(node, slot).members.includes(node.id);
 }

@@ -5,7 +5,7 @@ import { lastSlotOnDisk } from './stored-votes.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** Returns the node whose commit index is displayed: the leader, or else the running node with the highest commit index. */
-export function findCommitReferenceNode(world: World<MultiPaxos>): SimNode<MultiPaxos> | null {
+export function findLeaderOrMostCaughtUp(world: World<MultiPaxos>): SimNode<MultiPaxos> | null {
   let best: SimNode<MultiPaxos> | null = null;
   for (const n of world.nodes) if (n.status !== 'crashed' && (best === null || outranks(n, best))) best = n;
   return best;

@@ -1,11 +1,11 @@
 import type { ProtocolHelp } from '../../../core/narration/protocol-texts.ts';
 import { PAXOS_REAL_WORLD_BUGS } from './real-world-bugs.ts';
-import { PAXOS_SWITCHES } from '../algorithm/switches.ts';
+import { PAXOS_RULE_SWITCHES } from '../algorithm/switches.ts';
 import { PAXOS_CHECK_TITLES } from '../checks/titles.ts';
 
 export const PAXOS_HELP: ProtocolHelp = {
   specFile: 'paxos/SPEC.md',
-  switches: PAXOS_SWITCHES,
+  switches: PAXOS_RULE_SWITCHES,
   checkTitles: PAXOS_CHECK_TITLES,
   membershipChanges: null,
   election: 'Phase 1: who may lead',

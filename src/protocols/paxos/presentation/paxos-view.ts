@@ -1,4 +1,4 @@
-// Multi-Paxos implementation of `ProtocolView` (protocol-view.ts): node cards, each node's log, and the ground truth. Cost is proportional
+// Multi-Paxos implementation of `ProtocolFrameBuilder` (protocol-view.ts): node cards, each node's log, and the ground truth. Cost is proportional
 // to the visible slots, not to the log length.
 import { configurationForSlot } from '../../common/members.ts';
 import { mayLead, requiredVotes } from '../algorithm/configuration.ts';
@@ -6,13 +6,13 @@ import { sameEntry, type Entry } from '../../common/entry.ts';
 import { isWitness } from '../../common/quorums.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
-import { makeLogCell, EMPTY_CELL, FOLDED_CELL, GAP_CELL } from '../../../core/view/log-cells.ts';
-import { nodeLastSlot, clusterLastSlot, findCommitReferenceNode } from './paxos-extent.ts';
+import { makeLogCell, EMPTY_CELL, CHECKPOINTED_CELL, LOG_GAP_CELL } from '../../../core/view/log-cells.ts';
+import { nodeLastSlot, clusterLastSlot, findLeaderOrMostCaughtUp } from './paxos-extent.ts';
 import { projectNodeExtras } from './project-extras.ts';
 import { describePaxosSlot } from './slot-detail.ts';
 import { readRecoverableState, lastSlotOnDisk, readStoredVotes, type StoredVote, type StoredVotes } from './stored-votes.ts';
 import { collectConfigurations, membersAtSlot } from './members.ts';
-import type { ChosenValueLookup, ProtocolView } from '../../../core/view/protocol-view.ts';
+import type { ChosenValueLookup, ProtocolFrameBuilder } from '../../../core/view/protocol-view.ts';
 import { findGroundTruth } from './ground-truth.ts';
 import { describeNodeWait } from './wait-reasons.ts';
 import { toBallotFrame } from '../../../core/view/labels.ts';
@@ -20,7 +20,7 @@ import { type Slot, isClient } from '../../../base/units.ts';
 import { sameBallot } from '../../common/ballot.ts';
 import type { Reject } from '../algorithm/messages.ts';
 import type { Flight } from '../../../core/sim/events.ts';
-import type { CellFrame, NodeFrame, FlightShape } from '../../../core/view/frame.ts';
+import type { LogCellFrame, NodeFrame, MessageShape } from '../../../core/view/frame.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** Maximum number of gaps listed in a frame. */
@@ -28,14 +28,14 @@ const MAX_GAPS = 64;
 
 const votesIn = (n: SimNode<MultiPaxos>, slots: readonly Slot[]): StoredVotes => readStoredVotes(n, slots[0]!, slots.at(-1)!);
 
-export const PAXOS_VIEW: ProtocolView<MultiPaxos> = {
+export const PAXOS_VIEW: ProtocolFrameBuilder<MultiPaxos> = {
   card: (world, n) => ({
     ...(n.status === 'crashed' ? crashedNodeState(n) : runningNodeState(n)),
     waitsFor: describeNodeWait(n, world),
     ...projectNodeExtras(world, n),
   }),
   extent(world) {
-    const reference = findCommitReferenceNode(world);
+    const reference = findLeaderOrMostCaughtUp(world);
     const commitIndex = reference?.node.commitIndex ?? Math.max(0, ...world.nodes.map((n) => readRecoverableState(n).commitIndex));
     return {
       last: clusterLastSlot(world),
@@ -122,13 +122,13 @@ function findMissingSlots(world: World<MultiPaxos>): readonly Slot[] {
   return [...lacking].sort((a, b) => a - b);
 }
 
-function truthCell(world: World<MultiPaxos>, votes: readonly StoredVotes[], slot: Slot, checks: ChosenValueLookup | null): CellFrame {
+function truthCell(world: World<MultiPaxos>, votes: readonly StoredVotes[], slot: Slot, checks: ChosenValueLookup | null): LogCellFrame {
   const truth = findGroundTruth(world, votes, slot, checks);
-  if (truth === null) return world.nodes.some((n) => slot <= n.node.log.floor) ? FOLDED_CELL : EMPTY_CELL;
+  if (truth === null) return world.nodes.some((n) => slot <= n.node.log.floor) ? CHECKPOINTED_CELL : EMPTY_CELL;
   return makeLogCell(truth.applied ? 'applied' : 'chosen', truth.entry, truth.ballot === null ? null : toBallotFrame(truth.ballot));
 }
 
-function rowOf(n: SimNode<MultiPaxos>, votes: StoredVotes, slots: readonly Slot[]): CellFrame[] {
+function rowOf(n: SimNode<MultiPaxos>, votes: StoredVotes, slots: readonly Slot[]): LogCellFrame[] {
   if (n.status === 'crashed') {
     const { commitIndex } = readRecoverableState(n);
     return slots.map((slot) => crashedNodeCell(n, votes.get(slot)?.[0], slot, commitIndex));
@@ -144,15 +144,15 @@ const effectiveLastSlot = (n: SimNode<MultiPaxos>): Slot => (n.status === 'damag
 const gapsEnd = (n: SimNode<MultiPaxos>, lastSlot: Slot): Slot => Math.max(lastSlot - 1, n.node.behind?.upTo ?? 0);
 
 // A crashed node has only its disk. Its memory, including the state machine, is lost.
-function crashedNodeCell(n: SimNode<MultiPaxos>, vote: StoredVote | undefined, slot: Slot, commitIndex: Slot): CellFrame {
+function crashedNodeCell(n: SimNode<MultiPaxos>, vote: StoredVote | undefined, slot: Slot, commitIndex: Slot): LogCellFrame {
   const learned = slot <= commitIndex ? n.node.log.chosen(slot) : undefined;
   if (learned !== undefined) return makeLogCell('chosen', learned, ballotFor(learned, vote));
   if (vote !== undefined) return makeLogCell('voted', vote.entry, toBallotFrame(vote.ballot));
-  return slot <= n.node.log.floor ? FOLDED_CELL : EMPTY_CELL;
+  return slot <= n.node.log.floor ? CHECKPOINTED_CELL : EMPTY_CELL;
 }
 
-function runningNodeCell(n: SimNode<MultiPaxos>, vote: StoredVote | undefined, slot: Slot, lastSlot: Slot): CellFrame {
-  if (slot <= n.node.log.floor) return FOLDED_CELL;
+function runningNodeCell(n: SimNode<MultiPaxos>, vote: StoredVote | undefined, slot: Slot, lastSlot: Slot): LogCellFrame {
+  if (slot <= n.node.log.floor) return CHECKPOINTED_CELL;
   const chosen = n.node.log.chosen(slot);
   if (chosen !== undefined)
     return makeLogCell(
@@ -161,12 +161,12 @@ function runningNodeCell(n: SimNode<MultiPaxos>, vote: StoredVote | undefined, s
       ballotFor(chosen, vote),
     );
   if (vote !== undefined) return makeLogCell(vote.synced ? 'voted' : 'written', vote.entry, toBallotFrame(vote.ballot));
-  if (slot <= n.node.appliedIndex) return FOLDED_CELL; // Covered by an installed checkpoint but not yet truncated.
-  return slot <= gapsEnd(n, lastSlot) ? GAP_CELL : EMPTY_CELL;
+  if (slot <= n.node.appliedIndex) return CHECKPOINTED_CELL; // Covered by an installed checkpoint but not yet truncated.
+  return slot <= gapsEnd(n, lastSlot) ? LOG_GAP_CELL : EMPTY_CELL;
 }
 
 /** Returns the ballot of the node's own vote for this entry, or null if the node only learned the entry from others. */
-const ballotFor = (entry: Entry, vote: StoredVote | undefined): CellFrame['ballot'] =>
+const ballotFor = (entry: Entry, vote: StoredVote | undefined): LogCellFrame['ballot'] =>
   vote !== undefined && sameEntry(vote.entry, entry) ? toBallotFrame(vote.ballot) : null;
 
 /** Number of recent slots searched for a vote in a given ballot. */
@@ -174,7 +174,7 @@ const VOTE_SEARCH_SLOTS = 32;
 
 // A Reject does not identify the request it rejects. Classify it as Phase 2 if the recipient leads the rejected ballot or has voted in it,
 // and otherwise as Phase 1.
-function rejectedPhase(world: World<MultiPaxos>, f: Flight<MultiPaxos>, m: Reject): FlightShape {
+function rejectedPhase(world: World<MultiPaxos>, f: Flight<MultiPaxos>, m: Reject): MessageShape {
   const node = isClient(f.to) ? undefined : world.nodes[f.to - 1]?.node;
   if (node === undefined) return 'phase1';
   if (node.role === 'leader' && sameBallot(node.ballot, m.refused)) return 'phase2';

@@ -1,9 +1,9 @@
 // Builds display data for a Multi-Paxos node's membership, checkpoint and leases. Converts local times to simulation time.
 import { isBoundByLease, blockingLease, leaderLeaseExpiry } from '../algorithm/leases.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
-import { membershipOf } from '../simulation/paxos-reader.ts';
+import { membershipStatusOf } from '../simulation/paxos-reader.ts';
 import { collectConfigurations, membersAtSlot } from './members.ts';
-import { localTime, toTrueDuration } from '../../../core/sim/clock.ts';
+import { localTime, localToGlobalDuration } from '../../../core/sim/clock.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
 import type { CheckpointFrame, LeaseFrame, NodeFrame } from '../../../core/view/frame.ts';
@@ -15,7 +15,7 @@ type NodeExtras = Pick<NodeFrame, 'membership' | 'witness' | 'unaware' | 'change
 export function projectNodeExtras(world: World<MultiPaxos>, n: SimNode<MultiPaxos>): NodeExtras {
   const down = n.status === 'crashed';
   return {
-    membership: membershipOf(n.node),
+    membership: membershipStatusOf(n.node),
     ...(isConfiguredWitness(world.config, n.id) ? { witness: true } : {}),
     ...(isUnawareOfRemoval(world, n) ? { unaware: true } : {}),
     change: down || n.node.leadership === null ? '' : describeReconfigWait(n, n.node.leadership, world),
@@ -28,7 +28,7 @@ export function projectNodeExtras(world: World<MultiPaxos>, n: SimNode<MultiPaxo
 // M3, A4: whether the node believes it is a member but is in neither the current configuration nor a later one. A new node can learn its
 // configuration before that takes effect.
 function isUnawareOfRemoval(world: World<MultiPaxos>, n: SimNode<MultiPaxos>): boolean {
-  if (membershipOf(n.node) !== 'member') return false;
+  if (membershipStatusOf(n.node) !== 'member') return false;
   const next = Math.max(...world.nodes.map((x) => x.node.commitIndex)) + 1;
   if (membersAtSlot(world, next).includes(n.id)) return false;
   return !collectConfigurations(world).some((c) => c.from > next && c.members.includes(n.id));
@@ -56,7 +56,7 @@ function projectLeases(world: World<MultiPaxos>, n: SimNode<MultiPaxos>): LeaseF
   const now = localTime(n.clock, world.now);
   const leases: LeaseFrame[] = [];
   const add = (what: LeaseFrame['what'], owner: number, until: number): void => {
-    if (until > now) leases.push({ what, node: owner, until: world.now + toTrueDuration(n.clock, until - now) });
+    if (until > now) leases.push({ what, node: owner, until: world.now + localToGlobalDuration(n.clock, until - now) });
   };
   if (node.leadership !== null) {
     add('leader', n.id, leaderLeaseExpiry(node, node.leadership, now));

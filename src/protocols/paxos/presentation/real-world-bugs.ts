@@ -1,7 +1,7 @@
 // For each rule switch, a real system that had the bug or a way in which it arises. Claims about named systems use only published sources.
-import type { PaxosSwitchName } from '../algorithm/switches.ts';
+import type { PaxosRuleSwitch } from '../algorithm/switches.ts';
 
-export const PAXOS_REAL_WORLD_BUGS: Readonly<Record<PaxosSwitchName, string>> = {
+export const PAXOS_REAL_WORLD_BUGS: Readonly<Record<PaxosRuleSwitch, string>> = {
   'promise-before-sync':
     'etcd has a flag, --unsafe-no-fsync, that turns off the sync of its log: a node votes in an election, and a crash can make it forget that vote.',
   'vote-before-sync':

@@ -4,18 +4,18 @@ import type { Message } from '../algorithm/messages.ts';
 import { formatBallot } from '../../common/ballot.ts';
 import { responsiveNodeBits } from '../algorithm/leader.ts';
 import type { LeaderState } from '../algorithm/node.ts';
-import { countMembers, configurationForSlot, nodeBitmask } from '../../common/members.ts';
+import { countMembersInMask, configurationForSlot, nodeBitmask } from '../../common/members.ts';
 import { activeConfigurations, isMember, isQuorum, requiredVotes, newestConfiguration } from '../algorithm/configuration.ts';
 import { localTime } from '../../../core/sim/clock.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
-import { membershipOf } from '../simulation/paxos-reader.ts';
+import { membershipStatusOf } from '../simulation/paxos-reader.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
-import { describeNodeBlocker } from '../../../core/view/node-blocker.ts';
+import { describeWhyNodeIsBlocked } from '../../../core/view/node-blocker.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 export function describeNodeWait(n: SimNode<MultiPaxos>, world: World<MultiPaxos>): string {
-  const stopped = describeNodeBlocker(n, world);
+  const stopped = describeWhyNodeIsBlocked(n, world);
   if (stopped !== null) return stopped;
   if (n.node.role === 'candidate') return describeCandidateWait(n);
   const held = n.disk.held[0]?.sends[0]?.message;
@@ -37,7 +37,7 @@ function describeCandidateWait(n: SimNode<MultiPaxos>): string {
   const c = n.node.candidacy!;
   if (isMember(n.node) && !c.promises.has(n.id)) return `Waits for the sync of its own promise of ${formatBallot(c.ballot)}.`;
   const bits = nodeBitmask(c.promises.keys());
-  const missing = activeConfigurations(n.node).map((k) => requiredVotes(n.node, k, 'phase1') - countMembers(k.members, bits));
+  const missing = activeConfigurations(n.node).map((k) => requiredVotes(n.node, k, 'phase1') - countMembersInMask(k.members, bits));
   return `Waits for ${plural(Math.max(1, ...missing), 'more promise')}.`;
 }
 
@@ -55,7 +55,7 @@ function describeLeaderWait(n: SimNode<MultiPaxos>, l: LeaderState, world: World
   if (p.chosen)
     return `Slot ${open} is chosen; it waits for ${holdersMissing(n, p.votes)}, whose lease it has granted, to vote for it (Q4).`;
   const c = configurationForSlot(n.node, open);
-  const missing = Math.max(1, requiredVotes(n.node, c, 'phase2') - countMembers(c.members, p.votes));
+  const missing = Math.max(1, requiredVotes(n.node, c, 'phase2') - countMembersInMask(c.members, p.votes));
   const others = queued === 0 ? '' : `; ${plural(queued, 'request waits', 'requests wait')} for room in the window`;
   return `Waits for ${plural(missing, 'more vote')} in slot ${open}${others}.`;
 }
@@ -124,7 +124,7 @@ function describeFollowerWait(n: SimNode<MultiPaxos>, world: World<MultiPaxos>):
   if (checkpoint !== '') return checkpoint;
   if (node.leader !== 0) return '';
   // M5, A4: only members have an election timeout.
-  const membership = membershipOf(node);
+  const membership = membershipStatusOf(node);
   if (membership === 'learner') return describeLearnerWait(n, world);
   if (membership === 'removed') return '';
   if (isConfiguredWitness(world.config, n.id)) return 'Waits to hear a leader; a witness starts no election (W1).';

@@ -14,7 +14,7 @@ const MAX_WAIT_EVENTS = 400;
 
 // A node misses an election but hears the new leader, so it has an old promise and a new lease. It then receives a delayed heartbeat from
 // the former leader, which campaigns again.
-export function* lateHeartbeatScript(world: AnyWorld): FaultScript {
+export function* lateHeartbeatFaultScript(world: AnyWorld): FaultScript {
   const until = function* (holds: () => boolean): Generator<readonly WorldInput[], boolean> {
     for (let i = 0; i < MAX_WAIT_EVENTS && !holds(); i++) yield [];
     return holds();

@@ -1,7 +1,7 @@
 // Counts how often fuzzing reaches the protocol's corner cases (coverage points). Like the invariant checks, it reads only event records. A
 // count of zero means that fuzzing proves nothing about that case.
 import type { NodeNote, NodeNoteKind, NoteOfKind } from '../algorithm/effects.ts';
-import type { EventRecord, Flight, WorldNote } from '../../../core/sim/events.ts';
+import type { EventRecord, Flight, SimulatorNote } from '../../../core/sim/events.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
@@ -147,7 +147,7 @@ const BY_FLIGHT: readonly (readonly [
   ['C4: a round ends with all', ({ message: m }, r) => m.type === 'Truncate' && !isTimer(r, 'checkpoint-bound')],
 ];
 
-const BY_WORLD: readonly (readonly [mark: string, is: (n: WorldNote<MultiPaxos>) => boolean])[] = [
+const BY_WORLD: readonly (readonly [mark: string, is: (n: SimulatorNote<MultiPaxos>) => boolean])[] = [
   ['a crash loses what was not synced', (n) => n.kind === 'crashed' && n.lost.length > 0],
   ['D7: a torn tail is cut', (n) => n.kind === 'cut-tail'],
   ['a full disk stops a node', (n) => n.kind === 'disk-full'],

@@ -12,7 +12,7 @@ import { FaultInjector } from '../../../core/search/fault-injector.ts';
 export const usesPaxosVariants = ({ seed, switches }: WorldConfig): boolean => switches.length === 0 && seed > 100 && seed % 5 === 0;
 
 /** Picks the variant settings for a seed and injects its faults. Stateful; use one instance per run. */
-export class VariantInjector {
+export class PaxosVariantInjector {
   readonly config: Partial<WorldConfig>;
   private readonly chaos: FaultInjector;
   private readonly stream: RandomStream;

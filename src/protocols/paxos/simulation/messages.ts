@@ -5,7 +5,7 @@ import { formatShortEntry, formatEntry } from '../../common/entry.ts';
 import type { Message, PromiseMessage } from '../algorithm/messages.ts';
 import type { ClientMessage } from '../../common/client-messages.ts';
 import {
-  describeSlotBound,
+  formatSlotOrNothingYet,
   describeLogEntry,
   MAX_LISTED_ENTRIES,
   formatOverflowSuffix,
@@ -91,7 +91,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
       ballotField(m),
       ['Slot', String(m.slot)],
       ['Entry', describeLogEntry(m.entry)],
-      ['Chosen up to', describeSlotBound(m.commitIndex)],
+      ['Chosen up to', formatSlotOrNothingYet(m.commitIndex)],
     ],
     slot: (m) => m.slot,
     entry: (m) => m.entry,
@@ -114,7 +114,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
       `Heartbeat ${formatBallot(m.ballot)} commit ${m.commitIndex}${m.checkpointAt === 0 ? '' : ` checkpoint at ${m.checkpointAt}`}`,
     fields: (m) => [
       ballotField(m),
-      ['Chosen up to', describeSlotBound(m.commitIndex)],
+      ['Chosen up to', formatSlotOrNothingYet(m.commitIndex)],
       ['Round', String(m.round)],
       ...(m.checkpointAt === 0 ? [] : ([['Checkpoint at', `slot ${m.checkpointAt}`]] as const)),
     ],
@@ -124,7 +124,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     answers: true,
     label: () => 'Heartbeat heard',
     line: (m) => `HeartbeatAck ${formatBallot(m.ballot)}`,
-    fields: (m) => [ballotField(m), ['Applied up to', describeSlotBound(m.appliedIndex)], ['Round', String(m.round)]],
+    fields: (m) => [ballotField(m), ['Applied up to', formatSlotOrNothingYet(m.appliedIndex)], ['Round', String(m.round)]],
   },
   Probe: {
     kind: 'heartbeat',
@@ -184,7 +184,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     fields: (m) => [
       ['From slot', String(m.fromSlot)],
       ['Entries', m.entries.slice(0, MAX_LISTED_ENTRIES).map(formatEntry).join(', ') + formatOverflowSuffix(m.entries.length)],
-      ['Chosen up to', describeSlotBound(m.commitIndex)],
+      ['Chosen up to', formatSlotOrNothingYet(m.commitIndex)],
     ],
     slot: (m) => m.fromSlot,
   },
@@ -262,7 +262,7 @@ function promiseFields(m: PromiseMessage): MessageFields {
   return [
     ballotField(m),
     ['Votes reported', reported],
-    ['Chosen up to', describeSlotBound(m.chosenUpTo)],
+    ['Chosen up to', formatSlotOrNothingYet(m.chosenUpTo)],
     ...(m.checkpointIndex === 0 ? [] : ([['Checkpoint', `slot ${m.checkpointIndex}; its log before that is gone`]] as const)),
   ];
 }

@@ -1,5 +1,5 @@
 // Adapts the Multi-Paxos implementation in `algorithm/` to the simulator's `Protocol` interface.
-import { mixInteger, type Digest } from '../../../base/digest.ts';
+import { addIntegerToDigest, type Digest } from '../../../base/digest.ts';
 import type { Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import type { Configuration } from '../../common/members.ts';
 import { newestConfiguration } from '../algorithm/configuration.ts';
@@ -29,7 +29,7 @@ declare module '../../../core/sim/protocol.ts' {
 }
 
 /** Multi-Paxos implementation of `Protocol`. It is a class because worlds are serialized, and plain functions cannot be. */
-export class MultiPaxosRules implements Protocol<MultiPaxos> {
+export class MultiPaxosProtocol implements Protocol<MultiPaxos> {
   readonly name = 'multi-paxos';
 
   recover(id: NodeId, settings: PaxosSettings, records: Iterable<DiskRecord>, damage: string | null): PaxosNode {
@@ -54,9 +54,9 @@ export class MultiPaxosRules implements Protocol<MultiPaxos> {
 
   // Changing this hash changes every digest in the golden test files.
   mixNode(d: Digest, node: PaxosNode): void {
-    mixInteger(d, node.promised.round * 128 + node.promised.node);
-    mixInteger(d, node.log.last() * 65_536 + node.commitIndex);
-    mixInteger(d, node.machine.digest());
+    addIntegerToDigest(d, node.promised.round * 128 + node.promised.node);
+    addIntegerToDigest(d, node.log.last() * 65_536 + node.commitIndex);
+    addIntegerToDigest(d, node.machine.digest());
   }
 
   messageBytes(message: Message): number {
@@ -88,4 +88,4 @@ export class MultiPaxosRules implements Protocol<MultiPaxos> {
   }
 }
 
-export const MULTI_PAXOS = new MultiPaxosRules();
+export const MULTI_PAXOS = new MultiPaxosProtocol();

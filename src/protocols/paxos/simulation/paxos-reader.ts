@@ -3,7 +3,7 @@ import { isMember } from '../algorithm/configuration.ts';
 import { leaderLeaseExpiry } from '../algorithm/leases.ts';
 import type { PaxosNode } from '../algorithm/node.ts';
 import type { MultiPaxos } from './multi-paxos.ts';
-import type { MembershipStatus, ProtocolReader } from '../../../core/sim/reader.ts';
+import type { MembershipStatus, NodeStateReader } from '../../../core/sim/reader.ts';
 import { assertNever } from '../../../base/assert.ts';
 import type { NodeNote, NoteOfKind } from '../algorithm/effects.ts';
 import { sameBallot, compareBallots, type Vote } from '../../common/ballot.ts';
@@ -11,15 +11,15 @@ import type { World } from '../../../core/sim/world.ts';
 import { syncedVotes } from '../../../core/sim/disk.ts';
 import { configuredQuorumSize } from '../../../core/sim/quorums.ts';
 import type { Slot } from '../../../base/units.ts';
-import { normalizeRecord, type NodeEvent, type MappedNote } from '../../../core/sim/node-event.ts';
+import { normalizeEventRecord, type NodeEvent, type NodeEventOrList } from '../../../core/sim/node-event.ts';
 
 /** Returns the node's membership status according to its own state (M5, A4). */
-export function membershipOf(node: PaxosNode): MembershipStatus {
+export function membershipStatusOf(node: PaxosNode): MembershipStatus {
   if (isMember(node)) return 'member';
   return node.retired.includes(node.id) || node.removedBy > 0 ? 'removed' : 'learner';
 }
 
-export const PAXOS_READER: ProtocolReader<MultiPaxos> = {
+export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
   ballot: (node) => (node.role === 'follower' ? node.promised : node.ballot),
   promised: (node) => node.promised,
   highestRound: (node) => node.roundSeen,
@@ -30,14 +30,14 @@ export const PAXOS_READER: ProtocolReader<MultiPaxos> = {
   open: (node) => node.leadership?.proposals.size ?? 0,
   queued: (node) => node.queue.length,
   members: (node) => configurationForSlot(node, node.commitIndex + 1).members,
-  membership: membershipOf,
+  membership: membershipStatusOf,
   checkpoint: (node) => node.checkpoint,
   // Leader lease (Q3) or follower lease (Q4).
   leaseUntil(node, now) {
     if (node.leadership !== null) return leaderLeaseExpiry(node, node.leadership, now);
     return sameBallot(node.followerLease.ballot, node.promised) ? node.followerLease.until : 0;
   },
-  common: (record) => normalizeRecord(record, mapNote),
+  common: (record) => normalizeEventRecord(record, mapNote),
 };
 
 /** Returns the members that govern the slot, according to the node with the highest applied index. */
@@ -59,7 +59,7 @@ function findChosen(world: World<MultiPaxos>, slot: Slot): Vote | null {
   if (voters.filter((n) => n.node.log.vote(slot) !== undefined).length < quorum) return null;
   const tally = new Map<string, Vote & { readonly count: number }>();
   for (const n of voters)
-    for (const { ballot, entry } of syncedVotes(n.disk, slot, PAXOS_READER)) {
+    for (const { ballot, entry } of syncedVotes(n.disk, slot, PAXOS_STATE_READER)) {
       const key = `${ballot.round}.${ballot.node}`;
       const known = tally.get(key) ?? { ballot, entry, count: 0 };
       tally.set(key, { ...known, count: known.count + 1 });
@@ -68,7 +68,7 @@ function findChosen(world: World<MultiPaxos>, slot: Slot): Vote | null {
   return chosen.sort((a, b) => compareBallots(a.ballot, b.ballot))[0] ?? null;
 }
 
-function mapNote(n: NodeNote): MappedNote {
+function mapNote(n: NodeNote): NodeEventOrList {
   switch (n.kind) {
     case 'vote':
     case 'count':

@@ -3,31 +3,31 @@ import { formatBallot, type Ballot } from '../../common/ballot.ts';
 import { formatEntry } from '../../common/entry.ts';
 import type { Checkpoint } from '../algorithm/checkpoint.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
-import { canonicalEntry, canonicalState, type RecordFormat } from '../../../core/trace/record-format.ts';
+import { canonicalEntry, canonicalState, type DiskRecordFormat } from '../../../core/trace/record-format.ts';
 import {
   bytesSchema,
   digestSchema,
   entrySchema,
-  indexSchema,
+  logIndexSchema,
   integerSchema,
   machineStateSchema,
   membersSchema,
   nodeSchema,
-  roundSchema,
+  ballotRoundSchema,
   RUN_DATA_LIMITS,
   slotSchema,
 } from '../../../core/trace/value-schemas.ts';
 import { printCheckpoint } from './messages.ts';
 
-const ballot = v.strictObject({ round: roundSchema, node: integerSchema(0, RUN_DATA_LIMITS.nodes) });
+const ballot = v.strictObject({ round: ballotRoundSchema, node: integerSchema(0, RUN_DATA_LIMITS.nodes) });
 
 // C2: the checkpoint schema. The digest is verified later, during recovery.
 const checkpoint = v.strictObject({
-  index: indexSchema,
+  index: logIndexSchema,
   state: machineStateSchema,
   digest: digestSchema,
   configurations: v.pipe(
-    v.array(v.strictObject({ from: slotSchema, slot: indexSchema, members: membersSchema })),
+    v.array(v.strictObject({ from: slotSchema, slot: logIndexSchema, members: membersSchema })),
     v.minLength(1),
     v.maxLength(64),
   ),
@@ -35,12 +35,12 @@ const checkpoint = v.strictObject({
   bytes: bytesSchema,
 });
 
-export const PAXOS_RECORD_FORMAT: RecordFormat<DiskRecord> = {
+export const PAXOS_RECORD_FORMAT: DiskRecordFormat<DiskRecord> = {
   schemas: [
-    v.strictObject({ type: v.literal('promise'), ballot, commitIndex: indexSchema }),
-    v.strictObject({ type: v.literal('vote'), ballot, slot: slotSchema, entry: entrySchema, commitIndex: indexSchema }),
-    v.strictObject({ type: v.literal('learned'), slot: slotSchema, entry: entrySchema, commitIndex: indexSchema }),
-    v.strictObject({ type: v.literal('checkpoint'), checkpoint, ballot, commitIndex: indexSchema }),
+    v.strictObject({ type: v.literal('promise'), ballot, commitIndex: logIndexSchema }),
+    v.strictObject({ type: v.literal('vote'), ballot, slot: slotSchema, entry: entrySchema, commitIndex: logIndexSchema }),
+    v.strictObject({ type: v.literal('learned'), slot: slotSchema, entry: entrySchema, commitIndex: logIndexSchema }),
+    v.strictObject({ type: v.literal('checkpoint'), checkpoint, ballot, commitIndex: logIndexSchema }),
   ],
   canonical(r) {
     const { commitIndex } = r;

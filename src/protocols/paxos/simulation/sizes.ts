@@ -1,5 +1,5 @@
 // Approximate sizes of Multi-Paxos messages and disk records.
-import { clientMessageBytes, entryBytes, envelopeBytes, ENVELOPE_BYTES } from '../../../core/sim/sizes.ts';
+import { clientMessageBytes, entryBytes, bytesWithEnvelope, ENVELOPE_BYTES } from '../../../core/sim/sizes.ts';
 import type { Message } from '../algorithm/messages.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
 
@@ -8,7 +8,7 @@ export function messageBytes(m: Message): number {
     case 'InstallCheckpoint':
       return ENVELOPE_BYTES + m.checkpoint.bytes;
     case 'Promise':
-      return envelopeBytes(m.votes);
+      return bytesWithEnvelope(m.votes);
     case 'CatchUpReply':
       return m.entries.reduce((sum, e) => sum + entryBytes(e), ENVELOPE_BYTES);
     case 'Accept':

@@ -1,6 +1,6 @@
 // Immutable Raft configurations and majority calculations (RM1, RM3).
 import type { NodeId, Slot } from '../../../base/units.ts';
-import { countMembers } from '../../common/members.ts';
+import { countMembersInMask } from '../../common/members.ts';
 
 export interface RaftConfiguration {
   /** Log index of the configuration entry; 0 for the initial configuration. */
@@ -20,11 +20,11 @@ const majorityOf = (members: readonly NodeId[]): number => (members.length >> 1)
 
 /** Returns the votes received and required. For a joint configuration, reports the side that is further from a majority. */
 export function countVotes({ members, old }: RaftConfiguration, bits: number): { readonly count: number; readonly needed: number } {
-  const missingVotes = (side: readonly NodeId[]): number => majorityOf(side) - countMembers(side, bits);
+  const missingVotes = (side: readonly NodeId[]): number => majorityOf(side) - countMembersInMask(side, bits);
   const side = old !== null && missingVotes(old) > missingVotes(members) ? old : members;
-  return { count: countMembers(side, bits), needed: majorityOf(side) };
+  return { count: countMembersInMask(side, bits), needed: majorityOf(side) };
 }
 
 /** Returns the highest value that a majority of the members has reached. */
-export const majorityValue = (members: readonly NodeId[], getValue: (member: NodeId) => number): number =>
+export const highestValueOnMajority = (members: readonly NodeId[], getValue: (member: NodeId) => number): number =>
   members.map(getValue).sort((a, b) => b - a)[majorityOf(members) - 1]!;

@@ -4,7 +4,7 @@ import type { Entry } from '../../common/entry.ts';
 import type { RaftConfiguration } from './configuration.ts';
 import type { RaftMessage, RaftMessageType } from './messages.ts';
 import type { RaftRecord } from './records.ts';
-import type { CommonNote, HostEffect, NodeInputOf } from '../../common/effects.ts';
+import type { CommonNodeNote, HostEffect, NodeInputOf } from '../../common/effects.ts';
 
 export type RaftTimer = 'election' | 'heartbeat' | 'resend' | 'checkpoint';
 
@@ -32,7 +32,7 @@ export type RaftMembershipStage =
 
 /** Describes an in-memory state change of a server, for event lists and invariant checks. */
 export type RaftNote =
-  | CommonNote
+  | CommonNodeNote
   | { readonly kind: 'restart'; readonly replayed: number; readonly term: number; readonly applied: Slot; readonly damage: string | null }
   /** RE1: the server requested votes, or pre-votes if `pre` is set. */
   | { readonly kind: 'start-election'; readonly term: number; readonly pre: boolean; readonly why: 'timeout' | 'asked' | 'transfer' }

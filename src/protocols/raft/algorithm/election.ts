@@ -8,7 +8,7 @@ import { appendAsLeader } from './leader.ts';
 import { addRaftClockDrift } from './leases.ts';
 import type { RequestVote, VoteReply } from './messages.ts';
 import { isMembershipSettled, makeFollowerProgress, mayCampaign, otherVoters, type RaftServer } from './server.ts';
-import { fixedTimer } from '../../common/effects.ts';
+import { fixedTimerEffect } from '../../common/effects.ts';
 import { sendRedirect } from '../../common/replies.ts';
 
 type ElectionReason = NonNullable<RaftServer['candidacy']>['why'];
@@ -27,7 +27,7 @@ export function startElection(s: RaftServer, pre: boolean, why: ElectionReason, 
   const term = s.term + 1;
   s.candidacy = { term, pre, why, votes: 0 };
   out.push({ kind: 'start-election', term, pre, why });
-  out.push(fixedTimer('resend', s.settings.resendMicros));
+  out.push(fixedTimerEffect('resend', s.settings.resendMicros));
   if (pre) {
     s.role = 'follower';
     sendVoteRequests(s, out);
@@ -170,8 +170,8 @@ function becomeLeader(s: RaftServer, votes: number, now: Micros, out: RaftEffect
   const { heartbeatMicros, resendMicros } = s.settings;
   out.push({ kind: 'lead', term: s.term, quorum: votersOf(s.log.configuration()).filter((m) => (votes & nodeBit(m)) !== 0) });
   out.push({ kind: 'cancel', timer: 'election' });
-  out.push(fixedTimer('heartbeat', heartbeatMicros));
-  out.push(fixedTimer('resend', resendMicros));
+  out.push(fixedTimerEffect('heartbeat', heartbeatMicros));
+  out.push(fixedTimerEffect('resend', resendMicros));
   if (next > s.log.last()) appendAsLeader(s, NOOP, 'first', out);
   else out.push({ kind: 'write', record: null, then: [{ to: s.id, message: { type: 'Appended', term: s.term, index: next } }] });
 }

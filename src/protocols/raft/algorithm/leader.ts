@@ -3,9 +3,9 @@
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import type { Command, Entry } from '../../common/entry.ts';
 import type { RaftEffect } from './effects.ts';
-import type { AppendEntries, AppendReply, AppendedMessage } from './messages.ts';
-import { reachedByMajority, type FollowerProgress, type RaftLeaderState, type RaftServer } from './server.ts';
-import { fixedTimer } from '../../common/effects.ts';
+import type { AppendEntries, AppendReply, AppendSyncedMessage } from './messages.ts';
+import { highestValueOnQuorum, type FollowerProgress, type RaftLeaderState, type RaftServer } from './server.ts';
+import { fixedTimerEffect } from '../../common/effects.ts';
 
 export const MAX_ENTRIES_PER_MESSAGE = 64;
 /** RS2: number of resend intervals for which a sent snapshot is assumed to be in flight. */
@@ -21,7 +21,7 @@ export function appendAsLeader(s: RaftServer, entry: Entry, why: 'new' | 'first'
 }
 
 /** RL1: appends queued requests while the window has room. RT1: paused during a transfer. */
-export function appendQueued(s: RaftServer, l: RaftLeaderState, out: RaftEffect[]): void {
+export function appendQueuedRequests(s: RaftServer, l: RaftLeaderState, out: RaftEffect[]): void {
   const { window, batchSize } = s.settings;
   while (l.queue.length > 0 && l.transfer === null && s.log.last() < s.commitIndex + window) {
     const batch = l.queue.splice(0, batchSize);
@@ -72,11 +72,11 @@ export function sendHeartbeats(s: RaftServer, l: RaftLeaderState, now: Micros, o
   l.round++;
   for (const [to, f] of l.followers)
     out.push({ kind: 'send', to, message: makeAppendEntries(s, l, s.log.termAt(f.match) === undefined ? s.log.floor : f.match, [], now) });
-  out.push(fixedTimer('heartbeat', s.settings.heartbeatMicros));
+  out.push(fixedTimerEffect('heartbeat', s.settings.heartbeatMicros));
 }
 
 /** RM8: sends a removed server its unconfirmed entries and the commit index, as a final message. */
-export function sendLastEntries(s: RaftServer, l: RaftLeaderState, to: NodeId, now: Micros, out: RaftEffect[]): void {
+export function sendToRemovedServer(s: RaftServer, l: RaftLeaderState, to: NodeId, now: Micros, out: RaftEffect[]): void {
   const prevIndex = Math.max(l.followers.get(to)!.match, s.log.floor);
   out.push({ kind: 'send', to, message: makeAppendEntries(s, l, prevIndex, s.log.from(prevIndex + 1, MAX_ENTRIES_PER_MESSAGE), now) });
 }
@@ -97,7 +97,7 @@ export function resendEntries(s: RaftServer, l: RaftLeaderState, now: Micros, ou
 }
 
 /** RC1: records how far the leader's own log is synced. */
-export function onAppended(s: RaftServer, m: AppendedMessage, out: RaftEffect[]): void {
+export function onAppended(s: RaftServer, m: AppendSyncedMessage, out: RaftEffect[]): void {
   const l = s.leadership;
   if (l === null || m.term !== s.term) out.push({ kind: 'ignore', what: 'Appended', why: 'not-leading' });
   else l.synced = Math.max(l.synced, m.index);
@@ -145,8 +145,8 @@ function backtrackFollower(
 }
 
 /** RC1, RC2: commits the highest entry synced on a majority, and all earlier entries, if it is from the current term. */
-export function commitReplicated(s: RaftServer, l: RaftLeaderState, out: RaftEffect[]): void {
-  const index = reachedByMajority(s, (m) => (m === s.id ? l.synced : l.followers.get(m)!.match));
+export function commitReplicatedEntries(s: RaftServer, l: RaftLeaderState, out: RaftEffect[]): void {
+  const index = highestValueOnQuorum(s, (m) => (m === s.id ? l.synced : l.followers.get(m)!.match));
   if (index <= s.commitIndex || (s.log.termAt(index) !== s.term && !s.settings.broken.has('commit-earlier-terms'))) return;
   s.commitIndex = index;
   out.push({ kind: 'commit', index, how: 'majority' });

@@ -1,6 +1,6 @@
 // RR2: leases expire on each server's local clock, so both sides allow for the bound on clock drift.
 import type { Micros } from '../../../base/units.ts';
-import { reachedByMajority, type RaftLeaderState, type RaftServer } from './server.ts';
+import { highestValueOnQuorum, type RaftLeaderState, type RaftServer } from './server.ts';
 
 const MILLION = 1_000_000;
 
@@ -11,6 +11,6 @@ export const addRaftClockDrift = ({ settings }: RaftServer, micros: Micros): Mic
 /** Returns the local time until which the leader may serve reads without a quorum, or 0 if it holds no lease. */
 export function raftLeaseExpiry(s: RaftServer, l: RaftLeaderState, now: Micros): Micros {
   const { leaseMicros, driftBoundPpm } = s.settings;
-  const since = reachedByMajority(s, (m) => (m === s.id ? now : l.followers.get(m)!.ackedAt));
+  const since = highestValueOnQuorum(s, (m) => (m === s.id ? now : l.followers.get(m)!.ackedAt));
   return leaseMicros === 0 || l.leaseGivenUp || since < 0 ? 0 : since + Math.floor((leaseMicros * (MILLION - driftBoundPpm)) / MILLION);
 }

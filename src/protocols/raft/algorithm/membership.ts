@@ -1,10 +1,10 @@
 // Raft membership changes (RM1–RM8). The leader appends a requested change once the new servers have caught up. A configuration takes
 // effect on a server as soon as it is in that server's log.
 import type { Micros, NodeId, Slot } from '../../../base/units.ts';
-import { isVoter, majorityValue, type RaftConfiguration } from './configuration.ts';
+import { isVoter, highestValueOnMajority, type RaftConfiguration } from './configuration.ts';
 import type { RaftMembershipStage, RaftEffect } from './effects.ts';
 import { resetElectionTimer } from './election.ts';
-import { appendAsLeader, sendLastEntries } from './leader.ts';
+import { appendAsLeader, sendToRemovedServer } from './leader.ts';
 import { isMembershipSettled, makeFollowerProgress, type RaftLeaderState, type RaftServer } from './server.ts';
 
 /** RM6: a change is aborted after this many catch-up rounds, or when a new server is silent for this many election timeouts. */
@@ -58,7 +58,7 @@ export function advanceRaftMembership(s: RaftServer, l: RaftLeaderState, now: Mi
   if (l.change === null || l.change.round !== null || !hasCommittedOwnTerm(s)) return;
   const { members } = l.change;
   // RM6: a configuration without a responsive majority would halt the cluster.
-  const heardAt = majorityValue(members, (m) => (m === s.id ? now : l.followers.get(m)!.heardAt));
+  const heardAt = highestValueOnMajority(members, (m) => (m === s.id ? now : l.followers.get(m)!.heardAt));
   if (now - heardAt >= s.settings.electionTimeoutMicros) return;
   l.change = null;
   const joint = countDifferences(members, c.members) > 1 && !s.settings.broken.has('no-joint-consensus');
@@ -92,7 +92,7 @@ export function onConfigurationApplied(s: RaftServer, index: Slot, now: Micros, 
   if (l !== null) {
     reportStage('done', c.members, out);
     for (const m of without([...l.followers.keys()], [...c.members, ...(l.change?.members ?? [])])) {
-      sendLastEntries(s, l, m, now, out);
+      sendToRemovedServer(s, l, m, now, out);
       l.followers.delete(m);
     }
   }

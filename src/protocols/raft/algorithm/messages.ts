@@ -65,7 +65,7 @@ export interface AppendReply extends LeaderEchoFields {
   readonly refused: { readonly prevIndex: Slot; readonly hint: Slot; readonly hintTerm: number } | null;
 }
 /** Sent by a leader to itself when its own append is synced. */
-export interface AppendedMessage {
+export interface AppendSyncedMessage {
   readonly type: 'Appended';
   readonly term: number;
   readonly index: Slot;
@@ -83,7 +83,7 @@ export type RaftMessage =
   | AppendEntries
   | InstallSnapshot
   | AppendReply
-  | AppendedMessage
+  | AppendSyncedMessage
   | SnapshotSaved
   | ClientMessage;
 

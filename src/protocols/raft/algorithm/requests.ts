@@ -4,7 +4,7 @@ import type { ClientRequest } from '../../common/client-messages.ts';
 import type { RaftEffect } from './effects.ts';
 import { sendHeartbeats } from './leader.ts';
 import { raftLeaseExpiry } from './leases.ts';
-import { reachedByMajority, type RaftLeaderState, type PendingRaftRead, type RaftServer } from './server.ts';
+import { highestValueOnQuorum, type RaftLeaderState, type PendingRaftRead, type RaftServer } from './server.ts';
 import { type PendingRequest, sendReply, sendRedirect, replyIfDuplicate } from '../../common/replies.ts';
 
 /** Maximum queued requests, and maximum pending reads, on a leader. Further requests are redirected. */
@@ -76,7 +76,7 @@ export function serveReadyReads(s: RaftServer, l: RaftLeaderState, now: Micros, 
 }
 
 function confirmReads(s: RaftServer, l: RaftLeaderState, out: RaftEffect[]): void {
-  const round = reachedByMajority(s, (m) => (m === s.id ? l.round : l.followers.get(m)!.round));
+  const round = highestValueOnQuorum(s, (m) => (m === s.id ? l.round : l.followers.get(m)!.round));
   for (const r of l.reads) {
     if (r.confirmed || r.round > round) continue;
     r.confirmed = true;

@@ -1,6 +1,6 @@
 // The state that a Raft server keeps between inputs. `step.ts` updates it.
 import type { Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
-import { isVoter, majorityValue, votersOf } from './configuration.ts';
+import { isVoter, highestValueOnMajority, votersOf } from './configuration.ts';
 import type { RaftLog } from './log.ts';
 import type { RaftSettings } from './settings.ts';
 import type { RaftSnapshot } from './snapshot.ts';
@@ -121,9 +121,9 @@ export const makeFollowerProgress = (next: Slot, now: Micros): FollowerProgress 
 });
 
 /** Returns the highest value that a majority has reached. RM3: a joint configuration needs a majority of each side. */
-export function reachedByMajority(s: RaftServer, getValue: (member: NodeId) => number): number {
+export function highestValueOnQuorum(s: RaftServer, getValue: (member: NodeId) => number): number {
   const { members, old } = s.log.configuration();
-  return Math.min(majorityValue(members, getValue), old === null ? Infinity : majorityValue(old, getValue));
+  return Math.min(highestValueOnMajority(members, getValue), old === null ? Infinity : highestValueOnMajority(old, getValue));
 }
 
 export const otherVoters = (s: RaftServer): readonly NodeId[] => votersOf(s.log.configuration()).filter((m) => m !== s.id);

@@ -3,11 +3,11 @@ import type { CommonSettings, DisabledRules } from '../../common/settings.ts';
 
 export interface RaftSettings extends CommonSettings {
   /** Disabled rules. Empty for correct Raft. */
-  readonly broken: DisabledRules<RaftSwitchName>;
+  readonly broken: DisabledRules<RaftRuleSwitch>;
 }
 
 /** Maps each switch name to a one-sentence description of the broken rule. */
-export const RAFT_SWITCHES = {
+export const RAFT_RULE_SWITCHES = {
   'vote-twice': 'A server can vote for more than one candidate in a term (rule RE3 off).',
   'any-log': 'A server votes for a candidate whose log is behind its own (rule RE4 off).',
   'no-consistency-check': 'A server appends entries without checking that the preceding entry matches (rule RL3 off).',
@@ -20,4 +20,4 @@ export const RAFT_SWITCHES = {
   'lease-after-transfer': 'A leader keeps serving reads under its lease after sending TimeoutNow (rule RT3 off).',
 } as const;
 
-export type RaftSwitchName = keyof typeof RAFT_SWITCHES;
+export type RaftRuleSwitch = keyof typeof RAFT_RULE_SWITCHES;

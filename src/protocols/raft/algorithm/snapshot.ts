@@ -7,7 +7,7 @@ import type { InstallSnapshot, RaftOutgoingMessage } from './messages.ts';
 import type { RaftServer } from './server.ts';
 import { replyAfterInstall } from '../../common/replies.ts';
 import { acknowledgeAppend, makeAppendReply } from './replies.ts';
-import { fixedTimer } from '../../common/effects.ts';
+import { fixedTimerEffect } from '../../common/effects.ts';
 import { checkpointCostMicros } from '../../common/node.ts';
 
 /** Immutable; shared by disk, memory and messages. */
@@ -42,7 +42,7 @@ export function takeDueSnapshot(s: RaftServer, out: RaftEffect[]): void {
   const cost = checkpointCostMicros(s, snapshot);
   out.push({ kind: 'checkpoint', index, digest: snapshot.digest, bytes: snapshot.bytes, stage: 'begun' });
   if (checkpointMode === 'blocking') out.push({ kind: 'busy', micros: cost });
-  out.push(fixedTimer('checkpoint', cost));
+  out.push(fixedTimerEffect('checkpoint', cost));
 }
 
 /** Writes the snapshot to disk once serialization has finished. */

@@ -2,11 +2,19 @@
 // that became possible.
 import { assert, assertNever } from '../../../base/assert.ts';
 import type { Address, Micros } from '../../../base/units.ts';
-import { type AppliedResult, fixedTimer } from '../../common/effects.ts';
+import { type AppliedResult, fixedTimerEffect } from '../../common/effects.ts';
 import type { RaftEffect, RaftInput, RaftTimer } from './effects.ts';
 import { adoptTerm, sendVoteRequests, onRequestVote, onVote, resetElectionTimer, resignLeadership, startElection } from './election.ts';
 import { onAppendEntries, onInstallSnapshot } from './follower.ts';
-import { appendQueued, commitReplicated, onAppended, onAppendReply, resendEntries, sendEntries, sendHeartbeats } from './leader.ts';
+import {
+  appendQueuedRequests,
+  commitReplicatedEntries,
+  onAppended,
+  onAppendReply,
+  resendEntries,
+  sendEntries,
+  sendHeartbeats,
+} from './leader.ts';
 import { addRaftClockDrift } from './leases.ts';
 import {
   reportConfigurationChange,
@@ -18,7 +26,7 @@ import {
 import type { RaftMessage } from './messages.ts';
 import { replyAfterApply } from './replies.ts';
 import { serveReadyReads, reportIfQueued, onRequest } from './requests.ts';
-import { reachedByMajority, type RaftServer } from './server.ts';
+import { highestValueOnQuorum, type RaftServer } from './server.ts';
 import { onSnapshotSaved, onSnapshotTimer, takeDueSnapshot } from './snapshot.ts';
 import { onTimeoutNow, onTransfer, onTransferTick, advanceRaftTransfer } from './transfer.ts';
 
@@ -115,7 +123,7 @@ function onTimer(s: RaftServer, timer: RaftTimer, now: Micros, out: RaftEffect[]
 function onHeartbeatTimer(s: RaftServer, now: Micros, out: RaftEffect[]): void {
   const l = s.leadership;
   if (l === null) return;
-  const heardAt = reachedByMajority(s, (m) => (m === s.id ? now : l.followers.get(m)!.heardAt));
+  const heardAt = highestValueOnQuorum(s, (m) => (m === s.id ? now : l.followers.get(m)!.heardAt));
   if (s.settings.checkQuorum && now - heardAt >= s.settings.electionTimeoutMicros) return resignLeadership(s, 'no-quorum', out);
   sendHeartbeats(s, l, now, out);
   onTransferTick(s, l, now, out);
@@ -124,21 +132,21 @@ function onHeartbeatTimer(s: RaftServer, now: Micros, out: RaftEffect[]): void {
 // RE2, RL2: resends unanswered messages.
 function onResendTimer(s: RaftServer, now: Micros, out: RaftEffect[]): void {
   if (s.leadership === null && s.candidacy === null) return;
-  out.push(fixedTimer('resend', s.settings.resendMicros));
+  out.push(fixedTimerEffect('resend', s.settings.resendMicros));
   if (s.leadership !== null) resendEntries(s, s.leadership, now, out);
   // No vote request is sent before the candidate's own vote is synced.
   else if (s.candidacy!.votes !== 0) sendVoteRequests(s, out);
 }
 
 function advanceServer(s: RaftServer, now: Micros, out: RaftEffect[]): void {
-  if (s.leadership !== null) commitReplicated(s, s.leadership, out);
+  if (s.leadership !== null) commitReplicatedEntries(s, s.leadership, out);
   applyCommitted(s, now, out);
   takeDueSnapshot(s, out);
   const l = s.leadership;
   if (l === null) return;
   serveReadyReads(s, l, now, out);
   advanceRaftMembership(s, l, now, out);
-  appendQueued(s, l, out);
+  appendQueuedRequests(s, l, out);
   sendEntries(s, l, now, out);
   advanceRaftTransfer(s, l, now, out);
 }

@@ -6,11 +6,11 @@ import type { RaftMessage, RaftMessageType } from './messages.ts';
 import type { RaftRecord } from './records.ts';
 import { recoverServer } from './recovery.ts';
 import type { RaftServer } from './server.ts';
-import type { RaftSettings, RaftSwitchName } from './settings.ts';
+import type { RaftSettings, RaftRuleSwitch } from './settings.ts';
 import { step } from './step.ts';
 
 export interface RaftSettingsOverrides extends Partial<Omit<RaftSettings, 'broken'>> {
-  readonly broken?: readonly RaftSwitchName[];
+  readonly broken?: readonly RaftRuleSwitch[];
 }
 
 export const TEST_ELECTION_TIMEOUT = 200_000;

@@ -4,7 +4,7 @@ import { ChunkedArray } from '../../../base/chunked-array.ts';
 import { serializeGraph } from '../../../base/graph-serializer.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import { RAFT, type Raft } from '../simulation/raft.ts';
-import { makeWorldWith, type World } from '../../../core/sim/world.ts';
+import { makeWorldForProtocol, type World } from '../../../core/sim/world.ts';
 import { RaftChecks } from './raft-checks.ts';
 import { ReadChecker } from '../../../core/checks/read-checker.ts';
 
@@ -26,7 +26,7 @@ function runTo(index: number, world: World<Raft>, checks = new RaftChecks(world)
 }
 
 it('a clone stays unchanged, and the checks use bounded memory', () => {
-  const world = makeWorldWith<Raft>(RAFT, { config });
+  const world = makeWorldForProtocol<Raft>(RAFT, { config });
   const checks = runTo(160, world);
   const copy = checks.clone();
   const before = textOf(copy);
@@ -37,8 +37,8 @@ it('a clone stays unchanged, and the checks use bounded memory', () => {
 });
 
 it('a run that starts from the disks of another run reports no false violation', () => {
-  const former = makeWorldWith<Raft>(RAFT, { config });
+  const former = makeWorldForProtocol<Raft>(RAFT, { config });
   runTo(35, former);
   const disks = former.nodes.map(({ disk }) => Array.from({ length: disk.durable }, (_, i) => disk.rows.get(i)!));
-  expect(runTo(70, makeWorldWith<Raft>(RAFT, { config, disks })).tried['I10']).toBeGreaterThan(0);
+  expect(runTo(70, makeWorldForProtocol<Raft>(RAFT, { config, disks })).tried['I10']).toBeGreaterThan(0);
 });

@@ -10,18 +10,18 @@ import type { EventRecord, Flight, Violation } from '../../../core/sim/events.ts
 import type { Raft } from '../simulation/raft.ts';
 import type { World } from '../../../core/sim/world.ts';
 import {
-  cloneWrittenLog,
+  cloneReconstructedLog,
   logEntryAt,
   lastLogIndex,
   readableRecords,
   readLogFromDisk,
   logTermAt,
   applyRecordToLog,
-  type WrittenLog,
+  type ReconstructedLog,
 } from './raft-logs.ts';
 import { ReadChecker } from '../../../core/checks/read-checker.ts';
 import { RAFT_CHECK_TITLES } from './titles.ts';
-import { makeFinding, type InvariantFinding, type CheckCounts } from '../../../core/checks/findings.ts';
+import { makeInvariantFinding, type InvariantFinding, type InvariantCheckCounts } from '../../../core/checks/findings.ts';
 
 /** An entry that a leader has committed. Immutable. */
 export interface CommittedEntry extends RaftLogEntry {
@@ -51,7 +51,7 @@ interface ElectionResult {
 
 /** The observed state of one server. */
 interface ObservedServer {
-  log: WrittenLog;
+  log: ReconstructedLog;
   /** The term in which the server claims to lead, or 0 if it does not. */
   leads: number;
   applied: Slot;
@@ -63,7 +63,7 @@ const describeEntry = ({ term, entry }: RaftLogEntry): string => `${formatEntry(
 
 /** All Raft checks for one run. Create them before the world's first event. Mutable; clone them whenever the world is cloned. */
 export class RaftChecks {
-  private counts: CheckCounts = { R1: 0, R2: 0, R3: 0, R4: 0, R5: 0, I10: 0 };
+  private counts: InvariantCheckCounts = { R1: 0, R2: 0, R3: 0, R4: 0, R5: 0, I10: 0 };
   private servers: ObservedServer[];
   private elections = new ChunkedArray<ElectionResult>();
   /** `known`, `committed` and `applied` are keyed by log index. */
@@ -133,7 +133,7 @@ export class RaftChecks {
   clone(): RaftChecks {
     const copy = Object.create(RaftChecks.prototype) as RaftChecks;
     copy.counts = { ...this.counts };
-    copy.servers = this.servers.map((s) => ({ ...s, log: cloneWrittenLog(s.log) }));
+    copy.servers = this.servers.map((s) => ({ ...s, log: cloneReconstructedLog(s.log) }));
     copy.elections = this.elections.clone();
     copy.known = this.known.clone();
     copy.committed = this.committed.clone();
@@ -149,7 +149,7 @@ export class RaftChecks {
   }
 
   private report(id: string, nodes: readonly NodeId[], index: Slot | null, first: string, second: string): void {
-    this.found.push(makeFinding(id, nodes, index, `${RAFT_CHECK_TITLES[id]!.split(':')[0]} does not hold.`, first, second));
+    this.found.push(makeInvariantFinding(id, nodes, index, `${RAFT_CHECK_TITLES[id]!.split(':')[0]} does not hold.`, first, second));
   }
 
   private onWritten({ actor, written, notes }: EventRecord<Raft>): void {
@@ -305,7 +305,7 @@ export class RaftChecks {
   }
 }
 
-const makeObservedServer = (log: WrittenLog): ObservedServer => ({ log, leads: 0, applied: log.floor, saved: log.floor });
+const makeObservedServer = (log: ReconstructedLog): ObservedServer => ({ log, leads: 0, applied: log.floor, saved: log.floor });
 
 function newestSnapshot(world: World<Raft>): RaftSnapshot | null {
   let newest: RaftSnapshot | null = null;

@@ -7,7 +7,7 @@ import type { SimDisk } from '../../../core/sim/disk.ts';
 import type { Raft } from '../simulation/raft.ts';
 
 /** A Raft log reconstructed from disk records. Mutable; copy with `cloneReconstructedLog`. */
-export interface WrittenLog {
+export interface ReconstructedLog {
   /** Index and term of the last entry covered by a snapshot. */
   floor: Slot;
   floorTerm: number;
@@ -16,17 +16,17 @@ export interface WrittenLog {
   entries: ChunkedArray<RaftLogEntry>;
 }
 
-export const lastLogIndex = (log: WrittenLog): Slot => log.first + log.entries.length - 1;
+export const lastLogIndex = (log: ReconstructedLog): Slot => log.first + log.entries.length - 1;
 
-export const logEntryAt = (log: WrittenLog, index: Slot): RaftLogEntry | undefined =>
+export const logEntryAt = (log: ReconstructedLog, index: Slot): RaftLogEntry | undefined =>
   index > log.floor ? log.entries.get(index - log.first) : undefined;
 
-export const logTermAt = (log: WrittenLog, index: Slot): number | undefined =>
+export const logTermAt = (log: ReconstructedLog, index: Slot): number | undefined =>
   index === log.floor ? log.floorTerm : logEntryAt(log, index)?.term;
 
-export const cloneWrittenLog = (log: WrittenLog): WrittenLog => ({ ...log, entries: log.entries.clone() });
+export const cloneReconstructedLog = (log: ReconstructedLog): ReconstructedLog => ({ ...log, entries: log.entries.clone() });
 
-export function applyRecordToLog(log: WrittenLog, r: RaftRecord): void {
+export function applyRecordToLog(log: ReconstructedLog, r: RaftRecord): void {
   if (r.type === 'append') {
     // Earlier entries may already be deleted from disk if a later snapshot record covers them.
     if (r.index <= log.floor || r.index > lastLogIndex(log) + 1) resetLogAfter(log, r.index - 1);
@@ -42,7 +42,7 @@ export function applyRecordToLog(log: WrittenLog, r: RaftRecord): void {
   }
 }
 
-function resetLogAfter(log: WrittenLog, index: Slot): void {
+function resetLogAfter(log: ReconstructedLog, index: Slot): void {
   Object.assign(log, { floor: index, floorTerm: 0, first: index + 1, entries: new ChunkedArray() });
 }
 
@@ -51,8 +51,8 @@ export function* readableRecords({ rows }: SimDisk<Raft>): Generator<RaftRecord>
   for (let i = 0; i < rows.length && rows.get(i)!.flaw === undefined; i++) yield rows.get(i)!.record;
 }
 
-export function readLogFromDisk(disk: SimDisk<Raft>): WrittenLog {
-  const log: WrittenLog = { floor: 0, floorTerm: 0, first: 1, entries: new ChunkedArray() };
+export function readLogFromDisk(disk: SimDisk<Raft>): ReconstructedLog {
+  const log: ReconstructedLog = { floor: 0, floorTerm: 0, first: 1, entries: new ChunkedArray() };
   for (const record of readableRecords(disk)) applyRecordToLog(log, record);
   return log;
 }

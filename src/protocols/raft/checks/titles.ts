@@ -1,4 +1,4 @@
-import { READ_CHECK_TITLE } from '../../../core/checks/findings.ts';
+import { READ_INVARIANT_TITLE } from '../../../core/checks/findings.ts';
 
 /** Titles of the Raft invariants, which must hold after every event. */
 export const RAFT_CHECK_TITLES: Readonly<Record<string, string>> = {
@@ -7,5 +7,5 @@ export const RAFT_CHECK_TITLES: Readonly<Record<string, string>> = {
   R3: 'Log Matching: two logs that have the same entry at an index are the same up to there.',
   R4: 'Leader Completeness: a committed entry is in the log of every leader of a later term.',
   R5: 'State Machine Safety: no two servers apply different entries at the same index.',
-  I10: READ_CHECK_TITLE,
+  I10: READ_INVARIANT_TITLE,
 };

@@ -4,7 +4,7 @@ import type { RaftNote } from '../algorithm/effects.ts';
 import type { Raft } from '../simulation/raft.ts';
 import { formatNodeNames, type NarrationContext, type EventSentence } from '../../../core/narration/narration-helpers.ts';
 
-export type RaftContext = NarrationContext<Raft>;
+export type RaftEventContext = NarrationContext<Raft>;
 export type RaftNoteOf<K extends RaftNote['kind']> = Extract<RaftNote, { kind: K }>;
 
 /** Builds a sentence with the server as its subject, followed by `phrase`. */
@@ -20,7 +20,7 @@ export function describeRaftElectionStart({ term, pre, why }: RaftNoteOf<'start-
 
 export function describeRaftVoteDecision(
   { term, pre, candidate, why }: RaftNoteOf<'ballot'>,
-  { world, record }: RaftContext,
+  { world, record }: RaftEventContext,
 ): EventSentence {
   const { log, votedFor, term: own } = world.node(record.actor).node;
   const [rule, because] = (
@@ -38,7 +38,10 @@ export function describeRaftVoteDecision(
   return electionSentence(65, pre ? 'routine' : 'notable', [rule], `${phrase} for n${candidate} in term ${term}: ${reason}`);
 }
 
-export function describeRaftVoteCounted({ term, pre, by, count, needed }: RaftNoteOf<'voted'>, { record }: RaftContext): EventSentence {
+export function describeRaftVoteCounted(
+  { term, pre, by, count, needed }: RaftNoteOf<'voted'>,
+  { record }: RaftEventContext,
+): EventSentence {
   const whose = by === record.actor ? 'its own' : `n${by}’s`;
   return electionSentence(
     55,
@@ -48,7 +51,7 @@ export function describeRaftVoteCounted({ term, pre, by, count, needed }: RaftNo
   );
 }
 
-export const describeRaftElected = ({ term, quorum }: RaftNoteOf<'lead'>): EventSentence =>
+export const describeRaftLeaderElected = ({ term, quorum }: RaftNoteOf<'lead'>): EventSentence =>
   electionSentence(90, 'landmark', ['RE5'], `leads term ${term}: ${formatNodeNames(quorum)} voted for it`);
 
 const STEP_DOWN_REASONS = {
@@ -60,7 +63,7 @@ const STEP_DOWN_REASONS = {
 export const describeRaftStepDown = ({ term, why }: RaftNoteOf<'resign'>): EventSentence =>
   electionSentence(88, 'landmark', [STEP_DOWN_REASONS[why][0]], `stops leading term ${term}: ${STEP_DOWN_REASONS[why][1]}`);
 
-export const describeRaftFollow = ({ leader, term }: RaftNoteOf<'hear'>): EventSentence =>
+export const describeRaftNewLeaderSeen = ({ leader, term }: RaftNoteOf<'hear'>): EventSentence =>
   electionSentence(45, 'routine', ['RE1'], `follows n${leader}, the leader of term ${term}`);
 
 export function describeRaftTransfer({ stage, to, why }: RaftNoteOf<'hand-over'>): EventSentence {

@@ -1,5 +1,5 @@
 // Describes Raft events in English: log changes, snapshots, reads, and events without notes.
-import { joinWords, plural } from '../../../base/format.ts';
+import { formatWordList, plural } from '../../../base/format.ts';
 import { formatCommandId, type CommandId } from '../../common/entry.ts';
 import type { Flight } from '../../../core/sim/events.ts';
 import type { Raft } from '../simulation/raft.ts';
@@ -7,22 +7,22 @@ import type { EventTopic } from '../../../core/narration/described-event.ts';
 import { messageSlotAndCommand, formatMessageName, messageTopicOf, messageTypeTopicOf } from '../../../core/narration/describe-message.ts';
 import {
   describeRaftMemberChange,
-  describeRaftElected,
+  describeRaftLeaderElected,
   describeRaftTransfer,
-  describeRaftFollow,
+  describeRaftNewLeaderSeen,
   describeRaftStepDown,
   describeRaftElectionStart,
   describeRaftConfiguration,
   describeRaftVoteCounted,
   describeRaftVoteDecision,
-  type RaftContext,
+  type RaftEventContext,
   type RaftNoteOf,
 } from './describe-raft-election.ts';
 import {
   firstCommandName,
   formatEntryPhrase,
   formatNodeNames,
-  routineSentence,
+  routineEventSentence,
   type ProtocolNarrator,
   type EventSentence,
 } from '../../../core/narration/narration-helpers.ts';
@@ -30,12 +30,12 @@ import type { RaftNote, RaftTimer } from '../algorithm/effects.ts';
 
 type NoteDescriber<K extends RaftNote['kind']> = (
   notes: readonly RaftNoteOf<K>[],
-  c: RaftContext,
+  c: RaftEventContext,
 ) => EventSentence | readonly EventSentence[];
 
 const perNote =
-  <N>(toSentence: (n: N, c: RaftContext) => EventSentence) =>
-  (notes: readonly N[], c: RaftContext): readonly EventSentence[] =>
+  <N>(toSentence: (n: N, c: RaftEventContext) => EventSentence) =>
+  (notes: readonly N[], c: RaftEventContext): readonly EventSentence[] =>
     notes.map((n) => toSentence(n, c));
 
 /** Builds a sentence with the server as its subject, followed by `phrase`. */
@@ -64,9 +64,9 @@ const NOTE_DESCRIBERS: { readonly [K in RaftNote['kind']]: NoteDescriber<K> } = 
   'start-election': perNote(describeRaftElectionStart),
   ballot: perNote(describeRaftVoteDecision),
   voted: (notes, c) => (c.record.notes.some((n) => n.kind === 'lead') ? [] : perNote(describeRaftVoteCounted)(notes, c)),
-  lead: perNote(describeRaftElected),
+  lead: perNote(describeRaftLeaderElected),
   resign: perNote(describeRaftStepDown),
-  hear: perNote(describeRaftFollow),
+  hear: perNote(describeRaftNewLeaderSeen),
   'hand-over': perNote(describeRaftTransfer),
   'use-configuration': perNote(describeRaftConfiguration),
   change: perNote(describeRaftMemberChange),
@@ -146,8 +146,8 @@ function requestSentence(n: CommandId, topic: EventTopic, rule: string, phrase: 
   return serverSentence(52, topic, [rule], phrase(command), { command });
 }
 
-function describeRestart(notes: readonly RaftNoteOf<'restart'>[], { record }: RaftContext): readonly EventSentence[] {
-  if (record.noteActors !== null) return [routineSentence('Every server restarts from its disk.', ['fault', 'disk'], ['RP1'])];
+function describeRestart(notes: readonly RaftNoteOf<'restart'>[], { record }: RaftEventContext): readonly EventSentence[] {
+  if (record.noteActors !== null) return [routineEventSentence('Every server restarts from its disk.', ['fault', 'disk'], ['RP1'])];
   if (record.worldNotes.some((n) => n.kind === 'added')) return [];
   return notes.map(({ damage, replayed, term }) =>
     damage === null
@@ -197,7 +197,7 @@ const CONFIRMATION_REASONS = {
   nothing: 'it asks nobody whether it still leads',
 } as const;
 
-function describeReadStage(n: RaftNoteOf<'read'>, { record }: RaftContext): EventSentence {
+function describeReadStage(n: RaftNoteOf<'read'>, { record }: RaftEventContext): EventSentence {
   if (n.stage === 'asked')
     return requestSentence(
       n,
@@ -216,7 +216,7 @@ function describeReadStage(n: RaftNoteOf<'read'>, { record }: RaftContext): Even
   return requestSentence(n, 'read', stale ? 'RR3' : 'RR1', (id) => `answers the read ${id} from its state at index ${n.index}`);
 }
 
-function describeDelivery({ from, to, message: m }: Flight<Raft>, { world }: RaftContext): EventSentence {
+function describeDelivery({ from, to, message: m }: Flight<Raft>, { world }: RaftEventContext): EventSentence {
   const { term, commitIndex } = world.node(to).node;
   const toSentence = (rule: string, phrase: string): EventSentence =>
     serverSentence(20, messageTopicOf(m), [rule], phrase, messageSlotAndCommand(m));
@@ -261,10 +261,10 @@ export const RAFT_NARRATOR: ProtocolNarrator<Raft> = {
   delivered: describeDelivery,
   sync({ node, rows }, { record }) {
     const leaving = record.sent.filter((f) => f.to !== node);
-    const types = joinWords([...new Set(leaving.map((f) => f.message.type))]);
+    const types = formatWordList([...new Set(leaving.map((f) => f.message.type))]);
     const releasedText =
       leaving.length === 0 ? '' : ` What waited for it leaves: ${types} to ${formatNodeNames([...new Set(leaving.map((f) => f.to))])}.`;
-    return routineSentence(
+    return routineEventSentence(
       `n${node}’s sync is complete: ${plural(rows, 'record is', 'records are')} safe.${releasedText}`,
       ['disk'],
       ['RP1'],
@@ -283,7 +283,7 @@ export const RAFT_NARRATOR: ProtocolNarrator<Raft> = {
       return serverSentence(20, 'phase1', ['RE2'], `asks ${formatNodeNames(record.sent.map((f) => f.to))} again for a vote`);
     return timer === 'resend'
       ? serverSentence(20, 'phase2', ['RL2'], 'has nothing to send again')
-      : routineSentence(`A timer of n${node} ends without effect.`, []);
+      : routineEventSentence(`A timer of n${node} ends without effect.`, []);
   },
   rulesFor: (code) => [SHARED_RULES[code] ?? code],
 };

@@ -1,10 +1,10 @@
 import type { ProtocolHelp } from '../../../core/narration/protocol-texts.ts';
-import { RAFT_SWITCHES } from '../algorithm/settings.ts';
+import { RAFT_RULE_SWITCHES } from '../algorithm/settings.ts';
 import { RAFT_CHECK_TITLES } from '../checks/titles.ts';
 
 export const RAFT_HELP: ProtocolHelp = {
   specFile: 'raft/SPEC.md',
-  switches: RAFT_SWITCHES,
+  switches: RAFT_RULE_SWITCHES,
   checkTitles: RAFT_CHECK_TITLES,
   membershipChanges: 'Raft adds or removes one server directly. Any other change goes through joint consensus.',
   election: 'Election: who may lead',

@@ -1,4 +1,4 @@
-// Raft implementation of `ProtocolView` (protocol-view.ts): server cards, each server's log, and the ground truth. Colors identify terms.
+// Raft implementation of `ProtocolFrameBuilder` (protocol-view.ts): server cards, each server's log, and the ground truth. Colors identify terms.
 import type { Slot } from '../../../base/units.ts';
 import { formatNodeList, plural } from '../../../base/format.ts';
 import { termBallot } from '../../common/ballot.ts';
@@ -7,16 +7,16 @@ import { countVotes, votersOf } from '../algorithm/configuration.ts';
 import { recoverServer } from '../algorithm/recovery.ts';
 import { isMembershipSettled, mayCampaign, type RaftServer } from '../algorithm/server.ts';
 import { findChosenByQuorum, findCurrentLeader } from '../../../core/scenario/ground-truth.ts';
-import { localTime, toTrueDuration } from '../../../core/sim/clock.ts';
+import { localTime, localToGlobalDuration } from '../../../core/sim/clock.ts';
 import { diskRecords } from '../../../core/sim/disk.ts';
 import type { Raft } from '../simulation/raft.ts';
-import { RAFT_READER } from '../simulation/raft-reader.ts';
+import { RAFT_STATE_READER } from '../simulation/raft-reader.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
-import { makeLogCell, EMPTY_CELL, FOLDED_CELL } from '../../../core/view/log-cells.ts';
-import type { BallotFrame, CellFrame, SlotDetail } from '../../../core/view/frame.ts';
-import type { ChosenValueLookup, ProtocolCardFields, ProtocolView } from '../../../core/view/protocol-view.ts';
-import { describeNodeBlocker } from '../../../core/view/node-blocker.ts';
+import { makeLogCell, EMPTY_CELL, CHECKPOINTED_CELL } from '../../../core/view/log-cells.ts';
+import type { BallotFrame, LogCellFrame, SlotDetail } from '../../../core/view/frame.ts';
+import type { ChosenValueLookup, ProtocolNodeFields, ProtocolFrameBuilder } from '../../../core/view/protocol-view.ts';
+import { describeWhyNodeIsBlocked } from '../../../core/view/node-blocker.ts';
 import { toBallotFrame } from '../../../core/view/labels.ts';
 
 type RaftNode = SimNode<Raft>;
@@ -42,36 +42,36 @@ const referenceServer = (world: World<Raft>): RaftServer =>
 /** Returns the first index whose entry is only in the write cache. */
 function unsyncedFrom({ disk: { rows, durable } }: RaftNode): Slot {
   let from = Infinity;
-  for (let i = durable; i < rows.length; i++) from = Math.min(from, RAFT_READER.voteIn(rows.get(i)!.record)?.slot ?? Infinity);
+  for (let i = durable; i < rows.length; i++) from = Math.min(from, RAFT_STATE_READER.voteIn(rows.get(i)!.record)?.slot ?? Infinity);
   return from;
 }
 
-function row(n: RaftNode, slots: readonly Slot[]): readonly CellFrame[] {
+function row(n: RaftNode, slots: readonly Slot[]): readonly LogCellFrame[] {
   const { log, appliedIndex } = serverOf(n);
   const unsynced = unsyncedFrom(n);
   return slots.map((index) => {
     const held = log.get(index);
-    if (held === undefined) return index <= log.floor ? FOLDED_CELL : EMPTY_CELL;
+    if (held === undefined) return index <= log.floor ? CHECKPOINTED_CELL : EMPTY_CELL;
     return makeLogCell(index <= appliedIndex ? 'applied' : index < unsynced ? 'voted' : 'written', held.entry, termFrame(held.term));
   });
 }
 
 // Prefer the invariant checker's record, which keeps committed entries that every server has forgotten.
-function truthAt(world: World<Raft>, index: Slot, checks: ChosenValueLookup | null): CellFrame {
+function truthAt(world: World<Raft>, index: Slot, checks: ChosenValueLookup | null): LogCellFrame {
   const counted = checks?.chosen?.(index);
   const known = counted === undefined ? findChosenByQuorum(world, index) : { entry: counted.entry, ballot: termBallot(counted.term ?? 0) };
   if (known !== null) return makeLogCell('applied', known.entry, toBallotFrame(known.ballot));
-  return world.nodes.some((n) => index <= n.node.log.floor) ? FOLDED_CELL : EMPTY_CELL;
+  return world.nodes.some((n) => index <= n.node.log.floor) ? CHECKPOINTED_CELL : EMPTY_CELL;
 }
 
-function card(world: World<Raft>, n: RaftNode): ProtocolCardFields {
+function card(world: World<Raft>, n: RaftNode): ProtocolNodeFields {
   const s = serverOf(n);
   const { candidacy, snapshot, taking } = s;
   const configuration = s.log.configuration();
   const timeout = n.status === 'up' && s.role !== 'leader' && mayCampaign(s) ? n.timers.get('election') : undefined;
   const serializeTimer = n.timers.get('checkpoint');
   const now = localTime(n.clock, world.now);
-  const leaseLeft = RAFT_READER.leaseUntil(s, now) - now;
+  const leaseLeft = RAFT_STATE_READER.leaseUntil(s, now) - now;
   return {
     role: s.role,
     ballot: termFrame(s.term),
@@ -87,8 +87,8 @@ function card(world: World<Raft>, n: RaftNode): ProtocolCardFields {
             needed: countVotes(configuration, candidacy.votes).needed,
           },
     timeout: timeout === undefined ? null : { setAt: timeout.setAt, dueAt: timeout.dueAt },
-    waitsFor: describeNodeBlocker(n, world) ?? describeServerWait(n),
-    membership: RAFT_READER.membership(s),
+    waitsFor: describeWhyNodeIsBlocked(n, world) ?? describeServerWait(n),
+    membership: RAFT_STATE_READER.membership(s),
     change: describeMembershipWait(s),
     checkpoint: {
       index: snapshot?.index ?? 0,
@@ -103,7 +103,9 @@ function card(world: World<Raft>, n: RaftNode): ProtocolCardFields {
     },
     logFloor: s.log.floor,
     leases:
-      s.leadership !== null && leaseLeft > 0 ? [{ what: 'leader', node: n.id, until: world.now + toTrueDuration(n.clock, leaseLeft) }] : [],
+      s.leadership !== null && leaseLeft > 0
+        ? [{ what: 'leader', node: n.id, until: world.now + localToGlobalDuration(n.clock, leaseLeft) }]
+        : [],
   };
 }
 
@@ -152,7 +154,7 @@ function indexDetail(world: World<Raft>, index: Slot, checks: ChosenValueLookup 
   return { slot: index, lines: [summary, ...[...holders].map(([description, nodes]) => `${description} ${formatNodeList(nodes)}.`)] };
 }
 
-export const RAFT_VIEW: ProtocolView<Raft> = {
+export const RAFT_VIEW: ProtocolFrameBuilder<Raft> = {
   card,
   // RL3: a Raft log has no gaps.
   extent: (world) => ({
@@ -164,6 +166,6 @@ export const RAFT_VIEW: ProtocolView<Raft> = {
   row,
   truth: (world, slots, checks) => slots.map((index) => truthAt(world, index, checks)),
   configurations,
-  members: (world) => RAFT_READER.members(referenceServer(world)),
+  members: (world) => RAFT_STATE_READER.members(referenceServer(world)),
   slot: indexDetail,
 };

@@ -4,7 +4,7 @@ import { randomBelow, randomChance, makeRandomStream, pickRandom, type RandomStr
 import type { NodeId } from '../../../base/units.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import type { WorldInput } from '../../../core/sim/inputs.ts';
-import type { AnySwitch } from '../../help.ts';
+import type { AnyRuleSwitch } from '../../help.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import { latestMembersOf, type FaultScriptFactory } from '../../../core/search/fault-injector.ts';
 import { LOW_LATENCY_CONFIG } from '../../../core/search/random-config.ts';
@@ -145,7 +145,7 @@ export interface FaultScriptSet {
   readonly config: Partial<WorldConfig>;
 }
 
-const SCRIPTS_BY_SWITCH: Partial<Record<AnySwitch, FaultScriptSet>> = {
+const SCRIPTS_BY_SWITCH: Partial<Record<AnyRuleSwitch, FaultScriptSet>> = {
   'commit-earlier-terms': { scripts: [alternateLeaders], config: EASY_ELECTION_CONFIG },
   'no-joint-consensus': { scripts: [shrinkToMinority], config: EASY_ELECTION_CONFIG },
   'overlapping-changes': { scripts: [shrinkToMinority], config: EASY_ELECTION_CONFIG },
@@ -156,7 +156,7 @@ const SCRIPTS_BY_SWITCH: Partial<Record<AnySwitch, FaultScriptSet>> = {
   },
 };
 
-export function pickRaftFaultScripts(seed: number, switches: readonly AnySwitch[]): FaultScriptSet {
+export function pickRaftFaultScripts(seed: number, switches: readonly AnyRuleSwitch[]): FaultScriptSet {
   const s = makeRandomStream(seed, 'search plots');
   const all = Object.values(SCRIPTS_BY_SWITCH);
   const favored = switches.flatMap((name) => SCRIPTS_BY_SWITCH[name] ?? []);

@@ -1,17 +1,17 @@
 // Fuzzes Raft. With all rules enabled, no invariant may fail and every request must be answered after recovery. With a rule disabled, the
 // search must find a violation.
 import { describe, expect, it } from 'vitest';
-import { seedRanges } from '../../../base/tier-testing.ts';
-import type { AnySwitch } from '../../help.ts';
+import { seedRangesByTier } from '../../../base/tier-testing.ts';
+import type { AnyRuleSwitch } from '../../help.ts';
 import { RAFT_VIOLATION_SEEDS } from '../../../core/search/known-seeds-testing.ts';
-import { replayRun, runSeed, runSeedOnBoth, SEARCH_DEFAULTS, type SeedOutcome } from '../../../core/search/run-seed.ts';
+import { replayRun, runSeed, runSeedOnBothProtocols, SEARCH_DEFAULTS, type SeedOutcome } from '../../../core/search/run-seed.ts';
 import { shrinkFailingRun } from '../../../core/search/shrink.ts';
 
-const runRaftSeed = (seed: number, switches: readonly AnySwitch[] = []): SeedOutcome =>
+const runRaftSeed = (seed: number, switches: readonly AnyRuleSwitch[] = []): SeedOutcome =>
   runSeed(seed, { ...SEARCH_DEFAULTS, protocol: 'raft', switches });
 
 describe('Raft with all rules enabled', () => {
-  for (const { seeds, label, tags } of seedRanges({ quick: 30, slow: 100, soak: 300 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ quick: 30, slow: 100, soak: 300 }))
     it(`${label}: its five properties hold and are checked often, every request is answered, the replicas converge`, { tags }, () => {
       const outcomes = seeds.map((seed) => runRaftSeed(seed));
       for (const { seed, kind, why } of outcomes) expect({ seed, kind, why }).toEqual({ seed, kind: 'held', why: '' });
@@ -24,7 +24,7 @@ describe('Raft with all rules enabled', () => {
 
 describe('Raft with one rule disabled', () => {
   it.each(Object.entries(RAFT_VIOLATION_SEEDS))('%s: a check fails in seed %i, also in the minimized run', (rule, seed) => {
-    const o = runRaftSeed(seed, [rule as AnySwitch]);
+    const o = runRaftSeed(seed, [rule as AnyRuleSwitch]);
     expect(o.violation).not.toBeNull();
     const { header, journal, violation } = shrinkFailingRun({ ...o, violation: o.violation! }, 20);
     expect(replayRun(header, journal, violation.event + 1).violation?.invariant).toBe(o.violation!.invariant);
@@ -37,7 +37,7 @@ describe('the same fault schedule on both protocols', () => {
       o.journal.filter((e) => ['crash', 'partition', 'reconfigure'].includes(e.input.kind)).map((e) => [e.at, e.input]);
     let count = 0;
     for (let seed = 1; seed <= 20; seed++) {
-      const [a, b] = runSeedOnBoth(seed);
+      const [a, b] = runSeedOnBothProtocols(seed);
       expect([seed, a.why, b.why]).toEqual([seed, '', '']);
       expect(a.header.config.protocol).not.toBe(b.header.config.protocol);
       expect(faults(b)).toEqual(faults(a));

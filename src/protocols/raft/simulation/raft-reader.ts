@@ -3,11 +3,11 @@ import { isVoter, votersOf } from '../algorithm/configuration.ts';
 import type { RaftNote } from '../algorithm/effects.ts';
 import { raftLeaseExpiry } from '../algorithm/leases.ts';
 import type { Raft } from './raft.ts';
-import type { ProtocolReader } from '../../../core/sim/reader.ts';
+import type { NodeStateReader } from '../../../core/sim/reader.ts';
 import { assertNever } from '../../../base/assert.ts';
-import { normalizeRecord, type NodeEvent, type MappedNote } from '../../../core/sim/node-event.ts';
+import { normalizeEventRecord, type NodeEvent, type NodeEventOrList } from '../../../core/sim/node-event.ts';
 
-export const RAFT_READER: ProtocolReader<Raft> = {
+export const RAFT_STATE_READER: NodeStateReader<Raft> = {
   ballot: (s) => termBallot(s.term),
   promised: (s) => termBallot(s.term),
   vote(s, index) {
@@ -18,8 +18,8 @@ export const RAFT_READER: ProtocolReader<Raft> = {
   // [RC2] Replicas on disk do not prove that an entry is committed. An entry is committed once a leader has marked it committed, even if
   // that leader is down.
   findChosen(world, index) {
-    const informed = world.nodes.find((n) => RAFT_READER.chosen(n.node, index) !== undefined);
-    return informed === undefined ? null : RAFT_READER.vote(informed.node, index)!;
+    const informed = world.nodes.find((n) => RAFT_STATE_READER.chosen(n.node, index) !== undefined);
+    return informed === undefined ? null : RAFT_STATE_READER.vote(informed.node, index)!;
   },
   voteIn: (r) => (r.type === 'append' ? { slot: r.index, ballot: termBallot(r.term), entry: r.entry } : null),
   open: (s) => (s.leadership === null ? 0 : s.log.last() - s.commitIndex),
@@ -34,10 +34,10 @@ export const RAFT_READER: ProtocolReader<Raft> = {
   },
   checkpoint: (s) => s.snapshot,
   leaseUntil: (s, now) => (s.leadership === null ? 0 : raftLeaseExpiry(s, s.leadership, now)),
-  common: (record) => normalizeRecord(record, mapNote),
+  common: (record) => normalizeEventRecord(record, mapNote),
 };
 
-function mapNote(n: RaftNote, _index: number, notes: readonly RaftNote[]): MappedNote {
+function mapNote(n: RaftNote, _index: number, notes: readonly RaftNote[]): NodeEventOrList {
   switch (n.kind) {
     case 'append': {
       const { index: slot, entry } = n;

@@ -1,5 +1,5 @@
 // Adapts the Raft implementation in `algorithm/` to the simulator's `Protocol` interface.
-import { mixInteger, type Digest } from '../../../base/digest.ts';
+import { addIntegerToDigest, type Digest } from '../../../base/digest.ts';
 import type { Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import type { RaftEffect, RaftInput, RaftNote, RaftTimer } from '../algorithm/effects.ts';
 import type { RaftMessage } from '../algorithm/messages.ts';
@@ -9,7 +9,7 @@ import { cloneServer, type RaftServer } from '../algorithm/server.ts';
 import type { RaftSettings } from '../algorithm/settings.ts';
 import { step } from '../algorithm/step.ts';
 import type { Protocol } from '../../../core/sim/protocol.ts';
-import { clientMessageBytes, ENVELOPE_BYTES, envelopeBytes } from '../../../core/sim/sizes.ts';
+import { clientMessageBytes, ENVELOPE_BYTES, bytesWithEnvelope } from '../../../core/sim/sizes.ts';
 
 /** The node, message, note, record and timer types of Raft. */
 export interface Raft {
@@ -51,20 +51,20 @@ export class RaftRules implements Protocol<Raft> {
   }
 
   mixNode(d: Digest, server: RaftServer): void {
-    mixInteger(d, server.term * 128 + server.votedFor);
-    mixInteger(d, server.log.last() * 65_536 + server.commitIndex);
-    mixInteger(d, server.machine.digest());
+    addIntegerToDigest(d, server.term * 128 + server.votedFor);
+    addIntegerToDigest(d, server.log.last() * 65_536 + server.commitIndex);
+    addIntegerToDigest(d, server.machine.digest());
   }
 
   messageBytes(m: RaftMessage): number {
-    if (m.type === 'AppendEntries') return envelopeBytes(m.entries);
+    if (m.type === 'AppendEntries') return bytesWithEnvelope(m.entries);
     if (m.type === 'InstallSnapshot') return ENVELOPE_BYTES + m.snapshot.bytes;
     return m.type === 'Request' || m.type === 'Reply' ? clientMessageBytes(m) : ENVELOPE_BYTES;
   }
 
   recordBytes(r: RaftRecord): number {
     if (r.type === 'snapshot') return ENVELOPE_BYTES + r.snapshot.bytes;
-    return r.type === 'append' ? envelopeBytes([r]) : ENVELOPE_BYTES;
+    return r.type === 'append' ? bytesWithEnvelope([r]) : ENVELOPE_BYTES;
   }
 
   isOwnCheckpoint(m: RaftMessage): boolean {

@@ -3,36 +3,36 @@ import { formatAddress } from '../../../base/units.ts';
 import { formatEntry } from '../../common/entry.ts';
 import { findRaftLogGap, type RaftRecord } from '../algorithm/records.ts';
 import type { RaftSnapshot } from '../algorithm/snapshot.ts';
-import { canonicalEntry, canonicalState, type RecordFormat } from '../../../core/trace/record-format.ts';
+import { canonicalEntry, canonicalState, type DiskRecordFormat } from '../../../core/trace/record-format.ts';
 import {
   bytesSchema,
   digestSchema,
   entrySchema,
-  indexSchema,
+  logIndexSchema,
   integerSchema,
   machineStateSchema,
   membersSchema,
-  roundSchema,
+  ballotRoundSchema,
   RUN_DATA_LIMITS,
   slotSchema,
 } from '../../../core/trace/value-schemas.ts';
 
-const term = roundSchema;
+const term = ballotRoundSchema;
 const votedFor = integerSchema(0, RUN_DATA_LIMITS.nodes);
 const snapshot = v.strictObject({
-  index: indexSchema,
+  index: logIndexSchema,
   term,
-  configuration: v.strictObject({ index: indexSchema, members: membersSchema, old: v.nullable(membersSchema) }),
+  configuration: v.strictObject({ index: logIndexSchema, members: membersSchema, old: v.nullable(membersSchema) }),
   state: machineStateSchema,
   digest: digestSchema,
   bytes: bytesSchema,
 });
 
-export const RAFT_RECORD_FORMAT: RecordFormat<RaftRecord> = {
+export const RAFT_RECORD_FORMAT: DiskRecordFormat<RaftRecord> = {
   schemas: [
     v.strictObject({ type: v.literal('term'), term, votedFor }),
     v.strictObject({ type: v.literal('append'), index: slotSchema, term, entry: entrySchema }),
-    v.strictObject({ type: v.literal('snapshot'), snapshot, last: indexSchema, term, votedFor }),
+    v.strictObject({ type: v.literal('snapshot'), snapshot, last: logIndexSchema, term, votedFor }),
   ],
   canonical(r) {
     switch (r.type) {

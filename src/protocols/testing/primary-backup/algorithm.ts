@@ -3,7 +3,7 @@
 import type { NodeId, Slot } from '../../../base/units.ts';
 import { clientOfSession, type Entry } from '../../common/entry.ts';
 import type { ClientMessage } from '../../common/client-messages.ts';
-import type { CommonNote, HostEffect, NodeInputOf } from '../../common/effects.ts';
+import type { CommonNodeNote, HostEffect, NodeInputOf } from '../../common/effects.ts';
 import type { CommonNodeState, IdentityRecord } from '../../common/node.ts';
 import type { CommonSettings, DisabledRules } from '../../common/settings.ts';
 import { StateMachine } from '../../common/state-machine.ts';
@@ -16,7 +16,7 @@ export type BackupMessage =
   | { readonly type: 'Stored'; readonly index: Slot }
   | ClientMessage;
 export type BackupRecord = IdentityRecord | { readonly type: 'copy'; readonly index: Slot; readonly entry: Entry };
-export type BackupNote = Extract<CommonNote, { kind: 'apply' }> | { readonly kind: 'copy'; readonly index: Slot };
+export type BackupNote = Extract<CommonNodeNote, { kind: 'apply' }> | { readonly kind: 'copy'; readonly index: Slot };
 export type BackupTimer = 'replicate';
 export type BackupInput = NodeInputOf<BackupMessage, BackupTimer>;
 export type BackupEffect = HostEffect<BackupMessage, BackupRecord, BackupTimer> | BackupNote;

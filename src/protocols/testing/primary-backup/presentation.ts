@@ -1,20 +1,20 @@
 import type { Slot } from '../../../base/units.ts';
-import { routineSentence } from '../../../core/narration/narration-helpers.ts';
+import { routineEventSentence } from '../../../core/narration/narration-helpers.ts';
 import type { ProtocolPresentation } from '../../../core/narration/protocol-presentation.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
-import type { CellFrame } from '../../../core/view/frame.ts';
+import type { LogCellFrame } from '../../../core/view/frame.ts';
 import { toBallotFrame } from '../../../core/view/labels.ts';
 import { EMPTY_CELL, makeLogCell } from '../../../core/view/log-cells.ts';
-import { describeNodeBlocker } from '../../../core/view/node-blocker.ts';
+import { describeWhyNodeIsBlocked } from '../../../core/view/node-blocker.ts';
 import { formatEntry } from '../../common/entry.ts';
 import type { BackupNote } from './algorithm.ts';
-import { ONLY_TERM, type PrimaryBackup } from './simulation.ts';
+import { PRIMARY_BACKUP_TERM, type PrimaryBackup } from './simulation.ts';
 
-const ballot = toBallotFrame(ONLY_TERM);
+const ballot = toBallotFrame(PRIMARY_BACKUP_TERM);
 
 const formatNote = (n: BackupNote): string => (n.kind === 'copy' ? `stores index ${n.index}` : `applies ${formatEntry(n.entry)}`);
 
-const row = ({ node }: SimNode<PrimaryBackup>, slots: readonly Slot[]): readonly CellFrame[] =>
+const row = ({ node }: SimNode<PrimaryBackup>, slots: readonly Slot[]): readonly LogCellFrame[] =>
   slots.map((slot) => {
     const entry = node.log.entries[slot - 1];
     return entry === undefined ? EMPTY_CELL : makeLogCell(slot <= node.appliedIndex ? 'applied' : 'voted', entry, ballot);
@@ -22,17 +22,17 @@ const row = ({ node }: SimNode<PrimaryBackup>, slots: readonly Slot[]): readonly
 
 export const BACKUP_PRESENTATION: ProtocolPresentation<PrimaryBackup> = {
   narrator: {
-    notes: (notes, { record }) => notes.map((n) => routineSentence(`n${record.actor} ${formatNote(n)}.`, [])),
-    delivered: (f) => routineSentence(`n${f.to} receives ${f.message.type}.`, []),
-    sync: (h) => routineSentence(`n${h.node} syncs its disk.`, []),
-    timer: (h) => routineSentence(`n${h.node} contacts the backups.`, []),
+    notes: (notes, { record }) => notes.map((n) => routineEventSentence(`n${record.actor} ${formatNote(n)}.`, [])),
+    delivered: (f) => routineEventSentence(`n${f.to} receives ${f.message.type}.`, []),
+    sync: (h) => routineEventSentence(`n${h.node} syncs its disk.`, []),
+    timer: (h) => routineEventSentence(`n${h.node} contacts the backups.`, []),
     timerCause: () => 'its replication timer',
     rulesFor: () => [],
   },
   view: {
     card(world, n) {
       const { role, leader, commitIndex, appliedIndex } = n.node;
-      const waitsFor = describeNodeBlocker(n, world) ?? '';
+      const waitsFor = describeWhyNodeIsBlocked(n, world) ?? '';
       return { role, ballot, promised: ballot, leader, commitIndex, appliedIndex, promises: null, timeout: null, waitsFor };
     },
     extent: (world) => ({ last: world.node(1).node.log.last(), commitIndex: world.node(1).node.commitIndex, gaps: [], lacking: [] }),

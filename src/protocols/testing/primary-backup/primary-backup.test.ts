@@ -6,12 +6,12 @@ vi.resetModules();
 afterAll(() => void vi.resetModules());
 
 const { PROTOCOL_CATALOG, protocolInfoOf } = await import('../../catalog.ts');
-const { PROTOCOL_HELP, helpOf } = await import('../../help.ts');
+const { PROTOCOL_HELP, protocolHelpOf } = await import('../../help.ts');
 const raft = protocolInfoOf({ protocol: 'raft' });
 Object.assign(PROTOCOL_CATALOG, { 'primary-backup': { ...raft, texts: { ...raft.texts, title: 'Primary-backup' } } });
 Object.assign(PROTOCOL_HELP, {
   'primary-backup': {
-    ...helpOf({ protocol: 'raft' }),
+    ...protocolHelpOf({ protocol: 'raft' }),
     switches: { 'skip-backups': 'The primary commits an entry without waiting for the backups.' },
     checkTitles: { P1: 'An applied entry is on every disk.' },
   },

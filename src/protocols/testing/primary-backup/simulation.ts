@@ -1,15 +1,15 @@
 import * as v from 'valibot';
-import { mixInteger, type Digest } from '../../../base/digest.ts';
+import { addIntegerToDigest, type Digest } from '../../../base/digest.ts';
 import type { NodeId, SessionId, Slot } from '../../../base/units.ts';
-import { makeFinding } from '../../../core/checks/findings.ts';
+import { makeInvariantFinding } from '../../../core/checks/findings.ts';
 import type { InvariantChecks } from '../../../core/checks/invariant-checks.ts';
 import { syncedVotes } from '../../../core/sim/disk.ts';
 import type { EventRecord, Violation } from '../../../core/sim/events.ts';
 import type { MessageTable } from '../../../core/sim/messages/spec.ts';
-import { normalizeRecord } from '../../../core/sim/node-event.ts';
+import { normalizeEventRecord } from '../../../core/sim/node-event.ts';
 import type { ProtocolSimulation } from '../../../core/sim/protocol-simulation.ts';
 import type { Protocol } from '../../../core/sim/protocol.ts';
-import type { ProtocolReader } from '../../../core/sim/reader.ts';
+import type { NodeStateReader } from '../../../core/sim/reader.ts';
 import { ENVELOPE_BYTES } from '../../../core/sim/sizes.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { canonicalEntry } from '../../../core/trace/record-format.ts';
@@ -44,7 +44,7 @@ declare module '../../../core/sim/protocol.ts' {
 }
 
 /** The primary never changes, so all entries belong to one term. */
-export const ONLY_TERM = termBallot(1);
+export const PRIMARY_BACKUP_TERM = termBallot(1);
 
 class BackupRules implements Protocol<PrimaryBackup> {
   readonly name = 'primary-backup';
@@ -59,14 +59,14 @@ class BackupRules implements Protocol<PrimaryBackup> {
     return { ...node, machine: node.machine.clone(), log: new BackupLog([...node.log.entries]), stored: { ...node.stored } };
   }
   reign(node: BackupNode): number {
-    return node.role === 'leader' ? ONLY_TERM.round : 0;
+    return node.role === 'leader' ? PRIMARY_BACKUP_TERM.round : 0;
   }
   membersBy(node: BackupNode): { readonly members: readonly NodeId[]; readonly slot: Slot } {
     return { members: node.settings.members, slot: 0 };
   }
   mixNode(digest: Digest, node: BackupNode): void {
-    mixInteger(digest, node.log.last());
-    mixInteger(digest, node.machine.digest());
+    addIntegerToDigest(digest, node.log.last());
+    addIntegerToDigest(digest, node.machine.digest());
   }
   messageBytes(): number {
     return ENVELOPE_BYTES;
@@ -88,15 +88,15 @@ class BackupRules implements Protocol<PrimaryBackup> {
   }
 }
 
-const toVote = (entry: Entry | undefined): Vote | undefined => entry && { ballot: ONLY_TERM, entry };
+const toVote = (entry: Entry | undefined): Vote | undefined => entry && { ballot: PRIMARY_BACKUP_TERM, entry };
 
-const BACKUP_READER: ProtocolReader<PrimaryBackup> = {
-  ballot: () => ONLY_TERM,
-  promised: () => ONLY_TERM,
+const BACKUP_READER: NodeStateReader<PrimaryBackup> = {
+  ballot: () => PRIMARY_BACKUP_TERM,
+  promised: () => PRIMARY_BACKUP_TERM,
   vote: (node, slot) => toVote(node.log.entries[slot - 1]),
   chosen: (node, slot) => (slot <= node.commitIndex ? node.log.entries[slot - 1] : undefined),
   findChosen: (world, slot) => toVote(BACKUP_READER.chosen(world.node(1).node, slot)) ?? null,
-  voteIn: (r) => (r.type === 'copy' ? { slot: r.index, ballot: ONLY_TERM, entry: r.entry } : null),
+  voteIn: (r) => (r.type === 'copy' ? { slot: r.index, ballot: PRIMARY_BACKUP_TERM, entry: r.entry } : null),
   open: (node) => (node.role === 'leader' ? node.log.last() - node.commitIndex : 0),
   queued: () => 0,
   members: (node) => node.settings.members,
@@ -104,10 +104,10 @@ const BACKUP_READER: ProtocolReader<PrimaryBackup> = {
   checkpoint: () => null,
   leaseUntil: () => 0,
   common: (record) =>
-    normalizeRecord(record, (n) =>
+    normalizeEventRecord(record, (n) =>
       n.kind === 'copy'
         ? { kind: 'vote', slot: n.index }
-        : [{ kind: 'chosen', slot: n.slot, ballot: ONLY_TERM, entry: n.entry, how: 'commit-index' }, n],
+        : [{ kind: 'chosen', slot: n.slot, ballot: PRIMARY_BACKUP_TERM, entry: n.entry, how: 'commit-index' }, n],
     ),
 };
 
@@ -128,7 +128,7 @@ class BackupChecks implements InvariantChecks {
       const id = world.nodes.find(({ disk }) => syncedVotes(disk, n.slot, BACKUP_READER).length === 0)?.id;
       if (id === undefined) continue;
       const facts = [`n${actor} applied index ${n.slot}.`, `n${id} has not synced it.`] as const;
-      this.found ??= { ...makeFinding('P1', [actor, id], n.slot, 'An applied entry is missing from a disk.', ...facts), event };
+      this.found ??= { ...makeInvariantFinding('P1', [actor, id], n.slot, 'An applied entry is missing from a disk.', ...facts), event };
     }
     return this.found;
   }

@@ -15,7 +15,7 @@ export interface StoreUnderTest {
 }
 
 /** Returns a store under test that is backed by the named IndexedDB database, real or fake. */
-export function makeIndexedDbSubject(name: string): StoreUnderTest {
+export function makeIndexedDbTestStore(name: string): StoreUnderTest {
   let open: RunDatabase | null = null;
   return {
     open: async () => {

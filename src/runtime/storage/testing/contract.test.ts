@@ -2,7 +2,7 @@
 import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { describe, expect, it } from 'vitest';
-import { makeIndexedDbSubject, sampleRun, type StoreUnderTest } from './contract-fixtures.ts';
+import { makeIndexedDbTestStore, sampleRun, type StoreUnderTest } from './contract-fixtures.ts';
 import { STORAGE_CONTRACT_CASES } from './contract.ts';
 import { StorageFailure, type StoredRow } from '../run-database.ts';
 import { toStorageFailure } from '../failure.ts';
@@ -40,7 +40,7 @@ describe('IndexedDB store', () => {
   for (const { name, run } of STORAGE_CONTRACT_CASES)
     it(name, () => {
       globalThis.indexedDB = new IDBFactory();
-      return run(makeIndexedDbSubject('contract'));
+      return run(makeIndexedDbTestStore('contract'));
     });
 
   it('rejects a commit after another tab deletes the database', async () => {

@@ -1,8 +1,8 @@
 // In-memory replacements for the browser's run marker and keyframe table.
-import type { KeyframeKey, KeyframeTable, PersistedBranchFacts, PersistedKeyframe } from '../keyframe-table.ts';
+import type { KeyframeKey, KeyframeTable, PersistedBranchSummary, PersistedKeyframe } from '../keyframe-table.ts';
 import type { RunMarker, RunMarkerData } from '../marker.ts';
 
-export function makeMemoryMarker(): RunMarker & { marked: RunMarkerData | null } {
+export function makeMemoryRunMarker(): RunMarker & { marked: RunMarkerData | null } {
   const marker: RunMarker & { marked: RunMarkerData | null } = {
     marked: null,
     read: () => Promise.resolve(marker.marked),
@@ -16,12 +16,12 @@ export function makeMemoryMarker(): RunMarker & { marked: RunMarkerData | null }
 /** In-memory keyframe table with its contents exposed so that tests can corrupt them. */
 interface MemoryKeyframeTable extends KeyframeTable {
   readonly moments: Map<string, PersistedKeyframe>;
-  readonly facts: Map<number, PersistedBranchFacts>;
+  readonly facts: Map<number, PersistedBranchSummary>;
 }
 
 export function makeMemoryKeyframeTable(): MemoryKeyframeTable {
   const moments = new Map<string, PersistedKeyframe>();
-  const facts = new Map<number, PersistedBranchFacts>();
+  const facts = new Map<number, PersistedBranchSummary>();
   return {
     moments,
     facts,

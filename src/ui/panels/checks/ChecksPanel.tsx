@@ -1,6 +1,6 @@
 // Shows which invariants hold at the playhead, how often each was evaluated, and the two conflicting facts of a violation.
 import { Check, CircleDashed, OctagonAlert } from 'lucide-react';
-import { seek, selectItem } from '../../state/actions.ts';
+import { seekToEvent, selectItem } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Violation } from '../../../core/sim/events.ts';
 import type { InvariantCheckFrame } from '../../../core/view/frame.ts';
@@ -96,7 +96,7 @@ function ViolationDetails({ violation, at }: { readonly violation: Violation; re
           disabled={at === event + 1}
           tooltip={at === event + 1 ? 'This is the moment shown.' : 'To the moment just after that event'}
           onClick={() => {
-            void seek(event + 1);
+            void seekToEvent(event + 1);
             if (slot !== null) selectItem({ kind: 'slot', slot, node: nodes[0] ?? null });
             closeDrawerOnPhone();
           }}

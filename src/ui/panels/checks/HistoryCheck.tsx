@@ -3,8 +3,8 @@
 import { useEffect, useRef } from 'react';
 import { Check, CircleDashed, OctagonAlert, ScanSearch, ZoomIn } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
-import { seek } from '../../state/actions.ts';
-import { currentBranchKey, runHistoryCheck, showWindowOnTimeline, useHistoryCheck } from '../../state/history-check.ts';
+import { seekToEvent } from '../../state/actions.ts';
+import { currentBranchKey, runHistoryCheck, revealNonlinearizableWindow, useHistoryCheck } from '../../state/history-check.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { LinearizabilityReport, NonlinearizableWindow } from '../../../runtime/host/protocol.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -71,7 +71,7 @@ function ViolationWindow({ window }: { readonly window: NonlinearizableWindow })
       <p>{window.says}</p>
       <HistoryWindowDiagram window={window} />
       <div className="kit-actions">
-        <Button size="sm" icon={ZoomIn} tooltip="Zooms the time track to these operations" onClick={showWindowOnTimeline}>
+        <Button size="sm" icon={ZoomIn} tooltip="Zooms the time track to these operations" onClick={revealNonlinearizableWindow}>
           Show it on the time track
         </Button>
       </div>
@@ -84,7 +84,7 @@ function ViolationWindow({ window }: { readonly window: NonlinearizableWindow })
                 size="sm"
                 variant="quiet"
                 tooltip={o.answered === null ? 'To the moment at which it was sent' : 'To the moment of its answer'}
-                onClick={() => void seek((o.answered ?? o.invoked) + 1)}
+                onClick={() => void seekToEvent((o.answered ?? o.invoked) + 1)}
               >
                 {formatTime(o.answeredAt ?? o.invokedAt)} ms
               </Button>

@@ -10,13 +10,13 @@ import { Button } from '../../kit/Button.tsx';
 import { Segmented, Select } from '../../kit/ChoiceControls.tsx';
 import { TextField } from '../../kit/Field.tsx';
 import { Section } from '../../kit/Panel.tsx';
-import { isChoiceOffered, choiceLabel, describeChoice } from '../controls/field-values.ts';
+import { isFieldChoiceOffered, fieldChoiceLabel, describeFieldChoice } from '../controls/field-values.ts';
 import {
-  needsValue,
+  operationNeedsValue,
   parseCommandFields,
   validateKey,
   validateValue,
-  validateVersion,
+  validateCasVersion,
   describeMissingLease,
   type CommandFields,
 } from './command.ts';
@@ -64,12 +64,12 @@ function ReadModeSelect({ mode, disabled, onChange }: ReadModeSelectProps) {
       label="How it is read"
       value={mode}
       disabled={disabled}
-      options={READ_MODES.filter((m) => isChoiceOffered(m, mode, protocol)).map((m) => ({
+      options={READ_MODES.filter((m) => isFieldChoiceOffered(m, mode, protocol)).map((m) => ({
         value: m,
-        label: choiceLabel('readMode', m),
-        sentence: describeChoice('readMode', m, protocol),
+        label: fieldChoiceLabel('readMode', m),
+        sentence: describeFieldChoice('readMode', m, protocol),
       }))}
-      sentence={`${describeChoice('readMode', mode, protocol)}${describeMissingLease(mode, leader, follower)}`}
+      sentence={`${describeFieldChoice('readMode', mode, protocol)}${describeMissingLease(mode, leader, follower)}`}
       onChange={onChange}
     />
   );
@@ -98,7 +98,8 @@ function Form() {
     error: visibleError(fields[name], validate(fields[name])),
     onChange: (e: ChangeEvent<HTMLInputElement>) => change({ [name]: e.target.value }),
   });
-  const hasError = visibleError(fields.key, validateKey(fields.key)) !== '' || (needsValue(fields.op) && !parseCommandFields(fields).ok);
+  const hasError =
+    visibleError(fields.key, validateKey(fields.key)) !== '' || (operationNeedsValue(fields.op) && !parseCommandFields(fields).ok);
   return (
     <form
       className="kit-stack-loose command"
@@ -122,8 +123,8 @@ function Form() {
       />
       <div className="command-fields" data-op={fields.op} data-refused={hasError || undefined}>
         <TextField label="Key" data-key-target="command" {...fieldProps('key', validateKey)} />
-        {needsValue(fields.op) && <TextField label="Value" {...fieldProps('value', validateValue)} />}
-        {fields.op === 'cas' && <TextField label="If version" inputMode="numeric" {...fieldProps('expect', validateVersion)} />}
+        {operationNeedsValue(fields.op) && <TextField label="Value" {...fieldProps('value', validateValue)} />}
+        {fields.op === 'cas' && <TextField label="If version" inputMode="numeric" {...fieldProps('expect', validateCasVersion)} />}
       </div>
       {fields.op === 'get' && <ReadModeSelect mode={mode} disabled={readOnly} onChange={setMode} />}
       <div className="command-send">

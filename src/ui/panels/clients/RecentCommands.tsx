@@ -3,7 +3,7 @@ import { Check, CircleDashed, Hourglass } from 'lucide-react';
 import { USER_CLIENT_ID } from '../../../base/units.ts';
 import { engine } from '../../state/engine-client.ts';
 import { useRunState, type RunState } from '../../state/run-state.ts';
-import { choiceLabel } from '../controls/field-values.ts';
+import { fieldChoiceLabel } from '../controls/field-values.ts';
 import { updateRecentCommands, type RecentCommand } from './command-history.ts';
 
 const ICONS = { waiting: Hourglass, unknown: CircleDashed, answered: Check } as const;
@@ -20,7 +20,7 @@ export function RecentCommands() {
           <li key={r.id} data-state={r.state}>
             <Icon className="kit-icon" aria-hidden />
             <span className="mono">{r.operation}</span>
-            {r.mode !== undefined && <span className="command-mode">{choiceLabel('readMode', r.mode)}</span>}
+            {r.mode !== undefined && <span className="command-mode">{fieldChoiceLabel('readMode', r.mode)}</span>}
             <span className="command-state">{describeCommandStatus(r.answer === '' ? { ...r, answer: answers[r.id] ?? '' } : r)}</span>
           </li>
         );

@@ -3,7 +3,7 @@ import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { describeEvent } from '../../../core/narration/describe.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
-import { parseCommandFields, validateKey, validateValue, validateVersion, describeMissingLease } from './command.ts';
+import { parseCommandFields, validateKey, validateValue, validateCasVersion, describeMissingLease } from './command.ts';
 import { updateRecentCommands, MAX_RECENT_COMMANDS, type RecentCommand } from './command-history.ts';
 import { extractResponse, describeCommandStatus } from './RecentCommands.tsx';
 
@@ -25,8 +25,8 @@ describe('command form input', () => {
     expect(validateKey('a'.repeat(17))).toBe('Found 17 characters; expected a key of at most 16.');
     expect(validateKey('a b')).toBe('Found a space; expected a key without spaces.');
     expect(validateValue('v'.repeat(65))).toBe('Found 65 characters; expected a value of at most 64.');
-    expect(validateVersion('two')).toContain('Found “two”');
-    expect(validateVersion('0')).toBe('');
+    expect(validateCasVersion('two')).toContain('Found “two”');
+    expect(validateCasVersion('0')).toBe('');
     expect(parseCommandFields({ op: 'cas', key: 'x', value: '4', expect: '-1' }).ok).toBe(false);
   });
 });

@@ -15,7 +15,7 @@ export interface CommandFields {
   readonly expect: string;
 }
 
-export const needsValue = (op: Operation['op']): boolean => op === 'put' || op === 'cas';
+export const operationNeedsValue = (op: Operation['op']): boolean => op === 'put' || op === 'cas';
 
 /** Returns an error message, or '' if the key is valid. */
 export const validateKey = (key: string): string => validateText(key, MAX_TYPED_KEY_LENGTH, 'a key');
@@ -30,7 +30,7 @@ function validateText(text: string, maxLength: number, subject: string): string 
   return '';
 }
 
-export function validateVersion(expect: string): string {
+export function validateCasVersion(expect: string): string {
   const n = Number(expect);
   if (/^\d+$/.test(expect.trim()) && n <= MAX_VERSION) return '';
   return `Found ${expect.trim() === '' ? 'nothing' : `“${expect}”`}; expected a version: a whole number, 0 where the key must be absent.`;
@@ -38,7 +38,8 @@ export function validateVersion(expect: string): string {
 
 /** Returns the operation, or the first validation error. */
 export function parseCommandFields({ op, key, value, expect }: CommandFields): Result<Operation> {
-  const error = validateKey(key) || (needsValue(op) ? validateValue(value) : '') || (op === 'cas' ? validateVersion(expect) : '');
+  const error =
+    validateKey(key) || (operationNeedsValue(op) ? validateValue(value) : '') || (op === 'cas' ? validateCasVersion(expect) : '');
   if (error !== '') return errorResult(error);
   switch (op) {
     case 'put':

@@ -9,7 +9,7 @@ import {
   type ConfigFieldName,
 } from '../../../core/sim/config.ts';
 import { findDiskPresetId, DISK_PRESET_FIELDS, DISK_PRESETS, type DiskPreset } from '../../../core/sim/disk-presets.ts';
-import { sendInputs, setNodeSync } from '../../state/actions.ts';
+import { sendInputs, setNodeSyncLatency } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Segmented } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
@@ -146,7 +146,7 @@ function NodeSync({ node, micros, own, common, disabled }: NodeSyncProps) {
       defaultValue={common}
       disabled={disabled}
       format={(v) => formatFieldNumber('syncMicros', v)}
-      onCommit={(v) => send(v, () => setNodeSync(node, v === common ? null : v))}
+      onCommit={(v) => send(v, () => setNodeSyncLatency(node, v === common ? null : v))}
     />
   );
 }

@@ -11,16 +11,16 @@ import { NumberField, TextField } from '../../kit/Field.tsx';
 import { Slider } from '../../kit/Slider.tsx';
 import { settingLabel } from '../../../core/narration/describe-input.ts';
 import {
-  isChoiceOffered,
+  isFieldChoiceOffered,
   describeSetting,
-  choiceLabel,
-  describeChoice,
+  fieldChoiceLabel,
+  describeFieldChoice,
   formatFieldNumber,
   sliderRangeFor,
   type FieldValue,
 } from './field-values.ts';
 import './controls.css';
-import { type ProtocolName, textsOf, DEFAULT_PROTOCOL, usesSetting } from '../../../protocols/catalog.ts';
+import { type ProtocolName, protocolTextsOf, DEFAULT_PROTOCOL, protocolUsesSetting } from '../../../protocols/catalog.ts';
 
 interface FieldControlProps {
   readonly name: ConfigFieldName;
@@ -39,18 +39,18 @@ export function FieldControl({ name, value, note, disabled = false, protocol: pr
   const protocol = useRunState((s) => protocolProp ?? s.frame?.config.protocol ?? DEFAULT_PROTOCOL);
 
   const spec = CONFIG_FIELDS[name];
-  if (!usesSetting({ protocol }, name)) return null;
-  const shared = { label: settingLabel(name, textsOf({ protocol })), sentence: describeSetting(name, protocol), note, disabled };
+  if (!protocolUsesSetting({ protocol }, name)) return null;
+  const shared = { label: settingLabel(name, protocolTextsOf({ protocol })), sentence: describeSetting(name, protocol), note, disabled };
   if (spec.type === 'flag') return <Switch {...shared} checked={value === true} onChange={onCommit} />;
   if (spec.type === 'choice') {
     const options = spec.choices
-      .filter((c) => isChoiceOffered(c, String(value), protocol))
-      .map((c) => ({ value: c, label: choiceLabel(name, c), sentence: describeChoice(name, c, protocol) }));
+      .filter((c) => isFieldChoiceOffered(c, String(value), protocol))
+      .map((c) => ({ value: c, label: fieldChoiceLabel(name, c), sentence: describeFieldChoice(name, c, protocol) }));
     if (options.length > 3 && options.some((o) => o.label.length > MAX_SHORT_LABEL_LENGTH))
       return (
         <Select
           {...shared}
-          sentence={describeChoice(name, String(value), protocol) || shared.sentence}
+          sentence={describeFieldChoice(name, String(value), protocol) || shared.sentence}
           value={String(value)}
           options={options}
           onChange={onCommit}

@@ -10,7 +10,7 @@ import { setDraftField, useWorldDraft } from './world-draft.ts';
 import { FieldControl, LiveField } from './FieldControl.tsx';
 import { formatFieldValue, sectionsInGroup, type FieldGroup } from './field-values.ts';
 import { APPLIES_IMMEDIATELY_NOTE } from './LiveFields.tsx';
-import { type ProtocolName, textsOf, usesSetting } from '../../../protocols/catalog.ts';
+import { type ProtocolName, protocolTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
 
 export const NEEDS_NEW_WORLD_NOTE = 'changes begin a new world';
 
@@ -35,12 +35,12 @@ interface CollapsibleSectionProps {
 function CollapsibleSection({ title, note, fields, children }: CollapsibleSectionProps) {
   const config = useRunState((s) => s.frame?.config) ?? DEFAULT_CONFIG;
   const [open, setOpen] = useState(false);
-  if (!fields.some((name) => usesSetting(config, name))) return null;
+  if (!fields.some((name) => protocolUsesSetting(config, name))) return null;
   return (
     <details className="controls-fold" open={open} onToggle={(e) => setOpen(e.currentTarget.open)}>
       <summary>
         <ChevronRight className="kit-icon" aria-hidden />
-        <h3>{fields.includes('checkpointEvery') ? capitalize(textsOf(config).checkpoints) : title}</h3>
+        <h3>{fields.includes('checkpointEvery') ? capitalize(protocolTextsOf(config).checkpoints) : title}</h3>
         <span className="controls-fold-note">{open ? note : summarizeChangedFields(config, fields)}</span>
       </summary>
       {open && <div className="controls-fold-body">{children}</div>}

@@ -4,24 +4,24 @@ import { useState } from 'react';
 import { CirclePlus, Replace, UserCheck } from 'lucide-react';
 import { formatAddress, type NodeId } from '../../../base/units.ts';
 import type { MembershipPolicy } from '../../../protocols/common/effects.ts';
-import { addNode, cancelReconfigure, reconfigure, replaceDamagedNode } from '../../state/actions.ts';
+import { addNode, cancelMemberChange, requestMemberChange, replaceDamagedNode } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Segmented } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { Status } from '../../kit/Status.tsx';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 import { APPLIES_IMMEDIATELY_NOTE } from './LiveFields.tsx';
 import {
-  describePendingChange,
+  describePendingMemberChange,
   formatMemberList,
-  findLostMembers,
+  findMembersWithLostDisks,
   currentMembers,
   validateMemberChange,
   describeMember,
 } from './membership.ts';
-import { helpOf } from '../../../protocols/help.ts';
+import { protocolHelpOf } from '../../../protocols/help.ts';
 
 /** Limited because votes are counted in a bit mask (core/sim/apply-input.ts). */
 const MAX_NODES = 15;
@@ -52,7 +52,7 @@ function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly d
   const current = currentMembers(frame);
   const selected = (edited ?? current).filter((m) => frame.nodes.some((n) => n.id === m));
   const error = validateMemberChange(selected, frame);
-  const change = describePendingChange(frame);
+  const change = describePendingMemberChange(frame);
   const toggle = (id: NodeId, on: boolean): void =>
     setEdited([...selected.filter((m) => m !== id), ...(on ? [id] : [])].sort((a, b) => a - b));
   return (
@@ -74,8 +74,8 @@ function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly d
         ))}
       </ul>
       <LostMembers frame={frame} policy={policy} disabled={disabled} />
-      {helpOf(frame.config).membershipChanges !== null ? (
-        <p className="kit-sentence">{helpOf(frame.config).membershipChanges}</p>
+      {protocolHelpOf(frame.config).membershipChanges !== null ? (
+        <p className="kit-sentence">{protocolHelpOf(frame.config).membershipChanges}</p>
       ) : (
         <Segmented
           label="How the change is made"
@@ -101,12 +101,12 @@ function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly d
           variant="primary"
           icon={UserCheck}
           disabled={disabled || error !== ''}
-          onClick={() => void reconfigure(selected, policy)}
+          onClick={() => void requestMemberChange(selected, policy)}
         >
           Change members
         </Button>
         {change !== '' && (
-          <Button size="sm" variant="quiet" disabled={disabled} onClick={() => void cancelReconfigure()}>
+          <Button size="sm" variant="quiet" disabled={disabled} onClick={() => void cancelMemberChange()}>
             Give the change up
           </Button>
         )}
@@ -131,14 +131,14 @@ interface LostMembersProps {
 
 /** D8: offers to replace members that lost their disks. Without its promises and votes, a node must not vote under its old identity. */
 function LostMembers({ frame, policy, disabled }: LostMembersProps) {
-  const t = textsOf(frame.config);
-  const changing = describePendingChange(frame) !== '';
+  const t = protocolTextsOf(frame.config);
+  const changing = describePendingMemberChange(frame) !== '';
   const stuck = frame.leader === null || changing || frame.nodes.length >= MAX_NODES;
-  return findLostMembers(frame).map((id) => (
+  return findMembersWithLostDisks(frame).map((id) => (
     <div key={id} className="kit-stack controls-lost">
       <p>
-        {formatAddress(id)} {helpOf(frame.config).lostDisk}, so it takes no part ({t.rules.lostDisk}). Everything {t.chosen} can be learned
-        again{' '}
+        {formatAddress(id)} {protocolHelpOf(frame.config).lostDisk}, so it takes no part ({t.rules.lostDisk}). Everything {t.chosen} can be
+        learned again{' '}
         {changing
           ? 'by another; a change of members is under way.'
           : `under a new identity: n${frame.nodes.length + 1} comes in its place.`}

@@ -3,12 +3,12 @@ import { useState } from 'react';
 import { Hammer, Play } from 'lucide-react';
 import { repliesBeforeSync, isUnsafeConfig, type WorldConfig } from '../../../core/sim/config.ts';
 import { describeUnsafeQuorums } from '../../../core/sim/quorums.ts';
-import { describeSwitch } from '../../../core/sim/switches.ts';
+import { describeRuleSwitch } from '../../../core/sim/switches.ts';
 import { openNewCluster } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 import { clearWorldDraft, describeDraftChanges, applyDraftToConfig, useWorldDraft, formatWorldTitle } from './world-draft.ts';
 
 export function NewWorldBar() {
@@ -69,7 +69,7 @@ function ConfirmBrokenWorld({ open, config, onClose, onBegin }: ConfirmBrokenWor
     <Dialog
       open={open}
       onClose={onClose}
-      title={`Begin a world that is not ${textsOf(config).family}`}
+      title={`Begin a world that is not ${protocolTextsOf(config).family}`}
       text="With a rule off, the cluster can lose or change what it has acknowledged. The page marks the world as broken for as long as it runs, and the run stops at the first check that fails."
       actions={
         <>
@@ -82,7 +82,7 @@ function ConfirmBrokenWorld({ open, config, onClose, onBegin }: ConfirmBrokenWor
     >
       <ul className="kit-stack controls-off">
         {config.switches.map((name) => (
-          <li key={name}>{describeSwitch(config.protocol, name)}</li>
+          <li key={name}>{describeRuleSwitch(config.protocol, name)}</li>
         ))}
         {repliesBeforeSync(config) && <li>Answers leave before their records are synced (sync policy: {config.syncPolicy}).</li>}
         {describeUnsafeQuorums(config) !== null && <li>{describeUnsafeQuorums(config)}</li>}

@@ -7,7 +7,7 @@ import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Section } from '../../kit/Panel.tsx';
-import { describeCuts, describeSideQuorum, findPartitionSides } from './cuts.ts';
+import { describeCutLinks, describeSideQuorum, findPartitionSides } from './cuts.ts';
 import { currentMembers } from './membership.ts';
 import { APPLIES_IMMEDIATELY_NOTE } from './LiveFields.tsx';
 import { CommandButton } from '../../kit/CommandButton.tsx';
@@ -25,7 +25,7 @@ function PartitionEditor({ frame, disabled }: { readonly frame: Frame; readonly 
   const [selected, setSelected] = useState<readonly NodeId[] | null>(null);
   const secondSide = (selected ?? findPartitionSides(frame.cuts, nodes)?.at(-1) ?? []).filter((n) => nodes.includes(n));
   const firstSide = nodes.filter((n) => !secondSide.includes(n));
-  const cuts = describeCuts(frame.cuts, nodes);
+  const cuts = describeCutLinks(frame.cuts, nodes);
   const leader = frame.leader?.node ?? null;
   const move = (n: NodeId): void =>
     setSelected(secondSide.includes(n) ? secondSide.filter((o) => o !== n) : [...secondSide, n].sort((a, b) => a - b));

@@ -1,14 +1,14 @@
 // Switches that disable safety rules, to demonstrate their purpose. They apply only to a new world, which is then labeled as broken.
 import { Hammer, Search } from 'lucide-react';
-import { describeSwitch, switchesOf } from '../../../core/sim/switches.ts';
+import { describeRuleSwitch, ruleSwitchesOf } from '../../../core/sim/switches.ts';
 import { repliesBeforeSync } from '../../../core/sim/config.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Switch } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
-import { textsOf } from '../../../protocols/catalog.ts';
-import { helpOf } from '../../../protocols/help.ts';
-import { applyDraftToConfig, setDraftSwitch, useWorldDraft } from './world-draft.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
+import { protocolHelpOf } from '../../../protocols/help.ts';
+import { applyDraftToConfig, setDraftRuleSwitch, useWorldDraft } from './world-draft.ts';
 import { NEEDS_NEW_WORLD_NOTE } from './FieldSections.tsx';
 import { formatRuleName } from './rule-labels.ts';
 import { listFeatureHooks } from '../../state/feature-registry.ts';
@@ -21,8 +21,8 @@ export function RuleSwitches() {
   const running = config.switches;
   // Rule switches apply to the next world, whose protocol may differ from that of the running world.
   const { protocol, switches: selected } = applyDraftToConfig(config, draft);
-  const { family } = textsOf({ protocol });
-  const { realWorldBugs } = helpOf({ protocol });
+  const { family } = protocolTextsOf({ protocol });
+  const { realWorldBugs } = protocolHelpOf({ protocol });
   return (
     <Section title="Break a rule" note={NEEDS_NEW_WORLD_NOTE}>
       <p className="controls-warning">
@@ -30,7 +30,9 @@ export function RuleSwitches() {
         Each of these takes away a rule that keeps {family} safe. The world that begins is not {family}; sooner or later a check says what
         went wrong.
       </p>
-      {repliesBeforeSync(config) && <p className="kit-sentence">Broken now by the sync policy (Disks): {helpOf(config).earlyReplies}.</p>}
+      {repliesBeforeSync(config) && (
+        <p className="kit-sentence">Broken now by the sync policy (Disks): {protocolHelpOf(config).earlyReplies}.</p>
+      )}
       {selected.length > 0 && (
         <Button
           size="sm"
@@ -43,17 +45,17 @@ export function RuleSwitches() {
         </Button>
       )}
       <div className="kit-stack-loose controls-switches">
-        {switchesOf(protocol).map((name) => (
+        {ruleSwitchesOf(protocol).map((name) => (
           <Switch
             key={name}
             label={formatRuleName(name)}
             checked={selected.includes(name)}
-            sentence={[describeSwitch(protocol, name), selected.includes(name) && realWorldBugs[name]].filter(Boolean).join(' ')}
+            sentence={[describeRuleSwitch(protocol, name), selected.includes(name) && realWorldBugs[name]].filter(Boolean).join(' ')}
             note={
               running.includes(name) === selected.includes(name) ? (running.includes(name) ? 'broken now' : undefined) : 'not begun yet'
             }
             disabled={readOnly}
-            onChange={(on) => setDraftSwitch(name, on, running)}
+            onChange={(on) => setDraftRuleSwitch(name, on, running)}
           />
         ))}
       </div>

@@ -4,11 +4,11 @@ import { findDiskPresetId, DISK_PRESETS } from '../../../core/sim/disk-presets.t
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { makeSliderScale } from '../../kit/Slider.tsx';
-import { groupCutLinks, describeCuts, describeSideQuorum, findPartitionSides } from './cuts.ts';
+import { groupCutLinks, describeCutLinks, describeSideQuorum, findPartitionSides } from './cuts.ts';
 import { describeDraftChanges, applyDraftToConfig, formatWorldTitle } from './world-draft.ts';
 import {
-  choiceLabel,
-  describeChoice,
+  fieldChoiceLabel,
+  describeFieldChoice,
   fieldsInGroup,
   formatFieldNumber,
   formatFieldValue,
@@ -56,14 +56,14 @@ describe('fields', () => {
   });
 
   test('choices and zero values have labels, and unsafe choices are marked', () => {
-    expect(choiceLabel('syncPolicy', 'early')).toContain('unsafe');
-    expect(choiceLabel('syncPolicy', 'background')).toContain('unsafe');
-    expect(choiceLabel('election', 'lazy')).toBe('Lazy');
+    expect(fieldChoiceLabel('syncPolicy', 'early')).toContain('unsafe');
+    expect(fieldChoiceLabel('syncPolicy', 'background')).toContain('unsafe');
+    expect(fieldChoiceLabel('election', 'lazy')).toBe('Lazy');
     expect(formatFieldNumber('checkpointEvery', 0)).toBe('never');
     expect(formatFieldNumber('bandwidthKibPerSecond', 0)).toBe('no limit');
     for (const name of ['readMode', 'syncPolicy'] as const) {
       const spec = CONFIG_FIELDS[name];
-      if (spec.type === 'choice') for (const c of spec.choices) expect(describeChoice(name, c, 'multi-paxos')).not.toBe('');
+      if (spec.type === 'choice') for (const c of spec.choices) expect(describeFieldChoice(name, c, 'multi-paxos')).not.toBe('');
     }
   });
 
@@ -153,19 +153,19 @@ describe('cut links', () => {
       [1, 2],
       [3, 4, 5],
     ]);
-    expect(describeCuts(cuts, nodes)).toBe('The network is split: n1 n2 | n3 n4 n5.');
+    expect(describeCutLinks(cuts, nodes)).toBe('The network is split: n1 n2 | n3 n4 n5.');
   });
 
   test('lists two-way and one-way cuts', () => {
     const cuts = cutsAfter({ kind: 'cut', from: 1, to: 2 }, { kind: 'cut', from: 2, to: 1 }, { kind: 'cut', from: 3, to: 4 });
     expect(groupCutLinks(cuts)).toEqual({ both: [[1, 2]], oneWay: [[3, 4]] });
     expect(findPartitionSides(cuts, nodes)).toBeNull();
-    expect(describeCuts(cuts, nodes)).toBe('Cut: n1 ↔ n2, n3 → n4.');
+    expect(describeCutLinks(cuts, nodes)).toBe('Cut: n1 ↔ n2, n3 → n4.');
   });
 
   test('treats an isolated node as its own side, and reports no cuts after healing', () => {
-    expect(describeCuts(cutsAfter({ kind: 'isolate', node: 2 }), nodes)).toBe('The network is split: n1 n3 n4 n5 | n2.');
-    expect(describeCuts(cutsAfter({ kind: 'isolate', node: 2 }, { kind: 'heal' }), nodes)).toBe('');
+    expect(describeCutLinks(cutsAfter({ kind: 'isolate', node: 2 }), nodes)).toBe('The network is split: n1 n3 n4 n5 | n2.');
+    expect(describeCutLinks(cutsAfter({ kind: 'isolate', node: 2 }, { kind: 'heal' }), nodes)).toBe('');
   });
 
   test('reports whether a side has a quorum', () => {

@@ -6,12 +6,12 @@ import { configuredQuorumSize } from '../../../core/sim/quorums.ts';
 export type CutLink = readonly [Address, Address];
 
 /** Cut links between nodes, grouped by whether both directions or only one is cut. */
-export interface GroupedCuts {
+export interface GroupedCutLinks {
   readonly both: readonly CutLink[];
   readonly oneWay: readonly CutLink[];
 }
 
-export function groupCutLinks(cuts: readonly CutLink[]): GroupedCuts {
+export function groupCutLinks(cuts: readonly CutLink[]): GroupedCutLinks {
   const between = cuts.filter(([from, to]) => !isClient(from) && !isClient(to));
   const has = new Set(between.map(([from, to]) => `${from} ${to}`));
   const isBoth = ([from, to]: CutLink): boolean => has.has(`${to} ${from}`);
@@ -35,7 +35,7 @@ export function findPartitionSides(cuts: readonly CutLink[], nodes: readonly Nod
 }
 
 /** Describes the current cuts in one sentence, or returns '' if there are none. */
-export function describeCuts(cuts: readonly CutLink[], nodes: readonly NodeId[]): string {
+export function describeCutLinks(cuts: readonly CutLink[], nodes: readonly NodeId[]): string {
   const sides = findPartitionSides(cuts, nodes);
   if (sides !== null) return `The network is split: ${sides.map((s) => s.map(formatAddress).join(' ')).join(' | ')}.`;
   const { both, oneWay } = groupCutLinks(cuts);

@@ -1,7 +1,7 @@
 // Disk faults that take only a node as argument, with their descriptions and availability.
 import { formatAddress } from '../../../base/units.ts';
 import type { NodeFrame } from '../../../core/view/frame.ts';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 
 export interface DiskFaultOption {
   readonly act: 'crash' | 'crash-write' | 'restart' | 'fill' | 'free' | 'battery' | 'lose';
@@ -86,7 +86,7 @@ function diskLossFault(n: NodeFrame): DiskFaultOption {
   return {
     act: 'lose',
     label: 'Lose disk',
-    description: `It is replaced by an empty one. The node may not vote as before (${textsOf(n).rules.lostDisk}); it can rejoin under a new identity.`,
+    description: `It is replaced by an empty one. The node may not vote as before (${protocolTextsOf(n).rules.lostDisk}); it can rejoin under a new identity.`,
     disabledReason: n.status === 'crashed' ? '' : 'A disk can be lost while its node is crashed.',
     look: 'danger',
   };

@@ -2,14 +2,14 @@
 // table's units.
 import { capitalize, formatDuration } from '../../../base/format.ts';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
-import type { FieldSpec } from '../../../core/sim/field-spec.ts';
+import type { ConfigFieldSpec } from '../../../core/sim/field-spec.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { formatInteger } from '../../../base/units.ts';
-import { helpOf } from '../../../protocols/help.ts';
-import { type ProtocolName, textsOf, protocolNames, usesSetting } from '../../../protocols/catalog.ts';
+import { protocolHelpOf } from '../../../protocols/help.ts';
+import { type ProtocolName, protocolTextsOf, protocolNames, protocolUsesSetting } from '../../../protocols/catalog.ts';
 
 export type FieldValue = number | string | boolean;
-export type FieldGroup = FieldSpec['group'];
+export type FieldGroup = ConfigFieldSpec['group'];
 
 const PPM_PER_PERCENT = 10_000;
 /** Minimum max/min ratio at which a slider becomes logarithmic. */
@@ -52,9 +52,9 @@ export function formatFieldNumber(name: ConfigFieldName, value: number): string 
 
 export function formatFieldValue(name: ConfigFieldName, value: FieldValue): string {
   if (typeof value === 'number') return formatFieldNumber(name, value);
-  if (name === 'protocol') return textsOf({ protocol: value as ProtocolName }).title;
+  if (name === 'protocol') return protocolTextsOf({ protocol: value as ProtocolName }).title;
   if (typeof value === 'boolean') return value ? 'on' : 'off';
-  const label = choiceLabel(name, value).toLowerCase();
+  const label = fieldChoiceLabel(name, value).toLowerCase();
   return label.replace(/,(?=\S)/g, ', ');
 }
 
@@ -66,12 +66,15 @@ interface ChoiceText {
 /** Labels and help text for the options of config fields, where the option's name is not self-explanatory. */
 const CHOICE_TEXTS: Partial<Record<ConfigFieldName, Readonly<Record<string, ChoiceText>>>> = {
   election: { ble: { label: 'BLE', description: 'Ballot leader election, as in Omni-Paxos.' } },
-  protocol: Object.fromEntries(protocolNames().map((protocol) => [protocol, { label: textsOf({ protocol }).title, description: '' }])),
+  protocol: Object.fromEntries(
+    protocolNames().map((protocol) => [protocol, { label: protocolTextsOf({ protocol }).title, description: '' }]),
+  ),
   readMode: {
-    log: { label: 'Through the log', description: (protocol) => helpOf({ protocol }).logRead },
+    log: { label: 'Through the log', description: (protocol) => protocolHelpOf({ protocol }).logRead },
     quorum: {
       label: 'Leader, asking a quorum',
-      description: (protocol) => `No ${textsOf({ protocol }).entry}; one round trip in which a quorum confirms that it still leads.`,
+      description: (protocol) =>
+        `No ${protocolTextsOf({ protocol }).entry}; one round trip in which a quorum confirms that it still leads.`,
     },
     'leader-lease': { label: 'Leader’s lease', description: 'The leader answers alone while its lease lasts; otherwise it asks a quorum.' },
     'follower-lease': { label: 'Follower’s lease', description: 'A follower answers alone while the leader’s grant lasts.' },
@@ -82,27 +85,29 @@ const CHOICE_TEXTS: Partial<Record<ConfigFieldName, Readonly<Record<string, Choi
     each: { label: 'Each record', description: 'One sync for every record; answers wait for theirs.' },
     early: {
       label: 'Early · unsafe',
-      description: (protocol) => `Answers leave before the sync: a crash takes back what was said. Not ${textsOf({ protocol }).family}.`,
+      description: (protocol) =>
+        `Answers leave before the sync: a crash takes back what was said. Not ${protocolTextsOf({ protocol }).family}.`,
     },
     background: {
       label: 'Background · unsafe',
-      description: (protocol) => `Answers leave at once, syncs come now and then. Not ${textsOf({ protocol }).family}.`,
+      description: (protocol) => `Answers leave at once, syncs come now and then. Not ${protocolTextsOf({ protocol }).family}.`,
     },
   },
 };
 
-export const choiceLabel = (name: ConfigFieldName, choice: string): string => CHOICE_TEXTS[name]?.[choice]?.label ?? capitalize(choice);
-export function describeChoice(name: ConfigFieldName, choice: string, protocol: ProtocolName): string {
+export const fieldChoiceLabel = (name: ConfigFieldName, choice: string): string =>
+  CHOICE_TEXTS[name]?.[choice]?.label ?? capitalize(choice);
+export function describeFieldChoice(name: ConfigFieldName, choice: string, protocol: ProtocolName): string {
   const description = CHOICE_TEXTS[name]?.[choice]?.description ?? '';
   return typeof description === 'string' ? description : description(protocol);
 }
 
 /** Hides the follower-lease read mode if the protocol has no follower leases, unless it is the `current` choice. */
-export const isChoiceOffered = (choice: string, current: string, protocol: ProtocolName): boolean =>
-  choice === current || choice !== 'follower-lease' || usesSetting({ protocol }, 'followerLeaseMicros');
+export const isFieldChoiceOffered = (choice: string, current: string, protocol: ProtocolName): boolean =>
+  choice === current || choice !== 'follower-lease' || protocolUsesSetting({ protocol }, 'followerLeaseMicros');
 
 export const describeSetting = (name: ConfigFieldName, protocol: ProtocolName): string =>
-  helpOf({ protocol }).settings[name] ?? CONFIG_FIELDS[name].does;
+  protocolHelpOf({ protocol }).settings[name] ?? CONFIG_FIELDS[name].does;
 
 export interface FieldSliderRange {
   readonly min: number;

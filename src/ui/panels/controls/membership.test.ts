@@ -4,7 +4,13 @@ import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.
 import type { World } from '../../../core/sim/world.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
 import { listDiskFaults, formatRecordLabel } from './disk-faults.ts';
-import { describePendingChange, findLostMembers, currentMembers, validateMemberChange, describeMember } from './membership.ts';
+import {
+  describePendingMemberChange,
+  findMembersWithLostDisks,
+  currentMembers,
+  validateMemberChange,
+  describeMember,
+} from './membership.ts';
 import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const frameOf = (world: World<MultiPaxos>) => projectFrame(world, { firstSlot: null, slots: 8 }, null, '');
@@ -33,12 +39,12 @@ describe('members', () => {
     expect(describeMember(frame.nodes[3]!, frame)).toMatch(/^learner: has applied 0 of \d+ slots$/);
     world.apply({ kind: 'reconfigure', members: [1, 2, 4], policy: 'alpha-window' }, world.now);
     frame = frameOf(world);
-    expect(describePendingChange(frame)).toContain('n4');
+    expect(describePendingMemberChange(frame)).toContain('n4');
     expect(validateMemberChange([1, 2], frame)).toContain('One change at a time');
     stepEvents(world, 4_000);
     frame = frameOf(world);
     expect(currentMembers(frame)).toEqual([1, 2, 4]);
-    expect(describePendingChange(frame)).toBe('');
+    expect(describePendingMemberChange(frame)).toBe('');
     expect(describeMember(frame.nodes[3]!, frame)).toMatch(/^member/);
     expect(describeMember(frame.nodes[2]!, frame)).toMatch(/^removed/);
   });
@@ -50,7 +56,7 @@ describe('members', () => {
     world.apply({ kind: 'lose-disk', node: follower }, world.now);
     world.apply({ kind: 'restart', node: follower }, world.now);
     const frame = frameOf(world);
-    expect(findLostMembers(frame)).toEqual([follower]);
+    expect(findMembersWithLostDisks(frame)).toEqual([follower]);
     expect(describeMember(frame.nodes[follower - 1]!, frame)).toContain('cannot be trusted');
   });
 });

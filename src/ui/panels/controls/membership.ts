@@ -1,7 +1,7 @@
 // Validates membership changes and describes each node's membership.
 import { formatAddress, type NodeId } from '../../../base/units.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 
 type MembershipFrame = Pick<Frame, 'nodes' | 'leader' | 'members' | 'log' | 'config'>;
 
@@ -9,7 +9,7 @@ type MembershipFrame = Pick<Frame, 'nodes' | 'leader' | 'members' | 'log' | 'con
 export const currentMembers = (frame: MembershipFrame): readonly NodeId[] => frame.members ?? frame.nodes.map((n) => n.id);
 
 /** Describes what the leader's pending membership change is waiting for, or returns ''. */
-export function describePendingChange(frame: MembershipFrame): string {
+export function describePendingMemberChange(frame: MembershipFrame): string {
   return frame.nodes.find((n) => n.id === frame.leader?.node)?.change ?? '';
 }
 
@@ -19,8 +19,8 @@ export function validateMemberChange(selected: readonly NodeId[], frame: Members
   if (selected.length === 0) return 'Nobody is chosen; a cluster has one member at least.';
   if (selected.length === current.length && selected.every((m) => current.includes(m))) return 'These are the members now.';
   if (frame.leader === null) return 'Nobody leads; a change of members is asked of the leader.';
-  if (describePendingChange(frame) !== '')
-    return `One change at a time: another is under way (${textsOf(frame.config).rules.oneChangeAtATime}).`;
+  if (describePendingMemberChange(frame) !== '')
+    return `One change at a time: another is under way (${protocolTextsOf(frame.config).rules.oneChangeAtATime}).`;
   return '';
 }
 
@@ -33,11 +33,11 @@ export function describeMember(n: NodeFrame, frame: MembershipFrame): string {
   if (n.membership === 'member')
     return n.unaware === true ? `removed, and has not heard of it${down}` : `a member as soon as its configuration governs${down}`;
   const { commitIndex } = frame.log;
-  return `learner: has applied ${Math.min(n.appliedIndex, commitIndex)} of ${commitIndex} ${textsOf(n).entries}${down}`;
+  return `learner: has applied ${Math.min(n.appliedIndex, commitIndex)} of ${commitIndex} ${protocolTextsOf(n).entries}${down}`;
 }
 
 /** Returns the members whose disks cannot be trusted, which must not vote again (D8). Full disks are excluded because they can be freed. */
-export const findLostMembers = (frame: MembershipFrame): readonly NodeId[] =>
+export const findMembersWithLostDisks = (frame: MembershipFrame): readonly NodeId[] =>
   frame.nodes.filter((n) => n.status === 'damaged' && n.disk.full !== true && currentMembers(frame).includes(n.id)).map((n) => n.id);
 
 export const formatMemberList = (members: readonly NodeId[]): string => members.map(formatAddress).join(' ');

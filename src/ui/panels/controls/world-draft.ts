@@ -2,16 +2,16 @@
 import { create } from 'zustand';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
-import type { AnySwitch } from '../../../protocols/help.ts';
-import { ALL_SWITCHES, switchesOf } from '../../../core/sim/switches.ts';
+import type { AnyRuleSwitch } from '../../../protocols/help.ts';
+import { ALL_RULE_SWITCHES, ruleSwitchesOf } from '../../../core/sim/switches.ts';
 import { formatRuleName } from './rule-labels.ts';
 import { formatFieldValue, type FieldValue } from './field-values.ts';
-import { textsOf, usesSetting } from '../../../protocols/catalog.ts';
+import { protocolTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
 
 export interface WorldDraft {
   readonly fields: Partial<Record<ConfigFieldName, FieldValue>>;
   /** Null keeps the running world's rule switches. */
-  readonly switches: readonly AnySwitch[] | null;
+  readonly switches: readonly AnyRuleSwitch[] | null;
 }
 
 const EMPTY: WorldDraft = { fields: {}, switches: null };
@@ -24,10 +24,10 @@ export function setDraftField(name: ConfigFieldName, value: FieldValue): void {
   useWorldDraft.setState(({ fields }) => ({ fields: { ...fields, [name]: value } }));
 }
 
-export function setDraftSwitch(name: AnySwitch, on: boolean, running: readonly AnySwitch[]): void {
+export function setDraftRuleSwitch(name: AnyRuleSwitch, on: boolean, running: readonly AnyRuleSwitch[]): void {
   useWorldDraft.setState(({ switches }) => {
     const now = (switches ?? running).filter((s) => s !== name);
-    return { switches: ALL_SWITCHES.filter((s) => now.includes(s) || (on && s === name)) };
+    return { switches: ALL_RULE_SWITCHES.filter((s) => now.includes(s) || (on && s === name)) };
   });
 }
 
@@ -36,7 +36,7 @@ export function applyDraftToConfig(running: WorldConfig, { fields, switches }: W
   const config: WorldConfig = { ...running, ...(fields as Partial<WorldConfig>) };
   return {
     ...config,
-    switches: (switches ?? running.switches).filter((name) => switchesOf(config.protocol).includes(name)),
+    switches: (switches ?? running.switches).filter((name) => ruleSwitchesOf(config.protocol).includes(name)),
     nodeSyncMicros: running.nodeSyncMicros.slice(0, config.nodes),
   };
 }
@@ -54,12 +54,12 @@ export function describeDraftChanges(running: WorldConfig, draft: WorldDraft): r
   return changes;
 }
 
-const formatRules = (names: readonly AnySwitch[]): string =>
+const formatRules = (names: readonly AnyRuleSwitch[]): string =>
   `the rule${names.length === 1 ? '' : 's'} ${names.map((name) => `“${formatRuleName(name)}”`).join(', ')}`;
 
 export function formatWorldTitle(config: WorldConfig): string {
   const size = config.nodes === 1 ? '1 node' : `${config.nodes} nodes`;
   if (config.switches.length > 0) return `Broken: ${config.switches.join(', ')} (${size}, seed ${config.seed})`;
-  if (!usesSetting(config, 'election')) return `${textsOf(config).title}: ${size}, seed ${config.seed}`;
+  if (!protocolUsesSetting(config, 'election')) return `${protocolTextsOf(config).title}: ${size}, seed ${config.seed}`;
   return `${size}, seed ${config.seed}${config.election === 'eager' ? '' : `, ${config.election}`}`;
 }

@@ -8,7 +8,7 @@ import { EventRow } from './EventRow.tsx';
 import { MAX_EMPTY_PAGES, type EventFeed, type LoadedEventRange } from './feed.ts';
 import type { FollowPlayheadState } from './follow.ts';
 import type { EventListRow } from './rows.ts';
-import { describeMessageRole, type MessagePath } from './message-path.ts';
+import { describeMessageRole, type MessageLifecycleEvents } from './message-path.ts';
 
 export interface EventFeedProps {
   readonly range: LoadedEventRange;
@@ -19,7 +19,7 @@ interface EventListItemProps extends EventFeedProps {
   readonly row: EventListRow;
   readonly tabStop: number | null;
   /** The event that sent the selected message, and the event in which it was delivered or lost. */
-  readonly messagePath: MessagePath;
+  readonly messagePath: MessageLifecycleEvents;
   /** Expands the rows collapsed after this event. */
   readonly onOpen: (first: number) => void;
 }

@@ -1,7 +1,7 @@
 // Virtualized body of the event list. Rows are keyed by event, so the scroll position holds when rows are added at either end.
 import { useMemo, useRef, useState } from 'react';
 import { formatTime } from '../../../base/units.ts';
-import { hoverCommand } from '../../state/actions.ts';
+import { setHoveredCommand } from '../../state/actions.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { LoadedEventRange } from './feed.ts';
@@ -12,7 +12,7 @@ import { EventListItem, ResumeFollowButton, type EventFeedProps } from './EventL
 import { collapseEventRows, buildEventRows, type EventListRow, type EventListRows } from './rows.ts';
 import { useLoadMoreEvents, useEventVirtualizer, useKeepPlayheadVisible } from './use-list-scroll.ts';
 import { useSelectedEvent, useScrollToTargetEvent, type EventScrollTarget } from './scroll-target.ts';
-import { useSelectedMessagePath } from './message-path.ts';
+import { useSelectedMessageEvents } from './message-path.ts';
 
 interface VirtualEventRowsProps extends EventFeedProps {
   readonly follow: FollowPlayheadState;
@@ -31,7 +31,7 @@ export function VirtualEventRows({ feed, range, follow, scrollTarget }: VirtualE
   useLoadMoreEvents(virtual, feed, range, rows.length, follow.follows);
   const jumpedTo = useRef<number | null>(null);
   useScrollToTargetEvent(scrollTarget, { virtual, rows, feed, stretch: range, follow, jumpedTo });
-  const messagePath = useSelectedMessagePath();
+  const messagePath = useSelectedMessageEvents();
   const digits = useRunState((s) => formatTime(s.run?.tipAt ?? s.frame?.at ?? 0).length);
   const tabStop = activeAt >= 0 ? active : firstEvent(rows, Math.max(0, shownAt));
   const actions: EventRowActions = {
@@ -65,8 +65,8 @@ export function VirtualEventRows({ feed, range, follow, scrollTarget }: VirtualE
         onScroll={(e) => follow.wasUserScroll() && follow.set(isAtNewest(e.currentTarget, range))}
         onKeyDown={(e) => handleEventRowKey(actions, e)}
         onClick={(e) => handleEventRowClick(actions, e)}
-        onPointerOver={(e) => hoverCommand((e.target as Element).closest<HTMLElement>('[data-event]')?.dataset['command'] ?? '')}
-        onPointerLeave={() => hoverCommand('')}
+        onPointerOver={(e) => setHoveredCommand((e.target as Element).closest<HTMLElement>('[data-event]')?.dataset['command'] ?? '')}
+        onPointerLeave={() => setHoveredCommand('')}
       >
         <ol className="events-rows" style={{ height: total }} aria-label="Events, newest first">
           {virtual.getVirtualItems().map((item) => (

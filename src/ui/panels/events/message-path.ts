@@ -5,13 +5,13 @@ import { useUiState } from '../../state/ui-state.ts';
 import { useMessageDetails } from '../../state/message-details.ts';
 import type { DescribedEvent } from '../../../core/narration/described-event.ts';
 
-export interface MessagePath {
+export interface MessageLifecycleEvents {
   readonly sentBy: EventNumber | null;
   readonly endedBy: EventNumber | null;
   readonly lost: boolean;
 }
 
-export function useSelectedMessagePath(): MessagePath {
+export function useSelectedMessageEvents(): MessageLifecycleEvents {
   const flight = useUiState((c) => (c.selection?.kind === 'flight' ? c.selection.flight : null));
   const sentBy = useUiState((c) => (c.selection?.kind === 'flight' ? (c.selection.sentBy ?? null) : null));
   const ended = useMessageDetails(flight, sentBy)?.ended ?? null;
@@ -20,7 +20,7 @@ export function useSelectedMessagePath(): MessagePath {
 
 /** Describes an event's relation to the selected message, or returns '' if there is none. */
 export function describeMessageRole(
-  { sentBy, endedBy, lost }: MessagePath,
+  { sentBy, endedBy, lost }: MessageLifecycleEvents,
   { event, cause }: Pick<DescribedEvent, 'event' | 'cause'>,
 ): string {
   if (event === sentBy) return 'sends the selected message';

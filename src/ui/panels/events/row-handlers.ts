@@ -1,6 +1,6 @@
 // Click and key handlers for event list rows.
 import type { KeyboardEvent, MouseEvent } from 'react';
-import { seek, selectItem, showRecovery } from '../../state/actions.ts';
+import { seekToEvent, selectItem, showRecovery } from '../../state/actions.ts';
 import { openRulesDialog } from '../../state/ui-state.ts';
 
 export interface EventRowActions {
@@ -15,7 +15,7 @@ export interface EventRowActions {
 function jumpToEvent({ follow }: EventRowActions, event: number): void {
   selectItem({ kind: 'event', event });
   follow(event);
-  void seek(event + 1);
+  void seekToEvent(event + 1);
 }
 
 export function handleEventRowClick(actions: EventRowActions, e: MouseEvent): void {

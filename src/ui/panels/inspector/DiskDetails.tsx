@@ -1,6 +1,6 @@
 // Inspector view of a node's disk: synced rows, the sync in progress, messages waiting for it, and sync latency.
 import { formatDuration, plural } from '../../../base/format.ts';
-import { setNodeSync } from '../../state/actions.ts';
+import { setNodeSyncLatency } from '../../state/actions.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { NodeFrame } from '../../../core/view/frame.ts';
@@ -38,7 +38,7 @@ export function DiskDetails({ node, config, disabled }: DiskDetailsProps) {
         defaultValue={config.syncMicros}
         sentence="How long a sync of this disk takes; reset: as the others."
         disabled={disabled}
-        onCommit={(micros) => void setNodeSync(node.id, micros === config.syncMicros ? null : micros)}
+        onCommit={(micros) => void setNodeSyncLatency(node.id, micros === config.syncMicros ? null : micros)}
       />
     </Section>
   );

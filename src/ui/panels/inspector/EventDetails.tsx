@@ -1,13 +1,13 @@
 // Inspector view of an event: its description, the specification rules it applies, and links to the event and its cause.
 import { formatTime, formatAddress } from '../../../base/units.ts';
-import { seek, selectItem, showRecovery } from '../../state/actions.ts';
+import { seekToEvent, selectItem, showRecovery } from '../../state/actions.ts';
 import { engine } from '../../state/engine-client.ts';
 import { Button } from '../../kit/Button.tsx';
 import { PropertyList, InspectorSummary } from './PropertyList.tsx';
-import { useReply } from './use-reply.ts';
+import { useLatestReply } from './use-reply.ts';
 
 export function EventDetails({ event }: { readonly event: number }) {
-  const { reply, error } = useReply(event, () => engine.request('events', { from: event, count: 1 }));
+  const { reply, error } = useLatestReply(event, () => engine.request('events', { from: event, count: 1 }));
   if (reply === null) return <InspectorSummary>{error === '' ? 'Asking the engine.' : error}</InspectorSummary>;
   const [e] = reply;
   if (e === undefined) return <InspectorSummary>{`There is no event ${event} in this branch.`}</InspectorSummary>;
@@ -17,7 +17,7 @@ export function EventDetails({ event }: { readonly event: number }) {
       <div className="inspector-top">
         <InspectorSummary>{e.text}</InspectorSummary>
         <div className="kit-actions-tight">
-          <Button size="sm" onClick={() => void seek(event + 1)} tooltip="Shows the cluster just after this event.">
+          <Button size="sm" onClick={() => void seekToEvent(event + 1)} tooltip="Shows the cluster just after this event.">
             Go there
           </Button>
           {cause !== null && (

@@ -2,18 +2,18 @@
 import { formatDuration } from '../../../base/format.ts';
 import { useLayoutEffect, useRef, useState } from 'react';
 import { formatTime, isClient, formatAddress, type EventNumber } from '../../../base/units.ts';
-import { seek } from '../../state/actions.ts';
+import { seekToEvent } from '../../state/actions.ts';
 import { onPaint } from '../../state/frame-source.ts';
 import { useMessageDetails, type MessageDetails } from '../../state/message-details.ts';
 import { useRunState } from '../../state/run-state.ts';
-import type { FlightFrame, Frame } from '../../../core/view/frame.ts';
-import { flightProgress } from '../../../core/view/flight-motion.ts';
-import { flightShapeLabel, ballotCssColor } from '../../../core/view/palette.ts';
+import type { MessageFrame, Frame } from '../../../core/view/frame.ts';
+import { messageProgress } from '../../../core/view/flight-motion.ts';
+import { messageShapeLabel, ballotCssColor } from '../../../core/view/palette.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { MessageShapeIcon } from '../stage/StageLegend.tsx';
 import { getMessageActions } from '../stage/stage-actions.ts';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 import { InspectorActions } from './InspectorActions.tsx';
 import { PropertyList, InspectorSummary, NodeName } from './PropertyList.tsx';
 
@@ -27,7 +27,7 @@ interface FlightDetailsProps {
 export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
   const past = useMessageDetails(id, sentBy);
   const found = frame.flights.find((f) => f.id === id);
-  const [lastSeen, setLastSeen] = useState<FlightFrame | null>(found ?? null);
+  const [lastSeen, setLastSeen] = useState<MessageFrame | null>(found ?? null);
   if (found !== undefined && found !== lastSeen) setLastSeen(found);
   const readOnly = useRunState((s) => s.run?.readOnly === true);
   const f = found ?? past?.flight ?? lastSeen;
@@ -44,7 +44,7 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
         <p className="inspector-way">
           <EndpointName of={f.from} /> to <EndpointName of={f.to} />
           <span>
-            {flightShapeLabel(f.shape, textsOf(frame.config))}, {f.answer ? 'an answer' : 'a question'}
+            {messageShapeLabel(f.shape, protocolTextsOf(frame.config))}, {f.answer ? 'an answer' : 'a question'}
           </span>
         </p>
         {notInFlight ? <NotInFlightNote flight={f} at={frame.at} ended={past?.ended ?? null} /> : <FlightProgress flight={f} />}
@@ -71,7 +71,7 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
   );
 }
 
-const deliveryEntries = (f: FlightFrame, past: MessageDetails | null): readonly (readonly [string, string])[] =>
+const deliveryEntries = (f: MessageFrame, past: MessageDetails | null): readonly (readonly [string, string])[] =>
   past === null || past.ended === null
     ? [
         ['Arrives', f.waits === undefined ? `${formatTime(f.arrivesAt)} ms, unless it is lost` : 'when it is delivered by hand'],
@@ -87,11 +87,11 @@ function SeekButtons({ sentBy, endedBy }: { readonly sentBy: EventNumber | null;
   if (sentBy === null) return null;
   return (
     <div className="kit-actions-tight">
-      <Button size="sm" onClick={() => void seek(sentBy + 1)} tooltip="Shows the cluster just after it was sent.">
+      <Button size="sm" onClick={() => void seekToEvent(sentBy + 1)} tooltip="Shows the cluster just after it was sent.">
         Show it sent
       </Button>
       {endedBy !== null && (
-        <Button size="sm" onClick={() => void seek(endedBy + 1)} tooltip="Shows the cluster just after it arrived, or was lost.">
+        <Button size="sm" onClick={() => void seekToEvent(endedBy + 1)} tooltip="Shows the cluster just after it arrived, or was lost.">
           Show its end
         </Button>
       )}
@@ -103,7 +103,7 @@ const EndpointName = ({ of: address }: { readonly of: number }) =>
   isClient(address) ? <b>{formatAddress(address)}</b> : <NodeName id={address} />;
 
 interface NotInFlightNoteProps {
-  readonly flight: FlightFrame;
+  readonly flight: MessageFrame;
   readonly at: number;
   readonly ended: MessageDetails['ended'];
 }
@@ -119,13 +119,13 @@ function NotInFlightNote({ flight, at, ended }: NotInFlightNoteProps) {
 }
 
 /** Progress bar of an in-flight message, updated on each paint without a React render. */
-function FlightProgress({ flight }: { readonly flight: FlightFrame }) {
+function FlightProgress({ flight }: { readonly flight: MessageFrame }) {
   const bar = useRef<HTMLSpanElement>(null);
   const left = useRef<HTMLSpanElement>(null);
   useLayoutEffect(
     () =>
       onPaint((_, t) => {
-        if (bar.current !== null) bar.current.style.transform = `scaleX(${flightProgress(flight, t).toFixed(4)})`;
+        if (bar.current !== null) bar.current.style.transform = `scaleX(${messageProgress(flight, t).toFixed(4)})`;
         const isWaiting = flight.waits !== undefined && t >= flight.arrivesAt;
         if (left.current !== null)
           left.current.textContent = isWaiting ? 'waits' : `${formatDuration(Math.max(0, flight.arrivesAt - t))} left`;

@@ -6,7 +6,7 @@ import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { Panel } from '../../kit/Panel.tsx';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { capitalize } from '../../../base/format.ts';
@@ -21,7 +21,7 @@ import './inspector.css';
 export function Inspector() {
   const selection = useUiState((c) => c.selection);
   const frame = useRunState((s) => s.frame);
-  const title = selection === null ? 'Selected' : titleOf(selection, textsOf(frame?.config));
+  const title = selection === null ? 'Selected' : titleOf(selection, protocolTextsOf(frame?.config));
   return (
     <Panel title={title} className="inspector">
       {selection === null || frame === null ? <NoSelection /> : <Details selection={selection} frame={frame} />}

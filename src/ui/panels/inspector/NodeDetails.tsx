@@ -9,7 +9,7 @@ import { DiskDetails } from './DiskDetails.tsx';
 import { BallotLabel, PropertyList, InspectorSummary, NodeName, type PropertyEntry } from './PropertyList.tsx';
 import { LastRecovery } from './LastRecovery.tsx';
 import { getNodeActions } from '../stage/stage-actions.ts';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 import { optionalNodeProperties } from './node-properties.ts';
 import { StoredLog } from './StoredLog.tsx';
@@ -46,7 +46,7 @@ export function NodeDetails({ id, frame }: { readonly id: number; readonly frame
 }
 
 function protocolStateEntries(n: NodeFrame, frame: Frame): PropertyEntry[] {
-  const t = textsOf(n);
+  const t = protocolTextsOf(n);
   const facts: PropertyEntry[] = [[capitalize(t.promised.status), <BallotLabel key="b" of={n.promised} none="nothing yet" />]];
   if (n.status !== 'crashed')
     facts.push([

@@ -2,7 +2,7 @@
 // engine supplies the descriptions.
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { ChevronFirst, ChevronLast, ChevronLeft, ChevronRight } from 'lucide-react';
-import { seek, selectItem } from '../../state/actions.ts';
+import { seekToEvent, selectItem } from '../../state/actions.ts';
 import type { RecoveredState, RecoveryStep } from '../../../core/narration/recovery.ts';
 import { Button } from '../../kit/Button.tsx';
 import { ToolButton } from '../ToolButton.tsx';
@@ -28,7 +28,7 @@ export function RecoveryDetails({ node, event }: { readonly node: number; readon
           How n{node} came back at {formatTime(at)} ms, from what its disk held and from nothing else.
         </InspectorSummary>
         <div className="kit-actions-tight">
-          <Button size="sm" tooltip="Shows the cluster just after it." onClick={() => void seek(event + 1)}>
+          <Button size="sm" tooltip="Shows the cluster just after it." onClick={() => void seekToEvent(event + 1)}>
             Go there
           </Button>
           <Button size="sm" onClick={() => selectItem({ kind: 'node', node })}>

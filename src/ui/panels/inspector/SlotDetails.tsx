@@ -2,15 +2,15 @@
 // descriptions.
 import { selectItem } from '../../state/actions.ts';
 import { engine } from '../../state/engine-client.ts';
-import type { CellFrame, Frame } from '../../../core/view/frame.ts';
+import type { LogCellFrame, Frame } from '../../../core/view/frame.ts';
 import { Section } from '../../kit/Panel.tsx';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { BallotLabel, PropertyList, InspectorSummary, NodeName } from './PropertyList.tsx';
-import { useReply } from './use-reply.ts';
+import { useLatestReply } from './use-reply.ts';
 
 export function SlotDetails({ slot, node, frame }: { readonly slot: number; readonly node: number | null; readonly frame: Frame }) {
-  const { reply: detail, error } = useReply(`${slot} ${frame.event}`, () => engine.request('slot-detail', { slot }));
+  const { reply: detail, error } = useLatestReply(`${slot} ${frame.event}`, () => engine.request('slot-detail', { slot }));
   const i = slot - frame.log.first;
   const inView = i >= 0 && i < frame.log.count;
   return (
@@ -43,7 +43,7 @@ export function SlotDetails({ slot, node, frame }: { readonly slot: number; read
   );
 }
 
-const cellSummaries = (t: ProtocolTexts): Readonly<Record<CellFrame['state'], string>> => ({
+const cellSummaries = (t: ProtocolTexts): Readonly<Record<LogCellFrame['state'], string>> => ({
   empty: 'nothing',
   written: `${t.vote} written, not synced`,
   voted: `${t.vote} synced`,
@@ -53,7 +53,7 @@ const cellSummaries = (t: ProtocolTexts): Readonly<Record<CellFrame['state'], st
   gap: `gap: nothing here, though it has heard of ${t.entries} above`,
 });
 
-function CellSummary({ cell }: { readonly cell: CellFrame }) {
+function CellSummary({ cell }: { readonly cell: LogCellFrame }) {
   const t = useProtocolTexts();
   if (cell.state === 'empty' || cell.state === 'gap' || cell.state === 'folded')
     return <span className="inspector-none">{cellSummaries(t)[cell.state]}</span>;

@@ -8,7 +8,7 @@ import { ToolButton } from '../ToolButton.tsx';
 import { formatInteger } from '../../../base/units.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { formatStoredRow } from './format-stored-row.ts';
-import { useReply } from './use-reply.ts';
+import { useLatestReply } from './use-reply.ts';
 
 type StoredRows = EngineReplies['stored-rows']['rows'];
 
@@ -19,7 +19,7 @@ type PageStart = number | 'end';
 
 export function StoredLog({ node, written, synced }: { readonly node: number; readonly written: number; readonly synced: number }) {
   const [pageStart, setPageStart] = useState<PageStart>('end');
-  const { reply: page, error } = useReply(`${node} ${pageStart} ${written} ${synced}`, async () => {
+  const { reply: page, error } = useLatestReply(`${node} ${pageStart} ${written} ${synced}`, async () => {
     const from = pageStart === 'end' ? Math.max(0, written - PAGE_SIZE) : pageStart;
     return { ...(await engine.request('stored-rows', { node, from, count: PAGE_SIZE })), from };
   });

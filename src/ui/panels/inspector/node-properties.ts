@@ -2,13 +2,13 @@
 import { capitalize, formatDuration, plural } from '../../../base/format.ts';
 import type { CheckpointFrame, Frame, LeaseFrame, NodeFrame } from '../../../core/view/frame.ts';
 import { formatInteger, formatTime, formatAddress } from '../../../base/units.ts';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 
 type Entry = readonly [name: string, value: string];
 
 export function optionalNodeProperties(n: NodeFrame, frame: Frame): Entry[] {
-  const t = textsOf(n);
+  const t = protocolTextsOf(n);
   return [
     ...membershipEntries(n, frame, t),
     ...(n.checkpoint === undefined ? [] : checkpointEntries(n, n.checkpoint, t)),

@@ -3,7 +3,7 @@
 import { engine } from '../../state/engine-client.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { EngineReplies } from '../../../runtime/host/protocol.ts';
-import { useReply } from './use-reply.ts';
+import { useLatestReply } from './use-reply.ts';
 
 const RECOVERY_PAGE_SIZE = 100;
 
@@ -16,7 +16,7 @@ export interface RecoveryPageState {
 export function useRecoverySteps(node: number, event: number, step: number): RecoveryPageState {
   const branch = useRunState((s) => s.run?.branches.find((b) => b.current)?.id ?? 0);
   const from = Math.floor(step / RECOVERY_PAGE_SIZE) * RECOVERY_PAGE_SIZE;
-  const { reply, error } = useReply(`${node} ${event} ${from} ${branch}`, async () => ({
+  const { reply, error } = useLatestReply(`${node} ${event} ${from} ${branch}`, async () => ({
     ...(await engine.request('recovery', { node, event, from, count: RECOVERY_PAGE_SIZE })),
     from,
   }));

@@ -9,7 +9,7 @@ interface ReplyState<T> {
 }
 
 /** Calls `request` on mount and whenever `key` changes. Replies to superseded requests are discarded. */
-export function useReply<T>(key: string | number, request: () => Promise<T>): ReplyState<T> {
+export function useLatestReply<T>(key: string | number, request: () => Promise<T>): ReplyState<T> {
   const [state, setState] = useState<ReplyState<T>>({ reply: null, error: '' });
   const send = useEffectEvent(request);
   useEffect(() => {

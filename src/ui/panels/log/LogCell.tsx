@@ -1,12 +1,12 @@
 // A memoized cell of the log grid. The grid handles clicks and keys by event delegation.
 import { memo } from 'react';
 import type { Slot } from '../../../base/units.ts';
-import type { CellFrame } from '../../../core/view/frame.ts';
-import { isConfigurationText, describeLogCell, describeTruthCell, logCellLabel } from '../../../core/view/describe-log.ts';
+import type { LogCellFrame } from '../../../core/view/frame.ts';
+import { isConfigurationText, describeLogCell, describeGroundTruthCell, logCellLabel } from '../../../core/view/describe-log.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 
 interface LogCellProps {
-  readonly cell: CellFrame;
+  readonly cell: LogCellFrame;
   readonly slot: Slot;
   readonly row: number;
   /** Node ID of the row, or null for the ground-truth ("In fact") row. */
@@ -41,7 +41,7 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
       data-slot={slot}
       data-row={row}
       aria-selected={selected}
-      aria-label={node === null ? describeTruthCell(cell, slot, t) : describeLogCell(cell, slot, node, t)}
+      aria-label={node === null ? describeGroundTruthCell(cell, slot, t) : describeLogCell(cell, slot, node, t)}
       tabIndex={isTabStop ? 0 : -1}
     >
       {text}
@@ -65,6 +65,6 @@ function arePropsEqual(a: LogCellProps, b: LogCellProps): boolean {
 }
 
 /** Compares cells by value, since every frame has new objects. */
-export function areCellsEqual(a: CellFrame, b: CellFrame): boolean {
+export function areCellsEqual(a: LogCellFrame, b: LogCellFrame): boolean {
   return a.state === b.state && a.text === b.text && a.noop === b.noop && a.command === b.command && a.ballot?.text === b.ballot?.text;
 }

@@ -7,15 +7,15 @@ import {
   configurationStartSlots,
   describeLogCell,
   describeSlotMembers,
-  describeTruthCell,
+  describeGroundTruthCell,
 } from '../../../core/view/describe-log.ts';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 import { capitalize } from '../../../base/format.ts';
 
 const LEGEND_STATES = ['written', 'voted', 'chosen', 'applied'] as const;
 
 export function LogFooter({ frame, place }: { readonly frame: Frame; readonly place: LogGridPosition | null }) {
-  const t = textsOf(frame.config);
+  const t = protocolTextsOf(frame.config);
   const description = place === null ? '' : describePosition(frame, place);
   return (
     <div className="log-foot">
@@ -48,12 +48,12 @@ const hasFolded = ({ log }: Frame): boolean => log.rows.some((r) => r.cells.some
 
 function describePosition(frame: Frame, place: LogGridPosition): string {
   const { row, slot } = place;
-  const t = textsOf(frame.config);
+  const t = protocolTextsOf(frame.config);
   if (row === 0) return `${capitalize(t.slot)} ${slot}: ${describeSlot(frame, slot)}${describeSlotMembers(frame.log, slot, t)}`;
   const cell = logCellAt(frame, place);
   const node = frame.nodes[row - 2];
   if (cell === undefined) return '';
-  return node === undefined ? describeTruthCell(cell, slot, t) : describeLogCell(cell, slot, node.id, t);
+  return node === undefined ? describeGroundTruthCell(cell, slot, t) : describeLogCell(cell, slot, node.id, t);
 }
 
 function describeSlot({ log }: Frame, slot: number): string {

@@ -10,15 +10,22 @@ import { ToolButton } from '../ToolButton.tsx';
 import { Chip } from '../../kit/Chip.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { Panel } from '../../kit/Panel.tsx';
-import { firstSlotToReveal, findNodeWithGap, gapSlots, scrollFirstSlot, nextGap, type LogGridPosition } from './columns.ts';
+import {
+  firstSlotToReveal,
+  findNodeWithGap,
+  listLogGapSlots,
+  firstSlotAfterScroll,
+  nextLogGapSlot,
+  type LogGridPosition,
+} from './columns.ts';
 import { LogFooter } from './LogFooter.tsx';
 import { SlotGrid } from './SlotGrid.tsx';
 import { SlotScrollbar } from './SlotScrollbar.tsx';
 import { useGridSize, type GridSize } from './use-grid-size.ts';
 import { scrollLogTo, useSyncLogView } from './use-log-view.ts';
 import { useLogScrollGestures } from './use-log-scroll.ts';
-import { describeLogRow, describeTruthCell, formatLogWindow } from '../../../core/view/describe-log.ts';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { describeLogRow, describeGroundTruthCell, formatProposalWindow } from '../../../core/view/describe-log.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 import './log.css';
 
 export function LogGrid({ heading }: { readonly heading?: ReactNode }) {
@@ -35,7 +42,7 @@ export function LogGrid({ heading }: { readonly heading?: ReactNode }) {
       title="Log"
       heading={heading}
       flush
-      note={frame === null ? undefined : formatLogWindow(frame.log)}
+      note={frame === null ? undefined : formatProposalWindow(frame.log)}
       actions={frame !== null && <LogActions frame={frame} size={size} />}
     >
       <div className="log" data-narrow={size.narrow || undefined}>
@@ -69,7 +76,7 @@ function widestCellText(frame: Frame | null): string {
 }
 
 function LogActions({ frame, size }: { readonly frame: Frame; readonly size: GridSize }) {
-  const t = textsOf(frame.config);
+  const t = protocolTextsOf(frame.config);
   const follows = useUiState((c) => c.logFirst === null);
   const { log } = frame;
   const page = Math.max(1, size.columns - 2);
@@ -82,14 +89,14 @@ function LogActions({ frame, size }: { readonly frame: Frame; readonly size: Gri
         label={`Earlier ${t.entries}`}
         tooltip={`Earlier ${t.entries} (the wheel and the arrow keys in the grid do the same)`}
         disabled={log.first <= 1}
-        onClick={() => scrollLogTo(scrollFirstSlot(log.first, -page, log.last, size.columns))}
+        onClick={() => scrollLogTo(firstSlotAfterScroll(log.first, -page, log.last, size.columns))}
       />
       <ToolButton
         icon={ChevronRight}
         className="for-mouse"
         label={`Later ${t.entries}`}
         disabled={follows}
-        onClick={() => scrollLogTo(scrollFirstSlot(log.first, page, log.last, size.columns))}
+        onClick={() => scrollLogTo(firstSlotAfterScroll(log.first, page, log.last, size.columns))}
       />
       <ToolButton
         icon={ArrowRightToLine}
@@ -105,10 +112,10 @@ function LogActions({ frame, size }: { readonly frame: Frame; readonly size: Gri
 function GapChip({ frame, columns }: { readonly frame: Frame; readonly columns: number }) {
   const selected = useUiState((c) => (c.selection?.kind === 'slot' ? c.selection.slot : null));
   const { first } = frame.log;
-  const gaps = gapSlots(frame.log);
+  const gaps = listLogGapSlots(frame.log);
   if (gaps.length === 0) return null;
   const show = (): void => {
-    const slot = nextGap(gaps, selected);
+    const slot = nextLogGapSlot(gaps, selected);
     const from = firstSlotToReveal(slot, first, columns);
     if (from !== first) scrollLogTo(from);
     selectItem({ kind: 'slot', slot, node: findNodeWithGap(frame.log, slot) ?? frame.leader?.node ?? null });
@@ -118,7 +125,7 @@ function GapChip({ frame, columns }: { readonly frame: Frame; readonly columns: 
     <Chip
       tone="bad"
       onClick={show}
-      aria-label={`${gapCountLabel} in the log: select ${textsOf(frame.config).slot} ${nextGap(gaps, selected)}`}
+      aria-label={`${gapCountLabel} in the log: select ${protocolTextsOf(frame.config).slot} ${nextLogGapSlot(gaps, selected)}`}
     >
       {gapCountLabel}
     </Chip>
@@ -126,13 +133,13 @@ function GapChip({ frame, columns }: { readonly frame: Frame; readonly columns: 
 }
 
 function LogTextAlternative({ frame }: { readonly frame: Frame }) {
-  const t = textsOf(frame.config);
-  const open = frame.log.truth.flatMap((c, i) => (c.state === 'chosen' ? [describeTruthCell(c, frame.log.first + i, t)] : []));
+  const t = protocolTextsOf(frame.config);
+  const open = frame.log.truth.flatMap((c, i) => (c.state === 'chosen' ? [describeGroundTruthCell(c, frame.log.first + i, t)] : []));
   return (
     <div className="unseen">
       <h3>The log in words</h3>
       <p>
-        Committed up to {t.slot} {frame.log.commitIndex}; {formatLogWindow(frame.log)}. {open.join(' ')}
+        Committed up to {t.slot} {frame.log.commitIndex}; {formatProposalWindow(frame.log)}. {open.join(' ')}
       </p>
       <ul>
         {frame.nodes.map((n) => (

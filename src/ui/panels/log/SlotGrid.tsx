@@ -1,13 +1,13 @@
 // Grid of slots by nodes, with delegated event handlers and memoized cells. Arrow keys move a roving tab stop and scroll the visible slots
 // at the edges.
 import { useRef, type KeyboardEvent } from 'react';
-import { hoverCommand, selectItem } from '../../state/actions.ts';
+import { setHoveredCommand, selectItem } from '../../state/actions.ts';
 import { useUiState } from '../../state/ui-state.ts';
-import type { CellFrame, Frame } from '../../../core/view/frame.ts';
+import type { LogCellFrame, Frame } from '../../../core/view/frame.ts';
 import { findAmbiguousBallotSlots } from '../../../core/view/describe-log.ts';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 import { LogCell } from './LogCell.tsx';
-import { firstSlotToReveal, moveGridFocus, nodeOfRow, visibleSlotRange, type LogGridPosition } from './columns.ts';
+import { firstSlotToReveal, moveGridFocus, nodeOfLogRow, visibleSlotRange, type LogGridPosition } from './columns.ts';
 import { LogBands, SlotNumberRow, LogRowLabel } from './GridParts.tsx';
 import { useGridFocus } from './use-grid-focus.ts';
 import type { GridSize } from './use-grid-size.ts';
@@ -36,11 +36,11 @@ export function SlotGrid({ frame, size, onActiveCellChange: onPlace }: SlotGridP
   const selectedSlot = selection?.kind === 'slot' ? selection.slot : null;
   const selectedNode = selection?.kind === 'slot' ? selection.node : null;
   const ambiguousSlots = findAmbiguousBallotSlots(log);
-  const rowOf = (cells: readonly CellFrame[], row: number, node: number | null) =>
+  const rowOf = (cells: readonly LogCellFrame[], row: number, node: number | null) =>
     slots.map((slot, i) => (
       <LogCell
         key={slot}
-        texts={textsOf(frame.config)}
+        texts={protocolTextsOf(frame.config)}
         cell={cells[i + part.offset]!}
         slot={slot}
         row={row}
@@ -52,7 +52,7 @@ export function SlotGrid({ frame, size, onActiveCellChange: onPlace }: SlotGridP
       />
     ));
   const nodeIds = nodes.map((n) => n.id);
-  const selectCell = ({ row, slot }: LogGridPosition): void => selectItem({ kind: 'slot', slot, node: nodeOfRow(row, nodeIds) });
+  const selectCell = ({ row, slot }: LogGridPosition): void => selectItem({ kind: 'slot', slot, node: nodeOfLogRow(row, nodeIds) });
   const onKeyDown = (e: KeyboardEvent): void => {
     if (e.metaKey || e.altKey) return;
     if (!e.ctrlKey && (e.key === 'Enter' || e.key === ' ')) selectCell(focus.place);
@@ -71,7 +71,7 @@ export function SlotGrid({ frame, size, onActiveCellChange: onPlace }: SlotGridP
     <div
       ref={grid}
       role="grid"
-      aria-label={`Log: ${textsOf(frame.config).entries} by nodes`}
+      aria-label={`Log: ${protocolTextsOf(frame.config).entries} by nodes`}
       aria-colcount={Math.max(log.last, first + part.count - 1) + 1}
       aria-rowcount={nodes.length + 2}
       className="log-grid"
@@ -95,11 +95,11 @@ export function SlotGrid({ frame, size, onActiveCellChange: onPlace }: SlotGridP
       onPointerOver={(e) => {
         const at = gridPositionOf(e.target);
         onPlace(at);
-        hoverCommand(at === null ? '' : (logCellAt(frame, at)?.command ?? ''));
+        setHoveredCommand(at === null ? '' : (logCellAt(frame, at)?.command ?? ''));
       }}
       onPointerLeave={() => {
         onPlace(null);
-        hoverCommand('');
+        setHoveredCommand('');
       }}
     >
       <LogBands frame={frame} first={first} count={part.count} selected={selectedSlot} />
@@ -126,6 +126,6 @@ function gridPositionOf(target: EventTarget): LogGridPosition | null {
 }
 
 /** The cell at a grid position. Undefined for the header row and for slots outside the frame. */
-export function logCellAt({ log }: Frame, { row, slot }: LogGridPosition): CellFrame | undefined {
+export function logCellAt({ log }: Frame, { row, slot }: LogGridPosition): LogCellFrame | undefined {
   return row === 1 ? log.truth[slot - log.first] : log.rows[row - 2]?.cells[slot - log.first];
 }

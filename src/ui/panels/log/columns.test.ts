@@ -3,15 +3,15 @@ import {
   columnsThatFit,
   firstSlotToReveal,
   findNodeWithGap,
-  gapSlots,
+  listLogGapSlots,
   maxFirstSlot,
   MAX_LOG_COLUMNS,
   MIN_LOG_COLUMNS,
-  scrollFirstSlot,
+  firstSlotAfterScroll,
   moveGridFocus,
   nearestVisibleCell,
-  nextGap,
-  nodeOfRow,
+  nextLogGapSlot,
+  nodeOfLogRow,
   visibleSlotRange,
 } from './columns.ts';
 
@@ -33,10 +33,10 @@ describe('columns', () => {
 describe('scrolling the visible slots', () => {
   test('moves by slots, and resumes following at the end of the log', () => {
     expect(maxFirstSlot(52, 10)).toBe(46);
-    expect(scrollFirstSlot(46, -8, 52, 10)).toBe(38);
-    expect(scrollFirstSlot(3, -8, 52, 10)).toBe(1);
-    expect(scrollFirstSlot(38, 2, 52, 10)).toBe(40);
-    expect(scrollFirstSlot(38, 8, 52, 10)).toBeNull();
+    expect(firstSlotAfterScroll(46, -8, 52, 10)).toBe(38);
+    expect(firstSlotAfterScroll(3, -8, 52, 10)).toBe(1);
+    expect(firstSlotAfterScroll(38, 2, 52, 10)).toBe(40);
+    expect(firstSlotAfterScroll(38, 8, 52, 10)).toBeNull();
   });
 
   test('reveals a hidden slot with a margin before it', () => {
@@ -46,9 +46,9 @@ describe('scrolling the visible slots', () => {
   });
 
   test('cycles through gaps in order', () => {
-    expect(nextGap([13, 15], null)).toBe(13);
-    expect(nextGap([13, 15], 13)).toBe(15);
-    expect(nextGap([13, 15], 15)).toBe(13);
+    expect(nextLogGapSlot([13, 15], null)).toBe(13);
+    expect(nextLogGapSlot([13, 15], 13)).toBe(15);
+    expect(nextLogGapSlot([13, 15], 15)).toBe(13);
   });
 });
 
@@ -63,7 +63,7 @@ test('lists the gaps of the leader and of every other node', () => {
       { node: 4, cells: [cell('voted'), cell('gap')] },
     ],
   };
-  expect(gapSlots(log)).toEqual([9, 13]);
+  expect(listLogGapSlots(log)).toEqual([9, 13]);
   expect(findNodeWithGap(log, 13)).toBe(4);
   expect(findNodeWithGap(log, 9)).toBeNull();
 });
@@ -102,8 +102,8 @@ describe('focus', () => {
   });
 
   test('rows below the second belong to nodes', () => {
-    expect(nodeOfRow(0, [1, 2])).toBeNull();
-    expect(nodeOfRow(1, [1, 2])).toBeNull();
-    expect(nodeOfRow(3, [1, 2])).toBe(2);
+    expect(nodeOfLogRow(0, [1, 2])).toBeNull();
+    expect(nodeOfLogRow(1, [1, 2])).toBeNull();
+    expect(nodeOfLogRow(3, [1, 2])).toBe(2);
   });
 });

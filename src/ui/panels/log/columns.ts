@@ -18,7 +18,7 @@ export function columnsThatFit(width: number, label: number, column: number): nu
 export const maxFirstSlot = (last: Slot, columns: number): Slot => Math.max(1, last + TRAILING_SLOTS - columns + 1);
 
 /** Returns the first visible slot after scrolling by `by` slots, or null at the end, where the grid follows the log again. */
-export function scrollFirstSlot(first: Slot, by: number, last: Slot, columns: number): Slot | null {
+export function firstSlotAfterScroll(first: Slot, by: number, last: Slot, columns: number): Slot | null {
   const end = maxFirstSlot(last, columns);
   const next = Math.max(1, first + by);
   return by > 0 && next >= end ? null : Math.min(next, Math.max(first, end));
@@ -80,7 +80,7 @@ export function nearestVisibleCell({ row, slot }: LogGridPosition, rows: number,
 }
 
 /** Slots that the leader lacks below a chosen slot, plus slots where any node has a gap, in ascending order. */
-export const gapSlots = ({ gaps, lacking }: Pick<LogFrame, 'gaps' | 'lacking'>): readonly Slot[] =>
+export const listLogGapSlots = ({ gaps, lacking }: Pick<LogFrame, 'gaps' | 'lacking'>): readonly Slot[] =>
   [...new Set([...gaps, ...lacking])].sort((a, b) => a - b);
 
 /** The first node that shows a gap at the slot, or null if no visible cell does. */
@@ -89,9 +89,9 @@ export function findNodeWithGap({ rows, first }: Pick<LogFrame, 'rows' | 'first'
 }
 
 /** The gap after the selected slot, wrapping around. `gaps` must be ascending and non-empty. */
-export function nextGap(gaps: readonly Slot[], selected: Slot | null): Slot {
+export function nextLogGapSlot(gaps: readonly Slot[], selected: Slot | null): Slot {
   return gaps.find((g) => selected !== null && g > selected) ?? gaps[0]!;
 }
 
 /** The node of a grid row. Null for the slot number and ground-truth rows. */
-export const nodeOfRow = (row: number, nodes: readonly NodeId[]): NodeId | null => nodes[row - 2] ?? null;
+export const nodeOfLogRow = (row: number, nodes: readonly NodeId[]): NodeId | null => nodes[row - 2] ?? null;

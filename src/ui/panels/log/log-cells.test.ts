@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
-import type { CellFrame } from '../../../core/view/frame.ts';
+import type { LogCellFrame } from '../../../core/view/frame.ts';
 import { areCellsEqual } from './LogCell.tsx';
 import {
   configurationStartSlots,
@@ -10,14 +10,14 @@ import {
   describeLogCell,
   describeSlotMembers,
   describeLogRow,
-  describeTruthCell,
-  formatLogWindow,
+  describeGroundTruthCell,
+  formatProposalWindow,
   abbreviateEntry,
   findAmbiguousBallotSlots,
 } from '../../../core/view/describe-log.ts';
 import { PAXOS_TEXTS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
 
-const cell = (part: Partial<CellFrame>): CellFrame => ({
+const cell = (part: Partial<LogCellFrame>): LogCellFrame => ({
   state: 'voted',
   ballot: { round: 3, node: 3, text: '3.n3' },
   text: 'x=4',
@@ -27,10 +27,12 @@ const cell = (part: Partial<CellFrame>): CellFrame => ({
 });
 
 test('flags an unchosen slot with votes in several ballots of the same node', () => {
-  const of = (round: number, node: number): CellFrame => cell({ ballot: { round, node, text: `${round}.n${node}` } });
-  const rowsOf = (...cells: readonly CellFrame[]) =>
+  const of = (round: number, node: number): LogCellFrame => cell({ ballot: { round, node, text: `${round}.n${node}` } });
+  const rowsOf = (...cells: readonly LogCellFrame[]) =>
     cells.map((c, i) => ({ node: i + 1, cells: [cell({ ballot: null, state: 'empty' }), c] }));
-  const found = (...cells: readonly CellFrame[]): readonly number[] => [...findAmbiguousBallotSlots({ first: 4, rows: rowsOf(...cells) })];
+  const found = (...cells: readonly LogCellFrame[]): readonly number[] => [
+    ...findAmbiguousBallotSlots({ first: 4, rows: rowsOf(...cells) }),
+  ];
   expect(found(of(2, 1), of(1, 1), of(2, 1))).toEqual([5]);
   expect(found(of(2, 1), of(1, 3), of(2, 1))).toEqual([]);
   expect(found(of(2, 1), { ...of(1, 1), state: 'applied' })).toEqual([]);
@@ -44,7 +46,7 @@ describe('a cell', () => {
     expect(describeLogCell(cell({ state: 'applied', noop: true, text: '∅' }), 14, 4, PAXOS_TEXTS)).toBe(
       'n4, slot 14: has applied a no-op (∅), chosen in ballot 3.n3.',
     );
-    expect(describeTruthCell(cell({ state: 'chosen' }), 13, PAXOS_TEXTS)).toBe('In fact, slot 13: x=4 is chosen in ballot 3.n3.');
+    expect(describeGroundTruthCell(cell({ state: 'chosen' }), 13, PAXOS_TEXTS)).toBe('In fact, slot 13: x=4 is chosen in ballot 3.n3.');
   });
 
   test('abbreviates a configuration to its member count, and lists the members in the description', () => {
@@ -93,7 +95,7 @@ describe('a frame of a simulated world', () => {
   });
 
   test('the window follows the commit index', () => {
-    expect(formatLogWindow(frame.log)).toBe(`window ${frame.log.commitIndex + 1}–${frame.log.windowEnd}`);
+    expect(formatProposalWindow(frame.log)).toBe(`window ${frame.log.commitIndex + 1}–${frame.log.windowEnd}`);
   });
 
   test('labels the leader', () => {

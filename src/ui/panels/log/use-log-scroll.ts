@@ -1,7 +1,7 @@
 import { useEffect, type RefObject } from 'react';
 import { useUiState } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { scrollFirstSlot } from './columns.ts';
+import { firstSlotAfterScroll } from './columns.ts';
 import { scrollLogTo } from './use-log-view.ts';
 
 const PIXELS_PER_SLOT = 36;
@@ -48,7 +48,7 @@ function makeScroller(columns: number) {
     if (by === 0) return;
     remainder -= by * PIXELS_PER_SLOT;
     const log = useRunState.getState().frame?.log;
-    if (log !== undefined) scrollLogTo(scrollFirstSlot(useUiState.getState().logFirst ?? log.first, by, log.last, columns));
+    if (log !== undefined) scrollLogTo(firstSlotAfterScroll(useUiState.getState().logFirst ?? log.first, by, log.last, columns));
   };
   return {
     move,

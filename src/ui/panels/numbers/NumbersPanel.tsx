@@ -6,7 +6,7 @@ import { ChartNoAxesColumn } from 'lucide-react';
 import type { RecentMetrics } from '../../../core/metrics/recent-metrics.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { choiceLabel } from '../controls/field-values.ts';
+import { fieldChoiceLabel } from '../controls/field-values.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { formatInteger, formatTime, formatAddress } from '../../../base/units.ts';
 import { Section } from '../../kit/Panel.tsx';
@@ -129,7 +129,7 @@ function Reads({ reads, members }: { readonly reads: RecentMetrics['reads']; rea
           {reads.map((r) => (
             <tr key={r.mode}>
               <th scope="row">
-                {choiceLabel('readMode', r.mode)} <small>× {formatInteger(r.answers)}</small>
+                {fieldChoiceLabel('readMode', r.mode)} <small>× {formatInteger(r.answers)}</small>
                 <small className="numbers-cost">{describeReadCost(r.mode, members, t)}</small>
               </th>
               <td className="mono">{formatDuration(r.p50Micros)}</td>

@@ -10,7 +10,7 @@ import type { LeaderSpan, TrendFrame } from '../../../runtime/host/protocol.ts';
 import { makeYAxis, type ChartDimensions } from '../../kit/axis.ts';
 import { useElementMetrics } from '../../kit/use-width.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
-import { formatTrendBin, stepPath, TREND_CHARTS, trendValues, type TrendChartSpec } from './trend-rows.ts';
+import { formatTrendBin, stepChartPath, TREND_CHARTS, trendValues, type TrendChartSpec } from './trend-rows.ts';
 
 interface TrendChartsProps {
   readonly trend: TrendFrame;
@@ -128,7 +128,7 @@ function Row({ row, trend, bin, x, frame }: RowProps) {
           </g>
         ))}
         {lines.map((values, i) => (
-          <path key={i} className="trend-line" data-of={i} d={stepPath(values, (b) => x(b * trend.binMicros), y)} />
+          <path key={i} className="trend-line" data-of={i} d={stepChartPath(values, (b) => x(b * trend.binMicros), y)} />
         ))}
       </svg>
     </figure>

@@ -4,7 +4,7 @@ import { formatDuration } from '../../../base/format.ts';
 import { useEffect, useState } from 'react';
 import { formatTime, formatAddress } from '../../../base/units.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { subscribeToTrend, useTrend } from '../../state/trend.ts';
+import { subscribeToMetricsTrend, useMetricsTrend } from '../../state/trend.ts';
 import type { LeaderSpan, TrendFrame } from '../../../runtime/host/protocol.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { trendBinAt, lastLeaderInRange, formatTrendBin, TREND_CHARTS } from './trend-rows.ts';
@@ -14,9 +14,9 @@ import './over-time.css';
 const NO_LEADER_SPANS: readonly LeaderSpan[] = [];
 
 export function TrendSection() {
-  const { trend, error } = useTrend();
+  const { trend, error } = useMetricsTrend();
   const leaderSpans = useRunState((s) => s.run?.leaderSpans ?? NO_LEADER_SPANS);
-  useEffect(subscribeToTrend, []);
+  useEffect(subscribeToMetricsTrend, []);
   return (
     <Section title="Over time" note={trend === null ? '' : `bins of ${formatDuration(trend.binMicros)}`}>
       {error !== '' && (

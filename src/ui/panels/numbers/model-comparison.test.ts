@@ -1,20 +1,20 @@
 // Compares metrics from real runs with the model's predictions.
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
-import { countEvent, makeCounters } from '../../../core/metrics/counters.ts';
+import { updateRunCounters, makeRunCounters } from '../../../core/metrics/counters.ts';
 import { computeRecentMetrics } from '../../../core/metrics/recent-metrics.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
 import { describeReadCost, compareWithModel, formatRate, toModelConfig, describeThroughputLimits } from './model-comparison.ts';
-import { PAXOS_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
+import { PAXOS_STATE_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
 import { PAXOS_TEXTS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
 
 function measured(change: Partial<WorldConfig>, events: number) {
   const world = makePaxosWorld({
     config: { ...DEFAULT_CONFIG, jitterMicros: 0, syncJitterPercent: 0, readPercent: 0, checkpointEvery: 0, ...change },
   });
-  const counters = makeCounters();
-  for (let i = 0; i < events; i++) countEvent(counters, PAXOS_READER.common(world.step()!));
+  const counters = makeRunCounters();
+  for (let i = 0; i < events; i++) updateRunCounters(counters, PAXOS_STATE_READER.common(world.step()!));
   const recent = computeRecentMetrics(counters, world.now);
   return projectFrame(world, { firstSlot: null, slots: 8 }, null, '', { counters: { recent } });
 }

@@ -8,7 +8,7 @@ import type { WorldConfig } from '../../../core/sim/config.ts';
 import { predictSteadyLoad, predictCapacity, findUnmodeledFeature } from '../../../core/metrics/performance-model.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
-import { textsOf, usesSetting } from '../../../protocols/catalog.ts';
+import { protocolTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
 
 export interface MetricComparison {
   readonly name: string;
@@ -35,7 +35,7 @@ export function compareWithModel(
   const { config } = frame;
   const { before = null } = frame.counters;
   const model = modelOf(frame);
-  const t = textsOf(config);
+  const t = protocolTextsOf(config);
   const figure = (name: string, of: (f: RecentMetrics) => string, predicted: string): MetricComparison => ({
     name,
     measured: of(recent),
@@ -49,7 +49,7 @@ export function compareWithModel(
       figure(
         `${t.phase1} round trips`,
         (f) => perCommand(f, f.phase1Rounds),
-        config.election === 'basic' && usesSetting(config, 'election') ? '1' : '0',
+        config.election === 'basic' && protocolUsesSetting(config, 'election') ? '1' : '0',
       ),
       figure(`${t.phase2} round trips`, (f) => perCommand(f, f.phase2Rounds), config.batchSize > 1 ? model.rounds : '1'),
     ],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TrendBin } from '../../../core/metrics/trend.ts';
-import { trendBinAt, lastLeaderInRange, formatTrendBin, stepPath, TREND_CHARTS, trendValues, type TimedTrend } from './trend-rows.ts';
+import { trendBinAt, lastLeaderInRange, formatTrendBin, stepChartPath, TREND_CHARTS, trendValues, type TimedTrend } from './trend-rows.ts';
 
 const BIN: TrendBin = { answered: 4, p50Micros: 40_000, p99Micros: 45_000, queued: 2, phase1: 0, phase2: 32 };
 const EMPTY: TrendBin = { answered: 0, p50Micros: null, p99Micros: null, queued: 1, phase1: 8, phase2: 0 };
@@ -27,14 +27,14 @@ test('formats the values of a bin', () => {
 
 test('a step path is horizontal within a bin, vertical between bins, and broken at missing values', () => {
   expect(
-    stepPath(
+    stepChartPath(
       [1, 2, null, 3],
       (b) => b * 10,
       (v) => v,
     ),
   ).toBe('M0 1H10V2H20M30 3H40');
   expect(
-    stepPath(
+    stepChartPath(
       [null],
       (b) => b,
       (v) => v,

@@ -64,7 +64,7 @@ export const trendBinAt = ({ bins, binMicros }: TrendSeries, at: Micros): number
   bins.length === 0 ? null : Math.max(0, Math.min(bins.length - 1, Math.floor(at / binMicros)));
 
 /** SVG path of a step chart, broken at null values. */
-export function stepPath(values: readonly (number | null)[], x: (bin: number) => number, y: (value: number) => number): string {
+export function stepChartPath(values: readonly (number | null)[], x: (bin: number) => number, y: (value: number) => number): string {
   let d = '';
   let before: number | null = null;
   values.forEach((v, i) => {

@@ -1,9 +1,9 @@
 // Schematic world map with a button for each cloud region, labeled with the nodes and clients in it.
 import { formatAddress } from '../../../base/units.ts';
-import { joinWords } from '../../../base/format.ts';
+import { formatWordList } from '../../../base/format.ts';
 import { CLOUD_REGIONS, isCloudRegion, type CloudRegion } from '../../../core/sim/cloud-regions.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
-import { regionLabel, regionOf, regionsOf } from '../../../core/sim/regions.ts';
+import { regionLabel, regionOfAddress, distinctRegionsOf } from '../../../core/sim/regions.ts';
 import { listPlaceableAddresses, unorderedPairs } from './edits.ts';
 
 /** Region coordinates in degrees east and south, the coordinate system of the whole map. */
@@ -43,14 +43,14 @@ export function RegionMap({ config, selectedName, disabled, onSelectRegion }: Re
     <div className="region-map" role="group" aria-label="Map of regions">
       <svg viewBox={Object.values(VIEW).join(' ')} aria-hidden>
         <path className="region-land" d={LAND} />
-        {unorderedPairs(regionsOf(config).filter(isCloudRegion)).map(([a, b]) => (
+        {unorderedPairs(distinctRegionsOf(config).filter(isCloudRegion)).map(([a, b]) => (
           <path key={a + b} className="region-link" d={`M${REGION_COORDINATES[a].join(' ')} ${REGION_COORDINATES[b].join(' ')}`} />
         ))}
       </svg>
       {CLOUD_REGIONS.map((region) => {
         const [x, y] = REGION_COORDINATES[region];
-        const names = placed.filter((a) => regionOf(config, a) === region).map(formatAddress);
-        const label = `Move ${selectedName} to ${regionLabel(region)}${names.length === 0 ? '' : `. Now there: ${joinWords(names)}`}`;
+        const names = placed.filter((a) => regionOfAddress(config, a) === region).map(formatAddress);
+        const label = `Move ${selectedName} to ${regionLabel(region)}${names.length === 0 ? '' : `. Now there: ${formatWordList(names)}`}`;
         return (
           <button
             key={region}

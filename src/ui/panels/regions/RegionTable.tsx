@@ -4,10 +4,10 @@ import { formatAddress } from '../../../base/units.ts';
 import { CLOUD_REGIONS, CLOUD_LATENCY_SOURCE } from '../../../core/sim/cloud-regions.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import { parseRoundTrip, ROUND_TRIP_BOUNDS_MS } from '../../../core/sim/region-fields.ts';
-import { regionLabel, regionOf, regionsOf, roundTripBetween } from '../../../core/sim/regions.ts';
+import { regionLabel, regionOfAddress, distinctRegionsOf, roundTripBetween } from '../../../core/sim/regions.ts';
 import { Select } from '../../kit/ChoiceControls.tsx';
 import { TextField } from '../../kit/Field.tsx';
-import { listPlaceableAddresses, moveToRegion, unorderedPairs, setRoundTrip } from './edits.ts';
+import { listPlaceableAddresses, moveToRegion, unorderedPairs, setRegionRoundTrip } from './edits.ts';
 
 export interface RegionSettingsProps {
   readonly config: WorldConfig;
@@ -19,7 +19,7 @@ const SITES = [...'abcdefghi'].map((letter) => `site-${letter}`);
 
 export function RegionTable(props: RegionSettingsProps) {
   const { config, disabled, onChange } = props;
-  const used = regionsOf(config);
+  const used = distinctRegionsOf(config);
   const offered = new Set([...CLOUD_REGIONS, ...used, ...SITES.filter((site) => !used.includes(site)).slice(0, 1)]);
   const options = [...offered].map((value) => ({ value, label: regionLabel(value) }));
   return (
@@ -28,7 +28,7 @@ export function RegionTable(props: RegionSettingsProps) {
         <Select
           key={address}
           label={`Region of ${formatAddress(address)}`}
-          value={regionOf(config, address)}
+          value={regionOfAddress(config, address)}
           options={options}
           disabled={disabled}
           onChange={(region) => onChange(moveToRegion(config, address, region))}
@@ -58,7 +58,7 @@ function RoundTripField({ config, disabled, onChange, a, b }: RegionSettingsProp
     const trip = parseRoundTrip(`${a}:${b}:${text.replace(/,(?=\d\d?$)/, '.')}ms`);
     if (trip === null && text !== '')
       return setErrorMessage(`Found “${text}”; expected a number from ${ROUND_TRIP_BOUNDS_MS.min} to ${ROUND_TRIP_BOUNDS_MS.max}.`);
-    onChange(setRoundTrip(config, a, b, trip));
+    onChange(setRegionRoundTrip(config, a, b, trip));
     setErrorMessage('');
     setTyped(null);
   };

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { USER_CLIENT_ID } from '../../../base/units.ts';
 import { parseWorldConfig, DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
-import { regionOf } from '../../../core/sim/regions.ts';
-import { listPlaceableAddresses, applyRegionPreset, moveToRegion, setRoundTrip } from './edits.ts';
+import { regionOfAddress } from '../../../core/sim/regions.ts';
+import { listPlaceableAddresses, applyRegionPreset, moveToRegion, setRegionRoundTrip } from './edits.ts';
 
 const TWO: WorldConfig = { ...DEFAULT_CONFIG, nodes: 3, ...applyRegionPreset(DEFAULT_CONFIG, 'west-us,east-us') };
 const places = (config: WorldConfig): string =>
   listPlaceableAddresses(config)
-    .map((a) => regionOf(config, a))
+    .map((a) => regionOfAddress(config, a))
     .join(' ');
 
 it('moves one node or client without moving the others', () => {
@@ -18,7 +18,7 @@ it('moves one node or client without moving the others', () => {
 });
 
 it('sets a round trip for both directions, and resets it', () => {
-  const own = { ...TWO, ...setRoundTrip(TWO, 'west-us', 'east-us', { a: 'west-us', b: 'east-us', micros: 8_500 }) };
+  const own = { ...TWO, ...setRegionRoundTrip(TWO, 'west-us', 'east-us', { a: 'west-us', b: 'east-us', micros: 8_500 }) };
   expect(own.roundTrips).toBe('west-us:east-us:8.5ms');
-  expect(setRoundTrip(own, 'east-us', 'west-us', null)).toEqual({ roundTrips: 'measured' });
+  expect(setRegionRoundTrip(own, 'east-us', 'west-us', null)).toEqual({ roundTrips: 'measured' });
 });

@@ -3,7 +3,7 @@ import { isClient, USER_CLIENT_ID, type Address } from '../../../base/units.ts';
 import { DEFAULT_CONFIG, initialMembers, type WorldConfig } from '../../../core/sim/config.ts';
 import { settingsForRegions, suggestLongerTimeouts } from '../../../core/sim/deployments.ts';
 import type { RoundTrip } from '../../../core/sim/region-fields.ts';
-import { connectsRegions, regionPlacementOf, regionOf } from '../../../core/sim/regions.ts';
+import { connectsRegions, regionPlacementOf, regionOfAddress } from '../../../core/sim/regions.ts';
 
 /** Addresses of all nodes, then all clients. With no simulated clients, the user's own client is listed. */
 export const listPlaceableAddresses = ({ nodes, clients }: WorldConfig): readonly Address[] => [
@@ -22,13 +22,13 @@ export function moveToRegion(config: WorldConfig, moved: Address, region: string
   const list = (ofClients: boolean): string =>
     listPlaceableAddresses(config)
       .filter((a) => isClient(a) === ofClients)
-      .map((a) => (a === moved ? region : regionOf(config, a)))
+      .map((a) => (a === moved ? region : regionOfAddress(config, a)))
       .join(',');
   return { clientRegions: list(true), regions: list(false) };
 }
 
 /** Overrides the round-trip time between two regions. A null `trip` restores the measured value. */
-export function setRoundTrip(config: WorldConfig, a: string, b: string, trip: RoundTrip | null): Partial<WorldConfig> {
+export function setRegionRoundTrip(config: WorldConfig, a: string, b: string, trip: RoundTrip | null): Partial<WorldConfig> {
   const trips = [...regionPlacementOf(config).roundTrips.filter((t) => !connectsRegions(t, a, b)), ...(trip === null ? [] : [trip])];
   return { roundTrips: trips.map((t) => `${t.a}:${t.b}:${t.micros / 1000}ms`).join(',') || DEFAULT_CONFIG.roundTrips };
 }

@@ -2,7 +2,7 @@
 import { parseInlineMarkdown } from '../../../core/markdown/markup.ts';
 import type { ProtocolName } from '../../../protocols/catalog.ts';
 import { Markup } from '../../kit/Markup.tsx';
-import { helpOf } from '../../../protocols/help.ts';
+import { protocolHelpOf } from '../../../protocols/help.ts';
 import { parseSpecRules } from './rules.ts';
 import './rules.css';
 
@@ -10,8 +10,8 @@ const SPECS = import.meta.glob<string>('./*/SPEC.md', { base: '../../../protocol
 const RULES = new Map(Object.entries(SPECS).map(([path, spec]) => [path, parseSpecRules(spec)]));
 
 export function RuleText({ code, protocol }: { readonly code: string; readonly protocol?: ProtocolName | undefined }) {
-  const check = helpOf({ protocol }).checkTitles[code];
-  const rule = RULES.get(`./${helpOf({ protocol }).specFile}`)?.get(code) ?? (check && { code, about: 'A check', text: check });
+  const check = protocolHelpOf({ protocol }).checkTitles[code];
+  const rule = RULES.get(`./${protocolHelpOf({ protocol }).specFile}`)?.get(code) ?? (check && { code, about: 'A check', text: check });
   if (!rule) return null;
   return (
     <section className="rule">

@@ -1,7 +1,7 @@
 // Canvas of the space-time diagram, with its pointer and keyboard handling and its hover tooltip.
 import { useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent, type PointerEvent, type RefObject } from 'react';
 import { Waypoints } from 'lucide-react';
-import { hoverCommand } from '../../state/actions.ts';
+import { setHoveredCommand } from '../../state/actions.ts';
 import { requestRepaint } from '../../state/frame-source.ts';
 import { hitTestDiagram, type DiagramHit } from '../../../core/view/space-time/hit-test.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
@@ -108,7 +108,7 @@ function usePointer(box: RefObject<HTMLDivElement | null>, diagram: DiagramContr
   const point = (hit: DiagramHit | null, x: number, y: number): void => {
     if (isSameDiagramHit(hit, last.current)) return;
     last.current = hit;
-    hoverCommand(commandOfDiagramHit(hit));
+    setHoveredCommand(commandOfDiagramHit(hit));
     const { width = 0, height = 0 } = box.current?.getBoundingClientRect() ?? {};
     const side = x > width / 2 ? 'left' : 'right';
     setHover(hit === null ? null : { hit, x, y, side, room: side === 'left' ? x : width - x, above: y > height / 2 });

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import type { EventNumber } from '../../../base/units.ts';
 import { engine } from '../../state/engine-client.ts';
 import type { DiagramHit } from '../../../core/view/space-time/hit-test.ts';
-import { summarizePastEvent, describePastFlight } from '../../../core/view/space-time/describe-diagram.ts';
+import { summarizeDiagramEvent, describeDiagramMessage } from '../../../core/view/space-time/describe-diagram.ts';
 import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 
 /** Debounce delay, so that a passing pointer sends no requests. */
@@ -32,9 +32,9 @@ export function useEventDescription(event: EventNumber | null, key: string): str
 
 /** Describes a diagram item. An event gets a brief local description until `sentence` arrives. */
 export function describeDiagramHit(hit: DiagramHit, sentence: string): string {
-  if (hit.kind === 'flight') return describePastFlight(hit.flight);
+  if (hit.kind === 'flight') return describeDiagramMessage(hit.flight);
   if (hit.kind === 'node') return `n${hit.node}`;
-  return sentence === '' ? summarizePastEvent(hit.event, currentProtocolTexts()) : sentence;
+  return sentence === '' ? summarizeDiagramEvent(hit.event, currentProtocolTexts()) : sentence;
 }
 
 /** The event number if the diagram item is an event, otherwise null. */

@@ -1,10 +1,10 @@
 // Click and keyboard actions of the space-time diagram: select, seek, step between events, pan and zoom. The selection is shared by all
 // views.
-import { seek, selectWithoutTabSwitch } from '../../state/actions.ts';
+import { seekToEvent, selectWithoutTabSwitch } from '../../state/actions.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { latestFrame, virtualNow } from '../../state/frame-source.ts';
 import { visibleTimeRange } from '../../../core/view/space-time/layout.ts';
-import type { PastEvent, PastFlight } from '../../../core/view/space-time/model.ts';
+import type { DiagramEvent, DiagramMessage } from '../../../core/view/space-time/model.ts';
 import { findEventOnAdjacentLane, findAdjacentEvent, navigableEvents, type DiagramHit } from '../../../core/view/space-time/hit-test.ts';
 import type { DiagramController } from './diagram-controller.ts';
 import { saveDiagramScale } from './use-pan-zoom.ts';
@@ -35,7 +35,7 @@ export function seekToDiagramHit(hit: DiagramHit | null): void {
   if (hit === null || hit.kind === 'node') return;
   toggleDiagramSelection(hit, true);
   const event = hit.kind === 'event' ? hit.event.event : hit.flight.sentBy;
-  if (event !== null) void seek(event + 1);
+  if (event !== null) void seekToEvent(event + 1);
 }
 
 /** The current selection as a diagram item, or null if the diagram does not contain it. */
@@ -85,7 +85,7 @@ export function exportDiagram({ scene }: DiagramController): void {
   void listFeatureHooks('exportDiagram')[0]?.(scene === null ? null : visibleTimeRange(scene.layout, scene.view));
 }
 
-const navigationStops = ({ scene }: DiagramController): readonly PastEvent[] =>
+const navigationStops = ({ scene }: DiagramController): readonly DiagramEvent[] =>
   scene === null ? [] : navigableEvents(scene.data, scene.heartbeats);
 
 function stepInTime(diagram: DiagramController, by: 1 | -1): void {
@@ -100,7 +100,7 @@ function stepInTime(diagram: DiagramController, by: 1 | -1): void {
 }
 
 /** Stepping forward from a message goes to the event that ended it; stepping back goes to the event that sent it. */
-const endOf = (f: PastFlight, by: 1 | -1): number | null => (by === 1 ? f.endedBy : f.sentBy);
+const endOf = (f: DiagramMessage, by: 1 | -1): number | null => (by === 1 ? f.endedBy : f.sentBy);
 
 function stepAcrossLanes(diagram: DiagramController, by: 1 | -1): void {
   const hit = findSelectedDiagramHit(diagram);
@@ -120,7 +120,7 @@ function selectCause(diagram: DiagramController): void {
   else selectAndReveal(diagram, found);
 }
 
-function selectAndReveal(diagram: DiagramController, event: PastEvent | null): void {
+function selectAndReveal(diagram: DiagramController, event: DiagramEvent | null): void {
   if (event === null) return;
   selectWithoutTabSwitch({ kind: 'event', event: event.event });
   diagram.reveal(event.at);

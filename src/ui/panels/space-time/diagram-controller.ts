@@ -5,14 +5,14 @@ import { requestRepaint } from '../../state/frame-source.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { ThemeColors } from '../../../core/view/drawing/colors.ts';
 import { computeHighlight, type DiagramSelection, type DiagramHighlight } from '../../../core/view/space-time/causes.ts';
-import { drawSpaceTime } from '../../../core/view/space-time/draw.ts';
+import { drawSpaceTimeDiagram } from '../../../core/view/space-time/draw.ts';
 import { placeDiagramLabels, type DiagramLabel } from '../../../core/view/space-time/labels.ts';
 import {
   panToRangeEnd,
   initialDiagramScale,
   followPlayhead,
   layoutDiagram,
-  isTooFastToFollow,
+  isTooFastToAutoScroll,
   panTimeIntoView,
   visibleTimeRange,
   clampViewportToRun,
@@ -23,7 +23,7 @@ import {
 } from '../../../core/view/space-time/layout.ts';
 import type { SpaceTimeData } from '../../../core/view/space-time/model.ts';
 import type { DiagramHit } from '../../../core/view/space-time/hit-test.ts';
-import { extendToFrame } from '../../../core/view/space-time/extend-to-frame.ts';
+import { extendDiagramToFrame } from '../../../core/view/space-time/extend-to-frame.ts';
 import type { DiagramScene } from '../../../core/view/space-time/scene.ts';
 import { CanvasPen } from './canvas-pen.ts';
 import type { DiagramDataLoader } from './diagram-loader.ts';
@@ -75,7 +75,7 @@ export class DiagramController {
     layout: memoizeLast(layoutOf),
     labels: memoizeLast(labelsOf),
     lit: memoizeLast(computeHighlight),
-    present: memoizeLast(extendToFrame),
+    present: memoizeLast(extendDiagramToFrame),
   };
 
   constructor(feed: DiagramDataLoader, scale: number | null) {
@@ -195,7 +195,7 @@ export class DiagramController {
   }
 
   draw(context: CanvasRenderingContext2D, family: string): void {
-    if (this.#scene !== null) drawSpaceTime(new CanvasPen(context, family, this.#outlines), this.#scene);
+    if (this.#scene !== null) drawSpaceTimeDiagram(new CanvasPen(context, family, this.#outlines), this.#scene);
   }
 
   #begin(frame: Frame): void {
@@ -213,7 +213,7 @@ export class DiagramController {
     fresh: SpaceTimeData | null,
   ): void {
     const before = this.#view!;
-    const fast = this.follows && playback.playing && isTooFastToFollow(layout, before, playback.speed);
+    const fast = this.follows && playback.playing && isTooFastToAutoScroll(layout, before, playback.speed);
     if (fast !== this.fast) {
       this.fast = fast;
       this.onChange();

@@ -1,12 +1,12 @@
 import { describeNodeFrame, summarizeNode } from '../../../core/view/describe-stage.ts';
 import type { NodeFrame } from '../../../core/view/frame.ts';
 import { drawNodeCard } from '../../../core/view/drawing/card-shapes.ts';
-import type { StageContext } from '../../../core/view/drawing/stage-context.ts';
+import type { StageDrawContext } from '../../../core/view/drawing/stage-context.ts';
 import { SvgShapes } from '../../kit/SvgShapes.tsx';
-import { animationRefs, type StageScene } from './scene.ts';
+import { makeCardAnimationRefs, type StageScene } from './scene.ts';
 
 interface NodeCardProps {
-  readonly stage: StageContext;
+  readonly stage: StageDrawContext;
   readonly node: NodeFrame;
   readonly selected: boolean;
   readonly highlightedCommand: string;
@@ -32,7 +32,7 @@ export function NodeCard({ stage, node, selected, highlightedCommand, dimmed, br
       data-aside={dimmed || undefined}
       transform={`translate(${box.x - box.w / 2} ${box.y - box.h / 2})`}
     >
-      <SvgShapes shapes={drawNodeCard(stage, node, highlightedCommand)} animate={animationRefs(scene, node.id)} />
+      <SvgShapes shapes={drawNodeCard(stage, node, highlightedCommand)} animate={makeCardAnimationRefs(scene, node.id)} />
     </g>
   );
 }

@@ -9,19 +9,19 @@ import { describeLeadership, describeStaleLeaders, describeStage } from '../../.
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { ContextMenu } from '../../kit/Menu.tsx';
 import { Panel } from '../../kit/Panel.tsx';
-import { explainFlowMode } from './flow-mode.ts';
+import { explainMessageAggregation } from './flow-mode.ts';
 import { StageLegend } from './StageLegend.tsx';
 import { buildStageMenu, findStageTarget } from './stage-menu.ts';
 import { StageSvg } from './StageSvg.tsx';
 import { describeOpeningProgress } from '../start/describe-status.ts';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 import { useStageSize } from './use-stage-size.ts';
 import './stage.css';
 import './flights.css';
 
 export function Stage() {
   const frame = useRunState((s) => s.frame);
-  const reason = useRunState((s) => (s.frame === null ? '' : explainFlowMode(s.frame, s.playing, s.speed)));
+  const reason = useRunState((s) => (s.frame === null ? '' : explainMessageAggregation(s.frame, s.playing, s.speed)));
   return (
     <Panel
       title="Cluster"
@@ -45,7 +45,7 @@ function LeaderNote({ frame }: { readonly frame: Frame }) {
   if (frame.leader === null) return <Candidates frame={frame} />;
   return (
     <span>
-      n{frame.leader.node} leads {textsOf(frame.config).ballot}{' '}
+      n{frame.leader.node} leads {protocolTextsOf(frame.config).ballot}{' '}
       <b className="mono stage-note-ballot" data-node={frame.leader.ballot.node}>
         {frame.leader.ballot.text}
       </b>
@@ -81,7 +81,7 @@ function StagePlaceholder() {
 
 /** The cluster drawing without the panel header, filling the available space. */
 export function StageBody({ frame }: { readonly frame: Frame }) {
-  const flows = useRunState((s) => explainFlowMode(frame, s.playing, s.speed) !== '');
+  const flows = useRunState((s) => explainMessageAggregation(frame, s.playing, s.speed) !== '');
   const ref = useRef<HTMLDivElement>(null);
   const size = useStageSize(ref);
   return (

@@ -1,18 +1,18 @@
 // The selectable clients at the edge of the stage.
 import { describeClientFrame } from '../../../core/view/describe-stage.ts';
-import { isUnrelatedToHover } from '../../../core/view/flight-layout.ts';
-import type { FlightFrame } from '../../../core/view/frame.ts';
+import { isUnrelatedToHoveredMessage } from '../../../core/view/flight-layout.ts';
+import type { MessageFrame } from '../../../core/view/frame.ts';
 import { drawClientCard, drawClientOverflow, visibleClients } from '../../../core/view/drawing/client-shapes.ts';
-import type { StageContext } from '../../../core/view/drawing/stage-context.ts';
+import type { StageDrawContext } from '../../../core/view/drawing/stage-context.ts';
 import { SvgShapes } from '../../kit/SvgShapes.tsx';
-import { animationRefs, type StageScene } from './scene.ts';
+import { makeCardAnimationRefs, type StageScene } from './scene.ts';
 
 interface StageClientsProps {
-  readonly stage: StageContext;
+  readonly stage: StageDrawContext;
   readonly selected: number | null;
   readonly highlightedCommand: string;
   /** The hovered or selected message. */
-  readonly activeFlight: FlightFrame | null;
+  readonly activeFlight: MessageFrame | null;
   /** Keeps accessible names stable during playback by omitting times. */
   readonly brief: boolean;
   readonly scene: StageScene;
@@ -34,10 +34,10 @@ export function StageClients({ stage, selected, highlightedCommand, activeFlight
             aria-label={describeClientFrame(shown, brief ? null : stage.t)}
             data-client={client}
             data-lit={highlightedCommand === `${shown.name}#${shown.sequence}` || undefined}
-            data-aside={isUnrelatedToHover(activeFlight, client) || undefined}
+            data-aside={isUnrelatedToHoveredMessage(activeFlight, client) || undefined}
             transform={`translate(${box.x - box.w / 2} ${box.y - box.h / 2})`}
           >
-            <SvgShapes shapes={drawClientCard(stage, group, box)} animate={animationRefs(scene, shown.session)} />
+            <SvgShapes shapes={drawClientCard(stage, group, box)} animate={makeCardAnimationRefs(scene, shown.session)} />
           </g>
         );
       })}

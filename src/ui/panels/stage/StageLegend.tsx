@@ -1,16 +1,16 @@
 // Legend of message shapes, shown in the stage's header.
-import type { FlightShape } from '../../../core/view/frame.ts';
-import { flightShapeLabel, FLIGHT_SHAPES, legendShapePath } from '../../../core/view/palette.ts';
+import type { MessageShape } from '../../../core/view/frame.ts';
+import { messageShapeLabel, MESSAGE_SHAPES, legendShapePath } from '../../../core/view/palette.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
 
 export function StageLegend() {
   const t = useProtocolTexts();
   return (
     <ul className="stage-legend" aria-label="Shapes of messages">
-      {FLIGHT_SHAPES.map((shape) => (
+      {MESSAGE_SHAPES.map((shape) => (
         <li key={shape} data-shape={shape}>
           <MessageShapeIcon shape={shape} />
-          {flightShapeLabel(shape, t)}
+          {messageShapeLabel(shape, t)}
         </li>
       ))}
       <li className="stage-legend-sides">hollow asks, filled answers</li>
@@ -18,7 +18,7 @@ export function StageLegend() {
   );
 }
 
-export function MessageShapeIcon({ shape, answer = false }: { readonly shape: FlightShape; readonly answer?: boolean }) {
+export function MessageShapeIcon({ shape, answer = false }: { readonly shape: MessageShape; readonly answer?: boolean }) {
   return (
     <svg className="stage-sign" viewBox="-8 -8 16 16" aria-hidden data-kind={answer ? 'answer' : 'question'}>
       <path d={legendShapePath(shape, 5)} />

@@ -1,27 +1,27 @@
 // One panel-sized SVG with links, messages, node cards and clients. React renders the same shapes as exported images and adds
 // interaction; painters animate the rest.
 import { useLayoutEffect, useMemo, useState, type KeyboardEvent, type MouseEvent, type PointerEvent } from 'react';
-import { hoverCommand, selectItem } from '../../state/actions.ts';
+import { setHoveredCommand, selectItem } from '../../state/actions.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { frameSource, latestFrame, NO_ANIMATION_SPEED, type FrameSource } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { isUnrelatedToHover } from '../../../core/view/flight-layout.ts';
+import { isUnrelatedToHoveredMessage } from '../../../core/view/flight-layout.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { layoutStage, type StageSize } from '../../../core/view/stage-layout.ts';
 import { describeLeadership } from '../../../core/view/describe-stage.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import { drawMessageFlows, drawNetworkLinks, drawPendingRequests } from '../../../core/view/drawing/link-shapes.ts';
 import type { ImageShape } from '../../../core/view/drawing/shapes.ts';
-import type { StageContext } from '../../../core/view/drawing/stage-context.ts';
+import type { StageDrawContext } from '../../../core/view/drawing/stage-context.ts';
 import { drawHeldMessages, drawNodeTags } from '../../../core/view/drawing/tag-shapes.ts';
 import { SvgShapes } from '../../kit/SvgShapes.tsx';
 import { useReducedMotion } from '../../kit/reduced-motion.ts';
 import { StageClients } from './StageClients.tsx';
-import { paintCards } from './cards-painter.ts';
+import { paintStageCards } from './cards-painter.ts';
 import { MessagePainter } from './message-painter.ts';
 import { NodeCard } from './NodeCard.tsx';
 import { groupClients } from '../../../core/view/stage-positions.ts';
-import { animationRefs, createStageScene, sceneLayerRef, type StageScene } from './scene.ts';
+import { makeCardAnimationRefs, createStageScene, sceneLayerRef, type StageScene } from './scene.ts';
 import { findStageTarget } from './stage-menu.ts';
 import './cards.css';
 
@@ -63,7 +63,7 @@ export function StageSvg({ frame, size, flows, source = frameSource }: StageSvgP
     scene.source.invalidate();
   }, [scene, flows, still, unforeseen, selectedFlight, pointedFlight, highlightedCommand]);
   usePainters(scene, frame);
-  const stage: StageContext = { frame, layout, clients: groups, t: frame.at, c: CSS_THEME_COLORS };
+  const stage: StageDrawContext = { frame, layout, clients: groups, t: frame.at, c: CSS_THEME_COLORS };
   const flowShapes = flows ? drawMessageFlows(stage) : null;
   return (
     <svg
@@ -94,7 +94,7 @@ export function StageSvg({ frame, size, flows, source = frameSource }: StageSvgP
             node={n}
             selected={selection?.kind === 'node' && selection.node === n.id}
             highlightedCommand={highlightedCommand}
-            dimmed={isUnrelatedToHover(activeFlight, n.id)}
+            dimmed={isUnrelatedToHoveredMessage(activeFlight, n.id)}
             brief={brief}
             scene={scene}
           />
@@ -128,9 +128,9 @@ function usePainters(scene: StageScene, drawn: Frame): void {
   }, [scene]);
   // At very high speed the progress bars on node cards would flicker, so update them only when the cards render.
   const veryFast = useRunState((s) => scene.source === frameSource && s.playing && s.speed >= NO_ANIMATION_SPEED);
-  useLayoutEffect(() => (veryFast ? undefined : scene.source.onPaint((frame, t) => paintCards(frame, t, scene))), [scene, veryFast]);
+  useLayoutEffect(() => (veryFast ? undefined : scene.source.onPaint((frame, t) => paintStageCards(frame, t, scene))), [scene, veryFast]);
   useLayoutEffect(() => {
-    if (veryFast) paintCards(drawn, drawn.at, scene);
+    if (veryFast) paintStageCards(drawn, drawn.at, scene);
   });
 }
 
@@ -151,7 +151,7 @@ function CardDecoration({ node, shapes, scene }: CardDecorationProps) {
   if (shapes.length === 0) return null;
   return (
     <g data-tag-of={node}>
-      <SvgShapes shapes={shapes} animate={animationRefs(scene, node)} />
+      <SvgShapes shapes={shapes} animate={makeCardAnimationRefs(scene, node)} />
     </g>
   );
 }
@@ -172,7 +172,7 @@ const handlers = {
   onPointerOver: handlePointerMove,
   onPointerMove: handlePointerMove,
   onPointerLeave() {
-    hoverCommand('');
+    setHoveredCommand('');
   },
 };
 
@@ -185,8 +185,8 @@ function handlePointerMove(e: PointerEvent): void {
   Object.assign(pointer, { x, y });
   const target = findStageTarget(resolveEventTarget(e));
   const flight = target?.kind === 'flight' ? target.flight : null;
-  if (stationary && flight !== null && flight !== useUiState.getState().hoverFlight) hoverCommand('');
-  else hoverCommand(commandUnder(target), flight);
+  if (stationary && flight !== null && flight !== useUiState.getState().hoverFlight) setHoveredCommand('');
+  else setHoveredCommand(commandUnder(target), flight);
 }
 
 /** A node's status tag can cover a departing message. If both are under the pointer, prefer the message. */

@@ -6,7 +6,7 @@ import { checkpointProgress, syncProgress, timeoutRemaining, TIMEOUT_WARNING_FRA
 import { findReadLease, formatLeaseTag } from '../../../core/view/tags.ts';
 import type { StageScene } from './scene.ts';
 
-export function paintCards(frame: Frame, t: number, { animated }: StageScene): void {
+export function paintStageCards(frame: Frame, t: number, { animated }: StageScene): void {
   for (const n of frame.nodes) {
     setProgress(animated.sync.get(n.id), syncProgress(n, t));
     setProgress(animated.checkpoint.get(n.id), checkpointProgress(n, t));

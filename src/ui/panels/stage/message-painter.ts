@@ -1,21 +1,21 @@
 // Animates in-flight messages by creating, moving and removing elements in an SVG group that React does not manage. Each message keeps one
 // element; its position and opacity depend only on the frame and virtual time. Labels are placed last, so that they avoid each other.
 import {
-  flightSymbolPath,
+  messageSymbolPath,
   isCheckpointTransfer,
   routingAreaOf,
   labelObstacles,
   messageSizeUnit,
   transferProgressRect,
 } from '../../../core/view/flight-layout.ts';
-import { describeFlightFrame } from '../../../core/view/describe-stage.ts';
-import type { FlightFrame, Frame } from '../../../core/view/frame.ts';
+import { describeInFlightMessage } from '../../../core/view/describe-stage.ts';
+import type { MessageFrame, Frame } from '../../../core/view/frame.ts';
 import { pointOnPath, toSvgPathData, type BezierPath } from '../../../core/view/path-geometry.ts';
-import { flightProgress, snapFlightProgress, flightOpacity } from '../../../core/view/flight-motion.ts';
+import { messageProgress, snapMessageProgress, messageOpacity } from '../../../core/view/flight-motion.ts';
 import { ballotCssColor } from '../../../core/view/palette.ts';
 import { placeLabels, type MessageLabel } from '../../../core/view/label-placement.ts';
 import { findStageBox } from '../../../core/view/stage-positions.ts';
-import { routeFlightPath } from '../../../core/view/flight-paths.ts';
+import { routeMessagePath } from '../../../core/view/flight-paths.ts';
 import type { StageScene } from './scene.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
@@ -25,7 +25,7 @@ const HIT_RADIUS = 1.25;
 type UnlabeledPoint = Pick<MessageLabel, 'x' | 'y' | 'unit'>;
 
 interface MessageElements {
-  readonly flight: FlightFrame;
+  readonly flight: MessageFrame;
   readonly root: SVGGElement;
   readonly trail: SVGPathElement;
   readonly body: SVGGElement;
@@ -70,7 +70,7 @@ export class MessagePainter {
   }
 
   // Returns the cached elements of a message, or discards them if another run or branch has reused the message ID.
-  #itemOf(f: FlightFrame): MessageElements | undefined {
+  #itemOf(f: MessageFrame): MessageElements | undefined {
     const item = this.#items.get(f.id);
     if (item === undefined || sameMessage(item.flight, f)) return item;
     this.#remove(item);
@@ -92,7 +92,7 @@ export class MessagePainter {
     this.#labels.setAttribute('aria-hidden', 'true');
   }
 
-  #make(f: FlightFrame, layer: SVGGElement, pathLayer: SVGGElement): MessageElements {
+  #make(f: MessageFrame, layer: SVGGElement, pathLayer: SVGGElement): MessageElements {
     const root = appendSvgElement('g', 'stage-flight', layer);
     layer.insertBefore(root, this.#labels);
     const trail = appendSvgElement('path', 'stage-flight-way', pathLayer);
@@ -135,7 +135,7 @@ export class MessagePainter {
 
   /** Positions a message and returns its label, or null if it has no path. Heartbeats show their label only while hovered. */
   #place(
-    f: FlightFrame,
+    f: MessageFrame,
     item: MessageElements,
     t: number,
     scene: StageScene,
@@ -151,11 +151,11 @@ export class MessagePainter {
       return null;
     }
     this.#applyStyle(f, item, scene);
-    const p = flightProgress(f, t);
-    const at = pointOnPath(item.path, scene.still ? snapFlightProgress(p) : p);
+    const p = messageProgress(f, t);
+    const at = pointOnPath(item.path, scene.still ? snapMessageProgress(p) : p);
     item.body.setAttribute('transform', `translate(${at.x.toFixed(1)} ${at.y.toFixed(1)})`);
     if (item.progress !== null) setTransferProgress(item.progress, messageSizeUnit(layout), p);
-    item.visibility = scene.unforeseen ? '1' : flightOpacity(f, t).toFixed(2);
+    item.visibility = scene.unforeseen ? '1' : messageOpacity(f, t).toFixed(2);
     item.root.setAttribute('opacity', item.visibility);
     item.trail.setAttribute('opacity', item.visibility);
     const label = { key: f.id, text: f.label, x: at.x, y: at.y, unit: messageSizeUnit(layout) };
@@ -168,24 +168,24 @@ export class MessagePainter {
   }
 
   // Computes the path and everything else that depends only on the layout.
-  #trace(f: FlightFrame, item: MessageElements, scene: StageScene): void {
+  #trace(f: MessageFrame, item: MessageElements, scene: StageScene): void {
     const layout = scene.layout!;
     const from = findStageBox(layout, scene.clientIndex, f.from);
     const to = findStageBox(layout, scene.clientIndex, f.to);
     item.version = scene.version;
-    item.path = from === undefined || to === undefined ? null : routeFlightPath(f, from, to, routingAreaOf(layout));
+    item.path = from === undefined || to === undefined ? null : routeMessagePath(f, from, to, routingAreaOf(layout));
     if (item.path === null) return;
     const unit = messageSizeUnit(layout);
     item.root.removeAttribute('display');
     item.trail.removeAttribute('display');
     item.trail.setAttribute('d', toSvgPathData(item.path));
-    item.sign.setAttribute('d', flightSymbolPath(f, unit));
+    item.sign.setAttribute('d', messageSymbolPath(f, unit));
     item.ring.setAttribute('r', String(unit * (item.progress === null ? 1.15 : 1.9)));
     item.hit.setAttribute('r', String(unit * HIT_RADIUS));
     item.label.style.fontSize = `${unit}px`;
   }
 
-  #applyStyle(f: FlightFrame, item: MessageElements, scene: StageScene): void {
+  #applyStyle(f: MessageFrame, item: MessageElements, scene: StageScene): void {
     const selected = scene.selectedFlight === f.id;
     const isHighlighted = scene.highlightedCommand !== '' && scene.highlightedCommand === f.command;
     const pointed = scene.pointedFlight === f.id;
@@ -199,7 +199,7 @@ export class MessagePainter {
     }
     item.root.toggleAttribute('data-waits', f.waits !== undefined);
     item.root.setAttribute('aria-pressed', String(selected));
-    item.root.setAttribute('aria-label', describeFlightFrame(f));
+    item.root.setAttribute('aria-label', describeInFlightMessage(f));
     item.root.setAttribute('tabindex', selected ? '0' : '-1');
   }
 
@@ -212,7 +212,7 @@ export class MessagePainter {
   }
 }
 
-const sameMessage = (a: FlightFrame, b: FlightFrame): boolean =>
+const sameMessage = (a: MessageFrame, b: MessageFrame): boolean =>
   a === b || (a.sentAt === b.sentAt && a.from === b.from && a.to === b.to && a.type === b.type && a.label === b.label);
 
 function setTransferProgress(rect: SVGRectElement, unit: number, progress: number): void {

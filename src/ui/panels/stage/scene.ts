@@ -1,6 +1,6 @@
 // State shared by React and the stage's painters: the layout, the animated elements and the highlights. React writes it and painters read
 // it. Frames come from the frame source instead.
-import type { AnimatedPart } from '../../../core/view/drawing/shapes.ts';
+import type { AnimatedCardPart } from '../../../core/view/drawing/shapes.ts';
 import type { FrameSource } from '../../state/frame-source.ts';
 import type { StageLayout } from '../../../core/view/stage-layout.ts';
 
@@ -22,7 +22,7 @@ export interface StageScene {
   /** Maps each displayed client to the index of its box. */
   clientIndex: ReadonlyMap<number, number>;
   /** Animated elements, by node ID or client session. */
-  readonly animated: Readonly<Record<AnimatedPart, Map<number, SVGElement>>>;
+  readonly animated: Readonly<Record<AnimatedCardPart, Map<number, SVGElement>>>;
   flights: SVGGElement | null;
   /** Layer for message paths. It is below the cards, so that a path never crosses their text. */
   ways: SVGGElement | null;
@@ -45,9 +45,9 @@ export const createStageScene = (source: FrameSource): StageScene => ({
 });
 
 /** Creates the refs that register a card's animated elements. Each requests a repaint, so that a new element is painted even while paused. */
-export const animationRefs =
+export const makeCardAnimationRefs =
   (scene: StageScene, key: number) =>
-  (part: AnimatedPart) =>
+  (part: AnimatedCardPart) =>
   (element: SVGElement | null): void => {
     if (element === null) scene.animated[part].delete(key);
     else {

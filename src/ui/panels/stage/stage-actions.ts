@@ -19,7 +19,7 @@ export interface StageAction {
   readonly disabled?: boolean;
 }
 
-export function commandAction(command: CommandId, target?: number, look?: StageAction['look']): StageAction {
+export function stageActionForCommand(command: CommandId, target?: number, look?: StageAction['look']): StageAction {
   const { label, icon, tooltip = label, run } = getCommand(command);
   return { label, icon, description: resolveCommandText(tooltip, currentProtocolTexts()), keys: command, look, run: () => run(target) };
 }
@@ -38,14 +38,14 @@ const STATUS_LABELS: Readonly<Record<NodeFrame['status'], string>> = {
 export function getNodeActions(node: NodeFrame, frame: Frame): readonly StageAction[] {
   const { id, status } = node;
   const up = status === 'up';
-  const sleep = commandAction('sleep', id);
+  const sleep = stageActionForCommand('sleep', id);
   return [
-    status === 'crashed' ? commandAction('restart', id, 'primary') : commandAction('crash', id, 'danger'),
-    ...(up ? [commandAction('crashWrite', id, 'danger')] : []),
+    status === 'crashed' ? stageActionForCommand('restart', id, 'primary') : stageActionForCommand('crash', id, 'danger'),
+    ...(up ? [stageActionForCommand('crashWrite', id, 'danger')] : []),
     ...(status === 'damaged' && node.disk.full === true ? [{ ...freeDisk(id), label: 'Free its disk' }] : []),
     status === 'paused' ? resume(id) : up ? sleep : disableAction(sleep, `n${id} is ${STATUS_LABELS[status]}.`),
-    commandAction('isolate', id),
-    ...(frame.cuts.length > 0 ? [commandAction('heal')] : []),
+    stageActionForCommand('isolate', id),
+    ...(frame.cuts.length > 0 ? [stageActionForCommand('heal')] : []),
     election(node),
     ...(canTakeOver(node, frame) ? [transfer(id)] : []),
   ];
@@ -100,11 +100,11 @@ export function getDiskActions({ id, status, disk }: NodeFrame): readonly StageA
 }
 
 export const getMessageActions = (id: number, isHeld: boolean): readonly StageAction[] => [
-  commandAction('deliver', id),
-  ...(isHeld ? [] : [commandAction('hold', id)]),
-  commandAction('drop', id, 'danger'),
-  commandAction('delay', id),
-  commandAction('duplicate', id),
+  stageActionForCommand('deliver', id),
+  ...(isHeld ? [] : [stageActionForCommand('hold', id)]),
+  stageActionForCommand('drop', id, 'danger'),
+  stageActionForCommand('delay', id),
+  stageActionForCommand('duplicate', id),
 ];
 
 const resume = (id: number): StageAction => ({

@@ -2,9 +2,16 @@
 import { Plus, Unlink, Waypoints } from 'lucide-react';
 import { addNode, sendInput, sendInputs } from '../../state/actions.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
-import { describeFlightFrame, describeNodeStatus } from '../../../core/view/describe-stage.ts';
+import { describeInFlightMessage, describeNodeStatus } from '../../../core/view/describe-stage.ts';
 import type { MenuItem } from '../../kit/menu.ts';
-import { getDiskActions, getMessageActions, commandAction, disableAction, getNodeActions, type StageAction } from './stage-actions.ts';
+import {
+  getDiskActions,
+  getMessageActions,
+  stageActionForCommand,
+  disableAction,
+  getNodeActions,
+  type StageAction,
+} from './stage-actions.ts';
 
 export type StageTarget =
   | { readonly kind: 'node'; readonly node: number }
@@ -109,17 +116,17 @@ const nodeItems = (node: NodeFrame, frame: Frame): readonly MenuItem[] => [
 ];
 
 function crashLeaderItem({ leader }: Frame): MenuItem {
-  const action = commandAction('crashLeader');
+  const action = stageActionForCommand('crashLeader');
   return toMenuItem(
     leader === null ? disableAction(action, 'Nobody leads now.') : { ...action, label: `${action.label}, n${leader.node}`, look: 'danger' },
   );
 }
 
 const healItem = ({ cuts }: Frame): MenuItem =>
-  toMenuItem(cuts.length > 0 ? commandAction('heal') : disableAction(commandAction('heal'), 'No link is cut.'));
+  toMenuItem(cuts.length > 0 ? stageActionForCommand('heal') : disableAction(stageActionForCommand('heal'), 'No link is cut.'));
 
 function flightItems(id: number, frame: Frame): readonly MenuItem[] {
   const f = frame.flights.find((x) => x.id === id);
   if (f === undefined) return [{ heading: 'This message has ended its way.' }];
-  return [{ heading: describeFlightFrame(f) }, ...getMessageActions(id, f.waits !== undefined).map(toMenuItem)];
+  return [{ heading: describeInFlightMessage(f) }, ...getMessageActions(id, f.waits !== undefined).map(toMenuItem)];
 }

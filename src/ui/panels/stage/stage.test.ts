@@ -4,7 +4,7 @@ import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.
 import type { ClientFrame, Frame } from '../../../core/view/frame.ts';
 import { layoutStage } from '../../../core/view/stage-layout.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
-import { explainFlowMode } from './flow-mode.ts';
+import { explainMessageAggregation } from './flow-mode.ts';
 import { placeLabels, type MessageLabel } from '../../../core/view/label-placement.ts';
 import { findStageBox, clientBoxIndexes, groupClients } from '../../../core/view/stage-positions.ts';
 import { formatLeaseTag, fitNodeTags } from '../../../core/view/tags.ts';
@@ -107,11 +107,11 @@ describe('flows', () => {
   const frame = projectFrame(makePaxosWorld({ config: DEFAULT_CONFIG }), { firstSlot: null, slots: 8 }, null, '');
 
   it('replace individual messages during fast playback or when there are very many', () => {
-    expect(explainFlowMode(frame, true, 0.05)).toBe('');
-    expect(explainFlowMode(frame, true, 10)).toMatch(/^Lines count messages: too fast/);
-    expect(explainFlowMode(frame, false, 10)).toBe('');
+    expect(explainMessageAggregation(frame, true, 0.05)).toBe('');
+    expect(explainMessageAggregation(frame, true, 10)).toMatch(/^Lines count messages: too fast/);
+    expect(explainMessageAggregation(frame, false, 10)).toBe('');
     const busy: Frame = { ...frame, flightCount: 143 };
-    expect(explainFlowMode(busy, false, 0.05)).toMatch(/^143 under way/);
+    expect(explainMessageAggregation(busy, false, 0.05)).toMatch(/^143 under way/);
   });
 });
 

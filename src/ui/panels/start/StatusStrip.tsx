@@ -77,10 +77,10 @@ function SuggestionHint() {
 
 function perform(action: SuggestedAction): void {
   if ('node' in action) void NODE_ACTIONS[action.kind](action.node);
-  else if (action.kind === 'deliver') void actions.deliverFlight(action.flight);
+  else if (action.kind === 'deliver') void actions.deliverInFlightMessage(action.flight);
   else if (action.kind === 'heal') void actions.healNetwork();
-  else if (action.kind === 'hurry') void actions.stepToNextLandmark();
-  else if (action.kind === 'tip') void actions.seekToTip();
+  else if (action.kind === 'hurry') void actions.stepToNextMajorEvent();
+  else if (action.kind === 'tip') void actions.seekToBranchTip();
   else openDrawer(action.kind === 'command' ? 'clients' : action.kind);
 }
 

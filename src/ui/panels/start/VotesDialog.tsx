@@ -7,7 +7,7 @@ import { Dialog } from '../../kit/Dialog.tsx';
 import { Segmented } from '../../kit/Segmented.tsx';
 import { Status } from '../../kit/Status.tsx';
 import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
-import { EMPTY_VOTES_ROW, EXAMPLE_VOTES, validateVotes, votesToScenario, type VotesRow } from './votes-table.ts';
+import { EMPTY_VOTES_ROW, EXAMPLE_VOTES, validateVotesTable, votesToScenario, type VotesRow } from './votes-table.ts';
 import './votes.css';
 
 const SIZES = [3, 5, 7];
@@ -20,7 +20,7 @@ const COLUMNS: readonly { readonly field: keyof VotesRow; readonly name: string;
 export function VotesDialog({ onClose }: { readonly onClose: () => void }) {
   const [rows, setRows] = useState<readonly VotesRow[]>(() => Array.from({ length: 5 }, () => EMPTY_VOTES_ROW));
   const isEmpty = rows.every((row) => Object.values(row).join('') === '');
-  const errorMessage = validateVotes(rows);
+  const errorMessage = validateVotesTable(rows);
   const setCell = (rowIndex: number, field: keyof VotesRow, text: string): void =>
     setRows(rows.map((row, i) => (i === rowIndex ? { ...row, [field]: text } : row)));
   const begin = async (): Promise<void> => {

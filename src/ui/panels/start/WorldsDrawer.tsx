@@ -2,14 +2,14 @@
 import { Suspense, useState } from 'react';
 import { Play, RotateCcw, SlidersHorizontal, Table2 } from 'lucide-react';
 import { BUILT_IN_SCENARIOS, type BuiltInScenario } from '../../../core/scenario/worlds.ts';
-import { openScenarioPaused, play } from '../../state/actions.ts';
+import { openScenarioPaused, startPlayback } from '../../state/actions.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { TextField } from '../../kit/Field.tsx';
 import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
-import { findWorlds, groupWorlds } from './find-worlds.ts';
+import { searchBuiltInWorlds, groupBuiltInWorlds } from './find-worlds.ts';
 import { lazyComponent } from '../../kit/lazy-component.ts';
 import './start.css';
 
@@ -19,7 +19,7 @@ export function WorldsDrawer() {
   const [search, setSearch] = useState('');
   const [votesDialogOpen, setVotesDialogOpen] = useState(false);
   const title = useRunState((s) => s.run?.title ?? '');
-  const found = findWorlds(BUILT_IN_SCENARIOS, search);
+  const found = searchBuiltInWorlds(BUILT_IN_SCENARIOS, search);
   return (
     <div className="worlds">
       <div className="worlds-head">
@@ -53,7 +53,7 @@ export function WorldsDrawer() {
           }
         />
       )}
-      {groupWorlds(found).map(({ group, worlds }) => (
+      {groupBuiltInWorlds(found).map(({ group, worlds }) => (
         <section key={group} aria-label={group}>
           <h3 className="worlds-group">{group}</h3>
           <ul className="kit-stack">
@@ -102,7 +102,7 @@ function WorldSuggestions({ world, onRestart }: { readonly world: BuiltInScenari
       )}
       <div className="world-acts">
         {!playing && (
-          <Button size="sm" variant="primary" icon={Play} keys="play" onClick={() => void play()}>
+          <Button size="sm" variant="primary" icon={Play} keys="play" onClick={() => void startPlayback()}>
             Play it
           </Button>
         )}

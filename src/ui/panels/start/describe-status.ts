@@ -6,7 +6,7 @@ import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 import type { RunOpeningStatus } from '../../state/run-state.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { getActiveMembership } from './active-membership.ts';
-import { textsOf, usesSetting } from '../../../protocols/catalog.ts';
+import { protocolTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
 
 export function describeCurrentFrame(frame: Frame, playing: boolean): string {
   if (playing) return describeClusterState(frame);
@@ -29,7 +29,7 @@ function describeClusterState(frame: Frame): string {
   const down = frame.nodes.filter((n) => n.status === 'crashed' || n.status === 'damaged');
   const { members, quorum } = getActiveMembership(frame);
   if (members.filter((n) => !down.includes(n)).length < quorum)
-    return `${describeDownNodes(down)} ${quorum} of ${members.length} are needed: nothing can be ${textsOf(frame.config).chosen}.`;
+    return `${describeDownNodes(down)} ${quorum} of ${members.length} are needed: nothing can be ${protocolTextsOf(frame.config).chosen}.`;
   const parts = [describeLeader(frame)];
   if (frame.log.gaps.length > 0) parts.push(describeGaps(frame));
   if (frame.cuts.length > 0) parts.push('Links are cut.');
@@ -39,14 +39,14 @@ function describeClusterState(frame: Frame): string {
 }
 
 function describeLeader(frame: Frame): string {
-  const t = textsOf(frame.config);
+  const t = protocolTextsOf(frame.config);
   const { leader, nodes } = frame;
   const candidate = nodes.find((n) => n.status === 'up' && n.role === 'candidate');
   if (leader !== null && (candidate === undefined || candidate.ballot === null || candidate.ballot.round <= leader.ballot.round))
     return `n${leader.node} leads in ${t.nameBallot(leader.ballot.text)}.`;
   if (nodes.every((n) => n.status !== 'up' || n.witness === true) && nodes.some((n) => n.status === 'up'))
     return 'Nobody leads: only witnesses are up.';
-  if (candidate === undefined && usesSetting(frame.config, 'election') && frame.config.election === 'ble')
+  if (candidate === undefined && protocolUsesSetting(frame.config, 'election') && frame.config.election === 'ble')
     return 'Nobody leads: the nodes find out who reaches a quorum.';
   if (candidate === undefined)
     return frame.config.election === 'eager'
@@ -57,7 +57,7 @@ function describeLeader(frame: Frame): string {
 }
 
 function describeGaps({ log, config }: Frame): string {
-  const t = textsOf(config);
+  const t = protocolTextsOf(config);
   const [first, second] = log.gaps;
   return second === undefined
     ? `${capitalize(t.slot)} ${first} is open below one that is ${t.chosen}.`
@@ -65,7 +65,7 @@ function describeGaps({ log, config }: Frame): string {
 }
 
 function describeWorkload({ log, clients, config }: Frame): string {
-  const t = textsOf(config);
+  const t = protocolTextsOf(config);
   const waiting = clients.filter((c) => c.state === 'waiting').length;
   if (waiting === 0 && log.last <= log.commitIndex) return 'It waits for a command.';
   return `Each command takes a ${hasFlexibleQuorums(config) ? `${t.phase2} quorum` : 'majority'} of synced ${t.votes}.`;

@@ -1,7 +1,7 @@
 import type { BuiltInScenario } from '../../../core/scenario/worlds.ts';
 
 /** Filters built-in worlds to those that contain every search word. An empty search matches all. */
-export function findWorlds(worlds: readonly BuiltInScenario[], search: string): readonly BuiltInScenario[] {
+export function searchBuiltInWorlds(worlds: readonly BuiltInScenario[], search: string): readonly BuiltInScenario[] {
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
   return worlds.filter((w) => {
     const text = [w.title, w.group, w.about, ...w.tries].join(' ').toLowerCase();
@@ -10,7 +10,7 @@ export function findWorlds(worlds: readonly BuiltInScenario[], search: string): 
 }
 
 /** Groups built-in worlds by heading, preserving their order. */
-export function groupWorlds(
+export function groupBuiltInWorlds(
   worlds: readonly BuiltInScenario[],
 ): readonly { readonly group: string; readonly worlds: readonly BuiltInScenario[] }[] {
   const groups = new Map<string, BuiltInScenario[]>();

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
-import { findWorlds, groupWorlds } from './find-worlds.ts';
-import { EMPTY_VOTES_ROW, EXAMPLE_VOTES, validateVotes, votesToScenario, type VotesRow } from './votes-table.ts';
+import { searchBuiltInWorlds, groupBuiltInWorlds } from './find-worlds.ts';
+import { EMPTY_VOTES_ROW, EXAMPLE_VOTES, validateVotesTable, votesToScenario, type VotesRow } from './votes-table.ts';
 import { describeCurrentFrame } from './describe-status.ts';
 import { suggestNextAction } from './suggest.ts';
 
@@ -115,12 +115,12 @@ describe('the built-in worlds', () => {
   const world = (title: string, group: string) => ({ id: title, title, group, about: `About ${title}.`, tries: ['Crash n1.'], text: '' });
   const worlds = [world('A slow disk', 'Disks'), world('Duel', 'Leaders'), world('Torn', 'Disks')];
   it('match when any of their fields contain all search words', () => {
-    expect(findWorlds(worlds, '').length).toBe(3);
-    expect(findWorlds(worlds, 'disk CRASH').map((w) => w.title)).toEqual(['A slow disk', 'Torn']);
-    expect(findWorlds(worlds, 'nothing')).toEqual([]);
+    expect(searchBuiltInWorlds(worlds, '').length).toBe(3);
+    expect(searchBuiltInWorlds(worlds, 'disk CRASH').map((w) => w.title)).toEqual(['A slow disk', 'Torn']);
+    expect(searchBuiltInWorlds(worlds, 'nothing')).toEqual([]);
   });
   it('are grouped', () => {
-    expect(groupWorlds(worlds).map((g) => [g.group, g.worlds.length])).toEqual([
+    expect(groupBuiltInWorlds(worlds).map((g) => [g.group, g.worlds.length])).toEqual([
       ['Disks', 2],
       ['Leaders', 1],
     ]);
@@ -137,12 +137,12 @@ describe('a table of votes', () => {
       'holds n4 promised 3.n1, voted 1 3.n1 v=x',
       'holds n5 promised 4.n3, voted 1 1.n5 v=x',
     ]);
-    expect(validateVotes(EXAMPLE_VOTES)).toBe('');
+    expect(validateVotesTable(EXAMPLE_VOTES)).toBe('');
   });
   it('is rejected with the invalid node or the violated rule', () => {
     const with1 = (row: Partial<VotesRow>): readonly VotesRow[] => [{ ...EMPTY_VOTES_ROW, ...row }, EMPTY_VOTES_ROW, EMPTY_VOTES_ROW];
-    expect(validateVotes(with1({ promised: '3' }))).toBe('n1: found “3”; expected a ballot, as 3.n2.');
-    expect(validateVotes(with1({ ballot: '1.n1', value: 'x' }))).toBe(
+    expect(validateVotesTable(with1({ promised: '3' }))).toBe('n1: found “3”; expected a ballot, as 3.n2.');
+    expect(validateVotesTable(with1({ ballot: '1.n1', value: 'x' }))).toBe(
       'No run of the protocol leads to this table: there are votes in 1.n1, and only n1 has promised it: no majority (L1).',
     );
   });

@@ -2,7 +2,7 @@
 import { formatAddress, type NodeId } from '../../../base/units.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
-import { textsOf } from '../../../protocols/catalog.ts';
+import { protocolTextsOf } from '../../../protocols/catalog.ts';
 import { getActiveMembership } from './active-membership.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
 
@@ -54,7 +54,7 @@ function suggestRepair(frame: Frame): NextActionSuggestion | null {
     return {
       act: { kind: 'campaign', node: electable.id },
       label: `Start an election on n${electable.id}`,
-      says: textsOf(frame.config).electionHint,
+      says: protocolTextsOf(frame.config).electionHint,
     };
   if (canElect)
     return {
@@ -92,7 +92,7 @@ function suggestRecovery(node: NodeFrame): NextActionSuggestion {
     return {
       act: { kind: 'cluster' },
       label: `Replace n${id}`,
-      says: `Its disk cannot be trusted (${textsOf(node).rules.lostDisk}): under Members another node takes its place.`,
+      says: `Its disk cannot be trusted (${protocolTextsOf(node).rules.lostDisk}): under Members another node takes its place.`,
     };
   return {
     act: { kind: 'restart', node: id },
@@ -103,7 +103,7 @@ function suggestRecovery(node: NodeFrame): NextActionSuggestion {
 
 /** For a healthy cluster, suggests the first action not yet tried in this run. */
 function suggestUntried(frame: Frame, run: RunHistory): NextActionSuggestion {
-  const t = textsOf(frame.config);
+  const t = protocolTextsOf(frame.config);
   const { leader } = frame;
   const seen = (kind: RunHistory['marks'][number]['kind']): boolean => run.marks.some((m) => m.kind === kind);
   if (leader !== null && !seen('crash'))

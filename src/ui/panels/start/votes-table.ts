@@ -43,7 +43,7 @@ function voteClauses({ ballot, value }: VotesRow): readonly string[] {
 }
 
 /** Returns an error message if no run can start from the table, otherwise ''. */
-export function validateVotes(rows: readonly VotesRow[]): string {
+export function validateVotesTable(rows: readonly VotesRow[]): string {
   const text = votesToScenario(rows);
   const read: Result<unknown> = parseScenario(text);
   if (read.ok) return '';

@@ -2,7 +2,7 @@
 // static parts, limited to what the width can show; a painter moves the playhead.
 import { useEffect, useMemo, useRef } from 'react';
 import { scaleLinear } from 'd3-scale';
-import { bookmarksOnPath } from '../../state/bookmark-path.ts';
+import { bookmarksOnBranchPath } from '../../state/bookmark-path.ts';
 import { virtualNow } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
@@ -72,7 +72,7 @@ function TimelineContent({ run, width, rem, zoom, headRef }: TimelineContentProp
     [run.leaderSpans, run.tipAt, x, width, texts],
   );
   const branches = useMemo(() => layoutBranches(run.branches, x, width - ALL_BRANCHES_PX * scale, scale), [run.branches, x, width, scale]);
-  const flags = useMemo(() => layoutBookmarkFlags(bookmarksOnPath(run), x, width, scale), [run, x, width, scale]);
+  const flags = useMemo(() => layoutBookmarkFlags(bookmarksOnBranchPath(run), x, width, scale), [run, x, width, scale]);
   return (
     <>
       <TimelineMarkers groups={marks} omitted={run.marksOmitted} />

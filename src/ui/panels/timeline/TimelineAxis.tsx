@@ -1,7 +1,7 @@
 import { useRef } from 'react';
 import type { ScaleLinear } from 'd3-scale';
 import { formatTick } from '../../../core/view/ticks.ts';
-import { isTickCoveredByFlag, type BookmarkFlagGroup } from './layout.ts';
+import { isTickCoveredByBookmark, type BookmarkFlagGroup } from './layout.ts';
 import { useTimelineBrush } from './use-brush.ts';
 
 /** Target spacing of the time labels below the track. */
@@ -30,7 +30,7 @@ export function TimelineAxis({ x, width, rem, flags, zoomed, onSelectRange }: Ti
   return (
     <div className="ticks" aria-hidden>
       {ticks.map((at) => (
-        <span key={at} className="tick" data-covered={isTickCoveredByFlag(x(at), flags, scale) || undefined} style={{ left: x(at) }}>
+        <span key={at} className="tick" data-covered={isTickCoveredByBookmark(x(at), flags, scale) || undefined} style={{ left: x(at) }}>
           {x(at) < width - room && formatTick(at, interval)}
         </span>
       ))}

@@ -1,11 +1,11 @@
 // Event markers above the track. Hovering describes the event, and clicking seeks to it.
-import { seek } from '../../state/actions.ts';
+import { seekToEvent } from '../../state/actions.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
 import { formatInteger, formatTime } from '../../../base/units.ts';
-import { describeMarkerGroup, type MarkerGroup } from './layout.ts';
+import { describeMarkerGroup, type TimelineMarkerGroup } from './layout.ts';
 import { MarkerIcon } from './marker-icons.tsx';
 
-export function TimelineMarkers({ groups, omitted }: { readonly groups: readonly MarkerGroup[]; readonly omitted: number }) {
+export function TimelineMarkers({ groups, omitted }: { readonly groups: readonly TimelineMarkerGroup[]; readonly omitted: number }) {
   return (
     <div className="marks">
       {groups.map((group) => (
@@ -16,7 +16,7 @@ export function TimelineMarkers({ groups, omitted }: { readonly groups: readonly
   );
 }
 
-function MarkButton({ group }: { readonly group: MarkerGroup }) {
+function MarkButton({ group }: { readonly group: TimelineMarkerGroup }) {
   const { mark, marks, x } = group;
   const text = `${formatTime(mark.at)} ms · ${describeMarkerGroup(group).join('; ')}`;
   return (
@@ -28,7 +28,7 @@ function MarkButton({ group }: { readonly group: MarkerGroup }) {
         tabIndex={-1}
         style={{ left: `max(0.5625rem, ${x}px)` }}
         aria-label={text}
-        onClick={() => void seek(mark.event + 1)}
+        onClick={() => void seekToEvent(mark.event + 1)}
       >
         <MarkerIcon kind={mark.kind} node={mark.actor} />
         {marks.length > 1 && <span className="mark-count">+{marks.length - 1}</span>}

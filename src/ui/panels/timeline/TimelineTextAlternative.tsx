@@ -1,5 +1,5 @@
 import { formatTime } from '../../../base/units.ts';
-import { bookmarksOnPath } from '../../state/bookmark-path.ts';
+import { bookmarksOnBranchPath } from '../../state/bookmark-path.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 import { currentProtocolTexts } from '../../state/protocol-texts.ts';
@@ -25,7 +25,7 @@ export function TimelineTextAlternative({ run }: { readonly run: RunFrame }) {
 }
 
 const describeBookmarks = (run: RunFrame): string =>
-  bookmarksOnPath(run)
+  bookmarksOnBranchPath(run)
     .map((b) => `Bookmark at ${formatTime(b.at)} ms: ${b.title}.`)
     .join(' ');
 

@@ -2,7 +2,7 @@
 import { plural } from '../../../base/format.ts';
 import { useLayoutEffect, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
 import type { ScaleLinear } from 'd3-scale';
-import { seekTime, step, stepBack, seekToTip, seek } from '../../state/actions.ts';
+import { seekTime, stepPlayhead, stepBack, seekToBranchTip, seekToEvent } from '../../state/actions.ts';
 import { onPaint, virtualNow } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { formatInteger, formatTime } from '../../../base/units.ts';
@@ -117,7 +117,7 @@ function useScrub(slider: DivRef, hoverLabel: DivRef, x: Scale, tipX: number) {
   const pointerX = (event: PointerEvent): number => event.clientX - (slider.current?.getBoundingClientRect().left ?? 0);
   const seekToPointer = (event: PointerEvent): void => {
     const at = pointerX(event);
-    if (at >= tipX) void seekToTip();
+    if (at >= tipX) void seekToBranchTip();
     else void seekTime(Math.max(0, x.invert(at)));
   };
   const showHoverTime = (at: number | null): void => {
@@ -167,14 +167,14 @@ function zoomActionFor(key: string, zoom: TimelineZoom, x: Scale, width: number)
 }
 
 const KEY_ACTIONS: Readonly<Record<string, () => void>> = {
-  ArrowRight: () => void step('event', 1),
-  ArrowUp: () => void step('event', 1),
+  ArrowRight: () => void stepPlayhead('event', 1),
+  ArrowUp: () => void stepPlayhead('event', 1),
   ArrowLeft: () => void stepBack(),
   ArrowDown: () => void stepBack(),
   PageUp: () => void seekToMarker(1),
   PageDown: () => void seekToMarker(-1),
-  Home: () => void seek(0),
-  End: () => void seekToTip(),
+  Home: () => void seekToEvent(0),
+  End: () => void seekToBranchTip(),
 };
 
 function seekToMarker(direction: 1 | -1): void {
@@ -182,5 +182,5 @@ function seekToMarker(direction: 1 | -1): void {
   if (run === null || frame === null) return;
   const here = frame.event - 1;
   const mark = direction === 1 ? run.marks.find((m) => m.event > here) : run.marks.findLast((m) => m.event < here);
-  if (mark !== undefined) void seek(mark.event + 1);
+  if (mark !== undefined) void seekToEvent(mark.event + 1);
 }

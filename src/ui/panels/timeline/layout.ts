@@ -52,7 +52,7 @@ export function layoutLeaderSpans(
   return boxes;
 }
 
-export interface MarkerGroup {
+export interface TimelineMarkerGroup {
   readonly x: number;
   /** The most important marker, which represents the group. */
   readonly mark: TimelineMarker;
@@ -63,7 +63,7 @@ const MARK_GAP_PX = 17;
 const COUNTED_GAP_PX = 40;
 
 /** Positions markers, merging those that would overlap into one group. */
-export function layoutMarkers(marks: readonly TimelineMarker[], x: TimeToPixels, width: number, scale = 1): readonly MarkerGroup[] {
+export function layoutMarkers(marks: readonly TimelineMarker[], x: TimeToPixels, width: number, scale = 1): readonly TimelineMarkerGroup[] {
   const groups: { x: number; mark: TimelineMarker; marks: TimelineMarker[] }[] = [];
   for (const mark of marks) {
     const at = x(mark.at);
@@ -108,12 +108,12 @@ export function layoutBookmarkFlags(
 }
 
 /** Whether a bookmark flag overlaps the time label at `left`. */
-export const isTickCoveredByFlag = (left: number, flags: readonly BookmarkFlagGroup[], scale: number): boolean =>
+export const isTickCoveredByBookmark = (left: number, flags: readonly BookmarkFlagGroup[], scale: number): boolean =>
   flags.some((f) => f.x > left - 3 * scale && f.x < left + TICK_LABEL_PX * scale);
 const TICK_LABEL_PX = 52;
 
 /** The texts of a group's first few markers, plus a count of the rest. */
-export function describeMarkerGroup(group: MarkerGroup): readonly string[] {
+export function describeMarkerGroup(group: TimelineMarkerGroup): readonly string[] {
   const MAX_SHOWN = 5;
   const texts = group.marks.slice(0, MAX_SHOWN).map((m) => m.text);
   return group.marks.length > MAX_SHOWN ? [...texts, `and ${group.marks.length - MAX_SHOWN} more`] : texts;

@@ -1,6 +1,6 @@
 // Playback controls: step back, play, step forward, fast-forward and speed, plus the playhead position.
 import { Maximize2, Pause, Play } from 'lucide-react';
-import { setEmbed } from '../../state/ui-state.ts';
+import { setEmbedMode } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { IconButton } from '../../kit/Button.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
@@ -48,7 +48,7 @@ export function TransportBar({ mode, embed }: { readonly mode: LayoutMode; reado
         {!tight && <LiveIndicator short={handheld || embed} />}
         <PlayheadClock short={handheld} />
       </div>
-      {embed && <IconButton icon={Maximize2} label="Show the whole page" variant="quiet" onClick={() => setEmbed(false)} />}
+      {embed && <IconButton icon={Maximize2} label="Show the whole page" variant="quiet" onClick={() => setEmbedMode(false)} />}
     </div>
   );
 }

@@ -44,24 +44,24 @@ export const CONTENT_STATE_FIELDS = [
 export const itemKindOf = (key: string): string => key.slice(0, key.indexOf('/'));
 export const itemIdOf = (key: string): string => key.slice(key.indexOf('/') + 1);
 
-export function isValidItem(key: string, value: unknown): boolean {
+export function isValidContentItem(key: string, value: unknown): boolean {
   const kind = itemKindOf(key);
   const idPattern = kind === 'lesson' ? /^own-\w{1,40}$/ : /^(?!__proto__$)./;
   return Object.hasOwn(SCHEMAS, kind) && idPattern.test(itemIdOf(key)) && v.is(SCHEMAS[kind as ContentItemKind], value);
 }
 
 /** The valid items of one kind, with their IDs. */
-export const itemsOfKind = <Kind extends ContentItemKind>(items: ContentItemMap, kind: Kind): [string, ContentItem<Kind>][] =>
+export const contentItemsOfKind = <Kind extends ContentItemKind>(items: ContentItemMap, kind: Kind): [string, ContentItem<Kind>][] =>
   [...items]
-    .filter(([key, value]) => itemKindOf(key) === kind && isValidItem(key, value))
+    .filter(([key, value]) => itemKindOf(key) === kind && isValidContentItem(key, value))
     .map(([key, value]) => [itemIdOf(key), value as ContentItem<Kind>]);
 
 function itemAt<Kind extends ContentItemKind>(items: ContentItemMap, key: string): ContentItem<Kind> | null {
-  return isValidItem(key, items.get(key)) ? (items.get(key) as ContentItem<Kind>) : null;
+  return isValidContentItem(key, items.get(key)) ? (items.get(key) as ContentItem<Kind>) : null;
 }
 
 /** Applies an edit by a tab that saw the value `before`. Another tab may have changed the item since. Null means "no item". */
-export function applyEdit(items: Map<string, unknown>, key: string, before: unknown, after: unknown): void {
+export function applyContentEdit(items: Map<string, unknown>, key: string, before: unknown, after: unknown): void {
   const current = itemAt(items, key);
   const kind = itemKindOf(key);
   if (current === null || sameJson(current, before)) return void items.set(key, after);
@@ -98,7 +98,7 @@ const mergeCounts = (...[current, before, after]: Versions<'practice'>): Content
 });
 
 /** Merges an item from a backup or from an earlier release. Existing work wins, and importing the item again changes nothing. */
-export function applyImport(items: Map<string, unknown>, key: string, value: unknown): void {
+export function applyContentImport(items: Map<string, unknown>, key: string, value: unknown): void {
   const current = itemAt(items, key);
   const kind = itemKindOf(key);
   if (current === null) items.set(key, value);

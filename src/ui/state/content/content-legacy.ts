@@ -1,5 +1,5 @@
 // Reads the user content that earlier releases kept in localStorage. It is left in place, because a cached copy of such a release may still use it.
-import { CONTENT_STATE_FIELDS, isValidItem } from './content-items.ts';
+import { CONTENT_STATE_FIELDS, isValidContentItem } from './content-items.ts';
 import { PREFERENCES_KEY, LEGACY_LESSONS_KEY } from '../preferences.ts';
 import { toRecordOrEmpty, readLocalState } from '../local-storage.ts';
 
@@ -12,5 +12,5 @@ export function readLegacyItems(): readonly (readonly [key: string, value: unkno
   const progress = CONTENT_STATE_FIELDS.flatMap(([kind, field]) =>
     Object.entries(toRecordOrEmpty(choices[field])).map(([id, value]) => [`${kind}/${id}`, value] as const),
   );
-  return [...lessons, ...progress].filter(([key, value]) => isValidItem(key, value));
+  return [...lessons, ...progress].filter(([key, value]) => isValidContentItem(key, value));
 }

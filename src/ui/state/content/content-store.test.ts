@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { itemsOfKind } from './content-items.ts';
+import { contentItemsOfKind } from './content-items.ts';
 import { ContentStore } from './content-store.ts';
 import { resetBrowserProfile } from '../storage-testing.ts';
 
@@ -16,7 +16,7 @@ async function openTab(persistent = true): Promise<ContentStore> {
 const KEY = 'lesson/own-1';
 const lesson = (text: string): { name: string; text: string } => ({ name: 'quorums', text });
 const textsIn = ({ items }: ContentStore): string[] =>
-  itemsOfKind(items, 'lesson')
+  contentItemsOfKind(items, 'lesson')
     .map(([, { text }]) => text)
     .sort();
 const storeLegacy = (key: string, state: object): void => localStorage.setItem(key, JSON.stringify({ state, version: 0 }));

@@ -5,7 +5,7 @@
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import * as v from 'valibot';
 import { fingerprint } from '../../../base/fingerprint.ts';
-import { applyEdit, applyImport, isValidItem, type ContentItemMap } from './content-items.ts';
+import { applyContentEdit, applyContentImport, isValidContentItem, type ContentItemMap } from './content-items.ts';
 import { readLegacyItems } from './content-legacy.ts';
 import { readContentMirror, writeContentMirror, type ContentRow } from './content-mirror.ts';
 import { listLocalKeys, readLocalJson, removeLocalItem, writeLocalJson } from '../local-storage.ts';
@@ -180,14 +180,14 @@ export class ContentStore {
 const toEntry = ({ key, value }: ContentRow): readonly [string, unknown] => [key, value];
 
 const isChange = (found: unknown): found is Change =>
-  v.is(ChangeSchema, found) && [found.before, found.after].every((value) => value === null || isValidItem(found.key, value));
+  v.is(ChangeSchema, found) && [found.before, found.after].every((value) => value === null || isValidContentItem(found.key, value));
 
 function applyChanges(items: ContentItemMap, changes: ReadonlyMap<string, Change>): ContentItemMap {
   const next = new Map(items);
   for (const { type, writer, sequence, key, before, after } of [...changes.values()].sort((a, b) => a.sequence - b.sequence)) {
     if (sequence <= Number(next.get(`applied/${writer}`) ?? 0)) continue;
-    if (type === 'edit') applyEdit(next, key, before, after);
-    else applyImport(next, key, after);
+    if (type === 'edit') applyContentEdit(next, key, before, after);
+    else applyContentImport(next, key, after);
     next.set(`applied/${writer}`, sequence);
   }
   return next;

@@ -1,5 +1,5 @@
 // Teaches that the majority side of a partition can make progress.
-export const cutOffLeaderAssignment = `
+export const isolatedLeaderAssignment = `
 title The leader is cut off
 about n1 leads and reaches only n2. Make the cluster work again without mending the network.
 question The network is split: n1 and n2 on one side, n3, n4 and n5 on the other. n1 still leads, and its command x=4 waits for ever.

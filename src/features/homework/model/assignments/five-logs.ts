@@ -1,5 +1,5 @@
 // After a power failure, some commands survive with any quorum, and others depend on which nodes restart.
-export const fiveLogsAssignment = `
+export const powerFailureAssignment = `
 title Five logs of five lengths
 about The power failed, and each log ends at another slot. Which commands come back?
 question All five nodes have crashed. Their logs end at slot 5 (n1), 4 (n2), 3 (n3), 2 (n4) and 0 (n5).

@@ -1,5 +1,5 @@
 // Starts like `one-vote-saved.ts`, but the entry is lost. Both outcomes are legal, so the client cannot assume either.
-export const oneVoteLostAssignment = `
+export const minorityVoteLostAssignment = `
 title One vote is left: another command wins
 about The same moment as in “save the command”. Now have another command chosen in its slot.
 question n1 has crashed. Its command x=4 reached n2 alone.

@@ -1,5 +1,5 @@
 // One follower holds an entry when the leader crashes. Whether the entry survives depends on the next Phase 1 quorum.
-export const oneVoteSavedAssignment = `
+export const minorityVoteKeptAssignment = `
 title One vote is left: save the command
 about The leader died, and one follower alone has voted for x=4. Have x=4 chosen all the same.
 question n1 has crashed. Its command x=4 reached n2 alone. Nobody has told the client anything.

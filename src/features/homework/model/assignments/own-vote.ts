@@ -1,5 +1,5 @@
 // Teaches that the leader's own vote counts only once it is synced, and that a quorum can form without it.
-export const ownVoteAssignment = `
+export const leaderVoteAssignment = `
 title Chosen without the leader’s vote
 about The leader’s disk is slow. Crash it before its own vote is safe, and have its command chosen all the same.
 question The disk of the leader n1 has become slow: a sync takes 2 seconds. Send x=4 to n1, and crash n1 before its own vote is on its disk. x=4 must be chosen in slot 2 all the same.

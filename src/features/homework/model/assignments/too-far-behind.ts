@@ -1,5 +1,5 @@
 // Teaches that a follower behind the truncated log must install a checkpoint.
-export const tooFarBehindAssignment = `
+export const laggingFollowerAssignment = `
 title Too far behind to catch up
 about Keep a follower away for so long that the others have cut their logs.
 question Let n3 fall so far behind that the others have deleted the entries that it lacks. It must get a checkpoint instead.

@@ -1,22 +1,31 @@
 // Checks every statement in the lesson "Ballots and ties" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { compareBallots, formatBallot } from '../../../../protocols/common/ballot.ts';
-import { courseLesson } from '../index.ts';
-import { chosenText, inFlightOfType, knowsChosen, leadsBallot, jsonEqual, hasEventText, printedVote } from '../world-queries-testing.ts';
-import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import { getCourseLesson } from '../index.ts';
+import {
+  chosenEntryText,
+  inFlightOfType,
+  knowsChosen,
+  leadsBallot,
+  jsonEqual,
+  hasEventText,
+  nodeVoteText,
+} from '../world-queries-testing.ts';
+import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
 
-const ballots = courseLesson('ballots');
+const ballots = getCourseLesson('ballots');
 
 /** The time of the promise, in milliseconds. */
 const promisedAt = (at: RunAtStop, promise: string): number =>
   at.records[at.eventTexts.findIndex((t) => t.startsWith(promise))]!.at / 1_000;
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   two: {
     'One client has sent t=2 to n1, another t=3 to n3.': (at) =>
       hasEventText(at, /^You send t=2 to n1 \(you#1\)/) && hasEventText(at, /^You send t=3 to n3 \(you\/2#1\)/),
     'Both nodes want to fill slot 1, and both have just sent a Prepare.': ({ world: w }) =>
-      w.nodes.every((n) => printedVote(w, n.id, 1) === '') && jsonEqual(inFlightOfType(w, 'Prepare'), ['n1>n2', 'n1>n3', 'n3>n1', 'n3>n2']),
+      w.nodes.every((n) => nodeVoteText(w, n.id, 1) === '') &&
+      jsonEqual(inFlightOfType(w, 'Prepare'), ['n1>n2', 'n1>n3', 'n3>n1', 'n3>n2']),
     'Each has a ballot of its own: 1.n1 is round 1 of n1, and 1.n3 is round 1 of n3.': ({ world: w }) =>
       formatBallot(w.node(1).node.ballot) === '1.n1' && formatBallot(w.node(3).node.ballot) === '1.n3',
     'So 1.n3 is higher than 1.n1, and 2.n1 is higher than both.': () =>
@@ -49,14 +58,14 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
       hasEventText(at, /^n1 gives up 1\.n1/) && hasEventText(at, /^n3 stops leading 1\.n3: it has met the higher ballot 2\.n1/),
     't=3 has one vote, that of n3 itself.': ({ world: w }) =>
       jsonEqual(
-        [1, 2, 3].map((n) => printedVote(w, n, 1)),
+        [1, 2, 3].map((n) => nodeVoteText(w, n, 1)),
         ['', '', '1.n3 t=3'],
       ),
     'n3 could ask again with 3.n3, then n1 with 4.n1, and so on.': 'reasoning',
   },
   chosen: {
     'n3 kept quiet.': (at) => !hasEventText(at, /^n3 starts an election with [2-9]/),
-    'So n1 got its promises and its votes, and t=2 is chosen in slot 1.': ({ world: w }) => chosenText(w, 1, 1) === 't=2',
+    'So n1 got its promises and its votes, and t=2 is chosen in slot 1.': ({ world: w }) => chosenEntryText(w, 1, 1) === 't=2',
     'Two of three had no vote for t=3, so t=3 could not have been chosen.': 'reasoning',
     'What becomes of t=3?': 'reasoning',
     'n1 was free to take its own value.': (at) =>
@@ -66,7 +75,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   },
   both: {
     'Slot 1 holds t=2, and slot 2 holds t=3, on every node.': ({ world: w }) =>
-      w.nodes.every((n) => knowsChosen(w, n.id, 2) && chosenText(w, n.id, 1) === 't=2' && chosenText(w, n.id, 2) === 't=3'),
+      w.nodes.every((n) => knowsChosen(w, n.id, 2) && chosenEntryText(w, n.id, 1) === 't=2' && chosenEntryText(w, n.id, 2) === 't=3'),
     'n1 did not have to ask again before it proposed in slot 2: nobody had disturbed it.': (at) =>
       at.eventTexts.filter((t) => t.startsWith('n1 starts an election')).length === 2 &&
       hasEventText(at, /^n1 proposes t=3 in slot 2 under 2\.n1/),
@@ -78,7 +87,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
 describe('Ballots and ties', () => {
   ballots.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findClaimFailures(stop, runLessonToStop(ballots, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, runLessonToStop(ballots, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 });

@@ -3,11 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import { predictCapacity } from '../../../../core/metrics/performance-model.ts';
 import type { World } from '../../../../core/sim/world.ts';
-import { courseLesson } from '../index.ts';
+import { getCourseLesson } from '../index.ts';
 import {
   appliedIndexes,
-  previousMetrics,
-  chosenText,
+  metricsBeforeChange,
+  chosenEntryText,
   metricsAt,
   inFlightOfType,
   knowsChosen,
@@ -16,12 +16,12 @@ import {
   syncedVoteTexts,
   roundTo3Digits,
   hasEventText,
-  printedVote,
+  nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const batching = courseLesson('batching');
+const batching = getCourseLesson('batching');
 
 const NODES = [1, 2, 3, 4, 5];
 const runs = new Map<string, RunAtStop>();
@@ -49,7 +49,7 @@ const batchSizeAt = (w: World<MultiPaxos>, slot: number): number => {
 const BATCH_ENTRY = 'x=1 +2';
 const eventTimeMs = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at / 1000;
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   each: {
     'The leader n1 proposes each command at once, in a slot of its own.': ({ world: w }) =>
       leadsBallot(w, 1, '1.n1') &&
@@ -67,13 +67,13 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   alone: {
     '34 ms for each answer, where it was 24 ms, and still 8 messages for each command: each entry holds one.': (at) =>
       jsonEqual(
-        [medianMs(metricsAt(at)), metricsAt(at).p99Micros, medianMs(previousMetrics(at)), messagesPerCommand(metricsAt(at))],
+        [medianMs(metricsAt(at)), metricsAt(at).p99Micros, medianMs(metricsBeforeChange(at)), messagesPerCommand(metricsAt(at))],
         [34, 34_000, 24, 8],
       ),
   },
   shared: {
     '504 a second are answered, half of them within 34 ms as before.': (at) =>
-      jsonEqual([perSecond(metricsAt(at)), medianMs(metricsAt(at)), medianMs(previousMetrics(at))], [504, 34, 34]),
+      jsonEqual([perSecond(metricsAt(at)), medianMs(metricsAt(at)), medianMs(metricsBeforeChange(at))], [504, 34, 34]),
     'A disk needs 4 ms to sync a record.': ({ world: w }) => w.config.syncMicros === 4_000,
     'A command costs 0.935 messages now.': (at) =>
       jsonEqual([messagesPerCommand(metricsAt(at)), metricsAt(at).commands, metricsAt(at).phase2Rounds], [0.935, 124, 15]),
@@ -81,7 +81,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   off: {
     '240 a second, where it was 504 a second; half of the answers within 64 ms, where it was 34 ms.': (at) =>
       jsonEqual(
-        [metricsAt(at), previousMetrics(at)].map((f) => [perSecond(f), medianMs(f)]),
+        [metricsAt(at), metricsBeforeChange(at)].map((f) => [perSecond(f), medianMs(f)]),
         [
           [240, 64],
           [504, 34],
@@ -101,7 +101,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     'No promise reported a vote, so slot 1 was free.': (at) =>
       // All three commands were resent and chosen in slot 1 as one entry.
       hasEventText(at, /^n3 keeps you\/3#1 waiting: it collects commands for one entry/) &&
-      chosenText(at.world, 3, 1) === BATCH_ENTRY &&
+      chosenEntryText(at.world, 3, 1) === BATCH_ENTRY &&
       jsonEqual(
         at.world.sessions.map((s) => s.acknowledged),
         [1, 1, 1],
@@ -112,7 +112,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   },
   'one-vote': {
     'n1 has proposed the three commands in slot 1 as one entry.': (at) =>
-      printedVote(at.world, 1, 1) === `1.n1 ${BATCH_ENTRY}` &&
+      nodeVoteText(at.world, 1, 1) === `1.n1 ${BATCH_ENTRY}` &&
       at.records.flatMap((r) => r.worldNotes).filter((n) => n.kind === 'dropped').length === 3,
     'n4’s vote is synced, and so is n1’s: two of five, and not chosen.': ({ world: w }) =>
       jsonEqual(
@@ -133,8 +133,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
         .length === 3 &&
       jsonEqual(appliedIndexes(at.world, 2, 3), [1, 1]) &&
       hasEventText(at, /adopts x=1 \+2 in slot 1: the highest ballot reported was 1\.n1, by n4/) &&
-      chosenText(at.world, 3, 1) === BATCH_ENTRY &&
-      printedVote(at.world, 3, 1) === `2.n3 ${BATCH_ENTRY}`,
+      chosenEntryText(at.world, 3, 1) === BATCH_ENTRY &&
+      nodeVoteText(at.world, 3, 1) === `2.n3 ${BATCH_ENTRY}`,
 
     'With the promises of n2 and n5 instead, n3 would have found no vote for any of the three.': ({ world: w }) =>
       // In slot 1, n2 and n5 have voted only in the new ballot.
@@ -144,7 +144,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
 
 describe('Many commands in one entry', () => {
   it.each(batching.stops.map((s) => [s.title, s] as const))('the statements at "%s" are true', (_title, stop) => {
-    expect(findClaimFailures(stop, runAt(stop.id), PROOFS[stop.id] ?? {})).toEqual([]);
+    expect(findLessonClaimFailures(stop, runAt(stop.id), PROOFS[stop.id] ?? {})).toEqual([]);
   });
 
   it('a slot shown as +11 holds twelve commands', () => {
@@ -152,13 +152,13 @@ describe('Many commands in one entry', () => {
     const slots = Array.from({ length: world.node(1).node.commitIndex }, (_, i) => i + 1);
     expect(
       slots
-        .filter((slot) => knowsChosen(world, 1, slot) && chosenText(world, 1, slot).endsWith(' +11'))
+        .filter((slot) => knowsChosen(world, 1, slot) && chosenEntryText(world, 1, slot).endsWith(' +11'))
         .map((slot) => batchSizeAt(world, slot)),
     ).toContain(12);
   });
 
   it('no disk holds the three commands while n1 is batching them', () => {
     const { world } = runAt('collecting');
-    expect(NODES.filter((n) => printedVote(world, n, 1) !== '' || syncedVoteTexts(world, n, 1).length > 0)).toEqual([]);
+    expect(NODES.filter((n) => nodeVoteText(world, n, 1) !== '' || syncedVoteTexts(world, n, 1).length > 0)).toEqual([]);
   });
 });

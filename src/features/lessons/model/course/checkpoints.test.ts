@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Checkpoint } from '../../../../protocols/paxos/algorithm/checkpoint.ts';
 import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import type { World } from '../../../../core/sim/world.ts';
-import { courseLesson } from '../index.ts';
+import { getCourseLesson } from '../index.ts';
 import {
   appliedIndexes,
   inFlightOfType,
@@ -13,12 +13,12 @@ import {
   syncedVoteTexts,
   hasEventText,
   isNodeUp,
-  printedVote,
+  nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const checkpoints = courseLesson('checkpoints');
+const checkpoints = getCourseLesson('checkpoints');
 
 /**
  * Lists a node's disk records in order, such as `identity`, `promise`, `vote 6` or `checkpoint 5`, with the suffix `unsynced` where it
@@ -37,7 +37,7 @@ const floor = (w: World<MultiPaxos>, node: number): number => w.node(node).node.
 const checkpoint = (w: World<MultiPaxos>, node: number): Checkpoint => w.node(node).node.checkpoint!;
 const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findLastIndex((t) => pattern.test(t))]!.at;
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
     'n1, n2 and n3 have applied slots 1 to 4.': ({ world: w }) =>
       jsonEqual(appliedIndexes(w, 1, 2, 3), [4, 4, 4]) &&
@@ -60,7 +60,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   alone: {
     'n1’s checkpoint is synced, and n1 has cut its log up to slot 5.': ({ world: w }) =>
       floor(w, 1) === 5 && jsonEqual(disk(w, 1), ['identity', 'vote 6', 'checkpoint 5']),
-    'Its vote in slot 6 lies above the cut and stays.': ({ world: w }) => printedVote(w, 1, 6) === '1.n1 f=6',
+    'Its vote in slot 6 lies above the cut and stays.': ({ world: w }) => nodeVoteText(w, 1, 6) === '1.n1 f=6',
     'n2 has taken a checkpoint of slot 5 by itself, and n3 has not even applied that slot.': ({ world: w, records }) =>
       records.flatMap((r) => r.sent).every((f) => f.message.type !== 'CheckpointAt') &&
       disk(w, 2).at(-1) === 'checkpoint 5 unsynced' &&
@@ -78,9 +78,10 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
       hasEventText(at, /^n2 restarts from its disk: .* It applies slots 1–5\./) &&
       ['vote 1', 'vote 5', 'vote 6'].every((r) => disk(at.world, 2).includes(r)) &&
       jsonEqual(appliedIndexes(at.world, 2), [7]),
-    'n3 lags: a failed link cost it slot 6.': ({ world: w }) => printedVote(w, 3, 6) === '' && knowsChosen(w, 1, 6) && knowsChosen(w, 2, 6),
+    'n3 lags: a failed link cost it slot 6.': ({ world: w }) =>
+      nodeVoteText(w, 3, 6) === '' && knowsChosen(w, 1, 6) && knowsChosen(w, 2, 6),
     'It knows that slot 7 is chosen, so it has a gap at slot 6.': ({ world: w }) =>
-      printedVote(w, 3, 7) === '1.n1 g=7' && knowsChosen(w, 3, 7) && !knowsChosen(w, 3, 6),
+      nodeVoteText(w, 3, 7) === '1.n1 g=7' && knowsChosen(w, 3, 7) && !knowsChosen(w, 3, 6),
     'n3 is taking a checkpoint.': ({ world: w }) => pendingCheckpointIndex(w, 3) === 5,
     'It will end at slot 5, though n3 knows that slot 7 is chosen.': ({ world: w }) =>
       pendingCheckpointIndex(w, 3) === 5 && jsonEqual(appliedIndexes(w, 3), [5]),
@@ -151,7 +152,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
 describe('What a checkpoint holds', () => {
   checkpoints.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findClaimFailures(stop, runLessonToStop(checkpoints, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, runLessonToStop(checkpoints, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 

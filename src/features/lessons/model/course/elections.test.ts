@@ -8,7 +8,7 @@ import type { World } from '../../../../core/sim/world.ts';
 import {
   everyNode,
   appliedIndexes,
-  chosenText,
+  chosenEntryText,
   inFlightOfType,
   knowsChosen,
   leadsBallot,
@@ -16,12 +16,12 @@ import {
   syncedVoteTexts,
   hasEventText,
   isNodeUp,
-  printedVote,
+  nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
 
-const elections = courseLesson('elections');
-import { courseLesson } from '../index.ts';
+const elections = getCourseLesson('elections');
+import { getCourseLesson } from '../index.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const promised = (w: World<MultiPaxos>, node: number): string => formatBallot(w.node(node).node.promised);
@@ -32,14 +32,14 @@ const countSent = (at: RunAtStop, type: MessageType, from: number, since = 0): n
 const votersIn = (w: World<MultiPaxos>, slot: number, text: string): number[] =>
   w.nodes.map((n) => n.id).filter((n) => syncedVoteTexts(w, n, slot).includes(text));
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
     'n1 led 1.n1, and is down.': (at) => !isNodeUp(at.world, 1) && hasEventText(at, /^n1 leads 1\.n1:/),
     'Before, x=2 was chosen in slot 2 by the votes of n1, n4 and n5, and you were told “done”.': (at) =>
       jsonEqual(votersIn(at.world, 2, '1.n1 x=2'), [1, 4, 5]) &&
       findChosenByQuorum(at.world, 2) !== null &&
       hasEventText(at, /: x=2 is done/),
-    'n2 and n3 know nothing of slot 2.': ({ world: w }) => [2, 3].every((n) => printedVote(w, n, 2) === '' && !knowsChosen(w, n, 2)),
+    'n2 and n3 know nothing of slot 2.': ({ world: w }) => [2, 3].every((n) => nodeVoteText(w, n, 2) === '' && !knowsChosen(w, n, 2)),
     'Each node draws its own time-out at random, from 200 to 400 ms.': ({ world: w }) =>
       w.config.electionTimeoutMicros === 200_000 && [2, 3, 4, 5].every((n) => isNodeUp(w, n) && w.node(n).node.role === 'follower'),
     'Suppose they all waited exactly 200 ms.': 'reasoning',
@@ -112,7 +112,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
       at.eventTexts.at(-1)!.startsWith('n5 knows that x=2 is chosen in slot 2: n3’s vote in 4.n5 is the third, a quorum.') &&
       [2, 3, 5].every((n) => syncedVoteTexts(at.world, n, 2).includes('4.n5 x=2')) &&
       at.eventTexts.filter((t) => /leads \d\.n\d: .*It adopts x=2 in slot 2/.test(t)).length === 3 &&
-      chosenText(at.world, 5, 2) === 'x=2',
+      chosenEntryText(at.world, 5, 2) === 'x=2',
   },
   lazy: {
     'n1 has crashed.': ({ world: w }) => !isNodeUp(w, 1),
@@ -126,7 +126,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     'As before, x=2 is chosen in slot 2, you were told “done”, and n2 and n3 know nothing of it.': (at) =>
       jsonEqual(votersIn(at.world, 2, '1.n1 x=2'), [1, 4, 5]) &&
       hasEventText(at, /: x=2 is done/) &&
-      [2, 3].every((n) => printedVote(at.world, n, 2) === ''),
+      [2, 3].every((n) => nodeVoteText(at.world, n, 2) === ''),
     'You send y=3 to n3, whose log ends at slot 1.': ({ world: w }) => w.node(3).node.log.last() === 1,
     'What will become of it, and of x=2?': 'reasoning',
   },
@@ -142,7 +142,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     'So n3 proposed x=2 in slot 2 and y=3 in slot 3.': (at) =>
       hasEventText(at, /^n3 leads 2\.n3: .*It proposes y=3 in slot 3/) &&
       jsonEqual(
-        [2, 3].map((s) => chosenText(at.world, 3, s)),
+        [2, 3].map((s) => chosenEntryText(at.world, 3, s)),
         ['x=2', 'y=3'],
       ) &&
       jsonEqual(appliedIndexes(at.world, 3), [3]),
@@ -156,7 +156,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
 describe('Who may lead', () => {
   elections.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findClaimFailures(stop, runLessonToStop(elections, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, runLessonToStop(elections, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 

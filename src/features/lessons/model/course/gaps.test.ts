@@ -3,24 +3,24 @@ import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import type { World } from '../../../../core/sim/world.ts';
-import { courseLesson } from '../index.ts';
+import { getCourseLesson } from '../index.ts';
 import {
   everyNode,
   appliedIndexes,
-  countedVotes,
-  chosenText,
+  countVotesReceived,
+  chosenEntryText,
   inFlightOfType,
   knowsChosen,
   leadsBallot,
   jsonEqual,
   syncedVoteTexts,
   hasEventText,
-  printedVote,
+  nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const gaps = courseLesson('gaps');
+const gaps = getCourseLesson('gaps');
 
 const NODES = [1, 2, 3, 4, 5];
 const voters = (w: World<MultiPaxos>, slot: number, voteText: string): number[] =>
@@ -31,16 +31,16 @@ const promised = (w: World<MultiPaxos>, node: number): string => formatBallot(w.
 const proposed = (at: RunAtStop, node: number, slot: number): boolean =>
   at.records.some((r) => r.actor === node && r.notes.some((n) => n.kind === 'propose' && n.slot === slot));
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
     'You have sent n1 five commands at once.': ({ world: w }) => leadsBallot(w, 1, '1.n1') && w.sessions.length === 5,
     'It has proposed a=1, b=2 and c=3 in slots 1 to 3 without waiting for votes in between: pipelining.': ({ world: w }) =>
       jsonEqual(
-        [1, 2, 3].map((s) => printedVote(w, 1, s)),
+        [1, 2, 3].map((s) => nodeVoteText(w, 1, s)),
         ['1.n1 a=1', '1.n1 b=2', '1.n1 c=3'],
-      ) && [1, 2, 3].every((s) => countedVotes(w, 1, s) === 0),
+      ) && [1, 2, 3].every((s) => countVotesReceived(w, 1, s) === 0),
     'd=4 and e=5 wait.': ({ world: w }) =>
-      w.node(1).node.commitIndex === 0 && w.node(1).node.queue.length === 2 && printedVote(w, 1, 4) === '' && w.config.window === 3,
+      w.node(1).node.commitIndex === 0 && w.node(1).node.queue.length === 2 && nodeVoteText(w, 1, 4) === '' && w.config.window === 3,
 
     'All four Accept for slot 2 are lost, and of those for slot 3 the one to n5.': ({ world: w }) =>
       jsonEqual(inFlightOfType(w, 'Accept').sort(), ['n1>n2 1', 'n1>n2 3', 'n1>n3 1', 'n1>n3 3', 'n1>n4 1', 'n1>n4 3', 'n1>n5 1']),
@@ -49,11 +49,11 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   above: {
     'n1 knows slots 1, 3 and 4 to be chosen.': ({ world: w }) =>
       jsonEqual(
-        [1, 3, 4].map((s) => chosenText(w, 1, s)),
+        [1, 3, 4].map((s) => chosenEntryText(w, 1, s)),
         ['a=1', 'c=3', 'd=4'],
       ) && !knowsChosen(w, 1, 2),
     'In slot 2 it has counted one vote, its own.': ({ world: w }) =>
-      countedVotes(w, 1, 2) === 1 && jsonEqual(syncedVoteTexts(w, 1, 2), ['1.n1 b=2']),
+      countVotesReceived(w, 1, 2) === 1 && jsonEqual(syncedVoteTexts(w, 1, 2), ['1.n1 b=2']),
     'So you have the answer to a=1, and those to c=3 and d=4 wait for slot 2.': ({ world: w }) =>
       jsonEqual(appliedIndexes(w, 1), [1]) &&
       jsonEqual(
@@ -63,7 +63,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
       [3, 4].every((s) => findChosenByQuorum(w, s) !== null),
 
     'A majority has voted in slot 4, the highest slot there is.': ({ world: w }) =>
-      voters(w, 4, '1.n1 d=4').length >= 3 && everyNode(w, (n) => printedVote(w, n, 5) === ''),
+      voters(w, 4, '1.n1 d=4').length >= 3 && everyNode(w, (n) => nodeVoteText(w, n, 5) === ''),
     'What is n1’s commit index?': ({ world: w }) => w.node(1).node.commitIndex === 1,
   },
   gap: {
@@ -71,11 +71,11 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
       hasEventText(at, /^n1 sends its Accept for slot 2 again to n2, n3, n4 and n5, which have not answered\.$/) &&
       hasEventText(at, /^n1 knows that b=2 is chosen in slot 2.* It applies slots 2–4 and answers you\. It proposes e=5 in slot 5/),
     'n2, n3 and n4 have such votes in all four.': ({ world: w }) =>
-      [2, 3, 4].every((n) => [1, 2, 3, 4].every((s) => printedVote(w, n, s).startsWith('1.n1'))) &&
+      [2, 3, 4].every((n) => [1, 2, 3, 4].every((s) => nodeVoteText(w, n, s).startsWith('1.n1'))) &&
       jsonEqual(appliedIndexes(w, 2, 3, 4), [4, 4, 4]),
     'n5 has none in slot 3, and so a gap there.': ({ world: w }) =>
-      printedVote(w, 5, 3) === '' &&
-      [1, 2, 4].every((s) => printedVote(w, 5, s).startsWith('1.n1')) &&
+      nodeVoteText(w, 5, 3) === '' &&
+      [1, 2, 4].every((s) => nodeVoteText(w, 5, s).startsWith('1.n1')) &&
       jsonEqual(appliedIndexes(w, 5), [2]) &&
       knowsChosen(w, 5, 4) &&
       !knowsChosen(w, 5, 3) &&
@@ -88,23 +88,23 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
       hasEventText(at, /^n5 asks n1 for the chosen entries from slot 3 on/) &&
       hasEventText(at, /^n1 sends n5 the entries of slots 3–5/) &&
       jsonEqual(
-        [3, 4, 5].map((s) => chosenText(at.world, 5, s)),
+        [3, 4, 5].map((s) => chosenEntryText(at.world, 5, s)),
         ['c=3', 'd=4', 'e=5'],
       ) &&
-      printedVote(at.world, 5, 3) === '',
+      nodeVoteText(at.world, 5, 3) === '',
     'So n1’s gap was closed by asking for votes once more, and n5’s by copying.': (at) =>
       jsonEqual(appliedIndexes(at.world, ...NODES), [5, 5, 5, 5, 5]) &&
       hasEventText(at, /^n5 learns from n1 that slots 3 and 5 are chosen/),
     'There is a third way: if n1 had cut slot 3 off its log, it would have given n5 the checkpoint that covers it.': 'reasoning',
-    'Slots 6 to 8 are free.': ({ world: w }) => everyNode(w, (n) => [6, 7, 8].every((s) => printedVote(w, n, s) === '')),
+    'Slots 6 to 8 are free.': ({ world: w }) => everyNode(w, (n) => [6, 7, 8].every((s) => nodeVoteText(w, n, s) === '')),
     'Can a client make a gap by asking for its next command to be put in slot 9?': 'reasoning',
   },
   pair: {
     'Only n5 can hear n1 now: its links to n2, n3 and n4 are cut.': ({ world: w }) =>
       [2, 3, 4].every((n) => w.isCut(1, n)) && !w.isCut(1, 5),
-    'You have sent f=6, and n1 has proposed it in slot 6.': ({ world: w }) => printedVote(w, 1, 6) === '1.n1 f=6',
+    'You have sent f=6, and n1 has proposed it in slot 6.': ({ world: w }) => nodeVoteText(w, 1, 6) === '1.n1 f=6',
     'n1 and n5 have voted for it: two votes of the three that are needed.': ({ world: w }) =>
-      jsonEqual(voters(w, 6, '1.n1 f=6'), [1, 5]) && everyNode(w, (n) => n === 1 || n === 5 || printedVote(w, n, 6) === ''),
+      jsonEqual(voters(w, 6, '1.n1 f=6'), [1, 5]) && everyNode(w, (n) => n === 1 || n === 5 || nodeVoteText(w, n, 6) === ''),
     'The link from n1 to n5 fails too, and that to n2 works again.': 'reasoning',
     'You send g=7.': 'reasoning',
     'Where does n1 put it?': 'reasoning',
@@ -113,7 +113,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     'Slot 6 has the votes of n1 and n5, slot 7 those of n1 and n2, all in 1.n1.': ({ world: w }) =>
       jsonEqual(voters(w, 6, '1.n1 f=6'), [1, 5]) &&
       jsonEqual(voters(w, 7, '1.n1 g=7'), [1, 2]) &&
-      [3, 4].every((n) => [6, 7].every((s) => printedVote(w, n, s) === '')),
+      [3, 4].every((n) => [6, 7].every((s) => nodeVoteText(w, n, s) === '')),
     'Neither entry is chosen, and neither is lost: a third vote in 1.n1 would make it chosen, and a later leader may find these votes.': ({
       world: w,
     }) => [6, 7].every((s) => findChosenByQuorum(w, s) === null),
@@ -125,8 +125,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     'n3 leads 2.n3: n2, n3 and n4 have promised it.': (at) =>
       leadsBallot(at.world, 3, '2.n3') && at.eventTexts.at(-1)!.startsWith('n3 leads 2.n3: n2, n3 and n4 promised it, a quorum.'),
     'It proposes a no-op in slot 6 and g=7 in slot 7.': ({ world: w }) =>
-      printedVote(w, 3, 6) === '2.n3 ∅' &&
-      printedVote(w, 3, 7) === '2.n3 g=7' &&
+      nodeVoteText(w, 3, 6) === '2.n3 ∅' &&
+      nodeVoteText(w, 3, 7) === '2.n3 g=7' &&
       inFlightOfType(w, 'Accept').filter((f) => f.startsWith('n3')).length === 8,
     'n1 and n5 had voted for f=6, and n3 does not know it.': ({ world: w }) =>
       jsonEqual(voters(w, 6, '1.n1 f=6'), [1, 5]) && !w.node(3).node.leadership!.reported.has(6),
@@ -134,7 +134,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
       findChosenByQuorum(w, 6) === null && [2, 3, 4].every((n) => promised(w, n) === '2.n3'),
     'n3 crashes too, when only n4 has its Accepts.': 'reasoning',
     'n5 starts an election with 3.n5 and hears n2 and n4.': 'reasoning',
-    'In slot 6 it has itself voted for f=6, and n4 for the no-op.': ({ world: w }) => printedVote(w, 5, 6) === '1.n1 f=6',
+    'In slot 6 it has itself voted for f=6, and n4 for the no-op.': ({ world: w }) => nodeVoteText(w, 5, 6) === '1.n1 f=6',
     'What must n5 propose there?': 'reasoning',
   },
   highest: {
@@ -155,14 +155,14 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     'The no-op is chosen in slot 6 and g=7 in slot 7.': ({ world: w }) =>
       voters(w, 6, '3.n5 ∅').length >= 3 &&
       voters(w, 7, '3.n5 g=7').length >= 3 &&
-      chosenText(w, 1, 6) === '∅' &&
-      chosenText(w, 1, 7) === 'g=7',
+      chosenEntryText(w, 1, 6) === '∅' &&
+      chosenEntryText(w, 1, 7) === 'g=7',
     'When you asked again, g=7 had taken effect, and was answered at once.': (at) =>
       hasEventText(at, /whether f=6 took effect is unknown\. The same request, you#2, goes to n2\.$/) &&
       hasEventText(at, /whether g=7 took effect is unknown\. The same request, you\/2#2, goes to n2\.$/) &&
       hasEventText(at, /^n2 has applied you\/2#2 before: it sends the answer that it has stored, and proposes nothing\.$/),
     'f=6 had not taken effect, and is chosen in slot 8 now.': ({ world: w }) =>
-      chosenText(w, 5, 8) === 'f=6' && w.sessions.every((s) => s.state === 'idle'),
+      chosenEntryText(w, 5, 8) === 'f=6' && w.sessions.every((s) => s.state === 'idle'),
     'In one slot the last votes are: n1 and n2 for a in 1.n1, n3 and n5 for b in 2.n3, n4 for a in 3.n4.': 'reasoning',
   },
 };
@@ -170,13 +170,13 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
 describe('A gap in the log', () => {
   gaps.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findClaimFailures(stop, runLessonToStop(gaps, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, runLessonToStop(gaps, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it('puts each command in the slot that the quiz feedback names', () => {
     const at = runLessonToStop(gaps, gaps.stops.length - 1);
-    const log = [1, 2, 3, 4, 5, 6, 7, 8].map((s) => chosenText(at.world, 1, s));
+    const log = [1, 2, 3, 4, 5, 6, 7, 8].map((s) => chosenEntryText(at.world, 1, s));
     expect(log).toEqual(['a=1', 'b=2', 'c=3', 'd=4', 'e=5', '∅', 'g=7', 'f=6']);
     expect([1, 2, 3, 4, 5, 6, 7].every((s) => proposed(at, 1, s))).toBe(true);
     expect(new Set(at.world.nodes.map((n) => n.node.machine.digest())).size).toBe(1);

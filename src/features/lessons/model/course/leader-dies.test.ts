@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import { formatEntry } from '../../../../protocols/common/entry.ts';
 import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
-import { courseLesson } from '../index.ts';
+import { getCourseLesson } from '../index.ts';
 import {
   everyNode,
   appliedIndexes,
-  countedVotes,
-  chosenText,
+  countVotesReceived,
+  chosenEntryText,
   inFlightOfType,
   knowsChosen,
   leadsBallot,
@@ -16,20 +16,20 @@ import {
   syncedVoteTexts,
   hasEventText,
   isNodeUp,
-  printedVote,
+  nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findClaimFailures, type ClaimCheck } from '../testing.ts';
+import { runLessonToStop, findLessonClaimFailures, type LessonClaimCheck } from '../testing.ts';
 
-const leaderDies = courseLesson('leader-dies');
+const leaderDies = getCourseLesson('leader-dies');
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
     'n1 leads ballot 1.n1.': ({ world: w }) => leadsBallot(w, 1, '1.n1'),
     'Slots 1 to 3 are chosen, and every node has applied them.': ({ world: w }) =>
       everyNode(w, (n) => jsonEqual(appliedIndexes(w, n), [3]) && [1, 2, 3].every((s) => knowsChosen(w, n, s))),
     'n1 proposes x=4 in slot 4, y=5 in slot 5 and z=6 in slot 6.': ({ world: w, records }) =>
       jsonEqual(
-        [4, 5, 6].map((s) => printedVote(w, 1, s)),
+        [4, 5, 6].map((s) => nodeVoteText(w, 1, s)),
         ['1.n1 x=4', '1.n1 y=5', '1.n1 z=6'],
       ) && records.flatMap((r) => r.sent).filter((f) => f.message.type === 'Accept' && f.message.slot >= 4).length === 12,
     'Those for slot 4 will reach n2 and n4, one for slot 6 will reach n4, and none for slot 5 will reach anybody.': ({
@@ -38,7 +38,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     }) =>
       jsonEqual(inFlightOfType(w, 'Accept').sort(), ['n1>n2 4', 'n1>n4 4', 'n1>n4 6']) &&
       records.filter((r) => r.worldNotes.some((n) => n.kind === 'dropped')).length === 9,
-    'n1 votes in all three slots as well.': ({ world: w }) => [4, 5, 6].every((s) => printedVote(w, 1, s) !== ''),
+    'n1 votes in all three slots as well.': ({ world: w }) => [4, 5, 6].every((s) => nodeVoteText(w, 1, s) !== ''),
   },
   'chosen-unknown': {
     'The votes of n1, n2 and n4 for x=4 in slot 4 are synced, all in ballot 1.n1.': ({ world: w }) =>
@@ -53,15 +53,15 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
           .filter((f) => f.endsWith(' 4'))
           .sort(),
         ['n2>n1 4', 'n4>n1 4'],
-      ) && countedVotes(w, 1, 4) === 1,
+      ) && countVotesReceived(w, 1, 4) === 1,
     'Slot 6 has two votes, of n1 and n4.': ({ world: w }) =>
       jsonEqual(
-        [1, 2, 3, 4, 5].filter((n) => printedVote(w, n, 6) !== ''),
+        [1, 2, 3, 4, 5].filter((n) => nodeVoteText(w, n, 6) !== ''),
         [1, 4],
       ) && findChosenByQuorum(w, 6) === null,
     'Slot 5 has one, of n1; n4’s row marks it as a gap, because n4 has voted above it.': ({ world: w }) =>
       jsonEqual(
-        [1, 2, 3, 4, 5].filter((n) => printedVote(w, n, 5) !== ''),
+        [1, 2, 3, 4, 5].filter((n) => nodeVoteText(w, n, 5) !== ''),
         [1],
       ) && w.node(4).node.log.last() > 5,
     'n1 is about to crash, before any of these answers arrives.': 'reasoning',
@@ -84,7 +84,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
       hasEventText(at, /^n3 starts an election with 2\.n3: it has heard no leader for a whole time-out/),
     'It starts an election with ballot 2.n3, one round above the highest that it has met.': ({ world: w }) =>
       w.node(3).node.role === 'candidate' && formatBallot(w.node(3).node.ballot) === '2.n3',
-    'It has no vote in slots 4 to 6.': ({ world: w }) => [4, 5, 6].every((s) => printedVote(w, 3, s) === ''),
+    'It has no vote in slots 4 to 6.': ({ world: w }) => [4, 5, 6].every((s) => nodeVoteText(w, 3, s) === ''),
     'Its Prepare waits until its own promise of 2.n3 is synced.': ({ world: w }) =>
       w.node(3).disk.sync !== null &&
       inFlightOfType(w, 'Prepare').length === 0 &&
@@ -121,7 +121,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
       return jsonEqual(reports.sort(), ['n2 4 x=4', 'n5 ']);
     },
     'In slot 5 only n1 has voted, and n1 is down.': ({ world: w }) =>
-      [2, 3, 4, 5].every((n) => printedVote(w, n, 5) === '' && syncedVoteTexts(w, n, 5).length === 0) &&
+      [2, 3, 4, 5].every((n) => nodeVoteText(w, n, 5) === '' && syncedVoteTexts(w, n, 5).length === 0) &&
       jsonEqual(syncedVoteTexts(w, 1, 5), ['1.n1 y=5']) &&
       w.node(1).status === 'crashed',
     'Once n2’s promise arrives, n3 leads.': ({ world: w }) =>
@@ -141,10 +141,10 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
       findChosenByQuorum(w, 5) === null &&
       !w.node(3).node.leadership!.reported.has(5) &&
       [2, 3, 4].every((n) => formatBallot(w.node(n).node.promised) === '2.n3'),
-    'n3 fills the gap with a no-op.': ({ world: w }) => printedVote(w, 3, 5) === '2.n3 ∅',
+    'n3 fills the gap with a no-op.': ({ world: w }) => nodeVoteText(w, 3, 5) === '2.n3 ∅',
     'In fact only n1 and n4 had voted for z=6.': ({ world: w }) =>
       jsonEqual(
-        [1, 2, 4, 5].filter((n) => printedVote(w, n, 6) !== ''),
+        [1, 2, 4, 5].filter((n) => nodeVoteText(w, n, 6) !== ''),
         [1, 4],
       ),
     'Why does n3 not put another command in slot 6?': 'reasoning',
@@ -152,23 +152,23 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   gap: {
     'The votes come in as the network brings them, and slot 5 has its quorum first: n3 knows that the no-op is chosen there, in 2.n3.': ({
       world: w,
-    }) => chosenText(w, 3, 5) === '∅' && formatBallot(findChosenByQuorum(w, 5)!.ballot) === '2.n3' && !knowsChosen(w, 3, 6),
+    }) => chosenEntryText(w, 3, 5) === '∅' && formatBallot(findChosenByQuorum(w, 5)!.ballot) === '2.n3' && !knowsChosen(w, 3, 6),
     'In slot 4 it has counted two votes, and does not know that yet.': ({ world: w }) =>
-      !knowsChosen(w, 3, 4) && countedVotes(w, 3, 4) === 2,
+      !knowsChosen(w, 3, 4) && countVotesReceived(w, 3, 4) === 2,
     'So for n3 there is a gap at slot 4.': ({ world: w }) => jsonEqual(appliedIndexes(w, 3), [3]),
     'May n3 already apply slot 5?': 'reasoning',
   },
   applied: {
     'n3 has applied slots 4 to 6 in order: x=4, a no-op, z=6.': ({ world: w }) =>
       jsonEqual(
-        [4, 5, 6].map((s) => chosenText(w, 3, s)),
+        [4, 5, 6].map((s) => chosenEntryText(w, 3, s)),
         ['x=4', '∅', 'z=6'],
       ) && jsonEqual(appliedIndexes(w, 3), [6]),
     'x=4 had been chosen, and still is: two majorities share a node, and that node reported it to n3.': ({ world: w }) =>
       ['1.n1 x=4', '2.n3 x=4'].every((v) => [1, 2, 3, 4, 5].filter((n) => syncedVoteTexts(w, n, 4).includes(v)).length >= 3),
     'z=6 had one vote too few when n1 died.': ({ world: w }) =>
       [1, 2, 3, 4, 5].filter((n) => syncedVoteTexts(w, n, 6).includes('1.n1 z=6')).length === 2,
-    'n3 found one of its votes, and so it was chosen after all.': ({ world: w }) => chosenText(w, 3, 6) === 'z=6',
+    'n3 found one of its votes, and so it was chosen after all.': ({ world: w }) => chosenEntryText(w, 3, 6) === 'z=6',
     'You still have no answer: n1 had your requests, and is dead.': ({ world: w }) =>
       w.node(1).status === 'crashed' && w.sessions.every((s) => s.state === 'waiting'),
 
@@ -183,7 +183,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
         .length === 2,
     'y=5 had not taken effect: n3 proposed it in slot 7, where it is now chosen.': (at) =>
       hasEventText(at, /^n2 does not lead and names n3: it does not propose you\/2#2\.$/) &&
-      chosenText(at.world, 3, 7) === 'y=5' &&
+      chosenEntryText(at.world, 3, 7) === 'y=5' &&
       at.world.sessions.every((s) => s.state === 'idle'),
     'n1 will come back.': 'reasoning',
     'On its disk is a synced vote for y=5 in slot 5.': ({ world: w }) => jsonEqual(syncedVoteTexts(w, 1, 5), ['1.n1 y=5']),
@@ -200,9 +200,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     'n3 told it that everything up to slot 7 is chosen.': (at) =>
       hasEventText(at, /^n1 asks n3 for the chosen entries from slot 4 on: it knows that up to slot 7 all are chosen\./),
     'n1’s own votes in slots 4 to 6 are of 1.n1, not of 2.n3, and prove nothing: so it copied the entries from n3.': ({ world: w }) =>
-      [4, 5, 6].every((s) => printedVote(w, 1, s).startsWith('1.n1')) &&
+      [4, 5, 6].every((s) => nodeVoteText(w, 1, s).startsWith('1.n1')) &&
       jsonEqual(
-        [4, 5, 6, 7].map((s) => chosenText(w, 1, s)),
+        [4, 5, 6, 7].map((s) => chosenEntryText(w, 1, s)),
         ['x=4', '∅', 'z=6', 'y=5'],
       ),
     'Suppose n3 had ignored the reports and put new commands in slots 4, 5 and 6.': 'reasoning',
@@ -212,7 +212,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
 describe('The leader dies', () => {
   leaderDies.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findClaimFailures(stop, runLessonToStop(leaderDies, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, runLessonToStop(leaderDies, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 

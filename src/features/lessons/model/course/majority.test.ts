@@ -1,35 +1,35 @@
 // Checks every statement in the lesson "What a majority is for" against the simulation.
 import { describe, expect, it } from 'vitest';
-import { courseLesson } from '../index.ts';
+import { getCourseLesson } from '../index.ts';
 import {
   appliedIndexes,
-  chosenText,
+  chosenEntryText,
   knowsChosen,
   leadsBallot,
   jsonEqual,
   hasEventText,
   isNodeUp,
-  printedVote,
+  nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findClaimFailures, type ClaimCheck } from '../testing.ts';
+import { runLessonToStop, findLessonClaimFailures, type LessonClaimCheck } from '../testing.ts';
 
-const majority = courseLesson('majority');
+const majority = getCourseLesson('majority');
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   'one-down': {
     'The shop still has three nodes, but n3 has crashed.': ({ world: w }) =>
       w.nodes.length === 3 && !isNodeUp(w, 3) && isNodeUp(w, 1) && isNodeUp(w, 2),
     'You have sent t=2 to n1, and n1 has written it on its disk.': ({ world: w }) =>
-      printedVote(w, 1, 1) === '1.n1 t=2' && printedVote(w, 2, 1) === '',
+      nodeVoteText(w, 1, 1) === '1.n1 t=2' && nodeVoteText(w, 2, 1) === '',
     'n1 will answer “done” at some moment.': 'reasoning',
     'When may n1 answer “done”?': 'reasoning',
   },
   two: {
     'n2 has written t=2 down too, and n1 has answered you.': (at) =>
-      printedVote(at.world, 2, 1) === '1.n1 t=2' && hasEventText(at, /^You have the answer to you#1 .*t=2 is done/),
-    'It did not wait for n3.': ({ world: w }) => !isNodeUp(w, 3) && printedVote(w, 3, 1) === '',
+      nodeVoteText(at.world, 2, 1) === '1.n1 t=2' && hasEventText(at, /^You have the answer to you#1 .*t=2 is done/),
+    'It did not wait for n3.': ({ world: w }) => !isNodeUp(w, 3) && nodeVoteText(w, 3, 1) === '',
     'Now n1 crashes, and n3 comes back.': 'reasoning',
-    'n3 has never heard of the price.': ({ world: w }) => !knowsChosen(w, 3, 1) && printedVote(w, 3, 1) === '',
+    'n3 has never heard of the price.': ({ world: w }) => !knowsChosen(w, 3, 1) && nodeVoteText(w, 3, 1) === '',
   },
   share: {
     'n3 leads now.': ({ world: w }) => leadsBallot(w, 3, '2.n3'),
@@ -43,7 +43,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   },
   alone: {
     'n3 has voted for t=5 and asks the others again and again.': (at) =>
-      printedVote(at.world, 3, 2) === '2.n3 t=5' &&
+      nodeVoteText(at.world, 3, 2) === '2.n3 t=5' &&
       !knowsChosen(at.world, 3, 2) &&
       hasEventText(at, /^n3 sends its Accept for slot 2 again to n1 and n2/),
     'But n3 cannot see that.': 'reasoning',
@@ -54,12 +54,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   cut: {
     'A cable is broken, so n1 is alone on one side, and n2 and n3 are on the other.': (at) =>
       hasEventText(at, /^The network is split: n1 \| n2 n3/),
-    'Slot 1 holds t=4 on n1 and t=5 on n2.': ({ world: w }) => chosenText(w, 1, 1) === 't=4' && chosenText(w, 2, 1) === 't=5',
+    'Slot 1 holds t=4 on n1 and t=5 on n2.': ({ world: w }) => chosenEntryText(w, 1, 1) === 't=4' && chosenEntryText(w, 2, 1) === 't=5',
   },
   right: {
-    'n2 and n3 have chosen t=5.': ({ world: w }) => chosenText(w, 2, 1) === 't=5' && printedVote(w, 3, 1) === '2.n2 t=5',
+    'n2 and n3 have chosen t=5.': ({ world: w }) => chosenEntryText(w, 2, 1) === 't=5' && nodeVoteText(w, 3, 1) === '2.n2 t=5',
     'n1 has one vote for t=4, and its client has no answer.': (at) =>
-      printedVote(at.world, 1, 1) === '1.n1 t=4' && jsonEqual(appliedIndexes(at.world, 1), [0]) && !hasEventText(at, /t=4 is done/),
+      nodeVoteText(at.world, 1, 1) === '1.n1 t=4' && jsonEqual(appliedIndexes(at.world, 1), [0]) && !hasEventText(at, /t=4 is done/),
     'When the cable works again, n1 will learn t=5.': 'reasoning',
   },
 };
@@ -67,7 +67,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
 describe('What a majority is for', () => {
   majority.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findClaimFailures(stop, runLessonToStop(majority, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, runLessonToStop(majority, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
@@ -83,6 +83,6 @@ describe('What a majority is for', () => {
     const { runner, world } = runLessonToStop(majority, majority.stops.length - 1);
     expect(runner.input({ kind: 'heal' })).toBeNull();
     while (!knowsChosen(world, 1, 1) && world.events < 1_000) runner.step();
-    expect(chosenText(world, 1, 1)).toBe('t=5');
+    expect(chosenEntryText(world, 1, 1)).toBe('t=5');
   });
 });

@@ -3,24 +3,24 @@ import { describe, expect, it } from 'vitest';
 import { configurationForSlot } from '../../../../protocols/common/members.ts';
 import { isMember, activeMembers } from '../../../../protocols/paxos/algorithm/configuration.ts';
 import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
-import { membershipOf } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
+import { membershipStatusOf } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { World } from '../../../../core/sim/world.ts';
-import { courseLesson } from '../index.ts';
+import { getCourseLesson } from '../index.ts';
 import {
   appliedIndexes,
   countersAt,
-  chosenText,
+  chosenEntryText,
   knowsChosen,
   leadsBallot,
   jsonEqual,
   syncedVoteTexts,
   hasEventText,
-  printedVote,
+  nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const membership = courseLesson('membership');
+const membership = getCourseLesson('membership');
 
 const indexOf = (at: RunAtStop, pattern: RegExp): number => at.eventTexts.findLastIndex((t) => pattern.test(t));
 const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[indexOf(at, pattern)]!.at;
@@ -38,10 +38,10 @@ const lastCount = (at: RunAtStop, node: number, slot: number): string =>
     .flatMap((n) => (n.kind === 'count' && n.slot === slot ? [`${n.count} of ${n.needed}`] : []))
     .at(-1) ?? '';
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
     'n1, n2 and n3 are the members: quorums are counted over them, two of three.': ({ world: w }) =>
-      jsonEqual(activeMembers(w.node(1).node), [1, 2, 3]) && membershipOf(w.node(4).node) === 'learner',
+      jsonEqual(activeMembers(w.node(1).node), [1, 2, 3]) && membershipStatusOf(w.node(4).node) === 'learner',
 
     'n4 has been added, with an empty disk.': ({ world: w }) => jsonEqual(appliedIndexes(w, 4), [0]) && w.node(4).disk.rows.length === 1,
     'You ask n1 to make n1, n2, n3 and n4 the members.': 'reasoning',
@@ -60,7 +60,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     'n4 has told n1 that it has applied slot 3.': ({ world: w }) => w.node(1).node.leadership!.acks.get(4)?.appliedIndex === 3,
     'From now on n1 takes no new command.': ({ world: w }) => w.node(1).node.leadership!.change!.draining,
     'f=6 is open in slot 6.': ({ world: w }) =>
-      printedVote(w, 1, 6) === '1.n1 f=6' && !knowsChosen(w, 1, 6) && w.node(1).node.leadership!.proposals.size === 1,
+      nodeVoteText(w, 1, 6) === '1.n1 f=6' && !knowsChosen(w, 1, 6) && w.node(1).node.leadership!.proposals.size === 1,
     'Until it is chosen, n1 proposes nothing else.': 'reasoning',
     'You send g=8 now.': 'reasoning',
     'An answer takes 41 ms here when nothing is in its way.': (at) =>
@@ -70,7 +70,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     'n1, n2 and n3 chose f=6 in slot 6 and the new members in slot 7.': ({ world: w }) =>
       jsonEqual(voters(w, 6, '1.n1 f=6'), [1, 2, 3]) &&
       jsonEqual(voters(w, 7, '1.n1 {n1 n2 n3 n4}'), [1, 2, 3]) &&
-      chosenText(w, 1, 7) === '{n1 n2 n3 n4}',
+      chosenEntryText(w, 1, 7) === '{n1 n2 n3 n4}',
     'These govern from slot 8 on.': (at) =>
       hasEventText(at, /From slot 8 on n1, n2, n3 and n4 are the members, right after/) && jsonEqual(members(at.world, 1, 8), [1, 2, 3, 4]),
     'n1 had taken no new command for 34 ms.': (at) =>
@@ -80,16 +80,16 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   },
   window: {
     'The new members, n2, n3 and n4, are chosen in slot 9 and govern from slot 13 on.': ({ world: w }) =>
-      chosenText(w, 1, 9) === '{n2 n3 n4}' && jsonEqual(members(w, 1, 13), [2, 3, 4]) && jsonEqual(members(w, 1, 12), [1, 2, 3, 4]),
+      chosenEntryText(w, 1, 9) === '{n2 n3 n4}' && jsonEqual(members(w, 1, 13), [2, 3, 4]) && jsonEqual(members(w, 1, 12), [1, 2, 3, 4]),
     'In slots 10 to 12, where n1 has proposed h=10, i=11 and j=12, the old members govern.': ({ world: w }) =>
       jsonEqual(
-        [10, 11, 12].map((s) => printedVote(w, 1, s)),
+        [10, 11, 12].map((s) => nodeVoteText(w, 1, s)),
         ['1.n1 h=10', '1.n1 i=11', '1.n1 j=12'],
       ) && w.node(1).node.queue.length === 0,
     'So none proposes in slot 13 before it knows slot 9, and with it who votes there.': ({ world: w }) =>
       jsonEqual(appliedIndexes(w, 1), [9]),
     'n1 still leads, and you send it k=13, which will go to slot 13.': ({ world: w }) =>
-      leadsBallot(w, 1, '1.n1') && printedVote(w, 1, 13) === '',
+      leadsBallot(w, 1, '1.n1') && nodeVoteText(w, 1, 13) === '',
   },
   removed: {
     'n1 led until the new members governed, and then stepped down.': (at) =>
@@ -99,7 +99,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
       ) &&
       countersAt(at).pauseMicros === 0 &&
       hasEventText(at, /^n1 stops leading: it is no member any more, and a quorum of n2, n3 and n4 has applied that\.$/) &&
-      membershipOf(at.world.node(1).node) === 'removed',
+      membershipStatusOf(at.world.node(1).node) === 'removed',
     'Only the change of the leader cost time: for 330 ms nobody led, until n2 was elected.': (at) =>
       Math.round((at.world.now - timeOf(at, /^n1 stops leading/)) / 1000) === 330 && leadsBallot(at.world, 2, '2.n2'),
     'Suppose n1, n2 and n3 are replaced by n3, n4 and n5, and for a while both memberships count.': 'reasoning',
@@ -117,17 +117,17 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
       at.world.node(1).status === 'crashed',
     'In slot 3 n3 has not voted.': (at) =>
       at.eventTexts.at(-1)!.includes('It adopts {n3 n4 n5} in slot 1 and a=2 in slot 2: the highest ballot reported was 1.n1, by n3.') &&
-      printedVote(at.world, 3, 3) === '',
+      nodeVoteText(at.world, 3, 3) === '',
     'You send n2 a command, c=4.': 'reasoning',
     'By slot 1 it will know the new members.': 'reasoning',
     'What will it propose in slot 3?': 'reasoning',
   },
   violated: {
     'n2 proposes c=4 in slot 3, where b=3 is chosen, and a check stops the run.': ({ world: w, runner }) =>
-      printedVote(w, 2, 3) === '2.n2 c=4' && runner.violation?.invariant === 'I5',
+      nodeVoteText(w, 2, 3) === '2.n2 c=4' && runner.violation?.invariant === 'I5',
     'The quorum that made n2 the leader, n2 and n3, and the quorum that chose b=3, n4 and n5, have no node in common.': ({ world: w }) =>
-      [4, 5].every((n) => printedVote(w, n, 3) === '1.n1 b=3') && [2, 3].every((n) => !syncedVoteTexts(w, n, 3).includes('1.n1 b=3')),
-    'So nobody could warn n2.': ({ world: w }) => printedVote(w, 3, 3) === '',
+      [4, 5].every((n) => nodeVoteText(w, n, 3) === '1.n1 b=3') && [2, 3].every((n) => !syncedVoteTexts(w, n, 3).includes('1.n1 b=3')),
+    'So nobody could warn n2.': ({ world: w }) => nodeVoteText(w, 3, 3) === '',
     'What must n2 do before it proposes anything in slot 3?': 'reasoning',
   },
   rule: {
@@ -151,14 +151,14 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
         [4, 5],
       ),
     'n2 proposed it again in slot 3, and put c=4 into slot 4.': (at) =>
-      chosenText(at.world, 2, 3) === 'b=3' && chosenText(at.world, 2, 4) === 'c=4' && answeredAfter(at, 'c=4') !== '',
+      chosenEntryText(at.world, 2, 3) === 'b=3' && chosenEntryText(at.world, 2, 4) === 'c=4' && answeredAfter(at, 'c=4') !== '',
   },
 };
 
 describe('Who counts', () => {
   membership.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findClaimFailures(stop, runLessonToStop(membership, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, runLessonToStop(membership, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 

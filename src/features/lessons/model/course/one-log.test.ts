@@ -1,17 +1,25 @@
 // Checks every statement in the lesson "Why copies need one log" against the simulation.
 import { describe, expect, it } from 'vitest';
 import type { World } from '../../../../core/sim/world.ts';
-import { courseLesson } from '../index.ts';
-import { everyNode, appliedIndexes, chosenText, inFlightOfType, knowsChosen, jsonEqual, hasEventText } from '../world-queries-testing.ts';
-import { runLessonToStop, findClaimFailures, type ClaimCheck } from '../testing.ts';
+import { getCourseLesson } from '../index.ts';
+import {
+  everyNode,
+  appliedIndexes,
+  chosenEntryText,
+  inFlightOfType,
+  knowsChosen,
+  jsonEqual,
+  hasEventText,
+} from '../world-queries-testing.ts';
+import { runLessonToStop, findLessonClaimFailures, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const oneLog = courseLesson('one-log');
+const oneLog = getCourseLesson('one-log');
 
 /** The key's value on each node. */
 const prices = (w: World<MultiPaxos>, key: string): unknown[] => w.nodes.map(({ node }) => node.machine.get(key)?.value);
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   copies: {
     'We call them nodes: n1, n2 and n3.': ({ world: w }) => w.nodes.length === 3,
     'You have just sent n1 a command: t=2, tea costs 2 from now on.': ({ world: w }) =>
@@ -32,7 +40,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     'How could n3 have noticed that something is missing?': 'reasoning',
   },
   log: {
-    't=3 is in slot 1, and m=1 is in slot 2.': ({ world: w }) => chosenText(w, 1, 1) === 't=3' && chosenText(w, 1, 2) === 'm=1',
+    't=3 is in slot 1, and m=1 is in slot 2.': ({ world: w }) => chosenEntryText(w, 1, 1) === 't=3' && chosenEntryText(w, 1, 2) === 'm=1',
     'Again the message for slot 1 did not reach n3.': (at) => hasEventText(at, /^n1’s Accept \(1, 1\.n1, t=3\) to n3 is dropped/),
     'So n3 has slot 2, and slot 1 is empty there.': ({ world: w }) =>
       knowsChosen(w, 3, 2) && !knowsChosen(w, 3, 1) && w.node(3).node.log.vote(1) === undefined && jsonEqual(appliedIndexes(w, 3), [0]),
@@ -48,7 +56,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
 describe('Why copies need one log', () => {
   oneLog.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findClaimFailures(stop, runLessonToStop(oneLog, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, runLessonToStop(oneLog, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 

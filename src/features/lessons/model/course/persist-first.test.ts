@@ -3,29 +3,29 @@ import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import type { World } from '../../../../core/sim/world.ts';
-import { courseLesson } from '../index.ts';
+import { getCourseLesson } from '../index.ts';
 import {
-  countedVotes,
-  chosenText,
+  countVotesReceived,
+  chosenEntryText,
   inFlightOfType,
   leadsBallot,
   jsonEqual,
   syncedVoteTexts,
   hasEventText,
   isNodeUp,
-  printedVote,
+  nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findClaimFailures, type ClaimCheck } from '../testing.ts';
+import { runLessonToStop, findLessonClaimFailures, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const persistFirst = courseLesson('persist-first');
+const persistFirst = getCourseLesson('persist-first');
 
 const promised = (w: World<MultiPaxos>, node: number): string => formatBallot(w.node(node).node.promised);
 /** The types of the messages that are waiting for the node's disk sync. */
 const heldAt = (w: World<MultiPaxos>, node: number): string[] => w.node(node).disk.held.flatMap((h) => h.sends.map((o) => o.message.type));
 const unsynced = (w: World<MultiPaxos>, node: number): number => w.node(node).disk.rows.length - w.node(node).disk.durable;
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
     'Only a sync, which takes 8 ms here, makes it safe.': ({ world: w }) =>
       w.config.syncMicros === 8_000 && w.config.syncJitterPercent === 0,
@@ -59,7 +59,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   proposes: {
     'n1 leads 2.n1: n1 and n3 have promised it.': (at) =>
       leadsBallot(at.world, 1, '2.n1') && hasEventText(at, /^n1 leads 2\.n1: n1 and n3 promised it/),
-    'You have sent it x=1, and it proposes it in slot 1.': ({ world: w }) => printedVote(w, 1, 1) === '2.n1 x=1',
+    'You have sent it x=1, and it proposes it in slot 1.': ({ world: w }) => nodeVoteText(w, 1, 1) === '2.n1 x=1',
     'The link from n1 to n2 is cut, so n3’s vote is needed.': ({ world: w }) => w.isCut(1, 2) && !w.isCut(2, 1),
     'n1’s Accept has left already, while its own vote in slot 1 is not yet synced.': ({ world: w }) =>
       inFlightOfType(w, 'Accept').includes('n1>n3 1') && syncedVoteTexts(w, 1, 1).length === 0 && unsynced(w, 1) === 1,
@@ -67,10 +67,10 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   },
   vote: {
     'n3 has voted for x=1 in slot 1.': ({ world: w }) =>
-      printedVote(w, 3, 1) === '2.n1 x=1' && unsynced(w, 3) === 1 && jsonEqual(heldAt(w, 3), ['Accepted']),
+      nodeVoteText(w, 3, 1) === '2.n1 x=1' && unsynced(w, 3) === 1 && jsonEqual(heldAt(w, 3), ['Accepted']),
     'n1’s own vote has been synced meanwhile, and counts: one of the two that it needs.': ({ world: w }) =>
-      jsonEqual(syncedVoteTexts(w, 1, 1), ['2.n1 x=1']) && countedVotes(w, 1, 1) === 1,
-    'n2 has heard nothing of slot 1.': ({ world: w }) => printedVote(w, 2, 1) === '',
+      jsonEqual(syncedVoteTexts(w, 1, 1), ['2.n1 x=1']) && countVotesReceived(w, 1, 1) === 1,
+    'n2 has heard nothing of slot 1.': ({ world: w }) => nodeVoteText(w, 2, 1) === '',
     'n3 crashes now, and the crash takes its vote, which is not synced.': ({ world: w }) => unsynced(w, 3) === 1,
     'n3 restarts.': 'reasoning',
     'What becomes of x=1?': 'reasoning',
@@ -79,18 +79,18 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     'n3 is back.': ({ world: w }) => isNodeUp(w, 3),
     'It has kept its promise of 2.n1, which was synced.': ({ world: w }) => promised(w, 3) === '2.n1',
     'Its vote in slot 1 was not synced, and is gone.': ({ world: w }) =>
-      printedVote(w, 3, 1) === '' && syncedVoteTexts(w, 3, 1).length === 0,
+      nodeVoteText(w, 3, 1) === '' && syncedVoteTexts(w, 3, 1).length === 0,
     'No Accepted had left, so n1 has counted one vote, its own, and has told you nothing.': ({ world: w }) =>
-      countedVotes(w, 1, 1) === 1 && findChosenByQuorum(w, 1) === null && w.sessions.every((s) => s.state === 'waiting'),
+      countVotesReceived(w, 1, 1) === 1 && findChosenByQuorum(w, 1) === null && w.sessions.every((s) => s.state === 'waiting'),
     'Suppose n3’s Accepted had left before the sync: n1 counts two votes and answers “done”.': 'reasoning',
     'Then n3 forgets its vote, and n1 cannot be reached.': 'reasoning',
-    'What do n2 and n3 find?': ({ world: w }) => printedVote(w, 2, 1) === '' && printedVote(w, 3, 1) === '',
+    'What do n2 and n3 find?': ({ world: w }) => nodeVoteText(w, 2, 1) === '' && nodeVoteText(w, 3, 1) === '',
   },
   done: {
     'n3 got the Accept again, voted, synced its vote, and only then sent its Accepted.': (at) =>
       hasEventText(at, /^n3’s sync is complete: 1 record is safe\. What waited for it leaves: Accepted for slot 1 to n1\./),
     'n1 counted the second vote, applied x=1 and answered you.': ({ world: w }) =>
-      chosenText(w, 1, 1) === 'x=1' &&
+      chosenEntryText(w, 1, 1) === 'x=1' &&
       findChosenByQuorum(w, 1) !== null &&
       w.node(1).node.appliedIndex === 1 &&
       w.sessions.every((s) => s.acknowledged === 1),
@@ -105,7 +105,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
 describe('Persist before you speak', () => {
   persistFirst.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findClaimFailures(stop, runLessonToStop(persistFirst, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, runLessonToStop(persistFirst, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 

@@ -2,33 +2,33 @@
 import { describe, expect, it } from 'vitest';
 import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import type { World } from '../../../../core/sim/world.ts';
-import { courseLesson } from '../index.ts';
+import { getCourseLesson } from '../index.ts';
 import {
   everyNode,
   appliedIndexes,
-  chosenText,
+  chosenEntryText,
   inFlightOfType,
   leadsBallot,
   jsonEqual,
   syncedVoteTexts,
   hasEventText,
   isNodeUp,
-  printedVote,
+  nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const phantom = courseLesson('phantom');
+const phantom = getCourseLesson('phantom');
 
 const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at;
 const isN1Isolated = (w: World<MultiPaxos>): boolean => [2, 3, 4, 5].every((n) => w.isCut(1, n) && w.isCut(n, 1));
 const isFullyConnected = (w: World<MultiPaxos>): boolean => everyNode(w, (a) => everyNode(w, (b) => !w.isCut(a, b)));
 const noVotes = (w: World<MultiPaxos>, ...nodes: number[]): boolean =>
-  nodes.every((n) => printedVote(w, n, 1) === '' && syncedVoteTexts(w, n, 1).length === 0);
+  nodes.every((n) => nodeVoteText(w, n, 1) === '' && syncedVoteTexts(w, n, 1).length === 0);
 const n2Leads = (at: RunAtStop): boolean =>
   leadsBallot(at.world, 2, '2.n2') && at.eventTexts.includes('n2 leads 2.n2: n2, n3 and n4 promised it, a quorum.');
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
     'n1 leads 1.n1.': ({ world: w }) => leadsBallot(w, 1, '1.n1') && [2, 3, 4, 5].every((n) => w.node(n).node.leader === 1),
     'Your command x=7 is on its way to n1.': ({ world: w }) => jsonEqual(inFlightOfType(w, 'Request').length, 1) && isN1Isolated(w),
@@ -36,7 +36,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   },
   stopped: {
     'n1 proposed x=7 in slot 1 and answered at once.': ({ world: w, records, runner }) =>
-      printedVote(w, 1, 1) === '1.n1 x=7' &&
+      nodeVoteText(w, 1, 1) === '1.n1 x=7' &&
       records.at(-1)!.sent.some((f) => f.message.type === 'Reply') &&
       everyNode(w, (n) => syncedVoteTexts(w, n, 1).length === 0) &&
       inFlightOfType(w, 'Accept').length === 4 &&
@@ -72,14 +72,16 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   },
   back: {
     'n1 is back, and has applied what is chosen in slot 1: y=1.': ({ world: w }) =>
-      isNodeUp(w, 1) && jsonEqual(appliedIndexes(w, 1, 2, 3, 4, 5), [1, 1, 1, 1, 1]) && everyNode(w, (n) => chosenText(w, n, 1) === 'y=1'),
-    'Its old vote for x=7 counts for nothing any more.': ({ world: w }) => printedVote(w, 1, 1) === '2.n2 y=1',
+      isNodeUp(w, 1) &&
+      jsonEqual(appliedIndexes(w, 1, 2, 3, 4, 5), [1, 1, 1, 1, 1]) &&
+      everyNode(w, (n) => chosenEntryText(w, n, 1) === 'y=1'),
+    'Its old vote for x=7 counts for nothing any more.': ({ world: w }) => nodeVoteText(w, 1, 1) === '2.n2 y=1',
     'It could have gone otherwise: if n2 had counted a promise of n1, it would have had to propose x=7.': 'reasoning',
     'Now the same story with rule D5 on: n1 is cut off and has proposed x=7.': 'reasoning',
   },
   right: {
     'n1 has proposed x=7 in slot 1.': ({ world: w, runner }) =>
-      printedVote(w, 1, 1) === '1.n1 x=7' && isN1Isolated(w) && jsonEqual(runner.header.config.switches, []),
+      nodeVoteText(w, 1, 1) === '1.n1 x=7' && isN1Isolated(w) && jsonEqual(runner.header.config.switches, []),
     'n1 crashes now, as before, and you never hear from it.': ({ world: w }) =>
       jsonEqual(syncedVoteTexts(w, 1, 1), ['1.n1 x=7']) &&
       jsonEqual(
@@ -112,14 +114,14 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
       at.world.config.delayMicros === 10_000 &&
       at.world.config.syncMicros === 1_000 &&
       jsonEqual(appliedIndexes(at.world, 1, 2, 3, 4, 5), [1, 1, 1, 1, 1]) &&
-      everyNode(at.world, (n) => chosenText(at.world, n, 1) === 'x=7'),
+      everyNode(at.world, (n) => chosenEntryText(at.world, n, 1) === 'x=7'),
   },
 };
 
 describe('The phantom write', () => {
   phantom.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findClaimFailures(stop, runLessonToStop(phantom, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, runLessonToStop(phantom, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 

@@ -4,12 +4,12 @@ import { compareBallots, formatBallot } from '../../../../protocols/common/ballo
 import type { MessageType } from '../../../../protocols/paxos/algorithm/messages.ts';
 import type { EventRecord } from '../../../../core/sim/events.ts';
 import type { World } from '../../../../core/sim/world.ts';
-import { courseLesson } from '../index.ts';
-import { chosenText, leadsBallot, jsonEqual, syncedVoteTexts, hasEventText, printedVote } from '../world-queries-testing.ts';
-import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import { getCourseLesson } from '../index.ts';
+import { chosenEntryText, leadsBallot, jsonEqual, syncedVoteTexts, hasEventText, nodeVoteText } from '../world-queries-testing.ts';
+import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const phaseOne = courseLesson('phase-one');
+const phaseOne = getCourseLesson('phase-one');
 
 /** Counts the messages of one type that a node sent to other nodes. */
 const countSent = (records: readonly EventRecord<MultiPaxos>[], type: MessageType, from: number): number =>
@@ -17,7 +17,7 @@ const countSent = (records: readonly EventRecord<MultiPaxos>[], type: MessageTyp
 const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at;
 const promised = (w: World<MultiPaxos>, node: number): string => formatBallot(w.node(node).node.promised);
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   words: {
     'n1 has just started an election with 1.n1: round 1, node 1.': ({ world: w }) =>
       w.config.nodes === 5 && w.node(1).node.role === 'candidate' && promised(w, 1) === '1.n1',
@@ -49,7 +49,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   },
   one: {
     'n1 proposed x=1 in slot 1 with four Accept and no Prepare.': ({ world: w, records }) =>
-      chosenText(w, 1, 1) === 'x=1' && countSent(records, 'Accept', 1) === 4 && countSent(records, 'Prepare', 1) === 4,
+      chosenEntryText(w, 1, 1) === 'x=1' && countSent(records, 'Accept', 1) === 4 && countSent(records, 'Prepare', 1) === 4,
     'It knew it to be chosen 21 ms later: a round trip of 20 ms, and the 1 ms of a follower’s sync.': (at) =>
       at.world.now - timeOf(at, /^n1 proposes x=1/) === 21_000,
     'n1’s own sync took place meanwhile and cost no time.': (at) =>
@@ -59,7 +59,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   three: {
     'Three more commands, in slots 2, 3 and 4, at the same time: twelve Accept, and again no Prepare.': (at) =>
       jsonEqual(
-        [2, 3, 4].map((s) => chosenText(at.world, 1, s)),
+        [2, 3, 4].map((s) => chosenEntryText(at.world, 1, s)),
         ['x=2', 'y=3', 'z=4'],
       ) &&
       countSent(at.records, 'Accept', 1) === 16 &&
@@ -82,7 +82,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     'You send y=6 to n1, which believes that it leads.': 'reasoning',
   },
   cannot: {
-    'n1 has proposed y=6 in slot 5 under 1.n1, and votes for it itself.': ({ world: w }) => printedVote(w, 1, 5) === '1.n1 y=6',
+    'n1 has proposed y=6 in slot 5 under 1.n1, and votes for it itself.': ({ world: w }) => nodeVoteText(w, 1, 5) === '1.n1 y=6',
     'If one did, n2, n3, n4 and n5 would refuse it: they have promised 2.n2.': ({ world: w }) =>
       [2, 3, 4, 5].every((n) => promised(w, n) === '2.n2'),
     'What will n1 hear from the others?': 'reasoning',
@@ -97,7 +97,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     'n1’s vote for it is on its disk.': ({ world: w }) => jsonEqual(syncedVoteTexts(w, 1, 5), ['1.n1 y=6']),
     'As long as nothing is chosen in slot 5, a later leader may find that vote.': 'reasoning',
     'So the outcome is unknown, to n1 as well.': ({ world: w }) =>
-      jsonEqual(syncedVoteTexts(w, 1, 5), ['1.n1 y=6']) && [2, 3, 4, 5].every((n) => printedVote(w, n, 5) === ''),
+      jsonEqual(syncedVoteTexts(w, 1, 5), ['1.n1 y=6']) && [2, 3, 4, 5].every((n) => nodeVoteText(w, n, 5) === ''),
     'You will send y=6 again under the same number, to n2 this time.': 'reasoning',
     'Must n2 run Phase 1 before it can propose it?': 'reasoning',
   },
@@ -106,7 +106,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
       at.world.config.clientTimeoutMicros === 400_000 &&
       hasEventText(at, /^You have no answer in time: whether y=6 took effect is unknown\. The same request, you#2, goes to n2\.$/),
     'It proposed it in slot 5 under 2.n2, with four Accept and no Prepare; all five nodes voted, n1 too.': ({ world: w, records }) =>
-      chosenText(w, 2, 5) === 'y=6' &&
+      chosenEntryText(w, 2, 5) === 'y=6' &&
       countSent(records, 'Prepare', 2) === 4 &&
       countSent(records, 'Accept', 2) === 16 &&
       [1, 2, 3, 4, 5].every((n) => syncedVoteTexts(w, n, 5).includes('2.n2 y=6')),
@@ -116,7 +116,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
 describe('Why Phase 1 is paid once', () => {
   phaseOne.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findClaimFailures(stop, runLessonToStop(phaseOne, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, runLessonToStop(phaseOne, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 

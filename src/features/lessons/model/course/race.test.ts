@@ -3,37 +3,37 @@ import { describe, expect, it } from 'vitest';
 import { checkLinearizability } from '../../../../core/checks/linearizability/check.ts';
 import { ClientHistory } from '../../../../core/checks/linearizability/client-history.ts';
 import type { World } from '../../../../core/sim/world.ts';
-import { courseLesson } from '../index.ts';
-import { everyNode, appliedIndexes, chosenText, leadsBallot, jsonEqual, hasEventText } from '../world-queries-testing.ts';
-import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import { getCourseLesson } from '../index.ts';
+import { everyNode, appliedIndexes, chosenEntryText, leadsBallot, jsonEqual, hasEventText } from '../world-queries-testing.ts';
+import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const race = courseLesson('race');
+const race = getCourseLesson('race');
 
 const itemX = (w: World<MultiPaxos>, node: number) => w.node(node).node.machine.get('x');
 const hasX = (w: World<MultiPaxos>, node: number, value: string, version: number): boolean => jsonEqual(itemX(w, node), { value, version });
 const answered = (at: RunAtStop, request: string, resultText: string): boolean =>
   at.eventTexts.some((t) => t.startsWith(`You have the answer to ${request} after`) && t.endsWith(`: ${resultText}.`));
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
     'n1 leads three nodes, with ballot 1.n1.': ({ world: w }) => leadsBallot(w, 1, '1.n1') && w.nodes.length === 3,
     'The key x is 10, at version 1, written in slot 1.': ({ world: w }) =>
-      everyNode(w, (n) => hasX(w, n, '10', 1) && chosenText(w, n, 1) === 'x=10'),
+      everyNode(w, (n) => hasX(w, n, '10', 1) && chosenEntryText(w, n, 1) === 'x=10'),
   },
   read: {
     'A’s read was chosen in slot 2 and B’s in slot 3, and both were told: x is 10, version 1.': (at) =>
-      chosenText(at.world, 1, 2) === 'x?' &&
-      chosenText(at.world, 1, 3) === 'x?' &&
+      chosenEntryText(at.world, 1, 2) === 'x?' &&
+      chosenEntryText(at.world, 1, 3) === 'x?' &&
       answered(at, 'you#2', 'x=10, version 1') &&
       answered(at, 'you/2#1', 'x=10, version 1'),
     'Each now sends x=11 to n1, as a plain write.': 'reasoning',
   },
   lost: {
     'A’s x=11 was chosen in slot 4 and made version 2.': (at) =>
-      chosenText(at.world, 1, 4) === 'x=11' && answered(at, 'you#3', 'x=11 is done, version 2'),
+      chosenEntryText(at.world, 1, 4) === 'x=11' && answered(at, 'you#3', 'x=11 is done, version 2'),
     'B’s was chosen in slot 5 and made version 3.': (at) =>
-      chosenText(at.world, 1, 5) === 'x=11' && answered(at, 'you/2#2', 'x=11 is done, version 3') && hasX(at.world, 1, '11', 3),
+      chosenEntryText(at.world, 1, 5) === 'x=11' && answered(at, 'you/2#2', 'x=11 is done, version 3') && hasX(at.world, 1, '11', 3),
   },
   anew: {
     'This time each sends x=11 if v1: write 11, but only if x is still at version 1.': ({ world: w }) => hasX(w, 1, '10', 1),
@@ -41,18 +41,20 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   },
   one: {
     'B’s command was first, in slot 4: x is 11 now, version 2.': (at) =>
-      chosenText(at.world, 1, 4) === 'x=11 if v1' && answered(at, 'you/2#2', 'x=11 is done, version 2') && hasX(at.world, 1, '11', 2),
+      chosenEntryText(at.world, 1, 4) === 'x=11 if v1' && answered(at, 'you/2#2', 'x=11 is done, version 2') && hasX(at.world, 1, '11', 2),
     'A’s came in slot 5, and was told that nothing changed: x has version 2, not 1.': (at) =>
-      chosenText(at.world, 1, 5) === 'x=11 if v1' &&
+      chosenEntryText(at.world, 1, 5) === 'x=11 if v1' &&
       answered(at, 'you#3', 'nothing changed, x has version 2, not 1') &&
       hasEventText(at, /^n2 does not lead and names n1 as the leader\. You send x=11 if v1 to n1 \(you#3\)/),
   },
   again: {
-    'A has read x in slot 6: 11, version 2.': (at) => chosenText(at.world, 1, 6) === 'x?' && answered(at, 'you#4', 'x=11, version 2'),
+    'A has read x in slot 6: 11, version 2.': (at) => chosenEntryText(at.world, 1, 6) === 'x?' && answered(at, 'you#4', 'x=11, version 2'),
   },
   both: {
     'B’s addition is in slot 4 and A’s in slot 7.': ({ world: w }) =>
-      chosenText(w, 1, 7) === 'x=12 if v2' && jsonEqual(appliedIndexes(w, 1, 2, 3), [7, 7, 7]) && everyNode(w, (n) => hasX(w, n, '12', 3)),
+      chosenEntryText(w, 1, 7) === 'x=12 if v2' &&
+      jsonEqual(appliedIndexes(w, 1, 2, 3), [7, 7, 7]) &&
+      everyNode(w, (n) => hasX(w, n, '12', 3)),
     'Two doctors are on call, a=1 and b=1, and one must stay.': 'reasoning',
     'Each reads both keys, sees the other on call, and leaves: “a=0 if a is unchanged”, “b=0 if b is unchanged”.': 'reasoning',
   },
@@ -61,7 +63,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
 describe('Two clients, one key', () => {
   race.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findClaimFailures(stop, runLessonToStop(race, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, runLessonToStop(race, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 

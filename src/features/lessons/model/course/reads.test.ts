@@ -4,27 +4,27 @@ import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import { leaderLeaseExpiry } from '../../../../protocols/paxos/algorithm/leases.ts';
 import type { ReadMode } from '../../../../protocols/common/client-messages.ts';
 import { holdsLease } from '../../../../core/scenario/ground-truth.ts';
-import type { WorldNote } from '../../../../core/sim/events.ts';
+import type { SimulatorNote } from '../../../../core/sim/events.ts';
 import { localTime } from '../../../../core/sim/clock.ts';
 import type { World } from '../../../../core/sim/world.ts';
-import { courseLesson } from '../index.ts';
+import { getCourseLesson } from '../index.ts';
 import {
   appliedIndexes,
-  chosenText,
+  chosenEntryText,
   metricsAt,
   inFlightOfType,
   knowsChosen,
   leadsBallot,
   jsonEqual,
   hasEventText,
-  printedVote,
+  nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const reads = courseLesson('reads');
+const reads = getCourseLesson('reads');
 
-type Answered = Extract<WorldNote<MultiPaxos>, { kind: 'answered' }>;
+type Answered = Extract<SimulatorNote<MultiPaxos>, { kind: 'answered' }>;
 const answersOf = ({ records }: RunAtStop): Answered[] =>
   records.flatMap((r) => r.worldNotes).filter((n): n is Answered => n.kind === 'answered');
 /** The last reply to a read in this mode. */
@@ -55,7 +55,7 @@ const boundUntil = (w: World<MultiPaxos>, node: number): number => Math.round(w.
 const waiting = (w: World<MultiPaxos>, mode: ReadMode): number => w.sessions.filter((s) => s.state !== 'idle' && s.mode === mode).length;
 const eventTimeMs = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at / 1000;
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   five: {
     'n1 leads 1.n1 and holds a lease: nobody else can lead before it is over.': ({ world: w }) =>
       leadsBallot(w, 1, '1.n1') && holdsLease(w, w.node(1)) && [2, 3, 4].every((n) => boundUntil(w, n) >= leaseEnd(w, 1)),
@@ -66,10 +66,10 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
       ),
     'You have just been told that x=2 is done.': (at) => /^You have the answer to .*: x=2 is done/.test(at.eventTexts.at(-1)!),
     'n1 has applied it in slot 4.': ({ world: w }) =>
-      chosenText(w, 1, 4) === 'x=2' &&
+      chosenEntryText(w, 1, 4) === 'x=2' &&
       jsonEqual(appliedIndexes(w, 1), [4]) &&
       [2, 3, 4, 5].every(
-        (n) => printedVote(w, n, 4) === '1.n1 x=2' && !knowsChosen(w, n, 4) && w.node(n).node.appliedIndex === 3 && valueOfX(w, n) === '1',
+        (n) => nodeVoteText(w, n, 4) === '1.n1 x=2' && !knowsChosen(w, n, 4) && w.node(n).node.appliedIndex === 3 && valueOfX(w, n) === '1',
       ),
     'In return, n1 counts no slot as chosen before n2 has voted there.': 'reasoning',
     'Under its lease, n2 first applies all that it has voted for.': 'reasoning',
@@ -79,8 +79,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     'Log: 41 ms, 8 messages, a slot and its syncs.': (at) =>
       lastRead(at, 'log').millis === 41 &&
       countSent(at, 'Accept', 'Accepted') === 8 &&
-      chosenText(at.world, 1, 5) === 'x?' &&
-      [1, 2, 3, 4, 5].every((n) => printedVote(at.world, n, 5) === '1.n1 x?'),
+      chosenEntryText(at.world, 1, 5) === 'x?' &&
+      [1, 2, 3, 4, 5].every((n) => nodeVoteText(at.world, n, 5) === '1.n1 x?'),
     'Quorum round: 40 ms and 8 messages, but no slot and no sync.': (at) =>
       lastRead(at, 'quorum').millis === 40 &&
       hasEventText(at, /^n1 remembers its commit index, 4, for your read of x, and asks a quorum/) &&
@@ -120,7 +120,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   },
   three: {
     'x=3 is chosen in slot 6, in 2.n2, and you have been told so.': (at) =>
-      chosenText(at.world, 2, 6) === 'x=3' && printedVote(at.world, 2, 6) === '2.n2 x=3' && /: x=3 is done/.test(at.eventTexts.at(-1)!),
+      chosenEntryText(at.world, 2, 6) === 'x=3' &&
+      nodeVoteText(at.world, 2, 6) === '2.n2 x=3' &&
+      /: x=3 is done/.test(at.eventTexts.at(-1)!),
     'n1’s state machine still says that x is 2, and n1 still believes that it leads.': ({ world: w }) =>
       valueOfX(w, 1) === '2' && leadsBallot(w, 1, '1.n1'),
     'You ask n1 for x: under its lease, by a quorum round, and stale.': 'reasoning',
@@ -164,7 +166,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
 describe('Five ways to read', () => {
   it.each(reads.stops.map((s, i) => [s.title, i] as const))('the statements at "%s" are true', (_title, i) => {
     const stop = reads.stops[i]!;
-    expect(findClaimFailures(stop, runLessonToStop(reads, i), PROOFS[stop.id] ?? {})).toEqual([]);
+    expect(findLessonClaimFailures(stop, runLessonToStop(reads, i), PROOFS[stop.id] ?? {})).toEqual([]);
   });
 
   it('the measured latency of each read mode matches the lesson text', () => {

@@ -4,13 +4,13 @@ import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import { isMember } from '../../../../protocols/paxos/algorithm/configuration.ts';
 import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import type { World } from '../../../../core/sim/world.ts';
-import { rowsAtRecovery } from '../../../../core/narration/recovery.ts';
+import { diskRowsAtRecovery } from '../../../../core/narration/recovery.ts';
 import { describePaxosRecovery } from '../../../../protocols/paxos/presentation/describe-recovery.ts';
-import { courseLesson } from '../index.ts';
+import { getCourseLesson } from '../index.ts';
 import {
   appliedIndexes,
-  countedVotes,
-  chosenText,
+  countVotesReceived,
+  chosenEntryText,
   inFlightOfType,
   knowsChosen,
   leadsBallot,
@@ -18,12 +18,12 @@ import {
   syncedVoteTexts,
   hasEventText,
   isNodeUp,
-  printedVote,
+  nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const recovery = courseLesson('recovery');
+const recovery = getCourseLesson('recovery');
 
 /** Lists a node's disk records, such as `vote 4` or `checkpoint 3`, with the suffix `unsynced` or `torn` where it applies. */
 function disk(w: World<MultiPaxos>, node: number): string[] {
@@ -44,7 +44,7 @@ const value = (w: World<MultiPaxos>, node: number, key: string): string =>
     .node.machine.contents()
     .find(([k]) => k === key)?.[1] ?? '';
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
     'n1 leads 1.n1.': ({ world: w }) => leadsBallot(w, 1, '1.n1') && [2, 3].every((n) => w.node(n).node.leader === 1),
     'n3 has a slow disk.': ({ world: w }) => w.config.nodeSyncMicros[2] === 20_000 && w.config.syncMicros === 1_000,
@@ -91,8 +91,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
         record.commitIndex === 5
       );
     },
-    'Of slot 6 it knows only its own vote.': ({ world: w }) => printedVote(w, 3, 6) === '1.n1 f=6' && !knowsChosen(w, 3, 6),
-    'n3 had voted in slots 7 and 8, and has forgotten it.': ({ world: w }) => printedVote(w, 3, 7) === '' && printedVote(w, 3, 8) === '',
+    'Of slot 6 it knows only its own vote.': ({ world: w }) => nodeVoteText(w, 3, 6) === '1.n1 f=6' && !knowsChosen(w, 3, 6),
+    'n3 had voted in slots 7 and 8, and has forgotten it.': ({ world: w }) => nodeVoteText(w, 3, 7) === '' && nodeVoteText(w, 3, 8) === '',
   },
   caught: {
     'n3 lagged; nothing was “truncated”.': ({ world: w }) =>
@@ -102,13 +102,13 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
       at,
     ) => eventOf(at, /^n3 writes its vote for i=9 in slot 9, in ballot 1\.n1\./) < eventOf(at, /^n3 learns from n1 that slots 7 and 8/),
     'Its vote was needed, because the link from n1 to n2 is cut.': ({ world: w }) => w.isCut(1, 2),
-    'n2 has not heard of it.': ({ world: w }) => printedVote(w, 2, 9) === '' && !knowsChosen(w, 2, 9),
+    'n2 has not heard of it.': ({ world: w }) => nodeVoteText(w, 2, 9) === '' && !knowsChosen(w, 2, 9),
     'i=9 is chosen by n1 and n3, and you have your answer.': (at) =>
       jsonEqual(
         [1, 2, 3].filter((n) => syncedVoteTexts(at.world, n, 9).includes('1.n1 i=9')),
         [1, 3],
       ) &&
-      printedVote(at.world, 2, 9) === '' &&
+      nodeVoteText(at.world, 2, 9) === '' &&
       answered(at, 'i=9'),
     'Now n3’s disk fails, and is replaced by an empty one.': 'reasoning',
     'May n3 go on as before?': 'reasoning',
@@ -121,7 +121,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     'The chosen entries that it lost can be learned again, from n1 for one.': ({ world: w }) =>
       jsonEqual(appliedIndexes(w, 1), [9]) && w.node(1).node.checkpoint?.index === 3,
     'Its promise and its vote in slot 9 cannot: only n3 knew what it had promised and voted for.': ({ world: w }) =>
-      printedVote(w, 3, 9) === '' && promised(w, 3) !== '1.n1' && findChosenByQuorum(w, 9) === null,
+      nodeVoteText(w, 3, 9) === '' && promised(w, 3) !== '1.n1' && findChosenByQuorum(w, 9) === null,
     'Suppose n3 went on as if it had never voted.': 'reasoning',
     'n1 crashes, and n2 starts an election.': 'reasoning',
     'What becomes of i=9, which was chosen and answered?': (at) => answered(at, 'i=9'),
@@ -149,14 +149,14 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     'To show it, the lesson now goes on past the check, and you send n2 a command, j=10.': ({ runner }) =>
       runner.violation?.invariant === 'I4' && runner.violation.says.startsWith('n3 takes part under its old identity'),
     'n2 will lead, and propose slots 6 to 8 again, in which it has votes of its own.': ({ world: w }) =>
-      [6, 7, 8].every((s) => printedVote(w, 2, s) !== '') && printedVote(w, 2, 9) === '',
+      [6, 7, 8].every((s) => nodeVoteText(w, 2, s) !== '') && nodeVoteText(w, 2, 9) === '',
     'Where will j=10 go?': 'reasoning',
   },
   harm: {
     'Still in the broken world: n2 and n3 have voted for j=10 in slot 9, and you were told that it is done.': (at) =>
       [2, 3].every((n) => jsonEqual(syncedVoteTexts(at.world, n, 9), ['2.n2 j=10'])) &&
       answered(at, 'j=10') &&
-      chosenText(at.world, 2, 9) === 'j=10',
+      chosenEntryText(at.world, 2, 9) === 'j=10',
     'You had been told the same of i=9, in the same slot.': (at) =>
       answered(at, 'i=9') && jsonEqual(syncedVoteTexts(at.world, 1, 9), ['1.n1 i=9']),
     'n2 has no i at all.': ({ world: w }) => jsonEqual(appliedIndexes(w, 2), [9]) && value(w, 2, 'i') === '' && value(w, 2, 'j') === '10',
@@ -168,12 +168,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
       eventOf(at, /^n1 restarts/) < eventOf(at, /^n2 leads 2\.n2/),
     'n1 reported its vote for i=9, n2 adopted it, and it is chosen in slot 9 as before.': (at) =>
       hasEventText(at, /^n2 leads 2\.n2.* It adopts i=9 in slot 9: the highest ballot reported was 1\.n1, by n1\./) &&
-      chosenText(at.world, 2, 9) === 'i=9',
+      chosenEntryText(at.world, 2, 9) === 'i=9',
     'n3’s machine came back as n4, which has never promised or voted anything.': (at) =>
-      hasEventText(at, /^n4 is added, with a new disk/) && [9, 10].every((s) => printedVote(at.world, 4, s) === ''),
+      hasEventText(at, /^n4 is added, with a new disk/) && [9, 10].every((s) => nodeVoteText(at.world, 4, s) === ''),
     'It caught up as a learner; then an entry of the log, in slot 10, made it a member in n3’s place.': (at) =>
       eventOf(at, /^n4 installs n2’s checkpoint of slot 3/) < eventOf(at, /^n4 learns from n2 that slots 4–9/) &&
-      chosenText(at.world, 4, 10) === '{n1 n2 n4}' &&
+      chosenEntryText(at.world, 4, 10) === '{n1 n2 n4}' &&
       isMember(at.world.node(4).node),
     'A node was down for an hour; its disk is whole. 5,000 slots were chosen meanwhile.': 'reasoning',
   },
@@ -182,7 +182,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
 describe('Back from the disk', () => {
   recovery.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findClaimFailures(stop, runLessonToStop(recovery, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, runLessonToStop(recovery, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
@@ -190,12 +190,12 @@ describe('Back from the disk', () => {
     const before = runLessonToStop(recovery, 1).world;
     const at = runLessonToStop(recovery, 2);
     const record = at.records.at(-1)!;
-    const steps = describePaxosRecovery(rowsAtRecovery(before, record, 3), at.world.node(3), record);
+    const steps = describePaxosRecovery(diskRowsAtRecovery(before, record, 3), at.world.node(3), record);
     expect(steps.map((s) => s.kind)).toEqual(['cut', 'identity', 'checkpoint', 'vote', 'vote', 'vote', 'applied', 'applied', 'end']);
   });
 
   it('n1 had counted none of the votes that n3 lost', () => {
     const { world } = runLessonToStop(recovery, 0);
-    expect([6, 7, 8].map((s) => countedVotes(world, 1, s))).toEqual([1, 1, 1]);
+    expect([6, 7, 8].map((s) => countVotesReceived(world, 1, s))).toEqual([1, 1, 1]);
   });
 });

@@ -5,29 +5,29 @@ import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import {
   appliedIndexes,
-  chosenText,
+  chosenEntryText,
   inFlightOfType,
   leadsBallot,
   jsonEqual,
   syncedVoteTexts,
   hasEventText,
   isNodeUp,
-  printedVote,
+  nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
 
-const relatives = courseLesson('relatives');
-import { courseLesson } from '../index.ts';
+const relatives = getCourseLesson('relatives');
+import { getCourseLesson } from '../index.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at;
 const votersIn = (w: World<MultiPaxos>, slot: number, text: string): number[] =>
   w.nodes.map((n) => n.id).filter((n) => syncedVoteTexts(w, n, slot).includes(text));
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
     'n1 leads 1.n1 and has just proposed x=1 in slot 1: an Accept is under way to each of the four others.': ({ world: w }) =>
-      leadsBallot(w, 1, '1.n1') && inFlightOfType(w, 'Accept').length === 4 && printedVote(w, 1, 1) === '1.n1 x=1',
+      leadsBallot(w, 1, '1.n1') && inFlightOfType(w, 'Accept').length === 4 && nodeVoteText(w, 1, 1) === '1.n1 x=1',
     'After how many round trips will n1 know that x=1 is chosen?': 'reasoning',
   },
   gaps: {
@@ -39,9 +39,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     'n5 starts an election with 2.n5, and its log ends at slot 1.': (at) =>
       at.eventTexts.at(-1)!.startsWith('n5 starts an election with 2.n5: it has heard no leader') && at.world.node(5).node.log.last() === 1,
     'The others have votes above slot 1, and n5 has none.': ({ world: w }) =>
-      [printedVote(w, 2, 3), printedVote(w, 3, 3), printedVote(w, 4, 2)].every((v) => v !== '') &&
-      printedVote(w, 5, 2) === '' &&
-      printedVote(w, 5, 3) === '',
+      [nodeVoteText(w, 2, 3), nodeVoteText(w, 3, 3), nodeVoteText(w, 4, 2)].every((v) => v !== '') &&
+      nodeVoteText(w, 5, 2) === '' &&
+      nodeVoteText(w, 5, 3) === '',
     'Will n5 be elected?': 'reasoning',
   },
   elected: {
@@ -53,18 +53,20 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
       at.eventTexts.at(-1)!.includes('n5 adopts z=3 in slot 3: the highest ballot reported was 1.n1, by n2 and n3.'),
     'So n5 proposes that again, and a no-op in slot 2.': (at) =>
       at.eventTexts.at(-1)!.includes('In slot 2 no promise reported a vote: it proposes a no-op under 2.n5.'),
-    'z=3 was proposed in 1.n1.': ({ world: w }) => printedVote(w, 2, 3) === '1.n1 z=3',
+    'z=3 was proposed in 1.n1.': ({ world: w }) => nodeVoteText(w, 2, 3) === '1.n1 z=3',
     'Under which ballot does n5 propose it?': 'reasoning',
   },
   rewritten: {
     'n2, n3 and n5 have voted for z=3 in 2.n5: three votes in one ballot, so it is chosen.': ({ world: w }) =>
-      [2, 3, 5].every((n) => syncedVoteTexts(w, n, 3).includes('2.n5 z=3')) && chosenText(w, 5, 3) === 'z=3' && chosenText(w, 5, 2) === '∅',
+      [2, 3, 5].every((n) => syncedVoteTexts(w, n, 3).includes('2.n5 z=3')) &&
+      chosenEntryText(w, 5, 3) === 'z=3' &&
+      chosenEntryText(w, 5, 2) === '∅',
   },
   kin: {
     'n1 is back, and has copied what is chosen from n5.': (at) =>
       isNodeUp(at.world, 1) &&
       jsonEqual(appliedIndexes(at.world, 1), [3]) &&
-      chosenText(at.world, 1, 2) === '∅' &&
+      chosenEntryText(at.world, 1, 2) === '∅' &&
       at.eventTexts.at(-1)! === 'n1 learns from n5 that slots 2 and 3 are chosen. It applies slots 2 and 3.',
   },
   beside: {
@@ -78,7 +80,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
 describe('Raft and other relatives', () => {
   relatives.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findClaimFailures(stop, runLessonToStop(relatives, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, runLessonToStop(relatives, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 });

@@ -2,23 +2,23 @@
 import { describe, expect, it } from 'vitest';
 import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import type { World } from '../../../../core/sim/world.ts';
-import { courseLesson } from '../index.ts';
+import { getCourseLesson } from '../index.ts';
 import {
   everyNode,
   appliedIndexes,
-  chosenText,
+  chosenEntryText,
   inFlightOfType,
   knowsChosen,
   leadsBallot,
   jsonEqual,
   syncedVoteTexts,
   hasEventText,
-  printedVote,
+  nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const retries = courseLesson('retries');
+const retries = getCourseLesson('retries');
 
 const userSession = (w: World<MultiPaxos>) => w.sessions[0]!;
 const versions = (w: World<MultiPaxos>): unknown[] => w.nodes.map((n) => n.node.machine.get('x')?.version);
@@ -28,7 +28,7 @@ const countSent = (at: RunAtStop, type: string): number =>
   at.records.flatMap((r) => r.sent).filter((f) => f.message.type === type && f.from !== f.to).length;
 const switches = (at: RunAtStop): readonly string[] => at.runner.header.config.switches;
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
     'You sent x=1 to n2.': (at) => hasEventText(at, /^You send x=1 to n2 \(you#1\)\.$/),
     'n2 does not lead.': ({ world: w }) => w.node(2).node.role === 'follower',
@@ -39,7 +39,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     'Why did n2 not propose x=1 itself?': 'reasoning',
   },
   unknown: {
-    'n1 has proposed x=1 in slot 1.': ({ world: w }) => printedVote(w, 1, 1) === '1.n1 x=1',
+    'n1 has proposed x=1 in slot 1.': ({ world: w }) => nodeVoteText(w, 1, 1) === '1.n1 x=1',
     'n1 and n2 have voted and synced their votes: x=1 is chosen.': (at) =>
       hasEventText(at, /^n1’s Accept \(1, 1\.n1, x=1\) to n3 is lost: the link is cut/) &&
       [1, 2].every((n) => jsonEqual(syncedVoteTexts(at.world, n, 1), ['1.n1 x=1'])) &&
@@ -54,7 +54,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     'n3 leads 2.n3: n2 and n3 have promised it.': (at) =>
       leadsBallot(at.world, 3, '2.n3') && hasEventText(at, /^n3 leads 2\.n3: n2 and n3 promised it/),
     'n2 reported its vote, so n3 proposes x=1 again in slot 1, under 2.n3.': (at) =>
-      printedVote(at.world, 3, 1) === '2.n3 x=1' &&
+      nodeVoteText(at.world, 3, 1) === '2.n3 x=1' &&
       at.eventTexts.at(-1)!.endsWith('It adopts x=1 in slot 1: the highest ballot reported was 1.n1, by n2.'),
 
     'n1 knows nothing of that, and still sends its Accept for slot 1, into cut links.': (at) =>
@@ -66,8 +66,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     'You had no answer for 250 ms and sent you#1 again, to n3.': (at) =>
       hasEventText(at, /^You have no answer in time: whether x=1 took effect is unknown\. The same request, you#1, goes to n3\.$/),
     'It has not applied slot 1 yet, so it has proposed x=1 in slot 2.': ({ world: w }) =>
-      everyNode(w, (n) => !knowsChosen(w, n, 1)) && printedVote(w, 3, 2) === '2.n3 x=1',
-    'Now one request is in slot 1 and in slot 2, both under 2.n3.': ({ world: w }) => printedVote(w, 3, 1) === '2.n3 x=1',
+      everyNode(w, (n) => !knowsChosen(w, n, 1)) && nodeVoteText(w, 3, 2) === '2.n3 x=1',
+    'Now one request is in slot 1 and in slot 2, both under 2.n3.': ({ world: w }) => nodeVoteText(w, 3, 1) === '2.n3 x=1',
     'How often will x=1 take effect?': 'reasoning',
   },
   once: {
@@ -75,7 +75,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
       hasEventText(at, /^n3 knows that x=1 is chosen in slot 1: .* It applies x=1 \(slot 1\) and answers you\.$/) &&
       hasEventText(at, /^You have the answer to you#1 after .* x=1 is done, version 1\.$/),
     'In slot 2 the number was known, and nothing changed: x is at version 1 on every node.': (at) =>
-      everyNode(at.world, (n) => chosenText(at.world, n, 1) === 'x=1' && chosenText(at.world, n, 2) === 'x=1') &&
+      everyNode(at.world, (n) => chosenEntryText(at.world, n, 1) === 'x=1' && chosenEntryText(at.world, n, 2) === 'x=1') &&
       jsonEqual(appliedIndexes(at.world, 1, 2, 3), [2, 2, 2]) &&
       jsonEqual(versions(at.world), [1, 1, 1]) &&
       hasEventText(at, /^n3 knows that x=1 is chosen in slot 2: .* the session table gives the old answer and nothing changes\.$/),
@@ -87,7 +87,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   },
   broken: {
     'n3 leads 2.n3 and has proposed x=1 in slot 1.': (at) =>
-      leadsBallot(at.world, 3, '2.n3') && printedVote(at.world, 3, 1) === '2.n3 x=1' && jsonEqual(switches(at), ['no-dedup']),
+      leadsBallot(at.world, 3, '2.n3') && nodeVoteText(at.world, 3, 1) === '2.n3 x=1' && jsonEqual(switches(at), ['no-dedup']),
     'Your you#1 is on its way to it for the second time, and will get slot 2.': ({ world: w }) =>
       userSession(w).attempt === 2 && userSession(w).to === 3 && inFlightOfType(w, 'Request').length === 1,
     'What will happen when n3 applies slot 2?': 'reasoning',
@@ -112,14 +112,17 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   },
   forgotten: {
     'n2 has applied x=1 in slot 2: a second effect of you#1, and x is at version 2.': ({ world: w, runner }) =>
-      leadsBallot(w, 2, '2.n2') && chosenText(w, 2, 2) === 'x=1' && jsonEqual(versions(w)[1], 2) && runner.violation?.invariant === 'I8',
+      leadsBallot(w, 2, '2.n2') &&
+      chosenEntryText(w, 2, 2) === 'x=1' &&
+      jsonEqual(versions(w)[1], 2) &&
+      runner.violation?.invariant === 'I8',
   },
 };
 
 describe('Why clients ask again', () => {
   retries.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findClaimFailures(stop, runLessonToStop(retries, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, runLessonToStop(retries, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { checkpointIndexOnDisk } from '../../../../protocols/paxos/checks/checkpoint-checker.ts';
 import { messageBytes } from '../../../../protocols/paxos/simulation/sizes.ts';
 import type { World } from '../../../../core/sim/world.ts';
-import { courseLesson } from '../index.ts';
+import { getCourseLesson } from '../index.ts';
 import {
   appliedIndexes,
   inFlightOfType,
@@ -12,12 +12,12 @@ import {
   syncedVoteTexts,
   hasEventText,
   isNodeUp,
-  printedVote,
+  nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const slowFollower = courseLesson('slow-follower');
+const slowFollower = getCourseLesson('slow-follower');
 
 const floor = (w: World<MultiPaxos>, node: number): number => w.node(node).node.log.floor;
 const durableCheckpoint = (w: World<MultiPaxos>, node: number): number => checkpointIndexOnDisk(w.node(node), w.node(node).disk.durable);
@@ -27,7 +27,7 @@ const millis = (micros: number): number => Math.round(micros / 1000);
 const OTHER_NODES = [1, 2, 3, 4];
 const sinceRestart = (at: RunAtStop): number => millis(at.world.now - timeOf(at, /^n5 restarts/));
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
     'n5 has been down since slot 100.': ({ world: w }) => !isNodeUp(w, 5) && durableCheckpoint(w, 5) === 100,
     'The others went on to slot 154.': ({ world: w }) => jsonEqual(appliedIndexes(w, ...OTHER_NODES), [154, 154, 154, 154]),
@@ -41,11 +41,11 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   },
   votes: {
     'n5 came back from its checkpoint of slot 100 and has voted in slot 155.': ({ world: w }) =>
-      jsonEqual(appliedIndexes(w, 5), [100]) && printedVote(w, 5, 155) === '1.n1 x=1',
+      jsonEqual(appliedIndexes(w, 5), [100]) && nodeVoteText(w, 5, 155) === '1.n1 x=1',
     'The vote is synced, and its Accepted is on its way to n1.': ({ world: w }) =>
       jsonEqual(syncedVoteTexts(w, 5, 155), ['1.n1 x=1']) && inFlightOfType(w, 'Accepted').includes('n5>n1 155'),
     'It cannot apply slot 155, because it lacks slots 101 to 154.': ({ world: w }) =>
-      [101, 130, 154].every((s) => printedVote(w, 5, s) === '' && !knowsChosen(w, 5, s)),
+      [101, 130, 154].every((s) => nodeVoteText(w, 5, s) === '' && !knowsChosen(w, 5, s)),
     'n5 will ask n1 for all from slot 101 on.': 'reasoning',
     'n1’s log begins at slot 151.': ({ world: w }) => floor(w, 1) === 150 && knowsChosen(w, 1, 151),
     'What will n1 send?': 'reasoning',
@@ -73,7 +73,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
       );
     },
     'n5’s vote in slot 155 lies above and stays, and so does its promise.': ({ world: w }) =>
-      printedVote(w, 5, 155) === '1.n1 x=1' && w.node(5).node.promised.node === 1,
+      nodeVoteText(w, 5, 155) === '1.n1 x=1' && w.node(5).node.promised.node === 1,
     'Suppose n5 crashed now, and lost this record.': ({ world: w }) =>
       durableCheckpoint(w, 5) === 100 && jsonEqual(syncedVoteTexts(w, 5, 155), ['1.n1 x=1']),
   },
@@ -121,7 +121,7 @@ const at = (stop: number): RunAtStop => (runCache[stop] ??= runLessonToStop(slow
 describe('The slow follower and the cut log', () => {
   slowFollower.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findClaimFailures(stop, at(i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, at(i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 

@@ -4,21 +4,21 @@ import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import type { NodeNoteKind } from '../../../../protocols/paxos/algorithm/effects.ts';
 import type { MessageType } from '../../../../protocols/paxos/algorithm/messages.ts';
 import {
-  previousMetrics,
+  metricsBeforeChange,
   countersAt,
-  chosenText,
+  chosenEntryText,
   metricsAt,
   knowsChosen,
   leadsBallot,
   jsonEqual,
   roundTo3Digits,
   hasEventText,
-  printedVote,
+  nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
 
-const stability = courseLesson('stability');
-import { courseLesson } from '../index.ts';
+const stability = getCourseLesson('stability');
+import { getCourseLesson } from '../index.ts';
 
 const stopAt = (id: string): RunAtStop =>
   runLessonToStop(
@@ -49,7 +49,7 @@ const dueFromN1 = (at: RunAtStop, type: MessageType): number =>
       .map((f) => f.endsAt),
   ) - at.world.now;
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   calm: {
     'n1 has led 1.n1 from the beginning.': (at) => leadsBallot(at.world, 1, '1.n1') && countersAt(at).elections === 1,
     'A follower starts an election when it has heard nothing for a time drawn from 200 to 400 ms.': ({ world: w }) =>
@@ -86,7 +86,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     'Measured since the time-out was set: 6.24 messages of Phase 1 and 11.1 messages of Phase 2 a command.': (at) =>
       jsonEqual(costsPerCommand(at), [6.24, 11.1, 0.78, 1.05]),
     'Only 13 answers a second, where it was 24.7.': (at) =>
-      roundTo3Digits(metricsAt(at).perSecond) === 13 && roundTo3Digits(previousMetrics(at).perSecond) === 24.7,
+      roundTo3Digits(metricsAt(at).perSecond) === 13 && roundTo3Digits(metricsBeforeChange(at).perSecond) === 24.7,
   },
   restored: {
     'n1, which happened to lead, has led 32.n1 ever since: no message of Phase 1, and 25.1 answers a second, nearly twice what it was before.':
@@ -95,14 +95,14 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
         notes(at, 'lead', lastSetIndex(at)) === 0 &&
         jsonEqual(costsPerCommand(at), [0, 7.93, 0, 1]) &&
         roundTo3Digits(metricsAt(at).perSecond) === 25.1 &&
-        metricsAt(at).perSecond > 1.9 * previousMetrics(at).perSecond &&
-        metricsAt(at).perSecond < 2 * previousMetrics(at).perSecond &&
+        metricsAt(at).perSecond > 1.9 * metricsBeforeChange(at).perSecond &&
+        metricsAt(at).perSecond < 2 * metricsBeforeChange(at).perSecond &&
         countSent(at, 'Prepare', lastSetIndex(at)) === 0,
   },
   asleep: {
     'n1 led 1.n1, had x=1 chosen in slot 1, and was then paused for ten seconds, fifty time-outs.': ({ world: w, runner }) =>
       w.node(1).status === 'paused' &&
-      chosenText(w, 1, 1) === 'x=1' &&
+      chosenEntryText(w, 1, 1) === 'x=1' &&
       runner.clock > 10_000_000 &&
       w.config.electionTimeoutMicros * 50 === 10_000_000,
     'But none of them has promised a ballot above 1.n1.': ({ world: w }) =>
@@ -113,7 +113,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   },
   awake: {
     'n1 proposed x=2 in slot 2 under 1.n1, with four Accept and no Prepare, and knew it to be chosen 21 ms later.': (at) =>
-      printedVote(at.world, 1, 2) === '1.n1 x=2' &&
+      nodeVoteText(at.world, 1, 2) === '1.n1 x=2' &&
       knowsChosen(at.world, 1, 2) &&
       jsonEqual([countSent(at, 'Prepare'), countSent(at, 'Accept')], [4, 8]) &&
       at.world.now - timeOf(at, /^n1 proposes x=2/) === 21_000,
@@ -136,7 +136,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
 describe('Why a stable leader', () => {
   stability.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findClaimFailures(stop, runLessonToStop(stability, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, runLessonToStop(stability, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 

@@ -3,22 +3,22 @@ import { describe, expect, it } from 'vitest';
 import type { Checkpoint } from '../../../../protocols/paxos/algorithm/checkpoint.ts';
 import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import type { World } from '../../../../core/sim/world.ts';
-import { courseLesson } from '../index.ts';
+import { getCourseLesson } from '../index.ts';
 import {
   appliedIndexes,
-  chosenText,
+  chosenEntryText,
   inFlightOfType,
   knowsChosen,
   leadsBallot,
   jsonEqual,
   syncedVoteTexts,
   hasEventText,
-  printedVote,
+  nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findClaimFailures, type ClaimCheck } from '../testing.ts';
+import { runLessonToStop, findLessonClaimFailures, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const staleCheckpoint = courseLesson('stale-checkpoint');
+const staleCheckpoint = getCourseLesson('stale-checkpoint');
 
 /** The checkpoints on a node’s disk, synced or not. */
 function checkpointsOf(w: World<MultiPaxos>, node: number): Checkpoint[] {
@@ -35,17 +35,17 @@ const state = (w: World<MultiPaxos>, node: number): string =>
 const keysIn = (c: Checkpoint): string => c.state.items.map(([k, v]) => `${k}=${v}`).join(' ');
 const digest = (w: World<MultiPaxos>, node: number): number => w.node(node).node.machine.digest();
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
     'n1 leads 1.n1.': ({ world: w }) =>
-      leadsBallot(w, 1, '1.n1') && printedVote(w, 1, 1) === '1.n1 x=1' && printedVote(w, 1, 2) === '1.n1 y=2',
+      leadsBallot(w, 1, '1.n1') && nodeVoteText(w, 1, 1) === '1.n1 x=1' && nodeVoteText(w, 1, 2) === '1.n1 y=2',
     'Slot 1 has three synced votes for x=1, and n1 is about to hear of them.': ({ world: w }) =>
       [1, 2, 3].every((n) => syncedVoteTexts(w, n, 1).length === 1) &&
       jsonEqual(inFlightOfType(w, 'Accepted').sort(), ['n2>n1 1', 'n3>n1 1']),
     'In slot 2 only n1 has voted, for y=2: both Accept were lost.': (at) =>
       at.eventTexts.filter((t) => /^n1’s Accept \(2, 1\.n1, y=2\) to n[23] is dropped/.test(t)).length === 2 &&
       jsonEqual(
-        [1, 2, 3].map((n) => printedVote(at.world, n, 2)),
+        [1, 2, 3].map((n) => nodeVoteText(at.world, n, 2)),
         ['1.n1 y=2', '', ''],
       ),
     'Now n1 is paused.': 'reasoning',
@@ -56,8 +56,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
     'It adopted x=1 in slot 1 and proposed z=3 in slot 2.': (at) =>
       hasEventText(at, /^n2 leads 2\.n2: n2 and n3 promised it, a quorum\. It adopts x=1 in slot 1: .* It proposes z=3 in slot 2/),
     'Both are chosen, and n2 and n3 have applied them.': ({ world: w }) =>
-      chosenText(w, 2, 1) === 'x=1' &&
-      chosenText(w, 2, 2) === 'z=3' &&
+      chosenEntryText(w, 2, 1) === 'x=1' &&
+      chosenEntryText(w, 2, 2) === 'z=3' &&
       jsonEqual(appliedIndexes(w, 2, 3), [2, 2]) &&
       findChosenByQuorum(w, 2) !== null,
     'n1 is still paused.': ({ world: w }) => w.node(1).status === 'paused',
@@ -87,7 +87,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   },
   asleep: {
     'n1’s checkpoint is synced, and n1 has cut its log up to slot 2; its votes went with it.': ({ world: w }) =>
-      w.node(1).node.log.floor === 2 && w.node(1).disk.durable === 2 && w.node(1).disk.rows.length === 2 && printedVote(w, 1, 2) === '',
+      w.node(1).node.log.floor === 2 && w.node(1).disk.durable === 2 && w.node(1).disk.rows.length === 2 && nodeVoteText(w, 1, 2) === '',
     'n1’s memory is in order.': ({ world: w }) => digest(w, 1) === digest(w, 2),
     'It has meanwhile read n2’s messages, learned that z=3 is chosen in slot 2, and applied it to its state.': (at) =>
       state(at.world, 1) === 'x=1 z=3' && hasEventText(at, /^n1 learns that z=3 is chosen in slot 2/),
@@ -150,7 +150,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
 describe('The stale checkpoint', () => {
   staleCheckpoint.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findClaimFailures(stop, runLessonToStop(staleCheckpoint, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, runLessonToStop(staleCheckpoint, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 

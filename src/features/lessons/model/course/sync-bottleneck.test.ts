@@ -4,9 +4,9 @@ import { formatAddress } from '../../../../base/units.ts';
 
 import { predictCapacity } from '../../../../core/metrics/performance-model.ts';
 import type { World } from '../../../../core/sim/world.ts';
-import { courseLesson } from '../index.ts';
+import { getCourseLesson } from '../index.ts';
 import {
-  previousMetrics,
+  metricsBeforeChange,
   metricsAt,
   inFlightOfType,
   leadsBallot,
@@ -15,12 +15,12 @@ import {
   roundTo3Digits,
   hasEventText,
   isNodeUp,
-  printedVote,
+  nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const syncBottleneck = courseLesson('sync-bottleneck');
+const syncBottleneck = getCourseLesson('sync-bottleneck');
 
 const NODES = [1, 2, 3];
 
@@ -71,14 +71,14 @@ function largestSyncs({ records, eventTexts: sentences }: RunAtStop, withinMicro
   });
 }
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   one: {
     'A message takes 5 ms one way.': ({ world: w }) => w.config.delayMicros === 5_000 && w.config.jitterMicros === 0,
     'Each disk needs 8 ms for a sync, and syncs one record at a time.': ({ world: w }) =>
       w.config.syncMicros === 8_000 && w.config.syncJitterPercent === 0 && w.config.syncPolicy === 'each',
     'The leader n1 may have one slot open: its window is 1.': ({ world: w }) => leadsBallot(w, 1, '1.n1') && w.config.window === 1,
     'n1 has just proposed x=1 in slot 1.': ({ world: w, records }) =>
-      printedVote(w, 1, 1) === '1.n1 x=1' &&
+      nodeVoteText(w, 1, 1) === '1.n1 x=1' &&
       records.at(-1)!.notes.some((n) => n.kind === 'propose') &&
       jsonEqual(inFlightOfType(w, 'Accept'), ['n1>n2 1', 'n1>n3 1']) &&
       w.node(1).disk.sync !== null,
@@ -99,7 +99,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   pipelined: {
     '125 a second, where it was 55.6 a second.': (at) =>
       perSecond(at) === 125 &&
-      roundTo3Digits(previousMetrics(at).perSecond) === 55.6 &&
+      roundTo3Digits(metricsBeforeChange(at).perSecond) === 55.6 &&
       predictCapacity(at.world.config).fullPerSecond === 125,
     'A command takes 64 ms, but eight are under way at a time, and 8 / 0.064 = 125.': (at) =>
       medianMs(at) === 64 && at.world.config.clients === 8 && 8 / 0.064 === 125,
@@ -150,7 +150,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
       held(at.world) === 0 &&
       jsonEqual(lostAcknowledgedSlots(at), [94, 95]) &&
       jsonEqual(
-        [94, 95].map((s) => NODES.map((n) => printedVote(at.world, n, s))),
+        [94, 95].map((s) => NODES.map((n) => nodeVoteText(at.world, n, s))),
         ['x=65', 'x=87'].map((e) => NODES.map(() => `1.n1 ${e}`)),
       ) &&
       hasEventText(at, /^c3 has the answer to .*: x=65 is done/) &&
@@ -169,7 +169,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   },
   hardware: {
     'On SSDs, whose sync takes 1 ms, half of the answers came within 21 ms.': (at) =>
-      at.world.config.syncPolicy === 'each' && millis(previousMetrics(at).p50Micros) === 21,
+      at.world.config.syncPolicy === 'each' && millis(metricsBeforeChange(at).p50Micros) === 21,
     'On the disks of 8 ms, but behind a cache with a battery, half came within 20.1 ms, and a crash would take nothing.': (at) =>
       at.world.config.battery && at.world.config.syncMicros === 8_000 && medianMs(at) === 20.1,
     'But let the battery of n2 fail (Disks) and crash n2, and a check stops the run.': 'reasoning',
@@ -180,7 +180,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
 
 describe('The sync bottleneck', () => {
   it.each(syncBottleneck.stops.map((s) => [s.title, s] as const))('the statements at "%s" are true', (_title, stop) => {
-    expect(findClaimFailures(stop, runAt(stop.id), PROOFS[stop.id] ?? {})).toEqual([]);
+    expect(findLessonClaimFailures(stop, runAt(stop.id), PROOFS[stop.id] ?? {})).toEqual([]);
   });
 
   it('uses the same load in every part except the first', () => {
