@@ -5,8 +5,7 @@ import { FROZEN_VERSIONS } from '../engines/load.ts';
 import { KEYFRAME_SAVE_INTERVAL } from '../../core/history/keyframes.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { importWithFutureEngine } from './future-engine-testing.ts';
-import type { TestPage } from './testing.ts';
-import { TestDevice, TEST_SCENARIO } from './testing.ts';
+import { TestDevice, TEST_SCENARIO, type TestPage } from './testing.ts';
 
 const FROZEN = FROZEN_VERSIONS.at(-1)!;
 const trace = readFileSync(new URL(`../../../tools/released/engine-${FROZEN}/world-leader-dies.synod`, import.meta.url), 'utf8');

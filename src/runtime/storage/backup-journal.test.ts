@@ -1,8 +1,7 @@
 // Tests the backup journal against torn appends, corrupted bytes and crashes between any two writes.
 import { describe, expect, it } from 'vitest';
 import { makeCommit, crashJournalEntry, sampleRun } from './testing/contract-fixtures.ts';
-import type { ByteFile, FileDirectory } from './files.ts';
-import { makeMemoryFiles, type MemoryFiles } from './files.ts';
+import { makeMemoryFiles, type ByteFile, type FileDirectory, type MemoryFiles } from './files.ts';
 import { openBackupJournal, type BackupJournal, type LoadedBackup } from './backup-journal.ts';
 
 const at = (commits: number, changes: number) => ({ commits, changes });

@@ -17,16 +17,18 @@ import { entrySchema, slotSchema } from '../../../core/trace/value-schemas.ts';
 import { termBallot, type Vote } from '../../common/ballot.ts';
 import type { ClientMessage } from '../../common/client-messages.ts';
 import { formatEntry, type Entry } from '../../common/entry.ts';
-import { BackupLog, recoverBackupNode, stepBackupNode } from './algorithm.ts';
-import type {
-  BackupEffect,
-  BackupInput,
-  BackupMessage,
-  BackupNode,
-  BackupNote,
-  BackupRecord,
-  BackupSettings,
-  BackupTimer,
+import {
+  BackupLog,
+  recoverBackupNode,
+  stepBackupNode,
+  type BackupEffect,
+  type BackupInput,
+  type BackupMessage,
+  type BackupNode,
+  type BackupNote,
+  type BackupRecord,
+  type BackupSettings,
+  type BackupTimer,
 } from './algorithm.ts';
 
 export interface PrimaryBackup {
