@@ -1,5 +1,5 @@
 // Injects each disk fault by keyboard and checks the node card, stored log and event list. Also covers rejoining under a new identity after
-// disk loss (D8).
+// disk loss (rule D8).
 import { KeyboardUser } from './keyboard-user.ts';
 import { HEALTHY_SCENARIO, expect, test, findPageText, type LabPage } from './lab.ts';
 
@@ -63,7 +63,7 @@ test('a lost disk is detected (D8), and the node rejoins under a new identity, c
   await rejoin(user, lab, 4);
 });
 
-/** Rejoins the node under a new identity from the Cluster drawer (D8, M5). */
+/** Rejoins the node under a new identity from the Cluster drawer (rules D8, M5). */
 async function rejoin(user: KeyboardUser, lab: LabPage, node: number): Promise<void> {
   const cluster = await user.drawer(3, 'Cluster');
   await expect(cluster.getByText(/so it takes no part \(D8\)/)).toBeVisible();

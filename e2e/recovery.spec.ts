@@ -1,4 +1,4 @@
-// The step-by-step recovery view (D7), including a checkpoint and a torn tail.
+// The step-by-step recovery view (rule D7), including a checkpoint and a torn tail.
 import { BUILT_IN_SCENARIOS } from '../src/core/scenario/worlds.ts';
 import { expect, test } from './lab.ts';
 

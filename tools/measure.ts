@@ -88,7 +88,7 @@ function messagesPerCommand(): void {
   printTable('Messages per command with a stable leader', ['nodes', 'Phase 1', 'Phase 2', '2(n − 1)', 'client', 'heartbeat'], rows);
 }
 
-/** E4: Basic Paxos handles one command at a time, and client retries make it slower. */
+/** Rule E4: Basic Paxos handles one command at a time, and client retries make it slower. */
 function basicUnderLoad(): void {
   const rows = [1, 2, 3, 4, 8, 16].map((clients) => {
     const { meter, world } = runSteadyState({ election: 'basic', clients, thinkMicros: 0 });

@@ -1,4 +1,4 @@
-// The event queue: a binary heap with a total order (T3), so that equal worlds pop events in the same order.
+// The event queue: a binary heap with a total order (rule T3), so that equal worlds pop events in the same order.
 
 /** Sort key of the event queue: time, then rank, then scheduling order. No two keys are equal. */
 export interface HeapKey {

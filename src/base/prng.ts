@@ -1,4 +1,4 @@
-// All randomness in a run comes from named streams derived from one seed (T1). Drawing from one stream does not affect the others.
+// All randomness in a run comes from named streams derived from one seed (rule T1). Drawing from one stream does not affect the others.
 // The generator is sfc32 (Chris Doty-Humphrey, PractRand). It has four words of state and uses only integers, so it gives the same results
 // in every engine.
 

@@ -1,4 +1,4 @@
-// Checks reads using only requests, replies and applied commands. I10: a reply shows a state that the log produced, and is no older than
+// Checks reads using only requests, replies and applied commands. Invariant I10: a reply shows a state that the log produced, and is no older than
 // any state returned before the request was sent. (The full linearizability check is in `linearizability/` and runs on demand.) I11: no
 // read is confirmed under a lease after another node has been elected with a higher ballot.
 import type { EventNumber, NodeId, SessionId, Slot } from '../../base/units.ts';
@@ -102,7 +102,7 @@ export class ReadChecker {
     } else if (n.kind === 'answered' && n.mode !== 'stale') this.recordSeenState(n.operation.key, n.result, event);
   }
 
-  /** I10: checks the reply to a read that bypassed the log. */
+  /** Invariant I10: checks the reply to a read that bypassed the log. */
   onReply(node: NodeId, m: ClientReply, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | null {
     if (m.mode === 'log') return null;
     const pendingRead = this.asked.get(m.session);
@@ -117,7 +117,7 @@ export class ReadChecker {
 
   /**
    * Records an election, which must end other nodes' existing leases in lower ballots. Leaders elected later are not affected, because
-   * after a membership change a new leader's ballot may be lower than one that the former members promised (M4).
+   * after a membership change a new leader's ballot may be lower than one that the former members promised (rule M4).
    */
   onLead(ballot: Ballot, event: EventNumber): void {
     for (const [node, all] of this.led)
@@ -130,8 +130,8 @@ export class ReadChecker {
   }
 
   /**
-   * I11: checks a lease read when it is confirmed, but reports a violation only when it is answered. A leader that first learns of a
-   * membership change never answers it (Q3, M4).
+   * Invariant I11: checks a lease read when it is confirmed, but reports a violation only when it is answered. A leader that first learns of a
+   * membership change never answers it (rules Q3, M4).
    */
   onLeaseRead(node: NodeId, note: ReadProgress, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | null {
     if (note.stage === 'answered') {

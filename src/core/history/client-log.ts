@@ -1,4 +1,4 @@
-// On-demand linearizability check (I10) for any point in a run. It replays the run to collect the client history.
+// On-demand linearizability check (invariant I10) for any point in a run. It replays the run to collect the client history.
 import { clientOfSession, type Command } from '../../protocols/common/entry.ts';
 import type { DiskRow, RunHeader } from '../sim/inputs.ts';
 import { checkOperationsLinearizable, type LinearizabilityResult } from '../checks/linearizability/check.ts';
@@ -9,7 +9,7 @@ import type { Timeline } from './timeline.ts';
 
 /** A linearizability result, with counts of the operations that were not checked. */
 export interface CheckedClientHistory extends LinearizabilityResult {
-  /** Number of stale-mode reads. They guarantee only a prefix of the log (Q5). */
+  /** Number of stale-mode reads. They guarantee only a prefix of the log (rule Q5). */
   readonly stale: number;
   /** Number of old operations dropped from the history. */
   readonly forgotten: number;

@@ -24,7 +24,7 @@ export interface ReplySample {
   readonly afterMicros: Micros;
   /** The read mode, or null for a write. */
   readonly read: ReadMode | null;
-  /** Number of slots that the node knew it was missing when it replied (Q5). */
+  /** Number of slots that the node knew it was missing when it replied (rule Q5). */
   readonly behind: number;
   readonly phase1: number;
   readonly phase2: number;
@@ -36,7 +36,7 @@ export interface ReplySample {
 /** Cumulative statistics of a run. Mutable; copy with `cloneCounters`. */
 export interface RunCounters extends EventTotals {
   /**
-   * Time at which the leader stopped admitting requests for a reconfiguration (M2), or null. `pauseMicros` is the length of the last such
+   * Time at which the leader stopped admitting requests for a reconfiguration (rule M2), or null. `pauseMicros` is the length of the last such
    * pause.
    */
   drainingSince: Micros | null;

@@ -38,7 +38,7 @@ export function estimatePowerFailureLoss(world: AnyWorld): PowerFailureLoss {
   return cost;
 }
 
-// D3: adds the commands of the node's unsynced votes to `cached` and returns their slots. D6: truncated slots are skipped, because a
+// Rule D3: adds the commands of the node's unsynced votes to `cached` and returns their slots. Rule D6: truncated slots are skipped, because a
 // durable checkpoint covers them.
 function collectCachedVotes(world: AnyWorld, n: AnySimNode, cached: Map<Slot, Map<string, Command>>): ReadonlySet<Slot> {
   const { rows, durable } = n.disk;
@@ -81,7 +81,7 @@ function excludeEntry(entry: Entry, commands: Map<string, Command>): void {
   if (entry.type === 'commands') for (const c of entry.commands) commands.delete(commandKey(c));
 }
 
-// S1: a session's requests are answered in order.
+// Rule S1: a session's requests are answered in order.
 function answeredUpTo(world: AnyWorld): ReadonlyMap<number, number> {
   return new Map(world.sessions.map((s) => [s.id, s.state === 'idle' ? s.sequence : s.sequence - 1]));
 }

@@ -22,7 +22,7 @@ export function predictCapacity(c: WorldConfig): CapacityPrediction {
   const others = c.nodes - 1;
   const { phase } = decidingVote(c);
   if (c.election === 'basic') {
-    // E4, D1: the candidate syncs its own promise before sending Prepares, and commands run one at a time.
+    // Rules E4, D1: the candidate syncs its own promise before sending Prepares, and commands run one at a time.
     const commitMicros = Math.round(syncMicros(c, 0) + 2 * phase);
     const onePerSecond = 1_000_000 / commitMicros;
     return { commitMicros, onePerSecond, fullPerSecond: onePerSecond, leaderMessages: 4 * others + 2 };
@@ -87,7 +87,7 @@ export function predictSteadyLoad(c: WorldConfig): SteadyLoadPrediction {
   if (findUnmodeledFeature(c) !== null) return NO_PREDICTION;
   const { commitMicros, fullPerSecond } = predictCapacity(c);
   const closed = c.load === 'closed';
-  // B1: a batch never fills if there are fewer clients than its size.
+  // Rule B1: a batch never fills if there are fewer clients than its size.
   const batchWaitMicros = closed && c.batchSize > 1 && c.clients < c.batchSize ? c.batchMicros : 0;
   const idleLatency = 2 * c.delayMicros + commitMicros + batchWaitMicros;
   const offeredLoadAt = (latency: Micros): number =>
@@ -110,7 +110,7 @@ export function predictSteadyLoad(c: WorldConfig): SteadyLoadPrediction {
 }
 
 // Whether latency is high enough to trigger retries, whose feedback the model cannot predict. In Basic mode, each node proposes a client's
-// retry, and a saturated network also carries every resent Accept (L6).
+// retry, and a saturated network also carries every resent Accept (rule L6).
 function causesRetries(c: WorldConfig, perSecond: number, latencyMicros: Micros | null): boolean {
   if (c.election === 'basic')
     return latencyMicros === null ? perSecond < c.clients * c.openPerSecond : latencyMicros > c.clientTimeoutMicros / 3;

@@ -15,7 +15,7 @@ export interface LastElectionStats {
   readonly ballot: string;
   /** Duration of the candidacy. */
   readonly micros: Micros;
-  /** Number of Prepare rounds: one, plus resends (L6). */
+  /** Number of Prepare rounds: one, plus resends (rule L6). */
   readonly asked: number;
   /** Phase 1 messages sent by any node during the candidacy. */
   readonly messages: number;
@@ -29,7 +29,7 @@ export interface LastElectionStats {
   readonly votes: number;
   readonly bytes: number;
   readonly learned: number;
-  /** Slots re-proposed and slots filled with a no-op (L3), and entries fetched (L2). */
+  /** Slots re-proposed and slots filled with a no-op (rule L3), and entries fetched (rule L2). */
   readonly adopted: number;
   readonly filled: number;
   readonly fetched: number;
@@ -133,7 +133,7 @@ function addProposalStats(b: ProtocolStats, node: NodeId, n: NodeEvent & { kind:
   return { ...b, adopted: b.adopted + adopted, takeOver };
 }
 
-// R3: a slot that is chosen but not applied in the same event lies above a gap.
+// Rule R3: a slot that is chosen but not applied in the same event lies above a gap.
 function addChosenStats(b: ProtocolStats, n: NodeEvent & { kind: 'chosen' }, record: NormalizedEventRecord): ProtocolStats {
   const { takeOver: t } = b;
   if (n.how === 'catch-up' && t?.node === record.actor) return { ...b, takeOver: { ...t, fetched: t.fetched + 1 } };

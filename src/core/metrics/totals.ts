@@ -17,7 +17,7 @@ export interface EventTotals {
   /** Round trips per phase: elections started, and slots chosen by a quorum of votes. */
   phase1Rounds: number;
   phase2Rounds: number;
-  /** Commands applied, each counted once regardless of retries (S2) and of how many nodes apply it. */
+  /** Commands applied, each counted once regardless of retries (rule S2) and of how many nodes apply it. */
   commands: number;
   /** The highest slot that any node has applied. */
   appliedUpTo: Slot;

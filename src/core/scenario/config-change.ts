@@ -10,7 +10,7 @@ import { ruleSwitchesOf } from '../sim/switches.ts';
 /** The configuration fields that differ in the alternative run. */
 export type ConfigChange = Partial<WorldConfig>;
 
-/** Returns the alternative run's configuration. Raises α to the window size, because α would otherwise cap the window [M3]. */
+/** Returns the alternative run's configuration. Raises α to the window size, because α would otherwise cap the window (rule M3). */
 export function applyConfigChange(config: WorldConfig, change: ConfigChange): WorldConfig {
   const changed = { ...config, ...change };
   const switches = changed.switches.filter((name) => ruleSwitchesOf(changed.protocol).includes(name));

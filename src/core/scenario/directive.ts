@@ -206,7 +206,7 @@ function takeCommand(words: TokenReader): Directive {
 
 const READ_MODES: readonly ReadMode[] = ['log', 'quorum', 'leader-lease', 'follower-lease', 'stale'];
 
-// [M2, M3] The default reconfiguration policy is the α-window.
+// (rules M2, M3) The default reconfiguration policy is the α-window.
 function takeReconfigure(words: TokenReader): Directive {
   const members = readDistinctNodes(words);
   if (!words.takeIf('by')) return input({ kind: 'reconfigure', members, policy: 'alpha-window' });

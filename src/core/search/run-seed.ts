@@ -160,7 +160,7 @@ class SeedRun {
     if (this.canContinue()) this.until(() => this.converged(), 'the replicas do not become one');
   }
 
-  /** Checks the complete client history for linearizability (I10). */
+  /** Checks the complete client history for linearizability (invariant I10). */
   checkFullHistory(): void {
     if (this.violation !== null || (this.only !== undefined && !this.only.includes('I10'))) return;
     this.violation = findHistoryViolation(this.history, this.world);

@@ -293,7 +293,7 @@ function delayFlight({ waits: _, ...flight }: Flight<AnyProtocol>, byMicros: Mic
 /** Maximum number of nodes, including non-members, because votes are stored in a bitmask. */
 const MAX_NODES = 15;
 
-// M5: adds a node with an empty disk. It is not a member until a configuration entry includes it.
+// Rule M5: adds a node with an empty disk. It is not a member until a configuration entry includes it.
 function addNode(world: AnyWorld): Address {
   const id = world.nodes.length + 1;
   const n = makeSimNode(world.rules, id, world.config, nodeSettingsOf(world), undefined);
@@ -316,7 +316,7 @@ function sendToLeader(world: AnyWorld, input: Extract<WorldInput, { kind: 'trans
 /** Maximum number of sessions that the user may have open. */
 const MAX_USER_SESSIONS = 64;
 
-// S1: each of the user's outstanding commands has its own session.
+// Rule S1: each of the user's outstanding commands has its own session.
 function sendUserCommand(world: AnyWorld, operation: Operation, to: NodeId | undefined, mode: ReadMode): Address {
   let s = world.sessions.find((x) => x.client === USER_CLIENT_ID && x.state === 'idle');
   if (s === undefined) {
@@ -343,7 +343,7 @@ function likelyLeader(world: AnyWorld, fallback: NodeId): NodeId {
   return best;
 }
 
-// E10: validates the `round` and `proposer` options of a campaign input.
+// Rule E10: validates the `round` and `proposer` options of a campaign input.
 function validateCampaign(world: AnyWorld, input: WorldInput): string | null {
   if (input.kind !== 'campaign' || (input.round === undefined && input.proposer === undefined)) return null;
   const seen = nodeStateReaderOf(world).highestRound?.(world.node(input.node).node);

@@ -1,5 +1,5 @@
 // Simulated clients and the user's own commands. A client that gets no reply retries the request at another node with the same sequence
-// number (S1, S2). The outcome is unknown until a reply arrives.
+// number (rules S1, S2). The outcome is unknown until a reply arrives.
 import { randomBelow, randomChance, pickRandom, type RandomStream } from '../../base/prng.ts';
 import { USER_CLIENT_ID, type ClientId, type Micros, type NodeId, type SessionId } from '../../base/units.ts';
 import { makeSessionId, type Operation, type OperationResult } from '../../protocols/common/entry.ts';
@@ -7,7 +7,7 @@ import type { ReadMode, RedirectMessage, ClientReply } from '../../protocols/com
 import type { WorldConfig } from './config.ts';
 import type { AnyWorld } from './world.ts';
 
-/** A client session, with at most one outstanding request (S1). Mutable and owned by the world; copy with `cloneSession`. */
+/** A client session, with at most one outstanding request (rule S1). Mutable and owned by the world; copy with `cloneSession`. */
 export interface SimClientSession {
   readonly id: SessionId;
   readonly client: ClientId;
@@ -83,7 +83,7 @@ const MAX_OPEN_LOOP_SESSIONS = 64;
 /** Sixteen quantiles of the exponential distribution, -ln(1 - u), in thousandths. Used to approximate Poisson arrivals. */
 const ARRIVAL_GAP_QUANTILES = [32, 98, 170, 247, 330, 421, 521, 633, 758, 901, 1068, 1269, 1520, 1856, 2367, 3466];
 
-/** Sends an open-loop command regardless of earlier replies. S1: each outstanding command has its own session. */
+/** Sends an open-loop command regardless of earlier replies. Rule S1: each outstanding command has its own session. */
 export function onOpenLoopArrival(world: AnyWorld, client: ClientId): void {
   const { config } = world;
   if (config.load !== 'open' || client - USER_CLIENT_ID > config.clients) return;

@@ -101,7 +101,7 @@ export function syncReadiness(disk: AnyDisk, config: WorldConfig): 'now' | 'late
 
 const rowsInNextSync = (disk: AnyDisk, config: WorldConfig): number => (config.syncPolicy === 'each' ? disk.durable + 1 : disk.rows.length);
 
-/** Starts a sync of all written rows, or of one row under the `each` policy. The latency is at least 1 µs (T3). */
+/** Starts a sync of all written rows, or of one row under the `each` policy. The latency is at least 1 µs (rule T3). */
 export function beginSync(disk: AnyDisk, config: WorldConfig, now: Micros, latency: Micros, cause: EventNumber): DiskSync {
   const covers = rowsInNextSync(disk, config);
   const dueAt = now + Math.max(1, latency + disk.stall);
@@ -171,7 +171,7 @@ export function crashDisk(
     disk.durable -= randomBelow(stream, Math.min(MAX_LOST_CACHE_ROWS, disk.durable - 1) + 1);
   const unsynced = disk.rows.length - disk.durable;
   const keep = retainedRows === null ? randomBelow(stream, unsynced + 1) : Math.min(retainedRows, unsynced);
-  // D7: a record is written before its completion mark, so a torn record has no mark.
+  // Rule D7: a record is written before its completion mark, so a torn record has no mark.
   const torn = retainedRows === null && keep < unsynced && randomChance(stream, TORN_PPM);
   const lost: Lsn[] = [];
   for (let i = disk.durable + keep; i < disk.rows.length; i++) lost.push(disk.rows.get(i)!.lsn);
@@ -192,7 +192,7 @@ export function dropUnsyncedRows(disk: AnyDisk): Lsn[] {
 }
 
 /**
- * D6: removes the durable rows that precede the checkpoint and are covered by it: votes and learned entries through `index`, and older
+ * Rule D6: removes the durable rows that precede the checkpoint and are covered by it: votes and learned entries through `index`, and older
  * promises and checkpoints (the checkpoint includes the promise). Returns their LSNs.
  */
 export function truncateCheckpointedRows(rules: AnyRules, disk: AnyDisk, index: Slot): Lsn[] {
@@ -221,7 +221,7 @@ function findCheckpointRow(rules: AnyRules, disk: AnyDisk, index: Slot, rows: nu
   return null;
 }
 
-/** D7: removes torn records from the end of the log, since they were never synced. Returns their LSNs. */
+/** Rule D7: removes torn records from the end of the log, since they were never synced. Returns their LSNs. */
 export function removeTornTail(disk: AnyDisk): Lsn[] {
   const cut: Lsn[] = [];
   while (disk.rows.length > 0 && disk.rows.get(disk.rows.length - 1)!.flaw === 'torn') {
@@ -232,7 +232,7 @@ export function removeTornTail(disk: AnyDisk): Lsn[] {
   return cut;
 }
 
-/** D7: returns the reason why the log cannot be trusted, or null. Remove the torn tail first. */
+/** Rule D7: returns the reason why the log cannot be trusted, or null. Remove the torn tail first. */
 export function describeDiskDamage(disk: AnyDisk): string | null {
   for (let i = 0; i < disk.rows.length; i++) {
     const row = disk.rows.get(i)!;

@@ -1,4 +1,4 @@
-// The simulator's totally ordered event queue (T3), with lazy cancellation. A reset timer, a sync interrupted by a crash, or an answered
+// The simulator's totally ordered event queue (rule T3), with lazy cancellation. A reset timer, a sync interrupted by a crash, or an answered
 // client leaves a stale entry, which is dropped when it reaches the head.
 import { Heap } from '../../base/heap.ts';
 import type { ClientId, EventNumber, Micros, NodeId } from '../../base/units.ts';
@@ -24,7 +24,7 @@ export interface ScheduledEvent<P extends AnyProtocol> {
     | { readonly kind: 'wake'; readonly node: NodeId };
 }
 
-/** T3: order of simultaneous events: disk syncs, then messages from a node to itself, then all other events. */
+/** Rule T3: order of simultaneous events: disk syncs, then messages from a node to itself, then all other events. */
 export const EVENT_RANK = { sync: 0, local: 1, other: 2 } as const;
 
 /** Mutable; copy with `clone()`. */

@@ -67,7 +67,7 @@ export type SimulatorNote<P extends AnyProtocol> =
   | { readonly kind: 'deferred'; readonly node: NodeId }
   /** The node's processor is busy, so the message or timer is queued. */
   | { readonly kind: 'busy'; readonly node: NodeId; readonly waiting: number }
-  /** D6: rows were truncated from the log. */
+  /** Rule D6: rows were truncated from the log. */
   | { readonly kind: 'truncated'; readonly node: NodeId; readonly lsns: readonly Lsn[] }
   /** A write failed because the disk is full, and the node stopped. */
   | { readonly kind: 'disk-full'; readonly node: NodeId }

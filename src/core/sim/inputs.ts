@@ -1,4 +1,4 @@
-// External inputs to a world. Each input is journaled before it takes effect (T6), so the header and the journal fully determine a run.
+// External inputs to a world. Each input is journaled before it takes effect (rule T6), so the header and the journal fully determine a run.
 import type { EventNumber, Lsn, Micros, NodeId } from '../../base/units.ts';
 import type { MembershipPolicy } from '../../protocols/common/effects.ts';
 import type { Operation } from '../../protocols/common/entry.ts';
@@ -40,9 +40,9 @@ export type WorldInput =
   | { readonly kind: 'deliver'; readonly flight: number }
   /** The user sends a command to node `to`, or to the likely leader. */
   | { readonly kind: 'command'; readonly operation: Operation; readonly to?: NodeId; readonly mode?: ReadMode }
-  /** Fires the node's election timeout immediately. E10: `round` sets the ballot's round, and `proposer` lets a non-acceptor campaign. */
+  /** Fires the node's election timeout immediately. Rule E10: `round` sets the ballot's round, and `proposer` lets a non-acceptor campaign. */
   | { readonly kind: 'campaign'; readonly node: NodeId; readonly round?: number; readonly proposer?: true }
-  /** An operator requests a leadership transfer to this node (H1). */
+  /** An operator requests a leadership transfer to this node (rule H1). */
   | { readonly kind: 'transfer'; readonly to: NodeId }
   /** Delays the disk's current or next sync by `micros`. */
   | { readonly kind: 'stall'; readonly node: NodeId; readonly micros: Micros }
@@ -51,11 +51,11 @@ export type WorldInput =
   | { readonly kind: 'free-disk'; readonly node: NodeId }
   /** Fails the write cache's battery, so a crash can lose cached rows even if they were reported as synced. */
   | { readonly kind: 'battery-failure'; readonly node: NodeId }
-  /** Adds a node with an empty disk. It is a learner until a configuration entry makes it a member (M5). */
+  /** Adds a node with an empty disk. It is a learner until a configuration entry makes it a member (rule M5). */
   | { readonly kind: 'add-node' }
-  /** An operator requests a membership change from the leader (M1). */
+  /** An operator requests a membership change from the leader (rule M1). */
   | { readonly kind: 'reconfigure'; readonly members: readonly NodeId[]; readonly policy: MembershipPolicy }
-  /** An operator asks the leader to cancel the membership change in progress (M7). */
+  /** An operator asks the leader to cancel the membership change in progress (rule M7). */
   | { readonly kind: 'cancel-reconfigure' }
   /** All nodes lose their memory and unsynced writes, all in-flight messages are lost, and the nodes restart from their disks. */
   | { readonly kind: 'power-failure' }
@@ -78,7 +78,7 @@ export interface JournalEntry {
 }
 
 /**
- * A row on a node's disk. A `torn` row has a bad checksum and no completion mark (D7). A `damaged` row has a bad checksum but has the mark.
+ * A row on a node's disk. A `torn` row has a bad checksum and no completion mark (rule D7). A `damaged` row has a bad checksum but has the mark.
  */
 export interface DiskRow<P extends AnyProtocol = AnyProtocol> {
   readonly lsn: Lsn;

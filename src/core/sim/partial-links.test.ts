@@ -1,5 +1,5 @@
 // Liveness under random one-way link failures: if some node can exchange messages with a majority, clients get replies within eight
-// election timeouts and leadership stabilizes (E5, E6).
+// election timeouts and leadership stabilizes (rules E5, E6).
 import { expect, it } from 'vitest';
 import { randomBelow, randomChance, makeRandomStream, pickRandom, type RandomStream } from '../../base/prng.ts';
 import { seedRangesByTier } from '../../base/tier-testing.ts';

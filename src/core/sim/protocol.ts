@@ -41,15 +41,15 @@ export interface Protocol<P extends AnyProtocol> {
   reign(node: P['node']): number;
   /** Returns the members of the newest configuration that the node knows, and the slot of that configuration. */
   membersBy(node: P['node']): { readonly members: readonly NodeId[]; readonly slot: Slot };
-  /** Hashes the node's state into the run digest (T7). */
+  /** Hashes the node's state into the run digest (rule T7). */
   mixNode(digest: Digest, node: P['node']): void;
   messageBytes(message: P['message']): number;
   recordBytes(record: P['record']): number;
   /** True if the message tells a node that its own checkpoint is synced. Even unsafe sync policies hold it until the sync. */
   isOwnCheckpoint(message: P['message']): boolean;
-  /** Returns the last slot covered by the checkpoint in this record, or 0 if it is not a checkpoint (D6). */
+  /** Returns the last slot covered by the checkpoint in this record, or 0 if it is not a checkpoint (rule D6). */
   checkpointIn(record: P['record']): Slot;
-  /** True if a later checkpoint at `index` makes this record redundant (D6). */
+  /** True if a later checkpoint at `index` makes this record redundant (rule D6). */
   isCovered(record: P['record'], index: Slot): boolean;
   /** Returns the client sessions that the record mentions. */
   sessionsIn(record: P['record']): readonly SessionId[];

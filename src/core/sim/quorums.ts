@@ -19,7 +19,7 @@ export const isConfiguredWitness = (c: WorldConfig, id: NodeId): boolean => isWi
 export const hasFlexibleQuorums = (c: WorldConfig): boolean =>
   [configuredQuorumSize(c, 'phase1'), configuredQuorumSize(c, 'phase2')].some((size) => size !== (c.nodes >> 1) + 1);
 
-/** Explains why the quorum sizes are unsafe, or returns null if all Phase 1 and Phase 2 quorums intersect (F1). */
+/** Explains why the quorum sizes are unsafe, or returns null if all Phase 1 and Phase 2 quorums intersect (rule F1). */
 export function describeUnsafeQuorums(c: WorldConfig): string | null {
   const [first, second] = [configuredQuorumSize(c, 'phase1'), configuredQuorumSize(c, 'phase2')];
   if (first + second > c.nodes) return null;

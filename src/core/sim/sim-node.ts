@@ -21,7 +21,7 @@ interface SimTimer {
 /** A simulated node: protocol state, disk, timers and status. Mutable and owned by its world; copy with `cloneSimNode`. */
 export interface SimNode<P extends AnyProtocol> {
   readonly id: NodeId;
-  /** A `damaged` node is running but does not participate, because its disk is corrupt (D7, D8) or full. */
+  /** A `damaged` node is running but does not participate, because its disk is corrupt (rules D7, D8) or full. */
   status: 'up' | 'crashed' | 'paused' | 'damaged';
   node: P['node'];
   disk: SimDisk<P>;
@@ -74,7 +74,7 @@ export function cloneSimNode<P extends AnyProtocol>(rules: Protocol<P>, n: SimNo
 }
 
 /**
- * Starts a node from its disk contents only (D7). Recovery is reported immediately, but the node is not ready until the replay time has
+ * Starts a node from its disk contents only (rule D7). Recovery is reported immediately, but the node is not ready until the replay time has
  * passed.
  */
 export function bootNode(world: AnyWorld, n: SimNode<AnyProtocol>, isNew = false): void {

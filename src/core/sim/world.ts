@@ -1,6 +1,6 @@
-// The discrete-event simulator: nodes, disks, network and clients. `step()` pops the earliest event in a total order (T3), passes it to a
-// pure node step and executes the effects. All randomness comes from named streams of one seed (T1), time is integer microseconds (T2), and
-// inputs come from outside (T6). A header and its inputs therefore produce the same run on every machine. It does not use the UI, files or
+// The discrete-event simulator: nodes, disks, network and clients. `step()` pops the earliest event in a total order (rule T3), passes it to a
+// pure node step and executes the effects. All randomness comes from named streams of one seed (rule T1), time is integer microseconds (rule T2), and
+// inputs come from outside (rule T6). A header and its inputs therefore produce the same run on every machine. It does not use the UI, files or
 // the wall clock.
 import { assert, assertNever, AssertionFailure } from '../../base/assert.ts';
 import { cloneDigest, digestValue, makeDigest, type Digest } from '../../base/digest.ts';
@@ -101,7 +101,7 @@ export class World<P extends AnyProtocol> {
     return this.network.isCut(from, to);
   }
 
-  /** The running digest of everything executed so far (T7). */
+  /** The running digest of everything executed so far (rule T7). */
   digest(): number {
     return digestValue(this.running);
   }
@@ -200,7 +200,7 @@ export class World<P extends AnyProtocol> {
     for (const n of this.nodes) n.node.settings = settings;
   }
 
-  /** Opens a client session with an ID that no earlier run on these disks has used (S1). */
+  /** Opens a client session with an ID that no earlier run on these disks has used (rule S1). */
   open(client: ClientId, nth: number, to: NodeId): SimClientSession {
     const s = makeClientSession(client, this.firstSession + nth, to);
     this.sessions.push(s);

@@ -17,7 +17,7 @@ export function abbreviateEntry(text: string): string {
   return `${text.slice(0, MAX_CELL_CHARACTERS - 1).trimEnd()}…`;
 }
 
-/** Whether the text is a configuration entry such as `{n1 n2 n4}` (M1). */
+/** Whether the text is a configuration entry such as `{n1 n2 n4}` (rule M1). */
 export const isConfigurationText = (text: string): boolean => text.startsWith('{') && text.endsWith('}');
 
 /** Abbreviates members to their numbers, `{2 3 4}`, or to a count if there are too many, `{5 n}`. */
@@ -44,7 +44,7 @@ export function describeSlotMembers(log: Pick<LogFrame, 'members'>, slot: Slot, 
   return ` ${formatNodeList(current.members)} govern it${since}.`;
 }
 
-/** Returns the visible slots at which a new configuration takes effect (M3). */
+/** Returns the visible slots at which a new configuration takes effect (rule M3). */
 export const configurationStartSlots = ({ members = [], first, count }: Pick<LogFrame, 'members' | 'first' | 'count'>): readonly Slot[] =>
   members.slice(1).flatMap((m) => (m.from >= first && m.from < first + count ? [m.from] : []));
 

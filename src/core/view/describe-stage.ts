@@ -76,7 +76,7 @@ export function describeNodeStatus(n: NodeFrame): string {
   return n.status === 'paused' ? `paused, ${role}` : role;
 }
 
-// M5, A4: names a follower by its membership status.
+// Rules M5, A4: names a follower by its membership status.
 function followerLabel(n: NodeFrame): string {
   if (n.unaware === true) return 'follower, removed without having heard of it';
   if (n.membership === 'learner') return 'learner, not a member yet';
@@ -94,7 +94,7 @@ function checkpointSentences(n: NodeFrame): string[] {
   return sentences;
 }
 
-// Q3, Q4: describes the time left on each lease at `at`, in global simulation time.
+// Rules Q3, Q4: describes the time left on each lease at `at`, in global simulation time.
 function leaseSentences(n: NodeFrame, at: Micros): string[] {
   return (n.leases ?? []).map((l) => {
     const left = formatDuration(Math.max(0, l.until - at));

@@ -29,7 +29,7 @@ export interface CheckpointFrame {
   readonly installingFrom: Address;
 }
 
-/** A lease (Q3, Q4) as this node sees it, with its expiry converted from the node's clock to global simulation time. */
+/** A lease (rules Q3, Q4) as this node sees it, with its expiry converted from the node's clock to global simulation time. */
 export interface LeaseFrame {
   /**
    * `leader`, `follower`: the node may serve reads locally. `bound`: the node rejects other candidates. `holder`: this leader tracks a
@@ -90,9 +90,9 @@ export interface NodeFrame {
   readonly queued: number;
   /** One sentence that describes why the node is waiting, or empty if it is not. */
   readonly waitsFor: string;
-  /** M5, A4: membership according to the node itself. A learner is not yet a member. */
+  /** Rules M5, A4: membership according to the node itself. A learner is not yet a member. */
   readonly membership?: 'member' | 'learner' | 'removed';
-  /** W1: the node votes but has no state machine. */
+  /** Rule W1: the node votes but has no state machine. */
   readonly witness?: true;
   /** The node was removed from the configuration but has not learned that yet. */
   readonly unaware?: true;
@@ -247,7 +247,7 @@ export interface CountersFrame {
   /** Number of commands in the chosen slots. Divisor for messages and round trips per command. */
   readonly commands?: number;
   readonly noops: number;
-  /** M2: how long the last membership change paused commands. Null or absent if there was no change. */
+  /** Rule M2: how long the last membership change paused commands. Null or absent if there was no change. */
   readonly pauseMicros?: Micros | null;
   /** Statistics for the most recent responses since the last settings change. Null if there are too few. */
   readonly recent?: RecentMetrics | null;
@@ -281,7 +281,7 @@ export interface Frame {
   /** The run continued past `violation`. */
   readonly wentOn?: boolean;
   readonly counters: CountersFrame;
-  /** Members of the configuration for the next slot to be chosen (M1). */
+  /** Members of the configuration for the next slot to be chosen (rule M1). */
   readonly members?: readonly NodeId[];
   /** Cost of crashing and restarting all nodes at this point. */
   readonly crashCost?: PowerFailureLoss;

@@ -35,7 +35,7 @@ export function nodeStatusLine(n: NodeFrame, cutOff: boolean, brief: boolean): r
 export const showsAppliedIndex = (n: NodeFrame, tone: StatusTone, brief: boolean): boolean =>
   n.witness !== true && n.status !== 'crashed' && n.status !== 'damaged' && tone !== 'strong' && (!brief || tone === 'plain');
 
-/** A4, W1: only members can start an election, and witnesses (voters without a state machine) cannot. */
+/** Rules A4, W1: only members can start an election, and witnesses (voters without a state machine) cannot. */
 export const canStartElection = ({ membership = 'member', witness }: Pick<NodeFrame, 'membership' | 'witness'>): boolean =>
   membership === 'member' && witness !== true;
 

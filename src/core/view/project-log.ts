@@ -40,7 +40,7 @@ export function projectLog(world: AnyWorld, view: LogViewport, checks: ChosenVal
   return { log, strip: { first: stripFirst, rows: rowsOf(world, slotsFrom(stripFirst, STRIP_SLOTS)) } };
 }
 
-// M1: returns configurations only if membership has ever changed.
+// Rule M1: returns configurations only if membership has ever changed.
 function membersShown(world: AnyWorld, first: Slot, last: Slot): Pick<LogFrame, 'members'> {
   const all = frameBuilderOf(world).configurations(world);
   if (all.length === 1 && all[0]!.slot === 0) return {};

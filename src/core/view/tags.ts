@@ -56,7 +56,7 @@ function diskTags({ disk, status }: NodeFrame, brief: boolean, hasRoleHeader: bo
   return tags;
 }
 
-// M5, A4: a full-detail card shows a follower's membership in its header, so it needs no tag.
+// Rules M5, A4: a full-detail card shows a follower's membership in its header, so it needs no tag.
 function memberTags(n: NodeFrame, hasRoleHeader: boolean): NodeStatusTag[] {
   if (n.unaware === true && !(hasRoleHeader && n.role === 'follower'))
     return [tag('member', 'removed', 'quiet', 'The members have changed without it, and it has not heard of that.')];
@@ -69,7 +69,7 @@ function memberTags(n: NodeFrame, hasRoleHeader: boolean): NodeStatusTag[] {
   return [tag('member', n.membership, 'quiet', tooltip)];
 }
 
-// M2, M3: the leader's pending membership change and the number of requests it blocks.
+// Rules M2, M3: the leader's pending membership change and the number of requests it blocks.
 function changeTags({ change = '', queued }: NodeFrame, brief: boolean): NodeStatusTag[] {
   if (change === '') return [];
   const tags = [tag('change', brief ? 'members' : 'changes members', 'warn', change)];
@@ -77,7 +77,7 @@ function changeTags({ change = '', queued }: NodeFrame, brief: boolean): NodeSta
   return tags;
 }
 
-// C3, C5: a checkpoint that is being taken or installed.
+// Rules C3, C5: a checkpoint that is being taken or installed.
 function checkpointTags(n: NodeFrame, brief: boolean): NodeStatusTag[] {
   const t = protocolTextsOf(n);
   const { checkpoint: c, status } = n;
@@ -113,7 +113,7 @@ function leaseTags(n: NodeFrame, brief: boolean): NodeStatusTag[] {
   return [{ ...tag('lease', brief ? 'lease' : WIDEST_LEASE_TEXT, 'quiet', tooltip), moves: !brief }];
 }
 
-/** Returns the lease that lets the node serve reads locally (Q3, Q4). */
+/** Returns the lease that lets the node serve reads locally (rules Q3, Q4). */
 export const findReadLease = (n: NodeFrame): LeaseFrame | null =>
   n.leases?.find((l) => l.what === 'leader' || l.what === 'follower') ?? null;
 

@@ -2,7 +2,7 @@
 import type { NodeId, Slot } from '../../base/units.ts';
 import type { OperationResult, CommandId, Command } from './entry.ts';
 
-/** Q1–Q5: how a read is served. Writes always go through the log. */
+/** Rules Q1–Q5: how a read is served. Writes always go through the log. */
 export type ReadMode = 'log' | 'quorum' | 'leader-lease' | 'follower-lease' | 'stale';
 export interface ClientRequest extends Command {
   readonly type: 'Request';
@@ -13,7 +13,7 @@ export interface ClientReply extends CommandId {
   readonly result: OperationResult;
   readonly appliedIndex: Slot;
   readonly mode: ReadMode;
-  /** Q5: how many slots the replying node lagged behind the highest commit index that it knew of. */
+  /** Rule Q5: how many slots the replying node lagged behind the highest commit index that it knew of. */
   readonly behind: number;
 }
 export interface RedirectMessage extends CommandId {

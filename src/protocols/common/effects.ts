@@ -13,11 +13,11 @@ export type NodeInputOf<Message, Timer> =
   | { readonly kind: 'timer'; readonly timer: Timer }
   /** A user or scenario forces an election. */
   | { readonly kind: 'campaign'; readonly round?: number; readonly proposer?: true }
-  /** An operator requests a leadership transfer (H1). */
+  /** An operator requests a leadership transfer (rule H1). */
   | { readonly kind: 'transfer'; readonly to: NodeId }
-  /** An operator requests a membership change (M1). `policy` selects M2 or M3. */
+  /** An operator requests a membership change (rule M1). `policy` selects M2 or M3. */
   | { readonly kind: 'reconfigure'; readonly members: readonly NodeId[]; readonly policy: MembershipPolicy }
-  /** An operator cancels the membership change in progress (M7). */
+  /** An operator cancels the membership change in progress (rule M7). */
   | { readonly kind: 'cancel-reconfigure' };
 
 /** A message and its recipient. The sender is the node that produced it. */
@@ -38,7 +38,7 @@ export type HostEffect<Message, Record, Timer> =
   /** Sets a one-shot timer with a random delay in [min, max], replacing any timer with the same name. */
   | { readonly kind: 'timer'; readonly timer: Timer; readonly min: Micros; readonly max: Micros }
   | { readonly kind: 'cancel'; readonly timer: Timer }
-  /** C5: blocks the node for this duration. */
+  /** Rule C5: blocks the node for this duration. */
   | { readonly kind: 'busy'; readonly micros: Micros };
 
 /** Returns the effect that sets a timer with an exact delay. */
@@ -54,7 +54,7 @@ export type AppliedResult = CommandId & CommandOutcome;
 
 /** Notes about applied entries, checkpoints and client requests. A note describes a change of a node's in-memory state. */
 export type CommonNodeNote =
-  /** R3: the node applied a slot. `digest` covers the resulting state and sessions. */
+  /** Rule R3: the node applied a slot. `digest` covers the resulting state and sessions. */
   | {
       readonly kind: 'apply';
       readonly slot: Slot;
@@ -62,7 +62,7 @@ export type CommonNodeNote =
       readonly digest: number;
       readonly results: readonly AppliedResult[];
     }
-  /** C1, C5: checkpoint progress: `begun` (captured and being serialized), `written` (in the write cache) or `saved` (synced). */
+  /** Rules C1, C5: checkpoint progress: `begun` (captured and being serialized), `written` (in the write cache) or `saved` (synced). */
   | {
       readonly kind: 'checkpoint';
       readonly index: Slot;
@@ -70,11 +70,11 @@ export type CommonNodeNote =
       readonly bytes: number;
       readonly stage: 'begun' | 'written' | 'saved';
     }
-  /** D6: the log was truncated through `index`. The caller must delete the corresponding disk records. */
+  /** Rule D6: the log was truncated through `index`. The caller must delete the corresponding disk records. */
   | { readonly kind: 'truncate'; readonly index: Slot }
-  /** R5: the node sent its checkpoint to a peer that needs a truncated slot. */
+  /** Rule R5: the node sent its checkpoint to a peer that needs a truncated slot. */
   | { readonly kind: 'offer'; readonly to: NodeId; readonly index: Slot; readonly bytes: number }
-  /** A request was queued until the window has room (L4), this node leads, a batch fills (B1), or a membership change completes (M2). */
+  /** A request was queued until the window has room (rule L4), this node leads, a batch fills (rule B1), or a membership change completes (rule M2). */
   | {
       readonly kind: 'queue';
       readonly session: SessionId;
@@ -82,5 +82,5 @@ export type CommonNodeNote =
       readonly why: 'window' | 'no-leader' | 'learning' | 'batch' | 'membership' | 'transfer';
       readonly length: number;
     }
-  /** The request is a duplicate that was already proposed or answered (S2). */
+  /** The request is a duplicate that was already proposed or answered (rule S2). */
   | { readonly kind: 'known'; readonly session: SessionId; readonly sequence: number; readonly why: 'in-flight' | 'answered' };

@@ -9,7 +9,7 @@ export type Operation =
   /** Compare-and-set: writes `value` if the key's version equals `expect` (0 if the key is absent). */
   | { readonly op: 'cas'; readonly key: string; readonly expect: number; readonly value: string };
 
-/** S1: a command is identified by its session and its sequence number, which starts at 1. */
+/** Rule S1: a command is identified by its session and its sequence number, which starts at 1. */
 export interface CommandId {
   readonly session: SessionId;
   readonly sequence: number;
@@ -23,8 +23,8 @@ export type Entry =
   | { readonly type: 'noop' }
   | { readonly type: 'commands'; readonly commands: readonly Command[] }
   /**
-   * M1: `members` take effect `after` slots later (M2: 1, M3: α). In Raft they take effect immediately, and `old` marks a joint
-   * configuration (RM3).
+   * Rule M1: `members` take effect `after` slots later (M2: 1, M3: α). In Raft they take effect immediately, and `old` marks a joint
+   * configuration (rule RM3).
    */
   | { readonly type: 'configuration'; readonly members: readonly NodeId[]; readonly after: number; readonly old?: readonly NodeId[] };
 
@@ -39,7 +39,7 @@ export interface OperationResult {
 
 /**
  * A session ID encodes a client ID and the session's index for that client. IDs are allocated in blocks with 1,000 indices per client. A
- * client can need more when a run continues from earlier runs' disks; those sessions use the next block, so IDs never collide (S1).
+ * client can need more when a run continues from earlier runs' disks; those sessions use the next block, so IDs never collide (rule S1).
  */
 const SESSIONS_PER_CLIENT_BLOCK = 1000;
 const SESSION_BLOCK_SIZE = 1_000_000;

@@ -20,13 +20,13 @@ export interface CommonNodeState {
   taking: { readonly index: Slot } | null;
 }
 
-/** Identifies a disk's owner. Always the first record, so a disk without it is lost or wiped, never new (D8, RP2). */
+/** Identifies a disk's owner. Always the first record, so a disk without it is lost or wiped, never new (rules D8, RP2). */
 export interface IdentityRecord {
   readonly type: 'identity';
   readonly node: NodeId;
   readonly incarnation: number;
 }
 
-/** Time to serialize or install a checkpoint, proportional to its size (C5, C6). */
+/** Time to serialize or install a checkpoint, proportional to its size (rules C5, C6). */
 export const checkpointCostMicros = ({ settings }: CommonNodeState, { bytes }: { readonly bytes: number }): Micros =>
   Math.max(1, Math.ceil((bytes * settings.serialiseMicrosPerKib) / 1024));

@@ -1,4 +1,4 @@
-// Quorum sizes for the two phases (F1), and witness assignment (W1).
+// Quorum sizes for the two phases (rule F1), and witness assignment (rule W1).
 import type { NodeId } from '../../base/units.ts';
 
 /** The purpose of a quorum. `both` must be large enough to elect a leader and to choose entries. */
@@ -7,19 +7,19 @@ export type QuorumPhase = 'phase1' | 'phase2' | 'both';
 export interface QuorumSettings {
   /** The initial cluster size. */
   readonly nodes: number;
-  /** F1: the Phase 1 and Phase 2 quorum sizes; 0 means a majority. */
+  /** Rule F1: the Phase 1 and Phase 2 quorum sizes; 0 means a majority. */
   readonly quorum1: number;
   readonly quorum2: number;
-  /** W1: number of witnesses. They are the highest-numbered initial members. */
+  /** Rule W1: number of witnesses. They are the highest-numbered initial members. */
   readonly witnesses: number;
 }
 
-/** F1, F3: configured sizes apply only while the cluster has its initial size. Any other size uses majorities. */
+/** Rules F1, F3: configured sizes apply only while the cluster has its initial size. Any other size uses majorities. */
 export function quorumSize(s: QuorumSettings, members: number, phase: QuorumPhase): number {
   if (phase === 'both') return Math.max(quorumSize(s, members, 'phase1'), quorumSize(s, members, 'phase2'));
   const size = phase === 'phase1' ? s.quorum1 : s.quorum2;
   return size === 0 || members !== s.nodes ? (members >> 1) + 1 : Math.min(size, members);
 }
 
-/** W1: n1 is never a witness, so that at least one node can lead. */
+/** Rule W1: n1 is never a witness, so that at least one node can lead. */
 export const isWitness = (s: QuorumSettings, id: NodeId): boolean => id > s.nodes - s.witnesses && id <= s.nodes && id > 1;

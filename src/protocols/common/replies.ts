@@ -10,7 +10,7 @@ export interface PendingRequest extends Command {
 }
 
 export interface ReplyingNode extends CommonNodeState {
-  /** R4: the client to reply to when each session's request is applied. */
+  /** Rule R4: the client to reply to when each session's request is applied. */
   readonly waiting: Map<SessionId, { readonly client: ClientId; readonly sequence: number }>;
 }
 
@@ -31,13 +31,13 @@ export function sendReply(
   out.push({ kind: 'send', to, message: { type: 'Reply', session, sequence, result, appliedIndex: node.appliedIndex, mode, behind } });
 }
 
-/** L7, RQ1: redirects the client to the known leader, or to 0 if there is none. */
+/** Rules L7, RQ1: redirects the client to the known leader, or to 0 if there is none. */
 export function sendRedirect(node: ReplyingNode, client: Address, { session, sequence }: CommandId, out: Effects): void {
   const leader = node.leader === node.id ? 0 : node.leader;
   out.push({ kind: 'send', to: client, message: { type: 'Redirect', session, sequence, leader } });
 }
 
-/** S2, RQ2: answers a duplicate request from the session table. Returns whether it was a duplicate. */
+/** Rules S2, RQ2: answers a duplicate request from the session table. Returns whether it was a duplicate. */
 export function replyIfDuplicate(node: ReplyingNode, client: Address, { session, sequence }: CommandId, out: Effects): boolean {
   const last = node.machine.session(session);
   if (last === undefined || sequence > last.sequence) return false;
@@ -46,7 +46,7 @@ export function replyIfDuplicate(node: ReplyingNode, client: Address, { session,
   return true;
 }
 
-/** C6, RS2: answers waiting requests that the installed checkpoint already includes, using its session table (S3, RQ2). */
+/** Rules C6, RS2: answers waiting requests that the installed checkpoint already includes, using its session table (rules S3, RQ2). */
 export function replyAfterInstall(node: ReplyingNode, out: Effects): void {
   for (const [session, w] of node.waiting) {
     const last = node.machine.session(session);

@@ -1,5 +1,5 @@
-// The replicated state machine: a versioned key-value store, plus a session table that makes each command take effect once (S1–S4). The
-// digest covers both and is updated incrementally, so that replicas can be compared at every index (I7).
+// The replicated state machine: a versioned key-value store, plus a session table that makes each command take effect once (rules S1–S4). The
+// digest covers both and is updated incrementally, so that replicas can be compared at every index (invariant I7).
 import { assertNever } from '../../base/assert.ts';
 import { cloneDigest, digestValue, makeDigest, addIntegerToDigest, addTextToDigest, type Digest } from '../../base/digest.ts';
 import type { SessionId } from '../../base/units.ts';
@@ -19,11 +19,11 @@ interface SessionEntry {
 
 export interface CommandOutcome {
   readonly result: OperationResult;
-  /** S2: true for a duplicate that was answered from the session table without changing state. */
+  /** Rule S2: true for a duplicate that was answered from the session table without changing state. */
   readonly repeated: boolean;
 }
 
-/** The state and sessions as plain data, for checkpoints (C2, S3). Sorted, so that equal states serialize identically. */
+/** The state and sessions as plain data, for checkpoints (rules C2, S3). Sorted, so that equal states serialize identically. */
 export interface StateMachineDump {
   /** Tuples of key, value (null for a deleted key) and version. */
   readonly items: readonly (readonly [string, string | null, number])[];
@@ -58,7 +58,7 @@ export class StateMachine {
     return digestValue(this.sum);
   }
 
-  /** S2: a command whose sequence number was already applied returns the stored reply and changes nothing, unless `dedup` is false. */
+  /** Rule S2: a command whose sequence number was already applied returns the stored reply and changes nothing, unless `dedup` is false. */
   apply(command: Command, dedup: boolean): CommandOutcome {
     const last = this.sessions.get(command.session);
     if (dedup && last !== undefined && command.sequence <= last.sequence) return { result: last.result, repeated: true };

@@ -7,7 +7,7 @@ export const ENGINE_3_ONLY_SCENARIO =
 
 const staleRead = readFileSync(new URL('testdata/stale-quorum-read.txt', import.meta.url), 'utf8');
 
-/** Scenarios that violate linearizability (I10) even though no protocol rule is disabled. */
+/** Scenarios that violate linearizability (invariant I10) even though no protocol rule is disabled. */
 export const STALE_READ_SCENARIOS = {
   /** Engine 4 probes the new members first, so it misses the 30 ms deadline and the scenario fails before the violation. */
   onlyOnEngine3: staleRead.replace('chosen 2 on n1', 'chosen 2 on n1 within 30ms'),

@@ -1,5 +1,5 @@
 // The playback loop. Executes the events that the playhead has passed, in time slices of a few milliseconds, then sleeps until the next
-// event is due. The wall clock affects how many events a slice runs, never which ones (T5). If the speed cannot be sustained, the playhead
+// event is due. The wall clock affects how many events a slice runs, never which ones (rule T5). If the speed cannot be sustained, the playhead
 // is held back. Playback also waits if storage lags too far behind.
 import type { Micros } from '../../base/units.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';

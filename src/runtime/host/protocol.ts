@@ -92,7 +92,7 @@ export type EngineRequest =
   /** Adds a bookmark, or replaces the text of the bookmark at that event. */
   | { readonly type: 'put-bookmark'; readonly bookmark: Bookmark }
   | { readonly type: 'remove-bookmark'; readonly branch: number; readonly event: EventNumber }
-  /** Checks whether the client history up to the displayed event is linearizable (I10). */
+  /** Checks whether the client history up to the displayed event is linearizable (invariant I10). */
   | { readonly type: 'check-history' }
   /** Returns the branch's metrics over time, up to its tip. */
   | { readonly type: 'trend' }
@@ -175,7 +175,7 @@ export interface EngineReplies extends RunReplies {
 export interface LinearizabilityReport {
   /** The report covers the run up to this event count. */
   readonly event: EventNumber;
-  /** Total operations. `unknown` counts those without a reply, and `stale` those with a stale reply, which are not checked (Q5). */
+  /** Total operations. `unknown` counts those without a reply, and `stale` those with a stale reply, which are not checked (rule Q5). */
   readonly operations: number;
   readonly unknown: number;
   readonly stale: number;

@@ -1,5 +1,5 @@
 // Pure recovery logic for the data found at startup in IndexedDB, the backup journal and the run marker. A plan chooses what to replay, and
-// the replay's result is then checked. An emptied disk is never treated as a new node (D8), and unrecoverable loss is always reported.
+// the replay's result is then checked. An emptied disk is never treated as a new node (rule D8), and unrecoverable loss is always reported.
 import type { NodeId } from '../../base/units.ts';
 import { pickAnnotations, moveBookmarksToNotes } from '../../core/history/run-annotations.ts';
 import type { Run } from '../../core/history/run.ts';
@@ -194,7 +194,7 @@ function restartInstead(planned: Extract<RecoveryPlan, { act: 'compare' }>, why:
   return { act: 'instead', plan: { act: 'restart', from, damaged: planned.damaged, notices: [...planned.notices, why] } };
 }
 
-/** Builds a new run in which each node recovers from its stored disk. A damaged disk is emptied so that its node never votes (D7, D8). */
+/** Builds a new run in which each node recovers from its stored disk. A damaged disk is emptied so that its node never votes (rules D7, D8). */
 export function restartFromDisks(planned: Extract<RecoveryPlan, { act: 'restart' }>): {
   readonly run: Omit<StoredRun, 'session' | 'disks'>;
   readonly lostDisks: readonly NodeId[];
@@ -212,7 +212,7 @@ export function restartFromDisks(planned: Extract<RecoveryPlan, { act: 'restart'
   return { run, lostDisks: damaged.map(idOf) };
 }
 
-// D7: the first invalid record at the tail ends the log.
+// Rule D7: the first invalid record at the tail ends the log.
 function withoutTornTail(rows: readonly DiskRow[]): readonly DiskRow[] {
   let end = rows.length;
   while (end > 0 && rows[end - 1]!.flaw === 'torn') end--;

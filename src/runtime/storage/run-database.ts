@@ -42,7 +42,7 @@ export interface DiskChange {
   readonly node: number;
   /** Removes all rows with this LSN or higher. 1 removes every row. */
   readonly truncate?: Lsn;
-  /** Individual rows to remove. Log truncation (D6) removes rows that precede retained rows. */
+  /** Individual rows to remove. Log truncation (rule D6) removes rows that precede retained rows. */
   readonly remove: readonly Lsn[];
   /** Rows to add or overwrite, in LSN order. Must include every retained row whose predecessor changed. */
   readonly add: readonly DiskRow[];

@@ -161,7 +161,7 @@ export const requestMemberChange = (members: readonly NodeId[], policy: Membersh
   sendInput({ kind: 'reconfigure', members, policy });
 export const cancelMemberChange = (): Promise<void> => sendInput({ kind: 'cancel-reconfigure' });
 
-/** Replaces a node whose disk cannot be trusted with a new node that has an empty disk (D8). */
+/** Replaces a node whose disk cannot be trusted with a new node that has an empty disk (rule D8). */
 export async function replaceDamagedNode(damaged: NodeId, policy: MembershipPolicy): Promise<void> {
   const frame = useRunState.getState().frame;
   if (frame === null || frame.members === undefined) return;

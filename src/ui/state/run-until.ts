@@ -39,7 +39,7 @@ function notifyNotReached(condition: string): void {
   showNotice({ id: 'until', tone: 'info', title: `“${condition}” did not come`, text: reason });
 }
 
-/** D1–D3: advances to the node's next write and crashes the node before the write is synced. */
+/** Rules D1–D3: advances to the node's next write and crashes the node before the write is synced. */
 export async function crashAtNextWrite(node: NodeId): Promise<void> {
   if (await runUntilCondition(`write ${formatAddress(node)}`, false)) await crashNode(node);
 }

@@ -1,4 +1,4 @@
-// I10: checks that the client history is linearizable. Keys are independent, so each is checked separately (locality, Herlihy and Wing
+// Invariant I10: checks that the client history is linearizable. Keys are independent, so each is checked separately (locality, Herlihy and Wing
 // 1990).
 import { shrinkCounterexample, type NonLinearizableWindow } from './counterexample.ts';
 import { linearize } from './linearize.ts';

@@ -20,7 +20,7 @@ export interface ClientOperation {
   readonly answered: EventNumber | null;
   readonly answeredAt: Micros | null;
   readonly result: OperationResult | null;
-  /** How the operation was served. A stale read guarantees only some earlier state (Q5). */
+  /** How the operation was served. A stale read guarantees only some earlier state (rule Q5). */
   readonly mode: ReadMode;
 }
 

@@ -1,4 +1,4 @@
-// The sequential specification of one key, against which histories are checked (S4).
+// The sequential specification of one key, against which histories are checked (rule S4).
 import type { Operation, OperationResult } from '../../../protocols/common/entry.ts';
 
 /** A key's value, if present, and its last assigned version. Null means that the state is unknown. */

@@ -1,5 +1,5 @@
 export const CHECKPOINT_SCENARIOS = {
-  // [C3] Each node takes checkpoints independently.
+  // (rule C3) Each node takes checkpoints independently.
   'checkpoints-own': `
 title Checkpoints, each node by itself
 group Checkpoints and recovery
@@ -11,7 +11,7 @@ run until checkpointing
 expect leader
 `,
 
-  // [C4] The leader selects the checkpoint index.
+  // (rule C4) The leader selects the checkpoint index.
   'checkpoints-coordinated': `
 title Checkpoints, coordinated
 group Checkpoints and recovery
@@ -23,7 +23,7 @@ run until sent CheckpointAt
 expect leader and in flight 4 CheckpointAt
 `,
 
-  // [C5] The cost of a blocking checkpoint.
+  // (rule C5) The cost of a blocking checkpoint.
   'checkpoint-pause': `
 title A checkpoint that blocks
 group Checkpoints and recovery
@@ -37,7 +37,7 @@ run until checkpointing
 expect leader
 `,
 
-  // [C5] A checkpoint waits until the node is idle, up to a time limit.
+  // (rule C5) A checkpoint waits until the node is idle, up to a time limit.
   'checkpoint-idle': `
 title A checkpoint that waits for quiet
 group Checkpoints and recovery
@@ -53,7 +53,7 @@ run 300ms
 expect leader n1 and applied 30 on n1
 `,
 
-  // [D7] Recovery loads the newest checkpoint, then replays the later records.
+  // (rule D7) Recovery loads the newest checkpoint, then replays the later records.
   recovery: `
 title Recovery from a checkpoint
 group Checkpoints and recovery

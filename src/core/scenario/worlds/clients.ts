@@ -1,5 +1,5 @@
 export const CLIENT_SCENARIOS = {
-  // [S2] The command took effect, but the reply was lost.
+  // (rule S2) The command took effect, but the reply was lost.
   'client-retries': `
 title A client retries
 group Clients
@@ -34,7 +34,7 @@ command x=11 if v1 to n1
 expect leader n1 and in flight 2 Request
 `,
 
-  // [L4] Clients send more requests than fit in the leader's window of uncommitted slots.
+  // (rule L4) Clients send more requests than fit in the leader's window of uncommitted slots.
   busy: `
 title More clients than the window holds
 group Clients

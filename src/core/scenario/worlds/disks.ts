@@ -1,5 +1,5 @@
 export const DISK_SCENARIOS = {
-  // [D3] Votes wait for the disk, but a quorum of fast disks is enough.
+  // (rule D3) Votes wait for the disk, but a quorum of fast disks is enough.
   'slow-disk': `
 title A slow disk
 group Disks
@@ -84,7 +84,7 @@ run until disk-full n2
 expect damaged n2 and leader
 `,
 
-  // [D7] The first invalid record at the tail ends the log. No message that depends on that record has been sent.
+  // (rule D7) The first invalid record at the tail ends the log. No message that depends on that record has been sent.
   'torn-tail': `
 title A torn tail
 group Disks
@@ -99,7 +99,7 @@ crash n3
 expect torn n3 and leader n1
 `,
 
-  // [D7] Corruption in the middle of a log must not be treated as a torn tail.
+  // (rule D7) Corruption in the middle of a log must not be treated as a torn tail.
   'damaged-record': `
 title A damaged record
 group Disks
@@ -116,7 +116,7 @@ run until acknowledged 8
 expect damaged n3 and leader
 `,
 
-  // [D8] A node that has lost its disk must rejoin under a new identity.
+  // (rule D8) A node that has lost its disk must rejoin under a new identity.
   'lost-disk': `
 title A lost disk
 group Disks

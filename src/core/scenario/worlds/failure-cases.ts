@@ -1,5 +1,5 @@
 export const FAILURE_CASE_SCENARIOS = {
-  // [D5] The safe counterpart of the `phantom` scenario: no reply is sent early, and the retried command runs exactly once.
+  // (rule D5) The safe counterpart of the `phantom` scenario: no reply is sent early, and the retried command runs exactly once.
   'phantom-right': `
 title Phantom write, by the rules
 group Failure stories
@@ -32,7 +32,7 @@ run until acknowledged 20
 expect leader and unsynced
 `,
 
-  // [R5] A follower lags so far that the other nodes' checkpoints already cover the next slot that it needs.
+  // (rule R5) A follower lags so far that the other nodes' checkpoints already cover the next slot that it needs.
   'slow-follower': `
 title The slow follower and the compacted log
 group Failure stories

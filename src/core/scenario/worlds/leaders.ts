@@ -90,7 +90,7 @@ run until election
 expect leader
 `,
 
-  // [E3] An election starts only when a request arrives.
+  // (rule E3) An election starts only when a request arrives.
   lazy: `
 title Lazy election
 group Leaders
@@ -102,7 +102,7 @@ run until sent Request
 expect no leader and in flight 1 Request
 `,
 
-  // [E4] Runs Basic Paxos for each slot, to show what Multi-Paxos saves.
+  // (rule E4) Runs Basic Paxos for each slot, to show what Multi-Paxos saves.
   basic: `
 title Basic Paxos: every command pays both phases
 group Leaders

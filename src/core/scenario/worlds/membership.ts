@@ -1,5 +1,5 @@
 export const MEMBERSHIP_SCENARIOS = {
-  // [M2] Stop-the-world reconfiguration.
+  // (rule M2) Stop-the-world reconfiguration.
   'members-pause': `
 title Members change: stop the world
 group Membership
@@ -16,7 +16,7 @@ reconfigure n1 n2 n3 n4 n6 by stop-the-world
 expect leader and learner n6
 `,
 
-  // [M3, M5] Reconfiguration through the α-window, without a pause.
+  // (rules M3, M5) Reconfiguration through the α-window, without a pause.
   'members-window': `
 title Members change: α-window
 group Membership
@@ -33,7 +33,7 @@ reconfigure n1 n2 n3 n4 n6 by alpha-window
 expect leader and learner n6
 `,
 
-  // [M6] The new configuration excludes the leader.
+  // (rule M6) The new configuration excludes the leader.
   'leader-leaves': `
 title The leader is removed
 group Membership

@@ -110,7 +110,7 @@ cut n2 -> n1
 expect leader n1
 `,
 
-  // [R2] Entries that are known to be chosen can be copied without a vote.
+  // (rule R2) Entries that are known to be chosen can be copied without a vote.
   'catch-up': `
 title A follower catches up
 group Messages

@@ -1,5 +1,5 @@
 export const RAFT_SCENARIOS = {
-  // [RL3, RL4] The logs of figure 7 of the Raft paper, produced by a real run.
+  // (rules RL3, RL4) The logs of figure 7 of the Raft paper, produced by a real run.
   'raft-figure-7': `
 title Raft repairs six different logs
 group Raft
@@ -75,7 +75,7 @@ timeout n1
 expect candidate n1
 `,
 
-  // [RC2] is disabled: figure 8 of the Raft paper.
+  // (rule RC2) is disabled: figure 8 of the Raft paper.
   'raft-figure-8': `
 title Raft loses a committed entry
 group Raft
@@ -116,7 +116,7 @@ timeout n5
 expect candidate n5
 `,
 
-  // RM3, RM6, RM7: joint consensus.
+  // Rules RM3, RM6, RM7: joint consensus.
   'raft-joint': `
 title Raft replaces two servers at once
 group Raft
@@ -133,7 +133,7 @@ reconfigure n3 n4 n5
 expect leader n1
 `,
 
-  // RT1, RT2: a leadership transfer.
+  // Rules RT1, RT2: a leadership transfer.
   'raft-transfer': `
 title Raft transfers the leadership
 group Raft

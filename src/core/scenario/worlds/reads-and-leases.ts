@@ -1,5 +1,5 @@
 export const READ_AND_LEASE_SCENARIOS = {
-  // [Q1-Q5] Compares the five read modes in one cluster.
+  // (rules Q1-Q5) Compares the five read modes in one cluster.
   'read-modes': `
 title Five ways to read
 group Reads and leases
@@ -14,7 +14,7 @@ command x? quorum
 expect leader and in flight 1 Request
 `,
 
-  // [Q3] A lease that accounts for bounded clock drift.
+  // (rule Q3) A lease that accounts for bounded clock drift.
   'lease-drift': `
 title A lease and its drift
 group Reads and leases
@@ -31,7 +31,7 @@ partition n1 | n2 n3
 expect lease n1
 `,
 
-  // [Q4] Followers serve reads, and writes wait for the lease holders.
+  // (rule Q4) Followers serve reads, and writes wait for the lease holders.
   'follower-lease': `
 title Follower leases
 group Reads and leases

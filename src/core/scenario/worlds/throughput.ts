@@ -1,5 +1,5 @@
 export const THROUGHPUT_SCENARIOS = {
-  // [B1, B2] Batching puts many commands in one entry.
+  // (rules B1, B2) Batching puts many commands in one entry.
   epochs: `
 title Batches: epochs of 10 ms
 group Throughput

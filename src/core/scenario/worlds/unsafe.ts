@@ -1,5 +1,5 @@
 export const UNSAFE_SCENARIOS = {
-  // [D5] is disabled: the client gets a reply before any other node has voted.
+  // (rule D5) is disabled: the client gets a reply before any other node has voted.
   phantom: `
 title Phantom write (reply early)
 group Broken on purpose
@@ -19,7 +19,7 @@ command x=7 to n1
 expect leader n1 and in flight 1 Request
 `,
 
-  // [C1] is disabled: a checkpoint contains an entry that was never chosen.
+  // (rule C1) is disabled: a checkpoint contains an entry that was never chosen.
   'stale-checkpoint': `
 title Stale checkpoint (past what is chosen)
 group Broken on purpose
@@ -38,7 +38,7 @@ drop all Accept 2
 expect voted 2 on n1 and in flight 1 Accept 1
 `,
 
-  // [L3] is disabled: a new leader ignores the votes that its quorum reported.
+  // (rule L3) is disabled: a new leader ignores the votes that its quorum reported.
   'own-value': `
 title A leader that ignores what was reported
 group Broken on purpose
@@ -76,7 +76,7 @@ command x=2 to n3
 expect chosen 1 x=1 in fact
 `,
 
-  // [S2] is disabled: the unsafe counterpart of `retried-request`.
+  // (rule S2) is disabled: the unsafe counterpart of `retried-request`.
   'runs-twice': `
 title A retry that runs twice
 group Broken on purpose
@@ -122,7 +122,7 @@ command x? quorum to n1
 expect leader n1 and leader n2 and in flight 1 Request
 `,
 
-  // [Q3] is disabled: leases assume that no clock drifts.
+  // (rule Q3) is disabled: leases assume that no clock drifts.
   'lease-no-bound': `
 title A lease without a bound
 group Broken on purpose

@@ -77,7 +77,7 @@ class PathReplayer {
   private readonly checks: InvariantChecks;
   private readonly acts: readonly ExplorerAction[];
   private readonly pace: ReplayPace;
-  /** Heartbeats and replies waiting to be delivered. A leader that gets no replies steps down [E6]. */
+  /** Heartbeats and replies waiting to be delivered. A leader that gets no replies steps down (rule E6). */
   private pendingHeartbeats: AnyFlight[] = [];
   private readonly alive = new Set<number>();
   private readonly journal: JournalEntry[] = [];

@@ -144,7 +144,7 @@ export class ExplorerStateSpace {
 
   private isSpent(letter: number, part: number, state: number, waits: number): boolean {
     const { message } = this.messages.at(letter);
-    // The protocol check is for nodes only. A reply that a client ignores stays obsolete: request numbers never decrease [S1].
+    // The protocol check is for nodes only. A reply that a client ignores stays obsolete: request numbers never decrease (rule S1).
     if (part < this.size && !explorerAdapterFor(this.executor.world).isSpent(this.nodes.at(state), message, this.mayCrash, this.acksMatter))
       return false;
     const { after, sent, seen } = this.effects[this.effect(part, state, this.delivery(letter), waits)]!;

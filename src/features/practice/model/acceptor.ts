@@ -1,5 +1,5 @@
 // Exercise questions for an acceptor that receives a Prepare, an Accept or a heartbeat: its reply, what it must persist first, which votes
-// it reports and which slots it may treat as chosen (A1-A5, D2-D4, R2).
+// it reports and which slots it may treat as chosen (rules A1-A5, D2-D4, R2).
 import type { Slot } from '../../../base/units.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../../protocols/common/ballot.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
@@ -25,7 +25,7 @@ const SLOTS_BELOW = 2;
 
 const REPLY_TYPES: readonly MessageType[] = ['Promise', 'Accepted', 'Reject', 'HeartbeatAck'];
 
-/** Handling a Prepare [A1, A2, D2]. */
+/** Handling a Prepare (rules A1, A2, D2). */
 export const PREPARE_QUESTIONS: PracticeQuestionSet = {
   id: 'prepare',
   parts: (s) => {
@@ -42,7 +42,7 @@ export const PREPARE_QUESTIONS: PracticeQuestionSet = {
   },
 };
 
-/** Handling an Accept [A3, D3]. */
+/** Handling an Accept (rules A3, D3). */
 export const ACCEPT_QUESTIONS: PracticeQuestionSet = {
   id: 'accept',
   parts: (s) => {
@@ -58,7 +58,7 @@ export const ACCEPT_QUESTIONS: PracticeQuestionSet = {
   },
 };
 
-/** Handling a heartbeat [A5, R2]. Asked only if the node has something to learn or must reject the heartbeat. */
+/** Handling a heartbeat (rules A5, R2). Asked only if the node has something to learn or must reject the heartbeat. */
 export const HEARTBEAT_QUESTIONS: PracticeQuestionSet = {
   id: 'heartbeat',
   parts: (s) => {
@@ -107,7 +107,7 @@ function writeQuestion(s: PracticeSituation, records: Readonly<Partial<Record<'p
     choices,
     decided: (effects) => [firstWrittenRecord(effects)?.type ?? 'nothing'],
     rule: (_, move) => durabilityRule(move['answer']),
-    // Rewriting what the disk already holds is allowed, but a rejection must not write a promise [D4].
+    // Rewriting what the disk already holds is allowed, but a rejection must not write a promise (rule D4).
     allows: ([chosen], move) =>
       move['answer']?.includes('Reject') !== true &&
       recoveredState(s.node, records[chosen as 'promise' | 'vote'] ?? null) ===
@@ -120,7 +120,7 @@ function recordText(r: DiskRecord): string {
   return r.type === 'promise' ? `Its promise of ${formatBallot(r.ballot)}` : r.type;
 }
 
-/** [D7] Summarizes the state that recovery would produce if this record were appended. */
+/** (rule D7) Summarizes the state that recovery would produce if this record were appended. */
 function recoveredState(node: PaxosNode, record: DiskRecord | null): string {
   const found = { ...beginDiskReplay(), promised: node.promised, log: node.log.clone() };
   if (record !== null) replayRecord(found, record);
@@ -146,7 +146,7 @@ function sendTimingQuestion(s: PracticeSituation): PracticeQuestion {
   };
 }
 
-/** [D2, D3] Whether the requested promise or vote is already synced. */
+/** (rules D2, D3) Whether the requested promise or vote is already synced. */
 function isSynced(s: PracticeSituation): boolean {
   const prepareMessage = incomingMessage(s, 'Prepare');
   if (prepareMessage !== null) return compareBallots(s.syncedPromise, prepareMessage.ballot) >= 0;

@@ -1,5 +1,5 @@
 // Exercise questions for a candidate or leader: its ballot, when it sends Prepares, whether it is elected, what it proposes first and when
-// it steps down (E1, D1, L1, L3, L7).
+// it steps down (rules E1, D1, L1, L3, L7).
 import type { Slot } from '../../../base/units.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../../protocols/common/ballot.ts';
 import { isMember, activeMembers } from '../../../protocols/paxos/algorithm/configuration.ts';
@@ -13,7 +13,7 @@ import { incomingMessage, plannedSends, incomingSender, type PracticeSituation }
 /** Skip situations that require proposals in more slots than this. */
 const MAX_SLOTS = 4;
 
-/** [E1, D1] The election timer fires. */
+/** (rules E1, D1) The election timer fires. */
 export const TIMEOUT_QUESTIONS: PracticeQuestionSet = {
   id: 'time-out',
   parts: (s) => {
@@ -52,7 +52,7 @@ export const TIMEOUT_QUESTIONS: PracticeQuestionSet = {
   },
 };
 
-/** [L1, L3] A candidate receives a promise for its ballot, possibly its own. */
+/** (rules L1, L3) A candidate receives a promise for its ballot, possibly its own. */
 export const PROMISE_QUESTIONS: PracticeQuestionSet = {
   id: 'promise',
   parts: (s) => {
@@ -77,7 +77,7 @@ export const PROMISE_QUESTIONS: PracticeQuestionSet = {
   },
 };
 
-/** [L3] The slots that are not known to be chosen, up to the highest reported vote. */
+/** (rule L3) The slots that are not known to be chosen, up to the highest reported vote. */
 function slotsToPropose({ node }: PracticeSituation, promises: readonly PromiseMessage[]): readonly Slot[] {
   const chosen = Math.max(node.commitIndex, ...promises.map((p) => p.chosenUpTo));
   const last = Math.max(chosen, ...promises.flatMap((p) => p.votes.map((v) => v.slot)));
@@ -106,7 +106,7 @@ function proposalQuestion(slot: Slot, reported: readonly ReportedVote[]): Practi
 
 const entryOf = (e: Extract<Effect, { kind: 'propose' }>): string => (e.why === 'new' ? 'new' : formatEntry(e.entry));
 
-/** [L7, E2] A leader or candidate receives a Reject. */
+/** (rules L7, E2) A leader or candidate receives a Reject. */
 export const REJECT_QUESTIONS: PracticeQuestionSet = {
   id: 'reject',
   parts: (s) => {

@@ -1,5 +1,5 @@
 // Exercise questions for a leader that receives a vote or a request: whether the slot is chosen, which slots it may apply and what it does
-// with a command (R1, R3, L4, L5, S2).
+// with a command (rules R1, R3, L4, L5, S2).
 import type { Slot } from '../../../base/units.ts';
 import { nodeBit } from '../../../protocols/common/members.ts';
 import { sameBallot } from '../../../protocols/common/ballot.ts';
@@ -12,7 +12,7 @@ import { incomingMessage, plannedSends, incomingSender, type PracticeSituation }
 
 const MAX_SLOTS = 6;
 
-/** Handling an Accepted message [R1, R3]. */
+/** Handling an Accepted message (rules R1, R3). */
 export const ACCEPTED_QUESTIONS: PracticeQuestionSet = {
   id: 'accepted',
   parts: (s) => {
@@ -47,7 +47,7 @@ function appliedSlotsQuestion(slots: readonly Slot[]): PracticeQuestion {
   };
 }
 
-/** Handling a client request [L4, L5, S2]. */
+/** Handling a client request (rules L4, L5, S2). */
 export const REQUEST_QUESTIONS: PracticeQuestionSet = {
   id: 'request',
   parts: (s) => {
@@ -71,7 +71,7 @@ export const REQUEST_QUESTIONS: PracticeQuestionSet = {
           if (chosen === 'answer') return 'D5';
           return l.proposals.has(Number(chosen)) ? 'L5' : 'L4';
         },
-        // [S2] A command takes effect once however often it is proposed, so treating a pending duplicate as new is also allowed.
+        // (rule S2) A command takes effect once however often it is proposed, so treating a pending duplicate as new is also allowed.
         allows: ([chosen]) => {
           if (m.sequence <= last) return chosen === 'answer';
           const hasRoom = l.nextSlot <= s.node.commitIndex + s.node.settings.window;

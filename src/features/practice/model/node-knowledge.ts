@@ -16,14 +16,14 @@ export interface LocalSlotState {
   /** The entry that the node knows to be chosen, or empty. */
   readonly chosen: string;
   readonly applied: boolean;
-  /** [R1] The nodes whose votes for the proposal have arrived, or null if the node has no open proposal in this slot. */
+  /** (rule R1) The nodes whose votes for the proposal have arrived, or null if the node has no open proposal in this slot. */
   readonly votes: readonly string[] | null;
 }
 
 export interface NodeKnowledge {
   readonly facts: readonly (readonly [string, string])[];
   readonly slots: readonly LocalSlotState[];
-  /** [L1] The promises received for the node's ballot, with their reported votes. */
+  /** (rule L1) The promises received for the node's ballot, with their reported votes. */
   readonly promises: readonly { readonly from: string; readonly votes: string; readonly chosenUpTo: Slot }[] | null;
 }
 

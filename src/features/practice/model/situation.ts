@@ -16,7 +16,7 @@ export interface PracticeSituation {
   readonly node: PaxosNode;
   /** Records that are written but not yet synced. */
   readonly unsynced: readonly DiskRecord[];
-  /** [D7] The highest ballot in the synced records, which is the promise that would survive a crash. */
+  /** (rule D7) The highest ballot in the synced records, which is the promise that would survive a crash. */
   readonly syncedPromise: Ballot;
   readonly input: NodeInput;
 }

@@ -58,7 +58,7 @@ export interface ReplayableRun {
   readonly whyNot: string;
   /** Virtual time of the violation, where the scenario ends. Null for a trace, which opens at its end. */
   readonly at: Micros | null;
-  /** True if playback halts at the finding. False for a stuck run, or if only the full client history shows the problem (I10). */
+  /** True if playback halts at the finding. False for a stuck run, or if only the full client history shows the problem (invariant I10). */
   readonly stops: boolean;
 }
 

@@ -55,7 +55,7 @@ const MAX_SWEEP_EVENTS = 3_000_000;
 const CRASH_SAMPLES = 20;
 const EVENTS_PER_YIELD = 500;
 
-/** Returns `base` with one setting changed. A larger `window` also raises `alpha`, which would otherwise cap it (M3). */
+/** Returns `base` with one setting changed. A larger `window` also raises `alpha`, which would otherwise cap it (rule M3). */
 export function configWithSetting(base: WorldConfig, field: ConfigFieldName, value: SettingValue): WorldConfig {
   const config = { ...base, [field]: value };
   return field === 'window' ? { ...config, alpha: Math.max(config.alpha, config.window) } : config;

@@ -1,4 +1,4 @@
-// Acceptor rules: promises, votes, and the records that must be synced before replying (A1–A5, D2–D4).
+// Acceptor rules: promises, votes, and the records that must be synced before replying (rules A1–A5, D2–D4).
 import type { Address, Micros, Slot } from '../../../base/units.ts';
 import { compareBallots, sameBallot, type Ballot } from '../../common/ballot.ts';
 import { isRemoved, newestConfiguration } from './configuration.ts';
@@ -10,12 +10,12 @@ import type { PaxosNode } from './node.ts';
 import type { DiskRecord } from './records.ts';
 import { onLeaderContact, resetElectionTimer, stepDown } from './role.ts';
 
-/** Tracks the highest round seen, so that the next candidacy starts above it (E1). */
+/** Tracks the highest round seen, so that the next candidacy starts above it (rule E1). */
 export function trackHighestRound(node: PaxosNode, ballot: Ballot): void {
   if (ballot.round > node.roundSeen) node.roundSeen = ballot.round;
 }
 
-/** A1, A2, D2: promises the ballot and reports all votes from `firstSlot` onward, or rejects it with the current promise. */
+/** Rules A1, A2, D2: promises the ballot and reports all votes from `firstSlot` onward, or rejects it with the current promise. */
 export function onPrepare(node: PaxosNode, from: Address, m: Prepare, now: Micros, out: Effect[]): void {
   if (isRemoved(node, from)) return replyToRemovedNode(node, from, 'Prepare', out);
   if (m.resigned !== undefined) releaseLease(node, m.resigned);
@@ -39,17 +39,17 @@ export function onPrepare(node: PaxosNode, from: Address, m: Prepare, now: Micro
   } else writeThenSend(node, null, from, promise, 'promise-before-sync', out);
   node.heardAt = now;
   node.preVote = null;
-  resetElectionTimer(node, out); // E1: granting a promise restarts the election timer.
+  resetElectionTimer(node, out); // Rule E1: granting a promise restarts the election timer.
 }
 
-/** A4: replies to a removed node with the current membership. */
+/** Rule A4: replies to a removed node with the current membership. */
 export function replyToRemovedNode(node: PaxosNode, to: Address, what: 'Prepare' | 'PreVote' | 'Probe', out: Effect[]): void {
   const { slot, members } = newestConfiguration(node);
   out.push({ kind: 'ignore', what, why: 'removed' });
   out.push({ kind: 'send', to, message: { type: 'Members', slot, members } });
 }
 
-/** A2: builds a Promise message. Also used for a candidate's promise to itself. */
+/** Rule A2: builds a Promise message. Also used for a candidate's promise to itself. */
 export function makePromise(node: PaxosNode, m: Prepare): PromiseMessage {
   const votes: ReportedVote[] = [];
   for (let slot = Math.max(m.firstSlot, node.log.floor + 1); slot <= node.log.lastVote(); slot++) {
@@ -67,7 +67,7 @@ export function makePromise(node: PaxosNode, m: Prepare): PromiseMessage {
 }
 
 /**
- * A3, D3: votes unless the node has promised a higher ballot. A duplicate Accept is acknowledged again once the existing vote is synced.
+ * Rules A3, D3: votes unless the node has promised a higher ballot. A duplicate Accept is acknowledged again once the existing vote is synced.
  */
 export function onAccept(node: PaxosNode, from: Address, m: Accept, now: Micros, out: Effect[]): void {
   trackHighestRound(node, m.ballot);
@@ -84,7 +84,7 @@ export function onAccept(node: PaxosNode, from: Address, m: Accept, now: Micros,
   if (order >= 0) learnCommitIndex(node, m.commitIndex, m.ballot, from, out);
 }
 
-// D6: a durable checkpoint covers this chosen slot and substitutes for the vote. A newly raised promise must still be synced.
+// Rule D6: a durable checkpoint covers this chosen slot and substitutes for the vote. A newly raised promise must still be synced.
 function acceptCheckpointedSlot(node: PaxosNode, from: Address, m: Accept, raised: boolean, out: Effect[]): void {
   const record: DiskRecord | null = raised ? { type: 'promise', ballot: m.ballot, commitIndex: node.commitIndex } : null;
   out.push({ kind: 'vote', slot: m.slot, ballot: m.ballot, entry: m.entry, again: true });
@@ -98,23 +98,23 @@ export function writeVote(node: PaxosNode, m: Accept): DiskRecord {
   return record;
 }
 
-// A5: a quorum promised the ballot of any leader that this node has followed. Leaders with lower ballots are therefore obsolete, even if
+// Rule A5: a quorum promised the ballot of any leader that this node has followed. Leaders with lower ballots are therefore obsolete, even if
 // this node did not promise that ballot.
 const highestKnownBallot = ({ promised, leaderBallot, settings }: PaxosNode): Ballot =>
   compareBallots(leaderBallot, promised) > 0 && !settings.broken.has('follow-old-leader') ? leaderBallot : promised;
 
-/** A5: records the leader and learns its commit index. A heartbeat never raises the promise. */
+/** Rule A5: records the leader and learns its commit index. A heartbeat never raises the promise. */
 export function onHeartbeat(node: PaxosNode, from: Address, m: Heartbeat, now: Micros, out: Effect[]): void {
   trackHighestRound(node, m.ballot);
   if (compareBallots(m.ballot, highestKnownBallot(node)) < 0) return sendReject(node, from, 'Heartbeat', m.ballot, out);
   if (node.role !== 'follower' && compareBallots(m.ballot, node.ballot) > 0) stepDown(node, m.ballot, 'higher-ballot', out);
   onLeaderContact(node, from, m.ballot, now, out);
   learnCommitIndex(node, m.commitIndex, m.ballot, from, out);
-  node.checkpointAt = Math.max(node.checkpointAt, m.checkpointAt); // C4: heartbeats repeat the checkpoint index for nodes that were down or missed CheckpointAt.
+  node.checkpointAt = Math.max(node.checkpointAt, m.checkpointAt); // Rule C4: heartbeats repeat the checkpoint index for nodes that were down or missed CheckpointAt.
   grantLease(node, from, now);
 }
 
-/** A5: acknowledges a heartbeat unless it was rejected. Called last, because the reply reports the current applied index. */
+/** Rule A5: acknowledges a heartbeat unless it was rejected. Called last, because the reply reports the current applied index. */
 export function acknowledgeHeartbeat(node: PaxosNode, from: Address, m: Heartbeat, readyToLead: boolean, out: Effect[]): void {
   if (node.leader !== from || !sameBallot(node.leaderBallot, m.ballot)) return;
   const { ballot, sentAt, round } = m;
@@ -123,7 +123,7 @@ export function acknowledgeHeartbeat(node: PaxosNode, from: Address, m: Heartbea
   out.push({ kind: 'send', to: from, message: readyToLead ? { ...ack, readyToLead } : ack });
 }
 
-// D4: a Reject does not wait for a sync.
+// Rule D4: a Reject does not wait for a sync.
 function sendReject(
   node: PaxosNode,
   to: Address,
@@ -142,7 +142,7 @@ function raisePromise(node: PaxosNode, ballot: Ballot, out: Effect[]): void {
   if (node.role !== 'follower') stepDown(node, ballot, 'higher-ballot', out);
 }
 
-/** D2, D3: holds the message until the record is synced, unless a rule switch disables the wait. */
+/** Rules D2, D3: holds the message until the record is synced, unless a rule switch disables the wait. */
 export function writeThenSend(
   node: PaxosNode,
   record: DiskRecord | null,

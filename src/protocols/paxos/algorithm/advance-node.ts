@@ -26,14 +26,14 @@ export function advanceNode(node: PaxosNode, now: Micros, out: Effect[]): void {
   } while (isElected(node));
 }
 
-// Priority order: Phase 1 recovery (L2, L3), then a transfer (H1) or membership change (M), then commands (L4).
+// Priority order: Phase 1 recovery (rules L2, L3), then a transfer (rule H1) or membership change (M), then commands (rule L4).
 function advanceLeader(node: PaxosNode, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null) return;
   proposeRecovered(node, l, out);
   if (node.leadership === l && l.transfer !== null) advanceTransfer(node, l, l.transfer, now, out);
   if (node.leadership !== l) return;
-  // A removed leader gets no votes for recovered slots, so a member must recover them (M6).
+  // A removed leader gets no votes for recovered slots, so a member must recover them (rule M6).
   if (l.nextSlot <= l.recoverTo) return stepDownIfRemoved(node, now, out);
   advanceMembershipChange(node, l, now, out); // Runs before client commands are proposed, because they would take every free slot.
   proposeQueued(node, l, out);
@@ -41,7 +41,7 @@ function advanceLeader(node: PaxosNode, now: Micros, out: Effect[]): void {
   stepDownIfBasicPaxosDone(node, now, out);
 }
 
-/** R3: applies the chosen prefix in slot order, never past a gap. Returns whether any slot was applied. */
+/** Rule R3: applies the chosen prefix in slot order, never past a gap. Returns whether any slot was applied. */
 function applyChosen(node: PaxosNode, out: Effect[]): boolean {
   const before = node.appliedIndex;
   while (node.appliedIndex < node.commitIndex) {
@@ -56,7 +56,7 @@ function applyChosen(node: PaxosNode, out: Effect[]): boolean {
 }
 
 function applyEntry(node: PaxosNode, slot: Slot, entry: Entry, out: Effect[]): void {
-  // W1: a witness has no state machine and tracks only the membership.
+  // Rule W1: a witness has no state machine and tracks only the membership.
   if (isWitness(node.settings, node.id)) {
     if (entry.type === 'configuration') applyConfiguration(node, slot, entry, out);
     return;

@@ -1,4 +1,4 @@
-// Ballot leader election from Omni-Paxos (E7–E9). In each round, every node probes which peers it can reach. Among the nodes that reach a
+// Ballot leader election from Omni-Paxos (rules E7–E9). In each round, every node probes which peers it can reach. Among the nodes that reach a
 // quorum, the node with the highest ballot runs Phase 1. This only decides who tries to lead; safety does not depend on it.
 import type { Address, Micros, NodeId } from '../../../base/units.ts';
 import { replyToRemovedNode } from './acceptor.ts';
@@ -12,7 +12,7 @@ import type { ProbeReply } from './messages.ts';
 import type { BallotElection, PaxosNode } from './node.ts';
 import { fixedTimerEffect } from '../../common/effects.ts';
 
-/** E9: leaderless probe rounds to wait before retrying. News of another leader can take two rounds to arrive. */
+/** Rule E9: leaderless probe rounds to wait before retrying. News of another leader can take two rounds to arrive. */
 const ROUNDS_BEFORE_RETRY = 3;
 
 const firstBallot = (node: NodeId): Ballot => ({ round: 1, node });
@@ -32,7 +32,7 @@ export function sendProbes(node: PaxosNode, out: Effect[]): void {
   for (const to of activeMembers(node)) if (to !== node.id) out.push({ kind: 'send', to, message: { type: 'Probe' } });
 }
 
-/** E7: replies with this node's own ballot, never the leader's. In other election modes, the reply only shows reachability (H3). */
+/** Rule E7: replies with this node's own ballot, never the leader's. In other election modes, the reply only shows reachability (rule H3). */
 export function onProbe(node: PaxosNode, from: Address, out: Effect[]): void {
   if (isRemoved(node, from)) return replyToRemovedNode(node, from, 'Probe', out);
   out.push({ kind: 'send', to: from, message: makeProbeReply(node, from) });
@@ -48,7 +48,7 @@ function makeProbeReply(node: PaxosNode, requester: Address): ProbeReply {
   };
 }
 
-/** E7: ends the current probe round. A leader needs only a Phase 2 quorum (F2). */
+/** Rule E7: ends the current probe round. A leader needs only a Phase 2 quorum (rule F2). */
 export function onProbeTimer(node: PaxosNode, now: Micros, out: Effect[]): void {
   const ble = node.ble!;
   const wasQuorumConnected = (ble.connected & nodeBit(node.id)) !== 0;
@@ -67,7 +67,7 @@ export function onProbeTimer(node: PaxosNode, now: Micros, out: Effect[]): void 
   startRound(node, out);
 }
 
-// E8: elects the highest ballot among nodes that reach a quorum. If it is lower than before, the previous winner is gone.
+// Rule E8: elects the highest ballot among nodes that reach a quorum. If it is lower than before, the previous winner is gone.
 function elect(node: PaxosNode, ble: BallotElection, now: Micros, out: Effect[]): void {
   const replies = [makeProbeReply(node, node.id), ...ble.replies.values()];
   const top = replies.reduce((high, r) => (r.connected ? higherBallot(high, r.ballot) : high), NO_BALLOT);
@@ -81,7 +81,7 @@ function elect(node: PaxosNode, ble: BallotElection, now: Micros, out: Effect[])
   if (order > 0) out.push({ kind: 'ble', stage: 'elected', ballot: top });
   ble.elected = top;
   if (top.node !== node.id || node.role !== 'follower' || isBoundByLease(node, node.id, now)) return;
-  // E9: if this ballot was already used or superseded, start a new election only when no reachable peer has a leader.
+  // Rule E9: if this ballot was already used or superseded, start a new election only when no reachable peer has a leader.
   if (compareBallots(top, higherBallot(node.promised, node.leaderBallot)) <= 0 && ble.leaderless < ROUNDS_BEFORE_RETRY) return;
   node.roundSeen = Math.max(node.roundSeen, top.round - 1);
   ble.leaderless = 0;

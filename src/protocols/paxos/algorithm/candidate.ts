@@ -1,4 +1,4 @@
-// The candidate role: runs Phase 1 until a quorum promises or the candidacy fails (D1, L1, E2). An elected candidate continues in
+// The candidate role: runs Phase 1 until a quorum promises or the candidacy fails (rules D1, L1, E2). An elected candidate continues in
 // `leader.ts`.
 import type { Address, Micros } from '../../../base/units.ts';
 import { makePromise, trackHighestRound } from './acceptor.ts';
@@ -12,7 +12,7 @@ import type { PaxosNode } from './node.ts';
 import { backOff, becomeFollower, backoffFactor, stepDown } from './role.ts';
 import { fixedTimerEffect } from '../../common/effects.ts';
 
-/** Q3: postpones the election until the lease that this node granted to another leader expires. */
+/** Rule Q3: postpones the election until the lease that this node granted to another leader expires. */
 export function waitForLeaseExpiry(node: PaxosNode, now: Micros, out: Effect[]): void {
   const { to, until } = blockingLease(node, now);
   const wait = until - now;
@@ -20,7 +20,7 @@ export function waitForLeaseExpiry(node: PaxosNode, now: Micros, out: Effect[]):
   out.push(fixedTimerEffect('election', wait));
 }
 
-/** Starts Phase 1 with a ballot higher than any the node has seen. D1: no Prepare is sent before that ballot is synced. */
+/** Starts Phase 1 with a ballot higher than any the node has seen. Rule D1: no Prepare is sent before that ballot is synced. */
 export function startCampaign(node: PaxosNode, why: CandidacyReason, now: Micros, out: Effect[], resigned?: Ballot): void {
   if (isBoundByLease(node, node.id, now)) return waitForLeaseExpiry(node, now, out);
   if (node.role === 'leader') becomeFollower(node, out);
@@ -49,7 +49,7 @@ export function startCampaign(node: PaxosNode, why: CandidacyReason, now: Micros
 
 function writeOwnPromise(node: PaxosNode, prepare: Prepare, own: PromiseMessage, out: Effect[]): void {
   const prepares = toOthers(node, prepare);
-  // E10: the promise of a non-acceptor does not count.
+  // Rule E10: the promise of a non-acceptor does not count.
   const toSelf: OutgoingMessage[] = activeMembers(node).includes(node.id) ? [{ to: node.id, message: own }] : [];
   const record = { type: 'promise', ballot: prepare.ballot, commitIndex: node.commitIndex } as const;
   const { broken } = node.settings;
@@ -68,7 +68,7 @@ const toOthers = (node: PaxosNode, message: Message): OutgoingMessage[] =>
     .filter((m) => m !== node.id)
     .map((to) => ({ to, message }));
 
-/** L6: resends Prepare to nodes that have not promised, after the candidate's own promise is synced (D1). */
+/** Rule L6: resends Prepare to nodes that have not promised, after the candidate's own promise is synced (rule D1). */
 export function resendPrepare(node: PaxosNode, out: Effect[]): void {
   const c = node.candidacy!;
   const message: Prepare = { type: 'Prepare', ballot: c.ballot, firstSlot: c.firstSlot, ...(c.resigned && { resigned: c.resigned }) };
@@ -78,7 +78,7 @@ export function resendPrepare(node: PaxosNode, out: Effect[]): void {
   out.push({ kind: 'write', record: null, then: unanswered });
 }
 
-/** L1: counts a promise for this node's current candidacy. */
+/** Rule L1: counts a promise for this node's current candidacy. */
 export function onPromise(node: PaxosNode, from: Address, m: PromiseMessage, out: Effect[]): void {
   const c = node.candidacy;
   if (c === null || !sameBallot(c.ballot, m.ballot)) return reportIgnored(m.type, 'stale', out);
@@ -100,12 +100,12 @@ export function reportPromiseCount(node: PaxosNode, ballot: Ballot, by: Address,
   });
 }
 
-/** L1: whether a quorum of every active configuration has promised the candidate's ballot. */
+/** Rule L1: whether a quorum of every active configuration has promised the candidate's ballot. */
 export const isElected = (node: PaxosNode): boolean =>
   node.candidacy !== null &&
   (node.settings.broken.has('skip-phase-1') || isQuorumOfAllConfigs(node, nodeBitmask(node.candidacy.promises.keys()), 'phase1'));
 
-/** E2, L7: steps down if an acceptor has promised a higher ballot. */
+/** Rules E2, L7: steps down if an acceptor has promised a higher ballot. */
 export function onReject(node: PaxosNode, m: Reject, out: Effect[]): void {
   trackHighestRound(node, m.promised);
   const current = node.role !== 'follower' && sameBallot(node.ballot, m.refused);
@@ -113,14 +113,14 @@ export function onReject(node: PaxosNode, m: Reject, out: Effect[]): void {
   stepDown(node, m.promised, 'higher-ballot', out);
 }
 
-/** E2: backs off after failing to reach a quorum in time. */
+/** Rule E2: backs off after failing to reach a quorum in time. */
 export function onCandidacyTimeout(node: PaxosNode, out: Effect[]): void {
   if (node.role !== 'candidate') return;
   becomeFollower(node, out);
   backOff(node, out);
 }
 
-/** E4: starts a new ballot if requests are queued while there is no leader. */
+/** Rule E4: starts a new ballot if requests are queued while there is no leader. */
 export function campaignIfRequestsQueued(node: PaxosNode, now: Micros, out: Effect[]): void {
   if (node.queue.length > 0) startCampaign(node, 'request', now, out);
 }

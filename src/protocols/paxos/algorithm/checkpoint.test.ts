@@ -80,7 +80,7 @@ describe('a checkpoint', () => {
     expect(n2.log.floor).toBe(3);
     const without = follower(3, { checkpointPolicy: 'coordinated' });
     deliverMessage(without, 1, { type: 'Truncate', ballot: makeBallot(1, 1), index: 3 });
-    expect(without.log.floor).toBe(0); // D6: the node has no checkpoint.
+    expect(without.log.floor).toBe(0); // Rule D6: the node has no checkpoint.
   });
 
   it('[C4] is announced and acknowledged through heartbeats too, so a lost message does not force a timeout', () => {

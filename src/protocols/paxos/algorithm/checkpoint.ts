@@ -1,4 +1,4 @@
-// Checkpoints (C1–C6, D6, R5) are taken at an applied index, either independently or at an index set by the leader. The log is truncated
+// Checkpoints (rules C1–C6, D6, R5) are taken at an applied index, either independently or at an index set by the leader. The log is truncated
 // only after the checkpoint is synced. A node whose next slot has been truncated receives the checkpoint instead.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots } from '../../common/ballot.ts';
@@ -14,7 +14,7 @@ import { StateMachine, type StateMachineDump, checkpointBytes } from '../../comm
 import { fixedTimerEffect } from '../../common/effects.ts';
 import { checkpointCostMicros } from '../../common/node.ts';
 
-/** C2: a snapshot of the applied state. Immutable; shared by disk, memory and messages. */
+/** Rule C2: a snapshot of the applied state. Immutable; shared by disk, memory and messages. */
 export interface Checkpoint {
   /** The last slot included in the checkpoint. */
   readonly index: Slot;
@@ -31,7 +31,7 @@ export interface Checkpoint {
 /** Number of resend intervals for which a sent checkpoint is assumed to be in flight. */
 const OFFER_TICKS = 10;
 
-/** Captures the node's applied state as a checkpoint (C1, C2). */
+/** Captures the node's applied state as a checkpoint (rules C1, C2). */
 export function captureCheckpoint(node: PaxosNode): Checkpoint {
   const { broken } = node.settings;
   const machine = broken.has('checkpoint-past-chosen') ? node.machine.clone() : node.machine;
@@ -42,14 +42,14 @@ export function captureCheckpoint(node: PaxosNode): Checkpoint {
   return { index, state, digest: machine.digest(), configurations, retired: node.retired, bytes: checkpointBytes(state) };
 }
 
-/** W2: a witness stores only the index and the members of a checkpoint. */
+/** Rule W2: a witness stores only the index and the members of a checkpoint. */
 function withoutState(checkpoint: Checkpoint): Checkpoint {
   const empty = new StateMachine();
   const state = empty.dump(true);
   return { ...checkpoint, state, digest: empty.digest(), bytes: checkpointBytes(state) };
 }
 
-// W2: a witness truncates its log only up to an index that every replica has checkpointed. It knows the members at that index only if no
+// Rule W2: a witness truncates its log only up to an index that every replica has checkpointed. It knows the members at that index only if no
 // configuration was applied later.
 function takeWitnessCheckpoint(node: PaxosNode, out: Effect[]): void {
   const index = Math.min(...activeReplicas(node).map((m) => node.replicaCheckpoints[m] ?? 0));
@@ -70,7 +70,7 @@ function applyUnchosenVotes(node: PaxosNode, machine: PaxosNode['machine']): Slo
 }
 
 /**
- * C3, C4: starts a checkpoint if the leader has requested an index or enough slots have been applied. `applied` is true if this step
+ * Rules C3, C4: starts a checkpoint if the leader has requested an index or enough slots have been applied. `applied` is true if this step
  * applied an entry.
  */
 export function takeDueCheckpoint(node: PaxosNode, applied: boolean, out: Effect[]): void {
@@ -83,7 +83,7 @@ export function takeDueCheckpoint(node: PaxosNode, applied: boolean, out: Effect
   if (!applied || node.appliedIndex - last < checkpointEvery) return;
   if (coordinated) return announceCheckpointIndex(node, out);
   if (checkpointMode !== 'idle') return beginCheckpoint(node, out);
-  // C5: wait until the node has been idle for a while, but no longer than `checkpointWaitMicros`.
+  // Rule C5: wait until the node has been idle for a while, but no longer than `checkpointWaitMicros`.
   const idleMicros = Math.max(1, checkpointWaitMicros >> 3);
   out.push(fixedTimerEffect('checkpoint-idle', idleMicros));
   if (node.checkpointPutOff) return;
@@ -91,12 +91,12 @@ export function takeDueCheckpoint(node: PaxosNode, applied: boolean, out: Effect
   out.push(fixedTimerEffect('checkpoint-bound', checkpointWaitMicros));
 }
 
-/** C5: starts a deferred checkpoint once the node is idle or the deadline has passed. */
+/** Rule C5: starts a deferred checkpoint once the node is idle or the deadline has passed. */
 export function onCheckpointDue(node: PaxosNode, out: Effect[]): void {
   if (node.taking === null && node.appliedIndex > (node.checkpoint?.index ?? 0)) beginCheckpoint(node, out);
 }
 
-// C5: in blocking mode, the node does nothing else while it serializes.
+// Rule C5: in blocking mode, the node does nothing else while it serializes.
 function beginCheckpoint(node: PaxosNode, out: Effect[], checkpoint: Checkpoint = captureCheckpoint(node)): void {
   const { checkpointMode } = node.settings;
   const cost = checkpointCostMicros(node, checkpoint);
@@ -117,7 +117,7 @@ export function onCheckpointTimer(node: PaxosNode, out: Effect[]): void {
   out.push({ kind: 'checkpoint', index: checkpoint.index, digest: checkpoint.digest, bytes: checkpoint.bytes, stage: 'written' });
 }
 
-// D6: the log is truncated only after the checkpoint is synced, unless the `truncate-early` rule switch is on.
+// Rule D6: the log is truncated only after the checkpoint is synced, unless the `truncate-early` rule switch is on.
 function writeCheckpoint(node: PaxosNode, checkpoint: Checkpoint, out: Effect[]): void {
   const record = { type: 'checkpoint', checkpoint, ballot: node.promised, commitIndex: node.commitIndex } as const;
   out.push({ kind: 'write', record, then: [{ to: node.id, message: { type: 'CheckpointSaved', checkpoint } }] });
@@ -126,11 +126,11 @@ function writeCheckpoint(node: PaxosNode, checkpoint: Checkpoint, out: Effect[])
   truncate(node, checkpoint.index, out);
 }
 
-/** Handles a checkpoint becoming durable: truncates the log (C3), or notifies the leader (C4) or the sender (C6). */
+/** Handles a checkpoint becoming durable: truncates the log (rule C3), or notifies the leader (rule C4) or the sender (rule C6). */
 export function onCheckpointSaved(node: PaxosNode, checkpoint: Checkpoint, out: Effect[]): void {
   if (node.taking?.index === checkpoint.index) node.taking = null;
   if (checkpoint.index <= (node.checkpoint?.index ?? 0) && !node.settings.broken.has('truncate-early')) return;
-  // F4: a thrifty leader sends Accepts only to a quorum, so other nodes lag. Keep one more checkpoint interval of log for them.
+  // Rule F4: a thrifty leader sends Accepts only to a quorum, so other nodes lag. Keep one more checkpoint interval of log for them.
   const truncateAt =
     node.settings.thrifty && node.role === 'leader' && node.installing === null ? (node.checkpoint?.index ?? 0) : checkpoint.index;
   node.checkpoint = checkpoint;
@@ -148,19 +148,19 @@ export function onCheckpointSaved(node: PaxosNode, checkpoint: Checkpoint, out: 
   takeDueCheckpoint(node, true, out); // Entries applied in the meantime may make the next checkpoint due.
 }
 
-/** D6: requires a durable checkpoint that covers `index`. */
+/** Rule D6: requires a durable checkpoint that covers `index`. */
 function truncate(node: PaxosNode, index: Slot, out: Effect[]): void {
   if (index <= node.log.floor) return;
   node.log.truncate(index);
   out.push({ kind: 'truncate', index });
 }
 
-// C4: the leader announces the index at which all nodes take a checkpoint.
+// Rule C4: the leader announces the index at which all nodes take a checkpoint.
 function announceCheckpointIndex(node: PaxosNode, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || l.checkpointRound !== null) return;
   const index = node.appliedIndex;
-  l.checkpointRound = { index, done: nodeBitmask(activeWitnesses(node)) }; // W2: a coordinated checkpoint does not wait for witnesses.
+  l.checkpointRound = { index, done: nodeBitmask(activeWitnesses(node)) }; // Rule W2: a coordinated checkpoint does not wait for witnesses.
   node.checkpointAt = index;
   out.push({ kind: 'name-checkpoint', index });
   for (const to of configurationForSlot(node, index + 1).members)
@@ -170,19 +170,19 @@ function announceCheckpointIndex(node: PaxosNode, out: Effect[]): void {
   beginCheckpoint(node, out);
 }
 
-/** C4: records the index announced by the leader. The checkpoint is taken once that index is applied. */
+/** Rule C4: records the index announced by the leader. The checkpoint is taken once that index is applied. */
 export function onCheckpointAt(node: PaxosNode, m: CheckpointAt): void {
   if (compareBallots(m.ballot, node.promised) >= 0) node.checkpointAt = Math.max(node.checkpointAt, m.index);
 }
 
-/** Handles CheckpointDone on the leader (C4) or on a witness (W2). */
+/** Handles CheckpointDone on the leader (rule C4) or on a witness (rule W2). */
 export function onCheckpointDone(node: PaxosNode, from: Address, index: Slot, out: Effect[]): void {
   if (!isWitness(node.settings, node.id)) return recordMemberCheckpoint(node, from, index, out);
   node.replicaCheckpoints = { ...node.replicaCheckpoints, [from]: Math.max(index, node.replicaCheckpoints[from] ?? 0) };
 }
 
 /**
- * C4: records a member's checkpoint, reported by CheckpointDone or HeartbeatAck. Truncates the log as soon as all members have reported.
+ * Rule C4: records a member's checkpoint, reported by CheckpointDone or HeartbeatAck. Truncates the log as soon as all members have reported.
  */
 export function recordMemberCheckpoint(node: PaxosNode, from: Address, index: Slot, out: Effect[]): void {
   const round = node.leadership?.checkpointRound;
@@ -192,7 +192,7 @@ export function recordMemberCheckpoint(node: PaxosNode, from: Address, index: Sl
   if (members.every((m) => (round.done & nodeBit(m)) !== 0)) endRound(node, out);
 }
 
-/** C4: after the deadline, a quorum is enough to truncate. Without a quorum, the leader keeps waiting. */
+/** Rule C4: after the deadline, a quorum is enough to truncate. Without a quorum, the leader keeps waiting. */
 export function onCheckpointDeadline(node: PaxosNode, out: Effect[]): void {
   const round = node.leadership?.checkpointRound;
   if (round === undefined || round === null) return onCheckpointDue(node, out);
@@ -211,13 +211,13 @@ function endRound(node: PaxosNode, out: Effect[]): void {
   takeDueCheckpoint(node, true, out);
 }
 
-/** C4, D6: truncates the log, but never beyond this node's own checkpoint. */
+/** Rules C4, D6: truncates the log, but never beyond this node's own checkpoint. */
 export function onTruncate(node: PaxosNode, m: Truncate, out: Effect[]): void {
   if (compareBallots(m.ballot, node.promised) < 0) return;
   truncate(node, Math.min(m.index, node.checkpoint?.index ?? 0), out);
 }
 
-/** R5: sends the checkpoint in place of a truncated slot, unless the same checkpoint is probably still in flight. */
+/** Rule R5: sends the checkpoint in place of a truncated slot, unless the same checkpoint is probably still in flight. */
 export function offerCheckpoint(node: PaxosNode, to: Address, now: Micros, out: Effect[]): void {
   if (isWitness(node.settings, node.id)) return reportIgnored('CatchUpRequest', 'witness', out);
   const checkpoint = isWitness(node.settings, to) ? withoutState(node.checkpoint!) : node.checkpoint!;
@@ -230,7 +230,7 @@ export function offerCheckpoint(node: PaxosNode, to: Address, now: Micros, out: 
 }
 
 /**
- * C6: replaces the state, sessions, configuration and log prefix, immediately in memory and as one record on disk. Votes above the
+ * Rule C6: replaces the state, sessions, configuration and log prefix, immediately in memory and as one record on disk. Votes above the
  * checkpoint's index are kept.
  */
 export function installCheckpoint(node: PaxosNode, from: Address, m: InstallCheckpoint, out: Effect[]): boolean {
@@ -251,7 +251,7 @@ export function installCheckpoint(node: PaxosNode, from: Address, m: InstallChec
   return true;
 }
 
-/** Loads a checkpoint into the node, on installation and on recovery (D7). */
+/** Loads a checkpoint into the node, on installation and on recovery (rule D7). */
 export function restoreCheckpoint(node: PaxosNode, checkpoint: Checkpoint): void {
   node.machine.load(checkpoint.state);
   node.appliedIndex = checkpoint.index;

@@ -1,10 +1,10 @@
-// Cluster membership (M1–M7). Configurations are immutable, are chosen through the log, and each take effect from a given slot.
+// Cluster membership (rules M1–M7). Configurations are immutable, are chosen through the log, and each take effect from a given slot.
 import type { NodeId } from '../../../base/units.ts';
 import type { PaxosNode } from './node.ts';
 import { isWitness, quorumSize, type QuorumPhase } from '../../common/quorums.ts';
 import { configurationForSlot, countMembersInMask, type Configuration } from '../../common/members.ts';
 
-/** Returns the configurations for the next unchosen slot and all later slots. A leader needs a quorum of each (L1). */
+/** Returns the configurations for the next unchosen slot and all later slots. A leader needs a quorum of each (rule L1). */
 export function activeConfigurations(node: PaxosNode): readonly Configuration[] {
   const { configurations } = node;
   const first = configurationForSlot(node, node.commitIndex + 1);
@@ -26,11 +26,11 @@ export const requiredVotes = ({ settings }: PaxosNode, c: Pick<Configuration, 'm
 export const isQuorum = (node: PaxosNode, c: Pick<Configuration, 'members'>, bits: number, phase: QuorumPhase): boolean =>
   countMembersInMask(c.members, bits) >= requiredVotes(node, c, phase);
 
-/** Whether the nodes in `bits` form a quorum of every active configuration (L1). */
+/** Whether the nodes in `bits` form a quorum of every active configuration (rule L1). */
 export const isQuorumOfAllConfigs = (node: PaxosNode, bits: number, phase: QuorumPhase): boolean =>
   activeConfigurations(node).every((c) => isQuorum(node, c, bits, phase));
 
-/** M1: the newest configuration that this node has applied. */
+/** Rule M1: the newest configuration that this node has applied. */
 export const newestConfiguration = (node: PaxosNode): Configuration => node.configurations.at(-1)!;
 
 /**
@@ -42,11 +42,11 @@ const isActiveMember = (node: PaxosNode, id: NodeId): boolean => activeConfigura
 export const isMember = (node: PaxosNode): boolean =>
   isActiveMember(node, node.id) && (node.removedBy === 0 || node.removedBy < newestConfiguration(node).slot);
 
-/** W1: only a member that is not a witness may lead. */
+/** Rule W1: only a member that is not a witness may lead. */
 export const mayLead = (node: PaxosNode): boolean => isMember(node) && !isWitness(node.settings, node.id);
 
-/** W1: returns the active members that store state, which excludes witnesses. */
+/** Rule W1: returns the active members that store state, which excludes witnesses. */
 export const activeReplicas = (node: PaxosNode): readonly NodeId[] => activeMembers(node).filter((m) => !isWitness(node.settings, m));
 
-/** A4: whether the node is a former member that is in no active configuration. An unknown new node does not count as removed. */
+/** Rule A4: whether the node is a former member that is in no active configuration. An unknown new node does not count as removed. */
 export const isRemoved = (node: PaxosNode, id: NodeId): boolean => node.retired.includes(id) && !isActiveMember(node, id);

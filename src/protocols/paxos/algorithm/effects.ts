@@ -38,11 +38,11 @@ export type NodeNote =
       readonly applied: Slot;
       readonly damage: string | null;
     }
-  /** A1: the node promised `ballot`, replacing `previous`. */
+  /** Rule A1: the node promised `ballot`, replacing `previous`. */
   | { readonly kind: 'promise'; readonly ballot: Ballot; readonly previous: Ballot; readonly votes: number }
-  /** A1, A3, A5: the node rejected a message because `promised` is higher. */
+  /** Rules A1, A3, A5: the node rejected a message because `promised` is higher. */
   | { readonly kind: 'refuse'; readonly what: MessageType; readonly ballot: Ballot; readonly promised: Ballot; readonly slot?: Slot }
-  /** E5: the node requested pre-votes (`node` is itself), granted or denied another node's request, or counted a reply. */
+  /** Rule E5: the node requested pre-votes (`node` is itself), granted or denied another node's request, or counted a reply. */
   | {
       readonly kind: 'pre-vote';
       readonly stage: 'asked' | 'granted' | 'refused' | 'counted';
@@ -53,7 +53,7 @@ export type NodeNote =
       readonly count?: number;
       readonly needed?: number;
     }
-  /** E1–E4: the node started an election. */
+  /** Rules E1–E4: the node started an election. */
   | {
       readonly kind: 'candidate';
       readonly ballot: Ballot;
@@ -64,8 +64,8 @@ export type NodeNote =
   | { readonly kind: 'promised'; readonly ballot: Ballot; readonly by: NodeId; readonly count: number; readonly needed: number }
   | { readonly kind: 'lead'; readonly ballot: Ballot; readonly quorum: readonly NodeId[] }
   /**
-   * L7: the node stepped down. `seen` is the higher ballot, or `NO_BALLOT` if an entry that it did not propose was chosen or no quorum
-   * responds (E6).
+   * Rule L7: the node stepped down. `seen` is the higher ballot, or `NO_BALLOT` if an entry that it did not propose was chosen or no quorum
+   * responds (rule E6).
    */
   | {
       readonly kind: 'step-down';
@@ -74,27 +74,27 @@ export type NodeNote =
       readonly was: 'leader' | 'candidate';
       readonly why: 'higher-ballot' | 'overtaken' | 'no-quorum' | 'transfer';
     }
-  /** E7, E8: the result of a ballot leader election round. `ballot` is the elected ballot, or otherwise the node's own. */
+  /** Rules E7, E8: the result of a ballot leader election round. `ballot` is the elected ballot, or otherwise the node's own. */
   | { readonly kind: 'ble'; readonly stage: 'connected' | 'disconnected' | 'raised' | 'elected'; readonly ballot: Ballot }
-  /** F4: the leader sends further Accepts only to `quorum`. */
+  /** Rule F4: the leader sends further Accepts only to `quorum`. */
   | { readonly kind: 'thrifty'; readonly quorum: readonly NodeId[] }
-  /** H1–H3: progress of a leadership transfer. At stage `sent`, the leader has stepped down. */
+  /** Rules H1–H3: progress of a leadership transfer. At stage `sent`, the leader has stepped down. */
   | {
       readonly kind: 'transfer';
       readonly stage: 'asked' | 'preferred' | 'refused' | 'draining' | 'sent' | 'given-up';
       readonly to: NodeId;
       readonly why?: TransferRejectionReason;
     }
-  /** E4: in Basic Paxos mode, the leader stepped down after its command was chosen. */
+  /** Rule E4: in Basic Paxos mode, the leader stepped down after its command was chosen. */
   | { readonly kind: 'abdicate'; readonly ballot: Ballot }
-  /** E1, E3: the leader was silent for a timeout, but the node has no reason to start an election. */
+  /** Rules E1, E3: the leader was silent for a timeout, but the node has no reason to start an election. */
   | { readonly kind: 'lose-leader'; readonly leader: NodeId }
-  /** E2: the node waits before starting another election. */
+  /** Rule E2: the node waits before starting another election. */
   | { readonly kind: 'back-off'; readonly attempts: number }
   /** A follower learned of a new leader. */
   | { readonly kind: 'follow'; readonly leader: NodeId; readonly ballot: Ballot }
   /**
-   * L3, L4: the leader proposed an entry. `adopted` is the entry that `reporters` reported with the highest ballot (`from`). `filled` means
+   * Rules L3, L4: the leader proposed an entry. `adopted` is the entry that `reporters` reported with the highest ballot (`from`). `filled` means
    * that no vote was reported.
    */
   | {
@@ -106,9 +106,9 @@ export type NodeNote =
       readonly from?: Ballot;
       readonly reporters?: readonly NodeId[];
     }
-  /** A3: the node voted. The vote is durable only after the sync. `again` marks a duplicate. */
+  /** Rule A3: the node voted. The vote is durable only after the sync. `again` marks a duplicate. */
   | { readonly kind: 'vote'; readonly slot: Slot; readonly ballot: Ballot; readonly entry: Entry; readonly again: boolean }
-  /** R1: the leader counted a vote. */
+  /** Rule R1: the leader counted a vote. */
   | {
       readonly kind: 'count';
       readonly slot: Slot;
@@ -125,13 +125,13 @@ export type NodeNote =
       readonly entry: Entry;
       readonly how: 'quorum' | 'commit-index' | 'catch-up';
     }
-  /** C4: the leader announced the index of a coordinated checkpoint. */
+  /** Rule C4: the leader announced the index of a coordinated checkpoint. */
   | { readonly kind: 'name-checkpoint'; readonly index: Slot }
-  /** C6: the node installed a checkpoint from a peer. */
+  /** Rule C6: the node installed a checkpoint from a peer. */
   | { readonly kind: 'install'; readonly index: Slot; readonly digest: number; readonly from: NodeId; readonly members: readonly NodeId[] }
-  /** M1: `members` take effect at slot `from`. */
+  /** Rule M1: `members` take effect at slot `from`. */
   | { readonly kind: 'configuration'; readonly slot: Slot; readonly from: Slot; readonly members: readonly NodeId[] }
-  /** M2, M5, M6, M7, A4: progress of a membership change. */
+  /** Rules M2, M5, M6, M7, A4: progress of a membership change. */
   | {
       readonly kind: 'membership';
       readonly stage:
@@ -148,7 +148,7 @@ export type NodeNote =
         | 'handed-over';
       readonly members: readonly NodeId[];
     }
-  /** Q2–Q5: progress of a read that bypasses the log. */
+  /** Rules Q2–Q5: progress of a read that bypasses the log. */
   | {
       readonly kind: 'read';
       readonly session: SessionId;
@@ -165,7 +165,7 @@ export type NodeNote =
       readonly behind: number;
     }
   /**
-   * Q3, Q4: a lease event. `granted`: this node granted a lease that expires at `until`. `held`: this node may serve reads until then.
+   * Rules Q3, Q4: a lease event. `granted`: this node granted a lease that expires at `until`. `held`: this node may serve reads until then.
    * `refused`: the lease blocked a Prepare. Times are on the node's local clock.
    */
   | {
@@ -175,9 +175,9 @@ export type NodeNote =
       readonly node: NodeId;
       readonly until: Micros;
     }
-  /** R2, L2: the node requested chosen entries from a peer. */
+  /** Rules R2, L2: the node requested chosen entries from a peer. */
   | { readonly kind: 'ask'; readonly from: NodeId; readonly fromSlot: Slot; readonly upTo: Slot }
-  /** L6: the node resent a message to peers that have not replied. */
+  /** Rule L6: the node resent a message to peers that have not replied. */
   | { readonly kind: 'resend'; readonly what: 'Prepare' | 'Accept'; readonly slots: readonly Slot[]; readonly to: readonly NodeId[] }
   /** The node ignored a message. */
   | {

@@ -1,4 +1,4 @@
-// Tests elections under partial connectivity (E5, E6) and leases that outlive their leader (Q3, Q4).
+// Tests elections under partial connectivity (rules E5, E6) and leases that outlive their leader (rules Q3, Q4).
 import { describe, expect, it } from 'vitest';
 import type { Effect } from './effects.ts';
 import type { Message } from './messages.ts';

@@ -1,4 +1,4 @@
-// Election triggers (E1–E6): the leader is silent for a timeout, or a request is queued with no known leader. Before raising its ballot, a
+// Election triggers (rules E1–E6): the leader is silent for a timeout, or a request is queued with no known leader. Before raising its ballot, a
 // node runs a pre-vote, so that a partitioned or unneeded node cannot depose a working leader.
 import type { Address, Micros } from '../../../base/units.ts';
 import { replyToRemovedNode, trackHighestRound } from './acceptor.ts';
@@ -24,12 +24,12 @@ import { redirectQueue } from './replies.ts';
 import { backoffFactor, setElectionTimer } from './role.ts';
 
 /**
- * E5: pre-vote replies are discarded after this many attempts. Until then, late replies count, because the timeout may be shorter than the
+ * Rule E5: pre-vote replies are discarded after this many attempts. Until then, late replies count, because the timeout may be shorter than the
  * network delay.
  */
 const MAX_PRE_VOTE_ATTEMPTS = 8;
 
-/** E1: handles the election timeout. E3: in lazy election mode the node only forgets the leader, unless requests are queued. */
+/** Rule E1: handles the election timeout. Rule E3: in lazy election mode the node only forgets the leader, unless requests are queued. */
 export function onElectionTimeout(node: PaxosNode, now: Micros, out: Effect[]): void {
   if (node.role !== 'follower') return;
   if (!isMember(node)) {
@@ -37,7 +37,7 @@ export function onElectionTimeout(node: PaxosNode, now: Micros, out: Effect[]): 
     return;
   }
   node.expecting = false;
-  // W1, E8: a timeout starts no election on a witness or under ballot leader election.
+  // Rules W1, E8: a timeout starts no election on a witness or under ballot leader election.
   if (isWitness(node.settings, node.id) || node.ble !== null) {
     forgetLeader(node, out);
     return redirectQueue(node, out);
@@ -45,14 +45,14 @@ export function onElectionTimeout(node: PaxosNode, now: Micros, out: Effect[]): 
   if (isBoundByLease(node, node.id, now)) return waitForLeaseExpiry(node, now, out);
   if (node.settings.election !== 'eager' && node.queue.length === 0) {
     forgetLeader(node, out);
-    node.attempts = 0; // E2: the backoff is over and no request is queued.
+    node.attempts = 0; // Rule E2: the backoff is over and no request is queued.
     node.preVote = null;
     return;
   }
   startElection(node, node.attempts > 0 ? 'retry' : 'timeout', now, out);
 }
 
-/** E10: handles a user's request to start an election. */
+/** Rule E10: handles a user's request to start an election. */
 export function onCampaignRequest(
   node: PaxosNode,
   { round = 0, proposer }: Extract<NodeInput, { kind: 'campaign' }>,
@@ -65,7 +65,7 @@ export function onCampaignRequest(
   startCampaign(node, 'asked', now, out);
 }
 
-/** E5: runs a pre-vote first, unless pre-vote is off or the mode is Basic Paxos, where every command runs Phase 1 (E4). */
+/** Rule E5: runs a pre-vote first, unless pre-vote is off or the mode is Basic Paxos, where every command runs Phase 1 (rule E4). */
 export function startElection(node: PaxosNode, why: CandidacyReason, now: Micros, out: Effect[]): void {
   if (!node.settings.preVote || node.settings.election === 'basic') return startCampaign(node, why, now, out);
   if (isBoundByLease(node, node.id, now)) return waitForLeaseExpiry(node, now, out);
@@ -85,7 +85,7 @@ function forgetLeader(node: PaxosNode, out: Effect[]): void {
 }
 
 /**
- * E5: grants the pre-vote unless this node leads, has granted a lease (Q3), or has heard from another leader or promised a ballot within
+ * Rule E5: grants the pre-vote unless this node leads, has granted a lease (rule Q3), or has heard from another leader or promised a ballot within
  * the election timeout. Granting makes no promise and does not reset the election timer, so repeated pre-votes cannot suppress another
  * node's election.
  */
@@ -97,7 +97,7 @@ export function onPreVote(node: PaxosNode, from: Address, m: PreVote, now: Micro
   out.push({ kind: 'send', to: from, message: { type: 'PreVoteReply', ballot: m.ballot, granted, promised: node.promised } });
 }
 
-/** E5: counts the latest reply from each node. The node becomes a candidate once it has a quorum of every active configuration. */
+/** Rule E5: counts the latest reply from each node. The node becomes a candidate once it has a quorum of every active configuration. */
 export function onPreVoteReply(node: PaxosNode, from: Address, m: PreVoteReply, now: Micros, out: Effect[]): void {
   trackHighestRound(node, m.promised);
   const p = node.preVote;
@@ -115,7 +115,7 @@ function campaignIfPreVoteWon(node: PaxosNode, now: Micros, out: Effect[]): void
 }
 
 /**
- * M6, A4: a removed node notifies the new members until one of them confirms, because the leader may fail before they learn of the change.
+ * Rules M6, A4: a removed node notifies the new members until one of them confirms, because the leader may fail before they learn of the change.
  * Returns whether to retry.
  */
 function notifyNewMembers(node: PaxosNode, out: Effect[]): boolean {

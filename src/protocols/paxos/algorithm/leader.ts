@@ -1,4 +1,4 @@
-// The leader role: recovers slots from promises, proposes entries and counts votes (L1–L6, R1, D3, D5).
+// The leader role: recovers slots from promises, proposes entries and counts votes (rules L1–L6, R1, D3, D5).
 import { assert } from '../../../base/assert.ts';
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { writeThenSend, writeVote } from './acceptor.ts';
@@ -18,11 +18,11 @@ import { becomeFollower, stepDown } from './role.ts';
 import { recordFastestQuorum, acceptRecipients } from './thrifty.ts';
 import { fixedTimerEffect } from '../../common/effects.ts';
 
-/** L2: a leader that cannot learn the chosen entries starts a new election after this many timeouts. */
+/** Rule L2: a leader that cannot learn the chosen entries starts a new election after this many timeouts. */
 const MAX_LEARN_TRIES = 3;
 const EVERYONE = -1;
 
-/** L1–L3: makes an elected candidate the leader. Its promises determine which slots to learn, re-propose or fill with no-ops. */
+/** Rules L1–L3: makes an elected candidate the leader. Its promises determine which slots to learn, re-propose or fill with no-ops. */
 export function becomeLeader(node: PaxosNode, now: Micros, out: Effect[]): void {
   const promises = [...node.candidacy!.promises];
   node.role = 'leader';
@@ -82,7 +82,7 @@ function setLeaderTimers(node: PaxosNode, out: Effect[]): void {
   out.push(fixedTimerEffect('resend', resendMicros));
 }
 
-/** L2, L3, M4: merges one promise into the leader's state: the chosen and checkpointed indices, and the highest-ballot vote per slot. */
+/** Rules L2, L3, M4: merges one promise into the leader's state: the chosen and checkpointed indices, and the highest-ballot vote per slot. */
 export function mergePromise(node: PaxosNode, l: LeaderState, by: NodeId, promise: PromiseMessage): void {
   l.promised |= nodeBit(by);
   const chosen = Math.max(promise.chosenUpTo, promise.checkpointIndex);
@@ -99,7 +99,7 @@ export function mergePromise(node: PaxosNode, l: LeaderState, by: NodeId, promis
     if (order > 0) l.reported.set(v.slot, { ballot: v.ballot, entry: v.entry, by: [by] });
     else if (order === 0) l.reported.set(v.slot, { ...known!, by: [...known!.by, by] });
     l.recoverTo = Math.max(l.recoverTo, v.slot);
-    // M2: the membership of later slots is unknown until a configuration entry is applied.
+    // Rule M2: the membership of later slots is unknown until a configuration entry is applied.
     if (order > 0 && v.slot > node.commitIndex) trackUnappliedConfig(l, v.slot, node.log.chosen(v.slot) ?? v.entry);
   }
 }
@@ -109,7 +109,7 @@ function trackUnappliedConfig(l: LeaderState, slot: Slot, entry: Entry): void {
   else l.unapplied.delete(slot);
 }
 
-/** L2: requests entries that are chosen but unknown to this leader. They are re-proposed if learning times out. */
+/** Rule L2: requests entries that are chosen but unknown to this leader. They are re-proposed if learning times out. */
 export function learnChosenPrefix(node: PaxosNode, out: Effect[]): void {
   const { learnFrom, chosenUpTo } = node.leadership!;
   requestChosenEntries(node, learnFrom, chosenUpTo, out);
@@ -117,7 +117,7 @@ export function learnChosenPrefix(node: PaxosNode, out: Effect[]): void {
 }
 
 /**
- * L2: handles a learning timeout. Slots not covered by a checkpoint are re-proposed. The rest are requested again, up to `MAX_LEARN_TRIES`,
+ * Rule L2: handles a learning timeout. Slots not covered by a checkpoint are re-proposed. The rest are requested again, up to `MAX_LEARN_TRIES`,
  * before a new election starts.
  */
 export function onLearnTimeout(node: PaxosNode, now: Micros, out: Effect[]): void {
@@ -130,21 +130,21 @@ export function onLearnTimeout(node: PaxosNode, now: Micros, out: Effect[]): voi
   }
 }
 
-/** L2, L3: re-proposes the entries that Phase 1 showed may be chosen, as far as `mayPropose` allows. */
+/** Rules L2, L3: re-proposes the entries that Phase 1 showed may be chosen, as far as `mayPropose` allows. */
 export function proposeRecovered(node: PaxosNode, l: LeaderState, out: Effect[]): void {
   if (l.reproposes) proposeChosen(node, l, out);
   while (node.leadership === l && l.nextSlot <= l.recoverTo && mayPropose(node, l, l.nextSlot)) proposeReported(node, l, l.nextSlot++, out);
 }
 
 /**
- * Q2, Q3: whether every slot found in Phase 1 is known to be chosen, and a quorum of the next slot's configuration has promised (M4).
+ * Rules Q2, Q3: whether every slot found in Phase 1 is known to be chosen, and a quorum of the next slot's configuration has promised (rule M4).
  * Otherwise, entries unknown to this leader may have been chosen.
  */
 export const isPhase1Complete = (node: PaxosNode, l: LeaderState): boolean =>
   node.commitIndex >= l.recoverTo && isQuorum(node, configurationForSlot(node, node.commitIndex + 1), l.promised, 'phase1');
 
 /**
- * L1, L4, M2–M4: a slot may be proposed if it is within α of the commit index, its configuration is known, and a quorum of that
+ * Rules L1, L4, M2–M4: a slot may be proposed if it is within α of the commit index, its configuration is known, and a quorum of that
  * configuration has promised.
  */
 export function mayPropose(node: PaxosNode, l: LeaderState, slot: Slot): boolean {
@@ -154,8 +154,8 @@ export function mayPropose(node: PaxosNode, l: LeaderState, slot: Slot): boolean
   return isQuorum(node, configurationForSlot(node, slot), l.promised, 'phase1');
 }
 
-// L2: a quorum's promises report a vote for every chosen slot that no checkpoint covers. A missing vote means that a higher ballot has
-// since chosen the slot (L7).
+// Rule L2: a quorum's promises report a vote for every chosen slot that no checkpoint covers. A missing vote means that a higher ballot has
+// since chosen the slot (rule L7).
 function proposeChosen(node: PaxosNode, l: LeaderState, out: Effect[]): void {
   for (let slot = Math.max(node.commitIndex, l.checkpointed) + 1; slot <= l.chosenUpTo && mayPropose(node, l, slot); slot++) {
     if (node.log.chosen(slot) !== undefined || l.proposals.has(slot)) continue;
@@ -165,7 +165,7 @@ function proposeChosen(node: PaxosNode, l: LeaderState, out: Effect[]): void {
   }
 }
 
-// L3: re-proposes a possibly chosen entry under the leader's ballot, or a no-op if no vote was reported.
+// Rule L3: re-proposes a possibly chosen entry under the leader's ballot, or a no-op if no vote was reported.
 function proposeReported(node: PaxosNode, l: LeaderState, slot: Slot, out: Effect[]): void {
   if (slot <= node.commitIndex || node.log.chosen(slot) !== undefined || l.proposals.has(slot)) return; // The slot was learned or proposed in the meantime.
   const r = l.reported.get(slot);
@@ -174,7 +174,7 @@ function proposeReported(node: PaxosNode, l: LeaderState, slot: Slot, out: Effec
 }
 
 /**
- * L5: proposes at most one entry per (ballot, slot). D3: Accepts are sent while the leader's own vote is syncing, and that vote counts only
+ * Rule L5: proposes at most one entry per (ballot, slot). Rule D3: Accepts are sent while the leader's own vote is syncing, and that vote counts only
  * after the sync.
  */
 export function propose(
@@ -198,7 +198,7 @@ export function propose(
   writeThenSend(node, writeVote(node, accept), node.id, { type: 'Accepted', ballot, slot }, 'vote-before-sync', out);
 }
 
-/** R1: counts a vote. A quorum of votes in this ballot chooses the slot. */
+/** Rule R1: counts a vote. A quorum of votes in this ballot chooses the slot. */
 export function onAccepted(node: PaxosNode, from: Address, m: Accepted, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || !sameBallot(l.ballot, m.ballot)) return reportIgnored('Accepted', 'stale', out);
@@ -216,7 +216,7 @@ export function onAccepted(node: PaxosNode, from: Address, m: Accepted, now: Mic
   settleChosen(node, m.slot, now, out);
 }
 
-/** R1, Q4: marks a slot with a quorum of votes as chosen, unless a follower's lease blocks it. */
+/** Rules R1, Q4: marks a slot with a quorum of votes as chosen, unless a follower's lease blocks it. */
 function settleChosen(node: PaxosNode, slot: Slot, now: Micros, out: Effect[]): void {
   const l = node.leadership!;
   const p = l.proposals.get(slot)!;
@@ -226,12 +226,12 @@ function settleChosen(node: PaxosNode, slot: Slot, now: Micros, out: Effect[]): 
   advanceCommitIndex(node);
 }
 
-/** Q4: retries the slots that were waiting for the holder of an expired lease. */
+/** Rule Q4: retries the slots that were waiting for the holder of an expired lease. */
 export function onLeaseTimer(node: PaxosNode, now: Micros, out: Effect[]): void {
   for (const [slot, p] of [...(node.leadership?.proposals ?? [])]) if (p.chosen) settleChosen(node, slot, now, out);
 }
 
-/** Records the acknowledged round (Q2), its send time (Q3), the sender's applied index (M5) and its checkpoint (C4). */
+/** Records the acknowledged round (rule Q2), its send time (rule Q3), the sender's applied index (rule M5) and its checkpoint (rule C4). */
 export function onHeartbeatAck(node: PaxosNode, from: Address, m: HeartbeatAck, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || !sameBallot(l.ballot, m.ballot)) return;
@@ -245,7 +245,7 @@ export function onHeartbeatAck(node: PaxosNode, from: Address, m: HeartbeatAck, 
   recordMemberCheckpoint(node, from, m.checkpointIndex, out);
 }
 
-/** M6: whether a quorum of the configuration has acknowledged applying it, including a member that can lead (W1). */
+/** Rule M6: whether a quorum of the configuration has acknowledged applying it, including a member that can lead (rule W1). */
 export function isMembershipAcked(node: PaxosNode, l: LeaderState, c: Configuration): boolean {
   let acknowledged = c.members.includes(node.id) ? nodeBit(node.id) : 0;
   for (const [n, ack] of l.acks) if (ack.appliedIndex >= c.slot) acknowledged |= nodeBit(n);
@@ -255,13 +255,13 @@ export function isMembershipAcked(node: PaxosNode, l: LeaderState, c: Configurat
 }
 
 /**
- * E4: in Basic Paxos mode, the leader steps down once its command is chosen, so the next command runs both phases. The commit index is
+ * Rule E4: in Basic Paxos mode, the leader steps down once its command is chosen, so the next command runs both phases. The commit index is
  * announced only once, so all earlier slots must be known first.
  */
 export function stepDownIfBasicPaxosDone(node: PaxosNode, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || node.settings.election !== 'basic' || !l.served || node.commitIndex < l.nextSlot - 1) return;
-  // M6: do not step down until the members of a new configuration have acknowledged it.
+  // Rule M6: do not step down until the members of a new configuration have acknowledged it.
   if (l.announces && !isMembershipAcked(node, l, newestConfiguration(node))) return;
   sendHeartbeat(node, now, out);
   out.push({ kind: 'abdicate', ballot: node.ballot });
@@ -278,14 +278,14 @@ export function onHeartbeatTimer(node: PaxosNode, now: Micros, out: Effect[]): v
   out.push(fixedTimerEffect('heartbeat', node.settings.heartbeatMicros));
 }
 
-/** E6: returns a bitmask of the nodes that replied within two election timeouts, the longest that a follower waits for a leader. */
+/** Rule E6: returns a bitmask of the nodes that replied within two election timeouts, the longest that a follower waits for a leader. */
 export function responsiveNodeBits(node: PaxosNode, l: LeaderState, now: Micros): number {
   let bits = nodeBit(node.id);
   for (const [n, at] of l.heard) if (now - at <= 2 * node.settings.electionTimeoutMicros) bits |= nodeBit(n);
   return bits;
 }
 
-/** Sends a heartbeat to all members and joining nodes (M5). The leader also grants the lease to itself (Q3). */
+/** Sends a heartbeat to all members and joining nodes (rule M5). The leader also grants the lease to itself (rule Q3). */
 export function sendHeartbeat(node: PaxosNode, now: Micros, out: Effect[]): void {
   const l = node.leadership!;
   l.round++;
@@ -297,7 +297,7 @@ export function sendHeartbeat(node: PaxosNode, now: Micros, out: Effect[]): void
   grantLease(node, node.id, now);
 }
 
-/** L6: resends proposals that have been open for a full interval to the members that have not voted. */
+/** Rule L6: resends proposals that have been open for a full interval to the members that have not voted. */
 export function resendAccepts(node: PaxosNode, now: Micros, out: Effect[]): void {
   if (node.settings.election === 'basic' && node.leadership!.announces) sendHeartbeat(node, now, out); // Basic Paxos mode has no heartbeat timer.
   const slots: Slot[] = [];
@@ -308,7 +308,7 @@ export function resendAccepts(node: PaxosNode, now: Micros, out: Effect[]): void
     resendAccept(node, slot, p.entry, p.votes, to, out);
   }
   if (slots.length === 0) return;
-  node.leadership!.fastest = 0; // F4: a member of the quorum to which Accepts are restricted (thrifty mode) is not responding.
+  node.leadership!.fastest = 0; // Rule F4: a member of the quorum to which Accepts are restricted (thrifty mode) is not responding.
   out.push({ kind: 'resend', what: 'Accept', slots, to: [...to] });
 }
 

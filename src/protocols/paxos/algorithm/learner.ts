@@ -1,4 +1,4 @@
-// The learner role: discovers chosen entries from votes, the leader's commit index and peers (R1, R2, R5). It never affects which entries
+// The learner role: discovers chosen entries from votes, the leader's commit index and peers (rules R1, R2, R5). It never affects which entries
 // are chosen.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { sameBallot, type Ballot } from '../../common/ballot.ts';
@@ -11,10 +11,10 @@ import type { PaxosNode } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
 import { resetElectionTimer, stepDownIfSuperseded } from './role.ts';
 
-/** R2: maximum number of slots beyond its commit index that a follower scans at once. */
+/** Rule R2: maximum number of slots beyond its commit index that a follower scans at once. */
 const MAX_LOOK_AHEAD = 128;
 const MAX_CATCH_UP_ENTRIES = 64;
-/** L6: maximum catch-up backoff, in resend intervals. */
+/** Rule L6: maximum catch-up backoff, in resend intervals. */
 const MAX_BACKOFF_INTERVALS = 64;
 
 /** Records that the slot is chosen. Never overwrites a known chosen entry. */
@@ -45,7 +45,7 @@ export function highestChosenSlot(node: PaxosNode): Slot {
   return slot;
 }
 
-/** R2: handles a commit index from the leader of `ballot`. The node's votes in that ballot, up to `commitIndex`, are chosen. */
+/** Rule R2: handles a commit index from the leader of `ballot`. The node's votes in that ballot, up to `commitIndex`, are chosen. */
 export function learnCommitIndex(node: PaxosNode, commitIndex: Slot, ballot: Ballot, from: Address, out: Effect[]): void {
   if (commitIndex <= node.commitIndex) return;
   const trustsAnyVote = node.settings.broken.has('believe-commit-index');
@@ -62,7 +62,7 @@ export function learnCommitIndex(node: PaxosNode, commitIndex: Slot, ballot: Bal
 // Delays the catch-up request, because an in-flight Accept often delivers the missing entry.
 function waitForEntries(node: PaxosNode, peer: NodeId, upTo: Slot, out: Effect[]): void {
   const alreadyWaiting = isBehind(node);
-  // A late Accept has an older commit index. Keep the newer index, which Basic Paxos mode (E4) announces only once.
+  // A late Accept has an older commit index. Keep the newer index, which Basic Paxos mode (rule E4) announces only once.
   if (alreadyWaiting && upTo < node.behind!.upTo) return;
   node.behind = { upTo, peer, wait: alreadyWaiting ? node.behind!.wait : 0 };
   const { catchUpMicros } = node.settings;
@@ -93,7 +93,7 @@ export function requestChosenEntries(node: PaxosNode, peer: NodeId, upTo: Slot, 
   const wait = Math.max(resendMicros, isBehind(node) ? Math.min(node.behind!.wait, MAX_BACKOFF_INTERVALS * resendMicros) : 0);
   node.behind = { upTo, peer, wait };
   out.push({ kind: 'ask', from: peer, fromSlot, upTo });
-  // W3: a witness may have truncated these slots and has no state to send instead.
+  // Rule W3: a witness may have truncated these slots and has no state to send instead.
   const peers = isWitness(node.settings, peer) ? [peer, ...activeReplicas(node).filter((m) => m !== node.id)] : [peer];
   for (const to of peers) out.push({ kind: 'send', to, message: { type: 'CatchUpRequest', fromSlot } });
   out.push({ kind: 'timer', timer: 'catch-up', min: wait, max: wait + (wait >> 1) });
@@ -133,15 +133,15 @@ export function onCatchUpReply(node: PaxosNode, from: Address, m: CatchUpReply, 
 const hasProposalUpTo = (node: PaxosNode, index: Slot): boolean =>
   node.leadership !== null && [...node.leadership.proposals.keys()].some((slot) => slot <= index);
 
-/** C6, R5: installs the checkpoint and requests any later entries that are still missing. */
+/** Rules C6, R5: installs the checkpoint and requests any later entries that are still missing. */
 export function onInstallCheckpoint(node: PaxosNode, from: Address, m: InstallCheckpoint, out: Effect[]): void {
   stepDownIfSuperseded(node, m.checkpoint.index, () => undefined, out);
-  // L2, R2: a leader with open proposals in these slots does not need the checkpoint, and could not tell from it whether its own entries
+  // Rules L2, R2: a leader with open proposals in these slots does not need the checkpoint, and could not tell from it whether its own entries
   // were chosen.
   if (hasProposalUpTo(node, m.checkpoint.index)) return reportIgnored('InstallCheckpoint', 'proposing', out);
   const wasMember = isMember(node);
   if (!installCheckpoint(node, from, m, out)) return;
-  // M5: a node that has just become a member may start elections.
+  // Rule M5: a node that has just become a member may start elections.
   if (!wasMember && isMember(node)) resetElectionTimer(node, out);
   advanceCommitIndex(node);
   if (node.behind !== null && node.behind.upTo > node.commitIndex) requestChosenEntries(node, from, node.behind.upTo, out);

@@ -1,4 +1,4 @@
-// Leases (Q3, Q4) are promises that expire on the grantor's clock. An acceptor that acknowledges a heartbeat promises no other node's
+// Leases (rules Q3, Q4) are promises that expire on the grantor's clock. An acceptor that acknowledges a heartbeat promises no other node's
 // ballot for the lease period, so the leader can serve reads locally. The leader in turn promises a follower that nothing is chosen without
 // its vote, so that follower can serve reads too. Both rely on ε, the bound on clock drift.
 import type { Micros, NodeId } from '../../../base/units.ts';
@@ -19,31 +19,31 @@ export const subtractClockDrift = (node: PaxosNode, micros: Micros): Micros =>
 
 // Leases granted by an acceptor
 
-/** Q3: whether a granted lease requires the node to reject this candidate, which may be the node itself. */
+/** Rule Q3: whether a granted lease requires the node to reject this candidate, which may be the node itself. */
 export const isBoundByLease = (node: PaxosNode, candidate: NodeId, now: Micros): boolean =>
   now < node.barredUntil || (now < node.bound.until && node.bound.to !== candidate);
 
-/** Q3: returns the lease that blocks promises, with its expiry on the local clock. `to` is 0 for a lease forgotten in a restart. */
+/** Rule Q3: returns the lease that blocks promises, with its expiry on the local clock. `to` is 0 for a lease forgotten in a restart. */
 export const blockingLease = (node: PaxosNode, now: Micros): PaxosNode['bound'] =>
   now < node.barredUntil ? { to: 0, until: node.barredUntil } : node.bound;
 
 /**
- * Q3: grants a lease when the node acknowledges or sends a heartbeat. Replacing an unexpired grant to another leader is safe: this leader
- * has the higher ballot (A5), and its election completes only when no lower lease remains.
+ * Rule Q3: grants a lease when the node acknowledges or sends a heartbeat. Replacing an unexpired grant to another leader is safe: this leader
+ * has the higher ballot (rule A5), and its election completes only when no lower lease remains.
  */
 export function grantLease(node: PaxosNode, leader: NodeId, now: Micros): void {
   const { leaseMicros } = node.settings;
   if (leaseMicros > 0) node.bound = { to: leader, until: now + addClockDrift(node, leaseMicros) };
 }
 
-/** H2: releases a lease granted in ballot `resigned` or lower, because that leader has stepped down. */
+/** Rule H2: releases a lease granted in ballot `resigned` or lower, because that leader has stepped down. */
 export function releaseLease(node: PaxosNode, resigned: Ballot): void {
   if (compareBallots(node.leaderBallot, resigned) <= 0) node.bound = { to: 0, until: 0 };
 }
 
 /**
- * Q3: blocks promises for a full lease period after a restart. The disk does not show whether a lease was granted, because a node grants
- * one by acknowledging a heartbeat, even if it has promised nothing (A5).
+ * Rule Q3: blocks promises for a full lease period after a restart. The disk does not show whether a lease was granted, because a node grants
+ * one by acknowledging a heartbeat, even if it has promised nothing (rule A5).
  */
 export function blockPromisesOnRestart(node: PaxosNode, now: Micros): void {
   const { leaseMicros } = node.settings;
@@ -52,7 +52,7 @@ export function blockPromisesOnRestart(node: PaxosNode, now: Micros): void {
 
 // The leader's lease
 
-/** Q3: returns the local time until which the leader may serve reads without a quorum, or 0 if it holds no lease. */
+/** Rule Q3: returns the local time until which the leader may serve reads without a quorum, or 0 if it holds no lease. */
 export function leaderLeaseExpiry(node: PaxosNode, l: LeaderState, now: Micros): Micros {
   const { leaseMicros } = node.settings;
   if (leaseMicros === 0) return 0;
@@ -70,7 +70,7 @@ function quorumSentAt(node: PaxosNode, l: LeaderState, c: Configuration, now: Mi
 // Follower leases granted by the leader
 
 /**
- * Q4: returns the expiry of a follower lease granted at `now`, or 0 if none may be granted. The leader's own lease must outlast it, the
+ * Rule Q4: returns the expiry of a follower lease granted at `now`, or 0 if none may be granted. The leader's own lease must outlast it, the
  * follower must be in every active configuration, and no membership change may be pending. No slot may already be waiting for the
  * follower's vote, or it could wait forever.
  */
@@ -78,8 +78,8 @@ export function followerLeaseExpiry(node: PaxosNode, l: LeaderState, follower: N
   const { followerLeaseMicros } = node.settings;
   const until = now + addClockDrift(node, followerLeaseMicros);
   if (followerLeaseMicros === 0 || leaderLeaseExpiry(node, l, now) < until) return 0;
-  if (node.bound.until < until) return 0; // F2: if the leader alone is a quorum, only the lease that it granted to itself blocks other candidates.
-  if (l.transfer !== null) return 0; // H1: no lease is granted during a leadership transfer.
+  if (node.bound.until < until) return 0; // Rule F2: if the leader alone is a quorum, only the lease that it granted to itself blocks other candidates.
+  if (l.transfer !== null) return 0; // Rule H1: no lease is granted during a leadership transfer.
   if (!activeConfigurations(node).every((c) => c.members.includes(follower))) return 0;
   for (const slot of l.unapplied.keys()) if (slot > node.appliedIndex) return 0;
   for (const p of l.proposals.values()) if (p.chosen && (p.votes & nodeBit(follower)) === 0) return 0;
@@ -87,7 +87,7 @@ export function followerLeaseExpiry(node: PaxosNode, l: LeaderState, follower: N
 }
 
 /**
- * Q4: a slot may be marked chosen only when every follower that holds a lease has voted for it. A configuration entry waits for all leases
+ * Rule Q4: a slot may be marked chosen only when every follower that holds a lease has voted for it. A configuration entry waits for all leases
  * to expire, because new members could choose entries without the holders. If the slot is blocked, sets a timer for the earliest expiry.
  */
 export function leasesAllowCommit(node: PaxosNode, p: Proposal, now: Micros, out: Effect[]): boolean {

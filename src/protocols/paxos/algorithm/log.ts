@@ -9,7 +9,7 @@ import type { Vote } from '../../common/ballot.ts';
 export class SlotLog {
   private readonly votes: ChunkedArray<Vote>;
   private readonly chosenEntries: ChunkedArray<Entry>;
-  /** D6: slots up to this index are covered by a checkpoint and have been discarded. */
+  /** Rule D6: slots up to this index are covered by a checkpoint and have been discarded. */
   floor: Slot;
 
   constructor(votes = new ChunkedArray<Vote>(), chosenEntries = new ChunkedArray<Entry>(), floor = 0) {

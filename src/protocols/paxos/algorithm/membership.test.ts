@@ -1,4 +1,4 @@
-// Tests membership changes (M1–M7, A4) and batching (B1, B2) by driving a leader directly.
+// Tests membership changes (rules M1–M7, A4) and batching (rules B1, B2) by driving a leader directly.
 import { describe, expect, it } from 'vitest';
 import type { MembershipPolicy } from '../../common/effects.ts';
 import type { Effect } from './effects.ts';
@@ -72,7 +72,7 @@ describe('a membership change', () => {
       checkpointIndex: 0,
     });
     expect(stages(out)).toEqual(['promises', 'resumed']);
-    // L3: the entry reported by a new member is re-proposed before the client's command.
+    // Rule L3: the entry reported by a new member is re-proposed before the client's command.
     expect(notesOfKind(out, 'propose').map((p) => [p.slot, p.why])).toEqual([
       [2, 'adopted'],
       [3, 'new'],

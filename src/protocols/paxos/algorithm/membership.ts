@@ -1,4 +1,4 @@
-// Membership changes go through the log (M1–M7, A4). The leader proposes a requested change once the new members have caught up. The change
+// Membership changes go through the log (rules M1–M7, A4). The leader proposes a requested change once the new members have caught up. The change
 // takes effect when it is applied and a quorum of the new members has promised the leader's ballot.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { nodeBit, configurationForSlot } from '../../common/members.ts';
@@ -19,7 +19,7 @@ const reportStage = (stage: NoteOfKind<'membership'>['stage'], members: readonly
   out.push({ kind: 'membership', stage, members });
 };
 
-/** M7: starts a membership change. Rejected unless this node is the leader and the previous change has taken effect. */
+/** Rule M7: starts a membership change. Rejected unless this node is the leader and the previous change has taken effect. */
 export function onReconfigure(node: PaxosNode, members: readonly NodeId[], policy: MembershipPolicy, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   const open = l !== null && [...l.unapplied.keys()].some((slot) => slot > node.appliedIndex);
@@ -33,7 +33,7 @@ export function onReconfigure(node: PaxosNode, members: readonly NodeId[], polic
   if (l.learners.length > 0) sendHeartbeat(node, now, out);
 }
 
-/** M7: cancels a change that has not been proposed yet. */
+/** Rule M7: cancels a change that has not been proposed yet. */
 export function onCancelReconfigure(node: PaxosNode, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || l.change === null) return reportStage('not-cancelled', newestConfiguration(node).members, out);
@@ -42,7 +42,7 @@ export function onCancelReconfigure(node: PaxosNode, out: Effect[]): void {
   l.learners = [];
 }
 
-/** M2, M3, M5: proposes the change once the new members are ready. The stop-the-world policy also waits for open proposals. */
+/** Rules M2, M3, M5: proposes the change once the new members are ready. The stop-the-world policy also waits for open proposals. */
 export function advanceMembershipChange(node: PaxosNode, l: LeaderState, now: Micros, out: Effect[]): void {
   const { change } = l;
   if (change === null || !areNewMembersReady(node, l, change, now, out)) return;
@@ -58,7 +58,7 @@ export function advanceMembershipChange(node: PaxosNode, l: LeaderState, now: Mi
   propose(node, l.nextSlot++, { type: 'configuration', members: change.members, after }, 'new', out);
 }
 
-// M5: the new members must have caught up, and a quorum of the new configuration must be responsive. Otherwise the change would halt the
+// Rule M5: the new members must have caught up, and a quorum of the new configuration must be responsive. Otherwise the change would halt the
 // cluster.
 function areNewMembersReady(node: PaxosNode, l: LeaderState, change: MembershipChange, now: Micros, out: Effect[]): boolean {
   if (!change.caughtUp && haveCaughtUp(node, l, change, now)) {
@@ -68,7 +68,7 @@ function areNewMembersReady(node: PaxosNode, l: LeaderState, change: MembershipC
   return change.caughtUp && isQuorum(node, change, responsiveNodeBits(node, l, now), 'both');
 }
 
-// M5: a learner has caught up when it is within α slots of the commit index. Under load that target keeps moving, so catch-up proceeds in
+// Rule M5: a learner has caught up when it is within α slots of the commit index. Under load that target keeps moving, so catch-up proceeds in
 // rounds, each aiming at the commit index at its start. A round shorter than the election timeout also counts as caught up. A learner that
 // has not replied or has applied nothing has not started.
 function haveCaughtUp(node: PaxosNode, l: LeaderState, change: MembershipChange, now: Micros): boolean {
@@ -81,7 +81,7 @@ function haveCaughtUp(node: PaxosNode, l: LeaderState, change: MembershipChange,
   return quick;
 }
 
-/** M1: applies a configuration entry, which takes effect at `slot + entry.after`, and drops obsolete configurations. */
+/** Rule M1: applies a configuration entry, which takes effect at `slot + entry.after`, and drops obsolete configurations. */
 export function applyConfiguration(node: PaxosNode, slot: Slot, entry: Extract<Entry, { type: 'configuration' }>, out: Effect[]): void {
   const from = slot + entry.after;
   const wasMember = isMember(node);
@@ -92,7 +92,7 @@ export function applyConfiguration(node: PaxosNode, slot: Slot, entry: Extract<E
   if (removedNodes.length > 0) node.retired = [...node.retired, ...removedNodes];
   out.push({ kind: 'configuration', slot, from, members: entry.members });
   if (!entry.members.includes(node.id) && removedNodes.includes(node.id)) reportStage('removed', entry.members, out);
-  if (!wasMember && isMember(node)) resetElectionTimer(node, out); // M5: a former learner may start elections.
+  if (!wasMember && isMember(node)) resetElectionTimer(node, out); // Rule M5: a former learner may start elections.
   const l = node.leadership;
   if (l === null) return;
   l.unapplied.delete(slot);
@@ -101,7 +101,7 @@ export function applyConfiguration(node: PaxosNode, slot: Slot, entry: Extract<E
   requestPromises(node, l, out);
 }
 
-// M4: sends Prepare with the current ballot to the members of the newest configuration that have not promised it.
+// Rule M4: sends Prepare with the current ballot to the members of the newest configuration that have not promised it.
 function requestPromises(node: PaxosNode, l: LeaderState, out: Effect[]): void {
   const c = newestConfiguration(node);
   if (isQuorum(node, c, l.promised, 'phase1')) {
@@ -112,7 +112,7 @@ function requestPromises(node: PaxosNode, l: LeaderState, out: Effect[]): void {
   for (const to of c.members) if (to !== node.id && (l.promised & nodeBit(to)) === 0) out.push({ kind: 'send', to, message });
 }
 
-/** M4: merges a promise from a member of a new configuration. Its votes apply to slots that this leader has not proposed yet. */
+/** Rule M4: merges a promise from a member of a new configuration. Its votes apply to slots that this leader has not proposed yet. */
 export function onLatePromise(node: PaxosNode, l: LeaderState, from: Address, m: PromiseMessage, out: Effect[]): void {
   if ((l.promised & nodeBit(from)) !== 0) return reportIgnored('Promise', 'repeated', out);
   const before = l.promised;
@@ -126,13 +126,13 @@ export function onLatePromise(node: PaxosNode, l: LeaderState, from: Address, m:
   if (c.from === c.slot + 1) reportStage('resumed', c.members, out);
 }
 
-/** L6, M4: resends Prepare until a quorum of the newest configuration has promised. */
+/** Rules L6, M4: resends Prepare until a quorum of the newest configuration has promised. */
 export function retryMissingPromises(node: PaxosNode, out: Effect[]): void {
   const l = node.leadership;
   if (l !== null && !isQuorum(node, newestConfiguration(node), l.promised, 'phase1')) requestPromises(node, l, out);
 }
 
-/** M6: a removed leader steps down once the new configuration is in effect and a quorum of its members has applied it. */
+/** Rule M6: a removed leader steps down once the new configuration is in effect and a quorum of its members has applied it. */
 export function stepDownIfRemoved(node: PaxosNode, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   const c = configurationForSlot(node, node.commitIndex + 1);
@@ -145,9 +145,9 @@ export function stepDownIfRemoved(node: PaxosNode, now: Micros, out: Effect[]): 
 }
 
 /**
- * A4: handles another node's view of the membership. A sender with an older configuration is sent the newer one, because a node unaware
+ * Rule A4: handles another node's view of the membership. A sender with an older configuration is sent the newer one, because a node unaware
  * that it is a member would reject a candidate that needs its promise. A removed node stops announcing the change once a member confirms it
- * (M6).
+ * (rule M6).
  */
 export function onMembers(node: PaxosNode, from: Address, m: MembersMessage, out: Effect[]): void {
   const { slot, members } = newestConfiguration(node);
@@ -158,7 +158,7 @@ export function onMembers(node: PaxosNode, from: Address, m: MembersMessage, out
   if (m.slot > node.commitIndex) requestChosenEntries(node, from, m.slot, out);
   if (m.members.includes(node.id)) return;
   if (m.slot === slot && !members.includes(from)) return; // The sender may have been removed too.
-  if (isWitness(node.settings, from)) return; // M6: a witness cannot lead, so its confirmation of the membership change is not enough.
+  if (isWitness(node.settings, from)) return; // Rule M6: a witness cannot lead, so its confirmation of the membership change is not enough.
   node.removedBy = m.slot;
   reportStage('removed', m.members, out);
   if (node.role !== 'follower') becomeFollower(node, out);

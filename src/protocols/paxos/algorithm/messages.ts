@@ -16,16 +16,16 @@ export interface Prepare {
   readonly ballot: Ballot;
   /** The first slot that the candidate does not know to be chosen. */
   readonly firstSlot: Slot;
-  /** H2: the ballot of a leader that stepped down in favor of this candidate, ending its lease. */
+  /** Rule H2: the ballot of a leader that stepped down in favor of this candidate, ending its lease. */
   readonly resigned?: Ballot;
 }
-/** H2: tells the successor that the leader of `ballot` has stepped down and that it should start an election immediately. */
+/** Rule H2: tells the successor that the leader of `ballot` has stepped down and that it should start an election immediately. */
 export interface TakeOver {
   readonly type: 'TakeOver';
   readonly ballot: Ballot;
   readonly commitIndex: Slot;
 }
-/** E5: asks whether the recipient would promise this ballot. The reply is not binding. */
+/** Rule E5: asks whether the recipient would promise this ballot. The reply is not binding. */
 export interface PreVote {
   readonly type: 'PreVote';
   readonly ballot: Ballot;
@@ -37,7 +37,7 @@ export interface PreVoteReply {
   /** The acceptor's promised ballot. The election must start above it. */
   readonly promised: Ballot;
 }
-/** E7, H3: a reachability check. */
+/** Rules E7, H3: a reachability check. */
 interface Probe {
   readonly type: 'Probe';
 }
@@ -47,14 +47,14 @@ export interface ProbeReply {
   readonly ballot: Ballot;
   /** Whether the sender reached a quorum in its last round and may lead. */
   readonly connected: boolean;
-  /** E9: whether the sender is, or follows, a quorum-connected leader other than the requester. */
+  /** Rule E9: whether the sender is, or follows, a quorum-connected leader other than the requester. */
   readonly hasLeader: boolean;
 }
 export interface PromiseMessage {
   readonly type: 'Promise';
   readonly ballot: Ballot;
   readonly firstSlot: Slot;
-  /** A2: every vote of the acceptor at or above `firstSlot`, in slot order. */
+  /** Rule A2: every vote of the acceptor at or above `firstSlot`, in slot order. */
   readonly votes: readonly ReportedVote[];
   readonly chosenUpTo: Slot;
   readonly checkpointIndex: Slot;
@@ -85,7 +85,7 @@ export interface Heartbeat {
   /** Send time on the leader's clock. */
   readonly sentAt: Micros;
   readonly round: number;
-  /** C4: index of the pending coordinated checkpoint, or 0 if there is none. */
+  /** Rule C4: index of the pending coordinated checkpoint, or 0 if there is none. */
   readonly checkpointAt: Slot;
 }
 export interface HeartbeatAck {
@@ -94,9 +94,9 @@ export interface HeartbeatAck {
   readonly sentAt: Micros;
   readonly round: number;
   readonly appliedIndex: Slot;
-  /** C4: index of the sender's newest durable checkpoint. */
+  /** Rule C4: index of the sender's newest durable checkpoint. */
   readonly checkpointIndex: Slot;
-  /** H3: set if the sender is the preferred leader and can reach a quorum. */
+  /** Rule H3: set if the sender is the preferred leader and can reach a quorum. */
   readonly readyToLead?: true;
 }
 export interface CatchUpRequest {
@@ -110,7 +110,7 @@ export interface CatchUpReply {
   readonly entries: readonly Entry[];
   readonly commitIndex: Slot;
 }
-/** R5, C6: transfers a checkpoint. `checkpoint.bytes` determines the transmission time. */
+/** Rules R5, C6: transfers a checkpoint. `checkpoint.bytes` determines the transmission time. */
 export interface InstallCheckpoint {
   readonly type: 'InstallCheckpoint';
   readonly checkpoint: Checkpoint;
@@ -119,7 +119,7 @@ interface InstalledMessage {
   readonly type: 'Installed';
   readonly index: Slot;
 }
-/** C4: tells every node to take a checkpoint once it has applied `index`. */
+/** Rule C4: tells every node to take a checkpoint once it has applied `index`. */
 export interface CheckpointAt {
   readonly type: 'CheckpointAt';
   readonly ballot: Ballot;
@@ -129,7 +129,7 @@ interface CheckpointDone {
   readonly type: 'CheckpointDone';
   readonly index: Slot;
 }
-/** C4: allows the recipient to truncate its log through `index`. */
+/** Rule C4: allows the recipient to truncate its log through `index`. */
 export interface Truncate {
   readonly type: 'Truncate';
   readonly ballot: Ballot;
@@ -140,13 +140,13 @@ interface CheckpointSaved {
   readonly type: 'CheckpointSaved';
   readonly checkpoint: Checkpoint;
 }
-/** A4: announces the membership to a removed node, or from a removed node to members that may not know of the change. */
+/** Rule A4: announces the membership to a removed node, or from a removed node to members that may not know of the change. */
 export interface MembersMessage {
   readonly type: 'Members';
   readonly slot: Slot;
   readonly members: readonly NodeId[];
 }
-/** Q4: requests a follower lease. `sentAt` is on the follower's clock. */
+/** Rule Q4: requests a follower lease. `sentAt` is on the follower's clock. */
 export interface LeaseRequest {
   readonly type: 'LeaseRequest';
   readonly ballot: Ballot;

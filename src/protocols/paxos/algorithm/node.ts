@@ -24,34 +24,34 @@ export interface PaxosNode extends ReplyingNode {
   ballot: Ballot;
   /** The ballot of the last known leader. */
   leaderBallot: Ballot;
-  /** E3: true for one election timeout after a promise, while the node waits for that candidate to become leader. */
+  /** Rule E3: true for one election timeout after a promise, while the node waits for that candidate to become leader. */
   expecting: boolean;
-  /** E5: local time when the node last heard from a leader or promised a ballot; null if not since startup. */
+  /** Rule E5: local time when the node last heard from a leader or promised a ballot; null if not since startup. */
   heardAt: Micros | null;
-  /** E5: the pre-vote in progress. `granted` is a bitmask of the nodes that agreed, and `asks` counts the attempts. */
+  /** Rule E5: the pre-vote in progress. `granted` is a bitmask of the nodes that agreed, and `asks` counts the attempts. */
   preVote: { readonly why: CandidacyReason; granted: number; readonly asks: number } | null;
-  /** E7: ballot leader election state; null in other election modes. */
+  /** Rule E7: ballot leader election state; null in other election modes. */
   ble: BallotElection | null;
-  /** H3: bitmask of the nodes that answered the preferred leader's probes since the last heartbeat. */
+  /** Rule H3: bitmask of the nodes that answered the preferred leader's probes since the last heartbeat. */
   reached: number;
-  /** The highest round seen in any ballot (E1). */
+  /** The highest round seen in any ballot (rule E1). */
   roundSeen: number;
-  /** Number of consecutive failed candidacies (E2). */
+  /** Number of consecutive failed candidacies (rule E2). */
   attempts: number;
   candidacy: Candidacy | null;
   leadership: LeaderState | null;
   /** Requests not proposed yet, in order of arrival. */
   queue: PendingRequest[];
   /**
-   * R2: catch-up state: the highest slot reported as chosen, and the peer that reported it. `wait` is the retry delay, or 0 before the
+   * Rule R2: catch-up state: the highest slot reported as chosen, and the peer that reported it. `wait` is the retry delay, or 0 before the
    * first request.
    */
   behind: { readonly upTo: Slot; readonly peer: NodeId; readonly wait: Micros } | null;
-  /** M1: applied configurations that are still relevant, ordered by first slot. The last may not be in effect yet. */
+  /** Rule M1: applied configurations that are still relevant, ordered by first slot. The last may not be in effect yet. */
   configurations: readonly Configuration[];
-  /** A4: former members. */
+  /** Rule A4: former members. */
   retired: readonly NodeId[];
-  /** A4: slot of the configuration that removed this node, as reported by a peer; 0 if none. */
+  /** Rule A4: slot of the configuration that removed this node, as reported by a peer; 0 if none. */
   removedBy: Slot;
   /**
    * `checkpoint` is the newest durable checkpoint, `taking` is being serialized or written, and `installing` records the sender of a
@@ -61,32 +61,32 @@ export interface PaxosNode extends ReplyingNode {
   taking: Checkpoint | null;
   installing: { readonly from: Address; readonly index: Slot } | null;
   /**
-   * `checkpointAt` is the index announced by the leader (C4). `checkpointPutOff` is true while an idle-time checkpoint is deferred (C5).
+   * `checkpointAt` is the index announced by the leader (rule C4). `checkpointPutOff` is true while an idle-time checkpoint is deferred (rule C5).
    */
   checkpointAt: Slot;
   checkpointPutOff: boolean;
-  /** W2: on a witness, the newest checkpoint index reported by each replica. Immutable. */
+  /** Rule W2: on a witness, the newest checkpoint index reported by each replica. Immutable. */
   replicaCheckpoints: Readonly<Record<NodeId, Slot>>;
-  /** R5: the last checkpoint sent to each peer, and its send time. */
+  /** Rule R5: the last checkpoint sent to each peer, and its send time. */
   readonly offers: Map<Address, { readonly index: Slot; readonly at: Micros }>;
-  /** Q3: the lease that this acceptor granted to a leader, with its expiry on the local clock. */
+  /** Rule Q3: the lease that this acceptor granted to a leader, with its expiry on the local clock. */
   bound: { readonly to: NodeId; readonly until: Micros };
-  /** Q3: the node makes no promises until this time, because it forgot its lease grants in a restart. */
+  /** Rule Q3: the node makes no promises until this time, because it forgot its lease grants in a restart. */
   barredUntil: Micros;
-  /** Q4: local expiry time of each follower lease that this node granted. Kept if the node steps down and leads again. */
+  /** Rule Q4: local expiry time of each follower lease that this node granted. Kept if the node steps down and leads again. */
   readonly holders: Map<NodeId, Micros>;
-  /** Q4: this follower may serve reads until `until`, once it has applied every slot through `upTo`. */
+  /** Rule Q4: this follower may serve reads until `until`, once it has applied every slot through `upTo`. */
   followerLease: { readonly until: Micros; readonly upTo: Slot; readonly ballot: Ballot };
-  /** Q4, Q5: reads waiting for this node to apply a slot. */
+  /** Rules Q4, Q5: reads waiting for this node to apply a slot. */
   reads: FollowerRead[];
 }
 
-/** Q4: a read at a follower under a lease; answered once `index` is applied. */
+/** Rule Q4: a read at a follower under a lease; answered once `index` is applied. */
 export interface FollowerRead extends PendingRequest {
   readonly index: Slot;
 }
 
-/** Q2: a pending read at the leader. */
+/** Rule Q2: a pending read at the leader. */
 export interface LeaderRead extends PendingRequest {
   readonly mode: ReadMode;
   /** The commit index when the read arrived. */
@@ -96,7 +96,7 @@ export interface LeaderRead extends PendingRequest {
   confirmed: boolean;
 }
 
-/** State of ballot leader election (E7–E9). */
+/** State of ballot leader election (rules E7–E9). */
 export interface BallotElection {
   /** `ballot` is this node's own ballot; `elected` is the highest ballot that it has elected. */
   ballot: Ballot;
@@ -113,7 +113,7 @@ interface Candidacy {
   readonly ballot: Ballot;
   readonly firstSlot: Slot;
   readonly promises: Map<NodeId, PromiseMessage>;
-  /** H2: the ballot of the leader that asked this node to take over. */
+  /** Rule H2: the ballot of the leader that asked this node to take over. */
   readonly resigned?: Ballot;
 }
 
@@ -121,7 +121,7 @@ export interface Proposal {
   readonly entry: Entry;
   /** Bitmask of voters: bit n for node n. */
   votes: number;
-  /** Q4: true if a quorum has voted but a follower's lease still blocks the commit. */
+  /** Rule Q4: true if a quorum has voted but a follower's lease still blocks the commit. */
   chosen: boolean;
   /** Number of resend intervals for which the proposal has been open. */
   ticks: number;
@@ -135,21 +135,21 @@ export interface HighestReportedVote extends Vote {
 export interface MembershipChange {
   readonly members: readonly NodeId[];
   readonly policy: MembershipPolicy;
-  /** M5: the target commit index and the start time of the current catch-up round. */
+  /** Rule M5: the target commit index and the start time of the current catch-up round. */
   goal: Slot;
   since: Micros;
   caughtUp: boolean;
-  /** M2: true while new commands are held back. */
+  /** Rule M2: true while new commands are held back. */
   draining: boolean;
 }
 
-/** H1: a leadership transfer in progress. Immutable. */
+/** Rule H1: a leadership transfer in progress. Immutable. */
 export interface LeadershipTransfer {
   readonly to: NodeId;
   /** The successor must acknowledge this heartbeat round and must have applied slot `goal`. */
   readonly round: number;
   readonly goal: Slot;
-  /** Expiry of the last follower lease (Q4), or the start of the transfer if there are no leases. */
+  /** Expiry of the last follower lease (rule Q4), or the start of the transfer if there are no leases. */
   readonly leasesEnd: Micros;
   /** True while new commands are held back. */
   readonly draining: boolean;
@@ -161,43 +161,43 @@ export interface LeaderState {
   nextSlot: Slot;
   /** Proposals not yet known to be chosen. */
   readonly proposals: Map<Slot, Proposal>;
-  /** L2: the quorum reported all slots through this index as chosen. They are learned from `learnFrom`, or re-proposed after a timeout. */
+  /** Rule L2: the quorum reported all slots through this index as chosen. They are learned from `learnFrom`, or re-proposed after a timeout. */
   chosenUpTo: Slot;
   learnFrom: NodeId;
-  /** L2: the highest checkpoint index reported. Slots through this index are learned, never proposed. */
+  /** Rule L2: the highest checkpoint index reported. Slots through this index are learned, never proposed. */
   checkpointed: Slot;
-  /** L2: true once learning has timed out and the leader re-proposes chosen slots. */
+  /** Rule L2: true once learning has timed out and the leader re-proposes chosen slots. */
   reproposes: boolean;
   learnTries: number;
-  /** L3: the highest slot that must be re-proposed or filled with a no-op. */
+  /** Rule L3: the highest slot that must be re-proposed or filled with a no-op. */
   recoverTo: Slot;
   readonly reported: Map<Slot, HighestReportedVote>;
-  /** L1, M4: bitmask of the nodes that promised this ballot. */
+  /** Rules L1, M4: bitmask of the nodes that promised this ballot. */
   promised: number;
   /** Maps sessions to the sequence numbers proposed in this ballot and not yet applied. */
   readonly inFlight: Map<SessionId, number>;
   round: number;
-  /** E4: in Basic Paxos mode, true once the leader has proposed its single command. */
+  /** Rule E4: in Basic Paxos mode, true once the leader has proposed its single command. */
   served: boolean;
-  /** B1: true once the batch timer has expired. */
+  /** Rule B1: true once the batch timer has expired. */
   batchDue: boolean;
   batchWaits: boolean;
-  /** C4: the announced checkpoint index, and a bitmask of the nodes that have completed it. */
+  /** Rule C4: the announced checkpoint index, and a bitmask of the nodes that have completed it. */
   checkpointRound: { readonly index: Slot; done: number } | null;
-  /** M1, M5: the membership change that was requested but not yet proposed. */
+  /** Rules M1, M5: the membership change that was requested but not yet proposed. */
   change: MembershipChange | null;
   transfer: LeadershipTransfer | null;
-  /** F4: bitmask of the quorum that voted fastest, or 0 if unknown. */
+  /** Rule F4: bitmask of the quorum that voted fastest, or 0 if unknown. */
   fastest: number;
-  /** M6: true if the leader has applied a configuration that its members may not know yet. */
+  /** Rule M6: true if the leader has applied a configuration that its members may not know yet. */
   announces: boolean;
-  /** M5: joining nodes, which also receive heartbeats. */
+  /** Rule M5: joining nodes, which also receive heartbeats. */
   learners: readonly NodeId[];
-  /** M1, M2: configurations proposed or reported but not applied. Maps each entry's slot to the slot where it takes effect. */
+  /** Rules M1, M2: configurations proposed or reported but not applied. Maps each entry's slot to the slot where it takes effect. */
   readonly unapplied: Map<Slot, Slot>;
-  /** E6: local time of the last reply from each node. */
+  /** Rule E6: local time of the last reply from each node. */
   readonly heard: Map<NodeId, Micros>;
-  /** Each node's last acknowledged heartbeat: its round, its send time on the leader's clock (Q3), and the node's applied index (M5). */
+  /** Each node's last acknowledged heartbeat: its round, its send time on the leader's clock (rule Q3), and the node's applied index (rule M5). */
   readonly acks: Map<NodeId, { readonly round: number; readonly sentAt: Micros; readonly appliedIndex: Slot }>;
   reads: LeaderRead[];
 }

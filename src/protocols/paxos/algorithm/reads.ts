@@ -1,4 +1,4 @@
-// Reads that bypass the log (Q2–Q5): quorum-confirmed, lease-based or stale. They never affect which entries are chosen.
+// Reads that bypass the log (rules Q2–Q5): quorum-confirmed, lease-based or stale. They never affect which entries are chosen.
 import { assertNever } from '../../../base/assert.ts';
 import type { Address, Micros, Slot } from '../../../base/units.ts';
 import { NO_BALLOT, sameBallot, type Ballot } from '../../common/ballot.ts';
@@ -35,7 +35,7 @@ export function onRead(node: PaxosNode, client: Address, m: ClientRequest, now: 
   }
 }
 
-// Q2: records the current commit index, to be confirmed by a later heartbeat round. Q3: a lease confirms it immediately.
+// Rule Q2: records the current commit index, to be confirmed by a later heartbeat round. Rule Q3: a lease confirms it immediately.
 function onLeaderRead(node: PaxosNode, client: Address, m: ClientRequest, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || l.reads.length >= MAX_PENDING_READS) return sendRedirect(node, client, m, out);
@@ -49,7 +49,7 @@ function onLeaderRead(node: PaxosNode, client: Address, m: ClientRequest, now: M
   out.push({ kind: 'read', session, sequence, mode, index: read.index, behind: 0, ...stageFields });
 }
 
-// Q2: a read is confirmed when a quorum of every active configuration, counting the leader, acknowledges a heartbeat sent after the read
+// Rule Q2: a read is confirmed when a quorum of every active configuration, counting the leader, acknowledges a heartbeat sent after the read
 // arrived.
 function confirmReads(node: PaxosNode, l: LeaderState, out: Effect[]): void {
   for (const read of l.reads) {
@@ -63,7 +63,7 @@ function confirmReads(node: PaxosNode, l: LeaderState, out: Effect[]): void {
   }
 }
 
-// Q2: all pending reads share one heartbeat round. Reads that arrive during a round wait for the next.
+// Rule Q2: all pending reads share one heartbeat round. Reads that arrive during a round wait for the next.
 function startReadRound(node: PaxosNode, l: LeaderState, now: Micros, out: Effect[]): void {
   const waiting = l.reads.filter((r) => !r.confirmed);
   if (waiting.length > 0 && waiting.every((r) => r.round > l.round)) sendHeartbeat(node, now, out);
@@ -87,7 +87,7 @@ export function serveReadyReads(node: PaxosNode, now: Micros, out: Effect[]): vo
   node.reads = node.reads.filter((r) => !ready(r));
 }
 
-// Q4: a follower requests a lease if it has none, then waits until it has applied the slots that it voted for.
+// Rule Q4: a follower requests a lease if it has none, then waits until it has applied the slots that it voted for.
 function onFollowerRead(node: PaxosNode, read: FollowerRead, now: Micros, out: Effect[]): void {
   if (node.leader === 0 || node.settings.followerLeaseMicros === 0 || node.reads.length >= MAX_PENDING_READS)
     return sendRedirect(node, read.client, read, out);
@@ -106,7 +106,7 @@ const holdsLease = (node: PaxosNode, now: Micros): boolean =>
   sameBallot(node.followerLease.ballot, node.leaderBallot) &&
   sameBallot(node.promised, node.leaderBallot);
 
-// Q4: assigns a read index to the reads that were waiting for a lease.
+// Rule Q4: assigns a read index to the reads that were waiting for a lease.
 function admitFollowerReads(node: PaxosNode, now: Micros, out: Effect[]): void {
   if (!holdsLease(node, now)) return;
   const index = Math.max(lastVoteIn(node, node.followerLease.ballot), node.followerLease.upTo);
@@ -119,14 +119,14 @@ function admitFollowerReads(node: PaxosNode, now: Micros, out: Effect[]): void {
   node.reads = node.reads.map((r) => (r.index >= 0 ? r : { ...r, index }));
 }
 
-// Q4: returns the last slot voted for in `ballot`. The lease's `upTo` covers slots chosen before the grant.
+// Rule Q4: returns the last slot voted for in `ballot`. The lease's `upTo` covers slots chosen before the grant.
 function lastVoteIn(node: PaxosNode, ballot: Ballot): Slot {
   let slot = node.log.lastVote();
   while (slot > node.commitIndex && !sameBallot(node.log.vote(slot)?.ballot ?? NO_BALLOT, ballot)) slot--;
   return slot;
 }
 
-// Replies to a read, including how far this node's applied index lags behind the latest slot that it knows of (Q5).
+// Replies to a read, including how far this node's applied index lags behind the latest slot that it knows of (rule Q5).
 function serveRead(node: PaxosNode, r: PendingRequest, mode: ReadMode, out: Effect[]): void {
   const { client, session, sequence, operation } = r;
   const behind = Math.max(0, (node.behind?.upTo ?? 0) - node.appliedIndex, node.log.last() - node.appliedIndex);
@@ -135,7 +135,7 @@ function serveRead(node: PaxosNode, r: PendingRequest, mode: ReadMode, out: Effe
   sendReply(node, client, { session, sequence, result }, out, mode, behind);
 }
 
-/** Q4: the leader grants or denies a follower's lease request. */
+/** Rule Q4: the leader grants or denies a follower's lease request. */
 export function onLeaseRequest(node: PaxosNode, from: Address, m: LeaseRequest, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || !sameBallot(l.ballot, m.ballot)) return reportIgnored('LeaseRequest', 'not-leading', out);
@@ -147,7 +147,7 @@ export function onLeaseRequest(node: PaxosNode, from: Address, m: LeaseRequest, 
   out.push({ kind: 'send', to: from, message: { type: 'LeaseGrant', ballot: l.ballot, sentAt: m.sentAt, lastsMicros, upTo } });
 }
 
-/** Q4: measures the lease from the request's send time. If the lease is denied, waiting reads are redirected to the leader. */
+/** Rule Q4: measures the lease from the request's send time. If the lease is denied, waiting reads are redirected to the leader. */
 export function onLeaseGrant(node: PaxosNode, from: Address, m: LeaseGrant, now: Micros, out: Effect[]): void {
   const current = node.leader === from && sameBallot(node.leaderBallot, m.ballot);
   if (current && m.lastsMicros === 0) return redirectReads(node, out);

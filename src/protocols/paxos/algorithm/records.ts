@@ -14,5 +14,5 @@ export type DiskRecord =
   | { readonly type: 'vote'; readonly ballot: Ballot; readonly slot: Slot; readonly entry: Entry; readonly commitIndex: Slot }
   /** A chosen entry learned from a peer. It does not count as a vote and is written lazily. */
   | { readonly type: 'learned'; readonly slot: Slot; readonly entry: Entry; readonly commitIndex: Slot }
-  /** C2, C5: the state through `checkpoint.index`. Includes the promised ballot, so that truncation never lowers it. */
+  /** Rules C2, C5: the state through `checkpoint.index`. Includes the promised ballot, so that truncation never lowers it. */
   | { readonly type: 'checkpoint'; readonly checkpoint: Checkpoint; readonly ballot: Ballot; readonly commitIndex: Slot };

@@ -1,4 +1,4 @@
-// Rebuilds a node by replaying its disk records (D7). A node whose disk is damaged or lost does not vote (D7, D8).
+// Rebuilds a node by replaying its disk records (rule D7). A node whose disk is damaged or lost does not vote (rules D7, D8).
 import type { NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots, NO_BALLOT, type Ballot } from '../../common/ballot.ts';
 import { restoreCheckpoint, type Checkpoint } from './checkpoint.ts';
@@ -57,7 +57,7 @@ export function recoverNode(id: NodeId, settings: PaxosSettings, records: Iterab
   return node;
 }
 
-// D8: a disk without an identity record is lost or wiped, and is never treated as a new node's disk.
+// Rule D8: a disk without an identity record is lost or wiped, and is never treated as a new node's disk.
 function identityDamage(id: NodeId, settings: PaxosSettings, identity: NodeId | null): string | null {
   if (identity === id || settings.broken.has('amnesia')) return null;
   return identity === null ? 'its disk is empty: what it had promised is lost' : `its disk is n${identity}’s`;
@@ -82,7 +82,7 @@ export const beginDiskReplay = (): DiskReplayState => ({
   replayed: 0,
 });
 
-// D7: recovers the newest checkpoint and the later records. `promised` is the highest ballot in any record.
+// Rule D7: recovers the newest checkpoint and the later records. `promised` is the highest ballot in any record.
 function replay(records: Iterable<DiskRecord>): DiskReplayState {
   const recovered = beginDiskReplay();
   for (const r of records) replayRecord(recovered, r);

@@ -1,15 +1,15 @@
-// Replies and redirects for client requests that go through the log (R4, S2, L7).
+// Replies and redirects for client requests that go through the log (rules R4, S2, L7).
 import type { AppliedResult } from '../../common/effects.ts';
 import type { Effect } from './effects.ts';
 import type { PaxosNode } from './node.ts';
 import { sendReply, sendRedirect } from '../../common/replies.ts';
 
 /**
- * L7: redirects requests that were not proposed. Proposed requests have an unknown outcome, so they get a reply only if they are applied
+ * Rule L7: redirects requests that were not proposed. Proposed requests have an unknown outcome, so they get a reply only if they are applied
  * here.
  */
 export function redirectQueue(node: PaxosNode, out: Effect[]): void {
-  if (node.settings.election === 'basic') return; // E4: requests stay queued for the next ballot.
+  if (node.settings.election === 'basic') return; // Rule E4: requests stay queued for the next ballot.
   for (const q of node.queue) {
     node.waiting.delete(q.session);
     sendRedirect(node, q.client, q, out);
@@ -17,7 +17,7 @@ export function redirectQueue(node: PaxosNode, out: Effect[]): void {
   node.queue = [];
 }
 
-/** R4: the node that received a request replies after applying it. */
+/** Rule R4: the node that received a request replies after applying it. */
 export function replyAfterApply(node: PaxosNode, r: AppliedResult, out: Effect[]): void {
   node.leadership?.inFlight.delete(r.session);
   const w = node.waiting.get(r.session);

@@ -1,4 +1,4 @@
-// Client request handling: admission, deduplication, and proposing within the window (L4, S2, E3, E4, B1).
+// Client request handling: admission, deduplication, and proposing within the window (rules L4, S2, E3, E4, B1).
 import type { Address, Micros } from '../../../base/units.ts';
 import { startElection } from './election.ts';
 import { isMember } from './configuration.ts';
@@ -16,7 +16,7 @@ import { fixedTimerEffect } from '../../common/effects.ts';
 const MAX_QUEUED_REQUESTS = 1000;
 
 export function onRequest(node: PaxosNode, client: Address, m: ClientRequest, now: Micros, out: Effect[]): void {
-  if (isWitness(node.settings, node.id)) return sendRedirect(node, client, m, out); // W1: a witness serves no requests.
+  if (isWitness(node.settings, node.id)) return sendRedirect(node, client, m, out); // Rule W1: a witness serves no requests.
   if (m.operation.op === 'get' && bypassesLog(node, m)) return onRead(node, client, m, now, out);
   if (!node.settings.broken.has('no-dedup') && replyIfDuplicate(node, client, m, out)) return;
   const { session, sequence, operation } = m;
@@ -38,7 +38,7 @@ export function reportIfQueued(node: PaxosNode, { session, sequence }: ClientReq
     out.push({ kind: 'queue', session, sequence, why: queueReason(node), length: node.queue.length });
 }
 
-// Whether a read bypasses the log. If a request is needed to trigger an election (E3, E4), the read is handled as a normal command.
+// Whether a read bypasses the log. If a request is needed to trigger an election (rules E3, E4), the read is handled as a normal command.
 const bypassesLog = (node: PaxosNode, m: ClientRequest): boolean =>
   m.mode === 'stale' || (m.mode !== 'log' && node.settings.election !== 'basic' && !(node.role === 'follower' && startsPhase1(node)));
 
@@ -51,14 +51,14 @@ function queueReason(node: PaxosNode): NoteOfKind<'queue'>['why'] {
   return l.nextSlot <= node.commitIndex + node.settings.window ? 'membership' : 'window';
 }
 
-// Whether a request starts Phase 1: in lazy election mode if no leader is known (E3), and always in Basic Paxos mode (E4).
+// Whether a request starts Phase 1: in lazy election mode if no leader is known (rule E3), and always in Basic Paxos mode (rule E4).
 function startsPhase1(node: PaxosNode): boolean {
   const { election } = node.settings;
   if (!isMember(node)) return false;
   return election === 'basic' || (election === 'lazy' && node.leader === 0);
 }
 
-// E2, E3: a request starts no election during backoff or, in lazy mode, while a promised candidate may still take over. The election
+// Rules E2, E3: a request starts no election during backoff or, in lazy mode, while a promised candidate may still take over. The election
 // timeout handles the queue later.
 const delaysElection = (node: PaxosNode): boolean =>
   node.attempts > 0 || node.preVote !== null || (node.expecting && node.settings.election === 'lazy');
@@ -73,8 +73,8 @@ const hasRoom = (node: PaxosNode, l: LeaderState): boolean =>
   mayPropose(node, l, l.nextSlot);
 
 /**
- * L4: proposes queued requests in the next free slots within the window. Requests are batched (B1), except that Basic mode proposes only
- * one (E4).
+ * Rule L4: proposes queued requests in the next free slots within the window. Requests are batched (rule B1), except that Basic mode proposes only
+ * one (rule E4).
  */
 export function proposeQueued(node: PaxosNode, l: LeaderState, out: Effect[]): void {
   while (node.queue.length > 0 && hasRoom(node, l)) {
@@ -89,7 +89,7 @@ export function proposeQueued(node: PaxosNode, l: LeaderState, out: Effect[]): v
   }
 }
 
-// B1: a batch is proposed when it is full or its timer expires.
+// Rule B1: a batch is proposed when it is full or its timer expires.
 function waitsForBatch(node: PaxosNode, l: LeaderState, out: Effect[]): boolean {
   const { batchSize, batchMicros } = node.settings;
   if (node.queue.length >= batchSize || batchMicros === 0 || l.batchDue) {

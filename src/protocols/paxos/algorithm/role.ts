@@ -1,4 +1,4 @@
-// Role transitions, leader tracking and election timers (E1, E2, L7).
+// Role transitions, leader tracking and election timers (rules E1, E2, L7).
 import type { Micros, NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots, NO_BALLOT, sameBallot, type Ballot } from '../../common/ballot.ts';
 import type { Effect, NoteOfKind } from './effects.ts';
@@ -6,25 +6,25 @@ import { sameEntry, type Entry } from '../../common/entry.ts';
 import type { PaxosNode } from './node.ts';
 import { redirectQueue } from './replies.ts';
 
-/** E2: maximum number of times that the backoff doubles. */
+/** Rule E2: maximum number of times that the backoff doubles. */
 const MAX_DOUBLINGS = 6;
 
-/** E1, E3: restarts the timeout after which a follower suspects its leader. Basic Paxos mode has no failure detector. */
+/** Rules E1, E3: restarts the timeout after which a follower suspects its leader. Basic Paxos mode has no failure detector. */
 export function resetElectionTimer(node: PaxosNode, out: Effect[]): void {
   if (node.role !== 'follower' || node.settings.election === 'basic') return;
   setElectionTimer(node, 1, out);
 }
 
-/** E1: the delay is drawn from [T, 2T), where T is the election timeout. E2: `factor` widens the range. */
+/** Rule E1: the delay is drawn from [T, 2T), where T is the election timeout. Rule E2: `factor` widens the range. */
 export function setElectionTimer(node: PaxosNode, factor: number, out: Effect[]): void {
   const T = node.settings.electionTimeoutMicros;
   out.push({ kind: 'timer', timer: 'election', min: T, max: T + T * factor - 1 });
 }
 
-/** E2: the backoff doubles with each failed candidacy, up to a limit, in case the timeout is too short for the network. */
+/** Rule E2: the backoff doubles with each failed candidacy, up to a limit, in case the timeout is too short for the network. */
 export const backoffFactor = (node: PaxosNode): number => 1 << Math.min(node.attempts, MAX_DOUBLINGS);
 
-/** E2: waits a random, increasing time before the next election. */
+/** Rule E2: waits a random, increasing time before the next election. */
 export function backOff(node: PaxosNode, out: Effect[]): void {
   node.attempts++;
   out.push({ kind: 'back-off', attempts: node.attempts });
@@ -57,7 +57,7 @@ export function becomeFollower(node: PaxosNode, out: Effect[]): void {
 }
 
 /**
- * L7, E6: ends a leadership or candidacy. A candidate backs off (E2). A leader redirects queued requests and leaves proposed requests
+ * Rules L7, E6: ends a leadership or candidacy. A candidate backs off (rule E2). A leader redirects queued requests and leaves proposed requests
  * unanswered.
  */
 export function stepDown(node: PaxosNode, seen: Ballot, why: NoteOfKind<'step-down'>['why'], out: Effect[]): void {
@@ -70,8 +70,8 @@ export function stepDown(node: PaxosNode, seen: Ballot, why: NoteOfKind<'step-do
 }
 
 /**
- * L7: steps down if a slot up to `upTo` was chosen with an entry that this leader neither proposed nor could expect from Phase 1.
- * Announcing a commit index past that slot would make followers treat the leader's own entry as chosen (R2).
+ * Rule L7: steps down if a slot up to `upTo` was chosen with an entry that this leader neither proposed nor could expect from Phase 1.
+ * Announcing a commit index past that slot would make followers treat the leader's own entry as chosen (rule R2).
  */
 export function stepDownIfSuperseded(node: PaxosNode, upTo: Slot, entryAt: (slot: Slot) => Entry | undefined, out: Effect[]): void {
   const l = node.leadership;

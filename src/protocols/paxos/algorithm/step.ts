@@ -68,7 +68,7 @@ function handle(node: PaxosNode, input: NodeInput, now: Micros, out: Effect[]): 
   }
 }
 
-// D7: reports the recovery result before the known chosen entries are replayed through the state machine.
+// Rule D7: reports the recovery result before the known chosen entries are replayed through the state machine.
 function start(node: PaxosNode, isNew: boolean, now: Micros, out: Effect[]): void {
   const { replayed, promised, damage } = node;
   out.push({ kind: 'recover', replayed, promised, applied: node.commitIndex, damage });
@@ -141,7 +141,7 @@ function onMessage(node: PaxosNode, from: Address, m: Message, now: Micros, out:
   }
 }
 
-// Routes a promise to the candidate (L1), or to a leader that needs promises from a new configuration (M4).
+// Routes a promise to the candidate (rule L1), or to a leader that needs promises from a new configuration (rule M4).
 function onAnyPromise(node: PaxosNode, from: Address, m: PromiseMessage, out: Effect[]): void {
   const l = node.leadership;
   if (l !== null && sameBallot(l.ballot, m.ballot)) onLatePromise(node, l, from, m, out);
@@ -179,7 +179,7 @@ function onTimer(node: PaxosNode, timer: TimerName, now: Micros, out: Effect[]):
   }
 }
 
-// L6: resends unanswered messages.
+// Rule L6: resends unanswered messages.
 function onResendTimer(node: PaxosNode, now: Micros, out: Effect[]): void {
   if (node.role === 'follower') return;
   out.push(fixedTimerEffect('resend', node.settings.resendMicros));

@@ -1,4 +1,4 @@
-// A thrifty leader (F4) sends each Accept only to the quorum that voted fastest. Other members learn the entry after it is chosen (R2).
+// A thrifty leader (rule F4) sends each Accept only to the quorum that voted fastest. Other members learn the entry after it is chosen (rule R2).
 import type { NodeId, Slot } from '../../../base/units.ts';
 import { nodeBit, configurationForSlot } from '../../common/members.ts';
 import { isQuorum } from './configuration.ts';
@@ -11,7 +11,7 @@ const BROADCAST_INTERVAL_SLOTS = 32;
 const shouldBroadcast = (node: PaxosNode, l: LeaderState, slot: Slot): boolean =>
   slot % BROADCAST_INTERVAL_SLOTS === 0 || !isQuorum(node, configurationForSlot(node, slot), l.fastest, 'phase2');
 
-/** Returns the recipients of the slot's Accept. Followers that hold a lease are always included (Q4). */
+/** Returns the recipients of the slot's Accept. Followers that hold a lease are always included (rule Q4). */
 export function acceptRecipients(node: PaxosNode, l: LeaderState, slot: Slot): readonly NodeId[] {
   const { members } = configurationForSlot(node, slot);
   if (!node.settings.thrifty || shouldBroadcast(node, l, slot)) return members;

@@ -1,4 +1,4 @@
-// Leadership transfer (H1–H3): the leader steps down and tells a successor to start an election immediately. The successor runs Phase 1
+// Leadership transfer (rules H1–H3): the leader steps down and tells a successor to start an election immediately. The successor runs Phase 1
 // like any candidate.
 import type { Address, Micros, NodeId } from '../../../base/units.ts';
 import { trackHighestRound } from './acceptor.ts';
@@ -18,14 +18,14 @@ import { sendRedirect } from '../../common/replies.ts';
 import { redirectQueue } from './replies.ts';
 import { becomeFollower, resetElectionTimer } from './role.ts';
 
-/** H1: handles an operator's transfer request. */
+/** Rule H1: handles an operator's transfer request. */
 export function onTransfer(node: PaxosNode, to: NodeId, now: Micros, out: Effect[]): void {
   const why = findTransferBlocker(node, to);
   if (why === null) beginTransfer(node, to, 'asked', now, out);
   else out.push({ kind: 'transfer', stage: 'refused', to, why });
 }
 
-/** H3: the preferred leader probes its peers on every heartbeat. Returns whether a quorum has replied since the previous heartbeat. */
+/** Rule H3: the preferred leader probes its peers on every heartbeat. Returns whether a quorum has replied since the previous heartbeat. */
 export function probeIfPreferredLeader(node: PaxosNode, now: Micros, out: Effect[]): boolean {
   if (node.settings.preferredLeader !== node.id || node.settings.election === 'basic' || !mayLead(node)) return false;
   const ready = isQuorumOfAllConfigs(node, node.reached, 'both') && now >= node.barredUntil;
@@ -34,12 +34,12 @@ export function probeIfPreferredLeader(node: PaxosNode, now: Micros, out: Effect
   return ready;
 }
 
-/** H3: records a probe reply, but only while this node is probing as the preferred leader. */
+/** Rule H3: records a probe reply, but only while this node is probing as the preferred leader. */
 export function recordProbeReply(node: PaxosNode, from: Address): void {
   if (node.reached !== 0) node.reached |= nodeBit(from);
 }
 
-/** H3: starts a transfer after the preferred leader reports that it is ready. */
+/** Rule H3: starts a transfer after the preferred leader reports that it is ready. */
 export function transferToPreferredLeader(node: PaxosNode, now: Micros, out: Effect[]): void {
   const to = node.settings.preferredLeader;
   if (node.leadership?.transfer === null && findTransferBlocker(node, to) === null) beginTransfer(node, to, 'preferred', now, out);
@@ -61,7 +61,7 @@ function beginTransfer(node: PaxosNode, to: NodeId, stage: 'asked' | 'preferred'
   l.transfer = { to, round: l.round, goal: node.commitIndex, leasesEnd, draining: false };
 }
 
-/** H1: waits for the successor to catch up and for open slots to drain, then steps down. Aborts after two election timeouts. */
+/** Rule H1: waits for the successor to catch up and for open slots to drain, then steps down. Aborts after two election timeouts. */
 export function advanceTransfer(node: PaxosNode, l: LeaderState, t: LeadershipTransfer, now: Micros, out: Effect[]): void {
   if (now > t.leasesEnd + 2 * node.settings.electionTimeoutMicros || findTransferBlocker(node, t.to) !== null) {
     l.transfer = null;
@@ -76,7 +76,7 @@ export function advanceTransfer(node: PaxosNode, l: LeaderState, t: LeadershipTr
   out.push({ kind: 'transfer', stage: 'draining', to: t.to });
 }
 
-// H2: the leader steps down in the same step that sends TakeOver, so its lease has ended whenever the message arrives.
+// Rule H2: the leader steps down in the same step that sends TakeOver, so its lease has ended whenever the message arrives.
 function resign(node: PaxosNode, l: LeaderState, to: NodeId, out: Effect[]): void {
   out.push({ kind: 'step-down', ballot: l.ballot, seen: NO_BALLOT, was: 'leader', why: 'transfer' });
   out.push({ kind: 'transfer', stage: 'sent', to });
@@ -88,7 +88,7 @@ function resign(node: PaxosNode, l: LeaderState, to: NodeId, out: Effect[]): voi
   resetElectionTimer(node, out);
 }
 
-/** H2: the successor starts an election without a pre-vote, unless it has seen a higher ballot. */
+/** Rule H2: the successor starts an election without a pre-vote, unless it has seen a higher ballot. */
 export function onTakeOver(node: PaxosNode, from: Address, m: TakeOver, now: Micros, out: Effect[]): void {
   const late = compareBallots(m.ballot, node.promised) < 0 || compareBallots(m.ballot, node.leaderBallot) < 0;
   if (late || node.role !== 'follower' || !mayLead(node)) return reportIgnored('TakeOver', 'stale', out);

@@ -73,7 +73,7 @@ export class ApplyChecker {
     this.announced.set(index, { digest, effects: 0, by: 0 });
   }
 
-  /** I6, I8, I7: checks a node's report that it applied a slot. */
+  /** Invariants I6, I8, I7: checks a node's report that it applied a slot. */
   onApply(
     node: NodeId,
     note: NoteOfKind<'apply'>,
@@ -152,7 +152,7 @@ export class ApplyChecker {
     return first.digest === digest ? null : digestMismatchFinding(node, slot, digest, first);
   }
 
-  // I8: in slot order, a command takes effect if and only if its sequence number is above its session's last.
+  // Invariant I8: in slot order, a command takes effect if and only if its sequence number is above its session's last.
   private checkFirstApply(
     node: NodeId,
     slot: Slot,

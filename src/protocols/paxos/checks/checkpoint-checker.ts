@@ -25,7 +25,7 @@ export class CheckpointChecker {
     this.floors = Array.from({ length: nodes + 1 }, () => 0);
   }
 
-  /** I12, I7: checks a written or installed checkpoint. `expectedDigest` is undefined if unknown. */
+  /** Invariants I12, I7: checks a written or installed checkpoint. `expectedDigest` is undefined if unknown. */
   onCheckpoint(
     node: NodeId,
     note: NoteOfKind<'checkpoint' | 'install'>,
@@ -41,7 +41,7 @@ export class CheckpointChecker {
     return expectedDigest === digest ? null : digestMismatchFinding(node, index, digest, expectedDigest);
   }
 
-  /** I12: checks a log truncation that a node reports. */
+  /** Invariant I12: checks a log truncation that a node reports. */
   onTruncate(n: SimNode<MultiPaxos>, index: Slot, tried: InvariantCheckCounts): InvariantFinding | null {
     tried.I12!++;
     const durable = checkpointIndexOnDisk(n, n.disk.durable);

@@ -84,7 +84,7 @@ export class ChosenEntryTracker {
     return Math.max(this.chosen.length - 1, 0);
   }
 
-  /** I2, I5: checks an entry that node `by` proposed or wrote a vote for. */
+  /** Invariants I2, I5: checks an entry that node `by` proposed or wrote a vote for. */
   onProposal(
     by: NodeId,
     ballot: Ballot,
@@ -102,13 +102,13 @@ export class ChosenEntryTracker {
       const order = compareBallots(ballot, c.ballot);
       if (order >= 0 && sameEntry(c.entry, entry)) return null;
       if (order === 0) return twoEntriesFinding(slot, { ...c, by: c.ballot.node }, by, entry, event);
-      const conflict = this.recordProposal(by, ballot, slot, entry, event); // The agreement check (I1) may still need to count this proposal's votes.
+      const conflict = this.recordProposal(by, ballot, slot, entry, event); // The agreement check (invariant I1) may still need to count this proposal's votes.
       return order > 0 ? conflictingProposalFinding(slot, c, { by, ballot, entry, event }) : conflict;
     }
     return this.recordProposal(by, ballot, slot, entry, event);
   }
 
-  /** I1: counts an `Accepted` sent by node `by`. Returns the chosen entry if this vote completes the first quorum. */
+  /** Invariant I1: counts an `Accepted` sent by node `by`. Returns the chosen entry if this vote completes the first quorum. */
   onVote(by: NodeId, ballot: Ballot, slot: Slot, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | ChosenEntry | null {
     tried.I1!++;
     if (slot <= this.floor) return null;

@@ -1,4 +1,4 @@
-// Tracks each slot's members from the chosen configurations (M1), so that the checks can count quorums independently of the protocol.
+// Tracks each slot's members from the chosen configurations (rule M1), so that the checks can count quorums independently of the protocol.
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { Entry } from '../../common/entry.ts';
 import { quorumSize, type QuorumPhase, type QuorumSettings } from '../../common/quorums.ts';

@@ -185,7 +185,7 @@ export class PaxosChecks {
   }
 
   private onCheckpoint(node: NodeId, note: NoteOfKind<'checkpoint' | 'install'>, world: World<MultiPaxos>): void {
-    const digest = isConfiguredWitness(world.config, node) ? undefined : this.applied.digestAt(note.index); // W2: a witness stores no state.
+    const digest = isConfiguredWitness(world.config, node) ? undefined : this.applied.digestAt(note.index); // Rule W2: a witness stores no state.
     this.report(this.checkpoints.onCheckpoint(node, note, this.choices, digest, this.counts));
   }
 
@@ -212,7 +212,7 @@ export class PaxosChecks {
     this.applied.forget(truncatedIndex);
   }
 
-  // I13: when a leader treats a slot as chosen, the sent votes must form a quorum of that slot's configuration.
+  // Invariant I13: when a leader treats a slot as chosen, the sent votes must form a quorum of that slot's configuration.
   private onCounted(node: NodeId, slot: Slot): void {
     const members = this.choices.memberships();
     if (!members.changed()) return;

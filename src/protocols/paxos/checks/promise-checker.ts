@@ -30,7 +30,7 @@ interface NodeCommitments {
   usedAt: EventNumber;
   /** Number of times that the node has started. */
   life: number;
-  /** D8: the event at which the disk was lost or damaged. The node must not promise or vote afterward. */
+  /** Rule D8: the event at which the disk was lost or damaged. The node must not promise or vote afterward. */
   harmedAt: EventNumber | null;
 }
 
@@ -60,12 +60,12 @@ export class PromiseChecker {
     return copy;
   }
 
-  /** I3: checks a sent `Promise`. */
+  /** Invariant I3: checks a sent `Promise`. */
   onPromise(node: NodeId, ballot: Ballot, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | null {
     return this.checkCommitment(node, ballot, 'promise', 0, event, tried);
   }
 
-  /** I3: checks a sent `Accepted`. */
+  /** Invariant I3: checks a sent `Accepted`. */
   onVote(node: NodeId, ballot: Ballot, slot: Slot, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | null {
     const found = this.checkCommitment(node, ballot, 'vote', slot, event, tried);
     if (found !== null) return found;
@@ -76,7 +76,7 @@ export class PromiseChecker {
     return null;
   }
 
-  /** I2: checks the ballot of a sent `Prepare` or `Accept`. */
+  /** Invariant I2: checks the ballot of a sent `Prepare` or `Accept`. */
   onOwnBallot(node: NodeId, ballot: Ballot, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | null {
     tried.I2!++;
     const w = this.words[node]!;
@@ -105,7 +105,7 @@ export class PromiseChecker {
     this.words[node]!.life++;
   }
 
-  /** D8: records that the node's disk was lost or damaged. */
+  /** Rule D8: records that the node's disk was lost or damaged. */
   onDiskDamaged(node: NodeId, event: EventNumber): void {
     this.words[node]!.harmedAt ??= event;
   }
@@ -122,7 +122,7 @@ export class PromiseChecker {
   }
 
   /**
-   * I4: compares the node's sent promises and votes with its disk at a crash or restart. Linear in the log size, like the restart itself.
+   * Invariant I4: compares the node's sent promises and votes with its disk at a crash or restart. Linear in the log size, like the restart itself.
    */
   onCrash(node: NodeId, disk: SimDisk<MultiPaxos>, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | null {
     const w = this.words[node]!;

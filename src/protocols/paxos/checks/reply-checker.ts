@@ -45,7 +45,7 @@ export class ReplyChecker {
     }
   }
 
-  /** I9, I8: checks a reply as it is sent. */
+  /** Invariants I9, I8: checks a reply as it is sent. */
   onReply(node: NodeId, m: ClientReply, event: EventNumber, applied: ApplyChecker, tried: InvariantCheckCounts): InvariantFinding | null {
     tried.I9!++;
     const c = this.chosen.get(m.session);
@@ -57,7 +57,7 @@ export class ReplyChecker {
     return e.sequence > m.sequence || sameResult(e.result, m.result) ? null : wrongResultFinding(node, m, event, e.slot, e.result);
   }
 
-  /** I9: after a crash, each session's last answered command must still be on a quorum of disks. Lost or damaged disks are exempt. */
+  /** Invariant I9: after a crash, each session's last answered command must still be on a quorum of disks. Lost or damaged disks are exempt. */
   onCrash(
     crashed: SimNode<MultiPaxos>,
     nodes: readonly SimNode<MultiPaxos>[],

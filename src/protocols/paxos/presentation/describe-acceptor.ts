@@ -1,4 +1,4 @@
-// Describes acceptor events: promises, votes and rejections (A1–A5, D2–D4).
+// Describes acceptor events: promises, votes and rejections (rules A1–A5, D2–D4).
 import { formatAddress } from '../../../base/units.ts';
 import { formatBallot, sameBallot } from '../../common/ballot.ts';
 import type { PromiseMessage } from '../algorithm/messages.ts';
@@ -7,7 +7,7 @@ import { firstCommandName, formatEntryPhrase, formatSlotRanges, type EventSenten
 import type { NoteOfKind } from '../algorithm/effects.ts';
 import { type PaxosEventContext, type NotesOfKind, hasNote, actingNode, isActingNodeLeader } from './narration.ts';
 
-/** Describes a promise (A1, A2, D2). A candidate's own promise is described with its candidacy. */
+/** Describes a promise (rules A1, A2, D2). A candidate's own promise is described with its candidacy. */
 export function describePromise([n]: NotesOfKind<'promise'>, c: PaxosEventContext): EventSentence | null {
   if (hasNote(c, 'candidate')) return null;
   const ballot = formatBallot(n.ballot);
@@ -37,7 +37,7 @@ function describeReportedVotes(count: number, votes: PromiseMessage['votes'], c:
   return `It reports a vote in ${formatSlotRanges(votes.map((v) => v.slot))}.`;
 }
 
-/** Describes a vote (A3, D3). A leader's own vote is described with its proposal. */
+/** Describes a vote (rules A3, D3). A leader's own vote is described with its proposal. */
 export function describeVote(notes: NotesOfKind<'vote'>, c: PaxosEventContext): EventSentence | null {
   const n = notes[0];
   if (hasNote(c, 'propose')) return null;
@@ -54,7 +54,7 @@ export function describeVote(notes: NotesOfKind<'vote'>, c: PaxosEventContext): 
   };
 }
 
-/** Describes a rejection under A1, A3 or A5. It does not wait for a sync (D4). */
+/** Describes a rejection under A1, A3 or A5. It does not wait for a sync (rule D4). */
 export function describeRejection([n]: NotesOfKind<'refuse'>, c: PaxosEventContext): EventSentence {
   const rule = n.what === 'Prepare' ? 'A1' : n.what === 'Accept' ? 'A3' : 'A5';
   const h = c.record.happening;

@@ -1,4 +1,4 @@
-// Describes checkpoint events: creation, sync, log truncation and transfer to a lagging node (C1–C6, D6, R5).
+// Describes checkpoint events: creation, sync, log truncation and transfer to a lagging node (rules C1–C6, D6, R5).
 import { plural } from '../../../base/format.ts';
 import { formatInteger, formatAddress } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
@@ -69,7 +69,7 @@ export function describeCheckpointRequest([n]: NotesOfKind<'name-checkpoint'>): 
   };
 }
 
-/** Describes a log truncation (D6), including the number of records removed. */
+/** Describes a log truncation (rule D6), including the number of records removed. */
 export function describeTruncation([n]: NotesOfKind<'truncate'>, c: PaxosEventContext): EventSentence {
   const removed = c.record.worldNotes.reduce((sum, w) => sum + (w.kind === 'truncated' ? w.lsns.length : 0), 0);
   const early = c.record.notes.some((x) => (x.kind === 'checkpoint' && x.stage === 'written') || x.kind === 'install');

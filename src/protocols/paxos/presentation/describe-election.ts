@@ -1,4 +1,4 @@
-// Describes elections and a new leader's first proposals (E1–E9, D1, L1–L7).
+// Describes elections and a new leader's first proposals (rules E1–E9, D1, L1–L7).
 import { formatWordList, plural } from '../../../base/format.ts';
 import { type Slot, formatAddress } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
@@ -14,7 +14,7 @@ import {
 import { localTime } from '../../../core/sim/clock.ts';
 import type { NoteOfKind, CandidacyReason } from '../algorithm/effects.ts';
 
-/** Describes pre-vote requests and replies (E5). */
+/** Describes pre-vote requests and replies (rule E5). */
 export function describePreVote([n]: NotesOfKind<'pre-vote'>, c: PaxosEventContext): EventSentence | null {
   if (hasNote(c, 'candidate')) return null; // The pre-vote succeeded, so the resulting candidacy is described instead.
   const base = { rules: ['E5'], topics: ['election', 'phase1'], interest: 'routine' } as const;
@@ -58,7 +58,7 @@ function preVoteDenialReason(c: PaxosEventContext): string {
   return node.leader === 0 ? 'it has just promised another node’s ballot' : `it hears ${formatAddress(node.leader)}, which leads`;
 }
 
-/** Describes rounds of ballot leader election (E7, E8). */
+/** Describes rounds of ballot leader election (rules E7, E8). */
 export function describeBallotElection(notes: NotesOfKind<'ble'>, c: PaxosEventContext): EventSentence[] | null {
   if (hasNote(c, 'candidate')) return null; // The resulting candidacy is described instead.
   return notes.map((n) => {
@@ -77,7 +77,7 @@ export function describeBallotElection(notes: NotesOfKind<'ble'>, c: PaxosEventC
 
 export function describeCandidacy([n]: NotesOfKind<'candidate'>, c: PaxosEventContext): EventSentence | null {
   if (hasNote(c, 'lead')) return null; // The node leads immediately because Phase 1 is disabled.
-  const after = hasNote(c, 'chosen'); // E4: one command has finished and the next election starts.
+  const after = hasNote(c, 'chosen'); // Rule E4: one command has finished and the next election starts.
   const rules = {
     timeout: ['E1'],
     retry: ['E2'],
@@ -113,7 +113,7 @@ function candidacyReason(why: CandidacyReason, c: PaxosEventContext): string {
 export function describePromiseCounted([n]: NotesOfKind<'promised'>, c: PaxosEventContext): EventSentence | null {
   if (hasNote(c, 'lead')) return null;
   const own = n.by === c.record.actor;
-  // M4: a promise that arrives after the quorum is still recorded.
+  // Rule M4: a promise that arrives after the quorum is still recorded.
   const tally = n.count > n.needed ? 'it leads already, and keeps what is reported' : `${n.count} of the ${n.needed} that it needs`;
   return {
     weight: 50,
@@ -194,7 +194,7 @@ export function describeBackoff([n]: NotesOfKind<'back-off'>, c: PaxosEventConte
   };
 }
 
-/** L3, L4: returns one sentence each for no-op, adopted and new proposals. */
+/** Rules L3, L4: returns one sentence each for no-op, adopted and new proposals. */
 export function describeProposals(notes: NotesOfKind<'propose'>, c: PaxosEventContext): EventSentence[] {
   const describers = { filled: describeNoopProposals, adopted: describeAdoptedProposals, new: describeNewProposals };
   return Object.entries(describers).flatMap(([why, describe]) => {

@@ -1,4 +1,4 @@
-// Describes vote counting, chosen and applied slots, queued requests and recovery (R1–R4, S2, L4, L6, D7, D8).
+// Describes vote counting, chosen and applied slots, queued requests and recovery (rules R1–R4, S2, L4, L6, D7, D8).
 import { capitalize, formatExactDuration, formatWordList, plural } from '../../../base/format.ts';
 import { type Slot, formatAddress } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
@@ -15,7 +15,7 @@ import {
   type EventSentence,
 } from '../../../core/narration/narration-helpers.ts';
 
-/** Describes a counted vote (R1, D3). The vote that completes the quorum is described with the chosen slot. */
+/** Describes a counted vote (rules R1, D3). The vote that completes the quorum is described with the chosen slot. */
 export function describeVoteCounted([n]: NotesOfKind<'count'>, c: PaxosEventContext): EventSentence | null {
   if (c.record.notes.some((x) => x.kind === 'chosen' && x.slot === n.slot)) return null;
   const own = n.by === c.record.actor;
@@ -71,7 +71,7 @@ function chosenText(notes: NotesOfKind<'chosen'>, c: PaxosEventContext, s: Actor
   }
 }
 
-// R3: describes a slot chosen above slots that this node does not know to be chosen.
+// Rule R3: describes a slot chosen above slots that this node does not know to be chosen.
 function describeGap(slot: Slot, c: PaxosEventContext): EventSentence | null {
   const node = actingNode(c);
   if (node === undefined || slot <= node.commitIndex) return null;

@@ -1,10 +1,10 @@
-// Describes the stages of a membership change (M1–M7, A4).
+// Describes the stages of a membership change (rules M1–M7, A4).
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
 import { type NotesOfKind, type PaxosEventContext, actingNode, isActingNodeLeader } from './narration.ts';
 import { formatNodeNames, type EventSentence } from '../../../core/narration/narration-helpers.ts';
 import type { NoteOfKind } from '../algorithm/effects.ts';
 
-/** Describes an applied configuration entry (M1). Recovery may apply several, and only the last is described. */
+/** Describes an applied configuration entry (rule M1). Recovery may apply several, and only the last is described. */
 export function describeConfigApplied(notes: NotesOfKind<'configuration'>, c: PaxosEventContext): EventSentence {
   const n = notes[notes.length - 1]!;
   const soon = n.from === n.slot + 1;
@@ -94,7 +94,7 @@ const STAGE_SENTENCES: Readonly<Record<MembershipNote['stage'], (n: MembershipNo
   }),
 };
 
-// Describes the nodes that must catch up as learners first (M5).
+// Describes the nodes that must catch up as learners first (rule M5).
 function describeLearners(c: PaxosEventContext): string {
   const learners = actingNode(c)?.leadership?.learners ?? [];
   if (learners.length === 0) return 'All of them are members already.';

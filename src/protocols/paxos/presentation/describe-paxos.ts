@@ -168,7 +168,7 @@ function describeCatchUpReply(nodeName: string, peer: string, m: CatchUpRequest,
   );
 }
 
-/** Describes the records that a sync made durable and the messages that it released (D2, D3). */
+/** Describes the records that a sync made durable and the messages that it released (rules D2, D3). */
 function describeSync(h: Extract<EventTrigger<MultiPaxos>, { kind: 'sync' }>, c: PaxosEventContext): EventSentence {
   const { record } = c;
   const releasedText = describeReleasedMessages(c);

@@ -1,4 +1,4 @@
-// Describes reads that bypass the log, and the leases that support them (Q2–Q5).
+// Describes reads that bypass the log, and the leases that support them (rules Q2–Q5).
 import { plural } from '../../../base/format.ts';
 import { formatTime, formatAddress } from '../../../base/units.ts';
 import { clientOfSession, formatCommandId } from '../../common/entry.ts';
@@ -79,7 +79,7 @@ const describeReadAnswered: ReadDescriber = (n, s, _c, reads) => {
   return `${s.start} answers ${reads} at once, from what it has applied, slot ${n.index}: ${behind}.`;
 };
 
-/** Describes a lease event (Q3, Q4). Times are on the acting node's local clock. */
+/** Describes a lease event (rules Q3, Q4). Times are on the acting node's local clock. */
 export function describeLeaseEvent([n]: NotesOfKind<'lease'>, c: PaxosEventContext): EventSentence {
   const until = `${formatTime(n.until)} on its clock`;
   const base = { topics: ['read'], rules: [n.whose === 'leader' ? 'Q3' : 'Q4'] } as const;

@@ -1,4 +1,4 @@
-// Describes a Multi-Paxos node's recovery (D7): each disk record, then the reapplied slots, then the final state. It uses the engine's own
+// Describes a Multi-Paxos node's recovery (rule D7): each disk record, then the reapplied slots, then the final state. It uses the engine's own
 // replay code (`protocols/paxos/algorithm/recovery.ts`) and the rows that the node actually read, so it cannot diverge from the real
 // recovery.
 import { plural } from '../../../base/format.ts';
@@ -83,7 +83,7 @@ class RecoveryStepBuilder {
     );
   }
 
-  /** Describes the chosen slots being reapplied in order (R3). */
+  /** Describes the chosen slots being reapplied in order (rule R3). */
   applied(record: EventRecord<MultiPaxos>): void {
     record.notes.forEach((n, i) => {
       if (n.kind !== 'apply' || (record.noteActors?.[i] ?? record.actor) !== this.after.id) return;

@@ -1,4 +1,4 @@
-// Describes the stages of a leadership transfer (H1–H3).
+// Describes the stages of a leadership transfer (rules H1–H3).
 import { formatAddress } from '../../../base/units.ts';
 import type { TransferRejectionReason } from '../algorithm/effects.ts';
 import type { NotesOfKind } from './narration.ts';

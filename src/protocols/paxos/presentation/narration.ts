@@ -17,7 +17,7 @@ export const actingNode = (c: PaxosEventContext): PaxosNode | undefined => c.wor
 
 export const isActingNodeLeader = (c: PaxosEventContext): boolean => actingNode(c)?.role === 'leader';
 
-/** True if the acting node is a member for the slot, so that its own vote counts (M1, R1). A removed leader is not (M6). */
+/** True if the acting node is a member for the slot, so that its own vote counts (rules M1, R1). A removed leader is not (rule M6). */
 export function ownVoteCounts(c: PaxosEventContext, slot: Slot): boolean {
   const node = actingNode(c);
   return node === undefined || configurationForSlot(node, slot).members.includes(node.id);

@@ -75,7 +75,7 @@ function crashedNodeState(n: SimNode<MultiPaxos>): NodeStateFields {
 function runningNodeState(n: SimNode<MultiPaxos>): NodeStateFields {
   const { node } = n;
   const timer = n.timers.get('election') ?? n.timers.get('candidacy');
-  // A4, W1, E8: hide a timeout that cannot start an election.
+  // Rules A4, W1, E8: hide a timeout that cannot start an election.
   const showTimeout =
     timer !== undefined && node.role !== 'leader' && n.status === 'up' && mayLead(node) && (node.ble === null || node.role === 'candidate');
   return {

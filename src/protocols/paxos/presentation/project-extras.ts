@@ -25,7 +25,7 @@ export function projectNodeExtras(world: World<MultiPaxos>, n: SimNode<MultiPaxo
   };
 }
 
-// M3, A4: whether the node believes it is a member but is in neither the current configuration nor a later one. A new node can learn its
+// Rules M3, A4: whether the node believes it is a member but is in neither the current configuration nor a later one. A new node can learn its
 // configuration before that takes effect.
 function isUnawareOfRemoval(world: World<MultiPaxos>, n: SimNode<MultiPaxos>): boolean {
   if (membershipStatusOf(n.node) !== 'member') return false;
@@ -49,7 +49,7 @@ function projectCheckpoint(n: SimNode<MultiPaxos>): CheckpointFrame {
   };
 }
 
-// Q3, Q4: converts lease expiry from the node's clock to simulation time.
+// Rules Q3, Q4: converts lease expiry from the node's clock to simulation time.
 function projectLeases(world: World<MultiPaxos>, n: SimNode<MultiPaxos>): LeaseFrame[] {
   const { node } = n;
   if (node.settings.leaseMicros === 0) return [];

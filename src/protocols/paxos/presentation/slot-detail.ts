@@ -56,13 +56,13 @@ function describeEmptySlot(world: World<MultiPaxos>, slot: Slot): string {
   return `No vote for slot ${slot} is on any disk, though slots above it are in use. It is a gap: a leader fills it, with what a quorum reports or a no-op (L3).`;
 }
 
-// D6: lists the nodes that have already truncated the slot.
+// Rule D6: lists the nodes that have already truncated the slot.
 function describeTruncation(world: World<MultiPaxos>, slot: Slot): string {
   const by = world.nodes.filter((n) => n.status !== 'crashed' && n.node.log.floor >= slot).map((n) => n.id);
   return by.length === 0 ? '' : `${formatNodeList(by)} ${by.length === 1 ? 'has' : 'have'} it under a checkpoint, and the row cut.`;
 }
 
-// M1, M3: returns '' unless membership has ever changed.
+// Rules M1, M3: returns '' unless membership has ever changed.
 function describeVoters(world: World<MultiPaxos>, slot: Slot): string {
   const all = collectConfigurations(world);
   if (all.length === 1 && all[0]!.slot === 0) return '';
@@ -88,7 +88,7 @@ function voteLine(b: BallotVotes): string {
   return `${formatBallot(b.ballot)}: ${formatEntry(b.entry)}, voted for by ${parts.join('; ')}.`;
 }
 
-// L3, L4: explains the value's origin, from the leader's state if available and otherwise from the entry itself.
+// Rules L3, L4: explains the value's origin, from the leader's state if available and otherwise from the entry itself.
 function describeOrigin(world: World<MultiPaxos>, slot: Slot, truth: SlotGroundTruth | null): string {
   const leader = world.nodes.find((n) => n.status !== 'crashed' && n.node.leadership !== null);
   const reported = leader?.node.leadership?.reported.get(slot);

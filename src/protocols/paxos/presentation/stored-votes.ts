@@ -52,7 +52,7 @@ function addOlder(n: SimNode<MultiPaxos>, first: Slot, last: Slot, found: Map<Sl
   }
 }
 
-/** D7: reads the commit index and promise from the newest records. Both are monotonic across rows. */
+/** Rule D7: reads the commit index and promise from the newest records. Both are monotonic across rows. */
 export function readRecoverableState(n: SimNode<MultiPaxos>): RecoverableState {
   const { rows } = n.disk;
   let commitIndex: Slot | null = null;

@@ -24,7 +24,7 @@ export function describeNodeWait(n: SimNode<MultiPaxos>, world: World<MultiPaxos
   return describeFollowerWait(n, world);
 }
 
-// D1, D2, D3: names the record that must be synced before a held message is sent.
+// Rules D1, D2, D3: names the record that must be synced before a held message is sent.
 function describeHeldRecord(m: Message): string {
   if (m.type === 'Accepted') return `its vote in slot ${m.slot}`;
   if (m.type === 'Promise' || m.type === 'Prepare') return `its promise of ${formatBallot(m.ballot)}`;
@@ -32,7 +32,7 @@ function describeHeldRecord(m: Message): string {
   return 'what it has written';
 }
 
-// L1: a candidate waits for a quorum of promises.
+// Rule L1: a candidate waits for a quorum of promises.
 function describeCandidateWait(n: SimNode<MultiPaxos>): string {
   const c = n.node.candidacy!;
   if (isMember(n.node) && !c.promises.has(n.id)) return `Waits for the sync of its own promise of ${formatBallot(c.ballot)}.`;
@@ -41,7 +41,7 @@ function describeCandidateWait(n: SimNode<MultiPaxos>): string {
   return `Waits for ${plural(Math.max(1, ...missing), 'more promise')}.`;
 }
 
-// L2, R1, L4: describes why a leader is waiting.
+// Rules L2, R1, L4: describes why a leader is waiting.
 function describeLeaderWait(n: SimNode<MultiPaxos>, l: LeaderState, world: World<MultiPaxos>): string {
   if (n.node.commitIndex < l.chosenUpTo) return `Waits to learn what is chosen up to slot ${l.chosenUpTo}, from n${l.learnFrom}.`;
   const queued = n.node.queue.length;
@@ -60,7 +60,7 @@ function describeLeaderWait(n: SimNode<MultiPaxos>, l: LeaderState, world: World
   return `Waits for ${plural(missing, 'more vote')} in slot ${open}${others}.`;
 }
 
-/** M2, M4, M5: describes why a requested or started membership change is waiting, or returns '' if there is none. */
+/** Rules M2, M4, M5: describes why a requested or started membership change is waiting, or returns '' if there is none. */
 export function describeReconfigWait(n: SimNode<MultiPaxos>, l: LeaderState, world: World<MultiPaxos>): string {
   const { node } = n;
   if (l.change !== null) {
@@ -77,7 +77,7 @@ export function describeReconfigWait(n: SimNode<MultiPaxos>, l: LeaderState, wor
   return `Waits for promises from a quorum of ${formatNodeList(c.members)}, who govern from slot ${c.from} on (M4).`;
 }
 
-// B1, Q2: describes why a leader without open proposals is waiting.
+// Rules B1, Q2: describes why a leader without open proposals is waiting.
 function describeIdleLeaderWait(n: SimNode<MultiPaxos>, l: LeaderState): string {
   const queued = n.node.queue.length;
   if (queued > 0 && l.batchWaits) return `Collects a batch: ${queued} of ${n.node.settings.batchSize} commands so far.`;
@@ -93,7 +93,7 @@ function holdersMissing(n: SimNode<MultiPaxos>, votes: number): string {
   return missing.length === 0 ? 'a follower' : formatNodeList(missing);
 }
 
-// C5, D6: describes a wait caused by taking or installing a checkpoint.
+// Rules C5, D6: describes a wait caused by taking or installing a checkpoint.
 function describeCheckpointWait(n: SimNode<MultiPaxos>): string {
   const { taking, installing } = n.node;
   if (installing !== null) return `Waits for the sync of the checkpoint at slot ${installing.index}, which n${installing.from} sent.`;
@@ -102,7 +102,7 @@ function describeCheckpointWait(n: SimNode<MultiPaxos>): string {
   return `Waits for the sync of its checkpoint at slot ${taking.index}; its log is cut after that.`;
 }
 
-// M5: a learner does not know about a pending change until the leader contacts it, so check the leader's state.
+// Rule M5: a learner does not know about a pending change until the leader contacts it, so check the leader's state.
 function describeLearnerWait(n: SimNode<MultiPaxos>, world: World<MultiPaxos>): string {
   const by = world.nodes.find((m) => m.status === 'up' && m.node.leadership?.change?.members.includes(n.id));
   return by === undefined
@@ -123,7 +123,7 @@ function describeFollowerWait(n: SimNode<MultiPaxos>, world: World<MultiPaxos>):
   const checkpoint = describeCheckpointWait(n);
   if (checkpoint !== '') return checkpoint;
   if (node.leader !== 0) return '';
-  // M5, A4: only members have an election timeout.
+  // Rules M5, A4: only members have an election timeout.
   const membership = membershipStatusOf(node);
   if (membership === 'learner') return describeLearnerWait(n, world);
   if (membership === 'removed') return '';

@@ -54,7 +54,7 @@ export function disksToAcceptorStates(disks: readonly (readonly DiskRow[])[]): r
   return sameJson(acceptorStatesToDisks(table, disks.length), disks) ? table : null;
 }
 
-/** The acceptor's highest promise. A vote also counts as a promise [A3]. */
+/** The acceptor's highest promise. A vote also counts as a promise (rule A3). */
 function promiseOf({ promised, votes }: InitialAcceptorState): Ballot | null {
   return votes.reduce<Ballot | null>((high, v) => (high === null || compareBallots(v.ballot, high) > 0 ? v.ballot : high), promised);
 }
@@ -137,7 +137,7 @@ class SlotTable {
     return this.promises.flatMap((p, i) => (p !== null && compareBallots(p, ballot) >= 0 ? [i] : []));
   }
 
-  // [L3] Whether `value` could be proposed in `ballot`. Only latest votes are listed, so the leader may have seen a since overwritten vote
+  // (rule L3) Whether `value` could be proposed in `ballot`. Only latest votes are listed, so the leader may have seen a since overwritten vote
   // for `value` from an intermediate ballot.
   private canPropose(ballot: Ballot, value: string): boolean {
     const promised = this.promisedTo(ballot);

@@ -267,7 +267,7 @@ function promiseFields(m: PromiseMessage): MessageFields {
   ];
 }
 
-// Inspector fields for the contents of a checkpoint (C2).
+// Inspector fields for the contents of a checkpoint (rule C2).
 function checkpointFields(c: Checkpoint): MessageFields {
   const keys = c.state.items.filter(([, value]) => value !== null).length;
   return [

@@ -13,7 +13,7 @@ import { configuredQuorumSize } from '../../../core/sim/quorums.ts';
 import type { Slot } from '../../../base/units.ts';
 import { normalizeEventRecord, type NodeEvent, type NodeEventOrList } from '../../../core/sim/node-event.ts';
 
-/** Returns the node's membership status according to its own state (M5, A4). */
+/** Returns the node's membership status according to its own state (rules M5, A4). */
 export function membershipStatusOf(node: PaxosNode): MembershipStatus {
   if (isMember(node)) return 'member';
   return node.retired.includes(node.id) || node.removedBy > 0 ? 'removed' : 'learner';
@@ -32,7 +32,7 @@ export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
   members: (node) => configurationForSlot(node, node.commitIndex + 1).members,
   membership: membershipStatusOf,
   checkpoint: (node) => node.checkpoint,
-  // Leader lease (Q3) or follower lease (Q4).
+  // Leader lease (rule Q3) or follower lease (rule Q4).
   leaseUntil(node, now) {
     if (node.leadership !== null) return leaderLeaseExpiry(node, node.leadership, now);
     return sameBallot(node.followerLease.ballot, node.promised) ? node.followerLease.until : 0;

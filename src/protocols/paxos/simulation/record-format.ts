@@ -21,7 +21,7 @@ import { printCheckpoint } from './messages.ts';
 
 const ballot = v.strictObject({ round: ballotRoundSchema, node: integerSchema(0, RUN_DATA_LIMITS.nodes) });
 
-// C2: the checkpoint schema. The digest is verified later, during recovery.
+// Rule C2: the checkpoint schema. The digest is verified later, during recovery.
 const checkpoint = v.strictObject({
   index: logIndexSchema,
   state: machineStateSchema,

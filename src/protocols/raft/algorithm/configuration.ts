@@ -1,4 +1,4 @@
-// Immutable Raft configurations and majority calculations (RM1, RM3).
+// Immutable Raft configurations and majority calculations (rules RM1, RM3).
 import type { NodeId, Slot } from '../../../base/units.ts';
 import { countMembersInMask } from '../../common/members.ts';
 
@@ -6,7 +6,7 @@ export interface RaftConfiguration {
   /** Log index of the configuration entry; 0 for the initial configuration. */
   readonly index: Slot;
   readonly members: readonly NodeId[];
-  /** RM3: in a joint configuration, the members before the change. Otherwise null. */
+  /** Rule RM3: in a joint configuration, the members before the change. Otherwise null. */
   readonly old: readonly NodeId[] | null;
 }
 

@@ -14,12 +14,12 @@ export type RaftEffect = HostEffect<RaftMessage, RaftRecord, RaftTimer> | RaftNo
 
 export type RaftMembershipStage =
   | 'asked'
-  /** RM4: another change or a transfer is in progress, or the membership would not change. */
+  /** Rule RM4: another change or a transfer is in progress, or the membership would not change. */
   | 'refused'
-  /** RM6: the new servers have caught up. */
+  /** Rule RM6: the new servers have caught up. */
   | 'caught-up'
   /**
-   * RM6: `cancelled` on request, `not-cancelled` if no change was pending, and `aborted` if a new server is too slow or the leader steps
+   * Rule RM6: `cancelled` on request, `not-cancelled` if no change was pending, and `aborted` if a new server is too slow or the leader steps
    * down.
    */
   | 'cancelled'
@@ -27,16 +27,16 @@ export type RaftMembershipStage =
   | 'aborted'
   /** The new configuration is committed. */
   | 'done'
-  /** RM8: this server learned that it was removed. */
+  /** Rule RM8: this server learned that it was removed. */
   | 'removed';
 
 /** Describes an in-memory state change of a server, for event lists and invariant checks. */
 export type RaftNote =
   | CommonNodeNote
   | { readonly kind: 'restart'; readonly replayed: number; readonly term: number; readonly applied: Slot; readonly damage: string | null }
-  /** RE1: the server requested votes, or pre-votes if `pre` is set. */
+  /** Rule RE1: the server requested votes, or pre-votes if `pre` is set. */
   | { readonly kind: 'start-election'; readonly term: number; readonly pre: boolean; readonly why: 'timeout' | 'asked' | 'transfer' }
-  /** RE3, RE4, RE6: the server's reply to a candidate, with the reason. */
+  /** Rules RE3, RE4, RE6: the server's reply to a candidate, with the reason. */
   | {
       readonly kind: 'ballot';
       readonly term: number;
@@ -57,7 +57,7 @@ export type RaftNote =
   | { readonly kind: 'lead'; readonly term: number; readonly quorum: readonly NodeId[] }
   | { readonly kind: 'resign'; readonly term: number; readonly why: 'higher-term' | 'no-quorum' | 'removed' }
   | { readonly kind: 'hear'; readonly leader: NodeId; readonly term: number }
-  /** RL1, RL3: an entry was appended. `removed` counts the conflicting entries that it replaced. */
+  /** Rules RL1, RL3: an entry was appended. `removed` counts the conflicting entries that it replaced. */
   | {
       readonly kind: 'append';
       readonly index: Slot;
@@ -66,20 +66,20 @@ export type RaftNote =
       readonly why: 'new' | 'first' | 'copied';
       readonly removed: number;
     }
-  /** RL3: the server rejected entries because the preceding entry is missing or has another term. */
+  /** Rule RL3: the server rejected entries because the preceding entry is missing or has another term. */
   | { readonly kind: 'mismatch'; readonly prevIndex: Slot; readonly hint: Slot }
-  /** RL4: the leader moved a follower's next index back. */
+  /** Rule RL4: the leader moved a follower's next index back. */
   | { readonly kind: 'back-up'; readonly to: NodeId; readonly next: Slot }
   | { readonly kind: 'resend'; readonly to: NodeId; readonly from: Slot }
-  /** RC1, RC3: all entries through `index` are committed. */
+  /** Rules RC1, RC3: all entries through `index` are committed. */
   | { readonly kind: 'commit'; readonly index: Slot; readonly how: 'majority' | 'told' }
   | { readonly kind: 'install'; readonly index: Slot; readonly digest: number; readonly from: NodeId }
-  /** RM1: the latest configuration in the log changed. `reverted` means that the previous configuration's entry was overwritten. */
+  /** Rule RM1: the latest configuration in the log changed. `reverted` means that the previous configuration's entry was overwritten. */
   | ({ readonly kind: 'use-configuration'; readonly reverted: boolean } & RaftConfiguration)
-  /** RM2–RM8: progress of a membership change. */
+  /** Rules RM2–RM8: progress of a membership change. */
   | { readonly kind: 'change'; readonly stage: RaftMembershipStage; readonly members: readonly NodeId[] }
   /**
-   * RT1–RT4: progress of a leadership transfer. `sent` means that TimeoutNow was sent. `refused` means that `to` is not another member or
+   * Rules RT1–RT4: progress of a leadership transfer. `sent` means that TimeoutNow was sent. `refused` means that `to` is not another member or
    * the leader is busy.
    */
   | {
@@ -88,7 +88,7 @@ export type RaftNote =
       readonly to: NodeId;
       readonly why: 'asked' | 'preferred' | 'removed';
     }
-  /** RR1–RR3: progress of a read that bypasses the log. */
+  /** Rules RR1–RR3: progress of a read that bypasses the log. */
   | {
       readonly kind: 'read';
       readonly session: number;

@@ -1,4 +1,4 @@
-// Raft elections (RE1–RE9): starting an election, voting, becoming leader and stepping down.
+// Raft elections (rules RE1–RE9): starting an election, voting, becoming leader and stepping down.
 import type { Address, Micros } from '../../../base/units.ts';
 import { nodeBit } from '../../common/members.ts';
 import { NOOP } from '../../common/entry.ts';
@@ -13,13 +13,13 @@ import { sendRedirect } from '../../common/replies.ts';
 
 type ElectionReason = NonNullable<RaftServer['candidacy']>['why'];
 
-/** RE1: the timeout is drawn from [T, 2T). */
+/** Rule RE1: the timeout is drawn from [T, 2T). */
 export function resetElectionTimer(s: RaftServer, out: RaftEffect[]): void {
   const T = s.settings.electionTimeoutMicros;
   if (s.role !== 'leader' && mayCampaign(s)) out.push({ kind: 'timer', timer: 'election', min: T, max: 2 * T - 1 });
 }
 
-/** RE1, RE6: starts an election or pre-vote, normally because the leader was silent or the last election timed out. */
+/** Rules RE1, RE6: starts an election or pre-vote, normally because the leader was silent or the last election timed out. */
 export function startElection(s: RaftServer, pre: boolean, why: ElectionReason, now: Micros, out: RaftEffect[]): void {
   resetElectionTimer(s, out);
   if (s.role === 'leader' || !mayCampaign(s) || (isBoundByLease(s, now) && why !== 'transfer')) return;
@@ -37,7 +37,7 @@ export function startElection(s: RaftServer, pre: boolean, why: ElectionReason, 
   s.role = 'candidate';
   s.term = term;
   s.votedFor = s.id;
-  // RP1: the candidate counts its own vote and sends requests only after the term and vote are synced.
+  // Rule RP1: the candidate counts its own vote and sends requests only after the term and vote are synced.
   const ownVote = { type: 'Vote', term, election: term, pre: false, granted: true } as const;
   const requests = otherVoters(s).map((to) => ({ to, message: makeVoteRequest(s) }));
   out.push({ kind: 'write', record: termRecord(s), then: [{ to: s.id, message: ownVote }, ...requests] });
@@ -57,18 +57,18 @@ const makeVoteRequest = (s: RaftServer): RequestVote => {
   };
 };
 
-/** RE2: requests votes from the servers that have not voted for this candidate. */
+/** Rule RE2: requests votes from the servers that have not voted for this candidate. */
 export function sendVoteRequests(s: RaftServer, out: RaftEffect[]): void {
   for (const to of otherVoters(s))
     if ((s.candidacy!.votes & nodeBit(to)) === 0) out.push({ kind: 'send', to, message: makeVoteRequest(s) });
 }
 
-/** Decides on a vote or pre-vote request (RE3, RE4, RE6–RE8). */
+/** Decides on a vote or pre-vote request (rules RE3, RE4, RE6–RE8). */
 export function onRequestVote(s: RaftServer, from: Address, m: RequestVote, now: Micros, out: RaftEffect[]): void {
   const { term, pre } = m;
-  // RE9, RT2: a forced election is meant to replace a live leader, but only a transfer overrides the lease.
+  // Rules RE9, RT2: a forced election is meant to replace a live leader, but only a transfer overrides the lease.
   const unforced = m.forced === undefined;
-  // RM8: a candidate whose log has a later term may have been added by a newer leader, so it is not treated as a non-member.
+  // Rule RM8: a candidate whose log has a later term may have been added by a newer leader, so it is not treated as a non-member.
   const outsider = !isVoter(s.log.configuration(), from) && m.lastTerm <= s.term;
   if (unforced && outsider && hasLeader(s, now)) return rejectNonMember(s, from, m, out);
   const blockedByLeader = unforced ? isBlockedByLeader(s, pre, now) : m.forced === 'asked' && isBoundByLease(s, now);
@@ -86,7 +86,7 @@ export function onRequestVote(s: RaftServer, from: Address, m: RequestVote, now:
   out.push({ kind: 'write', record: termRecord(s), then: [{ to: from, message: makeReply() }] });
 }
 
-// RM8: rejects a non-member without adopting its term. A leader also reports the removal, so that the candidate stops campaigning.
+// Rule RM8: rejects a non-member without adopting its term. A leader also reports the removal, so that the candidate stops campaigning.
 function rejectNonMember(s: RaftServer, from: Address, { term, pre }: RequestVote, out: RaftEffect[]): void {
   const canConfirmRemoval = s.leadership !== null && isMembershipSettled(s, s.leadership);
   const removed = { index: s.commitIndex, members: s.log.configuration().members };
@@ -98,7 +98,7 @@ function rejectNonMember(s: RaftServer, from: Address, { term, pre }: RequestVot
   });
 }
 
-// RM8: accepts the leader's removal notice, unless this server's log has a later configuration.
+// Rule RM8: accepts the leader's removal notice, unless this server's log has a later configuration.
 function onRemoved(s: RaftServer, { index, members }: NonNullable<VoteReply['removed']>, out: RaftEffect[]): void {
   if (s.candidacy === null || s.log.configuration().index > index) return;
   s.removedAt = index;
@@ -113,12 +113,12 @@ function decideVote(s: RaftServer, from: Address, m: RequestVote): Extract<RaftE
   return behind && !s.settings.broken.has('any-log') ? 'log-behind' : 'granted';
 }
 
-// RR2: whether the server is bound by a lease that it granted by replying to its leader, or may have granted before a restart.
+// Rule RR2: whether the server is bound by a lease that it granted by replying to its leader, or may have granted before a restart.
 const isBoundByLease = (s: RaftServer, now: Micros): boolean =>
   s.settings.leaseMicros > 0 &&
   (now < s.barredUntil || (s.heardAt !== null && now - s.heardAt < addRaftClockDrift(s, s.settings.leaseMicros)));
 
-// RE6: a server with a live leader denies pre-votes. RE8: with `checkQuorum`, it also denies votes.
+// Rule RE6: a server with a live leader denies pre-votes. Rule RE8: with `checkQuorum`, it also denies votes.
 function isBlockedByLeader(s: RaftServer, pre: boolean, now: Micros): boolean {
   return isBoundByLease(s, now) || ((pre || s.settings.checkQuorum) && hasLeader(s, now));
 }
@@ -135,7 +135,7 @@ export function onVote(s: RaftServer, from: Address, m: VoteReply, now: Micros, 
   else if (m.granted) countVote(s, from, now, out);
 }
 
-// A majority of votes elects the candidate (RE5). A majority of pre-votes starts the election (RE6).
+// A majority of votes elects the candidate (rule RE5). A majority of pre-votes starts the election (rule RE6).
 function countVote(s: RaftServer, by: Address, now: Micros, out: RaftEffect[]): void {
   const c = s.candidacy!;
   c.votes |= nodeBit(by);
@@ -146,7 +146,7 @@ function countVote(s: RaftServer, by: Address, now: Micros, out: RaftEffect[]): 
   else becomeLeader(s, c.votes, now, out);
 }
 
-// RE5, RC2: a new leader assumes that follower logs match its own until they reject, and first appends an entry of its own term.
+// Rules RE5, RC2: a new leader assumes that follower logs match its own until they reject, and first appends an entry of its own term.
 function becomeLeader(s: RaftServer, votes: number, now: Micros, out: RaftEffect[]): void {
   // If rule RC2 (append a no-op on election) is disabled, the last existing entry takes the place of the no-op.
   const next = s.log.last() + (s.settings.broken.has('commit-earlier-terms') && s.log.last() > s.log.floor ? 0 : 1);
@@ -176,7 +176,7 @@ function becomeLeader(s: RaftServer, votes: number, now: Micros, out: RaftEffect
   else out.push({ kind: 'write', record: null, then: [{ to: s.id, message: { type: 'Appended', term: s.term, index: next } }] });
 }
 
-/** RE3: moves to a higher term as a follower that has not voted. */
+/** Rule RE3: moves to a higher term as a follower that has not voted. */
 export function adoptTerm(s: RaftServer, term: number, out: RaftEffect[]): void {
   if (s.role === 'leader') resignLeadership(s, 'higher-term', out);
   else becomeFollower(s, out);
@@ -185,7 +185,7 @@ export function adoptTerm(s: RaftServer, term: number, out: RaftEffect[]): void 
   out.push({ kind: 'write', record: termRecord(s), then: [] });
 }
 
-/** RE3, RE7: steps down and redirects requests that are not in the log. Appended requests may or may not be committed by a later leader. */
+/** Rules RE3, RE7: steps down and redirects requests that are not in the log. Appended requests may or may not be committed by a later leader. */
 export function resignLeadership(s: RaftServer, why: Extract<RaftEffect, { kind: 'resign' }>['why'], out: RaftEffect[]): void {
   const { queue, reads, change } = s.leadership!;
   if (change !== null) out.push({ kind: 'change', stage: 'aborted', members: change.members });

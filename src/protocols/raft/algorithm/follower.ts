@@ -1,4 +1,4 @@
-// The follower role: tracks the leader and replicates its log (RE1, RL3, RL4, RC3, RS2).
+// The follower role: tracks the leader and replicates its log (rules RE1, RL3, RL4, RC3, RS2).
 import { assert } from '../../../base/assert.ts';
 import type { Address, Micros, NodeId } from '../../../base/units.ts';
 import type { RaftEffect } from './effects.ts';
@@ -24,16 +24,16 @@ export function onAppendEntries(s: RaftServer, from: Address, m: AppendEntries, 
   else sendAppendReply(s, from, m, null, out);
 }
 
-/** RS2: installs a snapshot from the current leader. */
+/** Rule RS2: installs a snapshot from the current leader. */
 export function onInstallSnapshot(s: RaftServer, from: Address, m: InstallSnapshot, now: Micros, out: RaftEffect[]): void {
   if (onLeaderContact(s, from, m, now, out)) installSnapshot(s, from, m, out);
 }
 
-// Records contact from the leader (RE1). Returns false, and replies with the current term, if the sender's term is older (RE3).
+// Records contact from the leader (rule RE1). Returns false, and replies with the current term, if the sender's term is older (rule RE3).
 function onLeaderContact(s: RaftServer, from: Address, m: AppendEntries | InstallSnapshot, now: Micros, out: RaftEffect[]): boolean {
   if (m.term < s.term) {
     // The sender may be leading again in the current term, so the round and send time from its old term must not confirm a read or lease
-    // (RR1, RR2).
+    // (rules RR1, RR2).
     sendAppendReply(s, from, { ...m, round: 0, sentAt: -1 }, null, out);
     return false;
   }
@@ -53,14 +53,14 @@ function sendAppendReply(s: RaftServer, to: Address, m: LeaderEchoFields, refuse
   out.push({ kind: 'send', to, message: makeAppendReply(s, m, 0, refused) });
 }
 
-// RL4: the hint is the last index at which the logs may agree. An entry with a term above `prevTerm` cannot match the leader's log there.
+// Rule RL4: the hint is the last index at which the logs may agree. An entry with a term above `prevTerm` cannot match the leader's log there.
 function rejectEntries(s: RaftServer, from: Address, m: AppendEntries, out: RaftEffect[]): void {
   const hint = s.log.lastUpToTerm(m.prevTerm, m.prevIndex);
   out.push({ kind: 'mismatch', prevIndex: m.prevIndex, hint });
   sendAppendReply(s, from, m, { prevIndex: m.prevIndex, hint, hintTerm: s.log.termAt(hint)! }, out);
 }
 
-// RL3: a conflicting entry is removed with all later entries. A matching entry is kept with the entries after it.
+// Rule RL3: a conflicting entry is removed with all later entries. A matching entry is kept with the entries after it.
 function appendFromLeader(s: RaftServer, { prevIndex, entries }: AppendEntries, out: RaftEffect[]): void {
   entries.forEach(({ term, entry }, i) => {
     const index = prevIndex + 1 + i;

@@ -8,10 +8,10 @@ import { highestValueOnQuorum, type FollowerProgress, type RaftLeaderState, type
 import { fixedTimerEffect } from '../../common/effects.ts';
 
 export const MAX_ENTRIES_PER_MESSAGE = 64;
-/** RS2: number of resend intervals for which a sent snapshot is assumed to be in flight. */
+/** Rule RS2: number of resend intervals for which a sent snapshot is assumed to be in flight. */
 const SNAPSHOT_TICKS = 10;
 
-/** RL1: appends to the leader's log, which is append-only. The disk write runs in parallel with replication. */
+/** Rule RL1: appends to the leader's log, which is append-only. The disk write runs in parallel with replication. */
 export function appendAsLeader(s: RaftServer, entry: Entry, why: 'new' | 'first', out: RaftEffect[]): void {
   const { term } = s;
   const index = s.log.append({ term, entry });
@@ -20,7 +20,7 @@ export function appendAsLeader(s: RaftServer, entry: Entry, why: 'new' | 'first'
   out.push({ kind: 'write', record, then: [{ to: s.id, message: { type: 'Appended', term, index } }] });
 }
 
-/** RL1: appends queued requests while the window has room. RT1: paused during a transfer. */
+/** Rule RL1: appends queued requests while the window has room. Rule RT1: paused during a transfer. */
 export function appendQueuedRequests(s: RaftServer, l: RaftLeaderState, out: RaftEffect[]): void {
   const { window, batchSize } = s.settings;
   while (l.queue.length > 0 && l.transfer === null && s.log.last() < s.commitIndex + window) {
@@ -31,7 +31,7 @@ export function appendQueuedRequests(s: RaftServer, l: RaftLeaderState, out: Raf
   }
 }
 
-/** RL1: sends each follower the entries that it has not been sent yet. */
+/** Rule RL1: sends each follower the entries that it has not been sent yet. */
 export function sendEntries(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
   for (const [to, f] of l.followers)
     while (f.next <= s.log.last() && !f.installing && !f.held) {
@@ -57,7 +57,7 @@ const makeAppendEntries = (
   return { type: 'AppendEntries', term: s.term, round: l.round, sentAt, prevIndex, prevTerm, entries, commitIndex: s.commitIndex };
 };
 
-// RS2: used when the follower's next entry has been truncated.
+// Rule RS2: used when the follower's next entry has been truncated.
 function sendSnapshot(s: RaftServer, l: RaftLeaderState, to: NodeId, f: FollowerProgress, now: Micros, out: RaftEffect[]): void {
   const snapshot = s.snapshot!;
   out.push({ kind: 'offer', to, index: snapshot.index, bytes: snapshot.bytes });
@@ -67,7 +67,7 @@ function sendSnapshot(s: RaftServer, l: RaftLeaderState, to: NodeId, f: Follower
   f.sentAt = now;
 }
 
-/** RE1, RR1: starts a heartbeat round. Each heartbeat refers to the follower's last matched entry, so that it is not rejected. */
+/** Rules RE1, RR1: starts a heartbeat round. Each heartbeat refers to the follower's last matched entry, so that it is not rejected. */
 export function sendHeartbeats(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
   l.round++;
   for (const [to, f] of l.followers)
@@ -75,13 +75,13 @@ export function sendHeartbeats(s: RaftServer, l: RaftLeaderState, now: Micros, o
   out.push(fixedTimerEffect('heartbeat', s.settings.heartbeatMicros));
 }
 
-/** RM8: sends a removed server its unconfirmed entries and the commit index, as a final message. */
+/** Rule RM8: sends a removed server its unconfirmed entries and the commit index, as a final message. */
 export function sendToRemovedServer(s: RaftServer, l: RaftLeaderState, to: NodeId, now: Micros, out: RaftEffect[]): void {
   const prevIndex = Math.max(l.followers.get(to)!.match, s.log.floor);
   out.push({ kind: 'send', to, message: makeAppendEntries(s, l, prevIndex, s.log.from(prevIndex + 1, MAX_ENTRIES_PER_MESSAGE), now) });
 }
 
-/** RL2: resends entries that were not acknowledged in time. */
+/** Rule RL2: resends entries that were not acknowledged in time. */
 export function resendEntries(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
   const { resendMicros } = s.settings;
   for (const [to, f] of l.followers) {
@@ -96,7 +96,7 @@ export function resendEntries(s: RaftServer, l: RaftLeaderState, now: Micros, ou
   }
 }
 
-/** RC1: records how far the leader's own log is synced. */
+/** Rule RC1: records how far the leader's own log is synced. */
 export function onAppended(s: RaftServer, m: AppendSyncedMessage, out: RaftEffect[]): void {
   const l = s.leadership;
   if (l === null || m.term !== s.term) out.push({ kind: 'ignore', what: 'Appended', why: 'not-leading' });
@@ -123,7 +123,7 @@ export function onAppendReply(s: RaftServer, from: Address, m: AppendReply, now:
   f.installing = false;
 }
 
-// RL4: moves `next` back past all terms in which the logs cannot agree. Rejections can also result from reordered messages.
+// Rule RL4: moves `next` back past all terms in which the logs cannot agree. Rejections can also result from reordered messages.
 function backtrackFollower(
   s: RaftServer,
   to: NodeId,
@@ -132,7 +132,7 @@ function backtrackFollower(
   out: RaftEffect[],
 ): void {
   const last = s.log.lastUpToTerm(hintTerm, hint);
-  // RS2: the logs may also differ at the snapshot's last entry. In that case, the follower needs the snapshot.
+  // Rule RS2: the logs may also differ at the snapshot's last entry. In that case, the follower needs the snapshot.
   const agreed = last === s.log.floor && s.log.floorTerm > hintTerm ? last - 1 : last;
   const next = Math.max(agreed, f.match) + 1;
   if (prevIndex <= f.match || f.installing || next > prevIndex || (f.repaired && next >= f.from)) {
@@ -144,7 +144,7 @@ function backtrackFollower(
   f.repaired = true;
 }
 
-/** RC1, RC2: commits the highest entry synced on a majority, and all earlier entries, if it is from the current term. */
+/** Rules RC1, RC2: commits the highest entry synced on a majority, and all earlier entries, if it is from the current term. */
 export function commitReplicatedEntries(s: RaftServer, l: RaftLeaderState, out: RaftEffect[]): void {
   const index = highestValueOnQuorum(s, (m) => (m === s.id ? l.synced : l.followers.get(m)!.match));
   if (index <= s.commitIndex || (s.log.termAt(index) !== s.term && !s.settings.broken.has('commit-earlier-terms'))) return;

@@ -1,4 +1,4 @@
-// RR2: leases expire on each server's local clock, so both sides allow for the bound on clock drift.
+// Rule RR2: leases expire on each server's local clock, so both sides allow for the bound on clock drift.
 import type { Micros } from '../../../base/units.ts';
 import { highestValueOnQuorum, type RaftLeaderState, type RaftServer } from './server.ts';
 

@@ -25,7 +25,7 @@ export class RaftLog {
     this.configurations = [{ index: 0, members, old: null }];
   }
 
-  /** RM1: the latest configuration, committed or not. */
+  /** Rule RM1: the latest configuration, committed or not. */
   configuration(): RaftConfiguration {
     return this.configurations.at(-1)!;
   }
@@ -90,7 +90,7 @@ export class RaftLog {
     return found;
   }
 
-  /** RL4: returns the last index, at or before `index`, whose term is at most `term`. */
+  /** Rule RL4: returns the last index, at or before `index`, whose term is at most `term`. */
   lastUpToTerm(term: number, index: Slot): Slot {
     let last = Math.min(index, this.last());
     while (last > this.floor && this.termAt(last)! > term) last--;

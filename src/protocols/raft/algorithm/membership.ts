@@ -1,4 +1,4 @@
-// Raft membership changes (RM1–RM8). The leader appends a requested change once the new servers have caught up. A configuration takes
+// Raft membership changes (rules RM1–RM8). The leader appends a requested change once the new servers have caught up. A configuration takes
 // effect on a server as soon as it is in that server's log.
 import type { Micros, NodeId, Slot } from '../../../base/units.ts';
 import { isVoter, highestValueOnMajority, type RaftConfiguration } from './configuration.ts';
@@ -7,7 +7,7 @@ import { resetElectionTimer } from './election.ts';
 import { appendAsLeader, sendToRemovedServer } from './leader.ts';
 import { isMembershipSettled, makeFollowerProgress, type RaftLeaderState, type RaftServer } from './server.ts';
 
-/** RM6: a change is aborted after this many catch-up rounds, or when a new server is silent for this many election timeouts. */
+/** Rule RM6: a change is aborted after this many catch-up rounds, or when a new server is silent for this many election timeouts. */
 const MAX_CATCH_UP_ROUNDS = 10;
 
 function reportStage(stage: RaftMembershipStage, members: readonly NodeId[], out: RaftEffect[]): void {
@@ -19,7 +19,7 @@ const countDifferences = (a: readonly NodeId[], b: readonly NodeId[]): number =>
 const newServers = (s: RaftServer, members: readonly NodeId[]): readonly NodeId[] =>
   without(members, [s.id, ...s.log.configuration().members]);
 
-/** Starts a membership change, one at a time (RM4). New servers first catch up without voting (RM6). */
+/** Starts a membership change, one at a time (rule RM4). New servers first catch up without voting (rule RM6). */
 export function onReconfigure(s: RaftServer, members: readonly NodeId[], now: Micros, out: RaftEffect[]): void {
   const l = s.leadership;
   if (l === null || isBusy(s, l) || members.length === 0 || countDifferences(members, s.log.configuration().members) === 0)
@@ -35,7 +35,7 @@ function isBusy(s: RaftServer, l: RaftLeaderState): boolean {
   return l.transfer !== null || !(isMembershipSettled(s, l) || mayOverlap);
 }
 
-/** RM6: cancels a change that is not in the log yet. */
+/** Rule RM6: cancels a change that is not in the log yet. */
 export function onCancelReconfigure(s: RaftServer, out: RaftEffect[]): void {
   const l = s.leadership;
   if (l === null || l.change === null) reportStage('not-cancelled', s.log.configuration().members, out);
@@ -49,7 +49,7 @@ function abandonChange(s: RaftServer, l: RaftLeaderState, stage: 'cancelled' | '
   reportStage(stage, members, out);
 }
 
-/** RM2, RM3, RM5: appends the next configuration once its preconditions hold. */
+/** Rules RM2, RM3, RM5: appends the next configuration once its preconditions hold. */
 export function advanceRaftMembership(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
   const c = s.log.configuration();
   if (c.old !== null && c.index <= s.commitIndex && hasCommittedOwnTerm(s))
@@ -57,7 +57,7 @@ export function advanceRaftMembership(s: RaftServer, l: RaftLeaderState, now: Mi
   catchUp(s, l, now, out);
   if (l.change === null || l.change.round !== null || !hasCommittedOwnTerm(s)) return;
   const { members } = l.change;
-  // RM6: a configuration without a responsive majority would halt the cluster.
+  // Rule RM6: a configuration without a responsive majority would halt the cluster.
   const heardAt = highestValueOnMajority(members, (m) => (m === s.id ? now : l.followers.get(m)!.heardAt));
   if (now - heardAt >= s.settings.electionTimeoutMicros) return;
   l.change = null;
@@ -65,11 +65,11 @@ export function advanceRaftMembership(s: RaftServer, l: RaftLeaderState, now: Mi
   appendAsLeader(s, { type: 'configuration', members, after: 1, ...(joint && { old: c.members }) }, 'new', out);
 }
 
-// RM5: whether the leader has committed an entry of its own term.
+// Rule RM5: whether the leader has committed an entry of its own term.
 const hasCommittedOwnTerm = (s: RaftServer): boolean =>
   s.log.termAt(s.commitIndex) === s.term || s.settings.broken.has('change-before-commit');
 
-// RM6: a round ends when the new servers have every entry that existed at its start. After a short round, few entries remain, so they count
+// Rule RM6: a round ends when the new servers have every entry that existed at its start. After a short round, few entries remain, so they count
 // as caught up.
 function catchUp(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
   if (l.change === null || l.change.round === null) return;
@@ -84,7 +84,7 @@ function catchUp(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect
   if (caughtUp) reportStage('caught-up', members, out);
 }
 
-/** RM8: handles a committed configuration entry. If it completes the change, removed servers get one final message. */
+/** Rule RM8: handles a committed configuration entry. If it completes the change, removed servers get one final message. */
 export function onConfigurationApplied(s: RaftServer, index: Slot, now: Micros, out: RaftEffect[]): void {
   const c = s.log.configuration();
   if (c.index !== index || c.old !== null) return;
@@ -99,7 +99,7 @@ export function onConfigurationApplied(s: RaftServer, index: Slot, now: Micros, 
   if (!isVoter(c, s.id) && isVoter(s.log.configurationAt(index - 1), s.id)) reportStage('removed', c.members, out);
 }
 
-/** RM1: reports a change of the latest configuration and resets the election timer, which a new voter needs. */
+/** Rule RM1: reports a change of the latest configuration and resets the election timer, which a new voter needs. */
 export function reportConfigurationChange(s: RaftServer, before: RaftConfiguration, out: RaftEffect[]): void {
   const c = s.log.configuration();
   // A snapshot may contain a copy of the same configuration.

@@ -9,11 +9,11 @@ export interface RequestVote {
   readonly type: 'RequestVote';
   /** The election's term. In a pre-vote, the candidate has not started this term yet. */
   readonly term: number;
-  /** RE6: true for a pre-vote, whose reply is not binding. */
+  /** Rule RE6: true for a pre-vote, whose reply is not binding. */
   readonly pre: boolean;
   readonly lastIndex: Slot;
   readonly lastTerm: number;
-  /** Set if an operator (RE9) or the leader (RT2) started the election instead of a timeout. */
+  /** Set if an operator (rule RE9) or the leader (rule RT2) started the election instead of a timeout. */
   readonly forced?: 'asked' | 'transfer';
 }
 export interface VoteReply {
@@ -24,10 +24,10 @@ export interface VoteReply {
   readonly election: number;
   readonly pre: boolean;
   readonly granted: boolean;
-  /** RM8: set by the leader if the candidate is not a member as of this committed index. */
+  /** Rule RM8: set by the leader if the candidate is not a member as of this committed index. */
   readonly removed?: { readonly index: Slot; readonly members: readonly NodeId[] };
 }
-/** RT1: the leader tells a follower to start an election immediately. */
+/** Rule RT1: the leader tells a follower to start an election immediately. */
 export interface TimeoutNow {
   readonly type: 'TimeoutNow';
   readonly term: number;
@@ -35,9 +35,9 @@ export interface TimeoutNow {
 /** Fields that a follower echoes so that the leader can confirm its leadership. */
 export interface LeaderEchoFields {
   readonly term: number;
-  /** RR1: the heartbeat round of the message. */
+  /** Rule RR1: the heartbeat round of the message. */
   readonly round: number;
-  /** RR2: send time on the leader's clock. */
+  /** Rule RR2: send time on the leader's clock. */
   readonly sentAt: Micros;
 }
 export interface AppendEntries extends LeaderEchoFields {
@@ -48,7 +48,7 @@ export interface AppendEntries extends LeaderEchoFields {
   readonly entries: readonly RaftLogEntry[];
   readonly commitIndex: Slot;
 }
-/** RS2: transfers a snapshot. `snapshot.bytes` determines the transmission time. */
+/** Rule RS2: transfers a snapshot. `snapshot.bytes` determines the transmission time. */
 export interface InstallSnapshot extends LeaderEchoFields {
   readonly type: 'InstallSnapshot';
   readonly snapshot: RaftSnapshot;
@@ -59,7 +59,7 @@ export interface AppendReply extends LeaderEchoFields {
   /** The follower's log matches the leader's and is synced through this index; 0 if the reply does not report a match. */
   readonly match: Slot;
   /**
-   * RL3: set if the log has no entry with `prevTerm` at `prevIndex`. RL4: the logs may still agree through `hint`, whose term is
+   * Rule RL3: set if the log has no entry with `prevTerm` at `prevIndex`. Rule RL4: the logs may still agree through `hint`, whose term is
    * `hintTerm`.
    */
   readonly refused: { readonly prevIndex: Slot; readonly hint: Slot; readonly hintTerm: number } | null;

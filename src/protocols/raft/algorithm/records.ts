@@ -6,17 +6,17 @@ import type { IdentityRecord } from '../../common/node.ts';
 
 export type RaftRecord =
   | IdentityRecord
-  /** RP1: the current term and the vote in that term (0 if none). */
+  /** Rule RP1: the current term and the vote in that term (0 if none). */
   | { readonly type: 'term'; readonly term: number; readonly votedFor: NodeId }
   /** A log entry. It replaces any earlier entries at or after its index. */
   | ({ readonly type: 'append'; readonly index: Slot } & RaftLogEntry)
   /**
-   * RS1: replaces all entries through the snapshot's index, and discards previously written entries after `last`. Includes the term and
+   * Rule RS1: replaces all entries through the snapshot's index, and discards previously written entries after `last`. Includes the term and
    * vote, because it outlives their records.
    */
   | { readonly type: 'snapshot'; readonly snapshot: RaftSnapshot; readonly last: Slot; readonly term: number; readonly votedFor: NodeId };
 
-/** Returns an index that the records skip, in write order, or 0 if there is no gap. A server never writes a log with a gap (RL3). */
+/** Returns an index that the records skip, in write order, or 0 if there is no gap. A server never writes a log with a gap (rule RL3). */
 export function findRaftLogGap(records: readonly RaftRecord[]): Slot {
   const covered = records.reduce((max, r) => (r.type === 'snapshot' ? Math.max(max, r.snapshot.index) : max), 0);
   let previous: Slot | null = null;

@@ -15,7 +15,7 @@ export function replyAfterApply(s: RaftServer, r: AppliedResult, out: RaftEffect
   sendReply(s, w.client, r, out);
 }
 
-/** RP1: acknowledges that the log matches the leader's through `match`, once all writes are synced. */
+/** Rule RP1: acknowledges that the log matches the leader's through `match`, once all writes are synced. */
 export function acknowledgeAppend(s: RaftServer, to: Address, m: LeaderEchoFields, match: Slot, out: RaftEffect[]): void {
   out.push({ kind: 'write', record: null, then: [{ to, message: makeAppendReply(s, m, match, null) }] });
 }

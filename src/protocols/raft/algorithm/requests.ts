@@ -1,4 +1,4 @@
-// Client requests, which the leader deduplicates and answers after applying them (RQ1, RQ2), and reads that bypass the log (RR1–RR3).
+// Client requests, which the leader deduplicates and answers after applying them (rules RQ1, RQ2), and reads that bypass the log (rules RR1–RR3).
 import type { Address, Micros } from '../../../base/units.ts';
 import type { ClientRequest } from '../../common/client-messages.ts';
 import type { RaftEffect } from './effects.ts';
@@ -31,14 +31,14 @@ export function reportIfQueued(s: RaftServer, { session, sequence }: ClientReque
     out.push({ kind: 'queue', session, sequence, why: 'window', length: queue.length });
 }
 
-// RR3: any server can serve a stale read, and reports how far it lags behind its log.
+// Rule RR3: any server can serve a stale read, and reports how far it lags behind its log.
 function serveStaleRead(s: RaftServer, client: Address, m: ClientRequest, out: RaftEffect[]): void {
   const { session, sequence } = m;
   out.push({ kind: 'read', session, sequence, stage: 'answered', index: s.appliedIndex });
   sendReply(s, client, { session, sequence, result: s.machine.peek(m.operation) }, out, 'stale', s.log.last() - s.appliedIndex);
 }
 
-// RR1: the commit index is reliable only once an entry of this term is committed. RR2: a lease confirms the read immediately.
+// Rule RR1: the commit index is reliable only once an entry of this term is committed. Rule RR2: a lease confirms the read immediately.
 function onRead(
   s: RaftServer,
   l: RaftLeaderState,
@@ -56,7 +56,7 @@ function onRead(
   out.push({ kind: 'read', session, sequence, index, ...stageFields });
 }
 
-/** RR1: pending reads share one heartbeat round. A read is served once a majority has acknowledged its round and its index is applied. */
+/** Rule RR1: pending reads share one heartbeat round. A read is served once a majority has acknowledged its round and its index is applied. */
 export function serveReadyReads(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
   if (l.reads.length === 0) return;
   confirmReads(s, l, out);

@@ -11,7 +11,7 @@ export interface RaftServer extends ReplyingNode {
   settings: RaftSettings;
   /** Number of records read during recovery, reported in the `restart` note. */
   readonly replayed: number;
-  /** RP1: persistent state, which may not be synced yet. `votedFor` is 0 if the server has not voted in this term. */
+  /** Rule RP1: persistent state, which may not be synced yet. `votedFor` is 0 if the server has not voted in this term. */
   term: number;
   votedFor: NodeId;
   readonly log: RaftLog;
@@ -19,11 +19,11 @@ export interface RaftServer extends ReplyingNode {
   leader: NodeId;
   /** Local time of the last contact from the leader; null if there was none since startup. */
   heardAt: Micros | null;
-  /** RR2: the server grants no votes until this time, because it forgot its lease grant in a restart. */
+  /** Rule RR2: the server grants no votes until this time, because it forgot its lease grant in a restart. */
   barredUntil: Micros;
-  /** RM8: the commit index in a leader's notice that this server was removed; null if there was no notice. */
+  /** Rule RM8: the commit index in a leader's notice that this server was removed; null if there was no notice. */
   removedAt: Slot | null;
-  /** The election in progress. `votes` is a bitmask of supporters. During a pre-vote, the server is still a follower (RE6). */
+  /** The election in progress. `votes` is a bitmask of supporters. During a pre-vote, the server is still a follower (rule RE6). */
   candidacy: { readonly term: number; readonly pre: boolean; readonly why: 'timeout' | 'asked' | 'transfer'; votes: number } | null;
   leadership: RaftLeaderState | null;
   /** `snapshot` is the newest synced or installed snapshot. `taking` is being serialized or written. */
@@ -33,37 +33,37 @@ export interface RaftServer extends ReplyingNode {
 
 /** Leader-only state, discarded when the leader steps down. */
 export interface RaftLeaderState {
-  /** RC2: index of the first entry in the leader's term. */
+  /** Rule RC2: index of the first entry in the leader's term. */
   readonly first: Slot;
-  /** RC1: the leader's own log is synced through this index. */
+  /** Rule RC1: the leader's own log is synced through this index. */
   synced: Slot;
   /**
-   * Replication state for the other voters, for new servers that are catching up (RM6), and for removed servers until the removal is
-   * committed (RM8).
+   * Replication state for the other voters, for new servers that are catching up (rule RM6), and for removed servers until the removal is
+   * committed (rule RM8).
    */
   readonly followers: Map<NodeId, FollowerProgress>;
   /** `queue` holds requests not yet appended, in arrival order. `inFlight` tracks appended requests by session until they are applied. */
   queue: PendingRequest[];
   readonly inFlight: Map<SessionId, number>;
-  /** RR1: the latest heartbeat round, and the pending reads. */
+  /** Rule RR1: the latest heartbeat round, and the pending reads. */
   round: number;
   reads: PendingRaftRead[];
   change: RaftMembershipChange | null;
   transfer: RaftLeadershipTransfer | null;
-  /** RT3: true once the leader has sent TimeoutNow in this term. */
+  /** Rule RT3: true once the leader has sent TimeoutNow in this term. */
   leaseGivenUp: boolean;
-  /** RT4: earliest time for a transfer to the preferred leader. */
+  /** Rule RT4: earliest time for a transfer to the preferred leader. */
   preferAfter: Micros;
 }
 
-/** RM6: a requested change that is not in the log yet. Immutable. */
+/** Rule RM6: a requested change that is not in the log yet. Immutable. */
 interface RaftMembershipChange {
   readonly members: readonly NodeId[];
   /** The current catch-up round: its number, target index and start time. Null once the new servers have caught up. */
   readonly round: { readonly number: number; readonly goal: Slot; readonly since: Micros } | null;
 }
 
-/** RT1: a leadership transfer in progress. Immutable. */
+/** Rule RT1: a leadership transfer in progress. Immutable. */
 export interface RaftLeadershipTransfer {
   readonly to: NodeId;
   readonly why: 'asked' | 'preferred' | 'removed';
@@ -81,15 +81,15 @@ export interface FollowerProgress {
   match: Slot;
   /** Time when entries or a snapshot were last sent. */
   sentAt: Micros;
-  /** RL4: true if entries were resent after a rejection and are still unacknowledged, so further rejections are redundant. */
+  /** Rule RL4: true if entries were resent after a rejection and are still unacknowledged, so further rejections are redundant. */
   repaired: boolean;
   /**
-   * RL2: `silent` is true after a timeout until the follower replies, and limits it to one message at a time. `held` is true while that
+   * Rule RL2: `silent` is true after a timeout until the follower replies, and limits it to one message at a time. `held` is true while that
    * message is in flight.
    */
   silent: boolean;
   held: boolean;
-  /** RS2: true while a snapshot is in flight. */
+  /** Rule RS2: true while a snapshot is in flight. */
   installing: boolean;
   /** Time of the last reply, the highest acknowledged round, and the latest acknowledged send time. Times are on the leader's clock. */
   heardAt: Micros;
@@ -97,7 +97,7 @@ export interface FollowerProgress {
   ackedAt: Micros;
 }
 
-/** RR1: a pending read, served once it is confirmed and `index` is applied. */
+/** Rule RR1: a pending read, served once it is confirmed and `index` is applied. */
 export interface PendingRaftRead extends PendingRequest {
   readonly mode: 'quorum' | 'leader-lease' | 'follower-lease';
   readonly index: Slot;
@@ -120,7 +120,7 @@ export const makeFollowerProgress = (next: Slot, now: Micros): FollowerProgress 
   ackedAt: -1,
 });
 
-/** Returns the highest value that a majority has reached. RM3: a joint configuration needs a majority of each side. */
+/** Returns the highest value that a majority has reached. Rule RM3: a joint configuration needs a majority of each side. */
 export function highestValueOnQuorum(s: RaftServer, getValue: (member: NodeId) => number): number {
   const { members, old } = s.log.configuration();
   return Math.min(highestValueOnMajority(members, getValue), old === null ? Infinity : highestValueOnMajority(old, getValue));
@@ -128,14 +128,14 @@ export function highestValueOnQuorum(s: RaftServer, getValue: (member: NodeId) =
 
 export const otherVoters = (s: RaftServer): readonly NodeId[] => votersOf(s.log.configuration()).filter((m) => m !== s.id);
 
-/** RM7, RM8: voters may start elections. So may a removed server, until it learns that its removal is committed. */
+/** Rules RM7, RM8: voters may start elections. So may a removed server, until it learns that its removal is committed. */
 export function mayCampaign(s: RaftServer): boolean {
   const c = s.log.configuration();
   if (s.removedAt !== null && c.index <= s.removedAt) return false;
   return isVoter(c, s.id) || (c.index > s.commitIndex && isVoter(s.log.configurationAt(c.index - 1), s.id));
 }
 
-/** RM4: whether the latest configuration is committed and not joint, and no change is pending. */
+/** Rule RM4: whether the latest configuration is committed and not joint, and no change is pending. */
 export function isMembershipSettled(s: RaftServer, l: RaftLeaderState): boolean {
   const { index, old } = s.log.configuration();
   return l.change === null && old === null && index <= s.commitIndex;

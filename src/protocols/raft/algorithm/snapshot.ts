@@ -1,4 +1,4 @@
-// A snapshot holds the state machine and session table at an applied index, and replaces the log through that index (RS1, RS2).
+// A snapshot holds the state machine and session table at an applied index, and replaces the log through that index (rules RS1, RS2).
 import type { Address, NodeId, Slot } from '../../../base/units.ts';
 import { checkpointBytes, type StateMachineDump } from '../../common/state-machine.ts';
 import type { RaftConfiguration } from './configuration.ts';
@@ -15,7 +15,7 @@ export interface RaftSnapshot {
   /** Index and term of the last entry that the snapshot covers. */
   readonly index: Slot;
   readonly term: number;
-  /** RM1: the latest configuration among the covered entries. */
+  /** Rule RM1: the latest configuration among the covered entries. */
   readonly configuration: RaftConfiguration;
   readonly state: StateMachineDump;
   /** The state's digest at `index`. */
@@ -24,7 +24,7 @@ export interface RaftSnapshot {
   readonly bytes: number;
 }
 
-/** RS1: starts a snapshot once enough entries have been applied since the last one. Each server decides independently. */
+/** Rule RS1: starts a snapshot once enough entries have been applied since the last one. Each server decides independently. */
 export function takeDueSnapshot(s: RaftServer, out: RaftEffect[]): void {
   const { checkpointEvery, checkpointMode } = s.settings;
   if (checkpointEvery === 0 || s.taking !== null || s.appliedIndex - (s.snapshot?.index ?? 0) < checkpointEvery) return;
@@ -58,7 +58,7 @@ function writeSnapshot(s: RaftServer, snapshot: RaftSnapshot, then: readonly Raf
   out.push({ kind: 'write', record, then: [...then, { to: s.id, message: { type: 'SnapshotSaved', snapshot } }] });
 }
 
-/** RS1: the log is compacted only after the snapshot is synced. */
+/** Rule RS1: the log is compacted only after the snapshot is synced. */
 export function onSnapshotSaved(s: RaftServer, snapshot: RaftSnapshot, out: RaftEffect[]): void {
   if (s.taking?.index === snapshot.index) s.taking = null;
   if (snapshot.index < (s.snapshot?.index ?? 0)) return;
@@ -68,7 +68,7 @@ export function onSnapshotSaved(s: RaftServer, snapshot: RaftSnapshot, out: Raft
   out.push({ kind: 'truncate', index: snapshot.index });
 }
 
-/** RS2: treats the covered entries as committed. Later entries are kept only if the log matches the snapshot. */
+/** Rule RS2: treats the covered entries as committed. Later entries are kept only if the log matches the snapshot. */
 export function installSnapshot(s: RaftServer, from: Address, m: InstallSnapshot, out: RaftEffect[]): void {
   const { snapshot } = m;
   const { index, term, digest } = snapshot;

@@ -67,7 +67,7 @@ function handle(s: RaftServer, input: RaftInput, now: Micros, out: RaftEffect[])
   }
 }
 
-// RP1: reports the recovery result first. RR2: a restarted server has forgotten its lease grant, so it waits a full lease period.
+// Rule RP1: reports the recovery result first. Rule RR2: a restarted server has forgotten its lease grant, so it waits a full lease period.
 function start(s: RaftServer, isNew: boolean, now: Micros, out: RaftEffect[]): void {
   out.push({ kind: 'restart', replayed: s.replayed, term: s.term, applied: s.appliedIndex, damage: s.damage });
   if (s.damage !== null) return;
@@ -119,7 +119,7 @@ function onTimer(s: RaftServer, timer: RaftTimer, now: Micros, out: RaftEffect[]
   }
 }
 
-// RE7: a leader steps down after a timeout without replies from a majority.
+// Rule RE7: a leader steps down after a timeout without replies from a majority.
 function onHeartbeatTimer(s: RaftServer, now: Micros, out: RaftEffect[]): void {
   const l = s.leadership;
   if (l === null) return;
@@ -129,7 +129,7 @@ function onHeartbeatTimer(s: RaftServer, now: Micros, out: RaftEffect[]): void {
   onTransferTick(s, l, now, out);
 }
 
-// RE2, RL2: resends unanswered messages.
+// Rules RE2, RL2: resends unanswered messages.
 function onResendTimer(s: RaftServer, now: Micros, out: RaftEffect[]): void {
   if (s.leadership === null && s.candidacy === null) return;
   out.push(fixedTimerEffect('resend', s.settings.resendMicros));
@@ -151,7 +151,7 @@ function advanceServer(s: RaftServer, now: Micros, out: RaftEffect[]): void {
   advanceRaftTransfer(s, l, now, out);
 }
 
-/** RC3: applies committed entries in log order. */
+/** Rule RC3: applies committed entries in log order. */
 function applyCommitted(s: RaftServer, now: Micros, out: RaftEffect[]): void {
   while (s.appliedIndex < s.commitIndex) {
     const slot = ++s.appliedIndex;

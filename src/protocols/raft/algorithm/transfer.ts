@@ -1,4 +1,4 @@
-// Leadership transfer (RT1–RT4): on request, to the preferred leader, or from a removed leader (RM7).
+// Leadership transfer (rules RT1–RT4): on request, to the preferred leader, or from a removed leader (rule RM7).
 import type { Micros, NodeId } from '../../../base/units.ts';
 import { isVoter } from './configuration.ts';
 import type { RaftEffect } from './effects.ts';
@@ -7,10 +7,10 @@ import { MAX_ENTRIES_PER_MESSAGE, sendHeartbeats } from './leader.ts';
 import type { TimeoutNow } from './messages.ts';
 import { isMembershipSettled, otherVoters, type RaftLeaderState, type RaftServer, type RaftLeadershipTransfer } from './server.ts';
 
-/** RT4: election timeouts to wait after a failed transfer. Each attempt can stall clients for one timeout. */
+/** Rule RT4: election timeouts to wait after a failed transfer. Each attempt can stall clients for one timeout. */
 const RETRY_TIMEOUTS = 10;
 
-/** RT1: handles an operator's transfer request. */
+/** Rule RT1: handles an operator's transfer request. */
 export function onTransfer(s: RaftServer, to: NodeId, now: Micros, out: RaftEffect[]): void {
   const l = s.leadership;
   if (l !== null && mayTransfer(s, l, to)) beginTransfer(l, to, 'asked', now, out);
@@ -20,7 +20,7 @@ export function onTransfer(s: RaftServer, to: NodeId, now: Micros, out: RaftEffe
 const mayTransfer = (s: RaftServer, l: RaftLeaderState, to: NodeId): boolean =>
   l.transfer === null && isMembershipSettled(s, l) && otherVoters(s).includes(to);
 
-// RT4: transfers only to a responsive, nearly caught-up server, because clients wait during a transfer.
+// Rule RT4: transfers only to a responsive, nearly caught-up server, because clients wait during a transfer.
 function transferToPreferred(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
   const { preferredLeader: to, electionTimeoutMicros } = s.settings;
   if (to === 0 || now < l.preferAfter || !mayTransfer(s, l, to)) return;
@@ -34,7 +34,7 @@ function beginTransfer(l: RaftLeaderState, to: NodeId, why: RaftLeadershipTransf
   out.push({ kind: 'hand-over', stage: 'begun', to, why });
 }
 
-/** RT1: sends TimeoutNow once the whole log is committed and the target has it. RM7: a removed leader picks the most up-to-date member. */
+/** Rule RT1: sends TimeoutNow once the whole log is committed and the target has it. Rule RM7: a removed leader picks the most up-to-date member. */
 export function advanceRaftTransfer(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
   if (l.transfer === null && isMembershipSettled(s, l) && !isVoter(s.log.configuration(), s.id)) {
     const best = otherVoters(s).reduce((a, b) => (l.followers.get(b)!.match > l.followers.get(a)!.match ? b : a));
@@ -51,7 +51,7 @@ export function advanceRaftTransfer(s: RaftServer, l: RaftLeaderState, now: Micr
   if (why === 'removed') resignLeadership(s, 'removed', out);
 }
 
-/** Runs on every heartbeat. RT1: aborts a transfer after one election timeout. */
+/** Runs on every heartbeat. Rule RT1: aborts a transfer after one election timeout. */
 export function onTransferTick(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
   const T = s.settings.electionTimeoutMicros;
   if (l.transfer === null) return transferToPreferred(s, l, now, out);
@@ -63,7 +63,7 @@ export function onTransferTick(s: RaftServer, l: RaftLeaderState, now: Micros, o
   if (why === 'removed') resignLeadership(s, 'removed', out);
 }
 
-/** RT2: starts an election immediately, without a pre-vote. */
+/** Rule RT2: starts an election immediately, without a pre-vote. */
 export function onTimeoutNow(s: RaftServer, m: TimeoutNow, now: Micros, out: RaftEffect[]): void {
   if (m.term === s.term) startElection(s, false, 'transfer', now, out);
   else out.push({ kind: 'ignore', what: 'TimeoutNow', why: 'stale' });

@@ -217,7 +217,7 @@ export class RaftChecks {
     for (const table of [this.known, this.committed, this.applied]) table.forget(commonSnapshotIndex);
   }
 
-  // R1: Election Safety.
+  // Invariant R1: Election Safety.
   private checkOneLeader(node: NodeId, term: number): void {
     this.counts.R1!++;
     if (this.server(node).leads === term) return;
@@ -232,7 +232,7 @@ export class RaftChecks {
     elections.push({ term, node, highest: Math.max(term, elections.get(elections.length - 1)?.highest ?? 0) });
   }
 
-  // R2: Leader Append-Only.
+  // Invariant R2: Leader Append-Only.
   private checkAppendOnly(node: NodeId, index: Slot, written: RaftLogEntry): void {
     this.counts.R2!++;
     const { log, leads } = this.server(node);
@@ -242,7 +242,7 @@ export class RaftChecks {
     this.report('R2', [node], index, leaderFact, `It writes ${describeEntry(written)} there.`);
   }
 
-  // R3: Log Matching. By induction, it is enough to check that the same entry always has the same predecessor.
+  // Invariant R3: Log Matching. By induction, it is enough to check that the same entry always has the same predecessor.
   private checkMatching(node: NodeId, index: Slot, { term, entry }: RaftLogEntry): void {
     this.counts.R3!++;
     const before = logTermAt(this.server(node).log, index - 1) ?? -1;
@@ -265,7 +265,7 @@ export class RaftChecks {
       );
   }
 
-  // R4: Leader Completeness. Scans backward, because by R3 a log that has a committed entry has all earlier entries. R5 checks snapshots.
+  // Invariant R4: Leader Completeness. Scans backward, because by R3 a log that has a committed entry has all earlier entries. R5 checks snapshots.
   private checkCompleteness(node: NodeId): void {
     this.counts.R4!++;
     const { log, leads } = this.server(node);
@@ -287,7 +287,7 @@ export class RaftChecks {
     );
   }
 
-  // R5: State Machine Safety. Compares the entry (null for an installed snapshot) and the resulting digest.
+  // Invariant R5: State Machine Safety. Compares the entry (null for an installed snapshot) and the resulting digest.
   private checkApplied(node: NodeId, index: Slot, entry: Entry | null, digest: number): void {
     this.counts.R5!++;
     this.server(node).applied = index;

@@ -1,4 +1,4 @@
-// Describes a Raft server's recovery record by record (RP1, RP2), using the engine's own replay code
+// Describes a Raft server's recovery record by record (rules RP1, RP2), using the engine's own replay code
 // (`protocols/raft/algorithm/recovery.ts`).
 import type { RaftRecord } from '../algorithm/records.ts';
 import { beginRaftReplay, replayRaftRecord } from '../algorithm/recovery.ts';

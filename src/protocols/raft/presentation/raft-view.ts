@@ -156,7 +156,7 @@ function indexDetail(world: World<Raft>, index: Slot, checks: ChosenValueLookup 
 
 export const RAFT_VIEW: ProtocolFrameBuilder<Raft> = {
   card,
-  // RL3: a Raft log has no gaps.
+  // Rule RL3: a Raft log has no gaps.
   extent: (world) => ({
     last: Math.max(...world.nodes.map((n) => serverOf(n).log.last())),
     commitIndex: referenceServer(world).commitIndex,

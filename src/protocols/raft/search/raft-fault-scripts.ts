@@ -72,7 +72,7 @@ function* alternateLeaders(world: AnyWorld, s: RandomStream): FaultScript {
   yield* elect(world, b);
 }
 
-// RM3, RM4: a leader in a minority partition shrinks the cluster to that minority, at once or one server at a time. The majority elects
+// Rules RM3, RM4: a leader in a minority partition shrinks the cluster to that minority, at once or one server at a time. The majority elects
 // another leader.
 function* shrinkToMinority(world: AnyWorld, s: RandomStream): FaultScript {
   const all = leaderThenMembers(world, s);
@@ -83,7 +83,7 @@ function* shrinkToMinority(world: AnyWorld, s: RandomStream): FaultScript {
   yield* elect(world, all.at(-1)!);
 }
 
-// RM5: two consecutive leaders remove each other. With an even number of members, the resulting majorities can be disjoint.
+// Rule RM5: two consecutive leaders remove each other. With an even number of members, the resulting majorities can be disjoint.
 function* removeEachOther(world: AnyWorld, s: RandomStream): FaultScript {
   const [a, b, ...rest] = leaderThenMembers(world, s);
   if (a === undefined || b === undefined) return;
@@ -94,7 +94,7 @@ function* removeEachOther(world: AnyWorld, s: RandomStream): FaultScript {
   yield* elect(world, a);
 }
 
-// RT3: TimeoutNow arrives, possibly after the transfer timed out, and its sender never learns of the election.
+// Rule RT3: TimeoutNow arrives, possibly after the transfer timed out, and its sender never learns of the election.
 function* transferThenIsolate(world: AnyWorld, s: RandomStream): FaultScript {
   const [a, b] = leaderThenMembers(world, s);
   if (a === undefined || b === undefined) return;
@@ -113,7 +113,7 @@ function* transferThenIsolate(world: AnyWorld, s: RandomStream): FaultScript {
   yield [{ kind: 'command', operation: { op: 'get', key: 'x' }, mode: 'leader-lease', to: a }];
 }
 
-// RM6: adds a server, possibly replacing a member. The change may be canceled.
+// Rule RM6: adds a server, possibly replacing a member. The change may be canceled.
 function* join(world: AnyWorld, s: RandomStream): FaultScript {
   const all = leaderThenMembers(world, s);
   if (all.length === 0 || world.nodes.length >= 9) return;
@@ -121,7 +121,7 @@ function* join(world: AnyWorld, s: RandomStream): FaultScript {
   if (randomChance(s, 300_000)) yield [{ kind: 'cancel-reconfigure' }];
 }
 
-// RT1: transfers leadership to a random node, so that the next fault overlaps the transfer.
+// Rule RT1: transfers leadership to a random node, so that the next fault overlaps the transfer.
 function* transfer(world: AnyWorld, s: RandomStream): FaultScript {
   yield [{ kind: 'transfer', to: pickRandom(s, world.nodes).id }];
 }

@@ -15,7 +15,7 @@ export const RAFT_STATE_READER: NodeStateReader<Raft> = {
     return logged && { ballot: termBallot(logged.term), entry: logged.entry };
   },
   chosen: (s, index) => (index <= s.commitIndex ? s.log.get(index)?.entry : undefined),
-  // [RC2] Replicas on disk do not prove that an entry is committed. An entry is committed once a leader has marked it committed, even if
+  // (rule RC2) Replicas on disk do not prove that an entry is committed. An entry is committed once a leader has marked it committed, even if
   // that leader is down.
   findChosen(world, index) {
     const informed = world.nodes.find((n) => RAFT_STATE_READER.chosen(n.node, index) !== undefined);
@@ -46,7 +46,7 @@ function mapNote(n: RaftNote, _index: number, notes: readonly RaftNote[]): NodeE
       const why = n.why === 'first' ? 'filled' : 'new';
       return [{ kind: 'propose', slot, ballot: termBallot(n.term), entry, why }, vote];
     }
-    // RC3: the log has no gaps, so an entry is applied in the same event in which the server learns that it is committed.
+    // Rule RC3: the log has no gaps, so an entry is applied in the same event in which the server learns that it is committed.
     case 'apply': {
       const { slot, entry } = n;
       const how = notes.some((c) => c.kind === 'commit' && c.how === 'majority') ? 'quorum' : 'commit-index';

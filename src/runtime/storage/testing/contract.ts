@@ -93,7 +93,7 @@ export const STORAGE_CONTRACT_CASES: readonly StorageContractCase[] = [
       const durable = await openWithRun(subject);
       const rows = [promiseRow(2, 1), voteRow(3, 1), voteRow(4, 2), voteRow(5, 3), checkpointRow(6, 2), voteRow(7, 4)];
       await durable.commit(makeCommit({ rows: [{ node: 0, remove: [], add: rows }], disks: 3 }), makeCommitCounts(1));
-      // D6: rows covered by the checkpoint are removed, so the first remaining row has a new predecessor.
+      // Rule D6: rows covered by the checkpoint are removed, so the first remaining row has a new predecessor.
       await durable.commit(
         makeCommit({ rows: [{ node: 0, remove: [2, 3, 4], add: [voteRow(5, 3), voteRow(8, 5)] }], disks: 3 }),
         makeCommitCounts(2),

@@ -54,7 +54,7 @@ interface ReadModeSelectProps {
   readonly onChange: (mode: ReadMode) => void;
 }
 
-/** Read mode selector (Q1–Q5). Leases cannot be enabled mid-run, so the help text explains how reads work without leases. */
+/** Read mode selector (rules Q1–Q5). Leases cannot be enabled mid-run, so the help text explains how reads work without leases. */
 function ReadModeSelect({ mode, disabled, onChange }: ReadModeSelectProps) {
   const protocol = useRunState((s) => s.frame?.config.protocol ?? DEFAULT_PROTOCOL);
   const leader = useRunState((s) => s.frame?.config.leaseMicros ?? 0) > 0;

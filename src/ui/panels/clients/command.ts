@@ -51,7 +51,7 @@ export function parseCommandFields({ op, key, value, expect }: CommandFields): R
   }
 }
 
-/** Explains how a lease read behaves if the required lease is disabled (Q3, Q4). Returns '' otherwise. */
+/** Explains how a lease read behaves if the required lease is disabled (rules Q3, Q4). Returns '' otherwise. */
 export function describeMissingLease(mode: ReadMode, leader: boolean, follower: boolean): string {
   if (mode === 'leader-lease' && !leader) return ' This world has no leases: the quorum is asked each time.';
   if (mode === 'follower-lease' && !(leader && follower)) return ' This world has no follower leases: no follower can answer so.';

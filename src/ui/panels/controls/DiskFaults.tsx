@@ -94,7 +94,7 @@ function StallControl({ node, disabled }: NodeProps) {
 /** Number of most recent records that can be selected for corruption. */
 const MAX_RECORD_OPTIONS = 24;
 
-/** D7: corrupts a record of a crashed node only, because a running node would not read the record again. */
+/** Rule D7: corrupts a record of a crashed node only, because a running node would not read the record again. */
 function DamageControl({ node, disabled }: NodeProps) {
   const down = node.status === 'crashed';
   const rows = useNewestRows(node, down);

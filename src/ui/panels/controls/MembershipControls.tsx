@@ -129,7 +129,7 @@ interface LostMembersProps {
   readonly disabled: boolean;
 }
 
-/** D8: offers to replace members that lost their disks. Without its promises and votes, a node must not vote under its old identity. */
+/** Rule D8: offers to replace members that lost their disks. Without its promises and votes, a node must not vote under its old identity. */
 function LostMembers({ frame, policy, disabled }: LostMembersProps) {
   const t = protocolTextsOf(frame.config);
   const changing = describePendingMemberChange(frame) !== '';

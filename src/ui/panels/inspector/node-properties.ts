@@ -19,7 +19,7 @@ export function optionalNodeProperties(n: NodeFrame, frame: Frame): Entry[] {
   ];
 }
 
-// M1, M5, A4: shown only if the membership has ever changed.
+// Rules M1, M5, A4: shown only if the membership has ever changed.
 function membershipEntries({ membership, unaware }: NodeFrame, { log, nodes }: Frame, t: ProtocolTexts): Entry[] {
   const changed = log.members !== undefined || nodes.some((n) => n.membership !== undefined && n.membership !== 'member');
   if (unaware === true) return [['Membership', 'removed; it has not heard of that, and takes itself for a member']];
@@ -33,7 +33,7 @@ const membershipLabels = (t: ProtocolTexts): Readonly<Record<NonNullable<NodeFra
   removed: 'no member any more: it takes no part in what comes after',
 });
 
-/** Describes a node's checkpoint state (C1, C5, D6). */
+/** Describes a node's checkpoint state (rules C1, C5, D6). */
 function checkpointEntries(n: NodeFrame, c: CheckpointFrame, t: ProtocolTexts): Entry[] {
   const facts: Entry[] = [];
   if (c.index > 0) facts.push([capitalize(t.checkpoint), `${t.slot} ${c.index}, ${formatInteger(c.bytes)} bytes, on its disk`]);
@@ -47,7 +47,7 @@ function checkpointEntries(n: NodeFrame, c: CheckpointFrame, t: ProtocolTexts): 
   return facts;
 }
 
-/** Describes a leader's or follower's lease (Q3, Q4). */
+/** Describes a leader's or follower's lease (rules Q3, Q4). */
 function leaseEntry(l: LeaseFrame, at: number, t: ProtocolTexts): Entry {
   const until = `until ${formatTime(l.until)} ms, ${formatDuration(Math.max(0, l.until - at))} left`;
   switch (l.what) {

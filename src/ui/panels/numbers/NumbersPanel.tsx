@@ -111,7 +111,7 @@ function Table({ caption, figures }: { readonly caption: string; readonly figure
   );
 }
 
-/** Q1–Q5: the cost of each read mode, and the known staleness of its replies. */
+/** Rules Q1–Q5: the cost of each read mode, and the known staleness of its replies. */
 function Reads({ reads, members }: { readonly reads: RecentMetrics['reads']; readonly members: number }) {
   const t = useProtocolTexts();
   return (

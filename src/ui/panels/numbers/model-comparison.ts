@@ -107,7 +107,7 @@ export function describeThroughputLimits(frame: MetricsFrame): string {
   );
 }
 
-/** Q1–Q5: describes the messages that a read in this mode needs between nodes. */
+/** Rules Q1–Q5: describes the messages that a read in this mode needs between nodes. */
 export function describeReadCost(mode: ReadMode, members: number, t: ProtocolTexts): string {
   const round = `${2 * (members - 1)} messages`;
   switch (mode) {

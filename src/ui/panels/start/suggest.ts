@@ -45,7 +45,7 @@ function suggestRepair(frame: Frame): NextActionSuggestion | null {
       label: `Deliver ${waiting.label}`,
       says: `It waits at ${formatAddress(waiting.to)}. Messages go in when you say so, in any order.`,
     };
-  // E3, E4: lazy and basic elections never start on a timeout. Suggest the node that can outbid every promised ballot.
+  // Rules E3, E4: lazy and basic elections never start on a timeout. Suggest the node that can outbid every promised ballot.
   const electable = members
     .filter((n) => n.status === 'up' && n.witness !== true)
     .reduce<NodeFrame | undefined>((best, n) => (hasHigherBallot(n, best) ? n : best), undefined);

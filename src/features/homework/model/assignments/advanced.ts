@@ -129,7 +129,7 @@ run until leader n1
 run 50ms
 expect leader n1
 `,
-  // Shows why a node that lost its disk must not vote again [D8]: with that rule disabled, it breaks its earlier promises.
+  // Shows why a node that lost its disk must not vote again (rule D8): with that rule disabled, it breaks its earlier promises.
   'empty-disk': `
 title An empty disk votes
 about In this cluster, a node that has lost its disk may vote again. Show what goes wrong.
