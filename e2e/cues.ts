@@ -1,4 +1,4 @@
-// A sample lecture with three cues, two of which have questions. Used by end-to-end tests and screenshots.
+// A sample lecture with three steps, two of which have questions. Used by end-to-end tests and screenshots.
 import type { Page } from '@playwright/test';
 import { expect, type LabPage } from './lab.ts';
 
@@ -53,7 +53,7 @@ async function makeCue(page: Page, { title, notes, ask, answers = [], why = '' }
   await expect(dialog).toHaveCount(0);
 }
 
-/** Creates a run with three lecture cues and leaves the playhead at the third. */
+/** Creates a run with three lecture steps and leaves the playhead at the third step. */
 export async function prepareSampleLecture(lab: LabPage): Promise<void> {
   const { page } = lab;
   await lab.openWorld(LECTURE_SCENARIO);

@@ -117,7 +117,7 @@ test('Worlds: all are listed, and one from each group opens paused and plays', {
         .locator('.world-open')
         .click();
       await expect.poll(async () => (await lab.run()).title).toBe(world.title);
-      // The world opens paused. Ask the engine for the event, because the frame may still show the previous world.
+      // The simulation opens paused. Ask the engine for the event number, because the page may still show the previous run.
       const { event } = await lab.digest();
       await drawer.getByRole('button', { name: 'Play it' }).click();
       const hasAdvanced = async (): Promise<boolean> => {

@@ -49,7 +49,7 @@ export interface AckSnapshot {
   readonly clients: readonly { readonly session: number; readonly acknowledged: number }[];
 }
 
-/** Reads the acknowledgement counts from the current frame. Returns null before the first frame. */
+/** Reads each client's acknowledged command count from the displayed state. Returns null until a run is displayed. */
 export function readAckSnapshot(): AckSnapshot | null {
   const frame = window.synod?.frame();
   const run = window.synod?.run();

@@ -22,7 +22,6 @@ async function openDialog(lab: LabPage): Promise<Locator> {
   return dialog;
 }
 
-/** Moves through the formats with the arrow keys. */
 async function chooseFormat(dialog: Locator, format: string): Promise<void> {
   const radios = dialog.getByRole('radiogroup', { name: 'What to export' });
   const target = radios.getByRole('radio', { name: format, exact: true });
@@ -226,7 +225,6 @@ test('a long export shows progress, continues while the dialog is closed, and ca
   await dialog.getByRole('button', { name: 'Cancel the export' }).press('Enter');
   await expect(dialog.getByRole('button', { name: 'Export', exact: true })).toBeVisible();
   await expect(dialog.getByRole('status')).toHaveText('');
-  // A new export can start immediately.
   await chooseFormat(dialog, 'Picture');
   expect((await downloadExport(dialog)).name).toMatch(/\.svg$/);
 });

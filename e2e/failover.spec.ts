@@ -55,7 +55,7 @@ test(
       }
       const { log, nodes } = await lab.frame();
       expect(log.truth[8 - log.first]!.ballot!.node).toBe(leader!.node);
-      // The node cards agree with the frame that the log grid shows.
+      // Each running node's card must show that node's applied index.
       for (const n of nodes.filter((n) => n.status === 'up'))
         await expect(lab.card(n.id)).toHaveAccessibleName(new RegExp(`applied up to slot ${n.appliedIndex}`));
       const kinds = (await lab.run()).marks.map((m) => m.kind);

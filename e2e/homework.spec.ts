@@ -48,7 +48,7 @@ async function createAssignment(lab: LabPage): Promise<SharedAssignment> {
   await expect(dialog.getByText('Slot 8 is filled with a no-op')).toBeVisible();
   const text = await textOf(await clickAndDownload(page, dialog.getByRole('button', { name: 'Save as a file' })));
   await dialog.getByRole('button', { name: 'Copy a link' }).click();
-  // The dialog covers the notice, but the live region still announces it.
+  // The dialog covers the "link is copied" notice, so check the ARIA live region instead.
   await expect(page.getByRole('log')).toContainText('The link is copied');
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await page.keyboard.press('Escape');

@@ -84,7 +84,7 @@ test('by keyboard: send a command, drop a message, crash the leader, step back, 
 
 test('F6 cycles through regions, Tab through controls, and focus is visible', async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
-  for (const part of ['.log-grid', '.events-rows', '.track']) await expect(page.locator(part)).toBeVisible(); // Each region loads separately.
+  for (const part of ['.log-grid', '.events-rows', '.track']) await expect(page.locator(part)).toBeVisible(); // The page regions that F6 cycles through load independently.
   const parts = new Set<string>();
   for (let n = 0; n < 8; n++) {
     await page.keyboard.press('F6');

@@ -164,8 +164,6 @@ export class LabPage {
     return events.map((e) => e.text);
   }
 
-  // Locators
-
   button(name: string | RegExp): Locator {
     return this.page.getByRole('button', { name, exact: true });
   }
@@ -174,7 +172,6 @@ export class LabPage {
     return this.page.locator('.transport-play');
   }
 
-  /** The leader status in the stage header. */
   leaderStatus(): Locator {
     return this.page.locator('.stage .kit-panel-note');
   }

@@ -1,4 +1,4 @@
-// Lecture mode: preparing cues, presenting in two windows with a remote, recovering from closed windows, and exporting slides and video.
+// Lecture mode: preparing steps, presenting in two windows with a remote, recovering from closed windows, and exporting slides and video.
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
@@ -156,7 +156,7 @@ test('single-screen mode, stable layout on hover, and reversing each kind of ste
     for (const panels of [[], ['Close Log'], ['Close Events']]) {
       for (const name of panels) await lab.button(name).click();
       await expect(dimmed).toHaveCount(0);
-      await waitForStablePage(page); // The stage expands into a closed panel's space a few frames later.
+      await waitForStablePage(page); // The cluster diagram expands into a closed panel's space a few animation frames later.
       // The hovered message may gain a label, but existing elements must not move.
       const same = expect.arrayContaining(await positions());
       await page.locator('.stage-flight[data-kind="question"] .stage-flight-hit').last().hover();

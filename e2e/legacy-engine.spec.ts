@@ -59,7 +59,7 @@ test('a link from an earlier release opens unchanged, works in every drawer, con
   // The expected values were recorded with the release that created the link.
   expect(await lab.digest()).toMatchObject({ digest: '19fdfb351c8b2b', event: 4050 });
   await lab.waitUntilPaused();
-  // Legacy frames lack all newer fields. Any page error fails the test.
+  // State from a legacy engine lacks newer fields, but every drawer must still render. Any page error fails the test.
   await lab.card(2).click();
   for (const name of ['Cluster', 'Network', 'Disks', 'Clients', 'Checks', 'Numbers', 'This run', 'My runs']) {
     await lab.openDrawer(name);

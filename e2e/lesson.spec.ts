@@ -159,7 +159,7 @@ test('a lesson shows a violation, continues past it, and then replays with all r
   await expect(page.getByRole('region', { name: 'Notices' }).locator('article')).toHaveCount(0);
   const stopped = await lab.digest();
 
-  // The violation is shown again after returning to the lesson stop, and after a reload.
+  // The violation panel must reappear after returning to the current lesson step, and after a reload.
   await page.keyboard.press('ArrowLeft');
   await expect(violationPanel).toHaveCount(0);
   await player.getByRole('button', { name: 'Back to the stop' }).click();
@@ -168,7 +168,7 @@ test('a lesson shows a violation, continues past it, and then replays with all r
   await expect(violationPanel).toBeVisible();
   expect(await lab.digest()).toMatchObject({ event: stopped.event, digest: stopped.digest });
 
-  // Continue past the violation, undo the lesson's action, and return to the lesson stop.
+  // Continue past the violation, undo the lesson's action, and return to the current lesson step.
   await answerLessonStop(player, phantom, 1, true);
   await expect(player.getByRole('heading', { name: 'You have been told “done”' })).toBeVisible();
   await expect(banners).toContainText('I9 did not hold');

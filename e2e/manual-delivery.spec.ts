@@ -15,7 +15,7 @@ test('the candidate whose messages are delivered becomes leader', async ({ lab, 
     await expect(inspector).toContainText('Deliver now');
     await page.keyboard.press('Shift+D');
     await expect(message).toHaveCount(0);
-    await page.keyboard.press('Escape'); // The event list replaces the inspector.
+    await page.keyboard.press('Escape'); // The event list takes the place of the inspector panel.
     await expect(lab.event(new RegExp(`n${from}’s ${type} .*to n${to} is delivered by hand`)).first()).toBeVisible();
   };
 

@@ -9,13 +9,13 @@ export async function findLayoutProblems(page: Page): Promise<string[]> {
   return page.evaluate(inspectLayout);
 }
 
-/** Runs in the page. */
+/** Evaluated in the browser, so this function must be self-contained. */
 function inspectLayout(): string[] {
   const MIN_TARGET_PX = 40;
   const MIN_FONT_PX = 12;
   // Safari zooms in when a field with a smaller font gets focus.
   const MIN_FIELD_FONT_PX = 16;
-  // Six lines of text.
+  // The lesson panel must fit six lines of text.
   const MIN_LESSON_HEIGHT_PX = 132;
   // Elements in data visualizations are exempt, because lists and buttons offer the same actions.
   const EXEMPT_SELECTOR = '.stage-picture, .timeline, .log-grid, .events-rows, .space-time, .unseen, .shell-skips';

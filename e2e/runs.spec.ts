@@ -93,7 +93,6 @@ test('a URL that names a stored run opens it, and an unknown name shows a notice
   expect((await tab.run()).title).toBe('A calm cluster');
 });
 
-/** Hands a run from one tab to another and back. */
 async function handOverBetweenTabs(first: LabPage, second: LabPage, url: string): Promise<void> {
   await first.open(url);
   await first.world(HEALTHY_SCENARIO);

@@ -16,7 +16,6 @@ test('a blind student finishes the first three lessons', { tag: '@soak' }, async
       const end = page.getByRole('region', { name: 'End of the lesson' });
       await expect(end).toBeFocused();
       await expect(liveRegionOf(page)).toContainText(`That was “${lesson.title}”.`);
-      // Review questions about earlier lessons.
       const recall = end.getByRole('group', { name: 'From earlier lessons' });
       for (let remaining = await recall.count(); remaining > 0; remaining = await recall.count()) {
         await user.press(recall.getByRole('button').first());
@@ -57,7 +56,7 @@ const isFocused = (locator: Locator): Promise<boolean> => locator.evaluateAll((a
 test('announces the selected message, the result of an action, and leader changes', async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   const liveRegion = liveRegionOf(page);
-  await expect(liveRegion).toBeAttached(); // The live region loads after the cluster.
+  await expect(liveRegion).toBeAttached(); // The ARIA live region loads later than the cluster diagram.
   await page.keyboard.press('.');
   const { flights } = await lab.frame();
   await expect(liveRegion).toContainText(/Selected: .* from n?c?\d to .*Message 1 of \d/);

@@ -1,4 +1,4 @@
-// The space-time diagram: keyboard navigation, selection shared with the event list and stage, and accessibility.
+// The space-time diagram: keyboard navigation, accessibility, and selection shared with the event list and cluster diagram.
 import { findAxeViolations } from '../tools/axe.ts';
 import { waitForStablePage } from '../tools/screenshots/settle.ts';
 import { HEALTHY_SCENARIO, expect, test, findPageText } from './lab.ts';

@@ -69,7 +69,7 @@ function recordRandomRun(): RecordedTrace {
 interface PageFilesFixture {
   /** Writes a standalone page with the run and returns its file URL. */
   page(recorded: RecordedTrace, options?: { readonly event?: number; readonly embed?: boolean }): Promise<string>;
-  /** Like `page`, but exports through the CLI. */
+  /** Exports a standalone page through the CLI and returns its file URL. */
   exported(recorded: RecordedTrace): Promise<string>;
   /** Writes a text file and returns its file URL. */
   file(name: string, text: string): Promise<string>;
@@ -265,7 +265,7 @@ it('a page without a run still works, and a page with a damaged run shows a noti
   await page.goto(pathToFileURL(TEMPLATE).href);
   await lab.ready();
   await expect(lab.notice('This page stands alone')).toContainText('made without a run');
-  // A sweep runs as a job in the embedded worker.
+  // A parameter sweep runs as a background job in the standalone page's embedded worker.
   await page.goto(`${pathToFileURL(TEMPLATE).href}#measure=window&values=1,4&warm-up=1s&span=1s&with=nodes=3`);
   await expect(page.getByRole('dialog', { name: 'Measure' }).getByRole('status')).toHaveText('All 2 values are measured.');
   const recorded = recordLesson();

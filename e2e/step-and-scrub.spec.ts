@@ -7,7 +7,7 @@ import { HEALTHY_SCENARIO, expect, test } from './lab.ts';
 
 const MANY_EVENTS = 120_000;
 
-/** Generates the trace file of a long run in Node. */
+/** Runs a long simulation in Node.js and returns the text of its trace file. */
 function longRun(): string {
   const opened = openScenario('cluster 5 seed=23 clients=8 think=1ms delay=2ms jitter=1ms sync=1ms loss=1%\nrun 10ms');
   if (!opened.ok) throw new Error(opened.error);

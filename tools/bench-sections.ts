@@ -102,7 +102,7 @@ export function benchmarkExplorer({ events: states, rounds }: BenchParams): Benc
   return [{ name: 'explorer, states a second', value: best, unit: 'states/s' }];
 }
 
-/** The items that a real run queued, and when. The bare heap loop replays them. */
+/** The events that a real run scheduled, and when. The baseline benchmark replays them on a plain heap. */
 interface QueueRecording {
   readonly scheduled: readonly ScheduledEvent<MultiPaxos>[];
   /** `upTo[i]` is the number of items scheduled by the end of event i. */

@@ -1,6 +1,6 @@
-// npm run fuzz: runs random worlds with random faults under the checks, and requires that every request is eventually answered.
-// Exit codes: 0 if nothing is found, 1 if a failure is found (printed with its seed, event, invariant, explanation and facts), 2 for a
-// usage error.
+// npm run fuzz: simulates random clusters with random faults, checks the invariants, and requires that every request is eventually
+// answered. Exit codes: 0 if nothing is found, 1 if a failure is found (printed with its seed, event, invariant, explanation and facts), 2
+// for a usage error.
 import { fork } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

@@ -8,7 +8,7 @@ import type { LessonQuestion } from '../src/features/lessons/model/lesson.ts';
 import { parseLesson } from '../src/features/lessons/model/parse-lesson.ts';
 import { cleanImportedText } from '../src/ui/state/file-text.ts';
 
-/** Digests of `meaningOf`, computed with the parser and HTML renderer of that release. */
+/** Expected digests of `meaningOf`, computed with the parser and HTML renderer of release 5eccacf. */
 const RELEASED: Readonly<Record<string, string>> = {
   'ballots.md': '1869f27f99dc36',
   'batching.md': '0acd5c4cce4c16',

@@ -113,6 +113,6 @@ export interface Violation {
   readonly event: number;
   /** A sentence that describes the violation. */
   readonly text: string;
-  /** The two conflicting facts. */
+  /** Descriptions of the two observations that contradict each other and so violate the invariant. */
   readonly facts: readonly [string, string];
 }

@@ -17,7 +17,7 @@ export interface DropOrPasteContent extends DroppedFiles {
 
 export type ImportedText =
   | { readonly kind: 'link'; readonly params: FragmentParams }
-  /** Also covers scenarios, lessons and logs from other programs, which all open through the same path. */
+  /** The `trace` kind also covers scenarios, lessons and logs from other programs, which all open the same way. */
   | { readonly kind: 'trace'; readonly text: string }
   | { readonly kind: 'refused'; readonly why: string }
   | { readonly kind: 'nothing' };

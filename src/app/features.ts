@@ -22,7 +22,7 @@ import { PAGE_COMMANDS } from './commands/page-commands.ts';
 import { TIME_COMMANDS } from './commands/time-commands.ts';
 import { VIEW_COMMANDS } from './commands/view-commands.ts';
 
-/** This order determines the order of tabs and hooks, and breaks ties between entries with the same `before` value. */
+/** Feature order sets the order of tabs and hooks, and breaks ties between entries with the same `before` value. */
 const FEATURES = [
   shellFeature,
   lessonsFeature,

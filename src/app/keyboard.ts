@@ -44,7 +44,7 @@ const ACTIVATED_BY_SPACE =
   'button, summary, a[href], input, [role=button], [role=switch], [role=checkbox], [role=radio], [role=tab], [role=combobox]';
 const NAVIGATION_KEYS: readonly string[] = ['arrowleft', 'arrowright', 'arrowup', 'arrowdown', 'home', 'end', 'pageup', 'pagedown'];
 
-/** Keys sent by presentation remotes. While presenting, they step through cues regardless of focus; otherwise they scroll. */
+/** Keys sent by presentation remotes. While presenting, they change the lecture step regardless of focus; otherwise they scroll. */
 const isRemoteControlKey = (key: string): boolean => key === 'PageDown' || key === 'PageUp';
 
 /** Whether the focused element handles this key itself. `clicked` is true if it was focused by pointer rather than by keyboard. */

@@ -1,5 +1,5 @@
-// Worker entry point of the served page. The engine and the jobs share it, so that their common code is bundled once. The engine is
-// imported statically, so that it starts without a chain of requests, but a job's worker does not start an engine.
+// Worker entry point shared by the simulation engine and background jobs, so that their common code is bundled once. The engine is imported
+// statically to avoid a chain of requests at startup. A job's worker does not start an engine.
 import { serveEngine } from '../runtime/host/serve-engine.ts';
 import { JOB_WORKER_NAME } from '../runtime/jobs/job.ts';
 import { serveJobs } from '../runtime/jobs/serve-jobs.ts';

@@ -17,7 +17,7 @@ import { startFeatures } from './features.ts';
 
 const makeWorker = (name: string): Worker => new Worker(new URL('./main-worker.ts', import.meta.url), { type: 'module', name });
 
-/** `trace` is opened at its end if there is no stored run. */
+/** If no run is stored, opens the trace file text `trace` at its last event. */
 async function startEngine(trace: string | null = null): Promise<void> {
   watchPageLifecycle();
   watchOtherTabs();

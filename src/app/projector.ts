@@ -17,7 +17,7 @@ const HEARTBEAT_TIMEOUT_MS = 2_000;
 /** How long to wait for a presenter window that has reloaded or navigated away. */
 const RECONNECT_TIMEOUT_MS = 12_000;
 
-/** Runs this window as the projector. `start` starts a local engine, with the run's trace if the run is not persisted. */
+/** Runs this window as a lecture's audience display. `start` starts a local engine, with the trace of any unpersisted run. */
 export function runProjectorWindow(start: (trace: string | null) => Promise<void>): void {
   const presenter = window.opener as Window | null;
   if (presenter === null) return continueWithOwnEngine(start, null);

@@ -53,7 +53,7 @@ const EXEMPT_VIEWS: readonly (DrawerName | DialogName)[] = [
   'practice',
   'handouts',
   'worlds',
-  // The comparison of both protocols.
+  // Views that compare Multi-Paxos with Raft.
   'compare',
   'raft',
   // Shows a log imported from another program, not the run.
@@ -63,9 +63,8 @@ const EXEMPT_VIEWS: readonly (DrawerName | DialogName)[] = [
 const ALLOWED_TEXTS: readonly RegExp[] = [
   // The protocol picker.
   /^Multi-Paxos$/,
-  // Links to the comparison.
+  // Links to the comparison of Multi-Paxos and Raft.
   /Paxos (or|and) Raft/,
-  // "Chosen" here refers to a form field, not to the Paxos term.
   /in the way chosen below/,
 ];
 

@@ -65,7 +65,7 @@ async function openPosition(params: FragmentParams, isReload: boolean): Promise<
   let { tipEvent: tip } = run;
   const slug = titleToUrlSlug(params.get('world') ?? '');
   if (slug !== '' && slug !== titleToUrlSlug(run.title)) {
-    // After a reload, trust the tab's record of its run, because URL updates lag behind.
+    // After a reload, keep the run that this tab had open, because the URL is updated with a delay and may be stale.
     if (isReload) return false;
     const other = await openRunBySlug(slug);
     if (other === null) return false;

@@ -27,13 +27,13 @@ const fallback: FallbackRun = {
   ...(trace === null ? {} : { trace: { name: 'The run in this page', text: trace, event: event ?? 0 } }),
 };
 
-/** `lecture` is the trace received from a presenter window that has closed. */
+/** `lecture` is the trace file text to continue from when a lecture's presenter window has closed. */
 async function startEngine(lecture: string | null = null): Promise<void> {
   await startFeatures();
   const initialRun = lecture === null ? fallback : { ...fallback, trace: { name: 'The run of the lecture', text: lecture, event: null } };
   await connectEngine(() => new InlineWorker({ name: 'synod engine' }), initialRun);
   if (lecture !== null) return startRouter().then(markStartupComplete);
-  markRunSaved(); // The run is already saved in this file.
+  markRunSaved(); // The standalone HTML file already contains the run.
   if (!useUiState.getState().embed) showStandaloneNotice();
   openNotesIfPresent();
   notifyAtRecordingEnd();
@@ -54,7 +54,7 @@ function showStandaloneNotice(): void {
   });
 }
 
-/** Opens the author's notes, if any. Skipped on phones, where the drawer would cover the log. */
+/** Opens the notes drawer if the run has notes or bookmarks. Skipped on phones, where the drawer would cover the log. */
 function openNotesIfPresent(): void {
   const { run } = useRunState.getState();
   if (run === null || (run.notes === '' && run.bookmarks.length === 0) || isPhoneLayout()) return;

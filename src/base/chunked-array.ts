@@ -9,7 +9,7 @@ export class ChunkedArray<T> {
   /** Chunks starting at chunk number `first`. Earlier chunks are discarded and add nothing to the cost of cloning. */
   private chunks: (T | undefined)[][] = [];
   private first = 0;
-  /** Chunks below this number may be shared with a clone, unless they are listed in `own`. */
+  /** Chunks with a lower chunk number may be shared with a clone, unless `own` lists them as already copied. */
   private sharedBelow = 0;
   private own = new Set<number>();
   private count = 0;

@@ -4,11 +4,11 @@ export interface SeedRange {
   readonly seeds: readonly number[];
   /** For the test's title: `seeds 1 to 30`. */
   readonly label: string;
-  /** Vitest's tags for the tier. */
+  /** Vitest tags that assign the test to its tier (quick, slow or soak). */
   readonly tags: string[];
 }
 
-/** Each value is the last seed of its tier. A tier starts after the last seed of the previous tier; the first seed is 1. */
+/** `lastSeeds` gives the last seed of each test tier. Seeds start at 1, and each tier continues after the previous tier. */
 export function seedRangesByTier(lastSeeds: { readonly quick: number; readonly slow?: number; readonly soak?: number }): SeedRange[] {
   const ranges: SeedRange[] = [];
   for (const tier of ['quick', 'slow', 'soak'] as const) {

@@ -21,7 +21,7 @@ export interface CommandSyntax<Name extends string> {
 
 export interface ParsedOption<Name extends string = string> {
   readonly name: Name;
-  /** Undefined for a flag, and when the value is missing. */
+  /** The option's value. Undefined for a boolean flag, or if the user omitted the value. */
   readonly value: string | undefined;
 }
 

@@ -3,7 +3,6 @@
 import { findResultViolation, ReferenceStateMachine } from './reference-machine.ts';
 import type { AppliedCommandResult, EventLogHeader, EventLogLine, EventLogLineOf, ViolationReporter } from './event-file.ts';
 
-/** Mutable. Use one instance per run. */
 export class AppliedLogChecker {
   private readonly next = new Map<string, number>();
   private readonly digests = new Map<number, string>();

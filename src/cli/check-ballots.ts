@@ -24,7 +24,6 @@ interface Votes {
   readonly who: Set<string>;
 }
 
-/** Mutable. Use one instance per run. */
 export class BallotChecker {
   private readonly promised = new Map<string, Ballot>();
   private readonly promisesInFlight = new Map<number, { readonly from: string; readonly message: PromiseMessage }>();

@@ -11,19 +11,18 @@ interface Call {
   answered: number;
   result: Result | null;
   stale: boolean;
-  /** The first reply that any node sent. */
+  /** The first reply that any node sent for this request, whether or not the client received it. */
   firstSentReply: { readonly result: Result; readonly stale: boolean; readonly answered: number } | null;
 }
 
 /** Search budget per key, on top of one state per operation. A key that exceeds it is reported as undecided. */
 const MAX_STATES = 400_000;
 
-/** Mutable. Use one instance per run. */
 export class LinearizabilityChecker {
   private readonly open = new Map<string, Call>();
   private readonly byKey = new Map<string, Call[]>();
   private readonly report: ViolationReporter;
-  /** Keys whose search exceeded `MAX_STATES`. */
+  /** Keys whose linearizability is unknown because the check exceeded `MAX_STATES`. */
   readonly undecided: string[] = [];
 
   constructor(report: ViolationReporter) {
@@ -72,7 +71,7 @@ export class LinearizabilityChecker {
   }
 }
 
-/** A node in the search. All calls below index `base` are linearized, as are those listed in `ahead`. */
+/** A partial linearization. All calls below index `base` are linearized, as are the calls listed in `ahead`. */
 interface SearchState {
   readonly base: number;
   readonly ahead: readonly number[];

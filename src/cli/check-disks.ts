@@ -27,7 +27,6 @@ const emptyDisk = (): Disk => ({ pending: new Map(), synced: 0, promised: 'none'
 /** Called when a record becomes durable. `line` is the event that caused it, or null for a record on an initial disk. */
 export type DurableRecordListener = (node: string, record: DiskRecord, line: EventLogLine | null) => void;
 
-/** Mutable. Use one instance per run. */
 export class DurabilityChecker {
   private readonly disks = new Map<string, Disk>();
   private readonly report: ViolationReporter;

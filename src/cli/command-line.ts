@@ -48,7 +48,7 @@ export interface CliOptions {
   /** Whether to open the browser. */
   readonly browser: boolean;
   readonly can: string | null;
-  /** Bounds for `explore`, keyed by option name. Contains only the options that were given. */
+  /** Model checker limits for `synod explore`, keyed by option name. Contains only the options that were given. */
   readonly bounds: Readonly<Partial<Record<BoundOptionName, number>>>;
 }
 

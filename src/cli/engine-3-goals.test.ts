@@ -1,4 +1,4 @@
-// Legacy engine 3 parses unknown words in a message pattern as entry content, so goals are rewritten or rejected first.
+// Engine version 3 parses unknown words in a message pattern as entry content, so grading goals are rewritten or rejected first.
 import { expect, it } from 'vitest';
 import { runCli } from './testing.ts';
 

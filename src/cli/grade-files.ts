@@ -15,7 +15,7 @@ import { isRejectedError } from '../runtime/host/rejected-error.ts';
 import { readScenarioText } from './files.ts';
 
 export interface GradeArgumentFile extends SubmissionFile {
-  /** The index of the argument that contained the file. */
+  /** Index of the command-line argument (file, folder or archive) that the submission came from. */
   readonly argument: number;
   /** True if the argument is this file itself, and not a folder or archive that contains it. */
   readonly isNamed: boolean;

@@ -60,7 +60,7 @@ export interface CliCommandSpec {
   readonly options: readonly CliOptionName[];
   /** Placeholders in `usage` that the help explains. */
   readonly words: readonly UsagePlaceholder[];
-  /** Describes when the command exits with 1. */
+  /** Help text that describes when the command exits with code 1. */
   readonly found: string;
 }
 

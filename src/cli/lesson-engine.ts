@@ -19,7 +19,7 @@ import { printStderr } from './output.ts';
 
 export interface CheckedLesson {
   readonly mistakes: readonly LessonDiagnostic[];
-  /** A frame for each lesson stop, computed on demand. Present only if the lesson runs on a legacy engine. */
+  /** The display state of each lesson step, computed on demand. Present only if the lesson runs on a legacy engine. */
   readonly frames?: Generator<Frame>;
 }
 

@@ -21,7 +21,6 @@ const REDRAW_INTERVAL_MS = 200; // Used when stderr is a terminal.
 const UNITS_PER_LINE = 50_000; // Used when stderr is not a terminal.
 
 interface ProgressOptions {
-  /** The unit of the reported counts. */
   readonly unit?: 'events' | 'states' | 'lines';
   /** Set to false if the task may block without yielding, because signal handlers could not run then. */
   readonly handleSignals?: boolean;

@@ -28,9 +28,8 @@ const MAX_EVENTS = 10_000_000;
 
 interface ScenarioTrace {
   readonly title: string;
-  /** The text of the trace file. */
   readonly trace: string;
-  /** The digest after the last event, if there is an event. */
+  /** The run's digest after its last event, or undefined if the run has no events. */
   readonly last: TraceDigest | undefined;
   readonly violation: Violation | null;
 }
@@ -86,7 +85,7 @@ export async function recordScenarioTrace(
       break;
     if (reporter.shouldYield()) await reporter.yieldToEventLoop();
   }
-  // `until` can reach past the part of the run that `chooseEngine` has checked.
+  // `--until` can extend the run beyond the events that were checked when the engine version was selected.
   if (notice !== null && isUnexpectedViolation(course, violation))
     throw new RejectedError(
       `Engine ${engine} cannot be the fallback: it violates an invariant with all rules on. ${formatViolationLine(violation!)}`,

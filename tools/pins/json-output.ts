@@ -4,7 +4,7 @@
 const PROSE_FIELDS = ['why', 'says'];
 /** Discriminator fields of tagged unions. */
 const TAG_FIELDS = ['type', 'kind', 'ph', 'cat'];
-/** Maps whose keys depend on the run. */
+/** JSON fields that hold maps whose keys vary from run to run. */
 const COUNTER_FIELDS = ['coverage'];
 
 const maskProse = (key: string, value: unknown): unknown => (PROSE_FIELDS.includes(key) && typeof value === 'string' ? '(text)' : value);

@@ -82,7 +82,7 @@ export class PageDriver {
     }
   }
 
-  /** Opens a drawer by its 1-based position in the rail. */
+  /** Opens a drawer by the 1-based position of its button. */
   async drawer(position: number): Promise<Locator> {
     await this.key(`Shift+Digit${position}`);
     const drawer = this.page.locator('#drawer');
@@ -139,7 +139,6 @@ export class PageDriver {
     if (this.phone) await this.page.getByRole('tab', { name }).click();
   }
 
-  /** Opens the context menu of an element on the stage. */
   async menu(target: Locator): Promise<void> {
     await target.click({ button: 'right' });
     await expect(this.page.getByRole('menu')).toBeVisible();

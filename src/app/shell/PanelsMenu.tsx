@@ -1,4 +1,4 @@
-// Menu that shows and hides the panels next to the stage.
+// Menu that shows and hides the panels next to the cluster diagram.
 import { LayoutPanelLeft } from 'lucide-react';
 import { PANELS, setPanelOpen, useUiState, type PanelName } from '../../ui/state/ui-state.ts';
 import { Menu } from '../../ui/kit/Menu.tsx';

@@ -1,5 +1,5 @@
-// Main area on a phone: the stage and one tabbed panel. While a guide (lesson, assignment or lecture notes) is open, it replaces the panel,
-// and tabs above it switch between stage, log and events. An open drawer also replaces the panel. See phone.css for the layout.
+// Main area on a phone: the cluster diagram and one tabbed panel. An open lesson, assignment or lecture replaces the panel, and tabs above
+// it switch between the diagram, log and events. An open drawer also replaces the panel. See phone.css for the layout.
 import type { ComponentType } from 'react';
 import { Tabs } from 'radix-ui';
 import { useUiState, type PhoneTab, type PhoneView } from '../../ui/state/ui-state.ts';
@@ -36,7 +36,7 @@ export function PhoneMain() {
   const guide = useActiveGuide();
   const nodes = useRunState((s) => s.frame?.nodes.length ?? 0);
   const landscape = usePhoneLayout() === 'lying';
-  // Control drawers leave the stage visible so that their effect can be seen; other drawers cover it. In landscape there is room for both.
+  // Settings drawers leave the cluster diagram visible to show their effect; other drawers cover it. In landscape, both fit.
   const covered = !landscape && drawer !== null && firstDrawerInGroup(drawer, true) !== 'cluster';
   return (
     <div className="phone" data-covered={covered || undefined} data-nodes={classifyNodeCount(nodes)}>
@@ -60,7 +60,7 @@ function PhonePanel({ name }: { readonly name: PanelName }) {
   );
 }
 
-/** Tabs that switch between the stage, log and events while a lesson, assignment or lecture is open. */
+/** Tabs that switch between the cluster diagram, log and events while a lesson, assignment or lecture is open. */
 function ViewTabs() {
   const view = useUiState((c) => c.phoneView);
   return <PhoneTabs label="What is seen" names={VIEWS} value={view} onChange={(next) => useUiState.setState({ phoneView: next })} />;
@@ -117,7 +117,7 @@ function GuideTabs({ guide }: { readonly guide: FeatureGuide }) {
             {PANELS.inspector.label}
           </Tabs.Trigger>
         </Tabs.List>
-        {/* The guide stays mounted, so that it keeps running while the inspector tab is shown. */}
+        {/* `forceMount` keeps the lesson, assignment or lecture running while the inspector tab is shown. */}
         <Tabs.Content value="lesson" className="phone-panel" tabIndex={-1} forceMount>
           <GuidePanel guide={guide} />
         </Tabs.Content>

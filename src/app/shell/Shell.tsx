@@ -103,7 +103,7 @@ function MainArea({ mode }: { readonly mode: LayoutMode }) {
   );
 }
 
-/** Main area when embedded in a slide: only the stage. */
+/** Main area when the app is embedded in a slide: only the cluster diagram. */
 function EmbedMainArea() {
   const title = useRunState((s) => s.run?.title ?? '');
   return (
@@ -139,7 +139,7 @@ function OpeningWatchdog() {
   return <NoticeBoundary>{(stopped || (isOpening && slow)) && <LazyRecoveryPanel />}</NoticeBoundary>;
 }
 
-/** Also rendered in the audience view, because a lesson may switch to another run. */
+/** This prompt is also rendered in a lecture's audience view, because a lesson may switch to another run. */
 function ReplaceRunPrompt() {
   const pending = useReplacePrompt((a) => a.question !== null);
   return <NoticeBoundary>{pending && <LazyReplaceRunDialog />}</NoticeBoundary>;

@@ -141,7 +141,7 @@ interface BannerProps {
 }
 
 function Banner({ tone, icon: Icon, title, broken = false, action, children }: BannerProps) {
-  // Applies only on phones, where the text is collapsed to leave room for the cluster.
+  // Only phones collapse the banner text, to leave room for the cluster diagram.
   const [expanded, setExpanded] = useState(false);
   return (
     <div className={`band${broken ? ' band-broken' : ''}`} data-tone={tone}>

@@ -1,5 +1,5 @@
-// Main area on larger screens: the guide (lesson, assignment or lecture notes), then the stage, then the log above the events. On a
-// portrait tablet the stage is on top. The inspector sits next to the events if there is room, replaces them otherwise, and floats in a
+// Main area on larger screens: the lesson, assignment or lecture notes, then the cluster diagram, then the log above the events. On a
+// portrait tablet the diagram is on top. The inspector sits next to the events if there is room, replaces them otherwise, and floats in a
 // corner if they are closed, so selecting never shifts the layout. Panels can be resized, closed, and reopened from the right edge.
 import type { ReactNode } from 'react';
 import { Panel, Separator } from 'react-resizable-panels';
@@ -18,7 +18,7 @@ import type { FeatureGuide } from '../../ui/state/feature-hooks.ts';
 import { listFeatureHooks } from '../../ui/state/feature-registry.ts';
 import './workspace.css';
 
-// Loaded lazily, so that the shell and stage render first.
+// These panels load lazily, so that the app shell and cluster diagram render first.
 const LogPanel = lazyComponent(async () => (await import('../../ui/panels/log/LogPanel.tsx')).LogPanel);
 export const EventList = lazyComponent(async () => (await import('../../ui/panels/events/EventList.tsx')).EventList);
 export const Inspector = lazyComponent(async () => (await import('../../ui/panels/inspector/Inspector.tsx')).Inspector);
@@ -28,7 +28,7 @@ interface OpenPanels {
   readonly log: boolean;
   readonly events: boolean;
   readonly inspector: boolean;
-  /** Whether the inspector floats over a corner. */
+  /** Whether the inspector is shown as a corner overlay instead of a docked panel. */
   readonly floats: boolean;
 }
 
@@ -78,7 +78,6 @@ function SideBySide({ guide, open }: PanelsProps) {
   return (
     <PanelGroup name="main" panels={[lesson && 'lesson', 'stage', showSide && 'side']} orientation="horizontal">
       {lesson && (
-        // The lesson is wider when there are no side panels.
         <Panel id="lesson" minSize="20%" defaultSize={showSide ? '33%' : '44%'}>
           <GuidePanel guide={guide} />
         </Panel>
@@ -97,7 +96,7 @@ function SideBySide({ guide, open }: PanelsProps) {
   );
 }
 
-/** Tablet layout: the stage on top, with the guide, log and events below it. */
+/** Tablet layout: the cluster diagram on top, with the lesson panel, log and events below it. */
 function Stacked({ guide, open }: PanelsProps) {
   const below = guide !== null || hasSidePanels(open);
   return (
@@ -151,7 +150,7 @@ export function StageHints() {
   );
 }
 
-/** The stage, with hints and a description of the current state below it. */
+/** The cluster diagram, with hints and a description of the current state below it. */
 function StageColumn() {
   return (
     <div className="workspace-column" data-part="stage">
@@ -206,7 +205,7 @@ function EventsAndInspector({ open }: { readonly open: OpenPanels }) {
       {open.events && open.inspector && <ResizeHandle orientation="horizontal" label="Events and inspector" />}
       {open.inspector && (
         <Panel id="inspector" minSize="30%">
-          {/* Closing only clears the selection, so selecting again reopens the inspector. With no selection, closing hides the panel. */}
+          {/* Closing the inspector only clears the selection, so a new selection reopens it. With no selection, closing hides it. */}
           <PanelSlot name="inspector" onClose={closeInspector}>
             <PanelBoundary>
               <Inspector />

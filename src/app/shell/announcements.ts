@@ -20,7 +20,7 @@ const CHOSEN_THROTTLE_MS = 8_000;
 /** Maximum timeline markers announced individually. Earlier ones are only counted. */
 const MAX_MARKERS_ANNOUNCED = 3;
 
-/** Already announced: the run and branch, the leader, the highest chosen slot and the last timeline marker's event. */
+/** State last announced to screen readers: run and branch, leader, highest chosen slot, and last timeline marker's event. */
 const announced = { way: '', leader: '', chosen: 0, mark: -1 };
 const latest: { state: AnnouncedRunState | null } = { state: null };
 
@@ -81,7 +81,7 @@ function eventAnnouncement(): string {
   const sentence = describeCurrentFrame(frame!, false);
   const bookmark = run === null || run.bookmarks.length === 0 ? undefined : bookmarkAt(run, frame!.event);
   if (bookmark === undefined) return sentence;
-  // Strip an assignment's raw goal conditions. The assignment sheet presents them in prose.
+  // Omit an assignment's `goal` and `by` lines from the announcement, because the assignment panel shows them as prose.
   return `Bookmark: ${bookmark.title}. ${bookmark.text.replace(/^(goal|by) .*$/gm, '').trim()} ${sentence}`;
 }
 

@@ -12,7 +12,7 @@ export const READ_INVARIANT_TITLE = 'No answer is older than what a client had b
 /** Number of times that each invariant was checked. Mutable; copy with a spread. */
 export type InvariantCheckCounts = Record<string, number>;
 
-/** A violation without its event number, which `observe` adds. */
+/** An invariant violation without its event number, which the checker's `observe` method adds. */
 export type InvariantFinding = Omit<Violation, 'event'>;
 
 export function makeInvariantFinding(

@@ -16,7 +16,7 @@ import {
 } from './findings.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 
-/** The state of a key starting at a slot. Immutable. */
+/** A key's value and version from log slot `slot` onward. Immutable. */
 interface KeyVersion {
   readonly slot: Slot;
   readonly version: number;
@@ -36,7 +36,7 @@ interface ReadProgress {
 /** Versions retained per key. Replies older than these are not checked. */
 const MAX_VERSIONS = 128;
 
-/** An outstanding request, with the freshness that its reply must have. Immutable. */
+/** An unanswered client request, with the oldest log slot that its reply may reflect. Immutable. */
 interface OutstandingRequest {
   readonly sequence: number;
   readonly key: string;

@@ -7,7 +7,6 @@ export interface TimedBookmark extends Bookmark {
   readonly at: Micros;
 }
 
-/** A map keyed by branch ID and then event number. */
 type ByBranchAndEvent<T> = Map<number, Map<EventNumber, T>>;
 
 /** The editable title, author, notes and bookmarks of a run. Owned by the timeline. */

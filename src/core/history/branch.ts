@@ -29,7 +29,7 @@ export interface Branch {
   readonly inherited: number;
   tipEvent: EventNumber;
   tipAt: Micros;
-  /** State at the tip while the branch is not current. Null if it has not been computed since the run was opened. */
+  /** Simulation state after an inactive branch's last event. Null if it has not been computed since the run was opened. */
   end: Moment | null;
   halt: EngineHalt | null;
   /** True if an invariant check has failed on this branch. */

@@ -7,7 +7,6 @@ import type { Branch } from './branch.ts';
 export const MAX_BRANCHES = 100;
 const MAX_BRANCH_NAME_LENGTH = 80;
 
-/** The event and time at which a branch starts. */
 export interface ForkPoint {
   readonly event: EventNumber;
   readonly at: Micros;

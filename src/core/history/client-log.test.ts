@@ -65,7 +65,7 @@ describe('client history check', () => {
     for (let seed = PAXOS_VIOLATION_SEEDS['read-without-quorum'].byInvariant['I10']!; seed <= 400; seed++) {
       const found = runSeed(seed, { ...SEARCH_DEFAULTS, switches: ['read-without-quorum'], only: ['I10'] });
       if (found.violation?.invariant !== 'I10') continue;
-      // The per-event check fires when the reply is sent. The client receives the reply slightly later.
+      // The invariant check fails when the reply is sent, but the client history records the reply only when it arrives.
       const history = new ClientHistory();
       const world = makePaxosWorld(found.header);
       const due = new Map(found.journal.map((e) => [e.event, e]));

@@ -39,7 +39,6 @@ export class KeyframeIndex {
     this.max = max;
   }
 
-  /** The current number of events between keyframes. */
   get interval(): number {
     return this.distance;
   }
@@ -61,7 +60,7 @@ export class KeyframeIndex {
     if (++this.total > this.max) this.thin(branches);
   }
 
-  /** Adds persisted keyframes, which must be at or after the branch's fork. */
+  /** Adds keyframes loaded from storage. None may precede the event at which the branch forked. */
   addPersisted(branch: Branch, persisted: readonly Keyframe[]): void {
     const existing = new Set(branch.keyframes.map((k) => k.event));
     const missing = persisted.filter((k) => !existing.has(k.event));

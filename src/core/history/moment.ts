@@ -40,17 +40,17 @@ export class Moment {
     return this.world.events;
   }
 
-  /** The time of the last event. */
+  /** Virtual time of the most recently executed event. */
   get at(): Micros {
     return this.world.now;
   }
 
-  /** Whether the next event is an entry of the journal. */
+  /** Whether the next event applies a recorded input from `journal`. */
   actsNext(journal: readonly JournalEntry[]): boolean {
     return journal[this.taken]?.event === this.world.events;
   }
 
-  /** True if a violation blocks the run here: it has not been dismissed, and the next input is not `go-on`. */
+  /** True if an invariant violation blocks the run: the user has not dismissed it, and the next input is not `go-on` (continue). */
   stops(journal: readonly JournalEntry[]): boolean {
     return this.violation !== null && !this.wentOn && !(this.actsNext(journal) && journal[this.taken]!.input.kind === 'go-on');
   }

@@ -7,9 +7,9 @@ export interface Bookmark {
   /** Branch ID. If several branches share the bookmarked event, this is the oldest branch. */
   readonly branch: number;
   readonly event: EventNumber;
-  /** Shown to the audience in a lecture. */
+  /** The bookmark's title, which the audience sees during a lecture. */
   readonly title: string;
-  /** Used as presenter notes in a lecture. */
+  /** The bookmark's body, which serves as presenter notes during a lecture. */
   readonly text: string;
   readonly question?: BookmarkQuestion;
 }

@@ -14,11 +14,11 @@ export interface BranchMetadata {
   readonly digests: readonly EventDigest[];
   /** Event number and virtual time of each bookmark. */
   readonly bookmarks: readonly (readonly [EventNumber, Micros])[];
-  /** Opaque state of the timeline observer for this branch. */
+  /** Opaque data that the `TimelineObserver` saved for this branch. */
   readonly seen: unknown;
 }
 
-/** Captures the current metadata of a branch. `seen` is the observer's state. */
+/** Captures the current metadata of a branch. `seen` is opaque data that the `TimelineObserver` saves with the branch. */
 export function captureBranchMetadata(t: Timeline, branch: Branch, seen: unknown): BranchMetadata {
   const { tipEvent: event, tipAt: at, forkAt, halt, violated, digests, id } = branch;
   const bookmarks = t.annotations.bookmarks().flatMap((b) => (b.branch === id ? [[b.event, b.at] as const] : []));
@@ -27,9 +27,8 @@ export function captureBranchMetadata(t: Timeline, branch: Branch, seen: unknown
 
 export interface SavedBranchState {
   readonly facts: BranchMetadata;
-  /** The state at `facts.event`. */
+  /** Simulation state at the branch's last saved event. */
   readonly keyframe: Keyframe;
 }
 
-/** Saved state by branch ID. */
 export type SavedBranchStates = ReadonlyMap<number, SavedBranchState>;

@@ -13,7 +13,7 @@ import { World } from '../sim/world.ts';
 import { Moment } from './moment.ts';
 import { PROTOCOL_SIMULATIONS } from '../../protocols/simulation.ts';
 
-/** Version of the in-memory layout of `Moment`, excluding the settings. */
+/** Version of the simulation state's in-memory layout, excluding the configuration fields. */
 export const SNAPSHOT_VERSION = 3;
 /** Snapshot layout version plus the number of settings. Settings are only ever added, so the count identifies the set. */
 export const SNAPSHOT_FORMAT_ID = `${SNAPSHOT_VERSION}.${CONFIG_FIELD_NAMES.length}`;
@@ -35,5 +35,5 @@ const CLASSES: ClassRegistry = {
 
 export const serializeMoment = (moment: Moment): string => serializeGraph(moment, CLASSES);
 
-/** Returns a `Moment` that the caller may mutate. */
+/** Returns a simulation state that the caller may mutate. */
 export const deserializeMoment = (text: string): Moment => (deserializeGraph(text, CLASSES) as Moment).clone();

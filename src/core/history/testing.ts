@@ -15,7 +15,7 @@ export function advanceTimeline(t: Timeline, events: number): void {
   for (let i = 0; i < events; i++) if (t.forward() === null) throw new Error(`the run ends at event ${t.shown.event}`);
 }
 
-/** Journals a user input at the displayed point and executes it. */
+/** Records a user input at the timeline's displayed event and executes the input. */
 export function applyUserInput(t: Timeline, input: WorldInput, at = t.shown.at): void {
   const done = t.act(input, at);
   if (!done.ok) throw new Error(done.error);

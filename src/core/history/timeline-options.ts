@@ -29,7 +29,7 @@ export interface TimelineOptions {
   readonly first?: { readonly id: number; readonly name: string };
 }
 
-/** The result of journaling an input. The input is applied by the next `forward()`. */
+/** The result of recording a user input, which the next `Timeline.forward()` call applies. */
 export interface JournaledAction {
   readonly entry: JournalEntry;
   readonly branch: Branch;

@@ -30,13 +30,12 @@ import { AnnotationStore } from './annotation-store.ts';
 
 export type { JournaledAction, TimelineObserver, TimelineOptions } from './timeline-options.ts';
 
-/** Mutable; do not share. */
 export class Timeline {
   readonly header: RunHeader;
   readonly annotations: AnnotationStore;
   readonly branches = new RunBranches();
   current: Branch;
-  /** The state at the tip of the current branch. */
+  /** Simulation state after the last executed event of the current branch. */
   live: Moment;
   /** Number of scripted inputs that the run started with. They are not user actions. */
   private readonly scripted: number;
@@ -57,8 +56,6 @@ export class Timeline {
     this.current = this.branches.add(options.first ?? { name: FIRST_BRANCH_NAME }, null, { event: 0, at: 0 }, script);
     this.keyframes.begin(this.current, this.live);
   }
-
-  // Queries
 
   /** The displayed state. Owned by the timeline; do not mutate. */
   get shown(): Moment {
@@ -97,14 +94,14 @@ export class Timeline {
     return this.runTo(from.clone(), this.current, event);
   }
 
-  /** Like `momentAt`, but for any branch. */
+  /** Returns a copy of the given branch's simulation state after `event` events. */
   momentOf(branch: Branch, event: EventNumber): Moment {
     if (branch === this.current) return this.momentAt(event);
     if (event === branch.tipEvent) return this.endOf(branch).clone();
     return this.replayFromKeyframe(branch, event);
   }
 
-  /** Returns the state at the tip of a branch. Do not mutate it. */
+  /** Returns the simulation state after a branch's last executed event. Callers must not mutate the state. */
   endOf(branch: Branch): Moment {
     if (branch === this.current) return this.live;
     return (branch.end ??= this.replayFromKeyframe(branch, branch.tipEvent));
@@ -134,8 +131,6 @@ export class Timeline {
     }
   }
 
-  // Navigation
-
   /** Displays the state after `event` events. */
   seek(event: EventNumber): void {
     const target = Math.max(0, Math.min(event, this.tipEvent));
@@ -150,7 +145,7 @@ export class Timeline {
     this.past = at >= this.live.at ? null : this.momentOfTime(this.current, at);
   }
 
-  /** Advances by one event, replaying in the past or executing at the tip. Returns null if nothing is scheduled or the run has stopped. */
+  /** Advances by one event, replaying a past event or executing a new one. Returns null if none is scheduled or the run stopped. */
   forward(): AnyEventRecord | null {
     if (this.past === null) return this.advance();
     const record = this.past.step(this.current.journal);
@@ -158,7 +153,7 @@ export class Timeline {
     return record;
   }
 
-  // Executes a new event at the tip.
+  // Executes a new event at the end of the current branch.
   private advance(): AnyEventRecord | null {
     if (this.current.halt !== null || this.live.stops(this.current.journal)) return null;
     const { event } = this.live;
@@ -204,11 +199,9 @@ export class Timeline {
     return moment;
   }
 
-  // Inputs
-
   /**
-   * Journals an input at the displayed state. `at` is clamped between the previous and next events. Forks if the state is before the tip or
-   * scripted inputs are pending. `joined` makes the input part of the previous action.
+   * Records an input at the displayed event. `at` is clamped between the previous and next events. Forks if the branch has later events or
+   * pending scripted inputs. `joined` makes the input part of the previous user action.
    */
   act(input: WorldInput, at: Micros, joined = false): Result<JournaledAction> {
     const rejection = findInputError(input, this.current, this.atTip ? this.live : null);
@@ -260,9 +253,7 @@ export class Timeline {
     return forkResult.ok ? ok(action) : forkResult;
   }
 
-  // Branches
-
-  /** Switches to the branch and moves to its tip. */
+  /** Switches to a history branch and moves to its latest event. */
   switchTo(id: number): Result<null> {
     const target = this.branches.get(id);
     if (target === undefined) return errorResult(`There is no branch ${id}.`);
@@ -359,7 +350,7 @@ export class Timeline {
     }
   }
 
-  // The new branch takes ownership of `moment`.
+  // The new history branch takes ownership of the simulation state passed in, so the caller must not reuse that state.
   private fork(moment: Moment, name: string): Result<null> {
     const capacity = this.branches.checkCapacity();
     if (!capacity.ok) return capacity;

@@ -8,7 +8,7 @@ export interface TokenNode {
   readonly children: TokenNode[];
 }
 
-/** A list and its item count as two levels. */
+/** Maximum Markdown nesting depth. A list and its item count as two levels. */
 const MAX_DEPTH = 24;
 /** Short table rows are padded with empty cells, so a small text can describe millions of elements. */
 const MAX_ELEMENTS = 50_000;
@@ -45,7 +45,7 @@ parser.block.State = class extends parser.block.State {
 
 const CJK = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}]/u;
 
-// CommonMark needs a space after `*term (note)*`. Chinese, Japanese and Korean have none there.
+// CommonMark needs a space after emphasis that ends in punctuation, but Chinese, Japanese and Korean text has no such space.
 parser.inline.State = class extends parser.inline.State {
   override scanDelims(start: number, canSplitWord: boolean): ReturnType<StateInline['scanDelims']> {
     const run = super.scanDelims(start, canSplitWord);

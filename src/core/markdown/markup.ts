@@ -63,7 +63,7 @@ function convert(node: TokenNode): MarkupNode | readonly MarkupNode[] {
     case 'image':
       return image(attribute('src'), textOf(children));
     case 'heading_open':
-      // Heading levels 1 and 2 are reserved for the titles of the lesson and the lesson stop.
+      // Start at h3, because h1 and h2 are reserved for the lesson title and its section titles.
       return element(token.tag <= 'h3' ? 'h3' : 'h4', children);
     case 'ordered_list_open':
       return element('ol', children, attribute('start') === '' ? {} : { start: attribute('start') });

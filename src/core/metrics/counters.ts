@@ -82,13 +82,13 @@ const COUNTER_DETAILS: TotalsObserver<RunCounters> = {
   },
 };
 
-/** Updates the counters for one event. This is a hot path, so each message and note is visited once. */
+/** Updates the counters for one event. This is a hot path, so the event's contents are traversed only once. */
 export function updateRunCounters(c: RunCounters, record: NormalizedEventRecord): void {
   const { happening: h } = record;
   if (c.beside.candidacies.length > 0) c.beside = addVoteReportStats(c.beside, record);
   const reply = addEventToTotals(c, record, COUNTER_DETAILS);
   if (reply !== null) sampleReply(c, record.at, reply);
-  // Only inputs have a null cause.
+  // Only external inputs have a null `cause`, so test that field first.
   if (record.cause === null && h.kind === 'input' && (h.input.kind === 'set' || h.input.kind === 'set-node-sync'))
     resetSamples(c, record.at);
 }

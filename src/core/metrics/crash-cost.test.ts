@@ -8,7 +8,7 @@ import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts
 
 const LOADED: WorldConfig = { ...DEFAULT_CONFIG, clients: 8, thinkMicros: 0, checkpointEvery: 0, readPercent: 0 };
 
-/** Cuts the power and counts the answered commands that are on no disk. */
+/** Simulates a power failure and counts the acknowledged commands that survive on no disk. */
 function countLostCommands(world: World<MultiPaxos>, answered: readonly string[]): number {
   world.apply({ kind: 'power-failure' }, world.now);
   const surviving = new Set<string>();

@@ -8,19 +8,15 @@ import { nodeStateReaderOf, type NodeStateReader } from '../sim/reader.ts';
 import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
 
-/** Counts of commands that would be missing from every disk. */
+/** Numbers of client commands that a cluster-wide power failure would lose. */
 export interface PowerFailureLoss {
-  /** Commands whose clients already have a reply. */
   readonly acknowledged: number;
   readonly unacknowledged: number;
 }
 
 /** Maximum unsynced rows inspected per disk, oldest first. */
 const MAX_UNSYNCED_ROWS = 4096;
-/**
- * Recent durable rows to inspect when a node's memory cannot show whether a vote is durable. Cached votes are recent, so their durable
- * copies are too.
- */
+/** Number of newest synced disk records to scan for a durable copy of a cached vote. Cached votes are recent, so their copies are too. */
 const MAX_LOOKBACK_ROWS = 256;
 const NO_COST: PowerFailureLoss = { acknowledged: 0, unacknowledged: 0 };
 

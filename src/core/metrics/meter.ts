@@ -7,7 +7,7 @@ import { addEventToTotals, makeEventTotals, type ClientReplyNote, type EventTota
 
 const MAX_LATENCIES = 65_536;
 
-/** Metrics since the meter was created or `reset`. */
+/** Collects message counts and latencies since construction or the last `reset`. */
 export class RunMeter implements TotalsObserver<EventTotals> {
   totals = makeEventTotals();
   messages: Record<MessageClass, number> = { phase1: 0, phase2: 0, client: 0, learning: 0, heartbeat: 0 };

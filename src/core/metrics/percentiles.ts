@@ -1,6 +1,6 @@
 import type { Micros } from '../../base/units.ts';
 
-/** Both values are null for an empty sample. */
+/** p50 and p99 are null if there are no latency samples. */
 export interface LatencyPercentiles {
   readonly p50Micros: Micros | null;
   readonly p99Micros: Micros | null;

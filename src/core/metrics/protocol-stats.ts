@@ -133,7 +133,7 @@ function addProposalStats(b: ProtocolStats, node: NodeId, n: NodeEvent & { kind:
   return { ...b, adopted: b.adopted + adopted, takeOver };
 }
 
-// Rule R3: a slot that is chosen but not applied in the same event lies above a gap.
+// Rule R3: if a slot is chosen but not applied in the same event, an earlier log slot is still missing.
 function addChosenStats(b: ProtocolStats, n: NodeEvent & { kind: 'chosen' }, record: NormalizedEventRecord): ProtocolStats {
   const { takeOver: t } = b;
   if (n.how === 'catch-up' && t?.node === record.actor) return { ...b, takeOver: { ...t, fetched: t.fetched + 1 } };

@@ -28,7 +28,7 @@ describe('recent performance metrics', () => {
     expect(f.phase1).toBe(0);
     expect(f.phase2 / f.commands).toBeCloseTo(2 * (DEFAULT_CONFIG.nodes - 1), 0);
     expect(f.phase2Rounds).toBe(f.commands);
-    // Two client hops, two protocol hops, one sync.
+    // Commit latency includes a client round trip, a replication round trip and one disk sync.
     expect(f.p50Micros).toBeGreaterThan(40_000);
     expect(f.p99Micros).toBeGreaterThanOrEqual(f.p50Micros);
     expect(f.reads.map((r) => r.mode)).toEqual(['log']);
@@ -44,7 +44,7 @@ describe('recent performance metrics', () => {
     );
     advance(2_000);
     if (policy === 'alpha-window') expect(counters.pauseMicros).toBe(0);
-    // The pause lasts at least the round trip that chooses the configuration.
+    // Requests are blocked for at least the round trip that commits the new configuration.
     else expect(counters.pauseMicros).toBeGreaterThan(2 * DEFAULT_CONFIG.delayMicros);
     expect(counters.drainingSince).toBeNull();
   });

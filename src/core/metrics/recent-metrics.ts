@@ -9,7 +9,7 @@ interface ReadMetrics {
   readonly mode: ReadMode;
   readonly answers: number;
   readonly p50Micros: Micros;
-  /** Maximum number of slots by which a read was known to lag. */
+  /** Worst known staleness of a read, in log slots. */
   readonly behind: number;
 }
 
@@ -20,7 +20,7 @@ export interface RecentMetrics {
   readonly perSecond: number;
   readonly p50Micros: Micros;
   readonly p99Micros: Micros;
-  /** Counts between the first and last reply of the sample. */
+  /** Messages and round trips per Paxos phase, counted between the first and last sampled client reply. */
   readonly phase1: number;
   readonly phase2: number;
   readonly phase1Rounds: number;

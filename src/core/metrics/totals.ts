@@ -44,10 +44,10 @@ export const makeEventTotals = (appliedUpTo: Slot = 0): EventTotals => ({
 /** A reply that a client received. `afterMicros` is the request's latency. */
 export type ClientReplyNote = Extract<SimulatorNote<AnyProtocol>, { kind: 'answered' }>;
 
-/** Lets an aggregator collect more detail in the same pass over an event. Each method is called after the item is counted. */
+/** Callbacks invoked after each message or node event is counted, so that extra statistics need no second pass. */
 export interface TotalsObserver<T> {
   onMessage(totals: T, name: MessageClass, message: AnyMessage): void;
-  /** For speed, not called for the events that every node repeats per slot: append, count, apply, and commit by index. */
+  /** For speed, not called for the per-slot events of every node: log append, vote counting, apply, and commit by index. */
   onNodeEvent?(totals: T, event: NodeEvent, record: NormalizedEventRecord): void;
 }
 

@@ -26,7 +26,7 @@ const MAX_STORED_BINS = 256;
 const MAX_SHOWN_BINS = 100;
 /** Initial bin width. It doubles whenever bins are merged. */
 const INITIAL_BIN_MICROS: Micros = 5_000;
-/** Bins are merged for display while they average fewer replies than this. */
+/** Time buckets are merged for display while they average fewer client replies than this. */
 const MIN_REPLIES_PER_BIN = 3;
 /** Merging sparse bins never reduces the number of bins below this value. */
 const MIN_BINS = 12;

@@ -11,7 +11,7 @@ export function causingEventOf(record: AnyEventRecord): EventNumber | null {
   return record.cause === null || (isScheduled && record.cause === 0) ? null : record.cause;
 }
 
-/** Returns '' if no event in the run caused this one. */
+/** Describes the earlier event that caused `record`, or returns '' if there is none. */
 export function describeEventCause(record: AnyEventRecord, narrator: ProtocolNarrator<AnyProtocol>): string {
   const { happening: h } = record;
   const cause = causingEventOf(record);

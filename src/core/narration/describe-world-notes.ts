@@ -1,4 +1,4 @@
-// Describes the simulator's own notes on an event: client requests and replies, and external events on nodes and disks.
+// Describes the trace events that the simulator emits: client requests and replies, and external events on nodes and disks.
 import { formatExactDuration, plural } from '../../base/format.ts';
 import { formatAddress, USER_CLIENT_ID } from '../../base/units.ts';
 import { formatCommandId, formatShortOperation, type Operation, type OperationResult } from '../../protocols/common/entry.ts';
@@ -14,7 +14,7 @@ import { protocolPresentationOf } from '../../protocols/presentation.ts';
 
 type WorldNoteOf<K extends SimulatorNote<AnyProtocol>['kind']> = Extract<SimulatorNote<AnyProtocol>, { kind: K }>;
 
-/** Returns null if another sentence already covers the note. */
+/** Returns null if another sentence of the event description already covers this trace event. */
 export function describeWorldNote(n: SimulatorNote<AnyProtocol>, c: NarrationContext<AnyProtocol>): EventSentence | null {
   switch (n.kind) {
     case 'invoke':
@@ -36,7 +36,7 @@ export function describeWorldNote(n: SimulatorNote<AnyProtocol>, c: NarrationCon
     case 'busy':
       return describeBusy(n, c);
     case 'truncated':
-      return null; // Described by the node's own `truncate` note.
+      return null; // The node's own `truncate` trace event already describes the log truncation.
     case 'disk-full':
       return describeDiskFull(n, c);
     case 'added':

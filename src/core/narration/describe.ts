@@ -49,7 +49,7 @@ export function describeEvent(record: AnyEventRecord, world: AnyWorld): Describe
 }
 
 function collectSentences(c: NarrationContext<AnyProtocol>): EventSentence[] {
-  // A node whose write failed loses the other effects of the event.
+  // A node stops when a disk write fails, so the actions that it reported in this event are not described.
   const stopped = c.record.worldNotes.some((n) => n.kind === 'disk-full');
   const parts = [...(stopped ? [] : describeNotes(c)), ...c.record.worldNotes.flatMap((n) => describeWorldNote(n, c) ?? [])];
   const happening = describeEventTrigger(c.record.happening, c, narratorOf(c.world), parts.length > 0);

@@ -16,7 +16,7 @@ export interface DescribedEvent {
   readonly interest: 'routine' | 'notable' | 'landmark';
   /** Categories for filtering the event list. */
   readonly topics: readonly EventTopic[];
-  /** The command that the event concerns (`c1#7`), or ''. `slot` is 0 if there is none. */
+  /** ID of the client command involved (`c1#7`), or ''. `slot` is the log slot involved, or 0. */
   readonly command: string;
   readonly slot: number;
   /** Nodes that recovered from disk in this event, if any. The per-record details are fetched on demand. */

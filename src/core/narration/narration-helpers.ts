@@ -7,7 +7,6 @@ import type { World } from '../sim/world.ts';
 import type { DescribedEvent, EventTopic } from './described-event.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 
-/** The event being described. */
 export interface NarrationContext<P extends AnyProtocol> {
   readonly record: EventRecord<P>;
   /** The world state after the event. */
@@ -16,17 +15,17 @@ export interface NarrationContext<P extends AnyProtocol> {
 
 /** The grammatical forms that refer to the acting node or client in an event description, by name or by pronoun. */
 export interface ActorWordForms {
-  /** At the start of a sentence: `n3` or `It`. */
+  /** The subject as written at the start of a sentence: `n3` or `It`. */
   readonly start: string;
-  /** Within a sentence: `n3` or `it`. */
+  /** The subject as written in the middle of a sentence: `n3` or `it`. */
   readonly inner: string;
-  /** Possessive: `n3's` or `Its`. */
+  /** The possessive form of the sentence's subject: `n3's` or `Its`. */
   readonly own: string;
 }
 
 /** One sentence of an event description, with its metadata. */
 export interface EventSentence {
-  /** Sentences are ordered by descending weight. */
+  /** Sort priority within an event description; higher values come first. */
   readonly weight: number;
   readonly text: (s: ActorWordForms) => string;
   readonly rules: readonly string[];
@@ -93,9 +92,9 @@ export const routineEventSentence = (
 
 /** Describes the node events of one protocol. Client, disk, network and user events are described by shared code. */
 export interface ProtocolNarrator<P extends AnyProtocol> {
-  /** Describes all notes of one kind from an event. */
+  /** Describes all trace events of one kind that a node emitted in one simulation event. */
   notes(notes: readonly P['note'][], c: NarrationContext<P>): EventSentence | readonly EventSentence[] | null;
-  /** `delivered`, `sync` and `timer` describe events for which the node reported no notes. */
+  /** `delivered`, `sync` and `timer` provide fallback descriptions for events in which the node reported no state change. */
   delivered(flight: Flight<P>, c: NarrationContext<P>): EventSentence;
   sync(h: Extract<EventTrigger<AnyProtocol>, { kind: 'sync' }>, c: NarrationContext<P>): EventSentence;
   timer(h: Extract<EventTrigger<P>, { kind: 'timer' }>, c: NarrationContext<P>): EventSentence;
@@ -103,6 +102,6 @@ export interface ProtocolNarrator<P extends AnyProtocol> {
   timerCause(timer: P['timer']): string;
   /** Returns a sentence about the messages that a node sent in the event in which its write failed, or ''. */
   sentBeforeFailure?(c: NarrationContext<P>): string;
-  /** Maps a Multi-Paxos rule ID cited by a shared sentence to this protocol's rule IDs. */
+  /** Translates a Multi-Paxos specification rule ID into this protocol's equivalent rule IDs. */
   rulesFor(code: string): readonly string[];
 }

@@ -13,10 +13,10 @@ import type { RecoveryStep } from './recovery.ts';
 export interface ProtocolPresentation<P extends AnyProtocol> {
   readonly narrator: ProtocolNarrator<P>;
   readonly view: ProtocolFrameBuilder<P>;
-  /** Formats a note compactly for golden scenario output. */
+  /** Formats a node's trace event compactly, for the golden files of scenario tests. */
   formatNote(note: P['note']): string;
-  /** Explains a restart step by step. `rows` are the disk rows before it, including torn ones. `node` is the state after `record`. */
+  /** Explains a restart step by step, from the disk records before it (including torn ones) and the node's state after it. */
   describeRecovery(rows: readonly DiskRow<P>[], node: SimNode<P>, record: EventRecord<P>): readonly RecoveryStep[];
-  /** Writers of the export formats that inspect node and disk state. */
+  /** Factories for the protocol-specific exporters, which read node and disk state. */
   readonly exporters?: { readonly [Id in ExportId]?: (header: RunHeader) => ExportWriter<ExecutedEvent<P>> };
 }

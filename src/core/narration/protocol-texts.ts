@@ -1,10 +1,10 @@
-// The wording that differs between protocols. Each protocol implements these interfaces in its `presentation` folder. Members are named
-// after the Multi-Paxos term, like the fields of a frame; the comments give the Raft text as a second example.
+// UI strings that differ between protocols. Each protocol implements these interfaces in its `presentation` folder. Properties are named
+// after the Multi-Paxos term, and the comments give the Raft text as an example.
 import type { ConfigFieldName } from '../sim/config.ts';
 import type { BallotFrame } from '../view/frame.ts';
 import type { MarkerKind } from '../view/marker-icons.ts';
 
-/** Short texts for every view. They are part of the first page load. Look them up with `protocolTextsOf`. */
+/** Short protocol-specific UI strings, included in the initial bundle. Look them up with `protocolTextsOf`. */
 export interface ProtocolTexts {
   readonly title: string;
   /** The algorithm's name in the warning about disabled protocol rules, as in "this is not Paxos". */
@@ -14,9 +14,9 @@ export interface ProtocolTexts {
   readonly ballot: string;
   /** The word that precedes a slot number. Raft: "index". */
   readonly slot: string;
-  /** Locates an entry, before a slot number. Raft: "at index". */
+  /** UI phrase that precedes a log position number, such as "at index" in Raft. */
   readonly inSlot: string;
-  /** Locates an entry in an unspecified slot. Raft: "at an index". */
+  /** UI phrase for an unspecified log position, such as "at an index" in Raft. */
   readonly inAnySlot: string;
   /** The noun used when counting log positions. Raft: "entry". */
   readonly entry: string;
@@ -28,26 +28,26 @@ export interface ProtocolTexts {
   readonly checkpoint: string;
   readonly checkpoints: string;
   readonly checkpointAbbreviation: string;
-  /** The word for a node's support for a candidate. Raft: "vote". */
+  /** UI term for a Paxos promise. Raft calls this a "vote". */
   readonly promise: string;
   readonly promises: string;
-  /** The word for a node's stored copy of an entry. Raft: "copy". */
+  /** UI term for a log entry that a node has accepted. Raft calls this a "copy". */
   readonly vote: string;
   readonly votes: string;
-  /** The verb for having accepted an entry. Raft: "stored". */
+  /** UI verb for a node having accepted a log entry, such as "stored" in Raft. */
   readonly voted: string;
   /** Capitalized names of the two phases. Raft: "Election" and "Replication". */
   readonly phase1: string;
   readonly phase2: string;
-  /** Completes "messages sent …" for each phase. Raft, Phase 1: "for elections". */
+  /** UI phrase that follows "messages sent", such as "for elections" for Phase 1 in Raft. */
   readonly inPhase1: string;
   readonly inPhase2: string;
 
-  /** A short ballot label for placeholders: "t3". */
+  /** Example ballot shown as placeholder text, such as "t3". */
   readonly exampleBallot: string;
   /** Names a ballot, given its short label: `t3` becomes "term 3". */
   readonly nameBallot: (label: string) => string;
-  /** Follows an entry in a sentence: "(an entry of term 3)". */
+  /** Formats the ballot suffix shown after a log entry, such as "(an entry of term 3)". */
   readonly describeEntryBallot: (ballot: BallotFrame) => string;
   /** Texts about a node's highest known ballot. The ballot is appended to all of them except `none` and `noneStatus`. */
   readonly promised: Readonly<Record<'label' | 'none' | 'status' | 'noneStatus' | 'condition' | 'restart', string>>;
@@ -62,20 +62,19 @@ export interface ProtocolTexts {
   };
   /** Names of disk records in the recovery view. */
   readonly records: Readonly<Record<'promise' | 'vote' | 'votes', string>>;
-  /** IDs of the SPEC.md rules that shared texts cite. */
+  /** IDs of this protocol's SPEC.md rules, for citation in protocol-independent UI text. */
   readonly rules: Readonly<Record<'lease' | 'staleRead' | 'lostDisk' | 'oneChangeAtATime', string>>;
 
   /** Legend entry for the color of messages and log cells. */
   readonly colorLegend: string;
-  /** Label of the no-op counter. */
   readonly noopsLabel: string;
-  /** Examples of the events at which "step one phase" stops. */
+  /** Help text that lists example events at which the "step one phase" playback control stops. */
   readonly phaseChanges: string;
   /** Tooltip of a candidate's timeout bar. */
   readonly candidateTimeout: string;
   /** Explains what a node does when it starts an election. */
   readonly electionHint: string;
-  /** Clauses on the consequence of a full disk and of an emptied disk. */
+  /** Sentence fragments that explain what happens to a node when its disk is full or wiped. */
   readonly diskFull: string;
   readonly diskEmptied: string;
 }
@@ -86,11 +85,11 @@ type Definitions = readonly (readonly [term: string, definition: string])[];
 export interface ProtocolHelp {
   /** Path of the specification, relative to `src/protocols`. */
   readonly specFile: string;
-  /** Maps each rule switch to a one-sentence description of the broken rule. */
+  /** One-sentence description of each protocol rule that can be disabled, keyed by the option that disables the rule. */
   readonly switches: Readonly<Partial<Record<string, string>>>;
   /** Maps each invariant's ID to its title. */
   readonly checkTitles: Readonly<Partial<Record<string, string>>>;
-  /** Explains how members change, or is null if the user chooses a `MembershipPolicy`. */
+  /** Help text on membership changes, or null if the user selects a `MembershipPolicy` instead. */
   readonly membershipChanges: string | null;
   /** Legend of the message shapes and colors. */
   readonly election: string;
@@ -98,21 +97,21 @@ export interface ProtocolHelp {
   readonly colors: string;
   /** Legend of the log cells, by cell state. */
   readonly cells: Definitions;
-  /** Help text for the log grid's ground-truth row. Completes "The row “In fact” shows …". */
+  /** Help text for the log grid row that shows which entries are actually chosen. Follows "The row “In fact” shows". */
   readonly inFact: string;
   /** Replaces the default description of a timeline marker. Null hides a marker that the protocol lacks. */
   readonly marks: Partial<Record<MarkerKind, string | null>>;
   readonly glossary: Definitions;
-  /** Replaces descriptions in the settings table. */
+  /** Protocol-specific overrides for the descriptions of configuration fields. */
   readonly settings: Partial<Record<ConfigFieldName, string>>;
-  /** Describes the cost of a read through the log. */
+  /** Help text on the cost of a read that is replicated through the log. */
   readonly logRead: string;
-  /** Follows a node's name: why the node must not take part after losing its disk. */
+  /** Help text on why a node that lost its disk must not participate. Displayed after the node's name. */
   readonly lostDisk: string;
   /** Warning about replying before a sync. Completes "Broken now by the sync policy:". */
   readonly earlyReplies: string;
-  /** The cost of frequent elections, as a clause. */
+  /** Sentence fragment that explains the cost of frequent leader elections. */
   readonly churnCost: string;
-  /** Real systems that had the bug of a rule switch, by switch name. */
+  /** For each protocol rule that can be disabled, the real systems that had the resulting bug. */
   readonly realWorldBugs: Readonly<Partial<Record<string, string>>>;
 }

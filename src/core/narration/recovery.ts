@@ -6,7 +6,7 @@ import type { AnyProtocol } from '../sim/protocol.ts';
 import type { World } from '../sim/world.ts';
 import type { NormalizedEventRecord } from '../sim/node-event.ts';
 
-/** The node state recovered up to a given step. */
+/** A restarting node's state partway through replaying its disk. */
 export interface RecoveredState {
   /** The promised ballot, such as `2.n1`, or ''. */
   readonly promised: string;
@@ -25,7 +25,7 @@ export interface RecoveryStep {
   readonly lsn: Lsn;
   readonly text: string;
   readonly rules: readonly string[];
-  /** The recovered state after this step. */
+  /** The node's state after this recovery step. */
   readonly then: RecoveredState;
 }
 

@@ -72,7 +72,7 @@ function markersFromTrigger(record: NormalizedEventRecord, refused: boolean, t: 
   return kind === null ? [] : [[kind, describeInput(h.input, t)]];
 }
 
-/** Timeline marker kind for each input. Null if the input has no marker, or if its effects create the marker. */
+/** Maps each input kind to its timeline marker. Null if there is none, or if the resulting events create the marker. */
 const INPUT_MARKERS: Readonly<Record<WorldInput['kind'], TimelineMarker['kind'] | null>> = {
   set: 'input',
   'set-node-sync': 'input',

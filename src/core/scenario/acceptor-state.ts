@@ -9,7 +9,7 @@ import { readOperation, throwUnexpected, TokenReader } from './token-reader.ts';
 export interface InitialVote {
   readonly slot: Slot;
   readonly ballot: Ballot;
-  /** Null for a no-op. */
+  /** The client operation voted for, or null for a no-op. */
   readonly operation: Operation | null;
 }
 
@@ -62,6 +62,6 @@ export interface AcceptorStateCodec {
   /** Explains why the protocol cannot reach these states, or returns null if they may be reachable. */
   explainUnreachable(table: readonly InitialAcceptorState[], nodes: number, config: WorldConfig): string | null;
   toDisks(table: readonly InitialAcceptorState[], nodes: number): readonly (readonly DiskRow[])[];
-  /** Returns null if the disks contain more than `holds` lines can express. */
+  /** Reads the initial acceptor states from disks. Returns null if a scenario's `holds` directives cannot express them. */
   fromDisks(disks: readonly (readonly DiskRow[])[]): readonly InitialAcceptorState[] | null;
 }

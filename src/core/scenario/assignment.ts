@@ -28,7 +28,7 @@ export function parseAssignment(text: string): Assignment | null {
   return goals.length === 0 ? null : { question: question.join('\n').trim(), goals, by };
 }
 
-/** Whether the trace is an assignment file as the teacher saved it, with no work in it. */
+/** Whether the trace file is a homework assignment as the teacher saved it, with no student work. */
 export const isUntouchedAssignment = ({ run }: TraceFile): boolean =>
   run.author === '' &&
   run.notes === '' &&

@@ -8,17 +8,16 @@ import { readMicros } from './token-reader.ts';
 
 export interface ParsedChallenge extends Assignment {
   readonly title: string;
-  /** The engine that the `engine` line names, or null. */
+  /** The simulation engine version in the file's `engine` directive, or null if absent. */
   readonly engine: number | null;
   readonly from: ChallengeStart;
-  /** Line number of the `from` line. */
   readonly fromLine: number;
 }
 
 export type ChallengeStart =
   | { readonly kind: 'world'; readonly id: string }
   | { readonly kind: 'file'; readonly name: string }
-  /** The rest of the same file, which holds a scenario or a saved run. */
+  /** The starting point is embedded in the rest of the challenge file, as a scenario or a saved run. */
   | { readonly kind: 'below'; readonly text: string };
 
 /** Distinguishes a challenge from a scenario, since both may start with a `title` line. */

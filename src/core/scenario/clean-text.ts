@@ -27,10 +27,10 @@ const FENCE_END = /([\r\n])```\s*$/;
 export const NON_LF_LINE_ENDINGS = /\r\n?|[\v\f\u0085\u2028\u2029]/g;
 const INVISIBLE = /[\u00ad\u200b-\u200f\u2060]/g;
 const DASHES = /[\u2010-\u2015\u2212]/g;
-/** Word autocorrects an arrow to this Wingdings character. */
+/** Microsoft Word autocorrects a typed arrow to this Wingdings character. */
 const WORD_ARROW = '\uf0e0';
 
-// Scenarios and challenges. Line numbers are preserved.
+// Normalization of scenario and challenge files. Line numbers are preserved.
 
 /** Keywords followed by free text or a file name, which must not be normalized. */
 const FREE_TEXT_KEYWORDS: Readonly<Record<Exclude<MetadataFieldName, 'engine'> | 'question' | 'from', true>> = {
@@ -72,7 +72,7 @@ function normalizeJson(text: string): string {
   return `${NEEDS_NORMALIZING.test(json) ? mapOutsideStrings(json, normalizeJsonSyntax) : json}\n`;
 }
 
-/** Fast check for characters that need normalizing, so that a clean trace is not split into pieces. */
+/** Fast check for characters that need normalizing, so that clean JSON skips the slower normalization pass. */
 const NEEDS_NORMALIZING = /[^\S \t\n]|[“”„\u0085\u00ad\u200b-\u200f\u2060]|\n\s*\n/;
 
 /** Matches a string in typographic quotes, or whitespace that JSON does not allow. */

@@ -7,7 +7,7 @@ import { CONFIG_OPTION_NAMES, printOptionValue, parseConfigOption, applyConfigOp
 import { tryParse, printMicros, throwUnexpected } from './token-reader.ts';
 import { ruleSwitchesOf } from '../sim/switches.ts';
 
-/** The configuration fields that differ in the alternative run. */
+/** The configuration overrides of a what-if comparison run. */
 export type ConfigChange = Partial<WorldConfig>;
 
 /** Returns the alternative run's configuration. Raises α to the window size, because α would otherwise cap the window (rule M3). */
@@ -42,7 +42,7 @@ export function configChangeToInputs(config: WorldConfig, change: ConfigChange):
   });
 }
 
-/** Whether the input sets a changed field, which would undo the change in the alternative run. */
+/** Whether replaying the input would overwrite a configuration field that `change` overrides. */
 export const undoesConfigChange = (input: WorldInput, change: ConfigChange): boolean =>
   (input.kind === 'set' && change[input.field] !== undefined) || (input.kind === 'set-node-sync' && change.nodeSyncMicros !== undefined);
 

@@ -1,4 +1,3 @@
-// Goal descriptions use the terminology of each protocol.
 import { expect, it } from 'vitest';
 import { parseCondition } from './condition.ts';
 import { describeCondition } from './describe-condition.ts';

@@ -10,7 +10,7 @@ export function looksLikeScenario(text: string): boolean {
   return /^(title\s+\S|engine\s+\d+$|cluster\s+(n1|[1-9])\b)/.test(firstLine(start));
 }
 
-/** Front matter, comments or a long introduction can come before the first lesson stop. */
+/** Characters to scan when detecting a lesson file. Front matter, comments or a long introduction can precede its first step. */
 const LESSON_SNIFF_LENGTH = 200_000;
 
 /** A Markdown title or front matter, with more Markdown below. A scenario may begin with a comment, which looks like a title. */

@@ -161,7 +161,7 @@ function takeCluster(words: TokenReader): Directive {
   while (!words.done) {
     const word = words.take('an option');
     const option = parseConfigOption(word, nodes);
-    // Several `break=` options add up.
+    // `break=` options, which disable protocol rules, may be repeated and accumulate.
     if (option.kind !== 'break')
       settings.once(`value for ${option.kind === 'field' ? word.split('=')[0] : `sync.n${option.node}`}`, word, option);
     config = applyConfigOption(config, option);

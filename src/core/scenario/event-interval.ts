@@ -7,7 +7,7 @@ import { printCondition, type Condition } from './condition.ts';
 import { matchesEventCondition, type EventCondition, type EventConditionName } from './occurrences.ts';
 import { printMicros } from './token-reader.ts';
 
-/** Longer intervals are expressed as a duration instead of a condition to wait for. */
+/** An interval with more events than this is written as a duration instead of a `run until` condition. */
 const MAX_EVENTS_FOR_CONDITION = 20_000;
 
 export class EventsBetweenInputs {

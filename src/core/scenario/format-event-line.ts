@@ -21,7 +21,7 @@ export function formatEventLine(record: AnyEventRecord, level: TraceLevel, proto
   const sends = level === 'all' ? record.sent : record.sent.filter((f) => !isHeartbeat(f.message) || isLeaderElected(record, protocol));
   const summary = [trigger, effects].filter((s) => s !== '').join(': ');
   const sent = formatSends(record, sends);
-  if (summary === '' && sent === '') return null; // The input's own directive line already describes it.
+  if (summary === '' && sent === '') return null; // Print nothing, because the scenario directive that caused this event already describes it.
   return `${printTimeInMillis(record.at)} ${actor}${summary === '' ? '' : ` ${summary}`}${sent === '' ? '' : ` → ${sent}`}`;
 }
 
@@ -68,7 +68,7 @@ function formatTrigger(h: EventTrigger<AnyProtocol>): string {
 const MESSAGE_ACTION_LABELS = { drop: '', delay: 'delayed', duplicate: 'sent twice', hold: 'held', deliver: 'delivered by hand' } as const;
 const LOSS_REASON_LABELS = { loss: 'lost', cut: 'link cut', down: 'node down', hand: 'dropped' } as const;
 
-// If an input affects several nodes, each note is prefixed with its node.
+// If an input affects several nodes, each trace event is prefixed with the name of its node.
 function formatNotes(r: AnyEventRecord, protocol: ProtocolName): string[] {
   return r.notes.map(
     (n, i) => (r.noteActors === null ? '' : `${formatAddress(r.noteActors[i]!)} `) + protocolPresentationOf({ protocol }).formatNote(n),

@@ -85,7 +85,7 @@ export function matchesEventCondition(m: EventCondition, record: NormalizedEvent
 const matchesActor = (m: EventCondition, who: Address): boolean => m.who === null || m.who === who;
 const matchesSlot = (m: EventCondition, n: NodeEvent): boolean => m.slot === null || ('slot' in n && n.slot === m.slot);
 
-/** The event conditions that are matched against the notes reported by a node. */
+/** Predicates that match scenario conditions against the trace events that a node emits. */
 const NOTE_MATCHERS = {
   election: (n) => n.kind === 'elected',
   candidacy: (n) => n.kind === 'campaigned',

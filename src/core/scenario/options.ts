@@ -15,7 +15,7 @@ export const CONFIG_OPTION_NAMES = Object.fromEntries(
 
 export type ConfigOption =
   | { readonly kind: 'field'; readonly field: ConfigFieldName; readonly value: number | string | boolean }
-  /** Null `micros` resets the node to the cluster's sync time. */
+  /** Overrides one node's disk sync latency. Null `micros` restores the cluster-wide value. */
   | { readonly kind: 'node-sync'; readonly node: NodeId; readonly micros: Micros | null }
   | { readonly kind: 'break'; readonly switches: readonly AnyRuleSwitch[] };
 

@@ -60,7 +60,7 @@ interface ParserState {
   readonly steps: ScenarioStep[];
   /** True once a directive other than metadata or `trace` has been parsed. `cluster` is rejected from then on. */
   started: boolean;
-  /** True once a directive that runs or inspects the world has been parsed. `holds` is rejected from then on. */
+  /** True once a directive that runs or inspects the simulation is parsed. Initial state (`holds`) can no longer be set. */
   hasActions: boolean;
 }
 

@@ -15,7 +15,7 @@ import { ParseError, throwUnexpected, TokenReader } from './token-reader.ts';
 
 const lineSchema = v.pipe(v.string(), v.maxLength(1_000), v.regex(/^[^\r\n\u2028\u2029]*$/, 'found a line’s end; expected one line'));
 
-/** The schema and directive conversion for each verb. `comment` is handled separately because it is not a directive. */
+/** The schema and directive conversion for each JSON step type. `comment` is not a directive, so it is handled separately. */
 const STEP_READERS = {
   input: step({ input: inputSchema, times: v.exactOptional(integerSchema(1, MAX_INPUT_REPEATS)) }, ({ input, ...times }) => ({
     kind: 'input',

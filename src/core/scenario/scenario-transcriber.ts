@@ -58,7 +58,7 @@ export class ScenarioTranscriber {
     return lines;
   }
 
-  /** Like `take`, but returns the scenario lines only up to the last input. */
+  /** Returns the buffered scenario lines up to the last input, and clears the buffer. */
   takeInputs(): readonly string[] {
     const lines = this.written;
     this.written = [];

@@ -20,7 +20,7 @@ function errorOf(text: string): string {
   return read.ok ? '' : read.error;
 }
 
-/** Runs the lines after n1 has become leader, and returns their output. */
+/** Runs the given scenario directives after n1 has become leader, and returns their output. */
 function run(...lines: readonly string[]): string[] {
   const output: string[] = [];
   const text = ['cluster 3 exact', 'timeout n1', 'run until leader n1', ...lines].join('\n');

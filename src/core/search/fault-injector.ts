@@ -45,7 +45,7 @@ interface FaultOptions {
   /** Fault kinds that do not apply to the run. */
   readonly without?: readonly FaultKind[];
   readonly scripts?: readonly FaultScriptFactory[];
-  /** The script that the fault kind `rare-script` runs. */
+  /** Creates the multi-step fault that is injected for the fault kind `rare-script`. */
   readonly rareScript?: FaultScriptFactory;
 }
 
@@ -308,7 +308,7 @@ export class FaultInjector {
     const companion = world.nodes.length >= 5 && randomChance(s, 300_000) ? [others.splice(randomBelow(s, others.length), 1)[0]!] : [];
     const groups = [[leader.id, ...companion], world.nodes.map((n) => n.id).filter((n) => n !== leader.id && !companion.includes(n))];
     const campaign: WorldInput = { kind: 'campaign', node: pickRandom(s, others) };
-    if (this.prefersSlowLeader) this.gap = LEASE_EVENTS; // Inject nothing until the leases expire.
+    if (this.prefersSlowLeader) this.gap = LEASE_EVENTS; // Inject no further faults until the read leases expire.
     return [{ kind: 'partition', groups }, ...(randomChance(s, 500_000) ? [campaign] : [])];
   }
 

@@ -10,7 +10,7 @@ export interface ExplorerProtocolAdapter<P extends AnyProtocol = AnyProtocol> {
   explainUnexplorable?(world: World<P>): string | null;
   /** Whether future behavior can depend on which nodes acknowledged a heartbeat, and when. */
   acksMatter(world: World<P>, bounds: ExplorationBounds): boolean;
-  /** The node and message fields that can be ignored when `acksMatter` is false. */
+  /** Node and message fields that the model checker ignores when heartbeat acknowledgments cannot affect future behavior. */
   readonly ackFields: readonly string[];
   /** Whether a message that the node ignores now will also be ignored in every later state. */
   isSpent(node: SimNode<P>, message: P['message'], mayCrash: boolean, acksMatter: boolean): boolean;

@@ -11,17 +11,17 @@ export interface CoverageCounter<P extends AnyProtocol> {
   observe(record: EventRecord<P>, world: World<P>): void;
 }
 
-/** The faults of one seed, and the settings that they need. */
+/** The fault injector for one fuzzing seed, and the configuration overrides that its faults need. */
 interface SeedPlan {
   readonly config: Partial<WorldConfig>;
   readonly faults: Pick<FaultInjector, 'after'>;
 }
 
-/** A protocol's support for the random search and the model checker. Each protocol exports one from its `search.ts`. */
+/** A protocol's hooks for the fuzzer and the model checker. Each protocol exports its hooks from its `search.ts`. */
 export interface ProtocolSearchSupport<P extends AnyProtocol> {
   readonly coveragePoints: readonly string[];
   makeCoverageCounter(): CoverageCounter<P>;
-  /** `config` is the random configuration of the seed. */
+  /** Plans the faults for one fuzzing seed, given that seed's random configuration. */
   planSeed(config: WorldConfig): SeedPlan;
   readonly explorer: ExplorerProtocolAdapter<P>;
 }

@@ -68,7 +68,7 @@ const LEASE_CONFIG: Partial<WorldConfig> = {
 function settingsForSwitches(switches: readonly AnyRuleSwitch[]): Partial<WorldConfig> {
   const reading = { readPercent: 50, clients: 8, keys: 1, thinkMicros: 2_000 };
   if (switches.includes('read-without-quorum')) return { ...reading, readMode: 'quorum' };
-  // Slots are chosen above a gap while a follower is granted a lease.
+  // This bug needs slots to be chosen above a log gap while a follower is granted a read lease.
   if (switches.includes('lease-below-gap'))
     return {
       ...reading,
@@ -144,8 +144,7 @@ function randomFeatures(s: RandomStream, roundTrip: Micros, switches: readonly A
   };
 }
 
-// Usually negligible. Sometimes slow enough that votes wait for a checkpoint, Accepts for the leader's network card, and elections for log
-// replay.
+// Picks disk, network and replay speeds. Usually negligible, but sometimes slow enough to delay votes, Accepts and elections.
 function randomSpeeds(s: RandomStream): Partial<WorldConfig> {
   return {
     diskKibPerSecond: pickRandom(s, [0, 0, 0, 0, 20, 200]),

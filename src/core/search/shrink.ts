@@ -73,7 +73,7 @@ function* removeInputs(found: FailingRun, budget: Budget): Generator<ShrinkProgr
 
 type Change = (c: WorldConfig) => Partial<WorldConfig>;
 
-/** Simplifications to try, entire features first. A change that has no effect does not use an attempt. */
+/** Configuration simplifications to try, entire features first. A no-op change does not count as a shrink attempt. */
 const SIMPLIFICATIONS: readonly Change[] = [
   () => ({ lossPpm: 0, duplicatePpm: 0, jitterMicros: 0, syncJitterPercent: 0 }),
   () => ({ lossPpm: 0 }),
@@ -132,7 +132,7 @@ function wouldReenable(c: WorldConfig, patch: Partial<WorldConfig>): boolean {
 }
 const OFF_VALUES: Partial<WorldConfig> = { jitterMicros: 0, syncJitterPercent: 0, checkpointEvery: 0, readPercent: 0, keys: 1 };
 
-// Replays a candidate. Returns it only if it violates the same invariant no later than event `latest`.
+// Replays a reduced run. Returns that run only if it violates the same invariant no later than event `latest`.
 function tryCandidate(
   header: RunHeader,
   journal: readonly JournalEntry[],
@@ -156,7 +156,7 @@ function tryCandidate(
   return historyViolation === null ? null : replay.found(historyViolation);
 }
 
-/** Best-effort replay of one candidate run. */
+/** Best-effort replay of a reduced version of the failing run. */
 class Replay {
   readonly world: AnyWorld;
   readonly history = new ClientHistory();

@@ -74,7 +74,7 @@ function drawOperation(config: WorldConfig, stream: RandomStream, last: SimClien
 
 /** Sends a closed-loop client's next command after its think time. */
 export function sendNextCommand(world: AnyWorld, s: SimClientSession): void {
-  if (s.client - USER_CLIENT_ID > world.config.clients || world.config.load === 'open') return; // The client was removed, or the load is open-loop.
+  if (s.client - USER_CLIENT_ID > world.config.clients || world.config.load === 'open') return; // Send nothing if the client was removed or the load is open-loop.
   sendNewRequest(world, s, drawOperation(world.config, world.clientStream, s.last), world.config.readMode);
 }
 

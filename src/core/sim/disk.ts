@@ -11,7 +11,7 @@ import { transferMicros } from './sizes.ts';
 import type { Vote } from '../../protocols/common/ballot.ts';
 import type { NodeStateReader } from './reader.ts';
 
-/** A sync in progress. */
+/** A disk sync (fsync) in progress. */
 export interface DiskSync {
   /** The sync makes the first `covers` rows durable. `upTo` is the LSN of the last of them. */
   readonly covers: number;

@@ -27,7 +27,6 @@ export interface ScheduledEvent<P extends AnyProtocol> {
 /** Rule T3: order of simultaneous events: disk syncs, then messages from a node to itself, then all other events. */
 export const EVENT_RANK = { sync: 0, local: 1, other: 2 } as const;
 
-/** Mutable; copy with `clone()`. */
 export class EventQueue<P extends AnyProtocol> {
   private queue = new Heap<ScheduledEvent<P>>();
   /** Messages held until they are delivered manually, by ID. */

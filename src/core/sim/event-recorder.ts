@@ -15,10 +15,9 @@ function appendLazily<T>(list: readonly T[], item: T): readonly T[] {
   return list;
 }
 
-/** Mutable; owned by the world. */
 export class EventRecorder<P extends AnyProtocol> {
   notes: readonly P['note'][] = EMPTY_LIST;
-  /** The node that emitted each protocol note, or null if the event's acting node emitted all notes. */
+  /** The node that emitted each entry of `notes`, or null if the node handling the event emitted all of them. */
   noteActors: NodeId[] | null = null;
   worldNotes: readonly SimulatorNote<P>[] = EMPTY_LIST;
   sent: readonly Flight<P>[] = EMPTY_LIST;

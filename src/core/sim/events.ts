@@ -46,7 +46,7 @@ interface RequestId {
   readonly sequence: number;
 }
 
-/** Reports an action of a client or the simulator. Nodes report their own actions in protocol notes. */
+/** A trace event emitted by a client or the simulator. Nodes emit their own protocol-specific trace events. */
 export type SimulatorNote<P extends AnyProtocol> =
   | (RequestId & { readonly kind: 'invoke'; readonly operation: Operation; readonly to: NodeId; readonly attempt: number })
   | (RequestId & {
@@ -71,11 +71,10 @@ export type SimulatorNote<P extends AnyProtocol> =
   | { readonly kind: 'truncated'; readonly node: NodeId; readonly lsns: readonly Lsn[] }
   /** A write failed because the disk is full, and the node stopped. */
   | { readonly kind: 'disk-full'; readonly node: NodeId }
-  /** A node was added. */
   | { readonly kind: 'added'; readonly node: NodeId }
   /** An in-flight message was dropped manually. */
   | { readonly kind: 'dropped'; readonly flight: Flight<P> }
-  /** The input could not take effect. */
+  /** The simulator rejected an external input, such as a fault or a user command. */
   | { readonly kind: 'refused'; readonly why: string };
 
 export interface EventRecord<P extends AnyProtocol> {
@@ -93,7 +92,7 @@ export interface EventRecord<P extends AnyProtocol> {
   readonly worldNotes: readonly SimulatorNote<P>[];
   readonly sent: readonly Flight<P>[];
   readonly written: readonly DiskRow<P>[];
-  /** Number of messages waiting for `written` to be synced. */
+  /** Number of outgoing messages held back until this event's disk writes are synced. */
   readonly held: number;
 }
 

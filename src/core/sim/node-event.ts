@@ -8,8 +8,8 @@ import type { AnyEventRecord, EventRecord } from './events.ts';
 import type { AnyProtocol } from './protocol.ts';
 
 /**
- * The frequent events (`propose`, `vote`, `count`, `chosen` and `apply`) are named as in the UI and the scenario language. A protocol note
- * that already has the shape of its event is reused, which avoids allocations on the hot path.
+ * The frequent events (`propose`, `vote`, `count`, `chosen` and `apply`) are named as in the UI and the scenario language. A
+ * protocol-specific trace event that already has this shape is reused, which avoids allocations on the hot path.
  */
 export type NodeEvent =
   | CommonNodeNote
@@ -61,18 +61,17 @@ export type NodeEvent =
   | { readonly kind: 'lease-refused' }
   /** Progress of a read that bypasses the log. */
   | { readonly kind: 'read'; readonly stage: 'asked' | 'confirmed' | 'answered' }
-  /** The node ignored a message. */
   | { readonly kind: 'ignore' };
 
-/** An event record whose notes are protocol-independent. */
+/** An event record whose protocol-specific trace events have been converted to `NodeEvent`s. */
 export type NormalizedEventRecord = Omit<AnyEventRecord, 'notes'> & { readonly notes: readonly NodeEvent[] };
 
-/** The node event, or list of node events, that one protocol note maps to. */
+/** The result of converting one protocol-specific trace event. */
 export type NodeEventOrList = NodeEvent | readonly NodeEvent[];
 
 const isSingleEvent = (mapped: NodeEventOrList): mapped is NodeEvent => !Array.isArray(mapped);
 
-/** Maps a protocol note to node events. `notes` holds all notes of the same event record. */
+/** Converts a protocol-specific trace event to `NodeEvent`s. `notes` holds all trace events of the same record. */
 type NoteMapper<Note> = (note: Note, index: number, notes: readonly Note[]) => NodeEventOrList;
 
 function isNormalized<P extends AnyProtocol>(
@@ -84,7 +83,7 @@ function isNormalized<P extends AnyProtocol>(
   return true;
 }
 
-/** Maps a record's notes to node events. This runs for every event, so it copies the record only if a note changes. */
+/** Converts a record's trace events to `NodeEvent`s. Runs for every event, so it copies the record only if one changes. */
 export function normalizeEventRecord<P extends AnyProtocol>(record: EventRecord<P>, mapNote: NoteMapper<P['note']>): NormalizedEventRecord {
   if (isNormalized(record, mapNote)) return record;
   const { number, at, cause, actor, happening, worldNotes, sent, written, held } = record;

@@ -9,11 +9,11 @@ export type MessageRole = (typeof MESSAGE_ROLES)[number];
 /** A protocol's labels and capabilities. Each protocol exports this from its `catalog.ts`, which is in the initial bundle. */
 export interface ProtocolInfo {
   readonly texts: ProtocolTexts;
-  /** The protocol's message type for each role that it has. */
+  /** Maps generic message roles, such as `electionRequest`, to this protocol's message types. */
   readonly messageRoles: Readonly<Partial<Record<MessageRole, AnyMessageType>>>;
   /** The settings that are specific to this protocol. A setting that no protocol lists applies to all protocols. */
   readonly ownSettings: readonly ConfigFieldName[];
-  /** Whether the protocol supplies writers for the export formats that inspect node and disk state. */
+  /** Whether the protocol provides the exporters that read node and disk state. */
   readonly supportsStateExports: boolean;
   /** Whether the analytical performance model can predict this protocol's latency and throughput. */
   readonly supportsPerformanceModel: boolean;

@@ -13,7 +13,7 @@ import type { AnyRuleSwitch } from '../../protocols/help.ts';
  * @public
  */
 export interface ProtocolTypes {
-  /** Keeps the interface from being empty. It adds nothing to `AnyProtocol`. */
+  /** Placeholder that keeps `ProtocolTypes` from being an empty interface. `never` adds nothing to the `AnyProtocol` union. */
   readonly none: never;
 }
 
@@ -26,7 +26,7 @@ export type OutgoingMessage<P extends AnyProtocol> = AddressedMessage<P['message
 
 export type NodeInput<P extends AnyProtocol> = NodeInputOf<P['message'], P['timer']>;
 
-/** An action that a node asks its host to perform, or a note reporting an in-memory change. */
+/** An output of a node: a request to send, write or set a timer, or a trace event that reports an in-memory change. */
 export type Effect<P extends AnyProtocol> = HostEffect<P['message'], P['record'], P['timer']> | P['note'];
 
 /** A protocol implementation. Stateless, so worlds can share it. */

@@ -63,7 +63,7 @@ describe('ballot leader election, without pre-vote and check-quorum', () => {
   }
 
   function expectRecovery(cluster: Cluster, faults: WorldInput[], leader: NodeId): void {
-    expect(elected(cluster.run(850, ...faults))).toEqual([leader]); // Four election rounds plus Phase 1.
+    expect(elected(cluster.run(850, ...faults))).toEqual([leader]); // Run long enough for four leader election rounds plus Paxos Phase 1.
     const later = cluster.run(3_000);
     expect(elected(later)).toEqual([]);
     expect(answers(later)).toBeGreaterThan(50);

@@ -101,7 +101,7 @@ export class World<P extends AnyProtocol> {
     return this.network.isCut(from, to);
   }
 
-  /** The running digest of everything executed so far (rule T7). */
+  /** Returns a hash of all events executed so far, which verifies that a replay is deterministic (rule T7). */
   digest(): number {
     return digestValue(this.running);
   }

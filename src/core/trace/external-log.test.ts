@@ -33,7 +33,7 @@ describe('external log', () => {
       { host: 'p1', says: 'sends prepare 5', from: [] },
       { host: 'a1', says: 'promises 5', from: [0] },
       { host: 'a1', says: 'tells a2', from: [] },
-      expect.objectContaining({ from: [2] }), // No arrow from host p1, because host a1 had already observed p1's event.
+      expect.objectContaining({ from: [2] }),
       expect.objectContaining({ from: [2] }),
     ]);
   });

@@ -29,7 +29,7 @@ export function* invalidTraceFiles(good: string): Generator<InvalidTraceFile> {
   yield* oversizedTraceFiles(good);
 }
 
-/** Yields the invalid files that are cheap to create and reject. */
+/** Yields small malformed trace files, which are cheap to create and reject. */
 export function* malformedTraceFiles(good: string): Generator<InvalidTraceFile> {
   const lines = good.trimEnd().split('\n');
   yield* truncatedFiles(good);
@@ -40,7 +40,7 @@ export function* malformedTraceFiles(good: string): Generator<InvalidTraceFile> 
   yield* scrambledFiles(good);
 }
 
-/** Yields the invalid files that are huge or claim a very long run. */
+/** Yields invalid trace files that are huge or declare a very long run. */
 export function* oversizedTraceFiles(good: string): Generator<InvalidTraceFile> {
   const lines = good.trimEnd().split('\n');
   yield* oversizedFiles(lines);
@@ -189,7 +189,7 @@ function* longRunFiles(lines: readonly string[]): Generator<InvalidTraceFile> {
   }
   yield file('a tip of a billion, a lie every 9,999 events', {}, [branch(1_000_000_000), ...falseDigests(1_000_000_000, 9_999)]);
   const busy = { nodes: 9, clients: 32, thinkMicros: 0, checkpointEvery: 1, duplicatePpm: 200_000 };
-  // A large state that is expensive to copy and is checkpointed at every slot.
+  // A large key-value state that is expensive to copy and is checkpointed at every log slot.
   const items = Array.from({ length: 60_000 }, (_, i) => [`k${i}`, 'v', 1]);
   const state = { items, sessions: [] };
   const checkpoint = { index: 60_000, state, digest: 1, configurations: [{ from: 1, slot: 0, members: [1, 2, 3] }], retired: [], bytes: 1 };

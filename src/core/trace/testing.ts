@@ -350,7 +350,6 @@ export function computeDigests(header: RunHeader, journal: readonly JournalEntry
   return digests;
 }
 
-/** Builds a two-branch run from a journal, with its digests. */
 export function makeTwoBranchRun(
   header: RunHeader,
   journal: readonly JournalEntry[],

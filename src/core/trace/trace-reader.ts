@@ -17,7 +17,6 @@ import { ENGINE_VERSION, TRACE_FILE_VERSION, MAX_UNVERIFIED_EVENTS, TRACE_FORMAT
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import { diskRecordFormatOf } from './record-table.ts';
 
-/** A branch that is still being parsed. */
 interface PartialBranch {
   readonly branch: RunBranch;
   readonly journal: JournalEntry[];
@@ -64,7 +63,7 @@ export class TraceReader {
     }
   }
 
-  /** Runs the whole-file checks and returns the result. */
+  /** Runs the checks that need all lines of the trace file, and returns the parsed trace or an error. */
   finish(lines: number): Result<TraceFile> {
     if (this.header === null) return errorResult('The file is empty; expected a trace of Synod.');
     if (this.current === null)
@@ -186,7 +185,7 @@ export class TraceReader {
     if (++this.bookmarks > ANNOTATION_LIMITS.bookmarks)
       return errorResult(`${where}: found more than ${ANNOTATION_LIMITS.bookmarks} bookmarks; expected at most that many.`);
     const { branch, bookmarks } = b.value;
-    const first = branch.parent === null ? 0 : branch.forkEvent + 1; // The fork point belongs to the parent branch.
+    const first = branch.parent === null ? 0 : branch.forkEvent + 1; // A bookmark at the event where a branch forks belongs to the parent branch.
     if (bookmark.event < first || bookmark.event > branch.tip)
       return errorResult(
         `${where}: found a bookmark at event ${bookmark.event}; expected one from ${first} to ${branch.tip}, of branch ${branch.id}.`,

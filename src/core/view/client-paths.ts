@@ -11,7 +11,7 @@ import {
 } from './path-geometry.ts';
 import type { CenteredBox } from './stage-layout.ts';
 
-/** Candidate Bézier control points: fractions of the distance between the endpoints, and overshoots in node card sizes. */
+/** Bézier control point candidates: fractions of the endpoint distance, and overshoots as multiples of the node card size. */
 const CONTROL_FRACTIONS = [0, 0.15, 0.3, 0.5, 0.7, 0.85, 1] as const;
 const CONTROL_OVERSHOOTS = [0.3, 0.6, 1, 1.6, 2.4] as const;
 /** Unit vectors: right, left, down, up. */
@@ -52,7 +52,7 @@ export function routeClientPath(from: CenteredBox, to: CenteredBox, share: numbe
   return fromClient ? best.way : { x0: x1, y0: y1, cx, cy, x1: x0, y1: y0 };
 }
 
-/** Returns the midpoint between two cards, offset to the left by `share` of their distance. */
+/** Returns the midpoint between two boxes, shifted left by the fraction `share` of their distance. */
 const offsetMidpoint = (from: CenteredBox, to: CenteredBox, share: number): Point => ({
   x: (from.x + to.x) / 2 + (to.y - from.y) * share,
   y: (from.y + to.y) / 2 - (to.x - from.x) * share,
@@ -65,7 +65,7 @@ const controlCandidates = (from: number, to: number, size: number, preferred: nu
   ].sort((a, b) => Math.abs(a - preferred) - Math.abs(b - preferred));
 
 interface ExitPoint extends Point {
-  /** Distance to the node. */
+  /** Distance from this exit point to the node's card. */
   readonly away: number;
 }
 

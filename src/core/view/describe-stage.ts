@@ -1,4 +1,5 @@
-// Text alternative of the stage, for screen readers and accessible names. Contains exactly the information that the stage shows.
+// Text alternative of the cluster diagram, for screen readers and accessible names. Contains exactly the information that the diagram
+// shows.
 import { capitalize, formatDuration, formatWordList, formatNodeList, plural } from '../../base/format.ts';
 import { formatAddress, USER_CLIENT_ID, type Address, type Micros } from '../../base/units.ts';
 import { protocolTextsOf } from '../../protocols/catalog.ts';
@@ -34,7 +35,7 @@ export function describeStaleLeaders(frame: Frame): string {
 const promiseCount = (n: NodeFrame, t: ProtocolTexts): string =>
   n.promises === null ? '' : `: ${n.promises.from.length} of ${plural(n.promises.needed, t.promise, t.promises)}`;
 
-/** Describes the whole stage as a list of sentences. */
+/** Describes the cluster diagram as a list of sentences. */
 export function describeStage(frame: Frame): string[] {
   return [
     `${describeLeadership(frame)}.`,
@@ -76,7 +77,7 @@ export function describeNodeStatus(n: NodeFrame): string {
   return n.status === 'paused' ? `paused, ${role}` : role;
 }
 
-// Rules M5, A4: names a follower by its membership status.
+// Returns a follower's role label, which depends on its cluster membership (rules M5, A4).
 function followerLabel(n: NodeFrame): string {
   if (n.unaware === true) return 'follower, removed without having heard of it';
   if (n.membership === 'learner') return 'learner, not a member yet';

@@ -1,4 +1,4 @@
-// Layout of in-flight messages, shared by the stage and exported images: sizes, and obstacles for paths and labels.
+// Layout of in-flight messages in the cluster diagram and exported images: sizes, and obstacles for paths and labels.
 import type { Address } from '../../base/units.ts';
 import type { MessageFrame, Frame } from './frame.ts';
 import type { RoutingArea, Point } from './path-geometry.ts';
@@ -53,16 +53,16 @@ export function routingAreaOf(layout: StageLayout): RoutingArea {
   return area;
 }
 
-/** Position of the bar on a cut link: the midpoint for a two-way cut, closer to the receiver for a one-way cut. */
+/** Position of the icon on a disconnected link: the midpoint, or closer to the receiver if only one direction is blocked. */
 export function cutLinkMarkerPosition(from: CenteredBox, to: CenteredBox, oneWay: boolean): Point {
   const at = oneWay ? 0.56 : 0.5;
   return { x: from.x + (to.x - from.x) * at, y: from.y + (to.y - from.y) * at };
 }
 
-/** Offsets of held messages below their node card, in layout units. The larger offset clears paths to the cards below. */
+/** Offsets below a node card for messages awaiting a disk sync, in layout units. The larger clears paths to lower cards. */
 const HELD_NEAR = 1.5;
 const HELD_FAR = 3.4;
-/** Offset that puts held messages on the card's edge when another card is directly below. */
+/** Offset that puts messages awaiting a disk sync on the node card's edge when another card is directly below. */
 const HELD_ON_EDGE = 0.75;
 
 export function heldMessagesOffset(box: CenteredBox, { nodes, unit }: StageLayout): number {

@@ -26,7 +26,7 @@ const LANE_COUNT = 3;
 const LANE_SPACING = 1.3;
 const MAX_LANE_SPACING_FRACTION = 0.16;
 const MAX_BEND_SHARE = 0.36;
-/** Candidate shifts toward the ring's center (negative: away from it), tried in order until the path avoids other cards. */
+/** Shifts of a message path toward the cluster's center (negative: away), tried in order until it avoids other node cards. */
 const CENTER_SHIFTS = [0.16, 0.3, 0.45, 0.62, 0.8, 0, -0.2, 1.1, 1.5, 2, 2.6, -0.45] as const;
 /** Candidate sideways shifts as fractions of the path length, for paths that pass through the center. */
 const SIDEWAYS_SHIFTS = [-0.08, -0.16, -0.24, 0.08, 0.16, -0.4, 0.3] as const;
@@ -54,7 +54,7 @@ interface Bend {
   readonly offset: number;
 }
 
-/** Routes a path that bends left by `share` of its length. The result is cached. */
+/** Routes a message path that bends left by the fraction `share` of its length. The result is cached. */
 export const routeCurvedPath = (from: CenteredBox, to: CenteredBox, share: number, area: RoutingArea): BezierPath =>
   getCachedPath(area, from, to, share, () => {
     if (isClientLink(from, to, area)) return routeClientPath(from, to, share, area);

@@ -1,5 +1,5 @@
-// A frame is a small, plain-data view of a world after one event. `projectFrame` builds it in the worker; renderers and panels read it.
-// A frame is valid from `at` until `nextAt`. Rendering in that interval is a function of the frame and the virtual time.
+// A frame is a small, plain-data view of the simulation after one event. The worker builds it; renderers and panels read it. A frame is
+// valid from `at` until `nextAt`. Rendering in that interval is a function of the frame and the virtual time.
 import type { Address, ClientId, EventNumber, Micros, NodeId, SessionId, Slot } from '../../base/units.ts';
 import type { RecentMetrics } from '../metrics/recent-metrics.ts';
 import type { ProtocolStats } from '../metrics/protocol-stats.ts';
@@ -36,7 +36,7 @@ export interface LeaseFrame {
    * follower's lease.
    */
   readonly what: 'leader' | 'follower' | 'bound' | 'holder';
-  /** Lease owner: this node, the leader it is bound to (0 if unknown after a restart), or the holding follower. */
+  /** Node that owns the lease: this node, the leader that it granted the lease to (0 if unknown after a restart), or a follower. */
   readonly node: NodeId;
   readonly until: Micros;
 }

@@ -6,7 +6,6 @@ import type { StageLayout } from './stage-layout.ts';
 export interface MessageLabel {
   readonly key: number;
   readonly text: string;
-  /** Position of the message. */
   readonly x: number;
   readonly y: number;
   readonly unit: number;

@@ -9,7 +9,7 @@ type MarkerColorToken = 'bad' | 'warn' | 'ok' | 'ink-2';
 export interface MarkerIconShape {
   readonly d: string;
   readonly filled: boolean;
-  /** Null means the color of the node involved. */
+  /** Icon color, or null to use the color of the node that the event concerns. */
   readonly colour: MarkerColorToken | null;
   readonly words: string;
 }

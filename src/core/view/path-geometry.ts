@@ -19,7 +19,7 @@ export interface Point {
 /** Avoids `Math.hypot`, whose result can differ between browsers. */
 export const vectorLength = (dx: number, dy: number): number => Math.sqrt(dx * dx + dy * dy);
 
-/** Fraction of the free space between two close cards that is left at each end of a path. */
+/** Gap between a message path's end and its node card, as a fraction of the space between two close cards. */
 const NEAR_GAP_FRACTION = 0.28;
 /** Number of points sampled along a path. Sampling with a stride finds obstructions sooner. */
 const SAMPLE_COUNT = 50;
@@ -37,7 +37,6 @@ export interface RoutingArea {
   readonly centre: Point;
   readonly gap: number;
   readonly boxes: readonly CenteredBox[];
-  /** The subset of `boxes` that are clients. */
   readonly clients: readonly CenteredBox[];
 }
 

@@ -27,7 +27,7 @@ export interface FrameRunData {
   readonly counters?: Partial<CountersFrame>;
 }
 
-/** Projects the state after the world's last event. `sentence` describes that event. */
+/** Builds the display data for the state after the last simulated event. `sentence` describes that event. */
 export function projectFrame(
   world: AnyWorld,
   view: LogViewport,
@@ -67,7 +67,7 @@ function projectChecks(world: AnyWorld, checks: InvariantChecksView): InvariantC
   return Object.entries(checks.tried).map(([id, tried]) => ({ id, title: protocolHelpOf(world.config).checkTitles[id] ?? id, tried }));
 }
 
-// Lists the busy sessions and those of the workload clients. Adds an idle user session if no user session is busy.
+// Lists busy client sessions and those of automatic clients. Adds an idle session for the user if none of theirs is busy.
 function projectClients(world: AnyWorld): ClientFrame[] {
   const shown = world.sessions.filter(
     (s) => s.state !== 'idle' || (s.client !== USER_CLIENT_ID && s.client - USER_CLIENT_ID <= world.config.clients),

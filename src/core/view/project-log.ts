@@ -1,5 +1,5 @@
-// Projects a range of log slots (ground truth and per node) and the strip shown on node cards. Cost is proportional to the visible slots,
-// not to the log length.
+// Builds display data for a range of log slots (ground truth and per node) and for the slots shown on node cards. Cost is proportional to
+// the visible slots, not to the log length.
 import type { Slot } from '../../base/units.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import type { Frame, LogFrame } from './frame.ts';

@@ -1,4 +1,4 @@
-// Projects one node and its disk into a frame. A crashed node shows only its disk state.
+// Builds the display data for one node and its disk. A crashed node shows only its disk state.
 import { formatDuration } from '../../base/format.ts';
 import { NO_BALLOT } from '../../protocols/common/ballot.ts';
 import { findCurrentLeader } from '../scenario/ground-truth.ts';

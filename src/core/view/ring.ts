@@ -82,8 +82,8 @@ export function ringDirection(i: number, count: number, round = false): RingDire
 }
 
 /**
- * Returns the position of node `i` along the stage's edges, clockwise from the top left. Each side has `perSide` nodes; the rest are at the
- * top and bottom.
+ * Returns the position of node `i` along the cluster diagram's edges, clockwise from the top left. Each side has `perSide` nodes; the rest
+ * are at the top and bottom.
  */
 export function perimeterPosition(i: number, count: number, perSide: number): RingDirection {
   const sideCount = Math.min(perSide, Math.floor((count - 1) / 2));

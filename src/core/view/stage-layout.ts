@@ -48,13 +48,13 @@ export interface StageSize {
 interface CardFit {
   readonly detail: CardDetailLevel;
   readonly scale: number;
-  /** If set, nodes line the edges of the stage with this many on each side. Otherwise they form a ring. */
+  /** If set, nodes line the edges of the cluster diagram with this many on each side. Otherwise they form a ring. */
   readonly nodesPerSide?: number;
 }
 /** Client placement. `two` puts one client in each top corner; `one` uses only the top left corner. */
 type ClientPlacement = 'corners' | 'pairs' | 'left' | 'top' | 'two' | 'one';
 
-/** Card width and height, and the minimum clearance between neighboring cards, in units. */
+/** Node card width and height, and the minimum clearance between neighboring cards, in layout units. */
 const CARD_SIZES: Readonly<Record<CardDetailLevel, { readonly w: number; readonly h: number; readonly clearance: number }>> = {
   full: { w: 13.8, h: 7.7, clearance: 4.6 },
   medium: { w: 10.2, h: 6.7, clearance: 2.3 },
@@ -76,7 +76,7 @@ const CLEARANCE_PER_SCALE = 10;
 /** Maximum aspect ratio of the ring, in either direction. */
 const MAX_ASPECT_RATIO = 2.1;
 
-/** Candidate sizes, from largest to smallest. */
+/** Candidate node card sizes, from largest to smallest. */
 const FITS: readonly CardFit[] = [
   ...[1.55, 1.45, 1.35, 1.25, 1.15, 1.08, 1, 0.95].map((scale) => ({ detail: 'full' as const, scale })),
   ...[1.1, 1, 0.94, 0.88, 0.83].map((scale) => ({ detail: 'medium' as const, scale })),
@@ -193,7 +193,7 @@ const centroidOf = (boxes: readonly CenteredBox[]): { x: number; y: number } => 
 function hasRoom(l: StageLayout, minClearance: number): boolean {
   const cards = [...l.nodes.values()];
   const heldHeight = HELD_MESSAGES_HEIGHT[l.detail] * l.unit;
-  // At the tightest detail level, a card's held messages must not overlap the next card.
+  // At detail level `least`, the messages shown below a node card must not overlap the next card.
   const collide = (a: CenteredBox, b: CenteredBox): boolean =>
     l.detail === 'least' && (boxesOverlap(a, b, 0, heldHeight) || boxesOverlap(b, a, 0, heldHeight));
   for (const c of cards) {

@@ -1,4 +1,4 @@
-// Maps addresses to boxes on the stage. Clients that do not fit share the overflow box.
+// Maps node and client addresses to their boxes in the cluster diagram. Clients that do not fit share the last box.
 import { isClient, type Address } from '../../base/units.ts';
 import { clientOfSession } from '../../protocols/common/entry.ts';
 import type { ClientFrame } from './frame.ts';

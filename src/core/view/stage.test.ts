@@ -25,7 +25,7 @@ const SIZES = [
   { width: 1100, height: 420, text: 12 },
   { width: 480, height: 640, text: 12 },
 ];
-/** Stage sizes on a laptop, a large screen, a large screen in presenter mode, and a phone. */
+/** Cluster diagram sizes on a laptop, a large screen, a large screen in presenter mode, and a phone. */
 const SCREENS = {
   desk: { width: 676, height: 517, text: 12 },
   wide: { width: 1035, height: 762, text: 13.5 },
@@ -46,7 +46,7 @@ function worldSizes(): readonly (readonly [nodes: number, clients: number])[] {
   return [...sizes.values()];
 }
 
-/** Lists the paths that leave the stage or cross an unrelated card. */
+/** Lists the message paths that leave the cluster diagram or cross an unrelated card. */
 function findBadPaths(l: StageLayout): string[] {
   const area = routingAreaOf(l);
   const nodes = [...l.nodes].map(([n, box]) => [`n${n}`, box] as const);

@@ -15,7 +15,7 @@ export interface NodeStatusTag {
   readonly moves?: boolean;
 }
 
-/** Sizes as multiples of the font size. */
+/** Status tag dimensions, as multiples of the font size. */
 const CHARACTER_WIDTH = 0.59;
 const PAD = 1.1;
 export const TAG_GAP = 0.35;
@@ -69,7 +69,7 @@ function memberTags(n: NodeFrame, hasRoleHeader: boolean): NodeStatusTag[] {
   return [tag('member', n.membership, 'quiet', tooltip)];
 }
 
-// Rules M2, M3: the leader's pending membership change and the number of requests it blocks.
+// Returns status tags for the leader's pending membership change and the requests that it blocks (rules M2, M3).
 function changeTags({ change = '', queued }: NodeFrame, brief: boolean): NodeStatusTag[] {
   if (change === '') return [];
   const tags = [tag('change', brief ? 'members' : 'changes members', 'warn', change)];

@@ -45,7 +45,7 @@ export const lectureFeature: Feature<{ commands: 'cueNext' | 'cueBack' | 'presen
   },
 };
 
-/** Outside a lecture, even in presenter mode, the next-cue and previous-cue shortcuts step through bookmarks. */
+/** Outside a lecture, even in presenter mode, the lecture navigation shortcuts step through bookmarks. */
 async function stepThroughCues(direction: 1 | -1): Promise<void> {
   if (useUiState.getState().lecture === 'off') return runCommand(direction === 1 ? 'bookmarkNext' : 'bookmarkBack');
   const { advanceLecture, stepLectureBack } = await import('./state/lecture.ts');

@@ -1,5 +1,5 @@
-// The inputs, effects and notes (reports of state changes) that all protocols share. A node performs no I/O: it returns effects, and its
-// host executes them. Rule IDs refer to the Multi-Paxos specification.
+// The inputs, effects and trace events that all protocols share. A node performs no I/O: it returns effects, and its host executes them.
+// Rule IDs refer to the Multi-Paxos specification.
 import type { Address, Micros, NodeId, SessionId, Slot } from '../../base/units.ts';
 import type { Entry, CommandId } from './entry.ts';
 import type { CommandOutcome } from './state-machine.ts';
@@ -52,7 +52,7 @@ export const fixedTimerEffect = <Timer extends string>(timer: Timer, micros: Mic
 /** The outcome of one command in an applied slot. */
 export type AppliedResult = CommandId & CommandOutcome;
 
-/** Notes about applied entries, checkpoints and client requests. A note describes a change of a node's in-memory state. */
+/** Trace events that report changes to a node's in-memory state: applied entries, checkpoints and client requests. */
 export type CommonNodeNote =
   /** Rule R3: the node applied a slot. `digest` covers the resulting state and sessions. */
   | {

@@ -14,7 +14,6 @@ export interface ReplyingNode extends CommonNodeState {
   readonly waiting: Map<SessionId, { readonly client: ClientId; readonly sequence: number }>;
 }
 
-/** The effect list of any protocol. */
 interface Effects {
   push(effect: HostEffect<ClientMessage, never, never> | CommonNodeNote): unknown;
 }

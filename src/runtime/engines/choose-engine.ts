@@ -19,13 +19,13 @@ export interface EngineChoice {
   readonly engine: number;
   /** A message for the user if an older engine version was used as a fallback; otherwise null. */
   readonly notice: string | null;
-  /** One entry for each text, in the same order. */
+  /** One prepared run per scenario text, in input order. */
   readonly runs: readonly PreparedScenarioRun[];
 }
 
 export interface PreparedScenarioRun {
   readonly title: string;
-  /** The text to give to the chosen engine. */
+  /** The scenario source to pass to the chosen engine. */
   readonly text: string;
   readonly course: LinearRun;
 }
@@ -113,7 +113,7 @@ async function fallBack(parsed: readonly ParsedText[], options: ChooseEngineOpti
   return errorResult(error);
 }
 
-/** `notice` is null if the text names the engine. Rejects only if the engine cannot be loaded. */
+/** `notice` is null if the scenario declares its engine version. Rejects only if the engine cannot be loaded. */
 async function runOnLegacyEngine(
   engine: number,
   parsed: readonly ParsedText[],

@@ -122,7 +122,7 @@ export interface RunCursor {
   readonly title: string;
   /** The header and inputs of the run. The configuration has only the settings that this engine knows. */
   readonly course: LinearRun;
-  /** The current state: the first violation so far, and the digest. */
+  /** The current simulation state: the first invariant violation so far, and the state digest. */
   readonly moment: { readonly violation: Violation | null; readonly world: Pick<AnyWorld, 'events' | 'digest' | 'nextAt'> };
   /** Number of events executed so far and the time of the last event. */
   readonly event: EventNumber;

@@ -17,7 +17,7 @@ export const STALE_READ_SCENARIOS = {
     .replace(/run 20ms\n$/, 'run until violation or ballot 4.n1\nexpect ballot 4.n1\n'),
 } as const;
 
-/** A lesson whose second lesson stop runs only on engine 3. `header` takes fields such as `- Engine: 3`. */
+/** A lesson whose second step runs only on engine version 3. `header` takes fields such as `- Engine: 3`. */
 export const lessonForEngine3 = (header = ''): string => `# A one-way link
 
 A follower stops hearing the leader.

@@ -33,7 +33,7 @@ export const handleSwitchBranch: RequestHandler<'switch-branch'> = (context, { b
     return null;
   });
 
-// Persists a branch change and moves the stored commit point, so that the run reopens on the current branch.
+// Saves a branch change and the current branch's last event, so that the run reopens on that branch.
 export async function persistBranchChange({ recorder, timeline }: LiveRun): Promise<void> {
   recorder.markBranchesChanged();
   await recorder.commitAtTip(timeline);

@@ -8,7 +8,7 @@ import type { HandlerContext } from './host.ts';
 import type { LiveRun } from './live-run.ts';
 
 export interface ReplayObserver {
-  /** True if the remaining events are not needed. */
+  /** True if the observer needs no more events, so the replay can stop early. */
   readonly finished?: boolean;
   observe(record: AnyEventRecord, world: Moment['world'], violation: Moment['violation']): unknown;
 }
@@ -17,7 +17,7 @@ interface ReplayProgress<Observer> {
   readonly run: LiveRun;
   readonly branch: number;
   readonly queryKey: string;
-  /** The branch's journal and tip at the time of the last request. */
+  /** The branch's recorded inputs and last event at the time of the previous request. */
   readonly journal: readonly JournalEntry[];
   readonly tip: EventNumber;
   readonly tipAt: Micros;
@@ -29,7 +29,7 @@ export class BranchReplay<Observer extends ReplayObserver> {
   /** Cached replay state. Null while a request is using it, so that two requests never share it. */
   private cached: ReplayProgress<Observer> | null = null;
 
-  /** Shows the observer every event up to the tip. A different `queryKey` starts again with a new observer. */
+  /** Passes every event of the branch to the observer. A different `queryKey` restarts the replay with a new observer. */
   async toTip(context: HandlerContext, makeObserver: () => Observer, queryKey = ''): Promise<ReplayProgress<Observer>> {
     const progress = await queueQuery(context, (run) => this.take(run, makeObserver, queryKey));
     const { moment, observer, journal, tip } = progress;

@@ -28,14 +28,13 @@ export interface CompareProgress {
   readonly total: number;
 }
 
-/** Replay state of one of the compared branches. */
 interface BranchCursor {
   readonly branch: Branch;
   readonly journal: readonly JournalEntry[];
   readonly tip: EventNumber;
   readonly moment: Moment;
   readonly events: DescribedEvent[];
-  /** The most recent events not yet added to `events`. */
+  /** The latest replayed events, buffered as context for the first event that differs between the branches. */
   recent: DescribedEvent[];
   readonly end: Moment;
   readonly meanwhile: Moment;
@@ -136,7 +135,7 @@ function nextSimulatedEvent(s: BranchCursor): DescribedEvent | null {
   }
 }
 
-// Records an event common to both sides: permanently if near the divergence, otherwise in the `recent` buffer.
+// Records an event shared by both branches: permanently if near their divergence, otherwise in the `recent` buffer.
 function recordCommonEvent(s: BranchCursor, event: DescribedEvent, divergence: EventNumber): void {
   if (event.event < divergence + EVENTS_AFTER_FORK && s.events.length < EVENTS_AFTER_FORK) s.events.push(event);
   else s.recent = [...s.recent.slice(1 - CONTEXT_EVENTS), event];

@@ -12,7 +12,7 @@ export function withDeferredReplies(engine: Pick<SimulatorEngine, 'makeHost'>, d
     const { id } = message;
     if (pending.delete(id)) {
       held.set(id, message);
-      // A synthetic `painted` request makes the host send its frame. The held reply then replaces the reply to that request.
+      // A synthetic `painted` request makes the engine send its state update. The deferred reply then replaces that request's reply.
       queueMicrotask(() => host.receive({ type: 'painted', id }));
       return;
     }

@@ -1,5 +1,5 @@
-// Tracks the stored copy of the simulated disks and computes the changes for each commit. Rows are normally only appended. Log compaction,
-// a crash, a corrupted row or a branch switch forces a full comparison.
+// Tracks the copy of the simulated disks in browser storage and computes the changes for each save. Rows are normally only appended. Log
+// compaction, a crash, a corrupted row or a branch switch forces a full comparison.
 import { appendAll } from '../../base/arrays.ts';
 import type { Lsn } from '../../base/units.ts';
 import type { SimDisk } from '../../core/sim/disk.ts';
@@ -12,17 +12,16 @@ import type { DiskChange } from '../storage/run-database.ts';
 export const durableRows = (world: AnyWorld): DiskRow[][] =>
   world.nodes.map((n) => Array.from({ length: n.disk.durable }, (_, i) => n.disk.rows.get(i)!));
 
-/** In-memory copy of the stored disk rows. Owned by the recorder. */
+/** In-memory copy of the simulated disk rows in browser storage. Owned by `RunRecorder`. */
 export class DiskMirror {
   private stored: DiskRow[][] = [];
   private invalidated = new Set<number>();
 
-  /** The stored rows, by node. */
   rows(): readonly (readonly DiskRow[])[] {
     return this.stored;
   }
 
-  /** Call after the whole store has been written from `world`. */
+  /** Call after all of the world's disks have been written to browser storage. */
   reset(world: AnyWorld): void {
     this.stored = durableRows(world);
     this.invalidated.clear();

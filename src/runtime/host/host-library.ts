@@ -5,7 +5,7 @@ import type { RunLibrary } from '../storage/library.ts';
 import type { OpenedStore, RunStore } from '../storage/store.ts';
 
 export class HostLibrary {
-  /** Called when a run replaces the blank one, before it is displayed. */
+  /** Called when the requested run replaces the initial placeholder run, before it is displayed. */
   onTakeover: () => Promise<void> = () => Promise.resolve();
   private readonly engine: number;
   private startsBlank: boolean;

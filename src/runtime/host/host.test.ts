@@ -26,7 +26,7 @@ describe('playing', () => {
     await page.request('play', { speed: 0.5 });
     await page.advance(1000);
     expect(page.frame.frame.at).toBeLessThanOrEqual(begun + 500_000);
-    expect(page.frame.frame.nextAt!).toBeGreaterThan(begun + 490_000); // Allow for the frame still being painted.
+    expect(page.frame.frame.nextAt!).toBeGreaterThan(begun + 490_000); // Allow for the UI update that the page is still rendering.
     await page.request('speed', { speed: 2 });
     await page.advance(1000);
     expect(page.frame.frame.nextAt!).toBeGreaterThan(begun + 2_440_000);
@@ -48,7 +48,7 @@ describe('playing', () => {
     await page.advance(2000);
     expect(frames()).toBeLessThanOrEqual(before + 1);
     await page.request('painted');
-    await page.advance(1); // A frame is sent only after its state is stored.
+    await page.advance(1); // The worker sends a UI update only after its state is saved.
     expect(frames()).toBeLessThanOrEqual(before + 2);
     expect(page.frame.shownAt).toBeGreaterThan(1_900_000);
   });
@@ -97,7 +97,7 @@ describe('stepping and seeking', () => {
     for (let i = 0; i < 4; i++) {
       await page.request('step', { unit, direction: 1 });
       seen.push(await here());
-      // A fault-free run has no second election, so trigger one. The user's input is not itself a landmark.
+      // A fault-free run has no second election, so trigger one. Stepping to a key event does not stop at the user's input.
       if (unit === 'phase' || unit === 'landmark') await page.request('input', { input: { kind: 'campaign', node: 1 + (i % 3) } });
     }
     expect(new Set(seen).size).toBe(4);

@@ -40,7 +40,7 @@ export interface HandlerContext {
   spaceTimeGeneration: number;
   /** Incremented on each request that cancels a long-running operation. */
   cancelGeneration: number;
-  /** Incremented on each user-initiated request, so that a long search can detect the request and yield. */
+  /** Incremented on each user-initiated request, so that a long-running task can detect the request and yield. */
   interactiveRequests: number;
 }
 
@@ -113,7 +113,6 @@ async function respond(context: HandlerContext, id: number, message: unknown): P
     if (!quiet) context.interactiveRequests++;
     if (CANCELING_REQUESTS.includes(request.value.type)) context.cancelGeneration++;
     const value = await handle(context, request.value);
-    // Persist changes before replying.
     if (!painted) await context.run?.recorder.commit(context.run.timeline);
     if (!quiet) await context.sender.catchUp();
     post({ type: 'reply', id, ok: true, value });

@@ -15,12 +15,12 @@ import { TimeTrackBuilder, type BranchTimeTrack } from './time-track.ts';
 
 const READ_ONLY_MESSAGE = 'The run is open in another tab. Here it can be looked at, and nothing can be changed.';
 
-/** Forwards timeline events to the time track and, once one is attached, to the recorder. */
+/** Forwards simulation events to `TimeTrackBuilder` and, once one is attached, to `RunRecorder`. */
 export class RunObserver implements TimelineObserver {
   readonly track = new TimeTrackBuilder();
   recorder: RunRecorder | null = null;
   past: KeyframeStore | null = null;
-  /** Optional extra listener for events at a branch tip. */
+  /** Optional listener for newly executed events at the end of a branch. */
   extraListener: TimelineObserver['onEvent'] | null = null;
 
   onEvent(branch: Branch, record: AnyEventRecord, moment: Moment): void {
@@ -51,7 +51,6 @@ export const makeTimelineOptions = (runObserver: RunObserver): TimelineOptions =
   persist: (t) => void runObserver.past?.keep(t, t.current, runObserver.track.of(t.current)),
 });
 
-/** Throws if another tab owns the run. */
 export function assertRunWritable({ recorder }: LiveRun): void {
   if (recorder.readOnly) throw new RejectedError(READ_ONLY_MESSAGE);
 }

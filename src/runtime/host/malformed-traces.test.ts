@@ -12,7 +12,6 @@ const UNCONFIRMED = /^a (tip of 1000000|hundred branches)\b/;
 const MAY_OPEN =
   /^(line \d+( and the one before are swapped| comes last|: (name|title|text|author|notes|parent) is )|scrambled|a hundred branches|a tip of \d+ and no digest)/;
 
-/** Returns the error message, or null if the file opened. */
 async function tryToOpen(page: TestPage, { name, text }: InvalidTraceFile): Promise<string | null> {
   try {
     await page.request('open-trace', { name, text });
@@ -22,7 +21,7 @@ async function tryToOpen(page: TestPage, { name, text }: InvalidTraceFile): Prom
   }
 }
 
-/** A spy would retain the arguments of millions of calls. */
+/** Counts calls manually, because a test spy would retain the arguments of millions of calls. */
 function countSteps(): { steps: number } {
   const counter = { steps: 0 };
   const { step } = Moment.prototype;

@@ -17,7 +17,6 @@ export const handlePutBookmark: RequestHandler<'put-bookmark'> = (context, { boo
 export const handleRemoveBookmark: RequestHandler<'remove-bookmark'> = (context, { branch, event }) =>
   updateMetadata(context, ({ timeline }) => unwrapOrReject(timeline.annotations.remove(branch, event)));
 
-// Queues a metadata change, persists it and notifies the page.
 function updateMetadata<T>(context: HandlerContext, change: (run: LiveRun) => T): Promise<T> {
   return context.queue.run(async () => {
     const run = requireOpenRun(context);

@@ -19,7 +19,7 @@ it('the fallback tries the newest legacy engine first', async () => {
     loadEngine: async (version: number) => engines[version],
   }));
   const later = await importWithFutureEngine(() => import('../engines/choose-engine.ts')).finally(() => vi.doUnmock('../engines/load.ts'));
-  // The future engine draws different election timeouts.
+  // The mocked next engine version draws different random election timeouts.
   const election = 'cluster 5 exact seed=1\nrun until leader';
   const needsEarlier = `${election}\nexpect leader ${makeWorld(election).read().leader}`;
   expect((await later.chooseEngine([insertEngineDirective(needsEarlier, 3)])).ok).toBe(true);

@@ -126,7 +126,7 @@ async function timelineFromHeader(
   const timeline = new Timeline(header, script, { ...makeTimelineOptions(watch), about: titleOnlyAnnotations(title) });
   const slice = context.queue.slice();
   while (!isAtStart(timeline) && timeline.forward() !== null) if (timeline.tipEvent % 256 === 0 && slice.over()) await slice.pause();
-  // If the run stopped early, its next event is before `at`.
+  // If the replay stopped before the requested time `at`, keep the playback position at the next unexecuted event.
   return { timeline, watch, at: Math.min(at, timeline.nextAt() ?? at) };
 }
 
@@ -154,7 +154,6 @@ export async function installNewRun(
 
 const noReplay: OpenStoreOptions['replay'] = () => Promise.resolve({ ok: false, why: 'A new store is empty.' });
 
-/** Returns the options common to all stores: keyframe persistence and notification callbacks. */
 export const baseStoreOptions = (context: HandlerContext): Omit<OpenStoreOptions, 'replay'> => ({
   pastOf: (table, mayWrite) => new KeyframeStore(table, mayWrite),
   notice: (notice) => context.sender.notice(notice),

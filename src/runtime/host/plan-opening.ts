@@ -19,7 +19,7 @@ export type OpenRequest = Extract<EngineRequest, { type: 'open-scenario' | 'open
 export interface OpenRunPlan {
   readonly engine: number;
   readonly request: EngineRequest;
-  /** A message for the user if the engine is a fallback. */
+  /** A message for the user if an older engine version was chosen as a fallback. */
   readonly notice?: Notice | null;
   /** A challenge's question and goals, added after opening, because a frozen host may not read challenges. */
   readonly bookmark?: Bookmark;

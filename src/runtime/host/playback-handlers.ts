@@ -12,7 +12,7 @@ import type { EngineReplies, StepUnit } from './protocol.ts';
 import { MAX_RUN_UNTIL_EVENTS, type PlaybackStopCondition } from './playback-loop.ts';
 import { EVENTS_PER_CLOCK_READ } from './serial-queue.ts';
 
-/** Maximum events searched for the target of one step. */
+/** Maximum number of events that one step request scans for its target event. */
 const MAX_STEP_EVENTS = 20_000;
 
 const STEP_PREDICATES: Readonly<Record<StepUnit, EventPredicate>> = {
@@ -108,7 +108,7 @@ export const handleSeek: RequestHandler<'seek'> = (context, { event, at = null }
 
 export const handleSeekTime: RequestHandler<'seek-time'> = (context, { at }) => seekBy(context, (run) => run.timeline.seekTime(at), at);
 
-// The latest seek wins: a superseded seek is skipped.
+// A seek request is skipped if a newer request has superseded it.
 function seekBy(context: HandlerContext, go: (run: LiveRun) => void, at: number | null): Promise<null> {
   const generation = context.cancelGeneration;
   return queueMutation(context, async (run) => {

@@ -9,22 +9,19 @@ import type { HandlerContext, HostDeps } from './host.ts';
 
 /** Maximum sleep. A speed change or an action wakes the loop earlier. */
 const MAX_SLEEP_MS = 500;
-/** Interval between commits when no frame triggers one, such as in a hidden page. */
+/** Interval between saves to browser storage when no UI update triggers one, such as in a hidden tab. */
 const COMMIT_INTERVAL_MS = 100;
-/** Playback waits for a commit that takes longer than this. */
+/** Playback waits for a save to browser storage that takes longer than this. */
 const MAX_COMMIT_LAG_MS = 300;
 /** Maximum lag, in real time, that playback tries to catch up on. */
 const MAX_LAG_MS = 500;
-/** Maximum events executed by one run-until request. */
 export const MAX_RUN_UNTIL_EVENTS = 100_000;
 
 /** Stops playback when `holds` returns true. `done` is called exactly once, even if playback is interrupted. */
 export interface PlaybackStopCondition {
   readonly holds: (record: AnyEventRecord, run: LiveRun) => boolean;
   readonly done: (reached: boolean) => void;
-  /** Give up after this many events. */
   readonly maxEvents: number;
-  /** The number of events executed so far. */
   events: number;
 }
 
@@ -53,7 +50,7 @@ export class PlaybackLoop {
     if (!this.running) this.loop().catch(this.parts.failed);
   }
 
-  /** Pauses playback and stores the branch tip as the commit point. Call only from the task queue. */
+  /** Pauses playback and saves the run up to the branch's last event. Call only from the task queue. */
   async pause(): Promise<void> {
     this.stop(false);
     const run = this.parts.run();
@@ -136,7 +133,7 @@ export class PlaybackLoop {
     if (horizon - executed > maxLagMicros) playhead.set(executed + maxLagMicros);
   }
 
-  // Starts a commit periodically, and waits for one that is taking too long.
+  // Saves the run to browser storage periodically, and waits for a save that is taking too long.
   private async commitIfDue({ recorder, timeline }: LiveRun): Promise<void> {
     const { now } = this.parts;
     if (recorder.busy) {

@@ -32,7 +32,7 @@ export interface RunReplies {
   'open-config': null;
   /** `note` explains why the trace was only partly replayed or verified, or is null. */
   'open-trace': { readonly note: string | null };
-  /** `says` describes how the migrated run differs. */
+  /** `says` is a message describing how the run differs after migration to the current engine. */
   'move-run': { readonly says: string };
   /** `notice` is set if a fallback engine was chosen. `events` holds each scenario's event count. */
   'choose-engine': { readonly engine: number; readonly notice: Notice | null; readonly events: readonly number[] };
@@ -50,9 +50,9 @@ export interface RunStartOptions {
   readonly home?: string;
   /** ID of the stored run to open. Defaults to the most recently used. */
   readonly wanted?: string | null;
-  /** When `wanted` was recorded, in ms since the Unix epoch. The router ignores `wanted` if another run was created later. */
+  /** When the `wanted` run ID was recorded, in ms since the Unix epoch. The ID is ignored if another run was created later. */
   readonly wantedAt?: number;
-  /** Start a new run from the fallback instead of opening a stored run. */
+  /** Start a new run from the request's `fallback` scenario or trace instead of opening a stored run. */
   readonly fresh?: boolean;
   /** Ownership tokens of tabs known to be closed, which need no liveness probe. */
   readonly left?: readonly string[];

@@ -20,8 +20,8 @@ export type EngineRequest =
   /** Exports a minimal trace and the displayed event, for a link. */
   | { readonly type: 'link' }
   /**
-   * Starts playback. `toTip`: if starting in the past, pause at the tip. `until`: pause after this event count. `mayStand`: do not fail if
-   * the run cannot advance.
+   * Starts playback. `toTip`: if starting in the past, pause at the branch's last event. `until`: pause after this event count. `mayStand`:
+   * do not fail if the run cannot advance.
    */
   | {
       readonly type: 'play';
@@ -32,7 +32,7 @@ export type EngineRequest =
     }
   | { readonly type: 'pause' }
   | { readonly type: 'speed'; readonly speed: number }
-  /** Moves to just after the next or previous event, message delivery, chosen slot, phase change or landmark. */
+  /** Moves to just after the next or previous event, message delivery, chosen slot, phase change or key event. */
   | { readonly type: 'step'; readonly unit: StepUnit; readonly direction: 1 | -1 }
   /** `at` positions the playhead between this event and the next. Defaults to the event's time. */
   | { readonly type: 'seek'; readonly event: EventNumber; readonly at?: Micros }
@@ -111,7 +111,7 @@ export interface EventFilter {
   readonly text: string;
   /** An empty list matches all topics. */
   readonly topics: readonly EventTopic[];
-  /** 0 matches any actor. */
+  /** The node or client whose events match, or 0 for any. */
   readonly actor: number;
   /** Whether to omit routine events. */
   readonly notableOnly: boolean;
@@ -245,7 +245,7 @@ export interface BranchComparison {
   /** The first event that differs, or null if the branches are identical up to the end of the shorter one. */
   readonly parts: EventNumber | null;
   readonly partsAt: Micros;
-  /** The shared prefix. Its digest is verified by replaying both branches. */
+  /** The events that both branches have in common. Both branches are replayed to verify the state digest. */
   readonly common: { readonly events: EventNumber; readonly digest: string; readonly last: readonly DescribedEvent[] };
   readonly sides: readonly [ComparedBranch, ComparedBranch];
   /** The first slot in which the branches chose different entries, and those entries. Null if there is none. */
@@ -257,7 +257,7 @@ export interface BranchComparison {
 export interface ComparedBranch {
   readonly branch: number;
   readonly name: string;
-  /** The first few user actions after the divergence. `actCount` is the total. */
+  /** The first few user actions after the two branches diverge. `actCount` is the total. */
   readonly acts: readonly { readonly event: EventNumber; readonly at: Micros; readonly text: string }[];
   readonly actCount: number;
   /** Selected events after the divergence. Events omitted between them are the same on both sides. */

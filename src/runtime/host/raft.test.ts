@@ -79,7 +79,7 @@ describe('random runs of Raft', () => {
       const both = [t.live.clone(), deserializeMoment(serializeMoment(t.live))];
       for (const moment of both) for (let i = 0; i < 100; i++) moment.step(run.journal);
       expect(both[1]!.world.digest()).toBe(both[0]!.world.digest());
-      // Start a run from these disks, as happens when the journal is lost.
+      // Start a run from the node disks alone, as recovery does when the input journal is lost.
       const next = playCourse({ header: { config: run.header.config, disks }, journal: [], events: 300 });
       expect(next.violation).toBeNull();
       const { run: saved, digests } = prepareRunForTrace(next);

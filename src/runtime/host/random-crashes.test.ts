@@ -1,5 +1,5 @@
-// Runs random scenarios with all features and faults through the storage barrier. A run killed at any commit must reopen with the same
-// disks, and a run without its journal must continue from its stored disks.
+// Runs random scenarios with all features and faults against a store. A run killed at any storage commit must reopen with the same disks,
+// and a run without its journal must continue from its stored disks.
 import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { beforeEach, describe, expect, it } from 'vitest';

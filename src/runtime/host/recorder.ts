@@ -31,7 +31,6 @@ export class RunRecorder {
   /** The commit in progress. */
   private writing: Promise<void> | null = null;
 
-  /** `id` is the run's ID in the list of stored runs. */
   constructor(store: RunStore, notify: (notice: Notice) => void, id = '') {
     this.store = store;
     this.id = id;
@@ -103,7 +102,7 @@ export class RunRecorder {
     for (const [branch, entries] of journal) for (const entry of entries) this.inputs.push({ branch, entry });
   }
 
-  /** True if there are no uncommitted changes, so the tip may be displayed. */
+  /** True if all changes are stored, so the branch's latest state may be displayed. */
   get isSafe(): boolean {
     return this.readOnly || !(this.rowsChanged || this.branchesChanged || this.aboutChanged || this.inputs.length > 0);
   }

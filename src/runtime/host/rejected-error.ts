@@ -3,5 +3,5 @@ export class RejectedError extends Error {
   override readonly name = 'Refused';
 }
 
-/** Checks by name, because each frozen engine has its own copy of the class. */
+/** Compares the error name instead of using `instanceof`, because each legacy engine bundles its own class. */
 export const isRejectedError = (error: unknown): error is RejectedError => error instanceof Error && error.name === 'Refused';

@@ -23,7 +23,7 @@ async function digestAt(page: TestPage, event: number): Promise<string> {
   return (await page.request('digest')).digest;
 }
 
-/** Counts the events executed by all `Moment` instances. */
+/** Counts executed simulation events by spying on `step`. */
 function countEvents(): { events: number } {
   const counted = { events: 0 };
   const step = Object.getOwnPropertyDescriptor(Moment.prototype, 'step')!.value as Moment['step'];

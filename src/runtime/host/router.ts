@@ -28,7 +28,7 @@ const OPEN_REQUESTS: readonly EngineRequest['type'][] = ['open-scenario', 'open-
 /** Interval between progress reports during long work. */
 const PROGRESS_INTERVAL_MS = 100;
 
-/** Placeholder run for a host that is about to open another run. It is never displayed. */
+/** Placeholder run for an engine host that is about to open another run. It is never displayed. */
 const BLANK = { title: 'Blank', scenario: 'title Blank\ncluster n1 n2 n3 clients=0\n' };
 
 export function makeEngineRouter(deps: HostDeps): EngineHost {
@@ -38,12 +38,11 @@ export function makeEngineRouter(deps: HostDeps): EngineHost {
 
 class EngineRouter {
   private readonly deps: HostDeps;
-  /** The host that owns the open run. */
   private current: HostConnection | null = null;
   private home = '';
-  /** Messages buffered while the router handles a request, such as a host switch. */
+  /** Messages buffered while the router handles a request, such as switching to another engine version. */
   private bufferedMessages: unknown[] | null = null;
-  /** Latest view and speed requests, which are replayed to the next host. */
+  /** Latest log viewport and playback speed requests, resent when another engine host takes over. */
   private readonly viewRequests = new Map<'view' | 'speed', EngineRequest>();
 
   constructor(deps: HostDeps) {
@@ -219,7 +218,7 @@ async function loadFrozenHostFactory(version: number): Promise<HostFactory> {
   return { requests: engine.requests, makeHost: (deps) => withDeferredReplies(engine, deps) };
 }
 
-/** A host and its stored runs. Its messages are forwarded to the page only while it is active. */
+/** One engine version's host and its stored runs. Its messages reach the page only while it is the active host. */
 class HostConnection {
   readonly version: number;
   readonly host: EngineHost;
@@ -236,7 +235,7 @@ class HostConnection {
     this.version = version;
     this.hosting = hosting;
     this.post = deps.post;
-    // A frozen host uses an older protocol, which is a subset of the current one.
+    // A legacy engine's host uses an older message protocol, which is a subset of the current one.
     this.host = hosting.makeHost({
       ...deps,
       openLibrary: (home) => shelf.libraryOf(deps.openLibrary(home)),

@@ -1,5 +1,5 @@
 // Serializes tasks that change the run or need a consistent view of it. Also splits long work into time slices so that messages are still
-// received: a request may wait in the queue, but `painted` never does.
+// received. Requests may be queued, but paint acknowledgments never are.
 import type { HostDeps } from './host.ts';
 
 /** Maximum time to block the thread before yielding to the event loop. */
@@ -22,7 +22,7 @@ export class SerialQueue {
     const done = this.last.then(task);
     this.last = done.then(
       () => undefined,
-      () => undefined, // The caller receives the error through `done`.
+      () => undefined, // The caller receives the error through the returned promise.
     );
     return done;
   }

@@ -1,4 +1,4 @@
-// Tests the `space-time` and `past-flight` requests.
+// Tests the requests for space-time diagram data and for the details of a past message.
 import { describe, expect, it } from 'vitest';
 import { TestPage, PAINT_WAIT_MS } from './testing.ts';
 

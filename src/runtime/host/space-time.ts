@@ -15,7 +15,7 @@ export interface SpaceTimeQuery {
   readonly heartbeats: boolean;
 }
 
-/** Maximum events replayed for one range. At most `MAX_EVENTS_BEFORE` of them precede `about`. */
+/** Maximum events replayed for one diagram. At most `MAX_EVENTS_BEFORE` of them precede the query's focus time. */
 const MAX_SPACE_TIME_EVENTS = 8000;
 const MAX_EVENTS_BEFORE = 5000;
 const EVENTS_PER_YIELD = 200;

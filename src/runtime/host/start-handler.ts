@@ -57,7 +57,7 @@ export async function openAndReplay<T extends OpenedStore>(
   return { opened, executed };
 }
 
-// Opens the fallback. If its trace cannot be opened, notifies the user and opens its scenario instead.
+// Opens the run to use when none is stored. If its trace is invalid, notifies the user and opens its scenario.
 async function openFallback(context: HandlerContext, { title, scenario, trace }: FallbackRun): Promise<NewTimeline> {
   if (trace === undefined) return timelineFromScenario(context, title, scenario);
   const { name, text, event } = trace;

@@ -46,7 +46,6 @@ export class TestDevice {
   wrap: (durable: RunDatabase) => RunDatabase = (d) => d;
   ownsRun = true;
 
-  /** The most recently created store. */
   get latest(): TestDevice {
     return [...this.others.values()].at(-1) ?? this;
   }

@@ -1,4 +1,4 @@
-// Tests that each leader span on the time track ends when its node stops leading.
+// Tests that each leadership period shown on the timeline ends when its node stops leading.
 import { describe, expect, it } from 'vitest';
 import { TestPage } from './testing.ts';
 

@@ -72,7 +72,7 @@ export class TimeTrackBuilder {
     this.branches.delete(branch.id);
   }
 
-  /** Returns a branch's track data, which can be persisted and later passed to `restore`. */
+  /** Returns a branch's timeline markers and leadership periods, which can be persisted and passed to `restore`. */
   of(branch: Branch): BranchTimeTrack {
     let track = this.branches.get(branch.id);
     if (track === undefined) this.branches.set(branch.id, (track = { marks: [], omitted: 0, leaderSpans: [] }));
@@ -83,7 +83,6 @@ export class TimeTrackBuilder {
     this.branches.set(branch.id, track);
   }
 
-  /** Returns a branch's track data in the form sent to the page. */
   frameOf(branch: Branch): Pick<RunFrame, 'marks' | 'marksOmitted' | 'leaderSpans'> {
     const { marks, omitted, leaderSpans } = this.of(branch);
     return { marks, marksOmitted: omitted, leaderSpans: leaderSpans.map(({ from, to, node, ballot }) => ({ from, to, node, ballot })) };
@@ -100,7 +99,7 @@ const MARKER_NOTE_KINDS: ReadonlySet<NodeEvent['kind']> = new Set([
   'membership',
 ]);
 
-// Fast path: most events add no marker and end no leader span, which can be checked without allocating.
+// Fast path: checks without allocating whether an event could add a timeline marker or end a leadership period.
 function mayMark({ happening, notes, worldNotes }: NormalizedEventRecord): boolean {
   if (happening.kind === 'lose' || happening.kind === 'input') return true;
   for (const n of notes) if (MARKER_NOTE_KINDS.has(n.kind) || (n.kind === 'propose' && n.why !== 'new')) return true;

@@ -24,7 +24,7 @@ export class UpdateSender {
   private run: LiveRun | null = null;
   private frameDue = false;
   private unpainted = false;
-  /** Set while messages are waiting for a commit. */
+  /** Set while outgoing messages wait for the state they describe to be stored. */
   private waiting: Promise<void> | null = null;
   /** The `playing` value of the last frame sent. */
   private sentPlaying = false;

@@ -38,7 +38,7 @@ export class FakeJobWorker<Name extends JobName> implements JobWorkerPort {
   stopRequested = false;
   terminated = false;
 
-  /** Returns the worker that the next jobs will run in. */
+  /** Installs a fake worker for subsequent background jobs and returns it. */
   static install<Name extends JobName>(): FakeJobWorker<Name> {
     const worker = new FakeJobWorker<Name>();
     setJobWorkerFactory(() => worker);

@@ -23,7 +23,7 @@ export interface BackupContents {
   branches: readonly StoredBranch[];
   about: RunAnnotations;
   readonly journal: Map<number, JournalEntry[]>;
-  /** Commit counts and commit point as of the last line. */
+  /** Storage commit counts and commit point recorded by the last line of the backup journal. */
   progress: CommitCounts;
   cut: CommitPoint;
 }
@@ -110,7 +110,7 @@ export function applyBackupChange(copy: BackupContents, change: BackupChange): v
 export interface ParsedBackupFile {
   readonly generation: number;
   readonly copy: BackupContents;
-  /** Number of valid lines. */
+  /** Number of valid lines in the backup journal file. */
   readonly lines: number;
   /** Message set if a corrupt line precedes valid lines, which are then ignored. Otherwise null. */
   readonly damage: string | null;

@@ -111,7 +111,6 @@ export async function openBackupJournal(files: FileDirectory): Promise<BackupJou
   };
 }
 
-// If the commit record counts more changes than the journal file has, some are missing.
 function checkCompleteness(read: ParsedBackupFile, mark: CommitRecord | null): LoadedBackup {
   const { copy, damage } = read;
   const own = mark !== null && mark.session === copy.head.session ? mark : null;

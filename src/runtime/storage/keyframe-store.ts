@@ -127,7 +127,7 @@ export class KeyframeStore {
     await this.write({ moments: [moment], facts: [facts], gone });
   }
 
-  /** Persists the times of bookmarks after they change. Otherwise finding them would require a replay. */
+  /** Persists changed bookmark times, which could otherwise be found only by replaying the run. */
   async keepBookmarks(t: Timeline): Promise<void> {
     if (this.table === null || !this.mayWrite) return;
     const changed: PersistedBranchSummary[] = [];
@@ -142,7 +142,7 @@ export class KeyframeStore {
     await this.write({ moments: [], facts: changed, gone: [] });
   }
 
-  /** Persists the tips and earlier keyframes of all branches. Used for an imported run. */
+  /** Persists every branch's keyframes, including its latest state. Used for an imported run. */
   async keepWhole(t: Timeline, observerState: (branch: Branch) => unknown): Promise<void> {
     if (this.table === null || !this.mayWrite) return;
     for (const branch of t.branches.all()) {

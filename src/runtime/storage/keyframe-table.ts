@@ -8,7 +8,7 @@ export interface PersistedKeyframe {
   readonly branch: number;
   readonly event: EventNumber;
   readonly at: Micros;
-  /** Identifies the run, engine and format. Keyframes with another stamp are ignored. */
+  /** Identifies the run, engine and format. A stored keyframe is ignored if this value does not match. */
   readonly stamp: string;
   /** Identifies the inputs before this keyframe. A mismatch means that the branch's history changed. */
   readonly inputs: string;

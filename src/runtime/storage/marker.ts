@@ -10,7 +10,7 @@ export interface RunMarkerData {
 }
 
 export interface RunMarker {
-  /** Returns null if there is no valid marker. */
+  /** Returns null if the stored data is missing or invalid. */
   read(): Promise<RunMarkerData | null>;
   write(marked: RunMarkerData): Promise<void>;
 }

@@ -1,5 +1,5 @@
-// Opens a run's store: claims ownership, reads the database, backup journal and marker, and executes the recovery plan from recover.ts.
-// Damaged copies are rewritten, and every recovery step produces a notice.
+// Opens a run's store: claims ownership, reads the database, backup journal and run presence marker, and executes the recovery plan from
+// recover.ts. Damaged copies are rewritten, and every recovery step produces a notice.
 import type { RunDatabase, StoredRun } from './run-database.ts';
 import { toStorageFailure } from './failure.ts';
 import type { FileDirectory } from './files.ts';

@@ -13,7 +13,6 @@ import type { BackupJournal } from './backup-journal.ts';
 import type { NewStoredRun, RunStore } from './store.ts';
 import type { Notice } from '../host/protocol.ts';
 
-/** Dependencies and initial state of a `PersistentStore`. */
 export interface PersistentStoreParts {
   durable: RunDatabase;
   /** Reason why the run is stored only in memory, or null. */
@@ -181,7 +180,7 @@ export class PersistentStore implements RunStore {
     await this.writeBackup(run);
   }
 
-  // The run marker only helps detect data loss, so a failure to write it is ignored.
+  // The run presence marker only helps detect data loss, so a failure to write it is ignored.
   private async mark({ session, title }: Pick<StoredRun, 'session' | 'title'>): Promise<void> {
     try {
       await this.parts.marker?.write({ session, title });

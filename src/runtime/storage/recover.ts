@@ -162,7 +162,7 @@ export type ReplayRecoveryDecision =
       readonly write: boolean;
       readonly notices: readonly Notice[];
     }
-  /** The plan failed; try this fallback plan. */
+  /** The replay did not succeed, so recovery continues with the fallback `plan`. */
   | { readonly act: 'instead'; readonly plan: RecoveryPlan };
 
 /** Decides from a replay's result whether to resume the run or fall back to another plan. */

@@ -16,7 +16,6 @@ import {
 } from './store-layout.ts';
 import { encodeStoredRow } from './row-codec.ts';
 
-/** Mutable; owned by its store. */
 export interface StoreIndex {
   lsns: Lsn[][];
   readonly journal: Map<number, EventNumber[]>;

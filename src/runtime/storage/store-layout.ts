@@ -1,5 +1,5 @@
-// Storage layout of a run: four metadata records (header, branches, about, cut), one row per journal entry and one row per disk record.
-// Each has a checksum, and the counts in the `cut` record reveal missing rows.
+// Storage layout of a run: four records (header, branches, annotations, commit point), one row per journal entry and one row per disk
+// record. Each has a checksum, and counts stored with the commit point reveal missing rows.
 import * as v from 'valibot';
 import { pickAnnotations, titleOnlyAnnotations, type RunAnnotations } from '../../core/history/run-annotations.ts';
 import type { Result } from '../../base/result.ts';
@@ -211,7 +211,6 @@ export class StoredRunAssembler {
     return parseJsonWithSchema(schema, label, found.text);
   }
 
-  /** Returns null if the metadata is absent or unreadable. */
   private readAbout(sum: string | null): RunAnnotations | null {
     if (sum === null) return null;
     const label = 'What was written about the run';

@@ -72,7 +72,7 @@ async function runAndClose(events = 500): Promise<StoreHarness> {
 
 const texts = (lab: StoreHarness): readonly string[][] => durableRowsByNode(lab.world).map((rows) => rows.map(serializeDiskRow));
 
-/** Asserts that `lab` continues the same run as `before` and that its stored rows match its disks. */
+/** Asserts that both harnesses hold the same run and that the stored rows match the simulated disks. */
 async function expectSameRun(lab: StoreHarness, before: StoreHarness): Promise<void> {
   expect(lab.journal).toEqual(before.journal);
   const lastEvent = Math.max(lab.world.events, before.world.events);

@@ -14,7 +14,7 @@ export type StoreReplayResult =
   | { readonly ok: false; /** Reason why the run could not be replayed that far. */ readonly why: string };
 
 /**
- * Replays `branch` up to `event` events, from the start or from a keyframe in `past`. The store may call it more than once while opening.
+ * Replays `branch` up to `event` events, from the start or from a persisted keyframe. May be called more than once while the store opens.
  * The caller may reuse the state from the last call, which is the resumed run at its commit point.
  */
 export type StoreReplayFunction = (run: Run, branch: number, event: EventNumber, past: KeyframeStore) => Promise<StoreReplayResult>;
@@ -23,8 +23,8 @@ export type StoreContents =
   /** There is no run to resume. `notices` reports a run that was lost. */
   | { readonly kind: 'nothing'; readonly notices: readonly Notice[] }
   /**
-   * A run to resume. Replaying it to `run.cut` was verified to reproduce the stored disks. Journal entries at or after the commit point had
-   * not taken effect yet and must be applied next.
+   * A run to resume. Replaying it to its commit point reproduced the stored disks. Journal entries at or after that point had not taken
+   * effect yet and must be applied next.
    */
   | {
       readonly kind: 'run';
@@ -32,7 +32,7 @@ export type StoreContents =
       readonly notices: readonly Notice[];
       /** Whether rows or the journal were rewritten from another source. */
       readonly rebuilt: boolean;
-      /** Nodes whose disks are permanently lost. They are empty in `run.header.disks`, so that D8 holds. */
+      /** Nodes whose disks are permanently lost. Their `run.header.disks` entries are empty, so they never vote (rule D8). */
       readonly lostDisks: readonly NodeId[];
     };
 

@@ -20,7 +20,7 @@ export interface TabCoordinator {
   isThere(token: string): Promise<boolean>;
   /** Asks the owner to release the run. Resolves when it does, or on timeout. */
   take(token: string): Promise<void>;
-  /** Starts answering probes for `token`. Calls `release` when another tab requests the run. */
+  /** Starts answering other tabs' liveness checks for `token`. Calls `release` when another tab requests the run. */
   hold(token: string, release: () => Promise<void>): void;
 }
 

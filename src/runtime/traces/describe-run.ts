@@ -1,4 +1,4 @@
-// Describes a run as text: its metadata, its landmarks or all events, its scenario's output and the final node states.
+// Describes a run as text: its metadata, its notable events (or all events), scenario output and final node states.
 import type { OutputChunk, ShowTraceResult, TraceSource, ChunkedTask } from '../engines/engine.ts';
 import { formatBookmarkQuestion } from '../../core/history/run-annotations.ts';
 import { formatWorldState } from '../../core/scenario/show.ts';

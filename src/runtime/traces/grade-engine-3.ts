@@ -10,7 +10,7 @@ import { isRejectedError, RejectedError } from '../host/rejected-error.ts';
 import { describeGoalResults, unwrapChallengeResult, readChallengeStart, describeStartMismatch, type TraceGrader } from './grade.ts';
 import { openRunSource } from './open-source.ts';
 
-/** The largest count that engine 3 accepts in a `step` line. */
+/** The largest count that engine version 3 accepts in a scenario's `step` command. */
 const MAX_STEP = 100_000;
 const { stringify } = JSON;
 
@@ -33,7 +33,7 @@ function fromScenario(traces: TraceOperations, challenge: GradingChallenge): Tra
   return function* (source) {
     const result = yield* withStartComparison(grade(source), (value) => stringify(value, sortKeys));
     if (result.verdict !== 'refused' || challenge.world === null) return result;
-    // Engine 3 bundles its own built-in scenarios, but the page opens challenges with the current text. Retry with that text.
+    // Engine version 3 bundles old built-in scenarios, but the page uses the current scenario text. Retry with that text.
     try {
       const retried = yield* fromScenario(traces, { ...challenge, world: null })(source);
       return retried.verdict === 'refused' ? result : retried;

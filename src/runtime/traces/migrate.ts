@@ -47,7 +47,6 @@ interface BranchStart {
   readonly parts: EventNumber | null;
 }
 
-/** An action to perform when the old branch reaches `event`. */
 interface ScheduledAction {
   readonly event: EventNumber;
   readonly act: () => void;
@@ -61,7 +60,7 @@ class BranchMigration {
   readonly bookmarks: Bookmark[] = [];
   /** Bookmarks that have no corresponding event in the new run. */
   readonly orphanedBookmarks: Bookmark[] = [];
-  /** This branch's own inputs. `scripted` counts those from the scenario. */
+  /** Inputs made on this branch, excluding inherited inputs. `scripted` counts those from the scenario. */
   readonly own: JournalEntry[] = [];
   scripted = 0;
   skippedInputs = 0;
@@ -70,7 +69,6 @@ class BranchMigration {
   private readonly moment: Moment;
   private readonly journal: JournalEntry[];
   private readonly stops: readonly ScheduledAction[];
-  /** True once the current engine cannot continue. */
   private ended = false;
 
   constructor(run: Run, old: RunBranch, walker: RunCursor, { moment, journal, parts }: BranchStart) {
@@ -93,7 +91,7 @@ class BranchMigration {
     return this.moment.event;
   }
 
-  /** Executes the branch to its tip, yielding the number of old events processed. */
+  /** Migrates the branch to its end, yielding the number of original events processed so far. */
   *follow(): Generator<number> {
     for (const { event, act } of [...this.stops, { event: this.old.tip, act: () => this.end() }]) {
       while (this.walker.event < event && this.stepBoth()) yield this.walker.event - this.old.forkEvent;
@@ -102,7 +100,7 @@ class BranchMigration {
     }
   }
 
-  // Steps the old run and, until they diverge, the new run. Returns false at the end of the old run.
+  // Steps the original run and, until they diverge, the migrated run. Returns false when the original run ends.
   private stepBoth(): boolean {
     const oldEvent = nullOnAssertion(() => this.walker.on());
     if (this.parts === null) {

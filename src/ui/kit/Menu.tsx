@@ -49,7 +49,6 @@ const LONG_PRESS_MS = 700;
 interface ContextMenuProps {
   /** Returns the menu items for the clicked element. An empty list shows no menu. */
   readonly itemsOf: (target: EventTarget | null) => readonly MenuItem[];
-  /** A single element. */
   readonly children: ReactElement;
 }
 

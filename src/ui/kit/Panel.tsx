@@ -11,7 +11,7 @@ export interface PanelProps {
   readonly title: string;
   /** Replaces the visible title. The title remains available to screen readers. */
   readonly heading?: ReactNode;
-  /** Short note next to the title. */
+  /** Secondary text shown next to the title. */
   readonly note?: ReactNode;
   /** Controls at the right end of the header. */
   readonly actions?: ReactNode;

@@ -22,7 +22,7 @@ export interface SliderProps {
   readonly defaultValue?: number;
   /** One sentence of help text. */
   readonly sentence?: string;
-  /** Short note next to the label, such as `new world` or `n2`. */
+  /** Secondary text shown next to the label, such as a node name. */
   readonly note?: string | undefined;
   readonly disabled?: boolean;
   readonly node?: number | undefined;

@@ -8,7 +8,6 @@ export interface TooltipProps {
   readonly text: string;
   readonly keys?: CommandId | undefined;
   readonly side?: TooltipState['side'];
-  /** A single element. */
   readonly children: ReactElement;
 }
 

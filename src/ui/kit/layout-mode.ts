@@ -4,8 +4,8 @@ import { useSyncExternalStore } from 'react';
 import { closeDrawer } from '../state/ui-state.ts';
 
 /**
- * `phone`: the stage and one tabbed panel. `tablet` (portrait): the stage above two panels. `desk`: the stage next to the log and events.
- * `wide`: also shows the inspector next to the events.
+ * `phone`: the cluster diagram and one tabbed panel. `tablet` (portrait): the diagram above two panels. `desk`: the diagram next to the log
+ * and events. `wide`: also shows the inspector next to the events.
  */
 export type LayoutMode = 'phone' | 'tablet' | 'desk' | 'wide';
 
@@ -14,11 +14,11 @@ export type PhoneLayout = 'upright' | 'lying' | 'low';
 
 /** Minimum width for two columns. */
 const MIN_LANDSCAPE_WIDTH_REM = 34;
-/** Minimum height for the stage, one panel and the fixed bars without scrolling. */
+/** Minimum height that fits the cluster diagram, one panel and the toolbars without scrolling. */
 const MIN_PORTRAIT_HEIGHT_REM = 34;
 /** Minimum portrait width for two panels below the stage. */
 const MIN_TABLET_WIDTH_REM = 44;
-/** Minimum size for the log above the events, plus the fixed bars. */
+/** Minimum size that fits the log panel above the event list, plus the toolbars. */
 const MIN_DESKTOP_SIZE_REM = { width: 60, height: 34 };
 /** A portrait window at least this wide uses the desktop layout. */
 const MIN_PORTRAIT_DESKTOP_REM = 80;
@@ -36,7 +36,7 @@ function phoneLayoutForSize(width: number, height: number): PhoneLayout {
   return height < MIN_PORTRAIT_HEIGHT_REM ? 'low' : 'upright';
 }
 
-/** Classifies the node count, since more nodes need a taller stage on phones. */
+/** Larger clusters need a taller diagram on phones. */
 export const classifyNodeCount = (nodes: number): 'most' | 'many' | undefined => (nodes > 8 ? 'most' : nodes > 6 ? 'many' : undefined);
 
 const inRem = <T>(decide: (width: number, height: number) => T): T => {
@@ -45,7 +45,7 @@ const inRem = <T>(decide: (width: number, height: number) => T): T => {
 };
 const readMode = (): LayoutMode => inRem(layoutModeForSize);
 const readShape = (): PhoneLayout => inRem(phoneLayoutForSize);
-/** Embed mode shows only the stage and the bar below it, so the layout depends only on the window width. */
+/** Embed mode shows only the cluster diagram and one toolbar, so the layout depends only on the window width. */
 const readSlideMode = (): LayoutMode => inRem((width) => layoutModeForSize(width, Infinity));
 
 function subscribe(onChange: () => void): () => void {
@@ -61,7 +61,7 @@ function subscribe(onChange: () => void): () => void {
 
 export const isPhoneLayout = (): boolean => readMode() === 'phone';
 
-/** Closes the drawer on phones, where it covers the stage. Call after a drawer action whose result appears on the stage. */
+/** Closes the drawer on phones, where it covers the cluster diagram. Call after an action that changes the diagram. */
 export function closeDrawerOnPhone(): void {
   if (isPhoneLayout()) closeDrawer();
 }

@@ -31,7 +31,7 @@ export interface MenuState {
   readonly from: FocusableElement | null;
 }
 
-/** Includes SVG elements, because nodes on the stage are focusable. */
+/** Includes SVG elements, because nodes in the cluster diagram are focusable. */
 export type FocusableElement = HTMLElement | SVGElement;
 
 /** `menu` keeps its value while the menu closes. */

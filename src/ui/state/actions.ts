@@ -38,7 +38,7 @@ export async function startPlayback(speed = useRunState.getState().speed): Promi
   await tryWithNotice('It does not play', () => engine.request('play', { speed, toTip: standalonePage !== null, ...until }), 'info');
 }
 
-/** Returns the playback option that pauses a lecture at its next cue point. */
+/** Returns the playback option that pauses a lecture at its next bookmark. */
 async function untilNextCue(): Promise<{ readonly until?: EventNumber }> {
   const { findAdjacentBookmark } = await import('./bookmark-path.ts');
   const { run } = useRunState.getState();
@@ -226,7 +226,7 @@ export async function showBranchEvent(branch: number, event: EventNumber): Promi
   await seekToEvent(event);
 }
 
-/** Kinds of item that are drawn on the stage. On a phone, selecting such an item opens the inspector tab. */
+/** Item kinds drawn in the cluster diagram. On a phone, selecting such an item opens the inspector tab. */
 const ON_STAGE: readonly SelectedItem['kind'][] = ['node', 'flight', 'client'];
 
 export function selectItem(selection: SelectedItem | null): void {

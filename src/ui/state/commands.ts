@@ -13,7 +13,6 @@ export const resolveCommandText = (text: CommandText, texts: ProtocolTexts): str
 export interface AppCommand {
   readonly label: string;
   readonly icon?: LucideIcon;
-  /** One sentence that describes the effect. */
   readonly tooltip?: CommandText;
   readonly shortcut?: Shortcut;
   /** Places this command before the named one in the shortcut list. Defaults to the end of its group. */

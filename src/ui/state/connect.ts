@@ -12,7 +12,7 @@ import { dismissNotice, reportDisplayError, showNotice, useRunState } from './ru
 import { PlaybackSpeedMeter } from './playback-speed-meter.ts';
 import { listFeatureHooks } from './feature-registry.ts';
 
-/** Starts painting frames in this window. `painted` is called when a frame is on screen and the next may be sent. */
+/** Starts this window's render loop. `painted` is called when a `Frame` is on screen and the worker may send the next. */
 export function startPaintingFrames(painted: () => void): void {
   frameSource.connect({
     schedule: makeFrameScheduler(makeBrowserFrameHost()),

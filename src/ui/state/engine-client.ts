@@ -68,7 +68,6 @@ export class EngineClient {
   #silentTicks = 0;
   #crashCount = 0;
   #ticksSinceCrash = 0;
-  /** Called before each request is sent. */
   onRequest: (type: Kind) => void = () => undefined;
   #watchdog: ReturnType<typeof setInterval> | null = null;
 

@@ -6,14 +6,14 @@ import type { OpenRunResult } from './run-files.ts';
 import type { ProtocolName } from '../../protocols/catalog.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 
-/** A panel next to the stage that leads the user through a run. */
+/** A panel next to the cluster diagram that leads the user through a run, such as a lesson. */
 export interface FeatureGuide {
   /** Label of the guide's tab on phones. */
   readonly tabLabel: string;
   readonly Panel: ComponentType;
-  /** A React hook. If several guides are open, the last in the feature list is shown. */
+  /** A React hook. If several features have an instruction panel open, the last feature's panel is shown. */
   readonly useIsOpen: () => boolean;
-  /** Offered if the panel fails to render. */
+  /** Closes the panel. Offered to the user if the panel fails to render. */
   readonly close?: () => void;
   /** Set if the panel shows the text of the current bookmark. */
   readonly showsBookmarks?: true;
@@ -25,7 +25,7 @@ export interface DroppedFiles {
 }
 
 export interface FeatureHooks {
-  /** Runs while the engine starts. The page follows its URL only after the result has resolved. */
+  /** Runs while the engine starts. The router handles the page's URL only after the returned promise resolves. */
   readonly start?: () => void | Promise<void>;
   /** Routes that open a run themselves. A URL with such a parameter ignores its `trace`, `world` and `event`. */
   readonly routesWithOwnRun?: readonly string[];
@@ -37,12 +37,12 @@ export interface FeatureHooks {
   readonly importText?: (name: string, text: string) => Promise<OpenRunResult | null>;
 
   readonly guide?: FeatureGuide;
-  /** Rendered below the stage. */
+  /** Rendered below the cluster diagram. */
   readonly StageHint?: ComponentType;
   /** Rendered next to the open dialog. */
   readonly Overlay?: ComponentType;
 
-  /** Called by “Break a rule”, to search for a violation that the switch causes. */
+  /** Called by “Break a rule”, to search for an invariant violation caused by the given rule switch. */
   readonly searchWithSwitch?: (protocol: ProtocolName, switchName: AnyRuleSwitch) => Promise<void>;
   /** Called by the space-time diagram's export button, with the visible time range. */
   readonly exportDiagram?: (span: { readonly from: Micros; readonly to: Micros } | null) => Promise<void>;

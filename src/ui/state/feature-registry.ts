@@ -21,13 +21,13 @@ interface DrawerSpec {
   readonly railButton?: RailButtonSpec;
   /** Replaces `railButton` on phones. */
   readonly phoneButton?: RailButtonSpec;
-  /** Places this drawer's rail button before that of the named drawer. Defaults to the end of the rail. */
+  /** Places this drawer's button before that of the named drawer. By default, the button comes last. */
   readonly before?: DrawerName;
   /** Shows this drawer as a tab of another drawer. */
   readonly tabOf?: DrawerName;
   /** Like `tabOf`, on phones only. */
   readonly phoneTabOf?: DrawerName;
-  /** Defaults to the title. */
+  /** Defaults to the drawer's title. */
   readonly tabLabel?: string;
 }
 
@@ -37,7 +37,7 @@ interface DrawerSpec {
  */
 type RouteHandler = (value: string, params: FragmentParams) => boolean | Promise<boolean>;
 
-/** The manifest fields that are tables, and the type of their entries. Drawer names are persisted in the preferences. */
+/** Feature manifest fields that map names to entries, with their entry types. Drawer names are persisted in the preferences. */
 interface FeatureTables {
   readonly dialogs: ComponentType;
   readonly drawers: DrawerSpec;
@@ -60,10 +60,7 @@ export type Feature<Names extends Partial<Record<TableName, string>>> = FeatureH
 
 type AnyFeature = FeatureHooks & { readonly [Table in TableName]?: Readonly<Record<string, FeatureTables[Table]>> };
 
-/**
- * app/features.ts augments this interface with the types of its lists, from which the name types below are derived.
- * @public
- */
+/** Augmented by app/features.ts with the registered manifests' types, from which the name types below are derived. @public */
 export interface RegisteredTypes {
   readonly [name: string]: unknown;
 }

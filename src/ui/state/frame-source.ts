@@ -8,15 +8,14 @@ export type FrameMessage = Extract<EngineWorkerMessage, { type: 'frame' }>;
 export type FramePainter = (frame: Frame, t: Micros) => void;
 
 export interface FrameSourceHost {
-  /** Requests an animation frame. */
   schedule(run: () => void): void;
   /** Real time in ms. */
   now(): number;
-  /** Passes a frame to React. */
+  /** Passes a view update from the engine worker to React. */
   publish(message: FrameMessage): void;
-  /** Acknowledges that the frame is on screen, so that the next can be sent. */
+  /** Tells the engine worker that its view update is on screen, so that it can send the next. */
   painted(): void;
-  /** Called the first time that each painter throws. */
+  /** Called the first time that each paint callback throws. */
   onPaintError(error: unknown): void;
 }
 
@@ -25,7 +24,7 @@ export interface FrameSourceHost {
  * legible.
  */
 const publishIntervalMs = (speed: number): number => (speed >= NO_ANIMATION_SPEED ? 500 : speed > 1 ? 250 : 66);
-/** At or above this speed, consecutive frames have nothing in common, so they are replaced instead of animated. */
+/** At or above this playback speed, consecutive view updates have nothing in common, so they are not animated. */
 export const NO_ANIMATION_SPEED = 20;
 /** A frame that is late by less than this much real time does not move the playhead backward. */
 const BACKWARD_TOLERANCE_MS = 120;
@@ -98,7 +97,7 @@ export class FrameSource {
     return this.#message?.frame ?? null;
   }
 
-  /** Returns the playhead's virtual time, capped at the frame's `nextAt` until the next frame arrives. */
+  /** Returns the playhead's virtual time, capped at `Frame.nextAt` until the engine sends the next `Frame`. */
   virtualNow(): Micros {
     const m = this.#message;
     if (m === null || this.#host === null) return 0;

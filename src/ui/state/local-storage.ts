@@ -29,6 +29,5 @@ export const listLocalKeys = (prefix: string): readonly string[] =>
 export const toRecordOrEmpty = (value: unknown): Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
 
-/** Returns the `state` fields of a stored `{ state, version }` value. */
 export const readLocalState = (key: string): Readonly<Record<string, unknown>> =>
   toRecordOrEmpty(toRecordOrEmpty(readLocalJson(key))['state']);

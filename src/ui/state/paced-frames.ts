@@ -32,7 +32,7 @@ export function makeBrowserFrameHost(): FrameSchedulerHost {
   port1.onmessage = () => waiting.shift()?.();
   return {
     beforePaint: (run) => requestAnimationFrame(run),
-    // A message posted while a frame is being prepared is delivered after the paint.
+    // A `MessageChannel` message posted during an animation frame callback is delivered after the browser paints.
     afterPaint: (run) => {
       waiting.push(run);
       port2.postMessage(null);

@@ -34,13 +34,13 @@ const PreferencesSchema = {
   drawer: v.nullable(v.custom<DrawerName>((name) => typeof name === 'string')),
   /** Panels that the user has closed. */
   closed: v.array(v.picklist(['log', 'events', 'inspector'])),
-  /** Content of the panel next to the stage. */
+  /** Content of the panel next to the cluster diagram. */
   beside: v.picklist(['log', 'space-time']),
   /** Whether the space-time diagram shows heartbeats and a lane for each client. */
   diagram: v.object({ heartbeats: v.boolean(), clients: v.boolean() }),
   /** Panel sizes in percent, keyed by group and then by panel. */
   layout: v.record(v.string(), v.record(v.string(), v.pipe(v.number(), v.minValue(0), v.maxValue(100)))),
-  /** Whether the strip under the stage suggests something to try. */
+  /** Whether the status bar below the cluster diagram suggests a next action. */
   hints: v.boolean(),
   /** Whether single-character keyboard shortcuts are enabled. */
   letterKeys: v.boolean(),
@@ -88,7 +88,7 @@ export const preferenceSaving = { on: true };
 export function savePreferences(now: StoredPreferences, before: StoredPreferences): void {
   const changed = (Object.keys(PreferencesSchema) as (keyof StoredPreferences)[]).filter((name) => now[name] !== before[name]);
   if (changed.length === 0 || !preferenceSaving.on) return;
-  // A position is only valid together with its lesson.
+  // Save `lesson` and `lessonAt` together, because a position is valid only for its own lesson.
   if (changed.includes('lesson') || changed.includes('lessonAt')) changed.push('lesson', 'lessonAt');
   writeLocalJson(PREFERENCES_KEY, { state: { ...readLocalState(PREFERENCES_KEY), ...pick(now, changed) }, version: 0 });
 }

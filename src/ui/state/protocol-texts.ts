@@ -4,5 +4,5 @@ import { useRunState } from './run-state.ts';
 
 export const useProtocolTexts = (): ProtocolTexts => useRunState((s) => protocolTextsOf(s.frame?.config));
 
-/** For use outside rendering. */
+/** Like `useProtocolTexts`, for use outside React components. */
 export const currentProtocolTexts = (): ProtocolTexts => protocolTextsOf(useRunState.getState().frame?.config);

@@ -14,7 +14,7 @@ type RunText = Omit<RunAnnotations, 'bookmarks'> | Bookmark;
 const Draft = v.object({
   /** The engine validates the fields. */
   text: v.custom<RunText>((text) => typeof text === 'object' && text !== null),
-  /** Fingerprints of the versions that the text may replace. Any other version is newer than the draft. */
+  /** Fingerprints of the stored versions that this draft may overwrite. Any other version is newer than the draft. */
   replaces: v.array(v.string()),
 });
 

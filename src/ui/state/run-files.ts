@@ -105,7 +105,7 @@ type ImportedFile = File | { readonly name: string; readonly text: string };
  * a partial match.
  */
 export async function openTraceFile(file: ImportedFile): Promise<OpenRunResult> {
-  // Only a real file may restore a backup: following a link must not change stored answers or preferences.
+  // Only a local file may restore a user data backup: following a link must not change stored answers or preferences.
   if (file instanceof Blob) {
     for (const importFile of listFeatureHooks('importFile')) {
       const result = await importFile(file);

@@ -15,7 +15,7 @@ export interface PageNotice extends Notice {
 }
 
 export interface RunState {
-  /** Frame at the playhead. Null until the engine sends the first frame. */
+  /** View of the simulation at the playhead. Null until the engine sends its first update. */
   readonly frame: Frame | null;
   readonly run: RunFrame | null;
   /** Version of the legacy engine that executes the run. Null for the current engine, or if not known yet. */

@@ -41,7 +41,6 @@ export function recordStep(from: PlayheadPosition | null): void {
   if (stepHistory.length > MAX_STEP_HISTORY) stepHistory.shift();
 }
 
-/** Clears the history. Used by commands that step backward on their own. */
 export function clearStepHistory(): void {
   stepHistory.length = 0;
 }

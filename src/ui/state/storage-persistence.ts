@@ -36,7 +36,6 @@ export function watchStoragePersistence(): void {
   });
 }
 
-/** Suggests saving the run as a file. Shown only once. */
 function showSaveReminder(): void {
   useUiState.setState({ warned: true });
   showNotice({

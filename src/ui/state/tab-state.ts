@@ -20,7 +20,7 @@ type TabRecord = v.InferOutput<typeof TabRecord>;
 
 const storageKey = (): string => `synod ${appBasePath()} left`;
 
-/** Reads the record from session storage (this tab) or local storage (all tabs). Storage may be blocked. */
+/** Reads a `TabRecord` from sessionStorage (this tab) or localStorage (all tabs). Storage may be blocked. */
 function read(storage: () => Storage): TabRecord {
   const empty: TabRecord = { tokens: [], run: '', shown: null };
   try {

@@ -20,11 +20,11 @@ export type SelectedItem =
   /** A node's recovery from disk at `event`. */
   | { readonly kind: 'recovery'; readonly node: NodeId; readonly event: EventNumber };
 
-/** A closable panel next to the stage. */
+/** A closable panel next to the cluster diagram. */
 export type PanelName = 'log' | 'events' | 'inspector';
 export const PANELS: readonly PanelName[] = ['log', 'events', 'inspector'];
 
-/** The tab below the stage on a phone. Without an active lesson, `lesson` shows the log. */
+/** The tab below the cluster diagram on a phone. Without an active lesson, `lesson` shows the log. */
 export type PhoneTab = 'lesson' | 'log' | 'space-time' | 'events' | 'inspector';
 /** The view above a lesson on a phone. */
 export type PhoneView = 'stage' | 'log' | 'space-time' | 'events';
@@ -55,11 +55,9 @@ export interface UiState extends StoredPreferences {
   phoneView: PhoneView;
   /** Zoom of the space-time diagram in pixels per millisecond. Null means automatic. */
   diagramScale: number | null;
-  /** Embed mode: show only the stage and timeline, for slides. */
+  /** Embed mode: show only the cluster diagram and timeline, for slides. */
   embed: boolean;
-  /**
-   * `desk`: presenter view, with notes next to the stage. `hall`: audience view. `projector`: audience view controlled by another window.
-   */
+  /** `desk`: presenter view, with speaker notes. `hall`: audience view. `projector`: audience view controlled by another window. */
   lecture: 'off' | 'desk' | 'hall' | 'projector';
   dialog: DialogName | null;
   /** Session ID of the run whose assignment sheet was closed, or ''. */
@@ -129,7 +127,6 @@ export const openRulesDialog = (codes: readonly string[]): void => useUiState.se
 
 export const closeDialog = (): void => useUiState.setState({ dialog: null });
 
-/** Shows the log or the space-time diagram next to the stage. */
 export function showSideView(beside: UiState['beside']): void {
   useUiState.setState({ beside });
   showOnPhone(beside);
@@ -143,7 +140,6 @@ export function showOnPhone(view: PhoneView): void {
   });
 }
 
-/** On a phone, selects the lesson tab with the stage above it. */
 export const showGuideOnPhone = (): void => useUiState.setState({ phoneTab: 'lesson', phoneView: 'stage' });
 
 export function setPanelOpen(panel: PanelName, open: boolean): void {

@@ -1,4 +1,4 @@
-// Screenshot states for the stage's context menus and the page's menus.
+// Screenshot states for the cluster diagram's context menus and the page's menus.
 import { expect, type Locator } from '@playwright/test';
 import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
 

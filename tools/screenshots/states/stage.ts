@@ -1,4 +1,4 @@
-// Screenshot states that cover every visual indicator on the stage.
+// Screenshot states that cover every visual indicator in the cluster diagram.
 import { expect } from '@playwright/test';
 import type { ScreenshotSetup, ScreenshotSetups } from '../page-driver.ts';
 

@@ -27,7 +27,6 @@ export interface ClientOperation {
 /** Maximum operations retained. A longer history would be too large for a user to inspect. */
 export const MAX_HISTORY_OPERATIONS = 20_000;
 
-/** Mutable; do not share. */
 export class ClientHistory {
   private done: ClientOperation[] = [];
   private open = new Map<SessionId, ClientOperation>();
@@ -92,5 +91,4 @@ export class ClientHistory {
 
 type Invocation = Omit<ClientOperation, 'answered' | 'answeredAt' | 'result' | 'mode'>;
 
-/** Returns the operation with an unknown outcome. */
 export const withoutReply = (o: Invocation): ClientOperation => ({ ...o, answered: null, answeredAt: null, result: null, mode: 'log' });

@@ -82,7 +82,7 @@ class LinearizationSearch {
     }
   }
 
-  // Places the operation next if its result is valid and the resulting set and state have not been explored.
+  // Linearizes the operation next if its result is valid and the resulting operation set and key state are unexplored.
   private place(mark: CallOrReturn): boolean {
     const o = this.operations[mark.op]!;
     const next = applyToKeyState(this.state, o.operation, o.result);

@@ -76,7 +76,7 @@ command x=2 to n3
 expect chosen 1 x=1 in fact
 `,
 
-  // (rule S2) is disabled: the unsafe counterpart of `retried-request`.
+  // Request deduplication (rule S2) is disabled: the unsafe counterpart of the `retried-request` scenario.
   'runs-twice': `
 title A retry that runs twice
 group Broken on purpose

@@ -19,7 +19,7 @@ export interface MessageSpec<M> {
   label(m: M): string;
   /** Name for use in a sentence, as in "n1's `Accept (14, 2.n1, x=4)`". Defaults to the message type. */
   name?(m: M): string;
-  /** Text for scenario output. */
+  /** Formats the message as a single line of scenario output. */
   line(m: M): string;
   /** Rows shown in the inspector. */
   fields(m: M): MessageFields;

@@ -30,7 +30,7 @@ const trackOf = (a: Address): Track => (a === 0 ? WORLD : { pid: isClient(a) ? C
 const diskOf = (n: NodeId): Track => ({ pid: NODES_PID, tid: DISK_TID_BASE + n });
 const trackName = (tid: number): string => (tid > DISK_TID_BASE ? `${formatAddress(tid - DISK_TID_BASE)} disk` : formatAddress(tid));
 
-/** Number of distinct timestamps per microsecond. A message span lasts half of such a tick. */
+/** Distinct trace timestamps (ticks) per microsecond. The span of a message lasts half a tick. */
 const TICKS_PER_MICRO = 100;
 const MESSAGE_MICROS = 0.005;
 

@@ -30,7 +30,7 @@ export interface JepsenOperation {
 interface PendingRequest {
   readonly sequence: number;
   readonly operation: Operation;
-  /** The first reply sent by any node. */
+  /** The first reply that any node sent to this request. */
   reply: ClientReply | null;
 }
 

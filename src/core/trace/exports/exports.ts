@@ -75,7 +75,7 @@ export const exportLinearRun = (
   { every = DEFAULT_INTERVAL_MICROS, from = 0 }: ExportOptions = {},
 ): Generator<ExportChunk> => writeInChunks(makeWriter(id, linearRun.header, every, from), executeLinearRun(linearRun), linearRun.events);
 
-/** Like `exportLinearRun`, but for `total` events supplied by another engine. */
+/** Like `exportFlattenedRun`, but for `total` events supplied by another engine. */
 export const exportFromEvents = (
   header: RunHeader,
   sourceEvents: Iterable<ExportEvent>,

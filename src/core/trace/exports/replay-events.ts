@@ -14,7 +14,6 @@ import { replayJournal } from '../../history/replay-journal.ts';
 /** The event data that every engine version can supply to an exporter. */
 export interface ExportEvent {
   readonly record: AnyEventRecord;
-  /** Computes the event's description on demand. */
   readonly getDescription: () => DescribedEvent;
 }
 

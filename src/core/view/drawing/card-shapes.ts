@@ -175,7 +175,7 @@ function drawDiskBar({ node, unit, m, t, c }: Card, width: number): ImageShape[]
   const { solid, written, covered } = diskBarSegments(node.disk);
   const h = m.diskHeight * unit;
   const r = h / 2;
-  // The unsynced part starts under the rounded end of the solid part.
+  // Start the unsynced segment of the disk bar under the rounded end of the synced segment.
   const x = width * solid - r;
   const shapes: ImageShape[] = [rectShape(0, 0, width, h, r, { fill: c.cell })];
   if (written > 0)

@@ -53,7 +53,7 @@ export function drawClientCard(stage: StageDrawContext, { shown, waiting }: Clie
   ];
 }
 
-/** Truncates like a log cell: `x=27…`, never `x=27 i…`. */
+/** Truncates an operation label to `room` characters, as a log cell does: `x=27…`, never `x=27 i…`. */
 function truncateOperation(text: string, room: number): string {
   if (text.length <= room) return text;
   if (room < MIN_OPERATION_CHARACTERS) return '';

@@ -58,7 +58,7 @@ export function drawLectureSlide(
 
 function drawSentence(sentence: string, width: number, height: number, size: number, c: ThemeColors): ImageShape[] {
   const room = width - size * 2.4;
-  // Use the largest font size at which the sentence fits.
+  // Use the largest font size at which the text fits without truncation.
   const [fontSize, lines] = [1.9, 1.5, 1.25]
     .map((scale, i) => [size * scale, wrapToWidth(sentence, size * scale, room, i + 2)] as const)
     .find(([, found], i) => i === 2 || !found.at(-1)?.endsWith('…'))!;

@@ -16,7 +16,6 @@ import { groupShape, rectShape } from './shapes.ts';
 import type { VectorImage } from './to-svg.ts';
 
 export interface DiagramImageOptions {
-  /** The run's name. */
   readonly title: string;
   readonly theme: ImageTheme;
   /** The visible time range. */

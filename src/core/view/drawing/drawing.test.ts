@@ -1,4 +1,4 @@
-// Tests that exported images of real runs are self-contained, use the page's colors and include everything on the stage.
+// Tests that exported images are self-contained, use the page's colors and include the whole cluster diagram.
 import { plural } from '../../../base/format.ts';
 import { describe, expect, it } from 'vitest';
 import { formatTime } from '../../../base/units.ts';

@@ -15,16 +15,15 @@ import { drawStageShapes } from './stage-shapes.ts';
 import { toSvg, type VectorImage } from './to-svg.ts';
 
 export interface FrameImageOptions {
-  /** The run's name. */
   readonly title: string;
   readonly theme: ImageTheme;
-  /** Whether to draw the log grid next to the stage. */
+  /** Whether to draw the log grid next to the cluster diagram. */
   readonly log: boolean;
   readonly width?: number;
   readonly height?: number;
   /** Virtual time to draw, between two events. Defaults to the time of the frame's event. */
   readonly t?: Micros;
-  /** Show the frame's first slots instead of its last slots. */
+  /** If the log does not fit, show its first slots instead of its last slots. */
   readonly logFromStart?: boolean;
   /** Video progress from 0 to 1, drawn as a bar along the bottom edge. */
   readonly progress?: number;

@@ -10,7 +10,7 @@ import { groupShape, lineShape, pathShape, rectShape, textShape, type ShapeStyle
 
 interface LegendEntry {
   readonly sign: readonly ImageShape[];
-  /** Width of the symbol. */
+  /** Width of the legend entry's symbol. */
   readonly width: number;
   readonly label: string;
 }

@@ -10,9 +10,9 @@ import { groupShape, lineShape, pathShape, rectShape, textShape, type ImageShape
 import type { StageDrawContext } from './stage-context.ts';
 
 export interface DrawnLink {
-  /** The two node IDs, such as `1-2`. */
+  /** IDs of the two linked nodes, such as `1-2`. */
   readonly name: string;
-  /** The direction that is cut. `there` is from the first node to the second, and `back` is the reverse. */
+  /** Blocked direction of the network link: `there` is from the first node to the second, and `back` is the reverse. */
   readonly cut: 'none' | 'both' | 'there' | 'back';
   /** Path data of the line between the nodes. */
   readonly d: string;
@@ -41,7 +41,7 @@ function drawCutBar({ layout, c }: StageDrawContext, from: CenteredBox, to: Cent
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const scale = (messageSizeUnit(layout) * 0.85) / Math.max(1, Math.sqrt(dx * dx + dy * dy));
   const { x, y } = cutLinkMarkerPosition(from, to, oneWay);
-  // `along` and `across` are offsets relative to the link, in units of half the cut bar's length.
+  // `along` and `across` are offsets relative to the link, in half-lengths of the bar that marks the link as disconnected.
   const point = (along: number, across: number): string =>
     `${(x + (dx * along - dy * across) * scale).toFixed(1)} ${(y + (dy * along + dx * across) * scale).toFixed(1)}`;
   const bar = pathShape(`M${point(0, -1)}L${point(0, 1)}`, { stroke: c.bad, width: 3, round: true });

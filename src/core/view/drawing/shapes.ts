@@ -41,7 +41,7 @@ export interface RectShape extends ShapeStyle {
 export interface TextShape {
   readonly kind: 'text';
   readonly x: number;
-  /** Baseline position. */
+  /** Vertical position of the text baseline. */
   readonly y: number;
   readonly text: string;
   readonly size: number;
@@ -61,7 +61,6 @@ export interface GroupShape {
   readonly y: number;
   /** Scale factor for the group's contents, including stroke widths. */
   readonly scale?: number;
-  /** Clipping rectangle. */
   readonly clip?: { readonly x: number; readonly y: number; readonly w: number; readonly h: number };
   readonly opacity?: number;
   /** Description used as alt text and as the tooltip. */
@@ -72,7 +71,6 @@ export interface GroupShape {
 
 export type ImageShape = PathShape | RectShape | TextShape | GroupShape;
 
-/** Shapes with the total height that they occupy. */
 export interface ShapeBlock {
   readonly shapes: ImageShape[];
   readonly height: number;

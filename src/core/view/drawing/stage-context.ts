@@ -4,7 +4,7 @@ import type { StageLayout } from '../stage-layout.ts';
 import type { ClientSessionGroup } from '../stage-positions.ts';
 import type { ThemeColors } from './colors.ts';
 
-/** Shared input of the functions that draw the stage (the cluster view), for both the page and exported images. */
+/** Shared input of the functions that draw the cluster diagram, for both the page and exported images. */
 export interface StageDrawContext {
   readonly frame: Frame;
   readonly layout: StageLayout;

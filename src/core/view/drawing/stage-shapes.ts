@@ -1,4 +1,4 @@
-// Assembles the stage of an exported image at time `t`. The page (`StageSvg`) assembles the same parts in the same order, and animates the
+// Assembles the cluster diagram of an exported image at time `t`. The page assembles the same parts in the same order, but animates the
 // in-flight messages instead of drawing them from shapes.
 import type { Micros } from '../../../base/units.ts';
 import { describeClientFrame, describeInFlightMessage, describeNodeFrame } from '../describe-stage.ts';

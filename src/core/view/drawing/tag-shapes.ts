@@ -29,7 +29,6 @@ export function drawNodeTags(stage: StageDrawContext, node: NodeFrame): ImageSha
   });
 }
 
-// A tag is muted unless it reports a problem.
 function drawTag({ t, c }: StageDrawContext, node: NodeFrame, tag: NodeStatusTag, size: number): ImageShape[] {
   const [w, h] = [tag.width * size, TAG_HEIGHT * size];
   const color = { bad: c.bad, warn: c.warn, quiet: c.ink2 }[tag.tone];
@@ -54,9 +53,9 @@ function drawTag({ t, c }: StageDrawContext, node: NodeFrame, tag: NodeStatusTag
   return shapes;
 }
 
-/** Maximum number of held messages that are drawn individually. */
+/** Maximum number of messages awaiting a disk sync that are drawn individually. */
 const MAX_HELD_MESSAGES_SHOWN = 3;
-/** Distance between the symbols of held messages, in layout units. */
+/** Distance between the symbols of messages awaiting a disk sync, in layout units. */
 const SYMBOL_PITCH = 1.15;
 
 /** Draws the messages that wait for the node's disk sync. Returns no shapes if there are none. */

@@ -25,7 +25,7 @@ export function toSvg({ width, height, title, description, shapes }: VectorImage
   ].join('\n');
 }
 
-// A rectangle without fill or stroke is a pointer target or selection ring of the page.
+// A rectangle without fill or stroke serves only as a click target or selection outline on the web page.
 const isVisible = (shape: ImageShape): boolean => shape.kind !== 'rect' || shape.fill !== undefined || shape.stroke !== undefined;
 
 function print(shape: ImageShape): string {

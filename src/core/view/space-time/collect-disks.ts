@@ -5,7 +5,7 @@ import type { AnyEventRecord } from '../../sim/events.ts';
 import type { AnyWorld } from '../../sim/world.ts';
 import type { DiagramDiskSync } from './model.ts';
 
-/** A row awaiting a sync, and the number of messages held until then. */
+/** A disk row that is not yet synced, and the number of outgoing messages that wait for its sync. */
 interface UnsyncedRow {
   readonly lsn: number;
   readonly at: Micros;
@@ -23,7 +23,6 @@ export class DiskSyncCollector {
   private readonly disks = new Map<NodeId, DiskState>();
   private readonly done: DiagramDiskSync[] = [];
 
-  /** `world` is the state before the first event. */
   constructor(world: AnyWorld) {
     for (const n of world.nodes) this.disks.set(n.id, initialDiskState(world, n.id));
   }
@@ -75,7 +74,7 @@ export class DiskSyncCollector {
   }
 }
 
-/** Returns a sync interval that is still in progress at `endsAt`. If there are no rows, it has zero length. */
+/** Returns a disk sync interval that is still pending at `endsAt`. It has zero length if `rows` is empty. */
 const pendingSync = (node: NodeId, rows: readonly UnsyncedRow[], endsAt: Micros): DiagramDiskSync => ({
   node,
   writtenAt: rows[0]?.at ?? endsAt,

@@ -19,10 +19,10 @@ const MAX_TRACKED_QUORUMS = 2000;
 /** Accumulates diagram events from event records. Mutable; do not share. */
 export class DiagramEventCollector {
   readonly all: DiagramEvent[] = [];
-  /** Events at which a response was counted, keyed by node, ballot and slot. */
+  /** Events at which a response was counted toward a quorum, keyed by node, ballot and slot. */
   private readonly counted = new Map<string, EventNumber[]>();
 
-  /** `moment` is the state just after the event. */
+  /** Records an event, given the simulation state just after it. */
   add(record: AnyEventRecord, moment: Moment): void {
     const { number: event, at, actor, happening: h, notes } = nodeStateReaderOf(moment.world).common(record);
     const actorNotes = record.noteActors === null ? notes : [];

@@ -20,7 +20,7 @@ import {
   type NodeStateSpan,
 } from './model.ts';
 
-/** Fraction of the retained messages that precede the focus time. */
+/** When the diagram is truncated, the fraction of retained messages that were sent before `focusTime`. */
 const SHARE_BEFORE = 0.6;
 
 /** Accumulates the diagram data for one time range. Mutable; do not share. */
@@ -45,7 +45,7 @@ export class SpaceTimeCollector {
     this.heartbeats = heartbeats;
   }
 
-  /** `moment` is the state just after the event. */
+  /** Records an event, given the simulation state just after it. */
   add(record: AnyEventRecord, moment: Moment): void {
     this.flights.add(record, moment.world);
     this.disks.add(record);
@@ -127,10 +127,10 @@ const END_BY_LOSS_REASON = { loss: 'lost', cut: 'cut', down: 'down', hand: 'drop
 /** Tracks each message in a time range from send to arrival, loss or drop. Mutable; do not share. */
 export class MessageCollector {
   private readonly all = new Map<number, MutableFlight>();
-  /** If false, only heartbeats that had an effect are kept. */
+  /** If false, heartbeats that changed nothing are omitted. */
   private readonly heartbeats: boolean;
 
-  /** `world` is the state before the first event. Messages already in flight are included. */
+  /** Takes the simulation state before the first event, and records the messages already in flight. */
   constructor(world: AnyWorld, heartbeats: boolean) {
     this.heartbeats = heartbeats;
     for (const f of world.flights()) this.sent(f, world);

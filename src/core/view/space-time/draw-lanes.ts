@@ -11,7 +11,6 @@ import { OPERATION_BAR_HALF_HEIGHT, type DiagramLane } from './layout.ts';
 import type { DiagramEvent, DiagramOperation, DiagramDiskSync, NodeStateSpan } from './model.ts';
 import { highlightAlpha, DIMMED_ALPHA, type DiagramScene, type DiagramTimeAxis } from './scene.ts';
 
-/** Opacity of a follower's band. */
 const FOLLOWER_ALPHA = 0.34;
 const PAUSED_ALPHA = 0.25;
 
@@ -75,7 +74,7 @@ function drawBallotLabel(pen: DrawingPen, scene: DiagramScene, lane: DiagramLane
   const { layout, colors, highlight } = scene;
   const size = layout.unit;
   const label = s.ballot?.text ?? '';
-  // If the node already leads at the left edge, the lane name shows the ballot instead.
+  // If the node is already leader at the diagram's left edge, its ballot appears next to the node name instead.
   const begins = scene.data.stretches.some((x) => x.node === s.node && x.to === s.from);
   if (!begins || left <= layout.gutter || right - left < estimateTextWidth(label, size) + size) return;
   pen.text(left + size * 0.8, lane.y - layout.band - size * 0.32, label, {
@@ -102,7 +101,7 @@ function drawSync(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, l
   if (s.end === 'lost')
     pen.lines([end - h, y - 1, end + h, y + h + 1, end - h, y + h + 1, end + h, y - 1], { stroke: colors.bad, width: 1.6, alpha });
   if (s.held === 0) return;
-  // Held messages are sent when the sync completes.
+  // Messages that waited for the disk sync are sent when it completes.
   if (s.end === 'synced') pen.lines([end, y + h, end, lane.y + layout.band], { stroke: tone, width: 1.2, alpha });
   const size = layout.unit;
   const label = `holds ${s.held}`;

@@ -221,9 +221,9 @@ function iconPosition({ now, layout, view }: DiagramScene, f: DiagramMessage, se
 const PLAYHEAD_GAP = 0.4;
 
 interface LabelBox {
-  /** Horizontal center. */
+  /** Horizontal center of the label. */
   readonly x: number;
-  /** Baseline position. */
+  /** Vertical position of the text baseline. */
   readonly y: number;
   readonly width: number;
 }

@@ -3,7 +3,7 @@
 import type { MessageFrame, Frame, NodeFrame } from '../frame.ts';
 import type { DiagramMessage, DiagramDiskSync, SpaceTimeData, NodeStateSpan } from './model.ts';
 
-/** Extends the range to the frame's time. Returns it unchanged if it already reaches that far or its end was truncated. */
+/** Extends the diagram data to time `frame.at`, unless it already reaches that time or its end was truncated. */
 export function extendDiagramToFrame(s: SpaceTimeData, frame: Frame): SpaceTimeData {
   if (frame.event <= s.end || frame.at < s.to || s.leftOut.later) return s;
   const inFlight = new Map(frame.flights.map((f) => [f.id, f]));
@@ -24,7 +24,7 @@ export function extendDiagramToFrame(s: SpaceTimeData, frame: Frame): SpaceTimeD
   };
 }
 
-// Assumes that the message arrived. If it was lost, the next diagram update corrects the outcome.
+// Ends a message that is no longer in flight. If its outcome is guessed wrong, the next diagram update corrects it.
 const finishFlight = (f: DiagramMessage, frame: Frame): DiagramMessage =>
   f.endsAt > frame.at ? { ...f, endsAt: frame.at, end: 'dropped' } : { ...f, end: f.endsAt < f.arrivesAt ? 'lost' : 'arrived' };
 

@@ -46,7 +46,7 @@ export function placeDiagramLabels(
   const zero = { scale, x: -layout.gutter };
   for (const f of [...flights.filter((x) => priorityIds.has(x.id)), ...flights.filter((x) => !priorityIds.has(x.id))]) {
     const isPriority = priorityIds.has(f.id);
-    // A client's operation is already labeled on its lane.
+    // Client messages need no label, because the client's row in the diagram already shows the operation.
     if ((f.shape === 'heartbeat' || f.shape === 'client') && !isPriority) continue;
     const key = `${f.sentBy ?? f.id} ${f.from} ${f.label}`;
     const segment = labeledKeys.has(key) ? null : messageSegmentOf(layout, zero, f);
@@ -80,7 +80,7 @@ function candidatePositions(f: DiagramMessage, segment: MessageSegment, { lanes 
   return (f.answer ? between.reverse() : between).map(at);
 }
 
-/** Occupied horizontal intervals, bucketed into rows of equal height. */
+/** Tracks the space that labels occupy, as horizontal intervals in rows of equal height. */
 class OccupancyGrid {
   private readonly rows = new Map<number, [number, number][]>();
   private readonly height: number;

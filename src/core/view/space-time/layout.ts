@@ -32,7 +32,7 @@ export interface DiagramLayout {
   readonly axis: number;
   readonly lanes: readonly DiagramLane[];
   readonly laneOf: ReadonlyMap<Address, DiagramLane>;
-  /** Half the height of a node's band. */
+  /** Half the height of the colored bar that shows a node's state in the space-time diagram. */
   readonly band: number;
 }
 
@@ -44,7 +44,7 @@ export interface DiagramLayoutOptions {
   readonly unfolded: boolean;
 }
 
-/** Sizes as multiples of the small font size. */
+/** Diagram dimensions, as multiples of the small font size. */
 const GUTTER = 3.6;
 const LONG_GUTTER = 4.7;
 const AXIS = 1.9;
@@ -122,7 +122,7 @@ export function messageSegmentOf(layout: DiagramLayout, view: DiagramViewport, f
   return { x0: timeToX(layout, view, f.sentAt), y0: leave, x1: timeToX(layout, view, f.endsAt), y1: leave + (arrive - leave) * share };
 }
 
-/** Returns the signed offset from a lane's center to the edge of its band. */
+/** Returns the signed vertical offset from the center of a diagram row to the edge of its colored bar. */
 const bandOffset = ({ band, unit }: DiagramLayout, lane: DiagramLane, down: boolean): number =>
   (lane.node === null ? unit * OPERATION_BAR_HALF_HEIGHT : band) * (down ? 1 : -1);
 

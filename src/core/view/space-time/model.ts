@@ -20,7 +20,7 @@ export interface SpaceTimeData {
   readonly operations: readonly DiagramOperation[];
   /** Whether the requested range was truncated before `from` or after `to`. */
   readonly leftOut: { readonly earlier: boolean; readonly later: boolean };
-  /** If false, `flights` includes only the heartbeats that had an effect. */
+  /** If false, heartbeats that changed nothing are omitted from the diagram's messages. */
   readonly heartbeats: boolean;
 }
 

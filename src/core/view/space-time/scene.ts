@@ -38,6 +38,5 @@ export function makeTimeAxis({ layout, view }: Pick<DiagramScene, 'layout' | 'vi
   return { x: (at) => timeToX(layout, view, at), from: from - margin, to: to + margin };
 }
 
-/** Returns an item's opacity: dimmed if only other items are highlighted. */
 export const highlightAlpha = (highlight: DiagramHighlight, isHighlighted: boolean): number =>
   highlight.any && !isHighlighted ? DIMMED_ALPHA : 1;

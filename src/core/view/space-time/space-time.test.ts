@@ -88,7 +88,7 @@ describe('collection', () => {
       expect(s.endsAt).toBeGreaterThan(s.began!);
     }
     expect(synced.some((s) => s.held > 0)).toBe(true);
-    // Held messages are sent by the event that ends the sync.
+    // Messages that wait for a disk sync are sent by the event that completes it.
     const held = synced.find((s) => s.held > 0 && s.node === 2)!;
     expect(run.flights.some((f) => f.sentBy === held.endedBy && f.sentAt === held.endsAt)).toBe(true);
   });

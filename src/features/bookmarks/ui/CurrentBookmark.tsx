@@ -5,7 +5,7 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 
 const BookmarkCard = lazyComponent(async () => (await import('./BookmarkCard.tsx')).BookmarkCard);
 
-/** Shows the bookmark at the playhead, unless the active guide panel already shows bookmarks. */
+/** Shows the bookmark at the playhead, unless the active side panel already shows bookmarks. */
 export function CurrentBookmark() {
   const hasBookmarks = useRunState((s) => (s.run?.bookmarks.length ?? 0) > 0);
   const guide = useActiveGuide();

@@ -10,7 +10,7 @@ export type RunMetadataFields = Pick<RunFrame, 'title' | 'author' | 'notes'>;
 interface RunMetadataForm {
   readonly values: RunMetadataFields;
   readonly change: (fields: Partial<RunMetadataFields>) => void;
-  /** Saves immediately. Afterwards the form shows the stored values again. */
+  /** Saves pending edits immediately, then resets the form to the stored values. */
   readonly commit: () => Promise<void>;
 }
 

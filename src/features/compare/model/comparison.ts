@@ -56,7 +56,7 @@ export const COMPARED_PAXOS_BLE: ComparedProtocol = {
 export const COMPARED_RAFT: ComparedProtocol = { name: 'Raft', settings: { protocol: 'raft' } };
 export const COMPARED_PROTOCOLS: readonly ComparedProtocol[] = [COMPARED_MULTI_PAXOS, COMPARED_PAXOS_BLE, COMPARED_RAFT];
 
-/** One of the runs behind a measurement, as a scenario. `at` is the time at which measuring began. */
+/** A scenario that reproduces one measured simulation run. `at` is the time at which measuring began. */
 export interface MeasuredRun {
   readonly title: string;
   readonly scenario: string;
@@ -65,7 +65,7 @@ export interface MeasuredRun {
 
 export interface ReportCell {
   readonly text: string;
-  /** Secondary lines shown below the text. */
+  /** Secondary lines shown below the table cell's main text. */
   readonly details?: readonly string[];
   readonly tone?: 'good' | 'mixed' | 'bad' | undefined;
   readonly run?: MeasuredRun;

@@ -16,7 +16,6 @@ import { BALLOT_ELECTION_NOTE, latencyColumnHeader, describeComparisonCluster, d
 import { clientRegionsOf, measureSteadyState } from './steady-state.ts';
 import { measureEachSeed, meanOf, UnmeasurableError, type MeasurementTask } from './trial.ts';
 
-/** The measurements with the leader in one region. */
 interface LeaderPlacement {
   readonly name: string;
   readonly isMiddle: boolean;

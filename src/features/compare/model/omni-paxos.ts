@@ -12,7 +12,7 @@ export interface OmniPaxosPaperResult {
   /** From Table 1 of the Omni-Paxos paper: true for stable progress, false for unavailable. */
   readonly stable: boolean;
   readonly downMillis?: number;
-  /** An explanation, shown only if Synod's result differs. */
+  /** Explanation shown only if the simulated result differs from the result in the Omni-Paxos paper. */
   readonly whyOther?: string;
 }
 

@@ -42,7 +42,7 @@ export function measureOutage(cluster: WorldConfig, scenario: OutageScenario, ti
   // The hub is the node that keeps its links. Node IDs break ties between ballots, so each seed picks another hub.
   const hub = followers[cluster.seed % followers.length]!;
   if (scenario === 'Constrained election') {
-    // Long enough for the hub to miss entries, but shorter than its election timeout.
+    // Disconnect `hub` from the leader long enough to miss log entries, but for less than its election timeout.
     trial.apply(...cutBoth(leader, hub));
     trial.run(0.5);
   }

@@ -11,7 +11,7 @@ import { meanOf, noStableLeaderError, MeasurementTrial } from './trial.ts';
 export interface SteadyStateMeasurement {
   /** Messages between nodes per command: entries and their acknowledgments. */
   readonly messages: number;
-  /** Rate of all other messages between nodes. */
+  /** Messages per second between nodes, excluding log entries and their acknowledgments. */
   readonly othersPerSecond: number;
   /** Time from proposing an entry to applying it, on the leader. */
   readonly commitMicros: Micros;

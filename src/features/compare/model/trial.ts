@@ -11,7 +11,7 @@ import type { MeasuredRun } from './comparison.ts';
 /** Thrown when the settings make a measurement impossible. The message is shown to the user. */
 export class UnmeasurableError extends Error {}
 
-/** A measurement that yields after each run. */
+/** A measurement written as a generator that yields after each simulation run. */
 export type MeasurementTask<T> = Generator<void, T>;
 
 const MAX_EVENTS = 300_000;

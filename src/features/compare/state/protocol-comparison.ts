@@ -18,7 +18,6 @@ export type CompareTab = ComparisonTopicId | 'words';
 
 interface TopicState {
   readonly comparison: ProtocolComparison;
-  /** Null until the measurement has finished. */
   readonly report: Result<ComparisonReport> | null;
 }
 

@@ -76,7 +76,7 @@ describe('Rules that differ', () => {
   it('gives hints instead of figures for topics that have not occurred', () => {
     const world = makePaxosWorld({ config: DEFAULT_CONFIG });
     const m = measured(world, []);
-    // Only the disk topic has a figure, because each disk starts with a record that identifies its node.
+    // Only the "disk" row has a value, because each disk starts with a record that identifies its node.
     for (const { name } of PROTOCOL_DIFFERENCES) expect([name, m[name].figure]).toEqual([name, name === 'disk' ? '5 records' : null]);
     for (const { name } of PROTOCOL_DIFFERENCES) expect(m[name].explanation).toMatch(/[.]$/);
   });

@@ -10,7 +10,7 @@ import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
 import type { ProtocolDifferenceName } from './comparison-topics.ts';
 
 export interface DifferenceMeasurement {
-  /** Null if the topic has not occurred in this run so far. */
+  /** The measured value, or null if the event to be measured has not occurred in this run yet. */
   readonly figure: string | null;
   /** Explains the measured figure or, if there is none, how to trigger the event to be measured. */
   readonly explanation: string;

@@ -16,14 +16,14 @@ export interface ExplorationRequest {
 /** An outcome that the model checker reached, and a shortest sequence of actions that leads to it. */
 export interface ExploredPath {
   readonly kind: 'chosen' | 'violation' | 'condition';
-  /** For `chosen`, the slot and its possible entry. Otherwise `slot` is 0 and `text` is the violation message, if any. */
+  /** If the outcome is `chosen`: the log slot, with its entry in `text`. Otherwise 0, with any violation message in `text`. */
   readonly slot: Slot;
   readonly text: string;
   /** ID of the violated invariant, such as `I4`, or '' if there is none. */
   readonly invariant: string;
   /** A description of each action. */
   readonly steps: readonly string[];
-  /** The same actions as simulator inputs, for a branch that forks at the starting state. */
+  /** Simulator inputs that reproduce this outcome on a branch forked from the model checker's starting state. */
   readonly journal: readonly JournalEntry[];
   readonly events: EventNumber;
   readonly at: Micros;

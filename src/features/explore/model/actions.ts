@@ -21,7 +21,6 @@ export type ExplorerAction =
   /** `keeps` is the number of unsynced records that survive the crash. */
   | { readonly kind: 'crash'; readonly node: NodeId; readonly keeps: number }
   | { readonly kind: 'restart'; readonly node: NodeId }
-  /** A client sends the nth new command. */
   | { readonly kind: 'command'; readonly nth: number; readonly to: NodeId }
   | { readonly kind: 'retry'; readonly session: SessionId }
   /** Half of the lease duration passes. */

@@ -19,7 +19,7 @@ export interface ExplorerFinding {
     | { readonly kind: 'violation'; readonly violation: Violation }
     | { readonly kind: 'condition' };
   readonly acts: readonly ExplorerAction[];
-  /** The same actions replayed in the simulator, as a continuation of the run. */
+  /** The result of replaying this finding's actions in the simulator, as a continuation of the run. */
   readonly replayed: ConfirmedReplay;
 }
 
@@ -86,7 +86,7 @@ class Explorer {
   private readonly bounds: ExplorationBounds;
   private readonly question: ReachabilityQuery | null;
   private readonly reductions: StateSpaceReductions;
-  /** For each state, the parent state, action and effect through which it was first reached. */
+  /** Indexed by state: the parent state, the action and the action result through which the search first reached it. */
   private readonly from: number[] = [-1];
   private readonly by: number[] = [-1];
   private readonly effectBy: number[] = [-1];
@@ -183,7 +183,7 @@ class Explorer {
     const FAULTS_COLUMN = space.size + 3;
     after.set(row);
     if (fault !== null) after[FAULTS_COLUMN] = row[FAULTS_COLUMN]! + packedFaultIncrement(fault);
-    if (part < 0) return this.visit(label, -1); // Only time passes.
+    if (part < 0) return this.visit(label, -1); // This action only advances time.
     const waits = waitActionCount(row[FAULTS_COLUMN]!);
     const effect = space.effect(part, row[part]!, label, waits);
     if (this.isRedundantOrder(label, effect)) return;
@@ -221,7 +221,7 @@ class Explorer {
     return other === space.applyChecks(row[CHECK_STATE_COLUMN]!, effect, row) && space.checkStates.at(other).violation === null;
   }
 
-  // Records that the action leads to the state in `after`.
+  // Adds the successor state in `this.after` to the visited set and, if it is new, records how it was reached.
   private visit(label: number, effect: number): void {
     const isNew = this.table.add(this.after) >= 0;
     if (isNew) {

@@ -42,7 +42,7 @@ export class IntegerMemo {
     const found = this.keys.find(key);
     if (found >= 0) return this.results[found]!;
     const result = this.compute(a, b, c, d);
-    key[0] = a; // A reentrant call may have overwritten `key`.
+    key[0] = a; // Refill the shared `key` buffer, because a reentrant call may have overwritten it.
     key[1] = b;
     key[2] = c;
     key[3] = d;

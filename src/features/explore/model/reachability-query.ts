@@ -18,7 +18,7 @@ export class ReachabilityQuery {
     this.aboutMessages = mentions(condition, 'in-flight');
   }
 
-  /** `effect` is the effect that led to the state, or -1 for the initial state or a time step. */
+  /** `effect` is the ID of the action result that produced the state, or -1 for the initial state or a time step. */
   holds(space: ExplorerStateSpace, row: Int32Array, effect: number): boolean {
     const { world } = space.executor;
     world.nodes = Array.from({ length: space.size }, (_, i) => space.nodes.at(row[i]!));

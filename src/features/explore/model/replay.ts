@@ -85,7 +85,7 @@ class PathReplayer {
   private violation: Violation | null = null;
   private last: AnyEventRecord | null = null;
   private steps = 0;
-  /** Virtual time, at or after the last event. */
+  /** The replay's current virtual time, which may be later than its last event. */
   private now: Micros;
   /** Index of the next action. */
   private next = 0;
@@ -99,7 +99,7 @@ class PathReplayer {
     this.now = world.now;
   }
 
-  /** Returns false if an unplanned event interfered. */
+  /** Replays the model checker's actions. Returns false if an event outside that sequence interfered. */
   play(): boolean {
     if (!this.deliverSelfMessages()) return false;
     if (!this.wasByHand) this.input({ kind: 'set', field: 'byHand', value: true });
@@ -117,7 +117,7 @@ class PathReplayer {
   }
 
   replayed(outcome: Outcome): ConfirmedReplay {
-    // Restore normal operation so that the run can continue.
+    // Resume paused nodes and automatic message delivery so that the run can continue.
     if (outcome.kind !== 'violation') for (const n of this.world.nodes) this.wake(n.id);
     if (outcome.kind !== 'violation' && !this.wasByHand) this.input({ kind: 'set', field: 'byHand', value: false });
     return { journal: this.journal, events: this.world.events, at: this.world.now, violation: this.violation };

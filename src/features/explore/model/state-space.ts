@@ -15,7 +15,6 @@ import { Interner, IntegerMemo } from './interner.ts';
 import { ActionExecutor, clearNodeTiming, clearSessionTiming, type ObservedEvent } from './action-executor.ts';
 import { StateTable } from './state-table.ts';
 
-/** An action with its precomputed metadata. */
 export interface LabeledAction {
   readonly act: ExplorerAction;
   /** The component that the action affects: a zero-based node index, the index after the last node for the clients, or -1 for all. */
@@ -26,7 +25,7 @@ export interface LabeledAction {
 }
 
 export interface ActionEffect {
-  /** The ID of the resulting node or client state. */
+  /** Interned ID of the node or client state after the action. */
   readonly after: number;
   readonly sent: readonly number[];
   readonly seen: readonly ObservedEvent[];
@@ -101,7 +100,7 @@ export class ExplorerStateSpace {
     return this.acts.intern(key, { act: action, part, takes, fault });
   }
 
-  /** `waits` is the number of `wait` actions so far. */
+  /** Returns the ID of the action's memoized result. `waits` is the number of `wait` actions so far. */
   effect(part: number, before: number, action: number, waits: number): number {
     return this.steps.get(part, before, action, waits);
   }
@@ -120,7 +119,7 @@ export class ExplorerStateSpace {
     return this.effects.push({ after, sent: sent.map((l) => this.letter(l)), seen, isCrash }) - 1;
   }
 
-  /** Returns the set of in-flight messages after an effect that consumed the message `takes` (-1 for none). */
+  /** Returns the ID of the in-flight message set after an action that consumed message `takes` (-1 for none). */
   inFlightAfter(air: number, takes: number, effect: number): number {
     return takes < 0 && this.effects[effect]!.sent.length === 0 ? air : this.inFlightMemo.get(air, takes, effect);
   }
@@ -144,7 +143,7 @@ export class ExplorerStateSpace {
 
   private isSpent(letter: number, part: number, state: number, waits: number): boolean {
     const { message } = this.messages.at(letter);
-    // The protocol check is for nodes only. A reply that a client ignores stays obsolete: request numbers never decrease (rule S1).
+    // `isSpent` applies only to nodes. A reply that a client ignores stays obsolete: request numbers never decrease (rule S1).
     if (part < this.size && !explorerAdapterFor(this.executor.world).isSpent(this.nodes.at(state), message, this.mayCrash, this.acksMatter))
       return false;
     const { after, sent, seen } = this.effects[this.effect(part, state, this.delivery(letter), waits)]!;
@@ -199,7 +198,7 @@ export class ExplorerStateSpace {
   }
   private readonly deliveries: number[] = [];
 
-  /** Returns the check state after an effect. `row` is the resulting state, for the checks that inspect every disk. */
+  /** Returns the invariant checker's state after an action. `row` is the new cluster state, for checks that read every disk. */
   applyChecks(judgement: number, effect: number, row: Int32Array): number {
     for (let i = 0; i < this.size; i++) this.group[i] = row[i]!;
     if (!this.effects[effect]!.isCrash) return this.checksMemo.get(judgement, effect);

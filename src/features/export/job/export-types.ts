@@ -57,7 +57,7 @@ export interface LectureSlidesJob {
 export interface VideoExportJob extends ExportImageStyle {
   readonly kind: 'film';
   readonly as: VideoFormat;
-  /** If set, the video moves from cue to cue, pausing at each for reading time. Otherwise it covers `from` to `to`. */
+  /** If set, the video pauses at each of these lecture steps for reading time. Otherwise it covers events `from` to `to`. */
   readonly cues?: readonly Bookmark[];
   readonly from: EventNumber;
   readonly to: EventNumber;

@@ -11,7 +11,7 @@ import { makeCanvas, paintImage } from './paint-shapes.ts';
 
 const DRAWING_SIZE = { width: 1280, height: 720 } as const;
 
-/** The animation to the next cue, or null for the last cue. */
+/** The animation to the next lecture step, or null for the last step. */
 type CueTransition = VideoPlan | null;
 
 export async function exportLectureVideo(

@@ -21,7 +21,7 @@ export interface ExportDialogOptions {
   readonly pictureAs: 'svg' | 'png';
   readonly cuesAs: 'pdf' | 'svg' | 'png';
   readonly filmAs: VideoFormat;
-  /** Whether a video follows the lecture cues, if there are any, or an event range. */
+  /** Whether a video covers the lecture steps (if there are any) or an event range. */
   readonly filmFrom: 'cues' | 'events';
   readonly scale: 1 | 2 | 3;
   /** Null uses the page's theme. */

@@ -1,4 +1,4 @@
-// Export options and preview for slides and videos made from a lecture's cues.
+// Export options and preview for lecture slides and videos.
 import { useMemo } from 'react';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import { updateExportOptions, useExportState } from '../state/export-state.ts';
@@ -66,7 +66,7 @@ export function CueVideoFields({ speed, cues }: CuesProps & { readonly speed: nu
   );
 }
 
-/** Describes the estimated length of a video that pauses at each cue and plays to the next. */
+/** Describes the estimated duration of a video that pauses at each lecture step. */
 function useDurationText(cues: readonly Bookmark[], speed: number): string {
   const { filmAs: as, fps } = useExportState((s) => s.options);
   const placed = useRunState((s) => s.run?.bookmarks ?? []);
@@ -78,7 +78,7 @@ function useDurationText(cues: readonly Bookmark[], speed: number): string {
   return seconds <= maxSeconds ? length : `${length} At most ${formatInteger(Math.floor(maxSeconds))} are made: choose a higher speed.`;
 }
 
-/** Previews the slide of the cue at the playhead, if there is one. */
+/** Previews the slide of the lecture step at the playhead, if there is one. */
 export function CuePreview({ cues, frame, theme }: CuesProps & { readonly frame: Frame; readonly theme: 'light' | 'dark' }) {
   const cue = cues.find((c) => c.event === frame.event);
   const picture = useMemo(

@@ -13,14 +13,14 @@ export interface ExportSettings {
   readonly range: EventRange;
   readonly theme: 'light' | 'dark';
   readonly speed: number;
-  /** Frame at the playhead when the dialog opened. */
+  /** Cluster snapshot at the playhead when the export dialog opened. */
   readonly frame: Frame;
   readonly t: Micros;
   /** True if the user had scrolled the log grid, so that the image keeps that position. */
   readonly logFromStart: boolean;
   /** Space-time diagram. Null unless that format is selected and its data has loaded. */
   readonly diagram: VectorImage | null;
-  /** Cues of the current branch. */
+  /** Lecture steps on the run's current branch. */
   readonly cues: readonly Bookmark[];
 }
 
@@ -50,7 +50,6 @@ export function buildExportJob({ ask, range, theme, speed, frame, t, logFromStar
   }
 }
 
-/** Whether the video is built from cues rather than from an event range. */
 export const isCueVideo = ({ filmFrom }: ExportDialogOptions, cues: readonly Bookmark[]): boolean => filmFrom === 'cues' && cues.length > 0;
 
 /** Builds a standalone HTML file of the open run. */

@@ -41,7 +41,7 @@ async function solve(page: TestPage): Promise<void> {
   await page.request('run-until', { condition: 'applied 1 everywhere', speed: null });
   const { goals: all } = await page.request('goals', { ...goals, from });
   expect(all.every((g) => g.event !== null)).toBe(true);
-  // Evaluating the goals again from the start gives the same result.
+  // Evaluating the assignment's goals again after seeking back to its start gives the same result.
   await page.request('seek', { event: from });
   expect((await page.request('goals', { ...goals, from })).goals).toEqual(all);
 }

@@ -40,7 +40,7 @@ export interface GradedSubmission {
   readonly did: readonly string[];
   /** All actions and their times, serialized to detect identical runs. '' if there are none. */
   readonly acts: string;
-  /** Like `acts`, for the first few actions only; '' if there are no further actions. A match here is unlikely to be a coincidence. */
+  /** The student's first few actions, serialized to detect copying; '' if the run has no further actions. */
   readonly firstActs: string;
   /** True if the submission's copy of the assignment differs from the one used for grading. */
   readonly altered: boolean;

@@ -56,7 +56,7 @@ export const useGrading = create<GradingState>()(() => INITIAL_STATE);
 /** Counts the calls of `clearSubmissions`, which also discards files that are still being read. */
 let clearCount = 0;
 
-/** Returns null if the teacher cleared the table meanwhile, or if the reader could not be loaded. */
+/** Reads submission files. Returns null if the teacher cleared the grade table meanwhile or the reader module failed to load. */
 async function read(files: readonly File[]): Promise<readonly SubmissionFile[] | null> {
   const startedAt = clearCount;
   useGrading.setState({ stage: 'reading', error: '' });
@@ -192,7 +192,7 @@ export async function openSubmission(id: number, event: number | null): Promise<
   if (text === null) return;
   const previousRun = useRunState.getState().run;
   if (!(await openTraceFile({ name: fileNameOf(path), text })).ok) return;
-  // Once this request is answered, the page has received the new run.
+  // Wait for a reply from the engine worker, which guarantees that the page has received the new run.
   const { event: tip } = await engine.request('digest');
   await seekToEvent(event ?? tip);
   const now = useRunState.getState().run;

@@ -12,7 +12,7 @@ export async function importDroppedSubmissions(dropped: DroppedFiles): Promise<b
   return true;
 }
 
-/** A larger drop takes seconds to read, so the grading dialog opens at once and shows that it is reading. */
+/** Dropped files above this size take seconds to read, so the grading dialog opens immediately with a loading state. */
 const LARGE_DROP_BYTES = 30_000_000;
 
 /** Grades multiple files as submissions. If they do not look like submissions, shows an error with an option to grade them anyway. */

@@ -44,7 +44,7 @@ export const readSubmissionFiles = (files: readonly File[]): Promise<readonly Su
 export const containsSubmissions = (files: readonly SubmissionFile[]): boolean =>
   files.some(({ kind, text, studentId }) => studentId !== '' || kind === 'answers' || kind === 'challenge' || HAS_GOALS.test(text ?? ''));
 
-/** Finds an assignment file that the teacher dropped alone, or beside the class's archive or folder. No student can put a file there. */
+/** Finds the teacher's assignment among the top-level dropped files. Students cannot place a file at that level. */
 export function findTeacherAssignmentFile(files: readonly SubmissionFile[]): SubmissionFile | undefined {
   const [file, another] = files.filter(
     ({ path, studentKey, kind }) => splitPath(path).length === 1 && studentKey === '' && ['challenge', 'trace', 'embedded'].includes(kind),

@@ -7,7 +7,7 @@ export interface ParsedSubmissionName {
   readonly late: boolean;
   /** Distinguishes students, even if an underscore in a Blackboard user name makes `id` ambiguous. */
   readonly key: string;
-  /** Blackboard only, else empty: the assignment's title. If the user name contains underscores, its first parts end up here. */
+  /** Assignment title in a Blackboard file name, otherwise ''. May include the start of a user name that has underscores. */
   readonly title: string;
 }
 

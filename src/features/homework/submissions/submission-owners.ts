@@ -4,7 +4,7 @@ import { parseCanvasLmsFileName, parseLmsFileName, withFullBlackboardUserName, t
 
 export interface PathPart {
   readonly name: string;
-  /** A `parent` folder lies above the file or folder that the teacher selected. */
+  /** `parent` is an ancestor of the file or folder that the teacher selected for upload. */
   readonly kind: 'parent' | 'folder' | 'archive' | 'file';
 }
 
@@ -30,13 +30,12 @@ export const NO_OWNER: SubmissionOwner = { student: '', studentId: '', studentKe
 interface TreeNode extends PathPart {
   readonly path: string;
   readonly children: Map<string, TreeNode>;
-  /** All files at or below this node. */
   readonly files: SubmissionFileLocation[];
   /** Several students have a folder of this name, such as `part1`. */
   hasSharedName?: boolean;
 }
 
-/** Names that describe the content and not a person. Gradescope's `submission_4711` is one student's folder. */
+/** Generic file and folder names, which identify no student. Excludes Gradescope's per-student `submission_4711`. */
 const GENERIC_NAME =
   /^(?!submission_\d{3})(late|on.?time|(re)?submissions?|hand.?ins?|homework|hw|assignment|section|class|tutorial|seminar|lab|src|code|docs?|reports?|runs?|files|images|screenshots|solutions?)([ _-]*\d+|[ _-]+[a-z])?$/i;
 
@@ -100,7 +99,7 @@ interface FolderContext {
   readonly hasSections: boolean;
   readonly blackboardTitles: ReadonlySet<string>;
   readonly hasSeveralCanvasIds: boolean;
-  /** Distinct IDs alone do not imply students: the course archives `cs_451_2026_a.zip` and `cs_452_2026_a.zip` have them too. */
+  /** Distinct IDs in Canvas LMS file names do not prove distinct students: `cs_451_2026_a.zip` and `cs_452_2026_a.zip` also match. */
   readonly hasSeveralCanvasNames: boolean;
   readonly hasCanvasFile: boolean;
   readonly canvasFilesHaveSeveralAuthors: boolean;
@@ -146,7 +145,7 @@ function canvasOwner(node: TreeNode, context: FolderContext): SubmissionOwner | 
   if (parsed === null) return null;
   const { hasSeveralCanvasIds, hasSeveralCanvasNames, hasCanvasFile, canvasFilesHaveSeveralAuthors, isSelection, path } = context;
   const isInDownload = !isSelection && (hasCanvasFile || (hasSeveralCanvasNames && !hasSeveralNamedAuthors(node.files)));
-  // Canvas writes names in lowercase, unlike `Screenshot_2026_03_01.png`.
+  // Canvas LMS lowercases student names, so `Screenshot_2026_03_01.png` is not a Canvas file name.
   const isStudent =
     node.kind === 'file'
       ? hasSeveralCanvasIds || (!canvasFilesHaveSeveralAuthors && !/^\p{Lu}/u.test(parsed.name))
@@ -173,7 +172,7 @@ const displayName = ({ name }: TreeNode): string => name.replace(/\.zip$/i, '').
 const mayNameStudent = (node: TreeNode): boolean =>
   (node.kind === 'folder' || node.kind === 'archive') && node.hasSharedName !== true && !GENERIC_NAME.test(displayName(node));
 
-/** Canvas names files, never folders. `hw_1_2026_ada.json` only resembles a Canvas name. */
+/** Canvas LMS renames files, never folders. Generic names such as `hw_1_2026_ada.json` match its pattern only by chance. */
 function canvasNameOf({ kind, name }: TreeNode): ParsedSubmissionName | null {
   const parsed = kind === 'file' || kind === 'archive' ? parseCanvasLmsFileName(name) : null;
   return parsed === null || GENERIC_NAME.test(parsed.name) ? null : parsed;
@@ -204,7 +203,7 @@ const hasSeveralAuthors = (files: readonly SubmissionFileLocation[]): boolean =>
 const hasSeveralNamedAuthors = (files: readonly SubmissionFileLocation[]): boolean =>
   hasSeveralAuthors(files.filter(({ author }) => author !== ''));
 
-/** `Lovelace` and `lovelace_ada` are both named after Ada Lovelace. */
+/** For example, folders `Lovelace` and `lovelace_ada` both match the author name Ada Lovelace. */
 function isNamedAfterAuthor(node: TreeNode): boolean {
   const words = wordsOf(displayName(node));
   return words.length > 0 && node.files.some(({ author }) => author !== null && words.every((word) => wordsOf(author).includes(word)));

@@ -26,7 +26,7 @@ const RANK: Readonly<Record<SubmissionFile['kind'], number>> = {
   system: 4,
 };
 
-/** `assignmentIds` are the files that define the assignment. */
+/** `assignmentIds` lists the uploaded files that define the assignment. */
 export function buildRoster(files: readonly SubmissionFile[], assignmentIds: readonly number[] = []): SubmissionRoster {
   const bestRank = new Map<string, number>();
   for (const { studentKey, kind } of files) bestRank.set(studentKey, Math.min(RANK[kind], bestRank.get(studentKey) ?? Infinity));

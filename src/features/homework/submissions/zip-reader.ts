@@ -28,7 +28,7 @@ export const isZip = ([p, k, record]: Uint8Array): boolean => p === 0x50 && k ==
 
 export interface ZipArchive {
   readonly paths: readonly string[];
-  /** Creates each source on demand, so that its decompressed bytes are freed when the caller moves on. */
+  /** Creates each ZIP entry's reader on demand, so that its decompressed bytes are freed when iteration moves on. */
   readonly files: () => Iterable<ZipArchiveEntry>;
 }
 

@@ -80,7 +80,7 @@ interface NamedSubmission {
 /** Student names, keyed by owner. */
 type Students = ReadonlyMap<NamedSubmission['owner'], string>;
 
-/** Items with the key '' are left out. */
+/** Groups items by key, omitting those whose key is ''. */
 function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): ReadonlyMap<string, readonly T[]> {
   const groups = new Map<string, T[]>();
   for (const item of items) {
@@ -118,7 +118,7 @@ export const gradingErrorOf = ({ graded, refusal }: GradeRow): string => (graded
 const nameOf = (h: { readonly student: string; readonly path: string }, author: string): string =>
   h.student || author || fileNameOf(h.path).replace(/\.synod(\.json)?$/, '');
 
-/** Shorter answers are not compared, because they may match by chance. */
+/** Written answers shorter than this are not checked for copying, because they may match by chance. */
 const MIN_COMPARED_ANSWER_LENGTH = 40;
 const normalizeAnswer = (text: string): string => {
   const plain = text.toLowerCase().replace(/\s+/g, ' ').trim();

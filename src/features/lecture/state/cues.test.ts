@@ -22,7 +22,7 @@ const cue = (branchId: number, event: number) => ({
 const bookmarks = [cue(1, 40), cue(1, 100), cue(1, 160)];
 const run = (branches: object[]) => ({ branches, bookmarks }) as unknown as RunFrame;
 const planned = run([branch(1, null, 0, true)]);
-/** The lecturer crashed a node at the second cue and continued on the new branch. */
+/** The lecturer crashed a node at the second lecture step and continued on the resulting branch. */
 const forked = run([branch(1, null, 0), branch(2, 1, 100, true)]);
 
 describe('cues', () => {

@@ -1,4 +1,4 @@
-// Queries for lecture cues, which are the run's bookmarks.
+// Queries for lecture steps, which are stored as the run's bookmarks.
 import type { BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import type { EventNumber } from '../../../base/units.ts';
 import type { BookmarkFrame, RunFrame } from '../../../runtime/host/protocol.ts';
@@ -8,13 +8,13 @@ type Run = Pick<RunFrame, 'bookmarks' | 'branches'>;
 
 export const cueKeyOf = ({ branch, event }: Pick<BookmarkFrame, 'branch' | 'event'>): string => `${branch} ${event}`;
 
-/** Returns the latest cue at or before `event` on the current path. Its question stays visible until the next cue. */
+/** Returns the latest lecture step at or before `event` on the current branch. Its question stays visible until the next step. */
 export const cueAt = (run: Run, event: EventNumber): BookmarkFrame | undefined =>
   bookmarksOnBranchPath(run).findLast((b) => b.event <= event);
 
 /**
- * Returns the next cue. If the lecturer has forked to a branch with no further cues, continues with those on `planned`, the branch that the
- * lecture follows.
+ * Returns the next lecture step. If the lecturer has forked to a branch with no further steps, continues with those on `planned`, the
+ * branch that the lecture follows.
  */
 export function cueAfter(run: Run, event: EventNumber, planned: number | null): BookmarkFrame | undefined {
   const next = bookmarksOnBranchPath(run).find((b) => b.event > event);
@@ -27,13 +27,13 @@ export function cueAfter(run: Run, event: EventNumber, planned: number | null): 
 
 /** The text that the audience sees next to the cluster. */
 export interface AudienceContent {
-  /** The cue's title if the playhead is exactly at the cue. If null, the current event's description is shown instead. */
+  /** The lecture step's title if the playhead is exactly at that step. If null, the current event's description is shown. */
   readonly sentence: string | null;
   readonly question: BookmarkQuestion | null;
   /** Character count including the answer, so that the font size does not change when it is revealed. */
   readonly length: number;
   readonly revealed: boolean;
-  /** Hides the cluster. */
+  /** Hides the cluster diagram from the audience. */
   readonly blank?: true;
 }
 

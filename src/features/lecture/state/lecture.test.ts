@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { advanceLecture, startLecture } from './lecture.ts';
 
-// The first step of a lecture pauses the run.
+// Advancing a lecture starts by pausing the run, so this mock makes the advance fail.
 vi.mock('../../../ui/state/actions.ts', () => ({ pause: () => Promise.reject(new Error('The step failed')) }));
 
 it('reports a failed step and still runs the next one', async () => {

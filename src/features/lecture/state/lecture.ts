@@ -32,12 +32,12 @@ interface LectureSnapshot extends Pick<UiState, 'selection' | 'logFirst'>, Pick<
 export interface LectureState {
   /** Start time in ms since the Unix epoch. */
   readonly startedAt: number;
-  /** Branch whose cues are presented, even if an action in the past has since forked another branch. */
+  /** Branch whose lecture steps are presented, even if the lecturer has since forked another branch. */
   readonly cueBranch: number | null;
-  /** Keys of the cues whose answers have been revealed. */
+  /** Keys of the lecture steps whose answers have been revealed. */
   readonly revealed: readonly string[];
   readonly history: readonly LectureSnapshot[];
-  /** Where the presented lesson continues in another run, or null. */
+  /** The lesson stop that starts the presented lesson's next simulation run, or null. */
   readonly continuation: LessonContinuation | null;
   /** True while another run of the lesson is being opened. */
   readonly opening: boolean;
@@ -85,13 +85,13 @@ function firstCue(): BookmarkFrame | undefined {
   return run === null ? undefined : cueAfter(run, -1, null);
 }
 
-/** Opens one run of a lesson, with a lecture cue for each lesson stop, and goes to the first cue. */
+/** Opens one run of a lesson as a lecture, with one step per lesson stop, and goes to the first step. */
 const presentLessonRun = (lesson: LessonContinuation, left: readonly LectureSnapshot[] = []): Promise<void> =>
   withAudienceHidden(async () => {
     const given = await (await import('./lesson-lecture.ts')).openLessonWithCues(lesson);
     if (given === null) return;
     useLecture.setState({ continuation: given.further, revealed: [], history: left });
-    // The run opens at its last event. Jump to the first cue without recording that position in the back history.
+    // The run opens at its last event. Jump to the first lecture step without adding to the back history.
     const first = firstCue();
     if (first !== undefined) await goToBookmark(first);
   });
@@ -145,7 +145,7 @@ function initLecture(): void {
     useRunState.subscribe((now, before) => now.run !== before.run && updateAudienceView()),
     useRunState.subscribe(({ run }, before) => {
       if (run?.session === before.run?.session) return;
-      // Reset progress if the cues differ. Identical cues mean that the same run was reopened in another window.
+      // Reset progress if the lecture steps differ. Identical steps mean that the same run was reopened in another window.
       const same = JSON.stringify(run?.bookmarks) === JSON.stringify(before.run?.bookmarks);
       useLecture.setState({
         cueBranch: run?.branches.find((b) => b.current)?.id ?? null,
@@ -159,7 +159,7 @@ function initLecture(): void {
   void restoreContinuation();
 }
 
-/** Restores the lesson continuation if the open run is a lesson run from an earlier lecture. */
+/** If the open run belongs to a lesson presented earlier, restores the lesson stop at which the lecture continues. */
 async function restoreContinuation(): Promise<void> {
   const { run } = useRunState.getState();
   if (run === null || run.bookmarks.length === 0 || useLecture.getState().opening) return;
@@ -183,7 +183,7 @@ function enqueueStep(step: () => Promise<void>): Promise<void> {
   return stepQueue.last;
 }
 
-/** Reveals the pending answer, or shows the next cue. */
+/** Reveals the answer to the current question or, if none is pending, shows the next lecture step. */
 export const advanceLecture = (): Promise<void> =>
   enqueueStep(async () => {
     const { due, next } = getCueStatus();
@@ -201,7 +201,7 @@ export const advanceLecture = (): Promise<void> =>
     });
   });
 
-/** Shows the next cue, even if an answer is pending. */
+/** Shows the next lecture step without revealing the current question's answer. */
 export const skipToNextCue = (): Promise<void> =>
   enqueueStep(async () => {
     const { next } = getCueStatus();
@@ -247,12 +247,12 @@ async function restoreSnapshot(view: LectureSnapshot, history: readonly LectureS
 }
 
 interface CueStatus {
-  /** The current cue, if its answer has not been revealed yet. */
+  /** The current lecture step, if its answer has not been revealed yet. */
   readonly due: BookmarkFrame | undefined;
   readonly next: BookmarkFrame | undefined;
 }
 
-/** Returns the unanswered cue and the next cue at the playhead. */
+/** Returns the current lecture step (if its answer is still hidden) and the next step. */
 export function getCueStatus(event = latestFrame()?.event, { revealed, cueBranch: planned } = useLecture.getState()): CueStatus {
   const { run } = useRunState.getState();
   if (run === null || event === undefined) return { due: undefined, next: undefined };

@@ -37,7 +37,7 @@ export function findLessonContinuation({ title, bookmarks }: RunFrame): LessonCo
 const continuationAfter = (lesson: Lesson, last: number): LessonContinuation | null =>
   last + 1 < lesson.stops.length ? { lesson, stop: last + 1 } : null;
 
-/** Opens the run that contains the lesson stop and adds its cues. Returns where the lesson continues, or null on failure. */
+/** Opens the lesson stop's run and adds its lecture steps. Returns where the lesson's next run starts, or null on failure. */
 export async function openLessonWithCues(from: LessonContinuation): Promise<{ readonly further: LessonContinuation | null } | null> {
   const { lesson, stop } = from;
   const last = lastStopOfRun(lesson, stop);

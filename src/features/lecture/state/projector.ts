@@ -21,7 +21,7 @@ export type ToProjectorMessage =
   | { readonly left: true };
 
 export type FromProjectorMessage =
-  /** The latest frame has been painted. */
+  /** `painted` acknowledges that the projector window has rendered the latest cluster snapshot. */
   { readonly painted: true } | { readonly key: Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'repeat'> };
 
 type ProjectorUiState = Pick<UiState, 'selection' | 'hoverCommand' | 'hoverFlight' | 'theme'>;
@@ -69,7 +69,7 @@ export function connectProjector(to: Window, view: () => AudienceContent, onView
     if ('painted' in data && document.visibilityState === 'hidden') engine.request('painted').catch(() => undefined);
     if ('key' in data) document.body.dispatchEvent(new KeyboardEvent('keydown', { ...data.key, bubbles: true, cancelable: true }));
   };
-  // After a `left` message, the projector window repeats its handshake until it gets a reply.
+  // When told that the presenter page has closed, the projector window repeats its handshake until it gets a reply.
   const onPageHide = (): void => {
     connection.stop();
     post({ left: true });

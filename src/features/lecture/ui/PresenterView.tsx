@@ -1,4 +1,4 @@
-// Presenter's panel: the current cue, private notes, the pending answer and the next cue.
+// Presenter's panel: the current lecture step, speaker notes, the unrevealed answer and the next step.
 import { useEffect, useState } from 'react';
 import { ArrowLeft, ArrowRight, BookmarkPlus, Check, Eye, MonitorUp, Pencil, Presentation, SkipForward, X } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
@@ -112,7 +112,7 @@ function ProjectorStatus() {
 
 interface CurrentCueProps {
   readonly cue: BookmarkFrame;
-  /** True if the playhead is at the cue's event. */
+  /** True if the playhead is exactly at the lecture step's event. */
   readonly atCue: boolean;
   readonly answered: boolean;
   readonly readOnly: boolean;
@@ -155,7 +155,7 @@ function CurrentCue({ cue, atCue, answered, readOnly }: CurrentCueProps) {
 
 interface NextCueProps {
   readonly next: BookmarkFrame | undefined;
-  /** Where the lesson continues after the last cue of this run. */
+  /** The lesson stop that follows this run's last lecture step. */
   readonly lesson: LectureState['continuation'];
   readonly hasCues: boolean;
 }

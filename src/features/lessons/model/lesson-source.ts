@@ -30,7 +30,7 @@ class Scanner {
   private readonly lines: readonly string[];
   private readonly diagnostics: DiagnosticCollector;
   private readonly output: ScannedLine[] = [];
-  /** The end of the latest code span. */
+  /** End position of the most recently scanned inline code span. */
   private codeEnd: Position = { index: -1, column: 0 };
   /** The index at which the latest search for `-->` gave up. Remembering it keeps the scan linear. */
   private unclosedUntil = -1;

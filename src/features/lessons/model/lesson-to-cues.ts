@@ -29,7 +29,7 @@ export function lessonToCues(lesson: Lesson, stop: number, eventsAtStops?: reado
   for (const event of events) {
     const cue = cueAt(lesson, at++, event);
     const before = cues.at(-1);
-    // An event can have only one cue, so further lesson stops at the same event go into the presenter notes.
+    // An event can have only one lecture step, so further lesson stops at that event go into the presenter notes.
     if (before?.event === cue.event) cues[cues.length - 1] = withNotes(before, cue);
     else cues.push(cue);
   }
@@ -83,7 +83,6 @@ function cueQuestionAt(lesson: Lesson, stop: number): BookmarkQuestion | null {
 
 const truncate = (text: string, maxLength: number): string => (text.length <= maxLength ? text : `${text.slice(0, maxLength - 1)}…`);
 
-/** Keeps as many leading sentences as fit. */
 function firstSentences(text: string, maxLength: number): string {
   if (text.length <= maxLength) return text;
   const head = text.slice(0, maxLength);
@@ -92,7 +91,6 @@ function firstSentences(text: string, maxLength: number): string {
   return end > 0 ? head.slice(0, end).trimEnd() : truncate(text, maxLength);
 }
 
-/** Keeps as many trailing sentences as fit. */
 function lastSentences(text: string, maxLength: number): string {
   if (text.length <= maxLength) return text;
   const cut = text.length - maxLength;

@@ -48,11 +48,11 @@ export interface LessonStop {
    * With `break=…`, the run stops at the violation (`until: 'violation I9'`), and the `go-on` action continues past it.
    */
   readonly scenario?: string;
-  /** Scenario lines that lead here from the previous stop, if `acts` and `until` cannot express them. Both are then empty. */
+  /** Scenario lines that lead here from the previous lesson stop. Used instead of `acts` and `until` when those are insufficient. */
   readonly script?: string;
   /** Overrides the lesson's playback speed for the transition to this lesson stop. */
   readonly pace?: number;
-  /** Markdown blocks. Replies are block Markdown too; questions, options, tasks and labels are inline Markdown (markup.ts). */
+  /** Markdown blocks, as is answer feedback. Questions, options, tasks and labels are inline Markdown (markup.ts). */
   readonly prose: readonly string[];
   readonly look: readonly LessonHighlight[];
   readonly question: LessonQuestion | null;
@@ -111,7 +111,7 @@ export interface LessonOption {
 /** An optional goal that the student reaches by acting on the cluster. */
 export interface LessonTask {
   readonly ask: string;
-  /** A state condition (not an occurrence). The task is complete once it holds. */
+  /** A condition on the cluster state, not on an event. The student's task is complete once the condition holds. */
   readonly goal: string;
   readonly done: string;
 }

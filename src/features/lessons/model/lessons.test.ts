@@ -22,7 +22,7 @@ const condition = (text: string): Condition => {
   return parsed.value;
 };
 
-/** Mirrors the player: applies the actions, then executes events until the condition holds. */
+/** Mirrors the lesson player: applies the lesson stop's inputs, then executes events until its `until` condition holds. */
 function playToStop(runner: ScenarioRunner, stop: LessonStop): void {
   for (const action of stop.acts) expect(runner.input(action)).toBeNull();
   if (stop.until !== null) expect(runner.runUntil(condition(stop.until), null)).toBeNull();
@@ -83,7 +83,7 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: 
   // Must run last because it mutates the memoized runs. Stop i is still unmodified when stop i - 1 is advanced and compared with it.
   it('playing from stop to stop matches the scenario', () => {
     lesson.stops.forEach((stop, i) => {
-      // A scripted transition is executed as a whole, so it is not stepped through here.
+      // Skip lesson stops that start a run or are reached by a script, because the player executes those as a whole.
       if (i === 0 || stop.scenario !== undefined || stop.script !== undefined) return;
       const { runner, world } = runAtStop(i - 1);
       playToStop(runner, stop);

@@ -64,7 +64,7 @@ interface SectionDraft {
   questionDraft: QuestionDraft | null;
 }
 
-/** Parses one text. Single use. */
+/** Each instance parses a single lesson text. */
 class LessonParser {
   private readonly diagnostics = new DiagnosticCollector();
   private head: SectionDraft | null = null;

@@ -75,7 +75,7 @@ function segmentsTo({ header, journal }: LinearRun, cues: readonly Bookmark[]): 
   });
 }
 
-/** Speeds up long segments, in steps of 10 ms per second. */
+/** Raises the playback speed if lesson stops are far apart, in increments of 10 virtual ms per real second. */
 const paceFor = (micros: Micros): Pick<LessonStop, 'pace'> => {
   const pace = Math.ceil(micros / MAX_SEGMENT_SECONDS / 10_000) / 100;
   return pace > DEFAULT_PACE ? { pace } : {};

@@ -39,9 +39,7 @@ export const hasEventText = (at: RunAtStop, pattern: RegExp): boolean => at.even
 export const everyNode = (w: World<MultiPaxos>, predicate: (node: number) => boolean): boolean => w.nodes.every((n) => predicate(n.id));
 export const jsonEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-/**
- * The run's counters at the lesson stop. `metricsAt` and `metricsBeforeChange` cover the periods after and before the last setting change.
- */
+/** The metrics helpers below use these counters for the periods after and before the last configuration change. */
 export const countersAt = (at: RunAtStop): RunCounters => {
   const c = makeRunCounters();
   for (const r of at.records) updateRunCounters(c, PAXOS_STATE_READER.common(r));

@@ -23,9 +23,7 @@ import { requestLessonFocus } from '../../../ui/kit/guide-focus.ts';
 import { EMPTY_LESSON_PROGRESS, withAnswer, withLessonStopReached } from './progress.ts';
 
 export interface LessonState extends LessonPosition {
-  /**
-   * `opening`: creating the run. `there`: at the stop. `running`: playing to the next stop. `strayed`: interrupted before the next stop.
-   */
+  /** `opening`: creating the run. `there`: at a lesson stop. `running`: playing to the next. `strayed`: interrupted on the way. */
   readonly phase: 'opening' | 'there' | 'running' | 'strayed';
 }
 
@@ -88,7 +86,7 @@ export async function tryOpenLessonStop(lesson: Lesson, stop: number): Promise<O
   const number = ++transition.number;
   const before = useLesson.getState();
   useLesson.setState({ stop, phase: 'opening' });
-  // The lesson text may be edited while the run is being created.
+  // Read the scenario first, because the lesson text may be edited while the run is being created.
   const scenario = sourceScenarioForStop(lesson, stop);
   const opened = await makeRun(lesson, stop);
   if (number !== transition.number) return { ok: false, error: '' };
@@ -171,7 +169,7 @@ export async function skipToNextLessonStop(lesson: Lesson): Promise<void> {
   const { stop, left } = useLesson.getState();
   if (lesson.stops[stop + 1]?.script !== undefined) return void (await openLessonStop(lesson, stop + 1));
   transition.skips = true;
-  // `left` is null while the lesson's inputs are being applied. The skip then takes effect once they are done.
+  // `left` (the start position) is null while the lesson's inputs are being applied; skipping then takes effect afterward.
   if (left !== null) await playToNextStop(lesson, left);
 }
 
@@ -190,7 +188,7 @@ async function applyStopInputs(lesson: Lesson, acts: Lesson['stops'][number]['ac
   return left;
 }
 
-// Executes the whole script first to find its last event, then rewinds and plays it.
+// Executes the next lesson stop's scenario script to find its last event, then rewinds and plays up to that event.
 async function replayScript(lesson: Lesson): Promise<void> {
   if (!(await returnToLessonStop(lesson))) return;
   const { stop, place } = useLesson.getState();

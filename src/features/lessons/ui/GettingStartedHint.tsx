@@ -7,7 +7,6 @@ import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { useActiveGuide } from '../../../ui/state/active-guide.ts';
 import './getting-started.css';
 
-/** The lesson with no prerequisites. */
 const FIRST_LESSON_ID = 'one-log';
 
 export function GettingStartedHint() {

@@ -10,7 +10,6 @@ const MAX_STICKY_FRACTION = 0.62;
 /** Text may be covered by this much before the overflow hint appears. */
 const TOLERANCE_PX = 4;
 
-/** Whether the next step is below the visible area. */
 export const useNextStepOffscreen = create<{ readonly offscreen: boolean }>()(() => ({ offscreen: false }));
 
 /** Scrolls to the end whenever `scrollKey` changes, to reveal new content. */
@@ -46,7 +45,6 @@ function scrollToEnd(next: HTMLElement): void {
   body.scrollTo({ top: body.scrollHeight });
 }
 
-/** Updates whether the container is sticky and whether it is offscreen. */
 function updateLayout(next: HTMLElement): void {
   const { offsetHeight: height } = next;
   const body = next.parentElement!;

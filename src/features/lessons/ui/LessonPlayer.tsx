@@ -47,7 +47,7 @@ function LessonNotFound() {
 }
 
 function Player({ lesson }: { readonly lesson: Lesson }) {
-  // Editing the lesson may have removed the current lesson stop.
+  // Clamp the index, because editing the lesson may have removed the current section.
   const stop = useLesson((l) => Math.min(l.stop, lesson.stops.length - 1));
   const phase = useLesson((l) => l.phase);
   return (

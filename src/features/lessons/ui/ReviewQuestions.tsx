@@ -8,7 +8,7 @@ import { focusGuideIfAllowed } from '../../../ui/kit/guide-focus.ts';
 import { withRecallAnswer, type RecallCard } from '../state/recall.ts';
 
 interface ReviewQuestionsProps {
-  /** Must be fixed at mount, because answering changes which cards are due. */
+  /** The list must not change after mount, although answering a question changes which questions are due for review. */
   readonly cards: readonly RecallCard[];
   readonly onDone: () => void;
 }

@@ -1,4 +1,4 @@
-// Lesson notes that are derived from the run rather than from the lesson text.
+// Notices in the lesson panel that depend on the simulation's state rather than on the lesson text.
 import { useEffect } from 'react';
 import { OctagonAlert, ShieldCheck } from 'lucide-react';
 import type { Lesson } from '../model/lesson.ts';

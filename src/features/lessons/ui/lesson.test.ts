@@ -88,7 +88,6 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, courseIt
       if (due !== null) expect([id, due.option.right, due.option.reply]).toEqual([id, right, expect.stringMatching(/\S/)]);
       expect([id, isAwaitingAnswer(courseItem, progress, i)]).toEqual([id, question !== null]);
       if (question === null) return;
-      // After a wrong answer, the correct answer is shown with its reason.
       expect([id, rightAnswerOf(question).reason]).toEqual([id, expect.stringMatching(/^(?!Right\b).+\.$/)]);
       const chosen = optionDisplayOrder(courseItem, i).find((option) => question.options[option]!.right === right)!;
       progress = withAnswer(progress, i, chosen);

@@ -10,7 +10,7 @@ import { slotsBetween } from './acceptor.ts';
 import { yesNoChoices, type PracticeChoice, type PracticeQuestionSet, type PracticeQuestion } from './decision.ts';
 import { incomingMessage, plannedSends, incomingSender, type PracticeSituation } from './situation.ts';
 
-/** Skip situations that require proposals in more slots than this. */
+/** An exercise omits situations in which the new leader must propose in more slots than this. */
 const MAX_SLOTS = 4;
 
 /** (rules E1, D1) The election timer fires. */

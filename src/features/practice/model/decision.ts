@@ -16,7 +16,7 @@ export interface PracticeQuestion {
   readonly multiple?: true;
   /** The question is asked only if the question `part` was answered with `choice`. */
   readonly after?: { readonly part: string; readonly choice: string };
-  /** Derives the node's answer from the engine's effects. */
+  /** Derives the correct answer from the node's outputs in the simulation, such as messages and disk writes. */
   readonly decided: (effects: readonly Effect[]) => readonly string[];
   /** Returns the rule that a wrong choice violates. */
   readonly rule: (chosen: readonly string[], answers: PracticeAnswers) => string;

@@ -66,7 +66,6 @@ export const PRACTICE_LEVELS: readonly PracticeLevel[] = [
   },
 ];
 
-/** One decision in an exercise. */
 export interface ExerciseStep {
   readonly situation: PracticeSituation;
   readonly decision: string;
@@ -189,7 +188,7 @@ function inputOf({ happening: h }: EventRecord<MultiPaxos>): NodeInput | null {
 function kindOf(decision: string, parts: readonly PracticeQuestion[], correct: PracticeAnswers): string {
   const categories = parts.map((p) => {
     const chosen = correct[p.id] ?? [];
-    // The category ignores the specific slot or entry, but depends on the number of candidate entries.
+    // Ignore the specific slot or entry when categorizing an answer, but distinguish by the number of choices.
     if (/^\d/.test(chosen[0] ?? '')) return 'a number';
     return p.id.startsWith('slot-') ? `${chosen.includes('∅') ? 'filled' : 'adopted'} of ${p.choices.length}` : chosen.join();
   });
@@ -198,7 +197,7 @@ function kindOf(decision: string, parts: readonly PracticeQuestion[], correct: P
 
 const varietyOf = (moments: readonly DecisionPoint[]): number => new Set(moments.map((m) => m.kind)).size * MAX_STEPS + moments.length;
 
-/** Picks steps evenly from all categories, preferring those with more questions, and returns them in chronological order. */
+/** Picks exercise steps evenly across answer categories, preferring those with more questions. Returns them in time order. */
 function pickBalanced(moments: readonly DecisionPoint[], s: RandomStream): readonly DecisionPoint[] {
   const remaining = new Map<string, DecisionPoint[]>();
   for (const m of [...moments].sort((a, b) => b.questionCount - a.questionCount))

@@ -27,7 +27,7 @@ export interface NodeKnowledge {
   readonly promises: readonly { readonly from: string; readonly votes: string; readonly chosenUpTo: Slot }[] | null;
 }
 
-/** Number of slots shown below the first relevant slot. */
+/** Number of preceding log slots to show for context. */
 const CONTEXT_SLOTS = 2;
 const MAX_SLOTS = 12;
 

@@ -119,7 +119,7 @@ group('the judge', () => {
           else expect(fault).toEqual({ part: part.id, rule: expect.stringMatching(/^[ADELRS]\d$/) });
         }
     }
-    // The equivalent choices: a redundant write, replying at once when already synced, and either handling of a pending duplicate command.
+    // Also correct: a redundant write, an immediate reply when already synced, and either handling of a pending duplicate.
     expect([...accepted].sort()).toEqual([
       'accept: leave now',
       'accept: write promise',

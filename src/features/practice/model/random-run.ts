@@ -10,7 +10,6 @@ import type { WorldInput } from '../../../core/sim/inputs.ts';
 import { asPaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 
 const EPISODES = 8;
-/** Maximum number of polls while waiting for a new leader. */
 const MAX_POLLS = 20;
 const POLL_INTERVAL_MICROS = ms(6);
 
@@ -48,7 +47,6 @@ export function generatePracticeRun(title: string, seed: number, nodes: number, 
   return `${generator.lines.join('\n')}\n`;
 }
 
-/** Generates one run. Single use. */
 class RunGenerator {
   readonly lines: string[];
   private readonly runner: ScenarioRunner;

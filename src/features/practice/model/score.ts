@@ -9,7 +9,7 @@ interface RuleScore {
 /** Counts of right and wrong answers, keyed by rule. */
 export type ScoresByRule = Readonly<Record<string, RuleScore>>;
 
-/** Adds a first attempt at a step. Answers before the wrong one count as right; later answers are not counted. */
+/** Scores a student's first attempt at an exercise step. Answers up to the first mistake count; later answers do not. */
 export function recordFirstAttempt(
   scores: ScoresByRule,
   parts: readonly PracticeQuestion[],

@@ -9,7 +9,6 @@ import { step } from '../../../protocols/paxos/algorithm/step.ts';
 import type { PaxosRuleSwitch } from '../../../protocols/paxos/algorithm/switches.ts';
 
 export interface PracticeSituation {
-  /** The event number in the run. */
   readonly event: EventNumber;
   readonly at: Micros;
   /** The node's state just before the event. Never mutated. */

@@ -34,7 +34,6 @@ export interface PracticeState {
   /** `choosing`: answering. `wrong`: an answer breaks a protocol rule. `right`: all are valid. `shown`: the solution was revealed. */
   readonly stage: 'choosing' | 'wrong' | 'right' | 'shown';
   readonly fault: PracticeMistake | null;
-  /** Whether the current step has been attempted. */
   readonly tried: boolean;
   /** For each attempted step, whether the first attempt was correct. */
   readonly firstTries: readonly boolean[];
@@ -110,7 +109,7 @@ function recordFirstTry({ parts }: ExerciseStep, fault: PracticeMistake | null):
   });
 }
 
-/** Reveals the engine's decision. A step that was not attempted counts as wrong. */
+/** Reveals the correct answer. An exercise step that the student has not attempted counts as wrong. */
 export function revealExerciseAnswer(): void {
   const state = usePracticeStore.getState();
   const step = currentExerciseStep(state);

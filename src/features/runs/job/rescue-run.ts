@@ -57,7 +57,7 @@ async function readBackupJournal({ files }: StoragePlatform): Promise<RescuedRun
   return { session: head.session, engine: head.engine, header: head.header, ...about, branches, journal, cut };
 }
 
-/** Returns no digests if no keyframes were persisted. The trace then cannot be verified when opened. */
+/** Reads state digests from the stored snapshots. Without snapshots there are none, so the exported trace cannot be verified. */
 async function digestsOf({ moments }: StoragePlatform, run: RescuedRun): Promise<ReadonlyMap<number, readonly TraceDigest[]>> {
   const table = await withTimeout(moments()).catch(() => null);
   const past = new KeyframeStore(table, false);
@@ -76,7 +76,7 @@ function fileOf(stored: RescuedRun, digests: ReadonlyMap<number, readonly TraceD
   return { name: `${titleToFileName(stored.title)}.synod.json`, text: writeTrace(traceOf(stored), digests, stored.engine) };
 }
 
-/** Truncates the run at `cut`, because later inputs had not taken effect. */
+/** Drops the inputs from event `cut.event` onward, because they had not taken effect. */
 function traceOf({ header, branches, journal, cut, ...about }: RescuedRun): Run {
   const tips = branches.map((b) => (b.id === cut.branch ? { ...b, tip: cut.event } : b));
   const own = new Map(tips.map(({ id, tip }) => [id, (journal.get(id) ?? []).filter((e) => e.event < tip)]));

@@ -74,7 +74,7 @@ export const restoreBackup = (file: Blob, name: string): Promise<string | null> 
     return null;
   });
 
-/** A lesson whose ID is taken by another text is restored under a new ID. This moves its answers to that ID. */
+/** If a restored lesson gets a new ID because a different lesson has its ID, moves its saved answers to the new ID. */
 function remapLessonIds(items: BackupFileContents['items']): BackupFileContents['items'] {
   const ids = new Map<string, string>();
   for (const [key, value] of items)

@@ -37,12 +37,12 @@ export function counterexampleSizeOf({ header, journal, violation }: FailingRun)
 }
 
 export interface PlayableFinding {
-  /** The minimized history, with events numbered as they appear once opened. Null if there is none. */
+  /** The minimized counterexample, with the event numbers that it has when opened in the simulator. Null if there is none. */
   readonly small: SearchFindingSummary | null;
   readonly play: ReplayableRun;
 }
 
-/** `small` is the minimized history, or null if no invariant was violated. */
+/** `small` is the minimized failing run, or null if no invariant was violated. */
 export function toPlayableFinding(o: SeedOutcome, small: FailingRun | null): PlayableFinding {
   if (small === null) return { small: null, play: asTrace(o, `Seed ${o.seed}: ${o.kind}`, '') };
   const title = shrunkRunTitle(small, o.seed);
@@ -57,7 +57,7 @@ export function toPlayableFinding(o: SeedOutcome, small: FailingRun | null): Pla
   };
 }
 
-// Writes the seed's original run as a trace. A failed run is written one event longer so that it fails again.
+// Exports the seed's unminimized run as a trace. After an engine error, one extra event is included to reproduce the error.
 function asTrace(o: SeedOutcome, title: string, whyNot: string): ReplayableRun {
   const { header, journal, kind, violation } = o;
   const events = violation === null ? o.events : violation.event + 1;

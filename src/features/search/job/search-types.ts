@@ -54,7 +54,7 @@ export interface ReplayableRun {
   readonly title: string;
   readonly scenario: string | null;
   readonly trace: string | null;
-  /** Why no scenario could be written, or ''. */
+  /** The reason why the run could not be exported as a scenario script, or ''. */
   readonly whyNot: string;
   /** Virtual time of the violation, where the scenario ends. Null for a trace, which opens at its end. */
   readonly at: Micros | null;
@@ -67,13 +67,13 @@ export interface SearchResult {
   readonly stopped: boolean;
   readonly progress: SearchProgress;
   readonly found: SearchFindingSummary | null;
-  /** The finding after shrinking, or null if there was nothing to shrink. */
+  /** The minimized counterexample, or null if there was nothing to minimize. */
   readonly small: SearchFindingSummary | null;
   readonly play: ReplayableRun | null;
 }
 
 export type SearchUpdate =
   | { readonly type: 'progress'; readonly progress: SearchProgress }
-  /** A problem was found. Shrinking starts next. */
+  /** A failing seed was found. Its run is minimized next. */
   | { readonly type: 'found'; readonly progress: SearchProgress; readonly found: SearchFindingSummary }
   | { readonly type: 'smaller'; readonly attempts: number; readonly most: number; readonly size: CounterexampleSize };

@@ -127,7 +127,7 @@ function ViolationActions({ play, found }: { readonly play: ReplayableRun; reado
   );
 }
 
-/** A caveat to show before the result is opened. Usually ''. */
+/** Returns a warning to show before the user opens the counterexample, or '' if none is needed. */
 function describeCaveat({ stops, scenario, whyNot }: ReplayableRun, { kind }: SearchFindingSummary): string {
   if (kind === 'stuck') return 'No check is broken: the world is calm, and goes on without an answer.';
   if (kind === 'failed') return 'The engine halts there, and says why.';

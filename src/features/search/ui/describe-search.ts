@@ -5,7 +5,7 @@ import type { SearchState } from '../state/search.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 
-/** Status text for screen readers. Changes only when the stage does. */
+/** Status text for screen readers. Omits progress counts, so that it changes only when the status does. */
 export function describeSearchStage({ stage, found, result, error, stopping }: SearchState): string {
   if (stage === 'idle') return '';
   if (stage === 'failed') return `The search failed: ${error}`;

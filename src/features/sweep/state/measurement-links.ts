@@ -5,7 +5,7 @@ import { showNotice } from '../../../ui/state/run-state.ts';
 import { copyShareLink } from '../../../ui/state/share.ts';
 import { engineMismatchWarning } from '../model/measurement-link.ts';
 
-/** `save` is the fallback for a page that has no shareable URL. */
+/** Copies a link that repeats a measurement. If the page has no shareable URL, `save` is the fallback. */
 export const copyMeasurementLink = (fragment: string, save: () => void): Promise<void> =>
   copyShareLink((page) => Promise.resolve({ ok: true, url: withFragment(page, fragment) }), {
     what: 'measurement',

@@ -12,7 +12,6 @@ import { formatSweepValue, displayUnitOf, serializeSweepValue } from './values.t
 export interface SweepChartProps {
   readonly chart: SweepChartData;
   readonly field: ConfigFieldName;
-  /** All values on the x axis. */
   readonly values: readonly SettingValue[];
   readonly highlightedValue: SettingValue | null;
   readonly onHighlight: (value: SettingValue | null) => void;

@@ -43,7 +43,7 @@ export function placeLineLabels(
       return [py - ABOVE * em, py + BELOW * em].map((y) => ({ of, text, x, y, anchor, box: boxOf(text, x, y, anchor, em) }));
     });
     const free = places.filter((l) => isInside(l.box, frame, em) && taken.every((t) => !overlaps(t.box, l.box)));
-    // Prefer a position that no line crosses, then one at the label's preferred end.
+    // Prefer a label position that no chart line crosses; otherwise use a free position at the preferred end of the line.
     const best = free.find((l) => lines.every((points) => !crossesBox(points, l.box))) ?? free.find((l) => l.anchor === places[0]!.anchor);
     if (best !== undefined) taken.push(best);
   };

@@ -19,7 +19,7 @@ export interface SweepChartData {
   readonly model: readonly SweepChartPoint[] | null;
   readonly before: readonly SweepChartPoint[] | null;
   readonly reference: { readonly label: string; readonly places: readonly SweepChartPoint[] } | null;
-  /** Values above the cap are drawn at the top edge, labeled with their number. */
+  /** Upper limit of the y axis. Larger values are drawn at the top edge, labeled with their number. */
   readonly cap: number;
   /** Whether the y axis shows only integer ticks. */
   readonly integerTicks: boolean;
@@ -34,7 +34,6 @@ interface MetricSpec {
   readonly integerTicks?: boolean;
 }
 
-/** Zero is shown without a unit. */
 const formatLatency = (micros: number): string => (micros === 0 ? '0' : formatDuration(micros));
 const percent = (share: number): string => `${Number((share * 100).toPrecision(3))} %`;
 const messages = ({ phase1, phase2 }: SweepPoint): number | null => (phase1 === null || phase2 === null ? null : phase1 + phase2);

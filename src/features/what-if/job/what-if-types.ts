@@ -22,7 +22,6 @@ export interface ReplayedActionFrame {
   readonly not: string;
 }
 
-/** Time track data for one of the two runs. */
 export interface WhatIfTrackFrame {
   readonly leaderSpans: readonly LeaderSpan[];
   readonly marks: readonly TimelineMarker[];
@@ -41,9 +40,8 @@ export interface WhatIfFrame {
 }
 
 export interface WhatIfProgress {
-  /** Description of the current phase. */
+  /** Progress text shown to the user. */
   readonly says: string;
-  /** Number of events processed. */
   readonly events: EventNumber;
 }
 
@@ -52,7 +50,7 @@ export type FramePairRequest =
   /** Steps both runs to the next or previous event of either. */
   | { readonly type: 'step'; readonly from: Micros; readonly direction: 1 | -1 };
 
-/** Frames of both runs at time `at`. `nextAt` is the time of the next event in either run, or null at the end. */
+/** Display state of both compared runs at time `at`. `nextAt` is the time of the next event in either run, or null at the end. */
 export interface FramePair {
   readonly at: Micros;
   readonly nextAt: Micros | null;

@@ -42,7 +42,7 @@ function requireComparison(): WhatIfResult {
   return comparison;
 }
 
-/** Loads a branch of a trace and returns its script of actions. */
+/** Loads a branch of a recorded run and returns the actions, such as crashes, that a what-if comparison will replay. */
 export async function loadWhatIfScript(
   { trace, branch }: { readonly trace: string; readonly branch: number },
   context: JobContext<WhatIfProgress>,

@@ -5,7 +5,7 @@ import { matchesMessagePattern, printMessagePattern } from '../../../core/scenar
 import type { WorldInput } from '../../../core/sim/inputs.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 
-/** Returns a node that the action refers to but the world lacks, or 0 if there is none. */
+/** Returns the ID of a node that the action refers to but that is not in the cluster, or 0 if there is none. */
 export function findMissingNode(action: ActionDirective, { nodes }: AnyWorld): NodeId {
   const target = action.kind === 'message' ? action.pattern : action.input;
   const named = ['node' in target ? target.node : null, 'from' in target ? target.from : null, 'to' in target ? target.to : null];
@@ -28,7 +28,7 @@ export function actionToInputs(action: ActionDirective, world: AnyWorld, nodes: 
   );
 }
 
-// Adds nodes that the original run lacked to the largest group, and removes nodes that this run lacks.
+// Adapts a network partition to another cluster size: extra nodes join the largest group, and missing nodes are dropped.
 function withNewNodes(input: Extract<WorldInput, { kind: 'partition' }>, world: AnyWorld, nodes: number): WorldInput {
   const added = world.nodes.map((n) => n.id).filter((id) => id > nodes);
   const largest = input.groups.reduce((a, b) => (b.length > a.length ? b : a));

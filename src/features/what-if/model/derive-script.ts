@@ -19,7 +19,7 @@ export const MAX_WHAT_IF_EVENTS = 600_000;
 const RECENT_ROUND_TRIPS = 10;
 const EVENTS_PER_YIELD = 500;
 
-/** Yields the number of events executed. Rejected inputs changed nothing and are omitted. */
+/** Yields the number of events executed, to report progress. Omits inputs that the simulator rejected (they had no effect). */
 export function* deriveWhatIfScript({ header, journal, events }: LinearRun): Generator<EventNumber, WhatIfScript> {
   const script: WhatIfStep[] = [];
   const moment = Moment.first(header);
@@ -56,10 +56,7 @@ export function* deriveWhatIfScript({ header, journal, events }: LinearRun): Gen
   return script;
 }
 
-/**
- * Lists candidate triggers in order of preference: each single condition, each protocol activity condition combined with the number of
- * client replies, then that number alone.
- */
+/** Conditions that could trigger the action, best first: each alone, each activity plus the client reply count, then that count. */
 function candidatesOf(action: ActionDirective, { world }: Moment): readonly Condition[] {
   const { activity: underWay, leadership: led } = findTriggerCandidates(action, world);
   const progress = replyCountCondition(world);
@@ -68,15 +65,14 @@ function candidatesOf(action: ActionDirective, { world }: Moment): readonly Cond
   return [...singleConditions, ...underWay.map((c): Condition => ({ kind: 'all', of: [progress, c] })), progress];
 }
 
-/** The interval between two actions. */
 interface ActionInterval {
   readonly start: Moment;
   readonly from: Micros;
   readonly entry: JournalEntry;
   readonly candidates: readonly Condition[];
-  /** Maximum time since a leadership condition became true for it to be preferred over another trigger. */
+  /** A "has a leader" or "has no leader" condition is preferred only if it became true at most this long before the action. */
   readonly near: Micros;
-  /** Whether a condition may already hold at the start of the interval. */
+  /** Whether to accept a trigger condition that already held right after the previous action. */
   readonly already: boolean;
 }
 
@@ -86,7 +82,7 @@ interface Trigger {
   readonly then: number;
 }
 
-/** Returns the first candidate that became true once and still holds at the end of the interval. Falls back to the elapsed time. */
+/** Picks the action's trigger: the first condition that became true once and still holds at the action, or else a fixed delay. */
 function* findTrigger(
   { start, from, entry, candidates, near, already }: ActionInterval,
   journal: readonly JournalEntry[],

@@ -9,7 +9,7 @@ export interface RunDifference {
   readonly in: 'what' | 'when';
   /** The time of the difference in each run, or null if the event does not occur in that run. */
   readonly at: readonly [Micros | null, Micros | null];
-  /** A short description for each run. */
+  /** Describes what happened at the point of difference, for each of the two compared runs. */
   readonly says: readonly [string, string];
 }
 

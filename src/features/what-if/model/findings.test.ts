@@ -40,7 +40,6 @@ function runComparison(course: LinearRun, change: ConfigChange): WhatIfResult {
   return answer.value;
 }
 
-/** The result of replaying one run without the comparison code. */
 interface PlainReplay {
   readonly records: readonly EventRecord<AnyProtocol>[];
   readonly world: World<AnyProtocol>;

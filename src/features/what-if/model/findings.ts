@@ -77,7 +77,7 @@ export function compareRunResults(
   if (a.config.protocol !== b.config.protocol) return [{ kind: 'protocols', found: [summaryOf(a), summaryOf(b)] }, ...findings, ...fate];
   const rest = a.stopped || b.stopped ? [] : [...metricFindings(a, b)];
   const faster = rest.filter((c) => c.kind === 'pace' && Math.max(...c.found) >= 2 * Math.min(...c.found));
-  // If the selected write has the same outcome in both runs, a twofold throughput difference is reported first.
+  // A twofold throughput difference outranks a report about a client write whose outcome is the same in both runs.
   const leading = fates !== null && haveSameOutcome(fates) ? [...faster, ...fate] : [...fate, ...faster];
   return [...findings, ...leading, ...rest.filter((c) => !faster.includes(c))];
 }

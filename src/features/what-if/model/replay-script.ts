@@ -35,7 +35,7 @@ export interface ScriptReplayResult {
   readonly ends: UnperformedAction | null;
 }
 
-/** The fork point at which the replay starts. Earlier events are the same as in the original run. */
+/** The point at which a what-if replay diverges from the original run. Earlier events are the same in both. */
 export interface ReplayForkPoint {
   readonly moment: Moment;
   readonly journal: readonly JournalEntry[];
@@ -46,11 +46,11 @@ export interface ReplayForkPoint {
 
 const EVENTS_PER_YIELD = 500;
 const MAX_WAIT_EVENTS = 300_000;
-/** The timeout for an action is this multiple of its wait in the original run, and at least `MIN_WAIT_MICROS`. */
+/** A replayed action times out after this multiple of its original wait, but not before `MIN_WAIT_MICROS`. */
 const TIMEOUT_FACTOR = 10;
 const MIN_WAIT_MICROS: Micros = 5_000_000;
 
-/** Skips null steps. Yields the number of events executed. */
+/** Replays the script's actions, skipping null entries. Yields the number of events executed, for progress reporting. */
 export function* replayWhatIfScript(
   header: RunHeader,
   script: readonly (WhatIfStep | null)[],
@@ -75,13 +75,12 @@ export function* replayWhatIfScript(
 
 type Outcome = Omit<PerformedAction, 'step'> | { readonly why: string; readonly skippable: boolean };
 
-/** Replays one script. Single use. */
 class ScriptReplayer {
   readonly journal: JournalEntry[];
   private moment: Moment;
   private at: Micros;
   private roleMapping: NodeRoleMapping = new Map();
-  /** `reached` is the highest slot in any log after the last action. `shift` converts the script's slots to this run's slots. */
+  /** `reached`: the highest log slot after the last action. `shift`: the offset from the original run's slots to the replay's. */
   private reached: Slot;
   private shift = 0;
 
@@ -191,7 +190,7 @@ class ScriptReplayer {
     return null;
   }
 
-  /** Waits for the step's delay, then for `step.then` events at that instant. Stops early before the condition would cease to hold. */
+  /** Advances time by `step.after`, then runs `step.then` more events at that instant. Stops before the trigger becomes false. */
   private *waitForDelay(step: WhatIfStep): Generator<EventNumber, void> {
     const from = { moment: this.moment.clone(), at: this.at };
     const end = this.at + step.after;
@@ -212,7 +211,7 @@ class ScriptReplayer {
     while ((this.journal.at(-1)?.event ?? -1) >= event) this.journal.pop();
   }
 
-  // Continues past a violation, because its consequences are part of the comparison.
+  // Executes one event, even after an invariant violation, because the comparison includes the violation's consequences.
   private step(): void {
     if (this.moment.stops(this.journal)) this.act({ kind: 'go-on' });
     this.moment.step(this.journal);
@@ -225,7 +224,7 @@ class ScriptReplayer {
     return conditionHolds(this.mappedCondition(step), before ? null : record, world, violation);
   }
 
-  /** Maps the step's condition to this run's node IDs and slots. */
+  /** Translates the node IDs and slots in a trigger condition from the original run to the replay. */
   private mappedCondition({ when, leader, own }: WhatIfStep): Condition {
     return applyRoleMapping(when!, this.roleMappingFor(leader), own === true ? 0 : this.shift);
   }

@@ -29,7 +29,7 @@ function shiftSlots(p: MessagePattern | null, shift: number): MessagePattern | n
   return p.lastSlot === undefined ? { ...p, slot } : { ...p, slot, lastSlot: Math.max(1, p.lastSlot + shift) };
 }
 
-/** Substitutes the existing node `by` for node `missing`, which the alternative run does not have. */
+/** Remaps node `missing`, which does not exist in the replay's cluster, to the existing node `by`. */
 export function withSubstituteNode(mapping: NodeRoleMapping, missing: NodeId, by: NodeId): NodeRoleMapping {
   const node = [...mapping].find(([, name]) => name === missing)?.[0] ?? missing;
   return new Map(mapping).set(node, by);

@@ -57,7 +57,6 @@ export class RunOutcomeTracker {
   readonly writes = new Map<string, WriteOutcome>();
   /** The longest period since the first election in which a client was waiting and no client got a reply. */
   silence: Micros = 0;
-  /** The time of the first violation. */
   violatedAt: Micros | null = null;
   private readonly waiting = new Set<SessionId>();
   /** Start of the current period without replies, or null if no client is waiting. */

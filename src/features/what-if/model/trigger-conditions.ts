@@ -16,7 +16,6 @@ export interface TriggerCandidates {
   readonly leadership: Condition | null;
 }
 
-/** Inputs whose timing does not depend on protocol activity in progress. */
 const ACTIVITY_INDEPENDENT_INPUTS: readonly WorldInput['kind'][] = [
   'restart',
   'resume',

@@ -13,7 +13,7 @@ import { describePatternFields } from './describe-trigger.ts';
 export interface WhatIfStep {
   /** The trigger condition, or null if the step only waits for time to pass. */
   readonly when: Condition | null;
-  /** Delay after the trigger. It ends early if the condition stops holding. */
+  /** Delay between the trigger condition becoming true and the action. Ends early if the condition stops holding. */
   readonly after: Micros;
   /** Number of events at the same instant that precede the action. */
   readonly then: number;
@@ -22,7 +22,7 @@ export interface WhatIfStep {
   readonly event: EventNumber;
   readonly at: Micros;
   readonly waited: Micros;
-  /** The highest slot in any log after the previous action. Slots in this step are relative to that slot. */
+  /** The highest log slot on any node after the previous action. A replay offsets this step's slot numbers relative to it. */
   readonly slot: Slot;
   /** Set if the user wrote the trigger condition. Its slot numbers are then used as written, without an offset. */
   readonly own?: true;
@@ -37,7 +37,7 @@ export interface WhatIfStep {
 
 export type WhatIfScript = readonly WhatIfStep[];
 
-/** When these inputs target the leader, they apply to the leader of the alternative run. */
+/** If one of these faults hit the leader in the original run, the replay applies it to whichever node leads there. */
 const LEADER_TARGETED_INPUTS: readonly WorldInput['kind'][] = ['crash', 'pause', 'isolate'];
 
 /** Describes an action, such as "Crash n5, the leader" or "Drop the Accept for slot 8 from n5 to n1". */

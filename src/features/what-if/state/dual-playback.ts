@@ -37,7 +37,7 @@ interface FrameProvider {
 const NO_PROVIDER: Readonly<FrameProvider> = { ask: null, waits: false, next: null, last: null };
 const provider: FrameProvider = { ...NO_PROVIDER };
 
-/** Shows two runs from time `at`. The caller answers each `fetchFrames` call by calling `receiveFramePair`. */
+/** Shows two runs from time `at`. The caller answers each `fetchFrames` call by calling `receiveComparisonFrames`. */
 export function startDualPlayback(until: Micros, at: Micros, speed: number, fetchFrames: (question: FramePairRequest) => void): void {
   dualFrameSources.forEach((source, i) =>
     source.connect({
@@ -59,7 +59,6 @@ export function endDualPlayback(): void {
   useDualPlayback.setState(INITIAL_STATE);
 }
 
-/** Delivers the reply to the pending frame request. */
 export function receiveFramePair(pair: FramePair): void {
   if (provider.ask === null) return;
   provider.waits = false;
@@ -80,7 +79,6 @@ function dualPlayheadTime(): Micros {
 function playBothRuns(): void {
   const { until, playing } = useDualPlayback.getState();
   if (playing || provider.last === null) return;
-  // Restart from the beginning when at the end.
   if (playhead.at >= until) playhead.at = 0;
   playhead.since = performance.now();
   useDualPlayback.setState({ playing: true });

@@ -26,7 +26,7 @@ export interface WhatIfState {
   /** Trigger conditions edited by the user, as typed, keyed by the action's index in the script. */
   readonly conditionOverrides: Readonly<Record<number, string>>;
   readonly story: readonly ScriptActionFrame[] | null;
-  /** 'telling' means that the script of actions is being extracted from the run. */
+  /** In the 'telling' state, the worker is extracting the actions to replay, such as crashes, from the current run. */
   readonly stage: 'telling' | 'choosing' | 'comparing' | 'ready';
   readonly progress: WhatIfProgress | null;
   readonly frame: WhatIfFrame | null;
@@ -78,7 +78,7 @@ export function disposeWhatIf(): void {
   endDualPlayback();
 }
 
-/** Ignores the failure of a task whose dialog has closed. */
+/** Runs a task on the worker. Errors are ignored if the dialog has closed in the meantime. */
 function withWorker(task: (worker: JobWorker) => Promise<void>, onError: (message: string) => void = fail): void {
   const current = worker;
   if (current !== null) task(current).catch((error: unknown) => worker === current && onError(errorMessageOf(error)));

@@ -49,7 +49,7 @@ export function startCampaign(node: PaxosNode, why: CandidacyReason, now: Micros
 
 function writeOwnPromise(node: PaxosNode, prepare: Prepare, own: PromiseMessage, out: Effect[]): void {
   const prepares = toOthers(node, prepare);
-  // Rule E10: the promise of a non-acceptor does not count.
+  // Rule E10: a candidate counts its own promise only if it is a member of an active configuration.
   const toSelf: OutgoingMessage[] = activeMembers(node).includes(node.id) ? [{ to: node.id, message: own }] : [];
   const record = { type: 'promise', ballot: prepare.ballot, commitIndex: node.commitIndex } as const;
   const { broken } = node.settings;

@@ -154,9 +154,7 @@ export type NodeNote =
       readonly session: SessionId;
       readonly sequence: number;
       readonly mode: ReadMode;
-      /**
-       * `asked`: waiting for a quorum or lease. `confirmed`: see `by`. `answered`: `index` is the applied index and `behind` is its lag.
-       */
+      /** Read status: `asked` (awaiting quorum or lease), `confirmed` (via `by`), or `answered` (at applied `index`, lag `behind`). */
       readonly stage: 'asked' | 'confirmed' | 'answered';
       readonly by?: 'quorum' | 'lease' | 'nothing';
       /** The ballot in which the read was confirmed. */

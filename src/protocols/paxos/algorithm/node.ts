@@ -15,7 +15,7 @@ import type { PendingRequest, ReplyingNode } from '../../common/replies.ts';
 /** Mutable; do not share. Copy with `cloneNode`. */
 export interface PaxosNode extends ReplyingNode {
   settings: PaxosSettings;
-  /** Number of records read during recovery, reported in the `recover` note. */
+  /** Number of disk records read during crash recovery, reported in the `recover` trace event. */
   readonly replayed: number;
   /** The highest promised ballot. It may not be synced yet. */
   promised: Ballot;
@@ -139,7 +139,7 @@ export interface MembershipChange {
   goal: Slot;
   since: Micros;
   caughtUp: boolean;
-  /** Rule M2: true while new commands are held back. */
+  /** Rule M2: true while the leader proposes no new commands, so that open slots can be chosen first. */
   draining: boolean;
 }
 
@@ -151,7 +151,7 @@ export interface LeadershipTransfer {
   readonly goal: Slot;
   /** Expiry of the last follower lease (rule Q4), or the start of the transfer if there are no leases. */
   readonly leasesEnd: Micros;
-  /** True while new commands are held back. */
+  /** True while the leader proposes no new commands, so that open slots can be chosen first. */
   readonly draining: boolean;
 }
 

@@ -26,7 +26,7 @@ import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import type { Ballot } from '../../common/ballot.ts';
 import { nodeBitmask } from '../../common/members.ts';
 
-/** The kinds of node notes (state change reports) that at least one invariant check uses. */
+/** The kinds of node decisions that at least one invariant check uses. */
 const CHECKED_NOTE_KINDS: ReadonlySet<NodeNote['kind']> = new Set([
   'apply',
   'recover',
@@ -111,7 +111,7 @@ export class PaxosChecks {
     return copy;
   }
 
-  // Processes crashes, writes, notes and then sent messages, because later checks depend on earlier ones.
+  // Processes crashes, writes, node decisions and then sent messages, because later checks depend on earlier ones.
   private inspectEvent(record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): void {
     const { number, actor, written, notes, noteActors, sent } = record;
     if (record.happening.kind === 'input') this.onInput(record, world);

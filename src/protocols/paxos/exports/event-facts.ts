@@ -1,5 +1,5 @@
-// Splits an engine event into facts, each a line of the event-lines export (docs/reference/event-lines.md), in causal order: trigger,
-// crashes, in-memory changes, writes, sends. `event-lines.ts` numbers them.
+// Splits an event into lines of the JSON Lines export (docs/reference/event-lines.md), in causal order: trigger, crashes, in-memory
+// changes, writes, sends. `event-lines.ts` numbers them.
 import { formatDigest } from '../../../base/digest.ts';
 import { isClient, formatAddress, type Address, type NodeId } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
@@ -50,7 +50,7 @@ function containsRow(row: DiskRow, rows: { readonly length: number; get(i: numbe
   return false;
 }
 
-/** Converts a simulator note about a node, disk or client to export data. */
+/** Converts the simulator's report about a node, disk or client to export lines. */
 function worldFact(n: SimulatorNote<MultiPaxos>, record: EventRecord<MultiPaxos>): readonly EventLineData[] {
   switch (n.kind) {
     case 'invoke':
@@ -109,7 +109,7 @@ const DISK_FAULTS: Partial<Record<WorldInput['kind'], string>> = {
   'battery-failure': 'battery-failed',
 };
 
-// Converts a protocol note to export data, omitting notes that external tools do not need.
+// Converts a node's decision to export lines, omitting decisions that external tools do not need.
 function noteFact(n: NodeNote, by: NodeId, record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): readonly EventLineData[] {
   const node = formatAddress(by);
   switch (n.kind) {

@@ -6,7 +6,6 @@ import { formatBallot, type Ballot } from '../../common/ballot.ts';
 
 /** Fields that hold a node or client address, or a list of them. Address 0 becomes null. */
 const ADDRESSES: ReadonlySet<string> = new Set(['node', 'members', 'retired', 'leader']);
-/** Inputs have additional address fields. */
 const INPUT_ADDRESSES: ReadonlySet<string> = new Set([...ADDRESSES, 'from', 'to', 'groups']);
 
 const isBallot = (o: object): o is Ballot => 'round' in o && 'node' in o && Object.keys(o).length === 2;

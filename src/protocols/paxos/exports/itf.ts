@@ -75,7 +75,7 @@ export class ItfTraceWriter implements ExportWriter<ExecutedEvent<MultiPaxos>> {
     return this.full;
   }
 
-  // Returns the state as a line, or nothing if it is unchanged.
+  // Returns the protocol state as one line of ITF output, or no lines if the state is unchanged.
   private state(world: World<MultiPaxos>, meta: object): readonly string[] {
     const next = this.variables(world);
     const { last } = this;

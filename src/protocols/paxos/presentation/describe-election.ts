@@ -60,7 +60,7 @@ function preVoteDenialReason(c: PaxosEventContext): string {
 
 /** Describes rounds of ballot leader election (rules E7, E8). */
 export function describeBallotElection(notes: NotesOfKind<'ble'>, c: PaxosEventContext): EventSentence[] | null {
-  if (hasNote(c, 'candidate')) return null; // The resulting candidacy is described instead.
+  if (hasNote(c, 'candidate')) return null; // The election that this starts gets its own sentence instead.
   return notes.map((n) => {
     const ballot = formatBallot(n.ballot);
     const [rule, phrase] = (

@@ -1,4 +1,4 @@
-// Describes Multi-Paxos events in English: dispatches each kind of node note to its function, and handles events without notes.
+// Describes Multi-Paxos events in English, including the decisions that nodes report in them.
 import { formatWordList, plural } from '../../../base/format.ts';
 import { formatAddress, type Address } from '../../../base/units.ts';
 import type { Message, CatchUpRequest } from '../algorithm/messages.ts';
@@ -52,7 +52,7 @@ import {
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import type { EventTopic } from '../../../core/narration/described-event.ts';
 
-/** One describer per note kind, enforced by the type. Notes of the same kind are described together. */
+/** One function per kind of node decision. Decisions of the same kind are described together. */
 const NOTE_DESCRIBERS: {
   readonly [K in NodeNoteKind]: (notes: NotesOfKind<K>, c: PaxosEventContext) => EventSentence | readonly EventSentence[] | null;
 } = {

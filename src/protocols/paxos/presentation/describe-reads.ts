@@ -11,7 +11,7 @@ import type { NoteOfKind } from '../algorithm/effects.ts';
 
 type ReadNote = NoteOfKind<'read'>;
 
-/** Returns one sentence per read stage. A read confirmed and answered in the same event gets a single sentence. */
+/** Returns one sentence per step of a client read. A read confirmed and answered in the same event gets a single sentence. */
 export function describeReads(notes: NotesOfKind<'read'>, c: PaxosEventContext): EventSentence[] {
   const of = (stage: ReadNote['stage']): ReadNote[] => notes.filter((n) => n.stage === stage);
   const answered = of('answered');

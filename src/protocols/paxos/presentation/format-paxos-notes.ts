@@ -1,4 +1,4 @@
-// Formats Multi-Paxos node notes compactly for the golden files of scenario tests.
+// Formats the decisions of Multi-Paxos nodes compactly for the golden files of scenario tests.
 import { formatAddress, type NodeId, type Slot } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
 import type { NodeNote, NoteOfKind } from '../algorithm/effects.ts';
@@ -109,7 +109,6 @@ const MEMBERSHIP_STAGE_LABELS: Readonly<Record<NoteOfKind<'membership'>['stage']
   'handed-over': 'hands over to',
 };
 
-// Times are on the node's local clock.
 function formatLease(n: NoteOfKind<'lease'>): string {
   const until = `until ${(n.until / 1000).toFixed(3)} on its clock`;
   if (n.what === 'refused') return n.whose === 'leader' ? `is held back by a lease ${until}` : `refuses ${formatAddress(n.node)} a lease`;

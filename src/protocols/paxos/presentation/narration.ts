@@ -8,7 +8,6 @@ import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 export type PaxosEventContext = NarrationContext<MultiPaxos>;
 
-/** All notes of one kind from an event, in order. Never empty. */
 export type NotesOfKind<K extends NodeNoteKind> = readonly [NoteOfKind<K>, ...NoteOfKind<K>[]];
 
 export const hasNote = (c: PaxosEventContext, kind: NodeNoteKind): boolean => c.record.notes.some((n) => n.kind === kind);

@@ -23,7 +23,7 @@ import type { Flight } from '../../../core/sim/events.ts';
 import type { LogCellFrame, NodeFrame, MessageShape } from '../../../core/view/frame.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
-/** Maximum number of gaps listed in a frame. */
+/** Maximum number of log gaps listed in one UI update. */
 const MAX_GAPS = 64;
 
 const votesIn = (n: SimNode<MultiPaxos>, slots: readonly Slot[]): StoredVotes => readStoredVotes(n, slots[0]!, slots.at(-1)!);

@@ -1,4 +1,5 @@
-// For each rule switch, a real system that had the bug or a way in which it arises. Claims about named systems use only published sources.
+// For each rule that can be disabled, a real system that had the bug or a way in which it arises. Claims about named systems use only
+// published sources.
 import type { PaxosRuleSwitch } from '../algorithm/switches.ts';
 
 export const PAXOS_REAL_WORLD_BUGS: Readonly<Record<PaxosRuleSwitch, string>> = {

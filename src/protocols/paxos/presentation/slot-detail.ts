@@ -62,7 +62,7 @@ function describeTruncation(world: World<MultiPaxos>, slot: Slot): string {
   return by.length === 0 ? '' : `${formatNodeList(by)} ${by.length === 1 ? 'has' : 'have'} it under a checkpoint, and the row cut.`;
 }
 
-// Rules M1, M3: returns '' unless membership has ever changed.
+// Describes which members vote in the slot (rules M1, M3). Returns '' if the membership has never changed.
 function describeVoters(world: World<MultiPaxos>, slot: Slot): string {
   const all = collectConfigurations(world);
   if (all.length === 1 && all[0]!.slot === 0) return '';

@@ -9,7 +9,6 @@ import type { FaultScript } from '../../../core/search/fault-script.ts';
 type SimNode = NodeOf<AnyProtocol>;
 type Flight = FlightOf<AnyProtocol>;
 
-/** Maximum number of events to wait for a condition. */
 const MAX_WAIT_EVENTS = 400;
 
 // A node misses an election but hears the new leader, so it has an old promise and a new lease. It then receives a delayed heartbeat from

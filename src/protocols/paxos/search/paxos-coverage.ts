@@ -17,7 +17,7 @@ const note = <K extends NodeNoteKind>(
   ...marks: readonly CoveragePoint<NoteOfKind<K>>[]
 ): readonly [NodeNoteKind, readonly CoveragePoint<NodeNote>[]] => [kind, marks as unknown as readonly CoveragePoint<NodeNote>[]];
 
-/** Coverage points by the kind of note that can trigger them. */
+/** Fuzzing coverage points, grouped by the kind of node decision that can trigger them. */
 const BY_NOTE: ReadonlyMap<NodeNoteKind, readonly CoveragePoint<NodeNote>[]> = new Map([
   note(
     'propose',

@@ -13,7 +13,6 @@ import { step } from '../algorithm/step.ts';
 import type { Protocol } from '../../../core/sim/protocol.ts';
 import { messageBytes, recordBytes } from './sizes.ts';
 
-/** The node, message, note, record and timer types of Multi-Paxos. */
 export interface MultiPaxos {
   readonly node: PaxosNode;
   readonly message: Message;

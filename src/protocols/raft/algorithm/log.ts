@@ -12,12 +12,12 @@ export interface RaftLogEntry {
 
 export class RaftLog {
   private rows = new ChunkedArray<RaftLogEntry>();
-  /** The log index just before the first row. */
+  /** The log index just before the first entry held in memory. */
   private base: Slot = 0;
   /** Index and term of the last entry covered by the snapshot. */
   floor: Slot = 0;
   floorTerm = 0;
-  /** The configuration in effect at `floor`, followed by those in later entries. */
+  /** The cluster configuration at the snapshot's last index (`floor`), followed by those in later log entries. */
   private configurations: readonly RaftConfiguration[];
 
   /** `members` is the initial membership. */

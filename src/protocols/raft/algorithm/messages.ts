@@ -20,7 +20,7 @@ export interface VoteReply {
   readonly type: 'Vote';
   /** The voter's current term. */
   readonly term: number;
-  /** The term in the request. */
+  /** The term of the RequestVote that this message answers. */
   readonly election: number;
   readonly pre: boolean;
   readonly granted: boolean;

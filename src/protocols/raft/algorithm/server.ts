@@ -9,7 +9,7 @@ import type { PendingRequest, ReplyingNode } from '../../common/replies.ts';
 /** Mutable; do not share. Copy with `cloneServer`. */
 export interface RaftServer extends ReplyingNode {
   settings: RaftSettings;
-  /** Number of records read during recovery, reported in the `restart` note. */
+  /** Number of disk records read during recovery. */
   readonly replayed: number;
   /** Rule RP1: persistent state, which may not be synced yet. `votedFor` is 0 if the server has not voted in this term. */
   term: number;

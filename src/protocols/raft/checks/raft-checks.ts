@@ -1,5 +1,6 @@
-// Checks Raft's five safety properties (Figure 3 of the paper) and I10 for reads, using only writes, sent messages and notes, never a
-// server's internal state. Data that grows with the run is shared between clones and discarded once every server has it in a snapshot.
+// Checks Raft's five safety properties (Figure 3 of the paper) and invariant I10 for reads, using only writes, sent messages and reported
+// decisions, never a server's internal state. Data that grows with the run is shared between clones and discarded once every server has it
+// in a snapshot.
 import { ChunkedArray } from '../../../base/chunked-array.ts';
 import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
 import { formatEntry, sameEntry, type Entry } from '../../common/entry.ts';

@@ -58,7 +58,6 @@ const NOTABLE = { interest: 'notable' } as const;
 const LANDMARK = { interest: 'landmark' } as const;
 const entries = (n: number): string => plural(n, 'entry', 'entries');
 
-/** One describer per note kind, enforced by the type. */
 const NOTE_DESCRIBERS: { readonly [K in RaftNote['kind']]: NoteDescriber<K> } = {
   restart: describeRestart,
   'start-election': perNote(describeRaftElectionStart),

@@ -1,4 +1,4 @@
-// Formats Raft server notes compactly for the golden files of scenario tests.
+// Formats the decisions of Raft servers compactly for the golden files of scenario tests.
 import { formatMembers, plural } from '../../../base/format.ts';
 import { formatCommandId, formatEntry } from '../../common/entry.ts';
 import type { RaftNote } from '../algorithm/effects.ts';

@@ -10,7 +10,6 @@ import { latestMembersOf, type FaultScriptFactory } from '../../../core/search/f
 import { LOW_LATENCY_CONFIG } from '../../../core/search/random-config.ts';
 import type { FaultScript } from '../../../core/search/fault-script.ts';
 
-/** Maximum number of events to wait for a condition. */
 const MAX_WAIT_EVENTS = 120;
 
 type Steps = Generator<readonly WorldInput[], boolean>;

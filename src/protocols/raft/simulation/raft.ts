@@ -11,7 +11,6 @@ import { step } from '../algorithm/step.ts';
 import type { Protocol } from '../../../core/sim/protocol.ts';
 import { clientMessageBytes, ENVELOPE_BYTES, bytesWithEnvelope } from '../../../core/sim/sizes.ts';
 
-/** The node, message, note, record and timer types of Raft. */
 export interface Raft {
   readonly node: RaftServer;
   readonly message: RaftMessage;

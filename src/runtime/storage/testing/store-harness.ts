@@ -92,7 +92,7 @@ export class StoreHarness {
     this.world.apply(input, entry.at);
   }
 
-  /** Builds the commit for the rows that the next instant's disk syncs will make durable. */
+  /** Builds the storage commit for the rows that the next simultaneous disk syncs will make durable. */
   nextCommit(): StorageCommit {
     const ahead = this.world.clone();
     const at = ahead.nextAt();

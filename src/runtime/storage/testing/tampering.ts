@@ -123,7 +123,7 @@ export async function truncateBackupJournal({
   return remainingSizes;
 }
 
-/** Deletes the run marker, as clearing the site's data would. */
+/** Deletes the Cache API record that a run exists, as clearing the site's data would. */
 export async function deleteRunMarker({ name }: { readonly name: string }): Promise<boolean> {
   return caches.delete(`${name}-marker`);
 }

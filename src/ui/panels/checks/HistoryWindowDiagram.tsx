@@ -12,9 +12,9 @@ import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 import '../timeline/timeline.css';
 import { layoutOperationBars, formatOperationLabel, operationTimeRange, type OperationTimeRange } from './history-report.ts';
 
-/** Marker kinds that get a vertical line through the in-progress operations. */
+/** Faults and repairs that are drawn as a vertical line across the operation bars. */
 const MARKERS_WITH_LINE: readonly MarkerKind[] = ['power-failure', 'crash', 'cut', 'healed'];
-/** Marker kinds that may explain an incorrect response. */
+/** Kinds of timeline event that may explain a non-linearizable response. */
 const RELEVANT_MARKERS: readonly MarkerKind[] = [...MARKERS_WITH_LINE, 'violation', 'restart', 'election', 'membership'];
 
 export function HistoryWindowDiagram({ window }: { readonly window: NonlinearizableWindow }) {

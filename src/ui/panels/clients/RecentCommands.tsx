@@ -60,7 +60,7 @@ function useAnswers(recent: readonly RecentCommand[]): Readonly<Record<string, s
       engine
         .request('find-events', { filter, before: null, limit: 1 })
         .then(({ events }) => setAnswers((known) => ({ ...known, [id]: extractResponse(events[0]?.text ?? '') })))
-        .catch(() => requested.current.delete(id)); // Retry on the next frame.
+        .catch(() => requested.current.delete(id)); // The request is retried on the next simulation update.
     }
   }, [recent]);
   return answers;

@@ -48,7 +48,7 @@ function answerOf({ last, operation }: ClientFrame): string {
   return last.startsWith(`${operation}: `) ? last.slice(operation.length + 2) : last;
 }
 
-// Frames omit only idle sessions, so a command whose session is missing has been answered.
+// Simulation updates omit only idle client sessions, so a command whose session is missing has been answered.
 function settle(r: RecentCommand, frame: Pick<Frame, 'clients'>): RecentCommand {
   const session = frame.clients.find((c) => r.id.startsWith(`${c.name}#`));
   return r.state === 'answered' || session?.state === 'waiting' ? r : { ...r, state: 'answered' };

@@ -1,5 +1,5 @@
-// Cluster controls: membership, live settings, and settings that need a new world (size, election, seed, leases, rule switches). All but
-// membership are generated from the field table.
+// Cluster controls: membership, settings that apply immediately, and settings that need a new simulation (size, election, seed, leases,
+// disabled safety rules). All but membership are generated from `CONFIG_FIELDS`.
 import type { ConfigFieldName } from '../../../core/sim/config.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { RuleSwitches } from './RuleSwitches.tsx';

@@ -62,12 +62,12 @@ export function DiskControls() {
   );
 }
 
-/** Returns the current device preset and a debounced setter. Only the changed fields are sent, as a single action. */
+/** Returns the current disk preset and a debounced setter. Only the changed fields are sent, as a single action. */
 function useDevice(config: WorldConfig): readonly [string, (value: string) => void] {
   const [shown, send] = useOptimisticValue(findDiskPresetId(config));
   const last = useRef<DiskPreset | null>(null);
   const set = async (next: DiskPreset): Promise<void> => {
-    // The frame may not reflect the last preset sent yet.
+    // The displayed config may not yet reflect the last disk preset sent to the worker.
     const before = last.current ?? next;
     const now = useRunState.getState().frame!.config;
     last.current = next;

@@ -145,7 +145,7 @@ function useNewestRows({ id, disk }: NodeFrame, enabled: boolean): readonly Reco
     if (enabled)
       engine.request('stored-rows', { node: id, from: Math.max(0, written - MAX_RECORD_OPTIONS), count: MAX_RECORD_OPTIONS }).then(
         (found) => isCurrent && setRows(found.rows),
-        () => isCurrent && setRows(NO_ROWS), // No records to offer, so the button stays disabled.
+        () => isCurrent && setRows(NO_ROWS), // If loading fails, no disk record can be selected and the button stays disabled.
       );
     return () => {
       isCurrent = false;

@@ -56,7 +56,7 @@ export function summarizeChangedFields(config: WorldConfig, fields: readonly Con
   return changed.length === 1 ? formatFieldValue(changed[0]!, config[changed[0]!]) : `${changed.length} changed`;
 }
 
-/** A field that edits the draft of the next world. */
+/** A config field whose changes take effect only when a new simulation starts. */
 export function DraftField({ name }: { readonly name: ConfigFieldName }) {
   const running = useRunState((s) => s.frame?.config[name]) ?? DEFAULT_CONFIG[name];
   const readOnly = useRunState((s) => s.run?.readOnly ?? false);

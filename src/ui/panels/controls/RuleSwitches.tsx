@@ -19,7 +19,7 @@ export function RuleSwitches() {
   const draft = useWorldDraft();
   if (config === undefined) return null;
   const running = config.switches;
-  // Rule switches apply to the next world, whose protocol may differ from that of the running world.
+  // Disabled rules apply to the next simulation, whose protocol may differ from the running one.
   const { protocol, switches: selected } = applyDraftToConfig(config, draft);
   const { family } = protocolTextsOf({ protocol });
   const { realWorldBugs } = protocolHelpOf({ protocol });

@@ -26,7 +26,7 @@ describe('fields', () => {
     expect([...all].sort()).toEqual([...CONFIG_FIELD_NAMES].sort());
     const nonLive = groups.flatMap((g) => fieldsInGroup(g, false));
     expect(nonLive).toEqual(CONFIG_FIELD_NAMES.filter((name) => !CONFIG_FIELDS[name].live));
-    // Only the cluster drawer has the new-world form.
+    // Only the cluster drawer can start a new simulation, so all fields that need one must be there.
     expect(fieldsInGroup('cluster', false)).toEqual(nonLive);
   });
 

@@ -41,7 +41,7 @@ export function EventList() {
   );
 }
 
-/** Selects the actors as a string, so that a new frame with the same actors does not cause a render. */
+/** Selects the node and client IDs as one string, so that an update with the same IDs does not cause a render. */
 function useActors(): readonly number[] {
   const actors = useRunState((s) => (s.frame === null ? '' : actorsOf(s.frame).join(' ')));
   return useMemo(() => (actors === '' ? [] : actors.split(' ').map(Number)), [actors]);
@@ -70,7 +70,7 @@ function MatchCount({ range, feed }: EventFeedProps) {
   );
 }
 
-/** Notes that the filter hides the selected event, with a button to reveal it. */
+/** Tells the user that the filter hides the selected event, and offers a button to reveal it. */
 function HiddenSelectionNote({ range, scrollTarget }: { readonly range: LoadedEventRange; readonly scrollTarget: EventScrollTarget }) {
   const filter = useUiState((c) => c.eventFilter);
   const selected = useSelectedEvent();

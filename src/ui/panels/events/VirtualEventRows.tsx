@@ -96,12 +96,11 @@ export function VirtualEventRows({ feed, range, follow, scrollTarget }: VirtualE
   );
 }
 
-/** Builds the rows for the current playhead position. */
 function useRows(range: LoadedEventRange, open: ReadonlySet<number>): EventListRows {
   const shown = useRunState((s) => (s.frame?.event ?? 0) - 1);
   const live = useRunState((s) => s.live);
   const playing = useRunState((s) => s.playing);
-  // Search results omit the playhead row, which is not a match.
+  // While a filter is active, hide the row that marks the playback position, because it is not a match.
   const searching = useUiState((c) => isFilterActive(c.eventFilter));
   const showPlayhead = !playing && !searching;
   const selected = useSelectedEvent();

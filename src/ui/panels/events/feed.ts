@@ -21,7 +21,6 @@ export interface LoadedEventRange {
   readonly key: string;
 }
 
-/** The filter and position for which the feed should load events. */
 export interface EventFeedTarget {
   readonly key: string;
   readonly filter: EventFilter;
@@ -152,7 +151,7 @@ export class EventFeed {
       found.push(...page.events.filter((e) => e.event >= high));
       before = page.done ? 0 : Math.min(before, lowerBoundOf(page));
     }
-    if (before > high) return this.#set({ items: found, high: top, low: before }); // Too many new events to close the gap, so drop the old ones.
+    if (before > high) return this.#set({ items: found, high: top, low: before }); // Too many new events arrived to keep the loaded range contiguous, so drop the older events.
     const all = [...found, ...items];
     const retained = all.slice(0, MAX_LOADED_EVENTS);
     this.#set({ items: retained, high: top, low: retained.length < all.length ? retained.at(-1)!.event : low });

@@ -6,7 +6,7 @@ import { openRulesDialog } from '../../state/ui-state.ts';
 export interface EventRowActions {
   /** Makes the list follow the playhead, which is about to move to this event. */
   readonly follow: (event: number) => void;
-  /** Makes this row the tab stop. */
+  /** Makes this event's row the one that the Tab key focuses. */
   readonly activate: (event: number) => void;
   readonly moveTo: (event: number, by: 1 | -1) => void;
 }

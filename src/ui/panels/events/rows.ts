@@ -67,7 +67,7 @@ function isSameActionGroup(a: EventListRow, b: EventListRow | undefined): boolea
   return a.item.at === b.item.at && a.item.actor === b.item.actor && a.item.topics.join() === b.item.topics.join();
 }
 
-/** Counts the `items` (newest first) that come after `shown`. */
+/** `items` must be sorted newest first. */
 export function countLaterEvents(items: readonly DescribedEvent[], shown: EventNumber): number {
   let low = 0;
   let high = items.length;

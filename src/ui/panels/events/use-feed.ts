@@ -73,7 +73,7 @@ export function buildFeedTarget(
 ): EventFeedTarget | null {
   if (frame === null || state !== 'ready') return null;
   const branch = run?.branches.find((b) => b.current)?.id ?? 0;
-  // Frames arrive more often than run updates, so the frame may already be past the run's last reported event.
+  // `frame` is updated more often than `run`, so it may already be past the run's last reported event.
   const tip = Math.max(run?.tipEvent ?? 0, frame.event);
   return { key: `${run?.session ?? ''} ${branch} ${eventFilterKey(filter)}`, filter, tip, shown: frame.event - 1, follows };
 }

@@ -36,7 +36,6 @@ export function NodeName({ id }: { readonly id: number }) {
   );
 }
 
-/** The most important sentence of an inspector view. */
 export function InspectorSummary({ tone = 'plain', children }: { readonly tone?: 'plain' | 'warn' | 'bad'; readonly children: ReactNode }) {
   return (
     <p className="inspector-lead" data-tone={tone}>

@@ -14,7 +14,6 @@ const NO_REGIONS = { label: 'No regions: one delay for all', regions: DEFAULT_CO
 const CUSTOM = 'own';
 
 interface RegionEditorProps extends RegionSettingsProps {
-  /** Omits the option of having no regions. */
   readonly required?: boolean;
   readonly onPreset: (regions: string) => void;
 }

@@ -110,7 +110,6 @@ function stepAcrossLanes(diagram: DiagramController, by: 1 | -1): void {
   selectAndReveal(diagram, findEventOnAdjacentLane(navigationStops(diagram), scene.layout, hit.event, by));
 }
 
-/** Selects the cause of the selected item. */
 function selectCause(diagram: DiagramController): void {
   const hit = findSelectedDiagramHit(diagram);
   const cause = hit?.kind === 'flight' ? hit.flight.sentBy : hit?.kind === 'event' ? (hit.event.because[0] ?? null) : null;

@@ -92,7 +92,6 @@ export class DiagramController {
     return this.#view;
   }
 
-  /** The items that are highlighted when `hit` is selected. */
   highlightFor(hit: DiagramHit): DiagramHighlight | null {
     const chosen = {
       ...NO_SELECTION,
@@ -249,7 +248,7 @@ const numbers = (text: string): readonly number[] => (text === '' ? [] : text.sp
 const labelsOf = (s: SpaceTimeData, layout: DiagramLayout, scale: number, highlight: DiagramHighlight): readonly DiagramLabel[] =>
   placeDiagramLabels(s, layout, scale, highlight.flights);
 
-/** Empty lanes, shown until the first data arrives. */
+/** Placeholder with empty diagram lanes, shown until the first data arrives from the engine. */
 const emptyDiagramData = (frame: Frame): SpaceTimeData => ({
   from: frame.at,
   to: frame.at,

@@ -15,7 +15,7 @@ export interface NeededDiagramRange {
   readonly about: Micros;
   readonly tip: EventNumber;
   readonly heartbeats: boolean;
-  /** Playback is outrunning drawing, so the loaded data is always stale. */
+  /** True if playback is faster than the diagram can be drawn, so the loaded data is always stale. */
   readonly fast: boolean;
 }
 

@@ -1,4 +1,3 @@
-// The selectable clients at the edge of the stage.
 import { describeClientFrame } from '../../../core/view/describe-stage.ts';
 import { isUnrelatedToHoveredMessage } from '../../../core/view/flight-layout.ts';
 import type { MessageFrame } from '../../../core/view/frame.ts';

@@ -1,4 +1,4 @@
-// Legend of message shapes, shown in the stage's header.
+// Legend of message shapes, shown in the cluster diagram's header.
 import type { MessageShape } from '../../../core/view/frame.ts';
 import { messageShapeLabel, MESSAGE_SHAPES, legendShapePath } from '../../../core/view/palette.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';

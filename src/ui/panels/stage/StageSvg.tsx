@@ -53,7 +53,6 @@ export function StageSvg({ frame, size, flows, source = frameSource }: StageSvgP
   const activeFlight = frame.flights.find((f) => f.id === hovered) ?? frame.flights.find((f) => f.id === selectedFlight) ?? null;
   const pointedFlight = activeFlight?.id ?? null;
   useLayoutEffect(() => {
-    // Depends only on the set of clients, not on their state.
     const clientIndex = new Map(clientIds === '' ? [] : clientIds.split(',').map((client, i) => [Number(client), i]));
     Object.assign(scene, { layout, clientIndex, version: scene.version + 1 });
     scene.source.invalidate();
@@ -120,7 +119,7 @@ export function StageSvg({ frame, size, flows, source = frameSource }: StageSvgP
   );
 }
 
-/** Call after the layout effects that update the scene, since the painters read it. */
+/** Call after the layout effects that update `scene`, because the paint callbacks read it. */
 function usePainters(scene: StageScene, drawn: Frame): void {
   useLayoutEffect(() => {
     const flights = new MessagePainter();
@@ -146,7 +145,7 @@ interface CardDecorationProps {
   readonly scene: StageScene;
 }
 
-/** Shapes outside a card that select the card's node when clicked. */
+/** Shapes drawn outside a node's card. Clicking them selects the node. */
 function CardDecoration({ node, shapes, scene }: CardDecorationProps) {
   if (shapes.length === 0) return null;
   return (
@@ -156,7 +155,7 @@ function CardDecoration({ node, shapes, scene }: CardDecorationProps) {
   );
 }
 
-// Delegated handlers for the whole stage. The target is identified from the element's data attributes.
+// Delegated event handlers for the cluster diagram. The target is identified by the element's data attributes.
 const handlers = {
   onClick(e: MouseEvent) {
     const target = findStageTarget(resolveEventTarget(e));

@@ -1,4 +1,4 @@
-// At high speed or with many messages, the stage shows the number of in-flight messages per link direction instead of each message.
+// At high speed or with many messages, the cluster diagram shows in-flight message counts per link direction, not each message.
 import { maxLinkDelay } from '../../../core/sim/regions.ts';
 import { MAX_INDIVIDUAL_MESSAGES } from '../../../core/view/flight-layout.ts';
 import type { Frame } from '../../../core/view/frame.ts';
@@ -6,7 +6,7 @@ import type { Frame } from '../../../core/view/frame.ts';
 /** Shortest wall-clock time across a link at which a viewer can follow a message. */
 const MIN_CROSSING_MS = 60;
 
-/** Explains why the stage shows message counts per link, or returns '' if it shows individual messages. */
+/** Explains why the cluster diagram shows message counts per link, or returns '' if it shows individual messages. */
 export function explainMessageAggregation(frame: Frame, playing: boolean, speed: number): string {
   const crossing = maxLinkDelay(frame.config) / 1000 / speed;
   if (playing && crossing < MIN_CROSSING_MS) return 'Lines count messages: too fast to follow one by one';

@@ -1,5 +1,5 @@
-// State shared by React and the stage's painters: the layout, the animated elements and the highlights. React writes it and painters read
-// it. Frames come from the frame source instead.
+// Render state of the cluster diagram: layout, animated elements and highlights. React writes it and the paint callbacks read it.
+// Simulation data comes from `FrameSource` instead.
 import type { AnimatedCardPart } from '../../../core/view/drawing/shapes.ts';
 import type { FrameSource } from '../../state/frame-source.ts';
 import type { StageLayout } from '../../../core/view/stage-layout.ts';

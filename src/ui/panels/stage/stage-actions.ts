@@ -1,5 +1,5 @@
-// Actions on a node, its disk or a message, as data for the inspector's buttons and the stage's menu. An action that does not apply is
-// omitted, or disabled with a reason.
+// Actions on a node, its disk or a message, for the inspector's buttons and the cluster diagram's context menu. An action that does not
+// apply is omitted, or disabled with a reason.
 import { BatteryWarning, Crown, DatabaseZap, Eraser, HardDriveDownload, Play, Snail, Timer, type LucideIcon } from 'lucide-react';
 import * as actions from '../../state/actions.ts';
 import { canStartElection } from '../../../core/view/node-card.ts';

@@ -1,4 +1,4 @@
-// Builds the stage's context menu for the item under the pointer or with focus.
+// Builds the cluster diagram's context menu for the item under the pointer or with focus.
 import { Plus, Unlink, Waypoints } from 'lucide-react';
 import { addNode, sendInput, sendInputs } from '../../state/actions.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';

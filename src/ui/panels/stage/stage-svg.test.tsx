@@ -12,7 +12,7 @@ import { StageSvg } from './StageSvg.tsx';
 
 afterEach(cleanup);
 
-/** Returns a frame with a leader, tags and held messages. In-flight messages are omitted, because a painter draws them. */
+/** Returns a `Frame` with a leader, status tags and held messages. Omits in-flight messages, which are drawn outside React. */
 function busyFrame(): Frame {
   const world = makePaxosWorld({ config: DEFAULT_CONFIG });
   for (;;) {

@@ -1,5 +1,5 @@
-// Strip below the stage with a description of the current state and one suggestion. Suggestions can be dismissed, and restored from the
-// Panels menu.
+// Status bar below the cluster diagram: describes the current state and suggests one action. Suggestions can be dismissed, and restored
+// from the Panels menu.
 import { useState } from 'react';
 import { Lightbulb, X } from 'lucide-react';
 import * as actions from '../../state/actions.ts';

@@ -1,4 +1,4 @@
-// Lists the built-in worlds by group. The open world is marked and shows its suggested experiments.
+// Lists the built-in scenarios by group. The open scenario is marked and shows its suggested experiments.
 import { Suspense, useState } from 'react';
 import { Play, RotateCcw, SlidersHorizontal, Table2 } from 'lucide-react';
 import { BUILT_IN_SCENARIOS, type BuiltInScenario } from '../../../core/scenario/worlds.ts';

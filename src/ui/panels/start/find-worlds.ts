@@ -1,6 +1,6 @@
 import type { BuiltInScenario } from '../../../core/scenario/worlds.ts';
 
-/** Filters built-in worlds to those that contain every search word. An empty search matches all. */
+/** Returns the built-in scenarios that contain every word of the query. An empty query matches all. */
 export function searchBuiltInWorlds(worlds: readonly BuiltInScenario[], search: string): readonly BuiltInScenario[] {
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
   return worlds.filter((w) => {
@@ -9,7 +9,6 @@ export function searchBuiltInWorlds(worlds: readonly BuiltInScenario[], search: 
   });
 }
 
-/** Groups built-in worlds by heading, preserving their order. */
 export function groupBuiltInWorlds(
   worlds: readonly BuiltInScenario[],
 ): readonly { readonly group: string; readonly worlds: readonly BuiltInScenario[] }[] {

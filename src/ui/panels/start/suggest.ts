@@ -1,4 +1,4 @@
-// Picks one action worth trying, based on the current frame and the run's history. The status strip renders it as a button.
+// Suggests the user's next action, based on the cluster's state and the run's history. `StatusStrip` renders it as a button.
 import { formatAddress, type NodeId } from '../../../base/units.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
@@ -27,14 +27,13 @@ export function suggestNextAction(frame: Frame, run: RunHistory, live: boolean):
   return suggestRepair(frame) ?? (live ? suggestUntried(frame, run) : suggestForPast(frame));
 }
 
-/** Suggested when the run ends at a violation. */
 const INSPECT_VIOLATION: NextActionSuggestion = {
   act: { kind: 'checks' },
   label: 'Compare the two facts',
   says: 'Which rule does not hold, at which nodes, and what disagrees.',
 };
 
-/** If there is a fault, suggests watching its effect and then repairing it. */
+/** If the cluster has a fault, suggests watching the consequences and then repairing the fault. */
 function suggestRepair(frame: Frame): NextActionSuggestion | null {
   const { members, quorum } = getActiveMembership(frame);
   const up = members.filter((n) => n.status === 'up').length;
@@ -65,7 +64,7 @@ function suggestRepair(frame: Frame): NextActionSuggestion | null {
     };
   if (frame.cuts.length > 0)
     return { act: { kind: 'heal' }, label: 'Mend every link', says: 'Watch the side that was cut off catch up.', keys: 'heal' };
-  // Prefer members, since a removed node is not needed.
+  // Check cluster members first, because a removed node does not need to be restarted.
   const out = [...members, ...frame.nodes].find((n) => n.status === 'crashed' || n.status === 'damaged');
   if (out !== undefined) return suggestRecovery(out);
   const paused = frame.nodes.find((n) => n.status === 'paused');
@@ -79,7 +78,6 @@ const hasHigherBallot = ({ ballot: a }: NodeFrame, best: NodeFrame | undefined):
   return best === undefined || (a !== null && (b === null || a.round > b.round || (a.round === b.round && a.node > b.node)));
 };
 
-/** Suggests the recovery that fits the reason the node is down. */
 function suggestRecovery(node: NodeFrame): NextActionSuggestion {
   const { id, status, disk } = node;
   if (disk.full === true)

@@ -73,7 +73,7 @@ export function layoutMarkers(marks: readonly TimelineMarker[], x: TimeToPixels,
     if (last === undefined || at - last.x >= gap) groups.push({ x: at, mark, marks: [mark] });
     else {
       last.marks.push(mark);
-      // A group is positioned at the marker that represents it.
+      // Position the group at its most important timeline marker.
       if (rank(mark) < rank(last.mark)) Object.assign(last, { x: at, mark });
     }
   }
@@ -165,7 +165,7 @@ export function layoutBranches(branches: readonly BranchFrame[], x: TimeToPixels
   for (const { branch, leaves } of others.sort((a, b) => a.leaves - b.leaves || a.branch.id - b.branch.id)) {
     const left = Math.min(Math.max(0, x(leaves)), Math.max(0, width - room));
     const minimum = left + BRANCH_MIN_PX * scale;
-    // The name follows the bar, so shorten a long bar to leave room for it.
+    // The branch name is drawn after its bar, so shorten a long bar to leave room for the name.
     const right = Math.max(minimum, Math.min(Math.max(minimum, width - room), x(branch.tipAt)));
     const free = laneEnds.findIndex((end) => end <= left);
     const lane = free === -1 ? laneEnds.length : free;

@@ -21,7 +21,7 @@ const SCHEMAS = {
   progress: v.object({ stop: CountSchema, answers: v.record(v.string(), CountSchema), done: v.boolean() }),
   /** Keyed by lesson: the stored run in which the user left the lesson. */
   position: v.object({ run: v.string(), at: LessonPosition }),
-  /** Keyed by question (`phantom/0`): the latest result and its sequence number. */
+  /** Keyed by quiz question ID, such as `phantom/0`: the latest answer's correctness and sequence number. */
   recall: v.object({ right: v.boolean(), at: CountSchema }),
   /** Keyed by rule: the results of first attempts in exercises. */
   practice: v.object({ right: CountSchema, wrong: CountSchema }),
@@ -50,7 +50,6 @@ export function isValidContentItem(key: string, value: unknown): boolean {
   return Object.hasOwn(SCHEMAS, kind) && idPattern.test(itemIdOf(key)) && v.is(SCHEMAS[kind as ContentItemKind], value);
 }
 
-/** The valid items of one kind, with their IDs. */
 export const contentItemsOfKind = <Kind extends ContentItemKind>(items: ContentItemMap, kind: Kind): [string, ContentItem<Kind>][] =>
   [...items]
     .filter(([key, value]) => itemKindOf(key) === kind && isValidContentItem(key, value))

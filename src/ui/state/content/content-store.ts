@@ -42,11 +42,10 @@ export class ContentStore {
   /** The stored items with the pending changes applied. */
   items: ContentItemMap = new Map();
   private stored: ContentItemMap = new Map();
-  /** The highest revision in `stored`. */
   private revision = 0;
-  /** Changes that may not be in the database yet, by log key. */
+  /** Changes that may not be in IndexedDB yet, indexed by their write-ahead log key. */
   private readonly pending = new Map<string, Change>();
-  /** The log keys of pending edits that exist only in this tab's memory. */
+  /** Keys of pending edits that are missing from the write-ahead log and exist only in this tab's memory. */
   private readonly unlogged = new Set<string>();
   private readonly writer = randomId();
   private sequence = 0;
@@ -77,7 +76,7 @@ export class ContentStore {
   edit(key: string, before: unknown, after: unknown): void {
     const change: Change = { type: 'edit', writer: this.writer, sequence: this.nextSequence(), key, before, after };
     const logKey = this.enqueue(change);
-    // The log must have no gaps: applying a later edit would mark the missing edit as applied.
+    // The write-ahead log must have no gaps: applying a later edit would mark the missing edit as applied.
     if (this.hasUnsavedEdits || !writeLocalJson(logKey, change)) this.unlogged.add(logKey);
     this.publish();
     void this.sync();
@@ -149,7 +148,7 @@ export class ContentStore {
     const [rows] = await Promise.all([exchange(), tx.done]);
     this.remember(rows);
     this.mirrorChecked = true;
-    // Copy migration markers to the localStorage backup only if the migrated items were copied too.
+    // Back up the "already migrated" flags to localStorage only if the migrated items were backed up too.
     if (writeContentMirror(rows.filter(({ key }) => !key.startsWith('applied/'))))
       writeContentMirror(rows.filter(({ key }) => key.startsWith('applied/legacy-')));
   }

@@ -15,7 +15,7 @@ import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonCl
 
 const ballots = getCourseLesson('ballots');
 
-/** The time of the promise, in milliseconds. */
+/** Time in milliseconds of the first event whose description starts with `promise`. */
 const promisedAt = (at: RunAtStop, promise: string): number =>
   at.records[at.eventTexts.findIndex((t) => t.startsWith(promise))]!.at / 1_000;
 

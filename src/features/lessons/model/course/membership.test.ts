@@ -74,7 +74,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'These govern from slot 8 on.': (at) =>
       hasEventText(at, /From slot 8 on n1, n2, n3 and n4 are the members, right after/) && jsonEqual(members(at.world, 1, 8), [1, 2, 3, 4]),
     'n1 had taken no new command for 34 ms.': (at) =>
-      Math.round(countersAt(at).pauseMicros! / 1000) === 34 && Math.round(Number(answeredAfter(at, 'g=8'))) === 65, // Matches the quiz feedback.
+      Math.round(countersAt(at).pauseMicros! / 1000) === 34 && Math.round(Number(answeredAfter(at, 'g=8'))) === 65, // The quiz feedback cites the same vote count.
     'In slot 8 three votes of four were needed: four members can lose one, as three can.': (at) => lastCount(at, 1, 8) === '3 of 3',
     'Now n1 will leave, by another policy.': ({ world: w }) => w.config.alpha === 4,
   },

@@ -34,7 +34,7 @@ const lastRead = (at: RunAtStop, mode: ReadMode): { readonly value: string; read
 };
 const since = ({ records }: RunAtStop, input: string): RunAtStop['records'] =>
   records.slice(records.findIndex((r) => r.happening.kind === 'input' && r.happening.input.kind === input));
-/** Counts the messages of these types between nodes since the five reads were sent. */
+/** Counts the node-to-node messages of these types sent since the lesson issued its five read requests. */
 const countSent = (at: RunAtStop, ...types: string[]): number => {
   const first = at.records.findIndex(
     (r) => r.happening.kind === 'input' && r.happening.input.kind === 'command' && r.happening.input.mode === 'quorum',
