@@ -19,7 +19,7 @@ interface Cue {
   readonly why?: string;
 }
 
-export const SAMPLE_LECTURE_CUES: readonly [Cue, Cue, Cue] = [
+export const SAMPLE_LECTURE_STEPS: readonly [Cue, Cue, Cue] = [
   {
     title: 'n1 leads: every command goes through it',
     notes: 'Let them count the messages first.',
@@ -57,11 +57,11 @@ async function makeCue(page: Page, { title, notes, ask, answers = [], why = '' }
 export async function prepareSampleLecture(lab: LabPage): Promise<void> {
   const { page } = lab;
   await lab.openWorld(LECTURE_SCENARIO);
-  await makeCue(page, SAMPLE_LECTURE_CUES[0]);
+  await makeCue(page, SAMPLE_LECTURE_STEPS[0]);
   await page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
-  await makeCue(page, SAMPLE_LECTURE_CUES[1]);
+  await makeCue(page, SAMPLE_LECTURE_STEPS[1]);
   await lab.until('leader');
-  await makeCue(page, SAMPLE_LECTURE_CUES[2]);
+  await makeCue(page, SAMPLE_LECTURE_STEPS[2]);
   await expect.poll(async () => (await lab.run()).bookmarks.map((b) => b.question?.answers.length)).toEqual([3, undefined, 0]);
 }

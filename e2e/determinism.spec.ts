@@ -1,9 +1,9 @@
 // Built-in scenarios must give identical digests in Node and in the browser, both when opened from text and when loaded from a trace that
 // Node saved thousands of events later.
 import { formatDigest } from '../src/base/digest.ts';
-import { titleOnlyAnnotations } from '../src/core/history/run-annotations.ts';
+import { makeRunAnnotations } from '../src/core/history/run-annotations.ts';
 import { Moment } from '../src/core/history/moment.ts';
-import { openScenario, type OpenedScenario } from '../src/core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario, type LoadedScenario } from '../src/core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS, type BuiltInScenario } from '../src/core/scenario/worlds.ts';
 import { writeTrace } from '../src/core/trace/trace-file.ts';
 import { expect, test, type LabPage } from './lab.ts';
@@ -15,14 +15,14 @@ const WORLD_SETS = [
   { name: 'all other ready worlds', worlds: BUILT_IN_SCENARIOS.filter((world) => !SAMPLE.includes(world)), tag: ['@soak'] },
 ];
 
-function openPreset(world: BuiltInScenario): OpenedScenario {
-  const result = openScenario(world.text);
+function openPreset(world: BuiltInScenario): LoadedScenario {
+  const result = loadAndSetUpScenario(world.text);
   if (!result.ok) throw new Error(result.error);
   return result.value;
 }
 
 /** Executes the scenario in Node for up to `events` events, stopping early at a violation or when no events remain. */
-function execute({ header, journal }: OpenedScenario, events: number): Moment {
+function execute({ header, journal }: LoadedScenario, events: number): Moment {
   const moment = Moment.first(header);
   while (moment.event < events && moment.violation === null && moment.step(journal) !== null);
   return moment;
@@ -50,7 +50,7 @@ for (const { name, worlds, tag } of WORLD_SETS) {
         const { header, journal, startEvent } = openPreset(world);
         const finalState = execute(openPreset(world), startEvent + EXTRA_EVENTS);
         const branch = { id: 1, name: 'First run', parent: null, forkEvent: 0, tip: finalState.event };
-        const run = { ...titleOnlyAnnotations(world.title), header, branches: [branch], journal: new Map([[1, journal]]), current: 1 };
+        const run = { ...makeRunAnnotations(world.title), header, branches: [branch], journal: new Map([[1, journal]]), current: 1 };
         const digests = new Map([[1, [{ event: finalState.event, digest: finalState.world.digest() }]]]);
         const before = (await lab.run()).id;
         const choosing = page.waitForEvent('filechooser');

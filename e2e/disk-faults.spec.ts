@@ -1,10 +1,10 @@
 // Injects each disk fault by keyboard and checks the node card, stored log and event list. Also covers rejoining under a new identity after
 // disk loss (rule D8).
-import { KeyboardUser } from './keyboard-user.ts';
+import { KeyboardPageDriver } from './keyboard-user.ts';
 import { HEALTHY_SCENARIO, expect, test, findPageText, type LabPage } from './lab.ts';
 
 test('a disk is filled, freed and stalled, and its node crashes at a write', async ({ lab }) => {
-  const user = new KeyboardUser(lab);
+  const user = new KeyboardPageDriver(lab);
   await lab.openWorld(HEALTHY_SCENARIO);
   const drawer = await user.drawer(5, 'Disks');
   const faults = drawer.getByRole('list', { name: 'Faults of the disk of n2' });
@@ -38,7 +38,7 @@ test('a disk is filled, freed and stalled, and its node crashes at a write', asy
 });
 
 test('a node with a damaged record stays out of the protocol and rejoins under a new identity', { tag: '@soak' }, async ({ lab, page }) => {
-  const user = new KeyboardUser(lab);
+  const user = new KeyboardPageDriver(lab);
   await lab.open();
   await user.world('A damaged record');
   await expect(lab.card(3)).toHaveAccessibleName(/its disk is damaged/);
@@ -50,7 +50,7 @@ test('a node with a damaged record stays out of the protocol and rejoins under a
 });
 
 test('a lost disk is detected (D8), and the node rejoins under a new identity, catches up and votes', async ({ lab }) => {
-  const user = new KeyboardUser(lab);
+  const user = new KeyboardPageDriver(lab);
   await lab.openWorld(HEALTHY_SCENARIO.replace('cluster 3', 'cluster 5'));
   const drawer = await user.drawer(5, 'Disks');
   await user.choose(drawer.getByRole('radiogroup', { name: 'Whose disk' }), 'n4');
@@ -64,7 +64,7 @@ test('a lost disk is detected (D8), and the node rejoins under a new identity, c
 });
 
 /** Rejoins the node under a new identity from the Cluster drawer (rules D8, M5). */
-async function rejoin(user: KeyboardUser, lab: LabPage, node: number): Promise<void> {
+async function rejoin(user: KeyboardPageDriver, lab: LabPage, node: number): Promise<void> {
   const cluster = await user.drawer(3, 'Cluster');
   await expect(cluster.getByText(/so it takes no part \(D8\)/)).toBeVisible();
   await user.press(cluster.getByRole('button', { name: `Rejoin n${node} under a new identity` }));
@@ -80,7 +80,7 @@ test(
   'restart truncates a torn tail, manual damage is detected, and I4 catches a failed battery',
   { tag: '@soak' },
   async ({ lab, page }) => {
-    const user = new KeyboardUser(lab);
+    const user = new KeyboardPageDriver(lab);
     await lab.open();
     await user.world('A torn tail');
     await page.keyboard.press('3');
@@ -110,7 +110,7 @@ test(
 );
 
 test('devices and sync policies: unsafe settings are flagged, and the cost of a crash is shown', async ({ lab, page }) => {
-  const user = new KeyboardUser(lab);
+  const user = new KeyboardPageDriver(lab);
   await lab.openWorld(HEALTHY_SCENARIO.replace('clients=2', 'clients=6 think=0'));
   const drawer = await user.drawer(5, 'Disks');
   for (const [name, micros, battery] of [

@@ -43,14 +43,14 @@ export async function readStoredCommands(name: string): Promise<readonly NodeSto
 }
 
 /** The number of commands acknowledged to each client so far. */
-export interface AckSnapshot {
+export interface ClientAckCounts {
   readonly session: string;
   readonly event: number;
   readonly clients: readonly { readonly session: number; readonly acknowledged: number }[];
 }
 
 /** Reads each client's acknowledged command count from the displayed state. Returns null until a run is displayed. */
-export function readAckSnapshot(): AckSnapshot | null {
+export function readClientAckCounts(): ClientAckCounts | null {
   const frame = window.synod?.frame();
   const run = window.synod?.run();
   if (!frame || !run) return null;
@@ -62,7 +62,7 @@ export function readAckSnapshot(): AckSnapshot | null {
 }
 
 /** Returns acknowledged commands that fewer than `quorum` nodes have stored. Relies on each session sending its commands in sequence. */
-export function findLostCommands(acks: AckSnapshot, stored: readonly NodeStoredCommands[], quorum: number): readonly string[] {
+export function findLostCommands(acks: ClientAckCounts, stored: readonly NodeStoredCommands[], quorum: number): readonly string[] {
   const nodes = stored.map((n) => ({ commands: new Set(n.commands), checkpointed: new Map(n.checkpointed) }));
   const has = (node: (typeof nodes)[number], session: number, sequence: number): boolean =>
     node.commands.has(`${session}#${sequence}`) || sequence <= (node.checkpointed.get(session) ?? 0);

@@ -12,7 +12,7 @@ import {
   startKillableBrowser,
   type KillableBrowser,
 } from './real-browser.ts';
-import { findLostCommands, readStoredCommands, readAckSnapshot, type AckSnapshot } from './durability-probes.ts';
+import { findLostCommands, readStoredCommands, readClientAckCounts, type ClientAckCounts } from './durability-probes.ts';
 
 const KILLS = Number(process.env['SYNOD_KILLS'] ?? 2);
 const QUORUM = 3;
@@ -80,19 +80,19 @@ test('SIGKILL, with IndexedDB deleted from the profile before the second restart
 /** Name of the current run's database. */
 const databaseOf = (page: Page): Promise<string> => page.evaluate(() => window.synod.run()!.id);
 
-const countAcknowledged = (acks: AckSnapshot): number => acks.clients.reduce((sum, c) => sum + c.acknowledged, 0);
+const countAcknowledged = (acks: ClientAckCounts): number => acks.clients.reduce((sum, c) => sum + c.acknowledged, 0);
 
 /** Plays at high speed while polling the acknowledged commands, and returns the last sample. */
-async function playFor(page: Page, durationMs: number): Promise<AckSnapshot> {
+async function playFor(page: Page, durationMs: number): Promise<ClientAckCounts> {
   await page.evaluate(() => window.synod.speed(20).then(() => window.synod.play()));
   const until = Date.now() + durationMs;
-  let acks: AckSnapshot | null = null;
-  while (acks === null || Date.now() < until) acks = (await page.evaluate(readAckSnapshot)) ?? acks;
+  let acks: ClientAckCounts | null = null;
+  while (acks === null || Date.now() < until) acks = (await page.evaluate(readClientAckCounts)) ?? acks;
   return acks;
 }
 
 /** Asserts that no acknowledged command was lost. Returns 1 if the database was empty before the app started, otherwise 0. */
-async function expectNothingLost({ page }: KillableBrowser, baseURL: string, acks: AckSnapshot, db: string): Promise<0 | 1> {
+async function expectNothingLost({ page }: KillableBrowser, baseURL: string, acks: ClientAckCounts, db: string): Promise<0 | 1> {
   await openBlankPage(page, baseURL);
   // After a kill, the browser sometimes cannot open its files at first. On a retry it either succeeds or starts with an empty database.
   let before: Awaited<ReturnType<typeof readStoredCommands>> = null;
@@ -103,7 +103,7 @@ async function expectNothingLost({ page }: KillableBrowser, baseURL: string, ack
   if (before === null) await expect(findPageText(page, 'The run was rebuilt').first()).toBeVisible();
   else await expect(findPageText(page, 'The run was rebuilt')).toHaveCount(0);
   await page.evaluate(() => window.synod.pause());
-  const now = (await page.evaluate(readAckSnapshot))!;
+  const now = (await page.evaluate(readClientAckCounts))!;
   expect(now.session, 'the same run').toBe(acks.session);
   expect((await page.evaluate(() => window.synod.digest())).disksMatchStore, 'every disk equals its stored rows').toBe(true);
   await expect(async () => expect(findLostCommands(acks, (await page.evaluate(readStoredCommands, db))!, QUORUM)).toEqual([])).toPass();
@@ -163,14 +163,14 @@ for (const [i, { name, lose, notice, gone }] of STORAGE_LOSSES.entries())
     const db = await databaseOf(page);
     await playFor(page, 500);
     await page.evaluate(() => window.synod.pause());
-    const acks = (await page.evaluate(readAckSnapshot))!;
+    const acks = (await page.evaluate(readClientAckCounts))!;
     await openBlankPage(page, baseURL!);
     // The terminated worker may hold its files open briefly.
     await expect(() => lose(page, db)).toPass();
     await page.goto(baseURL!);
     await waitForApp(page);
     await expect(findPageText(page, notice).first()).toBeVisible();
-    const now = (await page.evaluate(readAckSnapshot))!;
+    const now = (await page.evaluate(readClientAckCounts))!;
     expect(now.session === acks.session).toBe(gone !== true);
     expect((await page.evaluate(() => window.synod.digest())).disksMatchStore).toBe(true);
     if (gone !== true) expect(findLostCommands(acks, (await page.evaluate(readStoredCommands, db))!, QUORUM)).toEqual([]);

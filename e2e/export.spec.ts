@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { Download, Locator } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { EXPORT_FORMATS } from '../src/core/trace/exports/formats.ts';
-import { MAX_STANDALONE_BYTES } from '../src/core/trace/standalone-page.ts';
+import { MAX_STANDALONE_PAGE_BYTES } from '../src/core/trace/standalone-page.ts';
 import { expect, test, type LabPage } from './lab.ts';
 
 const WORLD = `
@@ -200,7 +200,7 @@ test('exports every text format and the standalone page', { tag: '@soak' }, asyn
   await chooseFormat(dialog, 'Stand-alone page');
   const page = await downloadExport(dialog);
   expect(page.name).toBe('a-run-to-export.html');
-  expect(page.bytes.length).toBeLessThan(MAX_STANDALONE_BYTES);
+  expect(page.bytes.length).toBeLessThan(MAX_STANDALONE_PAGE_BYTES);
   expect(page.bytes.toString('utf8')).toContain(`data-event="${event}"`);
 });
 

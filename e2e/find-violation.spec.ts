@@ -1,6 +1,6 @@
 // Violation search: disable a protocol rule, search for a safety violation, and play the run up to that violation.
 import { readFile } from 'node:fs/promises';
-import { openScenario } from '../src/core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../src/core/scenario/open-scenario.ts';
 import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
 const resultRegion = (lab: LabPage) => lab.drawer('Find a violation').getByRole('region', { name: /does not hold in seed/ });
@@ -72,7 +72,7 @@ test('the result can be saved as a scenario that reproduces the violation', asyn
   await expect(resultRegion(lab)).toBeVisible();
   const [download] = await Promise.all([page.waitForEvent('download'), resultRegion(lab).getByRole('button', { name: 'Save' }).click()]);
   expect(download.suggestedFilename()).toMatch(/^seed-\d+-I9\.scenario\.txt$/);
-  const opened = openScenario(await readFile(await download.path(), 'utf8'));
+  const opened = loadAndSetUpScenario(await readFile(await download.path(), 'utf8'));
   expect(opened.ok && opened.value.violation?.invariant).toBe('I9');
   await resultRegion(lab).getByText('Its scenario').click();
   await expect(resultRegion(lab).locator('pre')).toContainText('break=reply-early');

@@ -5,7 +5,7 @@ import type { LabPage } from './lab.ts';
 /** Maximum number of Tab presses to reach an element. */
 const MAX_TAB_STOPS = 160;
 
-export class KeyboardUser {
+export class KeyboardPageDriver {
   private readonly lab: LabPage;
   private readonly page: Page;
 

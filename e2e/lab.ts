@@ -2,9 +2,9 @@
 // conditions, never for a fixed time.
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
 import { insertEngineDirective } from '../src/core/scenario/engine-line.ts';
-import type { SynodConsole } from '../src/app/console.ts';
-import type { Frame, NodeFrame } from '../src/core/view/frame.ts';
-import type { RunFrame, EngineRequestMessage } from '../src/runtime/host/protocol.ts';
+import type { BrowserConsoleApi } from '../src/app/console.ts';
+import type { Frame, NodeViewModel } from '../src/core/view/frame.ts';
+import type { RunViewModel, EngineRequestMessage } from '../src/runtime/host/protocol.ts';
 import { injectPageJitter, MAX_JITTER_MS } from './jitter.ts';
 
 /** Playwright's `test` with a `lab` fixture. Any uncaught error or console error fails the test. */
@@ -33,7 +33,11 @@ export const findPageText = (page: Page, ...text: Parameters<Page['getByText']>)
   page.getByText(...text).and(page.locator(':not([data-testid=spoken], [data-testid=spoken] *)'));
 
 /** Overrides fields of the page's next worker request of the given type. Use it to remove a dependence on real time. */
-export const overrideNextRequest = (page: Page, type: EngineRequestMessage['type'], change: Partial<EngineRequestMessage>): Promise<void> =>
+export const overrideNextEngineRequest = (
+  page: Page,
+  type: EngineRequestMessage['type'],
+  change: Partial<EngineRequestMessage>,
+): Promise<void> =>
   page.evaluate(
     ({ type, change }) => {
       const post = Reflect.get(Worker.prototype, 'postMessage') as (this: Worker, message: unknown) => void;
@@ -96,7 +100,7 @@ export class LabPage {
   /** Loads a scenario into the open page, paused at the scenario's end. */
   async world(scenario: string): Promise<void> {
     await this.pause();
-    await overrideNextRequest(this.page, 'play', { type: 'pause' });
+    await overrideNextEngineRequest(this.page, 'play', { type: 'pause' });
     const title = /^title (.*)$/m.exec(scenario)![1]!;
     await this.page.evaluate(
       async ({ title, scenario }) => {
@@ -129,7 +133,7 @@ export class LabPage {
   /** Runs an action that opens and plays a run, then waits for the play request. Until then, the page may show other events. */
   async waitForPlayAfter(action: () => Promise<void>): Promise<void> {
     const original = await this.page.evaluateHandle(() => Reflect.get(Worker.prototype, 'postMessage'));
-    await overrideNextRequest(this.page, 'play', {});
+    await overrideNextEngineRequest(this.page, 'play', {});
     await action();
     await this.page.waitForFunction((post) => Reflect.get(Worker.prototype, 'postMessage') === post, original);
   }
@@ -145,15 +149,15 @@ export class LabPage {
     return this.page.evaluate(() => window.synod.frame()!);
   }
 
-  async run(): Promise<RunFrame> {
+  async run(): Promise<RunViewModel> {
     return this.page.evaluate(() => window.synod.run()!);
   }
 
-  async node(id: number): Promise<NodeFrame> {
+  async node(id: number): Promise<NodeViewModel> {
     return (await this.frame()).nodes.find((n) => n.id === id)!;
   }
 
-  digest(): ReturnType<SynodConsole['digest']> {
+  digest(): ReturnType<BrowserConsoleApi['digest']> {
     return this.page.evaluate(() => window.synod.digest());
   }
 

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { waitForStablePage } from '../tools/screenshots/settle.ts';
-import { SAMPLE_LECTURE_CUES, prepareSampleLecture, LECTURE_SCENARIO } from './cues.ts';
+import { SAMPLE_LECTURE_STEPS, prepareSampleLecture, LECTURE_SCENARIO } from './cues.ts';
 import { expect, test, watchErrors } from './lab.ts';
 
 /** Finds text that is smaller than 24 px or extends outside the window. */
@@ -47,28 +47,28 @@ test(
     const question = audience.getByRole('region', { name: 'Question' });
 
     await test.step('the audience sees the cluster, caption and question, but no notes or later cues', async () => {
-      await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_LECTURE_CUES[0].title);
-      await expect(question).toContainText(SAMPLE_LECTURE_CUES[0].ask!);
+      await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_LECTURE_STEPS[0].title);
+      await expect(question).toContainText(SAMPLE_LECTURE_STEPS[0].ask!);
       await expect.poll(() => eventOf(audience)).toBe(first);
       await expect(audience.locator('.stage-node')).toHaveCount(5);
       const shown = await audience.locator('body').innerText();
-      for (const hidden of [SAMPLE_LECTURE_CUES[0].notes, SAMPLE_LECTURE_CUES[0].why!, SAMPLE_LECTURE_CUES[1].title, 'The leader dies'])
+      for (const hidden of [SAMPLE_LECTURE_STEPS[0].notes, SAMPLE_LECTURE_STEPS[0].why!, SAMPLE_LECTURE_STEPS[1].title, 'The leader dies'])
         expect(shown).not.toContain(hidden);
       expect(await audience.title()).not.toContain('dies');
       await expect.poll(() => findUnreadableText(audience)).toEqual([]);
-      await expect(presenter).toContainText(SAMPLE_LECTURE_CUES[0].notes);
-      await expect(presenter.getByRole('region', { name: 'Next' })).toContainText(SAMPLE_LECTURE_CUES[1].title);
+      await expect(presenter).toContainText(SAMPLE_LECTURE_STEPS[0].notes);
+      await expect(presenter.getByRole('region', { name: 'Next' })).toContainText(SAMPLE_LECTURE_STEPS[1].title);
       await expect(page.getByRole('slider', { name: 'Playhead' })).toBeVisible();
     });
 
     await test.step('Page Down reveals the answer, then shows the next cue; the remote works in either window', async () => {
       await page.keyboard.press('PageDown');
-      await expect(question.locator('[data-verdict="right"]')).toContainText(SAMPLE_LECTURE_CUES[0].answers![0]!);
-      await expect(question).toContainText(SAMPLE_LECTURE_CUES[0].why!);
+      await expect(question.locator('[data-verdict="right"]')).toContainText(SAMPLE_LECTURE_STEPS[0].answers![0]!);
+      await expect(question).toContainText(SAMPLE_LECTURE_STEPS[0].why!);
       await expect.poll(() => findUnreadableText(audience)).toEqual([]);
       await audience.locator('.hall-sentence').click();
       await audience.keyboard.press('PageDown');
-      await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_LECTURE_CUES[1].title);
+      await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_LECTURE_STEPS[1].title);
       await expect(question).toHaveCount(0);
       await expect(audience.locator('[data-card="1"]')).toHaveAttribute('data-status', 'crashed');
     });
@@ -79,14 +79,14 @@ test(
       await expect.poll(async () => (await lab.digest()).event).toBe(first);
       await page.keyboard.press('PageUp');
       await expect(question.locator('[data-verdict]')).toHaveCount(0);
-      await expect(question).toContainText(SAMPLE_LECTURE_CUES[0].ask!);
+      await expect(question).toContainText(SAMPLE_LECTURE_STEPS[0].ask!);
     });
 
     await test.step('playback pauses at the next cue', async () => {
       await page.evaluate(() => window.synod.speed(1));
       await page.locator('body').press('Space');
       await expect.poll(() => eventOf(audience)).toBe(second);
-      await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_LECTURE_CUES[1].title);
+      await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_LECTURE_STEPS[1].title);
       await lab.waitUntilPaused();
     });
 
@@ -94,9 +94,9 @@ test(
       await page.keyboard.press('2');
       await page.keyboard.press('i');
       await expect.poll(async () => (await lab.run()).branches.length).toBe(2);
-      await expect(presenter.getByRole('region', { name: 'Next' })).toContainText(SAMPLE_LECTURE_CUES[2].title);
+      await expect(presenter.getByRole('region', { name: 'Next' })).toContainText(SAMPLE_LECTURE_STEPS[2].title);
       await page.keyboard.press('PageDown');
-      await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_LECTURE_CUES[2].title);
+      await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_LECTURE_STEPS[2].title);
       await expect.poll(() => eventOf(audience)).toBe(third);
     });
 
@@ -105,17 +105,17 @@ test(
       await page.reload();
       await page.waitForFunction(() => window.synod?.ready());
       await expect(presenter).toContainText('The projector’s window is open.');
-      await expect(presenter).toContainText(SAMPLE_LECTURE_CUES[2].notes);
+      await expect(presenter).toContainText(SAMPLE_LECTURE_STEPS[2].notes);
       await page.keyboard.press('PageUp');
-      await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_LECTURE_CUES[1].title);
+      await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_LECTURE_STEPS[1].title);
       await page.keyboard.press('PageDown');
-      await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_LECTURE_CUES[2].title);
+      await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_LECTURE_STEPS[2].title);
     });
 
     await test.step('the presenter view reports that the audience window was closed', async () => {
       await audience.close();
       await expect(presenter).toContainText('The projector’s window is closed.');
-      await expect(presenter).toContainText(SAMPLE_LECTURE_CUES[2].notes);
+      await expect(presenter).toContainText(SAMPLE_LECTURE_STEPS[2].notes);
     });
 
     await test.step("the audience window takes over the run when the presenter's window closes", async () => {
@@ -123,15 +123,15 @@ test(
       await presenter.getByRole('button', { name: 'Open it' }).click();
       const survivor = await reopening;
       const survivorErrors = watchErrors(survivor);
-      await expect(survivor.locator('.hall-sentence')).toHaveText(SAMPLE_LECTURE_CUES[2].title);
+      await expect(survivor.locator('.hall-sentence')).toHaveText(SAMPLE_LECTURE_STEPS[2].title);
       await context.newPage(); // The browser exits when its last window closes, so keep another one open.
       await page.close();
       await expect(survivor.getByRole('group', { name: 'Lecture' })).toBeVisible();
       await survivor.waitForFunction(() => window.synod.ready());
       await expect.poll(() => survivor.evaluate(async () => (await window.synod.digest()).event)).toBe(third);
-      await expect(survivor.locator('.hall-sentence')).toHaveText(SAMPLE_LECTURE_CUES[2].title);
+      await expect(survivor.locator('.hall-sentence')).toHaveText(SAMPLE_LECTURE_STEPS[2].title);
       await survivor.locator('body').press('PageDown');
-      await expect(survivor.getByRole('region', { name: 'Question' })).toContainText(SAMPLE_LECTURE_CUES[2].why!);
+      await expect(survivor.getByRole('region', { name: 'Question' })).toContainText(SAMPLE_LECTURE_STEPS[2].why!);
       await survivor.locator('body').press('Escape');
       await expect(survivor.locator('.transport-play')).toBeEnabled();
       expect(survivorErrors).toEqual([]);

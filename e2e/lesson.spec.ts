@@ -1,8 +1,8 @@
 // Works through the first three lessons, "The leader dies" with detours, and "The phantom write", whose first run deliberately violates an
 // invariant.
 import { getCourseLesson, LESSONS, inlineToPlainText, type Lesson, type LessonQuestion } from '../src/features/lessons/model/index.ts';
-import { runLessonToStop } from '../src/features/lessons/model/testing.ts';
-import { overrideNextRequest, expect, test, findPageText, type LabPage } from './lab.ts';
+import { simulateToLessonStop } from '../src/features/lessons/model/testing.ts';
+import { overrideNextEngineRequest, expect, test, findPageText, type LabPage } from './lab.ts';
 import { beginLesson, answerLessonStop, shuffledOptionIndex } from './lesson-steps.ts';
 import type { Locator } from '@playwright/test';
 
@@ -53,7 +53,7 @@ async function answerReviewQuestions(player: Locator, ...expected: readonly (rea
 
 /** Answers the question, and slows playback enough that the next lesson stop is not reached during the test. */
 async function answerAndPlaySlowly(option: Locator): Promise<void> {
-  await overrideNextRequest(option.page(), 'run-until', { speed: 0.0001 });
+  await overrideNextEngineRequest(option.page(), 'run-until', { speed: 0.0001 });
   await option.click();
   await expect.poll(() => option.page().evaluate(() => window.synod.playing())).toBe(true);
 }
@@ -100,7 +100,7 @@ test("acting at a stop leaves the lesson's run, and the student can return to it
 /** Asserts that the player shows the given lesson stop, and that the run is at the end of that stop's scenario. */
 async function expectAtStop(lab: LabPage, player: Locator, activeLesson: Lesson, stop: number): Promise<void> {
   await expect(player.getByRole('heading', { name: inlineToPlainText(activeLesson.stops[stop]!.title) })).toBeVisible();
-  await expect.poll(async () => (await lab.digest()).event).toBe(runLessonToStop(activeLesson, stop).world.events);
+  await expect.poll(async () => (await lab.digest()).event).toBe(simulateToLessonStop(activeLesson, stop).world.events);
   await expect(player.getByRole('button', { name: 'Back to the stop' })).toHaveCount(0);
 }
 

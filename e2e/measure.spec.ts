@@ -5,7 +5,7 @@ import { DEFAULT_CONFIG } from '../src/core/sim/config.ts';
 import { measureSweepPoint, type ParameterSweep } from '../src/features/sweep/model/sweep.ts';
 import { SATURATING_WORKLOAD } from '../src/features/sweep/model/sweep-options.ts';
 import { sweepToCsv } from '../src/features/sweep/ui/csv.ts';
-import { KeyboardUser } from './keyboard-user.ts';
+import { KeyboardPageDriver } from './keyboard-user.ts';
 import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 import { readFile } from 'node:fs/promises';
 
@@ -19,7 +19,7 @@ async function openMeasure(lab: LabPage): Promise<Locator> {
 
 test('a custom sweep gives the same figures as Node, and a row opens its world', async ({ lab, page }) => {
   const dialog = await openMeasure(lab);
-  const user = new KeyboardUser(lab);
+  const user = new KeyboardPageDriver(lab);
   const base = (await lab.frame()).config;
   await user.select(dialog.getByRole('combobox', { name: 'Setting varied' }), /^Sync latency/);
   const values = dialog.getByRole('textbox', { name: 'Values, ms' });
@@ -57,7 +57,7 @@ test(
   { tag: '@soak' },
   async ({ lab, page }) => {
     const dialog = await openMeasure(lab);
-    const user = new KeyboardUser(lab);
+    const user = new KeyboardPageDriver(lab);
     await user.tabTo(dialog.getByRole('textbox', { name: 'Measured' }));
     await page.keyboard.press('Control+a');
     await page.keyboard.type('120000');
@@ -83,7 +83,7 @@ test(
 test('arrow keys move through the time charts bin by bin, and the data is available as a table', async ({ lab }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   await lab.until('acknowledged 40');
-  const user = new KeyboardUser(lab);
+  const user = new KeyboardPageDriver(lab);
   const numbers = await user.drawer(8, 'Numbers');
   const charts = numbers.getByRole('slider', { name: /^Moment shown/ });
   const { at } = await lab.frame();

@@ -1,9 +1,9 @@
 // Membership changes by keyboard, under both policies: a learner joins and catches up, and the leader is removed.
-import { KeyboardUser } from './keyboard-user.ts';
+import { KeyboardPageDriver } from './keyboard-user.ts';
 import { HEALTHY_SCENARIO, expect, test } from './lab.ts';
 
 test('a learner joins, becomes a member through the α-window, and the leader is removed by stopping the world', async ({ lab }) => {
-  const user = new KeyboardUser(lab);
+  const user = new KeyboardPageDriver(lab);
   await lab.openWorld(HEALTHY_SCENARIO);
   const drawer = await user.drawer(3, 'Cluster');
 

@@ -2,11 +2,11 @@
 // use small pages with the same service worker.
 import { type Page } from '@playwright/test';
 import { HEALTHY_SCENARIO, expect, test as base, findPageText } from './lab.ts';
-import { readBuiltApp, TestServer, makeMinimalBuild, type RequestInterceptor } from './test-server.ts';
+import { readBuiltApp, TestServer, makeMinimalSiteFiles, type RequestInterceptor } from './test-server.ts';
 
 const test = base.extend<{ site: TestServer }>({
   site: async ({}, use) => {
-    const site = await new TestServer(makeMinimalBuild('1')).start();
+    const site = await new TestServer(makeMinimalSiteFiles('1')).start();
     await use(site);
     await site.stop();
   },
@@ -57,7 +57,7 @@ test("if the site is taken down, the page opens with its run and offers the serv
 });
 
 test('redirects to a moved site are followed, and the cached copy stays reachable', async ({ page, site }) => {
-  const elsewhere = await new TestServer(makeMinimalBuild('moved')).start();
+  const elsewhere = await new TestServer(makeMinimalSiteFiles('moved')).start();
   try {
     await open(page, site);
     await cached(page);
@@ -94,7 +94,7 @@ test('the cached page opens if the server hangs, stalls, disconnects or returns 
 test('with a slow server, the cached page opens and the new build is used next time', { tag: '@soak' }, async ({ page, site }) => {
   await open(page, site);
   await cached(page);
-  site.files = makeMinimalBuild('2');
+  site.files = makeMinimalSiteFiles('2');
   site.intercept = (request) => request.headers['sec-fetch-mode'] === 'navigate';
   await open(page, site);
   await cached(page, '2');
@@ -105,7 +105,7 @@ test('with a slow server, the cached page opens and the new build is used next t
 test('after a deploy, an open page keeps its files and the next load gets the new build, even offline', async ({ page, site, context }) => {
   await open(page, site);
   await cached(page);
-  site.files = makeMinimalBuild('2');
+  site.files = makeMinimalSiteFiles('2');
   const other = await context.newPage();
   await other.goto(site.address);
   await expect(other.getByText('build 2')).toBeVisible();
@@ -136,7 +136,7 @@ test('a page in the HTTP cache from an old build is not mistaken for the new one
   };
   await open(page, site);
   await cached(page);
-  site.files = makeMinimalBuild('2');
+  site.files = makeMinimalSiteFiles('2');
   await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
   await cached(page, '2');
   await page.goto('about:blank');
@@ -147,8 +147,8 @@ test('a page in the HTTP cache from an old build is not mistaken for the new one
 test('a partly deployed build is not cached, even if the server answers missing files with a fallback page', async ({ page, site }) => {
   await open(page, site);
   await cached(page);
-  const next = makeMinimalBuild('2');
-  site.files = new Map([...makeMinimalBuild('1'), ['offline.js', next.get('offline.js')!]]);
+  const next = makeMinimalSiteFiles('2');
+  site.files = new Map([...makeMinimalSiteFiles('1'), ['offline.js', next.get('offline.js')!]]);
   site.intercept = (_request, response, name) =>
     !site.files.has(name) && Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end(site.files.get('index.html')));
   await open(page, site);

@@ -6,7 +6,7 @@ import { test as base, expect } from '@playwright/test';
 import { Key } from 'selenium-webdriver';
 import { formatDigest } from '../src/base/digest.ts';
 import { Moment } from '../src/core/history/moment.ts';
-import { openScenario } from '../src/core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../src/core/scenario/open-scenario.ts';
 import { STORAGE_CONTRACT_CASES } from '../src/runtime/storage/testing/contract.ts';
 import { serveFolder } from '../src/cli/static-server.mjs';
 import { dropFiles } from './drop-files.ts';
@@ -14,7 +14,7 @@ import { HEALTHY_SCENARIO } from './lab.ts';
 import { startSeleniumBrowser, type SeleniumBrowser } from './other-browsers.ts';
 import { APP_BASE_PATH, DEV_PORT } from './playwright-config.ts';
 import type {} from './storage-contract.ts';
-import { eventually, SeleniumPage } from './selenium-page.ts';
+import { pollIgnoringErrors, SeleniumPage } from './selenium-page.ts';
 
 const test = base.extend<{ visit: SeleniumPage }, { other: SeleniumBrowser }>({
   other: [
@@ -39,10 +39,10 @@ test('the cluster runs when the page opens, with the same digest as in Node', as
   await visit.open();
   const time = (): Promise<number> => visit.evaluate(() => window.synod.time());
   const first = await time();
-  await eventually(time).toBeGreaterThan(first);
-  await eventually(() => visit.text('body')).toContain('saved on this device');
+  await pollIgnoringErrors(time).toBeGreaterThan(first);
+  await pollIgnoringErrors(() => visit.text('body')).toContain('saved on this device');
   await visit.openCalmScenario();
-  const opened = openScenario(HEALTHY_SCENARIO);
+  const opened = loadAndSetUpScenario(HEALTHY_SCENARIO);
   if (!opened.ok) throw new Error(opened.error);
   const { event, digest } = await visit.digest();
   const moment = Moment.first(opened.value.header);
@@ -55,7 +55,7 @@ test('stepping, stepping back, scrubbing and crashing the leader', async ({ visi
   await visit.openCalmScenario();
   const tip = await visit.digest();
   await visit.click('[aria-label="Step one event"]');
-  await eventually(async () => (await visit.digest()).event).toBe(tip.event + 1);
+  await pollIgnoringErrors(async () => (await visit.digest()).event).toBe(tip.event + 1);
   const next = await visit.digest();
   await visit.expectState(next);
   await visit.press(Key['ARROW_LEFT']!);
@@ -66,21 +66,21 @@ test('stepping, stepping back, scrubbing and crashing the leader', async ({ visi
       const [track, knob] = ['.track', '.track-head'].map((part) => document.querySelector(part)!.getBoundingClientRect());
       return (knob!.x - track!.x) / track!.width;
     });
-  await eventually(playheadPosition).toBeCloseTo(0.3, 1);
+  await pollIgnoringErrors(playheadPosition).toBeCloseTo(0.3, 1);
   await visit.press(Key['END']!);
   await visit.expectState(next);
   await visit.crashLeader();
   await visit.evaluate(() => window.synod.runUntil('leader n2 or leader n3'));
-  await eventually(() => visit.text('.stage .kit-panel-note')).toMatch(/^n[23] leads/);
+  await pollIgnoringErrors(() => visit.text('.stage .kit-panel-note')).toMatch(/^n[23] leads/);
 });
 
 test('a lesson highlights a node, asks a question and advances', async ({ visit }) => {
   await visit.open('#lesson=majority');
-  await eventually(() => visit.text('.lesson-option')).toContain('Now');
-  await eventually(() => visit.evaluate(() => document.querySelectorAll('[data-card]').length)).toBe(3);
+  await pollIgnoringErrors(() => visit.text('.lesson-option')).toContain('Now');
+  await pollIgnoringErrors(() => visit.evaluate(() => document.querySelectorAll('[data-card]').length)).toBe(3);
   const ring = (): Promise<number> =>
     visit.evaluate(() => parseFloat(getComputedStyle(document.querySelector('[data-card="3"] .stage-node-halo')!).strokeWidth));
-  await eventually(ring).toBe(5);
+  await pollIgnoringErrors(ring).toBe(5);
   // The lesson text must not scroll horizontally, and the caption must be vertically centered.
   const misalignmentPx = (): Promise<number> =>
     visit.evaluate(() => {
@@ -89,9 +89,9 @@ test('a lesson highlights a node, asks a question and advances', async ({ visit 
       const slides = getComputedStyle(text).overflowX === 'hidden' ? 0 : text.scrollWidth - text.clientWidth;
       return Math.max(slides, Math.abs(strip!.top + strip!.bottom - words!.top - words!.bottom) / 2);
     });
-  await eventually(misalignmentPx).toBeLessThan(2);
+  await pollIgnoringErrors(misalignmentPx).toBeLessThan(2);
   await visit.click('.lesson-option');
-  await eventually(() => visit.text('#lesson-title')).toBe('Two of three are enough');
+  await pollIgnoringErrors(() => visit.text('#lesson-title')).toBe('Two of three are enough');
 });
 
 test('a run is saved, exported and reopened from its file', async ({ visit }) => {
@@ -110,13 +110,13 @@ test('a run is saved, exported and reopened from its file', async ({ visit }) =>
   });
   const given = (): Promise<string> => visit.evaluate(async () => (window as unknown as { given: Blob[] }).given.at(-1)?.text() ?? '');
   await visit.press('s');
-  await eventually(given).toContain('"type":"digest"');
+  await pollIgnoringErrors(given).toContain('"type":"digest"');
   const file = await given();
   await visit.press('s', true);
   await visit.click('.kit-dialog-foot [data-look="primary"]');
-  await eventually(given).toMatch(/^<svg/);
+  await pollIgnoringErrors(given).toMatch(/^<svg/);
   await visit.press(Key['ESCAPE']!);
-  await eventually(() => visit.text('.kit-dialog-foot')).toBeNull();
+  await pollIgnoringErrors(() => visit.text('.kit-dialog-foot')).toBeNull();
   await visit.evaluate(() => window.synod.runUntil('acknowledged 9'));
   await dropFiles(visit, [['mine.synod.json', file]]);
   await visit.expectState(saved);
@@ -142,14 +142,14 @@ test('the run can continue after leaving and returning by the Back button or the
     await comeBack();
     await visit.expectState(lastState);
     await visit.click('[aria-label="Step one event"]');
-    await eventually(async () => (await visit.digest()).event).toBe(lastState.event + 1);
+    await pollIgnoringErrors(async () => (await visit.digest()).event).toBe(lastState.event + 1);
     await visit.expectState(await visit.digest());
   }
 });
 
 test('the storage contract holds', async ({ visit }, info) => {
   await visit.goTo(`http://127.0.0.1:${DEV_PORT}/e2e/storage-contract.html`);
-  await eventually(() => visit.evaluate(() => window.storageContract !== undefined)).toBe(true);
+  await pollIgnoringErrors(() => visit.evaluate(() => window.storageContract !== undefined)).toBe(true);
   const { cases } = await visit.evaluate(() => window.storageContract!);
   // WebKit's driver opens private windows, which have IndexedDB but no file system, so the backup journal cases do not apply.
   const applicable = info.project.name === 'webkit' ? cases.slice(0, STORAGE_CONTRACT_CASES.length) : cases;

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
 import { runSeedOnBothProtocols } from '../src/core/search/run-seed.ts';
-import { exportLinearRun } from '../src/core/trace/exports/exports.ts';
+import { exportFlattenedRun } from '../src/core/trace/exports/exports.ts';
 import { findOther } from '../tools/other-programs.mjs';
 import { APP_URL } from './playwright-config.ts';
 
@@ -43,7 +43,7 @@ for (const [side, protocol] of ['Multi-Paxos', 'Raft'].entries())
   test(`Perfetto reads a run of ${protocol}: each arrow connects one message's send and receipt, and each session has one track`, async ({
     page,
   }) => {
-    const text = [...exportLinearRun(runSeedOnBothProtocols(1)[side]!, 'chrome')].map((part) => part.text).join('');
+    const text = [...exportFlattenedRun(runSeedOnBothProtocols(1)[side]!, 'chrome')].map((part) => part.text).join('');
     const { traceEvents } = JSON.parse(text) as { traceEvents: { ph: string; id: string; name: string }[] };
     const eventsInPhase = (phase: string) => traceEvents.filter((e) => e.ph === phase);
     expect(Math.min(eventsInPhase('f').length, eventsInPhase('e').length)).toBeGreaterThan(10);

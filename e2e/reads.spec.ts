@@ -1,5 +1,5 @@
 // Tests every read mode against the linearizability checker, and how a non-linearizable history is displayed.
-import { KeyboardUser } from './keyboard-user.ts';
+import { KeyboardPageDriver } from './keyboard-user.ts';
 import { expect, test, findPageText } from './lab.ts';
 
 const LEASES = `
@@ -12,7 +12,7 @@ run until acknowledged 4
 `;
 
 test('reads in each mode are answered and labeled, and the history is linearizable', async ({ lab, page }) => {
-  const user = new KeyboardUser(lab);
+  const user = new KeyboardPageDriver(lab);
   await lab.openWorld(LEASES);
   await page.keyboard.press('n');
   const clients = lab.drawer('Clients');
@@ -49,7 +49,7 @@ test(
   'a read without a quorum violates I10, and the failing window shows the crash and the unknown outcome',
   { tag: '@soak' },
   async ({ lab, page }) => {
-    const user = new KeyboardUser(lab);
+    const user = new KeyboardPageDriver(lab);
     await lab.open();
     await user.world('A read that asks nobody');
     await expect(findPageText(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
@@ -86,7 +86,7 @@ test(
 );
 
 test('the phantom write is acknowledged but cannot be read', { tag: '@soak' }, async ({ lab, page }) => {
-  const user = new KeyboardUser(lab);
+  const user = new KeyboardPageDriver(lab);
   await lab.open();
   await user.world('Phantom write (reply early)');
   await user.runUntil('violation');

@@ -1,7 +1,7 @@
 // Save/load round trips must give the same digests in the browser as in Node. SYNOD_ROUND_TRIPS sets the number of random runs (1000 for
 // the full check).
 import { expect, test } from '@playwright/test';
-import { ROUND_TRIP_SCENARIOS, checkScenarioRoundTrip, checkSeedRoundTrip } from '../tools/round-trip.ts';
+import { ROUND_TRIP_SCENARIOS, checkScenarioRoundTrip, checkSeededRunSaveLoad } from '../tools/round-trip.ts';
 import { DEV_PORT } from './playwright-config.ts';
 import type {} from './round-trips.ts';
 
@@ -12,7 +12,7 @@ test('saving and reopening runs gives the same results in Node and in this brows
   await page.goto(`http://127.0.0.1:${DEV_PORT}/e2e/round-trips.html?seeds=${SEEDS}`);
   const inNode = [
     ...ROUND_TRIP_SCENARIOS.map(checkScenarioRoundTrip),
-    ...Array.from({ length: SEEDS }, (_, i) => checkSeedRoundTrip(i + 1)),
+    ...Array.from({ length: SEEDS }, (_, i) => checkSeededRunSaveLoad(i + 1)),
   ];
   await page.waitForFunction(() => window.roundTrips !== undefined, undefined, { timeout: 0 });
   const inBrowser = await page.evaluate(() => window.roundTrips!);

@@ -1,5 +1,5 @@
 // Test page that runs the round trips in the browser, in time slices. The `seeds` query parameter sets the number of random runs.
-import { ROUND_TRIP_SCENARIOS, checkScenarioRoundTrip, checkSeedRoundTrip, type RoundTripResult } from '../tools/round-trip.ts';
+import { ROUND_TRIP_SCENARIOS, checkScenarioRoundTrip, checkSeededRunSaveLoad, type RoundTripResult } from '../tools/round-trip.ts';
 
 declare global {
   interface Window {
@@ -13,7 +13,7 @@ const seeds = Number(new URLSearchParams(location.search).get('seeds') ?? 20);
 const trips: RoundTripResult[] = [];
 const pending = [
   ...ROUND_TRIP_SCENARIOS.map((r) => () => checkScenarioRoundTrip(r)),
-  ...Array.from({ length: seeds }, (_, i) => () => checkSeedRoundTrip(i + 1)),
+  ...Array.from({ length: seeds }, (_, i) => () => checkSeededRunSaveLoad(i + 1)),
 ];
 
 function runSlice(): void {

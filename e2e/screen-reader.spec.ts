@@ -1,6 +1,6 @@
 // Screen reader support: roles, names, focus and announcements, by keyboard alone.
 import { LESSONS, inlineToPlainText, type Lesson, type LessonQuestion } from '../src/features/lessons/model/index.ts';
-import { KeyboardUser } from './keyboard-user.ts';
+import { KeyboardPageDriver } from './keyboard-user.ts';
 import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 import type { Locator, Page } from '@playwright/test';
 
@@ -8,7 +8,7 @@ const liveRegionOf = (page: Page): Locator => page.getByRole('log', { name: 'Wha
 
 test('a blind student finishes the first three lessons', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openPaused();
-  const user = new KeyboardUser(lab);
+  const user = new KeyboardPageDriver(lab);
   await user.press(page.getByRole('button', { name: 'Start here' }));
   for (const [n, lesson] of LESSONS.slice(0, 3).entries())
     await test.step(lesson.title, async () => {
@@ -26,7 +26,7 @@ test('a blind student finishes the first three lessons', { tag: '@soak' }, async
     });
 });
 
-async function takeStop(page: Page, user: KeyboardUser, lesson: Lesson, i: number): Promise<void> {
+async function takeStop(page: Page, user: KeyboardPageDriver, lesson: Lesson, i: number): Promise<void> {
   const { title, question } = lesson.stops[i]!;
   const name = inlineToPlainText(title);
   const heading = page.getByRole('heading', { name, exact: true });
@@ -94,7 +94,7 @@ async function expectStableNames({ page }: LabPage): Promise<void> {
 
 test('focus is not lost after closing a menu, dropping a message or leaving the log', async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
-  const user = new KeyboardUser(lab);
+  const user = new KeyboardPageDriver(lab);
   await test.step("a node's menu returns focus to the node", async () => {
     const node = page.getByRole('button', { name: /^n2, / });
     await node.focus();

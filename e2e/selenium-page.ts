@@ -5,7 +5,7 @@ import { Key, type WebDriver } from 'selenium-webdriver';
 import { HEALTHY_SCENARIO } from './lab.ts';
 
 /** Like `expect.poll`, but also retries after an error, such as during navigation or before an element exists. */
-export const eventually = (read: () => Promise<unknown>, message?: string) =>
+export const pollIgnoringErrors = (read: () => Promise<unknown>, message?: string) =>
   expect.poll(() => read().catch((error: unknown) => error), message);
 
 /** The horizontal line through an element's center. */
@@ -53,14 +53,14 @@ export class SeleniumPage {
   /** The driver may return before the old page unloads, so mark that page and wait for an unmarked one. */
   async #navigate(go: () => Promise<void>): Promise<void> {
     const mark = randomUUID();
-    await eventually(() => this.evaluate((m) => Reflect.set(document, m, true), mark)).toBe(true);
+    await pollIgnoringErrors(() => this.evaluate((m) => Reflect.set(document, m, true), mark)).toBe(true);
     await go();
     const isNew = (m: string): boolean => !(m in document) && location.protocol === 'http:' && document.readyState === 'complete';
-    await eventually(() => this.evaluate(isNew, mark), 'the next page is loaded').toBe(true);
+    await pollIgnoringErrors(() => this.evaluate(isNew, mark), 'the next page is loaded').toBe(true);
   }
 
   async #ready(): Promise<void> {
-    await eventually(() => this.evaluate(() => window.synod.ready()), 'the page has started').toBe(true);
+    await pollIgnoringErrors(() => this.evaluate(() => window.synod.ready()), 'the page has started').toBe(true);
   }
 
   /** Runs a function in the page. Its argument and result must be JSON-serializable. */
@@ -102,13 +102,15 @@ export class SeleniumPage {
       return onTop && enabled && JSON.stringify(box) === before ? { x: box.x, y, width: box.width } : null;
     };
     let found: CenterLine | null = null;
-    await eventually(async () => (found = await this.evaluate(find, selector)) !== null, `${selector} can be pressed`).toBe(true);
+    await pollIgnoringErrors(async () => (found = await this.evaluate(find, selector)) !== null, `${selector} can be pressed`).toBe(true);
     return found!;
   }
 
   async crashLeader(): Promise<void> {
     await this.press('x');
-    await eventually(() => this.evaluate(() => document.querySelector('[data-card="1"]')!.getAttribute('data-status'))).toBe('crashed');
+    await pollIgnoringErrors(() => this.evaluate(() => document.querySelector('[data-card="1"]')!.getAttribute('data-status'))).toBe(
+      'crashed',
+    );
   }
 
   click(selector: string): Promise<void> {
@@ -133,9 +135,9 @@ export class SeleniumPage {
 
   /** Waits until the engine is paused at the given state and the page shows it. */
   async expectState(moment: { readonly digest: string; readonly event: number }): Promise<void> {
-    await eventually(() => this.digest()).toEqual(moment);
+    await pollIgnoringErrors(() => this.digest()).toEqual(moment);
     // Keyboard shortcuts act on the displayed frame, so wait for the page as well as the engine.
     const drawn = () => [window.synod.playing(), document.querySelector('.track')!.getAttribute('aria-valuenow')];
-    await eventually(() => this.evaluate(drawn)).toEqual([false, String(moment.event)]);
+    await pollIgnoringErrors(() => this.evaluate(drawn)).toEqual([false, String(moment.event)]);
   }
 }

@@ -1,9 +1,9 @@
 // Changes cluster settings by keyboard and checks their effects. Some settings need a new world; the rest apply to the running one.
-import { KeyboardUser } from './keyboard-user.ts';
+import { KeyboardPageDriver } from './keyboard-user.ts';
 import { HEALTHY_SCENARIO, expect, test, findPageText, type LabPage } from './lab.ts';
 
 /** Starts a new world from the draft settings. */
-async function startNewWorld(user: KeyboardUser, lab: LabPage): Promise<void> {
+async function startNewWorld(user: KeyboardPageDriver, lab: LabPage): Promise<void> {
   const offer = lab.page.getByRole('region', {
     name: 'A new world',
     exact: true,
@@ -19,7 +19,7 @@ async function countPhase1Messages(lab: LabPage): Promise<number> {
 }
 
 test('elections: Basic runs Phase 1 for every command, and Lazy waits for the first request', { tag: '@soak' }, async ({ lab }) => {
-  const user = new KeyboardUser(lab);
+  const user = new KeyboardPageDriver(lab);
   await lab.openWorld(HEALTHY_SCENARIO.replace('clients=2', 'clients=1'));
   expect(await countPhase1Messages(lab)).toBe(0);
   const cluster = await user.drawer(3, 'Cluster');
@@ -43,7 +43,7 @@ test('elections: Basic runs Phase 1 for every command, and Lazy waits for the fi
 });
 
 test('batching, checkpoint and processor settings can be changed during a run', async ({ lab }) => {
-  const user = new KeyboardUser(lab);
+  const user = new KeyboardPageDriver(lab);
   await lab.openWorld(HEALTHY_SCENARIO.replace('clients=2', 'clients=8 think=0 window=2'));
   const cluster = await user.drawer(3, 'Cluster');
 
@@ -88,7 +88,7 @@ test('batching, checkpoint and processor settings can be changed during a run', 
 });
 
 test('clock drift and leases apply in a new world, and disabling a rule needs confirmation', { tag: '@soak' }, async ({ lab, page }) => {
-  const user = new KeyboardUser(lab);
+  const user = new KeyboardPageDriver(lab);
   await lab.openWorld(HEALTHY_SCENARIO);
   const cluster = await user.drawer(3, 'Cluster');
   const clocks = await user.expand(cluster, 'Leases and clocks');
@@ -119,7 +119,7 @@ test('clock drift and leases apply in a new world, and disabling a rule needs co
 });
 
 test('the network: a one-way cut, limited bandwidth, heavy-tailed delays, FIFO order, and a paused node', async ({ lab, page }) => {
-  const user = new KeyboardUser(lab);
+  const user = new KeyboardPageDriver(lab);
   await lab.openWorld(HEALTHY_SCENARIO);
   const network = await user.drawer(4, 'Network');
   const link = network.getByRole('region', { name: 'One link, one way' }).or(network);
@@ -150,7 +150,7 @@ test('the network: a one-way cut, limited bandwidth, heavy-tailed delays, FIFO o
 });
 
 test('clients: open load beyond disk capacity, reads, keys and timeouts, with measurements next to the model', async ({ lab }) => {
-  const user = new KeyboardUser(lab);
+  const user = new KeyboardPageDriver(lab);
   await lab.openWorld(HEALTHY_SCENARIO.replace('clients=2', 'clients=2 sync=8ms sync-policy=each'));
   await lab.page.keyboard.press('n');
   const clients = lab.drawer('Clients');

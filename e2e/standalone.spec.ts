@@ -2,7 +2,7 @@
 // trace content as text.
 import { execFile } from 'node:child_process';
 import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
-import { titleOnlyAnnotations, type RunAnnotations } from '../src/core/history/run-annotations.ts';
+import { makeRunAnnotations, type RunAnnotations } from '../src/core/history/run-annotations.ts';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -12,17 +12,17 @@ import { formatDigest } from '../src/base/digest.ts';
 import { Moment } from '../src/core/history/moment.ts';
 import type { Run } from '../src/core/history/run.ts';
 import { LESSONS, scenarioUpToLessonStop } from '../src/features/lessons/model/index.ts';
-import { openScenario } from '../src/core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../src/core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../src/core/scenario/worlds.ts';
-import type { JournalEntry, RunHeader } from '../src/core/sim/inputs.ts';
-import { runSeed } from '../src/core/search/run-seed.ts';
-import { toLinearRun, executeLinearRun } from '../src/core/trace/exports/replay-events.ts';
-import { buildStandalonePage, MAX_STANDALONE_BYTES, STANDALONE_TEMPLATE_NAME } from '../src/core/trace/standalone-page.ts';
+import type { InputJournalEntry, RunHeader } from '../src/core/sim/inputs.ts';
+import { runFuzzSeed } from '../src/core/search/run-seed.ts';
+import { toFlattenedRun, replayFlattenedRun } from '../src/core/trace/exports/replay-events.ts';
+import { buildStandalonePage, MAX_STANDALONE_PAGE_BYTES, STANDALONE_HTML_FILENAME } from '../src/core/trace/standalone-page.ts';
 import { readTrace, writeTrace, type TraceDigest } from '../src/core/trace/trace-file.ts';
 import { expect, test, type LabPage } from './lab.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
-const TEMPLATE = `${ROOT}dist/${STANDALONE_TEMPLATE_NAME}`;
+const TEMPLATE = `${ROOT}dist/${STANDALONE_HTML_FILENAME}`;
 const HOSTILE = '</script><img src=x onerror="hit=1"><!-- <script> & </title>';
 const DIGEST_INTERVAL = 500;
 const MAX_SPEED = 100;
@@ -37,7 +37,7 @@ interface RecordedTrace {
 function generate(
   annotations: RunAnnotations,
   header: RunHeader,
-  journal: readonly JournalEntry[],
+  journal: readonly InputJournalEntry[],
   ends: (m: Moment) => boolean,
 ): RecordedTrace {
   const moment = Moment.first(header);
@@ -51,17 +51,17 @@ function generate(
 }
 
 function recordScenario(text: string, untilMicros: number): RecordedTrace {
-  const opened = openScenario(text);
+  const opened = loadAndSetUpScenario(text);
   if (!opened.ok) throw new Error(opened.error);
   const { title, header, journal, startEvent } = opened.value;
-  return generate(titleOnlyAnnotations(title), header, journal, (m) => m.event >= startEvent && m.at >= untilMicros);
+  return generate(makeRunAnnotations(title), header, journal, (m) => m.event >= startEvent && m.at >= untilMicros);
 }
 
 const recordLesson = (): RecordedTrace => recordScenario(scenarioUpToLessonStop(LESSONS[0]!, LESSONS[0]!.stops.length - 1), 0);
 const world = (): RecordedTrace => recordScenario(BUILT_IN_SCENARIOS.find((w) => w.id === 'lossy')!.text, 3_000_000);
 
 function recordRandomRun(): RecordedTrace {
-  const { header, journal, events } = runSeed(11, { switches: [], maxEvents: 30_000 });
+  const { header, journal, events } = runFuzzSeed(11, { switches: [], maxEvents: 30_000 });
   const bookmarks = [{ branch: 1, event: 700, title: HOSTILE, text: HOSTILE }];
   return generate({ title: HOSTILE, author: HOSTILE, notes: HOSTILE, bookmarks }, header, journal, (m) => m.event >= events);
 }
@@ -142,7 +142,7 @@ for (const [name, makeRun] of [
   it(`the page of ${name} plays offline from a file to the same final digest as Node`, async ({ lab, page, context, files }) => {
     const recorded = makeRun();
     const url = await (makeRun === world ? files.exported(recorded) : files.page(recorded));
-    expect((await stat(new URL(url))).size).toBeLessThan(MAX_STANDALONE_BYTES);
+    expect((await stat(new URL(url))).size).toBeLessThan(MAX_STANDALONE_PAGE_BYTES);
     const requests = await goOffline(context);
     await page.goto(url);
     await lab.ready();
@@ -197,7 +197,7 @@ it('the page can be stepped and scrubbed by keyboard, and a fork saved from it r
   await page.evaluate(() => window.synod.step('landmark', 1));
   await lab.waitForFrame();
   const { event: tip, digest } = await lab.digest();
-  const last = [...executeLinearRun(toLinearRun(parseRun(await downloadRun(lab))))].at(-1)!;
+  const last = [...replayFlattenedRun(toFlattenedRun(parseRun(await downloadRun(lab))))].at(-1)!;
   expect({ event: last.world.events, digest: formatDigest(last.world.digest()) }).toEqual({ event: tip, digest });
   expect(requests).toEqual([]);
 });

@@ -1,6 +1,6 @@
 // Stepping and scrubbing in both directions. Returning to an event must give the same digest.
-import { titleOnlyAnnotations } from '../src/core/history/run-annotations.ts';
-import { openScenario } from '../src/core/scenario/open-scenario.ts';
+import { makeRunAnnotations } from '../src/core/history/run-annotations.ts';
+import { loadAndSetUpScenario } from '../src/core/scenario/open-scenario.ts';
 import { makePaxosWorld } from '../src/protocols/paxos/simulation/paxos-world.ts';
 import { writeTrace, type TraceDigest } from '../src/core/trace/trace-file.ts';
 import { HEALTHY_SCENARIO, expect, test } from './lab.ts';
@@ -9,7 +9,7 @@ const MANY_EVENTS = 120_000;
 
 /** Runs a long simulation in Node.js and returns the text of its trace file. */
 function longRun(): string {
-  const opened = openScenario('cluster 5 seed=23 clients=8 think=1ms delay=2ms jitter=1ms sync=1ms loss=1%\nrun 10ms');
+  const opened = loadAndSetUpScenario('cluster 5 seed=23 clients=8 think=1ms delay=2ms jitter=1ms sync=1ms loss=1%\nrun 10ms');
   if (!opened.ok) throw new Error(opened.error);
   const { header } = opened.value;
   const branch = { id: 1, name: 'First run', parent: null, forkEvent: 0, tip: MANY_EVENTS };
@@ -17,7 +17,7 @@ function longRun(): string {
   const digests: TraceDigest[] = [];
   while (world.events < MANY_EVENTS && world.step() !== null)
     if (world.events % 8_000 === 0 || world.events === MANY_EVENTS) digests.push({ event: world.events, digest: world.digest() });
-  const run = { ...titleOnlyAnnotations('A long run'), header, branches: [branch], journal: new Map([[1, []]]), current: 1 };
+  const run = { ...makeRunAnnotations('A long run'), header, branches: [branch], journal: new Map([[1, []]]), current: 1 };
   return writeTrace(run, new Map([[1, digests]]));
 }
 

@@ -3,13 +3,13 @@
 import { DEFAULT_CONFIG } from '../src/core/sim/config.ts';
 import { makeIndexedDbTestStore } from '../src/runtime/storage/testing/contract-fixtures.ts';
 import { STORAGE_CONTRACT_CASES } from '../src/runtime/storage/testing/contract.ts';
-import { durableRowsByNode, replayWorld, StoreHarness } from '../src/runtime/storage/testing/store-harness.ts';
+import { durableRowsByNode, replayJournalToEvent, StoreHarness } from '../src/runtime/storage/testing/store-harness.ts';
 import { serializeDiskRow } from '../src/runtime/storage/row-codec.ts';
 import { openBrowserStore } from '../src/runtime/storage/browser.ts';
 import {
   corruptRow,
   deleteDatabase,
-  deleteRunMarker,
+  deleteRunPresenceMarker,
   deleteNodeRows,
   deleteBackupJournal,
   truncateBackupJournal,
@@ -52,7 +52,11 @@ async function expectRecovered(name: string, before: StoreHarness, notices: read
   );
   expect(lab.journal, before.journal, 'the journal');
   const events = Math.max(lab.world.events, before.world.events);
-  expect(replayWorld(HEADER, lab.journal, events).digest(), replayWorld(HEADER, before.journal, events).digest(), 'the digest');
+  expect(
+    replayJournalToEvent(HEADER, lab.journal, events).digest(),
+    replayJournalToEvent(HEADER, before.journal, events).digest(),
+    'the digest',
+  );
   for (const [node, rows] of durableRowsByNode(lab.world).entries()) {
     const stored = await lab.store.rows(node + 1, 0, 1e6);
     expect(
@@ -100,7 +104,7 @@ const DATA_LOSS_CASES: readonly Case[] = [
       await populateStore(name);
       await deleteDatabase({ name });
       await deleteBackupJournal({ name });
-      await deleteRunMarker({ name });
+      await deleteRunPresenceMarker({ name });
       const lab = await start(name);
       expect([lab.found.kind, lab.found.notices], ['nothing', []], 'what is found');
       await lab.store.close();
@@ -156,7 +160,7 @@ async function runCase([name, run]: Case, n: number): Promise<StorageSuiteResult
 }
 
 async function clearStorage(name: string): Promise<void> {
-  await Promise.allSettled([deleteDatabase({ name }), deleteBackupJournal({ name }), deleteRunMarker({ name })]);
+  await Promise.allSettled([deleteDatabase({ name }), deleteBackupJournal({ name }), deleteRunPresenceMarker({ name })]);
 }
 
 /** Measures storage throughput. The figures are reported, never asserted. */

@@ -66,7 +66,7 @@ export class TestServer {
 const SERVICE_WORKER_SOURCE = readFileSync(new URL('../tools/offline/offline.js', import.meta.url), 'utf8');
 
 /** A minimal build whose page shows `name`, registers the service worker, and can lazily load one file. */
-export function makeMinimalBuild(name: string): SiteFiles {
+export function makeMinimalSiteFiles(name: string): SiteFiles {
   const files = new Map(
     Object.entries({
       [`assets/late-${name}.js`]: `export const text = 'late ${name}';`,

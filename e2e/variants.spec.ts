@@ -1,9 +1,9 @@
 // Multi-Paxos variants in the app: witnesses, leadership transfer, and the warning for unsafe quorums.
-import { KeyboardUser } from './keyboard-user.ts';
+import { KeyboardPageDriver } from './keyboard-user.ts';
 import { expect, test } from './lab.ts';
 
 test('leadership is transferred from the menu, and non-intersecting quorums are flagged as broken', async ({ lab }) => {
-  const user = new KeyboardUser(lab);
+  const user = new KeyboardPageDriver(lab);
   await lab.openWorld('title A witness\ncluster 3 seed=3 witnesses=1\ntimeout n1\nrun until acknowledged 4');
   await expect(lab.card(3)).toHaveAccessibleName(/n3, witness/);
 

@@ -6,7 +6,7 @@ import { ZERO_FAULT_COUNTS } from '../src/core/search/bounds.ts';
 import { exploreStates } from '../src/features/explore/model/explore.ts';
 import { Moment } from '../src/core/history/moment.ts';
 import { Timeline } from '../src/core/history/timeline.ts';
-import { openScenario } from '../src/core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../src/core/scenario/open-scenario.ts';
 import { PaxosChecks } from '../src/protocols/paxos/checks/paxos-checks.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../src/core/sim/config.ts';
 import type { EventQueue, ScheduledEvent } from '../src/core/sim/event-queue.ts';
@@ -82,8 +82,8 @@ command x=1 to n1
 command x=2 to n3`;
 
 /** Measures model checker states per second, including deduplication and trying every successor. */
-export function benchmarkExplorer({ events: states, rounds }: BenchParams): BenchMetric[] {
-  const opened = openScenario(DUEL);
+export function benchmarkModelChecker({ events: states, rounds }: BenchParams): BenchMetric[] {
+  const opened = loadAndSetUpScenario(DUEL);
   if (!opened.ok) throw new Error(opened.error);
   const { header, journal, startEvent } = opened.value;
   const moment = Moment.first(header);
@@ -175,7 +175,7 @@ function withHistory(events: number): void {
 }
 
 /** Frees the recorded queues, so that they do not count toward a run's memory. */
-export const clearQueueRecordings = (): void => recordings.clear();
+export const clearRecordedEventQueues = (): void => recordings.clear();
 
 /** Seeks to random events, as the scrubber does, each followed by one step. */
 export function benchmarkSeeks({ events }: Pick<BenchParams, 'events'>): BenchMetric[] {

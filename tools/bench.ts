@@ -11,8 +11,8 @@ import { benchmarkInBrowser } from './bench-browser.ts';
 import {
   metricWithUpperLimit,
   BENCH_CONFIG,
-  benchmarkExplorer,
-  clearQueueRecordings,
+  benchmarkModelChecker,
+  clearRecordedEventQueues,
   benchmarkEventCost,
   benchmarkSeeks,
   measureRandomSeeks,
@@ -41,7 +41,12 @@ async function main(): Promise<void> {
 }
 
 async function benchmarkEngine(options: Options, print: (text: string) => void): Promise<object> {
-  const figures = [...benchmarkEventCost(options), ...benchmarkScaling(options), ...benchmarkSeeks(options), ...benchmarkExplorer(options)];
+  const figures = [
+    ...benchmarkEventCost(options),
+    ...benchmarkScaling(options),
+    ...benchmarkSeeks(options),
+    ...benchmarkModelChecker(options),
+  ];
   print(formatTable(`Node ${process.version}, ${describeOptions(options)}`, figures));
   const browser = options.nodeOnly ? { why: 'The browser was left out, as asked.' } : await benchmarkInBrowser(options);
   print('why' in browser ? browser.why : formatTable(`${browser.name}, in a worker, ${describeOptions(options)}`, browser.figures));
@@ -76,7 +81,7 @@ function readOptions(args: readonly string[]): Options {
 
 /** Checks that the cost per event does not grow, by comparing an early and a late tenth of a run ten times the usual length. */
 function benchmarkScaling({ events }: Options): BenchMetric[] {
-  clearQueueRecordings();
+  clearRecordedEventQueues();
   const timeline = new Timeline({ config: BENCH_CONFIG });
   const tenths: number[] = [];
   for (let tenth = 0; tenth < 10; tenth++) {

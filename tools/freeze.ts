@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { build } from 'vite';
-import { FROZEN_VERSIONS } from '../src/runtime/engines/load.ts';
+import { FROZEN_ENGINE_VERSIONS } from '../src/runtime/engines/load.ts';
 import { ENGINE_VERSION } from '../src/core/trace/version.ts';
 import { parseArguments, readArgumentsOrExit } from '../src/cli/arguments.ts';
 
@@ -34,4 +34,4 @@ if (file?.type !== 'chunk' || outputs.length !== 1 || file.imports.length + file
 writeFileSync(ROOT + FILE, `// Engine ${ENGINE_VERSION}, built by npm run freeze. Never edited by hand.\n${file.code}`);
 const bytes = readFileSync(ROOT + FILE);
 console.log(`${FILE}: ${Math.round(bytes.length / 1000)} kB, ${Math.round(gzipSync(bytes).length / 1000)} kB gzipped`);
-if (!FROZEN_VERSIONS.includes(ENGINE_VERSION)) console.log(`This engine is not loaded yet. Add it to src/runtime/engines/load.ts.`);
+if (!FROZEN_ENGINE_VERSIONS.includes(ENGINE_VERSION)) console.log(`This engine is not loaded yet. Add it to src/runtime/engines/load.ts.`);

@@ -5,18 +5,18 @@ import { fork } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { ProtocolName } from '../src/protocols/catalog.ts';
-import { runSeed, runSeedOnBothProtocols, SEARCH_DEFAULTS, type SeedOutcome } from '../src/core/search/run-seed.ts';
+import { runFuzzSeed, runSeedOnBothProtocols, DEFAULT_FUZZ_OPTIONS, type FuzzSeedOutcome } from '../src/core/search/run-seed.ts';
 import { shrinkFailingRun, type FailingRun } from '../src/core/search/shrink.ts';
 import {
   addSeedOutcome,
-  emptySearchTotals,
+  emptyFuzzTotals,
   coverageRarestFirst,
-  mergeSearchTotals,
-  type SearchTotals,
+  mergeFuzzTotals,
+  type FuzzTotals,
 } from '../src/core/search/search-totals.ts';
 import type { AnyRuleSwitch } from '../src/protocols/help.ts';
 import { describeRuleSwitch, ruleSwitchesOf } from '../src/core/sim/switches.ts';
-import { shrunkRunTitle, violatingRunToScenario } from '../src/core/scenario/write-scenario.ts';
+import { minimizedRunTitle, violatingRunToScenario } from '../src/core/scenario/write-scenario.ts';
 import {
   parseChoiceOption,
   parseCountOption,
@@ -36,7 +36,7 @@ const USAGE = `npm run fuzz -- [--protocol NAME] [--seeds 1..10000] [--switch NA
                  Raft: ${ruleSwitchesOf('raft').join(', ')}
   --progress     search for liveness failures: clients get no reply although a node can reach a majority
   --jobs N       the number of parallel processes (default: 1)
-  --events N     the maximum number of events per seed during fault injection (default: ${SEARCH_DEFAULTS.maxEvents})
+  --events N     the maximum number of events per seed during fault injection (default: ${DEFAULT_FUZZ_OPTIONS.maxEvents})
   --all          continue after a failure, and count the failures by check
   --minutes M    start no new seeds after M minutes
   --minimize     print the shrunk failure as a scenario
@@ -62,7 +62,7 @@ interface Options {
 type MessageFromJob = {
   readonly kind: 'tally';
   readonly job: number;
-  readonly tally: SearchTotals;
+  readonly tally: FuzzTotals;
   readonly done: boolean;
 };
 type MessageToJob =
@@ -82,7 +82,7 @@ const DEFAULTS: Options = {
   protocol: 'multi-paxos',
   switches: [],
   jobs: 1,
-  maxEvents: SEARCH_DEFAULTS.maxEvents,
+  maxEvents: DEFAULT_FUZZ_OPTIONS.maxEvents,
   all: false,
   minutes: null,
   minimize: false,
@@ -127,8 +127,8 @@ function readOptions(args: readonly string[]): Options {
 }
 
 // Job i runs seeds first + i, first + i + jobs, and so on. Once a job finds a failure, the others run only lower seeds.
-function runJobs(options: Options): Promise<SearchTotals> {
-  const tallies = Array.from({ length: options.jobs }, emptySearchTotals);
+function runJobs(options: Options): Promise<FuzzTotals> {
+  const tallies = Array.from({ length: options.jobs }, emptyFuzzTotals);
   const startedAt = Date.now();
   let running = options.jobs;
   return new Promise((resolve) => {
@@ -140,10 +140,10 @@ function runJobs(options: Options): Promise<SearchTotals> {
         tallies[job] = m.tally;
         const { worst } = m.tally;
         if (worst !== null && !options.all) for (const c of children) c.send({ kind: 'limit', seed: worst.seed } satisfies MessageToJob);
-        showProgress(options, mergeSearchTotals(tallies), startedAt);
+        showProgress(options, mergeFuzzTotals(tallies), startedAt);
         if (m.done && --running === 0) {
           for (const c of children) c.disconnect();
-          resolve(mergeSearchTotals(tallies));
+          resolve(mergeFuzzTotals(tallies));
         }
       });
       child.on('exit', (code) => {
@@ -161,13 +161,13 @@ function runAsJob(): void {
     if (m.kind === 'limit') limit = Math.min(limit, m.seed);
     else {
       if (m.options.minutes !== null) setTimeout(() => (limit = -1), m.options.minutes * 60_000).unref();
-      runBatch(m.options, m.job, m.options.first + m.job, emptySearchTotals(), () => limit);
+      runBatch(m.options, m.job, m.options.first + m.job, emptyFuzzTotals(), () => limit);
     }
   });
 }
 
 // Runs seeds in small batches, so that the job can receive a lower seed limit between batches.
-function runBatch(options: Options, job: number, from: number, tally: SearchTotals, limit: () => number): void {
+function runBatch(options: Options, job: number, from: number, tally: FuzzTotals, limit: () => number): void {
   let seed = from;
   for (
     let i = 0;
@@ -180,22 +180,23 @@ function runBatch(options: Options, job: number, from: number, tally: SearchTota
   if (!done) setImmediate(() => runBatch(options, job, seed, tally, limit));
 }
 
-function runOne(tally: SearchTotals, seed: number, { protocol, switches, maxEvents, progress }: Options): void {
-  if (protocol !== 'both') return addSeedOutcome(tally, runSeed(seed, { protocol, switches, maxEvents, progress }), switches.length > 0);
+function runOne(tally: FuzzTotals, seed: number, { protocol, switches, maxEvents, progress }: Options): void {
+  if (protocol !== 'both')
+    return addSeedOutcome(tally, runFuzzSeed(seed, { protocol, switches, maxEvents, progress }), switches.length > 0);
   for (const outcome of runSeedOnBothProtocols(seed, maxEvents)) addSeedOutcome(tally, outcome, false);
   tally.seeds--; // The Paxos and Raft runs count as one seed.
 }
 
 const protocolsOf = ({ protocol }: Options): readonly ProtocolName[] => (protocol === 'both' ? ['multi-paxos', 'raft'] : [protocol]);
 
-function showProgress(options: Options, t: SearchTotals, startedAt: number): void {
+function showProgress(options: Options, t: FuzzTotals, startedAt: number): void {
   const total = options.last - options.first + 1;
   const seconds = (Date.now() - startedAt) / 1000;
   const line = `${t.seeds} of ${total} seeds · ${(t.events / 1e6).toFixed(1)} million events · ${t.chosen} slots chosen · ${seconds.toFixed(0)} s`;
   process.stderr.write(process.stderr.isTTY ? `\r${line}` : t.seeds % 500 === 0 || t.seeds === total ? `${line}\n` : '');
 }
 
-function finish(options: Options, t: SearchTotals): void {
+function finish(options: Options, t: FuzzTotals): void {
   if (process.stderr.isTTY) process.stderr.write('\n');
   const o = t.worst;
   process.exitCode = o === null ? 0 : 1;
@@ -238,12 +239,12 @@ function finish(options: Options, t: SearchTotals): void {
 }
 
 // Formats a finding as a scenario, or as a comment that explains why it cannot be one.
-function asScenario(o: SeedOutcome, minimized: FailingRun): string {
-  const written = violatingRunToScenario(minimized, shrunkRunTitle(minimized, o.seed));
+function asScenario(o: FuzzSeedOutcome, minimized: FailingRun): string {
+  const written = violatingRunToScenario(minimized, minimizedRunTitle(minimized, o.seed));
   return written.ok ? written.value : `# No scenario: ${written.error}\n`;
 }
 
-function formatReport(options: Options, t: SearchTotals, minimized: FailingRun | null): string {
+function formatReport(options: Options, t: FuzzTotals, minimized: FailingRun | null): string {
   const o = t.worst;
   const broken = options.switches.map((s) => `${s}: ${describeRuleSwitch(protocolsOf(options)[0]!, s)}`);
   const ran = `${t.seeds} seeds${options.protocol === 'both' ? ' on both protocols' : ''}, ${t.events} events, ${t.inputs} faults and other inputs, ${t.chosen} slots chosen.`;
@@ -281,7 +282,7 @@ function formatReport(options: Options, t: SearchTotals, minimized: FailingRun |
 }
 
 // Lists the coverage points with their hit counts, rarest first.
-function coverageLines(t: SearchTotals, options: Options): string[] {
+function coverageLines(t: FuzzTotals, options: Options): string[] {
   if (Object.keys(t.coverage).length === 0) return []; // this search mode records no coverage
   const counted = protocolsOf(options).flatMap((protocol) => coverageRarestFirst(t, protocol));
   const never = counted.filter(([, n]) => n === 0).length;

@@ -7,9 +7,9 @@ import { COMPARISON_TOPIC_IDS } from '../src/features/compare/model/comparison.t
 import { DEFAULT_CONFIG, type WorldConfig } from '../src/core/sim/config.ts';
 import { DISK_PRESETS } from '../src/core/sim/disk-presets.ts';
 import type { EventRecord } from '../src/core/sim/events.ts';
-import type { WorldInput } from '../src/core/sim/inputs.ts';
+import type { SimulationInput } from '../src/core/sim/inputs.ts';
 import { nodeStateReaderOf } from '../src/core/sim/reader.ts';
-import { RunMeter } from '../src/core/metrics/meter.ts';
+import { RunMetricsCollector } from '../src/core/metrics/meter.ts';
 import { predictSteadyLoad, predictCapacity } from '../src/core/metrics/performance-model.ts';
 import { measureSweepPoint, type ParameterSweep } from '../src/features/sweep/model/sweep.ts';
 import { makePaxosWorld } from '../src/protocols/paxos/simulation/paxos-world.ts';
@@ -30,7 +30,7 @@ const POLICIES: readonly (readonly [string, Partial<WorldConfig>])[] = [
 
 interface Run {
   readonly world: World<MultiPaxos>;
-  readonly meter: RunMeter;
+  readonly meter: RunMetricsCollector;
   readonly see: (record: EventRecord<MultiPaxos>) => void;
 }
 
@@ -38,7 +38,7 @@ function start(change: Partial<WorldConfig>): Run {
   const world = makePaxosWorld({
     config: { ...DEFAULT_CONFIG, jitterMicros: 0, syncJitterPercent: 0, readPercent: 0, checkpointEvery: 0, ...change },
   });
-  const meter = new RunMeter();
+  const meter = new RunMetricsCollector();
   return { world, meter, see: (record) => void meter.observe(nodeStateReaderOf(world).common(record)) };
 }
 
@@ -54,7 +54,7 @@ function runSteadyState(change: Partial<WorldConfig>): Run {
   return run;
 }
 
-const applyInput = (run: Run, input: WorldInput): EventRecord<MultiPaxos> => {
+const applyInput = (run: Run, input: SimulationInput): EventRecord<MultiPaxos> => {
   const record = run.world.apply(input, run.world.now);
   run.see(record);
   return record;
@@ -233,7 +233,7 @@ function crashCost(change: Partial<WorldConfig>, nodes: number): { readonly reco
   runUntil(watching, WARM_UP);
   let records = 0;
   // Crashing all nodes at once is a power failure, which loses every unsynced record.
-  const inputs: WorldInput[] =
+  const inputs: SimulationInput[] =
     nodes === run.world.nodes.length
       ? [{ kind: 'power-failure' }]
       : run.world.nodes.slice(0, nodes).map((n) => ({ kind: 'crash', node: n.id }));

@@ -4,32 +4,32 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { chooseEngine, isUnexpectedViolation } from '../src/runtime/engines/choose-engine.ts';
 import { detectTraceEngine } from '../src/runtime/engines/trace-engine.ts';
-import type { TraceSource, TraceOperations } from '../src/runtime/engines/engine.ts';
-import { resolveEngineVersion, FROZEN_VERSIONS, loadEngine } from '../src/runtime/engines/load.ts';
+import type { TraceOperationInput, TraceOperations } from '../src/runtime/engines/engine.ts';
+import { resolveEngineVersion, FROZEN_ENGINE_VERSIONS, loadEngine } from '../src/runtime/engines/load.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../src/features/homework/model/assignments.ts';
 import { insertEngineDirective } from '../src/core/scenario/engine-line.ts';
 import { DEFAULT_CONFIG, isUnsafeConfig } from '../src/core/sim/config.ts';
 import { EXPORT_FORMATS } from '../src/core/trace/exports/exports.ts';
 import { ENGINE_VERSION } from '../src/core/trace/version.ts';
 import { unwrapOrReject } from '../src/runtime/host/handler-context.ts';
-import { importWithFutureEngine } from '../src/runtime/host/future-engine-testing.ts';
+import { importWithMockNextEngine } from '../src/runtime/host/future-engine-testing.ts';
 import { loadTraceOperations } from '../src/runtime/traces/load-trace-ops.ts';
 import { generateCorpusFiles } from './corpus.ts';
-import { runCliAllowingLegacy } from '../src/cli/testing.ts';
+import { runCliWithLegacyFallback } from '../src/cli/testing.ts';
 
 const FOLDER = new URL('released/', import.meta.url);
 
 const RELEASED = readdirSync(FOLDER).flatMap((name) => /^engine-(\d+)$/.exec(name)?.slice(1).map(Number) ?? []);
 
-function filesOf(engine: number, extension: string, subfolder = ''): (TraceSource & { readonly path: string })[] {
+function filesOf(engine: number, extension: string, subfolder = ''): (TraceOperationInput & { readonly path: string })[] {
   const folder = fileURLToPath(new URL(`engine-${engine}/${subfolder}`, FOLDER));
   const names = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith(extension)) : [];
   return names.map((name) => ({ name, path: folder + name, text: readFileSync(folder + name, 'utf8') }));
 }
 
-const runsOf = (engine: number): TraceSource[] => filesOf(engine, '.synod');
+const runsOf = (engine: number): TraceOperationInput[] => filesOf(engine, '.synod');
 
-function verifyTrace(traces: TraceOperations, source: TraceSource): string {
+function verifyTrace(traces: TraceOperations, source: TraceOperationInput): string {
   const work = traces.verify(source);
   for (;;) {
     const next = work.next();
@@ -37,7 +37,7 @@ function verifyTrace(traces: TraceOperations, source: TraceSource): string {
   }
 }
 
-async function findMismatches(runs: readonly TraceSource[], loadTraces: typeof loadTraceOperations): Promise<string[]> {
+async function findMismatches(runs: readonly TraceOperationInput[], loadTraces: typeof loadTraceOperations): Promise<string[]> {
   const found: string[] = [];
   for (const run of runs) {
     const result = verifyTrace(await loadTraces(run), run);
@@ -77,18 +77,18 @@ describe('released runs', () => {
   it('each have a matching engine, current or frozen', async () => {
     for (const engine of RELEASED.filter((e) => e < ENGINE_VERSION))
       expect(
-        FROZEN_VERSIONS,
+        FROZEN_ENGINE_VERSIONS,
         `Engine ${engine} is released and not frozen: its runs cannot be opened any more. At its last commit, npm run freeze; then name the file in src/runtime/engines/load.ts.`,
       ).toContain(engine);
-    for (const engine of FROZEN_VERSIONS) expect((await loadEngine(engine)).engine).toBe(engine);
+    for (const engine of FROZEN_ENGINE_VERSIONS) expect((await loadEngine(engine)).engine).toBe(engine);
   });
 
   it('replay to the end after a deliberate engine change', { tags: ['slow'] }, async () => {
-    const later = await importWithFutureEngine(async () => ({
+    const later = await importWithMockNextEngine(async () => ({
       tracesOf: (await import('../src/runtime/traces/load-trace-ops.ts')).loadTraceOperations,
-      today: (await import('../src/runtime/traces/current-traces.ts')).currentEngineTraces,
+      today: (await import('../src/runtime/traces/current-traces.ts')).currentTraceOperations,
     }));
-    const runs = FROZEN_VERSIONS.flatMap(runsOf);
+    const runs = FROZEN_ENGINE_VERSIONS.flatMap(runsOf);
     expect(verifyTrace(later.today, runs[0]!)).toMatch(/differs at event|The run stops/);
     expect(await findMismatches(runs, later.tracesOf)).toEqual([]);
   });
@@ -116,7 +116,7 @@ describe.each(RELEASED)('released texts of engine %i', (engine) => {
 
   it('submissions still pass their challenges', async () => {
     for (const { name, path } of filesOf(engine, '.synod', 'assignments/')) {
-      const graded = await runCliAllowingLegacy(['grade', path.replace(/synod$/, 'txt'), path]);
+      const graded = await runCliWithLegacyFallback(['grade', path.replace(/synod$/, 'txt'), path]);
       expect(graded, name).toMatchObject({ code: 0, out: expect.stringContaining('passed') });
     }
   });
@@ -124,7 +124,7 @@ describe.each(RELEASED)('released texts of engine %i', (engine) => {
 
 it('released lessons run without errors', async () => {
   const paths = RELEASED.flatMap((engine) => filesOf(engine, '.md', 'lessons/').map((file) => file.path));
-  const { code, out } = await runCliAllowingLegacy(['lesson', ...paths]);
+  const { code, out } = await runCliWithLegacyFallback(['lesson', ...paths]);
   expect(code, out).toBe(0);
 });
 

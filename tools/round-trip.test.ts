@@ -2,7 +2,7 @@
 // 1,000 random runs.
 import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../src/base/tier-testing.ts';
-import { ROUND_TRIP_SCENARIOS, checkScenarioRoundTrip, checkSeedRoundTrip } from './round-trip.ts';
+import { ROUND_TRIP_SCENARIOS, checkScenarioRoundTrip, checkSeededRunSaveLoad } from './round-trip.ts';
 
 describe('a run that is saved, reopened and replayed', () => {
   it.each(ROUND_TRIP_SCENARIOS.map((r) => [r.name, r] as const))('has equal digests: %s', { tags: ['slow'] }, (_name, ready) => {
@@ -12,6 +12,6 @@ describe('a run that is saved, reopened and replayed', () => {
 
   for (const { seeds, label, tags } of seedRangesByTier({ quick: 5, slow: 15, soak: 40 }))
     it(`has equal digests: random runs, ${label}`, { tags }, () => {
-      for (const seed of seeds) expect([seed, checkSeedRoundTrip(seed).wrong]).toEqual([seed, null]);
+      for (const seed of seeds) expect([seed, checkSeededRunSaveLoad(seed).wrong]).toEqual([seed, null]);
     });
 });

@@ -1,18 +1,18 @@
 // Save/load round trip: executes a run, forks it, adds bookmarks, saves it, then reopens and replays it. Every branch must have the same
 // digests at each interval and at its tip, and saving again must give the same run. Runs in Node and in a browser (e2e/round-trips.ts).
 import { digestText, formatDigest } from '../src/base/digest.ts';
-import { titleOnlyAnnotations } from '../src/core/history/run-annotations.ts';
+import { makeRunAnnotations } from '../src/core/history/run-annotations.ts';
 import type { Branch } from '../src/core/history/branch.ts';
 import type { Moment } from '../src/core/history/moment.ts';
 import { restoreTimeline } from '../src/core/history/restore.ts';
 import { drainGenerator } from '../src/core/history/searching.ts';
 import type { Run } from '../src/core/history/run.ts';
 import { Timeline } from '../src/core/history/timeline.ts';
-import { LESSONS, lastStopOfEachRun, scenarioUpToLessonStop } from '../src/features/lessons/model/index.ts';
-import { openScenario } from '../src/core/scenario/open-scenario.ts';
+import { LESSONS, lastLessonStopPerRun, scenarioUpToLessonStop } from '../src/features/lessons/model/index.ts';
+import { loadAndSetUpScenario } from '../src/core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../src/core/scenario/worlds.ts';
-import type { JournalEntry, RunHeader } from '../src/core/sim/inputs.ts';
-import { runSeed } from '../src/core/search/run-seed.ts';
+import type { InputJournalEntry, RunHeader } from '../src/core/sim/inputs.ts';
+import { runFuzzSeed } from '../src/core/search/run-seed.ts';
 import { readTrace, writeTrace, type TraceDigest } from '../src/core/trace/trace-file.ts';
 
 export interface RoundTripResult {
@@ -34,8 +34,8 @@ const FORK_EVENTS = 120;
 type Digests = Map<number, TraceDigest[]>;
 
 /** Saves, reopens and replays the random run generated from `seed`. */
-export function checkSeedRoundTrip(seed: number): RoundTripResult {
-  const { header, journal, events } = runSeed(seed);
+export function checkSeededRunSaveLoad(seed: number): RoundTripResult {
+  const { header, journal, events } = runFuzzSeed(seed);
   return roundTrip(`seed ${seed}`, header, journal, events);
 }
 
@@ -49,7 +49,7 @@ export const ROUND_TRIP_SCENARIOS: readonly {
     scenario: w.text,
   })),
   ...LESSONS.flatMap((l) =>
-    lastStopOfEachRun(l).map((last, run) => ({
+    lastLessonStopPerRun(l).map((last, run) => ({
       name: `lesson ${l.title}${run === 0 ? '' : `, run ${run + 1}`}`,
       scenario: scenarioUpToLessonStop(l, last),
     })),
@@ -57,16 +57,16 @@ export const ROUND_TRIP_SCENARIOS: readonly {
 ];
 
 export function checkScenarioRoundTrip({ name, scenario }: (typeof ROUND_TRIP_SCENARIOS)[number]): RoundTripResult {
-  const opened = openScenario(scenario);
+  const opened = loadAndSetUpScenario(scenario);
   if (!opened.ok) return { name, events: 0, compared: 0, sum: '', wrong: opened.error };
   const { header, journal, startEvent } = opened.value;
   return roundTrip(name, header, journal, startEvent + EXTRA_EVENTS);
 }
 
-function roundTrip(name: string, header: RunHeader, journal: readonly JournalEntry[], events: number): RoundTripResult {
+function roundTrip(name: string, header: RunHeader, journal: readonly InputJournalEntry[], events: number): RoundTripResult {
   const expectedDigests = new Map<number, TraceDigest[]>();
   const t = new Timeline(header, journal, {
-    about: { ...titleOnlyAnnotations(name), author: 'é', notes: '“\ufffd”' },
+    about: { ...makeRunAnnotations(name), author: 'é', notes: '“\ufffd”' },
     observer: makeDigestRecorder(expectedDigests),
   });
   play(t, events);

@@ -1,7 +1,7 @@
 // npm run round-trips [-- --seeds 1..1000]
 // Saves, reopens and replays every built-in scenario, every lesson and one random run per seed. Exits with 1 if any digest differs.
 import { parseArguments, parseRangeOption, readArgumentsOrExit } from '../src/cli/arguments.ts';
-import { ROUND_TRIP_SCENARIOS, checkScenarioRoundTrip, checkSeedRoundTrip, type RoundTripResult } from './round-trip.ts';
+import { ROUND_TRIP_SCENARIOS, checkScenarioRoundTrip, checkSeededRunSaveLoad, type RoundTripResult } from './round-trip.ts';
 
 function main(): number {
   const ranges = readArgumentsOrExit('npm run round-trips -- [--seeds FIRST..LAST]', (args) =>
@@ -10,7 +10,7 @@ function main(): number {
   const { first, last } = ranges.at(-1) ?? { first: 1, last: 1000 };
   const trips: RoundTripResult[] = ROUND_TRIP_SCENARIOS.map(checkScenarioRoundTrip);
   for (let seed = first; seed <= last; seed++) {
-    trips.push(checkSeedRoundTrip(seed));
+    trips.push(checkSeededRunSaveLoad(seed));
     if (trips.length % 100 === 0) process.stderr.write(`${trips.length} runs\n`);
   }
   const failures = trips.filter((t) => t.wrong !== null);

@@ -2,7 +2,7 @@
 // searches with different starting seeds), and how far the history shrinks. Exits with 1 if a search runs out of seeds.
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { runSeed, SEARCH_DEFAULTS } from '../src/core/search/run-seed.ts';
+import { runFuzzSeed, DEFAULT_FUZZ_OPTIONS } from '../src/core/search/run-seed.ts';
 import { shrinkFailingRun, type FailingRun } from '../src/core/search/shrink.ts';
 import { protocolNames, type ProtocolName } from '../src/protocols/catalog.ts';
 import type { AnyRuleSwitch } from '../src/protocols/help.ts';
@@ -142,8 +142,8 @@ function measure(rule: ProtocolSwitch, searches: number): SwitchResult {
 
 function searchFrom(first: number, { protocol, name }: ProtocolSwitch): { readonly seed: number; readonly run: FailingRun } | null {
   for (let seed = first; seed < first + MAX_SEEDS; seed++) {
-    const { header, journal, violation } = runSeed(seed, {
-      ...SEARCH_DEFAULTS,
+    const { header, journal, violation } = runFuzzSeed(seed, {
+      ...DEFAULT_FUZZ_OPTIONS,
       protocol,
       switches: [name],
     });

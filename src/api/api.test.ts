@@ -1,7 +1,7 @@
 // Tests the package's public API. e2e/package.spec.ts runs the manual's example against the installed package.
 import { describe, expect, it } from 'vitest';
 import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
-import { toLinearRun, executeLinearRun } from '../core/trace/exports/replay-events.ts';
+import { toFlattenedRun, replayFlattenedRun } from '../core/trace/exports/replay-events.ts';
 import { readTrace } from '../core/trace/trace-file.ts';
 import { makeWorld, type World } from './index.ts';
 
@@ -81,7 +81,7 @@ describe('World API', () => {
     const read = readTrace(world.trace());
     if (!read.ok) throw new Error(read.error);
     const { run, digests } = read.value;
-    const replayed = [...executeLinearRun(toLinearRun(run))].at(-1)!.world;
+    const replayed = [...replayFlattenedRun(toFlattenedRun(run))].at(-1)!.world;
     expect([run.title, digests.get(0)]).toEqual(['Three', [{ event: replayed.events, digest: replayed.digest() }]]);
     expect(replayed.events).toBe(world.events);
     expect(readTrace(makeWorld().trace())).toMatchObject({ ok: true });

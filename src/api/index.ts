@@ -1,13 +1,13 @@
 // Public API of the `synod` package; see docs/reference/package.md. The published type declarations are generated from this file alone.
 // They use no engine types, so they stay stable when the engine changes.
-import { LiveWorld } from './live-world.ts';
+import { ScriptedSimulation } from './live-world.ts';
 
 /**
  * Creates a cluster and runs a scenario in it.
  * @param scenario Scenario text or JSON, or `world:ID` for a built-in scenario. Defaults to five nodes and two clients.
  * @throws Error if a line is invalid or cannot be executed. The message gives the line and the reason.
  */
-export const makeWorld = (scenario = ''): World => new LiveWorld(scenario);
+export const makeWorld = (scenario = ''): World => new ScriptedSimulation(scenario);
 
 /** A simulated cluster. The same scenario and calls always produce the same run. */
 export interface World {

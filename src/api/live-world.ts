@@ -1,19 +1,19 @@
 // Implements the public `World` interface with a scenario script that accepts more lines at any time.
 import type { Result } from '../base/result.ts';
 import { formatAddress } from '../base/units.ts';
-import { titleOnlyAnnotations } from '../core/history/run-annotations.ts';
+import { makeRunAnnotations } from '../core/history/run-annotations.ts';
 import { conditionHolds, parseCondition } from '../core/scenario/condition.ts';
 import { parseScenarioLines, type ScenarioBlock } from '../core/scenario/parse-scenario.ts';
-import { usesShowEvents, scenarioToHeader, runScenarioBlock } from '../core/scenario/run-scenario.ts';
+import { hasShowEventsDirective, scenarioToRunHeader, runScenarioBlock } from '../core/scenario/run-scenario.ts';
 import { readScenario } from '../core/scenario/scenario-json.ts';
 import { ScenarioInterpreter } from '../core/scenario/interpreter.ts';
 import { builtInScenarioText } from '../core/scenario/worlds.ts';
 import { describeEvent } from '../core/narration/describe.ts';
 import { writeTrace } from '../core/trace/trace-file.ts';
 import type { Event, State, Violation, World } from './index.ts';
-import { readPublicState } from './read-state.ts';
+import { buildApiClusterState } from './read-state.ts';
 
-export class LiveWorld implements World {
+export class ScriptedSimulation implements World {
   private readonly title: string;
   private readonly script: ScenarioInterpreter;
 
@@ -22,7 +22,7 @@ export class LiveWorld implements World {
       readScenario(scenario.startsWith('world:') ? unwrap(builtInScenarioText(scenario.slice('world:'.length))) : scenario),
     );
     this.title = read.title;
-    this.script = new ScenarioInterpreter(scenarioToHeader(read), 'asked', false, Infinity);
+    this.script = new ScenarioInterpreter(scenarioToRunHeader(read), 'asked', false, Infinity);
     this.runBlocks(read.blocks);
   }
 
@@ -51,7 +51,7 @@ export class LiveWorld implements World {
   }
 
   read(): State {
-    return readPublicState(this.script.runner);
+    return buildApiClusterState(this.script.runner);
   }
 
   check(): Violation | null {
@@ -62,12 +62,12 @@ export class LiveWorld implements World {
   trace(): string {
     const { header, journal, events: tip, world } = this.script.runner;
     const branches = [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip }];
-    const run = { ...titleOnlyAnnotations(this.title), header, branches, journal: new Map([[0, journal]]), current: 0 };
+    const run = { ...makeRunAnnotations(this.title), header, branches, journal: new Map([[0, journal]]), current: 0 };
     return writeTrace(run, new Map([[0, tip === 0 ? [] : [{ event: tip, digest: world.digest() }]]]));
   }
 
   private runBlocks(blocks: readonly ScenarioBlock[]): string {
-    this.script.setEventRecording(usesShowEvents({ blocks }));
+    this.script.setEventRecording(hasShowEventsDirective({ blocks }));
     let failure: string | null = null;
     for (const block of blocks) failure ??= runScenarioBlock(this.script, block);
     this.script.setEventRecording(false);

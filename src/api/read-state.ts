@@ -2,22 +2,22 @@
 import { formatAddress, type Slot } from '../base/units.ts';
 import type { ScenarioRunner } from '../core/scenario/runner.ts';
 import { printMessage } from '../core/sim/messages/table.ts';
-import type { LogCellFrame, LogFrame } from '../core/view/frame.ts';
-import { MAX_VISIBLE_SLOTS, projectLog } from '../core/view/project-log.ts';
-import { projectLeader, projectNode } from '../core/view/project-node.ts';
+import type { LogCellViewModel, LogViewModel } from '../core/view/frame.ts';
+import { MAX_VISIBLE_SLOTS, buildLogFrame } from '../core/view/project-log.ts';
+import { buildLeaderFrame, buildNodeFrame } from '../core/view/project-node.ts';
 import { frameBuilderOf } from '../core/view/protocol-view.ts';
 import type { LogSlot, NodeState, State } from './index.ts';
 
-export function readPublicState(runner: ScenarioRunner): State {
+export function buildApiClusterState(runner: ScenarioRunner): State {
   const { world } = runner;
   const logs = [...logChunks(runner)];
-  const leader = projectLeader(world);
+  const leader = buildLeaderFrame(world);
   return {
     events: world.events,
     at: runner.clock,
     leader: leader === null ? null : formatAddress(leader.node),
     nodes: world.nodes.map((n, i): NodeState => {
-      const { status, role, promised, commitIndex, appliedIndex } = projectNode(world, n, []);
+      const { status, role, promised, commitIndex, appliedIndex } = buildNodeFrame(world, n, []);
       const log = logs.flatMap(({ first, rows }) => slotsOf(first, rows[i]!.cells));
       const values = status === 'crashed' ? [] : n.node.machine.contents().map(([key, value]) => [key, value] as const);
       const fields = { status, role, promised: promised?.text ?? null, commitIndex, appliedIndex };
@@ -36,14 +36,14 @@ export function readPublicState(runner: ScenarioRunner): State {
 }
 
 /** Yields the log in chunks of up to `MAX_VISIBLE_SLOTS`, starting at the first slot that some node still has. */
-function* logChunks({ world, checks }: ScenarioRunner): Generator<LogFrame> {
+function* logChunks({ world, checks }: ScenarioRunner): Generator<LogViewModel> {
   const { last } = frameBuilderOf(world).extent(world);
   const minFloor = Math.min(...world.nodes.map((n) => n.node.log.floor));
   for (let first = minFloor + 1; first <= last; first += MAX_VISIBLE_SLOTS)
-    yield projectLog(world, { firstSlot: first, slots: Math.min(MAX_VISIBLE_SLOTS, last - first + 1) }, checks).log;
+    yield buildLogFrame(world, { firstSlot: first, slots: Math.min(MAX_VISIBLE_SLOTS, last - first + 1) }, checks).log;
 }
 
-function slotsOf(first: Slot, cells: readonly LogCellFrame[]): LogSlot[] {
+function slotsOf(first: Slot, cells: readonly LogCellViewModel[]): LogSlot[] {
   return cells.flatMap(({ state, text, ballot }, i) =>
     state === 'empty' || state === 'gap' || state === 'folded'
       ? []

@@ -1,20 +1,20 @@
 // `window.synod`: exposes the page's state and actions to the browser console and to tests.
 import * as actions from '../ui/state/actions.ts';
 import { engine } from '../ui/state/engine-client.ts';
-import { latestFrame, virtualNow } from '../ui/state/frame-source.ts';
+import { latestSimFrame, virtualNow } from '../ui/state/frame-source.ts';
 import { useRunState } from '../ui/state/run-state.ts';
-import type { StandaloneOptions } from '../features/export/state/standalone-export.ts';
+import type { StandalonePageOptions } from '../features/export/state/standalone-export.ts';
 import type { DescribedEvent } from '../core/narration/described-event.ts';
 import type { Frame } from '../core/view/frame.ts';
-import type { EngineReplies, RunFrame } from '../runtime/host/protocol.ts';
+import type { EngineReplies, RunViewModel } from '../runtime/host/protocol.ts';
 
-export interface SynodConsole {
+export interface BrowserConsoleApi {
   /** Whether startup is complete: a run is shown, the URL has been applied, and any autoplay has begun. */
   ready(): boolean;
   /** Returns the digest and event at the playhead, and whether every simulated disk matches its stored rows. */
   digest(): Promise<EngineReplies['digest']>;
   frame(): Frame | null;
-  run(): RunFrame | null;
+  run(): RunViewModel | null;
   /** The playhead's virtual time, in microseconds. */
   time(): number;
   playing(): boolean;
@@ -22,7 +22,7 @@ export interface SynodConsole {
   storedRows(node: number, from: number, count: number): Promise<EngineReplies['stored-rows']>;
   save(): Promise<EngineReplies['save']>;
   /** Returns the HTML of a standalone page that contains this run. */
-  standAlone(options?: StandaloneOptions): Promise<string>;
+  standAlone(options?: StandalonePageOptions): Promise<string>;
   /** Advances immediately until the condition holds (see src/core/scenario, Conditions). */
   runUntil(condition: string): Promise<EngineReplies['run-until']>;
   readonly play: typeof actions.startPlayback;
@@ -32,7 +32,7 @@ export interface SynodConsole {
   readonly seek: typeof actions.seekToEvent;
   readonly seekTime: typeof actions.seekTime;
   readonly toTip: typeof actions.seekToBranchTip;
-  readonly input: typeof actions.sendInput;
+  readonly input: typeof actions.sendSimInput;
   readonly undo: typeof actions.undoLastAction;
   readonly openScenario: typeof actions.openAndPlayScenario;
   /** Terminates the engine worker abruptly. A new worker resumes from the stored run. */
@@ -41,11 +41,11 @@ export interface SynodConsole {
 
 declare global {
   interface Window {
-    synod: SynodConsole;
+    synod: BrowserConsoleApi;
   }
 }
 
-async function exportStandaloneHtml(options?: StandaloneOptions): Promise<string> {
+async function exportStandaloneHtml(options?: StandalonePageOptions): Promise<string> {
   const { makeStandalonePage } = await import('../features/export/state/standalone-export.ts');
   const { text } = await engine.request('save');
   return (await makeStandalonePage(text, useRunState.getState().run?.title ?? '', options)).text();
@@ -66,14 +66,14 @@ export function installConsoleApi(): void {
     seekToEvent,
     seekTime,
     seekToBranchTip,
-    sendInput,
+    sendSimInput,
     undoLastAction,
     openAndPlayScenario,
   } = actions;
   window.synod = {
     ready: () => startUp.done && useRunState.getState().run !== null && useRunState.getState().frame !== null,
     digest: () => engine.request('digest'),
-    frame: latestFrame,
+    frame: latestSimFrame,
     run: () => useRunState.getState().run,
     time: virtualNow,
     playing: () => useRunState.getState().playing,
@@ -91,7 +91,7 @@ export function installConsoleApi(): void {
       seek: seekToEvent,
       seekTime,
       toTip: seekToBranchTip,
-      input: sendInput,
+      input: sendSimInput,
       undo: undoLastAction,
       openScenario: openAndPlayScenario,
     },

@@ -4,7 +4,7 @@ import { looksLikeLesson, looksLikeScenario } from '../core/scenario/detect-form
 import { normalizeImportedText } from '../core/scenario/clean-text.ts';
 import { looksLikeVectorClockLog } from '../core/trace/external-log.ts';
 import { openTraceFile } from '../ui/state/run-files.ts';
-import { useReplacePrompt } from '../ui/state/confirm-replace.ts';
+import { useReplaceRunPrompt } from '../ui/state/confirm-replace.ts';
 import { isSelfContainedLink, navigate } from './router.ts';
 import type { DroppedFiles } from '../ui/state/feature-hooks.ts';
 import { listFeatureHooks } from '../ui/state/feature-registry.ts';
@@ -64,4 +64,4 @@ export function classifyImportedText(text: string): ImportedText {
 }
 
 // Imports are ignored while a confirmation dialog is open, so that the data being confirmed cannot change.
-const isConfirmationOpen = (): boolean => useReplacePrompt.getState().question !== null;
+const isConfirmationOpen = (): boolean => useReplaceRunPrompt.getState().question !== null;

@@ -1,51 +1,51 @@
 // The list of all features. Importing this module registers them.
-import { bookmarksFeature } from '../features/bookmarks/feature.ts';
-import { branchesFeature } from '../features/branches/feature.ts';
-import { compareFeature } from '../features/compare/feature.ts';
-import { exploreFeature } from '../features/explore/feature.ts';
-import { exportFeature } from '../features/export/feature.ts';
-import { handoutsFeature } from '../features/handouts/feature.ts';
-import { homeworkFeature } from '../features/homework/feature.ts';
-import { importLogFeature } from '../features/import-log/feature.ts';
-import { lectureFeature } from '../features/lecture/feature.ts';
-import { lessonsFeature } from '../features/lessons/feature.ts';
-import { practiceFeature } from '../features/practice/feature.ts';
-import { runsFeature } from '../features/runs/feature.ts';
-import { searchFeature } from '../features/search/feature.ts';
-import { sweepFeature } from '../features/sweep/feature.ts';
-import { whatIfFeature } from '../features/what-if/feature.ts';
+import { bookmarksManifest } from '../features/bookmarks/feature.ts';
+import { branchesManifest } from '../features/branches/feature.ts';
+import { compareManifest } from '../features/compare/feature.ts';
+import { exploreManifest } from '../features/explore/feature.ts';
+import { exportManifest } from '../features/export/feature.ts';
+import { handoutsManifest } from '../features/handouts/feature.ts';
+import { homeworkManifest } from '../features/homework/feature.ts';
+import { importLogManifest } from '../features/import-log/feature.ts';
+import { lectureManifest } from '../features/lecture/feature.ts';
+import { lessonsManifest } from '../features/lessons/feature.ts';
+import { practiceManifest } from '../features/practice/feature.ts';
+import { storedRunsManifest } from '../features/runs/feature.ts';
+import { randomSearchManifest } from '../features/search/feature.ts';
+import { sweepManifest } from '../features/sweep/feature.ts';
+import { whatIfManifest } from '../features/what-if/feature.ts';
 import { registerFeatures, featureRegistry, listFeatureHooks } from '../ui/state/feature-registry.ts';
 import { closeDrawer, useUiState } from '../ui/state/ui-state.ts';
-import { shellFeature } from './shell/built-ins.ts';
+import { shellManifest } from './shell/built-ins.ts';
 import { CLUSTER_COMMANDS } from './commands/cluster-commands.ts';
 import { PAGE_COMMANDS } from './commands/page-commands.ts';
-import { TIME_COMMANDS } from './commands/time-commands.ts';
+import { PLAYBACK_COMMANDS } from './commands/time-commands.ts';
 import { VIEW_COMMANDS } from './commands/view-commands.ts';
 
 /** Feature order sets the order of tabs and hooks, and breaks ties between entries with the same `before` value. */
 const FEATURES = [
-  shellFeature,
-  lessonsFeature,
-  homeworkFeature,
-  practiceFeature,
-  handoutsFeature,
-  branchesFeature,
-  bookmarksFeature,
-  runsFeature,
-  lectureFeature,
-  searchFeature,
-  exploreFeature,
-  sweepFeature,
-  whatIfFeature,
-  compareFeature,
-  exportFeature,
-  importLogFeature,
+  shellManifest,
+  lessonsManifest,
+  homeworkManifest,
+  practiceManifest,
+  handoutsManifest,
+  branchesManifest,
+  bookmarksManifest,
+  storedRunsManifest,
+  lectureManifest,
+  randomSearchManifest,
+  exploreManifest,
+  sweepManifest,
+  whatIfManifest,
+  compareManifest,
+  exportManifest,
+  importLogManifest,
 ] as const;
 
-const BUILT_IN_COMMANDS = { ...TIME_COMMANDS, ...CLUSTER_COMMANDS, ...VIEW_COMMANDS, ...PAGE_COMMANDS };
+const BUILT_IN_COMMANDS = { ...PLAYBACK_COMMANDS, ...CLUSTER_COMMANDS, ...VIEW_COMMANDS, ...PAGE_COMMANDS };
 
 declare module '../ui/state/feature-registry.ts' {
-  interface RegisteredTypes {
+  interface FeatureTypeRegistry {
     readonly builtInCommands: typeof BUILT_IN_COMMANDS;
     readonly manifest: (typeof FEATURES)[number];
   }

@@ -1,8 +1,8 @@
 // The list of background jobs. Each job is imported in the worker when it first runs. The page gets only the types, through `JobRegistry`.
 
-export const JOBS = {
+export const WORKER_JOB_LOADERS = {
   search: async () => (await import('../features/search/job/search.ts')).searchForViolation,
-  explore: async () => (await import('../features/explore/job/explore.ts')).exploreRun,
+  explore: async () => (await import('../features/explore/job/explore.ts')).runModelCheckerJob,
   sweep: async () => (await import('../features/sweep/job/sweep.ts')).measureSweep,
   compareProtocols: async () => (await import('../features/compare/job/compare-protocols.ts')).compareProtocols,
   gradeClass: async () => (await import('../features/homework/job/grading.ts')).gradeClass,
@@ -14,13 +14,13 @@ export const JOBS = {
 };
 
 /** Jobs that access the browser's storage. The standalone page stores nothing and omits them. */
-export const STORAGE_JOBS = {
-  rescueRun: async () => (await import('../features/runs/job/rescue.ts')).rescueRun,
+export const STORAGE_JOB_LOADERS = {
+  rescueRun: async () => (await import('../features/runs/job/rescue.ts')).exportStoredRunTrace,
   exportRuns: async () => (await import('../features/runs/job/rescue.ts')).exportRunRecords,
   importRuns: async () => (await import('../features/runs/job/rescue.ts')).importRunRecords,
 };
 
-type AllJobs = typeof JOBS & typeof STORAGE_JOBS;
+type AllJobs = typeof WORKER_JOB_LOADERS & typeof STORAGE_JOB_LOADERS;
 
 declare module '../runtime/jobs/job.ts' {
   interface JobRegistry extends AllJobs {}

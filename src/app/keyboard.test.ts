@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { MessageFrame } from '../core/view/frame.ts';
+import type { MessageViewModel } from '../core/view/frame.ts';
 import { findAdjacentMessageId } from './commands/view-commands.ts';
 import './features.ts';
 import { isKeyHandledByElement, matchShortcut, type KeyPress } from './keyboard.ts';
@@ -88,7 +88,7 @@ describe('findAdjacentFlight', () => {
     { id: 7, arrivesAt: 30 },
     { id: 8, arrivesAt: 10 },
     { id: 9, arrivesAt: 20 },
-  ] as MessageFrame[];
+  ] as MessageViewModel[];
   const at = (flight: number) => ({ kind: 'flight', flight }) as const;
   it('cycles through in-flight messages in arrival order', () => {
     expect(findAdjacentMessageId(flights, null, 1)).toBe(8);

@@ -3,8 +3,8 @@
 import { serveEngine } from '../runtime/host/serve-engine.ts';
 import { JOB_WORKER_NAME } from '../runtime/jobs/job.ts';
 import { serveJobs } from '../runtime/jobs/serve-jobs.ts';
-import { openBrowserLibrary } from '../runtime/storage/browser.ts';
-import { JOBS, STORAGE_JOBS } from './jobs.ts';
+import { openBrowserRunLibrary } from '../runtime/storage/browser.ts';
+import { WORKER_JOB_LOADERS, STORAGE_JOB_LOADERS } from './jobs.ts';
 
-if (self.name === JOB_WORKER_NAME) serveJobs({ ...JOBS, ...STORAGE_JOBS });
-else serveEngine(openBrowserLibrary);
+if (self.name === JOB_WORKER_NAME) serveJobs({ ...WORKER_JOB_LOADERS, ...STORAGE_JOB_LOADERS });
+else serveEngine(openBrowserRunLibrary);

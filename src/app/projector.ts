@@ -1,12 +1,12 @@
 // Entry point of the projector window, which has no engine. It copies the presenter window's messages into the usual stores and forwards
 // key presses. If the presenter window closes, it starts its own engine and continues the run.
 import { useUiState } from '../ui/state/ui-state.ts';
-import { startPaintingFrames } from '../ui/state/connect.ts';
+import { startRenderLoop } from '../ui/state/connect.ts';
 import { frameSource } from '../ui/state/frame-source.ts';
-import { preferenceSaving } from '../ui/state/preferences.ts';
-import { takeOverLecture, useAudienceContent } from '../features/lecture/state/lecture.ts';
+import { preferenceAutosave } from '../ui/state/preferences.ts';
+import { resumeLectureInProjector, useAudienceContent } from '../features/lecture/state/lecture.ts';
 import type { FromProjectorMessage, ToProjectorMessage } from '../features/lecture/state/projector.ts';
-import { PROJECTOR_HELLO } from '../features/lecture/state/projector-listener.ts';
+import { PROJECTOR_HANDSHAKE } from '../features/lecture/state/projector-listener.ts';
 import { toggleFullScreen } from '../features/lecture/state/projector-window.ts';
 import { useRunState } from '../ui/state/run-state.ts';
 import { AUDIENCE_PAGE_TITLE, formatPageHash } from './url-sync.ts';
@@ -22,11 +22,11 @@ export function runProjectorWindow(start: (trace: string | null) => Promise<void
   const presenter = window.opener as Window | null;
   if (presenter === null) return continueWithOwnEngine(start, null);
   const connection = { lastMessageAt: performance.now(), connected: false, trace: null as string | null };
-  preferenceSaving.on = false;
+  preferenceAutosave.on = false;
   document.title = AUDIENCE_PAGE_TITLE;
-  const post = (message: FromProjectorMessage | typeof PROJECTOR_HELLO): void =>
+  const post = (message: FromProjectorMessage | typeof PROJECTOR_HANDSHAKE): void =>
     presenter.postMessage(message, location.origin === 'null' ? '*' : location.origin);
-  startPaintingFrames(() => post({ painted: true }));
+  startRenderLoop(() => post({ painted: true }));
   const onMessage = ({ data, source }: MessageEvent<ToProjectorMessage>): void => {
     if (source !== presenter || typeof data !== 'object') return;
     connection.lastMessageAt = performance.now();
@@ -46,13 +46,13 @@ export function runProjectorWindow(start: (trace: string | null) => Promise<void
   const watchdog = setInterval(() => {
     if (performance.now() - connection.lastMessageAt > HEARTBEAT_TIMEOUT_MS) connection.connected = false;
     const gone = presenter.closed || (!connection.connected && performance.now() - connection.lastMessageAt > RECONNECT_TIMEOUT_MS);
-    if (!gone) return connection.connected ? undefined : post(PROJECTOR_HELLO);
+    if (!gone) return connection.connected ? undefined : post(PROJECTOR_HANDSHAKE);
     clearInterval(watchdog);
     window.removeEventListener('message', onMessage);
     window.removeEventListener('keydown', onKeyDown);
     continueWithOwnEngine(start, connection.trace);
   }, HELLO_INTERVAL_MS);
-  post(PROJECTOR_HELLO);
+  post(PROJECTOR_HANDSHAKE);
 }
 
 function applyMessage(message: ToProjectorMessage): void {
@@ -69,8 +69,8 @@ function continueWithOwnEngine(start: (trace: string | null) => Promise<void>, t
   const { run } = useRunState.getState();
   const { revealed } = useAudienceContent.getState();
   history.replaceState(history.state, '', formatPageHash() ?? location.pathname);
-  preferenceSaving.on = true;
+  preferenceAutosave.on = true;
   useUiState.setState({ lecture: run === null ? 'off' : 'hall' });
-  if (run !== null) takeOverLecture(revealed);
+  if (run !== null) resumeLectureInProjector(revealed);
   void start(trace);
 }

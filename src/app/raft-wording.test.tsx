@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { ruleSwitchesOf } from '../core/sim/switches.ts';
 import { bookmarkCurrentEvent } from '../features/bookmarks/state/bookmarks.ts';
 import { makeHost } from '../runtime/host/host.ts';
-import { TestDevice } from '../runtime/host/testing.ts';
+import { FakeBrowserStorage } from '../runtime/host/testing.ts';
 import type * as ChoiceControls from '../ui/kit/ChoiceControls.tsx';
 import type { TooltipProps } from '../ui/kit/Tooltip.tsx';
 import { formatRuleName } from '../ui/panels/controls/rule-labels.ts';
@@ -81,7 +81,7 @@ run until in flight 1 AppendEntries
 `;
 
 function makeWorker(): WorkerLike {
-  const { library } = new TestDevice();
+  const { library } = new FakeBrowserStorage();
   const host = makeHost({
     openLibrary: () => library,
     post: (data) => worker.onmessage?.(new MessageEvent('message', { data })),

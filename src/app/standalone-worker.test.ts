@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { openEphemeralLibrary } from '../runtime/storage/ephemeral-library.ts';
-import { TestDevice, TestPage, TEST_SCENARIO } from '../runtime/host/testing.ts';
+import { openInMemoryRunLibrary } from '../runtime/storage/ephemeral-library.ts';
+import { FakeBrowserStorage, HostTestPage, TEST_SCENARIO } from '../runtime/host/testing.ts';
 
 async function recorded(): Promise<{ text: string; digest: string; tip: number }> {
-  const page = await TestPage.open();
+  const page = await HostTestPage.open();
   await page.request('play', { speed: 1 });
   await page.advance(1200);
   await page.request('input', { input: { kind: 'crash', node: 1 } });
@@ -21,7 +21,7 @@ const startOptions = (text: string, event: number | null = null) => ({
 describe('standalone page', () => {
   it('opens the embedded trace at the requested event with the full recording', async () => {
     const { text, digest, tip } = await recorded();
-    const page = await TestPage.open(new TestDevice(), startOptions(text, 40));
+    const page = await HostTestPage.open(new FakeBrowserStorage(), startOptions(text, 40));
     expect([page.run.title, page.frame.frame.event, page.frame.live]).toEqual(['A cluster', 40, false]);
     expect(page.run.tipEvent).toBe(tip);
     await page.request('seek', { event: tip });
@@ -32,7 +32,7 @@ describe('standalone page', () => {
 
   it('stops at the end of the recording and continues when played again', async () => {
     const { text, digest, tip } = await recorded();
-    const page = await TestPage.open(new TestDevice(), startOptions(text, 0));
+    const page = await HostTestPage.open(new FakeBrowserStorage(), startOptions(text, 0));
     await page.request('play', { speed: 10, toTip: true });
     await page.advance(3000);
     expect([page.frame.playing, page.frame.live, page.run.tipEvent]).toEqual([false, true, tip]);
@@ -45,7 +45,7 @@ describe('standalone page', () => {
 
   it('reports a damaged trace and opens a built-in scenario instead', async () => {
     const { text } = await recorded();
-    const page = await TestPage.open(new TestDevice(), startOptions(text.slice(0, text.length / 2)));
+    const page = await HostTestPage.open(new FakeBrowserStorage(), startOptions(text.slice(0, text.length / 2)));
     expect(page.run.title).toBe('A ready world');
     const notice = page.messages.find((m) => m.type === 'notice')?.notice;
     expect(notice).toMatchObject({ tone: 'error', title: 'The run in this page was not opened' });
@@ -54,7 +54,7 @@ describe('standalone page', () => {
 
   it('stores the run in memory without a notice', async () => {
     const notices: unknown[] = [];
-    const { store, found } = await openEphemeralLibrary().open(null, {
+    const { store, found } = await openInMemoryRunLibrary().open(null, {
       replay: () => Promise.reject(new Error('nothing is stored')),
       notice: (n) => notices.push(n),
     });

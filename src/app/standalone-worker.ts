@@ -2,8 +2,8 @@
 import { serveEngine } from '../runtime/host/serve-engine.ts';
 import { JOB_WORKER_NAME } from '../runtime/jobs/job.ts';
 import { serveJobs } from '../runtime/jobs/serve-jobs.ts';
-import { openEphemeralLibrary } from '../runtime/storage/ephemeral-library.ts';
-import { JOBS } from './jobs.ts';
+import { openInMemoryRunLibrary } from '../runtime/storage/ephemeral-library.ts';
+import { WORKER_JOB_LOADERS } from './jobs.ts';
 
-if (self.name === JOB_WORKER_NAME) serveJobs(JOBS);
-else serveEngine(openEphemeralLibrary);
+if (self.name === JOB_WORKER_NAME) serveJobs(WORKER_JOB_LOADERS);
+else serveEngine(openInMemoryRunLibrary);

@@ -3,10 +3,10 @@
 import './standalone-fonts.css';
 import { DEFAULT_SCENARIO } from '../core/scenario/worlds.ts';
 import { startPlayback } from '../ui/state/actions.ts';
-import { standalonePage, isProjectorPage } from '../ui/state/standalone.ts';
+import { standalonePageData, isProjectorPage } from '../ui/state/standalone.ts';
 import { openDrawer, useUiState } from '../ui/state/ui-state.ts';
 import { connectEngine } from '../ui/state/connect.ts';
-import { markRunSaved, useReplacePrompt, describeUnsavedChanges } from '../ui/state/confirm-replace.ts';
+import { markRunSaved, useReplaceRunPrompt, describeUnsavedChanges } from '../ui/state/confirm-replace.ts';
 import { dismissNotice, showNotice, DEFAULT_PLAYBACK_SPEED, useRunState } from '../ui/state/run-state.ts';
 import { JOB_WORKER_NAME } from '../runtime/jobs/job.ts';
 import { setJobWorkerFactory } from '../runtime/jobs/run-job.ts';
@@ -18,8 +18,8 @@ import { renderApp } from './render-app.tsx';
 import { startRouter } from './router.ts';
 import { startFeatures } from './features.ts';
 
-const trace = standalonePage?.trace ?? null;
-const event = standalonePage?.event ?? null;
+const trace = standalonePageData?.trace ?? null;
+const event = standalonePageData?.event ?? null;
 
 const fallback: FallbackRun = {
   title: DEFAULT_SCENARIO.title,
@@ -83,7 +83,7 @@ function notifyAtRecordingEnd(): void {
 /** Makes the browser confirm before closing a page with unsaved changes. */
 function warnOnUnsavedChanges(): void {
   window.addEventListener('beforeunload', (unloadEvent) => {
-    if (describeUnsavedChanges(useRunState.getState().run, useReplacePrompt.getState().saved) !== '') unloadEvent.preventDefault();
+    if (describeUnsavedChanges(useRunState.getState().run, useReplaceRunPrompt.getState().saved) !== '') unloadEvent.preventDefault();
   });
 }
 

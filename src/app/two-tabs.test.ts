@@ -2,10 +2,10 @@
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
-import { openBrowserLibrary } from '../runtime/storage/browser.ts';
+import { openBrowserRunLibrary } from '../runtime/storage/browser.ts';
 import { exportRunRecords, importRunRecords } from '../features/runs/job/rescue.ts';
 import { makeEngineRouter } from '../runtime/host/router.ts';
-import type { StoredRunSummary, RunFrame, RunStartOptions } from '../runtime/host/protocol.ts';
+import type { StoredRunSummary, RunViewModel, RunStartOptions } from '../runtime/host/protocol.ts';
 import type { EngineListener, WorkerLike } from '../ui/state/engine-client.ts';
 import { resetBrowserProfile } from '../ui/state/storage-testing.ts';
 
@@ -21,7 +21,7 @@ const WORLD = { title: CALM.title, scenario: CALM.text };
 function makeWorker(): WorkerLike {
   let alive = true;
   const host = makeEngineRouter({
-    openLibrary: openBrowserLibrary,
+    openLibrary: openBrowserRunLibrary,
     post: (data) => worker.onmessage?.({ data } as MessageEvent),
     now: () => 0,
     sleep: () => new Promise((resolve) => setImmediate(resolve)),
@@ -51,7 +51,7 @@ async function openTab(start: RunStartOptions = { fresh: true }) {
     ...(await import('../ui/state/run-state.ts')),
     ...(await import('../features/runs/state/stored-runs.ts')),
   };
-  const { engine, useRunState, useUserLessons, contentStore } = modules;
+  const { engine, useRunState, useUserLessons, lessonContentStore } = modules;
   vi.stubGlobal('window', events);
   await modules.initContentStore();
   const listener: EngineListener = {
@@ -62,12 +62,12 @@ async function openTab(start: RunStartOptions = { fresh: true }) {
   await engine.request('digest');
   closers.push(async () => {
     engine.end();
-    await contentStore.sync();
+    await lessonContentStore.sync();
   });
   return {
     ...modules,
     events,
-    run: (): RunFrame => useRunState.getState().run!,
+    run: (): RunViewModel => useRunState.getState().run!,
     lessons: () => useUserLessons.getState().lessons,
     notice: () => useRunState.getState().notices.at(-1)!,
   };
@@ -76,7 +76,7 @@ type Tab = Awaited<ReturnType<typeof openTab>>;
 
 /** Closes the tab right after `lastAction`, before any of its asynchronous writes, and opens it again. */
 function reload(tab: Tab, lastAction: () => void = () => undefined): Promise<Tab> {
-  tab.contentStore.sync = () => Promise.resolve(false);
+  tab.lessonContentStore.sync = () => Promise.resolve(false);
   lastAction();
   tab.engine.end();
   return openTab({ wanted: tab.run().id, left: [tab.run().token] });
@@ -109,13 +109,13 @@ class ExpectedContent {
   }
 
   async check(tab: Tab): Promise<void> {
-    await tab.contentStore.sync();
+    await tab.lessonContentStore.sync();
     expect(tab.lessons().map((lesson) => lesson.text)).toEqual(expect.arrayContaining([...this.lessons]));
     const { lessons, practised } = tab.useUiState.getState();
     expect([lessons['gaps']?.answers ?? {}, practised['A1']?.right ?? 0]).toEqual([this.answers, this.attempts]);
     expect((await tab.engine.request('runs')).map((run) => run.id)).toEqual(expect.arrayContaining([...this.runs.keys()]));
     for (const [id, fields] of this.runs) {
-      const run = (await openBrowserLibrary('/').read(id))!;
+      const run = (await openBrowserRunLibrary('/').read(id))!;
       for (const text of Object.values(fields)) expect(JSON.stringify([run, [...run.journal]])).toContain(text);
     }
   }
@@ -168,7 +168,7 @@ const ACTIONS: Readonly<Record<string, (step: Step) => unknown>> = {
       (c.practised['A1'] ??= { right: 0, wrong: 0 }).right++;
     });
   },
-  hearOtherTab: ({ tab }) => tab.contentStore.sync(),
+  hearOtherTab: ({ tab }) => tab.lessonContentStore.sync(),
   async act({ tab, expected }) {
     await tab.engine.request('input', { input: { kind: 'power-failure' } });
     expected.inRun(tab.run().id, 'input', 'power-failure');
@@ -187,13 +187,13 @@ const ACTIONS: Readonly<Record<string, (step: Step) => unknown>> = {
   },
   async openRun({ tab, closedRun }) {
     const run = await closedRun();
-    if (run !== undefined) expect(await tab.openListedRun(run)).toBe(true);
+    if (run !== undefined) expect(await tab.openRunFromList(run)).toBe(true);
   },
   async deleteRun({ tab, expected, pick, closedRun }) {
     const run = await closedRun();
     if (run === undefined) return;
     await tab.deleteRunWithUndo(run);
-    expect(await openBrowserLibrary('/').read(run.id)).toBeNull();
+    expect(await openBrowserRunLibrary('/').read(run.id)).toBeNull();
     if (pick([true, false])) return void expected.runs.delete(run.id);
     tab.notice().action!.run();
     await new Promise((listed) => tab.useStoredRuns.subscribe(listed));
@@ -219,7 +219,7 @@ it('preserves all undeleted user content, in storage and in a backup', async () 
           expected,
           pick,
           text: `text-${i}-end`,
-          closedRun: async () => pick((await openBrowserLibrary('/').all()).filter(({ id }) => tabs.every((t) => t.run().id !== id))),
+          closedRun: async () => pick((await openBrowserRunLibrary('/').all()).filter(({ id }) => tabs.every((t) => t.run().id !== id))),
           reopen: async (lastAction) => void (tabs[which] = await reload(tab, lastAction)),
         });
       }
@@ -275,10 +275,10 @@ describe('user lessons', () => {
     for (const text of ['# A', '# A b', '# A b c']) {
       localStorage.setItem('synod.lessons', JSON.stringify({ state: { lessons: [{ id: 'own-1', name: 'a', text }] } }));
       tab.events.dispatchEvent(Object.assign(new Event('storage'), { key: 'synod.lessons' }));
-      await tab.contentStore.sync();
+      await tab.lessonContentStore.sync();
     }
     tab.events.dispatchEvent(new Event('focus'));
-    await tab.contentStore.sync();
+    await tab.lessonContentStore.sync();
     expect(tab.lessons().map(({ text }) => text)).toEqual(['# A b c']);
   });
 
@@ -309,8 +309,8 @@ describe('user lessons', () => {
     const profileWith = async (text: string, stop: number): Promise<Tab> => {
       await newProfile();
       const tab = await openTab();
-      tab.contentStore.edit('lesson/own-1', null, { name: text, text });
-      tab.contentStore.edit('progress/own-1', null, { stop, answers: {}, done: false });
+      tab.lessonContentStore.edit('lesson/own-1', null, { name: text, text });
+      tab.lessonContentStore.edit('progress/own-1', null, { stop, answers: {}, done: false });
       return tab;
     };
     const file = await backUp(await profileWith('home', 5));

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ChunkedArray } from './chunked-array.ts';
 import { digestText, digestValue, makeDigest, addIntegerToDigest, formatDigest } from './digest.ts';
-import { comesBefore, Heap, type HeapKey } from './heap.ts';
-import { randomBelow, randomBetween, randomChance, cloneStream, makeRandomStream, nextUint32 } from './prng.ts';
+import { heapKeyPrecedes, Heap, type HeapKey } from './heap.ts';
+import { randomBelow, randomBetween, randomChance, cloneRandomStream, makeRandomStream, nextUint32 } from './prng.ts';
 import { formatAddress, USER_CLIENT_ID } from './units.ts';
 
 describe('heap', () => {
@@ -15,7 +15,7 @@ describe('heap', () => {
         const ordered = items.map((x, sequence) => ({ ...x, sequence }));
         for (const x of ordered) heap.push(x);
         const popped = ordered.map(() => heap.pop()!);
-        expect(popped).toEqual([...ordered].sort((a, b) => (comesBefore(a, b) ? -1 : 1)));
+        expect(popped).toEqual([...ordered].sort((a, b) => (heapKeyPrecedes(a, b) ? -1 : 1)));
         expect(heap.pop()).toBeUndefined();
       }),
     );
@@ -91,7 +91,7 @@ describe('random streams', () => {
 
   it('advance independently after cloning', () => {
     const s = makeRandomStream(7, 'x');
-    const copy = cloneStream(s);
+    const copy = cloneRandomStream(s);
     expect(nextUint32(copy)).toBe(nextUint32(s));
   });
 

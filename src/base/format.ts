@@ -2,7 +2,7 @@
 import { formatInteger, formatAddress, type Micros, type NodeId } from './units.ts';
 
 /** Formats a count with its noun: `1 vote`, `2,400 votes`. */
-export const plural = (n: number, singular: string, pluralForm = `${singular}s`): string =>
+export const pluralize = (n: number, singular: string, pluralForm = `${singular}s`): string =>
   `${formatInteger(n)} ${n === 1 ? singular : pluralForm}`;
 
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { deserializeGraph, listObjectShapes, serializeGraph } from './graph-serializer.ts';
+import { deserializeGraph, listSerializedShapes, serializeGraph } from './graph-serializer.ts';
 
 class Point {
   private x = 1;
@@ -53,7 +53,7 @@ describe('object graph serialization', () => {
   });
 
   it('lists the object shapes in a serialized graph', () => {
-    expect(listObjectShapes(serializeGraph([{ a: 1, b: { a: 2 } }, new Point()], CLASSES))).toEqual([
+    expect(listSerializedShapes(serializeGraph([{ a: 1, b: { a: 2 } }, new Point()], CLASSES))).toEqual([
       ' a',
       ' a b',
       'Map',

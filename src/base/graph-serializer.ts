@@ -4,7 +4,7 @@
 import { assert } from './assert.ts';
 
 /** The serializable classes, keyed by their name in the serialized text. */
-export type ClassRegistry = Readonly<Record<string, new (...args: never[]) => object>>;
+export type SerializableClasses = Readonly<Record<string, new (...args: never[]) => object>>;
 
 /** An object's class or container type, followed by its field names. */
 type ObjectShape = readonly [kind: string, ...fields: string[]];
@@ -27,7 +27,7 @@ const SPECIAL_VALUES: readonly (readonly [string, unknown])[] = [
 // object visited. Special values are written as ['NaN'] and so on.
 
 /** @throws AssertionFailure if the graph contains a function or an instance of an unknown class. */
-export function serializeGraph(root: unknown, classes: ClassRegistry): string {
+export function serializeGraph(root: unknown, classes: SerializableClasses): string {
   const names = new Map<object, string>(Object.entries(classes).map(([name, c]) => [c.prototype as object, name]));
   const visited = new Map<object, number>();
   const shapes = new Map<string, number>();
@@ -85,7 +85,7 @@ function encodeSpecialValue(value: unknown): readonly [string] {
  * Inverse of `serializeGraph`.
  * @throws if the text is malformed or names an unknown class.
  */
-export function deserializeGraph(text: string, classes: ClassRegistry): unknown {
+export function deserializeGraph(text: string, classes: SerializableClasses): unknown {
   const [keys, body] = JSON.parse(text) as [string[], unknown];
   const shapes = keys.map((key) => key.split(' ') as unknown as ObjectShape);
   const visited: object[] = [];
@@ -122,4 +122,4 @@ export function deserializeGraph(text: string, classes: ClassRegistry): unknown 
 }
 
 /** Returns the sorted object shapes in a serialized graph. The shapes must not change while older texts have to stay readable. */
-export const listObjectShapes = (text: string): readonly string[] => [...(JSON.parse(text) as [string[], unknown])[0]].sort();
+export const listSerializedShapes = (text: string): readonly string[] => [...(JSON.parse(text) as [string[], unknown])[0]].sort();

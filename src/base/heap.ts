@@ -8,7 +8,7 @@ export interface HeapKey {
 }
 
 /** Whether `a` sorts before `b`. The order is total because sequence numbers are unique. */
-export const comesBefore = (a: HeapKey, b: HeapKey): boolean =>
+export const heapKeyPrecedes = (a: HeapKey, b: HeapKey): boolean =>
   a.at !== b.at ? a.at < b.at : a.rank !== b.rank ? a.rank < b.rank : a.sequence < b.sequence;
 
 /** A min-heap. Mutable; copy with `clone()`, which shares the items. */
@@ -68,7 +68,7 @@ export class Heap<T extends HeapKey> {
     const item = items[i]!;
     while (i > 0) {
       const parent = (i - 1) >> 1;
-      if (!comesBefore(item, items[parent]!)) break;
+      if (!heapKeyPrecedes(item, items[parent]!)) break;
       items[i] = items[parent]!;
       i = parent;
     }
@@ -81,8 +81,8 @@ export class Heap<T extends HeapKey> {
     const half = items.length >> 1;
     while (i < half) {
       let child = 2 * i + 1;
-      if (child + 1 < items.length && comesBefore(items[child + 1]!, items[child]!)) child++;
-      if (!comesBefore(items[child]!, item)) break;
+      if (child + 1 < items.length && heapKeyPrecedes(items[child + 1]!, items[child]!)) child++;
+      if (!heapKeyPrecedes(items[child]!, item)) break;
       items[i] = items[child]!;
       i = child;
     }

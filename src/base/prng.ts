@@ -2,7 +2,7 @@
 // The generator is sfc32 (Chris Doty-Humphrey, PractRand). It has four words of state and uses only integers, so it gives the same results
 // in every engine.
 
-/** State of one pseudorandom stream. Mutable; copy with `cloneStream`. */
+/** State of one pseudorandom stream. Mutable; copy with `cloneRandomStream`. */
 export interface RandomStream {
   a: number;
   b: number;
@@ -19,7 +19,7 @@ export function makeRandomStream(seed: number, name: string): RandomStream {
   return stream;
 }
 
-export const cloneStream = (s: RandomStream): RandomStream => ({ a: s.a, b: s.b, c: s.c, counter: s.counter });
+export const cloneRandomStream = (s: RandomStream): RandomStream => ({ a: s.a, b: s.b, c: s.c, counter: s.counter });
 
 /** Returns a random integer in [0, 2³²). */
 export function nextUint32(s: RandomStream): number {

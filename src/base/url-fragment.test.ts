@@ -2,23 +2,23 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { titleToFileName, titleToLessonId, titleToUrlSlug } from './slug.ts';
 import {
-  escapeFragmentReadably,
-  findTraceParams,
+  encodeReadableUrlValue,
+  findTraceUrlParams,
   formatFragment,
   parseEventNumber,
   parseFragment,
   withFragment,
-  type FragmentValues,
+  type UrlFragmentInput,
 } from './url-fragment.ts';
 
 const SEEDED = { seed: 21, numRuns: 150 };
 
 /** The parameters that `parseFragment` must return for formatted values. */
-const asParams = (values: FragmentValues): Map<string, string> =>
+const asParams = (values: UrlFragmentInput): Map<string, string> =>
   new Map(Object.entries(values).map(([name, value]) => [name, value === true ? '' : String(value)]));
 
 describe('released fragments', () => {
-  it.each<[string, FragmentValues, typeof escapeFragmentReadably?]>([
+  it.each<[string, UrlFragmentInput, typeof encodeReadableUrlValue?]>([
     ['', {}],
     ['embed', { embed: true }],
     ['projector', { projector: true }],
@@ -29,9 +29,9 @@ describe('released fragments', () => {
     ['lesson=leader-dies', { lesson: 'leader-dies' }],
     ['lesson-text=abc-_', { 'lesson-text': 'abc-_' }],
     ['practise=leader&seed=7', { practise: 'leader', seed: 7 }],
-    ['compare=costs&seeds=20&with=nodes=3+delay=5ms', { compare: 'costs', seeds: 20, with: 'nodes=3 delay=5ms' }, escapeFragmentReadably],
-    ['measure=window&values=1,4&warm-up=1s', { measure: 'window', values: '1,4', 'warm-up': '1s' }, escapeFragmentReadably],
-    ['explore=crashes:1,timers:2&condition=leader+n3', { explore: 'crashes:1,timers:2', condition: 'leader n3' }, escapeFragmentReadably],
+    ['compare=costs&seeds=20&with=nodes=3+delay=5ms', { compare: 'costs', seeds: 20, with: 'nodes=3 delay=5ms' }, encodeReadableUrlValue],
+    ['measure=window&values=1,4&warm-up=1s', { measure: 'window', values: '1,4', 'warm-up': '1s' }, encodeReadableUrlValue],
+    ['explore=crashes:1,timers:2&condition=leader+n3', { explore: 'crashes:1,timers:2', condition: 'leader n3' }, encodeReadableUrlValue],
   ])('formats and parses #%s', (fragment, values, escape = encodeURIComponent) => {
     expect(formatFragment(values, escape)).toBe(fragment);
     expect(parseFragment(`https://example.org/?a=b#${fragment}`)).toEqual(asParams(values));
@@ -46,7 +46,7 @@ it('round-trips any values with both escape functions', () => {
   const value = fc.oneof(fc.string({ unit: 'grapheme' }), fc.string(), fc.nat(), fc.constant(true));
   fc.assert(
     fc.property(fc.dictionary(fc.stringMatching(/^[a-z][a-z-]*$/), value), (values) => {
-      for (const escape of [encodeURIComponent, escapeFragmentReadably])
+      for (const escape of [encodeURIComponent, encodeReadableUrlValue])
         expect(parseFragment(new URL(withFragment('https://example.org/#old', formatFragment(values, escape))).hash)).toEqual(
           asParams(values),
         );
@@ -79,7 +79,7 @@ it('accepts only plain event numbers', () => {
 });
 
 it('finds packed traces in HTML and in wrapped links', () => {
-  expect(findTraceParams('<a href="x#trace=a-1&amp;event=2">x#trace=a-1</a> https://scan/?url=x%23trace%3Db_2%26event')).toEqual([
+  expect(findTraceUrlParams('<a href="x#trace=a-1&amp;event=2">x#trace=a-1</a> https://scan/?url=x%23trace%3Db_2%26event')).toEqual([
     'a-1',
     'b_2',
   ]);

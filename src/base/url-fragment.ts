@@ -5,7 +5,7 @@
 export type FragmentParams = ReadonlyMap<string, string>;
 
 /** Parameters to format, in order. `true` is written as a flag. `false` and `null` are omitted. */
-export type FragmentValues = Readonly<Record<string, string | number | boolean | null>>;
+export type UrlFragmentInput = Readonly<Record<string, string | number | boolean | null>>;
 
 /**
  * Parses the text after the first `#`, or the whole text if it has no `#`. A further `#` separates parameters like `&`, because users
@@ -32,14 +32,14 @@ function decodeComponent(text: string): string {
 }
 
 /** Formats a fragment without its leading `#`. */
-export const formatFragment = (values: FragmentValues, escape: (text: string) => string = encodeURIComponent): string =>
+export const formatFragment = (values: UrlFragmentInput, escape: (text: string) => string = encodeURIComponent): string =>
   Object.entries(values)
     .filter(([, value]) => value !== null && value !== false)
     .map(([name, value]) => (value === true ? name : `${name}=${escape(String(value))}`))
     .join('&');
 
 /** Escapes a value that people read and edit: `,`, `:` and `=` are kept, and a space becomes `+`. */
-export const escapeFragmentReadably = (text: string): string =>
+export const encodeReadableUrlValue = (text: string): string =>
   encodeURIComponent(text)
     .replace(/%2C|%3A|%3D/g, decodeURIComponent)
     .replaceAll('%20', '+');
@@ -60,6 +60,6 @@ export function findUrlFragments(text: string): FragmentParams[] {
 }
 
 /** Returns the distinct `trace` values in plain text or HTML, including those in links that a mail scanner has percent-encoded. */
-export const findTraceParams = (text: string): string[] => [
+export const findTraceUrlParams = (text: string): string[] => [
   ...new Set(Array.from(text.matchAll(/(?:[#&;]|%23)trace(?:=|%3D)([\w-]+)/gi), (match) => match[1]!)),
 ];

@@ -2,14 +2,14 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { RejectedError } from '../runtime/host/rejected-error.ts';
+import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { PACKAGE_ROOT } from './package-root.ts';
 
 /** Returns the path of a file in dist/. Throws if the file is missing and the build does not produce it. */
 export function resolveDistFile(name: string): string {
   const path = join(PACKAGE_ROOT, 'dist', name);
   if (!existsSync(path)) buildPage();
-  if (!existsSync(path)) throw new RejectedError('The app could not be built; npm run build says why.');
+  if (!existsSync(path)) throw new UserFacingError('The app could not be built; npm run build says why.');
   return path;
 }
 

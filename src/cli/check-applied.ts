@@ -1,7 +1,7 @@
 // Checks state machine application from the event log alone: slots are applied in order and once, results match the checker's reference
 // machine, digests agree per slot, each command takes effect once, and no reply precedes its command's application.
 import { findResultViolation, ReferenceStateMachine } from './reference-machine.ts';
-import type { AppliedCommandResult, EventLogHeader, EventLogLine, EventLogLineOf, ViolationReporter } from './event-file.ts';
+import type { AppliedCommandResult, EventLogHeader, EventLogLine, EventLogLineOfKind, ViolationReporter } from './event-file.ts';
 
 export class AppliedLogChecker {
   private readonly next = new Map<string, number>();
@@ -42,7 +42,7 @@ export class AppliedLogChecker {
     return (this.applied.get(session) ?? 0) >= sequence;
   }
 
-  private apply(line: EventLogLineOf<'apply'>): void {
+  private apply(line: EventLogLineOfKind<'apply'>): void {
     const node = line.node;
     const next = this.next.get(node) ?? line.slot;
     if (line.slot !== next) this.report('order', line, `${node} applies slot ${line.slot}; expected ${next}.`);
@@ -52,7 +52,7 @@ export class AppliedLogChecker {
     this.digest(line, line.slot, line.digest);
   }
 
-  private results(line: EventLogLineOf<'apply'>): void {
+  private results(line: EventLogLineOfKind<'apply'>): void {
     if (this.startsFromDisks) return;
     if (line.slot === this.machine.slot + 1) this.expected.set(line.slot, this.machine.run(line.entry));
     const expected = this.expected.get(line.slot);
@@ -69,12 +69,12 @@ export class AppliedLogChecker {
       this.report('digest', line, `${line.node}’s digest after slot ${slot} is ${digest}; another’s was ${before}.`);
   }
 
-  private checkpoint(line: EventLogLineOf<'checkpoint'>): void {
+  private checkpoint(line: EventLogLineOfKind<'checkpoint'>): void {
     const last = (this.next.get(line.node) ?? Infinity) - 1;
     if (line.index > last) this.report('checkpoint', line, `${line.node} has a checkpoint at ${line.index}; it has applied ${last} slots.`);
   }
 
-  private configuration(line: EventLogLineOf<'configuration'>): void {
+  private configuration(line: EventLogLineOfKind<'configuration'>): void {
     const text = JSON.stringify([line.from, line.members]);
     const before = this.members.get(line.slot);
     if (before !== undefined && before !== text) this.report('agreement', line, `Slot ${line.slot} gives two configurations.`);
@@ -82,7 +82,7 @@ export class AppliedLogChecker {
   }
 
   // Reads that bypass the log are never applied, so they are exempt.
-  private reply({ message: m, ...line }: EventLogLineOf<'send'>): void {
+  private reply({ message: m, ...line }: EventLogLineOfKind<'send'>): void {
     if (m.type !== 'Reply' || m.mode !== 'log' || this.startsFromDisks || this.hasApplied(m.session, m.sequence)) return;
     this.report('answered-early', line, `Request ${m.sequence} of session ${m.session} is answered; nobody has applied it.`);
   }

@@ -6,12 +6,12 @@ import {
   higherBallot,
   serializeEntry,
   type Ballot,
-  type Configuration,
+  type EventLogMembership,
   type DiskRecord,
-  type Entry,
+  type EventLogEntry,
   type EventLogHeader,
   type EventLogLine,
-  type EventLogLineOf,
+  type EventLogLineOfKind,
   type Message,
   type ViolationReporter,
 } from './event-file.ts';
@@ -19,7 +19,7 @@ import {
 type PromiseMessage = Extract<Message, { type: 'Promise' }>;
 
 interface Votes {
-  readonly entry: Entry;
+  readonly entry: EventLogEntry;
   /** Nodes that have synced this vote at any time. */
   readonly who: Set<string>;
 }
@@ -35,7 +35,7 @@ export class BallotChecker {
   /** Synced votes, keyed by slot and then by ballot. */
   private readonly votes = new Map<number, Map<Ballot, Votes>>();
   private readonly chosen = new Map<number, string>();
-  private readonly configurations: Configuration[];
+  private readonly configurations: EventLogMembership[];
   /** True if the run starts from existing disks. Earlier promises, and entries chosen by truncated votes, are then unknown. */
   private readonly startsFromDisks: boolean;
   private readonly report: ViolationReporter;
@@ -107,7 +107,7 @@ export class BallotChecker {
     }
   }
 
-  private deliver(line: EventLogLineOf<'deliver'>): void {
+  private deliver(line: EventLogLineOfKind<'deliver'>): void {
     const sent = this.promisesInFlight.get(line.id);
     if (sent === undefined) return;
     const { ballot } = sent.message;
@@ -115,7 +115,7 @@ export class BallotChecker {
     this.promises.set(ballot, bySender.set(sent.from, sent.message));
   }
 
-  private promise(line: EventLogLineOf<'promise' | 'vote'>): void {
+  private promise(line: EventLogLineOfKind<'promise' | 'vote'>): void {
     const node = line.node;
     const before = this.promised.get(node) ?? 'none';
     const verb = line.kind === 'vote' ? 'votes in' : 'promises';
@@ -124,7 +124,7 @@ export class BallotChecker {
     this.promised.set(node, higherBallot(before, line.ballot));
   }
 
-  private lead(line: EventLogLineOf<'lead'>): void {
+  private lead(line: EventLogLineOfKind<'lead'>): void {
     const promises = this.promises.get(line.ballot) ?? new Map<string, PromiseMessage>();
     const who = new Set(promises.keys());
     if (!this.startsFromDisks && !this.configurations.some((c) => this.isQuorum('phase1', who, c.members)))
@@ -139,13 +139,13 @@ export class BallotChecker {
     this.reported.set(line.ballot, best);
   }
 
-  private checkAdoption(line: EventLogLineOf<'propose'>): void {
+  private checkAdoption(line: EventLogLineOfKind<'propose'>): void {
     const found = this.reported.get(line.ballot)?.get(line.slot);
     if (found !== undefined && found.entry !== serializeEntry(line.entry))
       this.report('adoption', line, `${line.node} proposes another entry for slot ${line.slot} than the one reported in ${found.ballot}.`);
   }
 
-  private checkSingleProposal(line: EventLogLineOf<'propose' | 'vote'>): void {
+  private checkSingleProposal(line: EventLogLineOfKind<'propose' | 'vote'>): void {
     const key = `${line.slot}@${line.ballot}`;
     const text = serializeEntry(line.entry);
     const before = this.proposed.get(key);
@@ -155,7 +155,7 @@ export class BallotChecker {
   }
 
   // When a slot is first reported as chosen, a quorum of votes in one ballot must be durable.
-  private checkVoteQuorum(line: EventLogLineOf<'chosen'>): void {
+  private checkVoteQuorum(line: EventLogLineOfKind<'chosen'>): void {
     if (this.startsFromDisks || this.chosen.has(line.slot)) return;
     const members = this.membersFor(line.slot);
     const votes = this.votes.get(line.slot)?.values() ?? [];
@@ -187,7 +187,7 @@ export class BallotChecker {
     return true;
   }
 
-  private checkAgreement(line: EventLogLineOf<'chosen' | 'apply'>): void {
+  private checkAgreement(line: EventLogLineOfKind<'chosen' | 'apply'>): void {
     const text = serializeEntry(line.entry);
     const before = this.chosen.get(line.slot);
     if (before !== undefined && before !== text)

@@ -1,7 +1,7 @@
 // Checks linearizability from the event log alone. For each key, searches for an order of operations, each taking effect between its
 // request and reply, that explains every reply. The search is memoized (Wing and Gong; Lowe).
 import { applyReferenceOperation, type ReferenceKeyState } from './reference-machine.ts';
-import type { EventLogLine, EventLogLineOf, Operation, ViolationReporter, Result } from './event-file.ts';
+import type { EventLogLine, EventLogLineOfKind, Operation, ViolationReporter, Result } from './event-file.ts';
 
 interface Call {
   readonly line: EventLogLine;
@@ -64,7 +64,7 @@ export class LinearizabilityChecker {
   }
 
   // A reply still in flight at the end of the log counts from when it was sent. A reply that the client received takes precedence.
-  private sent({ message: m, event }: EventLogLineOf<'send'>): void {
+  private sent({ message: m, event }: EventLogLineOfKind<'send'>): void {
     if (m.type !== 'Reply') return;
     const call = this.open.get(`${m.session}#${m.sequence}`);
     if (call !== undefined) call.firstSentReply ??= { result: m.result, stale: m.mode === 'stale', answered: event };

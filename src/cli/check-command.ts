@@ -5,7 +5,7 @@ import { readInputLines } from './files.ts';
 import { printStdout } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 
-export async function checkCommand({ files, progress }: CliOptions): Promise<ExitCode> {
+export async function runCheckSubcommand({ files, progress }: CliOptions): Promise<ExitCode> {
   const name = files[0]!;
   const work = async (reporter: ProgressReporter): Promise<EventLogCheckResult> => {
     const checker = new EventLogChecker();

@@ -7,7 +7,7 @@ import {
   type DiskRecord,
   type EventLogHeader,
   type EventLogLine,
-  type EventLogLineOf,
+  type EventLogLineOfKind,
   type ViolationReporter,
 } from './event-file.ts';
 
@@ -69,12 +69,12 @@ export class DurabilityChecker {
     this.onDurable(node, record, line);
   }
 
-  private sync(node: string, line: EventLogLineOf<'sync'>): void {
+  private sync(node: string, line: EventLogLineOfKind<'sync'>): void {
     for (const [lsn, record] of [...this.diskOf(node).pending]) if (lsn <= line.lsn) this.markDurable(node, lsn, record, line);
   }
 
   // Unsynced records that survive a crash become durable.
-  private crash(node: string, line: EventLogLineOf<'crash'>): void {
+  private crash(node: string, line: EventLogLineOfKind<'crash'>): void {
     const disk = this.diskOf(node);
     for (const lsn of line.lost) {
       if (lsn <= disk.synced) this.report('durability', line, `${node}’s record ${lsn} was synced, and is gone.`);
@@ -83,13 +83,13 @@ export class DurabilityChecker {
     for (const [lsn, record] of [...disk.pending]) this.markDurable(node, lsn, record, line);
   }
 
-  private restart(node: string, line: EventLogLineOf<'restart'>): void {
+  private restart(node: string, line: EventLogLineOfKind<'restart'>): void {
     const { highestSent } = this.diskOf(node);
     if (line.damage === null && compareBallots(line.promised, highestSent) < 0)
       this.report('durability', line, `${node} comes back with the promise ${line.promised}; it had answered or asked in ${highestSent}.`);
   }
 
-  private send(line: EventLogLineOf<'send'>): void {
+  private send(line: EventLogLineOfKind<'send'>): void {
     const { from, message: m } = line;
     if (m.type !== 'Promise' && m.type !== 'Prepare' && m.type !== 'Accepted') return;
     const disk = this.diskOf(from);
@@ -99,7 +99,7 @@ export class DurabilityChecker {
     if (!known || !voted) this.report('sent-before-sync', line, `${from} sends ${m.type} in ${m.ballot}; no record of it is synced.`);
   }
 
-  private truncate(node: string, line: EventLogLineOf<'truncate'>): void {
+  private truncate(node: string, line: EventLogLineOfKind<'truncate'>): void {
     if (this.diskOf(node).checkpoint < line.index)
       this.report('cut-before-sync', line, `${node} cuts its log up to ${line.index}; no checkpoint that covers it is synced.`);
   }

@@ -3,27 +3,27 @@ import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../base/tier-testing.ts';
 import type { DiskRecord } from '../protocols/paxos/algorithm/records.ts';
 import { PAXOS_RULE_SWITCH_NAMES, type PaxosRuleSwitch } from '../protocols/paxos/algorithm/switches.ts';
-import { openScenario } from '../core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
-import { runSeed } from '../core/search/run-seed.ts';
+import { runFuzzSeed } from '../core/search/run-seed.ts';
 import { EventLinesWriter } from '../protocols/paxos/exports/event-lines.ts';
-import { executeLinearRun, type LinearRun } from '../core/trace/exports/replay-events.ts';
+import { replayFlattenedRun, type FlattenedRun } from '../core/trace/exports/replay-events.ts';
 import { writeExportLines } from '../core/trace/exports/writer.ts';
 import { checkEventLog, EVENT_LOG_RULES, type EventLogCheckResult } from './check-events.ts';
 
-const checkRun = (course: LinearRun): EventLogCheckResult =>
-  checkEventLog(writeExportLines(new EventLinesWriter(course.header), executeLinearRun(course)));
+const checkRun = (course: FlattenedRun): EventLogCheckResult =>
+  checkEventLog(writeExportLines(new EventLinesWriter(course.header), replayFlattenedRun(course)));
 
 describe('runs with all rules on', () => {
   for (const { seeds, label, tags } of seedRangesByTier({ quick: 2, slow: 6, soak: 40 }))
     it(`pass every check in random worlds with random faults: ${label}`, { tags }, () => {
-      for (const seed of seeds) expect([seed, checkRun(runSeed(seed)).problems]).toEqual([seed, []]);
+      for (const seed of seeds) expect([seed, checkRun(runFuzzSeed(seed)).problems]).toEqual([seed, []]);
     });
 
   it('of built-in scenarios pass, except those that deliberately disable a rule', { tags: ['soak'] }, () => {
     const broken: Record<string, readonly string[]> = {};
     for (const w of BUILT_IN_SCENARIOS) {
-      const opened = openScenario(w.text);
+      const opened = loadAndSetUpScenario(w.text);
       if (!opened.ok) throw new Error(opened.error);
       const { header, journal, startEvent } = opened.value;
       if (header.config.protocol !== 'multi-paxos') continue; // The `events` export format supports only Multi-Paxos.
@@ -71,7 +71,7 @@ describe('worlds with a disabled rule', () => {
     it(`${name} is caught: ${EVENT_LOG_RULES[rule]}`, () => {
       const found = new Set<string>();
       for (let seed = firstSeed; seed < firstSeed + 40 && !found.has(rule); seed++) {
-        const run = runSeed(seed, { switches: [name], maxEvents: 1500 });
+        const run = runFuzzSeed(seed, { switches: [name], maxEvents: 1500 });
         if (run.kind !== 'failed') for (const p of checkRun(run).problems) found.add(p.rule);
       }
       expect([...found]).toContain(rule);
@@ -131,7 +131,7 @@ describe('a lease with a disabled rule', () => {
       [`break=${name}`, ['linearizability']],
       ['', []],
     ] as const) {
-      const opened = openScenario(scenario(broken));
+      const opened = loadAndSetUpScenario(scenario(broken));
       if (!opened.ok) throw new Error(opened.error);
       const { header, journal, startEvent } = opened.value;
       expect(checkRun({ header, journal, events: startEvent + 200 }).problems.map((p) => p.rule)).toEqual(rules);
@@ -156,7 +156,7 @@ const vote = (round: number, node: number, value: string): DiskRecord => ({
 
 describe('a run that starts from existing disks', () => {
   it('fails if it chooses a different entry than the disks had chosen', () => {
-    const opened = openScenario('cluster 3 exact election=lazy\n');
+    const opened = loadAndSetUpScenario('cluster 3 exact election=lazy\n');
     if (!opened.ok) throw new Error(opened.error);
     const { config } = opened.value.header;
     const startWith = (...votes: readonly DiskRecord[]): readonly string[] => {
@@ -241,8 +241,8 @@ describe('event logs from a system without versions', () => {
 
 describe('malformed event logs', () => {
   it('are rejected', () => {
-    const run = runSeed(1, { switches: [], maxEvents: 100 });
-    const [header, first, second] = writeExportLines(new EventLinesWriter(run.header), executeLinearRun(run));
+    const run = runFuzzSeed(1, { switches: [], maxEvents: 100 });
+    const [header, first, second] = writeExportLines(new EventLinesWriter(run.header), replayFlattenedRun(run));
     const rules = (lines: readonly string[]): readonly string[] => checkEventLog(lines).problems.map((p) => p.rule);
     expect(rules([header!, first!, second!])).toEqual([]);
     for (const lines of [[], ['x'], [first!], [header!, second!, first!], [header!, '{"event":1'], [header!, 'null']])

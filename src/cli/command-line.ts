@@ -1,7 +1,7 @@
 // Parses command-line arguments into options, help text or a usage error.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { plural } from '../base/format.ts';
+import { pluralize } from '../base/format.ts';
 import { readMicros } from '../core/scenario/token-reader.ts';
 import {
   hasHelpFlag,
@@ -20,8 +20,8 @@ import {
   formatCommandHelp,
   HTML_FORMAT,
   HANDOUT_KINDS,
-  LESSON_FORMAT,
-  type BoundOptionName,
+  LESSON_EXPORT_FORMAT,
+  type ModelCheckLimitOption,
   type CliInvocation,
   type CliCommandSpec,
   type CliCommandName,
@@ -29,7 +29,7 @@ import {
 } from './help.ts';
 import { PACKAGE_ROOT } from './package-root.ts';
 
-export { EXIT_CODES, HTML_FORMAT, LESSON_FORMAT, SVG_FORMAT, type ExitCode } from './help.ts';
+export { EXIT_CODES, HTML_FORMAT, LESSON_EXPORT_FORMAT, SVG_FORMAT, type ExitCode } from './help.ts';
 
 export interface CliOptions {
   readonly command: CliCommandName;
@@ -49,7 +49,7 @@ export interface CliOptions {
   readonly browser: boolean;
   readonly can: string | null;
   /** Model checker limits for `synod explore`, keyed by option name. Contains only the options that were given. */
-  readonly bounds: Readonly<Partial<Record<BoundOptionName, number>>>;
+  readonly bounds: Readonly<Partial<Record<ModelCheckLimitOption, number>>>;
 }
 
 /** A command to run, text to print, or a usage error. */
@@ -122,10 +122,11 @@ function findUsageProblem({ command, files, format, branch }: CliOptions, { file
   if (command === 'handout' && !HANDOUT_KINDS.includes(files[0] ?? ''))
     return `${files[0] ?? 'Nothing'} is no handout; expected one of ${HANDOUT_KINDS.join(', ')}.`;
   if (files.length < min || files.length > max)
-    return `${command} has ${plural(files.length, 'file')}; expected ${min}${max > min ? ' or more' : ''}.`;
+    return `${command} has ${pluralize(files.length, 'file')}; expected ${min}${max > min ? ' or more' : ''}.`;
   if (files.filter((f) => f === '-').length > 1) return 'Standard input is named twice; it can be read once.';
   if (format === HTML_FORMAT && branch !== null) return '--branch is no option of html: the page has every branch.';
-  if (format === LESSON_FORMAT && branch !== null) return '--branch is no option of lesson: its bookmarks are those of the current branch.';
+  if (format === LESSON_EXPORT_FORMAT && branch !== null)
+    return '--branch is no option of lesson: its bookmarks are those of the current branch.';
   if (command === 'export' && format === null) return `export has no --format; expected one of ${CLI_EXPORT_FORMATS.join(', ')}.`;
   return null;
 }

@@ -5,7 +5,7 @@ import { lessonForEngine3, ENGINE_3_ONLY_SCENARIO, STALE_READ_SCENARIOS } from '
 import { declaredEngineVersion, insertEngineDirective } from '../core/scenario/engine-line.ts';
 import { EXPORT_FORMATS } from '../core/trace/exports/exports.ts';
 import { ENGINE_VERSION } from '../core/trace/version.ts';
-import { runCli, runCliAllowingLegacy } from './testing.ts';
+import { runCli, runCliWithLegacyFallback } from './testing.ts';
 
 const NAMED = insertEngineDirective(ENGINE_3_ONLY_SCENARIO, 3);
 const NOTICE: unknown = expect.stringContaining('Running on engine 3');
@@ -13,7 +13,7 @@ const NOTICE: unknown = expect.stringContaining('Running on engine 3');
 describe('run', () => {
   it.each([[[]], [['--seed', '9', '--until', '2s']]])('writes a trace of the fallback engine, with options %j', async (options) => {
     const { out } = await runCli(['run', '-', ...options], NAMED);
-    expect(await runCliAllowingLegacy(['run', '-', ...options], ENGINE_3_ONLY_SCENARIO)).toEqual({ code: 0, out, err: NOTICE });
+    expect(await runCliWithLegacyFallback(['run', '-', ...options], ENGINE_3_ONLY_SCENARIO)).toEqual({ code: 0, out, err: NOTICE });
     expect(detectTraceEngine(out)).toBe(3);
     expect(await runCli(['verify', '-'], out)).toMatchObject({ code: 0, out: expect.stringContaining('equal') });
   });
@@ -21,7 +21,11 @@ describe('run', () => {
   it('rejects a fallback that violates an invariant before --until, but reports the violation on a named engine', async () => {
     const text = STALE_READ_SCENARIOS.onlyOnEngine3.replace(/run 20ms\n$/, '');
     const args = ['run', '-', '--until', '1s'];
-    expect(await runCliAllowingLegacy(args, text)).toEqual({ code: 3, out: '', err: expect.stringContaining('cannot be the fallback') });
+    expect(await runCliWithLegacyFallback(args, text)).toEqual({
+      code: 3,
+      out: '',
+      err: expect.stringContaining('cannot be the fallback'),
+    });
     expect(await runCli(args, insertEngineDirective(text, 3))).toMatchObject({ code: 1, err: expect.stringContaining('I10') });
   });
 });
@@ -29,11 +33,11 @@ describe('run', () => {
 it.each([...EXPORT_FORMATS.map((e) => e.id), 'svg'])('export as %s gives the same output as for the trace', async (format) => {
   const args = ['export', '-', '--format', format];
   const { out } = await runCli(args, (await runCli(['run', '-'], NAMED)).out);
-  expect(await runCliAllowingLegacy(args, ENGINE_3_ONLY_SCENARIO)).toEqual({ code: 0, out, err: NOTICE });
+  expect(await runCliWithLegacyFallback(args, ENGINE_3_ONLY_SCENARIO)).toEqual({ code: 0, out, err: NOTICE });
 });
 
 it('show describes the run of the fallback engine', async () =>
-  expect(await runCliAllowingLegacy(['show', '-'], ENGINE_3_ONLY_SCENARIO)).toEqual({
+  expect(await runCliWithLegacyFallback(['show', '-'], ENGINE_3_ONLY_SCENARIO)).toEqual({
     code: 0,
     out: expect.stringMatching(/n2 .*candidate/),
     err: NOTICE,
@@ -54,7 +58,7 @@ describe('scenario', () => {
 
   it.each([[[]], [['--json']]])('writes the fallback engine, and the output gives the same run, with options %j', async (form) => {
     const text = ENGINE_3_ONLY_SCENARIO.replace('cluster 3', 'cluster 3 exact');
-    const converted = await runCliAllowingLegacy(['scenario', '-', ...form], text);
+    const converted = await runCliWithLegacyFallback(['scenario', '-', ...form], text);
     expect([declaredEngineVersion(converted.out), converted.err]).toEqual([3, NOTICE]);
     expect(await runCli(['run', '-'], converted.out)).toEqual(await runCli(['run', '-'], insertEngineDirective(text, 3)));
   });
@@ -69,7 +73,7 @@ describe('a lesson', () => {
     const args = [...command.split(' '), '-'];
     const named = await runCli(args, lessonForEngine3('- Engine: 3'));
     expect(named).toEqual({ code: 0, out: expect.stringContaining(expected), err: '' });
-    expect(await runCliAllowingLegacy(args, lessonForEngine3())).toEqual({ ...named, err: NOTICE });
+    expect(await runCliWithLegacyFallback(args, lessonForEngine3())).toEqual({ ...named, err: NOTICE });
   });
 
   it.each([

@@ -116,16 +116,16 @@ const header = v.object({
 
 export type Ballot = string;
 export type Operation = v.InferOutput<typeof operation>;
-export type Command = v.InferOutput<typeof command>;
+export type EventLogCommand = v.InferOutput<typeof command>;
 export type Result = v.InferOutput<typeof result>;
-export type Entry = v.InferOutput<typeof entry>;
-export type Configuration = v.InferOutput<typeof configuration>;
+export type EventLogEntry = v.InferOutput<typeof entry>;
+export type EventLogMembership = v.InferOutput<typeof configuration>;
 export type DiskRecord = v.InferOutput<typeof record>;
 export type Message = v.InferOutput<typeof message>;
 export type AppliedCommandResult = v.InferOutput<typeof applied>;
 export type EventLogHeader = v.InferOutput<typeof header>;
 export type EventLogLine = v.InferOutput<typeof line>;
-export type EventLogLineOf<K extends EventLogLine['kind']> = Extract<EventLogLine, { readonly kind: K }>;
+export type EventLogLineOfKind<K extends EventLogLine['kind']> = Extract<EventLogLine, { readonly kind: K }>;
 
 /** Returns the parsed line, or an error message. */
 export const parseEventLogLine = (input: unknown): EventLogLine | string => read(line, input);
@@ -177,4 +177,4 @@ function splitBallot(text: Ballot): { readonly number: number; readonly name: st
 export const higherBallot = (a: Ballot, b: Ballot): Ballot => (compareBallots(a, b) >= 0 ? a : b);
 
 /** Serializes an entry for equality comparison. */
-export const serializeEntry = (of: Entry): string => JSON.stringify(of);
+export const serializeEntry = (of: EventLogEntry): string => JSON.stringify(of);

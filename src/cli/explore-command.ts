@@ -1,37 +1,37 @@
 // `synod explore`: model-checks every ordering of events from a point in a scenario. Prints the result as text or JSON, and can write each
 // history as a branch of a trace.
-import { capitalize, plural } from '../base/format.ts';
-import { titleOnlyAnnotations } from '../core/history/run-annotations.ts';
+import { capitalize, pluralize } from '../base/format.ts';
+import { makeRunAnnotations } from '../core/history/run-annotations.ts';
 import type { Run } from '../core/history/run.ts';
 import { drainGenerator } from '../core/history/searching.ts';
 import { isTraceText } from '../runtime/engines/trace-engine.ts';
 import {
   DEFAULT_STATE_LIMIT,
-  EXPLORER_FAULT_LABELS,
-  EXPLORER_FAULTS,
+  MODEL_CHECKER_FAULT_LABELS,
+  MODEL_CHECKER_FAULTS,
   ZERO_FAULT_COUNTS,
   type ExplorationBounds,
 } from '../core/search/bounds.ts';
 import type { ExplorationResult, ExplorerFinding } from '../features/explore/model/explore.ts';
 import { prepareExploration, type PreparedExploration } from '../features/explore/model/start-exploration.ts';
 import { describeExplorerAction } from '../features/explore/model/describe-action.ts';
-import type { LinearRun } from '../core/trace/exports/replay-events.ts';
+import type { FlattenedRun } from '../core/trace/exports/replay-events.ts';
 import { ENGINE_VERSION, writeTrace } from '../core/trace/trace-file.ts';
 import { unwrapOrReject } from '../runtime/host/handler-context.ts';
-import { RejectedError } from '../runtime/host/rejected-error.ts';
-import { openRunSource, type OpenedRunSource } from '../runtime/traces/open-source.ts';
-import { protocolTextsOf } from '../protocols/catalog.ts';
-import type { ProtocolTexts } from '../core/narration/protocol-texts.ts';
+import { UserFacingError } from '../runtime/host/rejected-error.ts';
+import { openTraceOrScenario, type OpenedTraceOrScenario } from '../runtime/traces/open-source.ts';
+import { protocolUiTextsOf } from '../protocols/catalog.ts';
+import type { ProtocolUiStrings } from '../core/narration/protocol-texts.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
-import { EXPLORE_BOUND_OPTIONS, type BoundOptionName } from './help.ts';
+import { MODEL_CHECK_LIMIT_OPTIONS, type ModelCheckLimitOption } from './help.ts';
 import { printStdout, writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
-import { readSourceWithEngine } from './scenario-source.ts';
+import { readTraceAndEngineVersion } from './scenario-source.ts';
 
-export async function exploreCommand(o: CliOptions): Promise<ExitCode> {
+export async function runExploreSubcommand(o: CliOptions): Promise<ExitCode> {
   const { title, course } = await openOnCurrentEngine(o.files[0]!);
   const event = o.event ?? course.events;
-  if (event > course.events) throw new RejectedError(`--event is ${event}; expected at most ${course.events}, where the scenario ends.`);
+  if (event > course.events) throw new UserFacingError(`--event is ${event}; expected at most ${course.events}, where the scenario ends.`);
   const work = async (reporter: ProgressReporter) => {
     const search = startSearch(o, { ...course, events: event });
     const result = await runSearch(search, reporter);
@@ -44,23 +44,23 @@ export async function exploreCommand(o: CliOptions): Promise<ExitCode> {
   return result.end === 'violation' ? EXIT_CODES.found : EXIT_CODES.done;
 }
 
-async function openOnCurrentEngine(name: string): Promise<OpenedRunSource> {
-  const source = await readSourceWithEngine(name);
+async function openOnCurrentEngine(name: string): Promise<OpenedTraceOrScenario> {
+  const source = await readTraceAndEngineVersion(name);
   const { engine } = source;
   if (engine < ENGINE_VERSION && !isTraceText(source.text))
-    throw new RejectedError(
+    throw new UserFacingError(
       `${name} needs engine ${engine}, but the model checker supports only engine ${ENGINE_VERSION}. Save it as a trace with \`synod run\`, then convert the trace with \`synod move\`.`,
     );
   if (engine < ENGINE_VERSION)
-    throw new RejectedError(
+    throw new UserFacingError(
       `${name} is a run of engine ${engine}; expected one of today’s engine, ${ENGINE_VERSION}. \`synod move\` moves it.`,
     );
-  return openRunSource(source);
+  return openTraceOrScenario(source);
 }
 
-function startSearch(o: CliOptions, { header, journal, events: event }: LinearRun): PreparedExploration {
+function startSearch(o: CliOptions, { header, journal, events: event }: FlattenedRun): PreparedExploration {
   const given: Partial<Record<keyof ExplorationBounds, number>> = {};
-  for (const [name, n] of Object.entries(o.bounds)) given[EXPLORE_BOUND_OPTIONS[name as BoundOptionName]] = n;
+  for (const [name, n] of Object.entries(o.bounds)) given[MODEL_CHECK_LIMIT_OPTIONS[name as ModelCheckLimitOption]] = n;
   const bounds = { ...ZERO_FAULT_COUNTS, states: DEFAULT_STATE_LIMIT, slots: null, ...given };
   return unwrapOrReject(drainGenerator(prepareExploration({ header, journal, event, bounds, condition: o.can })));
 }
@@ -77,7 +77,7 @@ async function runSearch({ work, bounds }: PreparedExploration, reporter: Progre
 function formatReport(title: string, search: PreparedExploration, result: ExplorationResult, steps: boolean): string {
   const { bounds, firstSlot, condition } = search;
   const lines = [
-    `${title}: ${plural(search.nodes, 'node')}`,
+    `${title}: ${pluralize(search.nodes, 'node')}`,
     `Messages arrive in any order, late or never${describeFaultBounds(bounds)}.`,
     '',
     describeOutcome(result),
@@ -85,7 +85,7 @@ function formatReport(title: string, search: PreparedExploration, result: Explor
   for (let slot = firstSlot; slot <= bounds.slots; slot++) {
     const entries = result.shown.filter((s) => s.what.kind === 'chosen' && s.what.slot === slot);
     const ifEmpty = result.end === 'every' ? ' nothing' : ' nothing that was found yet';
-    lines.push('', `${capitalize(protocolTextsOf(search).slot)} ${slot} can still hold${entries.length === 0 ? ifEmpty : ''}`);
+    lines.push('', `${capitalize(protocolUiTextsOf(search).slot)} ${slot} can still hold${entries.length === 0 ? ifEmpty : ''}`);
     for (const s of entries) lines.push(...formatFinding(s, steps));
   }
   lines.push('');
@@ -96,19 +96,19 @@ function formatReport(title: string, search: PreparedExploration, result: Explor
   if (answer !== undefined) lines.push('', `“${condition}” can come`, ...formatFinding(answer, steps));
   else if (condition !== null) lines.push('', `“${condition}” ${result.end === 'every' ? 'cannot come' : 'has not come so far'}.`);
   if (result.unconfirmed > 0)
-    lines.push('', `${plural(result.unconfirmed, 'thing')} more can come by the rules, but not with the time-outs of this run.`);
+    lines.push('', `${pluralize(result.unconfirmed, 'thing')} more can come by the rules, but not with the time-outs of this run.`);
   return lines.join('\n');
 }
 
 function describeFaultBounds(bounds: ExplorationBounds): string {
-  const more = EXPLORER_FAULTS.filter((f) => bounds[f] > 0).map(
-    (f) => `${EXPLORER_FAULT_LABELS[f].label.toLowerCase()} up to ${bounds[f]}`,
+  const more = MODEL_CHECKER_FAULTS.filter((f) => bounds[f] > 0).map(
+    (f) => `${MODEL_CHECKER_FAULT_LABELS[f].label.toLowerCase()} up to ${bounds[f]}`,
   );
   return more.length === 0 ? '' : `; ${more.join(', ')}`;
 }
 
 function describeOutcome({ end, states, tried }: ExplorationResult): string {
-  const counts = `${plural(states, 'state')}, ${plural(tried, 'step')} tried`;
+  const counts = `${pluralize(states, 'state')}, ${pluralize(tried, 'step')} tried`;
   if (end === 'every') return `Complete: ${counts}.`;
   return end === 'violation' ? `Ended where a check fails: ${counts}.` : `Stopped at ${counts}: more may be possible.`;
 }
@@ -116,7 +116,7 @@ function describeOutcome({ end, states, tried }: ExplorationResult): string {
 function formatFinding({ what, acts }: ExplorerFinding, steps: boolean): string[] {
   const name =
     what.kind === 'chosen' ? what.entry : what.kind === 'violation' ? `${what.violation.invariant}: ${what.violation.says}` : 'yes';
-  const heading = `  ${name}   after ${plural(acts.length, 'step')}`;
+  const heading = `  ${name}   after ${pluralize(acts.length, 'step')}`;
   return steps ? [heading, ...acts.map((a, i) => `    ${String(i + 1).padStart(2)}  ${describeExplorerAction(a)}`)] : [heading];
 }
 
@@ -131,19 +131,19 @@ const toJsonReport = ({ bounds, condition }: PreparedExploration, { shown, ...re
 });
 
 // Builds a run in which each history found by the model checker is a branch that forks at `event`.
-function toRunWithBranches(title: string, { header, journal }: LinearRun, event: number, { shown }: ExplorationResult): Run {
+function toRunWithBranches(title: string, { header, journal }: FlattenedRun, event: number, { shown }: ExplorationResult): Run {
   const prefix = journal.filter((e) => e.event < event);
   const first = { id: 0, name: 'main', parent: null, forkEvent: 0, tip: event };
   const branches = shown.map(({ what, replayed }, i) => ({
     id: i + 1,
-    name: branchNameOf(what, protocolTextsOf(header.config)),
+    name: branchNameOf(what, protocolUiTextsOf(header.config)),
     parent: 0,
     forkEvent: event,
     tip: replayed.events,
   }));
   const journals = new Map([[0, prefix], ...shown.map(({ replayed }, i) => [i + 1, replayed.journal] as const)]);
   return {
-    ...titleOnlyAnnotations(title),
+    ...makeRunAnnotations(title),
     header: { ...header, scripted: prefix.length },
     branches: [first, ...branches],
     journal: journals,
@@ -151,7 +151,7 @@ function toRunWithBranches(title: string, { header, journal }: LinearRun, event:
   };
 }
 
-function branchNameOf(what: ExplorerFinding['what'], t: ProtocolTexts): string {
+function branchNameOf(what: ExplorerFinding['what'], t: ProtocolUiStrings): string {
   if (what.kind === 'chosen') return `${capitalize(t.slot)} ${what.slot}: ${what.entry}`;
   return what.kind === 'violation' ? `${what.violation.invariant} fails` : 'As asked';
 }

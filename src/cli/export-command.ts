@@ -1,26 +1,26 @@
 // `synod export`: replays a run and writes it in another tool's format, or as a standalone page, a lesson or an SVG image.
 import type { EventNumber } from '../base/units.ts';
-import type { RunCursor, TraceSource } from '../runtime/engines/engine.ts';
+import type { RunCursor, TraceOperationInput } from '../runtime/engines/engine.ts';
 import { looksLikeVectorClockLog, parseVectorClockLog } from '../core/trace/external-log.ts';
 import { drawExternalLogImage } from '../features/import-log/model/external-log-image.ts';
 import { renderFrameSvg } from '../core/view/drawing/frame-image.ts';
 import { toSvg } from '../core/view/drawing/to-svg.ts';
-import { RejectedError } from '../runtime/host/rejected-error.ts';
+import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { traceToLessonText } from '../features/export/job/lesson.ts';
 import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';
-import { EXIT_CODES, HTML_FORMAT, LESSON_FORMAT, SVG_FORMAT, type ExitCode, type CliOptions } from './command-line.ts';
+import { EXIT_CODES, HTML_FORMAT, LESSON_EXPORT_FORMAT, SVG_FORMAT, type ExitCode, type CliOptions } from './command-line.ts';
 import { readTraceSource } from './files.ts';
 import { writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
-import { readSourceWithEngine } from './scenario-source.ts';
+import { readTraceAndEngineVersion } from './scenario-source.ts';
 import { renderStandalonePage } from './standalone-page.ts';
 import { streamEngineTask } from './engine-tasks.ts';
 
 export async function exportCommand({ files, format, out, every, event, branch, progress }: CliOptions): Promise<ExitCode> {
   await withProgress('export', progress, async (pace) => {
     if (format === HTML_FORMAT) return writeOutput(out, [await renderStandalonePage(files[0]!, event, branch, pace)], pace);
-    if (format === LESSON_FORMAT) return writeOutput(out, [traceToLessonText(readTraceSource(files[0]!, branch))], pace);
-    const source = await readSourceWithEngine(files[0]!, branch);
+    if (format === LESSON_EXPORT_FORMAT) return writeOutput(out, [traceToLessonText(readTraceSource(files[0]!, branch))], pace);
+    const source = await readTraceAndEngineVersion(files[0]!, branch);
     if (format === SVG_FORMAT && looksLikeVectorClockLog(source.text)) return writeOutput(out, [renderExternalLog(source)], pace);
     const traces = await loadTraceOperations(source);
     if (format === SVG_FORMAT) return writeOutput(out, renderSvgAtEvent(traces.walk(source), event, pace), pace);
@@ -29,16 +29,16 @@ export async function exportCommand({ files, format, out, every, event, branch, 
   return EXIT_CODES.done;
 }
 
-function renderExternalLog({ name, text }: TraceSource): string {
+function renderExternalLog({ name, text }: TraceOperationInput): string {
   const log = parseVectorClockLog(text);
-  if (!log.ok) throw new RejectedError(`${name}: ${log.error}`);
+  if (!log.ok) throw new UserFacingError(`${name}: ${log.error}`);
   return toSvg(drawExternalLogImage(log.value, name, 'light'));
 }
 
 /** `event` is the number of events to replay, or null for all of them. */
 function* renderSvgAtEvent(walk: RunCursor, event: EventNumber | null, reporter: ProgressReporter): Generator<string> {
   const to = event ?? walk.end;
-  if (to > walk.end) throw new RejectedError(`--event is ${to}; expected at most ${walk.end}, the events of the branch.`);
+  if (to > walk.end) throw new UserFacingError(`--event is ${to}; expected at most ${walk.end}, the events of the branch.`);
   walk.to(to, (_, done, total) => reporter.report(done, total));
   yield renderFrameSvg(walk.frame(), { title: walk.title, theme: 'light', log: true });
 }

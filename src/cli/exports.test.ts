@@ -2,23 +2,23 @@
 // the wrong reply arrives.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { openScenario } from '../core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
 import { checkOperationsLinearizable } from '../core/checks/linearizability/check.ts';
 import type { ClientOperation } from '../core/checks/linearizability/client-history.ts';
 import type { JepsenOperation } from '../core/trace/exports/client-history.ts';
-import { executeLinearRun, type LinearRun } from '../core/trace/exports/replay-events.ts';
-import { exportLinearRun, type ExportId } from '../core/trace/exports/exports.ts';
+import { replayFlattenedRun, type FlattenedRun } from '../core/trace/exports/replay-events.ts';
+import { exportFlattenedRun, type ExportId } from '../core/trace/exports/exports.ts';
 
-function courseOf(scenario: string, more = 0): LinearRun {
-  const opened = openScenario(scenario);
+function courseOf(scenario: string, more = 0): FlattenedRun {
+  const opened = loadAndSetUpScenario(scenario);
   if (!opened.ok) throw new Error(opened.error);
   const { header, journal, startEvent } = opened.value;
   return { header, journal, events: startEvent + more };
 }
 
-const linesOf = (course: LinearRun, id: ExportId): readonly string[] =>
-  [...exportLinearRun(course, id)]
+const linesOf = (course: FlattenedRun, id: ExportId): readonly string[] =>
+  [...exportFlattenedRun(course, id)]
     .map((part) => part.text)
     .join('')
     .trimEnd()
@@ -54,15 +54,15 @@ describe('a sequence diagram', () => {
 describe('a leader that receives a follower-lease read', () => {
   it('is described as asking a quorum, not itself', () => {
     const course = courseOf(`${WITH_LEADER}command k? follower-lease to n1\nrun until answer\n`);
-    const descriptions = Array.from(executeLinearRun(course), (event) => event.getDescription().text).join('\n');
+    const descriptions = Array.from(replayFlattenedRun(course), (event) => event.getDescription().text).join('\n');
     expect(descriptions).toContain('for your read of k, and asks a quorum whether it still leads');
     expect(descriptions).not.toContain('asks the leader');
   });
 });
 
 /** Truncates the run at its first violation, as a stored run would be. */
-function truncateAtViolation(course: LinearRun): LinearRun {
-  for (const { world, violation } of executeLinearRun(course)) if (violation !== null) return { ...course, events: world.events };
+function truncateAtViolation(course: FlattenedRun): FlattenedRun {
+  for (const { world, violation } of replayFlattenedRun(course)) if (violation !== null) return { ...course, events: world.events };
   throw new Error('No check has spoken.');
 }
 

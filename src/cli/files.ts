@@ -1,11 +1,11 @@
 // CLI input: reads files whole (with a size limit) or line by line, and resolves built-in scenarios by name.
 import { closeSync, openSync, readSync } from 'node:fs';
 import { formatInteger } from '../base/units.ts';
-import type { TraceSource } from '../runtime/engines/engine.ts';
+import type { TraceOperationInput } from '../runtime/engines/engine.ts';
 import { detectEncoding, decodeTextFile, describeBinaryFile } from '../ui/state/file-text.ts';
 import { builtInScenarioText } from '../core/scenario/worlds.ts';
 import { unwrapOrReject } from '../runtime/host/handler-context.ts';
-import { RejectedError } from '../runtime/host/rejected-error.ts';
+import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { hasErrorCode } from './output.ts';
 
 const MAX_BYTES = 64_000_000;
@@ -28,7 +28,7 @@ function readBounded(path: string): Uint8Array {
   for (const chunk of readChunks(path)) {
     bytes += chunk.length;
     if (bytes > MAX_BYTES)
-      throw new RejectedError(`${displayNameOf(path)} has more than ${formatInteger(MAX_BYTES)} bytes; expected at most that many.`);
+      throw new UserFacingError(`${displayNameOf(path)} has more than ${formatInteger(MAX_BYTES)} bytes; expected at most that many.`);
     chunks.push(Buffer.from(chunk));
   }
   return Buffer.concat(chunks);
@@ -41,13 +41,13 @@ export function* readInputLines(path: string): Generator<string> {
   try {
     for (const chunk of readChunks(path)) {
       const reason = decoder === null ? describeBinaryFile(chunk, displayNameOf(path)) : null;
-      if (reason !== null) throw new RejectedError(reason);
+      if (reason !== null) throw new UserFacingError(reason);
       decoder ??= new TextDecoder(detectEncoding(chunk), { fatal: true });
       // Hold back a CR at the end of a chunk, because the next chunk may begin with its LF.
       const lines = (rest + decoder.decode(chunk, { stream: true })).split(/\r?\n|\r(?!$)/);
       rest = lines.pop()!;
       if (rest.length > MAX_BYTES)
-        throw new RejectedError(
+        throw new UserFacingError(
           `${displayNameOf(path)} has a line of more than ${formatInteger(MAX_BYTES)} characters; expected at most that many.`,
         );
       yield* lines;
@@ -82,11 +82,11 @@ function readChunk(fd: number, into: Buffer): number {
 }
 
 function toReadError(path: string, error: unknown): Error {
-  if (error instanceof RejectedError) return error;
+  if (error instanceof UserFacingError) return error;
   if (hasErrorCode(error, 'EISDIR'))
-    return new RejectedError(`${path} is a folder; expected a file. ${path.replace(/\/$/, '')}/* names those in it.`);
+    return new UserFacingError(`${path} is a folder; expected a file. ${path.replace(/\/$/, '')}/* names those in it.`);
   const reason = error instanceof TypeError ? 'it has bytes that are no text' : error instanceof Error ? error.message : String(error);
-  return new RejectedError(`${path} cannot be read: ${reason}.`);
+  return new UserFacingError(`${path} cannot be read: ${reason}.`);
 }
 
 /** Returns the text of a file, or of a built-in scenario given as `world:ID`. */
@@ -94,7 +94,7 @@ export const readScenarioText = (name: string): string =>
   name.startsWith('world:') ? unwrapOrReject(builtInScenarioText(name.slice('world:'.length))) : readInputText(name);
 
 /** Reads a file or built-in scenario as input for an engine. */
-export const readTraceSource = (name: string, branch: string | null = null): TraceSource => ({
+export const readTraceSource = (name: string, branch: string | null = null): TraceOperationInput => ({
   name,
   text: readScenarioText(name),
   branch,

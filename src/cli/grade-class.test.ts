@@ -5,7 +5,7 @@ import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { writeAnswersFile } from '../features/lessons/state/answers.ts';
 import {
-  chooseAsAssignment,
+  selectFileAsAssignment,
   clearSubmissions,
   importSubmissionFiles,
   useGrading,
@@ -96,7 +96,7 @@ describe('the page', () => {
 
   it('uses a challenge among loose submissions only if the teacher chooses it', async () => {
     expect(verdicts(await drop(...loose(ana, bo, easier)))).toEqual(['Ana Test passed', 'Bo Müller failed', 'file2 refused']);
-    chooseAsAssignment(2);
+    selectFileAsAssignment(2);
     expect(verdicts(await waitForGrading())).toEqual(['Ana Test failed', 'Bo Müller passed']);
   });
 

@@ -6,11 +6,11 @@ import { printTimeInMillis } from '../core/scenario/format-event-line.ts';
 import { buildRoster, fileNameOf } from '../features/homework/submissions/submission-roster.ts';
 import type { SubmissionFile } from '../features/homework/submissions/read-submissions.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
-import { loadAssignment, type GradingAssignment } from '../features/homework/job/load-assignment.ts';
+import { loadAssignment, type GradableAssignment } from '../features/homework/job/load-assignment.ts';
 import { SubmissionGrader, makeRejectedGrade } from '../features/homework/job/submission-grader.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { readInputText, readScenarioText } from './files.ts';
-import { unusableSubmission, readGradeArguments } from './grade-files.ts';
+import { makeRejectedSubmissionFile, readGradeArguments } from './grade-files.ts';
 import { printStderr } from './output.ts';
 import { withProgress } from './progress-reporter.ts';
 import { runEngineTask } from './engine-tasks.ts';
@@ -65,7 +65,7 @@ async function readClass(
     else otherFiles.push({ file: path, student, studentId, why: refusal });
   }
   return {
-    rows: names.flatMap((name, i) => (rows[i]!.length > 0 ? rows[i]! : [unusableSubmission(name, `${name} holds no hand-ins.`)])),
+    rows: names.flatMap((name, i) => (rows[i]!.length > 0 ? rows[i]! : [makeRejectedSubmissionFile(name, `${name} holds no hand-ins.`)])),
     otherFiles,
   };
 }
@@ -75,7 +75,7 @@ const oneLine = (text: string): string => text.replaceAll('\n', ' ');
 const listOtherFiles = (files: readonly OtherFile[]): string =>
   files.length === 0 ? '' : `\nOther files, not graded:\n${files.map(({ file, why }) => `${oneLine(`${file}  ${why}`)}\n`).join('')}`;
 
-function formatGradeTable({ title }: GradingAssignment, grades: readonly GradeRow[]): string {
+function formatGradeTable({ title }: GradableAssignment, grades: readonly GradeRow[]): string {
   const width = Math.max(5, ...grades.map((g) => g.trace.length));
   const authorWidth = Math.min(40, Math.max(0, ...grades.map((g) => g.author.length)));
   const authorCell = (author: string): string => (authorWidth === 0 ? '' : `  ${author.slice(0, 40).padEnd(Math.max(6, authorWidth))}`);

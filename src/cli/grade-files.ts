@@ -3,7 +3,7 @@ import { readdirSync, realpathSync, statSync, type Stats } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { makeUnusableSubmission } from '../features/homework/submissions/submission-content.ts';
-import { NO_OWNER } from '../features/homework/submissions/submission-owners.ts';
+import { UNKNOWN_SUBMISSION_OWNER } from '../features/homework/submissions/submission-owners.ts';
 import {
   readSubmissions,
   splitPath,
@@ -11,10 +11,10 @@ import {
   type SubmissionFile,
 } from '../features/homework/submissions/read-submissions.ts';
 import type { ByteSource } from '../features/homework/submissions/zip-reader.ts';
-import { isRejectedError } from '../runtime/host/rejected-error.ts';
+import { isUserFacingError } from '../runtime/host/rejected-error.ts';
 import { readScenarioText } from './files.ts';
 
-export interface GradeArgumentFile extends SubmissionFile {
+export interface CliSubmissionFile extends SubmissionFile {
   /** Index of the command-line argument (file, folder or archive) that the submission came from. */
   readonly argument: number;
   /** True if the argument is this file itself, and not a folder or archive that contains it. */
@@ -22,20 +22,20 @@ export interface GradeArgumentFile extends SubmissionFile {
 }
 
 /** Returns the files in the order of the arguments. */
-export async function readGradeArguments(names: readonly string[]): Promise<readonly GradeArgumentFile[]> {
+export async function readGradeArguments(names: readonly string[]): Promise<readonly CliSubmissionFile[]> {
   const inputs = names.flatMap((name, argument) => filesOf(name).map((file) => ({ ...file, argument })));
   const byArgument = names.map((): SubmissionFile[] => []);
   for (const file of await readSubmissions(inputs)) byArgument[inputs[file.inputIndex]!.argument]!.push(file);
   return names.flatMap((name, argument) => {
     const files = byArgument[argument]!;
-    if (files.length === 0 && statOf(name)?.isDirectory() !== true) files.push(unusableSubmission(name, ''));
+    if (files.length === 0 && statOf(name)?.isDirectory() !== true) files.push(makeRejectedSubmissionFile(name, ''));
     return files.map((file) => ({ ...(file.path === name ? readNamed(file) : file), argument, isNamed: file.path === name }));
   });
 }
 
 /** A placeholder that gives an argument a row in the grade report even though it yielded no file. */
-export const unusableSubmission = (path: string, refusal: string): SubmissionFile => ({
-  ...NO_OWNER,
+export const makeRejectedSubmissionFile = (path: string, refusal: string): SubmissionFile => ({
+  ...UNKNOWN_SUBMISSION_OWNER,
   ...makeUnusableSubmission(refusal),
   path,
   size: 0,
@@ -49,7 +49,7 @@ function readNamed(file: SubmissionFile): SubmissionFile {
   try {
     return { ...file, kind: 'scenario', text: readScenarioText(file.path), refusal: '' };
   } catch (error) {
-    if (!isRejectedError(error)) throw error;
+    if (!isUserFacingError(error)) throw error;
     return { ...file, refusal: file.refusal || error.message };
   }
 }

@@ -1,7 +1,7 @@
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
-import { TestPage } from '../runtime/host/testing.ts';
+import { HostTestPage } from '../runtime/host/testing.ts';
 import { runCli, useTempFolder } from './testing.ts';
 
 const { at } = useTempFolder();
@@ -88,7 +88,7 @@ describe('grade', () => {
 
   it('grades a run that a student opened, changed and saved in the app', async () => {
     const world = BUILT_IN_SCENARIOS.find((w) => w.id === 'leader-dies')!;
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('open-scenario', { title: world.title, scenario: world.text });
     await page.request('run-until', { condition: 'no-op 8', speed: null });
     await page.request('input', { input: { kind: 'restart', node: 5 } });

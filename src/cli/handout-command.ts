@@ -1,14 +1,14 @@
 // `synod handout`: exports lessons for printing or for other tools. Accepts built-in lesson IDs and lesson files.
 import { existsSync } from 'node:fs';
-import { lessonStopFrames } from '../features/handouts/model/stop-frames.ts';
+import { generateLessonSnapshots } from '../features/handouts/model/stop-frames.ts';
 import { HANDOUT_FORMATS } from '../features/handouts/model/handouts.ts';
 import { LESSONS, type Lesson } from '../features/lessons/model/index.ts';
 import { parseLesson } from '../features/lessons/model/parse-lesson.ts';
-import { RejectedError } from '../runtime/host/rejected-error.ts';
+import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { readInputText } from './files.ts';
 import { printLessonWarnings } from './lesson-command.ts';
-import { checkLessonWithFallback, type CheckedLesson } from './lesson-engine.ts';
+import { validateLessonOnAnyEngine, type CheckedLesson } from './lesson-engine.ts';
 import { writeOutput } from './output.ts';
 import { withProgress } from './progress-reporter.ts';
 
@@ -19,7 +19,8 @@ export async function handoutCommand({ files: [kind, ...lessonNames], out, progr
   const loaded: LoadedLesson[] = [];
   for (const name of lessonNames) loaded.push(await loadLessonByName(name));
   const lessons = lessonNames.length === 0 ? LESSONS : loaded.map(({ lesson }) => lesson);
-  const frames: typeof lessonStopFrames = (lesson) => loaded.find((each) => each.lesson === lesson)?.frames ?? lessonStopFrames(lesson);
+  const frames: typeof generateLessonSnapshots = (lesson) =>
+    loaded.find((each) => each.lesson === lesson)?.frames ?? generateLessonSnapshots(lesson);
   await withProgress('handout', progress, (pace) => writeOutput(out, handout.make(lessons, frames), pace));
   return EXIT_CODES.done;
 }
@@ -28,11 +29,11 @@ async function loadLessonByName(name: string): Promise<LoadedLesson> {
   const known = LESSONS.find((l) => l.id === name);
   if (known !== undefined) return { lesson: known };
   if (name !== '-' && !existsSync(name))
-    throw new RejectedError(`${name} is no lesson; expected a lesson’s text, or one of ${LESSONS.map((l) => l.id).join(', ')}.`);
+    throw new UserFacingError(`${name} is no lesson; expected a lesson’s text, or one of ${LESSONS.map((l) => l.id).join(', ')}.`);
   const read = parseLesson(readInputText(name));
   printLessonWarnings(name, read);
-  const checked = await checkLessonWithFallback(name, read);
+  const checked = await validateLessonOnAnyEngine(name, read);
   const [mistake] = checked.mistakes;
-  if (mistake !== undefined) throw new RejectedError(`${name}:${mistake.line}: ${mistake.says}`);
+  if (mistake !== undefined) throw new UserFacingError(`${name}:${mistake.line}: ${mistake.says}`);
   return { ...checked, lesson: read.lesson! };
 }

@@ -1,14 +1,14 @@
 // Command definitions, from which the CLI help is generated. docs/reference/cli.md is the full reference.
-import { DEFAULT_STATE_LIMIT, EXPLORER_FAULT_LABELS, type ExplorerFault } from '../core/search/bounds.ts';
+import { DEFAULT_STATE_LIMIT, MODEL_CHECKER_FAULT_LABELS, type ModelCheckerFault } from '../core/search/bounds.ts';
 import { HANDOUT_FORMATS } from '../features/handouts/model/handouts.ts';
 import { EXPORT_FORMATS } from '../core/trace/exports/formats.ts';
-import { protocolTextsOf } from '../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../protocols/catalog.ts';
 
 /** The command prefix shown in the help: for a checkout, or for the installed package. */
 export type CliInvocation = 'npm run synod --' | 'synod';
 
 /** Default port of `synod lab`, used if it is free. */
-export const DEFAULT_LAB_PORT = 7966;
+export const DEFAULT_WEB_APP_PORT = 7966;
 
 export const EXIT_CODES = {
   done: 0,
@@ -26,18 +26,18 @@ export const HTML_FORMAT = 'html';
 /** Export format for an image of the cluster at one event. */
 export const SVG_FORMAT = 'svg';
 /** Export format for a lesson generated from the run's bookmarks. */
-export const LESSON_FORMAT = 'lesson';
-export const CLI_EXPORT_FORMATS = [...EXPORT_FORMATS.map((e) => e.id), SVG_FORMAT, HTML_FORMAT, LESSON_FORMAT] as const;
+export const LESSON_EXPORT_FORMAT = 'lesson';
+export const CLI_EXPORT_FORMATS = [...EXPORT_FORMATS.map((e) => e.id), SVG_FORMAT, HTML_FORMAT, LESSON_EXPORT_FORMAT] as const;
 export const HANDOUT_KINDS: readonly string[] = HANDOUT_FORMATS.map((h) => h.id);
 const FORMAT_HELP = [
   ...EXPORT_FORMATS,
   { id: SVG_FORMAT, sentence: 'An image of the cluster and its log at one event, for slides or documents.' },
   { id: HTML_FORMAT, sentence: 'A standalone page that plays the run offline.' },
-  { id: LESSON_FORMAT, sentence: 'A lesson with one stop for each bookmark (docs/reference/lessons.md).' },
+  { id: LESSON_EXPORT_FORMAT, sentence: 'A lesson with one stop for each bookmark (docs/reference/lessons.md).' },
 ];
 
 /** Maps each `explore` option to the model checker's search bound that it sets. */
-export const EXPLORE_BOUND_OPTIONS = {
+export const MODEL_CHECK_LIMIT_OPTIONS = {
   '--timeouts': 'candidacies',
   '--crashes': 'crashes',
   '--commands': 'commands',
@@ -47,9 +47,9 @@ export const EXPLORE_BOUND_OPTIONS = {
   '--waits': 'waits',
   '--slots': 'slots',
   '--states': 'states',
-} as const satisfies Readonly<Record<string, ExplorerFault | 'slots' | 'states'>>;
-export type BoundOptionName = keyof typeof EXPLORE_BOUND_OPTIONS;
-const BOUND_NAMES = Object.keys(EXPLORE_BOUND_OPTIONS) as readonly BoundOptionName[];
+} as const satisfies Readonly<Record<string, ModelCheckerFault | 'slots' | 'states'>>;
+export type ModelCheckLimitOption = keyof typeof MODEL_CHECK_LIMIT_OPTIONS;
+const BOUND_NAMES = Object.keys(MODEL_CHECK_LIMIT_OPTIONS) as readonly ModelCheckLimitOption[];
 
 export interface CliCommandSpec {
   /** Arguments shown after the command name. */
@@ -78,7 +78,7 @@ export type CliOptionName =
   | '--json'
   | '--progress'
   | '--can'
-  | BoundOptionName;
+  | ModelCheckLimitOption;
 type UsagePlaceholder = 'SCENARIO' | 'TRACE' | 'CHALLENGE' | 'EVENTS' | 'FORMAT' | 'KIND' | 'LESSON';
 
 export const CLI_COMMANDS = {
@@ -193,20 +193,23 @@ const PLACEHOLDER_HELP: Readonly<Record<UsagePlaceholder, string>> = {
   LESSON: `a lesson file (docs/reference/lessons.md), or - for standard input; handout also accepts a built-in lesson’s ID, such as leader-dies (default: all lessons)`,
 };
 
-function boundHelp(): Readonly<Record<BoundOptionName, string>> {
-  const describeBound = (name: BoundOptionName): string => {
-    const bound = EXPLORE_BOUND_OPTIONS[name];
+function boundHelp(): Readonly<Record<ModelCheckLimitOption, string>> {
+  const describeBound = (name: ModelCheckLimitOption): string => {
+    const bound = MODEL_CHECK_LIMIT_OPTIONS[name];
     if (bound === 'slots')
       return 'end a history when it uses a slot above N (default: the last slot in use, plus one per election in Raft)';
     return bound === 'states'
       ? `stop after N states (default: ${DEFAULT_STATE_LIMIT})`
-      : `up to N times: ${EXPLORER_FAULT_LABELS[bound].describe(protocolTextsOf())}`;
+      : `up to N times: ${MODEL_CHECKER_FAULT_LABELS[bound].describe(protocolUiTextsOf())}`;
   };
-  return Object.fromEntries(BOUND_NAMES.map((n) => [n, `${`${n} N`.padEnd(13)} ${describeBound(n)}`])) as Record<BoundOptionName, string>;
+  return Object.fromEntries(BOUND_NAMES.map((n) => [n, `${`${n} N`.padEnd(13)} ${describeBound(n)}`])) as Record<
+    ModelCheckLimitOption,
+    string
+  >;
 }
 
 const OPTION_HELP: Readonly<Record<CliOptionName, string>> = {
-  '--port': `--port N      the port to listen on (default: ${DEFAULT_LAB_PORT}, or any free port if ${DEFAULT_LAB_PORT} is in use)`,
+  '--port': `--port N      the port to listen on (default: ${DEFAULT_WEB_APP_PORT}, or any free port if ${DEFAULT_WEB_APP_PORT} is in use)`,
   '--no-open': '--no-open     do not open a browser',
   '--seed': '--seed N      override the scenario’s seed',
   '--until': '--until T     run until this virtual time, such as 500ms or 2.5s',

@@ -4,14 +4,14 @@ import { parseLesson, type LessonParseResult } from '../features/lessons/model/p
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { readInputText } from './files.ts';
-import { checkLessonWithFallback } from './lesson-engine.ts';
+import { validateLessonOnAnyEngine } from './lesson-engine.ts';
 import { printStdout, printStderr } from './output.ts';
 
-export async function lessonCommand({ files }: CliOptions): Promise<ExitCode> {
+export async function runLessonSubcommand({ files }: CliOptions): Promise<ExitCode> {
   let mistakeCount = 0;
   for (const file of files) {
     const read = parseLesson(readInputText(file));
-    const { mistakes } = await checkLessonWithFallback(file, read);
+    const { mistakes } = await validateLessonOnAnyEngine(file, read);
     printLessonWarnings(file, read);
     mistakeCount += mistakes.length;
     for (const { line, says } of mistakes) printStdout(sanitizeForTerminal(`${file}:${line}: ${says}`));

@@ -6,14 +6,14 @@ import type { TraceOperations, RunCursor } from '../runtime/engines/engine.ts';
 import { checkLesson } from '../features/lessons/model/check-lesson.ts';
 import { errorToDiagnostic } from '../features/lessons/model/lesson-scenarios.ts';
 import type { LessonDiagnostic, LessonParseResult } from '../features/lessons/model/parse-lesson.ts';
-import { lastStopOfEachRun } from '../features/lessons/model/stop-scenario.ts';
+import { lastLessonStopPerRun } from '../features/lessons/model/stop-scenario.ts';
 import { declaredEngineVersion } from '../core/scenario/engine-line.ts';
 import { parseScenario } from '../core/scenario/parse-scenario.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { ENGINE_VERSION } from '../core/trace/version.ts';
 import type { Frame } from '../core/view/frame.ts';
 import { unwrapOrReject } from '../runtime/host/handler-context.ts';
-import { isRejectedError } from '../runtime/host/rejected-error.ts';
+import { isUserFacingError } from '../runtime/host/rejected-error.ts';
 import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';
 import { printStderr } from './output.ts';
 
@@ -23,12 +23,12 @@ export interface CheckedLesson {
   readonly frames?: Generator<Frame>;
 }
 
-export async function checkLessonWithFallback(name: string, read: LessonParseResult): Promise<CheckedLesson> {
+export async function validateLessonOnAnyEngine(name: string, read: LessonParseResult): Promise<CheckedLesson> {
   const { lesson, scenarios } = read;
   const mistakes = checkLesson(read);
   const namesOtherEngine = scenarios.some((text) => (declaredEngineVersion(text) ?? ENGINE_VERSION) !== ENGINE_VERSION);
   if (lesson === null || read.mistakes.length > 0 || mistakes.length === 0) return { mistakes };
-  const choice = await chooseEngine(lastStopOfEachRun(lesson).map((stop) => scenarios[stop]!));
+  const choice = await chooseEngine(lastLessonStopPerRun(lesson).map((stop) => scenarios[stop]!));
   if (!choice.ok) return { mistakes: namesOtherEngine ? [errorToDiagnostic(choice.error)] : mistakes };
   const { engine, notice } = choice.value;
   if (engine === ENGINE_VERSION) return { mistakes };
@@ -41,7 +41,7 @@ function openOn(traces: TraceOperations, text: string): Result<RunCursor> {
   try {
     return ok(traces.walk({ name: 'The lesson', text: rewriteForLegacyEngine(text, unwrapOrReject(parseScenario(text))) }));
   } catch (error) {
-    if (!isRejectedError(error)) throw error;
+    if (!isUserFacingError(error)) throw error;
     return errorResult(error.message);
   }
 }

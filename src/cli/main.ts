@@ -1,6 +1,6 @@
 // Dispatches CLI commands. Each command is imported lazily to keep startup fast.
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
-import { isRejectedError } from '../runtime/host/rejected-error.ts';
+import { isUserFacingError } from '../runtime/host/rejected-error.ts';
 import { parseCommandLine, EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import type { CliInvocation, CliCommandName } from './help.ts';
 import { printStdout, printStderr } from './output.ts';
@@ -9,17 +9,17 @@ import { InterruptedError } from './progress-reporter.ts';
 type CommandHandler = (o: CliOptions) => Promise<ExitCode>;
 
 const COMMAND_LOADERS: Readonly<Record<CliCommandName, () => Promise<CommandHandler>>> = {
-  lab: async () => (await import('./lab-command.ts')).labCommand,
+  lab: async () => (await import('./lab-command.ts')).runServeAppSubcommand,
   run: async () => (await import('./run-command.ts')).runScenarioCommand,
   verify: async () => (await import('./verify-show-commands.ts')).verifyCommand,
   export: async () => (await import('./export-command.ts')).exportCommand,
-  show: async () => (await import('./verify-show-commands.ts')).showCommand,
-  explore: async () => (await import('./explore-command.ts')).exploreCommand,
+  show: async () => (await import('./verify-show-commands.ts')).runShowSubcommand,
+  explore: async () => (await import('./explore-command.ts')).runExploreSubcommand,
   grade: async () => (await import('./grade-command.ts')).gradeCommand,
-  lesson: async () => (await import('./lesson-command.ts')).lessonCommand,
+  lesson: async () => (await import('./lesson-command.ts')).runLessonSubcommand,
   move: async () => (await import('./move-command.ts')).migrateTraceCommand,
-  check: async () => (await import('./check-command.ts')).checkCommand,
-  scenario: async () => (await import('./run-command.ts')).scenarioCommand,
+  check: async () => (await import('./check-command.ts')).runCheckSubcommand,
+  scenario: async () => (await import('./run-command.ts')).convertScenarioCommand,
   handout: async () => (await import('./handout-command.ts')).handoutCommand,
 };
 
@@ -44,11 +44,11 @@ export async function main(args: readonly string[], invocation: CliInvocation): 
     const run = await COMMAND_LOADERS[parsed.options.command]();
     return await run(parsed.options);
   } catch (error) {
-    if (!(isRejectedError(error) || error instanceof InterruptedError)) {
+    if (!(isUserFacingError(error) || error instanceof InterruptedError)) {
       printStderr(`Synod failed, which is a bug. ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
       return EXIT_CODES.broken;
     }
     printStderr(sanitizeForTerminal(error.message));
-    return isRejectedError(error) ? EXIT_CODES.refused : error.signal === 'SIGTERM' ? EXIT_CODES.terminated : EXIT_CODES.interrupted;
+    return isUserFacingError(error) ? EXIT_CODES.refused : error.signal === 'SIGTERM' ? EXIT_CODES.terminated : EXIT_CODES.interrupted;
   }
 }

@@ -1,7 +1,7 @@
 // CLI output. Files are written atomically (to a temporary file, then renamed). Writes to stdout tolerate a slow or closed pipe.
 import { closeSync, existsSync, fsyncSync, openSync, realpathSync, renameSync, rmSync, statSync, writeSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
-import { RejectedError } from '../runtime/host/rejected-error.ts';
+import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import type { ProgressReporter } from './progress-reporter.ts';
 
 export const printStderr = (line: string): boolean => process.stderr.write(`${line}\n`);
@@ -22,7 +22,7 @@ export async function writeOutput(out: string | null, texts: Iterable<string>, p
   } catch (error) {
     if (hasErrorCode(error, 'EPIPE')) return; // The reader closed the pipe.
     if (error instanceof Error && 'code' in error)
-      throw new RejectedError(`${target ?? 'Standard output'} cannot be written: ${error.message}.`);
+      throw new UserFacingError(`${target ?? 'Standard output'} cannot be written: ${error.message}.`);
     throw error;
   }
 }

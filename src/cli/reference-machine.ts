@@ -1,6 +1,6 @@
 // The checker's independent key-value state machine, written from docs/reference/event-lines.md. Versions are never reused, and a table of
 // each session's last request answers duplicates.
-import type { AppliedCommandResult, Command, Entry, Operation, Result } from './event-file.ts';
+import type { AppliedCommandResult, EventLogCommand, EventLogEntry, Operation, Result } from './event-file.ts';
 
 /** State of one key. `value` is undefined if the key is absent; the version survives deletion. */
 export interface ReferenceKeyState {
@@ -29,12 +29,12 @@ export class ReferenceStateMachine {
   private readonly items = new Map<string, ReferenceKeyState>();
   private readonly sessions = new Map<number, { readonly sequence: number; readonly result: Result }>();
 
-  run(entry: Entry): readonly AppliedCommandResult[] {
+  run(entry: EventLogEntry): readonly AppliedCommandResult[] {
     this.slot++;
     return entry.type === 'commands' ? entry.commands.map((c) => this.command(c)) : [];
   }
 
-  private command({ session, sequence, operation }: Command): AppliedCommandResult {
+  private command({ session, sequence, operation }: EventLogCommand): AppliedCommandResult {
     const last = this.sessions.get(session);
     if (last !== undefined && sequence <= last.sequence) return { session, sequence, result: last.result, repeated: true };
     const { item, result } = applyReferenceOperation(this.items.get(operation.key) ?? { value: undefined, version: 0 }, operation);

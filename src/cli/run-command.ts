@@ -2,19 +2,19 @@
 import { formatDigest } from '../base/digest.ts';
 import { ok, errorResult, type Result } from '../base/result.ts';
 import { chooseEngine, unknownEngineError, isUnexpectedViolation, type EngineChoice } from '../runtime/engines/choose-engine.ts';
-import type { TraceSource, RunCursor } from '../runtime/engines/engine.ts';
+import type { TraceOperationInput, RunCursor } from '../runtime/engines/engine.ts';
 import { loadEngine } from '../runtime/engines/load.ts';
-import { titleOnlyAnnotations } from '../core/history/run-annotations.ts';
+import { makeRunAnnotations } from '../core/history/run-annotations.ts';
 import { declaredEngineVersion } from '../core/scenario/engine-line.ts';
 import type { Scenario } from '../core/scenario/parse-scenario.ts';
 import { readScenario, writeScenarioJson, writeScenarioText } from '../core/scenario/scenario-json.ts';
 import { DEFAULT_CONFIG } from '../core/sim/config.ts';
 import type { AnyEventRecord, Violation } from '../core/sim/events.ts';
-import type { JournalEntry } from '../core/sim/inputs.ts';
+import type { InputJournalEntry } from '../core/sim/inputs.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { ENGINE_VERSION, writeTrace, type TraceDigest } from '../core/trace/trace-file.ts';
-import { RejectedError } from '../runtime/host/rejected-error.ts';
-import { executeBranchOrThrow, rejectOnAssertion } from '../runtime/traces/open-source.ts';
+import { UserFacingError } from '../runtime/host/rejected-error.ts';
+import { executeBranchOrThrow, wrapAssertionFailures } from '../runtime/traces/open-source.ts';
 import { formatViolationLine } from '../runtime/traces/describe-run.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { readTraceSource } from './files.ts';
@@ -66,7 +66,7 @@ export async function recordScenarioTrace(
   const steps: Iterable<Step> =
     engine === ENGINE_VERSION
       ? executeBranchOrThrow({ header, journal, events: Infinity })
-      : rejectOnAssertion(stepsOf((await loadEngine(engine)).traces.walk({ name: title, text })));
+      : wrapAssertionFailures(stepsOf((await loadEngine(engine)).traces.walk({ name: title, text })));
   const digests: TraceDigest[] = [];
   let violation: Violation | null = null;
   let world: Step['world'] | null = null;
@@ -87,14 +87,14 @@ export async function recordScenarioTrace(
   }
   // `--until` can extend the run beyond the events that were checked when the engine version was selected.
   if (notice !== null && isUnexpectedViolation(course, violation))
-    throw new RejectedError(
+    throw new UserFacingError(
       `Engine ${engine} cannot be the fallback: it violates an invariant with all rules on. ${formatViolationLine(violation!)}`,
     );
   if (world !== null && digests.at(-1)?.event !== tip) digests.push({ event: tip, digest: world.digest() });
   const branches = [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip }];
   const appliedInputs = journal.filter((e) => e.event < tip);
   const run = {
-    ...titleOnlyAnnotations(title),
+    ...makeRunAnnotations(title),
     header: { ...header, scripted: appliedInputs.length },
     branches,
     journal: new Map([[0, appliedInputs]]),
@@ -108,21 +108,21 @@ function* stepsOf(walker: RunCursor): Generator<Step> {
     yield { record, world: walker.moment.world, violation: walker.moment.violation };
 }
 
-const continuesPastViolation = (journal: readonly JournalEntry[], { event }: Violation): boolean =>
+const continuesPastViolation = (journal: readonly InputJournalEntry[], { event }: Violation): boolean =>
   journal.some((j) => j.input.kind === 'go-on' && j.event > event);
 
 /** Writes the scenario as text or JSON, including its engine version. */
-export async function scenarioCommand({ files, json, out, progress }: CliOptions): Promise<ExitCode> {
+export async function convertScenarioCommand({ files, json, out, progress }: CliOptions): Promise<ExitCode> {
   const read = await readWithEngine(readTraceSource(files[0]!));
   const written = read.ok && !json ? writeScenarioText(read.value) : read;
-  if (!written.ok) throw new RejectedError(`${files[0]!}: ${written.error}`);
+  if (!written.ok) throw new UserFacingError(`${files[0]!}: ${written.error}`);
   const text = typeof written.value === 'string' ? written.value : writeScenarioJson(written.value);
   await withProgress('scenario', progress, (reporter) => writeOutput(out, [text], reporter));
   return EXIT_CODES.done;
 }
 
 /** Runs the scenario to find its engine version. A valid scenario can be converted even if no engine can finish it. */
-async function readWithEngine({ name, text }: TraceSource): Promise<Result<Scenario>> {
+async function readWithEngine({ name, text }: TraceOperationInput): Promise<Result<Scenario>> {
   const defaultEngine = declaredEngineVersion(text) ?? ENGINE_VERSION;
   const unknown = unknownEngineError(defaultEngine);
   if (unknown !== null) return errorResult(unknown);

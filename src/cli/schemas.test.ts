@@ -4,9 +4,9 @@ import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../core/scenario/parse-scenario.ts';
 import { writeScenarioJson } from '../core/scenario/scenario-json.ts';
 import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
-import { runSeed } from '../core/search/run-seed.ts';
+import { runFuzzSeed } from '../core/search/run-seed.ts';
 import { EventLinesWriter } from '../protocols/paxos/exports/event-lines.ts';
-import { executeLinearRun } from '../core/trace/exports/replay-events.ts';
+import { replayFlattenedRun } from '../core/trace/exports/replay-events.ts';
 import { writeExportLines } from '../core/trace/exports/writer.ts';
 
 interface Schema {
@@ -70,8 +70,8 @@ function fieldsMatch(root: Schema, s: Schema, v: object): boolean {
 describe('public/synod-events.schema.json', () => {
   it('accepts every line of random runs, and rejects a wrong type or an extra field', () => {
     const schema = load('synod-events.schema.json');
-    for (const run of [runSeed(1), runSeed(8), runSeed(21), runSeed(3, { switches: ['own-value'], maxEvents: 1500 })])
-      for (const text of writeExportLines(new EventLinesWriter(run.header), executeLinearRun(run))) {
+    for (const run of [runFuzzSeed(1), runFuzzSeed(8), runFuzzSeed(21), runFuzzSeed(3, { switches: ['own-value'], maxEvents: 1500 })])
+      for (const text of writeExportLines(new EventLinesWriter(run.header), replayFlattenedRun(run))) {
         const line = JSON.parse(text) as Record<string, unknown>;
         if (!matchesSchema(schema, schema, line)) throw new Error(`No form fits ${text}`);
         if (line['event'] === 50) expect(matchesSchema(schema, schema, { ...line, event: '50' })).toBe(false);

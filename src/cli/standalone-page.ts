@@ -1,8 +1,8 @@
 // `synod export --format html`: embeds a run in the standalone page template from dist/.
 import { readFileSync } from 'node:fs';
 import { isTraceText } from '../runtime/engines/trace-engine.ts';
-import { buildStandalonePage, STANDALONE_TEMPLATE_NAME } from '../core/trace/standalone-page.ts';
-import { RejectedError } from '../runtime/host/rejected-error.ts';
+import { buildStandalonePage, STANDALONE_HTML_FILENAME } from '../core/trace/standalone-page.ts';
+import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { readTraceOrThrow } from '../runtime/traces/open-source.ts';
 import { resolveDistFile } from './built-page.ts';
 import { readScenarioText } from './files.ts';
@@ -18,11 +18,11 @@ export async function renderStandalonePage(
   reporter: ProgressReporter,
 ): Promise<string> {
   if (branch !== null)
-    throw new RejectedError('html holds all branches of the run, and opens the current one: --branch is for the other formats.');
+    throw new UserFacingError('html holds all branches of the run, and opens the current one: --branch is for the other formats.');
   const { trace, title } = await traceOf(name, reporter);
-  const template = resolveDistFile(STANDALONE_TEMPLATE_NAME);
+  const template = resolveDistFile(STANDALONE_HTML_FILENAME);
   const filled = buildStandalonePage(readFileSync(template, 'utf8'), { trace, title, event, embed: false });
-  if (!filled.ok) throw new RejectedError(`${template}: ${filled.error} Build it anew: npm run build.`);
+  if (!filled.ok) throw new UserFacingError(`${template}: ${filled.error} Build it anew: npm run build.`);
   return filled.value;
 }
 

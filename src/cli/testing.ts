@@ -16,7 +16,7 @@ export interface CliResult {
 
 /** Runs a command in the test's process, with `input` as standard input. Calls must not overlap, because the standard streams are global. */
 export const runCli = async (args: readonly string[], input = ''): Promise<CliResult> =>
-  rejectFallback(await runCliAllowingLegacy(args, input));
+  rejectFallback(await runCliWithLegacyFallback(args, input));
 
 function rejectFallback(cliResult: CliResult): CliResult {
   if (cliResult.err.includes('Running on engine'))
@@ -25,7 +25,7 @@ function rejectFallback(cliResult: CliResult): CliResult {
 }
 
 /** Like `runCli`, but allows the fallback to a legacy engine. Only for tests of the fallback and of released files. */
-export async function runCliAllowingLegacy(args: readonly string[], input = ''): Promise<CliResult> {
+export async function runCliWithLegacyFallback(args: readonly string[], input = ''): Promise<CliResult> {
   const { readSync, writeSync } = fs;
   let unread = Buffer.from(input);
   const out: string[] = [];

@@ -1,11 +1,11 @@
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
-import { isRejectedError } from '../runtime/host/rejected-error.ts';
+import { isUserFacingError } from '../runtime/host/rejected-error.ts';
 import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { readTraceSource } from './files.ts';
 import { printStdout } from './output.ts';
 import { withProgress } from './progress-reporter.ts';
-import { readSourceWithEngine } from './scenario-source.ts';
+import { readTraceAndEngineVersion } from './scenario-source.ts';
 import { runEngineTask, streamEngineTask } from './engine-tasks.ts';
 
 /** `synod verify`: replays traces and compares digests. A mismatched or unreadable trace does not stop the rest. */
@@ -19,7 +19,7 @@ export async function verifyCommand({ files, progress }: CliOptions): Promise<Ex
       printStdout(sanitizeForTerminal(`${name}: ${says}`));
       if (!equal && exit === EXIT_CODES.done) exit = EXIT_CODES.found;
     } catch (error) {
-      if (!isRejectedError(error)) throw error;
+      if (!isUserFacingError(error)) throw error;
       printStdout(error.message.startsWith(name) ? error.message : `${name}: ${error.message}`);
       exit = EXIT_CODES.refused;
     }
@@ -28,8 +28,8 @@ export async function verifyCommand({ files, progress }: CliOptions): Promise<Ex
 }
 
 /** `synod show`: prints a summary of a branch, or a description of every event. */
-export async function showCommand({ files, events, branch, out, progress }: CliOptions): Promise<ExitCode> {
-  const source = await readSourceWithEngine(files[0]!, branch);
+export async function runShowSubcommand({ files, events, branch, out, progress }: CliOptions): Promise<ExitCode> {
+  const source = await readTraceAndEngineVersion(files[0]!, branch);
   const traces = await loadTraceOperations(source);
   const shown = await withProgress('show', progress, (reporter) => streamEngineTask(out, traces.show(source, { events }), reporter));
   return shown?.sound === false ? EXIT_CODES.found : EXIT_CODES.done;

@@ -1,15 +1,18 @@
 // Registry of the protocols' names, short texts and capabilities. The page imports it at startup, so it must not import the other
 // registries.
-import type { ProtocolTexts } from '../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../core/narration/protocol-texts.ts';
 import type { ConfigFieldName } from '../core/sim/fields.ts';
 import type { AnyMessageType } from '../core/sim/messages/table.ts';
 import type { MessageRole, ProtocolInfo } from '../core/sim/protocol-info.ts';
-import { PAXOS_INFO } from './paxos/catalog.ts';
-import { RAFT_INFO } from './raft/catalog.ts';
+import { PAXOS_CATALOG_ENTRY } from './paxos/catalog.ts';
+import { RAFT_CATALOG_ENTRY } from './raft/catalog.ts';
 
 export type ProtocolName = 'multi-paxos' | 'raft';
 
-export const PROTOCOL_CATALOG: Readonly<Record<ProtocolName, ProtocolInfo>> = { 'multi-paxos': PAXOS_INFO, raft: RAFT_INFO };
+export const PROTOCOL_CATALOG: Readonly<Record<ProtocolName, ProtocolInfo>> = {
+  'multi-paxos': PAXOS_CATALOG_ENTRY,
+  raft: RAFT_CATALOG_ENTRY,
+};
 
 export const protocolNames = (): readonly ProtocolName[] => Object.keys(PROTOCOL_CATALOG) as ProtocolName[];
 
@@ -17,18 +20,18 @@ export const protocolNames = (): readonly ProtocolName[] => Object.keys(PROTOCOL
 export const DEFAULT_PROTOCOL: ProtocolName = 'multi-paxos';
 
 /** Any object with an optional protocol name, such as a configuration. */
-export interface ProtocolSource {
+export interface HasProtocolName {
   readonly protocol?: ProtocolName | undefined;
 }
 
-export const protocolInfoOf = (source?: ProtocolSource): ProtocolInfo => PROTOCOL_CATALOG[source?.protocol ?? DEFAULT_PROTOCOL];
+export const protocolInfoOf = (source?: HasProtocolName): ProtocolInfo => PROTOCOL_CATALOG[source?.protocol ?? DEFAULT_PROTOCOL];
 
-export const protocolTextsOf = (source?: ProtocolSource): ProtocolTexts => protocolInfoOf(source).texts;
+export const protocolUiTextsOf = (source?: HasProtocolName): ProtocolUiStrings => protocolInfoOf(source).texts;
 
 /** Returns the message types, across all protocols, that have the given role. */
 export const messageTypesWithRole = (role: MessageRole): readonly AnyMessageType[] =>
   Object.values(PROTOCOL_CATALOG).flatMap((info) => info.messageRoles[role] ?? []);
 
 /** Whether a setting has any effect in the protocol. */
-export const protocolUsesSetting = (source: ProtocolSource, name: ConfigFieldName): boolean =>
+export const protocolUsesSetting = (source: HasProtocolName, name: ConfigFieldName): boolean =>
   protocolInfoOf(source).ownSettings.includes(name) || !Object.values(PROTOCOL_CATALOG).some((p) => p.ownSettings.includes(name));

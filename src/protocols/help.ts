@@ -1,7 +1,7 @@
 // Registry of each protocol's long texts, rule switches and invariant titles. Only lazily loaded modules may import it, to keep the first
 // page load small.
 import type { ProtocolHelp } from '../core/narration/protocol-texts.ts';
-import { DEFAULT_PROTOCOL, type ProtocolName, type ProtocolSource } from './catalog.ts';
+import { DEFAULT_PROTOCOL, type ProtocolName, type HasProtocolName } from './catalog.ts';
 import type { PaxosRuleSwitch } from './paxos/algorithm/switches.ts';
 import { PAXOS_HELP } from './paxos/presentation/paxos-help.ts';
 import type { RaftRuleSwitch } from './raft/algorithm/settings.ts';
@@ -11,4 +11,4 @@ export type AnyRuleSwitch = PaxosRuleSwitch | RaftRuleSwitch;
 
 export const PROTOCOL_HELP: Readonly<Record<ProtocolName, ProtocolHelp>> = { 'multi-paxos': PAXOS_HELP, raft: RAFT_HELP };
 
-export const protocolHelpOf = (source?: ProtocolSource): ProtocolHelp => PROTOCOL_HELP[source?.protocol ?? DEFAULT_PROTOCOL];
+export const protocolHelpOf = (source?: HasProtocolName): ProtocolHelp => PROTOCOL_HELP[source?.protocol ?? DEFAULT_PROTOCOL];

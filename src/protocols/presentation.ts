@@ -1,7 +1,7 @@
 // Registry of each protocol's narrator, view and exporters.
 import type { ProtocolPresentation } from '../core/narration/protocol-presentation.ts';
 import type { AnyProtocol } from '../core/sim/protocol.ts';
-import { DEFAULT_PROTOCOL, type ProtocolName, type ProtocolSource } from './catalog.ts';
+import { DEFAULT_PROTOCOL, type ProtocolName, type HasProtocolName } from './catalog.ts';
 import { PAXOS_PRESENTATION } from './paxos/presentation.ts';
 import { RAFT_PRESENTATION } from './raft/presentation.ts';
 
@@ -10,5 +10,5 @@ export const PROTOCOL_PRESENTATIONS: Readonly<Record<ProtocolName, ProtocolPrese
   raft: RAFT_PRESENTATION,
 };
 
-export const protocolPresentationOf = ({ protocol = DEFAULT_PROTOCOL }: ProtocolSource): ProtocolPresentation<AnyProtocol> =>
+export const protocolPresentationOf = ({ protocol = DEFAULT_PROTOCOL }: HasProtocolName): ProtocolPresentation<AnyProtocol> =>
   PROTOCOL_PRESENTATIONS[protocol];

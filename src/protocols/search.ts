@@ -1,14 +1,14 @@
 // Registry of each protocol's support for the random search and the model checker. Only those tools load it.
-import type { ProtocolSearchSupport } from '../core/search/protocol-search.ts';
+import type { ProtocolVerificationHooks } from '../core/search/protocol-search.ts';
 import type { AnyProtocol } from '../core/sim/protocol.ts';
-import { DEFAULT_PROTOCOL, type ProtocolName, type ProtocolSource } from './catalog.ts';
-import { PAXOS_SEARCH_SUPPORT } from './paxos/search.ts';
-import { RAFT_SEARCH_SUPPORT } from './raft/search.ts';
+import { DEFAULT_PROTOCOL, type ProtocolName, type HasProtocolName } from './catalog.ts';
+import { PAXOS_BUG_SEARCH_ADAPTER } from './paxos/search.ts';
+import { RAFT_BUG_SEARCH_ADAPTER } from './raft/search.ts';
 
-const PROTOCOL_SEARCHES: Readonly<Record<ProtocolName, ProtocolSearchSupport<AnyProtocol>>> = {
-  'multi-paxos': PAXOS_SEARCH_SUPPORT,
-  raft: RAFT_SEARCH_SUPPORT,
+const PROTOCOL_SEARCHES: Readonly<Record<ProtocolName, ProtocolVerificationHooks<AnyProtocol>>> = {
+  'multi-paxos': PAXOS_BUG_SEARCH_ADAPTER,
+  raft: RAFT_BUG_SEARCH_ADAPTER,
 };
 
-export const searchSupportOf = ({ protocol = DEFAULT_PROTOCOL }: ProtocolSource): ProtocolSearchSupport<AnyProtocol> =>
+export const bugSearchAdapterOf = ({ protocol = DEFAULT_PROTOCOL }: HasProtocolName): ProtocolVerificationHooks<AnyProtocol> =>
   PROTOCOL_SEARCHES[protocol];

@@ -1,7 +1,7 @@
 // Registry of each protocol's implementation, checks, messages and disk records.
 import type { ProtocolSimulation } from '../core/sim/protocol-simulation.ts';
 import type { AnyProtocol } from '../core/sim/protocol.ts';
-import { DEFAULT_PROTOCOL, type ProtocolName, type ProtocolSource } from './catalog.ts';
+import { DEFAULT_PROTOCOL, type ProtocolName, type HasProtocolName } from './catalog.ts';
 import { PAXOS_SIMULATION } from './paxos/simulation.ts';
 import { RAFT_SIMULATION } from './raft/simulation.ts';
 
@@ -10,5 +10,5 @@ export const PROTOCOL_SIMULATIONS: Readonly<Record<ProtocolName, ProtocolSimulat
   raft: RAFT_SIMULATION,
 };
 
-export const protocolSimulationOf = ({ protocol = DEFAULT_PROTOCOL }: ProtocolSource): ProtocolSimulation<AnyProtocol> =>
+export const protocolSimulationOf = ({ protocol = DEFAULT_PROTOCOL }: HasProtocolName): ProtocolSimulation<AnyProtocol> =>
   PROTOCOL_SIMULATIONS[protocol];

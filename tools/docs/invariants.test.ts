@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { protocolNames, protocolTextsOf } from '../../src/protocols/catalog.ts';
+import { protocolNames, protocolUiTextsOf } from '../../src/protocols/catalog.ts';
 import { protocolHelpOf } from '../../src/protocols/help.ts';
 
 const SECTIONS = readFileSync('docs/reference/invariants.md', 'utf8').split(/^## /m);
 
 it.each(protocolNames())('docs/reference/invariants.md defines exactly the invariants of %s', (protocol) => {
-  const section = SECTIONS.find((text) => text.startsWith(`${protocolTextsOf({ protocol }).title}\n`)) ?? '';
+  const section = SECTIONS.find((text) => text.startsWith(`${protocolUiTextsOf({ protocol }).title}\n`)) ?? '';
   const documented = [...section.matchAll(/^\| ([A-Z]+\d+) \| .+ \| .+ \|$/gm)].map((match) => match[1]);
   expect(documented).toEqual(Object.keys(protocolHelpOf({ protocol }).checkTitles));
 });

@@ -3,7 +3,7 @@
 import { expect, type BrowserContext, type Locator, type Page } from '@playwright/test';
 import { LabPage } from '../../e2e/lab.ts';
 import { BUILT_IN_SCENARIOS } from '../../src/core/scenario/worlds.ts';
-import type { WorldInput } from '../../src/core/sim/inputs.ts';
+import type { SimulationInput } from '../../src/core/sim/inputs.ts';
 import type { ScreenPreset } from './variants.ts';
 
 /** Maximum number of in-flight messages to cycle through when looking for a message type. */
@@ -55,7 +55,7 @@ export class PageDriver {
     return this.lab.until(condition);
   }
 
-  async act(...inputs: readonly WorldInput[]): Promise<void> {
+  async act(...inputs: readonly SimulationInput[]): Promise<void> {
     for (const input of inputs) await this.page.evaluate((i) => window.synod.input(i), input);
     await this.lab.waitForFrame();
   }

@@ -9,11 +9,11 @@ import { LESSON_SCREENSHOTS } from './states/lessons.ts';
 import { MENU_SCREENSHOTS } from './states/menus.ts';
 import { PRACTICE_SCREENSHOTS } from './states/practice.ts';
 import { RAFT_SCREENSHOTS } from './states/raft.ts';
-import { STAGE_SCREENSHOTS } from './states/stage.ts';
+import { CLUSTER_DIAGRAM_SCREENSHOTS } from './states/stage.ts';
 import type { ScreenshotSetups } from './page-driver.ts';
 
 export const SCREENSHOT_STATES: ScreenshotSetups = {
-  ...STAGE_SCREENSHOTS,
+  ...CLUSTER_DIAGRAM_SCREENSHOTS,
   ...MENU_SCREENSHOTS,
   ...DRAWER_SCREENSHOTS,
   ...DIALOG_SCREENSHOTS,

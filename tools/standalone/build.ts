@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import react from '@vitejs/plugin-react';
 import { build, transformWithOxc, type Plugin } from 'vite';
-import { STANDALONE_TEMPLATE_NAME } from '../../src/core/trace/standalone-page.ts';
+import { STANDALONE_HTML_FILENAME } from '../../src/core/trace/standalone-page.ts';
 import { BROWSER_CHECK_SCRIPT, BROWSER_TARGETS } from '../browser-support.ts';
 
 /** unzipit imports this module only on Node, so the browser builds need no replacement for it. */
@@ -20,10 +20,10 @@ export function standalonePagePlugin(): Plugin {
     name: 'synod:stand-alone',
     apply: (_, { command, isPreview }) => command === 'build' || isPreview !== true,
     async generateBundle() {
-      this.emitFile({ type: 'asset', fileName: STANDALONE_TEMPLATE_NAME, source: await buildStandaloneTemplate() });
+      this.emitFile({ type: 'asset', fileName: STANDALONE_HTML_FILENAME, source: await buildStandaloneTemplate() });
     },
     configureServer(server) {
-      server.middlewares.use(`/${STANDALONE_TEMPLATE_NAME}`, (_request, response, next) => {
+      server.middlewares.use(`/${STANDALONE_HTML_FILENAME}`, (_request, response, next) => {
         buildStandaloneTemplate().then((page) => response.setHeader('content-type', 'text/html; charset=utf-8').end(page), next);
       });
     },

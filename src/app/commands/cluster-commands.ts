@@ -3,7 +3,7 @@ import { Copy, Hand, HardDriveUpload, Hourglass, MailCheck, Pause, Power, PowerO
 import { focusWhenRendered } from '../../ui/kit/focus-target.ts';
 import * as actions from '../../ui/state/actions.ts';
 import type { AppCommand } from '../../ui/state/commands.ts';
-import { latestFrame } from '../../ui/state/frame-source.ts';
+import { latestSimFrame } from '../../ui/state/frame-source.ts';
 import { showNotice, useRunState } from '../../ui/state/run-state.ts';
 import { crashAtNextWrite } from '../../ui/state/run-until.ts';
 import { openDrawer, useUiState } from '../../ui/state/ui-state.ts';
@@ -106,7 +106,7 @@ export const CLUSTER_COMMANDS = {
 } satisfies Record<string, AppCommand>;
 
 function crashLeader(): Promise<void> | void {
-  const leader = latestFrame()?.leader ?? null;
+  const leader = latestSimFrame()?.leader ?? null;
   if (leader !== null) return actions.crashNode(leader.node);
   showKeyHint(
     'Nobody leads now',

@@ -17,7 +17,7 @@ import { openDialog } from '../../ui/state/ui-state.ts';
 
 const changeSpeed = (direction: 1 | -1): Promise<void> => setSpeed(nextSpeed(useRunState.getState().speed, direction));
 
-export const TIME_COMMANDS = {
+export const PLAYBACK_COMMANDS = {
   play: { label: 'Play or pause', shortcut: { key: 'Space', group: 'Time' }, isEnabled: isRunReady, run: togglePlay },
   event: {
     label: 'Step one event',

@@ -1,12 +1,19 @@
 // Commands that change the selection or the visible panels.
 import { sortByArrival } from '../../core/view/flight-layout.ts';
-import type { MessageFrame } from '../../core/view/frame.ts';
+import type { MessageViewModel } from '../../core/view/frame.ts';
 import { focusWhenRendered } from '../../ui/kit/focus-target.ts';
 import { selectItem } from '../../ui/state/actions.ts';
 import { runCommand, type AppCommand } from '../../ui/state/commands.ts';
-import { latestFrame } from '../../ui/state/frame-source.ts';
+import { latestSimFrame } from '../../ui/state/frame-source.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
-import { closeDrawer, setPanelOpen, showOnPhone, showSideView, useUiState, type SelectedItem } from '../../ui/state/ui-state.ts';
+import {
+  closeDrawer,
+  setPanelOpen,
+  selectPhoneView,
+  showLogOrSpaceTimeView,
+  useUiState,
+  type SelectedItem,
+} from '../../ui/state/ui-state.ts';
 
 export const VIEW_COMMANDS = {
   node: { label: 'Select node n1 to n9', shortcut: { key: '1-9', group: 'Looking' }, run: toggleNodeSelection },
@@ -31,13 +38,13 @@ export const VIEW_COMMANDS = {
 
 function toggleDiagram(): void {
   const { closed, beside } = useUiState.getState();
-  showSideView(beside === 'log' || closed.includes('log') ? 'space-time' : 'log');
+  showLogOrSpaceTimeView(beside === 'log' || closed.includes('log') ? 'space-time' : 'log');
   setPanelOpen('log', true);
 }
 
 function focusEventFilter(): void {
   setPanelOpen('events', true);
-  showOnPhone('events');
+  selectPhoneView('events');
   focusWhenRendered('filter', 'field');
 }
 
@@ -49,14 +56,18 @@ function toggleNodeSelection(node = 1): void {
 }
 
 function selectFlight(direction: 1 | -1): void {
-  const next = findAdjacentMessageId(latestFrame()?.flights ?? [], useUiState.getState().selection, direction);
+  const next = findAdjacentMessageId(latestSimFrame()?.flights ?? [], useUiState.getState().selection, direction);
   if (next !== null) selectItem({ kind: 'flight', flight: next });
 }
 
 /**
  * Returns the ID of the next or previous in-flight message in arrival order, wrapping around. With no selection, returns the first or last.
  */
-export function findAdjacentMessageId(flights: readonly MessageFrame[], selection: SelectedItem | null, direction: 1 | -1): number | null {
+export function findAdjacentMessageId(
+  flights: readonly MessageViewModel[],
+  selection: SelectedItem | null,
+  direction: 1 | -1,
+): number | null {
   const order = sortByArrival(flights);
   if (order.length === 0) return null;
   const currentIndex = selection?.kind === 'flight' ? order.findIndex((f) => f.id === selection.flight) : -1;

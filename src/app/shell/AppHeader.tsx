@@ -7,7 +7,7 @@ import { Button, IconButton } from '../../ui/kit/Button.tsx';
 import { HeaderButton } from './HeaderButton.tsx';
 import { Menu } from '../../ui/kit/Menu.tsx';
 import { formatInteger } from '../../base/units.ts';
-import { ChecksChip, StorageChip } from './StatusChips.tsx';
+import { InvariantStatusChip, StorageChip } from './StatusChips.tsx';
 import { Logo } from './Logo.tsx';
 import { PanelsMenu } from './PanelsMenu.tsx';
 import { WorldMenu } from './WorldMenu.tsx';
@@ -35,7 +35,7 @@ export function AppHeader({ mode }: { readonly mode: LayoutMode }) {
       <WorldMenu />
       {seed !== undefined && !phone && <span className="shell-seed">seed {formatInteger(seed).replaceAll(',', ' ')}</span>}
       <span className="shell-space" />
-      <ChecksChip short={phone} />
+      <InvariantStatusChip short={phone} />
       {!small && <StorageChip />}
       {mode === 'tablet' && <PanelsMenu />}
       {small ? (

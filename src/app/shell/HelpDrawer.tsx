@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useOfflineReady } from '../../ui/state/offline.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { Section } from '../../ui/kit/Panel.tsx';
-import { MarkerIcon, MARKER_DESCRIPTIONS } from '../../ui/panels/timeline/marker-icons.tsx';
+import { TimelineMarkerIcon, TIMELINE_MARKER_LABELS } from '../../ui/panels/timeline/marker-icons.tsx';
 import { EssentialShortcuts } from './ShortcutList.tsx';
 import { useLayoutMode } from '../../ui/kit/layout-mode.ts';
 import { protocolHelpOf } from '../../protocols/help.ts';
@@ -55,8 +55,8 @@ export function HelpDrawer() {
       </Section>
       <Section title="Marks on the time track">
         <ul className="kit-stack help-signs">
-          {MARKER_DESCRIPTIONS.filter(([kind]) => help.marks[kind] !== null).map(([kind, description]) => (
-            <LegendItem key={kind} symbol={<MarkerIcon kind={kind} node={3} />}>
+          {TIMELINE_MARKER_LABELS.filter(([kind]) => help.marks[kind] !== null).map(([kind, description]) => (
+            <LegendItem key={kind} symbol={<TimelineMarkerIcon kind={kind} node={3} />}>
               {help.marks[kind] ?? description}
             </LegendItem>
           ))}

@@ -1,6 +1,6 @@
 // Shown when opening a run is slow or fails: displays progress and recovery actions.
 import { Download, Globe, RotateCcw, X } from 'lucide-react';
-import { standalonePage } from '../../ui/state/standalone.ts';
+import { standalonePageData } from '../../ui/state/standalone.ts';
 import { downloadStoredRun, startFreshRun, cancelOpeningRun, retryEngineStart } from '../../features/runs/state/recovery.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { Button } from '../../ui/kit/Button.tsx';
@@ -36,13 +36,13 @@ export function OpenRecoveryPanel() {
 const SLOW_OPEN_MESSAGE = 'This takes longer than usual. You can wait, or do one of these:';
 
 const describeFailure = (reason: string): string =>
-  `${reason === '' ? '' : `What is known: ${reason.replace(/\.$/, '')}. `}${standalonePage === null ? 'What was stored is untouched.' : ''}`;
+  `${reason === '' ? '' : `What is known: ${reason.replace(/\.$/, '')}. `}${standalonePageData === null ? 'What was stored is untouched.' : ''}`;
 
 function RecoveryActions() {
   return (
     <>
       <div className="kit-actions">
-        {standalonePage === null && (
+        {standalonePageData === null && (
           <Button icon={Download} onClick={() => void downloadStoredRun()}>
             Save the stored run
           </Button>
@@ -54,7 +54,7 @@ function RecoveryActions() {
           Try again
         </Button>
       </div>
-      {standalonePage === null && <p className="kit-fine-print">A new run does not replace this one. You find both under My runs.</p>}
+      {standalonePageData === null && <p className="kit-fine-print">A new run does not replace this one. You find both under My runs.</p>}
     </>
   );
 }

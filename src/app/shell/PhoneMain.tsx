@@ -8,12 +8,12 @@ import { PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { Stage } from '../../ui/panels/stage/Stage.tsx';
 import { StatusBanners } from './StatusBanners.tsx';
 import { Drawer } from './Drawer.tsx';
-import { classifyNodeCount, usePhoneLayout } from '../../ui/kit/layout-mode.ts';
-import { EventList, GuidePanel, Inspector, PanelPlaceholder, StageHints } from './Workspace.tsx';
+import { clusterSizeCategory, usePhoneLayout } from '../../ui/kit/layout-mode.ts';
+import { EventList, TeachingPanel, Inspector, PanelPlaceholder, ClusterDiagramHints } from './Workspace.tsx';
 import { firstDrawerInGroup } from './drawer-groups.ts';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
-import { useActiveGuide } from '../../ui/state/active-guide.ts';
-import type { FeatureGuide } from '../../ui/state/feature-hooks.ts';
+import { useInstructionPanel } from '../../ui/state/active-guide.ts';
+import type { InstructionPanelSpec } from '../../ui/state/feature-hooks.ts';
 import './phone.css';
 
 const LogGrid = lazyComponent(async () => (await import('../../ui/panels/log/LogGrid.tsx')).LogGrid);
@@ -33,13 +33,13 @@ const TABS = ['log', 'space-time', 'events', 'inspector'] as const;
 
 export function PhoneMain() {
   const drawer = useUiState((c) => c.drawer);
-  const guide = useActiveGuide();
+  const guide = useInstructionPanel();
   const nodes = useRunState((s) => s.frame?.nodes.length ?? 0);
   const landscape = usePhoneLayout() === 'lying';
   // Settings drawers leave the cluster diagram visible to show their effect; other drawers cover it. In landscape, both fit.
   const covered = !landscape && drawer !== null && firstDrawerInGroup(drawer, true) !== 'cluster';
   return (
-    <div className="phone" data-covered={covered || undefined} data-nodes={classifyNodeCount(nodes)}>
+    <div className="phone" data-covered={covered || undefined} data-nodes={clusterSizeCategory(nodes)}>
       {landscape && <StatusBanners />}
       <div className="phone-above" inert={covered}>
         {guide === null ? <PhonePanel name="stage" /> : <ViewTabs />}
@@ -70,7 +70,7 @@ function LowerPanel() {
   const chosen = useUiState((c) => c.phoneTab);
   return (
     <div className="phone-below">
-      <StageHints />
+      <ClusterDiagramHints />
       <PhoneTabs label="Panels" names={TABS} value={chosen === 'lesson' ? 'log' : chosen} onChange={chooseTab} />
     </div>
   );
@@ -103,7 +103,7 @@ function PhoneTabs<Name extends PanelName>({ label, names, value, onChange }: Ph
 }
 
 /** Shows the lesson, assignment or lecture notes, with an inspector tab once something is selected. */
-function GuideTabs({ guide }: { readonly guide: FeatureGuide }) {
+function GuideTabs({ guide }: { readonly guide: InstructionPanelSpec }) {
   const selected = useUiState((c) => c.selection !== null);
   const details = useUiState((c) => c.phoneTab === 'inspector') && selected;
   return (
@@ -119,7 +119,7 @@ function GuideTabs({ guide }: { readonly guide: FeatureGuide }) {
         </Tabs.List>
         {/* `forceMount` keeps the lesson, assignment or lecture running while the inspector tab is shown. */}
         <Tabs.Content value="lesson" className="phone-panel" tabIndex={-1} forceMount>
-          <GuidePanel guide={guide} />
+          <TeachingPanel guide={guide} />
         </Tabs.Content>
         <Tabs.Content value="inspector" className="phone-panel" tabIndex={-1}>
           <PhonePanel name="inspector" />

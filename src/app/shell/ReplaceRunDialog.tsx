@@ -1,10 +1,10 @@
 // Confirms replacing a run that the user has changed, and offers to save it first.
-import { useReplacePrompt } from '../../ui/state/confirm-replace.ts';
+import { useReplaceRunPrompt } from '../../ui/state/confirm-replace.ts';
 import { Button } from '../../ui/kit/Button.tsx';
 import { Dialog } from '../../ui/kit/Dialog.tsx';
 
 export function ReplaceRunDialog() {
-  const question = useReplacePrompt((a) => a.question);
+  const question = useReplaceRunPrompt((a) => a.question);
   if (question === null) return null;
   const { what, loses, answer } = question;
   return (

@@ -1,7 +1,7 @@
 // Application shell: header, rail, drawer, main area and timeline.
 import { useEffect, useState } from 'react';
 import { useUiState } from '../../ui/state/ui-state.ts';
-import { useReplacePrompt } from '../../ui/state/confirm-replace.ts';
+import { useReplaceRunPrompt } from '../../ui/state/confirm-replace.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { useMenu } from '../../ui/kit/menu.ts';
@@ -141,7 +141,7 @@ function OpeningWatchdog() {
 
 /** This prompt is also rendered in a lecture's audience view, because a lesson may switch to another run. */
 function ReplaceRunPrompt() {
-  const pending = useReplacePrompt((a) => a.question !== null);
+  const pending = useReplaceRunPrompt((a) => a.question !== null);
   return <NoticeBoundary>{pending && <LazyReplaceRunDialog />}</NoticeBoundary>;
 }
 

@@ -1,6 +1,6 @@
 import { KeyCap, useEnabledShortcut } from '../../ui/kit/KeyHint.tsx';
 import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
-import { resolveCommandText, listShortcuts, type ListedShortcut } from '../../ui/state/commands.ts';
+import { resolveAppCommandText, listShortcuts, type ListedShortcut } from '../../ui/state/commands.ts';
 import type { CommandId } from '../../ui/state/feature-registry.ts';
 import type { Shortcut } from '../../ui/state/shortcut.ts';
 import './help.css';
@@ -46,7 +46,7 @@ function KeyRow({ shortcut }: { readonly shortcut: ListedShortcut }) {
         <KeyCap value={shortcut.key} />
       </dt>
       <dd>
-        {resolveCommandText(shortcut.description, useProtocolTexts())}
+        {resolveAppCommandText(shortcut.description, useProtocolTexts())}
         {!enabled && <span className="unseen"> (switched off)</span>}
       </dd>
     </div>

@@ -10,7 +10,7 @@ import { takeOverRun, useOtherTabs } from '../../ui/state/other-tabs.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { Button, IconButton } from '../../ui/kit/Button.tsx';
 import { formatInteger } from '../../base/units.ts';
-import { protocolTextsOf } from '../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { CommandButton } from '../../ui/kit/CommandButton.tsx';
 
 export function StatusBanners() {
@@ -40,7 +40,7 @@ function BrokenWorldBanner() {
   ].filter((s) => s !== null);
   if (warnings.length === 0) return null;
   return (
-    <Banner tone="bad" icon={Hammer} title={`Broken on purpose: this is not ${protocolTextsOf(config).family}.`} broken>
+    <Banner tone="bad" icon={Hammer} title={`Broken on purpose: this is not ${protocolUiTextsOf(config).family}.`} broken>
       {warnings.join(' ')}
     </Banner>
   );

@@ -1,14 +1,14 @@
 // Header chips that show whether the safety invariants hold and where the run is stored.
 import { Check, FileCode, HardDrive, Lock, MemoryStick, OctagonAlert } from 'lucide-react';
-import { standalonePage } from '../../ui/state/standalone.ts';
+import { standalonePageData } from '../../ui/state/standalone.ts';
 import { toggleDrawer } from '../../ui/state/ui-state.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
-import type { RunFrame } from '../../runtime/host/protocol.ts';
+import type { RunViewModel } from '../../runtime/host/protocol.ts';
 import { Chip } from '../../ui/kit/Chip.tsx';
 import { Tooltip } from '../../ui/kit/Tooltip.tsx';
 import { formatInteger } from '../../base/units.ts';
 
-export function ChecksChip({ short }: { readonly short: boolean }) {
+export function InvariantStatusChip({ short }: { readonly short: boolean }) {
   const checks = useRunState((s) => s.frame?.checks);
   const violation = useRunState((s) => s.frame?.violation ?? null);
   if (checks === undefined || checks.length === 0) return null;
@@ -60,7 +60,7 @@ export function StorageChip() {
   );
 }
 
-function describeStorage(run: Pick<RunFrame, 'readOnly' | 'storage'>) {
+function describeStorage(run: Pick<RunViewModel, 'readOnly' | 'storage'>) {
   if (run.readOnly)
     return {
       icon: Lock,
@@ -68,7 +68,7 @@ function describeStorage(run: Pick<RunFrame, 'readOnly' | 'storage'>) {
       tip: 'The run is at work in another tab. Here everything can be looked at and nothing changed.',
       tone: 'warn',
     } as const;
-  if (standalonePage !== null)
+  if (standalonePageData !== null)
     return {
       icon: FileCode,
       words: 'stand-alone page',

@@ -13,8 +13,8 @@ import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
 import { PANEL_TITLES } from './PanelsMenu.tsx';
 import { PanelGroup } from './PanelGroup.tsx';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
-import { useActiveGuide } from '../../ui/state/active-guide.ts';
-import type { FeatureGuide } from '../../ui/state/feature-hooks.ts';
+import { useInstructionPanel } from '../../ui/state/active-guide.ts';
+import type { InstructionPanelSpec } from '../../ui/state/feature-hooks.ts';
 import { listFeatureHooks } from '../../ui/state/feature-registry.ts';
 import './workspace.css';
 
@@ -50,7 +50,7 @@ function useOpenPanels(mode: LayoutMode, guided: boolean): OpenPanels {
 }
 
 export function Workspace({ mode }: { readonly mode: LayoutMode }) {
-  const guide = useActiveGuide();
+  const guide = useInstructionPanel();
   const open = useOpenPanels(mode, guide !== null);
   return (
     <div className="workspace">
@@ -66,7 +66,7 @@ export function Workspace({ mode }: { readonly mode: LayoutMode }) {
 }
 
 interface PanelsProps {
-  readonly guide: FeatureGuide | null;
+  readonly guide: InstructionPanelSpec | null;
   readonly open: OpenPanels;
 }
 
@@ -79,7 +79,7 @@ function SideBySide({ guide, open }: PanelsProps) {
     <PanelGroup name="main" panels={[lesson && 'lesson', 'stage', showSide && 'side']} orientation="horizontal">
       {lesson && (
         <Panel id="lesson" minSize="20%" defaultSize={showSide ? '33%' : '44%'}>
-          <GuidePanel guide={guide} />
+          <TeachingPanel guide={guide} />
         </Panel>
       )}
       {lesson && <ResizeHandle orientation="horizontal" label="Lesson and stage" />}
@@ -114,12 +114,12 @@ function Stacked({ guide, open }: PanelsProps) {
   );
 }
 
-function GuideWithPanels({ guide, open }: PanelsProps & { readonly guide: FeatureGuide }) {
+function GuideWithPanels({ guide, open }: PanelsProps & { readonly guide: InstructionPanelSpec }) {
   const showSide = hasSidePanels(open);
   return (
     <PanelGroup name="read" panels={['lesson', showSide && 'side']} orientation="horizontal">
       <Panel id="lesson" minSize="30%" defaultSize={showSide ? '50%' : '100%'}>
-        <GuidePanel guide={guide} />
+        <TeachingPanel guide={guide} />
       </Panel>
       {showSide && <ResizeHandle orientation="horizontal" label="Lesson and panels" />}
       {showSide && (
@@ -131,7 +131,7 @@ function GuideWithPanels({ guide, open }: PanelsProps & { readonly guide: Featur
   );
 }
 
-export function GuidePanel({ guide }: { readonly guide: FeatureGuide }) {
+export function TeachingPanel({ guide }: { readonly guide: InstructionPanelSpec }) {
   return (
     <PanelBoundary key={guide.tabLabel} onClose={guide.close}>
       <guide.Panel />
@@ -139,7 +139,7 @@ export function GuidePanel({ guide }: { readonly guide: FeatureGuide }) {
   );
 }
 
-export function StageHints() {
+export function ClusterDiagramHints() {
   return (
     <NoticeBoundary>
       {listFeatureHooks('StageHint').map((Hint, i) => (
@@ -159,7 +159,7 @@ function StageColumn() {
           <Stage />
         </PanelBoundary>
       </div>
-      <StageHints />
+      <ClusterDiagramHints />
     </div>
   );
 }

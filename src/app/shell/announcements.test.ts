@@ -2,7 +2,7 @@
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { useAnnouncements } from '../../ui/state/announcements.ts';
 import type { Frame } from '../../core/view/frame.ts';
-import type { RunFrame } from '../../runtime/host/protocol.ts';
+import type { RunViewModel } from '../../runtime/host/protocol.ts';
 import { announceRunChange, announceSelection, type AnnouncedRunState } from './announcements.ts';
 
 const frame = (event: number, leader: number | null, commitIndex: number, sentence = `Event ${event}.`): Frame =>
@@ -18,13 +18,13 @@ const frame = (event: number, leader: number | null, commitIndex: number, senten
     ],
     violation: null,
   }) as unknown as Frame;
-const run = (marks: readonly [number, string, string][] = []): RunFrame =>
+const run = (marks: readonly [number, string, string][] = []): RunViewModel =>
   ({
     session: 's',
     branches: [{ id: 1, current: true }],
     bookmarks: [],
     marks: marks.map(([event, kind, text]) => ({ event, kind, text, at: event, actor: 1 })),
-  }) as unknown as RunFrame;
+  }) as unknown as RunViewModel;
 
 let now: AnnouncedRunState = { frame: null, run: null, playing: false, speed: 1 };
 function updateState(next: Partial<AnnouncedRunState>): void {

@@ -9,8 +9,8 @@ import { sortByArrival } from '../../core/view/flight-layout.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import { describeInFlightMessage, describeNodeFrame } from '../../core/view/describe-stage.ts';
 import { formatSpeed } from '../../ui/kit/format.ts';
-import { describeCurrentFrame } from '../../ui/panels/start/describe-status.ts';
-import { protocolTextsOf } from '../../protocols/catalog.ts';
+import { formatSimulationStatus } from '../../ui/panels/start/describe-status.ts';
+import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { capitalize } from '../../base/format.ts';
 
 export type AnnouncedRunState = Pick<RunState, 'frame' | 'run' | 'playing' | 'speed'>;
@@ -46,7 +46,7 @@ export function announceRunChange(now: AnnouncedRunState, before: AnnouncedRunSt
 }
 
 const describeLeader = ({ leader, config }: Frame): string =>
-  leader === null ? 'Nobody leads.' : `n${leader.node} leads ${protocolTextsOf(config).nameBallot(leader.ballot.text)}.`;
+  leader === null ? 'Nobody leads.' : `n${leader.node} leads ${protocolUiTextsOf(config).nameBallot(leader.ballot.text)}.`;
 
 /** Whether the current event's description already contains the text. */
 function isInEventDescription(phrase: string): boolean {
@@ -64,7 +64,7 @@ function leaderAnnouncement(): string {
 
 function chosenAnnouncement(): string {
   const { log, config } = latest.state!.frame!;
-  const t = protocolTextsOf(config);
+  const t = protocolUiTextsOf(config);
   const first = announced.chosen + 1;
   const last = log.commitIndex;
   announced.chosen = last;
@@ -78,7 +78,7 @@ function chosenAnnouncement(): string {
 
 function eventAnnouncement(): string {
   const { frame, run } = latest.state!;
-  const sentence = describeCurrentFrame(frame!, false);
+  const sentence = formatSimulationStatus(frame!, false);
   const bookmark = run === null || run.bookmarks.length === 0 ? undefined : bookmarkAt(run, frame!.event);
   if (bookmark === undefined) return sentence;
   // Omit an assignment's `goal` and `by` lines from the announcement, because the assignment panel shows them as prose.

@@ -13,7 +13,7 @@ import {
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 
-export const shellFeature: Feature<{
+export const shellManifest: Feature<{
   dialogs: 'keys' | 'until' | 'link' | 'rules';
   drawers: 'worlds' | 'cluster' | 'network' | 'disks' | 'clients' | 'checks' | 'numbers' | 'help';
 }> = {

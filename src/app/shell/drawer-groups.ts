@@ -1,5 +1,5 @@
 // Groups drawers into navigation rail buttons and tabs, as the feature manifests specify.
-import { type DrawerName, type RailButtonSpec, featureRegistry } from '../../ui/state/feature-registry.ts';
+import { type DrawerName, type DrawerButtonSpec, featureRegistry } from '../../ui/state/feature-registry.ts';
 
 /** Returns the first drawer in the tab group of `name`. The group shares that drawer's navigation rail button. */
 export function firstDrawerInGroup(name: DrawerName, phone: boolean): DrawerName {
@@ -11,7 +11,7 @@ export function firstDrawerInGroup(name: DrawerName, phone: boolean): DrawerName
 export const listDrawerTabs = (name: DrawerName, phone: boolean): readonly DrawerName[] =>
   [...featureRegistry.drawers.keys()].filter((other) => firstDrawerInGroup(other, phone) === firstDrawerInGroup(name, phone));
 
-export interface NavigationRailItem extends RailButtonSpec {
+export interface NavigationRailItem extends DrawerButtonSpec {
   readonly drawer: DrawerName;
   readonly label: string;
 }

@@ -3,7 +3,7 @@
 // read is confirmed under a lease after another node has been elected with a higher ballot.
 import type { EventNumber, NodeId, SessionId, Slot } from '../../base/units.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
-import type { AppliedResult } from '../../protocols/common/effects.ts';
+import type { AppliedCommandOutcome } from '../../protocols/common/effects.ts';
 import type { ClientReply } from '../../protocols/common/client-messages.ts';
 import type { SimulatorNote } from '../sim/events.ts';
 import { formatCommandId, type Command, type OperationResult } from '../../protocols/common/entry.ts';
@@ -71,7 +71,7 @@ export class ReadChecker {
   private led = new Map<NodeId, readonly LeadershipRecord[]>();
 
   /** Records a slot's writes the first time that any node applies it. */
-  onEffect(slot: Slot, commands: readonly Command[], results: readonly AppliedResult[]): void {
+  onEffect(slot: Slot, commands: readonly Command[], results: readonly AppliedCommandOutcome[]): void {
     commands.forEach(({ operation: o }, i) => {
       const r = results[i];
       if (r === undefined || r.repeated || o.op === 'get' || r.result.ok === false) return;

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { PAXOS_RULE_SWITCH_NAMES, type PaxosRuleSwitch } from '../../protocols/paxos/algorithm/switches.ts';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import type { EventRecord } from '../sim/events.ts';
-import type { WorldInput } from '../sim/inputs.ts';
+import type { SimulationInput } from '../sim/inputs.ts';
 import { PAXOS_VIOLATION_SEEDS } from '../search/known-seeds-testing.ts';
-import { runSeed, SEARCH_DEFAULTS } from '../search/run-seed.ts';
+import { runFuzzSeed, DEFAULT_FUZZ_OPTIONS } from '../search/run-seed.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import { PAXOS_CHECK_TITLES } from '../../protocols/paxos/checks/titles.ts';
 import { PaxosChecks } from '../../protocols/paxos/checks/paxos-checks.ts';
@@ -14,7 +14,7 @@ import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts
 describe('every rule switch causes a detected violation', () => {
   for (const name of PAXOS_RULE_SWITCH_NAMES)
     it.each(Object.entries(PAXOS_VIOLATION_SEEDS[name].byInvariant))(`${name}: detected by %s on its own, in seed %i`, (id, seed) => {
-      expect(runSeed(seed, { ...SEARCH_DEFAULTS, switches: [name], only: [id] }).violation?.invariant).toBe(id);
+      expect(runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, switches: [name], only: [id] }).violation?.invariant).toBe(id);
     });
 
   it('no-drift-bound by I10: a read under an expired lease returns the state before an acknowledged write', () => {
@@ -26,7 +26,7 @@ describe('every rule switch causes a detected violation', () => {
   it('the first violation names its nodes and two facts in complete sentences', () => {
     for (const name of PAXOS_RULE_SWITCH_NAMES) {
       const seed = PAXOS_VIOLATION_SEEDS[name].any[0];
-      const v = runSeed(seed, { ...SEARCH_DEFAULTS, switches: [name] }).violation!;
+      const v = runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, switches: [name] }).violation!;
       expect(Object.keys(PAXOS_CHECK_TITLES)).toContain(v.invariant);
       expect(v.nodes.length).toBeGreaterThan(0);
       for (const sentence of [v.says, ...v.facts]) expect(sentence).toMatch(/^\S.{10,200}\.$/);
@@ -62,7 +62,7 @@ function staleLeaseRead(seed: number, switches: readonly PaxosRuleSwitch[]): str
   const runUntil = (holds: () => boolean): void => {
     for (let i = 0; i < 20_000 && !holds(); i++) observe(world.step()!);
   };
-  const applyInput = (input: WorldInput): void => observe(world.apply(input, world.now));
+  const applyInput = (input: SimulationInput): void => observe(world.apply(input, world.now));
   const idle = (): boolean => world.sessions.every((s) => s.state === 'idle');
   // The node with the slowest clock leads, because its lease lasts longest in real time.
   const slowest = world.nodes.reduce((a, b) => (b.clock.driftPpm < a.clock.driftPpm ? b : a)).id;

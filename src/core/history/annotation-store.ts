@@ -1,9 +1,9 @@
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
-import { ANNOTATION_LIMITS, pickBookmarkFields, moveBookmarksToNotes, type RunAnnotations, type Bookmark } from './run-annotations.ts';
+import { ANNOTATION_LIMITS, pickBookmarkFields, appendBookmarksToRunNotes, type RunAnnotations, type Bookmark } from './run-annotations.ts';
 
 /** A bookmark with its virtual time, which is known once its event has been executed. */
-export interface TimedBookmark extends Bookmark {
+export interface BookmarkWithTime extends Bookmark {
   readonly at: Micros;
 }
 
@@ -14,7 +14,7 @@ export class AnnotationStore {
   title: string;
   author: string;
   notes: string;
-  private readonly placed: ByBranchAndEvent<TimedBookmark> = new Map();
+  private readonly placed: ByBranchAndEvent<BookmarkWithTime> = new Map();
   /** Bookmarks whose event has not been executed yet. */
   private readonly pending: ByBranchAndEvent<Bookmark> = new Map();
 
@@ -36,16 +36,16 @@ export class AnnotationStore {
   }
 
   /** Returns the bookmarks whose time is known, sorted by branch and event. */
-  bookmarks(): readonly TimedBookmark[] {
+  bookmarks(): readonly BookmarkWithTime[] {
     return allValues(this.placed).sort(compareBookmarks);
   }
 
-  at(branch: number, event: EventNumber): TimedBookmark | undefined {
+  at(branch: number, event: EventNumber): BookmarkWithTime | undefined {
     return this.placed.get(branch)?.get(event);
   }
 
   /** Adds a bookmark, or replaces the bookmark at the same point. */
-  put(bookmark: TimedBookmark): Result<null> {
+  put(bookmark: BookmarkWithTime): Result<null> {
     const { branch, event } = bookmark;
     const isNew = this.at(branch, event) === undefined;
     if (isNew && allValues(this.placed).length >= ANNOTATION_LIMITS.bookmarks)
@@ -54,7 +54,7 @@ export class AnnotationStore {
     return ok(null);
   }
 
-  remove(branch: number, event: EventNumber): Result<TimedBookmark> {
+  remove(branch: number, event: EventNumber): Result<BookmarkWithTime> {
     const found = this.at(branch, event);
     if (found === undefined) return errorResult(`There is no bookmark at event ${event} of branch ${branch}.`);
     this.placed.get(branch)!.delete(event);
@@ -83,7 +83,7 @@ export class AnnotationStore {
   /** After a restore, moves the text of unreachable bookmarks into the notes. Returns their count. */
   settle(): number {
     const orphaned = allValues(this.pending).sort(compareBookmarks);
-    this.notes = moveBookmarksToNotes(this.about(), orphaned).about.notes;
+    this.notes = appendBookmarksToRunNotes(this.about(), orphaned).about.notes;
     this.pending.clear();
     return orphaned.length;
   }

@@ -1,5 +1,5 @@
 import type { EventNumber, Micros } from '../../base/units.ts';
-import type { JournalEntry, WorldInput } from '../sim/inputs.ts';
+import type { InputJournalEntry, SimulationInput } from '../sim/inputs.ts';
 import type { Keyframe } from './keyframes.ts';
 import type { Moment } from './moment.ts';
 import type { RunBranch } from './run.ts';
@@ -11,7 +11,7 @@ export interface EventDigest {
 }
 
 /** An engine assertion failure. The branch cannot continue past this event. */
-export interface EngineHalt {
+export interface EngineAssertionHalt {
   readonly event: EventNumber;
   readonly says: string;
 }
@@ -24,14 +24,14 @@ export interface Branch {
   readonly forkEvent: EventNumber;
   readonly forkAt: Micros;
   /** All inputs since the start of the run: those inherited from before the fork, then the branch's own. */
-  readonly journal: JournalEntry[];
+  readonly journal: InputJournalEntry[];
   /** Number of `journal` entries inherited from ancestors. */
   readonly inherited: number;
   tipEvent: EventNumber;
   tipAt: Micros;
   /** Simulation state after an inactive branch's last event. Null if it has not been computed since the run was opened. */
   end: Moment | null;
-  halt: EngineHalt | null;
+  halt: EngineAssertionHalt | null;
   /** True if an invariant check has failed on this branch. */
   violated: boolean;
   /** Keyframes from the fork onward, in event order. Earlier keyframes belong to the parent. */
@@ -40,13 +40,13 @@ export interface Branch {
 }
 
 /** Returns the branch's inputs, excluding inherited ones. */
-export const uninheritedInputs = (b: Branch): readonly JournalEntry[] => b.journal.slice(b.inherited);
+export const uninheritedInputs = (b: Branch): readonly InputJournalEntry[] => b.journal.slice(b.inherited);
 
 /** True if the journal has scripted inputs at or after the tip that have not been applied yet. */
 export const hasPendingInputs = (b: Branch): boolean => (b.journal.at(-1)?.event ?? -1) >= b.tipEvent;
 
 /** Returns the inputs of the last applied action, or an empty list. One action can consist of several joined inputs. */
-export function lastActionInputs({ journal, tipEvent }: Branch): readonly JournalEntry[] {
+export function inputsOfLastUserAction({ journal, tipEvent }: Branch): readonly InputJournalEntry[] {
   let end = journal.length;
   while (end > 0 && journal[end - 1]!.event >= tipEvent) end--;
   let from = Math.max(0, end - 1);
@@ -76,7 +76,7 @@ const MAX_DIGESTS = 4096;
 const MAX_DIGEST_DISTANCE = 8 * DIGEST_EVERY;
 
 /** Explains why a branch cannot advance from the state at its tip, or returns null if it can. */
-export function describeBranchStop({ journal, halt }: Branch, tip: Moment): string | null {
+export function explainBlockedBranch({ journal, halt }: Branch, tip: Moment): string | null {
   const { violation } = tip;
   if (violation !== null && tip.stops(journal))
     return `The run stopped at event ${violation.event}: ${violation.invariant} does not hold. Step back, and act there to go another way; or go on in spite of it.`;
@@ -87,10 +87,10 @@ export function describeBranchStop({ journal, halt }: Branch, tip: Moment): stri
  * Returns the reason to reject an input, or null. `tip` is null for an input in the past. A run stopped by a violation accepts only the
  * `go-on` input, which is rejected at any other time.
  */
-export function findInputError({ kind }: WorldInput, branch: Branch, tip: Moment | null): string | null {
+export function findInputError({ kind }: SimulationInput, branch: Branch, tip: Moment | null): string | null {
   const violated = tip !== null && branch.halt === null && tip.stops(branch.journal);
   if (kind === 'go-on') return violated ? null : 'No violation stops the run here: there is nothing to go on in spite of.';
-  return tip === null ? null : describeBranchStop(branch, tip);
+  return tip === null ? null : explainBlockedBranch(branch, tip);
 }
 
 /** Records the run digest if one is due. Call after every newly executed event. */

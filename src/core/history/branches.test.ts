@@ -1,8 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { branchInputsFrom, inputAtFork, findDivergenceEvent } from './divergence.ts';
+import { branchInputsFrom, findDivergingInput, findDivergenceEvent } from './divergence.ts';
 import { restoreDeletedBranches } from './restore.ts';
 import { drainGenerator } from './searching.ts';
-import { applyUserInput, crashInput, makeTestTimeline, advanceTimeline, referenceDigest, makeTwiceForkedTimeline } from './testing.ts';
+import {
+  applyUserInput,
+  makeNodeCrashInput,
+  makeTestTimeline,
+  advanceTimeline,
+  referenceDigest,
+  makeTwiceForkedTimeline,
+} from './testing.ts';
 
 describe('branches', () => {
   it('do not diverge at an input that differs only in key order', () => {
@@ -20,7 +27,7 @@ describe('branches', () => {
     advanceTimeline(t, 2500);
     const old = t.live.world.digest();
     t.seek(1200);
-    applyUserInput(t, crashInput(2));
+    applyUserInput(t, makeNodeCrashInput(2));
     advanceTimeline(t, 900);
     expect([...t.branches.all()].map((b) => [b.name, b.parent?.id ?? null, b.forkEvent])).toEqual([
       ['First run', null, 0],
@@ -50,11 +57,11 @@ describe('branches', () => {
   it('undo switches to a branch without the action, and undoing a fork returns to its parent', () => {
     const t = makeTestTimeline();
     advanceTimeline(t, 800);
-    applyUserInput(t, crashInput(1));
+    applyUserInput(t, makeNodeCrashInput(1));
     advanceTimeline(t, 800);
     const with1 = t.live.world.digest();
     const undone = t.undo();
-    expect(undone.ok && undone.value[0]?.input).toEqual(crashInput(1));
+    expect(undone.ok && undone.value[0]?.input).toEqual(makeNodeCrashInput(1));
     expect([t.current.name, t.shown.event, t.lastAction()]).toEqual(['Without “crash”', 800, []]);
     advanceTimeline(t, 50);
     expect(t.live.world.digest()).toBe(referenceDigest(makeTestTimeline(), 850));
@@ -62,10 +69,10 @@ describe('branches', () => {
     expect(t.live.world.digest()).toBe(with1);
 
     t.seek(300);
-    applyUserInput(t, crashInput(3));
+    applyUserInput(t, makeNodeCrashInput(3));
     advanceTimeline(t, 100);
     const back = t.undo();
-    expect(back.ok && back.value[0]?.input).toEqual(crashInput(3));
+    expect(back.ok && back.value[0]?.input).toEqual(makeNodeCrashInput(3));
     expect([t.current.id, t.shown.event, t.atTip]).toEqual([1, 300, false]);
   });
 
@@ -73,7 +80,7 @@ describe('branches', () => {
     for (const past of [false, true]) {
       const t = makeTestTimeline();
       advanceTimeline(t, 200);
-      applyUserInput(t, crashInput(3));
+      applyUserInput(t, makeNodeCrashInput(3));
       advanceTimeline(t, 200);
       if (past) t.seek(300);
       const { event } = t.shown;
@@ -85,7 +92,7 @@ describe('branches', () => {
       const undone = t.undo();
       expect(undone.ok && undone.value.map((e) => e.input)).toEqual([1, 2].map((node) => ({ kind: 'pause', node })));
       expect(t.shown.event).toBe(event);
-      expect(t.lastAction().map((e) => e.input)).toEqual([crashInput(3)]);
+      expect(t.lastAction().map((e) => e.input)).toEqual([makeNodeCrashInput(3)]);
     }
   });
 
@@ -106,7 +113,7 @@ describe('branches', () => {
   });
 
   it('scripted inputs apply when reached and cannot be undone, and acting before them forks', () => {
-    const script = [{ event: 600, at: 0, input: crashInput(1) }];
+    const script = [{ event: 600, at: 0, input: makeNodeCrashInput(1) }];
     const plain = makeTestTimeline();
     advanceTimeline(plain, 600);
     const at = plain.shown.at;
@@ -116,7 +123,7 @@ describe('branches', () => {
     expect(t.lastAction()).toEqual([]);
     const early = makeTestTimeline({}, {}, [{ ...script[0]!, at }]);
     advanceTimeline(early, 100);
-    applyUserInput(early, crashInput(2));
+    applyUserInput(early, makeNodeCrashInput(2));
     advanceTimeline(early, 900);
     expect(early.live.world.node(1).status).toBe('up');
     early.switchTo(1);
@@ -161,21 +168,21 @@ describe('branches', () => {
     const t = makeTestTimeline();
     advanceTimeline(t, 300);
     t.seek(100);
-    applyUserInput(t, crashInput(1));
+    applyUserInput(t, makeNodeCrashInput(1));
     advanceTimeline(t, 100);
     t.switchTo(1);
     t.seek(100);
-    applyUserInput(t, crashInput(1));
+    applyUserInput(t, makeNodeCrashInput(1));
     advanceTimeline(t, 50);
     t.seek(120);
-    applyUserInput(t, crashInput(2));
+    applyUserInput(t, makeNodeCrashInput(2));
     advanceTimeline(t, 50);
     const [first, second, third, fourth] = [1, 2, 3, 4].map((id) => t.branches.get(id)!);
     expect(findDivergenceEvent(first!, second!)).toBe(100);
     expect(findDivergenceEvent(second!, third!)).toBe(third!.tipEvent); // Both branches have the same action.
     expect(findDivergenceEvent(fourth!, second!)).toBe(120);
-    expect(branchInputsFrom(fourth!, 101).map((e) => e.input)).toEqual([crashInput(2)]);
-    expect(inputAtFork(second!)).toMatchObject({ entry: { input: crashInput(1) }, without: false });
-    expect(inputAtFork(first!)).toBeNull();
+    expect(branchInputsFrom(fourth!, 101).map((e) => e.input)).toEqual([makeNodeCrashInput(2)]);
+    expect(findDivergingInput(second!)).toMatchObject({ entry: { input: makeNodeCrashInput(1) }, without: false });
+    expect(findDivergingInput(first!)).toBeNull();
   });
 });

@@ -1,6 +1,6 @@
 import { errorResult, ok, type Result } from '../../base/result.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
-import type { JournalEntry } from '../sim/inputs.ts';
+import type { InputJournalEntry } from '../sim/inputs.ts';
 import type { Branch } from './branch.ts';
 
 /** Maximum number of branches per run. */
@@ -12,7 +12,7 @@ export interface ForkPoint {
   readonly at: Micros;
 }
 
-export interface BranchIdentity {
+export interface BranchIdAndName {
   readonly id?: number;
   readonly name: string;
 }
@@ -44,7 +44,7 @@ export class RunBranches {
   }
 
   /** Adds a branch. Pass `identity.id` to restore a branch with its original ID. */
-  add(identity: BranchIdentity, parent: Branch | null, fork: ForkPoint, own: readonly JournalEntry[] = []): Branch {
+  add(identity: BranchIdAndName, parent: Branch | null, fork: ForkPoint, own: readonly InputJournalEntry[] = []): Branch {
     const id = identity.id ?? this.nextId;
     this.nextId = Math.max(this.nextId, id + 1);
     const inherited = parent === null ? [] : parent.journal.filter((e) => e.event < fork.event);

@@ -3,7 +3,12 @@ import { clientOfSession, type Command } from '../../protocols/common/entry.ts';
 import type { DiskRow, RunHeader } from '../sim/inputs.ts';
 import { checkOperationsLinearizable, type LinearizabilityResult } from '../checks/linearizability/check.ts';
 import { ABSENT_KEY_STATE } from '../checks/linearizability/key-model.ts';
-import { ClientHistory, MAX_HISTORY_OPERATIONS, withoutReply, type ClientOperation } from '../checks/linearizability/client-history.ts';
+import {
+  ClientHistory,
+  MAX_HISTORY_OPERATIONS,
+  toUnansweredOperation,
+  type ClientOperation,
+} from '../checks/linearizability/client-history.ts';
 import { replayEventRange } from './searching.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -55,6 +60,6 @@ function pendingOnDisks(disks: readonly (readonly DiskRow[])[]): ClientOperation
     if ((record.type === 'append' || (record.type === 'vote' && record.slot > chosenUpTo)) && record.entry.type === 'commands')
       for (const c of record.entry.commands) found.set(`${c.session}#${c.sequence}`, c);
   return [...found.values()].map(({ session, sequence, operation }) =>
-    withoutReply({ client: clientOfSession(session), session, sequence, operation, invoked: BEFORE_RUN, invokedAt: 0 }),
+    toUnansweredOperation({ client: clientOfSession(session), session, sequence, operation, invoked: BEFORE_RUN, invokedAt: 0 }),
   );
 }

@@ -1,7 +1,7 @@
 // Finds where two branches diverge by comparing their journals. Identical inputs produce identical events, but only a replay verifies that.
 import { sameJson } from '../../base/json.ts';
 import type { EventNumber } from '../../base/units.ts';
-import type { JournalEntry } from '../sim/inputs.ts';
+import type { InputJournalEntry } from '../sim/inputs.ts';
 import type { Branch } from './branch.ts';
 
 /** Returns the first event at which two branches may differ: an input that only one has, or the end of the shorter one. */
@@ -13,14 +13,14 @@ export function findDivergenceEvent(a: Branch, b: Branch): EventNumber {
 }
 
 /** Returns the branch's inputs from `event` up to its tip. */
-export const branchInputsFrom = (b: Branch, event: EventNumber): readonly JournalEntry[] =>
+export const branchInputsFrom = (b: Branch, event: EventNumber): readonly InputJournalEntry[] =>
   b.journal.filter((e) => e.event >= event && e.event < b.tipEvent);
 
 /**
  * Returns the input that distinguishes a branch at its fork: its own, or the parent's input that it omits (`without`). Null if neither has
  * one.
  */
-export function inputAtFork(b: Branch): { readonly entry: JournalEntry; readonly without: boolean } | null {
+export function findDivergingInput(b: Branch): { readonly entry: InputJournalEntry; readonly without: boolean } | null {
   if (b.parent === null) return null;
   const own = b.journal[b.inherited];
   if (own?.event === b.forkEvent) return { entry: own, without: false };

@@ -1,7 +1,7 @@
 import type { EventNumber, Micros } from '../../base/units.ts';
 import { makeInvariantChecks, type InvariantChecks } from '../checks/invariant-checks.ts';
 import type { Violation, AnyEventRecord } from '../sim/events.ts';
-import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
+import type { InputJournalEntry, RunHeader } from '../sim/inputs.ts';
 import { nodeStateReaderOf } from '../sim/reader.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { cloneCounters, updateRunCounters, makeRunCounters, type RunCounters } from '../metrics/counters.ts';
@@ -46,17 +46,17 @@ export class Moment {
   }
 
   /** Whether the next event applies a recorded input from `journal`. */
-  actsNext(journal: readonly JournalEntry[]): boolean {
+  actsNext(journal: readonly InputJournalEntry[]): boolean {
     return journal[this.taken]?.event === this.world.events;
   }
 
   /** True if an invariant violation blocks the run: the user has not dismissed it, and the next input is not `go-on` (continue). */
-  stops(journal: readonly JournalEntry[]): boolean {
+  stops(journal: readonly InputJournalEntry[]): boolean {
     return this.violation !== null && !this.wentOn && !(this.actsNext(journal) && journal[this.taken]!.input.kind === 'go-on');
   }
 
   /** Returns the time of the next journal entry or scheduled event, or null if there is neither. */
-  nextAt(journal: readonly JournalEntry[]): Micros | null {
+  nextAt(journal: readonly InputJournalEntry[]): Micros | null {
     return this.actsNext(journal) ? journal[this.taken]!.at : this.world.nextAt();
   }
 
@@ -65,7 +65,7 @@ export class Moment {
    * branch's full journal.
    * @throws AssertionFailure or another error on an engine bug. The instance is then unusable.
    */
-  step(journal: readonly JournalEntry[]): AnyEventRecord | null {
+  step(journal: readonly InputJournalEntry[]): AnyEventRecord | null {
     const { world } = this;
     const entry = journal[this.taken];
     let record: AnyEventRecord | null;

@@ -1,6 +1,6 @@
 import type { EventNumber } from '../../base/units.ts';
 import type { EventRecord } from '../sim/events.ts';
-import type { JournalEntry } from '../sim/inputs.ts';
+import type { InputJournalEntry } from '../sim/inputs.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { World } from '../sim/world.ts';
 
@@ -11,7 +11,7 @@ import type { World } from '../sim/world.ts';
  */
 export function* replayJournal<P extends AnyProtocol>(
   world: World<P>,
-  journal: readonly JournalEntry[],
+  journal: readonly InputJournalEntry[],
   events: EventNumber,
 ): Generator<EventRecord<P>> {
   let next = 0;

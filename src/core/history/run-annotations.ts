@@ -50,7 +50,7 @@ export const ANNOTATION_LIMITS = {
   why: 300,
 } as const;
 
-export const titleOnlyAnnotations = (title: string): RunAnnotations => ({ title, author: '', notes: '', bookmarks: [] });
+export const makeRunAnnotations = (title: string): RunAnnotations => ({ title, author: '', notes: '', bookmarks: [] });
 
 /** Copies only the annotation fields from a larger object. */
 export const pickAnnotations = ({ title, author, notes, bookmarks }: RunAnnotations): RunAnnotations => ({
@@ -77,7 +77,7 @@ export function formatBookmarkQuestion({ question }: Bookmark): string {
 }
 
 /** Appends orphaned bookmarks to the notes as paragraphs, so that their text is not lost. `left` counts those that did not fit. */
-export function moveBookmarksToNotes(
+export function appendBookmarksToRunNotes(
   about: RunAnnotations,
   orphaned: readonly Bookmark[],
 ): { readonly about: RunAnnotations; readonly left: number } {

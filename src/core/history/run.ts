@@ -1,9 +1,9 @@
 // A run as immutable data: header, inputs, branches and annotations. Given the engine version, every state follows by replay. Shared by the
 // timeline, trace files and storage.
 import type { EventNumber } from '../../base/units.ts';
-import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
+import type { InputJournalEntry, RunHeader } from '../sim/inputs.ts';
 import type { RunAnnotations } from './run-annotations.ts';
-import type { TimedBookmark } from './annotation-store.ts';
+import type { BookmarkWithTime } from './annotation-store.ts';
 
 export const FIRST_BRANCH_NAME = 'First run';
 
@@ -22,22 +22,22 @@ export interface RunBranch {
 export interface DeletedBranches {
   readonly branches: readonly RunBranch[];
   /** Each branch's own journal entries in order, by branch ID. */
-  readonly journal: ReadonlyMap<number, readonly JournalEntry[]>;
-  readonly bookmarks: readonly TimedBookmark[];
+  readonly journal: ReadonlyMap<number, readonly InputJournalEntry[]>;
+  readonly bookmarks: readonly BookmarkWithTime[];
 }
 
 /** Returns all inputs of a branch, including those inherited from its ancestors. */
-export function fullJournalOf(run: Pick<Run, 'branches' | 'journal'>, id: number): readonly JournalEntry[] {
+export function collectBranchInputs(run: Pick<Run, 'branches' | 'journal'>, id: number): readonly InputJournalEntry[] {
   const branch = run.branches.find((b) => b.id === id)!;
   const own = run.journal.get(id) ?? [];
-  return branch.parent === null ? own : [...fullJournalOf(run, branch.parent).filter((e) => e.event < branch.forkEvent), ...own];
+  return branch.parent === null ? own : [...collectBranchInputs(run, branch.parent).filter((e) => e.event < branch.forkEvent), ...own];
 }
 
 export interface Run extends RunAnnotations {
   readonly header: RunHeader;
   readonly branches: readonly RunBranch[];
   /** Each branch's own journal entries in order, by branch ID. */
-  readonly journal: ReadonlyMap<number, readonly JournalEntry[]>;
+  readonly journal: ReadonlyMap<number, readonly InputJournalEntry[]>;
   /** ID of the current branch. */
   readonly current: number;
 }

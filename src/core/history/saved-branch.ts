@@ -1,6 +1,6 @@
 // Persisted branch state, which lets a run resume from its last saved keyframe instead of replaying from the start.
 import type { EventNumber, Micros } from '../../base/units.ts';
-import type { Branch, EventDigest, EngineHalt } from './branch.ts';
+import type { Branch, EventDigest, EngineAssertionHalt } from './branch.ts';
 import type { Keyframe } from './keyframes.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -9,7 +9,7 @@ export interface BranchMetadata {
   readonly event: EventNumber;
   readonly at: Micros;
   readonly forkAt: Micros;
-  readonly halt: EngineHalt | null;
+  readonly halt: EngineAssertionHalt | null;
   readonly violated: boolean;
   readonly digests: readonly EventDigest[];
   /** Event number and virtual time of each bookmark. */

@@ -1,7 +1,7 @@
 // Serializes a `Moment` for storage, so that a long run need not be replayed from the start. Any change to the in-memory layout requires a
 // new version (`snapshot.test.ts` detects this). Snapshots of other versions are ignored.
 import { ChunkedArray } from '../../base/chunked-array.ts';
-import { deserializeGraph, serializeGraph, type ClassRegistry } from '../../base/graph-serializer.ts';
+import { deserializeGraph, serializeGraph, type SerializableClasses } from '../../base/graph-serializer.ts';
 import { Heap } from '../../base/heap.ts';
 import { StateMachine } from '../../protocols/common/state-machine.ts';
 import { EventQueue } from '../sim/event-queue.ts';
@@ -20,20 +20,20 @@ export const SNAPSHOT_FORMAT_ID = `${SNAPSHOT_VERSION}.${CONFIG_FIELD_NAMES.leng
 
 // The classes reachable from a `Moment`. The keys are written into stored keyframes, so changing one needs a new `SNAPSHOT_VERSION`.
 // The cast is needed because the constructor of `Moment` is private.
-const CLASSES: ClassRegistry = {
+const CLASSES: SerializableClasses = {
   Agenda: EventQueue,
   Chunked: ChunkedArray,
   EventRecorder,
   Heap,
   Machine: StateMachine,
-  Moment: Moment as unknown as ClassRegistry[string],
+  Moment: Moment as unknown as SerializableClasses[string],
   Network,
   Reads: ReadChecker,
   World,
   ...Object.fromEntries(Object.values(PROTOCOL_SIMULATIONS).flatMap((s) => Object.entries(s.classes))),
 };
 
-export const serializeMoment = (moment: Moment): string => serializeGraph(moment, CLASSES);
+export const serializeSimState = (moment: Moment): string => serializeGraph(moment, CLASSES);
 
 /** Returns a simulation state that the caller may mutate. */
-export const deserializeMoment = (text: string): Moment => (deserializeGraph(text, CLASSES) as Moment).clone();
+export const deserializeSimState = (text: string): Moment => (deserializeGraph(text, CLASSES) as Moment).clone();

@@ -1,5 +1,5 @@
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
-import type { WorldInput, JournalEntry } from '../sim/inputs.ts';
+import type { SimulationInput, InputJournalEntry } from '../sim/inputs.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import { Timeline, type TimelineOptions } from './timeline.ts';
 
@@ -7,7 +7,7 @@ import { Timeline, type TimelineOptions } from './timeline.ts';
 export const makeTestTimeline = (
   change: Partial<WorldConfig> = {},
   options: TimelineOptions = {},
-  script: readonly JournalEntry[] = [],
+  script: readonly InputJournalEntry[] = [],
 ): Timeline => new Timeline({ config: { ...DEFAULT_CONFIG, ...change } }, script, { describeAction: (i) => i.kind, ...options });
 
 /** Advances by `events` events. Throws if the run ends first. */
@@ -16,7 +16,7 @@ export function advanceTimeline(t: Timeline, events: number): void {
 }
 
 /** Records a user input at the timeline's displayed event and executes the input. */
-export function applyUserInput(t: Timeline, input: WorldInput, at = t.shown.at): void {
+export function applyUserInput(t: Timeline, input: SimulationInput, at = t.shown.at): void {
   const done = t.act(input, at);
   if (!done.ok) throw new Error(done.error);
   t.forward();
@@ -36,16 +36,16 @@ export function referenceDigest(t: Timeline, event: number): number {
   return w.digest();
 }
 
-export const crashInput = (node: number): WorldInput => ({ kind: 'crash', node });
+export const makeNodeCrashInput = (node: number): SimulationInput => ({ kind: 'crash', node });
 
 /** Creates a root branch, a fork that crashes n1 at event 100, and a fork of that which crashes n2 at event 150. */
 export function makeTwiceForkedTimeline(): Timeline {
   const t = makeTestTimeline();
   advanceTimeline(t, 300);
   t.seek(100);
-  applyUserInput(t, crashInput(1));
+  applyUserInput(t, makeNodeCrashInput(1));
   advanceTimeline(t, 100);
   t.seek(150);
-  applyUserInput(t, crashInput(2));
+  applyUserInput(t, makeNodeCrashInput(2));
   return t;
 }

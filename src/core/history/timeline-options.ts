@@ -1,6 +1,6 @@
 import type { AnyEventRecord } from '../sim/events.ts';
-import type { WorldInput, JournalEntry } from '../sim/inputs.ts';
-import type { ProtocolTexts } from '../narration/protocol-texts.ts';
+import type { SimulationInput, InputJournalEntry } from '../sim/inputs.ts';
+import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
 import type { RunAnnotations } from './run-annotations.ts';
 import type { Branch } from './branch.ts';
 import type { Moment } from './moment.ts';
@@ -21,7 +21,7 @@ export interface TimelineOptions {
   readonly about?: RunAnnotations;
   readonly observer?: TimelineObserver;
   /** Returns a label for an input, such as "crash n1". Used to name branches. */
-  readonly describeAction?: (input: WorldInput, texts: ProtocolTexts) => string;
+  readonly describeAction?: (input: SimulationInput, texts: ProtocolUiStrings) => string;
   readonly maxKeyframes?: number;
   /** Persists the live state. Called periodically as a branch grows, and when leaving a branch. */
   readonly persist?: (t: Timeline) => void;
@@ -31,7 +31,7 @@ export interface TimelineOptions {
 
 /** The result of recording a user input, which the next `Timeline.forward()` call applies. */
 export interface JournaledAction {
-  readonly entry: JournalEntry;
+  readonly entry: InputJournalEntry;
   readonly branch: Branch;
   /** True if the input created a new branch, because it was not at the end of the run. */
   readonly forked: boolean;

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { WorldInput, JournalEntry } from '../sim/inputs.ts';
-import { titleOnlyAnnotations } from './run-annotations.ts';
+import type { SimulationInput, InputJournalEntry } from '../sim/inputs.ts';
+import { makeRunAnnotations } from './run-annotations.ts';
 import { cloneCounters } from '../metrics/counters.ts';
 import { restoreTimeline } from './restore.ts';
 import type { Timeline } from './timeline.ts';
 import type { AnyEventRecord } from '../sim/events.ts';
 import { drainGenerator, findPreviousEvent, replayEventRange, findStepBackTarget } from './searching.ts';
-import { applyUserInput, crashInput, makeTestTimeline, advanceTimeline, referenceDigest } from './testing.ts';
+import { applyUserInput, makeNodeCrashInput, makeTestTimeline, advanceTimeline, referenceDigest } from './testing.ts';
 import { isSlotNewlyChosen, isDelivery, isAnyEvent, isPhaseStart } from './step-units.ts';
 
 function collectEventRecords(t: Timeline, from: number, count: number): AnyEventRecord[] {
@@ -20,7 +20,7 @@ describe('seeking', () => {
   it('matches uninterrupted execution for any sequence of targets', { tags: ['slow'] }, () => {
     const t = makeTestTimeline({ lossPpm: 20_000, seed: 7 });
     advanceTimeline(t, 3000);
-    applyUserInput(t, crashInput(1));
+    applyUserInput(t, makeNodeCrashInput(1));
     advanceTimeline(t, 3000);
     applyUserInput(t, { kind: 'restart', node: 1 });
     advanceTimeline(t, 1000);
@@ -162,7 +162,7 @@ describe('stopping', () => {
     const found = t.violation!;
     expect(found.event).toBe(t.tipEvent - 1);
     expect(t.forward()).toBeNull();
-    expect(t.act(crashInput(1), t.shown.at)).toMatchObject({ ok: false });
+    expect(t.act(makeNodeCrashInput(1), t.shown.at)).toMatchObject({ ok: false });
     t.seek(found.event);
     expect(t.shown.violation).toBeNull();
     t.forward();
@@ -176,14 +176,14 @@ describe('stopping', () => {
 
   it('continuing past a violation keeps it recorded, does not stop again, and replays from the journal', () => {
     const t = makeTestTimeline({ seed: 5, switches: ['reply-early'] });
-    const goOn: WorldInput = { kind: 'go-on' };
+    const goOn: SimulationInput = { kind: 'go-on' };
     advanceTimeline(t, 40);
     expect(t.act(goOn, t.shown.at)).toMatchObject({ ok: false });
     while (t.forward() !== null);
     const found = t.violation!;
     applyUserInput(t, goOn);
     advanceTimeline(t, 2_000);
-    applyUserInput(t, crashInput(1));
+    applyUserInput(t, makeNodeCrashInput(1));
     advanceTimeline(t, 500);
     expect(t.violation).toEqual(found);
     expect(t.shown.wentOn).toBe(true);
@@ -201,7 +201,7 @@ describe('stopping', () => {
     const t = makeTestTimeline();
     advanceTimeline(t, 400);
     const digest = t.live.world.digest();
-    const bad: JournalEntry = { event: 401, at: -1, input: { kind: 'heal' } }; // The input's time is in the past.
+    const bad: InputJournalEntry = { event: 401, at: -1, input: { kind: 'heal' } }; // The input's time is in the past.
     advanceTimeline(t, 1);
     t.current.journal.push(bad);
     expect(t.forward()).toBeNull();
@@ -216,7 +216,7 @@ describe('restoring', () => {
   it('reproduces every branch exactly, including pending inputs', () => {
     const t = makeTestTimeline({ lossPpm: 10_000 });
     advanceTimeline(t, 900);
-    applyUserInput(t, crashInput(4));
+    applyUserInput(t, makeNodeCrashInput(4));
     advanceTimeline(t, 900);
     t.seek(500);
     applyUserInput(t, {
@@ -231,7 +231,7 @@ describe('restoring', () => {
     applyUserInput(t, { kind: 'heal' });
     advanceTimeline(t, 10);
     t.switchTo(2);
-    t.act(crashInput(5), t.shown.at);
+    t.act(makeNodeCrashInput(5), t.shown.at);
     const again = drainGenerator(restoreTimeline(t.run()));
     if (!again.ok) throw new Error(again.error);
     const r = again.value;
@@ -242,14 +242,14 @@ describe('restoring', () => {
       expect([id, r.live.world.digest(), r.tipEvent]).toEqual([id, t.live.world.digest(), t.tipEvent]);
     }
     r.switchTo(2);
-    expect(r.forward()!.happening).toEqual({ kind: 'input', input: crashInput(5) });
+    expect(r.forward()!.happening).toEqual({ kind: 'input', input: makeNodeCrashInput(5) });
   });
 
   it('rejects branches that do not form a tree', () => {
     const { header } = makeTestTimeline();
     const branch = (id: number, parent: number | null) => ({ id, name: `b${id}`, parent, forkEvent: 0, tip: 0 });
     const run = (branches: ReturnType<typeof branch>[]) =>
-      drainGenerator(restoreTimeline({ ...titleOnlyAnnotations(''), header, branches, journal: new Map(), current: 1 }));
+      drainGenerator(restoreTimeline({ ...makeRunAnnotations(''), header, branches, journal: new Map(), current: 1 }));
     expect(run([])).toMatchObject({ ok: false });
     expect(run([branch(1, null), branch(2, 7)])).toMatchObject({ ok: false });
     expect(run([branch(1, null), branch(2, null)])).toMatchObject({ ok: false });

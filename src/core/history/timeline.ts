@@ -5,22 +5,22 @@ import { assert } from '../../base/assert.ts';
 import { errorResult, ok, type Result } from '../../base/result.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { Violation, AnyEventRecord } from '../sim/events.ts';
-import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
-import { protocolTextsOf } from '../../protocols/catalog.ts';
-import { titleOnlyAnnotations, type Bookmark } from './run-annotations.ts';
+import type { SimulationInput, InputJournalEntry, RunHeader } from '../sim/inputs.ts';
+import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { makeRunAnnotations, type Bookmark } from './run-annotations.ts';
 import {
   toStoredBranch,
   toReplayableBranch,
-  describeBranchStop,
+  explainBlockedBranch,
   findInputError,
   hasPendingInputs,
   isEmptyBranch,
-  lastActionInputs,
+  inputsOfLastUserAction,
   recordDigestIfDue,
   uninheritedInputs,
   type Branch,
 } from './branch.ts';
-import { RunBranches, findForkParent, type BranchIdentity } from './branches.ts';
+import { RunBranches, findForkParent, type BranchIdAndName } from './branches.ts';
 import { KEYFRAME_SAVE_INTERVAL, KeyframeIndex, type Keyframe } from './keyframes.ts';
 import { Moment } from './moment.ts';
 import type { SavedBranchState } from './saved-branch.ts';
@@ -45,8 +45,8 @@ export class Timeline {
   private readonly options: TimelineOptions;
 
   /** `script` holds inputs to apply as the run reaches them. `header.scripted`, if set, is how many of them are not user actions. */
-  constructor(header: RunHeader, script: readonly JournalEntry[] = [], options: TimelineOptions = {}) {
-    this.annotations = new AnnotationStore(options.about ?? titleOnlyAnnotations(''));
+  constructor(header: RunHeader, script: readonly InputJournalEntry[] = [], options: TimelineOptions = {}) {
+    this.annotations = new AnnotationStore(options.about ?? makeRunAnnotations(''));
     this.options = options;
     this.keyframes = new KeyframeIndex(options.maxKeyframes);
     this.live = Moment.first(header);
@@ -76,7 +76,7 @@ export class Timeline {
   }
 
   stopped(): string | null {
-    return describeBranchStop(this.current, this.live);
+    return explainBlockedBranch(this.current, this.live);
   }
 
   get violation(): Violation | null {
@@ -203,12 +203,12 @@ export class Timeline {
    * Records an input at the displayed event. `at` is clamped between the previous and next events. Forks if the branch has later events or
    * pending scripted inputs. `joined` makes the input part of the previous user action.
    */
-  act(input: WorldInput, at: Micros, joined = false): Result<JournaledAction> {
+  act(input: SimulationInput, at: Micros, joined = false): Result<JournaledAction> {
     const rejection = findInputError(input, this.current, this.atTip ? this.live : null);
     if (rejection !== null) return errorResult(rejection);
     const { shown } = this;
     const time = Math.max(shown.at, Math.min(at, shown.world.nextAt() ?? at));
-    const entry: JournalEntry = { event: shown.event, at: time, input, ...(joined ? { joined } : {}) };
+    const entry: InputJournalEntry = { event: shown.event, at: time, input, ...(joined ? { joined } : {}) };
     const forked = !this.atTip || hasPendingInputs(this.current);
     if (forked) {
       const forkResult = this.fork(this.past ?? this.live.clone(), this.nameOf(input, false));
@@ -229,8 +229,8 @@ export class Timeline {
   }
 
   /** Returns the inputs that `undo` would revert: the last applied action, unless it was scripted. */
-  lastAction(): readonly JournalEntry[] {
-    const action = lastActionInputs(this.current);
+  lastAction(): readonly InputJournalEntry[] {
+    const action = inputsOfLastUserAction(this.current);
     const position = action[0] === undefined || this.scripted === 0 ? -1 : this.branches.first().journal.indexOf(action[0]);
     return position >= 0 && position < this.scripted ? [] : action;
   }
@@ -239,7 +239,7 @@ export class Timeline {
    * Undoes the last action by returning to the parent branch if the action created a fork, or by forking without it otherwise. The branch
    * with the action is preserved. Displays the point of the action.
    */
-  undo(): Result<readonly JournalEntry[]> {
+  undo(): Result<readonly InputJournalEntry[]> {
     const action = this.lastAction();
     const [first] = action;
     if (first === undefined) return ok(action);
@@ -317,7 +317,7 @@ export class Timeline {
   }
 
   /** Adds a stored branch and moves to its fork, for `restore.ts`. The parent must have reached the fork event. */
-  adopt(identity: Required<BranchIdentity>, parent: Branch, fork: EventNumber, own: readonly JournalEntry[]): void {
+  adopt(identity: Required<BranchIdAndName>, parent: Branch, fork: EventNumber, own: readonly InputJournalEntry[]): void {
     this.restoring = true;
     this.switchTo(parent.id);
     this.begin(identity, this.momentAt(fork), own);
@@ -325,7 +325,7 @@ export class Timeline {
   }
 
   /** Adds a branch from saved state without switching to it, for `restore.ts`. The root branch already exists and is updated. */
-  addSavedBranch(identity: RunBranch, own: readonly JournalEntry[], { facts, keyframe }: SavedBranchState): void {
+  addSavedBranch(identity: RunBranch, own: readonly InputJournalEntry[], { facts, keyframe }: SavedBranchState): void {
     const { event, at, forkAt, halt, violated, digests, bookmarks, seen } = facts;
     const parent = identity.parent === null ? null : this.branches.get(identity.parent)!;
     const branch = parent === null ? this.current : this.branches.add(identity, parent, { event: identity.forkEvent, at: forkAt }, own);
@@ -358,7 +358,7 @@ export class Timeline {
     return ok(null);
   }
 
-  private begin(identity: BranchIdentity, moment: Moment, own: readonly JournalEntry[] = []): void {
+  private begin(identity: BranchIdAndName, moment: Moment, own: readonly InputJournalEntry[] = []): void {
     const parent = findForkParent(this.current, moment.event);
     const child = this.branches.add(identity, parent, moment, own);
     this.options.observer?.onFork(child, parent);
@@ -386,8 +386,8 @@ export class Timeline {
     this.options.observer?.onBranchDeleted(branch);
   }
 
-  private nameOf(action: WorldInput, without: boolean): string {
-    const name = this.options.describeAction?.(action, protocolTextsOf(this.header.config));
+  private nameOf(action: SimulationInput, without: boolean): string {
+    const name = this.options.describeAction?.(action, protocolUiTextsOf(this.header.config));
     if (name === undefined) return `Branch ${this.branches.next}`;
     return without ? `Without “${name}”` : name;
   }

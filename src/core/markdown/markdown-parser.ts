@@ -3,9 +3,9 @@ import MarkdownIt, { type Env, type StateInline, type Token } from 'markdown-it'
 
 export type LinkDefinitions = NonNullable<Env['references']>;
 
-export interface TokenNode {
+export interface MarkdownTokenNode {
   readonly token: Token;
-  readonly children: TokenNode[];
+  readonly children: MarkdownTokenNode[];
 }
 
 /** Maximum Markdown nesting depth. A list and its item count as two levels. */
@@ -55,13 +55,15 @@ parser.inline.State = class extends parser.inline.State {
 };
 
 /** Parses a document and adds its link definitions to `references`. @throws MarkdownLimitError */
-export const parseBlockTokens = (text: string, references: LinkDefinitions = {}): TokenNode[] => nest(parser.parse(text, { references }));
+export const parseBlockTokens = (text: string, references: LinkDefinitions = {}): MarkdownTokenNode[] =>
+  nest(parser.parse(text, { references }));
 
-export const parseInlineTokens = (text: string, references: LinkDefinitions): TokenNode[] => nest(parser.parseInline(text, { references }));
+export const parseInlineTokens = (text: string, references: LinkDefinitions): MarkdownTokenNode[] =>
+  nest(parser.parseInline(text, { references }));
 
 /** Turns opening and closing tokens into a tree. Emphasis beyond the depth limit is flattened, which bounds every recursive walk. */
-function nest(tokens: readonly Token[]): TokenNode[] {
-  const open: TokenNode[][] = [[]];
+function nest(tokens: readonly Token[]): MarkdownTokenNode[] {
+  const open: MarkdownTokenNode[][] = [[]];
   for (const token of tokens) {
     const siblings = open.at(-1)!;
     if (token.nesting < 0) open.pop();
@@ -76,10 +78,10 @@ function nest(tokens: readonly Token[]): TokenNode[] {
 }
 
 /** Visits the nodes and their descendants in document order. */
-export function visitTokens(nodes: readonly TokenNode[], visit: (token: Token) => void): void {
+export function visitMarkdownTokens(nodes: readonly MarkdownTokenNode[], visit: (token: Token) => void): void {
   for (const { token, children } of nodes) {
     visit(token);
-    visitTokens(children, visit);
+    visitMarkdownTokens(children, visit);
   }
 }
 

@@ -1,6 +1,12 @@
 // Converts a lesson's Markdown to a tree of allowed elements. The page, the handouts and plain text are all rendered from this tree.
 import { capitalize } from '../../base/format.ts';
-import { MarkdownLimitError, parseBlockTokens, parseInlineTokens, type LinkDefinitions, type TokenNode } from './markdown-parser.ts';
+import {
+  MarkdownLimitError,
+  parseBlockTokens,
+  parseInlineTokens,
+  type LinkDefinitions,
+  type MarkdownTokenNode,
+} from './markdown-parser.ts';
 
 const PLAIN_TAGS = ['p', 'em', 'strong', 's', 'ul', 'li', 'table', 'thead', 'tbody', 'tr', 'hr', 'blockquote'] as const;
 
@@ -39,9 +45,9 @@ function element(tag: MarkupElement['tag'], children: readonly MarkupNode[], att
   return { tag, attributes, children };
 }
 
-const convertAll = (nodes: readonly TokenNode[]): readonly MarkupNode[] => nodes.flatMap(convert).filter((node) => node !== '');
+const convertAll = (nodes: readonly MarkdownTokenNode[]): readonly MarkupNode[] => nodes.flatMap(convert).filter((node) => node !== '');
 
-function convert(node: TokenNode): MarkupNode | readonly MarkupNode[] {
+function convert(node: MarkdownTokenNode): MarkupNode | readonly MarkupNode[] {
   const { token } = node;
   const children = convertAll(node.children);
   const attribute = (name: string): string => String(token.attrGet(name) ?? '');

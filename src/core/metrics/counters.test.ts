@@ -1,7 +1,7 @@
-// `RunMeter`, `RunCounters` and `TrendCollector` must agree. A Reject counts in the phase of the message it rejects, and each command counts once.
+// `RunMetricsCollector`, `RunCounters` and `TrendCollector` must agree. A Reject counts in the phase of the message it rejects, and each command counts once.
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
-import { RunMeter } from './meter.ts';
+import { RunMetricsCollector } from './meter.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import { updateRunCounters, makeRunCounters } from './counters.ts';
 import { TrendCollector } from './trend.ts';
@@ -16,7 +16,7 @@ const WORLDS: readonly (readonly [string, Partial<WorldConfig>])[] = [
 describe('messages and commands', () => {
   it.each(WORLDS)('are counted the same by all counters: %s', (_, change) => {
     const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, ...change } });
-    const [meter, counters, trend] = [new RunMeter(), makeRunCounters(), new TrendCollector()];
+    const [meter, counters, trend] = [new RunMetricsCollector(), makeRunCounters(), new TrendCollector()];
     const rejects = { Prepare: 0, Accept: 0 };
     const others = { phase1: 0, phase2: 0 };
     const done = new Set<string>();

@@ -8,10 +8,10 @@ import {
   addVoteReportStats,
   addNodeEventStats,
   addReadStats,
-  EMPTY_PROTOCOL_STATS,
-  type ProtocolStats,
+  EMPTY_COMPARISON_STATS,
+  type ProtocolComparisonStats,
 } from './protocol-stats.ts';
-import { addEventToTotals, type ClientReplyNote, type EventTotals, type TotalsObserver } from './totals.ts';
+import { addEventToTotals, type ClientReplyNote, type EventTotals, type EventTotalsObserver } from './totals.ts';
 
 /** Number of recent reply samples retained. */
 export const MAX_REPLY_SAMPLES = 256;
@@ -47,7 +47,7 @@ export interface RunCounters extends EventTotals {
   before: readonly ReplySample[];
   changedAt: Micros;
   /** Statistics for comparing Multi-Paxos with Raft: the last leader change, log gaps and log repairs. */
-  beside: ProtocolStats;
+  beside: ProtocolComparisonStats;
 }
 
 // A single literal makes `updateRunCounters` about 20% faster in V8 than spreading `makeEventTotals()`.
@@ -67,11 +67,11 @@ export const makeRunCounters = (): RunCounters => ({
   answers: [],
   before: [],
   changedAt: 0,
-  beside: EMPTY_PROTOCOL_STATS,
+  beside: EMPTY_COMPARISON_STATS,
 });
 export const cloneCounters = (c: RunCounters): RunCounters => ({ ...c, answers: c.answers.slice() });
 
-const COUNTER_DETAILS: TotalsObserver<RunCounters> = {
+const COUNTER_DETAILS: EventTotalsObserver<RunCounters> = {
   onMessage(c, name, message) {
     if (name === 'learning') c.beside = addCatchUpStats(c.beside, message);
   },

@@ -1,11 +1,11 @@
 // The part of the protocol that a message is counted under.
-import type { AnyFlight, AnyEventRecord } from '../sim/events.ts';
+import type { AnyInFlightMessage, AnyEventRecord } from '../sim/events.ts';
 import type { MessageKind } from '../sim/messages/spec.ts';
 import { messageKindOf } from '../sim/messages/table.ts';
 
-export type MessageClass = 'phase1' | 'phase2' | 'client' | 'learning' | 'heartbeat';
+export type MessageMetricsCategory = 'phase1' | 'phase2' | 'client' | 'learning' | 'heartbeat';
 
-const CLASS_BY_KIND: Readonly<Record<MessageKind, MessageClass>> = {
+const CLASS_BY_KIND: Readonly<Record<MessageKind, MessageMetricsCategory>> = {
   phase1: 'phase1',
   phase2: 'phase2',
   heartbeat: 'heartbeat',
@@ -18,9 +18,9 @@ const CLASS_BY_KIND: Readonly<Record<MessageKind, MessageClass>> = {
 
 /** Returns null unless this event sent the message over the network. */
 export function classifySentMessage(
-  f: AnyFlight,
+  f: AnyInFlightMessage,
   { number, happening }: Pick<AnyEventRecord, 'number' | 'happening'>,
-): MessageClass | null {
+): MessageMetricsCategory | null {
   if (f.from === f.to || f.sentBy !== number) return null;
   return CLASS_BY_KIND[messageKindOf(f.message, happening.kind === 'deliver' ? happening.flight.message : undefined)];
 }

@@ -1,16 +1,16 @@
 // Measures one interval of a run: its totals, messages by class, and latencies. Only the newest latencies are retained.
 import type { Micros } from '../../base/units.ts';
 import type { NormalizedEventRecord } from '../sim/node-event.ts';
-import type { MessageClass } from './message-class.ts';
+import type { MessageMetricsCategory } from './message-class.ts';
 import { latencyPercentiles, type LatencyPercentiles } from './percentiles.ts';
-import { addEventToTotals, makeEventTotals, type ClientReplyNote, type EventTotals, type TotalsObserver } from './totals.ts';
+import { addEventToTotals, makeEventTotals, type ClientReplyNote, type EventTotals, type EventTotalsObserver } from './totals.ts';
 
 const MAX_LATENCIES = 65_536;
 
 /** Collects message counts and latencies since construction or the last `reset`. */
-export class RunMeter implements TotalsObserver<EventTotals> {
+export class RunMetricsCollector implements EventTotalsObserver<EventTotals> {
   totals = makeEventTotals();
-  messages: Record<MessageClass, number> = { phase1: 0, phase2: 0, client: 0, learning: 0, heartbeat: 0 };
+  messages: Record<MessageMetricsCategory, number> = { phase1: 0, phase2: 0, client: 0, learning: 0, heartbeat: 0 };
   private latencies: Micros[] = [];
   private since: Micros | null = null;
   private until: Micros = 0;
@@ -26,7 +26,7 @@ export class RunMeter implements TotalsObserver<EventTotals> {
     return reply;
   }
 
-  onMessage(_: EventTotals, name: MessageClass): void {
+  onMessage(_: EventTotals, name: MessageMetricsCategory): void {
     this.messages[name]++;
   }
 
@@ -40,12 +40,12 @@ export class RunMeter implements TotalsObserver<EventTotals> {
   }
 
   /** Returns the number of messages of this class per applied command. */
-  perCommand(name: MessageClass): number {
+  perCommand(name: MessageMetricsCategory): number {
     return this.totals.commands === 0 ? 0 : this.messages[name] / this.totals.commands;
   }
 
   /** Starts a new interval of the same run. */
   reset(): void {
-    Object.assign(this, new RunMeter(), { totals: makeEventTotals(this.totals.appliedUpTo) });
+    Object.assign(this, new RunMetricsCollector(), { totals: makeEventTotals(this.totals.appliedUpTo) });
   }
 }

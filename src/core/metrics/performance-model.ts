@@ -1,10 +1,10 @@
 // A back-of-the-envelope performance model, shown next to measurements. Latency comes from round trips and syncs, and throughput from the
 // first resource to saturate. The model makes no prediction where it would have to guess.
 import type { Micros } from '../../base/units.ts';
-import { repliesBeforeSync, BATTERY_CACHE_MICROS, type WorldConfig } from '../sim/config.ts';
-import { transferMicros, voteBytes } from '../sim/sizes.ts';
+import { repliesBeforeSync, BATTERY_CACHE_SYNC_MICROS, type WorldConfig } from '../sim/config.ts';
+import { transferMicros, acceptMessageBytes } from '../sim/sizes.ts';
 import { hasRegions } from '../sim/regions.ts';
-import { protocolInfoOf, protocolTextsOf } from '../../protocols/catalog.ts';
+import { protocolInfoOf, protocolUiTextsOf } from '../../protocols/catalog.ts';
 
 export interface CapacityPrediction {
   /** Time from proposal to commit on an idle cluster. Includes Phase 1 in Basic mode. */
@@ -77,7 +77,7 @@ const NO_PREDICTION: SteadyLoadPrediction = { phase1: null, phase2: null, perSec
 /** Names a feature of the configuration that the model does not support, or returns null. */
 export function findUnmodeledFeature(c: WorldConfig): string | null {
   if (hasRegions(c)) return 'regions';
-  if (!protocolInfoOf(c).supportsPerformanceModel) return protocolTextsOf(c).title;
+  if (!protocolInfoOf(c).supportsPerformanceModel) return protocolUiTextsOf(c).title;
   if (c.thrifty) return 'thrifty leaders';
   return c.quorum2 > 0 || (c.quorum1 > 0 && c.election === 'basic') ? 'flexible quorums' : null;
 }
@@ -126,8 +126,8 @@ function decidingVote(c: WorldConfig): { readonly phase: number; readonly sync: 
   const others = c.nodes - 1;
   const needed = c.nodes >> 1;
   const processor = others * c.sendMicros + c.receiveMicros + c.sendMicros + needed * c.receiveMicros;
-  const card = (needed + 1) * transferMicros(voteBytes(1), c.cardKibPerSecond);
-  const link = 2 * transferMicros(voteBytes(1), c.bandwidthKibPerSecond);
+  const card = (needed + 1) * transferMicros(acceptMessageBytes(1), c.cardKibPerSecond);
+  const link = 2 * transferMicros(acceptMessageBytes(1), c.bandwidthKibPerSecond);
   const remoteMicros = 2 * c.delayMicros + processor + card + link;
   const votes = Array.from({ length: c.nodes }, (_, i) => {
     const sync = syncMicros(c, i);
@@ -143,8 +143,8 @@ const waitMicros = (c: WorldConfig, sync: number, entries: number): number =>
 /** Sync time for one vote on the node at this zero-based index. */
 function syncMicros(c: WorldConfig, nodeIndex: number): number {
   if (repliesBeforeSync(c)) return 0;
-  if (c.battery) return BATTERY_CACHE_MICROS;
-  return (c.nodeSyncMicros[nodeIndex] ?? c.syncMicros) + Math.floor(transferMicros(voteBytes(1), c.diskKibPerSecond));
+  if (c.battery) return BATTERY_CACHE_SYNC_MICROS;
+  return (c.nodeSyncMicros[nodeIndex] ?? c.syncMicros) + Math.floor(transferMicros(acceptMessageBytes(1), c.diskKibPerSecond));
 }
 
 // Heartbeats and their replies use part of the leader's processor time.
@@ -158,9 +158,9 @@ function processorCapacity(c: WorldConfig): number {
 // The leader's network card sends each entry to every peer, plus replies and heartbeats. A link carries each entry once.
 function networkCapacity(c: WorldConfig): number {
   const others = c.nodes - 1;
-  const bytes = voteBytes(c.batchSize);
-  const freeShare = 1 - (others * transferMicros(voteBytes(0), c.cardKibPerSecond)) / c.heartbeatMicros;
-  const card = transferMicros(others * bytes + c.batchSize * voteBytes(0), c.cardKibPerSecond) / Math.max(0.01, freeShare);
+  const bytes = acceptMessageBytes(c.batchSize);
+  const freeShare = 1 - (others * transferMicros(acceptMessageBytes(0), c.cardKibPerSecond)) / c.heartbeatMicros;
+  const card = transferMicros(others * bytes + c.batchSize * acceptMessageBytes(0), c.cardKibPerSecond) / Math.max(0.01, freeShare);
   const max = Math.max(card, others === 0 ? 0 : transferMicros(bytes, c.bandwidthKibPerSecond));
   return max === 0 ? Infinity : (c.batchSize * 1_000_000) / max;
 }
@@ -169,6 +169,6 @@ function networkCapacity(c: WorldConfig): number {
 function diskCapacity(c: WorldConfig): number {
   if (repliesBeforeSync(c) || c.battery) return Infinity;
   const syncs = Array.from({ length: c.nodes }, (_, i) => syncMicros(c, i)).sort((a, b) => a - b);
-  const each = c.syncPolicy === 'each' ? syncs[c.nodes >> 1]! : transferMicros(voteBytes(c.batchSize), c.diskKibPerSecond);
+  const each = c.syncPolicy === 'each' ? syncs[c.nodes >> 1]! : transferMicros(acceptMessageBytes(c.batchSize), c.diskKibPerSecond);
   return each === 0 ? Infinity : (c.batchSize * 1_000_000) / each;
 }

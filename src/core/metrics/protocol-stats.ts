@@ -44,7 +44,7 @@ interface Candidacy {
   readonly promises: readonly (readonly [NodeId, VoteReport])[];
 }
 
-export interface ProtocolStats {
+export interface ProtocolComparisonStats {
   readonly takeOver: LastElectionStats | null;
   /** The latest unsuccessful or pending candidacy of each node. */
   readonly candidacies: readonly Candidacy[];
@@ -60,7 +60,7 @@ export interface ProtocolStats {
   readonly reads: Readonly<Partial<Record<ReadMode, number>>>;
 }
 
-export const EMPTY_PROTOCOL_STATS: ProtocolStats = {
+export const EMPTY_COMPARISON_STATS: ProtocolComparisonStats = {
   takeOver: null,
   candidacies: [],
   aboveHole: 0,
@@ -73,24 +73,24 @@ export const EMPTY_PROTOCOL_STATS: ProtocolStats = {
   reads: {},
 };
 
-export function addCatchUpStats(b: ProtocolStats, message: AnyMessage): ProtocolStats {
+export function addCatchUpStats(b: ProtocolComparisonStats, message: AnyMessage): ProtocolComparisonStats {
   const entries = messageSpecOf(message).copiedEntries?.(message);
   if (entries === undefined) return b;
   return { ...b, copied: b.copied + entries.length, copiedBytes: b.copiedBytes + bytesWithEnvelope(entries.map((entry) => ({ entry }))) };
 }
 
-export function addVoteReportStats(b: ProtocolStats, { happening: h, actor }: NormalizedEventRecord): ProtocolStats {
+export function addVoteReportStats(b: ProtocolComparisonStats, { happening: h, actor }: NormalizedEventRecord): ProtocolComparisonStats {
   if (h.kind !== 'deliver') return b;
   const report = messageSpecOf(h.flight.message).voteReport?.(h.flight.message);
   return report === undefined ? b : addPromiseStats(b, actor, h.flight.from, report);
 }
 
-export const addReadStats = (b: ProtocolStats, mode: ReadMode): ProtocolStats => ({
+export const addReadStats = (b: ProtocolComparisonStats, mode: ReadMode): ProtocolComparisonStats => ({
   ...b,
   reads: { ...b.reads, [mode]: (b.reads[mode] ?? 0) + 1 },
 });
 
-function addPromiseStats(b: ProtocolStats, to: NodeId, from: NodeId, m: VoteReport): ProtocolStats {
+function addPromiseStats(b: ProtocolComparisonStats, to: NodeId, from: NodeId, m: VoteReport): ProtocolComparisonStats {
   const s = b.candidacies.find((x) => x.node === to && sameBallot(x.ballot, m.ballot));
   if (s === undefined || s.promises.some(([by]) => by === from)) return b;
   const updated: Candidacy = { ...s, promises: [...s.promises, [from, m]] };
@@ -98,7 +98,12 @@ function addPromiseStats(b: ProtocolStats, to: NodeId, from: NodeId, m: VoteRepo
 }
 
 /** Updates the statistics for a node event, if relevant. `phase1` is the Phase 1 message count including this event. */
-export function addNodeEventStats(b: ProtocolStats, n: NodeEvent, record: NormalizedEventRecord, phase1: number): ProtocolStats {
+export function addNodeEventStats(
+  b: ProtocolComparisonStats,
+  n: NodeEvent,
+  record: NormalizedEventRecord,
+  phase1: number,
+): ProtocolComparisonStats {
   const { actor, at } = record;
   switch (n.kind) {
     case 'campaigned': {
@@ -124,7 +129,7 @@ export function addNodeEventStats(b: ProtocolStats, n: NodeEvent, record: Normal
   }
 }
 
-function addProposalStats(b: ProtocolStats, node: NodeId, n: NodeEvent & { kind: 'propose' }): ProtocolStats {
+function addProposalStats(b: ProtocolComparisonStats, node: NodeId, n: NodeEvent & { kind: 'propose' }): ProtocolComparisonStats {
   const t = b.takeOver;
   if (n.why === 'new') return b;
   const own = t !== null && t.node === node && t.ballot === formatBallot(n.ballot);
@@ -134,14 +139,24 @@ function addProposalStats(b: ProtocolStats, node: NodeId, n: NodeEvent & { kind:
 }
 
 // Rule R3: if a slot is chosen but not applied in the same event, an earlier log slot is still missing.
-function addChosenStats(b: ProtocolStats, n: NodeEvent & { kind: 'chosen' }, record: NormalizedEventRecord): ProtocolStats {
+function addChosenStats(
+  b: ProtocolComparisonStats,
+  n: NodeEvent & { kind: 'chosen' },
+  record: NormalizedEventRecord,
+): ProtocolComparisonStats {
   const { takeOver: t } = b;
   if (n.how === 'catch-up' && t?.node === record.actor) return { ...b, takeOver: { ...t, fetched: t.fetched + 1 } };
   if (n.how !== 'quorum' || record.notes.some((x) => x.kind === 'apply' && x.slot === n.slot)) return b;
   return { ...b, aboveHole: b.aboveHole + 1 };
 }
 
-function takeOver(b: ProtocolStats, node: NodeId, n: NodeEvent & { kind: 'elected' }, at: Micros, phase1: number): LastElectionStats {
+function takeOver(
+  b: ProtocolComparisonStats,
+  node: NodeId,
+  n: NodeEvent & { kind: 'elected' },
+  at: Micros,
+  phase1: number,
+): LastElectionStats {
   const s = b.candidacies.find((x) => x.node === node && sameBallot(x.ballot, n.ballot));
   const promises = s?.promises ?? [];
   const own = promises.find(([by]) => by === node)?.[1];

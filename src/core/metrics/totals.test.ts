@@ -2,11 +2,11 @@ import { csvParse } from 'd3-dsv';
 import { expect, it } from 'vitest';
 import { Moment } from '../history/moment.ts';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
-import type { JournalEntry } from '../sim/inputs.ts';
+import type { InputJournalEntry } from '../sim/inputs.ts';
 import { nodeStateReaderOf } from '../sim/reader.ts';
 import { MetricsCsvWriter } from '../trace/exports/metrics.ts';
 import { describeEvent } from '../narration/describe.ts';
-import { RunMeter } from './meter.ts';
+import { RunMetricsCollector } from './meter.ts';
 import { TrendCollector } from './trend.ts';
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
@@ -15,9 +15,9 @@ it.each(['multi-paxos', 'raft'] as const)('the counters, the meter, the trend an
   const moment = Moment.first({ config: { ...DEFAULT_CONFIG, protocol, lossPpm: 50_000, duplicatePpm: 50_000 } });
   const { world, counters } = moment;
   const reader = nodeStateReaderOf(world);
-  const [meter, trend, csv] = [new RunMeter(), new TrendCollector(), new MetricsCsvWriter(100_000, reader)];
+  const [meter, trend, csv] = [new RunMetricsCollector(), new TrendCollector(), new MetricsCsvWriter(100_000, reader)];
   const lines = [...csv.begin()];
-  const journal: JournalEntry[] = [];
+  const journal: InputJournalEntry[] = [];
   const latencies: number[] = [];
   while (moment.event < 2000) {
     const record = moment.step(journal)!;

@@ -1,9 +1,9 @@
-// Defines how events are counted. `RunCounters`, `RunMeter`, `TrendCollector` and the CSV export all aggregate these totals.
+// Defines how events are counted. `RunCounters`, `RunMetricsCollector`, `TrendCollector` and the CSV export all aggregate these totals.
 import type { Slot } from '../../base/units.ts';
 import type { AnyMessage, SimulatorNote } from '../sim/events.ts';
 import type { NodeEvent, NormalizedEventRecord } from '../sim/node-event.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
-import { classifySentMessage, type MessageClass } from './message-class.ts';
+import { classifySentMessage, type MessageMetricsCategory } from './message-class.ts';
 
 /** Mutable counts over a sequence of events. Stored keyframes and legacy engine 3 depend on these field names. */
 export interface EventTotals {
@@ -45,8 +45,8 @@ export const makeEventTotals = (appliedUpTo: Slot = 0): EventTotals => ({
 export type ClientReplyNote = Extract<SimulatorNote<AnyProtocol>, { kind: 'answered' }>;
 
 /** Callbacks invoked after each message or node event is counted, so that extra statistics need no second pass. */
-export interface TotalsObserver<T> {
-  onMessage(totals: T, name: MessageClass, message: AnyMessage): void;
+export interface EventTotalsObserver<T> {
+  onMessage(totals: T, name: MessageMetricsCategory, message: AnyMessage): void;
   /** For speed, not called for the per-slot events of every node: log append, vote counting, apply, and commit by index. */
   onNodeEvent?(totals: T, event: NodeEvent, record: NormalizedEventRecord): void;
 }
@@ -58,7 +58,7 @@ export interface TotalsObserver<T> {
 export function addEventToTotals<T extends EventTotals>(
   totals: T,
   record: NormalizedEventRecord,
-  observer?: TotalsObserver<T>,
+  observer?: EventTotalsObserver<T>,
 ): ClientReplyNote | null {
   const { sent, notes, worldNotes } = record;
   if (sent.length > 0) addMessages(totals, record, observer);
@@ -72,9 +72,9 @@ export function addEventToTotals<T extends EventTotals>(
   return null;
 }
 
-function addMessages<T extends EventTotals>(totals: T, record: NormalizedEventRecord, observer?: TotalsObserver<T>): void {
+function addMessages<T extends EventTotals>(totals: T, record: NormalizedEventRecord, observer?: EventTotalsObserver<T>): void {
   let last: AnyMessage | null = null;
-  let name: MessageClass | null = null;
+  let name: MessageMetricsCategory | null = null;
   for (const f of record.sent) {
     if (f.from === f.to) continue;
     // Classify a broadcast message only once.
@@ -88,7 +88,12 @@ function addMessages<T extends EventTotals>(totals: T, record: NormalizedEventRe
   }
 }
 
-function addNodeEvent<T extends EventTotals>(totals: T, n: NodeEvent, record: NormalizedEventRecord, observer?: TotalsObserver<T>): void {
+function addNodeEvent<T extends EventTotals>(
+  totals: T,
+  n: NodeEvent,
+  record: NormalizedEventRecord,
+  observer?: EventTotalsObserver<T>,
+): void {
   switch (n.kind) {
     case 'vote':
     case 'count':

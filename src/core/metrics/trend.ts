@@ -15,11 +15,11 @@ interface BinCounts {
   phase2: number;
 }
 
-export type TrendBin = Readonly<BinCounts> & LatencyPercentiles;
+export type MetricsTimeBucket = Readonly<BinCounts> & LatencyPercentiles;
 
 export interface TrendSeries {
   readonly binMicros: Micros;
-  readonly bins: readonly TrendBin[];
+  readonly bins: readonly MetricsTimeBucket[];
 }
 
 const MAX_STORED_BINS = 256;
@@ -111,4 +111,4 @@ function mergeBins(a: Bin, b: Bin): Bin {
 /** Drops every second sample in sorted order, which preserves the percentiles. */
 const halveSamples = (latencies: readonly Micros[]): Micros[] => [...latencies].sort((a, b) => a - b).filter((_, i) => i % 2 === 0);
 
-const summarizeBin = ({ latencies, ...counts }: Bin): TrendBin => ({ ...counts, ...latencyPercentiles(latencies) });
+const summarizeBin = ({ latencies, ...counts }: Bin): MetricsTimeBucket => ({ ...counts, ...latencyPercentiles(latencies) });

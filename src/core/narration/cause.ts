@@ -1,7 +1,7 @@
 // Describes the cause of an event, such as "n1's Prepare at 402.730". Uses only the event's own record, since the world stores no past
 // records.
 import { formatTime, type EventNumber } from '../../base/units.ts';
-import type { AnyEventRecord, AnyFlight } from '../sim/events.ts';
+import type { AnyEventRecord, AnyInFlightMessage } from '../sim/events.ts';
 import { formatClientPossessive, type ProtocolNarrator } from './narration-helpers.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 
@@ -34,4 +34,4 @@ export function describeEventCause(record: AnyEventRecord, narrator: ProtocolNar
   }
 }
 
-const sentText = (f: AnyFlight): string => `${formatClientPossessive(f.from)} ${f.message.type} at ${formatTime(f.sentAt)}`;
+const sentText = (f: AnyInFlightMessage): string => `${formatClientPossessive(f.from)} ${f.message.type} at ${formatTime(f.sentAt)}`;

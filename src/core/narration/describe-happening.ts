@@ -2,17 +2,17 @@
 import { isClient, formatAddress } from '../../base/units.ts';
 import type { ClientRequest } from '../../protocols/common/client-messages.ts';
 import { formatCommandId } from '../../protocols/common/entry.ts';
-import type { AnyFlight, EventTrigger } from '../sim/events.ts';
+import type { AnyInFlightMessage, EventTrigger } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
 import { describeInputEvent } from './describe-input.ts';
-import { messageSlotAndCommand, formatMessageName, messageTopicOf, messageTypeTopicOf } from './describe-message.ts';
+import { messageSlotAndCommand, formatMessageWithSender, eventFilterForMessage, eventFilterForMessageType } from './describe-message.ts';
 import {
   formatClientAndVerb,
-  routineEventSentence,
+  makeRoutineDescription,
   type NarrationContext,
   type ProtocolNarrator,
-  type EventSentence,
+  type EventDescriptionPart,
 } from './narration-helpers.ts';
 
 /** `hasSentences` is true if other sentences already describe the event. Returns null if there is nothing to add. */
@@ -21,7 +21,7 @@ export function describeEventTrigger(
   c: NarrationContext<AnyProtocol>,
   narrator: ProtocolNarrator<AnyProtocol>,
   hasSentences: boolean,
-): EventSentence | null {
+): EventDescriptionPart | null {
   if (h.kind === 'lose') return describeLostMessage(h, c);
   if (h.kind === 'input') return c.record.worldNotes.some((n) => n.kind === 'refused') ? null : describeInputEvent(h.input, c);
   if (hasSentences) return null;
@@ -29,29 +29,29 @@ export function describeEventTrigger(
     case 'deliver':
       return describeDelivery(h.flight, c) ?? narrator.delivered(h.flight, c);
     case 'group':
-      return routineEventSentence(`n${h.node}’s time for a group of records is over: nothing waits for a sync.`, ['disk']);
+      return makeRoutineDescription(`n${h.node}’s time for a group of records is over: nothing waits for a sync.`, ['disk']);
     case 'sync':
       return narrator.sync(h, c);
     case 'timer':
       return narrator.timer(h, c);
     case 'client':
-      return routineEventSentence(`${formatAddress(h.client)} sends nothing more: the load was taken away.`, ['client']);
+      return makeRoutineDescription(`${formatAddress(h.client)} sends nothing more: the load was taken away.`, ['client']);
   }
 }
 
-function describeClientRequest(receiver: string, m: ClientRequest, { record, world }: NarrationContext<AnyProtocol>): EventSentence {
+function describeClientRequest(receiver: string, m: ClientRequest, { record, world }: NarrationContext<AnyProtocol>): EventDescriptionPart {
   const command = formatCommandId(m.session, m.sequence);
   const redirect = record.sent.find((f) => f.message.type === 'Redirect')?.message;
-  if (redirect?.type !== 'Redirect') return routineEventSentence(`${receiver} has ${command}.`, ['client'], [], { command });
+  if (redirect?.type !== 'Redirect') return makeRoutineDescription(`${receiver} has ${command}.`, ['client'], [], { command });
   const where = redirect.leader === 0 ? 'knows no leader and says so' : `does not lead and names n${redirect.leader}`;
   if (isConfiguredWitness(world.config, record.actor))
-    return routineEventSentence(`${receiver} is a witness and cannot answer ${command}. It ${where}.`, ['client'], ['W1'], { command });
-  return routineEventSentence(`${receiver} ${where}: it does not propose ${command}.`, ['client'], ['L7'], { command });
+    return makeRoutineDescription(`${receiver} is a witness and cannot answer ${command}. It ${where}.`, ['client'], ['W1'], { command });
+  return makeRoutineDescription(`${receiver} ${where}: it does not propose ${command}.`, ['client'], ['L7'], { command });
 }
 
 type LossTrigger = Extract<EventTrigger<AnyProtocol>, { kind: 'lose' }>;
 
-function describeLostMessage({ flight, why }: LossTrigger, { record, world }: NarrationContext<AnyProtocol>): EventSentence {
+function describeLostMessage({ flight, why }: LossTrigger, { record, world }: NarrationContext<AnyProtocol>): EventDescriptionPart {
   const { from, to, message: m } = flight;
   const isReplayingLog = !isClient(to) && world.node(to).status !== 'crashed' && record.at < world.node(to).readyAt;
   const reason = {
@@ -62,25 +62,25 @@ function describeLostMessage({ flight, why }: LossTrigger, { record, world }: Na
   }[why];
   return {
     weight: 80,
-    text: () => `${formatMessageName(m, from)} to ${formatAddress(to)} ${reason}.`,
+    text: () => `${formatMessageWithSender(m, from)} to ${formatAddress(to)} ${reason}.`,
     rules: [],
-    topics: ['network', messageTopicOf(m)],
-    interest: why === 'loss' && messageTopicOf(m) !== 'heartbeat' ? 'notable' : 'routine',
+    topics: ['network', eventFilterForMessage(m)],
+    interest: why === 'loss' && eventFilterForMessage(m) !== 'heartbeat' ? 'notable' : 'routine',
     ...messageSlotAndCommand(m),
   };
 }
 
-function describeDelivery({ from, to, message: m }: AnyFlight, c: NarrationContext<AnyProtocol>): EventSentence | null {
+function describeDelivery({ from, to, message: m }: AnyInFlightMessage, c: NarrationContext<AnyProtocol>): EventDescriptionPart | null {
   const [receiver, peer] = [formatAddress(to), formatAddress(from)];
   const node = c.world.nodes[to - 1];
   if (node?.status === 'damaged' && node.disk.full) {
     const text = `${receiver} has stopped, since its disk is full: it does not handle ${peer}’s ${m.type}.`;
-    return routineEventSentence(text, [messageTypeTopicOf(m.type), 'disk']);
+    return makeRoutineDescription(text, [eventFilterForMessageType(m.type), 'disk']);
   }
   if (m.type === 'Request') return describeClientRequest(receiver, m, c);
   if (m.type !== 'Reply' && m.type !== 'Redirect') return null;
   const command = formatCommandId(m.session, m.sequence);
-  return routineEventSentence(`${formatClientAndVerb(to, 'has', 'have')} the answer to ${command} already.`, ['client'], ['S1'], {
+  return makeRoutineDescription(`${formatClientAndVerb(to, 'has', 'have')} the answer to ${command} already.`, ['client'], ['S1'], {
     command,
   });
 }

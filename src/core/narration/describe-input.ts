@@ -5,21 +5,21 @@ import { formatShortOperation } from '../../protocols/common/entry.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import { type ConfigFieldName } from '../sim/config.ts';
 import { CONFIG_FIELDS } from '../sim/fields.ts';
-import type { MessageInput, WorldInput } from '../sim/inputs.ts';
+import type { InFlightMessageAction, SimulationInput } from '../sim/inputs.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
-import type { EventTopic } from './described-event.ts';
-import { formatMessageName } from './describe-message.ts';
+import type { EventFilterCategory } from './described-event.ts';
+import { formatMessageWithSender } from './describe-message.ts';
 import { READ_MODE_LABELS } from './read-modes.ts';
-import { protocolTextsOf } from '../../protocols/catalog.ts';
-import type { ProtocolTexts } from './protocol-texts.ts';
-import { formatNodeNames, type NarrationContext, type EventSentence } from './narration-helpers.ts';
+import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import type { ProtocolUiStrings } from './protocol-texts.ts';
+import { formatNodeNames, type NarrationContext, type EventDescriptionPart } from './narration-helpers.ts';
 
 /** Returns an imperative label for an input, such as "Crash n1". Used for undo and branch names. */
-export function describeInput(input: WorldInput, t: ProtocolTexts): string {
+export function describeInput(input: SimulationInput, t: ProtocolUiStrings): string {
   switch (input.kind) {
     case 'set':
-      return `Set ${lowercaseFirst(settingLabel(input.field, t))} to ${formatSettingValue(input.field, input.value)}`;
+      return `Set ${lowercaseFirst(configFieldLabel(input.field, t))} to ${formatSettingValue(input.field, input.value)}`;
     case 'set-node-sync':
       return input.micros === null
         ? `Give n${input.node} the sync latency of the others`
@@ -92,14 +92,14 @@ const modeText = (mode: ReadMode | undefined): string => (mode === undefined || 
  * Describes an applied input: "n1 is paused." Returns null for a crash, restart, command or candidacy, whose effects have their own
  * sentences.
  */
-export function describeInputEvent(input: WorldInput, c: NarrationContext<AnyProtocol>): EventSentence | null {
+export function describeInputEvent(input: SimulationInput, c: NarrationContext<AnyProtocol>): EventDescriptionPart | null {
   const text = inputEventText(input, c);
   if (text === null) return null;
   const interest = LANDMARKS.has(input.kind) ? 'landmark' : 'notable';
   return { weight: 95, text: () => text, rules: [], topics: ['input', TOPICS[input.kind]], interest };
 }
 
-const LANDMARKS: ReadonlySet<WorldInput['kind']> = new Set<WorldInput['kind']>([
+const LANDMARKS: ReadonlySet<SimulationInput['kind']> = new Set<SimulationInput['kind']>([
   'partition',
   'isolate',
   'heal',
@@ -112,7 +112,7 @@ const LANDMARKS: ReadonlySet<WorldInput['kind']> = new Set<WorldInput['kind']>([
   'free-disk',
 ]);
 
-const TOPICS: Readonly<Record<WorldInput['kind'], EventTopic>> = {
+const TOPICS: Readonly<Record<SimulationInput['kind'], EventFilterCategory>> = {
   set: 'input',
   'set-node-sync': 'disk',
   crash: 'fault',
@@ -145,10 +145,10 @@ const TOPICS: Readonly<Record<WorldInput['kind'], EventTopic>> = {
   'go-on': 'violation',
 };
 
-function inputEventText(input: WorldInput, c: NarrationContext<AnyProtocol>): string | null {
+function inputEventText(input: SimulationInput, c: NarrationContext<AnyProtocol>): string | null {
   switch (input.kind) {
     case 'set':
-      return `“${settingLabel(input.field, protocolTextsOf(c.world.config))}” is ${typeof input.value === 'boolean' ? 'switched' : 'set to'} ${formatSettingValue(input.field, input.value)}.`;
+      return `“${configFieldLabel(input.field, protocolUiTextsOf(c.world.config))}” is ${typeof input.value === 'boolean' ? 'switched' : 'set to'} ${formatSettingValue(input.field, input.value)}.`;
     case 'set-node-sync':
       return input.micros === null
         ? `n${input.node}’s syncs take as long as the others’ again.`
@@ -177,7 +177,7 @@ function inputEventText(input: WorldInput, c: NarrationContext<AnyProtocol>): st
     case 'resume':
       return `n${input.node} is resumed: it handles what has waited.`;
     case 'lose-disk':
-      return `n${input.node}’s disk is emptied: ${protocolTextsOf(c.world.config).diskEmptied}.`;
+      return `n${input.node}’s disk is emptied: ${protocolUiTextsOf(c.world.config).diskEmptied}.`;
     case 'damage':
       return `Record ${input.lsn} of n${input.node}’s log is damaged where it lies.`;
     case 'partition':
@@ -207,10 +207,10 @@ function inputEventText(input: WorldInput, c: NarrationContext<AnyProtocol>): st
 const noElectionReason = (node: NodeId, { world }: NarrationContext<AnyProtocol>): string =>
   world.node(node).node.role === 'leader' ? 'leads already' : isConfiguredWitness(world.config, node) ? 'is a witness' : 'is no member';
 
-function describeFlightInput(input: Exclude<MessageInput, { kind: 'drop' }>, c: NarrationContext<AnyProtocol>): string {
+function describeFlightInput(input: Exclude<InFlightMessageAction, { kind: 'drop' }>, c: NarrationContext<AnyProtocol>): string {
   const flight = c.record.sent.at(-1);
-  if (flight === undefined) return `${describeInput(input, protocolTextsOf(c.world.config))}.`;
-  const what = `${formatMessageName(flight.message, flight.from)} to ${formatAddress(flight.to)}`;
+  if (flight === undefined) return `${describeInput(input, protocolUiTextsOf(c.world.config))}.`;
+  const what = `${formatMessageWithSender(flight.message, flight.from)} to ${formatAddress(flight.to)}`;
   if (input.kind === 'duplicate') return `${what} is duplicated: it will arrive twice.`;
   if (input.kind === 'hold') return `${what} is held: it waits at ${formatAddress(flight.to)} until it is delivered.`;
   if (input.kind === 'deliver') return `${what} is delivered by hand.`;
@@ -220,7 +220,7 @@ function describeFlightInput(input: Exclude<MessageInput, { kind: 'drop' }>, c: 
 const groupsText = (groups: readonly (readonly number[])[]): string => groups.map((g) => g.map(formatAddress).join(' ')).join(' | ');
 
 /** Returns a setting's label in the protocol's terms. */
-export const settingLabel = (field: ConfigFieldName, t: ProtocolTexts): string =>
+export const configFieldLabel = (field: ConfigFieldName, t: ProtocolUiStrings): string =>
   field === 'checkpointEvery' ? `${capitalize(t.checkpoint)} every` : CONFIG_FIELDS[field].label;
 
 /** Formats a setting's value with its unit: `20 ms`, `1.5 %`, `on`. */

@@ -3,13 +3,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
-import type { WorldInput } from '../sim/inputs.ts';
+import type { SimulationInput } from '../sim/inputs.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import type { DescribedEvent } from './described-event.ts';
 import { describeEvent, describeInput, timelineMarkersOf } from './describe.ts';
-import { DESCRIBED_NOTE_KINDS } from '../../protocols/paxos/presentation/describe-paxos.ts';
-import { makeNodeInput, runTestScript, SCRIPTED_TEST_RUNS, makePutCommandInput } from '../trace/testing.ts';
-import { PAXOS_TEXTS } from '../../protocols/paxos/presentation/paxos-texts.ts';
+import { DESCRIBED_DECISION_KINDS } from '../../protocols/paxos/presentation/describe-paxos.ts';
+import { makeNodeActionInput, runTestScript, SCRIPTED_TEST_RUNS, makePutCommandInput } from '../trace/testing.ts';
+import { PAXOS_UI_STRINGS } from '../../protocols/paxos/presentation/paxos-texts.ts';
 
 const line = (d: DescribedEvent): string =>
   [
@@ -75,7 +75,7 @@ describe('event descriptions', () => {
       'added',
     ];
     const happenings = ['deliver', 'lose', 'group', 'sync', 'timer', 'client', 'input'];
-    expect([...DESCRIBED_NOTE_KINDS, ...world, ...happenings].filter((k) => !kinds.has(k))).toEqual([]);
+    expect([...DESCRIBED_DECISION_KINDS, ...world, ...happenings].filter((k) => !kinds.has(k))).toEqual([]);
     expect(inputs.size).toBe(28);
   });
 
@@ -98,7 +98,7 @@ describe('event descriptions', () => {
   it('explain why a node ignores a request to start an election', () => {
     const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, nodes: 3 } });
     world.apply({ kind: 'add-node' }, 0);
-    const record = world.apply(makeNodeInput('campaign', 4), 0);
+    const record = world.apply(makeNodeActionInput('campaign', 4), 0);
     expect(describeEvent(record, world).text).toBe('n4 is no member: it starts no election.');
   });
 
@@ -127,14 +127,14 @@ describe('event descriptions', () => {
 });
 
 describe('input labels', () => {
-  it.each<[WorldInput, string]>([
-    [makeNodeInput('crash', 1), 'Crash n1'],
-    [makeNodeInput('restart', 1), 'Restart n1'],
-    [makeNodeInput('pause', 2), 'Pause n2'],
-    [makeNodeInput('resume', 2), 'Resume n2'],
-    [makeNodeInput('lose-disk', 2), 'Empty n2’s disk'],
-    [makeNodeInput('isolate', 2), 'Isolate n2'],
-    [makeNodeInput('campaign', 3), 'Start an election on n3'],
+  it.each<[SimulationInput, string]>([
+    [makeNodeActionInput('crash', 1), 'Crash n1'],
+    [makeNodeActionInput('restart', 1), 'Restart n1'],
+    [makeNodeActionInput('pause', 2), 'Pause n2'],
+    [makeNodeActionInput('resume', 2), 'Resume n2'],
+    [makeNodeActionInput('lose-disk', 2), 'Empty n2’s disk'],
+    [makeNodeActionInput('isolate', 2), 'Isolate n2'],
+    [makeNodeActionInput('campaign', 3), 'Start an election on n3'],
     [{ kind: 'damage', node: 1, lsn: 12 }, 'Damage record 12 of n1’s log'],
     [
       {
@@ -168,6 +168,6 @@ describe('input labels', () => {
     [{ kind: 'command', operation: { op: 'get', key: 'x' }, mode: 'stale', to: 2 }, 'Send x? to n2 (stale read)'],
     [{ kind: 'power-failure' }, 'Cut the power'],
   ])('%j', (input, expected) => {
-    expect(describeInput(input, PAXOS_TEXTS)).toBe(expected);
+    expect(describeInput(input, PAXOS_UI_STRINGS)).toBe(expected);
   });
 });

@@ -1,6 +1,6 @@
 // Describes an event in sentences, with its reason and protocol rules, for the event list, screen readers, exports and scenarios. The most
 // important sentence comes first. Uses only the event record and the world state after the event.
-import type { AnyProtocolNote, AnyEventRecord } from '../sim/events.ts';
+import type { AnyProtocolDecision, AnyEventRecord } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { causingEventOf, describeEventCause } from './cause.ts';
@@ -10,10 +10,10 @@ import { describeEventTrigger } from './describe-happening.ts';
 import { recoveredNodes } from './recovery.ts';
 import {
   ACTOR_PRONOUN_FORMS,
-  actorNameForms,
+  subjectFormsForAddress,
   type NarrationContext,
   type ProtocolNarrator,
-  type EventSentence,
+  type EventDescriptionPart,
 } from './narration-helpers.ts';
 import { isClient } from '../../base/units.ts';
 import { protocolPresentationOf } from '../../protocols/presentation.ts';
@@ -48,7 +48,7 @@ export function describeEvent(record: AnyEventRecord, world: AnyWorld): Describe
   };
 }
 
-function collectSentences(c: NarrationContext<AnyProtocol>): EventSentence[] {
+function collectSentences(c: NarrationContext<AnyProtocol>): EventDescriptionPart[] {
   // A node stops when a disk write fails, so the actions that it reported in this event are not described.
   const stopped = c.record.worldNotes.some((n) => n.kind === 'disk-full');
   const parts = [...(stopped ? [] : describeNotes(c)), ...c.record.worldNotes.flatMap((n) => describeWorldNote(n, c) ?? [])];
@@ -58,7 +58,7 @@ function collectSentences(c: NarrationContext<AnyProtocol>): EventSentence[] {
   return parts.sort((a, b) => b.weight - a.weight); // The sort is stable, so ties stay in chronological order.
 }
 
-const NO_VISIBLE_EFFECT: EventSentence = {
+const NO_VISIBLE_EFFECT: EventDescriptionPart = {
   weight: 0,
   text: (s) => `${s.start} does nothing that can be seen.`,
   rules: [],
@@ -67,8 +67,8 @@ const NO_VISIBLE_EFFECT: EventSentence = {
 };
 
 // Joins the sentences. The actor becomes "it" if it was also the subject of the previous sentence.
-function joinSentences(parts: readonly EventSentence[], record: AnyEventRecord): string {
-  const named = actorNameForms(record.actor);
+function joinSentences(parts: readonly EventDescriptionPart[], record: AnyEventRecord): string {
+  const named = subjectFormsForAddress(record.actor);
   const allowsPronoun = record.actor !== 0 && !isClient(record.actor);
   let subject = named;
   const sentences: string[] = [];
@@ -80,22 +80,22 @@ function joinSentences(parts: readonly EventSentence[], record: AnyEventRecord):
   return sentences.join(' ');
 }
 
-function highestInterest(parts: readonly EventSentence[]): DescribedEvent['interest'] {
+function highestInterest(parts: readonly EventDescriptionPart[]): DescribedEvent['interest'] {
   if (parts.some((s) => s.interest === 'landmark')) return 'landmark';
   return parts.some((s) => s.interest === 'notable') ? 'notable' : 'routine';
 }
 
-const isRecovery = (notes: readonly AnyProtocolNote[], { record, world }: NarrationContext<AnyProtocol>): boolean =>
+const isRecovery = (notes: readonly AnyProtocolDecision[], { record, world }: NarrationContext<AnyProtocol>): boolean =>
   nodeStateReaderOf(world).common({ ...record, notes, noteActors: null }).notes[0]?.kind === 'recovered';
 
-function describeNotes(c: NarrationContext<AnyProtocol>): EventSentence[] {
-  const groups = new Map<AnyProtocolNote['kind'], AnyProtocolNote[]>();
+function describeNotes(c: NarrationContext<AnyProtocol>): EventDescriptionPart[] {
+  const groups = new Map<AnyProtocolDecision['kind'], AnyProtocolDecision[]>();
   for (const note of c.record.notes) {
     const group = groups.get(note.kind);
     if (group === undefined) groups.set(note.kind, [note]);
     else group.push(note);
   }
-  const parts: EventSentence[] = [];
+  const parts: EventDescriptionPart[] = [];
   for (const notes of groups.values()) {
     if (c.record.noteActors !== null && !isRecovery(notes, c)) continue; // When many nodes act in one event, describe only their recovery.
     parts.push(...[narratorOf(c.world).notes(notes, c) ?? []].flat());

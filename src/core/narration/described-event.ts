@@ -15,7 +15,7 @@ export interface DescribedEvent {
   /** Importance to the user. Elections, crashes, gaps, chosen slots, violations and user actions rank above routine. */
   readonly interest: 'routine' | 'notable' | 'landmark';
   /** Categories for filtering the event list. */
-  readonly topics: readonly EventTopic[];
+  readonly topics: readonly EventFilterCategory[];
   /** ID of the client command involved (`c1#7`), or ''. `slot` is the log slot involved, or 0. */
   readonly command: string;
   readonly slot: number;
@@ -23,7 +23,7 @@ export interface DescribedEvent {
   readonly recovered?: readonly number[];
 }
 
-export type EventTopic =
+export type EventFilterCategory =
   | 'election'
   | 'phase1'
   | 'phase2'

@@ -4,7 +4,7 @@ import { formatAddress, USER_CLIENT_ID, type Address, type ClientId, type Slot }
 import { formatCommandId, formatShortEntry, type Entry } from '../../protocols/common/entry.ts';
 import type { EventRecord, Flight, EventTrigger } from '../sim/events.ts';
 import type { World } from '../sim/world.ts';
-import type { DescribedEvent, EventTopic } from './described-event.ts';
+import type { DescribedEvent, EventFilterCategory } from './described-event.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 
 export interface NarrationContext<P extends AnyProtocol> {
@@ -14,7 +14,7 @@ export interface NarrationContext<P extends AnyProtocol> {
 }
 
 /** The grammatical forms that refer to the acting node or client in an event description, by name or by pronoun. */
-export interface ActorWordForms {
+export interface SentenceSubjectForms {
   /** The subject as written at the start of a sentence: `n3` or `It`. */
   readonly start: string;
   /** The subject as written in the middle of a sentence: `n3` or `it`. */
@@ -24,23 +24,23 @@ export interface ActorWordForms {
 }
 
 /** One sentence of an event description, with its metadata. */
-export interface EventSentence {
+export interface EventDescriptionPart {
   /** Sort priority within an event description; higher values come first. */
   readonly weight: number;
-  readonly text: (s: ActorWordForms) => string;
+  readonly text: (s: SentenceSubjectForms) => string;
   readonly rules: readonly string[];
-  readonly topics: readonly EventTopic[];
+  readonly topics: readonly EventFilterCategory[];
   readonly interest: DescribedEvent['interest'];
   readonly slot?: Slot;
   readonly command?: string;
 }
 
-export const actorNameForms = (actor: Address): ActorWordForms => ({
+export const subjectFormsForAddress = (actor: Address): SentenceSubjectForms => ({
   start: formatAddress(actor),
   inner: formatAddress(actor),
   own: `${formatAddress(actor)}’s`,
 });
-export const ACTOR_PRONOUN_FORMS: ActorWordForms = { start: 'It', inner: 'it', own: 'Its' };
+export const ACTOR_PRONOUN_FORMS: SentenceSubjectForms = { start: 'It', inner: 'it', own: 'Its' };
 
 /** Formats a client and a verb in agreement: `c1 sends` or `You send`. */
 export const formatClientAndVerb = (client: ClientId, thirdPerson: string, secondPerson: string): string =>
@@ -83,21 +83,21 @@ export function firstCommandName(entry: Entry): string {
 /** Formats an ordinal: words up to `sixth`, then `7th` and so on. */
 export const formatOrdinalWord = (n: number): string => ['zeroth', 'first', 'second', 'third', 'fourth', 'fifth', 'sixth'][n] ?? `${n}th`;
 
-export const routineEventSentence = (
+export const makeRoutineDescription = (
   text: string,
-  topics: readonly EventTopic[],
+  topics: readonly EventFilterCategory[],
   rules: readonly string[] = [],
-  more: Partial<EventSentence> = {},
-): EventSentence => ({ weight: 20, text: () => text, rules, topics, interest: 'routine', ...more });
+  more: Partial<EventDescriptionPart> = {},
+): EventDescriptionPart => ({ weight: 20, text: () => text, rules, topics, interest: 'routine', ...more });
 
 /** Describes the node events of one protocol. Client, disk, network and user events are described by shared code. */
 export interface ProtocolNarrator<P extends AnyProtocol> {
   /** Describes all trace events of one kind that a node emitted in one simulation event. */
-  notes(notes: readonly P['note'][], c: NarrationContext<P>): EventSentence | readonly EventSentence[] | null;
+  notes(notes: readonly P['note'][], c: NarrationContext<P>): EventDescriptionPart | readonly EventDescriptionPart[] | null;
   /** `delivered`, `sync` and `timer` provide fallback descriptions for events in which the node reported no state change. */
-  delivered(flight: Flight<P>, c: NarrationContext<P>): EventSentence;
-  sync(h: Extract<EventTrigger<AnyProtocol>, { kind: 'sync' }>, c: NarrationContext<P>): EventSentence;
-  timer(h: Extract<EventTrigger<P>, { kind: 'timer' }>, c: NarrationContext<P>): EventSentence;
+  delivered(flight: Flight<P>, c: NarrationContext<P>): EventDescriptionPart;
+  sync(h: Extract<EventTrigger<AnyProtocol>, { kind: 'sync' }>, c: NarrationContext<P>): EventDescriptionPart;
+  timer(h: Extract<EventTrigger<P>, { kind: 'timer' }>, c: NarrationContext<P>): EventDescriptionPart;
   /** Names a timer as the cause of an event: "its election time-out". */
   timerCause(timer: P['timer']): string;
   /** Returns a sentence about the messages that a node sent in the event in which its write failed, or ''. */

@@ -1,11 +1,11 @@
 // UI strings that differ between protocols. Each protocol implements these interfaces in its `presentation` folder. Properties are named
 // after the Multi-Paxos term, and the comments give the Raft text as an example.
 import type { ConfigFieldName } from '../sim/config.ts';
-import type { BallotFrame } from '../view/frame.ts';
-import type { MarkerKind } from '../view/marker-icons.ts';
+import type { BallotViewModel } from '../view/frame.ts';
+import type { TimelineMarkerKind } from '../view/marker-icons.ts';
 
-/** Short protocol-specific UI strings, included in the initial bundle. Look them up with `protocolTextsOf`. */
-export interface ProtocolTexts {
+/** Short protocol-specific UI strings, included in the initial bundle. Look them up with `protocolUiTextsOf`. */
+export interface ProtocolUiStrings {
   readonly title: string;
   /** The algorithm's name in the warning about disabled protocol rules, as in "this is not Paxos". */
   readonly family: string;
@@ -48,7 +48,7 @@ export interface ProtocolTexts {
   /** Names a ballot, given its short label: `t3` becomes "term 3". */
   readonly nameBallot: (label: string) => string;
   /** Formats the ballot suffix shown after a log entry, such as "(an entry of term 3)". */
-  readonly describeEntryBallot: (ballot: BallotFrame) => string;
+  readonly describeEntryBallot: (ballot: BallotViewModel) => string;
   /** Texts about a node's highest known ballot. The ballot is appended to all of them except `none` and `noneStatus`. */
   readonly promised: Readonly<Record<'label' | 'none' | 'status' | 'noneStatus' | 'condition' | 'restart', string>>;
   /** Texts about a node's stored entry. The entry is appended to `noun` and `status`, and its ballot to `ballot`. */
@@ -100,7 +100,7 @@ export interface ProtocolHelp {
   /** Help text for the log grid row that shows which entries are actually chosen. Follows "The row “In fact” shows". */
   readonly inFact: string;
   /** Replaces the default description of a timeline marker. Null hides a marker that the protocol lacks. */
-  readonly marks: Partial<Record<MarkerKind, string | null>>;
+  readonly marks: Partial<Record<TimelineMarkerKind, string | null>>;
   readonly glossary: Definitions;
   /** Protocol-specific overrides for the descriptions of configuration fields. */
   readonly settings: Partial<Record<ConfigFieldName, string>>;

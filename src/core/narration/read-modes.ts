@@ -9,7 +9,7 @@ const READ_MODE_RULES: Readonly<Record<ReadMode, string>> = {
 };
 
 /** Returns the ID of the specification rule that governs a read mode. */
-export const readModeRuleOf = (mode: ReadMode): string => READ_MODE_RULES[mode];
+export const specRuleIdForReadMode = (mode: ReadMode): string => READ_MODE_RULES[mode];
 
 /** Display names of the read modes. Empty for reads through the log. */
 export const READ_MODE_LABELS: Readonly<Record<ReadMode, string>> = {

@@ -3,18 +3,18 @@ import { formatWordList } from '../../base/format.ts';
 import { formatAddress } from '../../base/units.ts';
 import { formatBallot } from '../../protocols/common/ballot.ts';
 import type { SimulatorNote, AnyEventRecord } from '../sim/events.ts';
-import type { WorldInput } from '../sim/inputs.ts';
+import type { SimulationInput } from '../sim/inputs.ts';
 import { isHeartbeat } from '../sim/messages/table.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { nodeStateReaderOf } from '../sim/reader.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import type { TimelineMarker } from './described-event.ts';
 import { describeInput } from './describe-input.ts';
-import { formatMessageName } from './describe-message.ts';
+import { formatMessageWithSender } from './describe-message.ts';
 import { recoveredNodes } from './recovery.ts';
 import { formatEntryPhrase, formatNodeNames, formatSlotRanges } from './narration-helpers.ts';
-import { protocolTextsOf } from '../../protocols/catalog.ts';
-import type { ProtocolTexts } from './protocol-texts.ts';
+import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import type { ProtocolUiStrings } from './protocol-texts.ts';
 import type { NodeEvent, NormalizedEventRecord } from '../sim/node-event.ts';
 
 type MarkerText = [kind: TimelineMarker['kind'], text: string];
@@ -24,13 +24,13 @@ export function timelineMarkersOf(source: AnyEventRecord, world: AnyWorld): Time
   const record = nodeStateReaderOf(world).common(source);
   const { number: event, at, actor } = record;
   const refused = record.worldNotes.some((n) => n.kind === 'refused');
-  const texts = protocolTextsOf(world.config);
+  const texts = protocolUiTextsOf(world.config);
   const found = [...markersFromNotes(record.notes, actor, texts), ...markersFromTrigger(record, refused, texts)];
   if (record.noteActors === null) found.push(...markersFromWorldNotes(record.worldNotes));
   return found.map(([kind, text]) => ({ event, at, kind, actor, text }));
 }
 
-function markersFromNotes(notes: readonly NodeEvent[], actor: number, t: ProtocolTexts): MarkerText[] {
+function markersFromNotes(notes: readonly NodeEvent[], actor: number, t: ProtocolUiStrings): MarkerText[] {
   const found: MarkerText[] = [];
   for (const n of notes) if (n.kind === 'elected') found.push(['election', `${formatAddress(actor)} leads ${formatBallot(n.ballot)}`]);
   for (const n of notes) {
@@ -58,22 +58,22 @@ function markersFromWorldNotes(notes: readonly SimulatorNote<AnyProtocol>[]): Ma
     if (n.kind === 'crashed')
       found.push(['crash', notes.some((x) => x.kind === 'disk-full') ? `n${n.node} stops: its disk is full` : `n${n.node} crashes`]);
     if (n.kind === 'dropped')
-      found.push(['lost', `${formatMessageName(n.flight.message, n.flight.from)} to ${formatAddress(n.flight.to)} dropped`]);
+      found.push(['lost', `${formatMessageWithSender(n.flight.message, n.flight.from)} to ${formatAddress(n.flight.to)} dropped`]);
   }
   return found;
 }
 
-function markersFromTrigger(record: NormalizedEventRecord, refused: boolean, t: ProtocolTexts): MarkerText[] {
+function markersFromTrigger(record: NormalizedEventRecord, refused: boolean, t: ProtocolUiStrings): MarkerText[] {
   const h = record.happening;
   if (h.kind === 'lose' && h.why === 'loss' && !isHeartbeat(h.flight.message))
-    return [['lost', `${formatMessageName(h.flight.message, h.flight.from)} to ${formatAddress(h.flight.to)} lost`]];
+    return [['lost', `${formatMessageWithSender(h.flight.message, h.flight.from)} to ${formatAddress(h.flight.to)} lost`]];
   if (h.kind !== 'input' || refused) return [];
   const kind = h.input.kind === 'free-disk' && recoveredNodes(record).length === 0 ? 'input' : INPUT_MARKERS[h.input.kind];
   return kind === null ? [] : [[kind, describeInput(h.input, t)]];
 }
 
 /** Maps each input kind to its timeline marker. Null if there is none, or if the resulting events create the marker. */
-const INPUT_MARKERS: Readonly<Record<WorldInput['kind'], TimelineMarker['kind'] | null>> = {
+const INPUT_MARKERS: Readonly<Record<SimulationInput['kind'], TimelineMarker['kind'] | null>> = {
   set: 'input',
   'set-node-sync': 'input',
   crash: null,

@@ -3,7 +3,7 @@ import { compareBallots, type Ballot } from '../../protocols/common/ballot.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import type { World } from '../sim/world.ts';
-import { openScenario } from './open-scenario.ts';
+import { loadAndSetUpScenario } from './open-scenario.ts';
 import { parseScenario } from './parse-scenario.ts';
 import { printRunHeader } from './print-directive.ts';
 import { explainUnreachableState } from '../../protocols/paxos/simulation/acceptor-tables.ts';
@@ -11,7 +11,7 @@ import { printAcceptorState, type InitialAcceptorState, type InitialVote } from 
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
 const openResult = (lines: string): string => {
-  const found = openScenario(`title T\n${lines}`);
+  const found = loadAndSetUpScenario(`title T\n${lines}`);
   return found.ok ? 'opens' : found.error;
 };
 
@@ -59,7 +59,7 @@ describe('initial acceptor state', () => {
 
   it('prints as the lines it was parsed from', () => {
     const lines = ['cluster n1 n2 n3', 'holds n1 promised 2.n3, voted 1 1.n1 x=1, voted 2 1.n1 no-op', 'holds n3 promised 2.n3'];
-    const found = openScenario(lines.join('\n'));
+    const found = loadAndSetUpScenario(lines.join('\n'));
     if (!found.ok) throw new Error(found.error);
     expect(printRunHeader(found.value.header)).toEqual(lines);
   });

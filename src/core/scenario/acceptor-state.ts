@@ -4,7 +4,7 @@ import { formatBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import { formatOperation, type Operation } from '../../protocols/common/entry.ts';
 import type { WorldConfig } from '../sim/config.ts';
 import type { DiskRow } from '../sim/inputs.ts';
-import { readOperation, throwUnexpected, TokenReader } from './token-reader.ts';
+import { readOperation, throwUnexpectedToken, TokenReader } from './token-reader.ts';
 
 export interface InitialVote {
   readonly slot: Slot;
@@ -39,16 +39,16 @@ export function parseAcceptorState(words: TokenReader): InitialAcceptorState {
         ballot: takePaxosBallot(partTokens),
         operation: partTokens.takeIf('no-op') ? null : readOperation(partTokens),
       });
-    else throwUnexpected(word, promised === null ? EXPECTED_SYNTAX : 'one promise, then votes: voted 1 3.n1 x=4');
+    else throwUnexpectedToken(word, promised === null ? EXPECTED_SYNTAX : 'one promise, then votes: voted 1 3.n1 x=4');
     partTokens.end();
   }
   const duplicateVote = votes.find((v, i) => votes.findIndex((w) => w.slot === v.slot) !== i);
-  if (duplicateVote !== undefined) throwUnexpected(`two votes in slot ${duplicateVote.slot}`, 'the latest one in each slot');
+  if (duplicateVote !== undefined) throwUnexpectedToken(`two votes in slot ${duplicateVote.slot}`, 'the latest one in each slot');
   return { node, promised, votes };
 }
 
 const takePaxosBallot = (words: TokenReader): Ballot =>
-  words.peek()?.startsWith('t') === true ? throwUnexpected(words.peek(), 'a ballot of Multi-Paxos, as 3.n2') : words.ballot();
+  words.peek()?.startsWith('t') === true ? throwUnexpectedToken(words.peek(), 'a ballot of Multi-Paxos, as 3.n2') : words.ballot();
 
 export function printAcceptorState({ node, promised, votes }: InitialAcceptorState): string {
   const voted = votes.map(

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { parseAssignment, printAssignment } from './assignment.ts';
-import { isChallenge, parseChallenge } from './challenge.ts';
+import { isChallengeFileText, parseChallenge } from './challenge.ts';
 import { parseCondition } from './condition.ts';
 import { describeCondition } from './describe-condition.ts';
-import { PAXOS_TEXTS } from '../../protocols/paxos/presentation/paxos-texts.ts';
+import { PAXOS_UI_STRINGS } from '../../protocols/paxos/presentation/paxos-texts.ts';
 
 const describeGoal = (goal: string): string => {
   const read = parseCondition(goal);
-  return read.ok ? describeCondition(read.value, PAXOS_TEXTS) : read.error;
+  return read.ok ? describeCondition(read.value, PAXOS_UI_STRINGS) : read.error;
 };
 
 describe('an assignment in a bookmark’s text', () => {
@@ -31,7 +31,7 @@ describe('an assignment in a bookmark’s text', () => {
 describe('a challenge', () => {
   it('starts from an inline scenario, a built-in scenario or another file', () => {
     const text = 'title Mine\nquestion Why?\n# nobody reads this\ngoal leader n3\nby 2s\nfrom below\ncluster 3\ngoal is not read here\n';
-    expect(isChallenge(text)).toBe(true);
+    expect(isChallengeFileText(text)).toBe(true);
     expect(parseChallenge(text, 'c')).toMatchObject({
       ok: true,
       value: {
@@ -52,7 +52,7 @@ describe('a challenge', () => {
       ['goal leader', /has no from line/],
     ] as const)
       expect(parseChallenge(text, 'c')).toMatchObject({ ok: false, error: expect.stringMatching(why) });
-    expect(isChallenge('title A world\ncluster 3\nrun until leader')).toBe(false);
+    expect(isChallengeFileText('title A world\ncluster 3\nrun until leader')).toBe(false);
   });
 });
 

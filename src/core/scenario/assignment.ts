@@ -5,7 +5,7 @@ import type { Micros } from '../../base/units.ts';
 import { parseCondition } from './condition.ts';
 import { printMicros, readMicros } from './token-reader.ts';
 
-export interface Assignment {
+export interface HomeworkAssignment {
   readonly question: string;
   /** Conditions that must each hold at some point after the assignment starts. */
   readonly goals: readonly string[];
@@ -14,7 +14,7 @@ export interface Assignment {
 }
 
 /** Parses a bookmark's text as an assignment. Returns null if it has no goals. */
-export function parseAssignment(text: string): Assignment | null {
+export function parseAssignment(text: string): HomeworkAssignment | null {
   const question: string[] = [];
   const goals: string[] = [];
   let by: Micros | null = null;
@@ -29,13 +29,13 @@ export function parseAssignment(text: string): Assignment | null {
 }
 
 /** Whether the trace file is a homework assignment as the teacher saved it, with no student work. */
-export const isUntouchedAssignment = ({ run }: TraceFile): boolean =>
+export const isUnstartedHomework = ({ run }: TraceFile): boolean =>
   run.author === '' &&
   run.notes === '' &&
   run.branches.length === 1 &&
   run.bookmarks.some((b) => b.event === run.branches[0]!.tip && parseAssignment(b.text) !== null);
 
-export function printAssignment({ question, goals, by }: Assignment): string {
+export function printAssignment({ question, goals, by }: HomeworkAssignment): string {
   const lines = [...goals.map((g) => `goal ${g}`), ...(by === null ? [] : [`by ${printMicros(by)}`])];
   return `${question.trim()}\n\n${lines.join('\n')}`.trim();
 }

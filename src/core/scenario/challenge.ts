@@ -1,27 +1,27 @@
 // Parses a challenge file: a starting point, a question and goals. Built-in assignments and teachers' files share this format. If the
 // starting point is another file, the caller loads it.
 import { ok, errorResult, type Result } from '../../base/result.ts';
-import type { Assignment } from './assignment.ts';
+import type { HomeworkAssignment } from './assignment.ts';
 import { parseCondition } from './condition.ts';
 import { parseEngineVersion } from './engine-line.ts';
 import { readMicros } from './token-reader.ts';
 
-export interface ParsedChallenge extends Assignment {
+export interface ParsedChallenge extends HomeworkAssignment {
   readonly title: string;
   /** The simulation engine version in the file's `engine` directive, or null if absent. */
   readonly engine: number | null;
-  readonly from: ChallengeStart;
+  readonly from: ChallengeStartingPoint;
   readonly fromLine: number;
 }
 
-export type ChallengeStart =
+export type ChallengeStartingPoint =
   | { readonly kind: 'world'; readonly id: string }
   | { readonly kind: 'file'; readonly name: string }
   /** The starting point is embedded in the rest of the challenge file, as a scenario or a saved run. */
   | { readonly kind: 'below'; readonly text: string };
 
 /** Distinguishes a challenge from a scenario, since both may start with a `title` line. */
-export const isChallenge = (text: string): boolean =>
+export const isChallengeFileText = (text: string): boolean =>
   /^[^\S\r\n]*from +\S/m.test(text) && /^[^\S\r\n]*goal +\S/m.test(text) && !/^\s*\{/.test(text);
 
 /** Parses a challenge. `name` identifies the text in error messages. */
@@ -31,7 +31,7 @@ export function parseChallenge(text: string, name: string): Result<ParsedChallen
   const goals: string[] = [];
   let title = '';
   let by: number | null = null;
-  let from: ChallengeStart | null = null;
+  let from: ChallengeStartingPoint | null = null;
   let fromLine = 0;
   let engine: number | null = null;
   const given: { from?: string; by?: string } = {};
@@ -65,7 +65,7 @@ export function parseChallenge(text: string, name: string): Result<ParsedChallen
   return ok({ title, engine, question: question.join('\n'), goals, by, from, fromLine });
 }
 
-function parseStart(reference: string, after: readonly string[]): ChallengeStart {
+function parseStart(reference: string, after: readonly string[]): ChallengeStartingPoint {
   if (reference.startsWith('world:')) return { kind: 'world', id: reference.slice('world:'.length) };
   return reference === 'below' ? { kind: 'below', text: after.join('\n').trim() } : { kind: 'file', name: reference };
 }

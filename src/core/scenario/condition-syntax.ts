@@ -5,7 +5,7 @@ import type { Result } from '../../base/result.ts';
 import { formatAddress, type Address, type Slot } from '../../base/units.ts';
 import { formatBallot } from '../../protocols/common/ballot.ts';
 import { formatOperation } from '../../protocols/common/entry.ts';
-import type { Condition, NodeScope } from './condition.ts';
+import type { ScenarioCondition, ConditionNodeSelector } from './condition.ts';
 import { EVENT_CONDITION_ARGS, type EventCondition, type EventConditionName } from './occurrences.ts';
 import { printMessagePattern, parseMessagePattern } from './message-pattern.ts';
 import {
@@ -15,12 +15,12 @@ import {
   readMemberSets,
   readOperation,
   tryReadOperationText,
-  throwUnexpected,
+  throwUnexpectedToken,
   TokenReader,
 } from './token-reader.ts';
 
 /** Parses a condition such as `gap 14` or `leader n3 and open 3`. `nodes` is the cluster size, if known. */
-export function parseCondition(text: string, nodes?: number): Result<Condition> {
+export function parseCondition(text: string, nodes?: number): Result<ScenarioCondition> {
   return tryParse(`“${text.trim()}”`, () => {
     const words = new TokenReader(text, nodes);
     const condition = consumeCondition(words);
@@ -30,11 +30,11 @@ export function parseCondition(text: string, nodes?: number): Result<Condition> 
 }
 
 /** Consumes a condition, stopping at the first word that cannot be part of it. `and` binds tighter than `or`. */
-export function consumeCondition(words: TokenReader): Condition {
+export function consumeCondition(words: TokenReader): ScenarioCondition {
   return consumeJoined(words, 'or', 'any', () => consumeJoined(words, 'and', 'all', () => consumeSimpleCondition(words)));
 }
 
-function consumeJoined(words: TokenReader, connective: string, kind: 'all' | 'any', take: () => Condition): Condition {
+function consumeJoined(words: TokenReader, connective: string, kind: 'all' | 'any', take: () => ScenarioCondition): ScenarioCondition {
   const of = [take()];
   while (words.takeIf(connective)) of.push(take());
   return of.length === 1 ? of[0]! : { kind, of };
@@ -59,7 +59,7 @@ const RAFT_ALIASES: ReadonlyMap<string, string> = new Map([
   ['snapshot', 'checkpoint'],
 ]);
 
-function consumeSimpleCondition(words: TokenReader): Condition {
+function consumeSimpleCondition(words: TokenReader): ScenarioCondition {
   const written = words.take(describeExpected(''));
   const word = RAFT_ALIASES.get(written) ?? written;
   if (Object.hasOwn(EVENT_CONDITION_ARGS, word) && word !== 'configuration')
@@ -130,14 +130,14 @@ function consumeSimpleCondition(words: TokenReader): Condition {
     case 'violation':
       return { kind: 'violation', invariant: /^[IR]\d+$/.test(words.peek() ?? '') ? words.take('an invariant') : null };
     default:
-      return throwUnexpected(word, describeExpected(word));
+      return throwUnexpectedToken(word, describeExpected(word));
   }
 }
 
 const isConnective = (word: string): boolean => word === 'and' || word === 'or' || word === 'within';
 
 // Parses the arguments of `voted 14 3.n1 x=4 on n2`.
-function consumeVoted(words: TokenReader, synced: boolean): Condition {
+function consumeVoted(words: TokenReader, synced: boolean): ScenarioCondition {
   const slot = words.slot();
   const ballot = readBallot(words.peek() ?? '') === null ? null : words.ballot();
   return { kind: 'voted', slot, ballot, content: consumeContent(words), where: consumeWhere(words), synced };
@@ -150,13 +150,13 @@ function consumeContent(words: TokenReader): string | null {
   return words.takeIf(NO_OP_KEYWORD) || words.takeIf('noop') ? NO_OP_KEYWORD : formatOperation(readOperation(words));
 }
 
-function consumeWhere(words: TokenReader): NodeScope {
+function consumeWhere(words: TokenReader): ConditionNodeSelector {
   if (words.takeIf('everywhere')) return 'everywhere';
   return words.takeIf('on') ? words.node() : 'somewhere';
 }
 
 // Accepts `n1 50`, `50 on n1`, `50 everywhere` or `50`.
-function consumeNodeAndSlot(words: TokenReader): { readonly slot: Slot; readonly where: NodeScope } {
+function consumeNodeAndSlot(words: TokenReader): { readonly slot: Slot; readonly where: ConditionNodeSelector } {
   const node = words.nodeIf();
   const slot = words.slot();
   return { slot, where: node ?? consumeWhere(words) };
@@ -164,7 +164,7 @@ function consumeNodeAndSlot(words: TokenReader): { readonly slot: Slot; readonly
 
 // Parses `configuration {n1 n2 n4} governs [where]`. Without braces, it matches the event that applies a configuration, optionally for a
 // slot or node.
-function consumeConfiguration(words: TokenReader): Condition {
+function consumeConfiguration(words: TokenReader): ScenarioCondition {
   if (words.peek()?.startsWith('{') !== true) return { kind: 'moment', moment: consumeOccurrence(words, 'configuration') };
   const members = readMemberSets(words, 1)[0]!;
   words.require('governs', 'governs, after the members');
@@ -172,20 +172,20 @@ function consumeConfiguration(words: TokenReader): Condition {
 }
 
 // With a slot, the condition tests that slot's state. Without a slot, it matches the event in which any no-op is chosen.
-function consumeNoop(words: TokenReader): Condition {
+function consumeNoop(words: TokenReader): ScenarioCondition {
   const slot = words.slotIf();
   return slot === null
     ? { kind: 'moment', moment: { name: 'no-op-chosen', who: null, slot: null, pattern: null } }
     : { kind: 'no-op', slot };
 }
 
-function consumeOpen(words: TokenReader): Condition {
+function consumeOpen(words: TokenReader): ScenarioCondition {
   const slots = words.count('how many slots', 1, 64);
   words.takeIf('slots');
   return { kind: 'open', slots };
 }
 
-function consumeAcknowledged(words: TokenReader): Condition {
+function consumeAcknowledged(words: TokenReader): ScenarioCondition {
   // Without a key, `del` matches any delete.
   const isLastWord = words.peek(1) === undefined || isConnective(words.peek(1)!);
   const operation = isLastWord && words.takeIf('del') ? 'del' : tryReadOperationText(words);
@@ -203,9 +203,10 @@ function consumeOccurrence(words: TokenReader, name: EventConditionName): EventC
 }
 
 /** Formats a condition in the syntax that `parseCondition` accepts. */
-export function printCondition(c: Condition): string {
+export function printCondition(c: ScenarioCondition): string {
   const node = (n: Address | null): string => (n === null ? '' : ` ${formatAddress(n)}`);
-  const where = (w: NodeScope): string => (w === 'somewhere' ? '' : w === 'everywhere' ? ' everywhere' : ` on ${formatAddress(w)}`);
+  const where = (w: ConditionNodeSelector): string =>
+    w === 'somewhere' ? '' : w === 'everywhere' ? ' everywhere' : ` on ${formatAddress(w)}`;
   const content = (held: { readonly content: string | null }): string => (held.content === null ? '' : ` ${held.content}`);
   switch (c.kind) {
     case 'leader':

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import type { World } from '../sim/world.ts';
-import { conditionHolds, parseCondition, printCondition, type Condition } from './condition.ts';
+import { conditionHolds, parseCondition, printCondition, type ScenarioCondition } from './condition.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
-const read = (text: string): Condition => {
+const read = (text: string): ScenarioCondition => {
   const c = parseCondition(text);
   if (!c.ok) throw new Error(c.error);
   return c.value;

@@ -20,33 +20,33 @@ import { NO_OP_KEYWORD } from './token-reader.ts';
 export { parseCondition, printCondition } from './condition-syntax.ts';
 
 /** The nodes that must satisfy a condition: any live node, all live nodes, or a specific node. */
-export type NodeScope = 'somewhere' | 'everywhere' | NodeId;
+export type ConditionNodeSelector = 'somewhere' | 'everywhere' | NodeId;
 
 /** Required slot content: a printed command (`x=4`), alone or in a batch, or `NO_OP_KEYWORD`. Null matches any entry. */
 interface ContentFilter {
   readonly content: string | null;
 }
 
-export type Condition =
+export type ScenarioCondition =
   | { readonly kind: 'leader'; readonly node: NodeId | null; readonly ballot: Ballot | null }
   | { readonly kind: 'no-leader' }
   | { readonly kind: 'candidate'; readonly node: NodeId | null }
-  | { readonly kind: 'promised'; readonly ballot: Ballot; readonly where: NodeScope }
+  | { readonly kind: 'promised'; readonly ballot: Ballot; readonly where: ConditionNodeSelector }
   /** A node has voted in the slot. `synced` requires the vote to be on disk. A null `ballot` matches any ballot. */
   | (ContentFilter & {
       readonly kind: 'voted';
       readonly slot: Slot;
-      readonly where: NodeScope;
+      readonly where: ConditionNodeSelector;
       readonly synced: boolean;
       readonly ballot: Ballot | null;
     })
   /** A node knows that the slot is chosen. */
-  | (ContentFilter & { readonly kind: 'chosen'; readonly slot: Slot; readonly where: NodeScope })
+  | (ContentFilter & { readonly kind: 'chosen'; readonly slot: Slot; readonly where: ConditionNodeSelector })
   /** The votes on disk make the slot chosen, even if no node knows it. */
   | (ContentFilter & { readonly kind: 'chosen-in-fact'; readonly slot: Slot })
-  | { readonly kind: 'applied'; readonly slot: Slot; readonly where: NodeScope }
+  | { readonly kind: 'applied'; readonly slot: Slot; readonly where: ConditionNodeSelector }
   | { readonly kind: 'no-op'; readonly slot: Slot }
-  | { readonly kind: 'gap'; readonly slot: Slot | null; readonly where: NodeScope }
+  | { readonly kind: 'gap'; readonly slot: Slot | null; readonly where: ConditionNodeSelector }
   /** A leader has at least this many open slots. */
   | { readonly kind: 'open'; readonly slots: number }
   | { readonly kind: 'in-flight'; readonly count: number; readonly pattern: MessagePattern }
@@ -60,11 +60,11 @@ export type Condition =
   | { readonly kind: 'acknowledged-operation'; readonly operation: string }
   | { readonly kind: 'unknown-outcome'; readonly client: Address | null }
   /** The node's newest durable checkpoint is at this index or later. */
-  | { readonly kind: 'checkpoint'; readonly slot: Slot; readonly where: NodeScope }
+  | { readonly kind: 'checkpoint'; readonly slot: Slot; readonly where: ConditionNodeSelector }
   /** The node's log is truncated up to this slot. */
-  | { readonly kind: 'truncated'; readonly slot: Slot; readonly where: NodeScope }
+  | { readonly kind: 'truncated'; readonly slot: Slot; readonly where: ConditionNodeSelector }
   /** The node's newest configuration has exactly these members and governs its next slot. */
-  | { readonly kind: 'governs'; readonly members: readonly NodeId[]; readonly where: NodeScope }
+  | { readonly kind: 'governs'; readonly members: readonly NodeId[]; readonly where: ConditionNodeSelector }
   /** The node's own view of its membership: member of an active configuration, learner, or removed. */
   | { readonly kind: 'membership'; readonly node: NodeId; readonly is: MembershipStatus }
   /** The node holds a lease and may serve reads locally. */
@@ -74,11 +74,16 @@ export type Condition =
   /** At least this many events have been executed. */
   | { readonly kind: 'events'; readonly events: EventNumber }
   | { readonly kind: 'moment'; readonly moment: EventCondition }
-  | { readonly kind: 'all'; readonly of: readonly Condition[] }
-  | { readonly kind: 'any'; readonly of: readonly Condition[] };
+  | { readonly kind: 'all'; readonly of: readonly ScenarioCondition[] }
+  | { readonly kind: 'any'; readonly of: readonly ScenarioCondition[] };
 
 /** Evaluates the condition on the world right after the event `record`. If `record` is null, event-based conditions are false. */
-export function conditionHolds(c: Condition, record: AnyEventRecord | null, world: AnyWorld, violation: Violation | null = null): boolean {
+export function conditionHolds(
+  c: ScenarioCondition,
+  record: AnyEventRecord | null,
+  world: AnyWorld,
+  violation: Violation | null = null,
+): boolean {
   const reader = nodeStateReaderOf(world);
   switch (c.kind) {
     case 'leader':
@@ -159,7 +164,7 @@ const liveNodes = (world: AnyWorld): readonly AnySimNode[] => world.nodes.filter
 const sameNodes = (a: readonly NodeId[], b: readonly NodeId[]): boolean => a.length === b.length && a.every((id) => b.includes(id));
 const isLeader = (n: AnySimNode): boolean => n.node.role === 'leader';
 
-function holdsInScope(world: AnyWorld, where: NodeScope, predicate: (n: AnySimNode) => boolean): boolean {
+function holdsInScope(world: AnyWorld, where: ConditionNodeSelector, predicate: (n: AnySimNode) => boolean): boolean {
   const nodes = liveNodes(world);
   if (where === 'somewhere') return nodes.some(predicate);
   return where === 'everywhere' ? nodes.length > 0 && nodes.every(predicate) : nodes.some((n) => n.id === where && predicate(n));

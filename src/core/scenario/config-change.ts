@@ -2,9 +2,9 @@
 import { errorResult, type Result } from '../../base/result.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';
-import type { WorldInput } from '../sim/inputs.ts';
+import type { SimulationInput } from '../sim/inputs.ts';
 import { CONFIG_OPTION_NAMES, printOptionValue, parseConfigOption, applyConfigOption } from './options.ts';
-import { tryParse, printMicros, throwUnexpected } from './token-reader.ts';
+import { tryParse, printMicros, throwUnexpectedToken } from './token-reader.ts';
 import { ruleSwitchesOf } from '../sim/switches.ts';
 
 /** The configuration overrides of a what-if comparison run. */
@@ -18,23 +18,23 @@ export function applyConfigChange(config: WorldConfig, change: ConfigChange): Wo
 }
 
 /** Returns the fields whose values differ from `config`. */
-export function changedFields(config: WorldConfig, change: ConfigChange): readonly (keyof WorldConfig)[] {
+export function changedConfigFields(config: WorldConfig, change: ConfigChange): readonly (keyof WorldConfig)[] {
   return (Object.keys(change) as (keyof WorldConfig)[]).filter((name) => JSON.stringify(change[name]) !== JSON.stringify(config[name]));
 }
 
 /** Whether the change can be applied to a running world. If not, the alternative run must start from the beginning. */
-export const canChangeLive = (config: WorldConfig, change: ConfigChange): boolean =>
-  changedFields(config, change).every((name) => {
+export const canApplyWithoutRestart = (config: WorldConfig, change: ConfigChange): boolean =>
+  changedConfigFields(config, change).every((name) => {
     if (name === 'nodeSyncMicros') return true;
     return name !== 'switches' && CONFIG_FIELDS[name].live && (name !== 'window' || change.window! <= config.alpha);
   });
 
 /** Returns the inputs that apply the change to a running world. */
-export function configChangeToInputs(config: WorldConfig, change: ConfigChange): readonly WorldInput[] {
-  return changedFields(config, change).flatMap((name): WorldInput[] => {
+export function configChangeToInputs(config: WorldConfig, change: ConfigChange): readonly SimulationInput[] {
+  return changedConfigFields(config, change).flatMap((name): SimulationInput[] => {
     if (name === 'switches') return [];
     if (name !== 'nodeSyncMicros') return [{ kind: 'set', field: name, value: change[name]! }];
-    return Array.from({ length: config.nodes }, (_, i): WorldInput => ({
+    return Array.from({ length: config.nodes }, (_, i): SimulationInput => ({
       kind: 'set-node-sync',
       node: i + 1,
       micros: change.nodeSyncMicros![i] ?? null,
@@ -43,7 +43,7 @@ export function configChangeToInputs(config: WorldConfig, change: ConfigChange):
 }
 
 /** Whether replaying the input would overwrite a configuration field that `change` overrides. */
-export const undoesConfigChange = (input: WorldInput, change: ConfigChange): boolean =>
+export const undoesConfigChange = (input: SimulationInput, change: ConfigChange): boolean =>
   (input.kind === 'set' && change[input.field] !== undefined) || (input.kind === 'set-node-sync' && change.nodeSyncMicros !== undefined);
 
 /** Prints a change as options, such as `sync=20ms window=1`. */
@@ -73,7 +73,9 @@ function parseChangeOption(word: string, change: ConfigChange): ConfigChange {
   if (word === 'break=none') return { switches: [] };
   if (word.startsWith('nodes=')) {
     const nodes = Number(word.slice('nodes='.length));
-    return Number.isInteger(nodes) && nodes >= 1 && nodes <= MAX_NODES ? { nodes } : throwUnexpected(word, `nodes=1 to nodes=${MAX_NODES}`);
+    return Number.isInteger(nodes) && nodes >= 1 && nodes <= MAX_NODES
+      ? { nodes }
+      : throwUnexpectedToken(word, `nodes=1 to nodes=${MAX_NODES}`);
   }
   const option = parseConfigOption(word, MAX_NODES);
   const { switches, nodeSyncMicros } = applyConfigOption({ ...DEFAULT_CONFIG, ...change, nodes: MAX_NODES }, option);

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { parseCondition } from './condition.ts';
 import { describeCondition } from './describe-condition.ts';
-import { PAXOS_TEXTS } from '../../protocols/paxos/presentation/paxos-texts.ts';
-import { RAFT_TEXTS } from '../../protocols/raft/presentation/raft-texts.ts';
+import { PAXOS_UI_STRINGS } from '../../protocols/paxos/presentation/paxos-texts.ts';
+import { RAFT_UI_STRINGS } from '../../protocols/raft/presentation/raft-texts.ts';
 
 it.each([
   ['chosen 3 slot=vote', 'slot=vote is chosen in slot 3', 'slot=vote is committed at index 3'],
@@ -13,5 +13,5 @@ it.each([
 ])('%s', (text, paxos, raft) => {
   const read = parseCondition(text);
   if (!read.ok) throw new Error(read.error);
-  expect([describeCondition(read.value, PAXOS_TEXTS), describeCondition(read.value, RAFT_TEXTS)]).toEqual([paxos, raft]);
+  expect([describeCondition(read.value, PAXOS_UI_STRINGS), describeCondition(read.value, RAFT_UI_STRINGS)]).toEqual([paxos, raft]);
 });

@@ -1,15 +1,15 @@
 // Describes a condition in English, for the goals of an assignment. `printCondition` prints the condition syntax instead.
 import { assertNever } from '../../base/assert.ts';
-import { capitalize, formatWordList, formatNodeList, plural } from '../../base/format.ts';
+import { capitalize, formatWordList, formatNodeList, pluralize } from '../../base/format.ts';
 import { formatInteger, formatAddress, type Address } from '../../base/units.ts';
 import { formatBallot } from '../../protocols/common/ballot.ts';
-import type { ProtocolTexts } from '../narration/protocol-texts.ts';
-import type { Condition, NodeScope } from './condition.ts';
+import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
+import type { ScenarioCondition, ConditionNodeSelector } from './condition.ts';
 import type { EventCondition } from './occurrences.ts';
 import { printMessagePattern } from './message-pattern.ts';
 
 /** Returns one sentence without a final period, such as `Every node has applied slot 9`. */
-export function describeCondition(c: Condition, t: ProtocolTexts): string {
+export function describeCondition(c: ScenarioCondition, t: ProtocolUiStrings): string {
   const text = describeClause(c, t);
   // Do not capitalize node names, client names or commands.
   return /^(?!del )[a-z]+ /.test(text) ? capitalize(text) : text;
@@ -19,14 +19,14 @@ const describeActor = (a: Address | null, fallback = 'a node'): string => {
   const name = a === null ? fallback : formatAddress(a);
   return name === 'you' ? 'your client' : name;
 };
-const describeScope = (where: NodeScope): string =>
+const describeScope = (where: ConditionNodeSelector): string =>
   where === 'somewhere' ? 'a node' : where === 'everywhere' ? 'every node' : formatAddress(where);
-const describeChosen = (content: string | null, slot: number, t: ProtocolTexts): string =>
+const describeChosen = (content: string | null, slot: number, t: ProtocolUiStrings): string =>
   content === null ? `${t.slot} ${slot} is ${t.chosen}` : `${describeContent(content)} is ${t.chosen} ${t.inSlot} ${slot}`;
 const describeContent = (content: string): string => (content === 'no-op' ? 'a no-op' : content);
 
-function describeClause(c: Condition, t: ProtocolTexts): string {
-  const describePart = (part: Condition): string => describeClause(part, t);
+function describeClause(c: ScenarioCondition, t: ProtocolUiStrings): string {
+  const describePart = (part: ScenarioCondition): string => describeClause(part, t);
   switch (c.kind) {
     case 'leader':
       return c.ballot === null ? `${describeActor(c.node)} leads` : `a node leads in ${t.ballot} ${formatBallot(c.ballot)}`;
@@ -52,9 +52,9 @@ function describeClause(c: Condition, t: ProtocolTexts): string {
     case 'gap':
       return `the log of ${describeScope(c.where)} has a gap${c.slot === null ? '' : ` at ${t.slot} ${c.slot}`}`;
     case 'open':
-      return `a leader has ${plural(c.slots, `open ${t.entry}`, `open ${t.entries}`)}`;
+      return `a leader has ${pluralize(c.slots, `open ${t.entry}`, `open ${t.entries}`)}`;
     case 'in-flight':
-      return `${plural(c.count, 'message')} “${printMessagePattern(c.pattern)}” ${c.count === 1 ? 'is' : 'are'} under way`;
+      return `${pluralize(c.count, 'message')} “${printMessagePattern(c.pattern)}” ${c.count === 1 ? 'is' : 'are'} under way`;
     case 'unsynced':
       return `${describeActor(c.node)} has a record that is not synced`;
     case 'all-synced':
@@ -103,7 +103,7 @@ function describeClause(c: Condition, t: ProtocolTexts): string {
 const STATUS_PHRASES = { up: 'is up', crashed: 'is down', paused: 'is paused' } as const;
 
 /** The verb phrase for each event-based condition. `#` is replaced by the slot, if the condition names one. */
-const occurrencePhrases = (t: ProtocolTexts): Readonly<Record<EventCondition['name'], string>> => ({
+const occurrencePhrases = (t: ProtocolUiStrings): Readonly<Record<EventCondition['name'], string>> => ({
   election: 'is elected',
   candidacy: 'starts an election',
   'step-down': 'steps down',
@@ -147,7 +147,7 @@ const occurrencePhrases = (t: ProtocolTexts): Readonly<Record<EventCondition['na
 });
 const CLIENT_OCCURRENCES: readonly EventCondition['name'][] = ['retry', 'redirect', 'answer'];
 
-function describeOccurrence({ name, who: by, slot, pattern }: EventCondition, t: ProtocolTexts): string {
+function describeOccurrence({ name, who: by, slot, pattern }: EventCondition, t: ProtocolUiStrings): string {
   const template = occurrencePhrases(t)[name];
   if (pattern !== null) return `a message “${printMessagePattern(pattern)}” ${template}`;
   const phrase = template.replace(' #', slot === null ? '' : ` ${t.inSlot} ${slot}`);

@@ -3,13 +3,13 @@ import type { Micros, NodeId } from '../../base/units.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import { validateConfigConsistency, DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import { CONFIG_FIELDS } from '../sim/fields.ts';
-import type { MessageInput, WorldInput } from '../sim/inputs.ts';
+import type { InFlightMessageAction, SimulationInput } from '../sim/inputs.ts';
 import { printCondition, consumeCondition } from './condition-syntax.ts';
-import type { Condition } from './condition.ts';
+import type { ScenarioCondition } from './condition.ts';
 import { parseEngineVersion } from './engine-line.ts';
 import { EXACT_TIMING_CONFIG, CONFIG_OPTION_NAMES, parseConfigOption, applyConfigOption } from './options.ts';
 import { parseMessagePattern, type MessagePattern } from './message-pattern.ts';
-import { SHOW_TOPICS, type ShowTopic } from './show.ts';
+import { SHOW_DIRECTIVE_TARGETS, type ShowDirectiveTarget } from './show.ts';
 import { parseAcceptorState, type InitialAcceptorState } from './acceptor-state.ts';
 import {
   tryParse,
@@ -17,23 +17,23 @@ import {
   ParseError,
   readDistinctNodes,
   readOperation,
-  throwUnexpected,
+  throwUnexpectedToken,
   TokenReader,
 } from './token-reader.ts';
 
 export type MetadataFieldName = 'title' | 'about' | 'try' | 'group' | 'engine';
 export type TraceLevel = 'none' | 'protocol' | 'all';
 
-export type Directive =
+export type ScenarioDirective =
   | { readonly kind: 'head'; readonly name: MetadataFieldName; readonly text: string }
   | { readonly kind: 'cluster'; readonly config: WorldConfig }
   | { readonly kind: 'holds'; readonly held: InitialAcceptorState }
   /** An input that takes effect immediately, repeated `times` times if specified. */
-  | { readonly kind: 'input'; readonly input: WorldInput; readonly times?: number }
+  | { readonly kind: 'input'; readonly input: SimulationInput; readonly times?: number }
   /** An action on matching messages: the oldest in flight, the nth oldest, all in flight, or the next to be sent. */
   | {
       readonly kind: 'message';
-      readonly act: MessageInput['kind'];
+      readonly act: InFlightMessageAction['kind'];
       readonly which: 'oldest' | 'all' | 'next' | number;
       readonly pattern: MessagePattern;
       readonly byMicros: Micros;
@@ -42,9 +42,9 @@ export type Directive =
   | { readonly kind: 'crash-after-write'; readonly node: NodeId }
   | { readonly kind: 'run'; readonly micros: Micros }
   | { readonly kind: 'step'; readonly events: number }
-  | { readonly kind: 'run-until'; readonly condition: Condition; readonly text: string; readonly within: Micros | null }
-  | { readonly kind: 'expect'; readonly condition: Condition; readonly text: string }
-  | { readonly kind: 'show'; readonly show: ShowTopic; readonly nodes: readonly NodeId[] }
+  | { readonly kind: 'run-until'; readonly condition: ScenarioCondition; readonly text: string; readonly within: Micros | null }
+  | { readonly kind: 'expect'; readonly condition: ScenarioCondition; readonly text: string }
+  | { readonly kind: 'show'; readonly show: ShowDirectiveTarget; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'trace'; readonly level: TraceLevel };
 
 const MAX_STEPS = 100_000;
@@ -52,10 +52,10 @@ const MAX_SURVIVING_RECORDS = 1_000;
 export const MAX_INPUT_REPEATS = 1_000;
 
 /** Parses a complete line. Trailing words are an error. */
-export function parseDirective(words: TokenReader, nodes: number): Directive {
+export function parseDirective(words: TokenReader, nodes: number): ScenarioDirective {
   const word = words.take('a directive');
   const read = Object.hasOwn(DIRECTIVE_PARSERS, word) ? DIRECTIVE_PARSERS[word] : undefined;
-  if (read === undefined) return throwUnexpected(word, `a directive: ${Object.keys(DIRECTIVE_PARSERS).join(', ')}`);
+  if (read === undefined) return throwUnexpectedToken(word, `a directive: ${Object.keys(DIRECTIVE_PARSERS).join(', ')}`);
   const directive = read(words, nodes);
   const repeated = directive.kind === 'input' && words.peek(1) === 'times' ? { ...directive, times: takeTimes(words) } : directive;
   words.end();
@@ -73,9 +73,9 @@ function takeTimes(words: TokenReader): number {
   return times;
 }
 
-type DirectiveParser = (words: TokenReader, nodes: number) => Directive;
+type DirectiveParser = (words: TokenReader, nodes: number) => ScenarioDirective;
 
-const input = (i: WorldInput): Directive => ({ kind: 'input', input: i });
+const input = (i: SimulationInput): ScenarioDirective => ({ kind: 'input', input: i });
 const nodeInputParser =
   (kind: 'restart' | 'pause' | 'resume' | 'lose-disk' | 'isolate' | 'fill-disk' | 'free-disk' | 'battery-failure'): DirectiveParser =>
   (words) =>
@@ -144,17 +144,17 @@ const DIRECTIVE_PARSERS: Readonly<Record<string, DirectiveParser>> = {
   trace: (words) => ({ kind: 'trace', level: words.oneOf(['none', 'protocol', 'all'], 'none, protocol or all') }),
 };
 
-function takeEngine(words: TokenReader): Directive {
+function takeEngine(words: TokenReader): ScenarioDirective {
   const expected = 'an engine version, such as 4';
   const text = words.take(expected);
-  return parseEngineVersion(text) === null ? throwUnexpected(text, expected) : { kind: 'head', name: 'engine', text };
+  return parseEngineVersion(text) === null ? throwUnexpectedToken(text, expected) : { kind: 'head', name: 'engine', text };
 }
 
-function takeCluster(words: TokenReader): Directive {
+function takeCluster(words: TokenReader): ScenarioDirective {
   let nodes = 0;
   if (/^\d+$/.test(words.peek() ?? '')) nodes = words.count('how many nodes, 1 to 9', 1, 9);
   else while (/^n\d+$/.test(words.peek() ?? '')) takeNextNode(words, ++nodes);
-  if (nodes === 0) throwUnexpected(words.peek(), 'the nodes: n1 n2 n3, or how many');
+  if (nodes === 0) throwUnexpectedToken(words.peek(), 'the nodes: n1 n2 n3, or how many');
   let config: WorldConfig = { ...DEFAULT_CONFIG, nodes };
   if (words.takeIf('exact')) config = { ...config, ...EXACT_TIMING_CONFIG };
   const settings = new DuplicateSettingGuard();
@@ -172,24 +172,24 @@ function takeCluster(words: TokenReader): Directive {
 }
 
 function takeNextNode(words: TokenReader, expected: number): void {
-  if (expected > 9) throwUnexpected(words.peek(), 'at most 9 nodes');
+  if (expected > 9) throwUnexpectedToken(words.peek(), 'at most 9 nodes');
   const word = words.take('a node');
-  if (word !== `n${expected}`) throwUnexpected(word, `n${expected}: nodes are numbered from 1, in order`);
+  if (word !== `n${expected}`) throwUnexpectedToken(word, `n${expected}: nodes are numbered from 1, in order`);
 }
 
-function takeSet(words: TokenReader, nodes: number): Directive {
+function takeSet(words: TokenReader, nodes: number): ScenarioDirective {
   const word = words.take('an option, as sync=3ms');
   const option = parseConfigOption(word, nodes);
-  if (option.kind === 'break') return throwUnexpected(word, 'break= at the cluster: rules are not turned off in a running world');
+  if (option.kind === 'break') return throwUnexpectedToken(word, 'break= at the cluster: rules are not turned off in a running world');
   if (option.kind === 'node-sync') return input({ kind: 'set-node-sync', node: option.node, micros: option.micros });
   if (!CONFIG_FIELDS[option.field].live) {
     const live = Object.entries(CONFIG_OPTION_NAMES).filter(([f]) => CONFIG_FIELDS[f as keyof typeof CONFIG_OPTION_NAMES].live);
-    return throwUnexpected(word, `an option that can change in a running world: ${live.map(([, n]) => n).join(', ')}`);
+    return throwUnexpectedToken(word, `an option that can change in a running world: ${live.map(([, n]) => n).join(', ')}`);
   }
   return input({ kind: 'set', field: option.field, value: option.value });
 }
 
-function takeTimeout(words: TokenReader): Directive {
+function takeTimeout(words: TokenReader): ScenarioDirective {
   const node = words.node();
   const round = words.takeIf('ballot') ? { round: words.count('a ballot’s number, as 18', 1, 1_000_000) } : {};
   if (!words.takeIf('as')) return input({ kind: 'campaign', node, ...round });
@@ -197,7 +197,7 @@ function takeTimeout(words: TokenReader): Directive {
   return input({ kind: 'campaign', node, ...round, proposer: true });
 }
 
-function takeCommand(words: TokenReader): Directive {
+function takeCommand(words: TokenReader): ScenarioDirective {
   const operation = readOperation(words);
   const mode = operation.op === 'get' ? READ_MODES.find((m) => words.takeIf(m)) : undefined;
   const to = words.takeIf('to') ? words.node() : undefined;
@@ -207,13 +207,13 @@ function takeCommand(words: TokenReader): Directive {
 const READ_MODES: readonly ReadMode[] = ['log', 'quorum', 'leader-lease', 'follower-lease', 'stale'];
 
 // (rules M2, M3) The default reconfiguration policy is the α-window.
-function takeReconfigure(words: TokenReader): Directive {
+function takeReconfigure(words: TokenReader): ScenarioDirective {
   const members = readDistinctNodes(words);
   if (!words.takeIf('by')) return input({ kind: 'reconfigure', members, policy: 'alpha-window' });
   return input({ kind: 'reconfigure', members, policy: words.oneOf(['alpha-window', 'stop-the-world'], 'alpha-window or stop-the-world') });
 }
 
-function takeCrash(words: TokenReader): Directive {
+function takeCrash(words: TokenReader): ScenarioDirective {
   const node = words.node();
   if (words.takeIf('after-write')) return { kind: 'crash-after-write', node };
   if (!words.takeIf('keeping')) return input({ kind: 'crash', node });
@@ -221,26 +221,26 @@ function takeCrash(words: TokenReader): Directive {
   return input({ kind: 'crash', node, keeps });
 }
 
-function takePartition(words: TokenReader): Directive {
+function takePartition(words: TokenReader): ScenarioDirective {
   const groups: NodeId[][] = [[]];
   while (!words.done) {
     if (words.takeIf('|')) groups.push([]);
     else groups.at(-1)!.push(words.node());
   }
-  if (groups.some((g) => g.length === 0)) throwUnexpected(undefined, 'groups of nodes with | between them: n1 n2 | n3');
+  if (groups.some((g) => g.length === 0)) throwUnexpectedToken(undefined, 'groups of nodes with | between them: n1 n2 | n3');
   const duplicateNode = groups.flat().find((n, i, all) => all.indexOf(n) !== i);
-  if (duplicateNode !== undefined) throwUnexpected(`n${duplicateNode}`, 'each node in one group only');
+  if (duplicateNode !== undefined) throwUnexpectedToken(`n${duplicateNode}`, 'each node in one group only');
   return input({ kind: 'partition', groups });
 }
 
 function takeLink(words: TokenReader): { readonly from: NodeId; readonly to: NodeId } {
   const from = words.node();
-  if (!words.takeIf('->') && !words.takeIf('→')) throwUnexpected(words.peek(), '-> between two nodes');
+  if (!words.takeIf('->') && !words.takeIf('→')) throwUnexpectedToken(words.peek(), '-> between two nodes');
   const to = words.node();
-  return from === to ? throwUnexpected(`n${to}`, 'another node') : { from, to };
+  return from === to ? throwUnexpectedToken(`n${to}`, 'another node') : { from, to };
 }
 
-function takeMessageAction(act: MessageInput['kind'], words: TokenReader): Directive {
+function takeMessageAction(act: InFlightMessageAction['kind'], words: TokenReader): ScenarioDirective {
   const which = words.takeIf('all') ? 'all' : words.takeIf('next') ? 'next' : (takeOrdinal(words) ?? 'oldest');
   const pattern = parseMessagePattern(words);
   if (act === 'delay') words.require('by', 'by and a time');
@@ -256,18 +256,18 @@ function takeOrdinal(words: TokenReader): number | null {
   return Number(ordinal[1]);
 }
 
-function takeRun(words: TokenReader): Directive {
+function takeRun(words: TokenReader): ScenarioDirective {
   if (!words.takeIf('until')) return { kind: 'run', micros: words.micros() };
   const condition = consumeCondition(words);
   const within = words.takeIf('within') ? words.micros() : null;
   return { kind: 'run-until', condition, text: printCondition(condition), within };
 }
 
-function takeShow(words: TokenReader): Directive {
-  const show = words.oneOf(SHOW_TOPICS, `what to show: ${SHOW_TOPICS.join(', ')}`);
+function takeShow(words: TokenReader): ScenarioDirective {
+  const show = words.oneOf(SHOW_DIRECTIVE_TARGETS, `what to show: ${SHOW_DIRECTIVE_TARGETS.join(', ')}`);
   const nodes: NodeId[] = [];
   if (!words.done && ['clients', 'events', 'checks'].includes(show))
-    throwUnexpected(words.rest(), `the end of the line: “show ${show}” takes no nodes`);
+    throwUnexpectedToken(words.rest(), `the end of the line: “show ${show}” takes no nodes`);
   while (!words.done) nodes.push(words.node());
   return { kind: 'show', show, nodes };
 }

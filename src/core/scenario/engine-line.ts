@@ -12,7 +12,7 @@ export const parseEngineVersion = (word: string): number | null => (/^[1-9]\d{0,
  * In a challenge, the scenario after `from below` is a separate text and is not searched.
  */
 export function declaredEngineVersion(text: string): number | null {
-  if (!isJson(text)) return findEngineLine(text.split('\n'))?.version ?? null;
+  if (!looksLikeJsonObject(text)) return findEngineLine(text.split('\n'))?.version ?? null;
   const engine = parseObject(text)?.engine;
   return typeof engine === 'number' ? parseEngineVersion(String(engine)) : null;
 }
@@ -20,7 +20,7 @@ export function declaredEngineVersion(text: string): number | null {
 /** Replaces the `engine` directive with an empty comment, for engines that cannot parse it. Line numbers and blocks are kept. */
 export function removeEngineDirective(text: string): string {
   if (declaredEngineVersion(text) === null) return text;
-  if (isJson(text)) return JSON.stringify({ ...parseObject(text), engine: undefined });
+  if (looksLikeJsonObject(text)) return JSON.stringify({ ...parseObject(text), engine: undefined });
   const lines = text.split('\n');
   return lines.with(findEngineLine(lines)!.index, '#').join('\n');
 }
@@ -28,7 +28,7 @@ export function removeEngineDirective(text: string): string {
 /** Adds the `engine` directive after the leading comments and the title, unless the text already names an engine. */
 export function insertEngineDirective(text: string, version: number = ENGINE_VERSION): string {
   if (declaredEngineVersion(text) !== null) return text;
-  if (isJson(text)) {
+  if (looksLikeJsonObject(text)) {
     const json = parseObject(text);
     return json === null || 'engine' in json ? text : JSON.stringify({ ...json, engine: version });
   }
@@ -39,7 +39,7 @@ export function insertEngineDirective(text: string, version: number = ENGINE_VER
 
 /** Adds the `engine` line at the end of a scenario, so that error messages keep the line numbers of the user's file. */
 export const appendEngineDirective = (text: string, version: number): string =>
-  isJson(text) || declaredEngineVersion(text) !== null ? insertEngineDirective(text, version) : `${text}\n\nengine ${version}`;
+  looksLikeJsonObject(text) || declaredEngineVersion(text) !== null ? insertEngineDirective(text, version) : `${text}\n\nengine ${version}`;
 
 function findEngineLine(lines: readonly string[]): { readonly index: number; readonly version: number } | null {
   let inExpectedOutput = false;
@@ -54,7 +54,7 @@ function findEngineLine(lines: readonly string[]): { readonly index: number; rea
   return null;
 }
 
-export const isJson = (text: string): boolean => /^\s*\{/.test(text);
+export const looksLikeJsonObject = (text: string): boolean => /^\s*\{/.test(text);
 
 function parseObject(text: string): Readonly<Record<string, unknown>> | null {
   try {

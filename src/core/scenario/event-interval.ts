@@ -3,7 +3,7 @@
 import { formatAddress, type Micros } from '../../base/units.ts';
 import type { NormalizedEventRecord } from '../sim/node-event.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import { printCondition, type Condition } from './condition.ts';
+import { printCondition, type ScenarioCondition } from './condition.ts';
 import { matchesEventCondition, type EventCondition, type EventConditionName } from './occurrences.ts';
 import { printMicros } from './token-reader.ts';
 
@@ -34,7 +34,7 @@ export class EventsBetweenInputs {
   }
 
   // Returns a condition that matches the last event and no earlier event in the interval, or null.
-  private moment(last: NormalizedEventRecord): Condition | null {
+  private moment(last: NormalizedEventRecord): ScenarioCondition | null {
     for (const moment of candidateOccurrences(last))
       if (matchesEventCondition(moment, last) && !this.records.some((r) => r !== last && matchesEventCondition(moment, r)))
         return { kind: 'moment', moment };

@@ -1,14 +1,14 @@
 // Elections in the style of exam questions: explicit ballot numbers, and proposers that are not acceptors.
 import { expect, it } from 'vitest';
 import { PaxosChecks } from '../../protocols/paxos/checks/paxos-checks.ts';
-import type { WorldInput } from '../sim/inputs.ts';
+import type { SimulationInput } from '../sim/inputs.ts';
 import { FaultInjector } from '../search/fault-injector.ts';
 import { randomSearchConfig } from '../search/random-config.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
-import { openScenario } from './open-scenario.ts';
+import { loadAndSetUpScenario } from './open-scenario.ts';
 
 function errorOf(...lines: readonly string[]): string {
-  const opened = openScenario(lines.join('\n'));
+  const opened = loadAndSetUpScenario(lines.join('\n'));
   return opened.ok ? '' : opened.error;
 }
 
@@ -42,7 +42,7 @@ it('[E10] proposers that are not acceptors violate no invariant in random runs',
     const checks = new PaxosChecks(world);
     const chaos = new FaultInjector(seed);
     const outsider = world.nodes.length + 1;
-    const inputs: WorldInput[] = [{ kind: 'add-node' }];
+    const inputs: SimulationInput[] = [{ kind: 'add-node' }];
     while (world.events < 1200) {
       if (world.events % 150 === 9) inputs.push({ kind: 'campaign', node: outsider, proposer: true });
       const isInput = inputs.length > 0;

@@ -1,8 +1,8 @@
 import { formatCommandId } from '../../protocols/common/entry.ts';
-import type { CommonNodeNote } from '../../protocols/common/effects.ts';
+import type { CommonNodeDecision } from '../../protocols/common/effects.ts';
 
 /** Formats the node events that all protocols share, for golden scenario output. */
-export function formatCommonNote(n: Exclude<CommonNodeNote, { kind: 'checkpoint' | 'offer' }>): string {
+export function formatCommonDecision(n: Exclude<CommonNodeDecision, { kind: 'checkpoint' | 'offer' }>): string {
   switch (n.kind) {
     case 'apply':
       return `applies ${n.slot}${n.results.map((r) => (r.repeated ? ' (repeated: no effect)' : '')).join('')}`;

@@ -4,7 +4,7 @@ import { assertNever } from '../../base/assert.ts';
 import { isClient, formatAddress, type Address, type Micros, type NodeId } from '../../base/units.ts';
 import { formatOperation } from '../../protocols/common/entry.ts';
 import type { ProtocolName } from '../../protocols/catalog.ts';
-import type { EventTrigger, SimulatorNote, AnyFlight, AnyMessage, AnyEventRecord } from '../sim/events.ts';
+import type { EventTrigger, SimulatorNote, AnyInFlightMessage, AnyMessage, AnyEventRecord } from '../sim/events.ts';
 import { isHeartbeat, printMessage } from '../sim/messages/table.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { TraceLevel } from './directive.ts';
@@ -124,7 +124,7 @@ function formatWorldNote(n: SimulatorNote<AnyProtocol>): string {
 }
 
 // A message sent to several receivers is printed once.
-function formatSends(r: AnyEventRecord, sent: readonly AnyFlight[]): string {
+function formatSends(r: AnyEventRecord, sent: readonly AnyInFlightMessage[]): string {
   const groups: { readonly message: AnyMessage; readonly from: Address; readonly to: string[] }[] = [];
   for (const f of sent) {
     const same = groups.find((g) => g.message === f.message && g.from === f.from);

@@ -2,11 +2,11 @@
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { Violation, AnyEventRecord } from '../sim/events.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import { conditionHolds, type Condition } from './condition.ts';
+import { conditionHolds, type ScenarioCondition } from './condition.ts';
 
 export interface TrackedGoal {
   readonly text: string;
-  readonly condition: Condition;
+  readonly condition: ScenarioCondition;
 }
 
 export interface GoalProgress {

@@ -1,18 +1,18 @@
 // Converts an input to the equivalent directive. An in-flight message is identified by a pattern instead of its ID.
-import type { AnyFlight } from '../sim/events.ts';
-import type { MessageInput, WorldInput } from '../sim/inputs.ts';
+import type { AnyInFlightMessage } from '../sim/events.ts';
+import type { InFlightMessageAction, SimulationInput } from '../sim/inputs.ts';
 import { messageBallotOf, messageSlotOf } from '../sim/messages/table.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import type { Directive } from './directive.ts';
+import type { ScenarioDirective } from './directive.ts';
 import { matchesMessagePattern, type MessagePattern } from './message-pattern.ts';
 
 /** A directive that applies an input or acts on in-flight messages. */
-export type ActionDirective = Extract<Directive, { readonly kind: 'input' | 'message' }>;
+export type ActionDirective = Extract<ScenarioDirective, { readonly kind: 'input' | 'message' }>;
 
-const isFlightInput = (i: WorldInput): i is MessageInput => 'flight' in i;
+const isFlightInput = (i: SimulationInput): i is InFlightMessageAction => 'flight' in i;
 
 /** `world` is the state just before the input. Returns null if the input refers to a message that is not in flight. */
-export function inputToDirective(input: WorldInput, world: AnyWorld): ActionDirective | null {
+export function inputToDirective(input: SimulationInput, world: AnyWorld): ActionDirective | null {
   if (!isFlightInput(input)) return { kind: 'input', input };
   const flights = world.flights();
   const flight = flights.find((f) => f.id === input.flight);
@@ -26,14 +26,17 @@ export function inputToDirective(input: WorldInput, world: AnyWorld): ActionDire
  * Finds the shortest pattern whose oldest match is this message. Otherwise returns the most specific pattern and the message's zero-based
  * position among its matches.
  */
-function findFlightPattern(flight: AnyFlight, flights: readonly AnyFlight[]): { readonly pattern: MessagePattern; readonly place: number } {
+function findFlightPattern(
+  flight: AnyInFlightMessage,
+  flights: readonly AnyInFlightMessage[],
+): { readonly pattern: MessagePattern; readonly place: number } {
   const patterns = patternsOf(flight);
   const matchIndex = (p: MessagePattern): number => flights.filter((f) => matchesMessagePattern(p, f)).indexOf(flight);
   const pattern = patterns.find((p) => matchIndex(p) === 0) ?? patterns.at(-1)!;
   return { pattern, place: matchIndex(pattern) };
 }
 
-function patternsOf(f: AnyFlight): readonly MessagePattern[] {
+function patternsOf(f: AnyInFlightMessage): readonly MessagePattern[] {
   const { type } = f.message;
   const pattern = { type, slot: messageSlotOf(f.message) || null, ballot: null, content: null, from: f.from, to: f.to };
   const ballot = messageBallotOf(f.message);

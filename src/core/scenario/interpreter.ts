@@ -1,15 +1,15 @@
-import { plural } from '../../base/format.ts';
+import { pluralize } from '../../base/format.ts';
 import { assertNever } from '../../base/assert.ts';
 import type { Violation, AnyEventRecord } from '../sim/events.ts';
-import type { WorldInput, RunHeader } from '../sim/inputs.ts';
+import type { SimulationInput, RunHeader } from '../sim/inputs.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { describeEvent } from '../narration/describe.ts';
 import { ENGINE_VERSION } from '../trace/version.ts';
-import { conditionHolds, printCondition, type Condition } from './condition.ts';
-import type { Directive, TraceLevel } from './directive.ts';
+import { conditionHolds, printCondition, type ScenarioCondition } from './condition.ts';
+import type { ScenarioDirective, TraceLevel } from './directive.ts';
 import { matchesMessagePattern, printMessagePattern } from './message-pattern.ts';
 import { MAX_EVENTS_PER_WAIT, ScenarioRunner, type RunnerStopReason } from './runner.ts';
-import { formatWorldState, type ShowTopic } from './show.ts';
+import { formatWorldState, type ShowDirectiveTarget } from './show.ts';
 import { printTimeInMillis, formatEventLine } from './format-event-line.ts';
 import { printMicros } from './token-reader.ts';
 
@@ -24,7 +24,7 @@ const MAX_LINES = 2_000;
 /** How much a scenario prints: everything (for golden files), only the output of its `show` and `trace` lines, or nothing. */
 export type ScenarioVerbosity = 'everything' | 'asked' | 'nothing';
 
-type MessageDirective = Extract<Directive, { kind: 'message' }>;
+type MessageDirective = Extract<ScenarioDirective, { kind: 'message' }>;
 
 /** Executes the directives of one scenario and collects their output. Mutable; do not share. */
 export class ScenarioInterpreter {
@@ -59,7 +59,7 @@ export class ScenarioInterpreter {
    * Executes one directive.
    * @throws ScenarioStuckError
    */
-  do(d: Directive): void {
+  do(d: ScenarioDirective): void {
     switch (d.kind) {
       case 'head':
         if (d.name !== 'engine' || Number(d.text) === ENGINE_VERSION) return;
@@ -67,7 +67,7 @@ export class ScenarioInterpreter {
       case 'holds':
         return;
       case 'cluster':
-        return this.printVerbose(`${plural(d.config.nodes, 'node')} up`);
+        return this.printVerbose(`${pluralize(d.config.nodes, 'node')} up`);
       case 'trace':
         this.level = d.level;
         return;
@@ -101,14 +101,14 @@ export class ScenarioInterpreter {
   }
 
   // Users often write `chosen` for an entry that the votes have chosen before any node knows it. Suggest `chosen in fact` in that case.
-  private hint(c: Condition): string {
+  private hint(c: ScenarioCondition): string {
     if (c.kind !== 'chosen') return '';
-    const inFact: Condition = { kind: 'chosen-in-fact', slot: c.slot, content: c.content };
+    const inFact: ScenarioCondition = { kind: 'chosen-in-fact', slot: c.slot, content: c.content };
     const isChosenInFact = conditionHolds(inFact, this.runner.last, this.runner.world, this.runner.violation);
     return isChosenInFact ? ` By the votes on the disks it is chosen; not every node knows it yet. “${printCondition(inFact)}” holds.` : '';
   }
 
-  private input(input: WorldInput): void {
+  private input(input: SimulationInput): void {
     const rejection = this.runner.input(input);
     if (rejection !== null && this.verbosity !== 'everything') throw new ScenarioStuckError(rejection);
   }
@@ -145,7 +145,7 @@ export class ScenarioInterpreter {
     throw new ScenarioStuckError(`${subject === '' ? 'The run ended' : subject} within ${bound}, up to ${time}.`);
   }
 
-  private show(show: ShowTopic, nodes: readonly number[]): void {
+  private show(show: ShowDirectiveTarget, nodes: readonly number[]): void {
     if (this.verbosity === 'nothing') return;
     if (show === 'events') {
       this.print(this.eventDescriptions ?? []);

@@ -3,10 +3,10 @@
 import { formatAddress, type Address, type Slot } from '../../base/units.ts';
 import { formatBallot, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import { formatEntry, formatOperation } from '../../protocols/common/entry.ts';
-import type { AnyFlight, AnyMessage } from '../sim/events.ts';
+import type { AnyInFlightMessage, AnyMessage } from '../sim/events.ts';
 import {
   messageBallotOf,
-  messageEntryOf,
+  logEntryInMessage,
   MESSAGE_TYPES,
   messageSlotOf,
   messageSpecOf,
@@ -18,7 +18,7 @@ import {
   readBallot,
   readMemberSets,
   tryReadOperationText,
-  throwUnexpected,
+  throwUnexpectedToken,
   type TokenReader,
 } from './token-reader.ts';
 
@@ -52,13 +52,13 @@ export function parseMessagePattern(words: TokenReader): MessagePattern {
   const expected = `a kind of message: ${MESSAGE_TYPES.join(', ')}, or any`;
   const first = words.take(expected);
   const type =
-    first === 'any' ? 'any' : (MESSAGE_TYPES.find((t) => t.toLowerCase() === first.toLowerCase()) ?? throwUnexpected(first, expected));
+    first === 'any' ? 'any' : (MESSAGE_TYPES.find((t) => t.toLowerCase() === first.toLowerCase()) ?? throwUnexpectedToken(first, expected));
   let pattern: MessagePattern = { type, slot: null, ballot: null, content: null, from: null, to: null };
   const settings = new DuplicateSettingGuard();
   for (let word = words.peek(); word !== undefined && !END_WORDS.includes(word); word = words.peek()) {
     const fields = takeFields(words);
     for (const name of Object.keys(fields) as (keyof Fields)[]) {
-      if (!hasField(type, name)) throwUnexpected(word, `no ${name}, because ${type} messages cannot be selected by ${name}`);
+      if (!hasField(type, name)) throwUnexpectedToken(word, `no ${name}, because ${type} messages cannot be selected by ${name}`);
       settings.once(FIELD_LABELS[name], word, [fields[name], fields.lastSlot]);
     }
     pattern = { ...pattern, ...fields };
@@ -101,11 +101,11 @@ function takeContent(words: TokenReader): string {
       .join('+');
   return (
     tryReadOperationText(words) ??
-    throwUnexpected(words.peek(), 'a slot (14), a ballot (3.n1), a content (x=4, no-op) or a link (n1 -> n2, from n1, to n2)')
+    throwUnexpectedToken(words.peek(), 'a slot (14), a ballot (3.n1), a content (x=4, no-op) or a link (n1 -> n2, from n1, to n2)')
   );
 }
 
-export function matchesMessagePattern(p: MessagePattern, f: AnyFlight): boolean {
+export function matchesMessagePattern(p: MessagePattern, f: AnyInFlightMessage): boolean {
   if (p.type !== 'any' && p.type !== f.message.type) return false;
   if (p.from !== null && p.from !== f.from) return false;
   if (p.to !== null && p.to !== f.to) return false;
@@ -118,7 +118,7 @@ export function matchesMessagePattern(p: MessagePattern, f: AnyFlight): boolean 
 const isWithin = (slot: Slot, first: Slot, last: Slot): boolean => first <= slot && slot <= last;
 
 function contentOf(m: AnyMessage): string {
-  const entry = messageEntryOf(m);
+  const entry = logEntryInMessage(m);
   if (entry !== undefined) return formatEntry(entry);
   return m.type === 'Request' ? formatOperation(m.operation) : '';
 }

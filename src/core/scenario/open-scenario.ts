@@ -3,18 +3,18 @@
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { Violation } from '../sim/events.ts';
-import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
+import type { InputJournalEntry, RunHeader } from '../sim/inputs.ts';
 import type { Scenario } from './parse-scenario.ts';
-import { usesShowEvents, scenarioToHeader, runScenarioBlock } from './run-scenario.ts';
+import { hasShowEventsDirective, scenarioToRunHeader, runScenarioBlock } from './run-scenario.ts';
 import { readScenario } from './scenario-json.ts';
 import { ScenarioInterpreter } from './interpreter.ts';
 
-export interface OpenedScenario {
+export interface LoadedScenario {
   readonly title: string;
   readonly about: string;
   readonly tries: readonly string[];
   readonly header: RunHeader;
-  readonly journal: readonly JournalEntry[];
+  readonly journal: readonly InputJournalEntry[];
   /** Number of setup events, including inputs, to execute before the run is shown. */
   readonly startEvent: EventNumber;
   /** Initial playhead time: at or after the last setup event, and never after the next event. */
@@ -30,7 +30,7 @@ export type LinePrinter = (line: string) => void;
  * Runs a text or JSON scenario on the current engine, with no fallback. Fails with the line number if the text is invalid, names another
  * engine, waits for a condition that never holds, or has an input that cannot take effect. `seed` overrides the scenario's seed.
  */
-export function openScenario(text: string, seed?: number, print?: LinePrinter): Result<OpenedScenario> {
+export function loadAndSetUpScenario(text: string, seed?: number, print?: LinePrinter): Result<LoadedScenario> {
   const read = readScenario(text);
   if (!read.ok) return read;
   const { opened, stuck } = executeScenario(read.value, seed, print);
@@ -42,12 +42,12 @@ export function executeScenario(
   scenario: Scenario,
   seed = scenario.config.seed,
   print?: LinePrinter,
-): { readonly opened: OpenedScenario; readonly stuck: string | null } {
-  const header = scenarioToHeader({ ...scenario, config: { ...scenario.config, seed } });
+): { readonly opened: LoadedScenario; readonly stuck: string | null } {
+  const header = scenarioToRunHeader({ ...scenario, config: { ...scenario.config, seed } });
   const script =
     print === undefined
       ? new ScenarioInterpreter(header, 'nothing', false)
-      : new ScenarioInterpreter(header, 'asked', usesShowEvents(scenario));
+      : new ScenarioInterpreter(header, 'asked', hasShowEventsDirective(scenario));
   let stuck: string | null = null;
   for (const block of scenario.blocks) {
     stuck ??= runScenarioBlock(script, block);

@@ -6,7 +6,7 @@ import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';
 import { parseRoundTrip } from '../sim/region-fields.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import { ALL_RULE_SWITCHES } from '../sim/switches.ts';
-import { DuplicateSettingGuard, printMicros, readMicros, readPartsPerMillion, ParseError, throwUnexpected } from './token-reader.ts';
+import { DuplicateSettingGuard, printMicros, readMicros, readPartsPerMillion, ParseError, throwUnexpectedToken } from './token-reader.ts';
 
 /** The option name of each configurable field. `nodes` has none because it is derived from the node list. */
 export const CONFIG_OPTION_NAMES = Object.fromEntries(
@@ -24,13 +24,13 @@ const OPTION_LIST = [...Object.values(CONFIG_OPTION_NAMES), 'sync.n1', 'break'].
 /** Parses one `name=value` option. */
 export function parseConfigOption(word: string, nodes: number): ConfigOption {
   const at = word.indexOf('=');
-  if (at < 0) return throwUnexpected(word, `an option with a value: ${OPTION_LIST}=`);
+  if (at < 0) return throwUnexpectedToken(word, `an option with a value: ${OPTION_LIST}=`);
   const [name, value] = [word.slice(0, at), word.slice(at + 1)];
   if (name === 'break') return { kind: 'break', switches: value.split(',').map(readSwitch) };
   const nodeSync = /^sync\.n(\d+)$/.exec(name);
   if (nodeSync !== null) return readNodeSync(Number(nodeSync[1]), value, nodes);
   const field = CONFIG_FIELD_NAMES.find((f) => f !== 'nodes' && CONFIG_OPTION_NAMES[f] === name);
-  if (field === undefined) return throwUnexpected(name, `an option: ${OPTION_LIST}=`);
+  if (field === undefined) return throwUnexpectedToken(name, `an option: ${OPTION_LIST}=`);
   if (field === 'roundTrips') rejectConflictingRoundTrips(value);
   return { kind: 'field', field, value: validateValue(field, word, readValue(field, value)) };
 }
@@ -46,12 +46,12 @@ function rejectConflictingRoundTrips(list: string): void {
 const readSwitch = (word: string): AnyRuleSwitch =>
   (ALL_RULE_SWITCHES as readonly string[]).includes(word)
     ? (word as AnyRuleSwitch)
-    : throwUnexpected(word, `a switch: ${ALL_RULE_SWITCHES.join(', ')}`);
+    : throwUnexpectedToken(word, `a switch: ${ALL_RULE_SWITCHES.join(', ')}`);
 
 function readNodeSync(node: NodeId, value: string, nodes: number): ConfigOption {
-  if (node < 1 || node > nodes) return throwUnexpected(`sync.n${node}`, `a node of n1 to n${nodes}`);
+  if (node < 1 || node > nodes) return throwUnexpectedToken(`sync.n${node}`, `a node of n1 to n${nodes}`);
   if (value === 'same') return { kind: 'node-sync', node, micros: null };
-  const micros = readMicros(value) ?? throwUnexpected(value, 'a time, as 40ms, or “same”');
+  const micros = readMicros(value) ?? throwUnexpectedToken(value, 'a time, as 40ms, or “same”');
   validateValue('syncMicros', value, micros);
   return { kind: 'node-sync', node, micros };
 }
@@ -60,16 +60,16 @@ function readValue(field: ConfigFieldName, value: string): number | string | boo
   const spec = CONFIG_FIELDS[field];
   if (spec.type === 'choice' || spec.type === 'text') return value;
   if (spec.type === 'flag')
-    return value === 'yes' || value === 'no' ? value === 'yes' : throwUnexpected(value, `yes or no for ${spec.option}`);
+    return value === 'yes' || value === 'no' ? value === 'yes' : throwUnexpectedToken(value, `yes or no for ${spec.option}`);
   switch (spec.unit) {
     case 'µs':
-      return (value === '0' ? 0 : readMicros(value)) ?? throwUnexpected(value, 'a time, as 150us, 3ms or 2s');
+      return (value === '0' ? 0 : readMicros(value)) ?? throwUnexpectedToken(value, 'a time, as 150us, 3ms or 2s');
     case 'ppm':
-      return (value === '0' ? 0 : readPartsPerMillion(value)) ?? throwUnexpected(value, 'a share, as 5% or 300ppm');
+      return (value === '0' ? 0 : readPartsPerMillion(value)) ?? throwUnexpectedToken(value, 'a share, as 5% or 300ppm');
     case '%':
-      return /^\d{1,3}%?$/.test(value) ? parseInt(value, 10) : throwUnexpected(value, 'a share, as 20%');
+      return /^\d{1,3}%?$/.test(value) ? parseInt(value, 10) : throwUnexpectedToken(value, 'a share, as 20%');
     case '':
-      return /^\d{1,10}$/.test(value) ? Number(value) : throwUnexpected(value, 'a whole number');
+      return /^\d{1,10}$/.test(value) ? Number(value) : throwUnexpectedToken(value, 'a whole number');
   }
 }
 

@@ -3,15 +3,15 @@
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { RunHeader } from '../sim/inputs.ts';
-import { isDirective, parseDirective, type Directive } from './directive.ts';
+import { isDirective, parseDirective, type ScenarioDirective } from './directive.ts';
 import { tryParse, TokenReader } from './token-reader.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
-import { protocolTextsOf } from '../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 
 interface ScenarioStep {
   /** Source location for error messages: `Line 7`, or `Step 3` in JSON. */
   readonly where: string;
-  readonly directive: Directive;
+  readonly directive: ScenarioDirective;
 }
 
 /** A group of consecutive non-empty lines. */
@@ -107,7 +107,7 @@ function readBlock(lines: readonly NumberedLine[], state: ParserState): Result<S
   return ok({ source: commands.map(([, l]) => l.trimEnd()), steps, expected });
 }
 
-const isEngineLine = (d: Directive): boolean => d.kind === 'head' && d.name === 'engine';
+const isEngineLine = (d: ScenarioDirective): boolean => d.kind === 'head' && d.name === 'engine';
 
 function readLine(line: number, text: string, state: ParserState): Result<ScenarioStep> {
   const read = tryParse(`Line ${line}`, () => parseDirective(new TokenReader(text, state.nodes), state.nodes));
@@ -143,7 +143,7 @@ function readInitialDisks({ steps, nodes }: ParserState): Result<Pick<Scenario, 
   const { acceptorTables } = protocolSimulationOf(config);
   if (acceptorTables === undefined)
     return errorResult(
-      `${lines[0]!.where}: found a table of promises and votes; expected none in a cluster of ${protocolTextsOf(config).title}.`,
+      `${lines[0]!.where}: found a table of promises and votes; expected none in a cluster of ${protocolUiTextsOf(config).title}.`,
     );
   const table = lines.map((l) => l.held);
   const reason = acceptorTables.explainUnreachable(table, nodes, config);

@@ -4,15 +4,15 @@ import { formatAddress } from '../../base/units.ts';
 import type { Operation } from '../../protocols/common/entry.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
-import type { WorldInput, RunHeader } from '../sim/inputs.ts';
-import type { Directive } from './directive.ts';
+import type { SimulationInput, RunHeader } from '../sim/inputs.ts';
+import type { ScenarioDirective } from './directive.ts';
 import { CONFIG_OPTION_NAMES, printOptionValue } from './options.ts';
 import { printMessagePattern } from './message-pattern.ts';
 import { printAcceptorState } from './acceptor-state.ts';
-import { printMicros, throwUnexpected } from './token-reader.ts';
+import { printMicros, throwUnexpectedToken } from './token-reader.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
 
-export function printDirective(d: Directive): string {
+export function printDirective(d: ScenarioDirective): string {
   switch (d.kind) {
     case 'head':
       return `${d.name} ${d.text}`;
@@ -21,7 +21,7 @@ export function printDirective(d: Directive): string {
     case 'holds':
       return printAcceptorState(d.held);
     case 'input':
-      return `${printInputDirective(d.input) ?? throwUnexpected(`the input “${d.input.kind}”`, 'one that a scenario has words for')}${d.times === undefined ? '' : ` ${d.times} times`}`;
+      return `${printInputDirective(d.input) ?? throwUnexpectedToken(`the input “${d.input.kind}”`, 'one that a scenario has words for')}${d.times === undefined ? '' : ` ${d.times} times`}`;
     case 'message':
       return printMessageDirective(d);
     case 'crash-after-write':
@@ -43,7 +43,7 @@ export function printDirective(d: Directive): string {
   }
 }
 
-function printMessageDirective(d: Extract<Directive, { kind: 'message' }>): string {
+function printMessageDirective(d: Extract<ScenarioDirective, { kind: 'message' }>): string {
   const which = d.which === 'oldest' ? '' : `${typeof d.which === 'number' ? formatOrdinal(d.which) : d.which} `;
   return `${d.act} ${which}${printMessagePattern(d.pattern)}${d.act === 'delay' ? ` by ${printMicros(d.byMicros)}` : ''}`;
 }
@@ -54,7 +54,7 @@ export const formatOrdinal = (n: number): string =>
 /** Prints a run's initial state as `cluster` and `holds` lines. */
 export function printRunHeader({ config, disks }: RunHeader): readonly string[] {
   const table = disks === undefined ? [] : protocolSimulationOf(config).acceptorTables?.fromDisks(disks);
-  const held = table ?? throwUnexpected('disks of an earlier run', 'a run that begins with empty disks, or with a table of votes');
+  const held = table ?? throwUnexpectedToken('disks of an earlier run', 'a run that begins with empty disks, or with a table of votes');
   return [printClusterDirective(config), ...held.map(printAcceptorState)];
 }
 
@@ -72,7 +72,7 @@ export function printClusterDirective(config: WorldConfig): string {
 /**
  * Prints an input as a scenario line. Returns null if the language cannot express it directly, such as an input that names a message by ID.
  */
-export function printInputDirective(i: WorldInput): string | null {
+export function printInputDirective(i: SimulationInput): string | null {
   switch (i.kind) {
     case 'set':
       return i.field === 'nodes' ? null : `set ${CONFIG_OPTION_NAMES[i.field]}=${printOptionValue(i.field, i.value)}`;
@@ -117,7 +117,7 @@ export function printInputDirective(i: WorldInput): string | null {
   }
 }
 
-function printCommandLine({ operation, mode, to }: Extract<WorldInput, { kind: 'command' }>): string {
+function printCommandLine({ operation, mode, to }: Extract<SimulationInput, { kind: 'command' }>): string {
   const how = mode === undefined || operation.op !== 'get' ? '' : ` ${mode}`;
   return `command ${printOperation(operation)}${how}${to === undefined ? '' : ` to n${to}`}`;
 }

@@ -4,7 +4,7 @@ import { appendAll } from '../../base/arrays.ts';
 import { ok, type Result } from '../../base/result.ts';
 import type { EventNumber } from '../../base/units.ts';
 import type { Violation } from '../sim/events.ts';
-import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
+import type { InputJournalEntry, RunHeader } from '../sim/inputs.ts';
 import type { ScenarioBlock, Scenario } from './parse-scenario.ts';
 import { readScenario } from './scenario-json.ts';
 import { ScenarioInterpreter, ScenarioStuckError } from './interpreter.ts';
@@ -13,7 +13,7 @@ export interface ScenarioRun {
   /** The source text, with the output below each block that has directives. */
   readonly output: string;
   readonly header: RunHeader;
-  readonly journal: readonly JournalEntry[];
+  readonly journal: readonly InputJournalEntry[];
   /** Number of events executed. */
   readonly events: EventNumber;
   readonly violation: Violation | null;
@@ -28,7 +28,7 @@ export function runScenario(text: string): Result<ScenarioRun> {
 }
 
 function run(scenario: Scenario): ScenarioRun {
-  const script = new ScenarioInterpreter(scenarioToHeader(scenario), 'everything', usesShowEvents(scenario));
+  const script = new ScenarioInterpreter(scenarioToRunHeader(scenario), 'everything', hasShowEventsDirective(scenario));
   const output: string[] = [];
   let stuck: string | null = null;
   for (const block of scenario.blocks) {
@@ -43,9 +43,9 @@ function run(scenario: Scenario): ScenarioRun {
   return { output: `${output.join('\n')}\n`, header, journal, events, violation, stuck };
 }
 
-export const scenarioToHeader = ({ config, disks }: Scenario): RunHeader => ({ config, ...(disks === undefined ? {} : { disks }) });
+export const scenarioToRunHeader = ({ config, disks }: Scenario): RunHeader => ({ config, ...(disks === undefined ? {} : { disks }) });
 
-export const usesShowEvents = ({ blocks }: Pick<Scenario, 'blocks'>): boolean =>
+export const hasShowEventsDirective = ({ blocks }: Pick<Scenario, 'blocks'>): boolean =>
   blocks.some((b) => b.steps.some(({ directive: d }) => d.kind === 'show' && d.show === 'events'));
 
 /** Executes a block. Returns the error message if it ended early, otherwise null. */

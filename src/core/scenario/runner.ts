@@ -2,10 +2,10 @@
 // journal. Prints nothing; an optional listener receives every event record. Stops at a violation.
 import type { EventNumber, Micros } from '../../base/units.ts';
 import { makeInvariantChecks, type InvariantChecks } from '../checks/invariant-checks.ts';
-import type { Violation, AnyFlight, AnyEventRecord } from '../sim/events.ts';
-import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
+import type { Violation, AnyInFlightMessage, AnyEventRecord } from '../sim/events.ts';
+import type { SimulationInput, InputJournalEntry, RunHeader } from '../sim/inputs.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
-import { conditionHolds, type Condition } from './condition.ts';
+import { conditionHolds, type ScenarioCondition } from './condition.ts';
 import { matchesMessagePattern, type MessagePattern } from './message-pattern.ts';
 
 /** Default event limit for a whole scenario. `MAX_EVENTS_PER_WAIT` is the limit for a single wait. */
@@ -21,7 +21,7 @@ export class ScenarioRunner {
   readonly header: RunHeader;
   readonly world: AnyWorld;
   readonly checks: InvariantChecks;
-  readonly journal: JournalEntry[] = [];
+  readonly journal: InputJournalEntry[] = [];
   violation: Violation | null = null;
   private continuedPastViolation = false;
   /** The most recently executed event. */
@@ -44,7 +44,7 @@ export class ScenarioRunner {
   }
 
   /** Applies an input at the current time. Returns the rejection reason, or null on success. */
-  input(input: WorldInput): string | null {
+  input(input: SimulationInput): string | null {
     const at = this.clock;
     this.journal.push({ event: this.world.events, at, input });
     const record = this.world.apply(input, at);
@@ -64,7 +64,7 @@ export class ScenarioRunner {
   }
 
   /** Executes events until the condition holds. Executes none if it already holds. */
-  runUntil(condition: Condition, within: Micros | null): RunnerStopReason | null {
+  runUntil(condition: ScenarioCondition, within: Micros | null): RunnerStopReason | null {
     if (conditionHolds(condition, null, this.world, this.violation)) return null;
     return this.until(within, () => conditionHolds(condition, this.last, this.world, this.violation));
   }
@@ -75,8 +75,8 @@ export class ScenarioRunner {
   }
 
   /** Executes events until a matching message is sent, and returns that message. */
-  runUntilSent(pattern: MessagePattern): AnyFlight | RunnerStopReason {
-    let found: AnyFlight | undefined;
+  runUntilSent(pattern: MessagePattern): AnyInFlightMessage | RunnerStopReason {
+    let found: AnyInFlightMessage | undefined;
     const stop = this.runUntilRecord(
       (r) => (found = r.sent.find((f) => f.from !== f.to && matchesMessagePattern(pattern, f))) !== undefined,
     );

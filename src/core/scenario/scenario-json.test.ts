@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { openScenario } from './open-scenario.ts';
+import { loadAndSetUpScenario } from './open-scenario.ts';
 import { parseScenario, type Scenario } from './parse-scenario.ts';
 import { readScenario, readScenarioJson, writeScenarioJson, writeScenarioText } from './scenario-json.ts';
 import { BUILT_IN_SCENARIOS } from './worlds.ts';
@@ -40,20 +40,20 @@ describe('JSON scenarios', () => {
 
   it('produces the same run as the text form', () => {
     for (const { id, text } of BUILT_IN_SCENARIOS.filter((_, i) => i % 3 === 0)) {
-      const [fromText, fromJson] = [openScenario(text), openScenario(writeScenarioJson(parsed(text)))];
+      const [fromText, fromJson] = [loadAndSetUpScenario(text), loadAndSetUpScenario(writeScenarioJson(parsed(text)))];
       expect([id, fromText.ok]).toEqual([id, true]);
       expect([id, fromJson]).toEqual([id, fromText]);
     }
   });
 
   it('uses the given seed instead of its own', () => {
-    const opened = openScenario(BUILT_IN_SCENARIOS[0]!.text, 99);
+    const opened = loadAndSetUpScenario(BUILT_IN_SCENARIOS[0]!.text, 99);
     expect(opened).toMatchObject({ ok: true, value: { header: { config: { seed: 99 } } } });
   });
 
   it('runs the JSON example in docs/reference/scenarios.md', () => {
     const [, example] = /```json\n([^`]*)```/.exec(readFileSync('docs/reference/scenarios.md', 'utf8'))!;
-    expect(openScenario(example!)).toMatchObject({ ok: true, value: { title: 'A lost Accept' } });
+    expect(loadAndSetUpScenario(example!)).toMatchObject({ ok: true, value: { title: 'A lost Accept' } });
   });
 });
 
@@ -101,7 +101,7 @@ describe('invalid JSON scenarios', () => {
   });
 
   it('reports the step whose condition never holds', () => {
-    expect(openScenario(json([{ step: 1 }, { runUntil: 'applied 50', withinMicros: 1000 }]))).toMatchObject({
+    expect(loadAndSetUpScenario(json([{ step: 1 }, { runUntil: 'applied 50', withinMicros: 1000 }]))).toMatchObject({
       ok: false,
       error: expect.stringMatching(/^Step 2: “applied 50” did not come within 1ms/),
     });

@@ -4,9 +4,9 @@ import * as v from 'valibot';
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import { sanitizeForTerminal } from '../trace/sanitize-terminal.ts';
-import { validateWithSchema, configSchema, titleSchema } from '../trace/schema.ts';
+import { validateWithSchema, simConfigSchema, titleSchema } from '../trace/schema.ts';
 import { findDuplicateKey } from './duplicate-key.ts';
-import { isJson } from './engine-line.ts';
+import { looksLikeJsonObject } from './engine-line.ts';
 import { parseScenario, type ScenarioBlock, type Scenario } from './parse-scenario.ts';
 import { printClusterDirective } from './print-directive.ts';
 import { blockToJsonSteps, jsonStepToLine } from './scenario-steps.ts';
@@ -35,13 +35,13 @@ const schema = v.strictObject({
   about: v.exactOptional(singleLineSchema(2_000)),
   group: v.exactOptional(singleLineSchema(200)),
   try: v.exactOptional(v.pipe(v.array(singleLineSchema(2_000)), v.maxLength(50))),
-  cluster: v.exactOptional(configSchema),
+  cluster: v.exactOptional(simConfigSchema),
   steps: v.pipe(v.array(v.unknown()), v.maxLength(MAX_STEPS)),
 });
 type ScenarioJson = v.InferOutput<typeof schema>;
 
 /** Parses a scenario in either form. Text that begins with a brace is treated as JSON. */
-export const readScenario = (text: string): Result<Scenario> => (isJson(text) ? readScenarioJson(text) : parseScenario(text));
+export const readScenario = (text: string): Result<Scenario> => (looksLikeJsonObject(text) ? readScenarioJson(text) : parseScenario(text));
 
 /** On failure, the error message gives the step and the found and expected values. */
 export function readScenarioJson(text: string): Result<Scenario> {

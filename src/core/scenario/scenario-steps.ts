@@ -1,23 +1,23 @@
 // Converts between JSON steps (objects with one verb) and scenario lines. Conditions and message patterns use their text syntax; inputs use
 // the trace file format.
 import * as v from 'valibot';
-import type { WorldInput } from '../sim/inputs.ts';
-import { integerSchema, microsSchema, nodeSchema } from '../trace/value-schemas.ts';
-import { validateWithSchema, inputSchema } from '../trace/schema.ts';
+import type { SimulationInput } from '../sim/inputs.ts';
+import { integerSchema, microsSchema, nodeIdSchema } from '../trace/value-schemas.ts';
+import { validateWithSchema, simInputSchema } from '../trace/schema.ts';
 import { consumeCondition } from './condition-syntax.ts';
-import { MAX_INPUT_REPEATS, type Directive } from './directive.ts';
+import { MAX_INPUT_REPEATS, type ScenarioDirective } from './directive.ts';
 import type { ScenarioBlock } from './parse-scenario.ts';
 import { printMessagePattern, parseMessagePattern } from './message-pattern.ts';
 import { printDirective } from './print-directive.ts';
-import { SHOW_TOPICS } from './show.ts';
+import { SHOW_DIRECTIVE_TARGETS } from './show.ts';
 import { printAcceptorState, parseAcceptorState } from './acceptor-state.ts';
-import { ParseError, throwUnexpected, TokenReader } from './token-reader.ts';
+import { ParseError, throwUnexpectedToken, TokenReader } from './token-reader.ts';
 
 const lineSchema = v.pipe(v.string(), v.maxLength(1_000), v.regex(/^[^\r\n\u2028\u2029]*$/, 'found a line’s end; expected one line'));
 
 /** The schema and directive conversion for each JSON step type. `comment` is not a directive, so it is handled separately. */
 const STEP_READERS = {
-  input: step({ input: inputSchema, times: v.exactOptional(integerSchema(1, MAX_INPUT_REPEATS)) }, ({ input, ...times }) => ({
+  input: step({ input: simInputSchema, times: v.exactOptional(integerSchema(1, MAX_INPUT_REPEATS)) }, ({ input, ...times }) => ({
     kind: 'input',
     input: checkPrintable(input),
     ...times,
@@ -38,10 +38,10 @@ const STEP_READERS = {
       byMicros:
         (message === 'delay') === (byMicros !== undefined)
           ? (byMicros ?? 0)
-          : throwUnexpected(message, 'byMicros with a delay, and only there'),
+          : throwUnexpectedToken(message, 'byMicros with a delay, and only there'),
     }),
   ),
-  crashAfterWrite: step({ crashAfterWrite: nodeSchema }, (s) => ({ kind: 'crash-after-write', node: s.crashAfterWrite })),
+  crashAfterWrite: step({ crashAfterWrite: nodeIdSchema }, (s) => ({ kind: 'crash-after-write', node: s.crashAfterWrite })),
   runMicros: step({ runMicros: microsSchema }, (s) => ({ kind: 'run', micros: s.runMicros })),
   step: step({ step: integerSchema(1, 100_000) }, (s) => ({ kind: 'step', events: s.step })),
   runUntil: step({ runUntil: lineSchema, withinMicros: v.exactOptional(microsSchema) }, (s) => ({
@@ -51,7 +51,7 @@ const STEP_READERS = {
     within: s.withinMicros ?? null,
   })),
   expect: step({ expect: lineSchema }, (s) => ({ kind: 'expect', condition: parseCompletely(s.expect, consumeCondition), text: s.expect })),
-  show: step({ show: v.picklist(SHOW_TOPICS), nodes: v.exactOptional(v.pipe(v.array(nodeSchema), v.maxLength(15))) }, (s) => ({
+  show: step({ show: v.picklist(SHOW_DIRECTIVE_TARGETS), nodes: v.exactOptional(v.pipe(v.array(nodeIdSchema), v.maxLength(15))) }, (s) => ({
     kind: 'show',
     show: s.show,
     nodes: s.nodes ?? [],
@@ -59,11 +59,11 @@ const STEP_READERS = {
   trace: step({ trace: v.picklist(['none', 'protocol', 'all']) }, (s) => ({ kind: 'trace', level: s.trace })),
 } as const;
 
-type StepReader = (value: unknown) => Directive;
+type StepReader = (value: unknown) => ScenarioDirective;
 
 function step<E extends v.ObjectEntries>(
   entries: E,
-  make: (s: v.InferOutput<v.StrictObjectSchema<E, undefined>>) => Directive,
+  make: (s: v.InferOutput<v.StrictObjectSchema<E, undefined>>) => ScenarioDirective,
 ): StepReader {
   const schema = v.strictObject(entries);
   return (value) => {
@@ -81,13 +81,14 @@ const parseCompletely = <T>(text: string, take: (w: TokenReader) => T): T => {
 };
 
 /** Rejects an input whose scenario line would parse as a different input, such as a command with the value `4 to n2`. */
-function checkPrintable(input: WorldInput): WorldInput {
+function checkPrintable(input: SimulationInput): SimulationInput {
   if ('flight' in input)
-    throwUnexpected(`the input “${input.kind}”, of the number of a message`, 'a step “message”, which says what it is');
+    throwUnexpectedToken(`the input “${input.kind}”, of the number of a message`, 'a step “message”, which says what it is');
   for (const field of Object.values(input.kind === 'command' ? input.operation : input))
-    if (typeof field === 'string' && !/^\S+$/.test(field)) throwUnexpected(JSON.stringify(field).slice(1, -1), 'one word, without spaces');
+    if (typeof field === 'string' && !/^\S+$/.test(field))
+      throwUnexpectedToken(JSON.stringify(field).slice(1, -1), 'one word, without spaces');
   if (input.kind === 'command' && input.operation.op !== 'get' && (input.mode ?? 'log') !== 'log')
-    throwUnexpected(input.mode, 'a read mode only with the operation “get”');
+    throwUnexpectedToken(input.mode, 'a read mode only with the operation “get”');
   return input;
 }
 
@@ -99,14 +100,14 @@ const VERBS = [...Object.keys(STEP_READERS), 'comment'];
  */
 export function jsonStepToLine(value: unknown): string {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
-    return throwUnexpected(Array.isArray(value) ? 'a list' : JSON.stringify(value), 'an object with one verb');
+    return throwUnexpectedToken(Array.isArray(value) ? 'a list' : JSON.stringify(value), 'an object with one verb');
   const [verb, ...otherVerbs] = Object.keys(value).filter((k) => VERBS.includes(k));
   if (verb === undefined || otherVerbs.length > 0)
-    return throwUnexpected(Object.keys(value).slice(0, 5).join(', '), `one of ${VERBS.join(', ')}`);
+    return throwUnexpectedToken(Object.keys(value).slice(0, 5).join(', '), `one of ${VERBS.join(', ')}`);
   if (verb !== 'comment') return printDirective(STEP_READERS[verb as keyof typeof STEP_READERS](value));
   const comment = 'comment' in value ? value.comment : null;
   if (Object.keys(value).length > 1 || !v.is(lineSchema, comment))
-    return throwUnexpected(verb, 'a comment of one line, and nothing beside it');
+    return throwUnexpectedToken(verb, 'a comment of one line, and nothing beside it');
   return `# ${comment}`.trimEnd();
 }
 
@@ -121,7 +122,7 @@ export function blockToJsonSteps({ source, steps }: ScenarioBlock): object[] {
   });
 }
 
-export function directiveToJsonStep(d: Exclude<Directive, { kind: 'head' | 'cluster' }>): object {
+export function directiveToJsonStep(d: Exclude<ScenarioDirective, { kind: 'head' | 'cluster' }>): object {
   switch (d.kind) {
     case 'input':
       return { input: d.input, ...(d.times === undefined ? {} : { times: d.times }) };

@@ -2,13 +2,13 @@
 // ("run until election n2"), and messages are identified by pattern.
 import type { EventNumber } from '../../base/units.ts';
 import type { AnyEventRecord } from '../sim/events.ts';
-import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
+import type { SimulationInput, InputJournalEntry, RunHeader } from '../sim/inputs.ts';
 import { nodeStateReaderOf } from '../sim/reader.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { inputToDirective } from './input-to-directive.ts';
 import { printDirective, printInputDirective } from './print-directive.ts';
 import { EventsBetweenInputs } from './event-interval.ts';
-import { throwUnexpected } from './token-reader.ts';
+import { throwUnexpectedToken } from './token-reader.ts';
 
 /** Transcribes one run. Throws a `ParseError` for anything that the scenario language cannot express. */
 export class ScenarioTranscriber {
@@ -37,7 +37,7 @@ export class ScenarioTranscriber {
   }
 
   // A rejected input changes nothing, so it is omitted.
-  input({ input, at }: JournalEntry): void {
+  input({ input, at }: InputJournalEntry): void {
     const { world } = this;
     const directive = inputToDirective(input, world);
     const line = directive?.kind === 'message' ? printDirective(directive) : printInputDirective(input);
@@ -46,7 +46,7 @@ export class ScenarioTranscriber {
     if (record.worldNotes.some((n) => n.kind === 'refused') || isSelfLinkInput(input)) return;
     this.written.push(
       ...this.interval.lines(at, world),
-      line ?? throwUnexpected(`the input “${input.kind}”`, 'one that a scenario has words for'),
+      line ?? throwUnexpectedToken(`the input “${input.kind}”`, 'one that a scenario has words for'),
     );
     this.interval = new EventsBetweenInputs(at);
   }
@@ -66,4 +66,4 @@ export class ScenarioTranscriber {
   }
 }
 
-const isSelfLinkInput = (i: WorldInput): boolean => (i.kind === 'cut' || i.kind === 'mend') && i.from === i.to;
+const isSelfLinkInput = (i: SimulationInput): boolean => (i.kind === 'cut' || i.kind === 'mend') && i.from === i.to;

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';
-import { openScenario } from './open-scenario.ts';
+import { loadAndSetUpScenario } from './open-scenario.ts';
 import { CONFIG_OPTION_NAMES } from './options.ts';
 import { parseScenario } from './parse-scenario.ts';
 import { runScenario } from './run-scenario.ts';
@@ -66,7 +66,7 @@ describe('scenario errors', () => {
 
   it('fails to open a scenario that cannot continue and reports the line', { tags: ['slow'] }, () => {
     const errorOf = (text: string): string => {
-      const o = openScenario(text);
+      const o = loadAndSetUpScenario(text);
       return o.ok ? '' : o.error;
     };
     expect(errorOf('cluster 3\nrestart n1')).toBe('Line 2: n1 is up; expected it to be crashed.');
@@ -146,9 +146,9 @@ describe('configuration options', () => {
 
   it('later lines can refer to an added node', () => {
     expect(parseErrorOf('cluster 3\nadd-node\nreconfigure n1 n2 n4 by stop-the-world\ncrash n4')).toBe('');
-    const o = openScenario('cluster 3\nadd-node\nreconfigure n1 n2 n4');
+    const o = loadAndSetUpScenario('cluster 3\nadd-node\nreconfigure n1 n2 n4');
     expect(o.ok ? '' : o.error).toBe('Line 3: Nobody leads; a change of members is asked of the leader.');
-    const read = openScenario('cluster 3\ncommand x? quorum to n2\ncommand x? stale');
+    const read = loadAndSetUpScenario('cluster 3\ncommand x? quorum to n2\ncommand x? stale');
     expect(read.ok && read.value.journal.map((j) => j.input)).toEqual([
       { kind: 'command', operation: { op: 'get', key: 'x' }, to: 2, mode: 'quorum' },
       { kind: 'command', operation: { op: 'get', key: 'x' }, mode: 'stale' },
@@ -163,12 +163,14 @@ describe('configuration options', () => {
 
 describe('openScenario', () => {
   it('opens an empty scenario as the default world at its start', () => {
-    const o = openScenario('');
+    const o = loadAndSetUpScenario('');
     expect(o.ok && [o.value.header.config, o.value.journal, o.value.startEvent, o.value.startAt]).toEqual([DEFAULT_CONFIG, [], 0, 0]);
   });
 
   it('returns the metadata and the inputs by event number', () => {
-    const o = openScenario('title T\nabout One.\nabout Two.\ntry A.\ntry B.\ncluster 3 exact\nrun 5ms\ncrash n2\ntimeout n1\nrun 5ms');
+    const o = loadAndSetUpScenario(
+      'title T\nabout One.\nabout Two.\ntry A.\ntry B.\ncluster 3 exact\nrun 5ms\ncrash n2\ntimeout n1\nrun 5ms',
+    );
     if (!o.ok) throw new Error(o.error);
     const { title, about, tries, journal, startEvent, startAt } = o.value;
     expect([title, about, tries]).toEqual(['T', 'One. Two.', ['A.', 'B.']]);
@@ -181,7 +183,7 @@ describe('openScenario', () => {
 
   it('stops at a violation and reports it', () => {
     const text = 'cluster 3 exact break=reply-early\ntimeout n1\nrun until leader\ncommand x=1 to n1\nrun 1s';
-    const o = openScenario(text);
+    const o = loadAndSetUpScenario(text);
     expect(o.ok && o.value.violation?.invariant).toBe('I9');
     const r = runScenario(text);
     expect(r.ok && r.value.events).toBe(o.ok && o.value.startEvent);

@@ -7,7 +7,7 @@ import { formatEntry, formatOperation, formatSession } from '../../protocols/com
 import { localTime } from '../sim/clock.ts';
 import { printOperationResult } from '../sim/messages/client.ts';
 import { printMessage } from '../sim/messages/table.ts';
-import type { AnyFlight } from '../sim/events.ts';
+import type { AnyInFlightMessage } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
 import { nodeStateReaderOf, type NodeStateReader } from '../sim/reader.ts';
@@ -15,16 +15,20 @@ import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { findChosenByQuorum } from './ground-truth.ts';
 import { formatDiskRecord } from '../trace/record-table.ts';
-import { protocolTextsOf } from '../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { printTimeInMillis } from './format-event-line.ts';
 
-export const SHOW_TOPICS = ['nodes', 'log', 'disks', 'flights', 'clients', 'state', 'clocks', 'events', 'checks'] as const;
-export type ShowTopic = (typeof SHOW_TOPICS)[number];
+export const SHOW_DIRECTIVE_TARGETS = ['nodes', 'log', 'disks', 'flights', 'clients', 'state', 'clocks', 'events', 'checks'] as const;
+export type ShowDirectiveTarget = (typeof SHOW_DIRECTIVE_TARGETS)[number];
 
 /** Formats the `show` topics that depend only on the current state. The interpreter handles `events` and `checks`. */
-export function formatWorldState(show: Exclude<ShowTopic, 'events' | 'checks'>, world: AnyWorld, nodeFilter: readonly NodeId[]): string[] {
+export function formatWorldState(
+  show: Exclude<ShowDirectiveTarget, 'events' | 'checks'>,
+  world: AnyWorld,
+  nodeFilter: readonly NodeId[],
+): string[] {
   const nodes = world.nodes.filter((n) => nodeFilter.length === 0 || nodeFilter.includes(n.id));
-  const isShown = (f: AnyFlight): boolean => nodeFilter.length === 0 || nodeFilter.includes(f.from) || nodeFilter.includes(f.to);
+  const isShown = (f: AnyInFlightMessage): boolean => nodeFilter.length === 0 || nodeFilter.includes(f.from) || nodeFilter.includes(f.to);
   switch (show) {
     case 'nodes':
       return nodes.map((n) => showNode(world, n));
@@ -46,13 +50,13 @@ export function formatWorldState(show: Exclude<ShowTopic, 'events' | 'checks'>, 
 }
 
 const signed = (n: number): string => `${n > 0 ? '+' : ''}${n}`;
-const showFlight = (f: AnyFlight): string =>
+const showFlight = (f: AnyInFlightMessage): string =>
   `${printMessage(f.message)} ${formatAddress(f.from)} → ${formatAddress(f.to)}, due ${printTimeInMillis(f.endsAt)}`;
 const orNone = (lines: string[]): string[] => (lines.length === 0 ? ['none'] : lines);
 
 function showNode(world: AnyWorld, n: AnySimNode): string {
   const reader = nodeStateReaderOf(world);
-  const t = protocolTextsOf(world.config);
+  const t = protocolUiTextsOf(world.config);
   const { node } = n;
   if (n.status === 'crashed') return `n${n.id} crashed`;
   if (n.status === 'damaged') return `n${n.id} damaged: ${node.damage!}`;
@@ -77,7 +81,7 @@ function showNode(world: AnyWorld, n: AnySimNode): string {
 /** One row per slot: the entry chosen by the votes on disk, then a cell for each node. */
 function showLog(world: AnyWorld, nodes: readonly AnySimNode[]): string[] {
   const last = Math.max(0, ...world.nodes.map((n) => n.node.log.last()));
-  const rows = [[protocolTextsOf(world.config).slot, 'in fact', ...nodes.map((n) => formatAddress(n.id))]];
+  const rows = [[protocolUiTextsOf(world.config).slot, 'in fact', ...nodes.map((n) => formatAddress(n.id))]];
   for (let slot = 1; slot <= last; slot++) {
     const fact = findChosenByQuorum(world, slot);
     const cut = nodes.some((n) => slot <= n.node.log.floor);
@@ -103,7 +107,7 @@ function showCell(world: AnyWorld, n: AnySimNode, slot: number): string {
   if (chosen !== undefined)
     return `${formatEntry(chosen)} ${slot <= n.node.appliedIndex && !isConfiguredWitness(world.config, n.id) ? 'applied' : 'chosen'}`;
   if (vote === undefined) return '-';
-  return `${formatEntry(vote.entry)} ${formatBallot(vote.ballot)} ${isSynced(reader, n, slot) ? protocolTextsOf(world.config).voted : 'written'}`;
+  return `${formatEntry(vote.entry)} ${formatBallot(vote.ballot)} ${isSynced(reader, n, slot) ? protocolUiTextsOf(world.config).voted : 'written'}`;
 }
 
 function isSynced(reader: NodeStateReader<AnyProtocol>, n: AnySimNode, slot: number): boolean {

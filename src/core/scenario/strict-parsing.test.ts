@@ -2,15 +2,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseChallenge } from './challenge.ts';
-import { parseDirective, type Directive } from './directive.ts';
+import { parseDirective, type ScenarioDirective } from './directive.ts';
 import { findDuplicateKey } from './duplicate-key.ts';
 import { EVENT_CONDITION_ARGS } from './occurrences.ts';
-import { openScenario } from './open-scenario.ts';
+import { loadAndSetUpScenario } from './open-scenario.ts';
 import { printDirective } from './print-directive.ts';
 import { readScenario } from './scenario-json.ts';
 import { tryParse, TokenReader } from './token-reader.ts';
 
-function parse(line: string): Directive | null {
+function parse(line: string): ScenarioDirective | null {
   const read = tryParse('', () => parseDirective(new TokenReader(line, 5), 5));
   return read.ok ? read.value : null;
 }
@@ -24,7 +24,7 @@ function errorOf(text: string): string {
 function run(...lines: readonly string[]): string[] {
   const output: string[] = [];
   const text = ['cluster 3 exact', 'timeout n1', 'run until leader n1', ...lines].join('\n');
-  const opened = openScenario(text, undefined, (line) => output.push(line));
+  const opened = loadAndSetUpScenario(text, undefined, (line) => output.push(line));
   if (!opened.ok) throw new Error(opened.error);
   return output;
 }

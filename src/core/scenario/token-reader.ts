@@ -2,7 +2,7 @@
 // `ParseError`, which `tryParse` converts to a `Result` before it leaves this folder.
 import { errorResult, ok, type Result } from '../../base/result.ts';
 import { ms, USER_CLIENT_ID, type Address, type Micros, type NodeId, type Slot } from '../../base/units.ts';
-import { termBallot, type Ballot } from '../../protocols/common/ballot.ts';
+import { raftTermToBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import { formatOperation, type Operation } from '../../protocols/common/entry.ts';
 
 /** Thrown for invalid scenario text. The message gives the found and the expected text. */
@@ -10,7 +10,7 @@ export class ParseError extends Error {
   override readonly name = 'ParseError';
 }
 
-export function throwUnexpected(found: string | undefined, expected: string): never {
+export function throwUnexpectedToken(found: string | undefined, expected: string): never {
   throw new ParseError(`${found === undefined || found === '' ? 'nothing' : `“${found}”`}; expected ${expected}`);
 }
 
@@ -31,7 +31,7 @@ export class DuplicateSettingGuard {
   /** Returns `value`. Rejects `word` if the line already gave this setting a different value. */
   once<T>(setting: string, word: string, value: T): T {
     const json = JSON.stringify(value);
-    if ((this.given.get(setting) ?? json) !== json) throwUnexpected(word, `only one ${setting}`);
+    if ((this.given.get(setting) ?? json) !== json) throwUnexpectedToken(word, `only one ${setting}`);
     this.given.set(setting, json);
     return value;
   }
@@ -62,7 +62,7 @@ export class TokenReader {
 
   take(expected: string): string {
     const word = this.list[this.next];
-    if (word === undefined) return throwUnexpected(undefined, expected);
+    if (word === undefined) return throwUnexpectedToken(undefined, expected);
     this.next++;
     return word;
   }
@@ -76,12 +76,12 @@ export class TokenReader {
 
   /** Consumes `word`, which must come next. */
   require(word: string, expected: string): void {
-    if (!this.takeIf(word)) throwUnexpected(this.peek(), expected);
+    if (!this.takeIf(word)) throwUnexpectedToken(this.peek(), expected);
   }
 
   oneOf<T extends string>(choices: readonly T[], expected: string): T {
     const word = this.take(expected);
-    return choices.find((choice) => choice === word) ?? throwUnexpected(word, expected);
+    return choices.find((choice) => choice === word) ?? throwUnexpectedToken(word, expected);
   }
 
   rest(): string {
@@ -91,12 +91,12 @@ export class TokenReader {
   }
 
   end(): void {
-    if (!this.done) throwUnexpected(this.rest(), 'the end of the line');
+    if (!this.done) throwUnexpectedToken(this.rest(), 'the end of the line');
   }
 
   node(): NodeId {
     const word = this.take(this.expectedNodeText());
-    return readNode(word, this.nodes) ?? throwUnexpected(word, this.expectedNodeText());
+    return readNode(word, this.nodes) ?? throwUnexpectedToken(word, this.expectedNodeText());
   }
 
   /** Reads a node, or returns null if the next word is not a node name. */
@@ -106,7 +106,9 @@ export class TokenReader {
 
   address(): Address {
     const word = this.take('a node or a client');
-    return readClient(word) ?? readNode(word, this.nodes) ?? throwUnexpected(word, `${this.expectedNodeText()}, you, or a client as c1`);
+    return (
+      readClient(word) ?? readNode(word, this.nodes) ?? throwUnexpectedToken(word, `${this.expectedNodeText()}, you, or a client as c1`)
+    );
   }
 
   slot(): Slot {
@@ -118,7 +120,7 @@ export class TokenReader {
     const expected = 'slots, as 7..19, the lower first';
     const word = this.take(expected);
     const [first = 0, last = 0] = word.split('..').map(Number);
-    return 1 <= first && first <= last && last <= MAX_SLOT ? [first, last] : throwUnexpected(word, expected);
+    return 1 <= first && first <= last && last <= MAX_SLOT ? [first, last] : throwUnexpectedToken(word, expected);
   }
 
   slotIf(): Slot | null {
@@ -128,17 +130,17 @@ export class TokenReader {
   count(expected: string, min: number, max: number): number {
     const word = this.take(expected);
     const n = /^\d+$/.test(word) ? Number(word) : -1;
-    return n >= min && n <= max ? n : throwUnexpected(word, expected);
+    return n >= min && n <= max ? n : throwUnexpectedToken(word, expected);
   }
 
   ballot(): Ballot {
     const word = this.take('a ballot, as 3.n2');
-    return readBallot(word) ?? throwUnexpected(word, 'a ballot, as 3.n2');
+    return readBallot(word) ?? throwUnexpectedToken(word, 'a ballot, as 3.n2');
   }
 
   micros(): Micros {
     const word = this.take('a time, as 3ms');
-    return readMicros(word) ?? throwUnexpected(word, 'a time, as 150us, 3ms or 2s');
+    return readMicros(word) ?? throwUnexpectedToken(word, 'a time, as 150us, 3ms or 2s');
   }
 
   private expectedNodeText(): string {
@@ -158,7 +160,7 @@ function readClient(word: string): Address | null {
 }
 
 export function readBallot(word: string): Ballot | null {
-  if (/^t[1-9]\d{0,8}$/.test(word)) return termBallot(Number(word.slice(1)));
+  if (/^t[1-9]\d{0,8}$/.test(word)) return raftTermToBallot(Number(word.slice(1)));
   const b = /^([1-9]\d{0,8})\.n([1-9]\d?)$/.exec(word);
   return b === null ? null : { round: Number(b[1]), node: Number(b[2]) };
 }
@@ -198,7 +200,7 @@ export function readOperation(words: TokenReader): Operation {
   const short = /^([A-Za-z0-9_-]{1,20})(\?|×)$/.exec(first);
   if (short !== null) return { op: short[2] === '?' ? 'get' : 'delete', key: short[1]! };
   const put = /^([A-Za-z0-9_-]{1,20})=([^\s=]{1,40})$/.exec(first);
-  if (put === null) return throwUnexpected(first, EXPECTED_OPERATION);
+  if (put === null) return throwUnexpectedToken(first, EXPECTED_OPERATION);
   const [, key, value] = put as unknown as [string, string, string];
   return words.takeIf('if') ? { op: 'cas', key, value, expect: readVersion(words) } : { op: 'put', key, value };
 }
@@ -220,11 +222,11 @@ export function readMemberSets(words: TokenReader, maxSets: 1 | 2): NodeId[][] {
   while (!parts.at(-1)!.endsWith('}')) parts.push(words.take(expected));
   const text = parts.join(' ');
   const sets = text.slice(1, -1).split('}+{');
-  if (sets.length > maxSets) throwUnexpected(text, expected);
+  if (sets.length > maxSets) throwUnexpectedToken(text, expected);
   return sets.map((set) => {
     const inside = new TokenReader(set);
     const members = readDistinctNodes(inside);
-    return inside.done ? members : throwUnexpected(inside.peek(), expected);
+    return inside.done ? members : throwUnexpectedToken(inside.peek(), expected);
   });
 }
 
@@ -233,16 +235,16 @@ export function readDistinctNodes(words: TokenReader): NodeId[] {
   const expected = 'the members, each once: n1 n2 n4';
   const nodes: NodeId[] = [];
   for (let node = words.nodeIf(); node !== null; node = words.nodeIf())
-    nodes.push(nodes.includes(node) ? throwUnexpected(`n${node}`, expected) : node);
-  return nodes.length > 0 ? nodes : throwUnexpected(words.peek(), expected);
+    nodes.push(nodes.includes(node) ? throwUnexpectedToken(`n${node}`, expected) : node);
+  return nodes.length > 0 ? nodes : throwUnexpectedToken(words.peek(), expected);
 }
 
 const readKey = (word: string): string =>
-  /^[A-Za-z0-9_-]{1,20}$/.test(word) ? word : throwUnexpected(word, 'a key of letters and digits');
+  /^[A-Za-z0-9_-]{1,20}$/.test(word) ? word : throwUnexpectedToken(word, 'a key of letters and digits');
 
 function readVersion(words: TokenReader): number {
   const word = words.take('a version, as v2, or absent');
   if (word === 'absent') return 0;
   const v = /^v(\d{1,9})$/.exec(word);
-  return v === null ? throwUnexpected(word, 'a version, as v2, or absent') : Number(v[1]);
+  return v === null ? throwUnexpectedToken(word, 'a version, as v2, or absent') : Number(v[1]);
 }

@@ -5,7 +5,7 @@ import { makeInvariantChecks, type InvariantChecks } from '../checks/invariant-c
 import type { AnyEventRecord, Violation } from '../sim/events.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { conditionHolds, parseCondition } from './condition.ts';
-import { openScenario, type OpenedScenario } from './open-scenario.ts';
+import { loadAndSetUpScenario, type LoadedScenario } from './open-scenario.ts';
 import { parseScenario } from './parse-scenario.ts';
 import { DEFAULT_SCENARIO, BUILT_IN_SCENARIOS } from './worlds.ts';
 
@@ -93,14 +93,14 @@ const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
   'early-answers': ['acknowledged 30'],
 };
 
-const openOrThrow = (text: string): OpenedScenario => {
-  const o = openScenario(text);
+const openOrThrow = (text: string): LoadedScenario => {
+  const o = loadAndSetUpScenario(text);
   if (!o.ok) throw new Error(o.error);
   return o.value;
 };
 
 /** Replays the header and journal up to the starting event, as the worker does. */
-function replayToStart(o: OpenedScenario): { world: AnyWorld; checks: InvariantChecks; violation: Violation | null } {
+function replayToStart(o: LoadedScenario): { world: AnyWorld; checks: InvariantChecks; violation: Violation | null } {
   const world = makeAnyWorld(o.header);
   const checks = makeInvariantChecks(world);
   let violation: Violation | null = null;

@@ -2,15 +2,15 @@
 import { describe, expect, it } from 'vitest';
 import { PAXOS_RULE_SWITCH_NAMES, type PaxosRuleSwitch } from '../../protocols/paxos/algorithm/switches.ts';
 import { PAXOS_VIOLATION_SEEDS } from '../search/known-seeds-testing.ts';
-import { runSeed, SEARCH_DEFAULTS } from '../search/run-seed.ts';
+import { runFuzzSeed, DEFAULT_FUZZ_OPTIONS } from '../search/run-seed.ts';
 import { shrinkFailingRun, type FailingRun } from '../search/shrink.ts';
-import { openScenario } from './open-scenario.ts';
+import { loadAndSetUpScenario } from './open-scenario.ts';
 import { violatingRunToScenario } from './write-scenario.ts';
 
 const SHRINK_ATTEMPTS = 120;
 
 function violatingRun(name: PaxosRuleSwitch, seed: number): FailingRun {
-  const { header, journal, violation } = runSeed(seed, { ...SEARCH_DEFAULTS, switches: [name] });
+  const { header, journal, violation } = runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, switches: [name] });
   expect(violation).not.toBeNull();
   return { header, journal, violation: violation! };
 }
@@ -23,7 +23,7 @@ describe('writing a violating run as a scenario', () => {
         const written = violatingRunToScenario(shrunk);
         if (!written.ok) throw new Error(written.error);
         expect(written.value).toMatch(/^engine \d+$/m);
-        const opened = openScenario(written.value);
+        const opened = loadAndSetUpScenario(written.value);
         if (!opened.ok) throw new Error(opened.error);
         const { invariant, slot, nodes } = opened.value.violation!;
         expect({ invariant, slot, nodes }).toEqual({

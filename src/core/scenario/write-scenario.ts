@@ -3,16 +3,16 @@
 import { errorResult, type Result } from '../../base/result.ts';
 import { makeInvariantChecks } from '../checks/invariant-checks.ts';
 import type { Violation } from '../sim/events.ts';
-import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
+import type { InputJournalEntry, RunHeader } from '../sim/inputs.ts';
 import { insertEngineDirective } from './engine-line.ts';
-import { openScenario } from './open-scenario.ts';
+import { loadAndSetUpScenario } from './open-scenario.ts';
 import { printRunHeader } from './print-directive.ts';
 import { ScenarioTranscriber } from './scenario-transcriber.ts';
 import { tryParse } from './token-reader.ts';
 
 export interface ViolatingRun {
   readonly header: RunHeader;
-  readonly journal: readonly JournalEntry[];
+  readonly journal: readonly InputJournalEntry[];
   readonly violation: Violation;
 }
 
@@ -20,7 +20,7 @@ export interface ViolatingRun {
 export function violatingRunToScenario(found: ViolatingRun, title = `${found.violation.invariant} is violated`): Result<string> {
   const written = tryParse('The run', () => insertEngineDirective(write(found, title)));
   if (!written.ok) return written;
-  const opened = openScenario(written.value);
+  const opened = loadAndSetUpScenario(written.value);
   if (!opened.ok) return opened;
   const { violation } = opened.value;
   // I10 can be detected on the complete client history without stopping the run. The scenario then notes this in a comment.
@@ -29,7 +29,7 @@ export function violatingRunToScenario(found: ViolatingRun, title = `${found.vio
 }
 
 /** Returns the title for a shrunk run that the search found. */
-export function shrunkRunTitle({ header, violation }: ViolatingRun, seed: number): string {
+export function minimizedRunTitle({ header, violation }: ViolatingRun, seed: number): string {
   const { switches } = header.config;
   const where = switches.length === 0 ? '' : ` without a rule (${switches.join(', ')})`;
   return `${violation.invariant} is violated${where}: seed ${seed}, made smaller`;

@@ -2,13 +2,13 @@
 // of occurrences.
 import { errorResult, ok, type Result } from '../../base/result.ts';
 import type { Slot } from '../../base/units.ts';
-import type { ProtocolTexts } from '../narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
 
 /** The kinds of action that the model checker counts and limits along each execution path. */
-export const EXPLORER_FAULTS = ['candidacies', 'crashes', 'copies', 'commands', 'retries', 'timers', 'waits'] as const;
-export type ExplorerFault = (typeof EXPLORER_FAULTS)[number];
+export const MODEL_CHECKER_FAULTS = ['candidacies', 'crashes', 'copies', 'commands', 'retries', 'timers', 'waits'] as const;
+export type ModelCheckerFault = (typeof MODEL_CHECKER_FAULTS)[number];
 
-export interface ExplorationBounds extends Readonly<Record<ExplorerFault, number>> {
+export interface ExplorationBounds extends Readonly<Record<ModelCheckerFault, number>> {
   /** The model checker stops following an execution path once it uses a log slot above this limit. */
   readonly slots: Slot;
   /** Maximum number of distinct states. Limits memory use. */
@@ -16,8 +16,8 @@ export interface ExplorationBounds extends Readonly<Record<ExplorerFault, number
 }
 
 /** The label and one-sentence description of each fault kind. */
-export const EXPLORER_FAULT_LABELS: Readonly<
-  Record<ExplorerFault, { readonly label: string; readonly describe: (t: ProtocolTexts) => string }>
+export const MODEL_CHECKER_FAULT_LABELS: Readonly<
+  Record<ModelCheckerFault, { readonly label: string; readonly describe: (t: ProtocolUiStrings) => string }>
 > = {
   candidacies: { label: 'Time-outs', describe: () => 'A node times out and starts an election.' },
   crashes: {
@@ -39,7 +39,7 @@ export const MAX_FAULT_COUNT = 15;
 const MAX_EXPLORED_STATES = 20_000_000;
 export const DEFAULT_STATE_LIMIT = 2_000_000;
 
-export const ZERO_FAULT_COUNTS: Readonly<Record<ExplorerFault, number>> = {
+export const ZERO_FAULT_COUNTS: Readonly<Record<ModelCheckerFault, number>> = {
   candidacies: 0,
   crashes: 0,
   copies: 0,
@@ -52,9 +52,9 @@ export const ZERO_FAULT_COUNTS: Readonly<Record<ExplorerFault, number>> = {
 /** Validates the bounds. The error message gives the allowed range. */
 export function checkExplorationBounds(b: ExplorationBounds): Result<ExplorationBounds> {
   const inRange = (n: number, min: number, max: number): boolean => Number.isSafeInteger(n) && n >= min && n <= max;
-  for (const f of EXPLORER_FAULTS)
+  for (const f of MODEL_CHECKER_FAULTS)
     if (!inRange(b[f], 0, MAX_FAULT_COUNT))
-      return errorResult(`${EXPLORER_FAULT_LABELS[f].label} is ${b[f]}; expected 0 to ${MAX_FAULT_COUNT}.`);
+      return errorResult(`${MODEL_CHECKER_FAULT_LABELS[f].label} is ${b[f]}; expected 0 to ${MAX_FAULT_COUNT}.`);
   if (!inRange(b.slots, 1, 1_000_000_000)) return errorResult(`The last slot is ${b.slots}; expected 1 or more.`);
   if (!inRange(b.states, 1, MAX_EXPLORED_STATES))
     return errorResult(`The number of states is ${b.states}; expected 1 to ${MAX_EXPLORED_STATES}.`);
@@ -63,7 +63,7 @@ export function checkExplorationBounds(b: ExplorationBounds): Result<Exploration
 
 const BITS_PER_FAULT = 4;
 /** Extracts one fault's count from the packed counters `used`. */
-export const unpackFaultCount = (used: number, f: ExplorerFault): number =>
-  (used >> (EXPLORER_FAULTS.indexOf(f) * BITS_PER_FAULT)) & MAX_FAULT_COUNT;
+export const unpackFaultCount = (used: number, f: ModelCheckerFault): number =>
+  (used >> (MODEL_CHECKER_FAULTS.indexOf(f) * BITS_PER_FAULT)) & MAX_FAULT_COUNT;
 /** The value to add to the packed counters to increment one fault's count. */
-export const packedFaultIncrement = (f: ExplorerFault): number => 1 << (EXPLORER_FAULTS.indexOf(f) * BITS_PER_FAULT);
+export const packedFaultIncrement = (f: ModelCheckerFault): number => 1 << (MODEL_CHECKER_FAULTS.indexOf(f) * BITS_PER_FAULT);

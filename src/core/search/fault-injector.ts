@@ -1,17 +1,17 @@
 // Generates the faults for one seed. It inspects the world to target weak points: a node with unsynced writes, a new leader, or all but one
 // of a slot's Accepts. Faults are ordinary inputs, so a run replays from its journal alone. Each seed omits some fault kinds (swarm
 // testing), so that no kind masks the others.
-import { randomBelow, randomChance, cloneStream, makeRandomStream, pickRandom, type RandomStream } from '../../base/prng.ts';
+import { randomBelow, randomChance, cloneRandomStream, makeRandomStream, pickRandom, type RandomStream } from '../../base/prng.ts';
 import type { NodeId } from '../../base/units.ts';
-import type { AnyEventRecord, AnyFlight } from '../sim/events.ts';
-import type { WorldInput } from '../sim/inputs.ts';
+import type { AnyEventRecord, AnyInFlightMessage } from '../sim/events.ts';
+import type { SimulationInput } from '../sim/inputs.ts';
 import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { chainPartitionInputs, randomPartitionGroups } from './network-faults.ts';
 import type { FaultScript } from './fault-script.ts';
-import { randomSettingInput } from './settings.ts';
-import { FAULT_WEIGHTS, RARE_FAULTS, type FaultKind } from './fault-kinds.ts';
+import { randomConfigChangeInput } from './settings.ts';
+import { FAULT_WEIGHTS, OPT_IN_FAULT_KINDS, type FaultKind } from './fault-kinds.ts';
 import { messageKindOf, messageSlotOf, messageSpecOf } from '../sim/messages/table.ts';
 import { nodeStateReaderOf } from '../sim/reader.ts';
 
@@ -79,17 +79,17 @@ export class FaultInjector {
       const retained = !randomChance(s, OMIT_PPM) || RECOVERY_ACTIONS.includes(fault) || favored.includes(fault);
       if (!retained || without.includes(fault)) return [];
       return repeat(fault, favored.includes(fault) ? weight * FAVORED_WEIGHT_FACTOR : weight);
-    }).concat(RARE_FAULTS.flatMap((fault) => (favored.includes(fault) ? repeat(fault, 10 * FAVORED_WEIGHT_FACTOR) : [])));
+    }).concat(OPT_IN_FAULT_KINDS.flatMap((fault) => (favored.includes(fault) ? repeat(fault, 10 * FAVORED_WEIGHT_FACTOR) : [])));
     this.meanGap = pickRandom(s, [8, 20, 50, 120, 300]);
     this.afterWrite = pickRandom(s, [0, 0, 3_000, 20_000, 60_000]);
     this.afterSync = pickRandom(s, [0, 0, 3_000, 20_000]);
     this.afterLead = pickRandom(s, [0, 100_000, 500_000]);
     this.gap = 1 + randomBelow(s, 2 * this.meanGap);
-    this.stream = cloneStream(s);
+    this.stream = cloneRandomStream(s);
   }
 
   /** Returns the inputs to apply after this event, in order. Usually empty. */
-  after(record: AnyEventRecord, world: AnyWorld): readonly WorldInput[] {
+  after(record: AnyEventRecord, world: AnyWorld): readonly SimulationInput[] {
     const next = this.script?.next();
     if (next?.done === true) this.script = null;
     else if (next !== undefined) return next.value;
@@ -107,15 +107,15 @@ export class FaultInjector {
   }
 
   // Repairs all failures, because a cluster without a connected majority gives the invariant checks nothing to test.
-  private repairAll(world: AnyWorld): readonly WorldInput[] {
-    const mended: WorldInput[] = world.network.cuts().length > 0 ? [{ kind: 'heal' }] : [];
-    const full = world.nodes.filter((n) => n.disk.full).map((n): WorldInput => ({ kind: 'free-disk', node: n.id }));
-    const down = world.nodes.filter((n) => n.status === 'crashed').map((n): WorldInput => ({ kind: 'restart', node: n.id }));
-    const paused = world.nodes.filter((n) => n.status === 'paused').map((n): WorldInput => ({ kind: 'resume', node: n.id }));
+  private repairAll(world: AnyWorld): readonly SimulationInput[] {
+    const mended: SimulationInput[] = world.network.cuts().length > 0 ? [{ kind: 'heal' }] : [];
+    const full = world.nodes.filter((n) => n.disk.full).map((n): SimulationInput => ({ kind: 'free-disk', node: n.id }));
+    const down = world.nodes.filter((n) => n.status === 'crashed').map((n): SimulationInput => ({ kind: 'restart', node: n.id }));
+    const paused = world.nodes.filter((n) => n.status === 'paused').map((n): SimulationInput => ({ kind: 'resume', node: n.id }));
     return [...mended, ...full, ...down, ...paused, ...heldFlights(world).map(deliverInput)];
   }
 
-  private targetedFault(record: AnyEventRecord, world: AnyWorld): readonly WorldInput[] {
+  private targetedFault(record: AnyEventRecord, world: AnyWorld): readonly SimulationInput[] {
     const n = world.nodes[record.actor - 1];
     if (n === undefined || n.status !== 'up') return [];
     const s = this.stream;
@@ -127,12 +127,12 @@ export class FaultInjector {
   }
 
   // Crashes a node, and restarts it immediately half of the time.
-  private crashNode(node: NodeId): readonly WorldInput[] {
-    const crash: WorldInput = { kind: 'crash', node };
+  private crashNode(node: NodeId): readonly SimulationInput[] {
+    const crash: SimulationInput = { kind: 'crash', node };
     return randomChance(this.stream, 500_000) ? [crash, { kind: 'restart', node }] : [crash];
   }
 
-  private faultInputs(fault: FaultKind, world: AnyWorld): readonly WorldInput[] {
+  private faultInputs(fault: FaultKind, world: AnyWorld): readonly SimulationInput[] {
     const s = this.stream;
     const up = world.nodes.filter((n) => n.status === 'up');
     const someone = (): NodeId => pickRandom(s, world.nodes).id;
@@ -168,7 +168,7 @@ export class FaultInjector {
       case 'campaign':
         return [{ kind: 'campaign', node: this.prefersSlowLeader && randomChance(s, 700_000) ? slowest(world) : someone() }];
       case 'set':
-        return [randomSettingInput(world, s)];
+        return [randomConfigChangeInput(world, s)];
       case 'hold':
         return this.hold(world);
       case 'flight':
@@ -218,7 +218,7 @@ export class FaultInjector {
     return pickRandom(s, from.length > 0 ? from : up).id;
   }
 
-  private disturbFlight(world: AnyWorld): readonly WorldInput[] {
+  private disturbFlight(world: AnyWorld): readonly SimulationInput[] {
     const s = this.stream;
     const flights = world.flights();
     if (flights.length === 0) return [];
@@ -238,7 +238,7 @@ export class FaultInjector {
   }
 
   // Holds a message at its receiver, or delivers a previously held message so that it arrives far out of order.
-  private hold(world: AnyWorld): readonly WorldInput[] {
+  private hold(world: AnyWorld): readonly SimulationInput[] {
     const s = this.stream;
     const waiting = heldFlights(world);
     if (waiting.length > 0 && randomChance(s, 500_000)) return [deliverInput(pickRandom(s, waiting))];
@@ -247,7 +247,7 @@ export class FaultInjector {
   }
 
   // Drops or delays all but one of the node's in-flight messages for one slot or election.
-  private thin(world: AnyWorld, node: NodeId): readonly WorldInput[] {
+  private thin(world: AnyWorld, node: NodeId): readonly SimulationInput[] {
     const s = this.stream;
     const mine = world.flights().filter((f) => f.from === node && proposedSlotOf(f) !== null);
     if (mine.length === 0) return [];
@@ -264,7 +264,7 @@ export class FaultInjector {
 
   // Isolates the leader, restarts a second node to drop its unsynced writes, and starts an election on a third node. The remaining quorum
   // must recover the chosen values.
-  private usurp(world: AnyWorld, up: readonly AnySimNode[]): readonly WorldInput[] {
+  private usurp(world: AnyWorld, up: readonly AnySimNode[]): readonly SimulationInput[] {
     const s = this.stream;
     const leader = up.find((n) => n.node.role === 'leader');
     const others = up.filter((n) => n !== leader);
@@ -275,7 +275,7 @@ export class FaultInjector {
     const rest = candidates.filter((n) => n.id !== usurper).slice((world.nodes.length - 2) >> 1);
     return [
       { kind: 'isolate', node: leader.id },
-      ...rest.map((n): WorldInput => ({ kind: 'isolate', node: n.id })),
+      ...rest.map((n): SimulationInput => ({ kind: 'isolate', node: n.id })),
       { kind: 'crash', node: forgetful },
       { kind: 'restart', node: forgetful },
       { kind: 'campaign', node: usurper },
@@ -283,7 +283,7 @@ export class FaultInjector {
   }
 
   // Adds, removes or replaces a member, or picks a random membership. Uses only nodes with intact disks.
-  private reconfigure(world: AnyWorld): readonly WorldInput[] {
+  private reconfigure(world: AnyWorld): readonly SimulationInput[] {
     const s = this.stream;
     const now = latestMembersOf(world);
     const intact = world.nodes.map((n) => n.id).filter((n) => !this.harmed.has(n));
@@ -300,23 +300,23 @@ export class FaultInjector {
   }
 
   // Creates two leaders: partitions the leader into a minority that clients can still reach, while the majority elects another.
-  private depose(world: AnyWorld, up: readonly AnySimNode[]): readonly WorldInput[] {
+  private depose(world: AnyWorld, up: readonly AnySimNode[]): readonly SimulationInput[] {
     const s = this.stream;
     const leader = up.find((n) => n.node.role === 'leader');
     const others = up.filter((n) => n !== leader).map((n) => n.id);
     if (leader === undefined || others.length < 2) return [];
     const companion = world.nodes.length >= 5 && randomChance(s, 300_000) ? [others.splice(randomBelow(s, others.length), 1)[0]!] : [];
     const groups = [[leader.id, ...companion], world.nodes.map((n) => n.id).filter((n) => n !== leader.id && !companion.includes(n))];
-    const campaign: WorldInput = { kind: 'campaign', node: pickRandom(s, others) };
+    const campaign: SimulationInput = { kind: 'campaign', node: pickRandom(s, others) };
     if (this.prefersSlowLeader) this.gap = LEASE_EVENTS; // Inject no further faults until the read leases expire.
     return [{ kind: 'partition', groups }, ...(randomChance(s, 500_000) ? [campaign] : [])];
   }
 
   // Starts a reconfiguration, then a second reconfiguration or a leader change before the first takes effect.
-  private reshape(world: AnyWorld, up: readonly AnySimNode[]): readonly WorldInput[] {
+  private reshape(world: AnyWorld, up: readonly AnySimNode[]): readonly SimulationInput[] {
     const s = this.stream;
     const first = this.reconfigure(world);
-    const then = pickRandom<() => readonly WorldInput[]>(s, [
+    const then = pickRandom<() => readonly SimulationInput[]>(s, [
       () => this.reconfigure(world),
       () => this.depose(world, up),
       () => this.usurp(world, up),
@@ -325,7 +325,7 @@ export class FaultInjector {
   }
 
   // Loses or corrupts a disk. Limited to a minority of members, since no protocol survives more.
-  private damageDisk(fault: 'lose-disk' | 'damage', world: AnyWorld): readonly WorldInput[] {
+  private damageDisk(fault: 'lose-disk' | 'damage', world: AnyWorld): readonly SimulationInput[] {
     const s = this.stream;
     const members = latestMembersOf(world);
     const intact = world.nodes.filter((n) => !this.harmed.has(n.id) && n.disk.durable > 1);
@@ -335,7 +335,7 @@ export class FaultInjector {
     const n = pickRandom(s, intact);
     this.harmed.add(n.id);
     const lsn = n.disk.rows.get(1 + randomBelow(s, n.disk.durable - 1))!.lsn;
-    const crash: readonly WorldInput[] = n.status === 'crashed' ? [] : [{ kind: 'crash', node: n.id }];
+    const crash: readonly SimulationInput[] = n.status === 'crashed' ? [] : [{ kind: 'crash', node: n.id }];
     return [...crash, fault === 'damage' ? { kind: fault, node: n.id, lsn } : { kind: fault, node: n.id }, { kind: 'restart', node: n.id }];
   }
 }
@@ -359,11 +359,11 @@ const repeat = (fault: FaultKind, length: number): FaultKind[] => Array.from({ l
 
 const slowest = (world: AnyWorld): NodeId => world.nodes.reduce((a, b) => (b.clock.driftPpm < a.clock.driftPpm ? b : a)).id;
 
-const heldFlights = (world: AnyWorld): readonly AnyFlight[] => world.flights().filter((f) => f.waits === true);
-const deliverInput = ({ id }: AnyFlight): WorldInput => ({ kind: 'deliver', flight: id });
+const heldFlights = (world: AnyWorld): readonly AnyInFlightMessage[] => world.flights().filter((f) => f.waits === true);
+const deliverInput = ({ id }: AnyInFlightMessage): SimulationInput => ({ kind: 'deliver', flight: id });
 
 /** Returns the slot that the message proposes in, 0 for an election message, or null otherwise. */
-function proposedSlotOf({ message: m }: AnyFlight): number | null {
+function proposedSlotOf({ message: m }: AnyInFlightMessage): number | null {
   const spec = messageSpecOf(m);
   if (spec.startsElection === true) return 0;
   return messageKindOf(m) === 'phase2' && !spec.answers ? messageSlotOf(m) : null;

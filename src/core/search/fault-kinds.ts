@@ -32,6 +32,6 @@ export const FAULT_WEIGHTS = [
 ] as const;
 
 /** Fault kinds that are injected only when they are needed to expose the bug caused by a disabled protocol rule. */
-export const RARE_FAULTS = ['alone', 'rare-script'] as const;
+export const OPT_IN_FAULT_KINDS = ['alone', 'rare-script'] as const;
 
-export type FaultKind = (typeof FAULT_WEIGHTS)[number][0] | (typeof RARE_FAULTS)[number];
+export type FaultKind = (typeof FAULT_WEIGHTS)[number][0] | (typeof OPT_IN_FAULT_KINDS)[number];

@@ -1,4 +1,4 @@
-import type { WorldInput } from '../sim/inputs.ts';
+import type { SimulationInput } from '../sim/inputs.ts';
 
 /** A multi-step fault. Yields the inputs to apply after each event. */
-export type FaultScript = Generator<readonly WorldInput[], void>;
+export type FaultScript = Generator<readonly SimulationInput[], void>;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { MAX_STALL_TIMEOUTS, runLivenessSeed, checkLivenessSeed, type LinkTopology } from './liveness.ts';
-import { replayRun, runSeed, SEARCH_DEFAULTS } from './run-seed.ts';
+import { replayRun, runFuzzSeed, DEFAULT_FUZZ_OPTIONS } from './run-seed.ts';
 
 /** Topologies in which some node can reach a majority. */
 const LIVE_TOPOLOGIES: readonly LinkTopology[] = ['none', 'deaf', 'deaf-leader', 'chain', 'star'];
@@ -12,7 +12,7 @@ describe('liveness under partial link failure', () => {
   });
 
   it('runs when the `progress` option is set, and replays from its journal', () => {
-    const outcome = runSeed(3, { ...SEARCH_DEFAULTS, progress: true });
+    const outcome = runFuzzSeed(3, { ...DEFAULT_FUZZ_OPTIONS, progress: true });
     expect(outcome).toEqual(checkLivenessSeed(3));
     expect(replayRun(outcome.header, outcome.journal, outcome.events)).toEqual({ violation: null, digest: outcome.digest });
   });

@@ -4,9 +4,9 @@
 import { randomBelow, makeRandomStream, pickRandom, type RandomStream } from '../../base/prng.ts';
 import { USER_CLIENT_ID, type Micros, type NodeId } from '../../base/units.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
-import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
+import type { SimulationInput, InputJournalEntry, RunHeader } from '../sim/inputs.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
-import type { SeedOutcome } from './run-seed.ts';
+import type { FuzzSeedOutcome } from './run-seed.ts';
 
 /** Longest allowed gap between client replies, in election timeouts. */
 export const MAX_STALL_TIMEOUTS = 8;
@@ -22,16 +22,16 @@ const TOPOLOGIES = {
 } as const;
 export type LinkTopology = keyof typeof TOPOLOGIES;
 
-export interface LivenessRun {
+export interface LivenessCheckResult {
   readonly shape: LinkTopology;
   /** Longest gap between client replies, in election timeouts. */
   readonly timeouts: number;
   readonly world: AnyWorld;
-  readonly journal: readonly JournalEntry[];
+  readonly journal: readonly InputJournalEntry[];
 }
 
 /** Runs the liveness check for a seed. The outcome is `held` if the cluster made progress, otherwise `stuck`. */
-export function checkLivenessSeed(seed: number): SeedOutcome {
+export function checkLivenessSeed(seed: number): FuzzSeedOutcome {
   const { shape, timeouts, world, journal } = runLivenessSeed(seed);
   const held = timeouts <= MAX_STALL_TIMEOUTS;
   return {
@@ -66,14 +66,14 @@ function randomHealthyConfig(s: RandomStream, seed: number): WorldConfig {
 }
 
 /** Runs a seed with the given topology, or a random one if omitted. */
-export function runLivenessSeed(seed: number, requested?: LinkTopology): LivenessRun {
+export function runLivenessSeed(seed: number, requested?: LinkTopology): LivenessCheckResult {
   const s = makeRandomStream(seed, 'search progress');
   const header: RunHeader = { config: randomHealthyConfig(s, seed) };
   const shape = requested ?? pickRandom(s, Object.keys(TOPOLOGIES) as LinkTopology[]);
   const world = makeAnyWorld(header);
   const timeout = header.config.electionTimeoutMicros;
   longestSilence(world, 5 * timeout + randomBelow(s, timeout));
-  const journal: JournalEntry[] = [];
+  const journal: InputJournalEntry[] = [];
   for (const input of cutsOf(shape, world, s)) {
     journal.push({ event: world.events, at: world.now, input });
     world.apply(input, world.now);
@@ -96,16 +96,16 @@ function longestSilence(world: AnyWorld, until: Micros): Micros {
 }
 
 /** Returns the link cuts that create the topology. Clients can still reach every node. */
-function cutsOf(shape: LinkTopology, world: AnyWorld, s: RandomStream): readonly WorldInput[] {
+function cutsOf(shape: LinkTopology, world: AnyWorld, s: RandomStream): readonly SimulationInput[] {
   const ids = world.nodes.map((n) => n.id);
-  const both = (a: NodeId, b: NodeId): WorldInput[] => [
+  const both = (a: NodeId, b: NodeId): SimulationInput[] => [
     { kind: 'cut', from: a, to: b },
     { kind: 'cut', from: b, to: a },
   ];
   const pairs = ids.flatMap((a) => ids.filter((b) => b > a).map((b) => [a, b] as const));
   const leader = world.nodes.find((n) => n.node.role === 'leader')?.id ?? 1;
   const followers = ids.filter((n) => n !== leader);
-  const deaf = (node: NodeId): WorldInput[] => ids.filter((n) => n !== node).map((from) => ({ kind: 'cut', from, to: node }));
+  const deaf = (node: NodeId): SimulationInput[] => ids.filter((n) => n !== node).map((from) => ({ kind: 'cut', from, to: node }));
   switch (shape) {
     case 'none':
       return [];

@@ -1,12 +1,12 @@
 // Network partitions for the random fault generator.
 import { randomBelow, randomChance, type RandomStream } from '../../base/prng.ts';
 import type { NodeId } from '../../base/units.ts';
-import type { WorldInput } from '../sim/inputs.ts';
+import type { SimulationInput } from '../sim/inputs.ts';
 import type { AnyWorld } from '../sim/world.ts';
 
 // Returns the link cuts that leave each node connected only to its neighbors in the list.
-export const chainPartitionInputs = (nodes: readonly NodeId[]): readonly WorldInput[] =>
-  nodes.flatMap((from, i) => nodes.flatMap((to, j): WorldInput[] => (Math.abs(i - j) > 1 ? [{ kind: 'cut', from, to }] : [])));
+export const chainPartitionInputs = (nodes: readonly NodeId[]): readonly SimulationInput[] =>
+  nodes.flatMap((from, i) => nodes.flatMap((to, j): SimulationInput[] => (Math.abs(i - j) > 1 ? [{ kind: 'cut', from, to }] : [])));
 
 export function randomPartitionGroups(world: AnyWorld, s: RandomStream): readonly (readonly NodeId[])[] {
   const groups: NodeId[][] = [[], [], []];

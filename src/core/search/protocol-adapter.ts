@@ -2,10 +2,10 @@
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { SimNode } from '../sim/sim-node.ts';
 import type { AnyWorld, World } from '../sim/world.ts';
-import type { ExplorationBounds, ExplorerFault } from './bounds.ts';
-import { searchSupportOf } from '../../protocols/search.ts';
+import type { ExplorationBounds, ModelCheckerFault } from './bounds.ts';
+import { bugSearchAdapterOf } from '../../protocols/search.ts';
 
-export interface ExplorerProtocolAdapter<P extends AnyProtocol = AnyProtocol> {
+export interface ModelCheckerAdapter<P extends AnyProtocol = AnyProtocol> {
   /** Returns the reason why the state cannot be explored, or null if it can. */
   explainUnexplorable?(world: World<P>): string | null;
   /** Whether future behavior can depend on which nodes acknowledged a heartbeat, and when. */
@@ -17,7 +17,7 @@ export interface ExplorerProtocolAdapter<P extends AnyProtocol = AnyProtocol> {
   /** Whether the message is a heartbeat or a heartbeat reply. */
   keepsAlive(message: P['message']): boolean;
   /** The number of log slots that elections themselves consume. */
-  slotsForElections?(world: World<P>, faults: Readonly<Record<ExplorerFault, number>>): number;
+  slotsForElections?(world: World<P>, faults: Readonly<Record<ModelCheckerFault, number>>): number;
   /**
    * Time does not advance in the model checker, so this hook makes the node behave as if enough time had passed. Called before every
    * action, with the firing timer or null.
@@ -25,4 +25,4 @@ export interface ExplorerProtocolAdapter<P extends AnyProtocol = AnyProtocol> {
   age?(node: P['node'], timer: P['timer'] | null): void;
 }
 
-export const explorerAdapterFor = (world: AnyWorld): ExplorerProtocolAdapter => searchSupportOf(world.config).explorer;
+export const modelCheckerAdapterFor = (world: AnyWorld): ModelCheckerAdapter => bugSearchAdapterOf(world.config).explorer;

@@ -3,7 +3,7 @@ import type { EventRecord } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { World } from '../sim/world.ts';
 import type { FaultInjector } from './fault-injector.ts';
-import type { ExplorerProtocolAdapter } from './protocol-adapter.ts';
+import type { ModelCheckerAdapter } from './protocol-adapter.ts';
 
 /** Counts the coverage points reached in one run. */
 export interface CoverageCounter<P extends AnyProtocol> {
@@ -18,10 +18,10 @@ interface SeedPlan {
 }
 
 /** A protocol's hooks for the fuzzer and the model checker. Each protocol exports its hooks from its `search.ts`. */
-export interface ProtocolSearchSupport<P extends AnyProtocol> {
+export interface ProtocolVerificationHooks<P extends AnyProtocol> {
   readonly coveragePoints: readonly string[];
   makeCoverageCounter(): CoverageCounter<P>;
   /** Plans the faults for one fuzzing seed, given that seed's random configuration. */
   planSeed(config: WorldConfig): SeedPlan;
-  readonly explorer: ExplorerProtocolAdapter<P>;
+  readonly explorer: ModelCheckerAdapter<P>;
 }

@@ -6,7 +6,7 @@ import { ms, USER_CLIENT_ID } from '../../base/units.ts';
 import { makeInvariantChecks, type InvariantChecks } from '../checks/invariant-checks.ts';
 import type { WorldConfig } from '../sim/config.ts';
 import type { AnyEventRecord, Violation } from '../sim/events.ts';
-import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
+import type { SimulationInput, InputJournalEntry, RunHeader } from '../sim/inputs.ts';
 import { ClientHistory } from '../checks/linearizability/client-history.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
@@ -15,14 +15,14 @@ import { FaultInjector, latestMembersOf } from './fault-injector.ts';
 import { randomSearchConfig } from './random-config.ts';
 import { findHistoryViolation } from './history-violation.ts';
 import { checkLivenessSeed } from './liveness.ts';
-import { recoveryInputs } from './settings.ts';
+import { faultRepairInputs } from './settings.ts';
 import { replayJournal } from '../history/replay-journal.ts';
-import { searchSupportOf } from '../../protocols/search.ts';
+import { bugSearchAdapterOf } from '../../protocols/search.ts';
 import type { CoverageCounter } from './protocol-search.ts';
 import { protocolNames, type ProtocolName, DEFAULT_PROTOCOL } from '../../protocols/catalog.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 
-export interface SearchOptions {
+export interface FuzzOptions {
   /** Defaults to Multi-Paxos. */
   readonly protocol?: ProtocolName;
   readonly switches: readonly AnyRuleSwitch[];
@@ -34,7 +34,7 @@ export interface SearchOptions {
   readonly progress?: boolean;
 }
 
-export interface SeedOutcome {
+export interface FuzzSeedOutcome {
   readonly seed: number;
   /**
    * `held`: nothing found. `violation`: an invariant failed. `stuck`: the cluster did not recover. `failed`: an engine assertion failed.
@@ -44,7 +44,7 @@ export interface SeedOutcome {
   /** Description of the failure, or empty if there is none. */
   readonly why: string;
   readonly header: RunHeader;
-  readonly journal: readonly JournalEntry[];
+  readonly journal: readonly InputJournalEntry[];
   readonly events: number;
   readonly digest: number;
   readonly chosen: number;
@@ -53,7 +53,7 @@ export interface SeedOutcome {
   readonly coverage: Readonly<Record<string, number>>;
 }
 
-export const SEARCH_DEFAULTS: SearchOptions = { switches: [], maxEvents: 1500 };
+export const DEFAULT_FUZZ_OPTIONS: FuzzOptions = { switches: [], maxEvents: 1500 };
 
 /** Limits for the recovery phase, far above the needs of a correct cluster. */
 const MAX_RECOVERY_MICROS = ms(120_000);
@@ -61,11 +61,11 @@ const MAX_RECOVERY_EVENTS = 60_000;
 const PROBES = 3;
 
 /** Runs a seed to completion or to its first failure. */
-export function runSeed(seed: number, options: SearchOptions = SEARCH_DEFAULTS): SeedOutcome {
+export function runFuzzSeed(seed: number, options: FuzzOptions = DEFAULT_FUZZ_OPTIONS): FuzzSeedOutcome {
   if (options.progress === true) return checkLivenessSeed(seed);
   const { protocol = DEFAULT_PROTOCOL, switches, maxEvents, only } = options;
   const config = { ...randomSearchConfig(seed, switches), protocol };
-  const plan = searchSupportOf(config).planSeed(config);
+  const plan = bugSearchAdapterOf(config).planSeed(config);
   const run = new SeedRun({ ...config, ...plan.config }, only);
   return run.finish(() => run.injectFaults(plan.faults, maxEvents));
 }
@@ -74,13 +74,16 @@ export function runSeed(seed: number, options: SearchOptions = SEARCH_DEFAULTS):
  * Runs Multi-Paxos and Raft with the same settings and timed inputs. Faults are generated against one protocol, alternating by seed, and
  * replayed on the other. Inputs that name a specific message or disk record are omitted, because the other run lacks it.
  */
-export function runSeedOnBothProtocols(seed: number, maxEvents = SEARCH_DEFAULTS.maxEvents): readonly [SeedOutcome, SeedOutcome] {
+export function runSeedOnBothProtocols(
+  seed: number,
+  maxEvents = DEFAULT_FUZZ_OPTIONS.maxEvents,
+): readonly [FuzzSeedOutcome, FuzzSeedOutcome] {
   const config = randomSearchConfig(seed, []);
   const runs = protocolNames()
     .slice(0, 2)
     .map((protocol) => new SeedRun({ ...config, protocol }));
   const [first, second] = [runs[1 - (seed % 2)]!, runs[seed % 2]!];
-  let entries: readonly JournalEntry[] = [];
+  let entries: readonly InputJournalEntry[] = [];
   const firstOutcome = first.finish(() => {
     first.injectFaults(new FaultInjector(seed), maxEvents, (input) => !('flight' in input) && !('lsn' in input));
     entries = first.journal.slice();
@@ -89,7 +92,7 @@ export function runSeedOnBothProtocols(seed: number, maxEvents = SEARCH_DEFAULTS
 }
 
 class SeedRun {
-  readonly journal: JournalEntry[] = [];
+  readonly journal: InputJournalEntry[] = [];
   private readonly world: AnyWorld;
   private readonly checks: InvariantChecks;
   private readonly coverage: CoverageCounter<AnyProtocol>;
@@ -103,11 +106,11 @@ class SeedRun {
     this.only = only;
     this.world = makeAnyWorld({ config });
     this.checks = makeInvariantChecks(this.world);
-    this.coverage = searchSupportOf(config).makeCoverageCounter();
+    this.coverage = bugSearchAdapterOf(config).makeCoverageCounter();
   }
 
   /** Runs the fault phase, the recovery phase and the final history check. */
-  finish(runFaults: () => void): SeedOutcome {
+  finish(runFaults: () => void): FuzzSeedOutcome {
     try {
       runFaults();
       if (this.violation === null) this.checkRecovery();
@@ -119,7 +122,7 @@ class SeedRun {
     return this.outcome();
   }
 
-  injectFaults(chaos: Pick<FaultInjector, 'after'>, maxEvents: number, allows: (input: WorldInput) => boolean = () => true): void {
+  injectFaults(chaos: Pick<FaultInjector, 'after'>, maxEvents: number, allows: (input: SimulationInput) => boolean = () => true): void {
     const length =
       (maxEvents >> 2) + randomBelow(makeRandomStream(this.world.config.seed, 'search length'), maxEvents - (maxEvents >> 2) + 1);
     while (this.world.events < length && this.violation === null) {
@@ -133,7 +136,7 @@ class SeedRun {
   }
 
   /** Applies the inputs of another run at their recorded times. */
-  replayInputs(entries: readonly JournalEntry[]): void {
+  replayInputs(entries: readonly InputJournalEntry[]): void {
     for (const { at, input } of entries) {
       while (this.violation === null && (this.world.nextAt() ?? at) < at) this.step();
       if (this.violation === null) this.apply(input, at);
@@ -145,7 +148,7 @@ class SeedRun {
    * and waits for the replicas to converge.
    */
   checkRecovery(): void {
-    for (const input of recoveryInputs(this.world)) if (this.violation === null) this.apply(input);
+    for (const input of faultRepairInputs(this.world)) if (this.violation === null) this.apply(input);
     const before = new Map(this.world.sessions.map((s) => [s.id, s.acknowledged]));
     const loaded = this.world.sessions.filter((s) => s.client !== USER_CLIENT_ID && s.client - USER_CLIENT_ID <= this.world.config.clients);
     this.until(() => loaded.every((s) => s.acknowledged > before.get(s.id)!), 'clients do not get on, though the world is calm');
@@ -166,7 +169,7 @@ class SeedRun {
     this.violation = findHistoryViolation(this.history, this.world);
   }
 
-  outcome(): SeedOutcome {
+  outcome(): FuzzSeedOutcome {
     const { world, violation, failure, stuck } = this;
     const kind = violation !== null ? 'violation' : failure !== '' ? 'failed' : stuck !== '' ? 'stuck' : 'held';
     const why = violation?.says ?? (failure || stuck);
@@ -215,7 +218,7 @@ class SeedRun {
     return record;
   }
 
-  private apply(input: WorldInput, at = this.world.now): void {
+  private apply(input: SimulationInput, at = this.world.now): void {
     const { events } = this.world;
     this.journal.push({ event: events, at, input });
     this.observe(this.world.apply(input, at));
@@ -233,7 +236,7 @@ class SeedRun {
 /** Replays a journal with invariant checks, up to `events` events or the first violation. */
 export function replayRun(
   header: RunHeader,
-  journal: readonly JournalEntry[],
+  journal: readonly InputJournalEntry[],
   events: number,
 ): { readonly violation: Violation | null; readonly digest: number } {
   const world = makeAnyWorld(header);

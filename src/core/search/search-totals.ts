@@ -1,9 +1,9 @@
 import type { ProtocolName } from '../../protocols/catalog.ts';
-import type { SeedOutcome } from './run-seed.ts';
-import { searchSupportOf } from '../../protocols/search.ts';
+import type { FuzzSeedOutcome } from './run-seed.ts';
+import { bugSearchAdapterOf } from '../../protocols/search.ts';
 
 /** Running totals of a random search. Mutable. Totals from several processes can be merged. */
-export interface SearchTotals {
+export interface FuzzTotals {
   seeds: number;
   events: number;
   /** Number of faults and other inputs applied. */
@@ -15,10 +15,10 @@ export interface SearchTotals {
   /** Number of failing seeds and the lowest one, keyed by invariant, `stuck` or `failed`. */
   found: Record<string, { count: number; seed: number }>;
   /** The outcome of the lowest failing seed. */
-  worst: SeedOutcome | null;
+  worst: FuzzSeedOutcome | null;
 }
 
-export const emptySearchTotals = (): SearchTotals => ({
+export const emptyFuzzTotals = (): FuzzTotals => ({
   seeds: 0,
   events: 0,
   inputs: 0,
@@ -30,14 +30,14 @@ export const emptySearchTotals = (): SearchTotals => ({
 });
 
 /** Adds a seed's outcome. `broken` means that a rule is disabled; such a cluster may get stuck, so only violations count as failures. */
-export function addSeedOutcome(t: SearchTotals, o: SeedOutcome, broken: boolean): void {
+export function addSeedOutcome(t: FuzzTotals, o: FuzzSeedOutcome, broken: boolean): void {
   const failed = o.kind === 'violation' || (o.kind !== 'held' && !broken);
   const found = failed ? { [o.violation?.invariant ?? o.kind]: { count: 1, seed: o.seed } } : {};
   const { events, chosen, tried, coverage } = o;
   addTotals(t, { seeds: 1, events, inputs: o.journal.length, chosen, tried, coverage, found, worst: failed ? o : null });
 }
 
-function addTotals(all: SearchTotals, t: SearchTotals): void {
+function addTotals(all: FuzzTotals, t: FuzzTotals): void {
   all.seeds += t.seeds;
   all.events += t.events;
   all.inputs += t.inputs;
@@ -53,14 +53,14 @@ function add(to: Record<string, number>, more: Readonly<Record<string, number>>)
   for (const [name, n] of Object.entries(more)) to[name] = (to[name] ?? 0) + n;
 }
 
-export function mergeSearchTotals(totals: readonly SearchTotals[]): SearchTotals {
-  const all = emptySearchTotals();
+export function mergeFuzzTotals(totals: readonly FuzzTotals[]): FuzzTotals {
+  const all = emptyFuzzTotals();
   for (const t of totals) addTotals(all, t);
   return all;
 }
 
 /** Returns every coverage point with its hit count, rarest first. */
-export const coverageRarestFirst = (t: SearchTotals, protocol: ProtocolName): readonly (readonly [mark: string, count: number])[] =>
-  searchSupportOf({ protocol })
+export const coverageRarestFirst = (t: FuzzTotals, protocol: ProtocolName): readonly (readonly [mark: string, count: number])[] =>
+  bugSearchAdapterOf({ protocol })
     .coveragePoints.map((mark) => [mark, t.coverage[mark] ?? 0] as const)
     .sort((a, b) => a[1] - b[1]);

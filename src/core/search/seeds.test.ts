@@ -3,24 +3,24 @@
 import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../../base/tier-testing.ts';
 import { parseWorldConfig } from '../sim/config.ts';
-import { replayRun, runSeed, SEARCH_DEFAULTS, type SeedOutcome } from './run-seed.ts';
+import { replayRun, runFuzzSeed, DEFAULT_FUZZ_OPTIONS, type FuzzSeedOutcome } from './run-seed.ts';
 import { shrinkFailingRun } from './shrink.ts';
 
-const summary = (o: SeedOutcome): unknown => ({ seed: o.seed, kind: o.kind, why: o.why, violation: o.violation });
+const summary = (o: FuzzSeedOutcome): unknown => ({ seed: o.seed, kind: o.kind, why: o.why, violation: o.violation });
 
 describe('with all rules enabled', () => {
   for (const { seeds, label, tags } of seedRangesByTier({ quick: 30, slow: 150, soak: 600 }))
     it(`${label}: every invariant holds, every request is answered, the replicas converge`, { tags }, () => {
-      for (const seed of seeds) expect(summary(runSeed(seed))).toEqual({ seed, kind: 'held', why: '', violation: null });
+      for (const seed of seeds) expect(summary(runFuzzSeed(seed))).toEqual({ seed, kind: 'held', why: '', violation: null });
     });
 
   it('[M6] a leader that is removed while catching up yields to a member', () => {
-    expect(runSeed(25_692)).toMatchObject({ kind: 'held', why: '' });
+    expect(runFuzzSeed(25_692)).toMatchObject({ kind: 'held', why: '' });
   });
 
   it('the seeds exercise every invariant, inject many faults and choose many entries', { tags: ['slow'] }, () => {
-    const outcomes = Array.from({ length: 60 }, (_, i) => runSeed(i + 1));
-    const total = (of: (o: SeedOutcome) => number): number => outcomes.reduce((n, o) => n + of(o), 0);
+    const outcomes = Array.from({ length: 60 }, (_, i) => runFuzzSeed(i + 1));
+    const total = (of: (o: FuzzSeedOutcome) => number): number => outcomes.reduce((n, o) => n + of(o), 0);
     for (const id of ['I1', 'I2', 'I3', 'I4', 'I5', 'I6', 'I7', 'I8', 'I9'])
       expect(
         total((o) => o.tried[id]!),
@@ -38,21 +38,22 @@ describe('regression seeds', () => {
   // 109496: a read confirmed under a lease but never answered. 71588: the new members' leader has a lower ballot than the former members
   // promised. 77046: a removed node's promise is still needed, but it does not know the new member.
   it('satisfy all invariants', () => {
-    for (const seed of [10329, 17489, 19277, 62179, 65096, 71588, 77046, 109496]) expect(runSeed(seed).kind, `seed ${seed}`).toBe('held');
+    for (const seed of [10329, 17489, 19277, 62179, 65096, 71588, 77046, 109496])
+      expect(runFuzzSeed(seed).kind, `seed ${seed}`).toBe('held');
   });
 });
 
 describe('a seed outcome', () => {
   it('is the same for the same seed, and its journal replays to the same digest', () => {
     for (const seed of [3, 14, 159]) {
-      const outcome = runSeed(seed);
-      expect(runSeed(seed)).toEqual(outcome);
+      const outcome = runFuzzSeed(seed);
+      expect(runFuzzSeed(seed)).toEqual(outcome);
       expect(replayRun(outcome.header, outcome.journal, outcome.events)).toEqual({ violation: null, digest: outcome.digest });
     }
   });
 
   it('with a violation replays to it, and can be minimized while violating the same invariant', () => {
-    const outcome = runSeed(1, { ...SEARCH_DEFAULTS, switches: ['own-value'] });
+    const outcome = runFuzzSeed(1, { ...DEFAULT_FUZZ_OPTIONS, switches: ['own-value'] });
     const { header, journal, violation } = outcome;
     expect(violation).not.toBeNull();
     expect(replayRun(header, journal, outcome.events).violation).toEqual(violation);
@@ -64,7 +65,7 @@ describe('a seed outcome', () => {
 
   it('with a violation visible only in the full client history (I10) can also be minimized', () => {
     const only = ['I10'];
-    const { header, journal, violation } = runSeed(7, { ...SEARCH_DEFAULTS, switches: ['own-value'], only });
+    const { header, journal, violation } = runFuzzSeed(7, { ...DEFAULT_FUZZ_OPTIONS, switches: ['own-value'], only });
     expect(violation?.invariant).toBe('I10');
     const small = shrinkFailingRun({ header, journal, violation: violation!, only });
     expect(small.journal.length).toBeLessThan(journal.length);

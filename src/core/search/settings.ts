@@ -1,13 +1,13 @@
 // Setting changes during a search: random changes in the fault phase, and a reset to healthy values for recovery.
 import { randomBelow, pickRandom, type RandomStream } from '../../base/prng.ts';
 import { DEFAULT_CONFIG, type ConfigFieldName } from '../sim/config.ts';
-import type { WorldInput } from '../sim/inputs.ts';
+import type { SimulationInput } from '../sim/inputs.ts';
 import type { AnyWorld } from '../sim/world.ts';
 
 /** Returns a random setting change, within limits that let the run finish. */
-export function randomSettingInput(world: AnyWorld, s: RandomStream): WorldInput {
+export function randomConfigChangeInput(world: AnyWorld, s: RandomStream): SimulationInput {
   const micros = pickRandom(s, [1, 500, 5_000, 40_000]);
-  return pickRandom<() => WorldInput>(s, [
+  return pickRandom<() => SimulationInput>(s, [
     () => ({ kind: 'set', field: 'lossPpm', value: pickRandom(s, [0, 50_000, 300_000]) }),
     () => ({ kind: 'set', field: 'duplicatePpm', value: pickRandom(s, [0, 300_000]) }),
     () => ({ kind: 'set', field: 'delayMicros', value: pickRandom(s, [200, 5_000, 30_000]) }),
@@ -47,14 +47,14 @@ const RECOVERY_SETTINGS: readonly (readonly [ConfigFieldName, number | boolean |
 ];
 
 /** Returns the inputs that repair all faults: links healed, nodes running, fast disks, no message loss and a moderate load. */
-export function recoveryInputs(world: AnyWorld): readonly WorldInput[] {
+export function faultRepairInputs(world: AnyWorld): readonly SimulationInput[] {
   const slow = world.config.nodeSyncMicros.flatMap((m, i) => (m === null || m === undefined ? [] : [i + 1]));
   return [
     { kind: 'heal' },
-    ...RECOVERY_SETTINGS.map(([field, value]): WorldInput => ({ kind: 'set', field, value })),
-    ...slow.map((node): WorldInput => ({ kind: 'set-node-sync', node, micros: null })),
-    ...world.nodes.flatMap((n): WorldInput[] => (n.disk.full ? [{ kind: 'free-disk', node: n.id }] : [])),
-    ...world.nodes.flatMap((n): WorldInput[] =>
+    ...RECOVERY_SETTINGS.map(([field, value]): SimulationInput => ({ kind: 'set', field, value })),
+    ...slow.map((node): SimulationInput => ({ kind: 'set-node-sync', node, micros: null })),
+    ...world.nodes.flatMap((n): SimulationInput[] => (n.disk.full ? [{ kind: 'free-disk', node: n.id }] : [])),
+    ...world.nodes.flatMap((n): SimulationInput[] =>
       n.status === 'paused' ? [{ kind: 'resume', node: n.id }] : n.status === 'crashed' ? [{ kind: 'restart', node: n.id }] : [],
     ),
   ];

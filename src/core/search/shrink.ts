@@ -5,7 +5,7 @@ import { makeInvariantChecks, type InvariantChecks } from '../checks/invariant-c
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { AnyEventRecord, Violation } from '../sim/events.ts';
 import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
-import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
+import type { InputJournalEntry, RunHeader } from '../sim/inputs.ts';
 import { ClientHistory } from '../checks/linearizability/client-history.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { drainGenerator } from '../history/searching.ts';
@@ -14,7 +14,7 @@ import { findHistoryViolation } from './history-violation.ts';
 /** A run that ends in an invariant violation. Immutable. */
 export interface FailingRun {
   readonly header: RunHeader;
-  readonly journal: readonly JournalEntry[];
+  readonly journal: readonly InputJournalEntry[];
   readonly violation: Violation;
   /** The invariant filter of the search that found the run. If set, only these invariants end the run. */
   readonly only?: readonly string[];
@@ -135,7 +135,7 @@ const OFF_VALUES: Partial<WorldConfig> = { jitterMicros: 0, syncJitterPercent: 0
 // Replays a reduced run. Returns that run only if it violates the same invariant no later than event `latest`.
 function tryCandidate(
   header: RunHeader,
-  journal: readonly JournalEntry[],
+  journal: readonly InputJournalEntry[],
   best: FailingRun,
   budget: Budget,
   latest = best.violation.event,
@@ -162,12 +162,12 @@ class Replay {
   readonly history = new ClientHistory();
   violation: Violation | null = null;
   private readonly checks: InvariantChecks;
-  private readonly done: JournalEntry[] = [];
-  private readonly journal: readonly JournalEntry[];
+  private readonly done: InputJournalEntry[] = [];
+  private readonly journal: readonly InputJournalEntry[];
   private next = 0;
   private readonly only: readonly string[] | undefined;
 
-  constructor(header: RunHeader, journal: readonly JournalEntry[], only: readonly string[] | undefined) {
+  constructor(header: RunHeader, journal: readonly InputJournalEntry[], only: readonly string[] | undefined) {
     this.only = only;
     this.world = makeAnyWorld(header);
     this.checks = makeInvariantChecks(this.world);

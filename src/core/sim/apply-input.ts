@@ -8,21 +8,21 @@ import { sendNewRequest } from './clients.ts';
 import { validateConfigField, type WorldConfig, type ConfigFieldName } from './config.ts';
 import { CONFIG_FIELDS } from './fields.ts';
 import { crashDisk, makeDisk } from './disk.ts';
-import { EVENT_RANK } from './event-queue.ts';
+import { EVENT_TIE_BREAK_ORDER } from './event-queue.ts';
 import type { Flight } from './events.ts';
-import type { MessageInput, WorldInput } from './inputs.ts';
+import type { InFlightMessageAction, SimulationInput } from './inputs.ts';
 import { stepNodeAndRunEffects, rescheduleDeferredEvents, stallSync } from './node-host.ts';
 import type { AnyProtocol } from './protocol.ts';
 import { bootNode, makeSimNode, nodeSettingsOf, type SimNode } from './sim-node.ts';
 import type { AnyWorld } from './world.ts';
 import { nodeStateReaderOf } from './reader.ts';
-import { protocolTextsOf } from '../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 
 /** Maximum manual message delay or disk stall: ten minutes. */
 const MAX_DELAY_MICROS: Micros = 600_000_000;
 
 /** Applies the input and returns the address of the node or client that the event is attributed to. */
-export function applyWorldInput(world: AnyWorld, input: WorldInput): Address {
+export function applyWorldInput(world: AnyWorld, input: SimulationInput): Address {
   const rejection = validateInput(world, input);
   return rejection === null ? dispatchInput(world, input) : refuse(world, rejection, 'node' in input ? input.node : 0);
 }
@@ -33,7 +33,7 @@ function refuse(world: AnyWorld, why: string, actor: Address = 0): Address {
   return actor;
 }
 
-function dispatchInput(world: AnyWorld, input: WorldInput): Address {
+function dispatchInput(world: AnyWorld, input: SimulationInput): Address {
   switch (input.kind) {
     case 'set':
       return setField(world, input.field, input.value);
@@ -68,7 +68,7 @@ function dispatchInput(world: AnyWorld, input: WorldInput): Address {
   }
 }
 
-function validateInput(world: AnyWorld, input: WorldInput): string | null {
+function validateInput(world: AnyWorld, input: SimulationInput): string | null {
   const ids = world.nodes.map((n) => n.id);
   const unknownNode = referencedNodes(input).find((n) => !ids.includes(n));
   if (unknownNode !== undefined) return `There is no n${unknownNode}; expected ${ids.map(formatAddress).join(', ')}.`;
@@ -122,7 +122,7 @@ function validateDelay(noun: string, micros: Micros): string | null {
 const requireCrashed = (world: AnyWorld, node: NodeId): string | null =>
   world.node(node).status === 'crashed' ? null : `n${node} is ${world.node(node).status}; expected it to be crashed.`;
 
-function referencedNodes(input: WorldInput): readonly NodeId[] {
+function referencedNodes(input: SimulationInput): readonly NodeId[] {
   if ('node' in input) return [input.node];
   if (input.kind === 'transfer') return [input.to];
   if (input.kind === 'partition') return input.groups.flat();
@@ -145,7 +145,7 @@ function setNodeSync(world: AnyWorld, node: NodeId, micros: Micros | null): Addr
   return node;
 }
 
-type SingleNodeInput = Exclude<Extract<WorldInput, { node: NodeId }>, { kind: 'set-node-sync' | 'isolate' }>;
+type SingleNodeInput = Exclude<Extract<SimulationInput, { node: NodeId }>, { kind: 'set-node-sync' | 'isolate' }>;
 
 function applyNodeInput(world: AnyWorld, input: SingleNodeInput, n: SimNode<AnyProtocol>): Address {
   switch (input.kind) {
@@ -221,7 +221,10 @@ function powerFailure(world: AnyWorld): Address {
   return 0;
 }
 
-function applyLinkInput(world: AnyWorld, input: Extract<WorldInput, { kind: 'partition' | 'cut' | 'mend' | 'isolate' | 'heal' }>): Address {
+function applyLinkInput(
+  world: AnyWorld,
+  input: Extract<SimulationInput, { kind: 'partition' | 'cut' | 'mend' | 'isolate' | 'heal' }>,
+): Address {
   const { network } = world;
   const ids = world.nodes.map((n) => n.id);
   switch (input.kind) {
@@ -243,7 +246,7 @@ function applyLinkInput(world: AnyWorld, input: Extract<WorldInput, { kind: 'par
   }
 }
 
-function applyFlightInput(world: AnyWorld, input: MessageInput): Address {
+function applyFlightInput(world: AnyWorld, input: InFlightMessageAction): Address {
   const flight = world.agenda.takeFlight(input.flight);
   if (flight === undefined) return refuse(world, `Message ${input.flight} is not under way any more.`);
   switch (input.kind) {
@@ -262,7 +265,7 @@ function applyFlightInput(world: AnyWorld, input: MessageInput): Address {
       break;
     case 'deliver':
       // Deliver before any other message that arrives at this instant.
-      world.launch(withArrivalAt(flight, world.now), EVENT_RANK.local);
+      world.launch(withArrivalAt(flight, world.now), EVENT_TIE_BREAK_ORDER.local);
       break;
     default:
       assertNever(input);
@@ -303,7 +306,10 @@ function addNode(world: AnyWorld): Address {
   return id;
 }
 
-function sendToLeader(world: AnyWorld, input: Extract<WorldInput, { kind: 'transfer' | 'reconfigure' | 'cancel-reconfigure' }>): Address {
+function sendToLeader(
+  world: AnyWorld,
+  input: Extract<SimulationInput, { kind: 'transfer' | 'reconfigure' | 'cancel-reconfigure' }>,
+): Address {
   const leader = likelyLeader(world, 0);
   if (leader === 0) {
     const what = input.kind === 'transfer' ? 'a leadership transfer' : 'a change of members';
@@ -344,9 +350,9 @@ function likelyLeader(world: AnyWorld, fallback: NodeId): NodeId {
 }
 
 // Rule E10: validates the `round` and `proposer` options of a campaign input.
-function validateCampaign(world: AnyWorld, input: WorldInput): string | null {
+function validateCampaign(world: AnyWorld, input: SimulationInput): string | null {
   if (input.kind !== 'campaign' || (input.round === undefined && input.proposer === undefined)) return null;
   const seen = nodeStateReaderOf(world).highestRound?.(world.node(input.node).node);
-  if (seen === undefined) return `${protocolTextsOf(world.config).title} has no ballots and no proposers; expected a plain time-out.`;
+  if (seen === undefined) return `${protocolUiTextsOf(world.config).title} has no ballots and no proposers; expected a plain time-out.`;
   return (input.round ?? Infinity) > seen ? null : `n${input.node} has seen ballot ${seen}; expected a higher number.`;
 }

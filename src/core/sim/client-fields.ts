@@ -1,9 +1,9 @@
 // The client section of the configuration field table in `fields.ts`.
-import { choiceField, countField, microsField, percentField, type ConfigFieldSpec } from './field-spec.ts';
+import { enumFieldSpec, countFieldSpec, microsFieldSpec, percentFieldSpec, type ConfigFieldSpec } from './field-spec.ts';
 
 export const CLIENT_FIELDS = {
   load: {
-    ...choiceField(['closed', 'open'], 'closed'),
+    ...enumFieldSpec(['closed', 'open'], 'closed'),
     option: 'load',
     label: 'Load',
     does: 'Closed: a client waits for a reply before its next command. Open: clients send at a set rate, without waiting for replies.',
@@ -11,7 +11,7 @@ export const CLIENT_FIELDS = {
     group: 'clients',
   },
   openPerSecond: {
-    ...countField(1, 100_000, 20),
+    ...countFieldSpec(1, 100_000, 20),
     option: 'rate',
     label: 'Open load, commands/s',
     does: 'The average number of commands that each client sends per second under open load.',
@@ -19,7 +19,7 @@ export const CLIENT_FIELDS = {
     group: 'clients',
   },
   readMode: {
-    ...choiceField(['log', 'quorum', 'leader-lease', 'follower-lease', 'stale'], 'log'),
+    ...enumFieldSpec(['log', 'quorum', 'leader-lease', 'follower-lease', 'stale'], 'log'),
     option: 'read-mode',
     label: 'How reads are answered',
     does: 'Reads go through the log, or are served by the leader after a quorum check, under a leader or follower lease, or immediately (possibly stale).',
@@ -28,7 +28,7 @@ export const CLIENT_FIELDS = {
     part: 'Reads and keys',
   },
   hotPercent: {
-    ...percentField(100, 0),
+    ...percentFieldSpec(100, 0),
     option: 'hot',
     label: 'Hot key',
     does: 'The percentage of commands sent to the first key. The rest use a random key.',
@@ -37,7 +37,7 @@ export const CLIENT_FIELDS = {
     part: 'Reads and keys',
   },
   clients: {
-    ...countField(0, 32, 2),
+    ...countFieldSpec(0, 32, 2),
     option: 'clients',
     label: 'Clients',
     does: 'The number of clients that send commands.',
@@ -45,7 +45,7 @@ export const CLIENT_FIELDS = {
     group: 'clients',
   },
   thinkMicros: {
-    ...microsField(0, 10_000_000, 20_000),
+    ...microsFieldSpec(0, 10_000_000, 20_000),
     option: 'think',
     label: 'Think time',
     does: 'How long a client waits after a reply before sending its next command.',
@@ -53,7 +53,7 @@ export const CLIENT_FIELDS = {
     group: 'clients',
   },
   clientTimeoutMicros: {
-    ...microsField(5_000, 60_000_000, 400_000),
+    ...microsFieldSpec(5_000, 60_000_000, 400_000),
     option: 'client-timeout',
     label: 'Client time-out',
     does: 'How long a client waits for a reply before retrying the request on another node.',
@@ -61,7 +61,7 @@ export const CLIENT_FIELDS = {
     group: 'clients',
   },
   readPercent: {
-    ...percentField(100, 20),
+    ...percentFieldSpec(100, 20),
     option: 'reads',
     label: 'Reads',
     does: 'The percentage of client commands that are reads.',
@@ -70,7 +70,7 @@ export const CLIENT_FIELDS = {
     part: 'Reads and keys',
   },
   keys: {
-    ...countField(1, 26, 4),
+    ...countFieldSpec(1, 26, 4),
     option: 'keys',
     label: 'Keys',
     does: 'The number of distinct keys that clients use.',

@@ -24,7 +24,7 @@ export const DEFAULT_CONFIG = {
 } as unknown as WorldConfig;
 
 /** Time for a battery-backed cache to make a record durable, without waiting for the disk behind it. */
-export const BATTERY_CACHE_MICROS: Micros = 50;
+export const BATTERY_CACHE_SYNC_MICROS: Micros = 50;
 
 /** Returns the members of a new cluster: IDs 1 to `nodes`. */
 export const initialMembers = (nodes: number): readonly NodeId[] => Array.from({ length: nodes }, (_, i) => i + 1);

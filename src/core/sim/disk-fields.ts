@@ -1,9 +1,17 @@
 // The disk section of the configuration field table in `fields.ts`.
-import { choiceField, countField, flagField, microsField, percentField, partsPerMillionField, type ConfigFieldSpec } from './field-spec.ts';
+import {
+  enumFieldSpec,
+  countFieldSpec,
+  booleanFieldSpec,
+  microsFieldSpec,
+  percentFieldSpec,
+  ppmFieldSpec,
+  type ConfigFieldSpec,
+} from './field-spec.ts';
 
 export const DISK_FIELDS = {
   syncMicros: {
-    ...microsField(1, 5_000_000, 1_000),
+    ...microsFieldSpec(1, 5_000_000, 1_000),
     option: 'sync',
     label: 'Sync latency, all nodes',
     does: 'The base latency of a sync, excluding transfer time. NVMe with power-loss protection about 0.1 ms, other SSDs 1 ms or more, spinning disk 5–10 ms.',
@@ -11,7 +19,7 @@ export const DISK_FIELDS = {
     group: 'disks',
   },
   diskKibPerSecond: {
-    ...countField(0, 10_000_000, 500_000),
+    ...countFieldSpec(0, 10_000_000, 500_000),
     option: 'disk-throughput',
     label: 'Disk throughput, KiB/s',
     does: 'The disk’s read and write rate (0: no limit). A large checkpoint delays votes. Spinning disk about 250,000, SATA SSD 500,000, NVMe 2,000,000.',
@@ -22,7 +30,7 @@ export const DISK_FIELDS = {
     added: { version: 4, before: 0 },
   },
   replayMicros: {
-    ...microsField(0, 100_000, 4),
+    ...microsFieldSpec(0, 100_000, 4),
     option: 'replay',
     label: 'To replay a record',
     does: 'CPU time to replay one log record after a restart. A node receives no messages until it has replayed its whole log.',
@@ -32,7 +40,7 @@ export const DISK_FIELDS = {
     added: { version: 4, before: 0 },
   },
   syncJitterPercent: {
-    ...percentField(95, 10),
+    ...percentFieldSpec(95, 10),
     option: 'sync-jitter',
     label: 'Sync jitter',
     does: 'The maximum random variation in sync latency, in either direction.',
@@ -41,7 +49,7 @@ export const DISK_FIELDS = {
     part: 'Jitter and stalls',
   },
   groupSize: {
-    ...countField(1, 256, 1),
+    ...countFieldSpec(1, 256, 1),
     option: 'group',
     label: 'Group commit, records',
     does: 'A sync starts when this many records are pending (1: as soon as the disk is idle).',
@@ -49,7 +57,7 @@ export const DISK_FIELDS = {
     group: 'disks',
   },
   groupMicros: {
-    ...microsField(0, 1_000_000, 2_000),
+    ...microsFieldSpec(0, 1_000_000, 2_000),
     option: 'group-time',
     label: 'Group commit, time',
     does: 'The maximum delay between writing the first record of a group and starting its sync.',
@@ -57,7 +65,7 @@ export const DISK_FIELDS = {
     group: 'disks',
   },
   syncPolicy: {
-    ...choiceField(['group', 'each', 'early', 'background'], 'group'),
+    ...enumFieldSpec(['group', 'each', 'early', 'background'], 'group'),
     option: 'sync-policy',
     label: 'Sync policy',
     does: 'Group: one sync for all pending records. Each: one sync per record. Early: reply before the sync (unsafe). Background: reply immediately and sync periodically (unsafe).',
@@ -65,7 +73,7 @@ export const DISK_FIELDS = {
     group: 'disks',
   },
   battery: {
-    ...flagField(false),
+    ...booleanFieldSpec(false),
     option: 'battery',
     label: 'Battery-backed cache',
     does: 'A sync takes 0.05 ms. Synced records are durable unless the battery fails.',
@@ -73,7 +81,7 @@ export const DISK_FIELDS = {
     group: 'disks',
   },
   stallPpm: {
-    ...partsPerMillionField(0),
+    ...ppmFieldSpec(0),
     option: 'stalls',
     label: 'Stalls',
     does: 'The percentage of syncs that stall.',
@@ -82,7 +90,7 @@ export const DISK_FIELDS = {
     part: 'Jitter and stalls',
   },
   stallMicros: {
-    ...microsField(0, 10_000_000, 100_000),
+    ...microsFieldSpec(0, 10_000_000, 100_000),
     option: 'stall-time',
     label: 'Length of a stall',
     does: 'The extra time that a stalled sync takes.',

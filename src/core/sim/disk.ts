@@ -4,7 +4,7 @@ import { ChunkedArray } from '../../base/chunked-array.ts';
 import { randomBelow, randomBetween, randomChance, type RandomStream } from '../../base/prng.ts';
 import type { EventNumber, Lsn, Micros, Slot } from '../../base/units.ts';
 import { sessionIndexOf } from '../../protocols/common/entry.ts';
-import { BATTERY_CACHE_MICROS, type WorldConfig } from './config.ts';
+import { BATTERY_CACHE_SYNC_MICROS, type WorldConfig } from './config.ts';
 import type { DiskRow } from './inputs.ts';
 import type { AnyProtocol, OutgoingMessage, Protocol } from './protocol.ts';
 import { transferMicros } from './sizes.ts';
@@ -91,7 +91,7 @@ export function holdUntilSync<P extends AnyProtocol>(disk: SimDisk<P>, sends: re
 }
 
 /** Returns whether a sync should start 'now', at the group commit deadline ('later'), or not at all ('no'). */
-export function syncReadiness(disk: AnyDisk, config: WorldConfig): 'now' | 'later' | 'no' {
+export function decideWhenToSync(disk: AnyDisk, config: WorldConfig): 'now' | 'later' | 'no' {
   if (disk.sync !== null || !disk.wanted || disk.durable === disk.rows.length) return 'no';
   if (config.syncPolicy === 'each') return 'now';
   if (config.syncPolicy === 'background') return 'later';
@@ -114,7 +114,7 @@ export function beginSync(disk: AnyDisk, config: WorldConfig, now: Micros, laten
 }
 
 /** Completes the sync. Returns the number of synced rows and the released messages. */
-export function endSync<P extends AnyProtocol>(
+export function completeDiskSync<P extends AnyProtocol>(
   disk: SimDisk<P>,
 ): { readonly rows: number; readonly released: readonly OutgoingMessage<P>[] } {
   const { covers } = disk.sync!;
@@ -130,16 +130,16 @@ export function endSync<P extends AnyProtocol>(
 }
 
 /** Draws the duration of the next sync: the node's latency with jitter, plus the transfer time. */
-export function drawSyncLatency(rules: AnyRules, disk: AnyDisk, config: WorldConfig, node: number, stream: RandomStream): Micros {
+export function sampleSyncLatency(rules: AnyRules, disk: AnyDisk, config: WorldConfig, node: number, stream: RandomStream): Micros {
   const base = config.nodeSyncMicros[node - 1] ?? config.syncMicros;
   const spread = Math.floor((base * config.syncJitterPercent) / 100);
   const latency = randomBetween(stream, base - spread, base + spread);
-  if (config.battery) return BATTERY_CACHE_MICROS;
+  if (config.battery) return BATTERY_CACHE_SYNC_MICROS;
   return latency + Math.floor(transferMicros(bytesOf(rules, disk, disk.durable, rowsInNextSync(disk, config)), config.diskKibPerSecond));
 }
 
 /** Returns the time that a node needs to read and replay its entire disk. */
-export function recoveryMicros(rules: AnyRules, disk: AnyDisk, config: WorldConfig): Micros {
+export function diskReplayMicros(rules: AnyRules, disk: AnyDisk, config: WorldConfig): Micros {
   const rows = disk.rows.length;
   return Math.floor(transferMicros(bytesOf(rules, disk, 0, rows), config.diskKibPerSecond)) + rows * config.replayMicros;
 }

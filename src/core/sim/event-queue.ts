@@ -25,7 +25,7 @@ export interface ScheduledEvent<P extends AnyProtocol> {
 }
 
 /** Rule T3: order of simultaneous events: disk syncs, then messages from a node to itself, then all other events. */
-export const EVENT_RANK = { sync: 0, local: 1, other: 2 } as const;
+export const EVENT_TIE_BREAK_ORDER = { sync: 0, local: 1, other: 2 } as const;
 
 export class EventQueue<P extends AnyProtocol> {
   private queue = new Heap<ScheduledEvent<P>>();
@@ -83,7 +83,7 @@ export class EventQueue<P extends AnyProtocol> {
       this.queue.pop();
       if (live === 'later' && s.what.kind === 'timer') {
         const t = world.node(s.what.node).timers.get(s.what.timer)!;
-        t.tag = this.schedule(t.dueAt, EVENT_RANK.other, t.cause, s.what);
+        t.tag = this.schedule(t.dueAt, EVENT_TIE_BREAK_ORDER.other, t.cause, s.what);
         t.queuedAt = t.dueAt;
       }
     }

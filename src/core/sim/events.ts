@@ -3,7 +3,7 @@
 import type { Address, ClientId, EventNumber, Lsn, Micros, NodeId, SessionId } from '../../base/units.ts';
 import type { Operation, OperationResult } from '../../protocols/common/entry.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
-import type { DiskRow, WorldInput } from './inputs.ts';
+import type { DiskRow, SimulationInput } from './inputs.ts';
 import type { AnyProtocol } from './protocol.ts';
 
 /** An in-flight message. */
@@ -38,7 +38,7 @@ export type EventTrigger<P extends AnyProtocol> =
   | { readonly kind: 'timer'; readonly node: NodeId; readonly timer: P['timer'] }
   /** A client sends its next command, retries after a timeout, or retries after finding no leader. */
   | { readonly kind: 'client'; readonly client: ClientId; readonly session: SessionId; readonly what: 'next' | 'timeout' | 'retry' }
-  | { readonly kind: 'input'; readonly input: WorldInput };
+  | { readonly kind: 'input'; readonly input: SimulationInput };
 
 interface RequestId {
   readonly client: ClientId;
@@ -111,6 +111,6 @@ export interface Violation {
 
 /** An event record of either protocol, for protocol-independent code. */
 export type AnyEventRecord = EventRecord<AnyProtocol>;
-export type AnyFlight = Flight<AnyProtocol>;
+export type AnyInFlightMessage = Flight<AnyProtocol>;
 export type AnyMessage = AnyProtocol['message'];
-export type AnyProtocolNote = AnyProtocol['note'];
+export type AnyProtocolDecision = AnyProtocol['note'];

@@ -55,12 +55,12 @@ const numberField =
   (unit: NumberFieldSpec['unit']) =>
   (min: number, max: number, initial: number): NumberFieldSpec => ({ type: 'number', unit, min, max, initial });
 
-export const microsField = numberField('µs');
-export const countField = numberField('');
-export const partsPerMillionField = (initial: number, max = 900_000): NumberFieldSpec => numberField('ppm')(0, max, initial);
-export const percentField = (max: number, initial: number): NumberFieldSpec => numberField('%')(0, max, initial);
-export const flagField = (initial: boolean): FlagField => ({ type: 'flag', initial });
+export const microsFieldSpec = numberField('µs');
+export const countFieldSpec = numberField('');
+export const ppmFieldSpec = (initial: number, max = 900_000): NumberFieldSpec => numberField('ppm')(0, max, initial);
+export const percentFieldSpec = (max: number, initial: number): NumberFieldSpec => numberField('%')(0, max, initial);
+export const booleanFieldSpec = (initial: boolean): FlagField => ({ type: 'flag', initial });
 
-export function choiceField<const Choice extends string>(choices: readonly Choice[], initial: NoInfer<Choice>): ChoiceField<Choice> {
+export function enumFieldSpec<const Choice extends string>(choices: readonly Choice[], initial: NoInfer<Choice>): ChoiceField<Choice> {
   return { type: 'choice', choices, initial };
 }

@@ -2,14 +2,14 @@
 // world (as a journaled input). All other code that depends on the fields is derived from this table.
 import { CLIENT_FIELDS } from './client-fields.ts';
 import { DISK_FIELDS } from './disk-fields.ts';
-import { choiceField, countField, flagField, microsField, partsPerMillionField, type ConfigFieldSpec } from './field-spec.ts';
+import { enumFieldSpec, countFieldSpec, booleanFieldSpec, microsFieldSpec, ppmFieldSpec, type ConfigFieldSpec } from './field-spec.ts';
 import { QUORUM_FIELDS } from './quorum-fields.ts';
 import { REGION_FIELDS } from './region-fields.ts';
 import { DEFAULT_PROTOCOL, protocolNames } from '../../protocols/catalog.ts';
 
 const FIELD_TABLE = {
   seed: {
-    ...countField(0, 4_294_967_295, 42),
+    ...countFieldSpec(0, 4_294_967_295, 42),
     option: 'seed',
     label: 'Seed',
     does: 'Determines every random choice in the run.',
@@ -17,7 +17,7 @@ const FIELD_TABLE = {
     group: 'cluster',
   },
   protocol: {
-    ...choiceField(protocolNames(), DEFAULT_PROTOCOL),
+    ...enumFieldSpec(protocolNames(), DEFAULT_PROTOCOL),
     option: 'protocol',
     label: 'Protocol',
     does: 'The consensus protocol. The network, disks, clients and faults are the same for every protocol.',
@@ -26,14 +26,14 @@ const FIELD_TABLE = {
     added: { version: 4 },
   },
   nodes: {
-    ...countField(1, 9, 5),
+    ...countFieldSpec(1, 9, 5),
     label: 'Nodes',
     does: 'The number of nodes in the cluster. By default, a quorum is a majority of the nodes.',
     live: false,
     group: 'cluster',
   },
   election: {
-    ...choiceField(['eager', 'lazy', 'basic', 'ble'], 'eager'),
+    ...enumFieldSpec(['eager', 'lazy', 'basic', 'ble'], 'eager'),
     option: 'election',
     label: 'Election',
     does: 'Eager: a follower starts an election when it times out. Lazy: the first request starts Phase 1. Basic: every command runs both phases. BLE (ballot leader election): the quorum-connected node with the highest ballot leads.',
@@ -41,7 +41,7 @@ const FIELD_TABLE = {
     group: 'cluster',
   },
   electionTimeoutMicros: {
-    ...microsField(5_000, 10_000_000, 200_000),
+    ...microsFieldSpec(5_000, 10_000_000, 200_000),
     option: 'timeout',
     label: 'Election time-out',
     does: 'T: a follower starts an election after a random time between T and 2T without hearing from a leader.',
@@ -49,7 +49,7 @@ const FIELD_TABLE = {
     group: 'cluster',
   },
   preVote: {
-    ...flagField(true),
+    ...booleanFieldSpec(true),
     option: 'pre-vote',
     label: 'Pre-vote',
     does: 'Before starting an election, a node checks that a quorum would promise. Off: a node that receives no messages keeps deposing leaders.',
@@ -59,7 +59,7 @@ const FIELD_TABLE = {
     added: { version: 4, before: false },
   },
   checkQuorum: {
-    ...flagField(true),
+    ...booleanFieldSpec(true),
     option: 'check-quorum',
     label: 'Check quorum',
     does: 'A leader steps down after 2T without replies from a quorum. Off: a leader that can send but not receive stays leader indefinitely.',
@@ -70,7 +70,7 @@ const FIELD_TABLE = {
   },
   ...QUORUM_FIELDS,
   heartbeatMicros: {
-    ...microsField(1_000, 5_000_000, 50_000),
+    ...microsFieldSpec(1_000, 5_000_000, 50_000),
     option: 'heartbeat',
     label: 'Heartbeat',
     does: 'The interval between the leader’s heartbeats.',
@@ -78,7 +78,7 @@ const FIELD_TABLE = {
     group: 'cluster',
   },
   resendMicros: {
-    ...microsField(2_000, 10_000_000, 60_000),
+    ...microsFieldSpec(2_000, 10_000_000, 60_000),
     option: 'resend',
     label: 'Send again after',
     does: 'How long a node waits for a reply before resending a message.',
@@ -86,7 +86,7 @@ const FIELD_TABLE = {
     group: 'cluster',
   },
   catchUpMicros: {
-    ...microsField(1_000, 10_000_000, 25_000),
+    ...microsFieldSpec(1_000, 10_000_000, 25_000),
     option: 'catch-up',
     label: 'Ask after',
     does: 'How long a follower waits for a missing chosen entry before requesting it.',
@@ -94,7 +94,7 @@ const FIELD_TABLE = {
     group: 'cluster',
   },
   window: {
-    ...countField(1, 64, 8),
+    ...countFieldSpec(1, 64, 8),
     option: 'window',
     label: 'Window',
     does: 'The maximum number of slots in flight beyond the leader’s commit index.',
@@ -102,7 +102,7 @@ const FIELD_TABLE = {
     group: 'cluster',
   },
   alpha: {
-    ...countField(1, 64, 8),
+    ...countFieldSpec(1, 64, 8),
     option: 'alpha',
     label: 'Members’ window, α',
     does: 'A new configuration takes effect α slots after its own slot. The leader proposes at most α slots beyond the commit index.',
@@ -110,7 +110,7 @@ const FIELD_TABLE = {
     group: 'cluster',
   },
   batchSize: {
-    ...countField(1, 64, 1),
+    ...countFieldSpec(1, 64, 1),
     option: 'batch',
     label: 'Batch, commands',
     does: 'The maximum number of commands in one log entry.',
@@ -119,7 +119,7 @@ const FIELD_TABLE = {
     part: 'Batching',
   },
   batchMicros: {
-    ...microsField(0, 1_000_000, 0),
+    ...microsFieldSpec(0, 1_000_000, 0),
     option: 'batch-time',
     label: 'Batch, time',
     does: 'How long the leader waits for a batch to fill.',
@@ -129,7 +129,7 @@ const FIELD_TABLE = {
     zero: 'no wait',
   },
   checkpointEvery: {
-    ...countField(0, 100_000, 50),
+    ...countFieldSpec(0, 100_000, 50),
     option: 'checkpoint',
     label: 'Checkpoint every',
     does: 'The number of applied slots between checkpoints (0: never).',
@@ -139,7 +139,7 @@ const FIELD_TABLE = {
     zero: 'never',
   },
   checkpointPolicy: {
-    ...choiceField(['own', 'coordinated'], 'own'),
+    ...enumFieldSpec(['own', 'coordinated'], 'own'),
     option: 'checkpoint-policy',
     label: 'Whose checkpoint',
     does: 'Own: each node checkpoints and truncates its log independently. Coordinated: the leader picks the slot and tells nodes when to truncate (not in Basic mode, which has no stable leader).',
@@ -148,7 +148,7 @@ const FIELD_TABLE = {
     part: 'Checkpoints',
   },
   checkpointMode: {
-    ...choiceField(['blocking', 'background', 'idle'], 'background'),
+    ...enumFieldSpec(['blocking', 'background', 'idle'], 'background'),
     option: 'checkpoint-mode',
     label: 'How it is taken',
     does: 'Blocking: the node pauses while it serialises its state. Background: the node keeps running and writes a copy. Idle: like Background, but waits until no entries are being applied.',
@@ -157,7 +157,7 @@ const FIELD_TABLE = {
     part: 'Checkpoints',
   },
   serialiseMicrosPerKib: {
-    ...microsField(0, 1_000_000, 1_000),
+    ...microsFieldSpec(0, 1_000_000, 1_000),
     option: 'serialise',
     label: 'Serialising 1 KiB',
     does: 'The time to serialise or install 1 KiB of a checkpoint.',
@@ -166,7 +166,7 @@ const FIELD_TABLE = {
     part: 'Checkpoints',
   },
   checkpointWaitMicros: {
-    ...microsField(1_000, 60_000_000, 400_000),
+    ...microsFieldSpec(1_000, 60_000_000, 400_000),
     option: 'checkpoint-wait',
     label: 'Waits at most',
     does: 'Coordinated: how long the leader waits for slow nodes before truncating with only a quorum. Idle: the maximum delay of a checkpoint.',
@@ -175,7 +175,7 @@ const FIELD_TABLE = {
     part: 'Checkpoints',
   },
   leaseMicros: {
-    ...microsField(0, 10_000_000, 0),
+    ...microsFieldSpec(0, 10_000_000, 0),
     option: 'lease',
     label: 'Leader lease',
     does: 'How long an acknowledged heartbeat blocks other candidates, so that the leader can serve reads locally (0: no leases).',
@@ -185,7 +185,7 @@ const FIELD_TABLE = {
     zero: 'none',
   },
   followerLeaseMicros: {
-    ...microsField(0, 10_000_000, 0),
+    ...microsFieldSpec(0, 10_000_000, 0),
     option: 'follower-lease',
     label: 'Follower lease',
     does: 'How long a follower can serve reads after the leader grants it a lease (0: none).',
@@ -195,7 +195,7 @@ const FIELD_TABLE = {
     zero: 'none',
   },
   driftPpm: {
-    ...partsPerMillionField(0, 500_000),
+    ...ppmFieldSpec(0, 500_000),
     option: 'drift',
     label: 'Clock drift',
     does: 'The maximum clock rate error, ε. Each node gets a random rate within this bound, and leases allow for the error.',
@@ -204,7 +204,7 @@ const FIELD_TABLE = {
     part: 'Leases and clocks',
   },
   clockOffsetMicros: {
-    ...microsField(0, 60_000_000, 0),
+    ...microsFieldSpec(0, 60_000_000, 0),
     option: 'clock-offset',
     label: 'Clock offset',
     does: 'The maximum initial difference between clocks. The protocol does not depend on synchronised clocks.',
@@ -213,7 +213,7 @@ const FIELD_TABLE = {
     part: 'Leases and clocks',
   },
   receiveMicros: {
-    ...microsField(0, 100_000, 0),
+    ...microsFieldSpec(0, 100_000, 0),
     option: 'receive',
     label: 'To handle a message',
     does: 'CPU time per message received. A node handles one message at a time.',
@@ -222,7 +222,7 @@ const FIELD_TABLE = {
     part: 'Processor',
   },
   sendMicros: {
-    ...microsField(0, 100_000, 0),
+    ...microsFieldSpec(0, 100_000, 0),
     option: 'send',
     label: 'To send a message',
     does: 'CPU time per message sent.',
@@ -231,7 +231,7 @@ const FIELD_TABLE = {
     part: 'Processor',
   },
   delayShape: {
-    ...choiceField(['uniform', 'heavy'], 'uniform'),
+    ...enumFieldSpec(['uniform', 'heavy'], 'uniform'),
     option: 'delay-shape',
     label: 'Shape of delays',
     does: 'Uniform: delays vary only by the jitter. Heavy: most messages are fast, but one in sixteen takes many times longer.',
@@ -240,7 +240,7 @@ const FIELD_TABLE = {
     part: 'Bandwidth and order',
   },
   bandwidthKibPerSecond: {
-    ...countField(0, 10_000_000, 0),
+    ...countFieldSpec(0, 10_000_000, 0),
     option: 'bandwidth',
     label: 'Bandwidth, KiB/s',
     does: 'The bandwidth of each link (0: no limit). Messages queue on the link, so a large checkpoint delays later messages.',
@@ -250,7 +250,7 @@ const FIELD_TABLE = {
     zero: 'no limit',
   },
   cardKibPerSecond: {
-    ...countField(0, 10_000_000, 0),
+    ...countFieldSpec(0, 10_000_000, 0),
     option: 'card',
     label: 'Network card, KiB/s',
     does: 'A node’s total outgoing bandwidth (0: no limit). The leader sends every command to all followers, so its card saturates first.',
@@ -261,7 +261,7 @@ const FIELD_TABLE = {
     added: { version: 4, before: 0 },
   },
   delayMicros: {
-    ...microsField(10, 5_000_000, 10_000),
+    ...microsFieldSpec(10, 5_000_000, 10_000),
     option: 'delay',
     label: 'Delay',
     does: 'The one-way message delay. If regions are set, this is the delay within a region.',
@@ -269,7 +269,7 @@ const FIELD_TABLE = {
     group: 'network',
   },
   jitterMicros: {
-    ...microsField(0, 5_000_000, 2_000),
+    ...microsFieldSpec(0, 5_000_000, 2_000),
     option: 'jitter',
     label: 'Jitter',
     does: 'The maximum random variation in message delay, in either direction. Jitter can reorder messages.',
@@ -277,7 +277,7 @@ const FIELD_TABLE = {
     group: 'network',
   },
   lossPpm: {
-    ...partsPerMillionField(0),
+    ...ppmFieldSpec(0),
     option: 'loss',
     label: 'Loss',
     does: 'The percentage of messages that are lost.',
@@ -285,7 +285,7 @@ const FIELD_TABLE = {
     group: 'network',
   },
   duplicatePpm: {
-    ...partsPerMillionField(0),
+    ...ppmFieldSpec(0),
     option: 'duplicates',
     label: 'Duplication',
     does: 'The percentage of messages that are delivered twice.',
@@ -293,7 +293,7 @@ const FIELD_TABLE = {
     group: 'network',
   },
   fifo: {
-    ...flagField(false),
+    ...booleanFieldSpec(false),
     option: 'fifo',
     label: 'In order',
     does: 'Each link delivers messages in the order they were sent.',
@@ -302,7 +302,7 @@ const FIELD_TABLE = {
     part: 'Bandwidth and order',
   },
   byHand: {
-    ...flagField(false),
+    ...booleanFieldSpec(false),
     option: 'by-hand',
     label: 'You deliver',
     does: 'Messages between nodes wait at the receiver until you deliver them. Turning this off delivers all waiting messages.',

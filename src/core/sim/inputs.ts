@@ -6,7 +6,7 @@ import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import type { WorldConfig, ConfigFieldName } from './config.ts';
 import type { AnyProtocol } from './protocol.ts';
 
-export type WorldInput =
+export type SimulationInput =
   /** Changes a configuration field while the simulation runs. */
   | { readonly kind: 'set'; readonly field: ConfigFieldName; readonly value: number | string | boolean }
   /** Overrides one node's sync latency. Null removes the override. */
@@ -63,13 +63,13 @@ export type WorldInput =
   | { readonly kind: 'go-on' };
 
 /** An input that targets one in-flight message. */
-export type MessageInput = Extract<WorldInput, { readonly flight: number }>;
+export type InFlightMessageAction = Extract<SimulationInput, { readonly flight: number }>;
 
 /** `input` takes effect as event number `event`, at virtual time `at`. */
-export interface JournalEntry {
+export interface InputJournalEntry {
   readonly event: EventNumber;
   readonly at: Micros;
-  readonly input: WorldInput;
+  readonly input: SimulationInput;
   /**
    * Set if the same user action produced the previous entry, so that both are undone together. Persisted in the store but not in trace
    * files.

@@ -1,6 +1,6 @@
 // Simulated network with per-message delay, loss and duplication, and directed link cuts. A node's messages pass through its network card
 // and then the link. A lost message travels part of the way, so that the loss is a separate event.
-import { randomBetween, randomChance, cloneStream, makeRandomStream, pickRandom, type RandomStream } from '../../base/prng.ts';
+import { randomBetween, randomChance, cloneRandomStream, makeRandomStream, pickRandom, type RandomStream } from '../../base/prng.ts';
 import { isClient, type Address, type EventNumber, type Micros } from '../../base/units.ts';
 import type { WorldConfig } from './config.ts';
 import type { Flight } from './events.ts';
@@ -100,9 +100,9 @@ export class Network<P extends AnyProtocol> {
 
   clone(): Network<P> {
     const copy = new Network(this.rules, 0);
-    copy.delays = cloneStream(this.delays);
-    copy.losses = cloneStream(this.losses);
-    copy.copies = cloneStream(this.copies);
+    copy.delays = cloneRandomStream(this.delays);
+    copy.losses = cloneRandomStream(this.losses);
+    copy.copies = cloneRandomStream(this.copies);
     copy.nextId = this.nextId;
     copy.cut = new Set(this.cut);
     copy.isolated = new Set(this.isolated);

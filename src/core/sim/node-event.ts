@@ -2,7 +2,7 @@
 // conditions, timeline markers, diagrams and exports consume.
 import type { NodeId, Slot } from '../../base/units.ts';
 import type { Ballot } from '../../protocols/common/ballot.ts';
-import type { CommonNodeNote } from '../../protocols/common/effects.ts';
+import type { CommonNodeDecision } from '../../protocols/common/effects.ts';
 import type { Entry } from '../../protocols/common/entry.ts';
 import type { AnyEventRecord, EventRecord } from './events.ts';
 import type { AnyProtocol } from './protocol.ts';
@@ -12,7 +12,7 @@ import type { AnyProtocol } from './protocol.ts';
  * protocol-specific trace event that already has this shape is reused, which avoids allocations on the hot path.
  */
 export type NodeEvent =
-  | CommonNodeNote
+  | CommonNodeDecision
   /** The node started from its disk, which holds `ballot` as its highest ballot or term. */
   | { readonly kind: 'recovered'; readonly ballot: Ballot }
   /** The node started an election. Pre-votes do not count. */

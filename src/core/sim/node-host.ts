@@ -1,16 +1,16 @@
 // Hosts a pure protocol node: feeds it inputs and executes its effects (messages, writes, timers) on the simulated CPU, disk and clock.
 import { randomBetween, randomChance } from '../../base/prng.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
-import { protocolTextsOf } from '../../protocols/catalog.ts';
-import { EVENT_RANK, type ScheduledEvent as ScheduledOf } from './event-queue.ts';
+import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { EVENT_TIE_BREAK_ORDER, type ScheduledEvent as ScheduledOf } from './event-queue.ts';
 import { repliesBeforeSync } from './config.ts';
 import {
   beginSync,
-  drawSyncLatency,
+  sampleSyncLatency,
   dropUnsyncedRows,
-  endSync,
+  completeDiskSync,
   holdUntilSync,
-  syncReadiness,
+  decideWhenToSync,
   truncateCheckpointedRows,
   writeDiskRow,
 } from './disk.ts';
@@ -18,7 +18,7 @@ import type { EventTrigger } from './events.ts';
 import { localTime, localToGlobalDuration } from './clock.ts';
 import type { SimNode as NodeOf } from './sim-node.ts';
 import type { AnyWorld } from './world.ts';
-import type { AnyProtocol, Effect, NodeInput, OutgoingMessage } from './protocol.ts';
+import type { AnyProtocol, NodeEffect, NodeInput, OutgoingMessage } from './protocol.ts';
 
 type SimNode = NodeOf<AnyProtocol>;
 type Scheduled = ScheduledOf<AnyProtocol>;
@@ -37,7 +37,7 @@ export function stepNodeAndRunEffects(world: AnyWorld, n: SimNode, input: NodeIn
   maybeSync(world, n);
 }
 
-function executeEffect(world: AnyWorld, n: SimNode, e: Effect<AnyProtocol>): void {
+function executeEffect(world: AnyWorld, n: SimNode, e: NodeEffect<AnyProtocol>): void {
   switch (e.kind) {
     case 'send':
       return sendFrom(world, n, e);
@@ -83,7 +83,7 @@ function sendFrom(world: AnyWorld, n: SimNode, { to, message }: OutgoingMessage<
 // Stops a node after a failed write. Its memory is ahead of its disk, so no dependent effect may run.
 function stopOnFullDisk(world: AnyWorld, n: SimNode): void {
   n.status = 'damaged';
-  n.node = { ...n.node, damage: `its disk is full: ${protocolTextsOf(world.config).diskFull}` };
+  n.node = { ...n.node, damage: `its disk is full: ${protocolUiTextsOf(world.config).diskFull}` };
   n.timers.clear();
   n.inbox = [];
   const lost = dropUnsyncedRows(n.disk);
@@ -92,21 +92,21 @@ function stopOnFullDisk(world: AnyWorld, n: SimNode): void {
 }
 
 function maybeSync(world: AnyWorld, n: SimNode): void {
-  const ready = syncReadiness(n.disk, world.config);
+  const ready = decideWhenToSync(n.disk, world.config);
   if (ready === 'no') return;
   if (ready === 'now') startSync(world, n);
   else if (n.disk.groupDueAt === null) {
     n.disk.groupDueAt = world.now + world.config.groupMicros;
-    n.groupTag = world.agenda.schedule(n.disk.groupDueAt, EVENT_RANK.other, world.events, { kind: 'group', node: n.id });
+    n.groupTag = world.agenda.schedule(n.disk.groupDueAt, EVENT_TIE_BREAK_ORDER.other, world.events, { kind: 'group', node: n.id });
   }
 }
 
 function startSync(world: AnyWorld, n: SimNode): void {
   const { config } = world;
-  const latency = drawSyncLatency(world.rules, n.disk, config, n.id, world.diskStream);
+  const latency = sampleSyncLatency(world.rules, n.disk, config, n.id, world.diskStream);
   const stall = randomChance(world.stallStream, config.stallPpm) ? config.stallMicros : 0;
   const sync = beginSync(n.disk, config, actsAt(n, world.now), latency + stall, world.events);
-  n.syncTag = world.agenda.schedule(sync.dueAt, EVENT_RANK.sync, world.events, { kind: 'sync', node: n.id });
+  n.syncTag = world.agenda.schedule(sync.dueAt, EVENT_TIE_BREAK_ORDER.sync, world.events, { kind: 'sync', node: n.id });
   world.note({ kind: 'sync-begins', node: n.id, upTo: sync.upTo, dueAt: sync.dueAt });
 }
 
@@ -121,7 +121,7 @@ export function onGroupCommitDue(world: AnyWorld, n: SimNode, s: Scheduled): voi
 export function onSyncComplete(world: AnyWorld, n: SimNode, s: Scheduled): Extract<EventTrigger<AnyProtocol>, { kind: 'sync' }> {
   const { upTo, began } = n.disk.sync!;
   if (deferIfPaused(world, n, s)) return { kind: 'sync', node: n.id, upTo, rows: 0, began };
-  const { rows, released } = endSync(n.disk);
+  const { rows, released } = completeDiskSync(n.disk);
   for (const outgoing of released) sendFrom(world, n, outgoing);
   maybeSync(world, n);
   return { kind: 'sync', node: n.id, upTo, rows, began };
@@ -136,7 +136,7 @@ export function stallSync(world: AnyWorld, n: SimNode, micros: Micros): void {
   }
   const dueAt = Math.max(world.now, sync.dueAt) + micros; // If the node is paused, the sync's due time may already be in the past.
   n.disk.sync = { ...sync, dueAt };
-  n.syncTag = world.agenda.schedule(dueAt, EVENT_RANK.sync, sync.cause, { kind: 'sync', node: n.id });
+  n.syncTag = world.agenda.schedule(dueAt, EVENT_TIE_BREAK_ORDER.sync, sync.cause, { kind: 'sync', node: n.id });
 }
 
 // Postponing a timer keeps its queue entry, which is rescheduled when it becomes due (see `EventQueue.settle`).
@@ -152,7 +152,7 @@ function setTimer(world: AnyWorld, n: SimNode, timer: TimerName, after: Micros):
     old.cause = cause;
     return;
   }
-  const tag = world.agenda.schedule(dueAt, EVENT_RANK.other, cause, { kind: 'timer', node: n.id, timer });
+  const tag = world.agenda.schedule(dueAt, EVENT_TIE_BREAK_ORDER.other, cause, { kind: 'timer', node: n.id, timer });
   n.timers.set(timer, { setAt: now, dueAt, cause, tag, queuedAt: dueAt });
 }
 
@@ -183,7 +183,10 @@ function queueIfBusy(world: AnyWorld, n: SimNode, s: Scheduled): boolean {
 }
 
 function scheduleWake(world: AnyWorld, n: SimNode): void {
-  n.wakeTag = world.agenda.schedule(Math.max(world.now, n.busyUntil), EVENT_RANK.other, world.events, { kind: 'wake', node: n.id });
+  n.wakeTag = world.agenda.schedule(Math.max(world.now, n.busyUntil), EVENT_TIE_BREAK_ORDER.other, world.events, {
+    kind: 'wake',
+    node: n.id,
+  });
 }
 
 /** Handles the first event in the node's inbox and returns it. */

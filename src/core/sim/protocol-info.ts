@@ -1,4 +1,4 @@
-import type { ProtocolTexts } from '../narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
 import type { ConfigFieldName } from './fields.ts';
 import type { AnyMessageType } from './messages/table.ts';
 
@@ -8,7 +8,7 @@ export type MessageRole = (typeof MESSAGE_ROLES)[number];
 
 /** A protocol's labels and capabilities. Each protocol exports this from its `catalog.ts`, which is in the initial bundle. */
 export interface ProtocolInfo {
-  readonly texts: ProtocolTexts;
+  readonly texts: ProtocolUiStrings;
   /** Maps generic message roles, such as `electionRequest`, to this protocol's message types. */
   readonly messageRoles: Readonly<Partial<Record<MessageRole, AnyMessageType>>>;
   /** The settings that are specific to this protocol. A setting that no protocol lists applies to all protocols. */

@@ -1,4 +1,4 @@
-import type { ClassRegistry } from '../../base/graph-serializer.ts';
+import type { SerializableClasses } from '../../base/graph-serializer.ts';
 import type { InvariantChecks } from '../checks/invariant-checks.ts';
 import type { AcceptorStateCodec } from '../scenario/acceptor-state.ts';
 import type { DiskRecordFormat } from '../trace/record-format.ts';
@@ -15,7 +15,7 @@ export interface ProtocolSimulation<P extends AnyProtocol> {
   readonly messages: Readonly<Record<string, MessageSpec<P['message']>>>;
   readonly records: DiskRecordFormat<P['record']>;
   /** Serializable protocol classes by name. Snapshots store these names, so renaming a key needs a new `SNAPSHOT_VERSION`. */
-  readonly classes: ClassRegistry;
+  readonly classes: SerializableClasses;
   /** Creates the invariant checks. Called before the world's first event. */
   makeChecks(world: World<P>): InvariantChecks;
   /** Present if a scenario can set the acceptors' initial state with `holds` lines. */

@@ -2,7 +2,7 @@
 // effects. The network, disks, clocks, clients and faults depend only on this interface.
 import type { Digest } from '../../base/digest.ts';
 import type { Micros, NodeId, SessionId, Slot } from '../../base/units.ts';
-import type { HostEffect, NodeInputOf, AddressedMessage } from '../../protocols/common/effects.ts';
+import type { HostEffect, GenericNodeInput, AddressedMessage } from '../../protocols/common/effects.ts';
 import type { WorldConfig } from './config.ts';
 import type { CommonSettings, DisabledRules } from '../../protocols/common/settings.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
@@ -24,10 +24,10 @@ export type NodeSettings = WorldConfig & CommonSettings & { readonly broken: Dis
 
 export type OutgoingMessage<P extends AnyProtocol> = AddressedMessage<P['message']>;
 
-export type NodeInput<P extends AnyProtocol> = NodeInputOf<P['message'], P['timer']>;
+export type NodeInput<P extends AnyProtocol> = GenericNodeInput<P['message'], P['timer']>;
 
 /** An output of a node: a request to send, write or set a timer, or a trace event that reports an in-memory change. */
-export type Effect<P extends AnyProtocol> = HostEffect<P['message'], P['record'], P['timer']> | P['note'];
+export type NodeEffect<P extends AnyProtocol> = HostEffect<P['message'], P['record'], P['timer']> | P['note'];
 
 /** A protocol implementation. Stateless, so worlds can share it. */
 export interface Protocol<P extends AnyProtocol> {
@@ -35,7 +35,7 @@ export interface Protocol<P extends AnyProtocol> {
   /** Rebuilds a node from its disk records. `damage` is the reason the disk cannot be trusted, or null. */
   recover(id: NodeId, settings: NodeSettings, records: Iterable<P['record']>, damage: string | null): P['node'];
   /** Handles one input at the node's local time. The returned effects must be executed in order. */
-  step(node: P['node'], input: NodeInput<P>, now: Micros): readonly Effect<P>[];
+  step(node: P['node'], input: NodeInput<P>, now: Micros): readonly NodeEffect<P>[];
   clone(node: P['node']): P['node'];
   /** Returns the ballot round or term if the node believes it is the leader, otherwise 0. Higher values are more recent. */
   reign(node: P['node']): number;

@@ -1,9 +1,9 @@
 // Leader and quorum settings. Part of the settings table in `fields.ts`.
-import { countField, flagField, type ConfigFieldSpec } from './field-spec.ts';
+import { countFieldSpec, booleanFieldSpec, type ConfigFieldSpec } from './field-spec.ts';
 
 export const QUORUM_FIELDS = {
   preferredLeader: {
-    ...countField(0, 15, 0),
+    ...countFieldSpec(0, 15, 0),
     option: 'preferred-leader',
     label: 'Preferred leader',
     does: 'The number of the node that should lead (0: none). Any other leader transfers leadership to that node.',
@@ -14,7 +14,7 @@ export const QUORUM_FIELDS = {
     added: { version: 4 },
   },
   thrifty: {
-    ...flagField(false),
+    ...booleanFieldSpec(false),
     option: 'thrifty',
     label: 'Thrifty',
     does: 'The leader sends an Accept only to the fastest quorum, and to the other nodes only if a reply is missing.',
@@ -24,7 +24,7 @@ export const QUORUM_FIELDS = {
     added: { version: 4 },
   },
   quorum1: {
-    ...countField(0, 9, 0),
+    ...countFieldSpec(0, 9, 0),
     option: 'quorum1',
     label: 'Phase 1 quorum',
     does: 'The number of promises needed to elect a leader (0: a majority; at most all nodes). Safe only if the two quorum sizes add up to more than the node count.',
@@ -35,7 +35,7 @@ export const QUORUM_FIELDS = {
     added: { version: 4 },
   },
   quorum2: {
-    ...countField(0, 9, 0),
+    ...countFieldSpec(0, 9, 0),
     option: 'quorum2',
     label: 'Phase 2 quorum',
     does: 'The number of votes needed to choose an entry (0: a majority; at most all nodes). A smaller quorum is faster but needs a larger Phase 1 quorum.',
@@ -46,7 +46,7 @@ export const QUORUM_FIELDS = {
     added: { version: 4 },
   },
   witnesses: {
-    ...countField(0, 8, 0),
+    ...countFieldSpec(0, 8, 0),
     option: 'witnesses',
     label: 'Witnesses',
     does: 'The number of nodes, counting from the last, that store votes but no state. Witnesses never lead or serve reads. n1 is never a witness.',

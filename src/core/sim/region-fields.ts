@@ -25,8 +25,8 @@ export function parseRoundTrip(text: string): RoundTrip | null {
   return fits ? { a, b, micros: ms(millis) } : null;
 }
 
-export const REGIONS_SECTION = 'Regions';
-const SHARED = { type: 'text', live: true, group: 'network', part: REGIONS_SECTION } as const;
+export const REGION_SETTINGS_HEADING = 'Regions';
+const SHARED = { type: 'text', live: true, group: 'network', part: REGION_SETTINGS_HEADING } as const;
 
 export const REGION_FIELDS = {
   regions: {

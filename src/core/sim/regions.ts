@@ -49,11 +49,11 @@ export function distinctRegionsOf(config: LinkDelayConfig): readonly string[] {
   return [...new Set([...nodes, ...clients])];
 }
 
-export const connectsRegions = (trip: RoundTrip, a: string, b: string): boolean =>
+export const isRoundTripBetween = (trip: RoundTrip, a: string, b: string): boolean =>
   (trip.a === a && trip.b === b) || (trip.a === b && trip.b === a);
 
 export const roundTripBetween = (config: LinkDelayConfig, a: string, b: string): Micros =>
-  regionPlacementOf(config).roundTrips.find((trip) => connectsRegions(trip, a, b))?.micros ??
+  regionPlacementOf(config).roundTrips.find((trip) => isRoundTripBetween(trip, a, b))?.micros ??
   cloudRoundTrip(a, b) ??
   2 * config.delayMicros;
 

@@ -1,7 +1,7 @@
 import type { EventNumber, Micros, NodeId } from '../../base/units.ts';
 import { makeRandomClock, type NodeClock } from './clock.ts';
 import { initialMembers, type WorldConfig } from './config.ts';
-import { cloneDisk, removeTornTail, describeDiskDamage, makeDisk, diskRecords, recoveryMicros, type SimDisk } from './disk.ts';
+import { cloneDisk, removeTornTail, describeDiskDamage, makeDisk, diskRecords, diskReplayMicros, type SimDisk } from './disk.ts';
 import type { DiskRow } from './inputs.ts';
 import type { ScheduledEvent } from './event-queue.ts';
 import { stepNodeAndRunEffects } from './node-host.ts';
@@ -84,7 +84,7 @@ export function bootNode(world: AnyWorld, n: SimNode<AnyProtocol>, isNew = false
   n.node = world.rules.recover(n.id, nodeSettingsOf(world), diskRecords(n.disk), damage);
   n.status = n.node.damage === null ? 'up' : 'damaged';
   n.disk.lost = 0;
-  n.readyAt = world.now + (isNew ? 0 : recoveryMicros(world.rules, n.disk, world.config));
+  n.readyAt = world.now + (isNew ? 0 : diskReplayMicros(world.rules, n.disk, world.config));
   n.busyUntil = n.readyAt;
   stepNodeAndRunEffects(world, n, { kind: 'start', isNew });
 }

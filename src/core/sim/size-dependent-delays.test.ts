@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../base/units.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from './config.ts';
-import { recoveryMicros } from './disk.ts';
+import { diskReplayMicros } from './disk.ts';
 import type { EventRecord } from './events.ts';
-import type { WorldInput } from './inputs.ts';
+import type { SimulationInput } from './inputs.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import type { World } from './world.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
@@ -26,7 +26,7 @@ function until(w: World<MultiPaxos>, at: number, onRecord: (r: EventRecord<Multi
 }
 
 const follower = (w: World<MultiPaxos>): NodeId => w.nodes.find((n) => n.node.role !== 'leader')!.id;
-const applyInput = (w: World<MultiPaxos>, input: WorldInput): EventRecord<MultiPaxos> => w.apply(input, w.now);
+const applyInput = (w: World<MultiPaxos>, input: SimulationInput): EventRecord<MultiPaxos> => w.apply(input, w.now);
 
 describe('a restart', () => {
   it('takes time proportional to the disk contents, so checkpoints speed it up', () => {
@@ -38,7 +38,7 @@ describe('a restart', () => {
       const { disk } = w.node(node);
       applyInput(w, { kind: 'restart', node });
       const span = w.node(node).readyAt - w.now;
-      expect(span).toBe(recoveryMicros(w.rules, disk, w.config));
+      expect(span).toBe(diskReplayMicros(w.rules, disk, w.config));
       expect(span).toBeGreaterThan(disk.rows.length * 100);
       return span;
     });

@@ -28,7 +28,7 @@ export const clientMessageBytes = (m: ClientRequest | ClientReply): number =>
   ENVELOPE_BYTES + (m.type === 'Request' ? textBytes(m.operation) : excessLength(m.result.value?.length ?? 0));
 
 /** Size of an Accept or vote record that carries `commands` short commands. With 0, the size of a message without an entry. */
-export const voteBytes = (commands: number): number => ENVELOPE_BYTES + commands * ENTRY_BYTES;
+export const acceptMessageBytes = (commands: number): number => ENVELOPE_BYTES + commands * ENTRY_BYTES;
 
 /** Time to transfer `bytes`, in microseconds. Not rounded, so that small transfers add up. A rate of 0 means unlimited. */
 export const transferMicros = (bytes: number, kibPerSecond: number): number =>

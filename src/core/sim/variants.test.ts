@@ -5,7 +5,7 @@ import type { MessageType } from '../../protocols/paxos/algorithm/messages.ts';
 import { PaxosChecks } from '../../protocols/paxos/checks/paxos-checks.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from './config.ts';
 import type { EventRecord } from './events.ts';
-import type { WorldInput } from './inputs.ts';
+import type { SimulationInput } from './inputs.ts';
 import { configuredQuorumSize, describeUnsafeQuorums } from './quorums.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import type { World } from './world.ts';
@@ -21,7 +21,7 @@ class Cluster {
   }
 
   /** Applies the inputs and runs for `millis`. Throws on an invariant violation. */
-  run(millis: number, ...inputs: WorldInput[]): EventRecord<MultiPaxos>[] {
+  run(millis: number, ...inputs: SimulationInput[]): EventRecord<MultiPaxos>[] {
     const records = inputs.map((input) => this.checked(this.world.apply(input, this.world.now)));
     const end = this.world.now + ms(millis);
     while ((this.world.nextAt() ?? Infinity) <= end) records.push(this.checked(this.world.step()!));
@@ -41,13 +41,13 @@ function ledByN1(config: Partial<WorldConfig>): Cluster {
   return cluster;
 }
 
-const crash = (node: NodeId): WorldInput => ({ kind: 'crash', node });
-const restart = (node: NodeId): WorldInput => ({ kind: 'restart', node });
-const cut = (a: NodeId, b: NodeId): WorldInput[] => [
+const crash = (node: NodeId): SimulationInput => ({ kind: 'crash', node });
+const restart = (node: NodeId): SimulationInput => ({ kind: 'restart', node });
+const cut = (a: NodeId, b: NodeId): SimulationInput[] => [
   { kind: 'cut', from: a, to: b },
   { kind: 'cut', from: b, to: a },
 ];
-const disconnectAll = (...nodes: NodeId[]): WorldInput[] => nodes.flatMap((a) => nodes.flatMap((b) => (a < b ? cut(a, b) : [])));
+const disconnectAll = (...nodes: NodeId[]): SimulationInput[] => nodes.flatMap((a) => nodes.flatMap((b) => (a < b ? cut(a, b) : [])));
 const elected = (records: EventRecord<MultiPaxos>[]): NodeId[] =>
   records.filter((r) => r.notes.some((n) => n.kind === 'lead')).map((r) => r.actor);
 const answers = (records: EventRecord<MultiPaxos>[]): number =>
@@ -62,7 +62,7 @@ describe('ballot leader election, without pre-vote and check-quorum', () => {
     return cluster;
   }
 
-  function expectRecovery(cluster: Cluster, faults: WorldInput[], leader: NodeId): void {
+  function expectRecovery(cluster: Cluster, faults: SimulationInput[], leader: NodeId): void {
     expect(elected(cluster.run(850, ...faults))).toEqual([leader]); // Run long enough for four leader election rounds plus Paxos Phase 1.
     const later = cluster.run(3_000);
     expect(elected(later)).toEqual([]);
@@ -156,7 +156,7 @@ describe('a witness', () => {
 
   it('[W1] never leads, answers no read, and holds no state', () => {
     const cluster = ledByN1(WITNESS);
-    const read: WorldInput = { kind: 'command', operation: { op: 'get', key: 'x' }, mode: 'stale', to: 3 };
+    const read: SimulationInput = { kind: 'command', operation: { op: 'get', key: 'x' }, mode: 'stale', to: 3 };
     const records = cluster.run(1_000, read, { kind: 'campaign', node: 3 }, { kind: 'transfer', to: 3 });
     expect(elected(records)).toEqual([]);
     expect(sent(records, 'Reply').filter((f) => f.from === 3)).toEqual([]);

@@ -4,7 +4,7 @@ import { isClient, USER_CLIENT_ID } from '../../base/units.ts';
 import { clientOfSession, sessionIndexOf, formatSession, makeSessionId, type Entry } from '../../protocols/common/entry.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from './config.ts';
 import type { EventRecord } from './events.ts';
-import type { DiskRow, WorldInput } from './inputs.ts';
+import type { DiskRow, SimulationInput } from './inputs.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import type { World } from './world.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
@@ -24,7 +24,7 @@ function until(w: World<MultiPaxos>, holds: (r: EventRecord<MultiPaxos>) => bool
   throw new Error('it did not come to that');
 }
 
-const applyInput = (w: World<MultiPaxos>, input: WorldInput): EventRecord<MultiPaxos> => w.apply(input, w.now);
+const applyInput = (w: World<MultiPaxos>, input: SimulationInput): EventRecord<MultiPaxos> => w.apply(input, w.now);
 const leads = (w: World<MultiPaxos>): number => w.nodes.find((n) => n.node.role === 'leader')?.id ?? 0;
 const untilLeader = (w: World<MultiPaxos>): number => {
   until(w, (r) => r.notes.some((n) => n.kind === 'lead'));
@@ -340,7 +340,7 @@ describe('pauses and rejected inputs', () => {
 
   it('an invalid input is rejected with a reason and changes nothing', () => {
     const w = world({ nodes: 3 });
-    const why = (input: WorldInput): unknown => applyInput(w, input).worldNotes;
+    const why = (input: SimulationInput): unknown => applyInput(w, input).worldNotes;
     expect(why({ kind: 'crash', node: 7 })).toEqual([{ kind: 'refused', why: 'There is no n7; expected n1, n2, n3.' }]);
     expect(why({ kind: 'restart', node: 1 })).toEqual([{ kind: 'refused', why: 'n1 is up; expected it to be crashed.' }]);
     expect(why({ kind: 'set', field: 'nodes', value: 5 })).toMatchObject([{ kind: 'refused' }]);

@@ -4,10 +4,10 @@
 // the wall clock.
 import { assert, assertNever, AssertionFailure } from '../../base/assert.ts';
 import { cloneDigest, digestValue, makeDigest, type Digest } from '../../base/digest.ts';
-import { randomBetween, cloneStream, makeRandomStream, type RandomStream } from '../../base/prng.ts';
+import { randomBetween, cloneRandomStream, makeRandomStream, type RandomStream } from '../../base/prng.ts';
 import { isClient, USER_CLIENT_ID, type Address, type ClientId, type EventNumber, type Micros, type NodeId } from '../../base/units.ts';
 import { makeSessionId } from '../../protocols/common/entry.ts';
-import { EventQueue, EVENT_RANK, type ScheduledEvent } from './event-queue.ts';
+import { EventQueue, EVENT_TIE_BREAK_ORDER, type ScheduledEvent } from './event-queue.ts';
 import {
   cloneSession,
   makeClientSession,
@@ -25,7 +25,7 @@ import { maxSessionsPerClient } from './disk.ts';
 import { EventRecorder } from './event-recorder.ts';
 import type { EventRecord, Flight, EventTrigger, SimulatorNote } from './events.ts';
 import { applyWorldInput } from './apply-input.ts';
-import type { WorldInput, RunHeader } from './inputs.ts';
+import type { SimulationInput, RunHeader } from './inputs.ts';
 import { mixEventIntoDigest } from './event-digest.ts';
 import { Network } from './network.ts';
 import { onMessageArrived, onGroupCommitDue, onSyncComplete, onNodeTimer, onNodeWake } from './node-host.ts';
@@ -132,7 +132,7 @@ export class World<P extends AnyProtocol> {
    * Applies an input as the next event. Requires `now <= at <= nextAt()`. An invalid input, such as one for an unknown node or a delivered
    * message, becomes an event that changes nothing and records the reason.
    */
-  apply(input: WorldInput, at: Micros): EventRecord<P> {
+  apply(input: SimulationInput, at: Micros): EventRecord<P> {
     assert(at >= this.now && at <= (this.nextAt() ?? at), 'an input takes effect between two events', {
       at,
       now: this.now,
@@ -152,11 +152,11 @@ export class World<P extends AnyProtocol> {
     w.nodes = this.nodes.map((n) => cloneSimNode(this.rules, n));
     w.sessions = this.sessions.map(cloneSession);
     w.network = this.network.clone();
-    w.clientStream = cloneStream(this.clientStream);
-    w.faultStream = cloneStream(this.faultStream);
-    w.timerStream = cloneStream(this.timerStream);
-    w.diskStream = cloneStream(this.diskStream);
-    w.stallStream = cloneStream(this.stallStream);
+    w.clientStream = cloneRandomStream(this.clientStream);
+    w.faultStream = cloneRandomStream(this.faultStream);
+    w.timerStream = cloneRandomStream(this.timerStream);
+    w.diskStream = cloneRandomStream(this.diskStream);
+    w.stallStream = cloneRandomStream(this.stallStream);
     w.agenda = this.agenda.clone();
     w.running = cloneDigest(this.running);
     return w;
@@ -172,7 +172,7 @@ export class World<P extends AnyProtocol> {
   send(from: Address, to: Address, message: P['message'], departsAt: Micros = this.now): void {
     if (from === to) {
       const flight = this.network.local(from, message, this.now, this.events);
-      this.agenda.schedule(this.now, EVENT_RANK.local, this.events, { kind: 'deliver', flight });
+      this.agenda.schedule(this.now, EVENT_TIE_BREAK_ORDER.local, this.events, { kind: 'deliver', flight });
       this.recorder.addFlight(flight);
       return;
     }
@@ -180,18 +180,21 @@ export class World<P extends AnyProtocol> {
   }
 
   /** Schedules a message's delivery. A message held for manual delivery stays out of the event queue. */
-  launch(flight: Flight<P>, rank: number = EVENT_RANK.other): void {
+  launch(flight: Flight<P>, rank: number = EVENT_TIE_BREAK_ORDER.other): void {
     if (flight.waits === true) this.agenda.hold(flight);
     else this.agenda.schedule(Math.max(this.now, flight.endsAt), rank, flight.sentBy, { kind: 'deliver', flight });
     this.recorder.addFlight(flight);
   }
 
   scheduleClient(s: SimClientSession, what: 'next' | 'timeout' | 'retry', after: Micros): void {
-    s.timer = this.agenda.schedule(this.now + after, EVENT_RANK.other, this.events, { kind: 'client', session: s.id, what });
+    s.timer = this.agenda.schedule(this.now + after, EVENT_TIE_BREAK_ORDER.other, this.events, { kind: 'client', session: s.id, what });
   }
 
   scheduleArrival(client: ClientId, after: Micros): void {
-    this.agenda.arrivals.set(client, this.agenda.schedule(this.now + after, EVENT_RANK.other, this.events, { kind: 'arrival', client }));
+    this.agenda.arrivals.set(
+      client,
+      this.agenda.schedule(this.now + after, EVENT_TIE_BREAK_ORDER.other, this.events, { kind: 'arrival', client }),
+    );
   }
 
   /** Propagates the current configuration to every node. */

@@ -5,7 +5,13 @@ import { expect, it } from 'vitest';
 import { CONFIG_FIELDS } from '../sim/fields.ts';
 import { ALL_RULE_SWITCHES } from '../sim/switches.ts';
 import { branchSchema, traceJournalEntrySchema, diskRowSchema } from './schema.ts';
-import { bookmarkLineSchema, digestLineSchema, diskLineSchema, endLineSchema, headerLineSchema } from './trace-lines.ts';
+import {
+  traceBookmarkLineSchema,
+  traceDigestLineSchema,
+  traceDiskLineSchema,
+  traceEndLineSchema,
+  traceHeaderLineSchema,
+} from './trace-lines.ts';
 import { TRACE_FILE_VERSION } from './version.ts';
 
 /** The parts of a valibot schema that this test inspects. */
@@ -48,14 +54,14 @@ function variantPaths({ entries }: SchemaNode, key: string, path: string): strin
 
 function currentSyntax(): string[] {
   const lines = {
-    header: headerLineSchema,
-    disk: diskLineSchema,
+    header: traceHeaderLineSchema,
+    disk: traceDiskLineSchema,
     row: diskRowSchema,
     branch: branchSchema,
-    bookmark: bookmarkLineSchema,
+    bookmark: traceBookmarkLineSchema,
     input: traceJournalEntrySchema,
-    digest: digestLineSchema,
-    end: endLineSchema,
+    digest: traceDigestLineSchema,
+    end: traceEndLineSchema,
   };
   const fields = Object.entries(CONFIG_FIELDS).map(([name, f]) => {
     const values = f.type === 'number' ? `${f.min} to ${f.max}` : f.type === 'choice' ? f.choices.join(', ') : 'true, false';

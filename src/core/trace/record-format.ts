@@ -5,7 +5,7 @@ import { NOOP, type Entry, type Operation, type OperationResult } from '../../pr
 import type { StateMachineDump } from '../../protocols/common/state-machine.ts';
 
 /** A protocol's disk records, excluding the `identity` record, which all protocols share and common code handles. */
-export type ProtocolSpecificRecord<R> = Exclude<R, { readonly type: 'identity' }>;
+export type ProtocolDiskRecord<R> = Exclude<R, { readonly type: 'identity' }>;
 
 /** An object schema with a literal `type` field, whose output is an `R`. */
 type RecordSchema<R> = v.VariantOptions<'type'>[number] & {
@@ -17,14 +17,14 @@ export interface DiskRecordFormat<R> {
   /** One schema per record type. Types must be unique across protocols, because stored rows do not name their protocol. */
   readonly schemas: readonly RecordSchema<R>[];
   /** Copies a record with a fixed field order, so that equal records serialize equally. Stored data depends on this order. */
-  canonical(record: ProtocolSpecificRecord<R>): R;
+  canonical(record: ProtocolDiskRecord<R>): R;
   /** Formats a record for scenario output, such as `vote 3 1.n1 x=4`. */
-  print(record: ProtocolSpecificRecord<R>): string;
+  print(record: ProtocolDiskRecord<R>): string;
   /** Explains why no node could have written this sequence of records, or returns null. */
   findDiskError?(records: readonly R[]): string | null;
 }
 
-export function canonicalState({ items, sessions }: StateMachineDump): StateMachineDump {
+export function canonicalMachineState({ items, sessions }: StateMachineDump): StateMachineDump {
   const result = (r: OperationResult): OperationResult => ({
     version: r.version,
     ...(r.value === undefined ? {} : { value: r.value }),
@@ -33,7 +33,7 @@ export function canonicalState({ items, sessions }: StateMachineDump): StateMach
   return { items, sessions: sessions.map(([session, sequence, reply]) => [session, sequence, result(reply)] as const) };
 }
 
-export function canonicalEntry(e: Entry): Entry {
+export function canonicalLogEntry(e: Entry): Entry {
   if (e.type === 'noop') return NOOP;
   if (e.type === 'configuration') return { type: e.type, members: e.members, after: e.after, ...(e.old && { old: e.old }) };
   const commands = e.commands.map((c) => ({ session: c.session, sequence: c.sequence, operation: canonicalOperation(c.operation) }));

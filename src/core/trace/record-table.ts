@@ -2,7 +2,7 @@
 import { formatAddress } from '../../base/units.ts';
 import { PROTOCOL_SIMULATIONS } from '../../protocols/simulation.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
-import type { ProtocolSpecificRecord, DiskRecordFormat } from './record-format.ts';
+import type { ProtocolDiskRecord, DiskRecordFormat } from './record-format.ts';
 
 type AnyRecord = AnyProtocol['record'];
 
@@ -10,7 +10,7 @@ const FORMATS = new Map(
   Object.values(PROTOCOL_SIMULATIONS).flatMap(({ records }) => records.schemas.map((s) => [s.entries.type.literal, records])),
 );
 
-export const diskRecordFormatOf = (record: ProtocolSpecificRecord<AnyRecord>): DiskRecordFormat<AnyRecord> => FORMATS.get(record.type)!;
+export const diskRecordFormatOf = (record: ProtocolDiskRecord<AnyRecord>): DiskRecordFormat<AnyRecord> => FORMATS.get(record.type)!;
 
 /** Formats a disk record for golden scenario output, such as `promise 1.n1` or `vote 3 1.n1 x=4`. */
 export const formatDiskRecord = (r: AnyRecord): string =>

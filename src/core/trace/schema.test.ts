@@ -4,7 +4,7 @@ import type { DiskRecord } from '../../protocols/paxos/algorithm/records.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import { RUN_DATA_LIMITS } from './value-schemas.ts';
-import { validateWithSchema, inputSchema, diskRecordSchema } from './schema.ts';
+import { validateWithSchema, simInputSchema, diskRecordSchema } from './schema.ts';
 
 const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, seed: 12, nodes: 3, checkpointEvery: 6 } });
 while (world.events < 1500) world.step();
@@ -55,6 +55,6 @@ describe('the input schema', () => {
     [{ kind: 'command', operation: { op: 'get', key: 'x' }, mode: 'stale' }, true],
     [{ kind: 'command', operation: { op: 'get', key: 'x' }, mode: 'fresh' }, false],
   ])('%j', (input, isValid) => {
-    expect(validateWithSchema(inputSchema, 'The input', input).ok).toBe(isValid);
+    expect(validateWithSchema(simInputSchema, 'The input', input).ok).toBe(isValid);
   });
 });

@@ -7,19 +7,19 @@ import type { RunBranch } from '../history/run.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import { parseWorldConfig, type WorldConfig } from '../sim/config.ts';
 import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
-import type { DiskRow, WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
+import type { DiskRow, SimulationInput, InputJournalEntry, RunHeader } from '../sim/inputs.ts';
 import { MAX_TEXT_FIELD_LENGTH } from '../sim/field-spec.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import {
   boundedArraySchema as boundedArray,
   eventNumberSchema as event,
   integerSchema as integer,
-  membersSchema as members,
+  memberIdsSchema as members,
   microsSchema as micros,
-  nodeSchema as node,
-  operationSchema,
+  nodeIdSchema as node,
+  kvOperationSchema,
   RUN_DATA_LIMITS,
-  textSchema as text,
+  boundedStringSchema as text,
 } from './value-schemas.ts';
 import { PROTOCOL_SIMULATIONS } from '../../protocols/simulation.ts';
 
@@ -47,7 +47,7 @@ const flight = integer(0, RUN_DATA_LIMITS.events);
 const nodes = v.pipe(v.array(node), v.maxLength(RUN_DATA_LIMITS.nodes));
 const fieldValue = v.union([v.pipe(v.number(), v.safeInteger()), text(MAX_TEXT_FIELD_LENGTH), v.boolean()]);
 
-export const inputSchema: v.GenericSchema<unknown, WorldInput> = v.variant('kind', [
+export const simInputSchema: v.GenericSchema<unknown, SimulationInput> = v.variant('kind', [
   v.strictObject({
     kind: v.literal('set'),
     field: v.picklist(CONFIG_FIELD_NAMES, 'expected the name of a field of the configuration'),
@@ -76,19 +76,19 @@ export const inputSchema: v.GenericSchema<unknown, WorldInput> = v.variant('kind
   v.strictObject({ kind: v.literal('delay'), flight, byMicros: micros }),
   v.strictObject({
     kind: v.literal('command'),
-    operation: operationSchema,
+    operation: kvOperationSchema,
     to: v.exactOptional(node),
     mode: v.exactOptional(v.picklist(READ_MODES)),
   }),
-]) as v.GenericSchema<unknown, WorldInput>;
+]) as v.GenericSchema<unknown, SimulationInput>;
 
-const entryFields = { event, at: micros, input: inputSchema };
-export const journalEntrySchema: v.GenericSchema<unknown, JournalEntry> = v.strictObject({
+const entryFields = { event, at: micros, input: simInputSchema };
+export const journalEntrySchema: v.GenericSchema<unknown, InputJournalEntry> = v.strictObject({
   ...entryFields,
   joined: v.exactOptional(v.literal(true)),
 });
 /** A journal entry as written in a trace file, without the `joined` flag that groups inputs for undo. */
-export const traceJournalEntrySchema: v.GenericSchema<unknown, JournalEntry> = v.strictObject(entryFields);
+export const traceJournalEntrySchema: v.GenericSchema<unknown, InputJournalEntry> = v.strictObject(entryFields);
 
 export const branchSchema: v.GenericSchema<unknown, RunBranch> = v.strictObject({
   id: integer(0, RUN_DATA_LIMITS.branches * 1_000),
@@ -103,7 +103,7 @@ const singleLineText = (max: number) => v.pipe(text(max), v.regex(/^\P{Cc}*$/u, 
 const multiLineText = (max: number) => v.pipe(text(max), v.regex(/^(?:\P{Cc}|[\n\t])*$/u, 'expected a text without control characters'));
 
 export const authorSchema = singleLineText(ANNOTATION_LIMITS.author);
-export const notesSchema = multiLineText(ANNOTATION_LIMITS.notes);
+export const runNotesSchema = multiLineText(ANNOTATION_LIMITS.notes);
 const bookmarkTitle = v.pipe(singleLineText(ANNOTATION_LIMITS.bookmarkTitle), v.minLength(1));
 const questionSchema = v.strictObject({
   ask: v.pipe(singleLineText(ANNOTATION_LIMITS.ask), v.minLength(1)),
@@ -123,7 +123,7 @@ export const bookmarkSchema = v.strictObject({
 export const annotationsSchema = v.strictObject({
   title: titleSchema,
   author: authorSchema,
-  notes: notesSchema,
+  notes: runNotesSchema,
   bookmarks: boundedArray(bookmarkSchema, ANNOTATION_LIMITS.bookmarks),
 });
 
@@ -138,7 +138,7 @@ const makeConfigSchema = (fillsDefaults: boolean): v.GenericSchema<unknown, Worl
       return NEVER;
     }),
   );
-export const configSchema = makeConfigSchema(true);
+export const simConfigSchema = makeConfigSchema(true);
 
 const headerWith = (config: v.GenericSchema<unknown, WorldConfig>): v.GenericSchema<unknown, RunHeader> =>
   v.strictObject({
@@ -146,9 +146,9 @@ const headerWith = (config: v.GenericSchema<unknown, WorldConfig>): v.GenericSch
     disks: v.exactOptional(boundedArray(boundedArray(diskRowSchema, RUN_DATA_LIMITS.rowsOfDisk), RUN_DATA_LIMITS.nodes)),
     scripted: v.exactOptional(integer(0, RUN_DATA_LIMITS.inputs)),
   });
-export const headerSchema = headerWith(configSchema);
+export const runHeaderSchema = headerWith(simConfigSchema);
 /** Header schema for legacy engines. Missing configuration fields get no defaults, because those engines do not know them. */
-export const legacyHeaderSchema = headerWith(makeConfigSchema(false));
+export const legacyRunHeaderSchema = headerWith(makeConfigSchema(false));
 
 const MAX_QUOTE_LENGTH = 120;
 

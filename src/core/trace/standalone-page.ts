@@ -4,10 +4,10 @@ import type { EventNumber } from '../../base/units.ts';
 import { ok, errorResult, type Result } from '../../base/result.ts';
 
 /** File name of the standalone template, served next to the app's own page. */
-export const STANDALONE_TEMPLATE_NAME = 'stand-alone.html';
+export const STANDALONE_HTML_FILENAME = 'stand-alone.html';
 /** ID of the script element that holds the trace. */
 export const EMBEDDED_RUN_ELEMENT_ID = 'synod-run';
-export const MAX_STANDALONE_BYTES = 2_000_000;
+export const MAX_STANDALONE_PAGE_BYTES = 2_000_000;
 
 /** The run and opening options embedded in a standalone page. */
 export interface EmbeddedRun {

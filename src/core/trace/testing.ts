@@ -1,16 +1,16 @@
 // Test fixtures: scripted runs that together cover every kind of event.
-import { titleOnlyAnnotations } from '../history/run-annotations.ts';
+import { makeRunAnnotations } from '../history/run-annotations.ts';
 import type { Run, RunBranch } from '../history/run.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { EventRecord, Flight } from '../sim/events.ts';
-import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
+import type { SimulationInput, InputJournalEntry, RunHeader } from '../sim/inputs.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import type { World } from '../sim/world.ts';
 import type { TraceDigest } from './trace-file.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
 /** An input, or a function that builds an input from the in-flight messages. */
-type ScriptedInput = WorldInput | ((flights: readonly Flight<MultiPaxos>[]) => WorldInput);
+type ScriptedInput = SimulationInput | ((flights: readonly Flight<MultiPaxos>[]) => SimulationInput);
 export interface ScriptedTestRun {
   readonly name: string;
   readonly config: Partial<WorldConfig>;
@@ -18,17 +18,17 @@ export interface ScriptedTestRun {
   readonly inputs: Readonly<Record<number, ScriptedInput>>;
 }
 
-export const makeNodeInput = (
+export const makeNodeActionInput = (
   kind: 'crash' | 'restart' | 'pause' | 'resume' | 'lose-disk' | 'isolate' | 'campaign',
   n: number,
-): WorldInput => ({
+): SimulationInput => ({
   kind,
   node: n,
 });
 const onFlight =
   (kind: 'drop' | 'duplicate' | 'hold' | 'deliver'): ScriptedInput =>
   (flights) => ({ kind, flight: flights[0]?.id ?? 0 });
-export const makePutCommandInput = (key: string, value: string, to?: number): WorldInput => ({
+export const makePutCommandInput = (key: string, value: string, to?: number): SimulationInput => ({
   kind: 'command',
   operation: { op: 'put', key, value },
   ...(to === undefined ? {} : { to }),
@@ -40,19 +40,19 @@ export const SCRIPTED_TEST_RUNS: readonly ScriptedTestRun[] = [
     config: { seed: 9 },
     events: 1400,
     inputs: {
-      220: makeNodeInput('crash', 3),
-      330: makeNodeInput('restart', 3),
-      420: makeNodeInput('crash', 2),
-      421: makeNodeInput('restart', 4),
-      600: makeNodeInput('restart', 2),
+      220: makeNodeActionInput('crash', 3),
+      330: makeNodeActionInput('restart', 3),
+      420: makeNodeActionInput('crash', 2),
+      421: makeNodeActionInput('restart', 4),
+      600: makeNodeActionInput('restart', 2),
       700: { kind: 'power-failure' },
-      900: makeNodeInput('crash', 1),
+      900: makeNodeActionInput('crash', 1),
       901: { kind: 'damage', node: 1, lsn: 2 },
       902: { kind: 'damage', node: 1, lsn: 9999 },
-      905: makeNodeInput('restart', 1),
-      950: makeNodeInput('crash', 5),
-      951: makeNodeInput('lose-disk', 5),
-      952: makeNodeInput('restart', 5),
+      905: makeNodeActionInput('restart', 1),
+      950: makeNodeActionInput('crash', 5),
+      951: makeNodeActionInput('lose-disk', 5),
+      952: makeNodeActionInput('restart', 5),
       1000: { kind: 'power-failure' },
     },
   },
@@ -62,8 +62,8 @@ export const SCRIPTED_TEST_RUNS: readonly ScriptedTestRun[] = [
     events: 2500,
     inputs: {
       100: makePutCommandInput('x', '1', 2),
-      120: makeNodeInput('pause', 2),
-      160: makeNodeInput('resume', 2),
+      120: makeNodeActionInput('pause', 2),
+      160: makeNodeActionInput('resume', 2),
       200: {
         kind: 'partition',
         groups: [
@@ -72,7 +72,7 @@ export const SCRIPTED_TEST_RUNS: readonly ScriptedTestRun[] = [
         ],
       },
       420: { kind: 'heal' },
-      600: makeNodeInput('isolate', 1),
+      600: makeNodeActionInput('isolate', 1),
       700: { kind: 'mend', from: 1, to: 2 },
       710: { kind: 'cut', from: 3, to: 4 },
       800: { kind: 'heal' },
@@ -102,9 +102,9 @@ export const SCRIPTED_TEST_RUNS: readonly ScriptedTestRun[] = [
       303: { kind: 'set', field: 'nodes', value: 5 },
       304: { kind: 'set-node-sync', node: 2, micros: 8_000 },
       305: { kind: 'set-node-sync', node: 2, micros: null },
-      310: makeNodeInput('campaign', 1),
-      311: makeNodeInput('campaign', 2),
-      312: makeNodeInput('campaign', 3),
+      310: makeNodeActionInput('campaign', 1),
+      311: makeNodeActionInput('campaign', 2),
+      312: makeNodeActionInput('campaign', 3),
     },
   },
   {
@@ -124,7 +124,7 @@ export const SCRIPTED_TEST_RUNS: readonly ScriptedTestRun[] = [
     name: 'a slow disk, a torn record',
     config: { seed: 1, nodes: 3, syncMicros: 25_000, clients: 6 },
     events: 500,
-    inputs: { 200: makeNodeInput('crash', 2), 260: makeNodeInput('restart', 2) },
+    inputs: { 200: makeNodeActionInput('crash', 2), 260: makeNodeActionInput('restart', 2) },
   },
   { name: 'rules off: an answer too early', config: { seed: 2, nodes: 3, switches: ['reply-early'] }, events: 200, inputs: {} },
   {
@@ -138,12 +138,12 @@ export const SCRIPTED_TEST_RUNS: readonly ScriptedTestRun[] = [
     config: { seed: 4, clients: 2, thinkMicros: 1_000, nodeSyncMicros: [null, null, null, null, 60_000] },
     events: 2400,
     inputs: {
-      150: makeNodeInput('isolate', 5),
+      150: makeNodeActionInput('isolate', 5),
       900: { kind: 'heal' },
-      901: makeNodeInput('campaign', 5),
-      1300: makeNodeInput('isolate', 5),
+      901: makeNodeActionInput('campaign', 5),
+      1300: makeNodeActionInput('isolate', 5),
       1700: { kind: 'heal' },
-      1760: makeNodeInput('campaign', 5),
+      1760: makeNodeActionInput('campaign', 5),
     },
   },
   {
@@ -151,10 +151,10 @@ export const SCRIPTED_TEST_RUNS: readonly ScriptedTestRun[] = [
     config: { seed: 12, checkpointEvery: 6, clients: 3, thinkMicros: 1_000, syncMicros: 4_000 },
     events: 1600,
     inputs: {
-      250: makeNodeInput('crash', 4),
-      900: makeNodeInput('restart', 4),
-      1300: makeNodeInput('crash', 2),
-      1320: makeNodeInput('restart', 2),
+      250: makeNodeActionInput('crash', 4),
+      900: makeNodeActionInput('restart', 4),
+      1300: makeNodeActionInput('crash', 2),
+      1320: makeNodeActionInput('restart', 2),
       1400: { kind: 'power-failure' },
     },
   },
@@ -169,7 +169,7 @@ export const SCRIPTED_TEST_RUNS: readonly ScriptedTestRun[] = [
       checkpointWaitMicros: 60_000,
     },
     events: 1100,
-    inputs: { 500: makeNodeInput('crash', 3), 800: makeNodeInput('restart', 3) },
+    inputs: { 500: makeNodeActionInput('crash', 3), 800: makeNodeActionInput('restart', 3) },
   },
   {
     name: 'checkpoints in quiet moments',
@@ -198,8 +198,8 @@ export const SCRIPTED_TEST_RUNS: readonly ScriptedTestRun[] = [
       900: { kind: 'add-node' },
       1000: { kind: 'reconfigure', members: [3, 4, 5], policy: 'stop-the-world' },
       1800: { kind: 'reconfigure', members: [1, 2], policy: 'alpha-window' },
-      1900: makeNodeInput('campaign', 3),
-      2500: makeNodeInput('isolate', 1),
+      1900: makeNodeActionInput('campaign', 3),
+      2500: makeNodeActionInput('isolate', 1),
       2600: { kind: 'heal' },
     },
   },
@@ -231,12 +231,12 @@ export const SCRIPTED_TEST_RUNS: readonly ScriptedTestRun[] = [
     },
     events: 900,
     inputs: {
-      300: makeNodeInput('campaign', 1),
-      301: makeNodeInput('campaign', 2),
-      302: makeNodeInput('campaign', 3),
-      500: makeNodeInput('crash', 2),
-      520: makeNodeInput('restart', 2),
-      521: makeNodeInput('campaign', 2),
+      300: makeNodeActionInput('campaign', 1),
+      301: makeNodeActionInput('campaign', 2),
+      302: makeNodeActionInput('campaign', 3),
+      500: makeNodeActionInput('crash', 2),
+      520: makeNodeActionInput('restart', 2),
+      521: makeNodeActionInput('campaign', 2),
     },
   },
   {
@@ -253,13 +253,13 @@ export const SCRIPTED_TEST_RUNS: readonly ScriptedTestRun[] = [
     },
     events: 1400,
     inputs: {
-      500: makeNodeInput('isolate', 2),
+      500: makeNodeActionInput('isolate', 2),
       620: { kind: 'heal' },
       800: { kind: 'set', field: 'readMode', value: 'stale' },
       900: { kind: 'battery-failure', node: 1 },
       910: { kind: 'command', operation: { op: 'get', key: 'x' }, mode: 'stale', to: 2 },
-      950: makeNodeInput('crash', 1),
-      960: makeNodeInput('restart', 1),
+      950: makeNodeActionInput('crash', 1),
+      960: makeNodeActionInput('restart', 1),
     },
   },
   {
@@ -269,7 +269,7 @@ export const SCRIPTED_TEST_RUNS: readonly ScriptedTestRun[] = [
     inputs: {
       400: { kind: 'transfer', to: 3 },
       410: { kind: 'transfer', to: 1 },
-      850: makeNodeInput('crash', 2),
+      850: makeNodeActionInput('crash', 2),
       851: { kind: 'transfer', to: 2 },
     },
   },
@@ -280,7 +280,7 @@ export const SCRIPTED_TEST_RUNS: readonly ScriptedTestRun[] = [
     inputs: {
       200: makePutCommandInput('x', '1', 3),
       210: { kind: 'transfer', to: 3 },
-      400: makeNodeInput('isolate', 2),
+      400: makeNodeActionInput('isolate', 2),
       700: { kind: 'heal' },
     },
   },
@@ -307,18 +307,18 @@ export const SCRIPTED_TEST_RUNS: readonly ScriptedTestRun[] = [
     config: { seed: 7, nodes: 3, thinkMicros: 0, clients: 6, switches: ['own-value'] },
     events: 900,
     inputs: {
-      200: makeNodeInput('crash', 1),
-      300: makeNodeInput('restart', 1),
-      420: makeNodeInput('crash', 2),
-      500: makeNodeInput('restart', 2),
-      600: makeNodeInput('crash', 3),
+      200: makeNodeActionInput('crash', 1),
+      300: makeNodeActionInput('restart', 1),
+      420: makeNodeActionInput('crash', 2),
+      500: makeNodeActionInput('restart', 2),
+      600: makeNodeActionInput('crash', 3),
     },
   },
   {
     name: 'rules off: no Phase 1, requests twice',
     config: { seed: 8, nodes: 3, clientTimeoutMicros: 30_000, switches: ['skip-phase-1'] },
     events: 500,
-    inputs: { 250: makeNodeInput('crash', 1) },
+    inputs: { 250: makeNodeActionInput('crash', 1) },
   },
 ];
 
@@ -337,7 +337,7 @@ export function runTestScript(script: ScriptedTestRun, onEvent: (record: EventRe
 const DIGEST_INTERVAL = 100;
 
 /** Executes a journal up to `tip` and returns periodic digests. */
-export function computeDigests(header: RunHeader, journal: readonly JournalEntry[], tip: number): TraceDigest[] {
+export function computeReplayDigests(header: RunHeader, journal: readonly InputJournalEntry[], tip: number): TraceDigest[] {
   const world = makePaxosWorld(header);
   const at = new Map(journal.map((e) => [e.event, e]));
   const digests: TraceDigest[] = [];
@@ -352,7 +352,7 @@ export function computeDigests(header: RunHeader, journal: readonly JournalEntry
 
 export function makeTwoBranchRun(
   header: RunHeader,
-  journal: readonly JournalEntry[],
+  journal: readonly InputJournalEntry[],
   tip: number,
   title = 'A run',
 ): { run: Run; digests: Map<number, TraceDigest[]> } {
@@ -360,9 +360,9 @@ export function makeTwoBranchRun(
     { id: 0, name: 'first', parent: null, forkEvent: 0, tip },
     { id: 1, name: 'Crash n1', parent: 0, forkEvent: Math.floor(tip / 2), tip: Math.floor(tip / 2) + 1 },
   ];
-  const crash: JournalEntry = { event: branches[1]!.forkEvent, at: 10_000_000, input: makeNodeInput('crash', 1) };
+  const crash: InputJournalEntry = { event: branches[1]!.forkEvent, at: 10_000_000, input: makeNodeActionInput('crash', 1) };
   const run: Run = {
-    ...titleOnlyAnnotations(title),
+    ...makeRunAnnotations(title),
     header,
     branches,
     journal: new Map([
@@ -371,7 +371,7 @@ export function makeTwoBranchRun(
     ]),
     current: 0,
   };
-  return { run, digests: new Map([[0, computeDigests(header, journal, tip)]]) };
+  return { run, digests: new Map([[0, computeReplayDigests(header, journal, tip)]]) };
 }
 
 const QUESTION = {

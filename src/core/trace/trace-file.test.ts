@@ -2,11 +2,11 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { titleOnlyAnnotations } from '../history/run-annotations.ts';
+import { makeRunAnnotations } from '../history/run-annotations.ts';
 import type { Run } from '../history/run.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
-import type { DiskRow, WorldInput, JournalEntry } from '../sim/inputs.ts';
-import { computeDigests, SCRIPTED_TEST_RUNS, runTestScript, makePutCommandInput, makeTwoBranchRun, SAMPLE_TRACE } from './testing.ts';
+import type { DiskRow, SimulationInput, InputJournalEntry } from '../sim/inputs.ts';
+import { computeReplayDigests, SCRIPTED_TEST_RUNS, runTestScript, makePutCommandInput, makeTwoBranchRun, SAMPLE_TRACE } from './testing.ts';
 import { ENGINE_VERSION, TRACE_FILE_VERSION, readTrace, writeTrace, type TraceFile } from './trace-file.ts';
 
 const parseOrThrow = (text: string): TraceFile => {
@@ -40,7 +40,7 @@ const small = makeTwoBranchRun(
 const TEXT = writeTrace(SAMPLE_TRACE.run, SAMPLE_TRACE.digests);
 describe('a trace file', () => {
   it.each(SCRIPTED_TEST_RUNS.map((p) => [p.name, p] as const))('round-trips a run that replays identically: %s', (_name, script) => {
-    const journal: JournalEntry[] = [];
+    const journal: InputJournalEntry[] = [];
     const config: WorldConfig = { ...DEFAULT_CONFIG, ...script.config };
     let tip = 0;
     let digest = 0;
@@ -53,7 +53,7 @@ describe('a trace file', () => {
     const file = parseOrThrow(writeTrace(run, digests));
     expect(file.run).toEqual(run);
     expect(file.digests).toEqual(digests);
-    const again = computeDigests(file.run.header, file.run.journal.get(0)!, tip);
+    const again = computeReplayDigests(file.run.header, file.run.journal.get(0)!, tip);
     expect(again).toEqual(digests.get(0));
     expect(again.at(-1)).toEqual({ event: tip, digest });
   });
@@ -74,7 +74,7 @@ describe('a trace file', () => {
     const n = fc.integer({ min: 1, max: 5 });
     const text = fc.string({ unit: 'grapheme', maxLength: 20 });
     const key = fc.string({ minLength: 1, maxLength: 8 });
-    const input: fc.Arbitrary<WorldInput> = fc.oneof(
+    const input: fc.Arbitrary<SimulationInput> = fc.oneof(
       fc.record({ kind: fc.constantFrom('crash' as const, 'restart' as const, 'pause' as const, 'isolate' as const), node: n }),
       fc.record({ kind: fc.constant('delay' as const), flight: fc.nat(), byMicros: micros }),
       fc.record({ kind: fc.constant('partition' as const), groups: fc.array(fc.array(n, { maxLength: 5 }), { maxLength: 5 }) }),
@@ -100,7 +100,7 @@ describe('a trace file', () => {
           let at = 0;
           const journal = steps.map(([gap, span, i]) => ({ event: (event += gap), at: (at += span), input: i }));
           const run: Run = {
-            ...titleOnlyAnnotations(title),
+            ...makeRunAnnotations(title),
             header: { config: { ...DEFAULT_CONFIG, seed } },
             branches: [{ id: 3, name: title, parent: null, forkEvent: 0, tip: event + 1 }],
             journal: new Map([[3, journal]]),
@@ -123,7 +123,8 @@ describe('a trace file', () => {
       const { run, digests, engine } = parseOrThrow(text);
       expect([run.title, run.branches.length, run.header.config.seed]).toEqual(['A run', 2, 11]);
       expect(run.header.config.preVote).toBe(version > 3);
-      if (engine === ENGINE_VERSION) expect(computeDigests(run.header, run.journal.get(0)!, run.branches[0]!.tip)).toEqual(digests.get(0));
+      if (engine === ENGINE_VERSION)
+        expect(computeReplayDigests(run.header, run.journal.get(0)!, run.branches[0]!.tip)).toEqual(digests.get(0));
     },
   );
 
@@ -138,7 +139,7 @@ describe('a trace file', () => {
       replayMicros: 0,
     };
     expect(run).toMatchObject({
-      ...titleOnlyAnnotations(SAMPLE_TRACE.run.title),
+      ...makeRunAnnotations(SAMPLE_TRACE.run.title),
       header: { ...SAMPLE_TRACE.run.header, config },
       branches: SAMPLE_TRACE.run.branches,
     });

@@ -3,41 +3,41 @@ import * as v from 'valibot';
 import { ok, type Result } from '../../base/result.ts';
 import type { WorldConfig } from '../sim/config.ts';
 import { isJsonObject, type JsonObject } from './read-lines.ts';
-import { eventNumberSchema as count, nodeSchema } from './value-schemas.ts';
-import { authorSchema, bookmarkSchema, validateWithSchema, configSchema, notesSchema, titleSchema } from './schema.ts';
+import { eventNumberSchema as count, nodeIdSchema } from './value-schemas.ts';
+import { authorSchema, bookmarkSchema, validateWithSchema, simConfigSchema, runNotesSchema, titleSchema } from './schema.ts';
 import { TRACE_FORMAT } from './version.ts';
 
-export const headerLineSchema = v.strictObject({
+export const traceHeaderLineSchema = v.strictObject({
   format: v.literal(TRACE_FORMAT),
   version: count,
   engine: count,
   title: titleSchema,
   author: authorSchema,
-  notes: notesSchema,
+  notes: runNotesSchema,
   scripted: v.exactOptional(count),
   seed: count,
   config: v.unknown(),
 });
-export const diskLineSchema = v.strictObject({ type: v.literal('disk'), node: nodeSchema });
-export const bookmarkLineSchema = v.strictObject({ type: v.literal('bookmark'), ...bookmarkSchema.entries });
-export const digestLineSchema = v.strictObject({
+export const traceDiskLineSchema = v.strictObject({ type: v.literal('disk'), node: nodeIdSchema });
+export const traceBookmarkLineSchema = v.strictObject({ type: v.literal('bookmark'), ...bookmarkSchema.entries });
+export const traceDigestLineSchema = v.strictObject({
   type: v.literal('digest'),
   branch: count,
   event: count,
   digest: v.pipe(v.string(), v.regex(/^[0-9a-f]{14}$/, 'expected 14 hexadecimal digits')),
 });
-export const endLineSchema = v.strictObject({ type: v.literal('end'), current: count, lines: count });
+export const traceEndLineSchema = v.strictObject({ type: v.literal('end'), current: count, lines: count });
 
-export interface TraceHeader extends Omit<v.InferOutput<typeof headerLineSchema>, 'config' | 'seed'> {
+export interface TraceHeader extends Omit<v.InferOutput<typeof traceHeaderLineSchema>, 'config' | 'seed'> {
   readonly config: WorldConfig;
 }
 
 /** Validates the header line and moves the seed into the configuration, where the engine expects it. */
 export function parseTraceHeader(line: JsonObject, location: string): Result<TraceHeader> {
-  const header = validateWithSchema(headerLineSchema, location, line);
+  const header = validateWithSchema(traceHeaderLineSchema, location, line);
   if (!header.ok) return header;
   const { seed, config: found, ...rest } = header.value;
   const config = isJsonObject(found) ? { ...found, seed: Object.hasOwn(found, 'seed') ? 'a second time' : seed } : found;
-  const checked = validateWithSchema(v.object({ config: configSchema }), location, { config });
+  const checked = validateWithSchema(v.object({ config: simConfigSchema }), location, { config });
   return checked.ok ? ok({ ...rest, config: checked.value.config }) : checked;
 }

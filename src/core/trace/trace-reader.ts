@@ -6,12 +6,19 @@ import { ANNOTATION_LIMITS, type Bookmark } from '../history/run-annotations.ts'
 import { MAX_BRANCHES } from '../history/branches.ts';
 import type { Run, RunBranch } from '../history/run.ts';
 import { maxSessionsPerClient } from '../sim/disk.ts';
-import type { DiskRow, JournalEntry } from '../sim/inputs.ts';
-import { protocolTextsOf } from '../../protocols/catalog.ts';
+import type { DiskRow, InputJournalEntry } from '../sim/inputs.ts';
+import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { quoteForError, type JsonObject } from './read-lines.ts';
 import { RUN_DATA_LIMITS } from './value-schemas.ts';
 import { branchSchema, validateWithSchema, diskRowSchema, traceJournalEntrySchema } from './schema.ts';
-import { bookmarkLineSchema, parseTraceHeader, digestLineSchema, diskLineSchema, endLineSchema, type TraceHeader } from './trace-lines.ts';
+import {
+  traceBookmarkLineSchema,
+  parseTraceHeader,
+  traceDigestLineSchema,
+  traceDiskLineSchema,
+  traceEndLineSchema,
+  type TraceHeader,
+} from './trace-lines.ts';
 import { upgradeTraceLine } from './upgrade.ts';
 import { ENGINE_VERSION, TRACE_FILE_VERSION, MAX_UNVERIFIED_EVENTS, TRACE_FORMAT, type TraceDigest, type TraceFile } from './version.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
@@ -19,7 +26,7 @@ import { diskRecordFormatOf } from './record-table.ts';
 
 interface PartialBranch {
   readonly branch: RunBranch;
-  readonly journal: JournalEntry[];
+  readonly journal: InputJournalEntry[];
   readonly digests: TraceDigest[];
   readonly bookmarks: Bookmark[];
 }
@@ -121,7 +128,7 @@ export class TraceReader {
   }
 
   private readDisk(line: JsonObject, where: string): Result<null> {
-    const disk = validateWithSchema(diskLineSchema, where, line);
+    const disk = validateWithSchema(traceDiskLineSchema, where, line);
     if (!disk.ok) return disk;
     const next = this.disks.length + 1;
     if (next > RUN_DATA_LIMITS.nodes || disk.value.node !== next)
@@ -144,7 +151,7 @@ export class TraceReader {
     const { record } = row.value;
     if (record.type !== 'identity' && diskRecordFormatOf(record) !== protocolSimulationOf({ protocol }).records)
       return errorResult(
-        `${where}: found a record of type ${record.type}; expected one that ${protocolTextsOf({ protocol }).title} writes.`,
+        `${where}: found a record of type ${record.type}; expected one that ${protocolUiTextsOf({ protocol }).title} writes.`,
       );
     rows.push(row.value);
     return ok(null);
@@ -177,7 +184,7 @@ export class TraceReader {
   }
 
   private readBookmark(line: JsonObject, where: string): Result<null> {
-    const read = validateWithSchema(bookmarkLineSchema, where, line);
+    const read = validateWithSchema(traceBookmarkLineSchema, where, line);
     if (!read.ok) return read;
     const { type: _type, ...bookmark } = read.value;
     const b = this.findBranch(bookmark.branch, where);
@@ -219,7 +226,7 @@ export class TraceReader {
   }
 
   private readDigest(line: JsonObject, where: string): Result<null> {
-    const read = validateWithSchema(digestLineSchema, where, line);
+    const read = validateWithSchema(traceDigestLineSchema, where, line);
     if (!read.ok) return read;
     const b = this.findBranch(read.value.branch, where);
     if (!b.ok) return b;
@@ -241,7 +248,7 @@ export class TraceReader {
   }
 
   private readEnd(line: JsonObject, where: string, number: number): Result<null> {
-    const read = validateWithSchema(endLineSchema, where, line);
+    const read = validateWithSchema(traceEndLineSchema, where, line);
     if (!read.ok) return read;
     const { current, lines } = read.value;
     if (lines !== number - 1)

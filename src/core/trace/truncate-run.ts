@@ -1,8 +1,8 @@
 // Truncates a run for a student assignment, removing everything that would reveal what happens next.
 import type { EventNumber } from '../../base/units.ts';
-import { titleOnlyAnnotations, type Bookmark } from '../history/run-annotations.ts';
+import { makeRunAnnotations, type Bookmark } from '../history/run-annotations.ts';
 import type { Run } from '../history/run.ts';
-import { toLinearRun } from './exports/replay-events.ts';
+import { toFlattenedRun } from './exports/replay-events.ts';
 import type { TraceFile } from './version.ts';
 
 const ROOT_BRANCH_ID = 1;
@@ -12,10 +12,10 @@ const ROOT_BRANCH_ID = 1;
  * a scenario.
  */
 export function truncateRun(run: Run, branch: number, event: EventNumber, bookmarkText?: Pick<Bookmark, 'title' | 'text'>): Run {
-  const journal = toLinearRun(run, branch).journal.filter((e) => e.event < event);
+  const journal = toFlattenedRun(run, branch).journal.filter((e) => e.event < event);
   const { scripted: _, ...header } = run.header;
   return {
-    ...titleOnlyAnnotations(bookmarkText?.title ?? run.title),
+    ...makeRunAnnotations(bookmarkText?.title ?? run.title),
     bookmarks: bookmarkText === undefined ? [] : [{ branch: ROOT_BRANCH_ID, event, title: bookmarkText.title, text: bookmarkText.text }],
     header: journal.length === 0 ? header : { ...header, scripted: journal.length },
     branches: [{ id: ROOT_BRANCH_ID, name: 'First run', parent: null, forkEvent: 0, tip: event }],

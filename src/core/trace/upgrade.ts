@@ -56,7 +56,7 @@ const V3_SETTING_DEFAULTS: JsonObject = Object.fromEntries(
 );
 
 /** Fills in the settings that engine version 3 lacked, with values that match that version's behavior. */
-export const withLegacyDefaults = (config: WorldConfig): WorldConfig => ({ ...V3_SETTING_DEFAULTS, ...config });
+export const withV3ConfigDefaults = (config: WorldConfig): WorldConfig => ({ ...V3_SETTING_DEFAULTS, ...config });
 
 function toVersion4(line: JsonObject, number: number): Result<JsonObject> {
   const { config, input } = line;

@@ -29,11 +29,11 @@ export const RUN_DATA_LIMITS = {
 } as const;
 
 export const integerSchema = (min: number, max: number) => v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
-export const textSchema = (max: number) => v.pipe(v.string(), v.maxLength(max));
+export const boundedStringSchema = (max: number) => v.pipe(v.string(), v.maxLength(max));
 export const boundedArraySchema = <T>(item: v.GenericSchema<unknown, T>, max: number) => v.pipe(v.array(item), v.maxLength(max));
 
-export const nodeSchema = integerSchema(1, RUN_DATA_LIMITS.nodes);
-export const membersSchema = v.pipe(v.array(nodeSchema), v.minLength(1), v.maxLength(RUN_DATA_LIMITS.nodes));
+export const nodeIdSchema = integerSchema(1, RUN_DATA_LIMITS.nodes);
+export const memberIdsSchema = v.pipe(v.array(nodeIdSchema), v.minLength(1), v.maxLength(RUN_DATA_LIMITS.nodes));
 export const microsSchema = integerSchema(0, RUN_DATA_LIMITS.micros);
 export const eventNumberSchema = integerSchema(0, RUN_DATA_LIMITS.events);
 /** A position in the log, or 0 for none. */
@@ -44,21 +44,21 @@ export const digestSchema = integerSchema(0, Number.MAX_SAFE_INTEGER);
 export const bytesSchema = integerSchema(0, RUN_DATA_LIMITS.bytes);
 
 const key = v.pipe(v.string(), v.minLength(1), v.maxLength(RUN_DATA_LIMITS.key));
-const value = textSchema(RUN_DATA_LIMITS.value);
+const value = boundedStringSchema(RUN_DATA_LIMITS.value);
 const version = integerSchema(0, RUN_DATA_LIMITS.slot);
 const session = integerSchema(0, RUN_DATA_LIMITS.session);
 const sequence = integerSchema(1, RUN_DATA_LIMITS.slot);
 
-export const operationSchema: v.GenericSchema<unknown, Operation> = v.variant('op', [
+export const kvOperationSchema: v.GenericSchema<unknown, Operation> = v.variant('op', [
   v.strictObject({ op: v.literal('put'), key, value }),
   v.strictObject({ op: v.literal('get'), key }),
   v.strictObject({ op: v.literal('delete'), key }),
   v.strictObject({ op: v.literal('cas'), key, expect: version, value }),
 ]);
 
-const command = v.strictObject({ session, sequence, operation: operationSchema });
+const command = v.strictObject({ session, sequence, operation: kvOperationSchema });
 
-export const entrySchema: v.GenericSchema<unknown, Entry> = v.variant('type', [
+export const logEntrySchema: v.GenericSchema<unknown, Entry> = v.variant('type', [
   v.strictObject({ type: v.literal('noop') }),
   v.strictObject({
     type: v.literal('commands'),
@@ -66,9 +66,9 @@ export const entrySchema: v.GenericSchema<unknown, Entry> = v.variant('type', [
   }),
   v.strictObject({
     type: v.literal('configuration'),
-    members: membersSchema,
+    members: memberIdsSchema,
     after: integerSchema(0, RUN_DATA_LIMITS.after),
-    old: v.exactOptional(membersSchema),
+    old: v.exactOptional(memberIdsSchema),
   }),
 ]);
 

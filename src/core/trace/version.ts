@@ -11,7 +11,7 @@ export const ENGINE_VERSION = 4;
 export const FILE_VERSION_BY_ENGINE: Readonly<Record<number, number>> = { 3: 3 };
 
 /** Maximum events between digests in a saved branch, so that a forged file is detected early. */
-export const MAX_DIGEST_GAP = 10_000;
+export const MAX_EVENTS_BETWEEN_DIGESTS = 10_000;
 /**
  * Maximum consecutive events without a digest that the trace reader accepts. A run saved without a replay has few digests, so the limit is
  * larger than an overnight run.

@@ -1,8 +1,8 @@
 // Routes messages to and from clients. Client cards are stacked closely, so each path must clearly belong to one client.
 import {
-  makePathScorer,
+  makePathObstructionScorer,
   boxExitPoint,
-  pathEndGap,
+  pathToCardGap,
   inflateBox,
   vectorLength,
   type RoutingArea,
@@ -33,8 +33,8 @@ export function routeClientPath(from: CenteredBox, to: CenteredBox, share: numbe
   const fromClient = ground.clients.includes(from);
   const [client, node] = fromClient ? [from, to] : [to, from];
   const preferred = offsetMidpoint(from, to, share);
-  const gap = pathEndGap(from, to, ground);
-  const [edge, cover] = [inflateBox(node, gap), makePathScorer(from, to, ground)];
+  const gap = pathToCardGap(from, to, ground);
+  const [edge, cover] = [inflateBox(node, gap), makePathObstructionScorer(from, to, ground)];
   let best = { way: { x0: client.x, y0: client.y, cx: node.x, cy: node.y, x1: node.x, y1: node.y }, covered: Infinity, detour: Infinity };
   const others = ground.boxes.filter((b) => b !== client && b !== node);
   // Try the most promising paths first, so that most other candidates can be pruned.

@@ -1,9 +1,9 @@
 // Text for the log grid: cell labels, and cell and row descriptions for screen readers and the line below the grid.
 import { formatAddress, type Slot } from '../../base/units.ts';
 import { formatNodeList } from '../../base/format.ts';
-import { protocolTextsOf } from '../../protocols/catalog.ts';
-import type { ProtocolTexts } from '../narration/protocol-texts.ts';
-import type { LogCellFrame, LogFrame, NodeFrame } from './frame.ts';
+import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
+import type { LogCellViewModel, LogViewModel, NodeViewModel } from './frame.ts';
 
 /** Longer entries are truncated in a cell. The full text appears below the grid and in the inspector. */
 const MAX_CELL_CHARACTERS = 5;
@@ -27,16 +27,17 @@ function abbreviateMembers(text: string): string {
   return members.length > 3 ? `{${members.length} n}` : `{${members.map((m) => m.slice(1)).join(' ')}}`;
 }
 
-const describeEntry = (cell: LogCellFrame): string =>
+const describeEntry = (cell: LogCellViewModel): string =>
   cell.noop ? 'a no-op (∅)' : isConfigurationText(cell.text) ? `the configuration ${cell.text}` : cell.text;
 
-const describeBallot = ({ ballot }: LogCellFrame, t: ProtocolTexts): string => (ballot === null ? '' : ` ${t.describeEntryBallot(ballot)}`);
+const describeBallot = ({ ballot }: LogCellViewModel, t: ProtocolUiStrings): string =>
+  ballot === null ? '' : ` ${t.describeEntryBallot(ballot)}`;
 
 /** Names a cell state in legends. */
-export const cellStateLabel = (state: string, t: ProtocolTexts): string => (state === 'voted' || state === 'chosen' ? t[state] : state);
+export const cellStateLabel = (state: string, t: ProtocolUiStrings): string => (state === 'voted' || state === 'chosen' ? t[state] : state);
 
 /** Describes the membership in effect at the slot. Returns '' if the log shows no membership change. */
-export function describeSlotMembers(log: Pick<LogFrame, 'members'>, slot: Slot, t: ProtocolTexts): string {
+export function describeMembershipAtSlot(log: Pick<LogViewModel, 'members'>, slot: Slot, t: ProtocolUiStrings): string {
   const { members = [] } = log;
   const current = members.findLast((m) => m.from <= slot) ?? members[0];
   if (members.length < 2 || current === undefined) return '';
@@ -45,11 +46,15 @@ export function describeSlotMembers(log: Pick<LogFrame, 'members'>, slot: Slot, 
 }
 
 /** Returns the visible slots at which a new configuration takes effect (rule M3). */
-export const configurationStartSlots = ({ members = [], first, count }: Pick<LogFrame, 'members' | 'first' | 'count'>): readonly Slot[] =>
+export const configurationStartSlots = ({
+  members = [],
+  first,
+  count,
+}: Pick<LogViewModel, 'members' | 'first' | 'count'>): readonly Slot[] =>
   members.slice(1).flatMap((m) => (m.from >= first && m.from < first + count ? [m.from] : []));
 
 /** Describes a slot's ground truth according to the votes on all disks. */
-export function describeGroundTruthCell(cell: LogCellFrame, slot: Slot, t: ProtocolTexts): string {
+export function describeGroundTruthCell(cell: LogCellViewModel, slot: Slot, t: ProtocolUiStrings): string {
   if (cell.state === 'folded') return `In fact, ${t.slot} ${slot}: ${t.chosen}, and under a ${t.checkpoint}.`;
   if (cell.state === 'empty') return `In fact, ${t.slot} ${slot}: nothing is ${t.chosen} yet.`;
   const ballot = describeBallot(cell, t);
@@ -58,7 +63,7 @@ export function describeGroundTruthCell(cell: LogCellFrame, slot: Slot, t: Proto
 }
 
 /** Describes a slot as one node sees it. */
-export function describeLogCell(cell: LogCellFrame, slot: Slot, node: number, t: ProtocolTexts): string {
+export function describeLogCell(cell: LogCellViewModel, slot: Slot, node: number, t: ProtocolUiStrings): string {
   const where = `${formatAddress(node)}, ${t.slot} ${slot}`;
   const ballot = describeBallot(cell, t);
   switch (cell.state) {
@@ -82,8 +87,8 @@ export function describeLogCell(cell: LogCellFrame, slot: Slot, node: number, t:
 }
 
 /** Describes a node's row in one sentence: its applied index and the pending slots above it. */
-export function describeLogRow(node: NodeFrame, log: LogFrame): string {
-  const t = protocolTextsOf(node);
+export function describeLogRow(node: NodeViewModel, log: LogViewModel): string {
+  const t = protocolUiTextsOf(node);
   const cells = log.rows.find((r) => r.node === node.id)?.cells ?? [];
   const open = cells.flatMap((c, i) => {
     if (c.state === 'empty' || c.state === 'applied' || c.state === 'folded') return [];
@@ -98,13 +103,13 @@ export function describeLogRow(node: NodeFrame, log: LogFrame): string {
 }
 
 /** Formats the range of slots in which the leader may propose, such as `window 13–20`. */
-export function formatProposalWindow(log: LogFrame): string {
+export function formatProposalWindow(log: LogViewModel): string {
   if (log.windowEnd <= log.commitIndex) return `commit ${log.commitIndex}`;
   return `window ${log.commitIndex + 1}–${log.windowEnd}`;
 }
 
 /** Returns the role or status shown next to a node's name in its row label. */
-export function logRowRoleLabel(node: NodeFrame, short: boolean): string {
+export function logRowRoleLabel(node: NodeViewModel, short: boolean): string {
   if (node.status === 'crashed') return short ? 'down' : 'crashed';
   if (node.status === 'damaged') return node.disk.full === true ? 'full' : short ? 'out' : 'damaged';
   if (node.status === 'paused') return 'paused';
@@ -120,7 +125,7 @@ export function logRowRoleLabel(node: NodeFrame, short: boolean): string {
  * Returns slots with votes in different ballots of the same proposer. These votes share a color but do not count toward the same quorum, so
  * their cells must show the ballot.
  */
-export function findAmbiguousBallotSlots({ first, rows }: Pick<LogFrame, 'first' | 'rows'>): ReadonlySet<Slot> {
+export function findAmbiguousBallotSlots({ first, rows }: Pick<LogViewModel, 'first' | 'rows'>): ReadonlySet<Slot> {
   const ambiguous = new Set<Slot>();
   const known = new Map<string, string>();
   for (const { cells } of rows)
@@ -134,4 +139,5 @@ export function findAmbiguousBallotSlots({ first, rows }: Pick<LogFrame, 'first'
 }
 
 /** Returns the text shown in a cell of the log grid. */
-export const logCellLabel = (cell: LogCellFrame): string => (cell.state === 'gap' ? 'none' : cell.noop ? '∅' : abbreviateEntry(cell.text));
+export const logCellLabel = (cell: LogCellViewModel): string =>
+  cell.state === 'gap' ? 'none' : cell.noop ? '∅' : abbreviateEntry(cell.text);

@@ -2,7 +2,7 @@ import { formatOperation, type Operation, type OperationResult } from '../../pro
 import { describeOperationResult } from '../sim/messages/client.ts';
 
 /** Describes an operation's result for the user, such as `x=4: done, version 3`. */
-export function describeCommandOutcome(o: Operation, r: OperationResult): string {
+export function describeKvResultForUser(o: Operation, r: OperationResult): string {
   switch (o.op) {
     case 'get':
       return r.value === undefined ? `${o.key} is absent` : `${o.key} is ${r.value}, version ${r.version}`;

@@ -1,17 +1,17 @@
 // Text alternative of the cluster diagram, for screen readers and accessible names. Contains exactly the information that the diagram
 // shows.
-import { capitalize, formatDuration, formatWordList, formatNodeList, plural } from '../../base/format.ts';
+import { capitalize, formatDuration, formatWordList, formatNodeList, pluralize } from '../../base/format.ts';
 import { formatAddress, USER_CLIENT_ID, type Address, type Micros } from '../../base/units.ts';
-import { protocolTextsOf } from '../../protocols/catalog.ts';
-import type { ProtocolTexts } from '../narration/protocol-texts.ts';
-import type { ClientFrame, MessageFrame, Frame, HeldMessageFrame, NodeFrame } from './frame.ts';
+import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
+import type { ClientViewModel, MessageViewModel, Frame, HeldMessageViewModel, NodeViewModel } from './frame.ts';
 
 /** Maximum number of messages listed individually. */
 const MAX_LISTED_FLIGHTS = 12;
 
 /** Describes the current leader or election, for the panel header. */
 export function describeLeadership(frame: Frame): string {
-  const t = protocolTextsOf(frame.config);
+  const t = protocolUiTextsOf(frame.config);
   const down = frame.nodes.filter((n) => n.status === 'crashed').length;
   if (frame.leader !== null) return `n${frame.leader.node} leads ${t.nameBallot(frame.leader.ballot.text)}${describeStaleLeaders(frame)}`;
   if (down === frame.nodes.length) return frame.nodes.length === 1 ? 'The node is down' : 'All nodes are down';
@@ -23,7 +23,7 @@ export function describeLeadership(frame: Frame): string {
 }
 
 /** Whether the node still considers itself leader although another node leads a higher ballot. */
-export const isStaleLeader = (n: NodeFrame, { leader }: Frame): boolean =>
+export const isStaleLeader = (n: NodeViewModel, { leader }: Frame): boolean =>
   n.role === 'leader' && n.status !== 'crashed' && leader !== null && n.id !== leader.node;
 
 export function describeStaleLeaders(frame: Frame): string {
@@ -32,11 +32,11 @@ export function describeStaleLeaders(frame: Frame): string {
   return `; ${formatNodeList(staleLeaders)} still ${staleLeaders.length === 1 ? 'believes that it leads' : 'believe that they lead'}`;
 }
 
-const promiseCount = (n: NodeFrame, t: ProtocolTexts): string =>
-  n.promises === null ? '' : `: ${n.promises.from.length} of ${plural(n.promises.needed, t.promise, t.promises)}`;
+const promiseCount = (n: NodeViewModel, t: ProtocolUiStrings): string =>
+  n.promises === null ? '' : `: ${n.promises.from.length} of ${pluralize(n.promises.needed, t.promise, t.promises)}`;
 
 /** Describes the cluster diagram as a list of sentences. */
-export function describeStage(frame: Frame): string[] {
+export function describeClusterDiagram(frame: Frame): string[] {
   return [
     `${describeLeadership(frame)}.`,
     ...frame.nodes.map((n) => describeNodeFrame(n, frame.at)),
@@ -47,11 +47,11 @@ export function describeStage(frame: Frame): string[] {
 }
 
 /** Returns a short description that rarely changes, used as the accessible name of a focused node during playback. */
-export const summarizeNode = (n: NodeFrame): string => `n${n.id}, ${describeNodeStatus(n)}.`;
+export const summarizeNode = (n: NodeViewModel): string => `n${n.id}, ${describeNodeStatus(n)}.`;
 
 /** Describes a node in full, such as `n2, follower, has promised 3.n3. Chosen up to slot 12, applied up to slot 12.` */
-export function describeNodeFrame(n: NodeFrame, at: Micros | null = null): string {
-  const t = protocolTextsOf(n);
+export function describeNodeFrame(n: NodeViewModel, at: Micros | null = null): string {
+  const t = protocolUiTextsOf(n);
   const parts = [summarizeNode(n)];
   if (n.region !== undefined) parts.push(`It is in ${n.region}.`);
   const applied = n.witness === true ? '' : `, applied up to ${t.slot} ${n.appliedIndex}`;
@@ -63,10 +63,10 @@ export function describeNodeFrame(n: NodeFrame, at: Micros | null = null): strin
   return parts.join(' ');
 }
 
-export function describeNodeStatus(n: NodeFrame): string {
-  const t = protocolTextsOf(n);
+export function describeNodeStatus(n: NodeViewModel): string {
+  const t = protocolUiTextsOf(n);
   const ballot = n.ballot === null ? '' : ` ${n.ballot.text}`;
-  if (n.status === 'crashed') return n.disk.lost > 0 ? `crashed, ${plural(n.disk.lost, 'unsynced record')} lost` : 'crashed';
+  if (n.status === 'crashed') return n.disk.lost > 0 ? `crashed, ${pluralize(n.disk.lost, 'unsynced record')} lost` : 'crashed';
   if (n.status === 'damaged') return n.disk.full === true ? 'its disk is full' : 'its disk is damaged';
   const role =
     n.role === 'leader'
@@ -78,15 +78,15 @@ export function describeNodeStatus(n: NodeFrame): string {
 }
 
 // Returns a follower's role label, which depends on its cluster membership (rules M5, A4).
-function followerLabel(n: NodeFrame): string {
+function followerLabel(n: NodeViewModel): string {
   if (n.unaware === true) return 'follower, removed without having heard of it';
   if (n.membership === 'learner') return 'learner, not a member yet';
   if (n.membership === 'removed') return 'removed, no member any more';
   return n.witness === true ? 'witness' : 'follower';
 }
 
-function checkpointSentences(n: NodeFrame): string[] {
-  const t = protocolTextsOf(n);
+function checkpointSentences(n: NodeViewModel): string[] {
+  const t = protocolUiTextsOf(n);
   const c = n.checkpoint;
   if (c === undefined) return [];
   const truncated = n.logFloor === c.index ? ', and its log is cut up to there' : '';
@@ -96,7 +96,7 @@ function checkpointSentences(n: NodeFrame): string[] {
 }
 
 // Rules Q3, Q4: describes the time left on each lease at `at`, in global simulation time.
-function leaseSentences(n: NodeFrame, at: Micros): string[] {
+function leaseSentences(n: NodeViewModel, at: Micros): string[] {
   return (n.leases ?? []).map((l) => {
     const left = formatDuration(Math.max(0, l.until - at));
     if (l.what === 'holder') return `The lease of n${l.node} counts for another ${left}.`;
@@ -105,21 +105,21 @@ function leaseSentences(n: NodeFrame, at: Micros): string[] {
   });
 }
 
-function diskSentences({ disk }: NodeFrame): string[] {
+function diskSentences({ disk }: NodeViewModel): string[] {
   const sentences = [];
   const unsynced = disk.written - disk.synced;
   if (unsynced > 0)
     sentences.push(
-      `${plural(unsynced, 'record is', 'records are')} written and not synced${disk.sync === null ? '' : '; a sync is under way'}.`,
+      `${pluralize(unsynced, 'record is', 'records are')} written and not synced${disk.sync === null ? '' : '; a sync is under way'}.`,
     );
   if (disk.heldCount > 0)
     sentences.push(
-      `Its disk holds back ${plural(disk.heldCount, 'message')}: ${formatWordList(disk.held.slice(0, 3).map(describeHeldMessage))}${disk.heldCount > 3 ? ' and more' : ''}.`,
+      `Its disk holds back ${pluralize(disk.heldCount, 'message')}: ${formatWordList(disk.held.slice(0, 3).map(describeHeldMessage))}${disk.heldCount > 3 ? ' and more' : ''}.`,
     );
   return sentences;
 }
 
-const describeHeldMessage = (h: HeldMessageFrame): string => `${h.label} to ${formatAddress(h.to)}`;
+const describeHeldMessage = (h: HeldMessageViewModel): string => `${h.label} to ${formatAddress(h.to)}`;
 
 function cutSentences(frame: Frame): string[] {
   const has = (a: Address, b: Address): boolean => frame.cuts.some(([from, to]) => from === a && to === b);
@@ -134,15 +134,15 @@ function cutSentences(frame: Frame): string[] {
 function flightsSentence(frame: Frame): string {
   if (frame.flightCount === 0) return 'No message is under way.';
   const listed = frame.flights.slice(0, MAX_LISTED_FLIGHTS).map(describeInFlightMessage);
-  return `${plural(frame.flightCount, 'message is', 'messages are')} under way: ${listed.join('; ')}${frame.flightCount > listed.length ? '; and more' : ''}.`;
+  return `${pluralize(frame.flightCount, 'message is', 'messages are')} under way: ${listed.join('; ')}${frame.flightCount > listed.length ? '; and more' : ''}.`;
 }
 
 /** Describes a message, such as `Accept 14 ∅ from n3 to n2`. */
-export const describeInFlightMessage = (f: MessageFrame): string =>
+export const describeInFlightMessage = (f: MessageViewModel): string =>
   `${f.label}${f.ballot !== null && !f.label.includes(f.ballot.text) ? ` in ${f.ballot.text}` : ''} from ${formatAddress(f.from)} to ${formatAddress(f.to)}${f.duplicate ? ', a copy' : ''}${f.waits === undefined ? '' : ', waits to be delivered'}`;
 
 /** Formats a client's status, such as `waiting 31 ms`, `unknown · try 2` or `answered`. */
-export function formatClientStatus(c: ClientFrame, t: Micros): string {
+export function formatClientStatus(c: ClientViewModel, t: Micros): string {
   const waited = Math.floor((t - c.since) / 1000) * 1000;
   if (c.state === 'waiting') return `waiting ${waited < 1000 ? '0 ms' : formatDuration(waited)}`;
   if (c.state === 'unknown') return `unknown · try ${c.attempt}`;
@@ -150,14 +150,14 @@ export function formatClientStatus(c: ClientFrame, t: Micros): string {
 }
 
 /** Describes a client. Pass null for `t` to omit the constantly changing wait time. */
-export function describeClientFrame(c: ClientFrame, t: Micros | null): string {
+export function describeClientFrame(c: ClientViewModel, t: Micros | null): string {
   const isUser = c.name === formatAddress(c.id) && c.id === USER_CLIENT_ID;
   const clientName = isUser ? 'You' : c.name;
   const request = `${c.operation}, request ${c.sequence}`;
   if (c.state === 'idle')
     return c.last === ''
       ? `${clientName}: nothing asked yet.`
-      : `${clientName}: last answer: ${c.last}. ${plural(c.acknowledged, 'command')} acknowledged.`;
+      : `${clientName}: last answer: ${c.last}. ${pluralize(c.acknowledged, 'command')} acknowledged.`;
   const since = t === null ? '' : formatDuration(Math.max(0, t - c.since));
   if (c.state === 'waiting')
     return `${clientName} ${isUser ? 'wait' : 'waits'} for ${request}, sent to n${c.to}${since === '' ? '' : ` ${since} ago`}.`;

@@ -1,11 +1,11 @@
 // Layout of in-flight messages in the cluster diagram and exported images: sizes, and obstacles for paths and labels.
 import type { Address } from '../../base/units.ts';
-import type { MessageFrame, Frame } from './frame.ts';
+import type { MessageViewModel, Frame } from './frame.ts';
 import type { RoutingArea, Point } from './path-geometry.ts';
 import type { Rect } from './label-placement.ts';
 import { messageShapePath } from './palette.ts';
-import type { CenteredBox, StageLayout } from './stage-layout.ts';
-import { fitNodeTags } from './tags.ts';
+import type { CenteredBox, ClusterLayout } from './stage-layout.ts';
+import { fitNodeStatusTags } from './tags.ts';
 
 /** Radius of a message symbol, relative to the small font size. A checkpoint transfer is larger and fills as it progresses. */
 const FLIGHT_RADIUS = 0.68;
@@ -15,32 +15,32 @@ const END_GAP = 0.95;
 export const MAX_INDIVIDUAL_MESSAGES = 60;
 
 /** Size unit for messages, in pixels: the small text height, slightly more on large cards. */
-export const messageSizeUnit = ({ unit, text }: Pick<StageLayout, 'unit' | 'text'>): number =>
+export const messageSizeUnit = ({ unit, text }: Pick<ClusterLayout, 'unit' | 'text'>): number =>
   Math.max(10.5, Math.min(unit, Math.max(22, text)));
 
-export const isCheckpointTransfer = (f: MessageFrame): boolean => f.type === 'InstallCheckpoint';
+export const isCheckpointTransfer = (f: MessageViewModel): boolean => f.type === 'InstallCheckpoint';
 
 /** Returns the SVG path of a message's symbol, centered on the origin. */
-export const messageSymbolPath = (f: MessageFrame, unit: number): string =>
+export const messageSymbolPath = (f: MessageViewModel, unit: number): string =>
   messageShapePath(f.shape, unit * (isCheckpointTransfer(f) ? TRANSFER_RADIUS : FLIGHT_RADIUS));
 
 /** Returns the progress fill of a checkpoint transfer's square symbol. The fill grows from the bottom. */
-export function transferProgressRect(unit: number, progress: number): Record<'x' | 'y' | 'width' | 'height', number> {
+export function checkpointTransferFillRect(unit: number, progress: number): Record<'x' | 'y' | 'width' | 'height', number> {
   const half = unit * TRANSFER_RADIUS * 0.9;
   return { x: -half, y: half - 2 * half * progress, width: 2 * half, height: 2 * half * progress };
 }
 
 /** Whether a message is hovered and this node or client is neither its sender nor its receiver. */
-export const isUnrelatedToHoveredMessage = (hovered: Pick<MessageFrame, 'from' | 'to'> | null, address: Address): boolean =>
+export const isUnrelatedToHoveredMessage = (hovered: Pick<MessageViewModel, 'from' | 'to'> | null, address: Address): boolean =>
   hovered !== null && hovered.from !== address && hovered.to !== address;
 
-export const sortByArrival = <T extends Pick<MessageFrame, 'id' | 'arrivesAt'>>(flights: readonly T[]): readonly T[] =>
+export const sortByArrival = <T extends Pick<MessageViewModel, 'id' | 'arrivesAt'>>(flights: readonly T[]): readonly T[] =>
   [...flights].sort((a, b) => a.arrivesAt - b.arrivesAt || a.id - b.id);
 
-const ROUTING_AREA_CACHE = new WeakMap<StageLayout, RoutingArea>();
+const ROUTING_AREA_CACHE = new WeakMap<ClusterLayout, RoutingArea>();
 
 /** Returns the routing area of a layout. Memoized per layout, because paths are cached per routing area. */
-export function routingAreaOf(layout: StageLayout): RoutingArea {
+export function routingAreaOf(layout: ClusterLayout): RoutingArea {
   const area = ROUTING_AREA_CACHE.get(layout) ?? {
     width: layout.width,
     height: layout.height,
@@ -54,7 +54,7 @@ export function routingAreaOf(layout: StageLayout): RoutingArea {
 }
 
 /** Position of the icon on a disconnected link: the midpoint, or closer to the receiver if only one direction is blocked. */
-export function cutLinkMarkerPosition(from: CenteredBox, to: CenteredBox, oneWay: boolean): Point {
+export function brokenLinkIconPosition(from: CenteredBox, to: CenteredBox, oneWay: boolean): Point {
   const at = oneWay ? 0.56 : 0.5;
   return { x: from.x + (to.x - from.x) * at, y: from.y + (to.y - from.y) * at };
 }
@@ -65,7 +65,7 @@ const HELD_FAR = 3.4;
 /** Offset that puts messages awaiting a disk sync on the node card's edge when another card is directly below. */
 const HELD_ON_EDGE = 0.75;
 
-export function heldMessagesOffset(box: CenteredBox, { nodes, unit }: StageLayout): number {
+export function awaitingSyncOffset(box: CenteredBox, { nodes, unit }: ClusterLayout): number {
   const cardBottom = box.y + box.h / 2;
   const below = [...nodes.values()].filter((b) => b.y - b.h / 2 > cardBottom);
   const under = below.filter((b) => Math.abs(b.x - box.x) < (b.w + box.w) / 2);
@@ -76,21 +76,21 @@ export function heldMessagesOffset(box: CenteredBox, { nodes, unit }: StageLayou
 }
 
 /** Returns the areas that labels must avoid: held messages below cards, tags above cards, and bars on cut links. */
-export function labelObstacles(frame: Frame, layout: StageLayout): Rect[] {
+export function labelObstacles(frame: Frame, layout: ClusterLayout): Rect[] {
   return [...cardDecorationRects(frame, layout), ...barRects(frame, layout)];
 }
 
-function barRects({ cuts }: Frame, layout: StageLayout): Rect[] {
+function barRects({ cuts }: Frame, layout: ClusterLayout): Rect[] {
   const r = messageSizeUnit(layout);
   return cuts.flatMap(([a, b]) => {
     const [from, to] = [layout.nodes.get(a), layout.nodes.get(b)];
     if (from === undefined || to === undefined) return [];
-    const { x, y } = cutLinkMarkerPosition(from, to, !cuts.some(([c, d]) => c === b && d === a));
+    const { x, y } = brokenLinkIconPosition(from, to, !cuts.some(([c, d]) => c === b && d === a));
     return [{ left: x - r, right: x + r, top: y - r, bottom: y + r }];
   });
 }
 
-function cardDecorationRects(frame: Frame, layout: StageLayout): Rect[] {
+function cardDecorationRects(frame: Frame, layout: ClusterLayout): Rect[] {
   return frame.nodes.flatMap((n) => {
     const b = layout.nodes.get(n.id);
     if (b === undefined) return [];
@@ -98,10 +98,10 @@ function cardDecorationRects(frame: Frame, layout: StageLayout): Rect[] {
     const bottom = b.y + b.h / 2;
     const rects: Rect[] = [];
     if (n.disk.heldCount > 0) {
-      const heldHeight = (heldMessagesOffset(b, layout) + 1.1) * layout.unit;
+      const heldHeight = (awaitingSyncOffset(b, layout) + 1.1) * layout.unit;
       rects.push({ left: b.x - b.w * 0.2, right: b.x + b.w / 2, top: bottom, bottom: bottom + heldHeight });
     }
-    if (fitNodeTags(n, layout.detail, b.w / layout.unit).length > 0)
+    if (fitNodeStatusTags(n, layout.detail, b.w / layout.unit).length > 0)
       rects.push({ left: b.x - b.w / 2, right: b.x + b.w / 2, top: top - layout.unit, bottom: top });
     return rects;
   });

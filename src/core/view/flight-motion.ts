@@ -1,6 +1,6 @@
 // Message animation as pure functions of the frame and virtual time, so that scrubbing, stepping and playback agree.
 import type { Micros } from '../../base/units.ts';
-import type { MessageFrame } from './frame.ts';
+import type { MessageViewModel } from './frame.ts';
 
 /** A lost message starts to fade at this fraction of the time until it is lost. */
 const FADE_FROM = 0.45;
@@ -12,7 +12,7 @@ const QUEUE_END = 0.3;
  * Returns a message's progress along its path at time `t`, from 0 to 1. A lost message stops where it is lost; a queued message stops
  * behind those ahead of it.
  */
-export function messageProgress(f: Pick<MessageFrame, 'sentAt' | 'arrivesAt' | 'lostAt' | 'waits'>, t: Micros): number {
+export function messageProgress(f: Pick<MessageViewModel, 'sentAt' | 'arrivesAt' | 'lostAt' | 'waits'>, t: Micros): number {
   const duration = Math.max(1, f.arrivesAt - f.sentAt);
   const p = (t - f.sentAt) / duration;
   const end = f.lostAt === undefined ? Math.max(QUEUE_END, 1 - (f.waits ?? 0) * QUEUE_STEP) : (f.lostAt - f.sentAt) / duration;
@@ -20,7 +20,7 @@ export function messageProgress(f: Pick<MessageFrame, 'sentAt' | 'arrivesAt' | '
 }
 
 /** Returns a message's opacity at time `t`. Only lost messages fade. */
-export function messageOpacity(f: Pick<MessageFrame, 'sentAt' | 'lostAt'>, t: Micros): number {
+export function messageOpacity(f: Pick<MessageViewModel, 'sentAt' | 'lostAt'>, t: Micros): number {
   if (f.lostAt === undefined) return 1;
   const share = (t - f.sentAt) / Math.max(1, f.lostAt - f.sentAt);
   return Math.min(1, Math.max(0, (1 - share) / (1 - FADE_FROM)));

@@ -1,11 +1,11 @@
 // Routes messages between node cards. Requests and responses bend to opposite sides, and messages for different slots follow separate
 // parallel curves (lanes).
 import { isClientLink, routeClientPath } from './client-paths.ts';
-import type { MessageFrame } from './frame.ts';
+import type { MessageViewModel } from './frame.ts';
 import {
-  makePathScorer,
+  makePathObstructionScorer,
   boxExitPoint,
-  pathEndGap,
+  pathToCardGap,
   inflateBox,
   getCachedPath,
   type RoutingArea,
@@ -32,7 +32,7 @@ const CENTER_SHIFTS = [0.16, 0.3, 0.45, 0.62, 0.8, 0, -0.2, 1.1, 1.5, 2, 2.6, -0
 const SIDEWAYS_SHIFTS = [-0.08, -0.16, -0.24, 0.08, 0.16, -0.4, 0.3] as const;
 
 export function routeMessagePath(
-  f: Pick<MessageFrame, 'answer' | 'slot' | 'shape'>,
+  f: Pick<MessageViewModel, 'answer' | 'slot' | 'shape'>,
   from: CenteredBox,
   to: CenteredBox,
   area: RoutingArea,
@@ -71,7 +71,7 @@ function chooseShift(from: CenteredBox, to: CenteredBox, lanes: readonly Bend[],
     ...CENTER_SHIFTS.map((lean) => ({ x: x * lean, y: y * lean })),
     ...SIDEWAYS_SHIFTS.map((share) => ({ x: dy * share, y: -dx * share })),
   ];
-  const obstructionOf = makePathScorer(from, to, area);
+  const obstructionOf = makePathObstructionScorer(from, to, area);
   let best = { lean: shifts[0]!, covered: Infinity };
   for (const lean of shifts) {
     const covered = lanes.reduce((sum, lane) => sum + obstructionOf(buildCurve(from, to, lane, lean, area)), 0);
@@ -82,7 +82,7 @@ function chooseShift(from: CenteredBox, to: CenteredBox, lanes: readonly Bend[],
 }
 
 function buildCurve(from: CenteredBox, to: CenteredBox, { share, offset: aside }: Bend, lean: Point, area: RoutingArea): BezierPath {
-  const gap = pathEndGap(from, to, area);
+  const gap = pathToCardGap(from, to, area);
   const dx = to.x - from.x;
   const dy = to.y - from.y;
   const bend = Math.min(share, MAX_BEND_SHARE);

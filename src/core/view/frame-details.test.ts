@@ -2,19 +2,19 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { EventRecord } from '../sim/events.ts';
-import type { WorldInput } from '../sim/inputs.ts';
+import type { SimulationInput } from '../sim/inputs.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import type { World } from '../sim/world.ts';
-import type { Frame, NodeFrame } from './frame.ts';
+import type { Frame, NodeViewModel } from './frame.ts';
 import { describePaxosSlot } from '../../protocols/paxos/presentation/slot-detail.ts';
-import { projectFrame } from './project-frame.ts';
-import { describeStage } from './describe-stage.ts';
+import { buildViewFrame } from './project-frame.ts';
+import { describeClusterDiagram } from './describe-stage.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
 const world = (change: Partial<WorldConfig> = {}): World<MultiPaxos> => makePaxosWorld({ config: { ...DEFAULT_CONFIG, ...change } });
 const project = (w: World<MultiPaxos>, firstSlot: number | null = null): Frame =>
-  projectFrame(w, { firstSlot, slots: 24 }, null, 'A sentence.');
-const applyInput = (w: World<MultiPaxos>, input: WorldInput): EventRecord<MultiPaxos> => w.apply(input, w.now);
+  buildViewFrame(w, { firstSlot, slots: 24 }, null, 'A sentence.');
+const applyInput = (w: World<MultiPaxos>, input: SimulationInput): EventRecord<MultiPaxos> => w.apply(input, w.now);
 
 function stepUntil(w: World<MultiPaxos>, predicate: (r: EventRecord<MultiPaxos>, f: Frame) => boolean, bound = 20_000): Frame {
   for (let i = 0; i < bound; i++) {
@@ -25,7 +25,7 @@ function stepUntil(w: World<MultiPaxos>, predicate: (r: EventRecord<MultiPaxos>,
   throw new Error('it did not come to that');
 }
 const anyWaitsFor = (f: Frame, text: RegExp): boolean => f.nodes.some((n) => text.test(n.waitsFor));
-const node = (f: Frame, id: number): NodeFrame => f.nodes[id - 1]!;
+const node = (f: Frame, id: number): NodeViewModel => f.nodes[id - 1]!;
 
 describe('checkpoints', () => {
   it('folds covered slots on each node that truncated its log, and in the ground truth once no node has them', () => {
@@ -40,7 +40,7 @@ describe('checkpoints', () => {
     for (const row of f.log.rows) expect(row.cells.slice(0, 10).map((c) => c.state)).toEqual(Array.from({ length: 10 }, () => 'folded'));
     expect(f.log.truth.slice(0, 10).every((c) => c.state === 'folded')).toBe(true);
     expect(f.log.rows.every((r) => r.cells.every((c) => c.state !== 'gap' || f.log.first > 10))).toBe(true);
-    expect(describeStage(f).join(' ')).toContain('Its checkpoint is at slot 10, and its log is cut up to there.');
+    expect(describeClusterDiagram(f).join(' ')).toContain('Its checkpoint is at slot 10, and its log is cut up to there.');
     expect(node(f, 1).checkpoint).toMatchObject({ index: 10, installingFrom: 0 });
     expect(describePaxosSlot(w, 3).lines[0]).toMatch(/^Slot 3 lies under a checkpoint/);
   });
@@ -66,7 +66,7 @@ describe('members', () => {
     applyInput(w, { kind: 'add-node' });
     applyInput(w, { kind: 'add-node' });
     expect([node(project(w), 1).membership, node(project(w), 4).membership]).toEqual(['member', 'learner']);
-    expect(describeStage(project(w)).join(' ')).toContain('n4, learner, not a member yet, has promised nothing.');
+    expect(describeClusterDiagram(project(w)).join(' ')).toContain('n4, learner, not a member yet, has promised nothing.');
     expect(node(project(w), 4).waitsFor).toMatch(/^Waits until the leader is asked to make it a member/);
     expect(project(w).log.members).toBeUndefined();
     applyInput(w, { kind: 'reconfigure', members: [1, 2, 3, 4, 5], policy: 'stop-the-world' });
@@ -117,7 +117,9 @@ describe('leases and clocks', () => {
     expect(own.until).toBeGreaterThan(f.at);
     expect(own.until).toBeLessThan(f.at + 160_000);
     expect(leader.leases!.some((l) => l.what === 'holder')).toBe(true);
-    expect(describeStage(f).join(' ')).toMatch(/The lease of n\d counts for another .* It holds off candidates other than n\d for another/);
+    expect(describeClusterDiagram(f).join(' ')).toMatch(
+      /The lease of n\d counts for another .* It holds off candidates other than n\d for another/,
+    );
     const bound = f.nodes.flatMap((n) => n.leases!.filter((l) => l.what === 'bound'));
     expect(bound.length).toBeGreaterThan(0);
     expect(bound.every((l) => l.node === leader.id)).toBe(true);
@@ -135,7 +137,7 @@ describe('disks and processors', () => {
     applyInput(w, { kind: 'fill-disk', node: 2 });
     expect(node(project(w), 2).disk).toMatchObject({ full: true });
     stepUntil(w, (_, f) => node(f, 2).status === 'damaged' && /its disk is full/.test(node(f, 2).waitsFor));
-    expect(describeStage(project(w)).join(' ')).toMatch(/The battery behind its cache has failed\..*n2, its disk is full/);
+    expect(describeClusterDiagram(project(w)).join(' ')).toMatch(/The battery behind its cache has failed\..*n2, its disk is full/);
     const f = stepUntil(w, (_, g) => anyWaitsFor(g, /^Its processor is busy/));
     expect(f.nodes.some((n) => n.processor!.waiting > 0 && n.processor!.busyUntil > f.at)).toBe(true);
   });

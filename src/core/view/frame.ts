@@ -2,7 +2,7 @@
 // valid from `at` until `nextAt`. Rendering in that interval is a function of the frame and the virtual time.
 import type { Address, ClientId, EventNumber, Micros, NodeId, SessionId, Slot } from '../../base/units.ts';
 import type { RecentMetrics } from '../metrics/recent-metrics.ts';
-import type { ProtocolStats } from '../metrics/protocol-stats.ts';
+import type { ProtocolComparisonStats } from '../metrics/protocol-stats.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import type { ProtocolName } from '../../protocols/catalog.ts';
 import type { WorldConfig } from '../sim/config.ts';
@@ -10,7 +10,7 @@ import type { Violation } from '../sim/events.ts';
 import type { PowerFailureLoss } from '../metrics/crash-cost.ts';
 
 /** A ballot for display. `node` determines the color, and `text` is always shown with the color. */
-export interface BallotFrame {
+export interface BallotViewModel {
   readonly round: number;
   readonly node: NodeId;
   readonly text: string;
@@ -19,7 +19,7 @@ export interface BallotFrame {
 export type NodeStatus = 'up' | 'crashed' | 'paused' | 'damaged';
 export type NodeRole = 'follower' | 'candidate' | 'leader';
 
-export interface CheckpointFrame {
+export interface CheckpointViewModel {
   /** Last slot (0 if none) and size of the newest durable checkpoint. */
   readonly index: Slot;
   readonly bytes: number;
@@ -30,7 +30,7 @@ export interface CheckpointFrame {
 }
 
 /** A lease (rules Q3, Q4) as this node sees it, with its expiry converted from the node's clock to global simulation time. */
-export interface LeaseFrame {
+export interface LeaseViewModel {
   /**
    * `leader`, `follower`: the node may serve reads locally. `bound`: the node rejects other candidates. `holder`: this leader tracks a
    * follower's lease.
@@ -41,7 +41,7 @@ export interface LeaseFrame {
   readonly until: Micros;
 }
 
-export interface DiskFrame {
+export interface DiskViewModel {
   /** The disk is full, so writes fail. */
   readonly full?: boolean;
   /** State of a battery-backed write cache. Cached writes are durable only while the battery works. */
@@ -52,21 +52,21 @@ export interface DiskFrame {
   /** The sync in progress. It covers the first `covers` rows and runs from `began` to `dueAt`. */
   readonly sync: { readonly covers: number; readonly began: Micros; readonly dueAt: Micros } | null;
   /** Messages waiting for a sync, oldest first. At most 12 are listed; `heldCount` is the total. */
-  readonly held: readonly HeldMessageFrame[];
+  readonly held: readonly HeldMessageViewModel[];
   readonly heldCount: number;
   /** Rows lost in the last crash. Reported until the node restarts. */
   readonly lost: number;
   readonly syncMicros: Micros;
 }
 
-export interface HeldMessageFrame {
+export interface HeldMessageViewModel {
   readonly to: Address;
   readonly type: string;
   readonly label: string;
-  readonly ballot: BallotFrame | null;
+  readonly ballot: BallotViewModel | null;
 }
 
-export interface NodeFrame {
+export interface NodeViewModel {
   /** Selects the terminology used to describe the node. Absent in frames from engine version 3. */
   readonly protocol?: ProtocolName;
   readonly id: NodeId;
@@ -75,13 +75,13 @@ export interface NodeFrame {
   readonly status: NodeStatus;
   readonly role: NodeRole;
   /** The node's own ballot as leader or candidate; otherwise its promised ballot. */
-  readonly ballot: BallotFrame | null;
-  readonly promised: BallotFrame | null;
+  readonly ballot: BallotViewModel | null;
+  readonly promised: BallotViewModel | null;
   /** The leader according to this node, or 0 if it knows none. */
   readonly leader: NodeId;
   readonly commitIndex: Slot;
   readonly appliedIndex: Slot;
-  readonly disk: DiskFrame;
+  readonly disk: DiskViewModel;
   /** Promises received so far by a candidate. */
   readonly promises: { readonly from: readonly NodeId[]; readonly needed: number } | null;
   /** When the election or candidacy timer was set and when it will fire. */
@@ -98,10 +98,10 @@ export interface NodeFrame {
   readonly unaware?: true;
   /** Leader only: one sentence that describes why the membership change is waiting, or '' if none is in progress. */
   readonly change?: string;
-  readonly checkpoint?: CheckpointFrame;
+  readonly checkpoint?: CheckpointViewModel;
   /** All slots up to this slot are covered by the node's checkpoint and truncated from its log. */
   readonly logFloor?: Slot;
-  readonly leases?: readonly LeaseFrame[];
+  readonly leases?: readonly LeaseViewModel[];
   /** When the node's processor becomes idle, and the length of its queue. */
   readonly processor?: { readonly busyUntil: Micros; readonly waiting: number };
   /** When the network card finishes sending its queue. Absent if bandwidth is unlimited. */
@@ -115,7 +115,7 @@ export interface NodeFrame {
 /** Message category, which selects the shape: phase1 is a diamond, phase2 a circle, client a pill, catch-up a square, heartbeat a dot. */
 export type MessageShape = 'phase1' | 'phase2' | 'client' | 'catch-up' | 'heartbeat';
 
-export interface MessageFrame {
+export interface MessageViewModel {
   readonly id: number;
   readonly from: Address;
   readonly to: Address;
@@ -124,7 +124,7 @@ export interface MessageFrame {
   /** True for a response. Requests are drawn hollow and dashed, responses filled and solid, and they curve to opposite sides. */
   readonly answer: boolean;
   /** Determines the message's color. Null for client and catch-up messages. */
-  readonly ballot: BallotFrame | null;
+  readonly ballot: BallotViewModel | null;
   /** Short label, such as `Accept 14 ∅`, `Promise` or `x=4`. */
   readonly label: string;
   readonly sentAt: Micros;
@@ -145,7 +145,7 @@ export interface MessageFrame {
   readonly sentBy?: EventNumber;
 }
 
-export interface ClientFrame {
+export interface ClientViewModel {
   readonly id: ClientId;
   readonly session: SessionId;
   readonly name: string;
@@ -174,18 +174,18 @@ export interface ClientFrame {
  */
 export type LogCellState = 'empty' | 'written' | 'voted' | 'chosen' | 'applied' | 'gap' | 'folded';
 
-export interface LogCellFrame {
+export interface LogCellViewModel {
   readonly state: LogCellState;
   /** Ballot of the vote, or null if there is no vote. */
-  readonly ballot: BallotFrame | null;
+  readonly ballot: BallotViewModel | null;
   /** Entry text, such as `x=4` or `∅`, or ''. */
   readonly text: string;
   readonly noop: boolean;
-  /** Related command, in the same format as `MessageFrame.command`. */
+  /** Related command, in the same format as `MessageViewModel.command`. */
   readonly command: string;
 }
 
-export interface LogFrame {
+export interface LogViewModel {
   /** The visible slots are `first` to `first + count - 1`. */
   readonly first: Slot;
   readonly count: number;
@@ -193,8 +193,8 @@ export interface LogFrame {
    * Ground truth from the synced votes on all disks, regardless of what any node knows: 'chosen' (a quorum voted), 'applied' (also applied
    * by some node) or 'empty'.
    */
-  readonly truth: readonly LogCellFrame[];
-  readonly rows: readonly { readonly node: NodeId; readonly cells: readonly LogCellFrame[] }[];
+  readonly truth: readonly LogCellViewModel[];
+  readonly rows: readonly { readonly node: NodeId; readonly cells: readonly LogCellViewModel[] }[];
   /** Highest slot known to any node. */
   readonly last: Slot;
   /** The leader's commit index (or the highest of any node) and the last slot of its proposal window. */
@@ -217,7 +217,7 @@ export interface LogFrame {
  */
 interface LogStripFrame {
   readonly first: Slot;
-  readonly rows: readonly { readonly node: NodeId; readonly cells: readonly LogCellFrame[] }[];
+  readonly rows: readonly { readonly node: NodeId; readonly cells: readonly LogCellViewModel[] }[];
 }
 
 /** Details of one slot, computed on request. */
@@ -227,7 +227,7 @@ export interface SlotDetail {
   readonly lines: readonly string[];
 }
 
-export interface InvariantCheckFrame {
+export interface InvariantCheckViewModel {
   /** Invariant ID, such as `I1`. */
   readonly id: string;
   readonly title: string;
@@ -235,7 +235,7 @@ export interface InvariantCheckFrame {
   readonly tried: number;
 }
 
-export interface CountersFrame {
+export interface CountersViewModel {
   readonly messages: number;
   readonly phase1: number;
   readonly phase2: number;
@@ -254,7 +254,7 @@ export interface CountersFrame {
   /** Statistics for the period before the settings change at `changedAt`, or null if there are none. */
   readonly before?: RecentMetrics | null;
   readonly changedAt?: Micros;
-  readonly beside?: ProtocolStats;
+  readonly beside?: ProtocolComparisonStats;
 }
 
 export interface Frame {
@@ -266,21 +266,21 @@ export interface Frame {
   readonly config: WorldConfig;
   /** Settings in `config` that the run's legacy engine does not support. They cannot be changed. */
   readonly unknownSettings?: readonly string[];
-  readonly nodes: readonly NodeFrame[];
-  readonly clients: readonly ClientFrame[];
-  readonly flights: readonly MessageFrame[];
+  readonly nodes: readonly NodeViewModel[];
+  readonly clients: readonly ClientViewModel[];
+  readonly flights: readonly MessageViewModel[];
   /** Total number of in-flight messages. May exceed the length of `flights`, which is capped. */
   readonly flightCount: number;
   /** Directed links that are cut. */
   readonly cuts: readonly (readonly [Address, Address])[];
-  readonly log: LogFrame;
+  readonly log: LogViewModel;
   readonly strip?: LogStripFrame;
-  readonly leader: { readonly node: NodeId; readonly ballot: BallotFrame } | null;
-  readonly checks: readonly InvariantCheckFrame[];
+  readonly leader: { readonly node: NodeId; readonly ballot: BallotViewModel } | null;
+  readonly checks: readonly InvariantCheckViewModel[];
   readonly violation: Violation | null;
   /** The run continued past `violation`. */
   readonly wentOn?: boolean;
-  readonly counters: CountersFrame;
+  readonly counters: CountersViewModel;
   /** Members of the configuration for the next slot to be chosen (rule M1). */
   readonly members?: readonly NodeId[];
   /** Cost of crashing and restarting all nodes at this point. */

@@ -1,7 +1,7 @@
 // Places message labels above, below or beside their messages without overlapping cards or other labels. Labels that do not fit are hidden,
 // and duplicate texts have the lowest priority. Hovering over a message never moves another label.
 import type { Point } from './path-geometry.ts';
-import type { StageLayout } from './stage-layout.ts';
+import type { ClusterLayout } from './stage-layout.ts';
 
 export interface MessageLabel {
   readonly key: number;
@@ -46,7 +46,7 @@ const SIDE_OFFSET = 1.5;
  */
 export function placeLabels(
   labels: readonly MessageLabel[],
-  layout: StageLayout,
+  layout: ClusterLayout,
   obstacles: readonly Rect[],
   unlabeled: readonly Pick<MessageLabel, 'x' | 'y' | 'unit'>[] = [],
   hovered: MessageLabel | null = null,
@@ -94,7 +94,7 @@ interface LabelPosition extends Point {
 /** The first position without overlap (`free`, or null) and the position with the least overlap (`least`). */
 type PositionChoice = { readonly free: LabelPosition | null; readonly least: LabelPosition };
 
-function findPosition(label: MessageLabel, taken: readonly Rect[], layout: StageLayout): PositionChoice {
+function findPosition(label: MessageLabel, taken: readonly Rect[], layout: ClusterLayout): PositionChoice {
   const width = label.text.length * CHARACTER_WIDTH * label.unit;
   let best = { place: null as LabelPosition | null, covered: Infinity };
   for (const [across, down] of CANDIDATE_OFFSETS) {

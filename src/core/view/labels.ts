@@ -1,13 +1,13 @@
 // Short labels for ballots, commands and answer options. Event descriptions are in core/narration/describe.ts.
 import { formatBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import { formatCommandId, type Entry } from '../../protocols/common/entry.ts';
-import type { BallotFrame } from './frame.ts';
+import type { BallotViewModel } from './frame.ts';
 
 /** Number of colors that Raft terms cycle through, since a term has no owner. */
 const TERM_COLOR_COUNT = 9;
 
 /** Converts a ballot for display. Returns null for the zero ballot. */
-export const toBallotFrame = (b: Ballot): BallotFrame | null =>
+export const toBallotViewModel = (b: Ballot): BallotViewModel | null =>
   b.round === 0 ? null : { round: b.round, node: b.node || ((b.round - 1) % TERM_COLOR_COUNT) + 1, text: formatBallot(b) };
 
 /** Returns the name of the entry's command, or '' unless it has exactly one. */
@@ -17,4 +17,4 @@ export function entryCommandName(entry: Entry): string {
 }
 
 /** Returns the letter of an answer option: A for index 0, B for 1, and so on. */
-export const answerLetter = (index: number): string => String.fromCharCode(65 + index);
+export const answerOptionLetter = (index: number): string => String.fromCharCode(65 + index);

@@ -2,11 +2,11 @@
 // identifies the event and the color identifies the node.
 import type { TimelineMarker } from '../narration/described-event.ts';
 
-export type MarkerKind = TimelineMarker['kind'];
+export type TimelineMarkerKind = TimelineMarker['kind'];
 /** Name of a CSS color token. */
 type MarkerColorToken = 'bad' | 'warn' | 'ok' | 'ink-2';
 
-export interface MarkerIconShape {
+export interface TimelineMarkerIconShape {
   readonly d: string;
   readonly filled: boolean;
   /** Icon color, or null to use the color of the node that the event concerns. */
@@ -17,7 +17,7 @@ export interface MarkerIconShape {
 const CIRCLE = 'M7 1.8 a5.200 5.200 0 1 0 .01 0 Z';
 
 /** Marker icons in a 14 x 14 box, in priority order. Where markers overlap, the first kind listed is shown. */
-export const MARKER_ICONS: Readonly<Record<MarkerKind, MarkerIconShape>> = {
+export const TIMELINE_MARKER_ICONS: Readonly<Record<TimelineMarkerKind, TimelineMarkerIconShape>> = {
   violation: {
     d: 'M7 1 A6 6 0 1 1 6.990 1 Z M5.500 2.800 V8 H8.500 V2.800 Z M5.500 9 V11.500 H8.500 V9 Z',
     filled: true,
@@ -48,4 +48,4 @@ export const MARKER_ICONS: Readonly<Record<MarkerKind, MarkerIconShape>> = {
   input: { d: 'M3 2 L11.500 7 L3 12 Z', filled: false, colour: 'ink-2', words: 'something you did' },
 };
 
-export const MARKER_KINDS = Object.keys(MARKER_ICONS) as readonly MarkerKind[];
+export const TIMELINE_MARKER_KINDS = Object.keys(TIMELINE_MARKER_ICONS) as readonly TimelineMarkerKind[];

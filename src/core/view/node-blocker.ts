@@ -1,5 +1,5 @@
-import { plural } from '../../base/format.ts';
-import { protocolTextsOf } from '../../protocols/catalog.ts';
+import { pluralize } from '../../base/format.ts';
+import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
 
@@ -9,10 +9,10 @@ export function describeWhyNodeIsBlocked(n: AnySimNode, world: AnyWorld): string
   if (n.status === 'paused')
     return n.deferred.length === 0
       ? 'Waits to be resumed.'
-      : `Waits to be resumed; ${plural(n.deferred.length, 'event waits', 'events wait')} with it.`;
+      : `Waits to be resumed; ${pluralize(n.deferred.length, 'event waits', 'events wait')} with it.`;
   if (n.status === 'damaged') return `Takes no part: ${n.node.damage ?? 'its disk cannot be trusted'}.`;
   if (n.readyAt > world.now) return 'Reads its log, and hears nothing meanwhile.';
   if (n.busyUntil > world.now && n.inbox.length > 0)
-    return `Its processor is busy${n.node.taking === null ? '' : ` with a ${protocolTextsOf(world.config).checkpoint}`}; ${plural(n.inbox.length, 'event waits', 'events wait')} for it.`;
+    return `Its processor is busy${n.node.taking === null ? '' : ` with a ${protocolUiTextsOf(world.config).checkpoint}`}; ${pluralize(n.inbox.length, 'event waits', 'events wait')} for it.`;
   return null;
 }

@@ -1,8 +1,8 @@
 // Node colors and message shapes shared by all views. Colors are CSS variables, so each theme supplies the values.
 import type { NodeId } from '../../base/units.ts';
-import type { ProtocolTexts } from '../narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
 import { capitalize } from '../../base/format.ts';
-import type { BallotFrame, MessageShape } from './frame.ts';
+import type { BallotViewModel, MessageShape } from './frame.ts';
 
 /** Number of node colors. A tenth node would reuse the first color. */
 export const NODE_COLOR_COUNT = 9;
@@ -10,11 +10,11 @@ export const NODE_COLOR_COUNT = 9;
 export const nodeCssColor = (node: NodeId): string => `var(--n${((node - 1) % NODE_COLOR_COUNT) + 1})`;
 
 /** Returns the color of the ballot's owner, or a neutral color if there is no ballot. */
-export const ballotCssColor = (ballot: Pick<BallotFrame, 'node'> | null): string =>
+export const ballotCssColor = (ballot: Pick<BallotViewModel, 'node'> | null): string =>
   ballot === null ? 'var(--ink-2)' : nodeCssColor(ballot.node);
 
 /** Legend label for each message shape. */
-export const messageShapeLabel = (shape: MessageShape, t: ProtocolTexts): string =>
+export const messageShapeLabel = (shape: MessageShape, t: ProtocolUiStrings): string =>
   shape === 'phase1' || shape === 'phase2' ? t[shape] : capitalize(shape);
 
 /** Message shapes in legend order. */

@@ -67,7 +67,7 @@ export function getCachedPath(area: RoutingArea, from: CenteredBox, to: Centered
 }
 
 /** Returns the gap between a path's end and its card. The gap shrinks for close cards so that the path stays visible. */
-export function pathEndGap(a: CenteredBox, b: CenteredBox, { gap }: RoutingArea): number {
+export function pathToCardGap(a: CenteredBox, b: CenteredBox, { gap }: RoutingArea): number {
   const free = Math.max(Math.abs(a.x - b.x) - (a.w + b.w) / 2, Math.abs(a.y - b.y) - (a.h + b.h) / 2, 0);
   return Math.min(gap, free * NEAR_GAP_FRACTION);
 }
@@ -76,7 +76,11 @@ export function pathEndGap(a: CenteredBox, b: CenteredBox, { gap }: RoutingArea)
  * Returns a function that scores how much of a path is out of bounds, on a card or near a card. A clear path scores 0. Scoring stops once
  * it exceeds `enough`.
  */
-export function makePathScorer(from: CenteredBox, to: CenteredBox, area: RoutingArea): (curve: BezierPath, enough?: number) => number {
+export function makePathObstructionScorer(
+  from: CenteredBox,
+  to: CenteredBox,
+  area: RoutingArea,
+): (curve: BezierPath, enough?: number) => number {
   const { width, height, gap, boxes } = area;
   const margin = gap * 0.7;
   const cards = boxes.map((b) =>

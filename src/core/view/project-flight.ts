@@ -1,20 +1,20 @@
 // Converts an in-flight message to display data: shape, direction, color, label and formatted fields.
 import { NO_BALLOT } from '../../protocols/common/ballot.ts';
 import { formatCommandId } from '../../protocols/common/entry.ts';
-import type { AnyFlight, AnyMessage } from '../sim/events.ts';
+import type { AnyInFlightMessage, AnyMessage } from '../sim/events.ts';
 import type { MessageKind } from '../sim/messages/spec.ts';
-import { messageBallotOf, messageEntryOf, messageKindOf, messageSlotOf, messageSpecOf } from '../sim/messages/table.ts';
+import { messageBallotOf, logEntryInMessage, messageKindOf, messageSlotOf, messageSpecOf } from '../sim/messages/table.ts';
 import type { OutgoingMessage, AnyProtocol } from '../sim/protocol.ts';
 import { nodeStateReaderOf } from '../sim/reader.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import type { MessageFrame, MessageShape, HeldMessageFrame } from './frame.ts';
-import { toBallotFrame, entryCommandName } from './labels.ts';
+import type { MessageViewModel, MessageShape, HeldMessageViewModel } from './frame.ts';
+import { toBallotViewModel, entryCommandName } from './labels.ts';
 import { frameBuilderOf } from './protocol-view.ts';
 
 /** Maximum number of messages listed in a frame. The rest are only counted. */
 export const MAX_MESSAGES_PER_FRAME = 240;
 
-export const toMessageFrame = (world: AnyWorld, f: AnyFlight): MessageFrame => ({
+export const toMessageFrame = (world: AnyWorld, f: AnyInFlightMessage): MessageViewModel => ({
   ...toMessageAppearance(world, f),
   sentBy: f.sentBy,
   ...(f.fate === 'arrive' ? {} : { lostAt: f.endsAt }),
@@ -22,7 +22,7 @@ export const toMessageFrame = (world: AnyWorld, f: AnyFlight): MessageFrame => (
 });
 
 /** Converts up to `MAX_MESSAGES_PER_FRAME` messages. Messages awaiting delivery get a queue position on their link. */
-export function toMessageFrames(world: AnyWorld, flights: readonly AnyFlight[]): readonly MessageFrame[] {
+export function toMessageFrames(world: AnyWorld, flights: readonly AnyInFlightMessage[]): readonly MessageViewModel[] {
   const queues = new Map<string, number>();
   return flights.slice(0, MAX_MESSAGES_PER_FRAME).map((f) => {
     if (f.waits !== true) return toMessageFrame(world, f);
@@ -34,9 +34,9 @@ export function toMessageFrames(world: AnyWorld, flights: readonly AnyFlight[]):
 }
 
 /** Display fields common to in-flight and past messages. */
-export type MessageAppearance = Omit<MessageFrame, 'sentBy' | 'lostAt' | 'waits' | 'fields'>;
+export type MessageAppearance = Omit<MessageViewModel, 'sentBy' | 'lostAt' | 'waits' | 'fields'>;
 
-export function toMessageAppearance(world: AnyWorld, f: AnyFlight): MessageAppearance {
+export function toMessageAppearance(world: AnyWorld, f: AnyInFlightMessage): MessageAppearance {
   const m = f.message;
   return {
     id: f.id,
@@ -55,14 +55,14 @@ export function toMessageAppearance(world: AnyWorld, f: AnyFlight): MessageAppea
   };
 }
 
-export const toHeldMessageFrame = ({ to, message }: OutgoingMessage<AnyProtocol>): HeldMessageFrame => ({
+export const toHeldMessageViewModel = ({ to, message }: OutgoingMessage<AnyProtocol>): HeldMessageViewModel => ({
   to,
   type: message.type,
   label: messageSpecOf(message).label(message),
   ballot: messageBallot(message),
 });
 
-const messageBallot = (m: AnyMessage): MessageFrame['ballot'] => toBallotFrame(messageBallotOf(m) ?? NO_BALLOT);
+const messageBallot = (m: AnyMessage): MessageViewModel['ballot'] => toBallotViewModel(messageBallotOf(m) ?? NO_BALLOT);
 
 const SHAPE_BY_KIND: Readonly<Record<MessageKind, MessageShape>> = {
   phase1: 'phase1',
@@ -76,10 +76,10 @@ const SHAPE_BY_KIND: Readonly<Record<MessageKind, MessageShape>> = {
 };
 
 /** Returns the command that a message carries, or else the command in the sender's log at the message's slot. */
-function commandIn(world: AnyWorld, f: AnyFlight): string {
+function commandIn(world: AnyWorld, f: AnyInFlightMessage): string {
   const m = f.message;
   if ('session' in m) return formatCommandId(m.session, m.sequence);
   if (messageKindOf(m) !== 'phase2') return '';
-  const entry = messageEntryOf(m) ?? nodeStateReaderOf(world).vote(world.node(f.from).node, messageSlotOf(m))?.entry;
+  const entry = logEntryInMessage(m) ?? nodeStateReaderOf(world).vote(world.node(f.from).node, messageSlotOf(m))?.entry;
   return entry === undefined ? '' : entryCommandName(entry);
 }

@@ -3,19 +3,19 @@ import { describe, expect, it } from 'vitest';
 import type { DiskRecord } from '../../protocols/paxos/algorithm/records.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { EventRecord } from '../sim/events.ts';
-import type { WorldInput } from '../sim/inputs.ts';
+import type { SimulationInput } from '../sim/inputs.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import type { World } from '../sim/world.ts';
 import type { Frame } from './frame.ts';
 import { MAX_MESSAGES_PER_FRAME, toMessageFrame } from './project-flight.ts';
 import { describePaxosSlot } from '../../protocols/paxos/presentation/slot-detail.ts';
-import { projectFrame } from './project-frame.ts';
+import { buildViewFrame } from './project-frame.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
 const world = (change: Partial<WorldConfig> = {}): World<MultiPaxos> => makePaxosWorld({ config: { ...DEFAULT_CONFIG, ...change } });
 const project = (w: World<MultiPaxos>, firstSlot: number | null = null, slots = 24): Frame =>
-  projectFrame(w, { firstSlot, slots }, null, 'A sentence.');
-const applyInput = (w: World<MultiPaxos>, input: WorldInput): EventRecord<MultiPaxos> => w.apply(input, w.now);
+  buildViewFrame(w, { firstSlot, slots }, null, 'A sentence.');
+const applyInput = (w: World<MultiPaxos>, input: SimulationInput): EventRecord<MultiPaxos> => w.apply(input, w.now);
 
 function stepUntil(w: World<MultiPaxos>, predicate: (r: EventRecord<MultiPaxos>) => boolean, bound = 20_000): EventRecord<MultiPaxos> {
   for (let i = 0; i < bound; i++) {
@@ -51,7 +51,7 @@ class ChosenOracle {
   }
 }
 
-const FAULTS: readonly WorldInput[] = [
+const FAULTS: readonly SimulationInput[] = [
   { kind: 'crash', node: 1 },
   { kind: 'crash', node: 3 },
   { kind: 'restart', node: 1 },

@@ -6,52 +6,52 @@ import type { SimClientSession } from '../sim/clients.ts';
 import type { Violation } from '../sim/events.ts';
 import { estimatePowerFailureLoss } from '../metrics/crash-cost.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import type { InvariantCheckFrame, ClientFrame, CountersFrame, Frame } from './frame.ts';
+import type { InvariantCheckViewModel, ClientViewModel, CountersViewModel, Frame } from './frame.ts';
 import { toMessageFrames } from './project-flight.ts';
-import { projectLog, type LogViewport } from './project-log.ts';
-import { projectLeader, projectNode } from './project-node.ts';
-import { describeCommandOutcome } from './describe-result.ts';
+import { buildLogFrame, type LogViewport } from './project-log.ts';
+import { buildLeaderFrame, buildNodeFrame } from './project-node.ts';
+import { describeKvResultForUser } from './describe-result.ts';
 import { type ChosenValueLookup, frameBuilderOf } from './protocol-view.ts';
 import { protocolHelpOf } from '../../protocols/help.ts';
 
 export type { LogViewport } from './project-log.ts';
 
 /** The part of the invariant checker's state that frames need. The simulator's `Checks` satisfies it. */
-export interface InvariantChecksView extends ChosenValueLookup {
+export interface InvariantCheckerState extends ChosenValueLookup {
   readonly tried: Readonly<Record<string, number>>;
 }
 
 /** Run-level data that the world does not track, supplied by the caller. */
-export interface FrameRunData {
+export interface ViolationAndCounters {
   readonly violation?: Violation | null;
-  readonly counters?: Partial<CountersFrame>;
+  readonly counters?: Partial<CountersViewModel>;
 }
 
 /** Builds the display data for the state after the last simulated event. `sentence` describes that event. */
-export function projectFrame(
+export function buildViewFrame(
   world: AnyWorld,
   view: LogViewport,
-  checks: InvariantChecksView | null,
+  checks: InvariantCheckerState | null,
   sentence: string,
-  extras: FrameRunData = {},
+  extras: ViolationAndCounters = {},
 ): Frame {
   const flights = world.flights();
   const cuts = world.network.cuts();
   const cutFrom = (node: NodeId): NodeId[] => cuts.filter(([from, to]) => from === node && !isClient(to)).map(([, to]) => to);
-  const { log, strip } = projectLog(world, view, checks);
+  const { log, strip } = buildLogFrame(world, view, checks);
   return {
     event: world.events,
     at: world.now,
     nextAt: world.nextAt(),
     config: world.config,
-    nodes: world.nodes.map((n) => projectNode(world, n, cutFrom(n.id))),
+    nodes: world.nodes.map((n) => buildNodeFrame(world, n, cutFrom(n.id))),
     clients: projectClients(world),
     flights: toMessageFrames(world, flights),
     flightCount: flights.length,
     cuts,
     log,
     strip,
-    leader: projectLeader(world),
+    leader: buildLeaderFrame(world),
     members: frameBuilderOf(world).members(world, log.commitIndex + 1),
     crashCost: estimatePowerFailureLoss(world),
     checks: checks === null ? [] : projectChecks(world, checks),
@@ -61,14 +61,14 @@ export function projectFrame(
   };
 }
 
-const ZERO_COUNTERS: CountersFrame = { messages: 0, phase1: 0, phase2: 0, acknowledged: 0, elections: 0, noops: 0 };
+const ZERO_COUNTERS: CountersViewModel = { messages: 0, phase1: 0, phase2: 0, acknowledged: 0, elections: 0, noops: 0 };
 
-function projectChecks(world: AnyWorld, checks: InvariantChecksView): InvariantCheckFrame[] {
+function projectChecks(world: AnyWorld, checks: InvariantCheckerState): InvariantCheckViewModel[] {
   return Object.entries(checks.tried).map(([id, tried]) => ({ id, title: protocolHelpOf(world.config).checkTitles[id] ?? id, tried }));
 }
 
 // Lists busy client sessions and those of automatic clients. Adds an idle session for the user if none of theirs is busy.
-function projectClients(world: AnyWorld): ClientFrame[] {
+function projectClients(world: AnyWorld): ClientViewModel[] {
   const shown = world.sessions.filter(
     (s) => s.state !== 'idle' || (s.client !== USER_CLIENT_ID && s.client - USER_CLIENT_ID <= world.config.clients),
   );
@@ -79,7 +79,7 @@ function projectClients(world: AnyWorld): ClientFrame[] {
   return shown.sort((a, b) => a.id - b.id).map(projectClient);
 }
 
-function projectClient(s: SimClientSession): ClientFrame {
+function projectClient(s: SimClientSession): ClientViewModel {
   const operation = s.operation ?? s.last?.operation ?? null;
   return {
     id: s.client,
@@ -91,7 +91,7 @@ function projectClient(s: SimClientSession): ClientFrame {
     attempt: s.attempt,
     to: s.to,
     since: s.since,
-    last: s.last === null ? '' : describeCommandOutcome(s.last.operation, s.last.result),
+    last: s.last === null ? '' : describeKvResultForUser(s.last.operation, s.last.result),
     acknowledged: s.acknowledged,
     ...(operation?.op === 'get' ? { mode: s.mode } : {}),
   };

@@ -2,7 +2,7 @@
 // the visible slots, not to the log length.
 import type { Slot } from '../../base/units.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import type { Frame, LogFrame } from './frame.ts';
+import type { Frame, LogViewModel } from './frame.ts';
 import { type ChosenValueLookup, frameBuilderOf } from './protocol-view.ts';
 
 export const MAX_VISIBLE_SLOTS = 200;
@@ -18,16 +18,20 @@ export interface LogViewport {
 
 const slotsFrom = (first: Slot, count: number): readonly Slot[] => Array.from({ length: count }, (_, i) => first + i);
 
-const rowsOf = (world: AnyWorld, slots: readonly Slot[]): LogFrame['rows'] =>
+const rowsOf = (world: AnyWorld, slots: readonly Slot[]): LogViewModel['rows'] =>
   world.nodes.map((n) => ({ node: n.id, cells: frameBuilderOf(world).row(n, slots) }));
 
-export function projectLog(world: AnyWorld, view: LogViewport, checks: ChosenValueLookup | null): Required<Pick<Frame, 'log' | 'strip'>> {
+export function buildLogFrame(
+  world: AnyWorld,
+  view: LogViewport,
+  checks: ChosenValueLookup | null,
+): Required<Pick<Frame, 'log' | 'strip'>> {
   const extent = frameBuilderOf(world).extent(world);
   const { last, commitIndex } = extent;
   const count = Math.min(MAX_VISIBLE_SLOTS, Math.max(1, Math.floor(view.slots)));
   const first = Math.max(1, view.firstSlot === null ? firstSlotAtTail(last, count) : Math.floor(view.firstSlot));
   const slots = slotsFrom(first, count);
-  const log: LogFrame = {
+  const log: LogViewModel = {
     first,
     count,
     truth: frameBuilderOf(world).truth(world, slots, checks),
@@ -41,7 +45,7 @@ export function projectLog(world: AnyWorld, view: LogViewport, checks: ChosenVal
 }
 
 // Rule M1: returns configurations only if membership has ever changed.
-function membersShown(world: AnyWorld, first: Slot, last: Slot): Pick<LogFrame, 'members'> {
+function membersShown(world: AnyWorld, first: Slot, last: Slot): Pick<LogViewModel, 'members'> {
   const all = frameBuilderOf(world).configurations(world);
   if (all.length === 1 && all[0]!.slot === 0) return {};
   const shown = all.filter((c, i) => c.from <= last && (all[i + 1]?.from ?? Infinity) > first);

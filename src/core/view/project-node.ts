@@ -7,15 +7,15 @@ import { nodeStateReaderOf } from '../sim/reader.ts';
 import { hasRegions, regionLabel, regionOfAddress } from '../sim/regions.ts';
 import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import type { DiskFrame, Frame, NodeFrame } from './frame.ts';
-import { toHeldMessageFrame } from './project-flight.ts';
+import type { DiskViewModel, Frame, NodeViewModel } from './frame.ts';
+import { toHeldMessageViewModel } from './project-flight.ts';
 import { frameBuilderOf } from './protocol-view.ts';
-import { toBallotFrame } from './labels.ts';
+import { toBallotViewModel } from './labels.ts';
 
 /** Maximum number of messages awaiting a sync that are listed individually. */
 const MAX_HELD = 12;
 
-export function projectNode(world: AnyWorld, n: AnySimNode, cutTo: NodeFrame['cutTo']): NodeFrame {
+export function buildNodeFrame(world: AnyWorld, n: AnySimNode, cutTo: NodeViewModel['cutTo']): NodeViewModel {
   const down = n.status === 'crashed';
   return {
     id: n.id,
@@ -32,13 +32,13 @@ export function projectNode(world: AnyWorld, n: AnySimNode, cutTo: NodeFrame['cu
   };
 }
 
-function projectDisk(world: AnyWorld, n: AnySimNode): DiskFrame {
+function projectDisk(world: AnyWorld, n: AnySimNode): DiskViewModel {
   const { disk } = n;
   const held = [];
   let heldCount = 0;
   for (const { sends } of disk.held) {
     heldCount += sends.length;
-    for (const s of sends) if (held.length < MAX_HELD) held.push(toHeldMessageFrame(s));
+    for (const s of sends) if (held.length < MAX_HELD) held.push(toHeldMessageViewModel(s));
   }
   const { sync } = disk;
   return {
@@ -55,10 +55,10 @@ function projectDisk(world: AnyWorld, n: AnySimNode): DiskFrame {
 }
 
 /** Returns the running node that considers itself leader with the highest ballot, or null. */
-export function projectLeader(world: AnyWorld): Frame['leader'] {
+export function buildLeaderFrame(world: AnyWorld): Frame['leader'] {
   const best = findCurrentLeader(world);
   if (best === null) return null;
-  const ballot = toBallotFrame(nodeStateReaderOf(world).ballot(best.node)) ?? toBallotFrame({ ...NO_BALLOT, node: best.id })!;
+  const ballot = toBallotViewModel(nodeStateReaderOf(world).ballot(best.node)) ?? toBallotViewModel({ ...NO_BALLOT, node: best.id })!;
   return { node: best.id, ballot };
 }
 

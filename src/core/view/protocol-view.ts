@@ -6,22 +6,22 @@ import type { SimNode } from '../sim/sim-node.ts';
 import type { AnyWorld, World } from '../sim/world.ts';
 import type { InvariantChecks } from '../checks/invariant-checks.ts';
 import { protocolPresentationOf } from '../../protocols/presentation.ts';
-import type { LogCellFrame, LogFrame, NodeFrame, SlotDetail, MessageShape } from './frame.ts';
+import type { LogCellViewModel, LogViewModel, NodeViewModel, SlotDetail, MessageShape } from './frame.ts';
 import type { Flight } from '../sim/events.ts';
 
 /** Chosen values recorded by the invariant checker, which remembers quorums whose votes have since been replaced. */
 export type ChosenValueLookup = Partial<Pick<InvariantChecks, 'chosen'>>;
 
-/** The `NodeFrame` fields that a protocol supplies. */
-export type ProtocolNodeFields = Omit<NodeFrame, 'id' | 'status' | 'disk' | 'queued' | 'cutTo'>;
+/** The `NodeViewModel` fields that a protocol supplies. */
+export type ProtocolNodeFields = Omit<NodeViewModel, 'id' | 'status' | 'disk' | 'queued' | 'cutTo'>;
 
 export interface ProtocolFrameBuilder<P extends AnyProtocol> {
   card(world: World<P>, n: SimNode<P>): ProtocolNodeFields;
   /** Returns the last slot, the commit index and the missing slots. */
-  extent(world: World<P>): Pick<LogFrame, 'last' | 'commitIndex' | 'gaps' | 'lacking'>;
+  extent(world: World<P>): Pick<LogViewModel, 'last' | 'commitIndex' | 'gaps' | 'lacking'>;
   /** `row` returns one node's cells and `truth` the ground truth cells. `slots` must be consecutive. */
-  row(n: SimNode<P>, slots: readonly Slot[]): readonly LogCellFrame[];
-  truth(world: World<P>, slots: readonly Slot[], checks: ChosenValueLookup | null): readonly LogCellFrame[];
+  row(n: SimNode<P>, slots: readonly Slot[]): readonly LogCellViewModel[];
+  truth(world: World<P>, slots: readonly Slot[], checks: ChosenValueLookup | null): readonly LogCellViewModel[];
   /** Returns configurations sorted by starting slot. The initial configuration has `slot` 0. */
   configurations(world: World<P>): readonly Configuration[];
   members(world: World<P>, next: Slot): readonly NodeId[];

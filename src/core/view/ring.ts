@@ -72,7 +72,7 @@ const MAX_ROUND_RING_NODES = 5;
 const CORNER_STRETCH = 0.35;
 
 /** Returns the direction of node `i` from the ring's center. Positions repeat beyond nine nodes. `round` disables stretching. */
-export function ringDirection(i: number, count: number, round = false): RingDirection {
+export function nodeDirectionOnRing(i: number, count: number, round = false): RingDirection {
   const ring = DIRECTIONS[Math.min(count, DIRECTIONS.length) - 1]!;
   const [x, y] = ring[i % ring.length]!;
   const maxComponent = Math.max(Math.abs(x), Math.abs(y));
@@ -85,7 +85,7 @@ export function ringDirection(i: number, count: number, round = false): RingDire
  * Returns the position of node `i` along the cluster diagram's edges, clockwise from the top left. Each side has `perSide` nodes; the rest
  * are at the top and bottom.
  */
-export function perimeterPosition(i: number, count: number, perSide: number): RingDirection {
+export function nodePositionOnPerimeter(i: number, count: number, perSide: number): RingDirection {
   const sideCount = Math.min(perSide, Math.floor((count - 1) / 2));
   const above = Math.ceil((count - 2 * sideCount) / 2);
   const below = count - 2 * sideCount - above;

@@ -1,7 +1,7 @@
 // Layout of the stage (the cluster view) for any size and aspect ratio: a ring of node cards with clients at the edge. Searches for the
 // largest cards that leave room for messages between them. Lengths are in drawing coordinates.
 import type { NodeId } from '../../base/units.ts';
-import { ringDirection, perimeterPosition, type RingDirection } from './ring.ts';
+import { nodeDirectionOnRing, nodePositionOnPerimeter, type RingDirection } from './ring.ts';
 
 /**
  * Detail level of a node card. `full`: everything, with text. `medium`: name, ballot, log and disk. `small`: name, ballot and disk.
@@ -19,7 +19,7 @@ export interface CenteredBox {
   readonly h: number;
 }
 
-export interface StageLayout {
+export interface ClusterLayout {
   readonly width: number;
   readonly height: number;
   /** Height of small text. */
@@ -36,7 +36,7 @@ export interface StageLayout {
   readonly hiddenClients: number;
 }
 
-export interface StageSize {
+export interface ClusterDiagramSize {
   readonly width: number;
   readonly height: number;
   /** Height of small text. */
@@ -88,8 +88,8 @@ const FITS: readonly CardFit[] = [
 ];
 
 /** Returns the largest layout that fits the nodes and clients. If none fits, returns the smallest layout even though it is crowded. */
-export function layoutStage(size: StageSize, nodes: readonly NodeId[], clients: number): StageLayout {
-  let last: StageLayout | null = null;
+export function layoutCluster(size: ClusterDiagramSize, nodes: readonly NodeId[], clients: number): ClusterLayout {
+  let last: ClusterLayout | null = null;
   const large = FITS.filter((fit) => fit.scale * size.text >= (size.least ?? 0));
   for (const fit of [...large, ...FITS.filter((f) => !large.includes(f))]) {
     for (const edge of clients === 0 ? (['left'] as const) : edgesFor(size, fit)) {
@@ -103,13 +103,13 @@ export function layoutStage(size: StageSize, nodes: readonly NodeId[], clients: 
 const requiredClearance = ({ detail, scale }: CardFit): number =>
   CARD_SIZES[detail].clearance * scale + (detail === 'full' ? Math.max(0, scale - 1) * CLEARANCE_PER_SCALE : 0);
 
-const edgesFor = (size: StageSize, fit: CardFit): readonly ClientPlacement[] => {
+const edgesFor = (size: ClusterDiagramSize, fit: CardFit): readonly ClientPlacement[] => {
   const edges: readonly ClientPlacement[] =
     size.width > size.height * 1.15 ? ['corners', 'pairs', 'left', 'top'] : ['corners', 'pairs', 'top', 'left'];
   return fit.detail === 'least' ? [...edges, 'two', 'one'] : edges;
 };
 
-function arrange(size: StageSize, nodes: readonly NodeId[], clients: number, fit: CardFit, edge: ClientPlacement): StageLayout {
+function arrange(size: ClusterDiagramSize, nodes: readonly NodeId[], clients: number, fit: CardFit, edge: ClientPlacement): ClusterLayout {
   const unit = size.text * fit.scale;
   const clientDetail: ClientDetailLevel = fit.detail === 'full' ? 'box' : 'chip';
   const clientUnit = size.text * Math.min(fit.scale, 1.3);
@@ -117,8 +117,8 @@ function arrange(size: StageSize, nodes: readonly NodeId[], clients: number, fit
   const area = ringArea(size, places, edge, clientUnit, clients);
   const directions = nodes.map((_, i) =>
     fit.nodesPerSide === undefined
-      ? ringDirection(i, nodes.length, fit.detail === 'least')
-      : perimeterPosition(i, nodes.length, fit.nodesPerSide),
+      ? nodeDirectionOnRing(i, nodes.length, fit.detail === 'least')
+      : nodePositionOnPerimeter(i, nodes.length, fit.nodesPerSide),
   );
   const placed = placeNodes(area, nodes, directions, fit.detail, unit);
   return {
@@ -135,7 +135,13 @@ function arrange(size: StageSize, nodes: readonly NodeId[], clients: number, fit
   };
 }
 
-function placeClients(size: StageSize, detail: ClientDetailLevel, unit: number, count: number, edge: ClientPlacement): CenteredBox[] {
+function placeClients(
+  size: ClusterDiagramSize,
+  detail: ClientDetailLevel,
+  unit: number,
+  count: number,
+  edge: ClientPlacement,
+): CenteredBox[] {
   const w = CLIENT_SIZES[detail].w * unit;
   const h = CLIENT_SIZES[detail].h * unit;
   const step = edge === 'top' ? w + CLIENT_GAP * unit : h + CLIENT_GAP * unit;
@@ -153,7 +159,13 @@ function placeClients(size: StageSize, detail: ClientDetailLevel, unit: number, 
 }
 
 // Returns the area left for the ring. Clients along the left or top edge reserve a strip; clients in corners do not.
-function ringArea(size: StageSize, places: readonly CenteredBox[], edge: ClientPlacement, unit: number, clients: number): CenteredBox {
+function ringArea(
+  size: ClusterDiagramSize,
+  places: readonly CenteredBox[],
+  edge: ClientPlacement,
+  unit: number,
+  clients: number,
+): CenteredBox {
   const { width, height } = size;
   let taken = 0;
   if (clients > 0 && edge === 'left') taken = places[0]!.w + (MARGIN + 1) * unit;
@@ -190,7 +202,7 @@ const centroidOf = (boxes: readonly CenteredBox[]): { x: number; y: number } => 
   y: boxes.reduce((sum, b) => sum + b.y, 0) / Math.max(1, boxes.length),
 });
 
-function hasRoom(l: StageLayout, minClearance: number): boolean {
+function hasRoom(l: ClusterLayout, minClearance: number): boolean {
   const cards = [...l.nodes.values()];
   const heldHeight = HELD_MESSAGES_HEIGHT[l.detail] * l.unit;
   // At detail level `least`, the messages shown below a node card must not overlap the next card.
@@ -200,14 +212,14 @@ function hasRoom(l: StageLayout, minClearance: number): boolean {
     if (c.x - c.w / 2 < 0 || c.x + c.w / 2 > l.width || c.y - c.h / 2 < 0 || c.y + c.h / 2 + heldHeight > l.height) return false;
     if (l.clients.some((p) => boxesOverlap(c, p, l.unit * CLIENT_CLEARANCE[l.detail], heldHeight))) return false;
   }
-  return cards.every((a, i) => cards.slice(i + 1).every((b) => !collide(a, b) && clearanceBetween(a, b) >= minClearance));
+  return cards.every((a, i) => cards.slice(i + 1).every((b) => !collide(a, b) && clearanceBetweenBoxes(a, b) >= minClearance));
 }
 
 export const boxesOverlap = (a: CenteredBox, b: CenteredBox, gap = 0, below = 0): boolean =>
   Math.abs(a.x - b.x) < (a.w + b.w) / 2 + gap && b.y - a.y < (a.h + b.h) / 2 + gap + below && a.y - b.y < (a.h + b.h) / 2 + gap;
 
 /** Returns the length of the line between two cards' centers that lies outside both cards. */
-export function clearanceBetween(a: CenteredBox, b: CenteredBox): number {
+export function clearanceBetweenBoxes(a: CenteredBox, b: CenteredBox): number {
   const dx = Math.abs(b.x - a.x);
   const dy = Math.abs(b.y - a.y);
   const length = Math.sqrt(dx * dx + dy * dy);

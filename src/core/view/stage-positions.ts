@@ -1,18 +1,18 @@
 // Maps node and client addresses to their boxes in the cluster diagram. Clients that do not fit share the last box.
 import { isClient, type Address } from '../../base/units.ts';
 import { clientOfSession } from '../../protocols/common/entry.ts';
-import type { ClientFrame } from './frame.ts';
-import type { CenteredBox, StageLayout } from './stage-layout.ts';
+import type { ClientViewModel } from './frame.ts';
+import type { CenteredBox, ClusterLayout } from './stage-layout.ts';
 
 /** All sessions of one client, drawn as one box. `shown` is the session that has waited longest. */
 export interface ClientSessionGroup {
   readonly client: number;
-  readonly shown: ClientFrame;
+  readonly shown: ClientViewModel;
   readonly sessions: number;
   readonly waiting: number;
 }
 
-export function groupClients(clients: readonly ClientFrame[]): ClientSessionGroup[] {
+export function groupClients(clients: readonly ClientViewModel[]): ClientSessionGroup[] {
   const groups = new Map<number, ClientSessionGroup>();
   for (const c of clients) {
     const client = clientOfSession(c.session);
@@ -28,14 +28,18 @@ export function groupClients(clients: readonly ClientFrame[]): ClientSessionGrou
   return [...groups.values()];
 }
 
-const waitsLonger = (a: ClientFrame, b: ClientFrame): boolean =>
+const waitsLonger = (a: ClientViewModel, b: ClientViewModel): boolean =>
   (a.state === 'idle') !== (b.state === 'idle') ? b.state === 'idle' : a.state !== 'idle' && a.since < b.since;
 
 /** Maps each client ID to the index of its box. */
 export const clientBoxIndexes = (groups: readonly ClientSessionGroup[]): Map<number, number> =>
   new Map(groups.map((g, i) => [g.client, i]));
 
-export function findStageBox(layout: StageLayout, clientIndexes: ReadonlyMap<number, number>, address: Address): CenteredBox | undefined {
+export function findNodeOrClientBox(
+  layout: ClusterLayout,
+  clientIndexes: ReadonlyMap<number, number>,
+  address: Address,
+): CenteredBox | undefined {
   if (!isClient(address)) return layout.nodes.get(address);
   const i = clientIndexes.get(address);
   return i === undefined ? undefined : layout.clients[Math.min(i, layout.clients.length - 1)];

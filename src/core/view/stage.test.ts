@@ -6,13 +6,13 @@ import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import type { World } from '../sim/world.ts';
 import { routingAreaOf } from './flight-layout.ts';
-import type { MessageFrame, MessageShape } from './frame.ts';
+import type { MessageViewModel, MessageShape } from './frame.ts';
 import { pointOnPath, toSvgPathData, type RoutingArea } from './path-geometry.ts';
-import { clearanceBetween, layoutStage, type CenteredBox, type StageLayout } from './stage-layout.ts';
+import { clearanceBetweenBoxes, layoutCluster, type CenteredBox, type ClusterLayout } from './stage-layout.ts';
 import { messageProgress, snapMessageProgress, messageOpacity } from './flight-motion.ts';
 import { ballotCssColor, messageShapePath, MESSAGE_SHAPES } from './palette.ts';
-import { projectFrame } from './project-frame.ts';
-import { describeClientFrame, describeLeadership, describeStage } from './describe-stage.ts';
+import { buildViewFrame } from './project-frame.ts';
+import { describeClientFrame, describeLeadership, describeClusterDiagram } from './describe-stage.ts';
 import { routeMessagePath } from './flight-paths.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
@@ -47,11 +47,11 @@ function worldSizes(): readonly (readonly [nodes: number, clients: number])[] {
 }
 
 /** Lists the message paths that leave the cluster diagram or cross an unrelated card. */
-function findBadPaths(l: StageLayout): string[] {
+function findBadPaths(l: ClusterLayout): string[] {
   const area = routingAreaOf(l);
   const nodes = [...l.nodes].map(([n, box]) => [`n${n}`, box] as const);
   const clients = l.clients.map((box, i) => [`c${i + 1}`, box] as const);
-  const between = (a: string, b: string): readonly Pick<MessageFrame, 'answer' | 'slot' | 'shape'>[] =>
+  const between = (a: string, b: string): readonly Pick<MessageViewModel, 'answer' | 'slot' | 'shape'>[] =>
     [a, b].some((x) => x.startsWith('c'))
       ? [{ answer: b.startsWith('c'), slot: 0, shape: 'client' }]
       : [false, true].flatMap((answer) => [0, 1, 2].map((slot) => ({ answer, slot, shape: 'phase2' as const })));
@@ -74,7 +74,7 @@ function findBadPaths(l: StageLayout): string[] {
 const overlaps = (a: CenteredBox, b: CenteredBox): boolean =>
   Math.abs(a.x - b.x) < (a.w + b.w) / 2 && Math.abs(a.y - b.y) < (a.h + b.h) / 2;
 
-function expectApart(l: StageLayout): void {
+function expectApart(l: ClusterLayout): void {
   const boxes = [...l.nodes.values(), ...l.clients];
   boxes.forEach((a, i) => {
     expect(a.x - a.w / 2).toBeGreaterThanOrEqual(0);
@@ -88,7 +88,7 @@ function expectApart(l: StageLayout): void {
 describe('layout', () => {
   it('keeps cards and clients in bounds and apart at every size, for one to nine nodes', () => {
     for (const size of SIZES)
-      for (const n of ids(9)) for (const clients of [0, 1, 2, 5, 20]) expectApart(layoutStage(size, ids(n), clients));
+      for (const n of ids(9)) for (const clients of [0, 1, 2, 5, 20]) expectApart(layoutCluster(size, ids(n), clients));
   });
 
   it('avoids overlap on the smallest phone stages, with 12 px text for up to five nodes', () => {
@@ -100,7 +100,7 @@ describe('layout', () => {
     ])
       for (const n of ids(9))
         for (const clients of [0, 1, 3, 6]) {
-          const l = layoutStage(size, ids(n), clients);
+          const l = layoutCluster(size, ids(n), clients);
           expectApart(l);
           if (n <= 5 && size.width > 320)
             expect(l.unit, `${n} nodes, ${clients} clients on ${size.width} × ${size.height}`).toBeGreaterThanOrEqual(12);
@@ -108,23 +108,23 @@ describe('layout', () => {
   });
 
   it('uses full detail for five nodes on a desktop and keeps the log on a phone', () => {
-    expect(layoutStage(SIZES[0]!, ids(5), 2).detail).toBe('full');
-    expect(layoutStage(SIZES[2]!, ids(5), 2).detail).toBe('full');
-    expect(layoutStage(SIZES[3]!, ids(5), 2).detail).toBe('medium');
+    expect(layoutCluster(SIZES[0]!, ids(5), 2).detail).toBe('full');
+    expect(layoutCluster(SIZES[2]!, ids(5), 2).detail).toBe('full');
+    expect(layoutCluster(SIZES[3]!, ids(5), 2).detail).toBe('medium');
   });
 
   it('leaves clearance for messages between cards', () => {
     for (const size of SIZES) {
-      const l = layoutStage(size, ids(5), 2);
+      const l = layoutCluster(size, ids(5), 2);
       const boxes = [...l.nodes.values()];
-      boxes.forEach((a, i) => boxes.slice(i + 1).forEach((b) => expect(clearanceBetween(a, b)).toBeGreaterThan(size.text * 1.8)));
+      boxes.forEach((a, i) => boxes.slice(i + 1).forEach((b) => expect(clearanceBetweenBoxes(a, b)).toBeGreaterThan(size.text * 1.8)));
     }
   });
 
   it('counts the clients that do not fit', () => {
-    const l = layoutStage(SIZES[0]!, ids(5), 32);
+    const l = layoutCluster(SIZES[0]!, ids(5), 32);
     expect(l.clients.length - 1 + l.hiddenClients).toBe(32);
-    expect(layoutStage(SIZES[0]!, ids(5), 2).hiddenClients).toBe(0);
+    expect(layoutCluster(SIZES[0]!, ids(5), 2).hiddenClients).toBe(0);
   });
 
   it('returns a finite layout for any size', () => {
@@ -135,7 +135,7 @@ describe('layout', () => {
         fc.integer({ min: 1, max: 9 }),
         fc.integer({ min: 0, max: 40 }),
         (width, height, n, c) => {
-          const l = layoutStage({ width, height, text: 12 }, ids(n), c);
+          const l = layoutCluster({ width, height, text: 12 }, ids(n), c);
           for (const b of [...l.nodes.values(), ...l.clients]) expect(Number.isFinite(b.x + b.y + b.w + b.h)).toBe(true);
           expect(l.nodes.size).toBe(n);
         },
@@ -203,7 +203,7 @@ describe('motion', () => {
   it('keeps paths in bounds and off unrelated cards in every built-in scenario on every screen', { tags: ['slow'] }, () => {
     for (const [screen, size] of Object.entries(SCREENS))
       for (const [nodes, clients] of worldSizes()) {
-        const l = layoutStage(size, ids(nodes), clients);
+        const l = layoutCluster(size, ids(nodes), clients);
         expect(findBadPaths(l), `${screen}, ${nodes} nodes, ${clients} clients`).toEqual([]);
       }
   });
@@ -233,7 +233,7 @@ describe('palette', () => {
 
 describe('stage description', () => {
   const world = (change: Partial<WorldConfig> = {}): World<MultiPaxos> => makePaxosWorld({ config: { ...DEFAULT_CONFIG, ...change } });
-  const project = (w: World<MultiPaxos>) => projectFrame(w, { firstSlot: null, slots: 12 }, null, '');
+  const project = (w: World<MultiPaxos>) => buildViewFrame(w, { firstSlot: null, slots: 12 }, null, '');
 
   it('describes the leader, crashed nodes, cut links, in-flight messages and waiting clients', () => {
     const w = world();
@@ -243,13 +243,13 @@ describe('stage description', () => {
     const other = (leader.node % 5) + 1;
     w.apply({ kind: 'cut', from: leader.node, to: other }, w.now);
     while (w.flights().length < 3) w.step();
-    const text = describeStage(project(w)).join('\n');
+    const text = describeClusterDiagram(project(w)).join('\n');
     expect(text).toContain(`Cut, one way: n${leader.node} to n${other}.`);
     expect(text).toMatch(/messages are under way: .+ from n\d to n\d/);
     expect(text).toMatch(/c\d(: last answer: | waits for .+ sent to n\d)/);
     w.apply({ kind: 'crash', node: leader.node }, w.now);
     expect(describeLeadership(project(w))).toBe('Nobody leads');
-    expect(describeStage(project(w)).join('\n')).toMatch(new RegExp(`n${leader.node}, crashed`));
+    expect(describeClusterDiagram(project(w)).join('\n')).toMatch(new RegExp(`n${leader.node}, crashed`));
     expect(text).not.toMatch(/undefined|NaN|\[object/);
   });
 
@@ -272,7 +272,7 @@ describe('stage description', () => {
   it('keeps message labels short', () => {
     const w = world();
     for (let i = 0; i < 500; i++) w.step();
-    const flights: readonly MessageFrame[] = project(w).flights;
+    const flights: readonly MessageViewModel[] = project(w).flights;
     expect(flights.every((f) => f.label.length < 40)).toBe(true);
   });
 });

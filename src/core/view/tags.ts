@@ -1,7 +1,7 @@
 // Status tags on the top edge of a node card, most severe first. Computes only text and widths; core/view/drawing/tag-shapes.ts draws them.
-import { formatDuration, plural } from '../../base/format.ts';
-import { protocolTextsOf } from '../../protocols/catalog.ts';
-import type { LeaseFrame, NodeFrame } from './frame.ts';
+import { formatDuration, pluralize } from '../../base/format.ts';
+import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import type { LeaseViewModel, NodeViewModel } from './frame.ts';
 import type { CardDetailLevel } from './stage-layout.ts';
 
 export interface NodeStatusTag {
@@ -18,19 +18,19 @@ export interface NodeStatusTag {
 /** Status tag dimensions, as multiples of the font size. */
 const CHARACTER_WIDTH = 0.59;
 const PAD = 1.1;
-export const TAG_GAP = 0.35;
+export const STATUS_TAG_GAP = 0.35;
 /** Reserves a fixed width so that the countdown does not resize its tag. */
 const WIDEST_LEASE_TEXT = 'lease 888 ms';
 
 /** Returns the tags that fit in `room`, abbreviated if the full texts do not all fit. */
-export function fitNodeTags(n: NodeFrame, detail: CardDetailLevel, room: number): readonly NodeStatusTag[] {
+export function fitNodeStatusTags(n: NodeViewModel, detail: CardDetailLevel, room: number): readonly NodeStatusTag[] {
   const hasRoleHeader = detail === 'full';
   const fullTags = allTags(n, hasRoleHeader, detail === 'small' || detail === 'least');
   const tags = widthOf(fullTags) <= room ? fullTags : allTags(n, hasRoleHeader, true);
   return tags.filter((_, i) => widthOf(tags.slice(0, i + 1)) <= room);
 }
 
-const allTags = (n: NodeFrame, hasRoleHeader: boolean, brief: boolean): readonly NodeStatusTag[] => [
+const allTags = (n: NodeViewModel, hasRoleHeader: boolean, brief: boolean): readonly NodeStatusTag[] => [
   ...diskTags(n, brief, hasRoleHeader),
   ...memberTags(n, hasRoleHeader),
   ...changeTags(n, brief),
@@ -40,13 +40,13 @@ const allTags = (n: NodeFrame, hasRoleHeader: boolean, brief: boolean): readonly
   ...regionTags(n, brief),
 ];
 
-const widthOf = (tags: readonly NodeStatusTag[]): number => tags.reduce((sum, t) => sum + t.width + TAG_GAP, -TAG_GAP);
+const widthOf = (tags: readonly NodeStatusTag[]): number => tags.reduce((sum, t) => sum + t.width + STATUS_TAG_GAP, -STATUS_TAG_GAP);
 
 function tag(key: NodeStatusTag['key'], text: string, tone: NodeStatusTag['tone'], tooltip: string): NodeStatusTag {
   return { key, text, tone, width: text.length * CHARACTER_WIDTH + PAD, tooltip };
 }
 
-function diskTags({ disk, status }: NodeFrame, brief: boolean, hasRoleHeader: boolean): NodeStatusTag[] {
+function diskTags({ disk, status }: NodeViewModel, brief: boolean, hasRoleHeader: boolean): NodeStatusTag[] {
   const tags: NodeStatusTag[] = [];
   // Omit the full-disk tag if the card's header already shows that status.
   if (disk.full === true && !(hasRoleHeader && status === 'damaged'))
@@ -57,7 +57,7 @@ function diskTags({ disk, status }: NodeFrame, brief: boolean, hasRoleHeader: bo
 }
 
 // Rules M5, A4: a full-detail card shows a follower's membership in its header, so it needs no tag.
-function memberTags(n: NodeFrame, hasRoleHeader: boolean): NodeStatusTag[] {
+function memberTags(n: NodeViewModel, hasRoleHeader: boolean): NodeStatusTag[] {
   if (n.unaware === true && !(hasRoleHeader && n.role === 'follower'))
     return [tag('member', 'removed', 'quiet', 'The members have changed without it, and it has not heard of that.')];
   if (n.membership === undefined || n.membership === 'member')
@@ -70,16 +70,16 @@ function memberTags(n: NodeFrame, hasRoleHeader: boolean): NodeStatusTag[] {
 }
 
 // Returns status tags for the leader's pending membership change and the requests that it blocks (rules M2, M3).
-function changeTags({ change = '', queued }: NodeFrame, brief: boolean): NodeStatusTag[] {
+function changeTags({ change = '', queued }: NodeViewModel, brief: boolean): NodeStatusTag[] {
   if (change === '') return [];
   const tags = [tag('change', brief ? 'members' : 'changes members', 'warn', change)];
-  if (queued > 0) tags.push(tag('queue', `${queued} queued`, 'warn', `${plural(queued, 'request waits', 'requests wait')} for it.`));
+  if (queued > 0) tags.push(tag('queue', `${queued} queued`, 'warn', `${pluralize(queued, 'request waits', 'requests wait')} for it.`));
   return tags;
 }
 
 // Rules C3, C5: a checkpoint that is being taken or installed.
-function checkpointTags(n: NodeFrame, brief: boolean): NodeStatusTag[] {
-  const t = protocolTextsOf(n);
+function checkpointTags(n: NodeViewModel, brief: boolean): NodeStatusTag[] {
+  const t = protocolUiTextsOf(n);
   const { checkpoint: c, status } = n;
   if (c === undefined || status === 'crashed') return [];
   if (c.installingFrom !== 0) {
@@ -93,20 +93,20 @@ function checkpointTags(n: NodeFrame, brief: boolean): NodeStatusTag[] {
   return [tag('checkpoint', text, 'warn', `Its ${t.checkpoint} at ${t.slot} ${index} ${phase}.`)];
 }
 
-function waitTags({ processor, status }: NodeFrame): NodeStatusTag[] {
+function waitTags({ processor, status }: NodeViewModel): NodeStatusTag[] {
   const waiting = processor?.waiting ?? 0;
   if (waiting === 0 || status === 'crashed') return [];
   return [tag('wait', `${waiting} wait`, 'quiet', `${waiting} wait for its processor.`)];
 }
 
-function regionTags({ region }: NodeFrame, brief: boolean): NodeStatusTag[] {
+function regionTags({ region }: NodeViewModel, brief: boolean): NodeStatusTag[] {
   if (region === undefined) return [];
   // Abbreviate the region name. Only US regions need their compass direction to stay unique.
   const short = region.endsWith('US') ? region : region.replace(/^(West|Central|Southeast|Site) | (South|East)$/, '');
   return [tag('region', brief ? short : region, 'quiet', `It is in ${region}.`)];
 }
 
-function leaseTags(n: NodeFrame, brief: boolean): NodeStatusTag[] {
+function leaseTags(n: NodeViewModel, brief: boolean): NodeStatusTag[] {
   const lease = findReadLease(n);
   if (lease === null) return [];
   const tooltip = 'Under a lease: it may answer reads alone until the lease runs out.';
@@ -114,9 +114,9 @@ function leaseTags(n: NodeFrame, brief: boolean): NodeStatusTag[] {
 }
 
 /** Returns the lease that lets the node serve reads locally (rules Q3, Q4). */
-export const findReadLease = (n: NodeFrame): LeaseFrame | null =>
+export const findReadLease = (n: NodeViewModel): LeaseViewModel | null =>
   n.leases?.find((l) => l.what === 'leader' || l.what === 'follower') ?? null;
 
 /** Formats the time left on a lease at time `t`. */
-export const formatLeaseTag = (lease: LeaseFrame, t: number): string =>
+export const formatLeaseTag = (lease: LeaseViewModel, t: number): string =>
   `lease ${formatDuration(Math.max(0, Math.ceil((lease.until - t) / 1000) * 1000))}`;

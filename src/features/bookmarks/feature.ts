@@ -4,7 +4,7 @@ import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { CurrentBookmark } from './ui/CurrentBookmark.tsx';
 
-export const bookmarksFeature: Feature<{ dialogs: 'bookmark'; drawers: 'notes'; commands: 'bookmark' | 'bookmarkNext' | 'bookmarkBack' }> =
+export const bookmarksManifest: Feature<{ dialogs: 'bookmark'; drawers: 'notes'; commands: 'bookmark' | 'bookmarkNext' | 'bookmarkBack' }> =
   {
     dialogs: { bookmark: lazyComponent(async () => (await import('./ui/BookmarkDialog.tsx')).BookmarkDialog) },
     drawers: {

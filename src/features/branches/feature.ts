@@ -5,7 +5,7 @@ import type { Feature } from '../../ui/state/feature-registry.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 import { compareWithCurrentBranch, setComparisonProgress } from './state/branch-comparison.ts';
 
-export const branchesFeature: Feature<{ dialogs: 'branches'; commands: 'branches' | 'compareWithBranch' }> = {
+export const branchesManifest: Feature<{ dialogs: 'branches'; commands: 'branches' | 'compareWithBranch' }> = {
   dialogs: { branches: lazyComponent(async () => (await import('./ui/BranchesDialog.tsx')).BranchesDialog) },
   commands: {
     branches: {

@@ -7,7 +7,7 @@ import { openDialog } from '../../ui/state/ui-state.ts';
 
 const CompareDialog = lazyComponent(async () => (await import('./ui/CompareDialog.tsx')).CompareDialog);
 
-export const compareFeature: Feature<{ dialogs: 'compare' | 'raft'; commands: 'compare' | 'compareLeaders' | 'raft'; routes: 'compare' }> =
+export const compareManifest: Feature<{ dialogs: 'compare' | 'raft'; commands: 'compare' | 'compareLeaders' | 'raft'; routes: 'compare' }> =
   {
     dialogs: { compare: CompareDialog, raft: () => createElement(CompareDialog, { first: 'costs' }) },
     routes: { compare: async () => (await import('./state/comparison-route.ts')).openComparisonLink },

@@ -3,7 +3,7 @@ import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { toggleDrawerAndFocus } from '../../ui/kit/focus-target.ts';
 
-export const exploreFeature: Feature<{ drawers: 'explore'; commands: 'explore'; routes: 'explore' }> = {
+export const exploreManifest: Feature<{ drawers: 'explore'; commands: 'explore'; routes: 'explore' }> = {
   drawers: {
     explore: {
       title: 'What can still happen?',

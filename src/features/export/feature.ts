@@ -6,7 +6,7 @@ import { openDialog } from '../../ui/state/ui-state.ts';
 
 const DESCRIPTION = 'Export pictures, a film, or texts for other tools';
 
-export const exportFeature: Feature<{ dialogs: 'export'; commands: 'export' }> = {
+export const exportManifest: Feature<{ dialogs: 'export'; commands: 'export' }> = {
   dialogs: { export: lazyComponent(async () => (await import('./ui/ExportDialog.tsx')).ExportDialog) },
   commands: {
     export: {

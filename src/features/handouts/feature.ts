@@ -2,6 +2,6 @@
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 
-export const handoutsFeature: Feature<{ dialogs: 'handouts' }> = {
+export const handoutsManifest: Feature<{ dialogs: 'handouts' }> = {
   dialogs: { handouts: lazyComponent(async () => (await import('./ui/HandoutsDialog.tsx')).HandoutsDialog) },
 };

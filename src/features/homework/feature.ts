@@ -3,7 +3,7 @@ import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { setAssignmentPanelOpen, useIsAssignmentPanelOpen } from './state/active-assignment.ts';
 
-export const homeworkFeature: Feature<{ dialogs: 'assign' | 'grades'; drawers: 'homework' }> = {
+export const homeworkManifest: Feature<{ dialogs: 'assign' | 'grades'; drawers: 'homework' }> = {
   dialogs: {
     assign: lazyComponent(async () => (await import('./ui/CreateAssignmentDialog.tsx')).CreateAssignmentDialog),
     grades: lazyComponent(async () => (await import('./ui/GradesDialog.tsx')).GradesDialog),

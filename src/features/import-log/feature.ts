@@ -2,7 +2,7 @@
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 
-export const importLogFeature: Feature<{ dialogs: 'other-log' }> = {
+export const importLogManifest: Feature<{ dialogs: 'other-log' }> = {
   dialogs: { 'other-log': lazyComponent(async () => (await import('./ui/ExternalLogDialog.tsx')).ExternalLogDialog) },
   importText: async (name, text) => (await import('./state/external-log.ts')).showExternalLog(name, text),
 };

@@ -7,7 +7,7 @@ import { startPresenting, toggleFullScreen } from './state/projector-window.ts';
 import { listenForProjector } from './state/projector-listener.ts';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 
-export const lectureFeature: Feature<{ commands: 'cueNext' | 'cueBack' | 'present' | 'lecture' | 'lectureOnOneScreen' | 'endLecture' }> = {
+export const lectureManifest: Feature<{ commands: 'cueNext' | 'cueBack' | 'present' | 'lecture' | 'lectureOnOneScreen' | 'endLecture' }> = {
   commands: {
     cueNext: {
       label: 'On: the answer, or the next cue',

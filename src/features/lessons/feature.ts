@@ -8,7 +8,7 @@ import { queueLessonImport } from './state/user-lessons.ts';
 import { GettingStartedHint } from './ui/GettingStartedHint.tsx';
 import { PendingLessonImport } from './ui/PendingLessonImport.tsx';
 
-export const lessonsFeature: Feature<{ drawers: 'lessons' | 'writing'; commands: 'lessons'; routes: 'lesson' | 'lesson-text' }> = {
+export const lessonsManifest: Feature<{ drawers: 'lessons' | 'writing'; commands: 'lessons'; routes: 'lesson' | 'lesson-text' }> = {
   drawers: {
     lessons: {
       title: 'Lessons',

@@ -3,7 +3,7 @@ import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 
-export const practiceFeature: Feature<{ dialogs: 'practice'; commands: 'practice'; routes: 'practise' }> = {
+export const practiceManifest: Feature<{ dialogs: 'practice'; commands: 'practice'; routes: 'practise' }> = {
   dialogs: { practice: lazyComponent(async () => (await import('./ui/PracticeDialog.tsx')).PracticeDialog) },
   routes: { practise: async () => (await import('./state/practice-store.ts')).openExerciseLink },
   commands: {

@@ -4,7 +4,7 @@ import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { toggleDrawer } from '../../ui/state/ui-state.ts';
 
-export const runsFeature: Feature<{ drawers: 'runs'; commands: 'runs' }> = {
+export const storedRunsManifest: Feature<{ drawers: 'runs'; commands: 'runs' }> = {
   drawers: {
     runs: {
       title: 'My runs',
@@ -25,7 +25,7 @@ export const runsFeature: Feature<{ drawers: 'runs'; commands: 'runs' }> = {
   },
   importFile: async (file) => {
     // Treat an unreadable file as not a backup. The remaining import handlers report the error.
-    if (!(await import('./state/backup-file.ts').then(({ isBackup }) => isBackup(file)).catch(() => false))) return null;
+    if (!(await import('./state/backup-file.ts').then(({ isBackupFile }) => isBackupFile(file)).catch(() => false))) return null;
     const error = await (await import('./state/backup.ts')).restoreBackup(file, file.name);
     return error === null ? { ok: true } : { ok: false, error };
   },

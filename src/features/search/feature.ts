@@ -4,7 +4,7 @@ import type { Feature } from '../../ui/state/feature-registry.ts';
 import { toggleDrawerAndFocus } from '../../ui/kit/focus-target.ts';
 import { openDrawer } from '../../ui/state/ui-state.ts';
 
-export const searchFeature: Feature<{ drawers: 'search'; commands: 'search' }> = {
+export const randomSearchManifest: Feature<{ drawers: 'search'; commands: 'search' }> = {
   drawers: {
     search: {
       title: 'Find a violation',
@@ -22,7 +22,7 @@ export const searchFeature: Feature<{ drawers: 'search'; commands: 'search' }> =
     },
   },
   searchWithSwitch: async (protocol, switchName) => {
-    (await import('./state/search.ts')).updateSearchRequest({ protocol, switchName });
+    (await import('./state/search.ts')).updateRandomSearchRequest({ protocol, switchName });
     openDrawer('search');
   },
 };

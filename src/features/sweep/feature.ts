@@ -3,7 +3,7 @@ import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 
-export const sweepFeature: Feature<{ dialogs: 'measure'; commands: 'measure'; routes: 'measure' }> = {
+export const sweepManifest: Feature<{ dialogs: 'measure'; commands: 'measure'; routes: 'measure' }> = {
   dialogs: { measure: lazyComponent(async () => (await import('./ui/MeasureDialog.tsx')).MeasureDialog) },
   routes: { measure: async () => (await import('./state/sweep-route.ts')).openSweepLink },
   commands: {

@@ -5,7 +5,7 @@ import type { Feature } from '../../ui/state/feature-registry.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 import { isRunReady } from '../../ui/state/commands.ts';
 
-export const whatIfFeature: Feature<{ dialogs: 'what-if'; commands: 'whatIf'; routes: 'what-if' }> = {
+export const whatIfManifest: Feature<{ dialogs: 'what-if'; commands: 'whatIf'; routes: 'what-if' }> = {
   dialogs: { 'what-if': lazyComponent(async () => (await import('./ui/WhatIfDialog.tsx')).WhatIfDialog) },
   routes: { 'what-if': async () => (await import('./state/side-by-side.ts')).openWhatIfLink },
   commands: {

@@ -19,7 +19,7 @@ export const higherBallot = (a: Ballot, b: Ballot): Ballot => (compareBallots(a,
 export const sameBallot = (a: Ballot, b: Ballot): boolean => a.round === b.round && a.node === b.node;
 
 /** Represents a Raft term as a ballot with no owner, for code that displays or compares both. */
-export const termBallot = (term: number): Ballot => ({ round: term, node: 0 });
+export const raftTermToBallot = (term: number): Ballot => ({ round: term, node: 0 });
 
 /** Formats a ballot as `3.n2`, a Raft term as `t3`, and `NO_BALLOT` as `none`. */
 export const formatBallot = (b: Ballot): string => (b.round === 0 ? 'none' : b.node === 0 ? `t${b.round}` : `${b.round}.n${b.node}`);

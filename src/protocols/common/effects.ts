@@ -6,7 +6,7 @@ import type { CommandOutcome } from './state-machine.ts';
 
 export type MembershipPolicy = 'stop-the-world' | 'alpha-window';
 
-export type NodeInputOf<Message, Timer> =
+export type GenericNodeInput<Message, Timer> =
   /** `isNew` is true on the first start with a fresh disk. */
   | { readonly kind: 'start'; readonly isNew: boolean }
   | { readonly kind: 'message'; readonly from: Address; readonly message: Message }
@@ -50,17 +50,17 @@ export const fixedTimerEffect = <Timer extends string>(timer: Timer, micros: Mic
 });
 
 /** The outcome of one command in an applied slot. */
-export type AppliedResult = CommandId & CommandOutcome;
+export type AppliedCommandOutcome = CommandId & CommandOutcome;
 
 /** Trace events that report changes to a node's in-memory state: applied entries, checkpoints and client requests. */
-export type CommonNodeNote =
+export type CommonNodeDecision =
   /** Rule R3: the node applied a slot. `digest` covers the resulting state and sessions. */
   | {
       readonly kind: 'apply';
       readonly slot: Slot;
       readonly entry: Entry;
       readonly digest: number;
-      readonly results: readonly AppliedResult[];
+      readonly results: readonly AppliedCommandOutcome[];
     }
   /** Rules C1, C5: checkpoint progress: `begun` (captured and being serialized), `written` (in the write cache) or `saved` (synced). */
   | {

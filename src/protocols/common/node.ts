@@ -21,7 +21,7 @@ export interface CommonNodeState {
 }
 
 /** Identifies a disk's owner. Always the first record, so a disk without it is lost or wiped, never new (rules D8, RP2). */
-export interface IdentityRecord {
+export interface DiskIdentityRecord {
   readonly type: 'identity';
   readonly node: NodeId;
   readonly incarnation: number;

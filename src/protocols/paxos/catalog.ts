@@ -1,8 +1,8 @@
 import type { ProtocolInfo } from '../../core/sim/protocol-info.ts';
-import { PAXOS_TEXTS } from './presentation/paxos-texts.ts';
+import { PAXOS_UI_STRINGS } from './presentation/paxos-texts.ts';
 
-export const PAXOS_INFO: ProtocolInfo = {
-  texts: PAXOS_TEXTS,
+export const PAXOS_CATALOG_ENTRY: ProtocolInfo = {
+  texts: PAXOS_UI_STRINGS,
   messageRoles: {
     electionRequest: 'Prepare',
     electionReply: 'Promise',

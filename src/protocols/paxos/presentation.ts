@@ -3,14 +3,14 @@ import { EventLinesWriter } from './exports/event-lines.ts';
 import { ItfTraceWriter } from './exports/itf.ts';
 import { PAXOS_NARRATOR } from './presentation/describe-paxos.ts';
 import { describePaxosRecovery } from './presentation/describe-recovery.ts';
-import { formatPaxosNote } from './presentation/format-paxos-notes.ts';
-import { PAXOS_VIEW } from './presentation/paxos-view.ts';
+import { formatPaxosDecision } from './presentation/format-paxos-notes.ts';
+import { PAXOS_FRAME_BUILDER } from './presentation/paxos-view.ts';
 import type { MultiPaxos } from './simulation/multi-paxos.ts';
 
 export const PAXOS_PRESENTATION: ProtocolPresentation<MultiPaxos> = {
   narrator: PAXOS_NARRATOR,
-  view: PAXOS_VIEW,
-  formatNote: formatPaxosNote,
+  view: PAXOS_FRAME_BUILDER,
+  formatNote: formatPaxosDecision,
   describeRecovery: describePaxosRecovery,
   exporters: { events: (header) => new EventLinesWriter(header), itf: (header) => new ItfTraceWriter(header) },
 };

@@ -1,19 +1,19 @@
 import { PAXOS_COVERAGE_POINTS, PaxosCoverage } from './search/paxos-coverage.ts';
 import { FaultInjector } from '../../core/search/fault-injector.ts';
-import type { ProtocolSearchSupport } from '../../core/search/protocol-search.ts';
+import type { ProtocolVerificationHooks } from '../../core/search/protocol-search.ts';
 import { lateHeartbeatFaultScript } from './search/late-heartbeat.ts';
 import { PAXOS_EXPLORER_ADAPTER } from './search/paxos-adapter.ts';
-import { usesPaxosVariants, PaxosVariantInjector } from './search/variants.ts';
+import { usesPaxosVariants, PaxosVariantFuzzer } from './search/variants.ts';
 import type { MultiPaxos } from './simulation/multi-paxos.ts';
 
-export const PAXOS_SEARCH_SUPPORT: ProtocolSearchSupport<MultiPaxos> = {
+export const PAXOS_BUG_SEARCH_ADAPTER: ProtocolVerificationHooks<MultiPaxos> = {
   coveragePoints: PAXOS_COVERAGE_POINTS,
   makeCoverageCounter: () => new PaxosCoverage(),
   planSeed(config) {
     const { seed, switches } = config;
     if (!usesPaxosVariants(config))
       return { config: {}, faults: new FaultInjector(seed, { switches, rareScript: lateHeartbeatFaultScript }) };
-    const variants = new PaxosVariantInjector(config);
+    const variants = new PaxosVariantFuzzer(config);
     return { config: variants.config, faults: variants };
   },
   explorer: PAXOS_EXPLORER_ADAPTER,

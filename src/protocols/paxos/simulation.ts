@@ -5,10 +5,10 @@ import { CheckpointChecker } from './checks/checkpoint-checker.ts';
 import { ChosenEntryTracker } from './checks/choice-tracker.ts';
 import { MembershipTracker } from './checks/membership-tracker.ts';
 import { PaxosChecks } from './checks/paxos-checks.ts';
-import { PromiseChecker } from './checks/promise-checker.ts';
+import { AcceptorPromiseChecker } from './checks/promise-checker.ts';
 import { ReplyChecker } from './checks/reply-checker.ts';
 import { acceptorStatesToDisks, disksToAcceptorStates, explainUnreachableState } from './simulation/acceptor-tables.ts';
-import { PAXOS_MESSAGES } from './simulation/messages.ts';
+import { PAXOS_MESSAGE_METADATA } from './simulation/messages.ts';
 import { MULTI_PAXOS, MultiPaxosProtocol, type MultiPaxos } from './simulation/multi-paxos.ts';
 import { PAXOS_STATE_READER } from './simulation/paxos-reader.ts';
 import { PAXOS_RECORD_FORMAT } from './simulation/record-format.ts';
@@ -16,7 +16,7 @@ import { PAXOS_RECORD_FORMAT } from './simulation/record-format.ts';
 export const PAXOS_SIMULATION: ProtocolSimulation<MultiPaxos> = {
   rules: MULTI_PAXOS,
   reader: PAXOS_STATE_READER,
-  messages: PAXOS_MESSAGES,
+  messages: PAXOS_MESSAGE_METADATA,
   records: PAXOS_RECORD_FORMAT,
   classes: {
     Answers: ReplyChecker,
@@ -26,7 +26,7 @@ export const PAXOS_SIMULATION: ProtocolSimulation<MultiPaxos> = {
     Choices: ChosenEntryTracker,
     Memberships: MembershipTracker,
     MultiPaxosRules: MultiPaxosProtocol,
-    Promises: PromiseChecker,
+    Promises: AcceptorPromiseChecker,
     SlotLog,
   },
   makeChecks: (world) => new PaxosChecks(world),

@@ -1,8 +1,8 @@
 import type { ProtocolInfo } from '../../core/sim/protocol-info.ts';
-import { RAFT_TEXTS } from './presentation/raft-texts.ts';
+import { RAFT_UI_STRINGS } from './presentation/raft-texts.ts';
 
-export const RAFT_INFO: ProtocolInfo = {
-  texts: RAFT_TEXTS,
+export const RAFT_CATALOG_ENTRY: ProtocolInfo = {
+  texts: RAFT_UI_STRINGS,
   messageRoles: {
     electionRequest: 'RequestVote',
     electionReply: 'Vote',

@@ -1,13 +1,13 @@
 import type { ProtocolPresentation } from '../../core/narration/protocol-presentation.ts';
 import { describeRaftRecovery } from './presentation/describe-raft-recovery.ts';
 import { RAFT_NARRATOR } from './presentation/describe-raft.ts';
-import { formatRaftNote } from './presentation/format-raft-notes.ts';
-import { RAFT_VIEW } from './presentation/raft-view.ts';
+import { formatRaftDecision } from './presentation/format-raft-notes.ts';
+import { RAFT_FRAME_BUILDER } from './presentation/raft-view.ts';
 import type { Raft } from './simulation/raft.ts';
 
 export const RAFT_PRESENTATION: ProtocolPresentation<Raft> = {
   narrator: RAFT_NARRATOR,
-  view: RAFT_VIEW,
-  formatNote: formatRaftNote,
+  view: RAFT_FRAME_BUILDER,
+  formatNote: formatRaftDecision,
   describeRecovery: (rows, { node }) => describeRaftRecovery(rows, node),
 };

@@ -1,11 +1,11 @@
 import { FaultInjector } from '../../core/search/fault-injector.ts';
-import type { ProtocolSearchSupport } from '../../core/search/protocol-search.ts';
+import type { ProtocolVerificationHooks } from '../../core/search/protocol-search.ts';
 import { RAFT_EXPLORER_ADAPTER } from './search/raft-adapter.ts';
 import { RAFT_COVERAGE_POINTS, RaftCoverage } from './search/raft-coverage.ts';
 import { pickRaftFaultScripts } from './search/raft-fault-scripts.ts';
 import type { Raft } from './simulation/raft.ts';
 
-export const RAFT_SEARCH_SUPPORT: ProtocolSearchSupport<Raft> = {
+export const RAFT_BUG_SEARCH_ADAPTER: ProtocolVerificationHooks<Raft> = {
   coveragePoints: RAFT_COVERAGE_POINTS,
   makeCoverageCounter: () => new RaftCoverage(),
   planSeed({ seed, switches }) {

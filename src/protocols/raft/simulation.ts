@@ -1,16 +1,16 @@
 import type { ProtocolSimulation } from '../../core/sim/protocol-simulation.ts';
 import { RaftLog } from './algorithm/log.ts';
 import { RaftChecks } from './checks/raft-checks.ts';
-import { RAFT_MESSAGES } from './simulation/messages.ts';
+import { RAFT_MESSAGE_METADATA } from './simulation/messages.ts';
 import { RAFT_STATE_READER } from './simulation/raft-reader.ts';
-import { RAFT, RaftRules, type Raft } from './simulation/raft.ts';
+import { RAFT, RaftProtocol, type Raft } from './simulation/raft.ts';
 import { RAFT_RECORD_FORMAT } from './simulation/record-format.ts';
 
 export const RAFT_SIMULATION: ProtocolSimulation<Raft> = {
   rules: RAFT,
   reader: RAFT_STATE_READER,
-  messages: RAFT_MESSAGES,
+  messages: RAFT_MESSAGE_METADATA,
   records: RAFT_RECORD_FORMAT,
-  classes: { RaftChecks, RaftLog, RaftRules },
+  classes: { RaftChecks, RaftLog, RaftRules: RaftProtocol },
   makeChecks: (world) => new RaftChecks(world),
 };

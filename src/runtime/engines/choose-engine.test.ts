@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { makeWorld } from '../../api/index.ts';
 import { LESSONS } from '../../features/lessons/model/index.ts';
-import { lastStopOfEachRun, scenarioUpToLessonStop } from '../../features/lessons/model/stop-scenario.ts';
+import { lastLessonStopPerRun, scenarioUpToLessonStop } from '../../features/lessons/model/stop-scenario.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../../features/homework/model/assignments.ts';
 import { parseChallenge } from '../../core/scenario/challenge.ts';
 import { insertEngineDirective } from '../../core/scenario/engine-line.ts';
-import { openScenario } from '../../core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
 import { DEFAULT_CONFIG } from '../../core/sim/config.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
@@ -82,7 +82,7 @@ describe('the fallback', () => {
 
   it('reports the error of the current engine if no engine finishes', async () => {
     const text = `${ENGINE_3_ONLY_SCENARIO}expect chosen 999`;
-    expect(await chooseEngine([text])).toEqual(openScenario(text));
+    expect(await chooseEngine([text])).toEqual(loadAndSetUpScenario(text));
   });
 
   it('uses one engine for all runs of a lesson', async () => {
@@ -115,7 +115,7 @@ describe('the fallback', () => {
       if (!read.ok) throw new Error(read.error);
       return read.value.from.kind === 'below' ? [read.value.from.text] : [];
     });
-    const runs = LESSONS.flatMap((lesson) => lastStopOfEachRun(lesson).map((stop) => scenarioUpToLessonStop(lesson, stop)));
+    const runs = LESSONS.flatMap((lesson) => lastLessonStopPerRun(lesson).map((stop) => scenarioUpToLessonStop(lesson, stop)));
     for (const text of [...BUILT_IN_SCENARIOS.map((w) => w.text), ...starts, ...runs])
       expect(await engineOrError(text), text).toBe(ENGINE_VERSION);
   });

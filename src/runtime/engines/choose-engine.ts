@@ -8,12 +8,12 @@ import { isUnsafeConfig } from '../../core/sim/config.ts';
 import type { Violation } from '../../core/sim/events.ts';
 import { checkLinearizability } from '../../core/checks/linearizability/check.ts';
 import { ClientHistory } from '../../core/checks/linearizability/client-history.ts';
-import type { LinearRun } from '../../core/trace/exports/replay-events.ts';
-import { withLegacyDefaults } from '../../core/trace/upgrade.ts';
+import type { FlattenedRun } from '../../core/trace/exports/replay-events.ts';
+import { withV3ConfigDefaults } from '../../core/trace/upgrade.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import { rewriteForLegacyEngine, unsupportedByEngine3 } from './legacy-scenario.ts';
+import { rewriteForLegacyEngine, findEngine3PatternError } from './legacy-scenario.ts';
 import type { RunCursor } from './engine.ts';
-import { FROZEN_VERSIONS, loadEngine } from './load.ts';
+import { FROZEN_ENGINE_VERSIONS, loadEngine } from './load.ts';
 
 export interface EngineChoice {
   readonly engine: number;
@@ -27,7 +27,7 @@ export interface PreparedScenarioRun {
   readonly title: string;
   /** The scenario source to pass to the chosen engine. */
   readonly text: string;
-  readonly course: LinearRun;
+  readonly course: FlattenedRun;
 }
 
 export interface ChooseEngineOptions {
@@ -43,7 +43,7 @@ interface ParsedText {
 }
 
 /** Legacy engines, newest first, which is the fallback order. */
-const LEGACY_ENGINES = FROZEN_VERSIONS.filter((version) => version < ENGINE_VERSION).reverse();
+const LEGACY_ENGINES = FROZEN_ENGINE_VERSIONS.filter((version) => version < ENGINE_VERSION).reverse();
 
 /** Returns an error message if this version of Synod does not have the engine; otherwise null. */
 export function unknownEngineError(engine: number): string | null {
@@ -89,9 +89,9 @@ export async function chooseEngine(texts: readonly string[], options: ChooseEngi
  * Whether the run has a violation that no rule switch, unsafe setting or disk battery failure explains. Falling back to an older engine
  * must neither hide nor cause such a violation.
  */
-export function isUnexpectedViolation(run: Pick<LinearRun, 'header' | 'journal'>, violation: Pick<Violation, 'event'> | null): boolean {
+export function isUnexpectedViolation(run: Pick<FlattenedRun, 'header' | 'journal'>, violation: Pick<Violation, 'event'> | null): boolean {
   if (violation === null) return false;
-  let config = withLegacyDefaults(run.header.config);
+  let config = withV3ConfigDefaults(run.header.config);
   for (const { event, input } of run.journal) {
     if (isUnsafeConfig(config) || event > violation.event) break;
     if (input.kind === 'battery-failure' && config.battery) return false;
@@ -123,12 +123,12 @@ async function runOnLegacyEngine(
   const { traces } = await loadEngine(engine);
   const runs: PreparedScenarioRun[] = [];
   for (const item of parsed) {
-    const unsupported = engine === 3 ? unsupportedByEngine3(item.scenario) : null;
+    const unsupported = engine === 3 ? findEngine3PatternError(item.scenario) : null;
     if (unsupported !== null) return errorResult(unsupported);
     const text = rewriteForLegacyEngine(item.text, item.scenario, seed);
     try {
       const walker = traces.walk({ name: '', text });
-      if (notice !== null && !isSafeFallback(walker)) return errorResult(`The run on engine ${engine} violates an invariant.`);
+      if (notice !== null && !isSafeOnFallbackEngine(walker)) return errorResult(`The run on engine ${engine} violates an invariant.`);
       runs.push({ title: walker.title, text, course: walker.course });
     } catch (error) {
       // Engine errors start with `<source name>: `. The name is empty here, so strip the leftover colon.
@@ -139,7 +139,7 @@ async function runOnLegacyEngine(
 }
 
 /** Executes the run to its end. Returns false if it violates an invariant although no safety rule is disabled. */
-export function isSafeFallback(walker: RunCursor): boolean {
+export function isSafeOnFallbackEngine(walker: RunCursor): boolean {
   const history = new ClientHistory();
   while (walker.event < walker.end) history.observe(walker.on()!);
   // Linearizability is checked over the whole history, not at each event.

@@ -8,7 +8,7 @@ import type { AnyEventRecord, Violation } from '../../core/sim/events.ts';
 import type { AnyWorld } from '../../core/sim/world.ts';
 import type { RunLibrary } from '../storage/library.ts';
 import type { DescribedEvent } from '../../core/narration/described-event.ts';
-import type { LinearRun } from '../../core/trace/exports/replay-events.ts';
+import type { FlattenedRun } from '../../core/trace/exports/replay-events.ts';
 import type { Frame } from '../../core/view/frame.ts';
 
 export interface SimulatorEngine {
@@ -44,19 +44,19 @@ export interface EngineDeps {
  */
 export interface TraceOperations {
   /** Replays every branch and compares the digests. */
-  readonly verify: (source: TraceSource) => ChunkedTask<TraceVerification>;
+  readonly verify: (source: TraceOperationInput) => ChunkedTask<TraceVerification>;
   /** Describes the run's key events, or all events. */
-  readonly show: (source: TraceSource, options: { readonly events: boolean }) => ChunkedTask<ShowTraceResult>;
+  readonly show: (source: TraceOperationInput, options: { readonly events: boolean }) => ChunkedTask<ShowTraceResult>;
   /** Exports the run in another tool's format. */
-  readonly write: (source: TraceSource, options: TraceExportOptions) => ChunkedTask<void>;
+  readonly write: (source: TraceOperationInput, options: TraceExportOptions) => ChunkedTask<void>;
   /** Returns a function that grades traces against this challenge. */
-  readonly grader: (challenge: GradingChallenge) => (source: TraceSource) => ChunkedTask<TraceGrade>;
+  readonly grader: (challenge: GradingChallenge) => (source: TraceOperationInput) => ChunkedTask<TraceGrade>;
   /** Returns a cursor at the start of the run, for rendering. */
-  readonly walk: (source: TraceSource) => RunCursor;
+  readonly walk: (source: TraceOperationInput) => RunCursor;
 }
 
 /** The input of a trace operation: a trace, or a scenario whose initial run is used. */
-export interface TraceSource {
+export interface TraceOperationInput {
   /** Name used in error messages. */
   readonly name: string;
   readonly text: string;
@@ -121,7 +121,7 @@ export type ProgressCallback = (status: string, done: number, total: number) => 
 export interface RunCursor {
   readonly title: string;
   /** The header and inputs of the run. The configuration has only the settings that this engine knows. */
-  readonly course: LinearRun;
+  readonly course: FlattenedRun;
   /** The current simulation state: the first invariant violation so far, and the state digest. */
   readonly moment: { readonly violation: Violation | null; readonly world: Pick<AnyWorld, 'events' | 'digest' | 'nextAt'> };
   /** Number of events executed so far and the time of the last event. */

@@ -1,9 +1,9 @@
 // Rewrites a scenario for the parser of a frozen engine. Line and step numbers are kept, so its errors point into the user's file.
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import { DEFAULT_CONFIG } from '../../core/sim/config.ts';
-import { parseCondition, printCondition, type Condition } from '../../core/scenario/condition.ts';
-import type { Directive } from '../../core/scenario/directive.ts';
-import { isJson, removeEngineDirective } from '../../core/scenario/engine-line.ts';
+import { parseCondition, printCondition, type ScenarioCondition } from '../../core/scenario/condition.ts';
+import type { ScenarioDirective } from '../../core/scenario/directive.ts';
+import { looksLikeJsonObject, removeEngineDirective } from '../../core/scenario/engine-line.ts';
 import type { Scenario } from '../../core/scenario/parse-scenario.ts';
 import { printMessagePattern, type MessagePattern } from '../../core/scenario/message-pattern.ts';
 import { printDirective } from '../../core/scenario/print-directive.ts';
@@ -11,20 +11,20 @@ import { directiveToJsonStep } from '../../core/scenario/scenario-steps.ts';
 
 /** `scenario` is the parsed form of `text`. `seed`, if given, replaces the scenario's own seed. */
 export function rewriteForLegacyEngine(text: string, scenario: Scenario, seed?: number): string {
-  const directives = new Map<number, Directive>();
+  const directives = new Map<number, ScenarioDirective>();
   for (const { where, directive } of scenario.blocks.flatMap((block) => block.steps)) {
     const number = /^(?:Line|Step) (\d+)$/.exec(where)?.[1];
     if (number !== undefined) directives.set(Number(number) - 1, directive);
   }
-  return (isJson(text) ? rewriteJson : rewriteLines)(removeEngineDirective(text), directives, seed);
+  return (looksLikeJsonObject(text) ? rewriteJson : rewriteLines)(removeEngineDirective(text), directives, seed);
 }
 
 /** Frozen parsers read unknown words in a message pattern as a text filter, so they only get the canonical spelling. */
-const mayHavePattern = (d: Directive | undefined): d is Extract<Directive, { kind: 'message' | 'run-until' | 'expect' }> =>
+const mayHavePattern = (d: ScenarioDirective | undefined): d is Extract<ScenarioDirective, { kind: 'message' | 'run-until' | 'expect' }> =>
   d?.kind === 'message' || d?.kind === 'run-until' || d?.kind === 'expect';
 
 /** Returns an error for the first pattern that engine 3 would misread in any spelling; otherwise null. */
-export function unsupportedByEngine3({ blocks }: Scenario): string | null {
+export function findEngine3PatternError({ blocks }: Scenario): string | null {
   for (const { where, directive } of blocks.flatMap((block) => block.steps)) {
     if (!mayHavePattern(directive)) continue;
     const patterns = directive.kind === 'message' ? [directive.pattern] : patternsIn(directive.condition);
@@ -35,7 +35,7 @@ export function unsupportedByEngine3({ blocks }: Scenario): string | null {
 }
 
 /** Rewrites a condition in a form that engine 3 parses completely, or returns an error. */
-export function conditionForEngine3(text: string): Result<string> {
+export function rewriteConditionForEngine3(text: string): Result<string> {
   const condition = parseCondition(text);
   if (!condition.ok) return condition;
   const patterns = patternsIn(condition.value);
@@ -50,13 +50,13 @@ function unsupportedPattern(where: string, patterns: readonly MessagePattern[]):
     : null;
 }
 
-function patternsIn(condition: Condition): readonly MessagePattern[] {
+function patternsIn(condition: ScenarioCondition): readonly MessagePattern[] {
   if (condition.kind === 'all' || condition.kind === 'any') return condition.of.flatMap(patternsIn);
   if (condition.kind === 'in-flight') return [condition.pattern];
   return condition.kind === 'moment' && condition.moment.pattern !== null ? [condition.moment.pattern] : [];
 }
 
-function rewriteLines(text: string, directives: ReadonlyMap<number, Directive>, seed?: number): string {
+function rewriteLines(text: string, directives: ReadonlyMap<number, ScenarioDirective>, seed?: number): string {
   const lines = text.split(/\r?\n/);
   for (const [index, directive] of directives) if (mayHavePattern(directive)) lines[index] = printDirective(directive);
   if (seed === undefined) return lines.join('\n');
@@ -67,7 +67,7 @@ function rewriteLines(text: string, directives: ReadonlyMap<number, Directive>, 
   return [`cluster ${DEFAULT_CONFIG.nodes} seed=${seed}`, ...lines.filter((_, index) => index !== placeholder)].join('\n');
 }
 
-function rewriteJson(text: string, directives: ReadonlyMap<number, Directive>, seed?: number): string {
+function rewriteJson(text: string, directives: ReadonlyMap<number, ScenarioDirective>, seed?: number): string {
   const json = JSON.parse(text) as { cluster?: object; steps: object[] };
   for (const [index, directive] of directives) if (mayHavePattern(directive)) json.steps[index] = directiveToJsonStep(directive);
   if (seed !== undefined) json.cluster = { ...json.cluster, seed };

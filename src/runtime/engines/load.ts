@@ -7,7 +7,7 @@ const FROZEN_LOADERS: Readonly<Record<number, () => Promise<SimulatorEngine>>> =
   3: () => import('./engine-3.frozen.js'),
 };
 
-export const FROZEN_VERSIONS: readonly number[] = Object.keys(FROZEN_LOADERS)
+export const FROZEN_ENGINE_VERSIONS: readonly number[] = Object.keys(FROZEN_LOADERS)
   .map(Number)
   .sort((a, b) => a - b);
 
@@ -22,4 +22,4 @@ export const loadEngine = (version: number): Promise<SimulatorEngine> =>
  * engine, which reports the mismatch.
  */
 export const resolveEngineVersion = (recordedVersion: number): number =>
-  FROZEN_VERSIONS.find((v) => v >= recordedVersion && v < ENGINE_VERSION) ?? ENGINE_VERSION;
+  FROZEN_ENGINE_VERSIONS.find((v) => v >= recordedVersion && v < ENGINE_VERSION) ?? ENGINE_VERSION;

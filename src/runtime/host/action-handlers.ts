@@ -1,11 +1,11 @@
 // Handlers for inputs, undo and branch switching. Each change is persisted before the reply.
 import { describeInput } from '../../core/narration/describe-input.ts';
-import { protocolTextsOf } from '../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { queueMutation, unwrapOrReject } from './handler-context.ts';
 import type { RequestHandler } from './host.ts';
 import { assertRunWritable, type LiveRun } from './live-run.ts';
 
-export const handleInput: RequestHandler<'input'> = (context, { input: requested, joined = false }) =>
+export const handleSimulationInput: RequestHandler<'input'> = (context, { input: requested, joined = false }) =>
   queueMutation(context, (run) => {
     const action = unwrapOrReject(run.act(requested, context.playhead.at(), joined));
     if (!context.playhead.playing) context.playhead.set(action.entry.at);
@@ -21,7 +21,7 @@ export const handleUndo: RequestHandler<'undo'> = (context) =>
     if (first === undefined) return { undone: null };
     context.playhead.set(Math.max(run.timeline.shown.at, Math.min(first.at, run.timeline.nextAt() ?? first.at)));
     await persistBranchChange(run);
-    return { undone: action.map((e) => describeInput(e.input, protocolTextsOf(run.timeline.header.config))).join('; ') };
+    return { undone: action.map((e) => describeInput(e.input, protocolUiTextsOf(run.timeline.header.config))).join('; ') };
   });
 
 export const handleSwitchBranch: RequestHandler<'switch-branch'> = (context, { branch }) =>

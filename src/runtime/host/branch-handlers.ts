@@ -6,7 +6,7 @@ import { queueMutation, queueQuery, unwrapOrReject } from './handler-context.ts'
 import type { RequestHandler } from './host.ts';
 import { assertRunWritable } from './live-run.ts';
 import { persistBranchChange } from './action-handlers.ts';
-import { RejectedError } from './rejected-error.ts';
+import { UserFacingError } from './rejected-error.ts';
 
 const PROGRESS_INTERVAL_MS = 150;
 
@@ -16,7 +16,7 @@ export const handleAddBranch: RequestHandler<'add-branch'> = (context, { branch,
     assertRunWritable(run);
     const { timeline: t } = run;
     const from = t.branches.get(branch);
-    if (from === undefined || from.tipEvent < event) throw new RejectedError('The moment that this begins from is not there any more.');
+    if (from === undefined || from.tipEvent < event) throw new UserFacingError('The moment that this begins from is not there any more.');
     await context.pump.pause();
     const id = t.branches.next;
     const newBranch = { id, name: t.branches.uniqueName(name), parent: findForkParent(from, event).id, forkEvent: event, tip };
@@ -58,7 +58,7 @@ export const handleRestoreBranches: RequestHandler<'restore-branches'> = (contex
   queueMutation(context, async (run) => {
     assertRunWritable(run);
     const { pruned } = run;
-    if (pruned === null) throw new RejectedError('No branch was removed that could be had back.');
+    if (pruned === null) throw new UserFacingError('No branch was removed that could be had back.');
     await context.pump.pause();
     unwrapOrReject(await context.queue.drive(restoreDeletedBranches(run.timeline, pruned)));
     run.pruned = null;
@@ -71,8 +71,8 @@ export const handleCompareBranches: RequestHandler<'compare-branches'> = async (
   const generation = ++context.compareGeneration;
   const work = await queueQuery(context, ({ timeline }) => {
     const [a, b] = [timeline.branches.get(first), timeline.branches.get(second)];
-    if (a === undefined || b === undefined) throw new RejectedError(`There is no branch ${a === undefined ? first : second}.`);
-    if (a === b) throw new RejectedError(`“${a.name}” was to be compared with itself; expected two branches.`);
+    if (a === undefined || b === undefined) throw new UserFacingError(`There is no branch ${a === undefined ? first : second}.`);
+    if (a === b) throw new UserFacingError(`“${a.name}” was to be compared with itself; expected two branches.`);
     return beginBranchComparison(timeline, a, b);
   });
   const slice = context.queue.slice();
@@ -81,7 +81,7 @@ export const handleCompareBranches: RequestHandler<'compare-branches'> = async (
     const step = work.next();
     if (step.done === true) return step.value;
     if (slice.over()) await slice.pause();
-    if (context.compareGeneration !== generation) throw new RejectedError('The comparison was stopped.');
+    if (context.compareGeneration !== generation) throw new UserFacingError('The comparison was stopped.');
     if (context.deps.now() - lastReportAt < PROGRESS_INTERVAL_MS) continue;
     lastReportAt = context.deps.now();
     context.deps.post({ type: 'comparing', ...step.value });

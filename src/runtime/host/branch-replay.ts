@@ -2,7 +2,7 @@
 import type { EventNumber, Micros } from '../../base/units.ts';
 import { Moment } from '../../core/history/moment.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
-import type { JournalEntry } from '../../core/sim/inputs.ts';
+import type { InputJournalEntry } from '../../core/sim/inputs.ts';
 import { queueQuery } from './handler-context.ts';
 import type { HandlerContext } from './host.ts';
 import type { LiveRun } from './live-run.ts';
@@ -18,7 +18,7 @@ interface ReplayProgress<Observer> {
   readonly branch: number;
   readonly queryKey: string;
   /** The branch's recorded inputs and last event at the time of the previous request. */
-  readonly journal: readonly JournalEntry[];
+  readonly journal: readonly InputJournalEntry[];
   readonly tip: EventNumber;
   readonly tipAt: Micros;
   readonly moment: Moment;

@@ -2,13 +2,13 @@
 // schema.
 import * as v from 'valibot';
 import type { Result } from '../../base/result.ts';
-import { eventNumberSchema, microsSchema, nodeSchema } from '../../core/trace/value-schemas.ts';
+import { eventNumberSchema, microsSchema, nodeIdSchema } from '../../core/trace/value-schemas.ts';
 import {
   annotationsSchema,
   bookmarkSchema,
   validateWithSchema,
-  configSchema,
-  inputSchema,
+  simConfigSchema,
+  simInputSchema,
   journalEntrySchema,
 } from '../../core/trace/schema.ts';
 import type { EngineRequest } from './protocol.ts';
@@ -59,7 +59,7 @@ const requestSchema = v.variant('type', [
   withFields('remove-run', { run: shortText }),
   withFields('save-run', { run: shortText }),
   withFields('open-scenario', { title: shortText, scenario: text(REQUEST_LIMITS.scenario) }),
-  withFields('open-config', { title: shortText, config: configSchema, at: v.optional(microsSchema) }),
+  withFields('open-config', { title: shortText, config: simConfigSchema, at: v.optional(microsSchema) }),
   withFields('open-trace', { name: shortText, text: text(REQUEST_LIMITS.trace) }),
   withoutFields('save'),
   withoutFields('link'),
@@ -71,13 +71,13 @@ const requestSchema = v.variant('type', [
   withFields('seek-time', { at: microsSchema }),
   withFields('run-until', { condition: shortText, speed: v.nullable(speed), from: v.optional(eventNumberSchema) }),
   withFields('holds', { condition: shortText }),
-  withFields('input', { input: inputSchema, joined: v.optional(v.boolean()) }),
+  withFields('input', { input: simInputSchema, joined: v.optional(v.boolean()) }),
   withFields('view', { firstSlot: v.nullable(slot), slots: integer(1, REQUEST_LIMITS.slots) }),
   withFields('events', { from: eventNumberSchema, count }),
   withFields('find-events', { filter, before: v.nullable(eventNumberSchema), limit: count }),
   withFields('slot-detail', { slot }),
-  withFields('stored-rows', { node: nodeSchema, from: integer(0, 1_000_000_000), count }),
-  withFields('recovery', { node: nodeSchema, event: eventNumberSchema, from: integer(0, 1_000_000_000), count }),
+  withFields('stored-rows', { node: nodeIdSchema, from: integer(0, 1_000_000_000), count }),
+  withFields('recovery', { node: nodeIdSchema, event: eventNumberSchema, from: integer(0, 1_000_000_000), count }),
   withFields('space-time', { from: microsSchema, to: microsSchema, about: microsSchema, heartbeats: v.boolean() }),
   withFields('past-flight', { flight: integer(0, 1_000_000_000), sentBy: eventNumberSchema }),
   withFields('switch-branch', { branch }),
@@ -122,6 +122,6 @@ type UnvalidatedField = Exclude<RequestFields<EngineRequest>, RequestFields<v.In
 requestSchema satisfies Record<UnvalidatedField, 'add this field to the schema'>;
 
 /** Returns the validated request, or an error naming the invalid field, its value and the expected value. */
-export function checkRequest(message: unknown): Result<EngineRequest> {
+export function validateEngineRequest(message: unknown): Result<EngineRequest> {
   return validateWithSchema(requestSchema as v.GenericSchema<unknown, EngineRequest>, 'The request', message);
 }

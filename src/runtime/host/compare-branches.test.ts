@@ -1,13 +1,13 @@
 // Tests comparing, removing and restoring branches, and saving them to storage and traces.
 import { describe, expect, it } from 'vitest';
 import type { BranchComparison } from './protocol.ts';
-import { TestPage, TEST_SCENARIO } from './testing.ts';
+import { HostTestPage, TEST_SCENARIO } from './testing.ts';
 
 const CALM = `${TEST_SCENARIO}run until leader\n`;
 
 /** Creates a run and a branch, forked at about event 200, in which the leader crashes. */
-async function forked(): Promise<{ page: TestPage; ids: readonly [number, number]; fork: number }> {
-  const page = await TestPage.open(undefined, { fallback: { title: 'Calm', scenario: CALM } });
+async function forked(): Promise<{ page: HostTestPage; ids: readonly [number, number]; fork: number }> {
+  const page = await HostTestPage.open(undefined, { fallback: { title: 'Calm', scenario: CALM } });
   await page.request('run-until', { condition: 'acknowledged 6', speed: null });
   const fork = page.run.tipEvent - 60;
   await page.request('seek', { event: fork });
@@ -17,12 +17,12 @@ async function forked(): Promise<{ page: TestPage; ids: readonly [number, number
   return { page, ids: [page.run.branches[0]!.id, second!], fork };
 }
 
-async function frameOf(page: TestPage): Promise<TestPage['frame']['frame']> {
+async function frameOf(page: HostTestPage): Promise<HostTestPage['frame']['frame']> {
   await page.advance(100);
   return page.frame.frame;
 }
 
-const compare = (page: TestPage, branches: readonly [number, number]): Promise<BranchComparison> =>
+const compare = (page: HostTestPage, branches: readonly [number, number]): Promise<BranchComparison> =>
   page.request('compare-branches', { branches });
 
 describe('comparing branches', () => {
@@ -68,7 +68,7 @@ describe('comparing branches', () => {
   });
 
   it('reports progress without blocking the run, and can be stopped', async () => {
-    const page = await TestPage.open(undefined, { fallback: { title: 'Calm', scenario: CALM } });
+    const page = await HostTestPage.open(undefined, { fallback: { title: 'Calm', scenario: CALM } });
     await page.request('run-until', { condition: 'acknowledged 400', speed: null });
     await page.request('seek', { event: 100 });
     // This setting has no effect until a client times out.
@@ -108,7 +108,7 @@ describe('removing branches', () => {
     expect(page.run.branches.map((b) => ({ ...b, current: false }))).toEqual(branches.map((b) => ({ ...b, current: false })));
     await expect(page.request('restore-branches')).rejects.toThrow('No branch was removed that could be had back.');
     page.kill();
-    const again = await TestPage.open(page.device);
+    const again = await HostTestPage.open(page.device);
     expect(again.notices).toEqual([]);
     await again.request('switch-branch', { branch: 3 });
     expect(await again.request('digest')).toEqual(tip);
@@ -119,7 +119,7 @@ describe('removing branches', () => {
     await page.request('rename-branch', { branch: ids[1], name: 'Without its leader' });
     const { text } = await page.request('save');
     const compared = await compare(page, ids);
-    const other = await TestPage.open();
+    const other = await HostTestPage.open();
     expect(await other.request('open-trace', { name: 'x', text })).toEqual({ note: null });
     expect(other.run.branches).toEqual(page.run.branches);
     expect(await compare(other, ids)).toEqual(compared);

@@ -5,13 +5,13 @@ import type { Branch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import { branchInputsFrom, findDivergenceEvent } from '../../core/history/divergence.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
-import type { JournalEntry } from '../../core/sim/inputs.ts';
+import type { InputJournalEntry } from '../../core/sim/inputs.ts';
 import type { DescribedEvent } from '../../core/narration/described-event.ts';
 import { describeInput } from '../../core/narration/describe-input.ts';
-import { protocolTextsOf } from '../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { findFirstDifferingSlot, summarizeOutcome } from './outcome.ts';
 import type { ComparedBranch, BranchComparison } from './protocol.ts';
-import { describeCheckedEvent } from './describe-checked-event.ts';
+import { describeEventWithViolation } from './describe-checked-event.ts';
 
 /** Number of events shown before the divergence, after it, and around the first differing event. */
 const EVENTS_BEFORE_FORK = 3;
@@ -30,7 +30,7 @@ export interface CompareProgress {
 
 interface BranchCursor {
   readonly branch: Branch;
-  readonly journal: readonly JournalEntry[];
+  readonly journal: readonly InputJournalEntry[];
   readonly tip: EventNumber;
   readonly moment: Moment;
   readonly events: DescribedEvent[];
@@ -90,7 +90,7 @@ const sideOf = (s: BranchCursor, divergence: EventNumber, differs: EventNumber |
     name: s.branch.name,
     acts: inputs
       .slice(0, MAX_ACTIONS_SHOWN)
-      .map(({ event, at, input }) => ({ event, at, text: describeInput(input, protocolTextsOf(s.moment.world.config)) })),
+      .map(({ event, at, input }) => ({ event, at, text: describeInput(input, protocolUiTextsOf(s.moment.world.config)) })),
     actCount: inputs.length,
     events: s.events,
     differs,
@@ -166,5 +166,5 @@ function stepTo(s: BranchCursor, event: EventNumber): DescribedEvent[] {
 
 function step({ moment, journal }: BranchCursor): DescribedEvent | null {
   const record = moment.step(journal);
-  return record === null ? null : describeCheckedEvent(record, moment);
+  return record === null ? null : describeEventWithViolation(record, moment);
 }

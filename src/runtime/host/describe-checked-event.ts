@@ -4,7 +4,7 @@ import { describeEvent } from '../../core/narration/describe.ts';
 import type { DescribedEvent } from '../../core/narration/described-event.ts';
 
 /** Describes an event, including any invariant violation found at it. `moment` is the state just after the event. */
-export function describeCheckedEvent(record: AnyEventRecord, moment: Moment): DescribedEvent {
+export function describeEventWithViolation(record: AnyEventRecord, moment: Moment): DescribedEvent {
   const described = describeEvent(record, moment.world);
   const { violation } = moment;
   if (violation === null || violation.event !== record.number) return described;

@@ -9,11 +9,11 @@ import type { AnyWorld } from '../../core/sim/world.ts';
 import type { DiskChange } from '../storage/run-database.ts';
 
 /** Returns the durable rows of each disk, in node order. */
-export const durableRows = (world: AnyWorld): DiskRow[][] =>
+export const durableDiskRows = (world: AnyWorld): DiskRow[][] =>
   world.nodes.map((n) => Array.from({ length: n.disk.durable }, (_, i) => n.disk.rows.get(i)!));
 
-/** In-memory copy of the simulated disk rows in browser storage. Owned by `RunRecorder`. */
-export class DiskMirror {
+/** In-memory copy of the simulated disk rows in browser storage. Owned by `RunPersister`. */
+export class PersistedDiskTracker {
   private stored: DiskRow[][] = [];
   private invalidated = new Set<number>();
 
@@ -23,7 +23,7 @@ export class DiskMirror {
 
   /** Call after all of the world's disks have been written to browser storage. */
   reset(world: AnyWorld): void {
-    this.stored = durableRows(world);
+    this.stored = durableDiskRows(world);
     this.invalidated.clear();
   }
 

@@ -3,7 +3,7 @@ import type { SimulatorEngine } from '../engines/engine.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { requestHandlers } from './handlers.ts';
 import { makeHost as makeTodaysHost } from './host.ts';
-import { currentEngineTraces as todaysTraces } from '../traces/current-traces.ts';
+import { currentTraceOperations as todaysTraces } from '../traces/current-traces.ts';
 
 export const engine: SimulatorEngine['engine'] = ENGINE_VERSION;
 export const requests: SimulatorEngine['requests'] = Object.keys(requestHandlers);

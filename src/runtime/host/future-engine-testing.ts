@@ -4,7 +4,7 @@ import type * as prng from '../../base/prng.ts';
 import type * as version from '../../core/trace/version.ts';
 
 /** Runs `load` so that its imports use the simulated future engine. */
-export async function importWithFutureEngine<T>(load: () => Promise<T>): Promise<T> {
+export async function importWithMockNextEngine<T>(load: () => Promise<T>): Promise<T> {
   vi.resetModules();
   vi.doMock('../../core/trace/version.ts', async (original) => {
     const actual = await original<typeof version>();

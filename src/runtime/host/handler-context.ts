@@ -1,11 +1,11 @@
 import type { Result } from '../../base/result.ts';
 import type { HandlerContext } from './host.ts';
-import { RejectedError } from './rejected-error.ts';
+import { UserFacingError } from './rejected-error.ts';
 import type { LiveRun } from './live-run.ts';
 
 /** Returns the open run, or throws if there is none. */
 export function requireOpenRun(context: HandlerContext): LiveRun {
-  if (context.run === null) throw new RejectedError('No run is open yet.');
+  if (context.run === null) throw new UserFacingError('No run is open yet.');
   return context.run;
 }
 
@@ -27,6 +27,6 @@ export const queueQuery = <T>(context: HandlerContext, task: (run: LiveRun) => P
 
 /** Returns the result's value, or throws its error so that it becomes the reply. */
 export function unwrapOrReject<T>(result: Result<T>): T {
-  if (!result.ok) throw new RejectedError(result.error);
+  if (!result.ok) throw new UserFacingError(result.error);
   return result.value;
 }

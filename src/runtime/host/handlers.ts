@@ -1,5 +1,5 @@
 import { handleSetMetadata, handlePutBookmark, handleRemoveBookmark } from './metadata-handlers.ts';
-import { handleInput, handleSwitchBranch, handleUndo } from './action-handlers.ts';
+import { handleSimulationInput, handleSwitchBranch, handleUndo } from './action-handlers.ts';
 import { handleExportAssignment, handleCheckGoals } from './assignment-handlers.ts';
 import {
   handleCompareBranches,
@@ -15,8 +15,8 @@ import {
   handleListEvents,
   handleFindEvents,
   handleSlotDetail,
-  handleStoredRows,
-  handleSetLogView,
+  handleReadDiskRows,
+  handleSetLogViewport,
   handleMetricsTrend,
 } from './query-handlers.ts';
 import { handleRecoveryDetail } from './recovery-handler.ts';
@@ -26,11 +26,11 @@ import {
   handleOpenScenario,
   handleOpenTrace,
   handleExportTrace,
-  handleStopOpening,
+  handleCancelFileOpen,
 } from './open-handlers.ts';
 import { handleMigrateRun, handleOpenRun, handleRemoveRun, handleRenameRun, handleListRuns, handleSaveRun } from './stored-run-handlers.ts';
-import { handleStart } from './start-handler.ts';
-import { handleMessageDetail, handleSpaceTime } from './space-time-handlers.ts';
+import { handleEngineStart } from './start-handler.ts';
+import { handleMessageDetail, handleSpaceTimeQuery } from './space-time-handlers.ts';
 import {
   handleCheckCondition,
   handlePause,
@@ -42,16 +42,16 @@ import {
   handleStep,
 } from './playback-handlers.ts';
 import type { RequestHandlerMap } from './host.ts';
-import { RejectedError } from './rejected-error.ts';
+import { UserFacingError } from './rejected-error.ts';
 
 export const requestHandlers: RequestHandlerMap = {
-  start: handleStart,
+  start: handleEngineStart,
   'open-scenario': handleOpenScenario,
   'open-config': handleOpenConfig,
   'open-trace': handleOpenTrace,
   'move-run': handleMigrateRun,
-  'choose-engine': () => Promise.reject(new RejectedError('Only the router can choose an engine.')),
-  'stop-opening': handleStopOpening,
+  'choose-engine': () => Promise.reject(new UserFacingError('Only the router can choose an engine.')),
+  'stop-opening': handleCancelFileOpen,
   runs: handleListRuns,
   'open-run': handleOpenRun,
   'rename-run': handleRenameRun,
@@ -67,14 +67,14 @@ export const requestHandlers: RequestHandlerMap = {
   'seek-time': handleSeekTime,
   'run-until': handleRunUntil,
   holds: handleCheckCondition,
-  input: handleInput,
-  view: handleSetLogView,
+  input: handleSimulationInput,
+  view: handleSetLogViewport,
   events: handleListEvents,
   'find-events': handleFindEvents,
   'slot-detail': handleSlotDetail,
-  'stored-rows': handleStoredRows,
+  'stored-rows': handleReadDiskRows,
   recovery: handleRecoveryDetail,
-  'space-time': handleSpaceTime,
+  'space-time': handleSpaceTimeQuery,
   'past-flight': handleMessageDetail,
   'switch-branch': handleSwitchBranch,
   'rename-branch': handleRenameBranch,

@@ -1,10 +1,10 @@
 // Wraps the run library for one engine host. During an engine switch, the new host starts with an unstored blank run and becomes active
 // once the requested run replaces it.
-import { openEphemeralLibrary } from '../storage/ephemeral-library.ts';
+import { openInMemoryRunLibrary } from '../storage/ephemeral-library.ts';
 import type { RunLibrary } from '../storage/library.ts';
 import type { OpenedStore, RunStore } from '../storage/store.ts';
 
-export class HostLibrary {
+export class EngineHostRunLibrary {
   /** Called when the requested run replaces the initial placeholder run, before it is displayed. */
   onTakeover: () => Promise<void> = () => Promise.resolve();
   private readonly engine: number;
@@ -22,7 +22,7 @@ export class HostLibrary {
       create: async (options) => {
         if (!this.startsBlank) return this.trackStore(await library.create({ ...options, engine: this.engine }));
         this.startsBlank = false;
-        const opened = await openEphemeralLibrary().create(options);
+        const opened = await openInMemoryRunLibrary().create(options);
         this.blank = opened.id;
         return opened;
       },

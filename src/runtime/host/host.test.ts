@@ -2,8 +2,8 @@
 import { describe, expect, it, vi } from 'vitest';
 import { assertNever } from '../../base/assert.ts';
 import { World } from '../../core/sim/world.ts';
-import { testConfig, TestDevice, TestPage, TEST_SCENARIO, PAINT_WAIT_MS } from './testing.ts';
-import type { StepUnit } from './protocol.ts';
+import { testConfig, FakeBrowserStorage, HostTestPage, TEST_SCENARIO, PAINT_WAIT_MS } from './testing.ts';
+import type { StepGranularity } from './protocol.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
 const { step } = World.prototype;
@@ -11,7 +11,7 @@ const crash = (node: number) => ({ input: { kind: 'crash', node } }) as const;
 
 describe('playing', () => {
   it('opens the fallback scenario, paused, when nothing is stored', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     expect(page.run.title).toBe('A cluster');
     expect(page.run.storage.kind).toBe('indexeddb');
     expect(page.run.session).not.toBe('');
@@ -21,7 +21,7 @@ describe('playing', () => {
   });
 
   it('advances virtual time at the requested speed', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     const begun = page.frame.shownAt;
     await page.request('play', { speed: 0.5 });
     await page.advance(1000);
@@ -38,7 +38,7 @@ describe('playing', () => {
   });
 
   it('keeps at most one frame in flight, then sends the latest', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.advance(PAINT_WAIT_MS);
     page.paints = false;
     await page.request('play', { speed: 1 });
@@ -54,7 +54,7 @@ describe('playing', () => {
   });
 
   it('throttles run updates during fast playback and sends the final state on pause', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('play', { speed: 4 });
     const before = page.messages.length;
     await page.advance(1000);
@@ -67,7 +67,7 @@ describe('playing', () => {
   });
 
   it('replays recorded events without storing anything, then continues live', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('play', { speed: 1 });
     await page.advance(600);
     await page.request('pause');
@@ -88,10 +88,10 @@ describe('playing', () => {
 });
 
 describe('stepping and seeking', () => {
-  const units: readonly StepUnit[] = ['event', 'message', 'commit', 'phase', 'landmark'];
+  const units: readonly StepGranularity[] = ['event', 'message', 'commit', 'phase', 'landmark'];
 
   it.each(units)('steps by %s: forward creates events, and stepping back and forward repeats them', async (unit) => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     const seen: string[] = [];
     const here = async (): Promise<string> => JSON.stringify(await page.request('digest'));
     for (let i = 0; i < 4; i++) {
@@ -113,7 +113,7 @@ describe('stepping and seeking', () => {
   });
 
   it('leaves the run unchanged if the step target is not found within the limit', async () => {
-    const page = await TestPage.open(undefined, {
+    const page = await HostTestPage.open(undefined, {
       fallback: { title: 'Calm', scenario: `${TEST_SCENARIO.replace('clients=2', 'clients=0')}run until leader\n` },
     });
     const { tipEvent } = page.run;
@@ -124,7 +124,7 @@ describe('stepping and seeking', () => {
   });
 
   it('seeks to a time between two events', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('play', { speed: 1 });
     await page.advance(800);
     await page.request('seek-time', { at: 400_123 });
@@ -135,7 +135,7 @@ describe('stepping and seeking', () => {
   });
 
   it('skips a queued seek that a newer one supersedes', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('play', { speed: 1 });
     await page.advance(500);
     await Promise.all([page.request('seek', { event: 100 }), page.request('seek', { event: 50 }), page.request('seek', { event: 7 })]);
@@ -144,7 +144,7 @@ describe('stepping and seeking', () => {
   });
 
   it('runs until a condition holds, immediately or at a given speed, and stops on pause', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     const led = await page.request('run-until', { condition: 'leader', speed: null });
     expect(led.reached).toBe(true);
     expect(await page.request('holds', { condition: 'leader' })).toEqual({ holds: true });
@@ -161,7 +161,7 @@ describe('stepping and seeking', () => {
   });
 
   it('evaluates a condition from a given event, even if the match is already in the past', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('run-until', { condition: 'leader', speed: null });
     const { event: from } = await page.request('digest');
     const first = await page.request('run-until', { condition: 'choice', speed: null, from });
@@ -184,7 +184,7 @@ describe('stepping and seeking', () => {
 
 describe('user actions', () => {
   it('extends the run at the tip and forks in the past; undo returns to the previous branch', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('play', { speed: 1 });
     await page.advance(500);
     await page.request('pause');
@@ -213,21 +213,21 @@ describe('user actions', () => {
 
   it('does not count scripted inputs as user actions, even after a reload', async () => {
     const scripted = `${TEST_SCENARIO}crash n2\nrun 5ms\n`;
-    const page = await TestPage.open(new TestDevice(), { fallback: { title: 'A cluster', scenario: scripted } });
+    const page = await HostTestPage.open(new FakeBrowserStorage(), { fallback: { title: 'A cluster', scenario: scripted } });
     expect([page.run.canUndo, page.run.acts]).toEqual([false, 0]);
     page.kill();
-    const again = await TestPage.open(page.device);
+    const again = await HostTestPage.open(page.device);
     expect([again.run.canUndo, again.run.acts]).toEqual([false, 0]);
     expect(await again.request('undo')).toEqual({ undone: null });
     await again.request('input', crash(3));
     expect([again.run.canUndo, again.run.acts]).toEqual([true, 1]);
     again.kill();
-    const third = await TestPage.open(page.device);
+    const third = await HostTestPage.open(page.device);
     expect([third.run.canUndo, third.run.acts]).toEqual([true, 1]);
     expect(await third.request('undo')).toEqual({ undone: 'Crash n3' });
     expect([third.run.canUndo, third.run.acts]).toEqual([false, 1]); // The undone action remains on its branch.
     const { text } = await third.request('save');
-    const other = await TestPage.open();
+    const other = await HostTestPage.open();
     await other.request('open-trace', { name: 'x', text });
     expect([other.run.canUndo, other.run.acts]).toEqual([false, 1]);
     const forged = text.replace('"seed"', '"scripted":3,"seed"').replace('"scripted":1,', '');
@@ -235,7 +235,7 @@ describe('user actions', () => {
   });
 
   it('rejects an impossible input with a reason and does not record it', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     const { tipEvent } = page.run;
     await expect(page.request('input', { input: { kind: 'restart', node: 1 } })).rejects.toThrow('n1 is up; expected it to be crashed.');
     await expect(page.request('input', crash(8))).rejects.toThrow('There is no n8');
@@ -243,7 +243,7 @@ describe('user actions', () => {
   });
 
   it('renames and removes branches, and rejects removing the first branch', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('step', { unit: 'commit', direction: 1 });
     await page.request('seek', { event: 10 });
     await page.request('input', crash(1));
@@ -259,7 +259,7 @@ describe('user actions', () => {
 
 describe('queries', () => {
   it('checks the client history at the displayed event', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('play', { speed: 100 });
     await page.advance(50);
     await page.request('pause');
@@ -272,12 +272,12 @@ describe('queries', () => {
     expect(then.event).toBe(300);
     expect(then.operations).toBeLessThan(now.operations);
     page.kill();
-    const again = await TestPage.open(page.device);
+    const again = await HostTestPage.open(page.device);
     expect(await again.request('check-history')).toEqual(now);
   });
 
   it('lists events by number, and by filter with the newest first', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('step', { unit: 'commit', direction: 1 });
     const all = await page.request('events', { from: 3, count: 20 });
     expect(all.map((e) => e.event)).toEqual(Array.from({ length: 20 }, (_, i) => i + 3));
@@ -290,7 +290,7 @@ describe('queries', () => {
   });
 
   it('lists stored rows and rows that are only in the write cache', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('step', { unit: 'commit', direction: 1 });
     await page.advance(PAINT_WAIT_MS);
     const { total, rows, kind } = await page.request('stored-rows', { node: 1, from: 0, count: 50 });
@@ -300,7 +300,7 @@ describe('queries', () => {
   });
 
   it('describes a slot and shows the requested log window', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('step', { unit: 'commit', direction: 1 });
     expect((await page.request('slot-detail', { slot: 1 })).lines.length).toBeGreaterThan(0);
     await page.request('view', { firstSlot: 3, slots: 5 });
@@ -311,7 +311,7 @@ describe('queries', () => {
 
 describe('runs', () => {
   it('restores the same run and branches from a saved trace', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('play', { speed: 1 });
     await page.advance(900);
     await page.request('seek', { event: 300 });
@@ -329,7 +329,7 @@ describe('runs', () => {
   });
 
   it('opens a diverging trace up to the last matching digest, with a note', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('play', { speed: 1 });
     await page.advance(4500);
     await page.request('pause');
@@ -342,7 +342,7 @@ describe('runs', () => {
   });
 
   it('rejects a trace whose input has an impossible time', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('play', { speed: 1 });
     await page.advance(600);
     await page.request('input', crash(1));
@@ -354,7 +354,7 @@ describe('runs', () => {
   });
 
   it('reports the location of an error and keeps the current run when opening fails', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     const { session } = page.run;
     await expect(page.request('open-scenario', { title: 'x', scenario: `${TEST_SCENARIO}\nrun until moonlight` })).rejects.toThrow(
       /moonlight/,
@@ -367,7 +367,7 @@ describe('runs', () => {
 
 describe('requests', () => {
   it('replies exactly once to each request, with an error if it is invalid', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await expect(page.request('no such thing' as never)).rejects.toThrow('The request');
     await expect(page.request('play', { speed: Number.NaN })).rejects.toThrow('speed');
     await expect(page.request('input', { input: { kind: 'crash' } as never })).rejects.toThrow('node');
@@ -377,13 +377,13 @@ describe('requests', () => {
   });
 
   it('rejects requests before a run is open', async () => {
-    await expect(new TestPage().request('play', { speed: 1 })).rejects.toThrow('No run is open yet.');
+    await expect(new HostTestPage().request('play', { speed: 1 })).rejects.toThrow('No run is open yet.');
   });
 });
 
 describe('halting', () => {
   it('halts before the event that hits an engine bug, keeps the run intact, and reproduces the bug from its trace', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('play', { speed: 1 });
     await page.advance(500);
     await page.request('pause');
@@ -404,7 +404,7 @@ describe('halting', () => {
     expect(page.run.halted).toMatch(/not foreseen/);
     halting.mockRestore();
     page.kill();
-    const again = await TestPage.open(page.device);
+    const again = await HostTestPage.open(page.device);
     expect([again.run.tipEvent, again.run.halted]).toEqual([tipEvent + 40, null]);
   });
 });

@@ -5,7 +5,7 @@ import type { TrendCollector } from '../../core/metrics/trend.ts';
 import type { GoalTracker } from '../../core/scenario/goal-tracker.ts';
 import type { EngineDeps, EngineHost } from '../engines/engine.ts';
 import type { RunLibrary } from '../storage/library.ts';
-import { checkRequest } from './check-request.ts';
+import { validateEngineRequest } from './check-request.ts';
 import { requestHandlers } from './handlers.ts';
 import { SerialQueue } from './serial-queue.ts';
 import type { LiveRun } from './live-run.ts';
@@ -13,19 +13,19 @@ import { BranchReplay } from './branch-replay.ts';
 import { Playhead } from './playhead.ts';
 import type { EngineWorkerMessage, EngineReplies, EngineRequest } from './protocol.ts';
 import { PlaybackLoop } from './playback-loop.ts';
-import { RejectedError } from './rejected-error.ts';
-import { UpdateSender } from './update-sender.ts';
+import { UserFacingError } from './rejected-error.ts';
+import { PageUpdateSender } from './update-sender.ts';
 
-export interface HostDeps extends Omit<EngineDeps, 'post'> {
+export interface EngineHostDeps extends Omit<EngineDeps, 'post'> {
   readonly post: (message: EngineWorkerMessage) => void;
 }
 
 /** State shared by all request handlers. */
 export interface HandlerContext {
-  readonly deps: HostDeps;
+  readonly deps: EngineHostDeps;
   readonly queue: SerialQueue;
   readonly playhead: Playhead;
-  readonly sender: UpdateSender;
+  readonly sender: PageUpdateSender;
   readonly pump: PlaybackLoop;
   /** Null until the first request. */
   library: RunLibrary | null;
@@ -68,7 +68,7 @@ const CANCELING_REQUESTS: readonly EngineRequest['type'][] = [
 /** Requests that arrive continuously during playback. */
 export const PLAYBACK_REQUESTS: readonly EngineRequest['type'][] = ['painted', 'space-time'];
 
-export function makeHost(deps: HostDeps): EngineHost {
+export function makeHost(deps: EngineHostDeps): EngineHost {
   const context = makeContext(deps);
   return {
     receive: (message) => {
@@ -78,10 +78,10 @@ export function makeHost(deps: HostDeps): EngineHost {
   };
 }
 
-function makeContext(deps: HostDeps): HandlerContext {
+function makeContext(deps: EngineHostDeps): HandlerContext {
   const queue = new SerialQueue(deps);
   const playhead = new Playhead(deps.now);
-  const sender = new UpdateSender(deps, playhead);
+  const sender = new PageUpdateSender(deps, playhead);
   const pump = new PlaybackLoop({ queue, playhead, sender, sleep: deps.sleep, run: () => context.run, now: deps.now, failed: deps.failed });
   const context: HandlerContext = {
     deps,
@@ -106,8 +106,8 @@ async function respond(context: HandlerContext, id: number, message: unknown): P
   const { post } = context.deps;
   let painted = false;
   try {
-    const request = checkRequest(message);
-    if (!request.ok) throw new RejectedError(request.error);
+    const request = validateEngineRequest(message);
+    if (!request.ok) throw new UserFacingError(request.error);
     painted = request.value.type === 'painted';
     const quiet = PLAYBACK_REQUESTS.includes(request.value.type);
     if (!quiet) context.interactiveRequests++;
@@ -133,7 +133,7 @@ function handle<K extends EngineRequest['type']>(
 }
 
 function toErrorMessage(error: unknown): string {
-  if (error instanceof RejectedError) return error.message;
+  if (error instanceof UserFacingError) return error.message;
   const detail = error instanceof Error ? error.message : String(error);
   return error instanceof AssertionFailure
     ? `The engine came to a state that its rules exclude: ${detail}.`

@@ -1,6 +1,6 @@
 // Frozen engines use older field names. This is the only module that maps them to the current names.
-import { withLegacyDefaults } from '../../core/trace/upgrade.ts';
-import type { CountersFrame, Frame } from '../../core/view/frame.ts';
+import { withV3ConfigDefaults } from '../../core/trace/upgrade.ts';
+import type { CountersViewModel, Frame } from '../../core/view/frame.ts';
 import type { EngineWorkerMessage } from './protocol.ts';
 
 /** Converts a message from a legacy engine's host to the current format. */
@@ -14,12 +14,12 @@ export function upgradeLegacyMessage(message: EngineWorkerMessage): EngineWorker
 
 /** Fills in settings that a legacy engine lacks with values that match its behavior. */
 export function upgradeLegacyFrame(frame: Frame): Frame {
-  const config = withLegacyDefaults(frame.config);
+  const config = withV3ConfigDefaults(frame.config);
   const unknownSettings = Object.keys(config).filter((name) => !(name in frame.config));
   return { ...frame, config, unknownSettings, ...(frame.counters && { counters: withCandidacies(frame.counters) }) };
 }
 
-function withCandidacies(counters: CountersFrame): CountersFrame {
+function withCandidacies(counters: CountersViewModel): CountersViewModel {
   const { beside } = counters;
   if (beside === undefined) return counters;
   const { standing } = beside as unknown as { readonly standing?: typeof beside.candidacies };

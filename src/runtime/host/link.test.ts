@@ -4,13 +4,13 @@ import { drainGenerator } from '../../core/history/searching.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
 import { base64urlLength, deflateText } from '../../core/trace/compression.ts';
 import { readTrace } from '../../core/trace/trace-file.ts';
-import { TestPage } from './testing.ts';
+import { HostTestPage } from './testing.ts';
 
 /** Characters available for the trace when the rest of the URL is long. */
 const MAX_TRACE_CHARS = 7_800;
 
 test('every built-in scenario fits in a link', { tags: ['slow'] }, async () => {
-  const page = await TestPage.open();
+  const page = await HostTestPage.open();
   for (const { title, text } of BUILT_IN_SCENARIOS) {
     await page.request('open-scenario', { title, scenario: text });
     const { text: trace } = await page.request('link');
@@ -20,7 +20,7 @@ test('every built-in scenario fits in a link', { tags: ['slow'] }, async () => {
 });
 
 test('a long run fits in a link, with few digests but always the final one', async () => {
-  const page = await TestPage.open();
+  const page = await HostTestPage.open();
   await page.request('run-until', { condition: 'acknowledged 2000', speed: null });
   const { text, event } = await page.request('link');
   const file = readTrace(text);
@@ -31,7 +31,7 @@ test('a long run fits in a link, with few digests but always the final one', asy
   expect(digests.at(-1)!.event).toBe(event);
   expect(base64urlLength(drainGenerator(deflateText(text)).length)).toBeLessThan(MAX_TRACE_CHARS / 3);
   const { digest } = await page.request('digest');
-  const other = await TestPage.open();
+  const other = await HostTestPage.open();
   await other.request('open-trace', { name: 'The linked run', text });
   expect(await other.request('digest')).toMatchObject({ digest, event });
 });

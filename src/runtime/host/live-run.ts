@@ -6,19 +6,19 @@ import type { Moment } from '../../core/history/moment.ts';
 import type { DeletedBranches } from '../../core/history/run.ts';
 import type { Timeline, JournaledAction, TimelineObserver, TimelineOptions } from '../../core/history/timeline.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
-import type { WorldInput } from '../../core/sim/inputs.ts';
+import type { SimulationInput } from '../../core/sim/inputs.ts';
 import type { KeyframeStore } from '../storage/keyframe-store.ts';
 import { describeInput } from '../../core/narration/describe-input.ts';
-import type { RunRecorder } from './recorder.ts';
-import { RejectedError } from './rejected-error.ts';
-import { TimeTrackBuilder, type BranchTimeTrack } from './time-track.ts';
+import type { RunPersister } from './recorder.ts';
+import { UserFacingError } from './rejected-error.ts';
+import { TimelineMarkerCollector, type BranchTimelineMarkers } from './time-track.ts';
 
 const READ_ONLY_MESSAGE = 'The run is open in another tab. Here it can be looked at, and nothing can be changed.';
 
-/** Forwards simulation events to `TimeTrackBuilder` and, once one is attached, to `RunRecorder`. */
+/** Forwards simulation events to `TimelineMarkerCollector` and, once one is attached, to `RunPersister`. */
 export class RunObserver implements TimelineObserver {
-  readonly track = new TimeTrackBuilder();
-  recorder: RunRecorder | null = null;
+  readonly track = new TimelineMarkerCollector();
+  recorder: RunPersister | null = null;
   past: KeyframeStore | null = null;
   /** Optional listener for newly executed events at the end of a branch. */
   extraListener: TimelineObserver['onEvent'] | null = null;
@@ -32,14 +32,14 @@ export class RunObserver implements TimelineObserver {
     this.track.onFork(...fork);
   }
   onBranchRestored(branch: Branch, seen: unknown): void {
-    this.track.restore(branch, seen as BranchTimeTrack);
+    this.track.restore(branch, seen as BranchTimelineMarkers);
   }
   onBranchDeleted(...branch: Parameters<TimelineObserver['onBranchDeleted']>): void {
     this.track.onGone(...branch);
   }
 }
 
-export interface ObservedTimeline {
+export interface TimelineWithObserver {
   readonly timeline: Timeline;
   readonly watch: RunObserver;
 }
@@ -52,17 +52,17 @@ export const makeTimelineOptions = (runObserver: RunObserver): TimelineOptions =
 });
 
 export function assertRunWritable({ recorder }: LiveRun): void {
-  if (recorder.readOnly) throw new RejectedError(READ_ONLY_MESSAGE);
+  if (recorder.readOnly) throw new UserFacingError(READ_ONLY_MESSAGE);
 }
 
 export class LiveRun {
   readonly timeline: Timeline;
   readonly watch: RunObserver;
-  readonly recorder: RunRecorder;
+  readonly recorder: RunPersister;
   /** The most recently removed branches, kept so that they can be restored. */
   pruned: DeletedBranches | null = null;
 
-  constructor(timeline: Timeline, runObserver: RunObserver, recorder: RunRecorder) {
+  constructor(timeline: Timeline, runObserver: RunObserver, recorder: RunPersister) {
     this.timeline = timeline;
     this.watch = runObserver;
     this.recorder = recorder;
@@ -88,7 +88,7 @@ export class LiveRun {
   }
 
   /** Applies an input at the displayed state. An impossible input is rejected and not recorded. */
-  act(input: WorldInput, at: Micros, joined = false): Result<JournaledAction> {
+  act(input: SimulationInput, at: Micros, joined = false): Result<JournaledAction> {
     if (this.recorder.readOnly) return errorResult(READ_ONLY_MESSAGE);
     const impossible = this.rejectionReason(input);
     if (impossible !== null) return errorResult(impossible);
@@ -100,7 +100,7 @@ export class LiveRun {
     return halt === null ? act : errorResult(this.timeline.stopped()!);
   }
 
-  private rejectionReason(input: WorldInput): string | null {
+  private rejectionReason(input: SimulationInput): string | null {
     const world = this.timeline.shown.world.clone();
     try {
       const refused = world.apply(input, world.now).worldNotes.find((n) => n.kind === 'refused');

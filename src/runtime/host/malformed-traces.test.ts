@@ -2,7 +2,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Moment } from '../../core/history/moment.ts';
 import { oversizedTraceFiles, malformedTraceFiles, type InvalidTraceFile } from '../../core/trace/hostile-testing.ts';
-import { TestPage } from './testing.ts';
+import { HostTestPage } from './testing.ts';
 
 /** Limit on events executed per file: the events that one digest verifies, plus the events executed to reach them. */
 const MAX_EVENTS = 45_000;
@@ -12,7 +12,7 @@ const UNCONFIRMED = /^a (tip of 1000000|hundred branches)\b/;
 const MAY_OPEN =
   /^(line \d+( and the one before are swapped| comes last|: (name|title|text|author|notes|parent) is )|scrambled|a hundred branches|a tip of \d+ and no digest)/;
 
-async function tryToOpen(page: TestPage, { name, text }: InvalidTraceFile): Promise<string | null> {
+async function tryToOpen(page: HostTestPage, { name, text }: InvalidTraceFile): Promise<string | null> {
   try {
     await page.request('open-trace', { name, text });
     return null;
@@ -33,8 +33,8 @@ function countSteps(): { steps: number } {
   return counter;
 }
 
-async function pageWithRun(): Promise<TestPage> {
-  const page = await TestPage.open();
+async function pageWithRun(): Promise<HostTestPage> {
+  const page = await HostTestPage.open();
   await page.request('play', { speed: 1 });
   await page.advance(500);
   await page.request('seek', { event: 60 });

@@ -6,19 +6,21 @@ import { loadEngine } from '../engines/load.ts';
 import { ENGINE_3_ONLY_SCENARIO } from '../engines/testing.ts';
 import { insertEngineDirective } from '../../core/scenario/engine-line.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import { importWithFutureEngine } from './future-engine-testing.ts';
-import { currentEngineTraces } from '../traces/current-traces.ts';
+import { importWithMockNextEngine } from './future-engine-testing.ts';
+import { currentTraceOperations } from '../traces/current-traces.ts';
 
 it('the fallback tries the newest legacy engine first', async () => {
   const engines: Record<number, Pick<SimulatorEngine, 'traces'>> = {
     3: await loadEngine(3),
-    [ENGINE_VERSION]: { traces: currentEngineTraces },
+    [ENGINE_VERSION]: { traces: currentTraceOperations },
   };
   vi.doMock('../engines/load.ts', () => ({
-    FROZEN_VERSIONS: [3, ENGINE_VERSION],
+    FROZEN_ENGINE_VERSIONS: [3, ENGINE_VERSION],
     loadEngine: async (version: number) => engines[version],
   }));
-  const later = await importWithFutureEngine(() => import('../engines/choose-engine.ts')).finally(() => vi.doUnmock('../engines/load.ts'));
+  const later = await importWithMockNextEngine(() => import('../engines/choose-engine.ts')).finally(() =>
+    vi.doUnmock('../engines/load.ts'),
+  );
   // The mocked next engine version draws different random election timeouts.
   const election = 'cluster 5 exact seed=1\nrun until leader';
   const needsEarlier = `${election}\nexpect leader ${makeWorld(election).read().leader}`;

@@ -1,12 +1,12 @@
 // Handlers that open a scenario, configuration or trace, and save the open run. The new run replaces the old one only once it is ready, so
 // a failed open changes nothing.
 import { ok, type Result } from '../../base/result.ts';
-import { ANNOTATION_LIMITS, titleOnlyAnnotations } from '../../core/history/run-annotations.ts';
+import { ANNOTATION_LIMITS, makeRunAnnotations } from '../../core/history/run-annotations.ts';
 import { Timeline } from '../../core/history/timeline.ts';
-import type { RunHeader, JournalEntry } from '../../core/sim/inputs.ts';
+import type { RunHeader, InputJournalEntry } from '../../core/sim/inputs.ts';
 import { printAssignment } from '../../core/scenario/assignment.ts';
-import { isChallenge, parseChallenge } from '../../core/scenario/challenge.ts';
-import { openScenario as readScenario } from '../../core/scenario/open-scenario.ts';
+import { isChallengeFileText, parseChallenge } from '../../core/scenario/challenge.ts';
+import { loadAndSetUpScenario as readScenario } from '../../core/scenario/open-scenario.ts';
 import { KeyframeStore } from '../storage/keyframe-store.ts';
 import type { OpenedStore, OpenStoreOptions } from '../storage/store.ts';
 import { isScenarioFile } from '../../core/scenario/detect-format.ts';
@@ -14,47 +14,47 @@ import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
 import { readTrace, writeTrace } from '../../core/trace/trace-file.ts';
 import { queueQuery, unwrapOrReject, requireOpenRun } from './handler-context.ts';
 import { titleToFileName } from '../../base/slug.ts';
-import { replayTraceFile, prepareRunForTrace } from './replay-trace.ts';
+import { replayTraceFile, prepareTraceExport } from './replay-trace.ts';
 import type { HandlerContext, RequestHandler } from './host.ts';
-import { LiveRun, makeTimelineOptions, RunObserver, type ObservedTimeline } from './live-run.ts';
-import { RunRecorder } from './recorder.ts';
-import { RejectedError } from './rejected-error.ts';
+import { LiveRun, makeTimelineOptions, RunObserver, type TimelineWithObserver } from './live-run.ts';
+import { RunPersister } from './recorder.ts';
+import { UserFacingError } from './rejected-error.ts';
 
 /** Maximum state digests per branch in a share link, because digests do not compress. */
 const MAX_LINK_DIGESTS = 8;
 
 /** A newly created timeline, positioned at the first state to display. */
-export interface NewTimeline extends ObservedTimeline {
+export interface TimelineToOpen extends TimelineWithObserver {
   /** Initial playhead time. */
   readonly at: number;
 }
 
 export const handleOpenScenario: RequestHandler<'open-scenario'> = (context, { title, scenario }) =>
   queueReplacement(context, async () => {
-    await installNewRun(context, await timelineFromScenario(context, title, scenario));
+    await storeAndActivateRun(context, await timelineFromScenario(context, title, scenario));
     return null;
   });
 
 export const handleOpenConfig: RequestHandler<'open-config'> = (context, { title, config, at = 0 }) =>
   queueReplacement(context, async () => {
-    await installNewRun(context, await timelineFromHeader(context, title, { config }, [], (t) => (t.nextAt() ?? Infinity) > at, at));
+    await storeAndActivateRun(context, await timelineFromHeader(context, title, { config }, [], (t) => (t.nextAt() ?? Infinity) > at, at));
     return null;
   });
 
 /** Opens a file that contains a trace, a scenario or a challenge. A challenge opens as an assignment. */
 export const handleOpenTrace: RequestHandler<'open-trace'> = (context, { name, text }) =>
   queueReplacement(context, async () => {
-    if (isChallenge(text) || isScenarioFile(text)) {
-      const opening = isChallenge(text) ? timelineFromChallenge(context, name, text) : timelineFromScenario(context, '', text);
-      await installNewRun(context, await opening);
+    if (isChallengeFileText(text) || isScenarioFile(text)) {
+      const opening = isChallengeFileText(text) ? timelineFromChallenge(context, name, text) : timelineFromScenario(context, '', text);
+      await storeAndActivateRun(context, await opening);
       return { note: null };
     }
     const { created, note } = unwrapOrReject(await timelineFromTrace(context, name, text));
-    await installNewRun(context, created);
+    await storeAndActivateRun(context, created);
     return { note };
   });
 
-export const handleStopOpening: RequestHandler<'stop-opening'> = (context) => {
+export const handleCancelFileOpen: RequestHandler<'stop-opening'> = (context) => {
   context.openGeneration++;
   return Promise.resolve(null);
 };
@@ -62,7 +62,7 @@ export const handleStopOpening: RequestHandler<'stop-opening'> = (context) => {
 export const handleExportTrace: RequestHandler<'save'> = (context) => queueQuery(context, ({ timeline }) => timelineToTraceFile(timeline));
 
 export function timelineToTraceFile(timeline: Timeline): { readonly name: string; readonly text: string } {
-  const { run, digests } = prepareRunForTrace(timeline);
+  const { run, digests } = prepareTraceExport(timeline);
   return { name: `${titleToFileName(timeline.annotations.title)}.synod.json`, text: writeTrace(run, digests) };
 }
 
@@ -71,7 +71,7 @@ export async function timelineFromTrace(
   context: HandlerContext,
   name: string,
   text: string,
-): Promise<Result<{ readonly created: NewTimeline; readonly note: string | null }>> {
+): Promise<Result<{ readonly created: TimelineToOpen; readonly note: string | null }>> {
   const file = readTrace(text);
   if (!file.ok) return file;
   const generation = context.openGeneration;
@@ -85,18 +85,18 @@ export async function timelineFromTrace(
 
 export const handleCreateLink: RequestHandler<'link'> = (context) =>
   queueQuery(context, ({ timeline }) => {
-    const { run, digests } = prepareRunForTrace(timeline, MAX_LINK_DIGESTS);
+    const { run, digests } = prepareTraceExport(timeline, MAX_LINK_DIGESTS);
     return { text: writeTrace(run, digests), event: timeline.shown.event };
   });
 
 /** Opens a challenge at its start, with its question and goals in a bookmark. Throws an error naming the invalid line. */
-async function timelineFromChallenge(context: HandlerContext, name: string, text: string): Promise<NewTimeline> {
+async function timelineFromChallenge(context: HandlerContext, name: string, text: string): Promise<TimelineToOpen> {
   const { title, from, ...assignment } = unwrapOrReject(parseChallenge(text, name));
   if (from.kind === 'file')
-    throw new RejectedError(`${name} starts from another file, ${from.name}; expected that text below, or a ready world.`);
+    throw new UserFacingError(`${name} starts from another file, ${from.name}; expected that text below, or a ready world.`);
   const start = from.kind === 'below' ? from.text : BUILT_IN_SCENARIOS.find((w) => w.id === from.id)?.text;
   if (start === undefined)
-    throw new RejectedError(`${name}: found world:${from.kind === 'world' ? from.id : ''}; expected the id of a ready world.`);
+    throw new UserFacingError(`${name}: found world:${from.kind === 'world' ? from.id : ''}; expected the id of a ready world.`);
   const created = isScenarioFile(start)
     ? await timelineFromScenario(context, title, start)
     : unwrapOrReject(await timelineFromTrace(context, name, start)).created;
@@ -108,7 +108,7 @@ async function timelineFromChallenge(context: HandlerContext, name: string, text
 }
 
 /** Executes a scenario up to its first displayed state. Throws an error naming the invalid line. */
-export async function timelineFromScenario(context: HandlerContext, title: string, text: string): Promise<NewTimeline> {
+export async function timelineFromScenario(context: HandlerContext, title: string, text: string): Promise<TimelineToOpen> {
   const s = unwrapOrReject(readScenario(text));
   const runTitle = title || s.title || 'A scenario';
   return timelineFromHeader(context, runTitle, s.header, s.journal, (t) => t.tipEvent >= s.startEvent, s.startAt);
@@ -118,12 +118,12 @@ async function timelineFromHeader(
   context: HandlerContext,
   title: string,
   header: RunHeader,
-  script: readonly JournalEntry[],
+  script: readonly InputJournalEntry[],
   isAtStart: (timeline: Timeline) => boolean,
   at: number,
-): Promise<NewTimeline> {
+): Promise<TimelineToOpen> {
   const watch = new RunObserver();
-  const timeline = new Timeline(header, script, { ...makeTimelineOptions(watch), about: titleOnlyAnnotations(title) });
+  const timeline = new Timeline(header, script, { ...makeTimelineOptions(watch), about: makeRunAnnotations(title) });
   const slice = context.queue.slice();
   while (!isAtStart(timeline) && timeline.forward() !== null) if (timeline.tipEvent % 256 === 0 && slice.over()) await slice.pause();
   // If the replay stopped before the requested time `at`, keep the playback position at the next unexecuted event.
@@ -134,16 +134,16 @@ async function timelineFromHeader(
  * Makes the timeline the open run, in a new store. The previous run stays in the library. `opened` is an empty store to use instead of
  * creating one.
  */
-export async function installNewRun(
+export async function storeAndActivateRun(
   context: HandlerContext,
-  { timeline, watch, at }: NewTimeline,
+  { timeline, watch, at }: TimelineToOpen,
   opened?: OpenedStore & { readonly id: string },
 ): Promise<void> {
   const library = context.library!;
-  const { store, id } = opened ?? (await library.create({ ...baseStoreOptions(context), replay: noReplay }));
+  const { store, id } = opened ?? (await library.create({ ...commonRunStoreOptions(context), replay: noReplay }));
   const before = context.run;
   if (before !== null) await updateRunListEntry(context);
-  const recorder = new RunRecorder(store, (notice) => context.sender.notice(notice), id);
+  const recorder = new RunPersister(store, (notice) => context.sender.notice(notice), id);
   await recorder.begin(timeline);
   setActiveRun(context, new LiveRun(timeline, watch, recorder), at);
   void store.past.keepWhole(timeline, (branch) => watch.track.of(branch));
@@ -154,7 +154,7 @@ export async function installNewRun(
 
 const noReplay: OpenStoreOptions['replay'] = () => Promise.resolve({ ok: false, why: 'A new store is empty.' });
 
-export const baseStoreOptions = (context: HandlerContext): Omit<OpenStoreOptions, 'replay'> => ({
+export const commonRunStoreOptions = (context: HandlerContext): Omit<OpenStoreOptions, 'replay'> => ({
   pastOf: (table, mayWrite) => new KeyframeStore(table, mayWrite),
   notice: (notice) => context.sender.notice(notice),
   lost: () => context.deps.post({ type: 'taken' }),

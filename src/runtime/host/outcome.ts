@@ -5,11 +5,11 @@ import { sameEntry } from '../../protocols/common/entry.ts';
 import type { AnySimNode } from '../../core/sim/sim-node.ts';
 import type { AnyWorld } from '../../core/sim/world.ts';
 import { formatEntryPhrase } from '../../core/narration/narration-helpers.ts';
-import { projectLeader, projectNode } from '../../core/view/project-node.ts';
+import { buildLeaderFrame, buildNodeFrame } from '../../core/view/project-node.ts';
 import type { BranchComparison, RunOutcomeSummary, NodeOutcomeSummary } from './protocol.ts';
 
 export function summarizeOutcome({ event, at, world, checks, counters, violation }: Moment): RunOutcomeSummary {
-  const leader = projectLeader(world);
+  const leader = buildLeaderFrame(world);
   return {
     event,
     at,
@@ -25,7 +25,7 @@ export function summarizeOutcome({ event, at, world, checks, counters, violation
 
 // A crashed node has no state machine, so it has no digest.
 function nodeOutcome(world: AnyWorld, n: AnySimNode): NodeOutcomeSummary {
-  const { id, status, promised, appliedIndex } = projectNode(world, n, []);
+  const { id, status, promised, appliedIndex } = buildNodeFrame(world, n, []);
   const digest = status === 'crashed' ? '' : formatDigest(n.node.machine.digest());
   return { node: id, status, promised: promised?.text ?? '', applied: appliedIndex, digest };
 }

@@ -4,7 +4,7 @@ import { makeRandomStream, randomBelow } from '../../base/prng.ts';
 import { seedRangesByTier } from '../../base/tier-testing.ts';
 import type { RunDatabase } from '../storage/run-database.ts';
 import { makeStorageFailure } from '../storage/failure.ts';
-import { testConfig, TestDevice, TestPage, PAINT_WAIT_MS } from './testing.ts';
+import { testConfig, FakeBrowserStorage, HostTestPage, PAINT_WAIT_MS } from './testing.ts';
 
 const LOADED = `title Loaded
 about Five nodes, six clients without think time.
@@ -28,11 +28,11 @@ const hangsAfter =
     return { ...d, commit: (c, p) => (left-- > 0 ? d.commit(c, p) : new Promise(() => undefined)) };
   };
 
-const acknowledged = (page: TestPage): number => page.frame.frame.counters.acknowledged;
+const acknowledged = (page: HostTestPage): number => page.frame.frame.counters.acknowledged;
 
 describe('the commit barrier', () => {
   it('never shows synced rows before they are stored', { tags: ['slow'] }, async () => {
-    const device = new TestDevice();
+    const device = new FakeBrowserStorage();
     let stored = 0;
     device.wrap = (d) => ({
       ...d,
@@ -41,7 +41,7 @@ describe('the commit barrier', () => {
         stored = d.counts().reduce((sum, n) => sum + n, 0);
       },
     });
-    const page = await TestPage.open(device, loaded);
+    const page = await HostTestPage.open(device, loaded);
     for (let i = 0; i < 400; i++) {
       await page.request('step', { unit: 'event', direction: 1 });
       await page.advance(PAINT_WAIT_MS);
@@ -52,7 +52,7 @@ describe('the commit barrier', () => {
   });
 
   it('batches syncs that are due together into one transaction', async () => {
-    const page = await TestPage.open(new TestDevice(), loaded);
+    const page = await HostTestPage.open(new FakeBrowserStorage(), loaded);
     await page.request('play', { speed: 1000 });
     await page.advance(20);
     await page.request('pause');
@@ -64,9 +64,9 @@ describe('the commit barrier', () => {
   });
 
   it('holds back frames during a commit but still answers the page', async () => {
-    const device = new TestDevice();
+    const device = new FakeBrowserStorage();
     device.wrap = hangsAfter(3);
-    const page = await TestPage.open(device, loaded);
+    const page = await HostTestPage.open(device, loaded);
     void page.request('play', { speed: 1 });
     await page.advance(500);
     const { event } = page.frame.frame;
@@ -78,13 +78,13 @@ describe('the commit barrier', () => {
 
 describe('resuming', () => {
   it('resumes at the same event with the same digest', async () => {
-    const page = await TestPage.open(new TestDevice(), loaded);
+    const page = await HostTestPage.open(new FakeBrowserStorage(), loaded);
     await page.request('play', { speed: 1 });
     await page.advance(700);
     await page.request('pause');
     const digest = await page.request('digest');
     page.kill();
-    const again = await TestPage.open(page.device, loaded);
+    const again = await HostTestPage.open(page.device, loaded);
     expect(await again.request('digest')).toEqual(digest);
     expect([again.run.session, again.run.title, again.notices]).toEqual([page.run.session, 'Loaded', []]);
     await again.advance(PAINT_WAIT_MS);
@@ -95,9 +95,9 @@ describe('resuming', () => {
     it(`keeps all acknowledged commands and matching disks after two kills at random commits: ${label}`, { tags }, async () => {
       for (const seed of seeds) {
         const random = makeRandomStream(seed, 'kills');
-        const device = new TestDevice();
+        const device = new FakeBrowserStorage();
         device.wrap = hangsAfter(5 + randomBelow(random, 120));
-        const page = await TestPage.open(device, loaded);
+        const page = await HostTestPage.open(device, loaded);
         void page.request('play', { speed: 1 + randomBelow(random, 4) * 20 });
         const action = randomBelow(random, 3);
         await page.advance(100 + randomBelow(random, 400));
@@ -109,14 +109,14 @@ describe('resuming', () => {
         page.kill();
 
         device.wrap = hangsAfter(randomBelow(random, 4));
-        const second = await TestPage.open(device, loaded);
+        const second = await HostTestPage.open(device, loaded);
         expect(acknowledged(second)).toBeGreaterThanOrEqual(0);
         void second.request('play', { speed: 5 });
         await second.advance(300);
         second.kill();
 
         device.wrap = (d) => d;
-        const third = await TestPage.open(device, loaded);
+        const third = await HostTestPage.open(device, loaded);
         expect((await third.request('digest')).disksMatchStore).toBe(true);
         expect(third.notices).toEqual([]);
         // The run is deterministic, so playing on repeats every event and acknowledgement from before the kill.
@@ -130,10 +130,10 @@ describe('resuming', () => {
     });
 
   it('applies an input that was stored but not yet executed', async () => {
-    const device = new TestDevice();
+    const device = new FakeBrowserStorage();
     let stalled = false;
     device.wrap = (d) => ({ ...d, commit: (c, p) => (stalled ? neverAcknowledges(d).commit(c, p) : d.commit(c, p)) });
-    const page = await TestPage.open(device, loaded);
+    const page = await HostTestPage.open(device, loaded);
     await page.request('step', { unit: 'commit', direction: 1 });
     const { event } = await page.request('digest');
     // Simulate a kill after the commit is applied but before it is acknowledged.
@@ -142,22 +142,22 @@ describe('resuming', () => {
     await page.advance(PAINT_WAIT_MS);
     page.kill();
     stalled = false;
-    const again = await TestPage.open(device, loaded);
+    const again = await HostTestPage.open(device, loaded);
     const found = await again.request('events', { from: event, count: 1 });
     expect(found[0]!.text).toMatch(/^n2 crashes/);
   });
 
   it('advances past the stored cut to the last displayed position', async () => {
-    const device = new TestDevice();
+    const device = new FakeBrowserStorage();
     device.wrap = hangsAfter(8);
-    const page = await TestPage.open(device, loaded);
+    const page = await HostTestPage.open(device, loaded);
     void page.request('play', { speed: 1 });
     await page.advance(400);
     const { session, branches } = page.run;
     page.kill();
     device.wrap = (d) => d;
     const shown = { session, branch: branches[0]!.id, at: 380_000 };
-    const again = await TestPage.open(device, { ...loaded, shown });
+    const again = await HostTestPage.open(device, { ...loaded, shown });
     await again.advance(PAINT_WAIT_MS);
     const { frame } = again.frame;
     expect(frame.at).toBeLessThanOrEqual(shown.at);
@@ -166,7 +166,7 @@ describe('resuming', () => {
   });
 
   it('restores all branches and the current branch', async () => {
-    const page = await TestPage.open(new TestDevice(), loaded);
+    const page = await HostTestPage.open(new FakeBrowserStorage(), loaded);
     await page.request('play', { speed: 1 });
     await page.advance(600);
     await page.request('seek', { event: 200 });
@@ -178,7 +178,7 @@ describe('resuming', () => {
     const digest = await page.request('digest');
     const { branches, marks, leaderSpans } = page.run;
     page.kill();
-    const again = await TestPage.open(page.device, loaded);
+    const again = await HostTestPage.open(page.device, loaded);
     expect([again.run.branches, again.run.marks, again.run.leaderSpans]).toEqual([branches, marks, leaderSpans]);
     expect(await again.request('digest')).toEqual(digest);
   });
@@ -186,14 +186,14 @@ describe('resuming', () => {
 
 describe('power failure', () => {
   it('recovers every node from stored rows, keeps acknowledged commands and can be undone', async () => {
-    const page = await TestPage.open(new TestDevice(), loaded);
+    const page = await HostTestPage.open(new FakeBrowserStorage(), loaded);
     await page.request('play', { speed: 1 });
     await page.advance(900);
     await page.request('pause');
     const before = await page.request('digest');
     const seen = acknowledged(page);
     page.kill();
-    const again = await TestPage.open(page.device, { ...loaded, powerFailure: true });
+    const again = await HostTestPage.open(page.device, { ...loaded, powerFailure: true });
     await again.advance(PAINT_WAIT_MS);
     const { frame } = again.frame;
     expect(frame.nodes.every((n) => n.role === 'follower' && n.leader === 0 && n.disk.written === n.disk.synced)).toBe(true);
@@ -212,10 +212,10 @@ describe('power failure', () => {
 
 describe('a store that fails', () => {
   it.each(['quota', 'unavailable', 'unknown'] as const)('%s: shows a notice and continues the full run in memory', async (reason) => {
-    const device = new TestDevice();
+    const device = new FakeBrowserStorage();
     let left = 20;
     device.wrap = (d) => ({ ...d, commit: (c, p) => (left-- > 0 ? d.commit(c, p) : Promise.reject(makeStorageFailure(reason))) });
-    const page = await TestPage.open(device, loaded);
+    const page = await HostTestPage.open(device, loaded);
     await page.request('play', { speed: 1 });
     await page.advance(1500);
     await page.request('pause');
@@ -223,7 +223,7 @@ describe('a store that fails', () => {
     expect(page.run.storage.kind).toBe('memory');
     expect((await page.request('digest')).disksMatchStore).toBe(true);
     expect(acknowledged(page)).toBeGreaterThan(20);
-    const plain = await TestPage.open(new TestDevice(), loaded);
+    const plain = await HostTestPage.open(new FakeBrowserStorage(), loaded);
     await plain.request('run-until', { condition: 'leader', speed: null });
     await plain.request('play', { speed: 50 });
     await plain.advance(50);
@@ -233,10 +233,10 @@ describe('a store that fails', () => {
   });
 
   it('reopens a lost connection without a notice', async () => {
-    const device = new TestDevice();
+    const device = new FakeBrowserStorage();
     let left = 20;
     device.wrap = (d) => ({ ...d, commit: (c, p) => (left-- === 0 ? Promise.reject(makeStorageFailure('closed')) : d.commit(c, p)) });
-    const page = await TestPage.open(device, loaded);
+    const page = await HostTestPage.open(device, loaded);
     await page.request('play', { speed: 1 });
     await page.advance(1500);
     await page.request('pause');
@@ -245,14 +245,14 @@ describe('a store that fails', () => {
     const digest = await page.request('digest');
     page.kill();
     device.wrap = (d) => d;
-    expect(await (await TestPage.open(device, loaded)).request('digest')).toEqual(digest);
+    expect(await (await HostTestPage.open(device, loaded)).request('digest')).toEqual(digest);
   });
 });
 
 describe('stopping', () => {
   it('stops at a violation, restores it after a reload and allows a fork before it', async () => {
-    const device = new TestDevice();
-    const page = await TestPage.open(device);
+    const device = new FakeBrowserStorage();
+    const page = await HostTestPage.open(device);
     await page.request('open-config', {
       title: 'Broken',
       config: testConfig({ switches: ['vote-before-sync'], syncMicros: 50_000, clients: 4 }),
@@ -272,7 +272,7 @@ describe('stopping', () => {
     await expect(page.request('play', { speed: 1 })).rejects.toThrow(/does not hold/);
     await page.advance(PAINT_WAIT_MS);
     page.kill();
-    const again = await TestPage.open(device);
+    const again = await HostTestPage.open(device);
     expect(again.frame.frame.violation).toEqual(violation);
     await again.request('seek', { event: violation!.event - 1 });
     await again.request('input', { input: { kind: 'heal' } });
@@ -282,8 +282,8 @@ describe('stopping', () => {
   });
 
   it('can continue past a violation, and restores that state from storage or a trace', async () => {
-    const device = new TestDevice();
-    const page = await TestPage.open(device);
+    const device = new FakeBrowserStorage();
+    const page = await HostTestPage.open(device);
     await page.request('open-config', { title: 'Broken', config: testConfig({ switches: ['reply-early'] }) });
     await page.request('play', { speed: 1 });
     await page.advance(1500);
@@ -299,7 +299,7 @@ describe('stopping', () => {
     const digest = await page.request('digest');
     const { name, text } = await page.request('save');
     page.kill();
-    const again = await TestPage.open(device);
+    const again = await HostTestPage.open(device);
     expect(await again.request('digest')).toEqual(digest);
     expect(again.frame.frame).toMatchObject({ violation, wentOn: true });
     expect(await again.request('open-trace', { name, text })).toEqual({ note: null });
@@ -309,13 +309,13 @@ describe('stopping', () => {
 
 describe('another tab', () => {
   it('is read-only, but can open a run of its own', async () => {
-    const page = await TestPage.open(new TestDevice(), loaded);
+    const page = await HostTestPage.open(new FakeBrowserStorage(), loaded);
     await page.request('play', { speed: 1 });
     await page.advance(500);
     await page.request('pause');
     const digest = await page.request('digest');
     page.device.ownsRun = false;
-    const other = await TestPage.open(page.device, loaded);
+    const other = await HostTestPage.open(page.device, loaded);
     expect([other.run.readOnly, other.notices]).toEqual([true, ['storage-read-only']]);
     expect((await other.request('digest')).digest).toBe(digest.digest);
     await other.request('seek', { event: 10 });
@@ -338,7 +338,7 @@ describe('another tab', () => {
 describe('disks', () => {
   it('stores crashes, torn tails, lost and damaged disks, and forks exactly', { tags: ['slow'] }, async () => {
     const random = makeRandomStream(4, 'faults');
-    const page = await TestPage.open(new TestDevice(), loaded);
+    const page = await HostTestPage.open(new FakeBrowserStorage(), loaded);
     await page.request('input', { input: { kind: 'set', field: 'syncMicros', value: 30_000 } });
     for (let i = 0; i < 60; i++) {
       const node = 1 + randomBelow(random, 5);
@@ -354,7 +354,7 @@ describe('disks', () => {
     expect(page.run.branches.length).toBeGreaterThan(3);
     const digest = await page.request('digest');
     page.kill();
-    const again = await TestPage.open(page.device, loaded);
+    const again = await HostTestPage.open(page.device, loaded);
     expect([await again.request('digest'), again.notices]).toEqual([digest, []]);
   });
 });

@@ -7,10 +7,10 @@ import { readTrace } from '../../core/trace/trace-file.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { unwrapOrReject } from './handler-context.ts';
 import { makeEngineRouter } from './router.ts';
-import { TestDevice, TestPage, TEST_SCENARIO } from './testing.ts';
+import { FakeBrowserStorage, HostTestPage, TEST_SCENARIO } from './testing.ts';
 
-const openPage = (device = new TestDevice()): Promise<TestPage> => TestPage.open(device, {}, makeEngineRouter);
-const engineOfRun = async (page: TestPage): Promise<number> => detectTraceEngine((await page.request('save')).text);
+const openPage = (device = new FakeBrowserStorage()): Promise<HostTestPage> => HostTestPage.open(device, {}, makeEngineRouter);
+const engineOfRun = async (page: HostTestPage): Promise<number> => detectTraceEngine((await page.request('save')).text);
 
 it('opens a scenario on the fallback engine with a notice, and keeps that engine after a reload', async () => {
   const page = await openPage();

@@ -4,17 +4,17 @@ import { detectTraceEngine } from '../engines/trace-engine.ts';
 import { resolveEngineVersion } from '../engines/load.ts';
 import { ANNOTATION_LIMITS, type Bookmark } from '../../core/history/run-annotations.ts';
 import { printAssignment } from '../../core/scenario/assignment.ts';
-import { isChallenge, parseChallenge } from '../../core/scenario/challenge.ts';
+import { isChallengeFileText, parseChallenge } from '../../core/scenario/challenge.ts';
 import { appendEngineDirective, declaredEngineVersion } from '../../core/scenario/engine-line.ts';
 import { isScenarioFile } from '../../core/scenario/detect-format.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { unwrapOrReject } from './handler-context.ts';
 import type { Notice, EngineReplies, EngineRequest } from './protocol.ts';
-import { RejectedError } from './rejected-error.ts';
-import { openRunSource } from '../traces/open-source.ts';
+import { UserFacingError } from './rejected-error.ts';
+import { openTraceOrScenario } from '../traces/open-source.ts';
 
-export type OpenRequest = Extract<EngineRequest, { type: 'open-scenario' | 'open-trace' }>;
+export type OpenScenarioOrTraceRequest = Extract<EngineRequest, { type: 'open-scenario' | 'open-trace' }>;
 
 export interface OpenRunPlan {
   readonly engine: number;
@@ -28,9 +28,9 @@ export interface OpenRunPlan {
 const FIRST_BRANCH = 1;
 
 /** @throws Refused if no engine can run the scenario */
-export async function planOpenRequest(request: OpenRequest): Promise<OpenRunPlan> {
+export async function chooseEngineForOpenRequest(request: OpenScenarioOrTraceRequest): Promise<OpenRunPlan> {
   if (request.type === 'open-scenario') return planScenario(request, request.title, request.scenario);
-  if (isChallenge(request.text)) return planChallenge(request);
+  if (isChallengeFileText(request.text)) return planChallenge(request);
   if (isScenarioFile(request.text)) return planScenario(request, '', request.text);
   return { engine: resolveEngineVersion(detectTraceEngine(request.text)), request };
 }
@@ -44,7 +44,7 @@ export async function chooseEngineForPage(scenarios: readonly string[]): Promise
 const pageNotice = (text: string | null): Notice | null =>
   text === null ? null : { id: 'engine', tone: 'warning', title: 'Opened with an earlier engine', text };
 
-async function planScenario(request: OpenRequest, title: string, text: string, assignment?: string): Promise<OpenRunPlan> {
+async function planScenario(request: OpenScenarioOrTraceRequest, title: string, text: string, assignment?: string): Promise<OpenRunPlan> {
   const { engine, notice, runs } = unwrapOrReject(await chooseEngine([text]));
   if (engine === ENGINE_VERSION) return { engine, request };
   const run = runs[0]!;
@@ -54,7 +54,7 @@ async function planScenario(request: OpenRequest, title: string, text: string, a
     : { ...plan, bookmark: bookmarkOf(FIRST_BRANCH, run.course.events, title || run.title, assignment) };
 }
 
-async function planChallenge(request: Extract<OpenRequest, { type: 'open-trace' }>): Promise<OpenRunPlan> {
+async function planChallenge(request: Extract<OpenScenarioOrTraceRequest, { type: 'open-trace' }>): Promise<OpenRunPlan> {
   const { name, text } = request;
   const challenge = unwrapOrReject(parseChallenge(text, name));
   const { title, from, engine: named } = challenge;
@@ -63,12 +63,12 @@ async function planChallenge(request: Extract<OpenRequest, { type: 'open-trace' 
   if (start === undefined) return { engine: ENGINE_VERSION, request };
   const namedByStart = declaredEngineVersion(start);
   if (named !== null && namedByStart !== null && named !== namedByStart)
-    throw new RejectedError(`${name}: the scenario names engine ${namedByStart}; expected the challenge’s engine ${named}.`);
+    throw new UserFacingError(`${name}: the scenario names engine ${namedByStart}; expected the challenge’s engine ${named}.`);
   if (isScenarioFile(start))
     return planScenario(request, title, named === null ? start : appendEngineDirective(start, named), printAssignment(challenge));
   const engine = resolveEngineVersion(detectTraceEngine(start));
   if (engine === ENGINE_VERSION) return { engine, request };
-  const trace = openRunSource({ name, text: start });
+  const trace = openTraceOrScenario({ name, text: start });
   const bookmark = bookmarkOf(trace.file!.run.current, trace.course.events, title || trace.title, printAssignment(challenge));
   return { engine, request: { ...request, text: start }, bookmark };
 }

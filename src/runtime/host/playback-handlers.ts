@@ -2,20 +2,20 @@
 import { formatInteger, type EventNumber } from '../../base/units.ts';
 import { findStepBackTarget, findStepForwardTarget } from '../../core/history/searching.ts';
 import { isSlotNewlyChosen, isDelivery, isAnyEvent, isPhaseStart, type EventPredicate } from '../../core/history/step-units.ts';
-import { conditionHolds, parseCondition, type Condition } from '../../core/scenario/condition.ts';
+import { conditionHolds, parseCondition, type ScenarioCondition } from '../../core/scenario/condition.ts';
 import { describeEvent } from '../../core/narration/describe.ts';
 import { queueMutation, queueQuery, unwrapOrReject } from './handler-context.ts';
 import type { HandlerContext, RequestHandler } from './host.ts';
 import type { LiveRun } from './live-run.ts';
-import { RejectedError } from './rejected-error.ts';
-import type { EngineReplies, StepUnit } from './protocol.ts';
+import { UserFacingError } from './rejected-error.ts';
+import type { EngineReplies, StepGranularity } from './protocol.ts';
 import { MAX_RUN_UNTIL_EVENTS, type PlaybackStopCondition } from './playback-loop.ts';
 import { EVENTS_PER_CLOCK_READ } from './serial-queue.ts';
 
 /** Maximum number of events that one step request scans for its target event. */
 const MAX_STEP_EVENTS = 20_000;
 
-const STEP_PREDICATES: Readonly<Record<StepUnit, EventPredicate>> = {
+const STEP_PREDICATES: Readonly<Record<StepGranularity, EventPredicate>> = {
   event: isAnyEvent,
   message: isDelivery,
   commit: isSlotNewlyChosen,
@@ -23,7 +23,7 @@ const STEP_PREDICATES: Readonly<Record<StepUnit, EventPredicate>> = {
   landmark: (record, world) => describeEvent(record, world).interest === 'landmark',
 };
 
-const NOT_FOUND_MESSAGES: Readonly<Record<StepUnit, string>> = {
+const NOT_FOUND_MESSAGES: Readonly<Record<StepGranularity, string>> = {
   event: 'No event',
   message: 'No delivery',
   commit: 'No slot newly chosen',
@@ -35,7 +35,7 @@ export const handlePlay: RequestHandler<'play'> = (context, { speed: at, toTip =
   queueMutation(context, (run) => {
     const stuck = run.blockedReason();
     if (stuck !== null && mayStand) return null;
-    if (stuck !== null) throw new RejectedError(stuck);
+    if (stuck !== null) throw new UserFacingError(stuck);
     const { atTip, shown } = run.timeline;
     const atUntil = until !== undefined && until > shown.event ? stopWhen((r) => r.timeline.shown.event >= until) : null;
     context.pump.play(at, atUntil ?? (toTip && !atTip ? stopWhen((r) => r.timeline.atTip) : null));
@@ -76,12 +76,12 @@ export const handleStep: RequestHandler<'step'> = (context, { unit, direction })
 };
 
 // Finds the target before advancing, so that a failed search leaves the run unchanged.
-async function stepToNextTarget(context: HandlerContext, run: LiveRun, unit: StepUnit, generation: number): Promise<void> {
+async function stepToNextTarget(context: HandlerContext, run: LiveRun, unit: StepGranularity, generation: number): Promise<void> {
   const stuck = run.blockedReason();
-  if (stuck !== null) throw new RejectedError(stuck);
+  if (stuck !== null) throw new UserFacingError(stuck);
   const to = await context.queue.drive(findStepForwardTarget(run.timeline, STEP_PREDICATES[unit], MAX_STEP_EVENTS));
   if (to === null)
-    throw new RejectedError(
+    throw new UserFacingError(
       `${NOT_FOUND_MESSAGES[unit]} within the next ${formatInteger(MAX_STEP_EVENTS)} events; the run was left where it is.`,
     );
   await advanceUntil(context, run, () => run.timeline.shown.event >= to, generation, MAX_STEP_EVENTS);
@@ -150,7 +150,7 @@ export const handleRunUntil: RequestHandler<'run-until'> = async (context, { con
 };
 
 /** Checks the displayed state only. A condition on an event can only be met by a later event. */
-function holdsInState(condition: Condition, { timeline }: LiveRun): boolean {
+function holdsInState(condition: ScenarioCondition, { timeline }: LiveRun): boolean {
   const { world, violation } = timeline.shown;
   return conditionHolds(condition, null, world, violation);
 }
@@ -159,7 +159,7 @@ function holdsInState(condition: Condition, { timeline }: LiveRun): boolean {
 async function heldSince(
   context: HandlerContext,
   run: LiveRun,
-  condition: Condition,
+  condition: ScenarioCondition,
   from: EventNumber,
   generation: number,
 ): Promise<boolean> {
@@ -172,17 +172,17 @@ async function heldSince(
   return held;
 }
 
-async function runUntilUnpaced(context: HandlerContext, run: LiveRun, condition: Condition, generation: number): Promise<boolean> {
+async function runUntilUnpaced(context: HandlerContext, run: LiveRun, condition: ScenarioCondition, generation: number): Promise<boolean> {
   const reached = await advanceUntil(context, run, () => holdsNow(condition, run), generation, MAX_RUN_UNTIL_EVENTS);
   context.playhead.set(run.timeline.shown.at);
   await run.recorder.commitAtTip(run.timeline);
   return reached;
 }
 
-const parseRunCondition = (run: LiveRun, text: string): Condition =>
+const parseRunCondition = (run: LiveRun, text: string): ScenarioCondition =>
   unwrapOrReject(parseCondition(text, run.timeline.shown.world.nodes.length));
 
-function holdsNow(condition: Condition, { timeline }: LiveRun): boolean {
+function holdsNow(condition: ScenarioCondition, { timeline }: LiveRun): boolean {
   const { record, world, violation } = timeline.shown;
   return conditionHolds(condition, record, world, violation);
 }

@@ -5,7 +5,7 @@ import type { Micros } from '../../base/units.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
 import type { LiveRun } from './live-run.ts';
 import { EVENTS_PER_CLOCK_READ } from './serial-queue.ts';
-import type { HandlerContext, HostDeps } from './host.ts';
+import type { HandlerContext, EngineHostDeps } from './host.ts';
 
 /** Maximum sleep. A speed change or an action wakes the loop earlier. */
 const MAX_SLEEP_MS = 500;
@@ -25,7 +25,7 @@ export interface PlaybackStopCondition {
   events: number;
 }
 
-interface PlaybackLoopDeps extends Pick<HandlerContext, 'queue' | 'playhead' | 'sender'>, Pick<HostDeps, 'sleep' | 'now' | 'failed'> {
+interface PlaybackLoopDeps extends Pick<HandlerContext, 'queue' | 'playhead' | 'sender'>, Pick<EngineHostDeps, 'sleep' | 'now' | 'failed'> {
   readonly run: () => LiveRun | null;
 }
 

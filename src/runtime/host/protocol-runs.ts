@@ -3,7 +3,7 @@ import type { EventNumber, Micros } from '../../base/units.ts';
 import type { WorldConfig } from '../../core/sim/config.ts';
 import type { Notice } from './protocol.ts';
 
-export type RunRequest =
+export type RunManagementRequest =
   /** The first request. Resumes a stored run, or else opens `fallback`. `powerFailure` restarts every node from its stored disk. */
   | ({ readonly type: 'start'; readonly fallback: FallbackRun; readonly powerFailure: boolean } & RunStartOptions)
   /** Starts a new run. The previous run stays stored. */
@@ -26,7 +26,7 @@ export type RunRequest =
   | { readonly type: 'save-run'; readonly run: string };
 
 /** Reply value for each request type. */
-export interface RunReplies {
+export interface RunManagementReplies {
   start: null;
   'open-scenario': null;
   'open-config': null;

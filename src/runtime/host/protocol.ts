@@ -4,17 +4,17 @@ import type { EventNumber, Micros, NodeId, Slot } from '../../base/units.ts';
 import type { Bookmark } from '../../core/history/run-annotations.ts';
 import type { TrendSeries } from '../../core/metrics/trend.ts';
 import type { GoalProgress } from '../../core/scenario/goal-tracker.ts';
-import type { WorldInput, JournalEntry } from '../../core/sim/inputs.ts';
-import type { DescribedEvent, EventTopic, TimelineMarker } from '../../core/narration/described-event.ts';
+import type { SimulationInput, InputJournalEntry } from '../../core/sim/inputs.ts';
+import type { DescribedEvent, EventFilterCategory, TimelineMarker } from '../../core/narration/described-event.ts';
 import type { RecoveryStep } from '../../core/narration/recovery.ts';
-import type { MessageFrame, Frame, NodeStatus, SlotDetail } from '../../core/view/frame.ts';
+import type { MessageViewModel, Frame, NodeStatus, SlotDetail } from '../../core/view/frame.ts';
 import type { SpaceTimeData } from '../../core/view/space-time/model.ts';
-import type { RunLoadProgress, RunReplies, RunRequest } from './protocol-runs.ts';
+import type { RunLoadProgress, RunManagementReplies, RunManagementRequest } from './protocol-runs.ts';
 
 export type { FallbackRun, StoredRunSummary, RunLoadProgress, LastViewedPosition, RunStartOptions } from './protocol-runs.ts';
 
 export type EngineRequest =
-  | RunRequest
+  | RunManagementRequest
   /** Exports the run as trace text. */
   | { readonly type: 'save' }
   /** Exports a minimal trace and the displayed event, for a link. */
@@ -33,7 +33,7 @@ export type EngineRequest =
   | { readonly type: 'pause' }
   | { readonly type: 'speed'; readonly speed: number }
   /** Moves to just after the next or previous event, message delivery, chosen slot, phase change or key event. */
-  | { readonly type: 'step'; readonly unit: StepUnit; readonly direction: 1 | -1 }
+  | { readonly type: 'step'; readonly unit: StepGranularity; readonly direction: 1 | -1 }
   /** `at` positions the playhead between this event and the next. Defaults to the event's time. */
   | { readonly type: 'seek'; readonly event: EventNumber; readonly at?: Micros }
   /** Seeks to just after the last event at or before virtual time `at`, and puts the playhead at `at`. */
@@ -48,7 +48,7 @@ export type EngineRequest =
   | { readonly type: 'holds'; readonly condition: string }
   /** Applies a user action at the displayed state. An action in the past forks a branch. */
   /** `joined`: part of the same gesture as the previous input, so one undo reverts both. */
-  | { readonly type: 'input'; readonly input: WorldInput; readonly joined?: boolean }
+  | { readonly type: 'input'; readonly input: SimulationInput; readonly joined?: boolean }
   /** Sets which slots the log grid shows. A null `firstSlot` follows the end of the log. */
   | { readonly type: 'view'; readonly firstSlot: Slot | null; readonly slots: number }
   | { readonly type: 'events'; readonly from: EventNumber; readonly count: number }
@@ -83,7 +83,7 @@ export type EngineRequest =
       readonly branch: number;
       readonly event: EventNumber;
       readonly name: string;
-      readonly journal: readonly JournalEntry[];
+      readonly journal: readonly InputJournalEntry[];
       readonly tip: EventNumber;
     }
   | { readonly type: 'undo' }
@@ -105,12 +105,12 @@ export type EngineRequest =
   /** The page has painted the last frame and is ready for the next. */
   | { readonly type: 'painted' };
 
-export type StepUnit = 'event' | 'message' | 'commit' | 'phase' | 'landmark';
+export type StepGranularity = 'event' | 'message' | 'commit' | 'phase' | 'landmark';
 
 export interface EventFilter {
   readonly text: string;
   /** An empty list matches all topics. */
-  readonly topics: readonly EventTopic[];
+  readonly topics: readonly EventFilterCategory[];
   /** The node or client whose events match, or 0 for any. */
   readonly actor: number;
   /** Whether to omit routine events. */
@@ -118,7 +118,7 @@ export interface EventFilter {
 }
 
 /** Reply value for each request type. */
-export interface EngineReplies extends RunReplies {
+export interface EngineReplies extends RunManagementReplies {
   save: { readonly name: string; readonly text: string };
   link: { readonly text: string; readonly event: EventNumber };
   play: null;
@@ -144,7 +144,7 @@ export interface EngineReplies extends RunReplies {
   recovery: { readonly at: Micros; readonly total: number; readonly steps: readonly RecoveryStep[] };
   'space-time': (SpaceTimeData & { readonly branch: number }) | null;
   'past-flight': {
-    readonly flight: MessageFrame;
+    readonly flight: MessageViewModel;
     /** Null if the message is still in flight. */
     readonly ended: { readonly event: EventNumber; readonly at: Micros; readonly lost: boolean } | null;
   };
@@ -164,7 +164,7 @@ export interface EngineReplies extends RunReplies {
   /** The removed bookmark, so that it can be restored. */
   'remove-bookmark': Bookmark;
   'check-history': LinearizabilityReport;
-  trend: TrendFrame;
+  trend: TrendViewModel;
   assignment: { readonly name: string; readonly text: string; readonly event: EventNumber };
   goals: { readonly branch: number; readonly goals: readonly GoalProgress[] };
   digest: { readonly digest: string; readonly event: EventNumber; readonly disksMatchStore: boolean };
@@ -215,7 +215,7 @@ export interface HistoryOperation {
 }
 
 /** A branch's metrics in bins of virtual time, from 0 to its tip. */
-export interface TrendFrame extends TrendSeries {
+export interface TrendViewModel extends TrendSeries {
   readonly branch: number;
   readonly event: EventNumber;
   readonly at: Micros;
@@ -223,7 +223,7 @@ export interface TrendFrame extends TrendSeries {
 
 export type EngineRequestMessage = { readonly id: number } & EngineRequest;
 
-export interface BranchFrame {
+export interface BranchViewModel {
   readonly id: number;
   readonly name: string;
   readonly parent: number | null;
@@ -295,7 +295,7 @@ export interface NodeOutcomeSummary {
 }
 
 /** A bookmark with the virtual time of its event. */
-export interface BookmarkFrame extends Bookmark {
+export interface BookmarkViewModel extends Bookmark {
   readonly at: Micros;
 }
 
@@ -309,7 +309,7 @@ export interface LeaderSpan {
 }
 
 /** Run-level state for the page. Sent whenever it changes. */
-export interface RunFrame {
+export interface RunViewModel {
   /** The run's ID in the list of stored runs. */
   readonly id: string;
   /** This tab's ownership token for the run. */
@@ -318,11 +318,11 @@ export interface RunFrame {
   readonly author: string;
   readonly notes: string;
   /** Bookmarks of all branches, sorted by branch and event. */
-  readonly bookmarks: readonly BookmarkFrame[];
+  readonly bookmarks: readonly BookmarkViewModel[];
   readonly session: string;
   readonly tipEvent: EventNumber;
   readonly tipAt: Micros;
-  readonly branches: readonly BranchFrame[];
+  readonly branches: readonly BranchViewModel[];
   readonly marks: readonly TimelineMarker[];
   /** Number of timeline markers omitted because there are too many to send. */
   readonly marksOmitted: number;
@@ -362,7 +362,7 @@ export type EngineWorkerMessage =
       readonly live: boolean;
     }
   /** `engine` is the version of the engine that executes the run. */
-  | { readonly type: 'run'; readonly run: RunFrame; readonly engine?: number }
+  | { readonly type: 'run'; readonly run: RunViewModel; readonly engine?: number }
   /** Progress of replaying a run before it is displayed. Null when finished. */
   | { readonly type: 'opening'; readonly progress: RunLoadProgress | null }
   /** Progress of a long branch comparison. `total` is an upper bound. */

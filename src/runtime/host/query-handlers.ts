@@ -13,7 +13,7 @@ import { queueQuery } from './handler-context.ts';
 import type { RequestHandler } from './host.ts';
 import type { LiveRun } from './live-run.ts';
 import type { EventFilter } from './protocol.ts';
-import { describeCheckedEvent } from './describe-checked-event.ts';
+import { describeEventWithViolation } from './describe-checked-event.ts';
 import { TrendCollector } from '../../core/metrics/trend.ts';
 import type { StoredRow } from '../storage/run-database.ts';
 
@@ -24,7 +24,7 @@ const SEARCH_BATCH_EVENTS = 300;
 /** Rows read per batch when comparing disks with the store. */
 const COMPARE_BATCH_ROWS = 2000;
 
-export const handleSetLogView: RequestHandler<'view'> = (context, { firstSlot, slots }) => {
+export const handleSetLogViewport: RequestHandler<'view'> = (context, { firstSlot, slots }) => {
   context.sender.view = { firstSlot, slots };
   context.sender.changed(false);
   return Promise.resolve(null);
@@ -37,7 +37,7 @@ export const handleListEvents: RequestHandler<'events'> = (context, { from, coun
   queueQuery(context, async ({ timeline }) => {
     const found: DescribedEvent[] = [];
     await context.queue.drive(
-      replayEventRange(timeline, from, count, (record, moment) => found.push(describeCheckedEvent(record, moment))),
+      replayEventRange(timeline, from, count, (record, moment) => found.push(describeEventWithViolation(record, moment))),
     );
     return found;
   });
@@ -78,7 +78,7 @@ function makeEventMatcher(filter: EventFilter): (record: AnyEventRecord, moment:
   const text = filter.text.trim().toLowerCase();
   return (record, moment) => {
     if (filter.actor !== 0 && record.actor !== filter.actor) return null;
-    const d = describeCheckedEvent(record, moment);
+    const d = describeEventWithViolation(record, moment);
     if (filter.notableOnly && d.interest === 'routine') return null;
     if (filter.topics.length > 0 && !d.topics.some((t) => filter.topics.includes(t))) return null;
     if (text !== '' && !d.text.toLowerCase().includes(text) && d.command.toLowerCase() !== text) return null;
@@ -87,7 +87,7 @@ function makeEventMatcher(filter: EventFilter): (record: AnyEventRecord, moment:
 }
 
 /** Returns the stored rows, followed by rows that are only in the disk's write cache. */
-export const handleStoredRows: RequestHandler<'stored-rows'> = (context, { node, from, count }) =>
+export const handleReadDiskRows: RequestHandler<'stored-rows'> = (context, { node, from, count }) =>
   queueQuery(context, async (run) => {
     const { store } = run.recorder;
     const stored = store.counts().rowsOf[node - 1] ?? 0;

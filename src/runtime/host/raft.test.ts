@@ -2,25 +2,25 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Result } from '../../base/result.ts';
-import { deserializeMoment, serializeMoment } from '../../core/history/snapshot.ts';
+import { deserializeSimState, serializeSimState } from '../../core/history/snapshot.ts';
 import { Timeline } from '../../core/history/timeline.ts';
 import { findCurrentLeader } from '../../core/scenario/ground-truth.ts';
 import type { ProtocolName } from '../../protocols/catalog.ts';
-import { runSeed, SEARCH_DEFAULTS } from '../../core/search/run-seed.ts';
+import { runFuzzSeed, DEFAULT_FUZZ_OPTIONS } from '../../core/search/run-seed.ts';
 import { decodeStoredRow, encodeStoredRow } from '../storage/row-codec.ts';
-import type { LinearRun } from '../../core/trace/exports/replay-events.ts';
-import { exportLinearRun } from '../../core/trace/exports/exports.ts';
-import { EXPORT_FORMATS, checkExportSupport } from '../../core/trace/exports/formats.ts';
+import type { FlattenedRun } from '../../core/trace/exports/replay-events.ts';
+import { exportFlattenedRun } from '../../core/trace/exports/exports.ts';
+import { EXPORT_FORMATS, unsupportedExportError } from '../../core/trace/exports/formats.ts';
 import { timelineMarkersOf } from '../../core/narration/timeline-markers.ts';
 import { readTrace, writeTrace } from '../../core/trace/trace-file.ts';
-import { describeStage } from '../../core/view/describe-stage.ts';
+import { describeClusterDiagram } from '../../core/view/describe-stage.ts';
 import { deriveWhatIfScript } from '../../features/what-if/model/derive-script.ts';
 import { runWhatIf } from '../../features/what-if/model/what-if.ts';
-import { prepareRunForTrace } from './replay-trace.ts';
-import { durableRows } from './disk-mirror.ts';
-import { openScenario } from '../../core/scenario/open-scenario.ts';
+import { prepareTraceExport } from './replay-trace.ts';
+import { durableDiskRows } from './disk-mirror.ts';
+import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
 import { buildDisplayedFrame } from './update-sender.ts';
-import { describeCheckedEvent } from './describe-checked-event.ts';
+import { describeEventWithViolation } from './describe-checked-event.ts';
 
 const PAXOS_WORDS = /\b(ballots?|slots?|chosen|promise[sd]?|checkpoints?|acceptors?|Phase|Copy at|undefined|NaN)\b/i;
 const SPEC = readFileSync(new URL('../../protocols/raft/SPEC.md', import.meta.url), 'utf8');
@@ -38,18 +38,18 @@ function finish<T>(work: Generator<unknown, T>): T {
   }
 }
 
-function courseFrom(text: string): LinearRun {
-  const { header, journal, startEvent } = unwrap(openScenario(text));
+function courseFrom(text: string): FlattenedRun {
+  const { header, journal, startEvent } = unwrap(loadAndSetUpScenario(text));
   return { header, journal, events: startEvent };
 }
 
-function playCourse({ header, journal, events }: LinearRun, onEvent: (t: Timeline) => void = () => undefined): Timeline {
+function playCourse({ header, journal, events }: FlattenedRun, onEvent: (t: Timeline) => void = () => undefined): Timeline {
   const t = new Timeline(header, journal);
   while (t.tipEvent < events && t.forward() !== null) onEvent(t);
   return t;
 }
 
-const RANDOM = Array.from({ length: 25 }, (_, i) => runSeed(i + 1, { ...SEARCH_DEFAULTS, protocol: 'raft' }));
+const RANDOM = Array.from({ length: 25 }, (_, i) => runFuzzSeed(i + 1, { ...DEFAULT_FUZZ_OPTIONS, protocol: 'raft' }));
 
 describe('random runs of Raft', () => {
   it('are described and drawn with Raft terms and rule tags', { tags: ['slow'] }, () => {
@@ -58,10 +58,10 @@ describe('random runs of Raft', () => {
     for (const run of RANDOM)
       playCourse(run, (t) => {
         const record = t.live.record!;
-        const described = describeCheckedEvent(record, t.live);
+        const described = describeEventWithViolation(record, t.live);
         for (const rule of described.rules) rules.add(rule);
         const marks = timelineMarkersOf(record, t.live.world).filter((m) => m.kind !== 'input');
-        const shown = record.number % 40 === 0 ? describeStage(buildDisplayedFrame(t, VIEW)) : [];
+        const shown = record.number % 40 === 0 ? describeClusterDiagram(buildDisplayedFrame(t, VIEW)) : [];
         for (const text of [described.text, described.causeText, ...marks.map((m) => m.text), ...shown])
           if (PAXOS_WORDS.test(text)) foreign.add(text);
       });
@@ -74,25 +74,25 @@ describe('random runs of Raft', () => {
     for (const run of RANDOM) {
       const t = playCourse(run);
       expect(t.live.world.digest()).toBe(run.digest);
-      const disks = durableRows(t.live.world);
+      const disks = durableDiskRows(t.live.world);
       for (const row of disks.flat()) expect(decodeStoredRow(encodeStoredRow(0, 0, row))).toEqual({ row, why: null });
-      const both = [t.live.clone(), deserializeMoment(serializeMoment(t.live))];
+      const both = [t.live.clone(), deserializeSimState(serializeSimState(t.live))];
       for (const moment of both) for (let i = 0; i < 100; i++) moment.step(run.journal);
       expect(both[1]!.world.digest()).toBe(both[0]!.world.digest());
       // Start a run from the node disks alone, as recovery does when the input journal is lost.
       const next = playCourse({ header: { config: run.header.config, disks }, journal: [], events: 300 });
       expect(next.violation).toBeNull();
-      const { run: saved, digests } = prepareRunForTrace(next);
+      const { run: saved, digests } = prepareTraceExport(next);
       expect(unwrap(readTrace(writeTrace(saved, digests))).run.header).toEqual(saved.header);
     }
   });
 
   it('are exported in every format that is not defined by ballots', () => {
     const run = RANDOM[0]!;
-    const refused = EXPORT_FORMATS.filter(({ id }) => checkExportSupport(id, run.header.config) !== null);
+    const refused = EXPORT_FORMATS.filter(({ id }) => unsupportedExportError(id, run.header.config) !== null);
     expect(refused.map((f) => f.id)).toEqual(['events', 'itf']);
     for (const { id } of EXPORT_FORMATS.filter((f) => !refused.includes(f))) {
-      const text = [...exportLinearRun(run, id)].map((part) => part.text).join('');
+      const text = [...exportFlattenedRun(run, id)].map((part) => part.text).join('');
       expect(text.length).toBeGreaterThan(100);
       expect(text).not.toMatch(/undefined|NaN/);
     }
@@ -120,22 +120,24 @@ describe('the Raft log in a frame', () => {
 
 describe('data from the other protocol', () => {
   it('is rejected in a scenario', () => {
-    expect(openScenario('cluster 3 protocol=raft break=own-value')).toMatchObject({ error: expect.stringContaining('a switch of raft') });
-    expect(openScenario('cluster 3 break=any-log')).toMatchObject({ error: expect.stringContaining('a switch of multi-paxos') });
+    expect(loadAndSetUpScenario('cluster 3 protocol=raft break=own-value')).toMatchObject({
+      error: expect.stringContaining('a switch of raft'),
+    });
+    expect(loadAndSetUpScenario('cluster 3 break=any-log')).toMatchObject({ error: expect.stringContaining('a switch of multi-paxos') });
   });
 
   it.each([
     [{ type: 'promise', ballot: { round: 1, node: 1 }, commitIndex: 0 }, 'expected one that Raft writes'],
     [{ type: 'append', index: 900_000_000, term: 1, entry: { type: 'noop' } }, 'gap'],
   ] as const)('is rejected on a disk: %j', (record, why) => {
-    const { run, digests } = prepareRunForTrace(playCourse(courseFrom('cluster 1 protocol=raft')));
+    const { run, digests } = prepareTraceExport(playCourse(courseFrom('cluster 1 protocol=raft')));
     const header = { ...run.header, disks: [[{ lsn: 2, record }]] };
     expect(readTrace(writeTrace({ ...run, header }, digests))).toMatchObject({ error: expect.stringContaining(why) });
   });
 });
 
 describe('replaying a script on the other protocol', () => {
-  const compared = (course: LinearRun, protocol: ProtocolName) =>
+  const compared = (course: FlattenedRun, protocol: ProtocolName) =>
     unwrap(finish(runWhatIf({ course, story: finish(deriveWhatIfScript(course)), change: { protocol }, from: 0, whens: new Map() })));
 
   it.each([
@@ -145,7 +147,7 @@ describe('replaying a script on the other protocol', () => {
     const text = `cluster 5 protocol=${sourceProtocol} clients=2\ntimeout n2\nrun 500ms\ncommand q=7\nrun 100ms\ncrash n2\nrun 1s\ncut n3 -> n4\nrun 300ms`;
     const course = courseFrom(text);
     const { retold, sides, verdict } = compared(course, targetProtocol);
-    const inputsOf = (journal: LinearRun['journal']) => journal.map((e) => [e.at, e.input.kind]);
+    const inputsOf = (journal: FlattenedRun['journal']) => journal.map((e) => [e.at, e.input.kind]);
     expect(inputsOf(retold.journal)).toEqual(inputsOf(course.journal));
     const worlds = sides.map((side) => side.timeline.live.world);
     expect(worlds.map((w) => w.rules.name)).toEqual([sourceProtocol, targetProtocol]);

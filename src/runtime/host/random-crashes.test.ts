@@ -7,22 +7,22 @@ import { randomBelow, makeRandomStream } from '../../base/prng.ts';
 import { seedRangesByTier } from '../../base/tier-testing.ts';
 import { Timeline } from '../../core/history/timeline.ts';
 import type { WorldConfig } from '../../core/sim/config.ts';
-import type { WorldInput, RunHeader } from '../../core/sim/inputs.ts';
+import type { SimulationInput, RunHeader } from '../../core/sim/inputs.ts';
 import { FaultInjector } from '../../core/search/fault-injector.ts';
 import { randomSearchConfig } from '../../core/search/random-config.ts';
 import type { RunDatabase } from '../storage/run-database.ts';
 import { openIndexedDb } from '../storage/indexeddb.ts';
 import { openRunStore, type StoragePlatform } from '../storage/open-store.ts';
 import { LiveRun, makeTimelineOptions, RunObserver } from './live-run.ts';
-import { RunRecorder } from './recorder.ts';
-import { testConfig, TestDevice, TestPage, PAINT_WAIT_MS } from './testing.ts';
+import { RunPersister } from './recorder.ts';
+import { testConfig, FakeBrowserStorage, HostTestPage, PAINT_WAIT_MS } from './testing.ts';
 
 beforeEach(() => {
   globalThis.indexedDB = new IDBFactory();
 });
 
 /** A test device that stores runs in a fake IndexedDB. */
-class IndexedDevice extends TestDevice {
+class IndexedDevice extends FakeBrowserStorage {
   override platform(): StoragePlatform {
     return { ...super.platform(), durable: async () => this.wrap(await openIndexedDb({ name: 'chaos' })) };
   }
@@ -51,16 +51,16 @@ function crashAtCommit(
 
 /** Executes a seed's random run against a store, until it ends or reaches `events` events. */
 async function live(
-  device: TestDevice,
+  device: FakeBrowserStorage,
   header: RunHeader,
   seed: number,
   events: number,
-  isAllowed: (input: WorldInput) => boolean,
+  isAllowed: (input: SimulationInput) => boolean,
 ): Promise<LiveRun> {
   const { store } = await openRunStore(device.platform(), { replay: () => Promise.resolve({ ok: false, why: 'There is nothing yet.' }) });
   const watch = new RunObserver();
   const timeline = new Timeline(header, [], makeTimelineOptions(watch));
-  const recorder = new RunRecorder(store, () => undefined);
+  const recorder = new RunPersister(store, () => undefined);
   await recorder.begin(timeline);
   const run = new LiveRun(timeline, watch, recorder);
   const chaos = new FaultInjector(seed);
@@ -78,7 +78,7 @@ async function live(
 const allowAll = (): boolean => true;
 
 const runUntilKilled = async (
-  device: TestDevice,
+  device: FakeBrowserStorage,
   seed: number,
   header: RunHeader = { config: randomSearchConfig(seed, []) },
 ): Promise<void> => {
@@ -90,7 +90,7 @@ const runUntilKilled = async (
 };
 
 describe.each([
-  ['memory', () => new TestDevice()],
+  ['memory', () => new FakeBrowserStorage()],
   ['IndexedDB', () => new IndexedDevice()],
 ] as const)('a random run in %s, killed at a random commit', (kind, make) => {
   it('reopens with every disk matching the store', { tags: ['slow'] }, async () => {
@@ -100,7 +100,7 @@ describe.each([
       const device = make();
       if (kind !== 'memory') globalThis.indexedDB = new IDBFactory();
       await runUntilKilled(device, seed);
-      const page = await TestPage.open(device);
+      const page = await HostTestPage.open(device);
       expect([seed, page.notices]).toEqual([seed, []]);
       expect([seed, (await page.request('digest')).disksMatchStore]).toEqual([seed, true]);
       const { nodes } = page.frame.frame;
@@ -119,7 +119,7 @@ describe('the default world, with a checkpoint every 50 slots', () => {
   const busy = (change: Partial<WorldConfig> = {}): WorldConfig => testConfig({ clients: 6, thinkMicros: 0, ...change });
 
   it("stores the disks' contents and little more than the last checkpoint and later rows", { tags: ['slow'] }, async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('open-config', { title: 'Busy', config: busy() });
     await page.request('play', { speed: 100 });
     await page.advance(300);
@@ -129,7 +129,7 @@ describe('the default world, with a checkpoint every 50 slots', () => {
     for (const node of [1, 2, 3]) expect((await page.request('stored-rows', { node, from: 0, count: 1 })).total).toBeLessThan(200);
     const digest = await page.request('digest');
     page.kill();
-    const reopened = await TestPage.open(page.device, { powerFailure: true });
+    const reopened = await HostTestPage.open(page.device, { powerFailure: true });
     expect(reopened.notices).toEqual([]);
     await reopened.request('play', { speed: 100 });
     await reopened.advance(100);
@@ -140,7 +140,7 @@ describe('the default world, with a checkpoint every 50 slots', () => {
   });
 
   it('changes the number of stored disks when a node is added or a branch predates it', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('open-config', { title: 'Grows', config: busy() });
     await page.request('play', { speed: 10 });
     await page.advance(100);
@@ -153,7 +153,7 @@ describe('the default world, with a checkpoint every 50 slots', () => {
     await page.advance(PAINT_WAIT_MS);
     expect([page.frame.frame.nodes.length, grown.disksMatchStore]).toEqual([4, true]);
     page.kill();
-    const reopened = await TestPage.open(page.device);
+    const reopened = await HostTestPage.open(page.device);
     expect([await reopened.request('digest'), reopened.notices]).toEqual([grown, []]);
     await reopened.request('seek', { event: 20 });
     await reopened.request('input', { input: { kind: 'crash', node: 1 } });
@@ -161,7 +161,7 @@ describe('the default world, with a checkpoint every 50 slots', () => {
     await reopened.advance(PAINT_WAIT_MS);
     expect([reopened.frame.frame.nodes.length, forked.disksMatchStore]).toEqual([3, true]);
     reopened.kill();
-    const third = await TestPage.open(page.device);
+    const third = await HostTestPage.open(page.device);
     expect([await third.request('digest'), third.notices]).toEqual([forked, []]);
     await third.request('switch-branch', { branch: third.run.branches[0]!.id });
     expect(await third.request('digest')).toEqual(grown);
@@ -169,18 +169,18 @@ describe('the default world, with a checkpoint every 50 slots', () => {
 });
 
 describe('a run without its journal', () => {
-  const nothingLost = ({ kind }: WorldInput): boolean => kind !== 'lose-disk' && kind !== 'damage';
+  const nothingLost = ({ kind }: SimulationInput): boolean => kind !== 'lose-disk' && kind !== 'damage';
 
   for (const { seeds, label, tags } of seedRangesByTier({ quick: 1, slow: 4, soak: 16 }))
     it(`continues from the checkpoints and logs on its disks without violations: ${label}`, { tags }, async () => {
       for (const seed of seeds) {
-        const device = new TestDevice();
+        const device = new FakeBrowserStorage();
         const header = { config: { ...randomSearchConfig(seed, []), checkpointEvery: 5, battery: false } };
         await live(device, header, seed, 1_200, nothingLost);
-        const bare = new TestDevice();
+        const bare = new FakeBrowserStorage();
         for (const [key, text] of device.tables.meta) bare.tables.meta.set(key, text);
         bare.tables.rows.push(...device.tables.rows);
-        const page = await TestPage.open(bare);
+        const page = await HostTestPage.open(bare);
         expect([seed, page.notices]).toEqual([seed, ['storage-restarted']]);
         await page.request('play', { speed: 300 });
         await page.advance(40);

@@ -7,21 +7,21 @@ import type { Moment } from '../../core/history/moment.ts';
 import type { DeletedBranches } from '../../core/history/run.ts';
 import type { JournaledAction, Timeline } from '../../core/history/timeline.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
-import type { StorageCommit, CommitPoint } from '../storage/run-database.ts';
+import type { StorageCommit, StorageCommitPoint } from '../storage/run-database.ts';
 import { toStorageFailure } from '../storage/failure.ts';
 import type { NewStoredRun, RunStore } from '../storage/store.ts';
-import { DiskMirror } from './disk-mirror.ts';
+import { PersistedDiskTracker } from './disk-mirror.ts';
 import type { Notice, StorageState } from './protocol.ts';
 
-const NO_CUT: CommitPoint = { branch: -1, event: -1, at: 0 };
+const NO_CUT: StorageCommitPoint = { branch: -1, event: -1, at: 0 };
 
-export class RunRecorder {
+export class RunPersister {
   readonly store: RunStore;
   readonly id: string;
   /** The store's session ID for this run. */
   session = '';
   private readonly notify: (notice: Notice) => void;
-  private readonly mirror = new DiskMirror();
+  private readonly mirror = new PersistedDiskTracker();
   private cut = NO_CUT;
   /** Inputs not yet committed. */
   private inputs: StorageCommit['journal'][number][] = [];
@@ -156,7 +156,7 @@ export class RunRecorder {
     this.settle(cutOf(t, t.live));
   }
 
-  private settle(cut: CommitPoint): void {
+  private settle(cut: StorageCommitPoint): void {
     this.cut = cut;
     this.inputs = [];
     this.rowsChanged = false;
@@ -197,4 +197,4 @@ export class RunRecorder {
 
 const branchesOf = (t: Timeline): ReturnType<typeof toStoredBranch>[] => [...t.branches.all()].map(toStoredBranch);
 
-const cutOf = (t: Timeline, { event, at }: Moment): CommitPoint => ({ branch: t.current.id, event, at });
+const cutOf = (t: Timeline, { event, at }: Moment): StorageCommitPoint => ({ branch: t.current.id, event, at });

@@ -3,19 +3,19 @@ import { formatAddress } from '../../base/units.ts';
 import { recoveredNodes, diskRowsAtRecovery } from '../../core/narration/recovery.ts';
 import { queueQuery } from './handler-context.ts';
 import type { RequestHandler } from './host.ts';
-import { RejectedError } from './rejected-error.ts';
+import { UserFacingError } from './rejected-error.ts';
 import { protocolPresentationOf } from '../../protocols/presentation.ts';
 import { nodeStateReaderOf } from '../../core/sim/reader.ts';
 
 export const handleRecoveryDetail: RequestHandler<'recovery'> = (context, { node, event, from, count }) =>
   queueQuery(context, ({ timeline }) => {
     if (event >= timeline.tipEvent)
-      throw new RejectedError(`There is no event ${event} in this branch; expected one below ${timeline.tipEvent}.`);
+      throw new UserFacingError(`There is no event ${event} in this branch; expected one below ${timeline.tipEvent}.`);
     const moment = timeline.momentAt(event);
     const before = moment.world.clone();
     const record = moment.step(timeline.current.journal)!;
     if (!recoveredNodes(nodeStateReaderOf(before).common(record)).includes(node))
-      throw new RejectedError(`At event ${event} ${formatAddress(node)} does not come back from its disk.`);
+      throw new UserFacingError(`At event ${event} ${formatAddress(node)} does not come back from its disk.`);
     const after = moment.world.node(node);
     const steps = protocolPresentationOf(before.config).describeRecovery(diskRowsAtRecovery(before, record, node), after, record);
     return { at: record.at, total: steps.length, steps: steps.slice(from, from + count) };

@@ -1,13 +1,13 @@
 // Tests the `recovery` request after a restart and after a power failure.
 import { describe, expect, it } from 'vitest';
-import { TestPage, TEST_SCENARIO, PAINT_WAIT_MS } from './testing.ts';
+import { HostTestPage, TEST_SCENARIO, PAINT_WAIT_MS } from './testing.ts';
 
-const sendInput = (page: TestPage, kind: 'crash' | 'restart' | 'power-failure', node = 2): Promise<unknown> =>
+const sendInput = (page: HostTestPage, kind: 'crash' | 'restart' | 'power-failure', node = 2): Promise<unknown> =>
   page.request('input', { input: kind === 'power-failure' ? { kind } : { kind, node } });
 
 describe('the recovery request', () => {
   it('returns paginated steps for the given event, regardless of the displayed event', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('open-scenario', { title: 'A cluster', scenario: `${TEST_SCENARIO}run until acknowledged 4\n` });
     await sendInput(page, 'crash');
     await sendInput(page, 'restart');
@@ -24,7 +24,7 @@ describe('the recovery request', () => {
   });
 
   it('describes every node after a power failure', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('open-scenario', { title: 'A cluster', scenario: `${TEST_SCENARIO}run until acknowledged 4\n` });
     await sendInput(page, 'power-failure');
     const { event } = await page.request('digest');
@@ -37,7 +37,7 @@ describe('the recovery request', () => {
   });
 
   it('is rejected if the node did not recover at that event or the event does not exist', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('step', { unit: 'event', direction: 1 });
     await expect(page.request('recovery', { node: 2, event: 0, from: 0, count: 10 })).rejects.toThrow(
       'At event 0 n2 does not come back from its disk.',

@@ -1,7 +1,7 @@
 /** An expected error that rejects a request. Its message is shown to the user. */
-export class RejectedError extends Error {
+export class UserFacingError extends Error {
   override readonly name = 'Refused';
 }
 
 /** Compares the error name instead of using `instanceof`, because each legacy engine bundles its own class. */
-export const isRejectedError = (error: unknown): error is RejectedError => error instanceof Error && error.name === 'Refused';
+export const isUserFacingError = (error: unknown): error is UserFacingError => error instanceof Error && error.name === 'Refused';

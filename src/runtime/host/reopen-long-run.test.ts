@@ -5,20 +5,20 @@ import { Moment } from '../../core/history/moment.ts';
 import { Timeline } from '../../core/history/timeline.ts';
 import { makeMemoryKeyframeTable } from '../storage/testing/memory-fakes.ts';
 import { KeyframeStore } from '../storage/keyframe-store.ts';
-import { testConfig, TestPage, PAINT_WAIT_MS } from './testing.ts';
+import { testConfig, HostTestPage, PAINT_WAIT_MS } from './testing.ts';
 
 const EVENTS = 2 * KEYFRAME_SAVE_INTERVAL + 5_000;
 
 /** Returns a paused page whose run has at least `EVENTS` events. */
-async function longRun(): Promise<TestPage> {
-  const page = await TestPage.open();
+async function longRun(): Promise<HostTestPage> {
+  const page = await HostTestPage.open();
   await page.request('open-config', { title: 'Long', config: testConfig({ thinkMicros: 2_000 }) });
   while (page.run.tipEvent < EVENTS) await page.request('run-until', { condition: 'violation', speed: null });
   return page;
 }
 
 /** Seeks to `event` and returns the digest there. */
-async function digestAt(page: TestPage, event: number): Promise<string> {
+async function digestAt(page: HostTestPage, event: number): Promise<string> {
   await page.request('seek', { event });
   return (await page.request('digest')).digest;
 }
@@ -51,7 +51,7 @@ describe('a long run', () => {
     page.kill();
 
     const counted = countEvents();
-    const again = await TestPage.open(page.device);
+    const again = await HostTestPage.open(page.device);
     expect(counted.events).toBeLessThan(KEYFRAME_SAVE_INTERVAL + 1000);
     vi.restoreAllMocks();
     expect(again.notices).toEqual([]);
@@ -84,14 +84,14 @@ describe('a long run', () => {
       () => moments.clear(),
     ]) {
       corrupt();
-      const again = await TestPage.open(page.device);
+      const again = await HostTestPage.open(page.device);
       expect([await again.request('digest'), again.notices]).toEqual([digest, []]);
       again.kill();
     }
   });
 
   it('is intact after a kill during a keyframe write', { tags: ['slow'] }, async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('open-config', { title: 'Long', config: testConfig({ thinkMicros: 2_000 }) });
     const { moments } = page.device.latest;
     const write = moments.write.bind(moments);
@@ -101,7 +101,7 @@ describe('a long run', () => {
     const digest = await page.request('digest');
     page.kill();
     moments.write = write;
-    const again = await TestPage.open(page.device);
+    const again = await HostTestPage.open(page.device);
     expect([await again.request('digest'), again.notices]).toEqual([digest, []]);
     expect(writes).toBeGreaterThan(1);
   });

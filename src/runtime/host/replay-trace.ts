@@ -7,11 +7,11 @@ import { restoreTimeline, type RestoreProgress } from '../../core/history/restor
 import type { Run, RunBranch } from '../../core/history/run.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import { describeEngineMismatch } from '../../core/trace/engine-mismatch.ts';
-import { MAX_DIGEST_GAP, type TraceDigest, type TraceFile } from '../../core/trace/version.ts';
+import { MAX_EVENTS_BETWEEN_DIGESTS, type TraceDigest, type TraceFile } from '../../core/trace/version.ts';
 import type { SerialQueue } from './serial-queue.ts';
-import { makeTimelineOptions, RunObserver, type ObservedTimeline } from './live-run.ts';
+import { makeTimelineOptions, RunObserver, type TimelineWithObserver } from './live-run.ts';
 
-export interface ReplayedTrace extends ObservedTimeline {
+export interface ReplayedTrace extends TimelineWithObserver {
   /** Explains which part of the run could not be replayed or verified, or null. */
   readonly note: string | null;
 }
@@ -46,7 +46,7 @@ async function replayAndVerify(
   run: Run,
   onProgress: ProgressCallback,
   stopped: () => boolean,
-): Promise<Result<ObservedTimeline & { comparison: DigestVerifier }>> {
+): Promise<Result<TimelineWithObserver & { comparison: DigestVerifier }>> {
   const watch = new RunObserver();
   const verifier = new DigestVerifier(file);
   watch.extraListener = (branch, _record, moment) => verifier.verify(branch, moment);
@@ -133,7 +133,7 @@ function describeTruncation(file: TraceFile, run: Run, t: Timeline, reached: Rea
 function describeMissingDigests({ run, digests }: TraceFile): string | null {
   for (const b of run.branches) {
     const last = digests.get(b.id)?.at(-1)?.event ?? b.forkEvent;
-    if (b.tip - last <= MAX_DIGEST_GAP) continue;
+    if (b.tip - last <= MAX_EVENTS_BETWEEN_DIGESTS) continue;
     const from = last === 0 ? '' : ` after event ${last}`;
     return `The file has no digests of “${b.name}”${from}, so that nothing confirms this part. It was executed from what was done in it.`;
   }
@@ -152,7 +152,7 @@ function describeEarlyEnd(file: TraceFile, t: Timeline): string | null {
  * Returns the run and digests to write to a trace: periodic digests, thinned toward `maxDigests` per branch, and one at each tip. A halted
  * branch is written one event longer so that it halts again on replay.
  */
-export function prepareRunForTrace(
+export function prepareTraceExport(
   t: Timeline,
   maxDigests = Infinity,
 ): { readonly run: Run; readonly digests: ReadonlyMap<number, readonly TraceDigest[]> } {
@@ -171,9 +171,9 @@ function withBranches(run: Run, branches: readonly RunBranch[]): Run {
 
 function digestsOf(branch: Branch, tip: Moment, maxDigests: number): readonly TraceDigest[] {
   const before = branch.digests.filter((d) => d.event < tip.event);
-  // Stay within `MAX_DIGEST_GAP`, allowing for the tip being up to one more interval after the last digest.
-  const distance = before.length < 2 ? MAX_DIGEST_GAP : before[1]!.event - before[0]!.event;
-  const every = Math.max(1, Math.min(Math.ceil(before.length / maxDigests), Math.floor(MAX_DIGEST_GAP / distance) - 1));
+  // Stay within `MAX_EVENTS_BETWEEN_DIGESTS`, allowing for the tip being up to one more interval after the last digest.
+  const distance = before.length < 2 ? MAX_EVENTS_BETWEEN_DIGESTS : before[1]!.event - before[0]!.event;
+  const every = Math.max(1, Math.min(Math.ceil(before.length / maxDigests), Math.floor(MAX_EVENTS_BETWEEN_DIGESTS / distance) - 1));
   const retained = before.filter((_, i) => (i + 1) % every === 0);
   return tip.event === 0 || tip.event === branch.forkEvent ? retained : [...retained, { event: tip.event, digest: tip.world.digest() }];
 }

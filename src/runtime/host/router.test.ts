@@ -1,30 +1,30 @@
 // Tests runs of the latest frozen engine in a release whose current engine behaves differently.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
-import { FROZEN_VERSIONS } from '../engines/load.ts';
+import { FROZEN_ENGINE_VERSIONS } from '../engines/load.ts';
 import { KEYFRAME_SAVE_INTERVAL } from '../../core/history/keyframes.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import { importWithFutureEngine } from './future-engine-testing.ts';
-import { TestDevice, TEST_SCENARIO, type TestPage } from './testing.ts';
+import { importWithMockNextEngine } from './future-engine-testing.ts';
+import { FakeBrowserStorage, TEST_SCENARIO, type HostTestPage } from './testing.ts';
 
-const FROZEN = FROZEN_VERSIONS.at(-1)!;
+const FROZEN = FROZEN_ENGINE_VERSIONS.at(-1)!;
 const trace = readFileSync(new URL(`../../../tools/released/engine-${FROZEN}/world-leader-dies.synod`, import.meta.url), 'utf8');
 const digestsIn = (text: string): string[] => [...text.matchAll(/"digest":"(\w+)"/g)].map((m) => m[1]!);
 const versionIn = (text: string): number => Number(/"version":(\d+)/.exec(text)![1]);
 const engineIn = (text: string): number => Number(/"engine":(\d+)/.exec(text)![1]);
 
 const load = async () => ({
-  Page: (await import('./testing.ts')).TestPage,
+  Page: (await import('./testing.ts')).HostTestPage,
   makeRouter: (await import('./router.ts')).makeEngineRouter,
   rescued: (await import('../../features/runs/job/rescue-run.ts')).recoverRunAsTrace,
 });
 // If the current engine is the same as the latest frozen one, simulate a future release.
 const isFrozen = FROZEN === ENGINE_VERSION;
-const later = await (isFrozen ? importWithFutureEngine(load) : load());
+const later = await (isFrozen ? importWithMockNextEngine(load) : load());
 const ENGINE = isFrozen ? ENGINE_VERSION + 1 : ENGINE_VERSION;
 
-const openLater = (device = new TestDevice(), start = {}): Promise<TestPage> =>
-  later.Page.open(device, start, later.makeRouter) as unknown as Promise<TestPage>;
+const openLater = (device = new FakeBrowserStorage(), start = {}): Promise<HostTestPage> =>
+  later.Page.open(device, start, later.makeRouter) as unknown as Promise<HostTestPage>;
 
 it.each([
   ['today’s engine', TEST_SCENARIO],
@@ -172,7 +172,7 @@ describe('a legacy engine run', () => {
   });
 
   it('rejects requests that its engine does not support', async () => {
-    const page = await openLater(new TestDevice(), {
+    const page = await openLater(new FakeBrowserStorage(), {
       fallback: { title: '', scenario: TEST_SCENARIO, trace: { name: 'a', text: trace, event: null } },
     });
     expect(engineIn((await page.request('save')).text)).toBe(FROZEN);

@@ -1,19 +1,19 @@
 // Implements the host interface and routes each run to a host of the engine it needs. One host at a time owns the run and the store. To
 // open a run of another engine, a second host starts alongside the first and takes over once the run has opened.
 import type { SimulatorEngine, EngineHost, ChunkedTask } from '../engines/engine.ts';
-import { conditionForEngine3 } from '../engines/legacy-scenario.ts';
+import { rewriteConditionForEngine3 } from '../engines/legacy-scenario.ts';
 import { detectTraceEngine } from '../engines/trace-engine.ts';
 import { resolveEngineVersion, loadEngine } from '../engines/load.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import { checkRequest } from './check-request.ts';
+import { validateEngineRequest } from './check-request.ts';
 import { upgradeLegacyMessage } from './legacy-messages.ts';
 import { unwrapOrReject } from './handler-context.ts';
 import { requestHandlers } from './handlers.ts';
 import { withDeferredReplies } from './deferred-replies.ts';
-import { makeHost, type HostDeps } from './host.ts';
-import { chooseEngineForPage, planOpenRequest, type OpenRunPlan } from './plan-opening.ts';
+import { makeHost, type EngineHostDeps } from './host.ts';
+import { chooseEngineForPage, chooseEngineForOpenRequest, type OpenRunPlan } from './plan-opening.ts';
 import type { EngineWorkerMessage, EngineReplies, EngineRequest, EngineRequestMessage as Message } from './protocol.ts';
-import { HostLibrary } from './host-library.ts';
+import { EngineHostRunLibrary } from './host-library.ts';
 import { migrateTrace, type MigrationResult } from '../traces/migrate.ts';
 
 type Start = Extract<EngineRequest, { type: 'start' }>;
@@ -31,13 +31,13 @@ const PROGRESS_INTERVAL_MS = 100;
 /** Placeholder run for an engine host that is about to open another run. It is never displayed. */
 const BLANK = { title: 'Blank', scenario: 'title Blank\ncluster n1 n2 n3 clients=0\n' };
 
-export function makeEngineRouter(deps: HostDeps): EngineHost {
+export function makeEngineRouter(deps: EngineHostDeps): EngineHost {
   const router = new EngineRouter(deps);
   return { receive: (message) => router.receive(message) };
 }
 
 class EngineRouter {
-  private readonly deps: HostDeps;
+  private readonly deps: EngineHostDeps;
   private current: HostConnection | null = null;
   private home = '';
   /** Messages buffered while the router handles a request, such as switching to another engine version. */
@@ -45,7 +45,7 @@ class EngineRouter {
   /** Latest log viewport and playback speed requests, resent when another engine host takes over. */
   private readonly viewRequests = new Map<'view' | 'speed', EngineRequest>();
 
-  constructor(deps: HostDeps) {
+  constructor(deps: EngineHostDeps) {
     this.deps = deps;
   }
 
@@ -76,8 +76,8 @@ class EngineRouter {
 
   /** Rewrites the condition in canonical syntax before forwarding it, because engine 3 could misread newer syntax. */
   private forwardCondition(message: Extract<Message, { type: 'run-until' | 'holds' }>, connection: HostConnection): void {
-    const checked = checkRequest(message);
-    const condition = checked.ok ? conditionForEngine3(message.condition) : checked;
+    const checked = validateEngineRequest(message);
+    const condition = checked.ok ? rewriteConditionForEngine3(message.condition) : checked;
     if (condition.ok) connection.host.receive({ ...message, condition: condition.value });
     else this.reject(message, condition.error);
   }
@@ -130,14 +130,14 @@ class EngineRouter {
   }
 
   private async choose(message: Extract<Message, { type: 'choose-engine' }>): Promise<void> {
-    unwrapOrReject(checkRequest(message));
+    unwrapOrReject(validateEngineRequest(message));
     this.deps.post({ type: 'reply', id: message.id, ok: true, value: await chooseEngineForPage(message.scenarios) });
   }
 
   private async plan(request: Message): Promise<OpenRunPlan> {
     if (request.type === 'open-trace' || request.type === 'open-scenario') {
-      unwrapOrReject(checkRequest(request));
-      return planOpenRequest(request);
+      unwrapOrReject(validateEngineRequest(request));
+      return chooseEngineForOpenRequest(request);
     }
     const runEngine = 'run' in request ? await this.storedRunEngine(request.run) : null;
     return { engine: resolveEngineVersion(runEngine ?? ENGINE_VERSION), request };
@@ -209,7 +209,7 @@ class EngineRouter {
 
   private async connect(version: number, startsBlank: boolean): Promise<HostConnection> {
     const hosting = version === ENGINE_VERSION ? CURRENT_ENGINE : await loadFrozenHostFactory(version);
-    return new HostConnection(version, hosting, this.deps, new HostLibrary(version, startsBlank));
+    return new HostConnection(version, hosting, this.deps, new EngineHostRunLibrary(version, startsBlank));
   }
 }
 
@@ -222,7 +222,7 @@ async function loadFrozenHostFactory(version: number): Promise<HostFactory> {
 class HostConnection {
   readonly version: number;
   readonly host: EngineHost;
-  readonly shelf: HostLibrary;
+  readonly shelf: EngineHostRunLibrary;
   isActive = false;
   private readonly hosting: HostFactory;
   private readonly post: (message: EngineWorkerMessage) => void;
@@ -230,7 +230,7 @@ class HostConnection {
   private readonly pendingRequests = new Map<number, (reply: Reply) => void>();
   private lastId = 0;
 
-  constructor(version: number, hosting: HostFactory, deps: HostDeps, shelf: HostLibrary) {
+  constructor(version: number, hosting: HostFactory, deps: EngineHostDeps, shelf: EngineHostRunLibrary) {
     this.shelf = shelf;
     this.version = version;
     this.hosting = hosting;

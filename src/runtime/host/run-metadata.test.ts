@@ -1,21 +1,21 @@
 // Tests run metadata (title, author, notes and bookmarks): persistence, branching, trace files and limits.
 import { describe, expect, it } from 'vitest';
 import type { Bookmark } from '../../core/history/run-annotations.ts';
-import { testConfig, TestDevice, TestPage, PAINT_WAIT_MS } from './testing.ts';
+import { testConfig, FakeBrowserStorage, HostTestPage, PAINT_WAIT_MS } from './testing.ts';
 
 const ABOUT = { title: 'Why n1 waits', author: 'Ada Lovelace', notes: 'For the second hour.\n\tAsk before you step.' };
-const at = (page: TestPage, event: number, title = 'Look', text = 'What does n2 know?'): Bookmark => ({
+const at = (page: HostTestPage, event: number, title = 'Look', text = 'What does n2 know?'): Bookmark => ({
   branch: page.run.branches.find((b) => b.current)!.id,
   event,
   title,
   text,
 });
-const put = (page: TestPage, bookmark: Bookmark): Promise<Bookmark> => page.request('put-bookmark', { bookmark });
+const put = (page: HostTestPage, bookmark: Bookmark): Promise<Bookmark> => page.request('put-bookmark', { bookmark });
 const crash = (node: number) => ({ input: { kind: 'crash' as const, node } });
 
 /** Opens a page whose run has been played and has metadata and two bookmarks. */
-async function openAnnotatedRun(device = new TestDevice()): Promise<TestPage> {
-  const page = await TestPage.open(device);
+async function openAnnotatedRun(device = new FakeBrowserStorage()): Promise<HostTestPage> {
+  const page = await HostTestPage.open(device);
   await page.request('play', { speed: 1 });
   await page.advance(900);
   await page.request('pause');
@@ -24,11 +24,17 @@ async function openAnnotatedRun(device = new TestDevice()): Promise<TestPage> {
   await put(page, at(page, page.run.tipEvent, 'The end', ''));
   return page;
 }
-const metadataOf = ({ run: { title, author, notes, bookmarks, branches } }: TestPage) => ({ title, author, notes, bookmarks, branches });
+const metadataOf = ({ run: { title, author, notes, bookmarks, branches } }: HostTestPage) => ({
+  title,
+  author,
+  notes,
+  bookmarks,
+  branches,
+});
 
 describe('run metadata', () => {
   it('reports each bookmark with its time without pausing playback', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('play', { speed: 1 });
     await page.advance(900);
     await put(page, at(page, 120));
@@ -41,13 +47,13 @@ describe('run metadata', () => {
     const page = await openAnnotatedRun();
     const before = metadataOf(page);
     page.kill();
-    const reopened = await TestPage.open(page.device);
+    const reopened = await HostTestPage.open(page.device);
     expect([metadataOf(reopened), reopened.notices]).toEqual([before, []]);
     reopened.kill();
     page.device.tables.meta.clear();
     page.device.tables.journal.clear();
     page.device.tables.rows.length = 0;
-    const rebuilt = await TestPage.open(page.device);
+    const rebuilt = await HostTestPage.open(page.device);
     expect([metadataOf(rebuilt), rebuilt.notices]).toEqual([before, ['storage-rebuilt']]);
     expect(page.device.marker.marked?.title).toBe(ABOUT.title);
   });
@@ -57,10 +63,10 @@ describe('run metadata', () => {
     const before = metadataOf(page);
     page.kill();
     page.device.tables.meta.delete('about');
-    const reopened = await TestPage.open(page.device);
+    const reopened = await HostTestPage.open(page.device);
     expect([metadataOf(reopened), reopened.notices]).toEqual([before, ['storage-about-mended']]);
     reopened.kill();
-    expect((await TestPage.open(page.device)).notices).toEqual([]);
+    expect((await HostTestPage.open(page.device)).notices).toEqual([]);
   });
 
   it('survives forks and undo, with one bookmark per event shared between branches', async () => {
@@ -97,7 +103,7 @@ describe('run metadata', () => {
   });
 
   it('moves a bookmark beyond the last matching digest into the notes', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     await page.request('play', { speed: 1 });
     await page.advance(4500);
     await page.request('pause');
@@ -140,7 +146,7 @@ describe('run metadata', () => {
   it('cannot be changed while the run is open in another tab', async () => {
     const page = await openAnnotatedRun();
     page.device.ownsRun = false;
-    const other = await TestPage.open(page.device);
+    const other = await HostTestPage.open(page.device);
     expect(other.run.bookmarks.length).toBe(2);
     await expect(other.request('about', ABOUT)).rejects.toThrow('open in another tab');
     await expect(put(other, at(other, 5))).rejects.toThrow('open in another tab');

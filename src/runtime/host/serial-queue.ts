@@ -1,13 +1,13 @@
 // Serializes tasks that change the run or need a consistent view of it. Also splits long work into time slices so that messages are still
 // received. Requests may be queued, but paint acknowledgments never are.
-import type { HostDeps } from './host.ts';
+import type { EngineHostDeps } from './host.ts';
 
 /** Maximum time to block the thread before yielding to the event loop. */
 const TIME_SLICE_MS = 6;
 /** Events executed between clock reads. In a browser, a read costs a significant fraction of an event. */
 export const EVENTS_PER_CLOCK_READ = 16;
 
-export type Clock = Pick<HostDeps, 'now' | 'sleep'>;
+export type Clock = Pick<EngineHostDeps, 'now' | 'sleep'>;
 
 export class SerialQueue {
   private last: Promise<unknown> = Promise.resolve();

@@ -1,16 +1,16 @@
 // Tests that a serialized state continues like the original, and detects format changes.
 import { describe, expect, it } from 'vitest';
-import { listObjectShapes } from '../../base/graph-serializer.ts';
-import { openScenario } from '../../core/scenario/open-scenario.ts';
+import { listSerializedShapes } from '../../base/graph-serializer.ts';
+import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
-import { deserializeMoment, SNAPSHOT_VERSION, serializeMoment } from '../../core/history/snapshot.ts';
+import { deserializeSimState, SNAPSHOT_VERSION, serializeSimState } from '../../core/history/snapshot.ts';
 import { Timeline } from '../../core/history/timeline.ts';
 import { CONFIG_FIELD_NAMES } from '../../core/sim/fields.ts';
 
 const EVENTS = 1_000;
 
 function runScenario(text: string): Timeline {
-  const opened = openScenario(text);
+  const opened = loadAndSetUpScenario(text);
   if (!opened.ok) throw new Error(opened.error);
   const t = new Timeline(opened.value.header, opened.value.journal);
   while (t.tipEvent < EVENTS && t.forward() !== null);
@@ -23,9 +23,9 @@ describe('a serialized state', () => {
   it('continues like the original in every built-in scenario', () => {
     for (const { id, text } of BUILT_IN_SCENARIOS) {
       const { live, current } = runScenario(text);
-      const written = serializeMoment(live);
-      for (const shape of listObjectShapes(written)) shapes.add(shape.replace(CONFIG_FIELD_NAMES.join(' '), '(settings)'));
-      const again = deserializeMoment(written);
+      const written = serializeSimState(live);
+      for (const shape of listSerializedShapes(written)) shapes.add(shape.replace(CONFIG_FIELD_NAMES.join(' '), '(settings)'));
+      const again = deserializeSimState(written);
       const original = live.clone();
       for (let i = 0; i < 200 && original.step(current.journal) !== null; i++) again.step(current.journal);
       expect([id, again.event, again.world.digest()]).toEqual([id, original.event, original.world.digest()]);

@@ -4,14 +4,14 @@ import type { EventNumber } from '../../base/units.ts';
 import { toMessageFrame } from '../../core/view/project-flight.ts';
 import { queueQuery } from './handler-context.ts';
 import type { RequestHandler } from './host.ts';
-import { RejectedError } from './rejected-error.ts';
+import { UserFacingError } from './rejected-error.ts';
 import { collectSpaceTimeData } from './space-time.ts';
 
 /** Maximum events searched, after a message is sent, for its delivery or loss. */
 const MAX_DELIVERY_SEARCH = 20_000;
 
 /** Returns the diagram data for a time range, or null if a newer request superseded this one. */
-export const handleSpaceTime: RequestHandler<'space-time'> = async (context, request) => {
+export const handleSpaceTimeQuery: RequestHandler<'space-time'> = async (context, request) => {
   const generation = ++context.spaceTimeGeneration;
   const job = await queueQuery(context, ({ timeline }) => ({
     branch: timeline.current.id,
@@ -29,11 +29,11 @@ export const handleSpaceTime: RequestHandler<'space-time'> = async (context, req
 
 export const handleMessageDetail: RequestHandler<'past-flight'> = (context, { flight, sentBy }) =>
   queueQuery(context, ({ timeline: t }) => {
-    if (sentBy >= t.tipEvent) throw new RejectedError(`There is no event ${sentBy} in this branch; expected one below ${t.tipEvent}.`);
+    if (sentBy >= t.tipEvent) throw new UserFacingError(`There is no event ${sentBy} in this branch; expected one below ${t.tipEvent}.`);
     const moment = t.momentAt(sentBy);
     const { journal } = t.current;
     const found = moment.step(journal)!.sent.find((f) => f.id === flight);
-    if (found === undefined) throw new RejectedError(`Event ${sentBy} does not send message ${flight}.`);
+    if (found === undefined) throw new UserFacingError(`Event ${sentBy} does not send message ${flight}.`);
     const sent = toMessageFrame(moment.world, found);
     let ended: { readonly event: EventNumber; readonly at: number; readonly lost: boolean } | null = null;
     for (let n = 0; n < MAX_DELIVERY_SEARCH && ended === null && moment.event < t.tipEvent; n++) {

@@ -1,9 +1,9 @@
 // Tests the requests for space-time diagram data and for the details of a past message.
 import { describe, expect, it } from 'vitest';
-import { TestPage, PAINT_WAIT_MS } from './testing.ts';
+import { HostTestPage, PAINT_WAIT_MS } from './testing.ts';
 
-async function openPlayedPage(): Promise<TestPage> {
-  const page = await TestPage.open();
+async function openPlayedPage(): Promise<HostTestPage> {
+  const page = await HostTestPage.open();
   await page.request('play', { speed: 1 });
   await page.advance(600);
   await page.request('pause');

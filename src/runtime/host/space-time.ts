@@ -3,7 +3,7 @@
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
-import type { JournalEntry } from '../../core/sim/inputs.ts';
+import type { InputJournalEntry } from '../../core/sim/inputs.ts';
 import { SpaceTimeCollector } from '../../core/view/space-time/collect.ts';
 import type { SpaceTimeData } from '../../core/view/space-time/model.ts';
 
@@ -33,7 +33,7 @@ export function collectSpaceTimeData(t: Timeline, query: SpaceTimeQuery): Genera
 
 function* collect(
   moment: Moment,
-  journal: readonly JournalEntry[],
+  journal: readonly InputJournalEntry[],
   tip: EventNumber,
   { to, about, heartbeats }: SpaceTimeQuery,
   earlier: boolean,

@@ -8,20 +8,20 @@ import type { Timeline } from '../../core/history/timeline.ts';
 import type { KeyframeStore } from '../storage/keyframe-store.ts';
 import type { OpenedStore, OpenStoreOptions, StoreReplayFunction, StoreReplayResult } from '../storage/store.ts';
 import type { HandlerContext, RequestHandler } from './host.ts';
-import { LiveRun, makeTimelineOptions, RunObserver, type ObservedTimeline } from './live-run.ts';
-import { durableRows } from './disk-mirror.ts';
+import { LiveRun, makeTimelineOptions, RunObserver, type TimelineWithObserver } from './live-run.ts';
+import { durableDiskRows } from './disk-mirror.ts';
 import {
   timelineFromScenario,
   timelineFromTrace,
-  installNewRun,
+  storeAndActivateRun,
   setActiveRun,
-  baseStoreOptions,
-  type NewTimeline,
+  commonRunStoreOptions,
+  type TimelineToOpen,
 } from './open-handlers.ts';
 import type { FallbackRun, LastViewedPosition } from './protocol.ts';
-import { RunRecorder } from './recorder.ts';
+import { RunPersister } from './recorder.ts';
 
-export const handleStart: RequestHandler<'start'> = (
+export const handleEngineStart: RequestHandler<'start'> = (
   context,
   { fallback, powerFailure, home = '', wanted = null, fresh = false, left, take, look, shown = null },
 ) =>
@@ -36,7 +36,7 @@ export const handleStart: RequestHandler<'start'> = (
       fresh ? library.create(options) : library.open(wanted, { ...options, ...tabOptions }),
     );
     if (opened.found.kind === 'run' && executed !== null) resumeStoredRun(context, executed, opened, powerFailure, shown);
-    else await installNewRun(context, await openFallback(context, fallback), opened);
+    else await storeAndActivateRun(context, await openFallback(context, fallback), opened);
     for (const notice of opened.found.notices) context.sender.notice(notice);
     return null;
   });
@@ -45,20 +45,20 @@ export const handleStart: RequestHandler<'start'> = (
 export async function openAndReplay<T extends OpenedStore>(
   context: HandlerContext,
   open: (options: OpenStoreOptions) => Promise<T>,
-): Promise<{ readonly opened: T; readonly executed: ObservedTimeline | null }> {
-  let executed: ObservedTimeline | null = null;
+): Promise<{ readonly opened: T; readonly executed: TimelineWithObserver | null }> {
+  let executed: TimelineWithObserver | null = null;
   const replay: StoreReplayFunction = async (run, branch, event, past) => {
     const restored = await restoreFromKeyframes(context, run, branch, event, past);
     if ('why' in restored) return { ok: false, why: restored.why };
     executed = restored;
     return disksOf(restored.timeline);
   };
-  const opened = await open({ ...baseStoreOptions(context), replay });
+  const opened = await open({ ...commonRunStoreOptions(context), replay });
   return { opened, executed };
 }
 
 // Opens the run to use when none is stored. If its trace is invalid, notifies the user and opens its scenario.
-async function openFallback(context: HandlerContext, { title, scenario, trace }: FallbackRun): Promise<NewTimeline> {
+async function openFallback(context: HandlerContext, { title, scenario, trace }: FallbackRun): Promise<TimelineToOpen> {
   if (trace === undefined) return timelineFromScenario(context, title, scenario);
   const { name, text, event } = trace;
   const opened = await timelineFromTrace(context, name, text);
@@ -93,7 +93,7 @@ async function restoreRun(
   branch: number,
   event: number,
   past: KeyframeStore,
-): Promise<ObservedTimeline | { readonly why: string }> {
+): Promise<TimelineWithObserver | { readonly why: string }> {
   const watch = new RunObserver();
   watch.past = past;
   const branches = run.branches.map((b) => (b.id === branch ? { ...b, tip: event } : b));
@@ -114,18 +114,18 @@ async function restoreRun(
 const disksOf = (t: Timeline): StoreReplayResult => ({
   ok: true,
   cut: { branch: t.current.id, event: t.live.event, at: t.live.at },
-  disks: durableRows(t.live.world),
+  disks: durableDiskRows(t.live.world),
 });
 
 /** Continues a stored run. `shown` is the position that the page displayed when it was closed. */
 export function resumeStoredRun(
   context: HandlerContext,
-  { timeline, watch }: ObservedTimeline,
+  { timeline, watch }: TimelineWithObserver,
   opened: OpenedStore & { readonly id: string },
   powerFailure: boolean,
   shown: LastViewedPosition | null,
 ): void {
-  const recorder = new RunRecorder(opened.store, (notice) => context.sender.notice(notice), opened.id);
+  const recorder = new RunPersister(opened.store, (notice) => context.sender.notice(notice), opened.id);
   const run = new LiveRun(timeline, watch, recorder);
   recorder.resume(timeline, opened.found.kind === 'run' ? opened.found.run.session : '');
   // Apply any input that was persisted but not yet executed.

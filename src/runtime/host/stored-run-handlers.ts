@@ -7,10 +7,10 @@ import type { OpenedStore } from '../storage/store.ts';
 import type { HandlerContext, RequestHandler } from './host.ts';
 import { openAndReplay, resumeStoredRun } from './start-handler.ts';
 import { updateRunListEntry, timelineToTraceFile } from './open-handlers.ts';
-import { RejectedError } from './rejected-error.ts';
+import { UserFacingError } from './rejected-error.ts';
 
 const libraryOf = (context: HandlerContext): RunLibrary => {
-  if (context.library === null) throw new RejectedError('No run is open yet.');
+  if (context.library === null) throw new UserFacingError('No run is open yet.');
   return context.library;
 };
 
@@ -27,7 +27,7 @@ export const handleOpenRun: RequestHandler<'open-run'> = (context, { run: runId 
     const { opened, executed } = await openAndReplay(context, (options) => libraryOf(context).open(runId, options));
     if (opened.id !== runId || opened.found.kind !== 'run' || executed === null) {
       await opened.store.close();
-      throw new RejectedError('That run is not there any more.');
+      throw new UserFacingError('That run is not there any more.');
     }
     await updateRunListEntry(context);
     resumeStoredRun(context, executed, opened, false, null);
@@ -38,7 +38,7 @@ export const handleOpenRun: RequestHandler<'open-run'> = (context, { run: runId 
 
 /** Always rejects: the router migrates legacy runs before the request reaches this host. */
 export const handleMigrateRun: RequestHandler<'move-run'> = () => {
-  throw new RejectedError('This run goes by today’s engine already.');
+  throw new UserFacingError('This run goes by today’s engine already.');
 };
 
 export const handleRenameRun: RequestHandler<'rename-run'> = (context, { run: id, title }) =>
@@ -66,8 +66,8 @@ async function withStoredRun<T>(
 ): Promise<T> {
   const { opened, executed } = await openAndReplay(context, (options) => libraryOf(context).open(id, options));
   try {
-    if (opened.id !== id || opened.found.kind !== 'run' || executed === null) throw new RejectedError('That run is not there any more.');
-    if (opened.store.readOnly) throw new RejectedError('That run is open in another tab.');
+    if (opened.id !== id || opened.found.kind !== 'run' || executed === null) throw new UserFacingError('That run is not there any more.');
+    if (opened.store.readOnly) throw new UserFacingError('That run is open in another tab.');
     return await task({ opened, run: opened.found.run, timeline: executed.timeline });
   } finally {
     await opened.store.close();
@@ -76,10 +76,10 @@ async function withStoredRun<T>(
 
 export const handleRemoveRun: RequestHandler<'remove-run'> = (context, { run: id }) =>
   context.queue.run(async () => {
-    if (context.run?.recorder.id === id) throw new RejectedError('The run that is open cannot be deleted; open another one first.');
+    if (context.run?.recorder.id === id) throw new UserFacingError('The run that is open cannot be deleted; open another one first.');
     // A run whose store does not open can still be deleted.
     const inUse = libraryOf(context).isInUse(id);
-    if (await inUse.catch(() => false)) throw new RejectedError('That run is open in another tab.');
+    if (await inUse.catch(() => false)) throw new UserFacingError('That run is open in another tab.');
     await libraryOf(context).remove(id);
     return null;
   });

@@ -4,24 +4,25 @@ import { readFileSync } from 'node:fs';
 import { IDBFactory } from 'fake-indexeddb';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
-import { openBrowserLibrary } from '../storage/browser.ts';
+import { openBrowserRunLibrary } from '../storage/browser.ts';
 import { exportRuns, importRuns } from '../storage/run-backup.ts';
 import { putRawRecord } from '../storage/testing/tampering.ts';
 import { makeEngineRouter } from './router.ts';
-import { testConfig, TestDevice, TestPage } from './testing.ts';
+import { testConfig, FakeBrowserStorage, HostTestPage } from './testing.ts';
 
 const CALM = BUILT_IN_SCENARIOS.find((w) => w.id === 'calm')!;
 const WORLD = { title: CALM.title, scenario: CALM.text };
 const released = (path: string): string => readFileSync(new URL(`../../../tools/released/${path}.synod`, import.meta.url), 'utf8');
 
-const openTab = (): Promise<TestPage> =>
-  TestPage.open(new TestDevice(), { home: '/', fresh: true, fallback: WORLD }, (deps) =>
-    makeEngineRouter({ ...deps, openLibrary: openBrowserLibrary }),
+const openTab = (): Promise<HostTestPage> =>
+  HostTestPage.open(new FakeBrowserStorage(), { home: '/', fresh: true, fallback: WORLD }, (deps) =>
+    makeEngineRouter({ ...deps, openLibrary: openBrowserRunLibrary }),
   );
-const crash = (page: TestPage, node = 1): Promise<unknown> => page.request('input', { input: { kind: 'crash', node } });
-const write = (page: TestPage, annotations: object): Promise<unknown> =>
+const crash = (page: HostTestPage, node = 1): Promise<unknown> => page.request('input', { input: { kind: 'crash', node } });
+const write = (page: HostTestPage, annotations: object): Promise<unknown> =>
   page.request('about', { title: page.run.title, author: '', notes: '', ...annotations });
-const backUp = async (): Promise<unknown[]> => JSON.parse(JSON.stringify((await exportRuns(openBrowserLibrary('/'))).records)) as unknown[];
+const backUp = async (): Promise<unknown[]> =>
+  JSON.parse(JSON.stringify((await exportRuns(openBrowserRunLibrary('/'))).records)) as unknown[];
 
 /** Returns the IDs of the runs that remain after ten more scenarios are opened. */
 async function triggerEviction(): Promise<readonly string[]> {
@@ -39,7 +40,7 @@ afterEach(() => void vi.unstubAllGlobals());
 
 describe('eviction', () => {
   it('deletes only unchanged built-in scenarios, regardless of the run list entry', async () => {
-    const changes: Record<string, (page: TestPage) => Promise<unknown>> = {
+    const changes: Record<string, (page: HostTestPage) => Promise<unknown>> = {
       watched: (page) => page.request('step', { unit: 'commit', direction: 1 }),
       'scripted world': (page) =>
         page.request('open-scenario', { title: BUILT_IN_SCENARIOS[0]!.title, scenario: BUILT_IN_SCENARIOS[0]!.text }),
@@ -60,12 +61,12 @@ describe('eviction', () => {
       const page = await openTab();
       await change(page);
       ids.set(name, page.run.id);
-      await openBrowserLibrary('/').note(page.run.id, { title: CALM.title, events: 0, at: 0, bytes: 0, touched: false });
+      await openBrowserRunLibrary('/').note(page.run.id, { title: CALM.title, events: 0, at: 0, bytes: 0, touched: false });
     }
     const left = await triggerEviction();
     expect([...ids].filter(([, id]) => !left.includes(id)).map(([name]) => name)).toEqual(['watched', 'scripted world']);
     expect(left).toHaveLength(ids.size - 2 + 9);
-    expect((await openBrowserLibrary('/').all()).map((run) => run.title)).toContain('KEEP for exam');
+    expect((await openBrowserRunLibrary('/').all()).map((run) => run.title)).toContain('KEEP for exam');
   });
 
   it('neither evicts nor deletes a run that is open in another tab', async () => {
@@ -92,7 +93,7 @@ describe('a backup of runs', () => {
     const [trace, records] = [await page.request('save'), await backUp()];
 
     globalThis.indexedDB = new IDBFactory();
-    expect(await importRuns(openBrowserLibrary('/'), records)).toEqual({ added: 2, problems: [] });
+    expect(await importRuns(openBrowserRunLibrary('/'), records)).toEqual({ added: 2, problems: [] });
     expect(await backUp()).toEqual(records);
     for (let visit = 0; visit < 2; visit++) {
       const other = await openTab();
@@ -100,11 +101,11 @@ describe('a backup of runs', () => {
       expect(await other.request('save')).toEqual(trace);
       expect((await other.request('digest')).disksMatchStore).toBe(true);
     }
-    expect(await importRuns(openBrowserLibrary('/'), records)).toEqual({ added: 0, problems: [] });
+    expect(await importRuns(openBrowserRunLibrary('/'), records)).toEqual({ added: 0, problems: [] });
   });
 
   it('skips a run that was continued, and adds one copy of a run that was rewritten', async () => {
-    const library = openBrowserLibrary('/');
+    const library = openBrowserRunLibrary('/');
     const page = await openTab();
     await write(page, { title: 'Exam', notes: 'first' });
     const records = await backUp();
@@ -119,12 +120,12 @@ describe('a backup of runs', () => {
   it('names each run that it cannot read or restore, and handles the others', async () => {
     await openTab();
     await putRawRecord({ name: (await openTab()).run.id, table: 'meta', key: 'header' });
-    const { records, problems } = await exportRuns(openBrowserLibrary('/'));
+    const { records, problems } = await exportRuns(openBrowserRunLibrary('/'));
     expect(problems).toEqual([`“${CALM.title}”: The stored run is damaged.`]);
-    expect(await importRuns(openBrowserLibrary('/moved/'), [{ head: { engine: 999 } }, null, ...records])).toEqual({
+    expect(await importRuns(openBrowserRunLibrary('/moved/'), [{ head: { engine: 999 } }, null, ...records])).toEqual({
       added: 1,
       problems: ['Run 1: The run needs a newer version of Synod.', expect.stringContaining('Run 2: ')],
     });
-    expect((await openBrowserLibrary('/moved/').all())[0]!.id).toContain('moved');
+    expect((await openBrowserRunLibrary('/moved/').all())[0]!.id).toContain('moved');
   });
 });

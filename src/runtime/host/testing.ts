@@ -5,10 +5,10 @@ import type { RunDatabase } from '../storage/run-database.ts';
 import { RunLibrary, makeMemoryRunList } from '../storage/library.ts';
 import { makeMemoryFiles } from '../storage/files.ts';
 import { makeMemoryDatabase, makeMemoryTables } from '../storage/memory-database.ts';
-import { makeMemoryKeyframeTable, makeMemoryRunMarker } from '../storage/testing/memory-fakes.ts';
+import { makeMemoryKeyframeTable, makeFakePresenceMarker } from '../storage/testing/memory-fakes.ts';
 import { openRunStore, type StoragePlatform } from '../storage/open-store.ts';
-import { readRunContent } from '../storage/run-content.ts';
-import { makeHost, type HostDeps } from './host.ts';
+import { readRunWithoutDisks } from '../storage/run-content.ts';
+import { makeHost, type EngineHostDeps } from './host.ts';
 import type { EngineWorkerMessage, EngineReplies, EngineRequest } from './protocol.ts';
 
 type Kind = EngineRequest['type'];
@@ -20,15 +20,15 @@ const FRAME_MS = 16;
 export const PAINT_WAIT_MS = 2 * FRAME_MS + 1;
 
 /** In-memory browser storage that survives killing the engine. */
-export class TestDevice {
+export class FakeBrowserStorage {
   /** Storage for each run after the first, by run ID. */
-  readonly others = new Map<string, TestDevice>();
+  readonly others = new Map<string, FakeBrowserStorage>();
   readonly library = new RunLibrary({
     list: makeMemoryRunList(),
     stores: () => Promise.resolve([]),
     open: (id, options) => openRunStore(this.storeOf(id).platform(), options),
     engineOf: async (id) => Number(/"engine":(\d+)/.exec(this.storeOf(id).tables.meta.get('header')?.text ?? '')?.[1] ?? 0) || null,
-    read: (id) => readRunContent(makeMemoryDatabase(this.storeOf(id).tables), this.storeOf(id).files),
+    read: (id) => readRunWithoutDisks(makeMemoryDatabase(this.storeOf(id).tables), this.storeOf(id).files),
     write: () => Promise.reject(new Error('Test restores with the IndexedDB library.')),
     isInUse: () => Promise.resolve(!this.ownsRun),
     acceptsId: () => false,
@@ -40,20 +40,20 @@ export class TestDevice {
   private clock = 0;
   readonly tables = makeMemoryTables();
   readonly files = makeMemoryFiles();
-  readonly marker = makeMemoryRunMarker();
+  readonly marker = makeFakePresenceMarker();
   readonly moments = makeMemoryKeyframeTable();
   /** Wraps the database to count, fail or hang operations. */
   wrap: (durable: RunDatabase) => RunDatabase = (d) => d;
   ownsRun = true;
 
-  get latest(): TestDevice {
+  get latest(): FakeBrowserStorage {
     return [...this.others.values()].at(-1) ?? this;
   }
 
-  private storeOf(id: string): TestDevice {
+  private storeOf(id: string): FakeBrowserStorage {
     if (id === 'run 1') return this;
     let other = this.others.get(id);
-    if (other === undefined) this.others.set(id, (other = new TestDevice()));
+    if (other === undefined) this.others.set(id, (other = new FakeBrowserStorage()));
     other.wrap = this.wrap;
     other.ownsRun = this.ownsRun;
     return other;
@@ -90,9 +90,9 @@ interface Timer {
   readonly wake: () => void;
 }
 
-export class TestPage {
+export class HostTestPage {
   readonly messages: EngineWorkerMessage[] = [];
-  readonly device: TestDevice;
+  readonly device: FakeBrowserStorage;
   private readonly host: ReturnType<typeof makeHost>;
   private readonly replies = new Map<number, { resolve: (v: never) => void; reject: (e: Error) => void }>();
   private timers: Timer[] = [];
@@ -105,7 +105,7 @@ export class TestPage {
   msPerClockRead = 0;
 
   /** `make` creates the host or router under test. */
-  constructor(device = new TestDevice(), make: (deps: HostDeps) => ReturnType<typeof makeHost> = makeHost) {
+  constructor(device = new FakeBrowserStorage(), make: (deps: EngineHostDeps) => ReturnType<typeof makeHost> = makeHost) {
     this.device = device;
     this.host = make({
       openLibrary: () => device.library,
@@ -119,8 +119,8 @@ export class TestPage {
   }
 
   /** Creates a page and starts or resumes its run. */
-  static async open(device = new TestDevice(), start: Partial<Body<'start'>> = {}, make = makeHost): Promise<TestPage> {
-    const page = new TestPage(device, make);
+  static async open(device = new FakeBrowserStorage(), start: Partial<Body<'start'>> = {}, make = makeHost): Promise<HostTestPage> {
+    const page = new HostTestPage(device, make);
     await page.request('start', { fallback: { title: 'A cluster', scenario: TEST_SCENARIO }, powerFailure: false, ...start });
     return page;
   }

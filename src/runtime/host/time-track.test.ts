@@ -1,9 +1,9 @@
 // Tests that each leadership period shown on the timeline ends when its node stops leading.
 import { describe, expect, it } from 'vitest';
-import { TestPage } from './testing.ts';
+import { HostTestPage } from './testing.ts';
 
 async function leadersAfter(scenario: string): Promise<readonly string[]> {
-  const page = await TestPage.open();
+  const page = await HostTestPage.open();
   await page.request('open-scenario', { title: 'LeaderSpans', scenario: `title LeaderSpans\n${scenario}` });
   return page.run.leaderSpans.map((r) => `${r.ballot} ${r.to === null ? 'leads' : 'led'}`);
 }

@@ -8,7 +8,7 @@ import type { AnyEventRecord } from '../../core/sim/events.ts';
 import { nodeStateReaderOf } from '../../core/sim/reader.ts';
 import type { TimelineMarker } from '../../core/narration/described-event.ts';
 import { timelineMarkersOf } from '../../core/narration/timeline-markers.ts';
-import type { LeaderSpan, RunFrame } from './protocol.ts';
+import type { LeaderSpan, RunViewModel } from './protocol.ts';
 import type { NormalizedEventRecord, NodeEvent } from '../../core/sim/node-event.ts';
 
 const MAX_MARKS = 600;
@@ -36,14 +36,14 @@ interface OpenLeaderSpan extends LeaderSpan {
   readonly toEvent: EventNumber | null;
 }
 
-export interface BranchTimeTrack {
+export interface BranchTimelineMarkers {
   marks: TimelineMarker[];
   omitted: number;
   leaderSpans: OpenLeaderSpan[];
 }
 
-export class TimeTrackBuilder {
-  private readonly branches = new Map<number, BranchTimeTrack>();
+export class TimelineMarkerCollector {
+  private readonly branches = new Map<number, BranchTimelineMarkers>();
 
   onEvent(branch: Branch, event: AnyEventRecord, moment: Moment): void {
     const record = nodeStateReaderOf(moment.world).common(event);
@@ -73,17 +73,17 @@ export class TimeTrackBuilder {
   }
 
   /** Returns a branch's timeline markers and leadership periods, which can be persisted and passed to `restore`. */
-  of(branch: Branch): BranchTimeTrack {
+  of(branch: Branch): BranchTimelineMarkers {
     let track = this.branches.get(branch.id);
     if (track === undefined) this.branches.set(branch.id, (track = { marks: [], omitted: 0, leaderSpans: [] }));
     return track;
   }
 
-  restore(branch: Branch, track: BranchTimeTrack): void {
+  restore(branch: Branch, track: BranchTimelineMarkers): void {
     this.branches.set(branch.id, track);
   }
 
-  frameOf(branch: Branch): Pick<RunFrame, 'marks' | 'marksOmitted' | 'leaderSpans'> {
+  frameOf(branch: Branch): Pick<RunViewModel, 'marks' | 'marksOmitted' | 'leaderSpans'> {
     const { marks, omitted, leaderSpans } = this.of(branch);
     return { marks, marksOmitted: omitted, leaderSpans: leaderSpans.map(({ from, to, node, ballot }) => ({ from, to, node, ballot })) };
   }
@@ -112,7 +112,7 @@ function violationMark({ number, at, actor }: AnyEventRecord, moment: Moment): T
 }
 
 // Drops the older half of the markers of the least important kind.
-function dropMarkers(track: BranchTimeTrack): void {
+function dropMarkers(track: BranchTimelineMarkers): void {
   const kind = MARKER_PRIORITY.findLast((k) => track.marks.filter((m) => m.kind === k).length > 1) ?? 'lost';
   let toDrop = track.marks.filter((m) => m.kind === kind).length >> 1;
   const before = track.marks.length;
@@ -120,7 +120,7 @@ function dropMarkers(track: BranchTimeTrack): void {
   track.omitted += before - track.marks.length;
 }
 
-function updateLeaderSpans(track: BranchTimeTrack, record: NormalizedEventRecord): void {
+function updateLeaderSpans(track: BranchTimelineMarkers, record: NormalizedEventRecord): void {
   const { number, at, actor, notes, worldNotes } = record;
   for (const n of worldNotes) if (n.kind === 'crashed') endLeaderSpan(track, n.node, number, at);
   for (const n of notes) {
@@ -137,7 +137,7 @@ const endsLeadership = (n: NodeEvent): boolean =>
   (n.kind === 'stepped-down' && n.was === 'leader') || n.kind === 'abdicated' || (n.kind === 'membership' && n.stage === 'handed-over');
 
 // Ends the open leader span if it belongs to `node`. Node 0 matches any leader.
-function endLeaderSpan(track: BranchTimeTrack, node: NodeId, event: EventNumber, at: Micros): void {
+function endLeaderSpan(track: BranchTimelineMarkers, node: NodeId, event: EventNumber, at: Micros): void {
   const last = track.leaderSpans.at(-1);
   if (last === undefined || last.to !== null || (node !== 0 && last.node !== node)) return;
   track.leaderSpans[track.leaderSpans.length - 1] = { ...last, to: at, toEvent: event };

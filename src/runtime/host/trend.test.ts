@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { TestPage } from './testing.ts';
+import { HostTestPage } from './testing.ts';
 
-async function openActiveRun(): Promise<TestPage> {
-  const page = await TestPage.open();
+async function openActiveRun(): Promise<HostTestPage> {
+  const page = await HostTestPage.open();
   await page.request('run-until', { condition: 'acknowledged 20', speed: null });
   return page;
 }

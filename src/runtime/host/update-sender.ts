@@ -4,22 +4,22 @@ import type { Micros } from '../../base/units.ts';
 import { computeRecentMetrics } from '../../core/metrics/recent-metrics.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import type { Frame } from '../../core/view/frame.ts';
-import { projectFrame, type LogViewport } from '../../core/view/project-frame.ts';
-import { toBranchFrame } from './branch-frame.ts';
+import { buildViewFrame, type LogViewport } from '../../core/view/project-frame.ts';
+import { summarizeBranchForUi } from './branch-frame.ts';
 import type { LiveRun } from './live-run.ts';
 import type { Playhead } from './playhead.ts';
-import type { EngineWorkerMessage, Notice, RunLoadProgress, RunFrame } from './protocol.ts';
-import { describeCheckedEvent } from './describe-checked-event.ts';
-import type { HostDeps } from './host.ts';
+import type { EngineWorkerMessage, Notice, RunLoadProgress, RunViewModel } from './protocol.ts';
+import { describeEventWithViolation } from './describe-checked-event.ts';
+import type { EngineHostDeps } from './host.ts';
 
 /** Minimum interval between run updates during playback. */
 const RUN_UPDATE_INTERVAL_MS = 200;
 const INITIAL_DESCRIPTION = 'Nothing has happened yet.';
 
-export class UpdateSender {
+export class PageUpdateSender {
   /** The slots shown in the log grid. */
   view: LogViewport = { firstSlot: null, slots: 16 };
-  private readonly deps: HostDeps;
+  private readonly deps: EngineHostDeps;
   private readonly playhead: Playhead;
   private run: LiveRun | null = null;
   private frameDue = false;
@@ -32,7 +32,7 @@ export class UpdateSender {
   private runSentAt = Number.NEGATIVE_INFINITY;
   private openingSentAt = Number.NEGATIVE_INFINITY;
 
-  constructor(deps: HostDeps, playhead: Playhead) {
+  constructor(deps: EngineHostDeps, playhead: Playhead) {
     this.deps = deps;
     this.playhead = playhead;
   }
@@ -138,13 +138,13 @@ export function buildDisplayedFrame(t: Timeline, view: LogViewport): Frame {
     recent: computeRecentMetrics({ answers }, world.now),
     before: computeRecentMetrics({ answers: before }, changedAt),
   };
-  const sentence = record === null ? INITIAL_DESCRIPTION : describeCheckedEvent(record, shown).text;
-  return { ...projectFrame(world, view, shown.checks, sentence, { violation, counters }), nextAt: t.nextAt(), wentOn: shown.wentOn };
+  const sentence = record === null ? INITIAL_DESCRIPTION : describeEventWithViolation(record, shown).text;
+  return { ...buildViewFrame(world, view, shown.checks, sentence, { violation, counters }), nextAt: t.nextAt(), wentOn: shown.wentOn };
 }
 
 const clampToFrame = (frame: Frame, at: Micros): Micros => Math.max(frame.at, Math.min(at, frame.nextAt ?? at));
 
-function runFrame({ timeline: t, watch, recorder }: LiveRun): RunFrame {
+function runFrame({ timeline: t, watch, recorder }: LiveRun): RunViewModel {
   return {
     id: recorder.id,
     token: recorder.store.token,
@@ -155,7 +155,7 @@ function runFrame({ timeline: t, watch, recorder }: LiveRun): RunFrame {
     session: recorder.session,
     tipEvent: t.tipEvent,
     tipAt: t.live.at,
-    branches: [...t.branches.all()].map((b) => toBranchFrame(t, b)),
+    branches: [...t.branches.all()].map((b) => summarizeBranchForUi(t, b)),
     ...watch.track.frameOf(t.current),
     storage: recorder.state(),
     readOnly: recorder.readOnly,

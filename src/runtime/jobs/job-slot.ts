@@ -5,7 +5,7 @@ interface TaskSignals {
 }
 
 /** Holds a feature's current task, which is typically one `runJob` call with its preparation. A new task cancels the previous task. */
-export class JobSlot {
+export class LatestJobController {
   #cancel = new AbortController();
   #stop = new AbortController();
 

@@ -1,7 +1,7 @@
 // Tests the page side and the worker side of the job runner together, with test jobs in place of the registered jobs.
 import { afterEach, describe, expect, expectTypeOf, it, vi } from 'vitest';
 import { JOB_LOAD_ERROR, type Job, type JobContext, type JobInput, type JobProgress, type JobResult } from './job.ts';
-import { JobSlot } from './job-slot.ts';
+import { LatestJobController } from './job-slot.ts';
 import { JobWorker, runJob, setJobWorkerFactory } from './run-job.ts';
 import { FakeJobWorker, makeTestJobContext, serveJobsInProcess } from './testing.ts';
 
@@ -173,7 +173,7 @@ describe('a long-lived worker', () => {
 
 describe('a slot', () => {
   function makeSlot() {
-    const slot = new JobSlot();
+    const slot = new LatestJobController();
     const outcomes: (number | string)[] = [];
     const start = (): FakeJobWorker<'test'> => {
       const worker = installFakeWorker();

@@ -1,37 +1,37 @@
 // File format of the backup journal: append-only lines with checksums. A file starts with a base snapshot of the run, followed by one line
 // per commit that changed the journal or metadata. A torn last line is discarded and cannot corrupt earlier lines.
 import * as v from 'valibot';
-import { pickAnnotations, titleOnlyAnnotations, type RunAnnotations } from '../../core/history/run-annotations.ts';
-import type { JournalEntry } from '../../core/sim/inputs.ts';
+import { pickAnnotations, makeRunAnnotations, type RunAnnotations } from '../../core/history/run-annotations.ts';
+import type { InputJournalEntry } from '../../core/sim/inputs.ts';
 import { RUN_DATA_LIMITS } from '../../core/trace/value-schemas.ts';
 import { annotationsSchema, parseJsonWithSchema, journalEntrySchema } from '../../core/trace/schema.ts';
-import type { StorageCommit, CommitPoint, CommitCounts, StoredBranch, StoredRun } from './run-database.ts';
+import type { StorageCommit, StorageCommitPoint, StorageCommitCounts, StoredBranch, StoredRun } from './run-database.ts';
 import { storageChecksum } from './row-codec.ts';
 import {
   branchesSchema,
   commitPointSchema,
   commitCountsSchema,
-  storageSessionSchema,
+  storageSessionIdSchema,
   toStoredHeader,
   storedHeaderSchema,
   type StoredHeader,
 } from './store-layout.ts';
 
 /** The contents of the backup journal: the whole run except its disks, which replay can rebuild. Mutable; do not share. */
-export interface BackupContents {
+export interface BackupJournalContents {
   readonly head: StoredHeader;
   branches: readonly StoredBranch[];
   about: RunAnnotations;
-  readonly journal: Map<number, JournalEntry[]>;
+  readonly journal: Map<number, InputJournalEntry[]>;
   /** Storage commit counts and commit point recorded by the last line of the backup journal. */
-  progress: CommitCounts;
-  cut: CommitPoint;
+  progress: StorageCommitCounts;
+  cut: StorageCommitPoint;
 }
 
 /** One commit's changes to the journal, stored as one line. */
-export type BackupChange = Pick<StorageCommit, 'journal' | 'branches' | 'cut' | 'about'> & {
+export type BackupJournalChange = Pick<StorageCommit, 'journal' | 'branches' | 'cut' | 'about'> & {
   readonly drop: NonNullable<StorageCommit['dropJournal']>;
-  readonly progress: CommitCounts;
+  readonly progress: StorageCommitCounts;
 };
 
 const branchId = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -47,7 +47,7 @@ const entriesSchema = v.strictObject({
   entries: v.pipe(v.array(journalEntrySchema), v.maxLength(RUN_DATA_LIMITS.inputs)),
 });
 const readySchema = v.strictObject({ ready: v.literal(true), progress: commitCountsSchema, cut: commitPointSchema });
-const changeSchema: v.GenericSchema<unknown, BackupChange> = v.strictObject({
+const changeSchema: v.GenericSchema<unknown, BackupJournalChange> = v.strictObject({
   drop: v.array(v.strictObject({ branch: branchId, from: v.pipe(v.number(), v.safeInteger()) })),
   journal: v.array(v.strictObject({ branch: branchId, entry: journalEntrySchema })),
   branches: v.union([v.pipe(v.array(v.never()), v.length(0)), branchesSchema]) as v.GenericSchema<unknown, StoredBranch[]>,
@@ -68,7 +68,7 @@ const encodeLine = (position: string, value: unknown): string => {
 const positionKey = (generation: number, n: number): string => (n === 0 ? 'second' : `second ${generation} ${n}`);
 
 /** Serializes a base snapshot. Returns its text and line count. */
-export function encodeBackupBase(generation: number, copy: BackupContents): { readonly text: string; readonly lines: number } {
+export function encodeBackupSnapshot(generation: number, copy: BackupJournalContents): { readonly text: string; readonly lines: number } {
   const values: unknown[] = [{ generation, head: copy.head, branches: copy.branches, about: copy.about }];
   for (const [branch, entries] of copy.journal)
     for (let i = 0; i < entries.length; i += ENTRIES_PER_LINE) values.push({ branch, entries: entries.slice(i, i + ENTRIES_PER_LINE) });
@@ -76,10 +76,10 @@ export function encodeBackupBase(generation: number, copy: BackupContents): { re
   return { text: values.map((value, n) => encodeLine(positionKey(generation, n), value)).join(''), lines: values.length };
 }
 
-export const encodeBackupChange = (generation: number, n: number, change: BackupChange): string =>
+export const encodeBackupChange = (generation: number, n: number, change: BackupJournalChange): string =>
   encodeLine(positionKey(generation, n), change);
 
-export const toBackupContents = (run: StoredRun, progress: CommitCounts): BackupContents => ({
+export const toBackupContents = (run: StoredRun, progress: StorageCommitCounts): BackupJournalContents => ({
   head: toStoredHeader(run),
   branches: run.branches,
   about: pickAnnotations(run),
@@ -88,7 +88,7 @@ export const toBackupContents = (run: StoredRun, progress: CommitCounts): Backup
   cut: run.cut,
 });
 
-export function applyBackupChange(copy: BackupContents, change: BackupChange): void {
+export function applyBackupChange(copy: BackupJournalContents, change: BackupJournalChange): void {
   for (const { branch, from } of change.drop)
     copy.journal.set(
       branch,
@@ -109,7 +109,7 @@ export function applyBackupChange(copy: BackupContents, change: BackupChange): v
 
 export interface ParsedBackupFile {
   readonly generation: number;
-  readonly copy: BackupContents;
+  readonly copy: BackupJournalContents;
   /** Number of valid lines in the backup journal file. */
   readonly lines: number;
   /** Message set if a corrupt line precedes valid lines, which are then ignored. Otherwise null. */
@@ -121,8 +121,8 @@ export function parseBackupFile(text: string): ParsedBackupFile | null {
   const lines = text.split('\n');
   const base = readLine(lines[0] ?? '', 'second', baseSchema);
   if (base === null) return null;
-  const { generation, head, branches, about = titleOnlyAnnotations(head.title) } = base;
-  const copy: BackupContents = {
+  const { generation, head, branches, about = makeRunAnnotations(head.title) } = base;
+  const copy: BackupJournalContents = {
     head,
     branches,
     about,
@@ -166,11 +166,11 @@ function readLine<T>(rawLine: string, position: string, schema: v.GenericSchema<
 /** Records the last acknowledged commit. Written to two file slots alternately, so that one copy is always intact. */
 export interface CommitRecord {
   readonly session: string;
-  readonly progress: CommitCounts;
-  readonly cut: CommitPoint;
+  readonly progress: StorageCommitCounts;
+  readonly cut: StorageCommitPoint;
 }
 const commitRecordSchema: v.GenericSchema<unknown, CommitRecord> = v.strictObject({
-  session: storageSessionSchema,
+  session: storageSessionIdSchema,
   progress: commitCountsSchema,
   cut: commitPointSchema,
 });

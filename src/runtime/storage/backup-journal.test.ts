@@ -1,8 +1,8 @@
 // Tests the backup journal against torn appends, corrupted bytes and crashes between any two writes.
 import { describe, expect, it } from 'vitest';
-import { makeCommit, crashJournalEntry, sampleRun } from './testing/contract-fixtures.ts';
-import { makeMemoryFiles, type ByteFile, type FileDirectory, type MemoryFiles } from './files.ts';
-import { openBackupJournal, type BackupJournal, type LoadedBackup } from './backup-journal.ts';
+import { makeStorageCommit, crashJournalEntry, sampleRun } from './testing/contract-fixtures.ts';
+import { makeMemoryFiles, type SyncFileHandle, type FileDirectory, type MemoryFiles } from './files.ts';
+import { openBackupJournal, type BackupJournal, type LoadedBackupJournal } from './backup-journal.ts';
 
 const at = (commits: number, changes: number) => ({ commits, changes });
 const cutAt = (event: number) => ({ branch: 0, event, at: event * 10 });
@@ -14,17 +14,17 @@ async function openWithRun(files: FileDirectory): Promise<BackupJournal> {
 }
 
 function appendInput(copy: BackupJournal, commits: number, changes: number, event: number): void {
-  copy.append(makeCommit({ journal: [{ branch: 0, entry: crashJournalEntry(event) }], cut: cutAt(event) }), at(commits, changes));
+  copy.append(makeStorageCommit({ journal: [{ branch: 0, entry: crashJournalEntry(event) }], cut: cutAt(event) }), at(commits, changes));
   copy.mark(cutAt(event), at(commits, changes));
 }
 
-async function found(files: FileDirectory): Promise<LoadedBackup> {
+async function found(files: FileDirectory): Promise<LoadedBackupJournal> {
   const copy = await openBackupJournal(files);
   if (copy.found === null) throw new Error('nothing was found');
   return copy.found;
 }
 
-const events = (f: LoadedBackup): readonly number[] => (f.copy.journal.get(0) ?? []).map((e) => e.event);
+const events = (f: LoadedBackupJournal): readonly number[] => (f.copy.journal.get(0) ?? []).map((e) => e.event);
 
 function current(files: MemoryFiles): string {
   return (files.bytes.get('journal-a')!.length > 0 ? 'journal-a' : 'journal-b') as string;
@@ -53,12 +53,15 @@ describe('backup journal', () => {
     const copy = await openWithRun(files);
     const main = sampleRun().branches[0]!;
     const other = { id: 1, name: 'other', parent: 0, forkEvent: 5, tip: 5 };
-    copy.append(makeCommit({ branches: [main, other], journal: [{ branch: 1, entry: crashJournalEntry(5) }] }), at(1, 1));
+    copy.append(makeStorageCommit({ branches: [main, other], journal: [{ branch: 1, entry: crashJournalEntry(5) }] }), at(1, 1));
     copy.mark(cutAt(20), at(1, 1));
-    copy.append(makeCommit({ branches: [main], dropJournal: [{ branch: 0, from: 7 }] }), at(2, 2));
+    copy.append(makeStorageCommit({ branches: [main], dropJournal: [{ branch: 0, from: 7 }] }), at(2, 2));
     copy.retract();
     expect([...(await found(files)).copy.journal.keys()]).toEqual([0, 1]);
-    copy.append(makeCommit({ dropJournal: [{ branch: 0, from: 7 }], journal: [{ branch: 0, entry: crashJournalEntry(9) }] }), at(2, 2));
+    copy.append(
+      makeStorageCommit({ dropJournal: [{ branch: 0, from: 7 }], journal: [{ branch: 0, entry: crashJournalEntry(9) }] }),
+      at(2, 2),
+    );
     copy.mark(cutAt(20), at(2, 2));
     const f = await found(files);
     expect([events(f), f.copy.branches.length, f.whole]).toEqual([[9], 2, true]);
@@ -67,7 +70,7 @@ describe('backup journal', () => {
   it('flushes a new run and each input, so they survive a power failure', async () => {
     const files = makeMemoryFiles();
     const copy = await openWithRun(files);
-    copy.append(makeCommit({ journal: [{ branch: 0, entry: crashJournalEntry(20) }], cut: cutAt(20) }), at(1, 1));
+    copy.append(makeStorageCommit({ journal: [{ branch: 0, entry: crashJournalEntry(20) }], cut: cutAt(20) }), at(1, 1));
     const remaining = makeMemoryFiles();
     for (const [name, bytes] of files.flushed) remaining.bytes.set(name, bytes);
     const f = await found(remaining);
@@ -89,7 +92,7 @@ describe('backup journal', () => {
     const copy = await openWithRun(files);
     appendInput(copy, 1, 1, 20);
     const before = files.bytes.get(current(files))!.length;
-    copy.append(makeCommit({ journal: [{ branch: 0, entry: crashJournalEntry(30) }] }), at(2, 2));
+    copy.append(makeStorageCommit({ journal: [{ branch: 0, entry: crashJournalEntry(30) }] }), at(2, 2));
     const fullBytes = files.bytes.get(current(files))!;
     for (let length = before; length < fullBytes.length; length++) {
       files.bytes.set(current(files), fullBytes.slice(0, length));
@@ -155,7 +158,7 @@ describe('backup journal', () => {
     let largest = 0;
     for (let n = 1; n <= 200; n++) {
       const journal = Array.from({ length: 150 }, (_, i) => ({ branch: 0, entry: crashJournalEntry(20 + n * 150 + i) }));
-      copy.append(makeCommit({ journal, cut: cutAt(n) }), at(n, n));
+      copy.append(makeStorageCommit({ journal, cut: cutAt(n) }), at(n, n));
       copy.mark(cutAt(n), at(n, n));
       largest = Math.max(largest, files.bytes.get(current(files))!.length);
     }
@@ -194,7 +197,7 @@ describe('backup journal', () => {
 /** Wraps `files` to simulate a process that is killed during change number `writes`. The interrupted write is half applied. */
 function killedAfter(files: MemoryFiles, writes: number): FileDirectory {
   let remaining = writes;
-  const guard = (file: ByteFile): ByteFile => ({
+  const guard = (file: SyncFileHandle): SyncFileHandle => ({
     ...file,
     truncate: (size) => {
       if (remaining-- <= 0) throw new Error('killed');

@@ -2,45 +2,45 @@
 // flushed before it takes effect, and a separate file records the last acknowledged commit.
 // Two journal files alternate. A new base is complete before the old file is emptied, so a crash always leaves one intact copy.
 import { assert } from '../../base/assert.ts';
-import type { StorageCommit, CommitPoint, CommitCounts, StoredRun } from './run-database.ts';
-import type { ByteFile, FileDirectory } from './files.ts';
+import type { StorageCommit, StorageCommitPoint, StorageCommitCounts, StoredRun } from './run-database.ts';
+import type { SyncFileHandle, FileDirectory } from './files.ts';
 import {
   applyBackupChange,
-  encodeBackupBase,
+  encodeBackupSnapshot,
   encodeBackupChange,
   toBackupContents,
   COMMIT_RECORD_BYTES,
   encodeCommitRecord,
   parseBackupFile,
   readLatestCommitRecord,
-  type BackupChange,
-  type BackupContents,
+  type BackupJournalChange,
+  type BackupJournalContents,
   type CommitRecord,
   type ParsedBackupFile,
 } from './backup-format.ts';
 
-export interface LoadedBackup {
-  readonly copy: BackupContents;
+export interface LoadedBackupJournal {
+  readonly copy: BackupJournalContents;
   /** Counts of the last commit known to have been acknowledged. */
-  readonly acknowledged: CommitCounts;
+  readonly acknowledged: StorageCommitCounts;
   /** Whether the journal contains every acknowledged change. */
   readonly whole: boolean;
   /** The last acknowledged commit point if the journal is complete; otherwise the last point before any missing change. */
-  readonly cut: CommitPoint;
+  readonly cut: StorageCommitPoint;
   readonly damage: readonly string[];
 }
 
 export interface BackupJournal {
   /** Contents of the files when they were opened. */
-  readonly found: LoadedBackup | null;
+  readonly found: LoadedBackupJournal | null;
   /** Replaces the contents with this run. */
-  begin(run: StoredRun, progress: CommitCounts): void;
+  begin(run: StoredRun, progress: StorageCommitCounts): void;
   /** Appends and flushes a change. Call before the change takes effect. */
-  append(commit: StorageCommit, progress: CommitCounts): void;
+  append(commit: StorageCommit, progress: StorageCommitCounts): void;
   /** Undoes the last `append` after its commit failed in the database. */
   retract(): void;
   /** Records an acknowledged commit. The write survives a browser crash immediately but is flushed to disk only periodically. */
-  mark(cut: CommitPoint, progress: CommitCounts): void;
+  mark(cut: StorageCommitPoint, progress: StorageCommitCounts): void;
   /** Empties and closes the files so that a stale backup is never used. Never throws. */
   abandon(): void;
   close(): void;
@@ -55,8 +55,8 @@ const COMPACTION_SLACK_BYTES = 1_000_000;
 const COMMITS_PER_FLUSH = 256;
 
 interface BackupWriterState {
-  readonly journals: readonly [ByteFile, ByteFile];
-  readonly mark: ByteFile;
+  readonly journals: readonly [SyncFileHandle, SyncFileHandle];
+  readonly mark: SyncFileHandle;
   /** Index of the current journal file. */
   turn: 0 | 1;
   generation: number;
@@ -64,22 +64,22 @@ interface BackupWriterState {
   size: number;
   baseSize: number;
   /** The backup's current contents, from which the next base snapshot is written. */
-  copy: BackupContents | null;
+  copy: BackupJournalContents | null;
   unflushedMarks: number;
   /** State before the last append, kept until that commit is acknowledged. */
-  before: { readonly size: number; readonly copy: BackupContents } | null;
+  before: { readonly size: number; readonly copy: BackupJournalContents } | null;
 }
 
 /** Opens and reads the backup files. Platform errors propagate. */
 export async function openBackupJournal(files: FileDirectory): Promise<BackupJournal> {
-  const opened: ByteFile[] = [];
+  const opened: SyncFileHandle[] = [];
   try {
     for (const name of ALL_BACKUP_FILES) opened.push(await files.open(name));
   } catch (thrown) {
     for (const file of opened) file.close();
     throw thrown;
   }
-  const [a, b, mark] = opened as [ByteFile, ByteFile, ByteFile];
+  const [a, b, mark] = opened as [SyncFileHandle, SyncFileHandle, SyncFileHandle];
   const read = [parseBackupFile(textOf(a)), parseBackupFile(textOf(b))] as const;
   const newest = (read[1]?.generation ?? 0) > (read[0]?.generation ?? 0) ? 1 : 0;
   const newestRead = read[newest];
@@ -111,7 +111,7 @@ export async function openBackupJournal(files: FileDirectory): Promise<BackupJou
   };
 }
 
-function checkCompleteness(read: ParsedBackupFile, mark: CommitRecord | null): LoadedBackup {
+function checkCompleteness(read: ParsedBackupFile, mark: CommitRecord | null): LoadedBackupJournal {
   const { copy, damage } = read;
   const own = mark !== null && mark.session === copy.head.session ? mark : null;
   const missing = own !== null && own.progress.changes > copy.progress.changes;
@@ -125,11 +125,11 @@ function checkCompleteness(read: ParsedBackupFile, mark: CommitRecord | null): L
   return { copy, acknowledged, whole, cut, damage: messages };
 }
 
-function writeBase(state: BackupWriterState, copy: BackupContents): void {
+function writeBase(state: BackupWriterState, copy: BackupJournalContents): void {
   const next = state.turn === 0 ? 1 : 0;
   const file = state.journals[next];
   const generation = state.generation + 1;
-  const { text, lines } = encodeBackupBase(generation, copy);
+  const { text, lines } = encodeBackupSnapshot(generation, copy);
   const bytes = new TextEncoder().encode(text);
   file.truncate(0);
   file.write(bytes, 0);
@@ -139,7 +139,7 @@ function writeBase(state: BackupWriterState, copy: BackupContents): void {
   old.truncate(0);
 }
 
-function append(state: BackupWriterState, commit: StorageCommit, progress: CommitCounts): void {
+function append(state: BackupWriterState, commit: StorageCommit, progress: StorageCommitCounts): void {
   const { copy } = state;
   assert(copy !== null, 'a run has been begun before it is changed');
   const change = {
@@ -161,7 +161,7 @@ function append(state: BackupWriterState, commit: StorageCommit, progress: Commi
 }
 
 // Copies only the entry lists that the change affects. The entries themselves are shared.
-function snapshot(copy: BackupContents, change: BackupChange): BackupContents {
+function snapshot(copy: BackupJournalContents, change: BackupJournalChange): BackupJournalContents {
   const touched = new Set(change.drop.length + change.branches.length > 0 ? copy.journal.keys() : change.journal.map((j) => j.branch));
   const journal = new Map([...copy.journal].map(([branch, own]) => [branch, touched.has(branch) ? own.slice() : own]));
   return { ...copy, journal };
@@ -176,14 +176,14 @@ function retract(state: BackupWriterState): void {
   Object.assign(state, { size: before.size, lines: state.lines - 1, copy: before.copy, before: null });
 }
 
-function acknowledge(state: BackupWriterState, cut: CommitPoint, progress: CommitCounts): void {
+function acknowledge(state: BackupWriterState, cut: StorageCommitPoint, progress: StorageCommitCounts): void {
   assert(state.copy !== null, 'a run has been begun before it is marked');
   state.before = null;
   writeCommitRecord(state, cut, progress);
   if (state.size > state.baseSize * 2 + COMPACTION_SLACK_BYTES) writeBase(state, state.copy);
 }
 
-function writeCommitRecord(state: BackupWriterState, cut: CommitPoint, progress: CommitCounts): void {
+function writeCommitRecord(state: BackupWriterState, cut: StorageCommitPoint, progress: StorageCommitCounts): void {
   const { session } = state.copy!.head;
   state.mark.write(new TextEncoder().encode(encodeCommitRecord({ session, progress, cut })), (progress.commits % 2) * COMMIT_RECORD_BYTES);
   if (++state.unflushedMarks < COMMITS_PER_FLUSH) return;
@@ -192,7 +192,7 @@ function writeCommitRecord(state: BackupWriterState, cut: CommitPoint, progress:
 }
 
 // Errors are ignored because the file may already be gone.
-function truncateAndClose(file: ByteFile): void {
+function truncateAndClose(file: SyncFileHandle): void {
   for (const step of [() => file.truncate(0), () => file.flush(), () => file.close()]) {
     try {
       step();
@@ -202,9 +202,9 @@ function truncateAndClose(file: ByteFile): void {
   }
 }
 
-const textOf = (file: ByteFile): string => new TextDecoder().decode(file.readAll());
+const textOf = (file: SyncFileHandle): string => new TextDecoder().decode(file.readAll());
 
-function slotsOf(file: ByteFile): readonly string[] {
+function slotsOf(file: SyncFileHandle): readonly string[] {
   const bytes = file.readAll();
   return [0, 1].map((n) => new TextDecoder().decode(bytes.slice(n * COMMIT_RECORD_BYTES, (n + 1) * COMMIT_RECORD_BYTES)));
 }

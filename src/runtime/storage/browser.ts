@@ -1,16 +1,16 @@
 // Browser storage backends: named databases, files and markers. Runs are namespaced by the path that Synod is served from, so that two
 // deployments on one host do not overwrite each other.
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
-import type { RunDatabase, CommitCounts, StoredRun } from './run-database.ts';
+import type { RunDatabase, StorageCommitCounts, StoredRun } from './run-database.ts';
 import { toStorageFailure } from './failure.ts';
 import { openIndexedDb } from './indexeddb.ts';
 import { RunLibrary, makeMemoryRunList, type StoredRunEntry, type RunList } from './library.ts';
-import { openRunMarker } from './marker.ts';
+import { openRunPresenceMarker } from './marker.ts';
 import { openKeyframeTable } from './keyframe-table.ts';
 import { openRunStore, type StoragePlatform } from './open-store.ts';
 import { openOpfs, snapshotOpfs } from './opfs.ts';
 import { makeRandomToken, openTabCoordinator } from './tab-ownership.ts';
-import { readRunContent, type RunContent } from './run-content.ts';
+import { readRunWithoutDisks, type RunWithoutDisks } from './run-content.ts';
 import { BACKUP_JOURNAL_FILES, ALL_BACKUP_FILES, openBackupJournal } from './backup-journal.ts';
 import type { OpenedStore, OpenStoreOptions } from './store.ts';
 
@@ -18,21 +18,21 @@ import type { OpenedStore, OpenStoreOptions } from './store.ts';
 const LEGACY_STORE_NAME = 'synod';
 const KEYFRAME_DB_SUFFIX = ' moments';
 const MARKER_SUFFIX = '-marker';
-const NO_COMMITS: CommitCounts = { commits: 0, changes: 0 };
+const NO_COMMITS: StorageCommitCounts = { commits: 0, changes: 0 };
 
 /** `home` is the URL path that the app is served from. */
 export const makeBrowserPlatform = (name: string, home: string): StoragePlatform => ({
   durable: () => openIndexedDb({ name, home }),
   files: () => openOpfs(name),
   moments: () => openKeyframeTable(`${name}${KEYFRAME_DB_SUFFIX}`),
-  marker: openRunMarker(`${name}${MARKER_SUFFIX}`),
+  marker: openRunPresenceMarker(`${name}${MARKER_SUFFIX}`),
   tabs: openTabCoordinator(name),
 });
 
 export const openBrowserStore = (name: string, options: OpenStoreOptions): Promise<OpenedStore> =>
   openRunStore(makeBrowserPlatform(name, ''), options);
 
-export function openBrowserLibrary(home: string): RunLibrary {
+export function openBrowserRunLibrary(home: string): RunLibrary {
   const libraryName = `synod ${encodeURIComponent(home)}`;
   return new RunLibrary({
     list: openList(libraryName),
@@ -41,7 +41,7 @@ export function openBrowserLibrary(home: string): RunLibrary {
     engineOf: (id) => readEngineVersion(id, home),
     read: async (id) => {
       const files = await snapshotOpfs(id, ALL_BACKUP_FILES);
-      return readRunContent(await openExisting(id), files);
+      return readRunWithoutDisks(await openExisting(id), files);
     },
     write: writeRestoredRun,
     isInUse,
@@ -134,7 +134,7 @@ async function isInUse(name: string): Promise<boolean> {
   return owner !== '' && openTabCoordinator(name).isThere(owner);
 }
 
-async function writeRestoredRun(name: string, content: RunContent): Promise<void> {
+async function writeRestoredRun(name: string, content: RunWithoutDisks): Promise<void> {
   const run: StoredRun = { ...content, disks: [], damage: [], needsReplay: true };
   const durable = await openIndexedDb({ name });
   try {

@@ -8,7 +8,7 @@ import { makeRandomToken, NOOP_TAB_COORDINATOR } from './tab-ownership.ts';
 import { KeyframeStore } from './keyframe-store.ts';
 import type { OpenedStore, OpenStoreOptions } from './store.ts';
 
-export const openEphemeralLibrary = (): RunLibrary =>
+export const openInMemoryRunLibrary = (): RunLibrary =>
   new RunLibrary({
     list: makeMemoryRunList(),
     stores: () => Promise.resolve([]),

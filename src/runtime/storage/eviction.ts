@@ -1,24 +1,24 @@
 // Decides from a stored run's content whether Synod may delete the run without asking.
 import { sameJson } from '../../base/json.ts';
 import { Timeline } from '../../core/history/timeline.ts';
-import { openScenario } from '../../core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import type { RunContent } from './run-content.ts';
+import type { RunWithoutDisks } from './run-content.ts';
 
 /** Whether the run has actions, branches, notes or bookmarks beyond those of its scenario. */
-export function hasUserChanges({ author, notes, bookmarks, branches, journal, header }: RunContent): boolean {
+export function hasUserChanges({ author, notes, bookmarks, branches, journal, header }: RunWithoutDisks): boolean {
   const inputs = [...journal.values()].reduce((sum, entries) => sum + entries.length, 0);
   return author !== '' || notes !== '' || bookmarks.length > 0 || branches.length > 1 || inputs > (header.scripted ?? 0);
 }
 
 /** Whether opening a built-in scenario and playing it reproduces exactly this run. */
-export function isRecreatableRun(run: RunContent): boolean {
+export function isUnmodifiedBuiltInRun(run: RunWithoutDisks): boolean {
   if (run.engine !== ENGINE_VERSION || hasUserChanges(run)) return false;
   return BUILT_IN_SCENARIOS.some(({ title, text }) => title === run.title && sameJson(setupOfWorld(text), setupOf(run)));
 }
 
-const setupOf = ({ header, branches, journal }: Pick<RunContent, 'header' | 'branches' | 'journal'>): unknown => [
+const setupOf = ({ header, branches, journal }: Pick<RunWithoutDisks, 'header' | 'branches' | 'journal'>): unknown => [
   header,
   branches.map(({ id, name }) => [name, journal.get(id) ?? []]),
 ];
@@ -28,7 +28,7 @@ const worldSetups = new Map<string, unknown>();
 
 function setupOfWorld(text: string): unknown {
   if (!worldSetups.has(text)) {
-    const opened = openScenario(text);
+    const opened = loadAndSetUpScenario(text);
     worldSetups.set(text, opened.ok ? setupOf(new Timeline(opened.value.header, opened.value.journal).run()) : null);
   }
   return worldSetups.get(text);

@@ -3,7 +3,7 @@
 /**
  * An exclusively opened file. Writes reach the operating system immediately and the disk on `flush`. Any method may throw a platform error.
  */
-export interface ByteFile {
+export interface SyncFileHandle {
   readAll(): Uint8Array;
   write(bytes: Uint8Array, at: number): void;
   truncate(size: number): void;
@@ -13,7 +13,7 @@ export interface ByteFile {
 
 export interface FileDirectory {
   /** Opens a file, creating it if necessary. */
-  open(name: string): Promise<ByteFile>;
+  open(name: string): Promise<SyncFileHandle>;
 }
 
 /** In-memory files keyed by name. Setting `failing` makes every write throw. */
@@ -30,7 +30,7 @@ export function makeMemoryFiles(): MemoryFiles {
   return files;
 }
 
-function openMemory(files: MemoryFiles, name: string): ByteFile {
+function openMemory(files: MemoryFiles, name: string): SyncFileHandle {
   const { bytes } = files;
   const contents = (): Uint8Array => bytes.get(name) ?? new Uint8Array();
   const replaceContents = (next: Uint8Array): void => {

@@ -4,7 +4,14 @@
 import { openDB, unwrap, type DBSchema, type IDBPDatabase } from 'idb';
 import type { RunDatabase, RunLoadResult, StoredRow } from './run-database.ts';
 import { makeStorageFailure, toStorageFailure } from './failure.ts';
-import { makeStoreIndex, planCommit, planRunRewrite, type StoreIndex, type TransactionPlan, indexJournal } from './store-index.ts';
+import {
+  makeRunStoreIndex,
+  planCommit,
+  planRunRewrite,
+  type RunStoreIndex,
+  type TransactionPlan,
+  rebuildJournalIndex,
+} from './store-index.ts';
 import { StoredRunAssembler, isNodeIndex, type StoredJournalEntry, type StoredMetaRecord } from './store-layout.ts';
 
 /** Record in the meta store that identifies the tab allowed to write. */
@@ -41,7 +48,7 @@ export async function openIndexedDb(
 ): Promise<RunDatabase & { home(): Promise<string | null>; engine(): Promise<number | null> }> {
   const { home = '' } = options;
   const connection = await connect(options.name);
-  const ledger = makeStoreIndex();
+  const ledger = makeRunStoreIndex();
   let token = '';
   const write = async (plan: TransactionPlan, fresh: boolean): Promise<void> => {
     await executePlan(connection.use(), plan, fresh, { key: 'owner', token, home });
@@ -195,7 +202,7 @@ async function executePlan(db: Database, plan: TransactionPlan, fresh: boolean, 
 const ownerIn = (found: StoredMetaRecord | OwnerRecord | undefined): string => (found !== undefined && 'token' in found ? found.token : '');
 
 // Reads in one transaction to get a consistent snapshot even if another tab is writing.
-async function load(db: Database, ledger: StoreIndex, withRows: boolean): Promise<RunLoadResult> {
+async function load(db: Database, ledger: RunStoreIndex, withRows: boolean): Promise<RunLoadResult> {
   const tx = db.transaction(STORES, 'readonly');
   const texts = (await tx.objectStore('meta').getAll()).filter((t): t is StoredMetaRecord => t.key !== 'owner');
   const entries = await tx.objectStore('journal').getAll();
@@ -212,11 +219,11 @@ async function load(db: Database, ledger: StoreIndex, withRows: boolean): Promis
   if (found === null || 'unreadable' in found) return found;
   ledger.lsns = Array.from(lsns, (l) => l ?? []);
   ledger.about = texts.find((t) => t.key === 'about')?.sum ?? null;
-  indexJournal(ledger, found.run.journal);
+  rebuildJournalIndex(ledger, found.run.journal);
   return found;
 }
 
-function readRows(db: Database, ledger: StoreIndex, node: number, from: number, count: number): Promise<readonly StoredRow[]> {
+function readRows(db: Database, ledger: RunStoreIndex, node: number, from: number, count: number): Promise<readonly StoredRow[]> {
   const first = ledger.lsns[node]?.[from];
   if (first === undefined || count <= 0) return Promise.resolve([]);
   return db.getAll('rows', IDBKeyRange.bound([node, first], [node, Infinity]), count);

@@ -12,10 +12,10 @@ import {
   type SavedBranchStates,
 } from '../../core/history/saved-branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
-import { fullJournalOf, type Run } from '../../core/history/run.ts';
-import { deserializeMoment, SNAPSHOT_FORMAT_ID, serializeMoment } from '../../core/history/snapshot.ts';
+import { collectBranchInputs, type Run } from '../../core/history/run.ts';
+import { deserializeSimState, SNAPSHOT_FORMAT_ID, serializeSimState } from '../../core/history/snapshot.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
-import type { JournalEntry } from '../../core/sim/inputs.ts';
+import type { InputJournalEntry } from '../../core/sim/inputs.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { toStorageFailure } from './failure.ts';
 import type { KeyframeTableChange, KeyframeTable, KeyframeKey, PersistedBranchSummary, PersistedKeyframe } from './keyframe-table.ts';
@@ -89,7 +89,7 @@ export class KeyframeStore {
       const saved = this.facts.get(id);
       if (saved === undefined || saved.event > tip) continue;
       const latest = this.latest.find((m) => m.branch === id)!;
-      if (latest.inputs !== new InputDigest(fullJournalOf(run, id)).before(latest.event)) continue;
+      if (latest.inputs !== new InputDigest(collectBranchInputs(run, id)).before(latest.event)) continue;
       known.set(id, { facts: deserializeGraph(saved.text, {}) as BranchMetadata, keyframe: keyframeOf(latest) });
     }
     this.isUsed = known.size > 0;
@@ -157,7 +157,7 @@ export class KeyframeStore {
 
   private save(branch: number, moment: Moment): PersistedKeyframe {
     const { event, at } = moment;
-    return { branch, event, at, stamp: this.stamp, inputs: this.sum.before(event), text: serializeMoment(moment) };
+    return { branch, event, at, stamp: this.stamp, inputs: this.sum.before(event), text: serializeSimState(moment) };
   }
 
   private async write(change: KeyframeTableChange): Promise<void> {
@@ -201,7 +201,7 @@ export class KeyframeStore {
   }
 }
 
-const keyframeOf = ({ event, at, text }: PersistedKeyframe): Keyframe => ({ event, at, moment: () => deserializeMoment(text) });
+const keyframeOf = ({ event, at, text }: PersistedKeyframe): Keyframe => ({ event, at, moment: () => deserializeSimState(text) });
 
 const savedFacts = (branch: number, facts: BranchMetadata): PersistedBranchSummary => ({
   branch,
@@ -211,11 +211,11 @@ const savedFacts = (branch: number, facts: BranchMetadata): PersistedBranchSumma
 
 /** Incremental digest of a journal's inputs. Relies on the journal being append-only. */
 class InputDigest {
-  readonly journal: readonly JournalEntry[];
+  readonly journal: readonly InputJournalEntry[];
   private count = 0;
   private readonly digest = makeDigest();
 
-  constructor(journal: readonly JournalEntry[]) {
+  constructor(journal: readonly InputJournalEntry[]) {
     this.journal = journal;
   }
 

@@ -2,8 +2,8 @@ import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { DEFAULT_CONFIG } from '../../core/sim/config.ts';
-import { openBrowserLibrary, openBrowserStore } from './browser.ts';
-import { replayWorld, StoreHarness, replayStoredRun } from './testing/store-harness.ts';
+import { openBrowserRunLibrary, openBrowserStore } from './browser.ts';
+import { replayJournalToEvent, StoreHarness, replayStoredRun } from './testing/store-harness.ts';
 import type { RunLibrary } from './library.ts';
 import { putRawRecord } from './testing/tampering.ts';
 
@@ -32,12 +32,12 @@ async function createRun(library: RunLibrary, title: string, events = 200): Prom
 function expectResumedAt(lab: StoreHarness, events: number): void {
   expect(lab.world.events).toBeLessThanOrEqual(events + 1);
   expect(lab.world.events).toBeGreaterThan(events - 50);
-  expect(lab.world.digest()).toBe(replayWorld(HEADER, [], lab.world.events).digest());
+  expect(lab.world.digest()).toBe(replayJournalToEvent(HEADER, [], lab.world.events).digest());
 }
 
 describe('run library', () => {
   it('opens one run without affecting the others', async () => {
-    const library = openBrowserLibrary('/a/');
+    const library = openBrowserRunLibrary('/a/');
     const first = await createRun(library, 'First', 200);
     const second = await createRun(library, 'Second', 500);
     expect((await library.all()).map((r) => r.title)).toEqual(['Second', 'First']);
@@ -50,20 +50,20 @@ describe('run library', () => {
   });
 
   it('separates runs by the folder that the page is served from', async () => {
-    await createRun(openBrowserLibrary('/a/'), 'Of a');
-    expect(await openBrowserLibrary('/b/').all()).toEqual([]);
-    expect((await openBrowserLibrary('/a/').all()).map((r) => r.title)).toEqual(['Of a']);
+    await createRun(openBrowserRunLibrary('/a/'), 'Of a');
+    expect(await openBrowserRunLibrary('/b/').all()).toEqual([]);
+    expect((await openBrowserRunLibrary('/a/').all()).map((r) => r.title)).toEqual(['Of a']);
   });
 
   it('finds runs by their stores when the run list is lost', async () => {
-    const library = openBrowserLibrary('/a/');
+    const library = openBrowserRunLibrary('/a/');
     const { id } = await createRun(library, 'First');
     indexedDB.deleteDatabase('synod %2Fa%2F');
     expect((await library.all()).map((r) => r.id)).toEqual([id]);
   });
 
   it("reads a run's engine version when the browser cannot list databases", async () => {
-    const library = openBrowserLibrary('/a/');
+    const library = openBrowserRunLibrary('/a/');
     const { id } = await createRun(library, 'First');
     Object.assign(indexedDB, { databases: undefined });
     expect(await library.engineOf(id)).toEqual(expect.any(Number));
@@ -72,7 +72,7 @@ describe('run library', () => {
   });
 
   it('renames and removes a run', async () => {
-    const library = openBrowserLibrary('/a/');
+    const library = openBrowserRunLibrary('/a/');
     const { id } = await createRun(library, 'First');
     await library.rename(id, 'Homework');
     expect((await library.all())[0]).toMatchObject({ id, title: 'Homework' });
@@ -92,13 +92,13 @@ describe('legacy single-run store', () => {
 
   it('opens intact and belongs to the first deployment that opens it', async () => {
     await createLegacyStore();
-    const library = openBrowserLibrary('/a/');
+    const library = openBrowserRunLibrary('/a/');
     expect((await library.all()).map((r) => r.id)).toEqual(['synod']);
     const lab = await StoreHarness.start(HEADER, (options) => library.open(null, options));
     expect(lab.found.kind).toBe('run');
     expectResumedAt(lab, 300);
     await lab.store.close();
-    expect(await openBrowserLibrary('/b/').all()).toEqual([]);
+    expect(await openBrowserRunLibrary('/b/').all()).toEqual([]);
     expect((await library.all()).map((r) => r.id)).toEqual(['synod']);
   });
 });

@@ -1,14 +1,14 @@
 // The library of runs stored in this browser. Each run has its own store, so opening one never affects another. Runs are found through a
 // list, or by scanning the stores if the list is lost.
-import { hasUserChanges, isRecreatableRun } from './eviction.ts';
-import type { RunContent } from './run-content.ts';
+import { hasUserChanges, isUnmodifiedBuiltInRun } from './eviction.ts';
+import type { RunWithoutDisks } from './run-content.ts';
 import type { OpenedStore, OpenStoreOptions } from './store.ts';
 import type { StoredRunSummary } from '../host/protocol.ts';
 
 export type StoredRunEntry = StoredRunSummary;
 
 /** Storage operations that the library needs from the browser or a test double. */
-export interface LibraryPlatform {
+export interface RunLibraryBackend {
   readonly list: RunList;
   /** Lists the existing stores, independently of the run list. */
   readonly stores: () => Promise<readonly string[]>;
@@ -16,9 +16,9 @@ export interface LibraryPlatform {
   /** Reads the engine version recorded in a store. Null if there is none or it is unreadable. */
   readonly engineOf: (id: string) => Promise<number | null>;
   /** Returns null if the store is empty. Throws if the run is damaged. */
-  readonly read: (id: string) => Promise<RunContent | null>;
+  readonly read: (id: string) => Promise<RunWithoutDisks | null>;
   /** Writes a run to a new store. */
-  readonly write: (id: string, run: RunContent) => Promise<void>;
+  readonly write: (id: string, run: RunWithoutDisks) => Promise<void>;
   /** Whether a live tab has the run open for writing. */
   readonly isInUse: (id: string) => Promise<boolean>;
   /** Whether `newId` could have returned this ID. */
@@ -41,9 +41,9 @@ export interface RunList {
 const MAX_RECREATABLE = 8;
 
 export class RunLibrary {
-  private readonly platform: LibraryPlatform;
+  private readonly platform: RunLibraryBackend;
 
-  constructor(platform: LibraryPlatform) {
+  constructor(platform: RunLibraryBackend) {
     this.platform = platform;
   }
 
@@ -93,7 +93,7 @@ export class RunLibrary {
   }
 
   /** Reads a stored run without opening it. Returns null if the store is empty. Throws if the run is damaged. */
-  read(id: string): Promise<RunContent | null> {
+  read(id: string): Promise<RunWithoutDisks | null> {
     return this.platform.read(id);
   }
 
@@ -102,12 +102,19 @@ export class RunLibrary {
   }
 
   /** Stores a restored run and adds its ID to `taken`. The run keeps its former ID where possible, because lesson progress refers to it. */
-  async add(run: RunContent, former: Pick<StoredRunEntry, 'id' | 'begun' | 'used' | 'bytes'>, taken: Set<string>): Promise<void> {
+  async add(run: RunWithoutDisks, former: Pick<StoredRunEntry, 'id' | 'begun' | 'used' | 'bytes'>, taken: Set<string>): Promise<void> {
     const { acceptsId, newId, write, list } = this.platform;
     const id = acceptsId(former.id) && !taken.has(former.id) ? former.id : newId();
     taken.add(id);
     await write(id, run);
-    await list.put({ id, begun: former.begun, used: former.used, bytes: former.bytes, ...summaryOf(run), custom: !isRecreatableRun(run) });
+    await list.put({
+      id,
+      begun: former.begun,
+      used: former.used,
+      bytes: former.bytes,
+      ...summaryOf(run),
+      custom: !isUnmodifiedBuiltInRun(run),
+    });
   }
 
   /** Like `all`, but entries that look evictable are first checked against their stored runs. A closed tab leaves its entry out of date. */
@@ -132,7 +139,7 @@ export class RunLibrary {
   private async review(entry: StoredRunEntry): Promise<StoredRunEntry> {
     if (!looksEvictable(entry)) return entry;
     const run = await tryOrDefault(() => this.read(entry.id), null);
-    if (run !== null && isRecreatableRun(run)) return entry;
+    if (run !== null && isUnmodifiedBuiltInRun(run)) return entry;
     const change = { ...(run === null ? {} : summaryOf(run)), custom: true };
     await tryOrDefault(() => this.platform.list.update(entry.id, change), undefined);
     return { ...entry, ...change };
@@ -141,7 +148,7 @@ export class RunLibrary {
 
 const looksEvictable = (entry: StoredRunEntry): boolean => !entry.touched && entry.custom !== true;
 
-const summaryOf = (run: RunContent): Pick<StoredRunEntry, 'title' | 'events' | 'at' | 'touched'> => ({
+const summaryOf = (run: RunWithoutDisks): Pick<StoredRunEntry, 'title' | 'events' | 'at' | 'touched'> => ({
   title: run.title,
   events: run.cut.event,
   at: run.cut.at,

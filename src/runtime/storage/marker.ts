@@ -2,23 +2,23 @@
 // the browser stores separately from IndexedDB and files, and holds only the session ID and title.
 import * as v from 'valibot';
 import { parseJsonWithSchema, titleSchema } from '../../core/trace/schema.ts';
-import { storageSessionSchema } from './store-layout.ts';
+import { storageSessionIdSchema } from './store-layout.ts';
 
-export interface RunMarkerData {
+export interface RunPresenceData {
   readonly session: string;
   readonly title: string;
 }
 
-export interface RunMarker {
+export interface RunPresenceMarker {
   /** Returns null if the stored data is missing or invalid. */
-  read(): Promise<RunMarkerData | null>;
-  write(marked: RunMarkerData): Promise<void>;
+  read(): Promise<RunPresenceData | null>;
+  write(marked: RunPresenceData): Promise<void>;
 }
 
-const schema: v.GenericSchema<unknown, RunMarkerData> = v.strictObject({ session: storageSessionSchema, title: titleSchema });
+const schema: v.GenericSchema<unknown, RunPresenceData> = v.strictObject({ session: storageSessionIdSchema, title: titleSchema });
 
 /** Returns null if the Cache API is unavailable, as in an insecure context. */
-export function openRunMarker(name: string): RunMarker | null {
+export function openRunPresenceMarker(name: string): RunPresenceMarker | null {
   if (typeof caches === 'undefined') return null;
   const key = `/${encodeURIComponent(name)}`;
   return {

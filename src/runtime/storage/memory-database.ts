@@ -1,7 +1,14 @@
 // In-memory run database, used when IndexedDB is unavailable. Its data is lost when the tab closes.
-import type { StorageCommit, RunDatabase, RunLoadResult, CommitCounts, StoredRow, StoredRun } from './run-database.ts';
+import type { StorageCommit, RunDatabase, RunLoadResult, StorageCommitCounts, StoredRow, StoredRun } from './run-database.ts';
 import { makeStorageFailure } from './failure.ts';
-import { makeStoreIndex, planCommit, planRunRewrite, type TransactionPlan, indexJournal, type StoreIndex } from './store-index.ts';
+import {
+  makeRunStoreIndex,
+  planCommit,
+  planRunRewrite,
+  type TransactionPlan,
+  rebuildJournalIndex,
+  type RunStoreIndex,
+} from './store-index.ts';
 import { StoredRunAssembler, type StoredJournalEntry, type StoredMetaRecord } from './store-layout.ts';
 
 /** The database's contents, exposed so that tests can corrupt them. */
@@ -18,7 +25,7 @@ export const makeMemoryTables = (): MemoryTables => ({ meta: new Map(), journal:
 
 /** Tests pass existing `tables` to simulate reopening. `load` rebuilds the index from them. */
 export function makeMemoryDatabase(tables: MemoryTables = makeMemoryTables()): RunDatabase {
-  const ledger = makeStoreIndex();
+  const ledger = makeRunStoreIndex();
   let token = '';
   const assertOwner = (): void => {
     if (tables.owner !== token) throw makeStorageFailure('taken');
@@ -28,11 +35,11 @@ export function makeMemoryDatabase(tables: MemoryTables = makeMemoryTables()): R
     owner: () => Promise.resolve(tables.owner),
     claim: async (newToken) => void (tables.owner = token = newToken),
     load: () => Promise.resolve(load(tables, ledger)),
-    commit: async (commit: StorageCommit, progress: CommitCounts) => {
+    commit: async (commit: StorageCommit, progress: StorageCommitCounts) => {
       assertOwner();
       executePlan(tables, planCommit(ledger, commit, progress));
     },
-    reset: async (run: StoredRun, progress: CommitCounts) => {
+    reset: async (run: StoredRun, progress: StorageCommitCounts) => {
       assertOwner();
       const plan = planRunRewrite(ledger, run, progress);
       tables.meta.clear();
@@ -46,7 +53,7 @@ export function makeMemoryDatabase(tables: MemoryTables = makeMemoryTables()): R
   };
 }
 
-function load(tables: MemoryTables, ledger: StoreIndex): RunLoadResult {
+function load(tables: MemoryTables, ledger: RunStoreIndex): RunLoadResult {
   const entries = [...tables.journal.values()].flat();
   const assembly = new StoredRunAssembler([...tables.meta.values()], entries);
   for (const rows of tables.rows) assembly.addRows(rows);
@@ -54,7 +61,7 @@ function load(tables: MemoryTables, ledger: StoreIndex): RunLoadResult {
   if (found === null || 'unreadable' in found) return found;
   ledger.lsns = tables.rows.map((rows) => rows.map((r) => r.lsn));
   ledger.about = tables.meta.get('about')?.sum ?? null;
-  indexJournal(ledger, found.run.journal);
+  rebuildJournalIndex(ledger, found.run.journal);
   return found;
 }
 

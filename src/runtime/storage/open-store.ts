@@ -3,8 +3,8 @@
 import type { RunDatabase, StoredRun } from './run-database.ts';
 import { toStorageFailure } from './failure.ts';
 import type { FileDirectory } from './files.ts';
-import { PersistentStore, nextStorageSessionId, type PersistentStoreParts } from './persistent-store.ts';
-import type { RunMarkerData, RunMarker } from './marker.ts';
+import { PersistentStore, nextStorageSessionId, type PersistentStoreDeps } from './persistent-store.ts';
+import type { RunPresenceData, RunPresenceMarker } from './marker.ts';
 import { makeMemoryDatabase } from './memory-database.ts';
 import type { KeyframeTable } from './keyframe-table.ts';
 import { STORAGE_NOTICES } from './notices.ts';
@@ -21,7 +21,7 @@ import {
 } from './recover.ts';
 import { openBackupJournal, type BackupJournal } from './backup-journal.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import type { StoreContents, OpenedStore, OpenStoreOptions, StoreReplayFunction } from './store.ts';
+import type { StoreRecoveryResult, OpenedStore, OpenStoreOptions, StoreReplayFunction } from './store.ts';
 import type { Notice } from '../host/protocol.ts';
 
 /** The storage backends of one run, provided by the browser or a test double. */
@@ -30,7 +30,7 @@ export interface StoragePlatform {
   readonly durable: () => Promise<RunDatabase>;
   /** Returns null if no file system is available. May throw. */
   readonly files: () => Promise<FileDirectory | null>;
-  readonly marker: RunMarker | null;
+  readonly marker: RunPresenceMarker | null;
   /** Opens the table of persisted keyframes. May throw. */
   readonly moments: () => Promise<KeyframeTable>;
   readonly tabs: TabCoordinator;
@@ -43,7 +43,7 @@ interface OpenedBackends {
   readonly first: DatabaseState;
   readonly second: BackupJournal | null;
   readonly secondState: BackupJournalState;
-  readonly marked: RunMarkerData | null;
+  readonly marked: RunPresenceData | null;
   readonly past: KeyframeStore;
   /** This tab's ownership token, or null if another tab owns the run. */
   readonly token: string | null;
@@ -187,7 +187,7 @@ async function tryOpenKeyframeTable(platform: StoragePlatform): Promise<Keyframe
   }
 }
 
-async function readMarker(marker: RunMarker | null): Promise<RunMarkerData | null> {
+async function readMarker(marker: RunPresenceMarker | null): Promise<RunPresenceData | null> {
   try {
     return (await marker?.read()) ?? null;
   } catch (thrown) {
@@ -206,7 +206,7 @@ function partsOf(
   platform: StoragePlatform,
   backends: OpenedBackends,
   { notice = () => undefined, lost = () => undefined, engine = ENGINE_VERSION }: OpenStoreOptions,
-): PersistentStoreParts {
+): PersistentStoreDeps {
   const { durable, token, why, second, first } = backends;
   const newest = sessionsOf(backends).reduce<string>((best, s) => (s !== undefined && s > best ? s : best), '');
   return {
@@ -246,7 +246,7 @@ async function writeRecoveredRun(store: PersistentStore, run: StoredRun, notices
 async function openReadOnly(platform: StoragePlatform, backends: OpenedBackends, options: OpenStoreOptions): Promise<OpenedStore> {
   const store = new PersistentStore(partsOf(platform, backends, options));
   const { first } = backends;
-  const nothing: StoreContents = { kind: 'nothing', notices: [STORAGE_NOTICES.readOnly()] };
+  const nothing: StoreRecoveryResult = { kind: 'nothing', notices: [STORAGE_NOTICES.readOnly()] };
   if (first.kind !== 'run') return { store, found: nothing };
   const { run } = first.loaded;
   const { cut } = run;

@@ -1,6 +1,6 @@
 // Backup journal files in the origin private file system (OPFS). Synchronous access handles hand each write to the operating system before
 // returning. They exist only in workers in a secure context.
-import { makeMemoryFiles, type ByteFile, type FileDirectory } from './files.ts';
+import { makeMemoryFiles, type SyncFileHandle, type FileDirectory } from './files.ts';
 
 /** `FileSystemSyncAccessHandle`, which TypeScript's DOM library omits. */
 interface AccessHandle {
@@ -55,7 +55,7 @@ async function accessHandle(handle: Handle): Promise<AccessHandle> {
   }
 }
 
-function fileOf(handle: AccessHandle): ByteFile {
+function fileOf(handle: AccessHandle): SyncFileHandle {
   return {
     readAll: () => {
       const bytes = new Uint8Array(handle.getSize());

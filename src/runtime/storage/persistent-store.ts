@@ -3,8 +3,8 @@
 import { assert } from '../../base/assert.ts';
 import type { NodeId } from '../../base/units.ts';
 import { makeStorageFailure, toStorageFailure } from './failure.ts';
-import type { StorageCommit, RunDatabase, CommitCounts, StoredRow, StoredRun } from './run-database.ts';
-import type { RunMarker } from './marker.ts';
+import type { StorageCommit, RunDatabase, StorageCommitCounts, StoredRow, StoredRun } from './run-database.ts';
+import type { RunPresenceMarker } from './marker.ts';
 import { makeMemoryDatabase } from './memory-database.ts';
 import { STORAGE_NOTICES } from './notices.ts';
 import type { KeyframeStore } from './keyframe-store.ts';
@@ -13,7 +13,7 @@ import type { BackupJournal } from './backup-journal.ts';
 import type { NewStoredRun, RunStore } from './store.ts';
 import type { Notice } from '../host/protocol.ts';
 
-export interface PersistentStoreParts {
+export interface PersistentStoreDeps {
   durable: RunDatabase;
   /** Reason why the run is stored only in memory, or null. */
   why: string | null;
@@ -21,7 +21,7 @@ export interface PersistentStoreParts {
   token: string | null;
   readonly tabs: TabCoordinator;
   second: BackupJournal | null;
-  readonly marker: RunMarker | null;
+  readonly marker: RunPresenceMarker | null;
   readonly past: KeyframeStore;
   /** Reopens the database after the connection is lost. */
   readonly reopen: () => Promise<RunDatabase>;
@@ -31,7 +31,7 @@ export interface PersistentStoreParts {
   /** Version of the engine that executes the run. */
   readonly engine: number;
   session: string;
-  progress: CommitCounts;
+  progress: StorageCommitCounts;
 }
 
 /** Estimated size on disk of one row with its checksum. */
@@ -44,12 +44,12 @@ export function nextStorageSessionId(known: readonly (string | undefined)[]): st
 }
 
 export class PersistentStore implements RunStore {
-  private readonly parts: PersistentStoreParts;
+  private readonly parts: PersistentStoreDeps;
   /** True while a commit is in progress. Callers must await each commit. */
   private busy = false;
   private settled: Promise<void> = Promise.resolve();
 
-  constructor(parts: PersistentStoreParts) {
+  constructor(parts: PersistentStoreDeps) {
     this.parts = parts;
     if (parts.token !== null) parts.tabs.hold(parts.token, () => this.handOver());
   }
@@ -171,7 +171,7 @@ export class PersistentStore implements RunStore {
     await this.writeEntireRun(run, this.parts.progress);
   }
 
-  private async writeEntireRun(found: StoredRun, progress: CommitCounts): Promise<void> {
+  private async writeEntireRun(found: StoredRun, progress: StorageCommitCounts): Promise<void> {
     const run = { ...found, engine: this.parts.engine };
     if (run.session !== this.parts.session) this.parts.past.begin(run.session);
     await this.parts.durable.reset(run, progress);

@@ -1,6 +1,6 @@
 // Table tests that map the state of IndexedDB, the backup journal and the run marker to a recovery plan and its notices.
 import { describe, expect, it } from 'vitest';
-import { makeCommit, crashJournalEntry, sampleRun } from './testing/contract-fixtures.ts';
+import { makeStorageCommit, crashJournalEntry, sampleRun } from './testing/contract-fixtures.ts';
 import type { LoadedRun, StoredRun } from './run-database.ts';
 import { applyBackupChange, toBackupContents } from './backup-format.ts';
 import {
@@ -11,7 +11,7 @@ import {
   type RecoveryPlan,
   type BackupJournalState,
 } from './recover.ts';
-import type { LoadedBackup } from './backup-journal.ts';
+import type { LoadedBackupJournal } from './backup-journal.ts';
 
 const S1 = '00000001-00000000000000aa';
 const S2 = '00000002-00000000000000bb';
@@ -34,7 +34,7 @@ const first = (change: Partial<LoadedRun> = {}, run: Partial<StoredRun> = {}): D
 
 function second(
   commits: number,
-  change: Partial<LoadedBackup> & { readonly session?: string; readonly changes?: number } = {},
+  change: Partial<LoadedBackupJournal> & { readonly session?: string; readonly changes?: number } = {},
 ): BackupJournalState {
   const { session = S1, changes = 1, ...rest } = change;
   const copy = toBackupContents(sampleRun({ session }), { commits: Math.min(commits, 5), changes });
@@ -198,7 +198,7 @@ describe('recovery planning', () => {
     const found = second(10);
     if (found.kind === 'run')
       applyBackupChange(found.found.copy, {
-        ...makeCommit({ journal: [{ branch: 0, entry: crashJournalEntry(20) }] }),
+        ...makeStorageCommit({ journal: [{ branch: 0, entry: crashJournalEntry(20) }] }),
         drop: [],
         progress: { commits: 11, changes: 2 },
       });

@@ -1,15 +1,15 @@
 // Pure recovery logic for the data found at startup in IndexedDB, the backup journal and the run marker. A plan chooses what to replay, and
 // the replay's result is then checked. An emptied disk is never treated as a new node (rule D8), and unrecoverable loss is always reported.
 import type { NodeId } from '../../base/units.ts';
-import { pickAnnotations, moveBookmarksToNotes } from '../../core/history/run-annotations.ts';
+import { pickAnnotations, appendBookmarksToRunNotes } from '../../core/history/run-annotations.ts';
 import type { Run } from '../../core/history/run.ts';
 import type { DiskRow } from '../../core/sim/inputs.ts';
-import type { CommitPoint, LoadedRun, CommitCounts, StoredRun } from './run-database.ts';
-import type { RunMarkerData } from './marker.ts';
+import type { StorageCommitPoint, LoadedRun, StorageCommitCounts, StoredRun } from './run-database.ts';
+import type { RunPresenceData } from './marker.ts';
 import { STORAGE_NOTICES } from './notices.ts';
 import { serializeDiskRow } from './row-codec.ts';
-import type { LoadedBackup } from './backup-journal.ts';
-import { advanceTipToCommit } from './store-layout.ts';
+import type { LoadedBackupJournal } from './backup-journal.ts';
+import { extendBranchToCommitPoint } from './store-layout.ts';
 import type { Notice } from '../host/protocol.ts';
 import type { StoreReplayResult } from './store.ts';
 
@@ -24,21 +24,21 @@ export type DatabaseState =
 export type BackupJournalState =
   | { readonly kind: 'nothing' }
   | { readonly kind: 'unavailable'; readonly why: string }
-  | { readonly kind: 'run'; readonly found: LoadedBackup };
+  | { readonly kind: 'run'; readonly found: LoadedBackupJournal };
 
 export interface RecoveryInputs {
   readonly first: DatabaseState;
   readonly second: BackupJournalState;
-  readonly marker: RunMarkerData | null;
+  readonly marker: RunPresenceData | null;
 }
 
 /** The run to replay and the point to replay it to. */
 interface ReplayTarget {
   readonly session: string;
   readonly run: Run;
-  readonly cut: CommitPoint;
+  readonly cut: StorageCommitPoint;
   /** Commit counts to write to both IndexedDB and the backup journal. */
-  readonly progress: CommitCounts;
+  readonly progress: StorageCommitCounts;
 }
 
 export type RecoveryPlan =
@@ -80,13 +80,13 @@ function choose({ first, second, marker }: RecoveryInputs): RecoveryPlan {
 }
 
 /** Whether the backup journal has a later run or acknowledged commits that IndexedDB lacks. */
-export function isDatabaseBehindBackup({ run, progress }: LoadedRun, found: LoadedBackup): boolean {
+export function isDatabaseBehindBackup({ run, progress }: LoadedRun, found: LoadedBackupJournal): boolean {
   const { session } = found.copy.head;
   return session === run.session ? progress.commits < recoverableCommits(found) : session > run.session;
 }
 
 /** Returns the number of commits that the backup journal can restore. */
-const recoverableCommits = ({ whole, acknowledged, copy }: LoadedBackup): number =>
+const recoverableCommits = ({ whole, acknowledged, copy }: LoadedBackupJournal): number =>
   whole ? acknowledged.commits : Math.min(acknowledged.commits, copy.progress.commits);
 
 function planFromPrimary(loaded: LoadedRun, second: BackupJournalState): RecoveryPlan {
@@ -124,7 +124,7 @@ function planFromPrimary(loaded: LoadedRun, second: BackupJournalState): Recover
   return { act: 'restart', from: run, damaged: damagedNodes, notices: [...notices, STORAGE_NOTICES.journalGone(run.damage)] };
 }
 
-function planFromBackup(found: LoadedBackup, first: DatabaseState): RecoveryPlan {
+function planFromBackup(found: LoadedBackupJournal, first: DatabaseState): RecoveryPlan {
   const { head, progress } = found.copy;
   const notices: Notice[] = [];
   const stored = first.kind === 'run' ? first.loaded : null;
@@ -158,7 +158,7 @@ export type ReplayRecoveryDecision =
   | {
       readonly act: 'resume';
       readonly run: StoredRun;
-      readonly progress: CommitCounts;
+      readonly progress: StorageCommitCounts;
       readonly write: boolean;
       readonly notices: readonly Notice[];
     }
@@ -202,7 +202,7 @@ export function restartFromDisks(planned: Extract<RecoveryPlan, { act: 'restart'
   const { from, damaged } = planned;
   const disks = from.disks.map((rows, node) => (damaged.includes(node) ? [] : withoutTornTail(rows)));
   const run = {
-    ...moveBookmarksToNotes(pickAnnotations(from), from.bookmarks).about,
+    ...appendBookmarksToRunNotes(pickAnnotations(from), from.bookmarks).about,
     header: { config: from.header.config, disks },
     branches: [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip: 0 }],
     journal: new Map([[0, []]]),
@@ -225,13 +225,13 @@ function sameRows(a: readonly DiskRow[], b: readonly DiskRow[]): boolean {
   return a.length === b.length && a.every((row, i) => row.lsn === b[i]!.lsn && serializeDiskRow(row) === serializeDiskRow(b[i]!));
 }
 
-function toStoredRun(target: ReplayTarget, cut: CommitPoint, disks: StoredRun['disks']): StoredRun {
+function toStoredRun(target: ReplayTarget, cut: StorageCommitPoint, disks: StoredRun['disks']): StoredRun {
   const { session, run } = target;
   return {
     session,
     ...pickAnnotations(run),
     header: run.header,
-    branches: advanceTipToCommit(run.branches, cut),
+    branches: extendBranchToCommitPoint(run.branches, cut),
     journal: run.journal,
     cut,
     disks,
@@ -247,17 +247,17 @@ const runOf = (r: StoredRun): Run => ({
   current: r.cut.branch,
 });
 
-function runFromBackup({ copy }: LoadedBackup, cut: CommitPoint): Run {
+function runFromBackup({ copy }: LoadedBackupJournal, cut: StorageCommitPoint): Run {
   return {
     ...copy.about,
     header: copy.head.header,
-    branches: advanceTipToCommit(copy.branches, cut),
+    branches: extendBranchToCommitPoint(copy.branches, cut),
     journal: copy.journal,
     current: cut.branch,
   };
 }
 
-const maxCounts = (a: CommitCounts, b: CommitCounts): CommitCounts => ({
+const maxCounts = (a: StorageCommitCounts, b: StorageCommitCounts): StorageCommitCounts => ({
   commits: Math.max(a.commits, b.commits),
   changes: Math.max(a.changes, b.changes),
 });

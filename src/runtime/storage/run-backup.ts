@@ -1,12 +1,12 @@
 // Exports stored runs as JSON records and merges such records back in. Nothing is executed, so this works for runs of every engine.
 import * as v from 'valibot';
 import { sameJson } from '../../base/json.ts';
-import { fingerprint } from '../../base/fingerprint.ts';
+import { jsonChecksum } from '../../base/fingerprint.ts';
 import { ANNOTATION_LIMITS, pickAnnotations } from '../../core/history/run-annotations.ts';
 import { annotationsSchema, validateWithSchema, journalEntrySchema } from '../../core/trace/schema.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import type { RunLibrary, StoredRunEntry } from './library.ts';
-import type { RunContent } from './run-content.ts';
+import type { RunWithoutDisks } from './run-content.ts';
 import { branchesSchema, commitPointSchema, toStoredHeader, storedHeaderSchema } from './store-layout.ts';
 
 const MAX_DATE = 8.64e15;
@@ -63,7 +63,7 @@ export async function exportRuns(library: RunLibrary, onlyId: string | null = nu
 
 /** Adds the runs that the library lacks. Existing runs are never changed. */
 export async function importRuns(library: RunLibrary, records: readonly unknown[]): Promise<ImportedRuns> {
-  const existing = new Map<string, RunContent>();
+  const existing = new Map<string, RunWithoutDisks>();
   const ids = new Set((await library.all()).map((entry) => entry.id));
   for (const id of ids) {
     const run = await library.read(id).catch(() => null);
@@ -101,17 +101,17 @@ const COPY_SUFFIX = ' (from backup)';
  * Returns the run to import, or null if its content is already stored. A run that conflicts with the stored version becomes a copy, whose
  * session ID is derived from its content so that a second import does not duplicate it.
  */
-function missingVersion(run: RunContent, existing: ReadonlyMap<string, RunContent>): RunContent | null {
+function missingVersion(run: RunWithoutDisks, existing: ReadonlyMap<string, RunWithoutDisks>): RunWithoutDisks | null {
   const stored = existing.get(run.session);
   if (stored === undefined) return run;
   if (contains(stored, run)) return null;
-  const content = fingerprint([run.session, pickAnnotations(run), run.branches.map((b) => [b.name, run.journal.get(b.id)])]);
+  const content = jsonChecksum([run.session, pickAnnotations(run), run.branches.map((b) => [b.name, run.journal.get(b.id)])]);
   const fits = run.title.length + COPY_SUFFIX.length <= ANNOTATION_LIMITS.title && !run.title.endsWith(COPY_SUFFIX);
   return missingVersion({ ...run, session: `00000001-00${content}`, title: fits ? run.title + COPY_SUFFIX : run.title }, existing);
 }
 
 /** Whether `stored` has every action, branch and annotation of `run`. */
-function contains(stored: RunContent, run: RunContent): boolean {
+function contains(stored: RunWithoutDisks, run: RunWithoutDisks): boolean {
   return (
     stored.title === run.title &&
     stored.author.includes(run.author) &&
@@ -127,13 +127,13 @@ function contains(stored: RunContent, run: RunContent): boolean {
   );
 }
 
-function toRecord({ id, begun, used, bytes }: StoredRunEntry, run: RunContent): RunRecord {
+function toRecord({ id, begun, used, bytes }: StoredRunEntry, run: RunWithoutDisks): RunRecord {
   const journals = run.branches.map((branch) => [...(run.journal.get(branch.id) ?? [])]);
   const annotations = { ...pickAnnotations(run), bookmarks: [...run.bookmarks] } as RunRecord['about'];
   return { id, begun, used, bytes, head: toStoredHeader(run), about: annotations, branches: [...run.branches], journals, cut: run.cut };
 }
 
-function toContent({ head: { session, engine, header }, about, branches, journals, cut }: RunRecord): RunContent {
+function toContent({ head: { session, engine, header }, about, branches, journals, cut }: RunRecord): RunWithoutDisks {
   return { session, engine, header, ...about, branches, journal: new Map(branches.map((b, i) => [b.id, journals[i]!])), cut };
 }
 

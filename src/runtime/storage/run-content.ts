@@ -4,16 +4,16 @@ import type { RunDatabase, StoredRun } from './run-database.ts';
 import type { FileDirectory } from './files.ts';
 import { isDatabaseBehindBackup } from './recover.ts';
 import { openBackupJournal } from './backup-journal.ts';
-import { advanceTipToCommit } from './store-layout.ts';
+import { extendBranchToCommitPoint } from './store-layout.ts';
 
 /** Everything that defines a run. The nodes' disks can be rebuilt from it by replay. */
-export type RunContent = Omit<StoredRun, 'disks' | 'damage' | 'needsReplay'>;
+export type RunWithoutDisks = Omit<StoredRun, 'disks' | 'damage' | 'needsReplay'>;
 
 /**
  * Reads the run from the database or the backup journal, whichever is newer. Returns null if the store is empty. Closes the database.
  * @throws if neither copy is complete
  */
-export async function readRunContent(durable: RunDatabase | null, files: FileDirectory | null): Promise<RunContent | null> {
+export async function readRunWithoutDisks(durable: RunDatabase | null, files: FileDirectory | null): Promise<RunWithoutDisks | null> {
   const loaded = (await durable?.load({ rows: false }).finally(durable.close)) ?? null;
   const backupJournal = files === null ? null : await openBackupJournal(files);
   backupJournal?.close();
@@ -30,6 +30,6 @@ export async function readRunContent(durable: RunDatabase | null, files: FileDir
   if (backup?.whole !== true) throw new Error('The stored run is damaged.');
   const { copy, cut } = backup;
   const { session, engine, header } = copy.head;
-  const branches = advanceTipToCommit(copy.branches, cut);
+  const branches = extendBranchToCommitPoint(copy.branches, cut);
   return { session, engine, header, ...pickAnnotations(copy.about), branches, journal: copy.journal, cut };
 }

@@ -3,7 +3,7 @@
 import type { EventNumber, Lsn, Micros } from '../../base/units.ts';
 import type { RunAnnotations } from '../../core/history/run-annotations.ts';
 import type { RunBranch } from '../../core/history/run.ts';
-import type { DiskRow, JournalEntry, RunHeader } from '../../core/sim/inputs.ts';
+import type { DiskRow, InputJournalEntry, RunHeader } from '../../core/sim/inputs.ts';
 
 export type StoredBranch = RunBranch;
 
@@ -11,7 +11,7 @@ export type StoredBranch = RunBranch;
  * The point in the run that the stored disks reflect: on `branch`, after exactly `event` events, at virtual time `at`. The stored rows are
  * all the rows that were durable at that point.
  */
-export interface CommitPoint {
+export interface StorageCommitPoint {
   readonly branch: number;
   readonly event: EventNumber;
   readonly at: Micros;
@@ -26,8 +26,8 @@ export interface StoredRun extends RunAnnotations {
   readonly header: RunHeader;
   readonly branches: readonly StoredBranch[];
   /** Each branch's own journal entries in order, keyed by branch ID. */
-  readonly journal: ReadonlyMap<number, readonly JournalEntry[]>;
-  readonly cut: CommitPoint;
+  readonly journal: ReadonlyMap<number, readonly InputJournalEntry[]>;
+  readonly cut: StorageCommitPoint;
   /** Each node's rows in LSN order, indexed by node ID - 1. An unreadable row has `flaw: 'damaged'` and is reported in `damage`. */
   readonly disks: readonly (readonly DiskRow[])[];
   /** One message for each damaged row or table. */
@@ -56,23 +56,23 @@ export interface StorageCommit {
   /** Removes journal entries at or after event `from` (an undo). Applied before `journal`. */
   readonly dropJournal?: readonly { readonly branch: number; readonly from: EventNumber }[];
   /** Journal entries to append. */
-  readonly journal: readonly { readonly branch: number; readonly entry: JournalEntry }[];
+  readonly journal: readonly { readonly branch: number; readonly entry: InputJournalEntry }[];
   /** The full branch list if any branch changed, and otherwise empty. Unlisted branches are deleted with their journals. */
   readonly branches: readonly StoredBranch[];
-  readonly cut: CommitPoint;
+  readonly cut: StorageCommitPoint;
   /** The run's metadata, if it changed. */
   readonly about?: RunAnnotations;
 }
 
 /** Counts a run's commits, and how many of them changed the journal, branches or metadata. */
-export interface CommitCounts {
+export interface StorageCommitCounts {
   readonly commits: number;
   readonly changes: number;
 }
 
 export interface LoadedRun {
   readonly run: StoredRun;
-  readonly progress: CommitCounts;
+  readonly progress: StorageCommitCounts;
   /** Whether the journal and branches are complete and readable. */
   readonly journalWhole: boolean;
   /** Whether the run's metadata is present and readable. */
@@ -93,9 +93,9 @@ export interface RunDatabase {
   /** With `rows: false`, disks may be omitted and no commit may follow. @throws StorageFailure */
   load(options?: { readonly rows: boolean }): Promise<RunLoadResult>;
   /** Resolves once the commit is durable. @throws StorageFailure (quota exceeded, closed by another version, or aborted) */
-  commit(commit: StorageCommit, progress: CommitCounts): Promise<void>;
+  commit(commit: StorageCommit, progress: StorageCommitCounts): Promise<void>;
   /** Replaces the store's contents with this run in one transaction. */
-  reset(run: StoredRun, progress: CommitCounts): Promise<void>;
+  reset(run: StoredRun, progress: StorageCommitCounts): Promise<void>;
   /** Returns up to `count` raw rows of a node, starting at zero-based index `from`. Used by the disk panel. */
   rows(node: number, from: number, count: number): Promise<readonly StoredRow[]>;
   /** Returns the number of stored rows per node, indexed by node ID - 1. */

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import type { StorageCommit } from './run-database.ts';
-import { makeStoreIndex, planCommit } from './store-index.ts';
+import { makeRunStoreIndex, planCommit } from './store-index.ts';
 
 it('truncates a disk that has more rows than a call can have arguments', () => {
   const ROWS = 200_000;
-  const index = makeStoreIndex();
+  const index = makeRunStoreIndex();
   index.lsns = [Array.from({ length: ROWS }, (_, i) => i + 1)];
   const commit: StorageCommit = {
     rows: [{ node: 0, truncate: ROWS, remove: [], add: [] }],

@@ -4,7 +4,7 @@ import { appendAll } from '../../base/arrays.ts';
 import { assert } from '../../base/assert.ts';
 import { pickAnnotations } from '../../core/history/run-annotations.ts';
 import type { EventNumber, Lsn } from '../../base/units.ts';
-import type { StorageCommit, DiskChange, CommitCounts, StoredRow, StoredRun } from './run-database.ts';
+import type { StorageCommit, DiskChange, StorageCommitCounts, StoredRow, StoredRun } from './run-database.ts';
 import {
   encodeMetadataRecord,
   encodeBranchesRecord,
@@ -16,16 +16,16 @@ import {
 } from './store-layout.ts';
 import { encodeStoredRow } from './row-codec.ts';
 
-export interface StoreIndex {
+export interface RunStoreIndex {
   lsns: Lsn[][];
   readonly journal: Map<number, EventNumber[]>;
   /** Checksum of the stored run metadata, or null if there is none. */
   about: string | null;
 }
 
-export const makeStoreIndex = (): StoreIndex => ({ lsns: [], journal: new Map(), about: null });
+export const makeRunStoreIndex = (): RunStoreIndex => ({ lsns: [], journal: new Map(), about: null });
 
-export function indexJournal(storeIndex: StoreIndex, journal: StoredRun['journal']): void {
+export function rebuildJournalIndex(storeIndex: RunStoreIndex, journal: StoredRun['journal']): void {
   storeIndex.journal.clear();
   for (const [branch, entries] of journal) {
     const events = entries.map((e) => e.event);
@@ -58,7 +58,7 @@ interface PlanDraft {
 }
 
 /** @throws AssertionFailure if rows or entries are out of order, which is a bug in the caller. */
-export function planCommit(storeIndex: StoreIndex, commit: StorageCommit, progress: CommitCounts): TransactionPlan {
+export function planCommit(storeIndex: RunStoreIndex, commit: StorageCommit, progress: StorageCommitCounts): TransactionPlan {
   const draft = makeDraft(storeIndex);
   assert(new Set(commit.rows.map((c) => c.node)).size === commit.rows.length, 'a commit has one change for each node');
   for (const change of commit.rows) planDisk(storeIndex, change, draft);
@@ -84,8 +84,8 @@ export function planCommit(storeIndex: StoreIndex, commit: StorageCommit, progre
 }
 
 /** Plans writing a whole run. The caller must clear the store first. */
-export function planRunRewrite(storeIndex: StoreIndex, run: StoredRun, progress: CommitCounts): TransactionPlan {
-  const fresh = makeStoreIndex();
+export function planRunRewrite(storeIndex: RunStoreIndex, run: StoredRun, progress: StorageCommitCounts): TransactionPlan {
+  const fresh = makeRunStoreIndex();
   const plan = planCommit(fresh, toFullCommit(run), progress);
   const settle = (): void => {
     plan.settle();
@@ -103,7 +103,7 @@ function toFullCommit(run: StoredRun): StorageCommit {
   return { rows, disks: run.disks.length, journal, branches: run.branches, cut: run.cut, about: pickAnnotations(run) };
 }
 
-function makeDraft(storeIndex: StoreIndex): PlanDraft {
+function makeDraft(storeIndex: RunStoreIndex): PlanDraft {
   const nodes = storeIndex.lsns.map((l) => ({ count: l.length, last: l.at(-1) ?? 0 }));
   const entries = new Map([...storeIndex.journal].map(([branch, events]) => [branch, events.length]));
   return { deleteRows: [], deleteJournal: [], rows: [], journal: [], settle: [], nodes, entries };
@@ -120,7 +120,7 @@ function resizeDisks(disks: number, { nodes, deleteRows }: PlanDraft): void {
   while (nodes.length < disks) nodes.push({ count: 0, last: 0 });
 }
 
-function planDisk(storeIndex: StoreIndex, change: DiskChange, draft: PlanDraft): void {
+function planDisk(storeIndex: RunStoreIndex, change: DiskChange, draft: PlanDraft): void {
   const { node, add } = change;
   const lsns = lsnsOf(storeIndex, node);
   while (draft.nodes.length <= node) draft.nodes.push({ count: 0, last: 0 });
@@ -138,7 +138,7 @@ function planDisk(storeIndex: StoreIndex, change: DiskChange, draft: PlanDraft):
 }
 
 // Plans removals and overwrites. Each row links to its predecessor, so a row whose predecessor changes must be rewritten.
-function planRewrite(storeIndex: StoreIndex, change: DiskChange, draft: PlanDraft): void {
+function planRewrite(storeIndex: RunStoreIndex, change: DiskChange, draft: PlanDraft): void {
   const { node, truncate = Infinity, remove, add } = change;
   const lsns = lsnsOf(storeIndex, node);
   const removed = new Set(remove);
@@ -189,7 +189,7 @@ function lowerBound(lsns: readonly number[], lsn: number): number {
   return low;
 }
 
-function dropEntries(storeIndex: StoreIndex, branch: number, from: EventNumber, draft: PlanDraft): void {
+function dropEntries(storeIndex: RunStoreIndex, branch: number, from: EventNumber, draft: PlanDraft): void {
   const events = eventsOf(storeIndex, branch);
   const keep = lowerBound(events, from);
   if (keep === events.length) return;
@@ -198,18 +198,18 @@ function dropEntries(storeIndex: StoreIndex, branch: number, from: EventNumber, 
   draft.settle.push(() => (events.length = keep));
 }
 
-function removeBranch(storeIndex: StoreIndex, branch: number, draft: PlanDraft): void {
+function removeBranch(storeIndex: RunStoreIndex, branch: number, draft: PlanDraft): void {
   draft.deleteJournal.push({ branch, from: 0 });
   draft.entries.delete(branch);
   draft.settle.push(() => storeIndex.journal.delete(branch));
 }
 
-function lsnsOf(storeIndex: StoreIndex, node: number): Lsn[] {
+function lsnsOf(storeIndex: RunStoreIndex, node: number): Lsn[] {
   while (storeIndex.lsns.length <= node) storeIndex.lsns.push([]);
   return storeIndex.lsns[node]!;
 }
 
-function eventsOf(storeIndex: StoreIndex, branch: number): EventNumber[] {
+function eventsOf(storeIndex: RunStoreIndex, branch: number): EventNumber[] {
   let events = storeIndex.journal.get(branch);
   if (events === undefined) storeIndex.journal.set(branch, (events = []));
   return events;

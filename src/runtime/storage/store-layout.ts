@@ -1,21 +1,21 @@
 // Storage layout of a run: four records (header, branches, annotations, commit point), one row per journal entry and one row per disk
 // record. Each has a checksum, and counts stored with the commit point reveal missing rows.
 import * as v from 'valibot';
-import { pickAnnotations, titleOnlyAnnotations, type RunAnnotations } from '../../core/history/run-annotations.ts';
+import { pickAnnotations, makeRunAnnotations, type RunAnnotations } from '../../core/history/run-annotations.ts';
 import type { Result } from '../../base/result.ts';
-import type { DiskRow, JournalEntry, RunHeader } from '../../core/sim/inputs.ts';
+import type { DiskRow, InputJournalEntry, RunHeader } from '../../core/sim/inputs.ts';
 import { eventNumberSchema, RUN_DATA_LIMITS, microsSchema } from '../../core/trace/value-schemas.ts';
 import {
   annotationsSchema,
   branchSchema,
   parseJsonWithSchema,
-  legacyHeaderSchema,
-  headerSchema,
+  legacyRunHeaderSchema,
+  runHeaderSchema,
   journalEntrySchema,
   titleSchema,
 } from '../../core/trace/schema.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import type { CommitPoint, RunLoadResult, CommitCounts, StoredBranch, StoredRow, StoredRun } from './run-database.ts';
+import type { StorageCommitPoint, RunLoadResult, StorageCommitCounts, StoredBranch, StoredRow, StoredRun } from './run-database.ts';
 import { decodeStoredRow, storageChecksum } from './row-codec.ts';
 
 /** A checksummed record in the meta table. */
@@ -37,18 +37,18 @@ export interface StoredJournalEntry {
 const LAYOUT_VERSION = 1;
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(RUN_DATA_LIMITS.events));
-export const storageSessionSchema = v.pipe(v.string(), v.regex(/^\d{8}-[0-9a-f]{16}$/));
+export const storageSessionIdSchema = v.pipe(v.string(), v.regex(/^\d{8}-[0-9a-f]{16}$/));
 export const branchesSchema: v.GenericSchema<unknown, StoredBranch[]> = v.pipe(
   v.array(branchSchema),
   v.minLength(1),
   v.maxLength(RUN_DATA_LIMITS.branches),
 );
-export const commitPointSchema: v.GenericSchema<unknown, CommitPoint> = v.strictObject({
+export const commitPointSchema: v.GenericSchema<unknown, StorageCommitPoint> = v.strictObject({
   branch: count,
   event: eventNumberSchema,
   at: microsSchema,
 });
-export const commitCountsSchema: v.GenericSchema<unknown, CommitCounts> = v.strictObject({ commits: count, changes: count });
+export const commitCountsSchema: v.GenericSchema<unknown, StorageCommitCounts> = v.strictObject({ commits: count, changes: count });
 
 export interface StoredHeader {
   readonly layout: number;
@@ -61,16 +61,16 @@ export interface StoredHeader {
   /** See `StoredRun.needsReplay`. */
   readonly needsReplay?: true;
 }
-const makeHeaderSchema = (header: typeof headerSchema): v.GenericSchema<unknown, StoredHeader> =>
+const makeHeaderSchema = (header: typeof runHeaderSchema): v.GenericSchema<unknown, StoredHeader> =>
   v.strictObject({
     layout: v.literal(LAYOUT_VERSION),
     engine: count,
-    session: storageSessionSchema,
+    session: storageSessionIdSchema,
     title: titleSchema,
     header,
     needsReplay: v.exactOptional(v.literal(true)),
   });
-const [currentEngineSchema, legacyEngineSchema] = [makeHeaderSchema(headerSchema), makeHeaderSchema(legacyHeaderSchema)];
+const [currentEngineSchema, legacyEngineSchema] = [makeHeaderSchema(runHeaderSchema), makeHeaderSchema(legacyRunHeaderSchema)];
 const isLegacyHeader = (found: unknown): boolean =>
   typeof found === 'object' && found !== null && 'engine' in found && Number(found.engine) < ENGINE_VERSION;
 export const storedHeaderSchema: v.GenericSchema<unknown, StoredHeader> = v.lazy((found) =>
@@ -78,8 +78,8 @@ export const storedHeaderSchema: v.GenericSchema<unknown, StoredHeader> = v.lazy
 );
 
 interface StoredCut {
-  readonly cut: CommitPoint;
-  readonly progress: CommitCounts;
+  readonly cut: StorageCommitPoint;
+  readonly progress: StorageCommitCounts;
   /** Row count and last LSN per node, indexed by node ID - 1. */
   readonly nodes: readonly { readonly count: number; readonly last: number }[];
   /** Number of entries in each branch's own journal. */
@@ -113,8 +113,8 @@ export const encodeMetadataRecord = (annotations: RunAnnotations): StoredMetaRec
   encodeMetaRecord('about', pickAnnotations(annotations));
 export const encodeBranchesRecord = (branches: readonly StoredBranch[]): StoredMetaRecord => encodeMetaRecord('branches', branches);
 export const encodeCommitPointRecord = (
-  cut: CommitPoint,
-  progress: CommitCounts,
+  cut: StorageCommitPoint,
+  progress: StorageCommitCounts,
   nodes: StoredCut['nodes'],
   journal: ReadonlyMap<number, number>,
   annotations: string | null,
@@ -127,7 +127,7 @@ export const encodeCommitPointRecord = (
     ...(annotations === null ? {} : { about: annotations }),
   });
 
-export function encodeStoredEntry(branch: number, n: number, entry: JournalEntry): StoredJournalEntry {
+export function encodeStoredEntry(branch: number, n: number, entry: InputJournalEntry): StoredJournalEntry {
   const text = JSON.stringify(entry);
   return { branch, n, text, sum: storageChecksum(`journal ${branch} ${n}`, text) };
 }
@@ -179,14 +179,14 @@ export class StoredRunAssembler {
     const disks = Math.max(header.value.header.config.nodes, cut.value.nodes.length);
     for (let node = 0; node < disks; node++) this.countRows(node, cut.value.nodes[node]);
     const { session, title } = header.value;
-    const annotations = this.readAbout(cut.value.about ?? null) ?? titleOnlyAnnotations(title);
+    const annotations = this.readAbout(cut.value.about ?? null) ?? makeRunAnnotations(title);
     const journal = this.readJournal(cut.value, branches.value);
     const run: StoredRun = {
       session,
       engine: header.value.engine,
       ...annotations,
       header: header.value.header,
-      branches: advanceTipToCommit(branches.value, cut.value.cut),
+      branches: extendBranchToCommitPoint(branches.value, cut.value.cut),
       journal,
       cut: cut.value.cut,
       disks: this.disks.slice(0, disks),
@@ -229,8 +229,8 @@ export class StoredRunAssembler {
     else if ((this.last[node] ?? 0) !== required.last) this.damageNode(node, `n${node + 1}’s last record is not record ${required.last}.`);
   }
 
-  private readJournal(cut: StoredCut, branches: readonly StoredBranch[]): Map<number, readonly JournalEntry[]> {
-    const journal = new Map<number, JournalEntry[]>(branches.map((b) => [b.id, []]));
+  private readJournal(cut: StoredCut, branches: readonly StoredBranch[]): Map<number, readonly InputJournalEntry[]> {
+    const journal = new Map<number, InputJournalEntry[]>(branches.map((b) => [b.id, []]));
     for (const entry of this.entries) {
       const branchEntries = journal.get(entry.branch);
       if (branchEntries === undefined || entry.n !== branchEntries.length) {
@@ -271,7 +271,7 @@ const MAX_DAMAGE_MESSAGES = 20;
 export const isNodeIndex = (node: unknown): node is number =>
   Number.isInteger(node) && (node as number) >= 0 && (node as number) < RUN_DATA_LIMITS.nodes;
 
-function readEntry(entry: StoredJournalEntry): Result<JournalEntry> {
+function readEntry(entry: StoredJournalEntry): Result<InputJournalEntry> {
   const label = `Entry ${entry.n + 1} of the journal of branch ${entry.branch}`;
   if (entry.sum !== storageChecksum(`journal ${entry.branch} ${entry.n}`, String(entry.text)))
     return { ok: false, error: `${label} does not fit its checksum.` };
@@ -279,5 +279,5 @@ function readEntry(entry: StoredJournalEntry): Result<JournalEntry> {
 }
 
 /** Advances the tip of the committed branch to at least the commit point. */
-export const advanceTipToCommit = (branches: readonly StoredBranch[], cut: CommitPoint): StoredBranch[] =>
+export const extendBranchToCommitPoint = (branches: readonly StoredBranch[], cut: StorageCommitPoint): StoredBranch[] =>
   branches.map((b) => (b.id === cut.branch && b.tip < cut.event ? { ...b, tip: cut.event } : b));

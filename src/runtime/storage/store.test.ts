@@ -1,6 +1,6 @@
 // Integration tests of the store with a real simulation: recovery after crashes, data loss and tampering. Uses a fake IndexedDB and
 // in-memory files; e2e/ repeats this in a real browser.
-import { titleOnlyAnnotations } from '../../core/history/run-annotations.ts';
+import { makeRunAnnotations } from '../../core/history/run-annotations.ts';
 import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { beforeEach, describe, expect, it } from 'vitest';
@@ -9,8 +9,8 @@ import type { RunDatabase } from './run-database.ts';
 import { makeStorageFailure } from './failure.ts';
 import { makeMemoryFiles, type MemoryFiles } from './files.ts';
 import { openIndexedDb } from './indexeddb.ts';
-import { durableRowsByNode, replayWorld, StoreHarness, replayStoredRun } from './testing/store-harness.ts';
-import { makeMemoryKeyframeTable, makeMemoryRunMarker } from './testing/memory-fakes.ts';
+import { durableRowsByNode, replayJournalToEvent, StoreHarness, replayStoredRun } from './testing/store-harness.ts';
+import { makeMemoryKeyframeTable, makeFakePresenceMarker } from './testing/memory-fakes.ts';
 import { openRunStore, type StoragePlatform } from './open-store.ts';
 import { NOOP_TAB_COORDINATOR } from './tab-ownership.ts';
 import { serializeDiskRow } from './row-codec.ts';
@@ -22,7 +22,7 @@ const name = 'synod';
 
 interface Machine {
   readonly files: MemoryFiles;
-  readonly marker: ReturnType<typeof makeMemoryRunMarker>;
+  readonly marker: ReturnType<typeof makeFakePresenceMarker>;
   readonly notices: Notice[];
   change: (platform: StoragePlatform) => StoragePlatform;
   start(): Promise<StoreHarness>;
@@ -36,7 +36,7 @@ beforeEach(() => {
 
 function makeMachine(): Machine {
   const files = makeMemoryFiles();
-  const marker = makeMemoryRunMarker();
+  const marker = makeFakePresenceMarker();
   const notices: Notice[] = [];
   const platform: StoragePlatform = {
     durable: () => openIndexedDb({ name }),
@@ -76,7 +76,7 @@ const texts = (lab: StoreHarness): readonly string[][] => durableRowsByNode(lab.
 async function expectSameRun(lab: StoreHarness, before: StoreHarness): Promise<void> {
   expect(lab.journal).toEqual(before.journal);
   const lastEvent = Math.max(lab.world.events, before.world.events);
-  const [a, b] = [replayWorld(lab.header, lab.journal, lastEvent), replayWorld(before.header, before.journal, lastEvent)];
+  const [a, b] = [replayJournalToEvent(lab.header, lab.journal, lastEvent), replayJournalToEvent(before.header, before.journal, lastEvent)];
   expect(a.digest()).toBe(b.digest());
   await expectStoreMatchesDisks(lab);
 }
@@ -271,7 +271,7 @@ describe('platform failures', () => {
     full = false;
     await lab.applyInput({ kind: 'crash', node: 2 });
     await lab.run(100);
-    const run = { ...titleOnlyAnnotations('Lab'), header: HEADER, branches: [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip: 0 }] };
+    const run = { ...makeRunAnnotations('Lab'), header: HEADER, branches: [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip: 0 }] };
     const fullRun = {
       ...run,
       journal: new Map([[0, lab.journal]]),
@@ -316,7 +316,7 @@ describe('platform failures', () => {
     const branches = [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip: 0 }];
     const cut = { branch: 0, event: lab.world.events, at: lab.world.now };
     await lab.store.rewrite({
-      ...titleOnlyAnnotations('Lab'),
+      ...makeRunAnnotations('Lab'),
       header: HEADER,
       branches,
       journal: new Map([[0, lab.journal]]),
@@ -370,12 +370,12 @@ describe('platform failures', () => {
     const after = await machine.start();
     const branches = [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip: 0 }];
     const session = await after.store.begin({
-      ...titleOnlyAnnotations('Another'),
+      ...makeRunAnnotations('Another'),
       header: HEADER,
       branches,
       journal: new Map([[0, []]]),
       cut: { branch: 0, event: 0, at: 0 },
-      disks: durableRowsByNode(replayWorld(HEADER, [], 0)),
+      disks: durableRowsByNode(replayJournalToEvent(HEADER, [], 0)),
     });
     expect(session > marked.session).toBe(true);
     expect(machine.marker.marked).toEqual({ session, title: 'Another' });

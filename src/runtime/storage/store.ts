@@ -3,14 +3,18 @@
 import type { EventNumber, NodeId } from '../../base/units.ts';
 import type { Run } from '../../core/history/run.ts';
 import type { DiskRow } from '../../core/sim/inputs.ts';
-import type { StorageCommit, CommitPoint, StoredRow, StoredRun } from './run-database.ts';
+import type { StorageCommit, StorageCommitPoint, StoredRow, StoredRun } from './run-database.ts';
 import type { KeyframeTable } from './keyframe-table.ts';
 import type { KeyframeStore } from './keyframe-store.ts';
 import type { RunStartOptions, Notice } from '../host/protocol.ts';
 
 /** Result of replaying a run to a given event. */
 export type StoreReplayResult =
-  | { readonly ok: true; readonly cut: CommitPoint; /** Each node's durable rows. */ readonly disks: readonly (readonly DiskRow[])[] }
+  | {
+      readonly ok: true;
+      readonly cut: StorageCommitPoint;
+      /** Each node's durable rows. */ readonly disks: readonly (readonly DiskRow[])[];
+    }
   | { readonly ok: false; /** Reason why the run could not be replayed that far. */ readonly why: string };
 
 /**
@@ -19,7 +23,7 @@ export type StoreReplayResult =
  */
 export type StoreReplayFunction = (run: Run, branch: number, event: EventNumber, past: KeyframeStore) => Promise<StoreReplayResult>;
 
-export type StoreContents =
+export type StoreRecoveryResult =
   /** There is no run to resume. `notices` reports a run that was lost. */
   | { readonly kind: 'nothing'; readonly notices: readonly Notice[] }
   /**
@@ -74,7 +78,7 @@ export interface RunStore {
 
 export interface OpenedStore {
   readonly store: RunStore;
-  readonly found: StoreContents;
+  readonly found: StoreRecoveryResult;
 }
 
 export interface OpenStoreOptions extends Pick<RunStartOptions, 'left' | 'take' | 'look'> {

@@ -5,7 +5,7 @@ import { verifyTraceDigests } from './verify.ts';
 import { makeRunCursor } from './run-walker.ts';
 import { writeRunExport } from './write.ts';
 
-export const currentEngineTraces: TraceOperations = {
+export const currentTraceOperations: TraceOperations = {
   verify: verifyTraceDigests,
   show: describeRunAsText,
   write: writeRunExport,

@@ -1,5 +1,5 @@
 // Describes a run as text: its metadata, its notable events (or all events), scenario output and final node states.
-import type { OutputChunk, ShowTraceResult, TraceSource, ChunkedTask } from '../engines/engine.ts';
+import type { OutputChunk, ShowTraceResult, TraceOperationInput, ChunkedTask } from '../engines/engine.ts';
 import { formatBookmarkQuestion } from '../../core/history/run-annotations.ts';
 import { formatWorldState } from '../../core/scenario/show.ts';
 import { printTimeInMillis } from '../../core/scenario/format-event-line.ts';
@@ -8,13 +8,13 @@ import type { AnyWorld } from '../../core/sim/world.ts';
 import { describeEvent } from '../../core/narration/describe.ts';
 import { sanitizeForTerminal } from '../../core/trace/sanitize-terminal.ts';
 import { describeEngineMismatch } from '../../core/trace/engine-mismatch.ts';
-import { hasDigestMismatch, executeBranchOrThrow, openRunSource, type OpenedRunSource } from './open-source.ts';
+import { hasDigestMismatch, executeBranchOrThrow, openTraceOrScenario, type OpenedTraceOrScenario } from './open-source.ts';
 
 export const formatViolationLine = (v: Violation): string => `Event ${v.event} breaks ${v.invariant}: ${v.says} ${v.facts.join(' ')}`;
 
-export function* describeRunAsText(source: TraceSource, { events }: { readonly events: boolean }): ChunkedTask<ShowTraceResult> {
+export function* describeRunAsText(source: TraceOperationInput, { events }: { readonly events: boolean }): ChunkedTask<ShowTraceResult> {
   const printed: string[] = [];
-  const opened = openRunSource(source, (line) => printed.push(line));
+  const opened = openTraceOrScenario(source, (line) => printed.push(line));
   const { course, digests, file } = opened;
   let broken: Violation | null = null;
   let different: number | null = null;
@@ -41,7 +41,7 @@ export function* describeRunAsText(source: TraceSource, { events }: { readonly e
 }
 
 /** Formats the run's title, size, notes, branches and bookmarks. */
-function formatHeader({ title, course, file }: OpenedRunSource): string {
+function formatHeader({ title, course, file }: OpenedTraceOrScenario): string {
   const { config } = course.header;
   const inputs = course.journal.length;
   const summary = `${config.nodes} nodes, seed ${config.seed}, ${course.events} events, ${inputs} input${inputs === 1 ? '' : 's'}`;

@@ -1,14 +1,20 @@
 // Adapts the grader of frozen engine 3, which has two faults that cannot be fixed in its file: it compares the start of a run as JSON text,
 // so key order matters, and it cannot start from a trace.
 import { sortKeys } from '../../base/json.ts';
-import { conditionForEngine3, rewriteForLegacyEngine } from '../engines/legacy-scenario.ts';
+import { rewriteConditionForEngine3, rewriteForLegacyEngine } from '../engines/legacy-scenario.ts';
 import { detectTraceEngine, isTraceText } from '../engines/trace-engine.ts';
 import type { GradingChallenge, TraceGrade, TraceOperations, ChunkedTask } from '../engines/engine.ts';
 import { parseCondition, printCondition } from '../../core/scenario/condition.ts';
 import { readScenario } from '../../core/scenario/scenario-json.ts';
-import { isRejectedError, RejectedError } from '../host/rejected-error.ts';
-import { describeGoalResults, unwrapChallengeResult, readChallengeStart, describeStartMismatch, type TraceGrader } from './grade.ts';
-import { openRunSource } from './open-source.ts';
+import { isUserFacingError, UserFacingError } from '../host/rejected-error.ts';
+import {
+  describeGoalResults,
+  unwrapChallengeResult,
+  readChallengeStartState,
+  checkChallengeStartState,
+  type TraceGrader,
+} from './grade.ts';
+import { openTraceOrScenario } from './open-source.ts';
 
 /** The largest count that engine version 3 accepts in a scenario's `step` command. */
 const MAX_STEP = 100_000;
@@ -18,7 +24,7 @@ const { stringify } = JSON;
 export function makeEngine3Grader(traces: TraceOperations, challenge: GradingChallenge): TraceGrader {
   // Engine 3 parses only canonical condition syntax, so reformat each goal.
   const spelled = challenge.goals.map((goal) => printCondition(unwrapChallengeResult(parseCondition(goal))));
-  const canonical = { ...challenge, goals: spelled.map((goal) => unwrapChallengeResult(conditionForEngine3(goal))) };
+  const canonical = { ...challenge, goals: spelled.map((goal) => unwrapChallengeResult(rewriteConditionForEngine3(goal))) };
   const grade = (isTraceText(challenge.scenario) ? fromTrace : fromScenario)(traces, canonical);
   return function* (source) {
     const result = yield* grade(source);
@@ -38,7 +44,7 @@ function fromScenario(traces: TraceOperations, challenge: GradingChallenge): Tra
       const retried = yield* fromScenario(traces, { ...challenge, world: null })(source);
       return retried.verdict === 'refused' ? result : retried;
     } catch (error) {
-      if (!isRejectedError(error)) throw error;
+      if (!isUserFacingError(error)) throw error;
       return result;
     }
   };
@@ -47,16 +53,16 @@ function fromScenario(traces: TraceOperations, challenge: GradingChallenge): Tra
 /** Checks the trace's starting state itself, then gives engine 3 a placeholder scenario that marks where goals begin to count. */
 function fromTrace(traces: TraceOperations, challenge: GradingChallenge): TraceGrader {
   const engine = detectTraceEngine(challenge.scenario);
-  if (engine > 3) throw new RejectedError(`The assignment starts from a run of engine ${engine}.`);
-  const start = readChallengeStart(challenge.scenario);
+  if (engine > 3) throw new UserFacingError(`The assignment starts from a run of engine ${engine}.`);
+  const start = readChallengeStartState(challenge.scenario);
   const lines = [`cluster ${start.header.config.nodes}`];
   for (let left = start.startEvent; left > 0; left -= MAX_STEP) lines.push(`step ${Math.min(left, MAX_STEP)}`);
   const grade = traces.grader({ ...challenge, scenario: lines.join('\n') });
   return function* (source) {
     const mismatch = isTraceText(source.text)
-      ? describeStartMismatch(openRunSource(source).course, start)
+      ? checkChallengeStartState(openTraceOrScenario(source).course, start)
       : 'It is a scenario; expected a saved run.';
-    if (mismatch !== null) throw new RejectedError(mismatch);
+    if (mismatch !== null) throw new UserFacingError(mismatch);
     return yield* withStartComparison(grade(source), () => '');
   };
 }

@@ -2,16 +2,16 @@
 // replay to detect edited traces.
 import { sameJson } from '../../base/json.ts';
 import { isTraceText } from '../engines/trace-engine.ts';
-import type { GradingChallenge, TraceGrade, OutputChunk, TraceSource, ChunkedTask } from '../engines/engine.ts';
+import type { GradingChallenge, TraceGrade, OutputChunk, TraceOperationInput, ChunkedTask } from '../engines/engine.ts';
 import { parseCondition } from '../../core/scenario/condition.ts';
 import { removeEngineDirective } from '../../core/scenario/engine-line.ts';
 import { GoalTracker, type TrackedGoal } from '../../core/scenario/goal-tracker.ts';
-import { openScenario, type OpenedScenario } from '../../core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario, type LoadedScenario } from '../../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
-import type { LinearRun } from '../../core/trace/exports/replay-events.ts';
+import type { FlattenedRun } from '../../core/trace/exports/replay-events.ts';
 import { describeEngineMismatch } from '../../core/trace/engine-mismatch.ts';
-import { isRejectedError, RejectedError } from '../host/rejected-error.ts';
-import { hasDigestMismatch, executeBranchOrThrow, openRunSource, type OpenedRunSource } from './open-source.ts';
+import { isUserFacingError, UserFacingError } from '../host/rejected-error.ts';
+import { hasDigestMismatch, executeBranchOrThrow, openTraceOrScenario, type OpenedTraceOrScenario } from './open-source.ts';
 import type { Result } from '../../base/result.ts';
 
 interface ParsedChallenge {
@@ -20,44 +20,44 @@ interface ParsedChallenge {
   readonly by: number | null;
 }
 
-export type TraceGrader = (source: TraceSource) => ChunkedTask<TraceGrade>;
+export type TraceGrader = (source: TraceOperationInput) => ChunkedTask<TraceGrade>;
 
-type ChallengeStart = Pick<OpenedScenario, 'header' | 'journal' | 'startEvent'>;
+type ChallengeStart = Pick<LoadedScenario, 'header' | 'journal' | 'startEvent'>;
 
 /** Creates a grader for the current engine. Throws if it cannot read the challenge. */
 export function makeChallengeGrader({ scenario, world, goals, by }: GradingChallenge): TraceGrader {
-  const from = readChallengeStart(BUILT_IN_SCENARIOS.find((w) => w.id === world)?.text ?? scenario);
+  const from = readChallengeStartState(BUILT_IN_SCENARIOS.find((w) => w.id === world)?.text ?? scenario);
   // Do not limit node IDs: a goal may name a node that is added later.
   const read = goals.map((text) => ({ text, condition: unwrapChallengeResult(parseCondition(text)) }));
   return (source) => grade({ from, goals: read, by }, source);
 }
 
 /** Returns the state in which students start: the end of the given scenario or trace. */
-export function readChallengeStart(text: string): ChallengeStart {
-  if (!isTraceText(text)) return unwrapChallengeResult(openScenario(removeEngineDirective(text)));
-  const { course } = openRunSource({ name: 'The assignment', text });
+export function readChallengeStartState(text: string): ChallengeStart {
+  if (!isTraceText(text)) return unwrapChallengeResult(loadAndSetUpScenario(removeEngineDirective(text)));
+  const { course } = openTraceOrScenario({ name: 'The assignment', text });
   return { header: course.header, journal: course.journal, startEvent: course.events };
 }
 
 export function unwrapChallengeResult<T>(read: Result<T>): T {
-  if (!read.ok) throw new RejectedError(`The challenge cannot be read: ${read.error}`);
+  if (!read.ok) throw new UserFacingError(`The challenge cannot be read: ${read.error}`);
   return read.value;
 }
 
-function* grade(challenge: ParsedChallenge, source: TraceSource): ChunkedTask<TraceGrade> {
+function* grade(challenge: ParsedChallenge, source: TraceOperationInput): ChunkedTask<TraceGrade> {
   const none = challenge.goals.map((g) => ({ goal: g.text, event: null, at: null }));
   let author = '';
   try {
-    const opened = openRunSource(source);
+    const opened = openTraceOrScenario(source);
     const { course, file } = opened;
     author = file?.run.author ?? '';
-    const mismatch = describeStartMismatch(course, challenge.from);
-    if (mismatch !== null) throw new RejectedError(mismatch);
+    const mismatch = checkChallengeStartState(course, challenge.from);
+    if (mismatch !== null) throw new UserFacingError(mismatch);
     const goals = yield* checkGoals(challenge, opened);
     const acts = course.journal.filter((e) => e.event >= challenge.from.startEvent).length;
     return { author, verdict: goals.every((g) => g.event !== null) ? 'passed' : 'failed', acts, goals, why: describeGoalResults(goals) };
   } catch (error) {
-    if (!isRejectedError(error)) throw error;
+    if (!isUserFacingError(error)) throw error;
     return { author, verdict: 'refused', acts: 0, goals: none, why: error.message };
   }
 }
@@ -68,7 +68,7 @@ export function describeGoalResults(goals: TraceGrade['goals']): string {
 }
 
 // Returns why the run's configuration or initial inputs differ from the challenge's, or null if they match.
-export function describeStartMismatch({ header, journal, events }: LinearRun, from: ChallengeStart): string | null {
+export function checkChallengeStartState({ header, journal, events }: FlattenedRun, from: ChallengeStart): string | null {
   if (!sameJson([header.config, header.disks], [from.header.config, from.header.disks]))
     return 'It starts from another configuration than the challenge’s scenario.';
   const before = journal.filter((e) => e.event < from.startEvent);
@@ -79,13 +79,13 @@ export function describeStartMismatch({ header, journal, events }: LinearRun, fr
 
 function* checkGoals(
   { goals, from, by }: ParsedChallenge,
-  { course, digests, file }: OpenedRunSource,
+  { course, digests, file }: OpenedTraceOrScenario,
 ): Generator<OutputChunk, TraceGrade['goals']> {
   const watch = new GoalTracker(goals, from.startEvent, by);
   for (const { record, world, violation } of executeBranchOrThrow(course)) {
     yield { text: '', done: world.events, total: course.events };
     if (hasDigestMismatch(digests, world))
-      throw new RejectedError(describeDigestMismatch(world.events, file === null ? '' : describeEngineMismatch(file)));
+      throw new UserFacingError(describeDigestMismatch(world.events, file === null ? '' : describeEngineMismatch(file)));
     watch.observe(record, world, violation);
     if (watch.finished) break;
   }

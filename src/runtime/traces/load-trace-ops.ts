@@ -1,9 +1,9 @@
-import type { TraceSource, TraceOperations, RunCursor } from '../engines/engine.ts';
+import type { TraceOperationInput, TraceOperations, RunCursor } from '../engines/engine.ts';
 import { detectTraceEngine } from '../engines/trace-engine.ts';
 import { resolveEngineVersion, loadEngine } from '../engines/load.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { upgradeLegacyFrame } from '../host/legacy-messages.ts';
-import { currentEngineTraces } from './current-traces.ts';
+import { currentTraceOperations } from './current-traces.ts';
 import { makeLegacyExporter } from './write-legacy.ts';
 
 /**
@@ -13,9 +13,9 @@ import { makeLegacyExporter } from './write-legacy.ts';
 export async function loadTraceOperations({
   text,
   engine = detectTraceEngine(text),
-}: Pick<TraceSource, 'text'> & { readonly engine?: number }): Promise<TraceOperations> {
+}: Pick<TraceOperationInput, 'text'> & { readonly engine?: number }): Promise<TraceOperations> {
   const version = resolveEngineVersion(engine);
-  if (version === ENGINE_VERSION) return currentEngineTraces;
+  if (version === ENGINE_VERSION) return currentTraceOperations;
   const { traces: legacy } = await loadEngine(version);
   return { ...legacy, write: makeLegacyExporter(legacy), walk: (source) => withUpgradedFrames(legacy.walk(source)) };
 }

@@ -1,20 +1,20 @@
 // Migrates released runs from their frozen engine to the current one, then to the same engine again and to a simulated future engine.
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { TraceSource, ChunkedTask } from '../engines/engine.ts';
-import { FROZEN_VERSIONS, loadEngine } from '../engines/load.ts';
+import type { TraceOperationInput, ChunkedTask } from '../engines/engine.ts';
+import { FROZEN_ENGINE_VERSIONS, loadEngine } from '../engines/load.ts';
 import { readTrace } from '../../core/trace/trace-file.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import { importWithFutureEngine } from '../host/future-engine-testing.ts';
+import { importWithMockNextEngine } from '../host/future-engine-testing.ts';
 import { migrateTrace } from './migrate.ts';
-import { currentEngineTraces } from './current-traces.ts';
+import { currentTraceOperations } from './current-traces.ts';
 
-const FROZEN = FROZEN_VERSIONS.at(-1)!;
+const FROZEN = FROZEN_ENGINE_VERSIONS.at(-1)!;
 const FOLDER = new URL(`../../../tools/released/engine-${FROZEN}/`, import.meta.url);
 const names = readdirSync(FOLDER)
   .filter((name) => name.endsWith('.synod'))
   .filter((_, i) => i % 22 === 0);
-const released = (name: string): TraceSource => ({ name, text: readFileSync(new URL(name, FOLDER), 'utf8') });
+const released = (name: string): TraceOperationInput => ({ name, text: readFileSync(new URL(name, FOLDER), 'utf8') });
 
 function runToCompletion<T>(work: ChunkedTask<T>): T {
   for (;;) {
@@ -23,7 +23,7 @@ function runToCompletion<T>(work: ChunkedTask<T>): T {
   }
 }
 
-const later = await importWithFutureEngine(async () => ({
+const later = await importWithMockNextEngine(async () => ({
   move: (await import('./migrate.ts')).migrateTrace,
   verify: (await import('./verify.ts')).verifyTraceDigests,
 }));
@@ -36,7 +36,7 @@ describe('migrating a run', () => {
     for (const { name, text, parts, says } of migrated) {
       const expectedSummary = parts === null ? 'every event is the same' : `“.+” goes another way from event ${parts} on`;
       expect([name, says]).toEqual([name, expect.stringMatching(new RegExp(`^On engine ${ENGINE_VERSION} ${expectedSummary}\\.`))]);
-      expect([name, runToCompletion(currentEngineTraces.verify({ name, text }))]).toEqual([
+      expect([name, runToCompletion(currentTraceOperations.verify({ name, text }))]).toEqual([
         name,
         { equal: true, says: expect.stringMatching(/^equal/) },
       ]);
@@ -45,7 +45,7 @@ describe('migrating a run', () => {
 
   it('to its own engine leaves it unchanged', () => {
     for (const source of migrated) {
-      const { text, parts, says } = runToCompletion(migrateTrace(source, currentEngineTraces));
+      const { text, parts, says } = runToCompletion(migrateTrace(source, currentTraceOperations));
       expect([source.name, parts, says]).toEqual([source.name, null, `On engine ${ENGINE_VERSION} every event is the same.`]);
       expect([source.name, readTrace(text)]).toEqual([source.name, readTrace(source.text)]);
     }
@@ -54,7 +54,7 @@ describe('migrating a run', () => {
   it('to a different engine gives a valid run and reports where it diverges', { tags: ['slow'] }, () => {
     for (const source of migrated) {
       const { name } = source;
-      const { text, parts, says } = runToCompletion(later.move(source, currentEngineTraces));
+      const { text, parts, says } = runToCompletion(later.move(source, currentTraceOperations));
       expect([name, says]).toEqual([name, expect.stringMatching(/^On engine \d+ “.+” goes another way from event \d+ on\./)]);
       expect(parts).not.toBeNull();
       expect(text).toContain(`"engine":${ENGINE_VERSION + 1},`);

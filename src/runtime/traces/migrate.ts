@@ -1,12 +1,12 @@
 // Migrates a run from a legacy engine by executing its inputs on both engines in lockstep. While the runs agree, each input keeps its event
 // number. After they diverge, it keeps its virtual time.
 import type { EventNumber } from '../../base/units.ts';
-import type { TraceSource, TraceOperations, RunCursor, ChunkedTask } from '../engines/engine.ts';
-import { pickAnnotations, moveBookmarksToNotes, type Bookmark } from '../../core/history/run-annotations.ts';
+import type { TraceOperationInput, TraceOperations, RunCursor, ChunkedTask } from '../engines/engine.ts';
+import { pickAnnotations, appendBookmarksToRunNotes, type Bookmark } from '../../core/history/run-annotations.ts';
 import { Moment } from '../../core/history/moment.ts';
 import type { Run, RunBranch } from '../../core/history/run.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
-import type { JournalEntry } from '../../core/sim/inputs.ts';
+import type { InputJournalEntry } from '../../core/sim/inputs.ts';
 import { ENGINE_VERSION, writeTrace, type TraceDigest } from '../../core/trace/trace-file.ts';
 import { readTraceOrThrow } from './open-source.ts';
 
@@ -22,7 +22,7 @@ export interface MigrationResult {
 const EVENTS_PER_DIGEST = 500;
 
 /** Migrates a trace to the current engine. `from` is the engine that recorded it. */
-export function* migrateTrace(source: TraceSource, from: TraceOperations): ChunkedTask<MigrationResult> {
+export function* migrateTrace(source: TraceOperationInput, from: TraceOperations): ChunkedTask<MigrationResult> {
   const { run } = readTraceOrThrow(source);
   const total = run.branches.reduce((sum, b) => sum + b.tip - b.forkEvent, 0);
   const migrated = new Map<number, BranchMigration>();
@@ -43,7 +43,7 @@ export function* migrateTrace(source: TraceSource, from: TraceOperations): Chunk
 /** The parent branch's state at a fork. */
 interface BranchStart {
   readonly moment: Moment;
-  readonly journal: readonly JournalEntry[];
+  readonly journal: readonly InputJournalEntry[];
   readonly parts: EventNumber | null;
 }
 
@@ -61,13 +61,13 @@ class BranchMigration {
   /** Bookmarks that have no corresponding event in the new run. */
   readonly orphanedBookmarks: Bookmark[] = [];
   /** Inputs made on this branch, excluding inherited inputs. `scripted` counts those from the scenario. */
-  readonly own: JournalEntry[] = [];
+  readonly own: InputJournalEntry[] = [];
   scripted = 0;
   skippedInputs = 0;
   parts: EventNumber | null;
   private readonly walker: RunCursor;
   private readonly moment: Moment;
-  private readonly journal: JournalEntry[];
+  private readonly journal: InputJournalEntry[];
   private readonly stops: readonly ScheduledAction[];
   private ended = false;
 
@@ -125,7 +125,7 @@ class BranchMigration {
     while (isDue(this.moment.nextAt(this.journal))) if (this.step() === null) return;
   }
 
-  private input(entry: JournalEntry, isScripted: boolean): void {
+  private input(entry: InputJournalEntry, isScripted: boolean): void {
     if (this.parts !== null) this.advanceTo(entry.at, false);
     const now = { ...entry, event: this.tip, at: Math.max(entry.at, this.moment.at) };
     if (this.parts !== null && !this.isPossible(now)) {
@@ -140,7 +140,7 @@ class BranchMigration {
   }
 
   // Inputs refer to messages by number, and after divergence a number identifies a different message.
-  private isPossible({ input, at }: JournalEntry): boolean {
+  private isPossible({ input, at }: InputJournalEntry): boolean {
     if ('flight' in input || this.ended) return false;
     if (this.moment.stops(this.journal) !== (input.kind === 'go-on')) return false;
     const tried = nullOnAssertion(() => this.moment.world.clone().apply(input, at));
@@ -197,7 +197,7 @@ function buildResult(run: Run, branches: readonly BranchMigration[]): MigrationR
   const leftOut = branches.reduce((sum, b) => sum + b.skippedInputs, 0);
   const header = { ...run.header, scripted: branches[0]!.scripted };
   const bookmarks = branches.flatMap((b) => b.bookmarks);
-  const { about } = moveBookmarksToNotes(
+  const { about } = appendBookmarksToRunNotes(
     { ...pickAnnotations(run), bookmarks },
     branches.flatMap((b) => b.orphanedBookmarks),
   );

@@ -1,18 +1,18 @@
 // Opens trace or scenario text as a run, and executes one of its branches.
-import type { TraceSource } from '../engines/engine.ts';
+import type { TraceOperationInput } from '../engines/engine.ts';
 import { isTraceText } from '../engines/trace-engine.ts';
-import { openScenario, type LinePrinter } from '../../core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario, type LinePrinter } from '../../core/scenario/open-scenario.ts';
 import type { AnyWorld } from '../../core/sim/world.ts';
-import { toLinearRun, executeLinearRun, type LinearRun, type ExecutedEvent } from '../../core/trace/exports/replay-events.ts';
+import { toFlattenedRun, replayFlattenedRun, type FlattenedRun, type ExecutedEvent } from '../../core/trace/exports/replay-events.ts';
 import { sanitizeForTerminal } from '../../core/trace/sanitize-terminal.ts';
 import { readTrace, type TraceFile } from '../../core/trace/trace-file.ts';
 import { looksLikeVectorClockLog } from '../../core/trace/external-log.ts';
-import { RejectedError } from '../host/rejected-error.ts';
+import { UserFacingError } from '../host/rejected-error.ts';
 import type { AnyProtocol } from '../../core/sim/protocol.ts';
 
-export interface OpenedRunSource {
+export interface OpenedTraceOrScenario {
   readonly title: string;
-  readonly course: LinearRun;
+  readonly course: FlattenedRun;
   /** Null if the source is a scenario. */
   readonly file: TraceFile | null;
   /** The file's digests for this branch, by event number. */
@@ -20,33 +20,33 @@ export interface OpenedRunSource {
 }
 
 /** Opens a trace or scenario. `print` receives a scenario's output. Throws if the text is invalid. */
-export function openRunSource({ name, text, branch = null }: TraceSource, print?: LinePrinter): OpenedRunSource {
+export function openTraceOrScenario({ name, text, branch = null }: TraceOperationInput, print?: LinePrinter): OpenedTraceOrScenario {
   if (isTraceText(text)) return openedBranch(name, readTraceOrThrow({ name, text }), branch);
   if (looksLikeVectorClockLog(text))
-    throw new RejectedError(`${name} is the log of another program; expected a run. "export ${name} --format svg" draws it.`);
-  if (branch !== null) throw new RejectedError(`${name} is a scenario and has no branches; expected a trace for --branch.`);
-  const opened = openScenario(text, undefined, print);
-  if (!opened.ok) throw new RejectedError(`${name}: ${opened.error}`);
+    throw new UserFacingError(`${name} is the log of another program; expected a run. "export ${name} --format svg" draws it.`);
+  if (branch !== null) throw new UserFacingError(`${name} is a scenario and has no branches; expected a trace for --branch.`);
+  const opened = loadAndSetUpScenario(text, undefined, print);
+  if (!opened.ok) throw new UserFacingError(`${name}: ${opened.error}`);
   const { title, header, journal, startEvent } = opened.value;
   return { title, course: { header, journal, events: startEvent }, file: null, digests: new Map() };
 }
 
 /** Parses a trace, throwing an error that names the file. */
-export function readTraceOrThrow({ name, text }: TraceSource): TraceFile {
+export function readTraceOrThrow({ name, text }: TraceOperationInput): TraceFile {
   const read = readTrace(text);
-  if (!read.ok) throw new RejectedError(`${name}: ${read.error}`);
+  if (!read.ok) throw new UserFacingError(`${name}: ${read.error}`);
   return read.value;
 }
 
-function openedBranch(name: string, file: TraceFile, branch: string | number | null): OpenedRunSource {
+function openedBranch(name: string, file: TraceFile, branch: string | number | null): OpenedTraceOrScenario {
   const { run } = file;
   const found =
     branch === null ? run.current : run.branches.find((b) => b.id === branch || b.name === branch || String(b.id) === branch)?.id;
   if (found === undefined) {
     const names = run.branches.map((b) => `${b.id} “${b.name}”`).join(', ');
-    throw new RejectedError(`${name} has no branch ${branch}; expected one of ${sanitizeForTerminal(names)}.`);
+    throw new UserFacingError(`${name} has no branch ${branch}; expected one of ${sanitizeForTerminal(names)}.`);
   }
-  return { title: run.title, course: toLinearRun(run, found), file, digests: digestsOf(file, found) };
+  return { title: run.title, course: toFlattenedRun(run, found), file, digests: digestsOf(file, found) };
 }
 
 /** Returns the digests of a branch, including its ancestors' digests up to each fork. */
@@ -67,15 +67,15 @@ export function hasDigestMismatch(digests: ReadonlyMap<number, number>, world: A
 }
 
 /** Executes a branch event by event. Throws if its journal is impossible. */
-export const executeBranchOrThrow = (course: LinearRun): Generator<ExecutedEvent<AnyProtocol>> =>
-  rejectOnAssertion(executeLinearRun(course));
+export const executeBranchOrThrow = (course: FlattenedRun): Generator<ExecutedEvent<AnyProtocol>> =>
+  wrapAssertionFailures(replayFlattenedRun(course));
 
 /** Yields `items`, converting an engine assertion failure, as caused by an impossible journal, to a user-facing error. */
-export function* rejectOnAssertion<T>(items: Iterable<T>): Generator<T> {
+export function* wrapAssertionFailures<T>(items: Iterable<T>): Generator<T> {
   try {
     yield* items;
   } catch (error) {
-    if (error instanceof Error && error.name === 'AssertionFailure') throw new RejectedError(`The run stops: ${error.message}.`);
+    if (error instanceof Error && error.name === 'AssertionFailure') throw new UserFacingError(`The run stops: ${error.message}.`);
     throw error;
   }
 }

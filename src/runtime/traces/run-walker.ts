@@ -2,33 +2,33 @@
 // time.
 import { assert } from '../../base/assert.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
-import type { ProgressCallback, TraceSource, RunCursor } from '../engines/engine.ts';
+import type { ProgressCallback, TraceOperationInput, RunCursor } from '../engines/engine.ts';
 import { Moment } from '../../core/history/moment.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
-import type { LinearRun } from '../../core/trace/exports/replay-events.ts';
+import type { FlattenedRun } from '../../core/trace/exports/replay-events.ts';
 import type { DescribedEvent } from '../../core/narration/described-event.ts';
 import type { Frame } from '../../core/view/frame.ts';
-import { projectFrame } from '../../core/view/project-frame.ts';
-import { RejectedError } from '../host/rejected-error.ts';
-import { describeCheckedEvent } from '../host/describe-checked-event.ts';
-import { openRunSource } from './open-source.ts';
+import { buildViewFrame } from '../../core/view/project-frame.ts';
+import { UserFacingError } from '../host/rejected-error.ts';
+import { describeEventWithViolation } from '../host/describe-checked-event.ts';
+import { openTraceOrScenario } from './open-source.ts';
 
 /** Maximum log slots shown in an image. */
 const MAX_LOG_SLOTS = 16;
 const EVENTS_PER_REPORT = 500;
 const INITIAL_DESCRIPTION = 'Nothing has happened yet.';
 
-export function makeRunCursor(source: TraceSource): RunCursor {
-  const { title, course } = openRunSource(source);
+export function makeRunCursor(source: TraceOperationInput): RunCursor {
+  const { title, course } = openTraceOrScenario(source);
   return new RunWalker(title, course);
 }
 
 class RunWalker implements RunCursor {
   readonly title: string;
-  readonly course: LinearRun;
+  readonly course: FlattenedRun;
   readonly moment: Moment;
 
-  constructor(title: string, course: LinearRun, moment = Moment.first(course.header)) {
+  constructor(title: string, course: FlattenedRun, moment = Moment.first(course.header)) {
     this.title = title;
     this.course = course;
     this.moment = moment;
@@ -50,7 +50,7 @@ class RunWalker implements RunCursor {
     assert(event >= this.event, 'a walk goes on, never back', { event, at: this.event });
     while (this.event < event) {
       if (this.event % EVENTS_PER_REPORT === 0) report('Executing the run again', this.event, event);
-      if (this.on() === null) throw new RejectedError(`The run ends at event ${this.event}; expected it to go on to event ${event}.`);
+      if (this.on() === null) throw new UserFacingError(`The run ends at event ${this.event}; expected it to go on to event ${event}.`);
     }
   }
 
@@ -60,7 +60,7 @@ class RunWalker implements RunCursor {
 
   said(): DescribedEvent | null {
     const { moment } = this;
-    return moment.record === null ? null : describeCheckedEvent(moment.record, moment);
+    return moment.record === null ? null : describeEventWithViolation(moment.record, moment);
   }
 
   nextAt(): Micros | null {
@@ -70,7 +70,7 @@ class RunWalker implements RunCursor {
   frame(): Frame {
     const { world, checks, violation } = this.moment;
     const sentence = this.said()?.text ?? INITIAL_DESCRIPTION;
-    return { ...projectFrame(world, { firstSlot: null, slots: MAX_LOG_SLOTS }, checks, sentence, { violation }), nextAt: this.nextAt() };
+    return { ...buildViewFrame(world, { firstSlot: null, slots: MAX_LOG_SLOTS }, checks, sentence, { violation }), nextAt: this.nextAt() };
   }
 
   fork(): RunCursor {

@@ -1,15 +1,15 @@
 // Replays every branch of a trace and verifies its digests.
 import { formatDigest } from '../../base/digest.ts';
-import type { OutputChunk, TraceSource, TraceVerification, ChunkedTask } from '../engines/engine.ts';
-import { toLinearRun } from '../../core/trace/exports/replay-events.ts';
+import type { OutputChunk, TraceOperationInput, TraceVerification, ChunkedTask } from '../engines/engine.ts';
+import { toFlattenedRun } from '../../core/trace/exports/replay-events.ts';
 import { describeEngineMismatch } from '../../core/trace/engine-mismatch.ts';
 import type { TraceFile } from '../../core/trace/trace-file.ts';
-import { RejectedError } from '../host/rejected-error.ts';
-import { executeBranchOrThrow, openRunSource } from './open-source.ts';
+import { UserFacingError } from '../host/rejected-error.ts';
+import { executeBranchOrThrow, openTraceOrScenario } from './open-source.ts';
 
-export function* verifyTraceDigests(source: TraceSource): ChunkedTask<TraceVerification> {
-  const { file } = openRunSource(source);
-  if (file === null) throw new RejectedError(`${source.name} is a scenario; expected a trace.`);
+export function* verifyTraceDigests(source: TraceOperationInput): ChunkedTask<TraceVerification> {
+  const { file } = openTraceOrScenario(source);
+  if (file === null) throw new UserFacingError(`${source.name} is a scenario; expected a trace.`);
   const found = yield* findFirstMismatch(file);
   return found === null
     ? { equal: true, says: `equal, ${describeSize(file)}` }
@@ -20,7 +20,7 @@ export function* verifyTraceDigests(source: TraceSource): ChunkedTask<TraceVerif
 function* findFirstMismatch(file: TraceFile): Generator<OutputChunk, string | null> {
   for (const b of file.run.branches) {
     const expected = new Map((file.digests.get(b.id) ?? []).map((d) => [d.event, d.digest]));
-    const course = toLinearRun(file.run, b.id);
+    const course = toFlattenedRun(file.run, b.id);
     let equal = 0;
     let tip = 0;
     for (const { world } of executeBranchOrThrow(course)) {

@@ -40,7 +40,7 @@ export interface SwitchProps extends Pick<ChoiceControlProps<string>, 'label' | 
   readonly onChange: (checked: boolean) => void;
 }
 
-export function Switch({ label, checked, onChange, sentence, note, disabled }: SwitchProps) {
+export function ToggleSwitch({ label, checked, onChange, sentence, note, disabled }: SwitchProps) {
   const id = useId();
   return (
     <div className="kit-choose">

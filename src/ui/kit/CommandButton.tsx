@@ -1,5 +1,5 @@
 // Buttons that take their label, icon, tooltip, key, availability and effect from a command. Props override the command's values.
-import { getCommand, runCommand, resolveCommandText } from '../state/commands.ts';
+import { getCommand, runCommand, resolveAppCommandText } from '../state/commands.ts';
 import type { CommandId } from '../state/feature-registry.ts';
 import { useRunState } from '../state/run-state.ts';
 import { Button, IconButton, type ButtonProps } from './Button.tsx';
@@ -17,7 +17,7 @@ function useButtonProps({ command, disabled = false, ...overrides }: CommandButt
   return {
     label,
     icon,
-    tooltip: tooltip && resolveCommandText(tooltip, texts),
+    tooltip: tooltip && resolveAppCommandText(tooltip, texts),
     keys: command,
     disabled: disabled || !enabled,
     onClick: () => runCommand(command),

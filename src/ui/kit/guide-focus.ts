@@ -14,7 +14,7 @@ export function requestLessonFocus(): void {
  * Focuses the element if nothing has focus, focus is already in the lesson, or a focus request is pending. A pending request never takes
  * focus from a text field or dialog.
  */
-export function focusGuideIfAllowed(element: HTMLElement | null): void {
+export function focusLessonIfAllowed(element: HTMLElement | null): void {
   if (element === null) return;
   const focused = document.activeElement;
   const free = focused === null || focused === document.body || focused.closest('[data-part="lesson"]') !== null;

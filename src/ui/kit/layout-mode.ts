@@ -37,7 +37,7 @@ function phoneLayoutForSize(width: number, height: number): PhoneLayout {
 }
 
 /** Larger clusters need a taller diagram on phones. */
-export const classifyNodeCount = (nodes: number): 'most' | 'many' | undefined => (nodes > 8 ? 'most' : nodes > 6 ? 'many' : undefined);
+export const clusterSizeCategory = (nodes: number): 'most' | 'many' | undefined => (nodes > 8 ? 'most' : nodes > 6 ? 'many' : undefined);
 
 const inRem = <T>(decide: (width: number, height: number) => T): T => {
   const rem = parseFloat(getComputedStyle(document.documentElement).fontSize);

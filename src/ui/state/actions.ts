@@ -4,15 +4,15 @@ import type { MembershipPolicy } from '../../protocols/common/effects.ts';
 import type { Operation } from '../../protocols/common/entry.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import type { ConfigFieldName } from '../../core/sim/config.ts';
-import type { WorldInput } from '../../core/sim/inputs.ts';
-import type { StepUnit } from '../../runtime/host/protocol.ts';
-import { standalonePage } from './standalone.ts';
+import type { SimulationInput } from '../../core/sim/inputs.ts';
+import type { StepGranularity } from '../../runtime/host/protocol.ts';
+import { standalonePageData } from './standalone.ts';
 import { engine, EngineLostError } from './engine-client.ts';
 import { setPanelOpen, useUiState, type SelectedItem } from './ui-state.ts';
-import { latestFrame } from './frame-source.ts';
+import { latestSimFrame } from './frame-source.ts';
 import { coalesceCalls } from './coalesce-calls.ts';
 import { showNotice, useRunState } from './run-state.ts';
-import { clearStepHistory, recordStep, undoLastStep } from './step-history.ts';
+import { clearStepHistory, pushStepHistory, undoLastStep } from './step-history.ts';
 
 export const MIN_SPEED = 0.01;
 export const MAX_SPEED = 100;
@@ -20,7 +20,7 @@ export const MAX_SPEED = 100;
 const MAX_STEPS_WAITING = 2;
 
 /** Runs a request and shows any error as a notice titled `title`. Resolves with the reply, or null on failure. */
-export async function tryWithNotice<T>(title: string, request: () => Promise<T>, tone: 'error' | 'info' = 'error'): Promise<T | null> {
+export async function requestOrShowError<T>(title: string, request: () => Promise<T>, tone: 'error' | 'info' = 'error'): Promise<T | null> {
   try {
     return await request();
   } catch (error) {
@@ -35,19 +35,23 @@ export const errorMessageOf = (error: unknown): string => (error instanceof Erro
 export async function startPlayback(speed = useRunState.getState().speed): Promise<void> {
   // A standalone page is a recording, so playback pauses at its end. Playing again continues from there.
   const until = useUiState.getState().lecture === 'off' ? {} : await untilNextCue();
-  await tryWithNotice('It does not play', () => engine.request('play', { speed, toTip: standalonePage !== null, ...until }), 'info');
+  await requestOrShowError(
+    'It does not play',
+    () => engine.request('play', { speed, toTip: standalonePageData !== null, ...until }),
+    'info',
+  );
 }
 
 /** Returns the playback option that pauses a lecture at its next bookmark. */
 async function untilNextCue(): Promise<{ readonly until?: EventNumber }> {
   const { findAdjacentBookmark } = await import('./bookmark-path.ts');
   const { run } = useRunState.getState();
-  const frame = latestFrame();
+  const frame = latestSimFrame();
   const cue = run === null || frame === null ? undefined : findAdjacentBookmark(run, frame.event, 1);
   return cue === undefined ? {} : { until: cue.event };
 }
 export async function pausePlayback(): Promise<void> {
-  await tryWithNotice('It does not pause', () => engine.request('pause'));
+  await requestOrShowError('It does not pause', () => engine.request('pause'));
 }
 export const togglePlay = (): Promise<void> => (useRunState.getState().playing ? pausePlayback() : startPlayback());
 
@@ -56,18 +60,18 @@ const sendSpeed = coalesceCalls((speed: number) => engine.request('speed', { spe
 export async function setSpeed(speed: number): Promise<void> {
   const clamped = Math.min(MAX_SPEED, Math.max(MIN_SPEED, speed));
   useRunState.setState({ speed: clamped });
-  await tryWithNotice('The speed stays as it was', () => sendSpeed(clamped));
+  await requestOrShowError('The speed stays as it was', () => sendSpeed(clamped));
 }
 
 const steps = { waiting: 0 };
 
-export async function stepPlayhead(unit: StepUnit, direction: 1 | -1): Promise<void> {
+export async function stepPlayhead(unit: StepGranularity, direction: 1 | -1): Promise<void> {
   if (steps.waiting >= MAX_STEPS_WAITING) return;
   steps.waiting++;
   try {
     if (direction === -1) clearStepHistory();
-    const from = await tryWithNotice('It stays where it is', () => engine.request('step', { unit, direction }), 'info');
-    if (direction === 1) recordStep(from);
+    const from = await requestOrShowError('It stays where it is', () => engine.request('step', { unit, direction }), 'info');
+    if (direction === 1) pushStepHistory(from);
   } finally {
     steps.waiting--;
   }
@@ -77,7 +81,7 @@ export async function stepPlayhead(unit: StepUnit, direction: 1 | -1): Promise<v
 export async function stepBack(): Promise<void> {
   if (steps.waiting >= MAX_STEPS_WAITING) return;
   steps.waiting++;
-  const back = await tryWithNotice('It stays where it is', undoLastStep, 'info').finally(() => steps.waiting--);
+  const back = await requestOrShowError('It stays where it is', undoLastStep, 'info').finally(() => steps.waiting--);
   if (back === false) await stepPlayhead('event', -1);
 }
 
@@ -88,10 +92,10 @@ const sendSeek = coalesceCalls((to: { event: EventNumber } | { at: Micros }) =>
 );
 
 export async function seekToEvent(event: EventNumber): Promise<void> {
-  await tryWithNotice('That moment cannot be shown', () => sendSeek({ event }));
+  await requestOrShowError('That moment cannot be shown', () => sendSeek({ event }));
 }
 export async function seekTime(at: Micros): Promise<void> {
-  await tryWithNotice('That moment cannot be shown', () => sendSeek({ at: Math.round(at) }));
+  await requestOrShowError('That moment cannot be shown', () => sendSeek({ at: Math.round(at) }));
 }
 /** Seeks to the tip of the branch, where playback creates new events. */
 export async function seekToBranchTip(): Promise<void> {
@@ -100,13 +104,15 @@ export async function seekToBranchTip(): Promise<void> {
 }
 
 /** Applies an input at the playhead. If the playhead is before the end of the branch, forks a branch and shows a notice. */
-export const sendInput = (action: WorldInput): Promise<void> => sendInputs([action]);
+export const sendSimInput = (action: SimulationInput): Promise<void> => sendSimInputs([action]);
 
 /** Applies several inputs as one action, so that one undo reverts them all. */
-export async function sendInputs(batch: readonly WorldInput[]): Promise<void> {
+export async function sendSimInputs(batch: readonly SimulationInput[]): Promise<void> {
   let joined = false;
   for (const action of batch) {
-    const reply = await tryWithNotice('That was not done', () => engine.request('input', { input: action, ...(joined ? { joined } : {}) }));
+    const reply = await requestOrShowError('That was not done', () =>
+      engine.request('input', { input: action, ...(joined ? { joined } : {}) }),
+    );
     if (reply === null) continue;
     joined = true;
     if (reply.forked !== null) notifyForked();
@@ -124,42 +130,47 @@ function notifyForked(): void {
   });
 }
 
-export const crashNode = (node: NodeId): Promise<void> => sendInput({ kind: 'crash', node });
-export const restartNode = (node: NodeId): Promise<void> => sendInput({ kind: 'restart', node });
-export const pauseNode = (node: NodeId): Promise<void> => sendInput({ kind: 'pause', node });
-export const resumeNode = (node: NodeId): Promise<void> => sendInput({ kind: 'resume', node });
-export const isolateNode = (node: NodeId): Promise<void> => sendInput({ kind: 'isolate', node });
-export const requestElection = (node: NodeId): Promise<void> => sendInput({ kind: 'campaign', node });
-export const partitionNetwork = (groups: readonly (readonly NodeId[])[]): Promise<void> => sendInput({ kind: 'partition', groups });
-export const healNetwork = (): Promise<void> => sendInput({ kind: 'heal' });
-export const dropInFlightMessage = (flight: number): Promise<void> => sendInput({ kind: 'drop', flight });
+export const crashNode = (node: NodeId): Promise<void> => sendSimInput({ kind: 'crash', node });
+export const restartNode = (node: NodeId): Promise<void> => sendSimInput({ kind: 'restart', node });
+export const pauseNode = (node: NodeId): Promise<void> => sendSimInput({ kind: 'pause', node });
+export const resumeNode = (node: NodeId): Promise<void> => sendSimInput({ kind: 'resume', node });
+export const isolateNode = (node: NodeId): Promise<void> => sendSimInput({ kind: 'isolate', node });
+export const requestElection = (node: NodeId): Promise<void> => sendSimInput({ kind: 'campaign', node });
+export const partitionNetwork = (groups: readonly (readonly NodeId[])[]): Promise<void> => sendSimInput({ kind: 'partition', groups });
+export const healNetwork = (): Promise<void> => sendSimInput({ kind: 'heal' });
+export const dropInFlightMessage = (flight: number): Promise<void> => sendSimInput({ kind: 'drop', flight });
 /** Delays an in-flight message by 20 ms. */
-export const delayInFlightMessage = (flight: number): Promise<void> => sendInput({ kind: 'delay', flight, byMicros: 20_000 });
-export const duplicateInFlightMessage = (flight: number): Promise<void> => sendInput({ kind: 'duplicate', flight });
-export const holdInFlightMessage = (flight: number): Promise<void> => sendInput({ kind: 'hold', flight });
+export const delayInFlightMessage = (flight: number): Promise<void> => sendSimInput({ kind: 'delay', flight, byMicros: 20_000 });
+export const duplicateInFlightMessage = (flight: number): Promise<void> => sendSimInput({ kind: 'duplicate', flight });
+export const holdInFlightMessage = (flight: number): Promise<void> => sendSimInput({ kind: 'hold', flight });
 /** Delivers an in-flight message now. If paused, also steps to its arrival. */
 export async function deliverInFlightMessage(flight: number): Promise<void> {
-  await sendInput({ kind: 'deliver', flight });
+  await sendSimInput({ kind: 'deliver', flight });
   if (!useRunState.getState().playing) await stepPlayhead('message', 1);
 }
 export const sendCommand = (operation: Operation, to?: NodeId, mode?: ReadMode): Promise<void> =>
-  sendInput({ kind: 'command', operation, ...(to === undefined ? {} : { to }), ...(mode === undefined || mode === 'log' ? {} : { mode }) });
+  sendSimInput({
+    kind: 'command',
+    operation,
+    ...(to === undefined ? {} : { to }),
+    ...(mode === undefined || mode === 'log' ? {} : { mode }),
+  });
 /** Continues a run that was stopped by a violation. */
-export const continuePastViolation = (): Promise<void> => sendInput({ kind: 'go-on' });
+export const continuePastViolation = (): Promise<void> => sendSimInput({ kind: 'go-on' });
 export const setConfigField = (field: ConfigFieldName, value: number | string | boolean): Promise<void> =>
-  sendInput({ kind: 'set', field, value });
+  sendSimInput({ kind: 'set', field, value });
 export const setNodeSyncLatency = (node: NodeId, micros: Micros | null): Promise<void> =>
-  sendInput({ kind: 'set-node-sync', node, micros });
-export const stallNode = (node: NodeId, micros: Micros): Promise<void> => sendInput({ kind: 'stall', node, micros });
-export const fillDisk = (node: NodeId): Promise<void> => sendInput({ kind: 'fill-disk', node });
-export const freeDisk = (node: NodeId): Promise<void> => sendInput({ kind: 'free-disk', node });
-export const failDiskBattery = (node: NodeId): Promise<void> => sendInput({ kind: 'battery-failure', node });
-export const loseDisk = (node: NodeId): Promise<void> => sendInput({ kind: 'lose-disk', node });
-export const damageRecord = (node: NodeId, lsn: Lsn): Promise<void> => sendInput({ kind: 'damage', node, lsn });
-export const addNode = (): Promise<void> => sendInput({ kind: 'add-node' });
+  sendSimInput({ kind: 'set-node-sync', node, micros });
+export const stallNode = (node: NodeId, micros: Micros): Promise<void> => sendSimInput({ kind: 'stall', node, micros });
+export const fillDisk = (node: NodeId): Promise<void> => sendSimInput({ kind: 'fill-disk', node });
+export const freeDiskSpace = (node: NodeId): Promise<void> => sendSimInput({ kind: 'free-disk', node });
+export const failDiskBattery = (node: NodeId): Promise<void> => sendSimInput({ kind: 'battery-failure', node });
+export const simulateDiskLoss = (node: NodeId): Promise<void> => sendSimInput({ kind: 'lose-disk', node });
+export const corruptLogRecord = (node: NodeId, lsn: Lsn): Promise<void> => sendSimInput({ kind: 'damage', node, lsn });
+export const addNode = (): Promise<void> => sendSimInput({ kind: 'add-node' });
 export const requestMemberChange = (members: readonly NodeId[], policy: MembershipPolicy): Promise<void> =>
-  sendInput({ kind: 'reconfigure', members, policy });
-export const cancelMemberChange = (): Promise<void> => sendInput({ kind: 'cancel-reconfigure' });
+  sendSimInput({ kind: 'reconfigure', members, policy });
+export const cancelMemberChange = (): Promise<void> => sendSimInput({ kind: 'cancel-reconfigure' });
 
 /** Replaces a node whose disk cannot be trusted with a new node that has an empty disk (rule D8). */
 export async function replaceDamagedNode(damaged: NodeId, policy: MembershipPolicy): Promise<void> {
@@ -167,11 +178,11 @@ export async function replaceDamagedNode(damaged: NodeId, policy: MembershipPoli
   if (frame === null || frame.members === undefined) return;
   const fresh = Math.max(...frame.nodes.map((n) => n.id)) + 1;
   const members = [...frame.members.filter((m) => m !== damaged), fresh];
-  await sendInputs([{ kind: 'add-node' }, { kind: 'reconfigure', members, policy }]);
+  await sendSimInputs([{ kind: 'add-node' }, { kind: 'reconfigure', members, policy }]);
 }
 
 export async function undoLastAction(): Promise<void> {
-  const reply = await tryWithNotice('Nothing was undone', () => engine.request('undo'));
+  const reply = await requestOrShowError('Nothing was undone', () => engine.request('undo'));
   if (reply === null) return;
   const text = reply.undone === null ? 'On this branch nothing has been done by hand.' : `${reply.undone}.`.replace(/\.\.$/, '.');
   showNotice({ id: 'undo', tone: 'info', title: reply.undone === null ? 'Nothing to undo' : 'Undone', text });
@@ -182,8 +193,8 @@ export async function undoLastAction(): Promise<void> {
  * disk. An in-memory run would be lost with its worker, so the failure is only simulated.
  */
 export async function triggerPowerFailure(): Promise<void> {
-  if (useRunState.getState().run?.storage.kind !== 'indexeddb') return sendInput({ kind: 'power-failure' });
-  const done = await tryWithNotice('The cluster did not come back', async () => {
+  if (useRunState.getState().run?.storage.kind !== 'indexeddb') return sendSimInput({ kind: 'power-failure' });
+  const done = await requestOrShowError('The cluster did not come back', async () => {
     await engine.restart({ powerFailure: true });
     return true;
   });
@@ -198,14 +209,14 @@ export async function triggerPowerFailure(): Promise<void> {
 }
 
 export async function switchBranch(branch: number): Promise<void> {
-  await tryWithNotice('The branch was not opened', () => engine.request('switch-branch', { branch }));
+  await requestOrShowError('The branch was not opened', () => engine.request('switch-branch', { branch }));
 }
 export async function renameBranch(branch: number, name: string): Promise<void> {
-  await tryWithNotice('The branch keeps its name', () => engine.request('rename-branch', { branch, name }));
+  await requestOrShowError('The branch keeps its name', () => engine.request('rename-branch', { branch, name }));
 }
 export async function removeBranch(branch: number): Promise<void> {
   const name = useRunState.getState().run?.branches.find((b) => b.id === branch)?.name ?? 'The branch';
-  const reply = await tryWithNotice('The branch was not removed', () => engine.request('remove-branch', { branch }));
+  const reply = await requestOrShowError('The branch was not removed', () => engine.request('remove-branch', { branch }));
   if (reply === null) return;
   const others = reply.removed - 1;
   const alsoGone = others === 0 ? '' : `, and ${others === 1 ? 'the one that leaves' : `the ${others} that leave`} from it`;
@@ -218,7 +229,7 @@ export async function removeBranch(branch: number): Promise<void> {
   });
 }
 async function restoreBranches(): Promise<void> {
-  await tryWithNotice('The branch is not there again', () => engine.request('restore-branches'));
+  await requestOrShowError('The branch is not there again', () => engine.request('restore-branches'));
 }
 /** Switches to a branch and seeks to just after `event`. */
 export async function showBranchEvent(branch: number, event: EventNumber): Promise<void> {

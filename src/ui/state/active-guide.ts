@@ -1,8 +1,8 @@
-import type { FeatureGuide } from './feature-hooks.ts';
+import type { InstructionPanelSpec } from './feature-hooks.ts';
 import { listFeatureHooks } from './feature-registry.ts';
 
 /** Returns the open instruction panel (a lesson, an assignment sheet or lecture notes), or null. */
-export const useActiveGuide = (): FeatureGuide | null =>
+export const useInstructionPanel = (): InstructionPanelSpec | null =>
   // The list is constant and `filter` calls every entry's hook, so the hook order is the same in every render.
   listFeatureHooks('guide')
     .filter((guide) => guide.useIsOpen())

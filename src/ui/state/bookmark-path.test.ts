@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { RunFrame } from '../../runtime/host/protocol.ts';
+import type { RunViewModel } from '../../runtime/host/protocol.ts';
 import { findAdjacentBookmark, bookmarkAt, bookmarksOnOtherBranches, bookmarksOnBranchPath } from './bookmark-path.ts';
 
 const branch = (id: number, parent: number | null, forkEvent: number, current = false) => ({ id, parent, forkEvent, current });
@@ -14,7 +14,7 @@ const bookmark = (branchId: number, event: number) => ({
 const run = {
   branches: [branch(1, null, 0), branch(2, 1, 100), branch(3, 2, 150, true)],
   bookmarks: [bookmark(1, 40), bookmark(1, 100), bookmark(1, 120), bookmark(2, 130), bookmark(2, 160), bookmark(3, 155)],
-} as unknown as RunFrame;
+} as unknown as RunViewModel;
 const titles = (list: readonly { readonly title: string }[]): string[] => list.map((b) => b.title);
 
 describe('bookmarks', () => {

@@ -3,17 +3,18 @@ import type { LucideIcon } from 'lucide-react';
 import { featureRegistry, type CommandId } from './feature-registry.ts';
 import type { RunState } from './run-state.ts';
 import type { Shortcut } from './shortcut.ts';
-import type { ProtocolTexts } from '../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../core/narration/protocol-texts.ts';
 
 /** A fixed string, or a function that builds the string from the terminology of the open run's protocol. */
-export type CommandText = string | ((texts: ProtocolTexts) => string);
+export type AppCommandText = string | ((texts: ProtocolUiStrings) => string);
 
-export const resolveCommandText = (text: CommandText, texts: ProtocolTexts): string => (typeof text === 'string' ? text : text(texts));
+export const resolveAppCommandText = (text: AppCommandText, texts: ProtocolUiStrings): string =>
+  typeof text === 'string' ? text : text(texts);
 
 export interface AppCommand {
   readonly label: string;
   readonly icon?: LucideIcon;
-  readonly tooltip?: CommandText;
+  readonly tooltip?: AppCommandText;
   readonly shortcut?: Shortcut;
   /** Places this command before the named one in the shortcut list. Defaults to the end of its group. */
   readonly before?: CommandId;
@@ -35,7 +36,7 @@ export const runCommand = (id: CommandId, target?: number): void => void getComm
 
 export interface ListedShortcut extends Shortcut {
   readonly id: CommandId;
-  readonly description: CommandText;
+  readonly description: AppCommandText;
 }
 
 /** Returns the commands that have a key, in the order of the shortcut list. */

@@ -2,31 +2,31 @@
 import { create } from 'zustand';
 import { formatWordList } from '../../base/format.ts';
 import { formatInteger } from '../../base/units.ts';
-import type { RunFrame } from '../../runtime/host/protocol.ts';
+import type { RunViewModel } from '../../runtime/host/protocol.ts';
 import { useRunState } from './run-state.ts';
 
-export type ReplaceDecision = 'keep' | 'save-first' | 'replace';
+export type ReplaceRunChoice = 'keep' | 'save-first' | 'replace';
 
 interface ReplacePromptState {
   /** Pending confirmation, or null. `what` names the replacement, and `loses` describes the unsaved changes. */
-  readonly question: { readonly what: string; readonly loses: string; readonly answer: (a: ReplaceDecision) => void } | null;
+  readonly question: { readonly what: string; readonly loses: string; readonly answer: (a: ReplaceRunChoice) => void } | null;
   /** Fingerprint of the run when it was last saved to a file. */
   readonly saved: string;
 }
 
-export const useReplacePrompt = create<ReplacePromptState>()(() => ({ question: null, saved: '' }));
+export const useReplaceRunPrompt = create<ReplacePromptState>()(() => ({ question: null, saved: '' }));
 
 /** Fingerprint of a run's user content. Excludes playback progress, which is reproducible. */
-const contentFingerprint = ({ session, acts, branches, title, author, notes, bookmarks }: RunFrame): string =>
+const contentFingerprint = ({ session, acts, branches, title, author, notes, bookmarks }: RunViewModel): string =>
   JSON.stringify([session, acts, branches.map((b) => [b.id, b.name]), title, author, notes, bookmarks]);
 
 export function markRunSaved(): void {
   const { run } = useRunState.getState();
-  if (run !== null) useReplacePrompt.setState({ saved: contentFingerprint(run) });
+  if (run !== null) useReplaceRunPrompt.setState({ saved: contentFingerprint(run) });
 }
 
 /** Describes the user's unsaved changes, or returns '' if there are none. A run that was only played is reproducible and has none. */
-export function describeUnsavedChanges(run: RunFrame | null, saved: string): string {
+export function describeUnsavedChanges(run: RunViewModel | null, saved: string): string {
   if (run === null || run.readOnly || contentFingerprint(run) === saved) return '';
   const hasAnnotations = run.author !== '' || run.notes !== '' || run.bookmarks.length > 0;
   if (run.acts === 0 && run.branches.length < 2 && !hasAnnotations) return '';
@@ -38,15 +38,15 @@ export function describeUnsavedChanges(run: RunFrame | null, saved: string): str
 }
 
 /** Resolves with the user's answer, or immediately with 'replace' if nothing would be lost. */
-export function confirmReplaceRun(what: string): Promise<ReplaceDecision> {
+export function confirmReplaceRun(what: string): Promise<ReplaceRunChoice> {
   const { run } = useRunState.getState();
-  const loses = run?.storage.kind === 'indexeddb' ? '' : describeUnsavedChanges(run, useReplacePrompt.getState().saved);
+  const loses = run?.storage.kind === 'indexeddb' ? '' : describeUnsavedChanges(run, useReplaceRunPrompt.getState().saved);
   if (loses === '') return Promise.resolve('replace');
   return new Promise((resolve) => {
-    const answer = (a: ReplaceDecision): void => {
-      useReplacePrompt.setState({ question: null });
+    const answer = (a: ReplaceRunChoice): void => {
+      useReplaceRunPrompt.setState({ question: null });
       resolve(a);
     };
-    useReplacePrompt.setState({ question: { what, loses, answer } });
+    useReplaceRunPrompt.setState({ question: { what, loses, answer } });
   });
 }

@@ -2,8 +2,8 @@
 // the painters and `useRunState`; run updates and notices go directly to `useRunState`.
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { engine, type WorkerLike } from './engine-client.ts';
-import { frameSource, type FrameMessage } from './frame-source.ts';
-import { makeBrowserFrameHost, makeFrameScheduler } from './paced-frames.ts';
+import { frameSource, type ViewUpdateMessage } from './frame-source.ts';
+import { makeBrowserPaintDeps, makePaintScheduler } from './paced-frames.ts';
 import type { FallbackRun, RunLoadProgress } from '../../runtime/host/protocol.ts';
 import { handleRunTakenOver } from './other-tabs.ts';
 import { rememberOpenRun, getEngineStartOptions } from './tab-state.ts';
@@ -13,9 +13,9 @@ import { PlaybackSpeedMeter } from './playback-speed-meter.ts';
 import { listFeatureHooks } from './feature-registry.ts';
 
 /** Starts this window's render loop. `painted` is called when a `Frame` is on screen and the worker may send the next. */
-export function startPaintingFrames(painted: () => void): void {
+export function startRenderLoop(painted: () => void): void {
   frameSource.connect({
-    schedule: makeFrameScheduler(makeBrowserFrameHost()),
+    schedule: makePaintScheduler(makeBrowserPaintDeps()),
     now: () => performance.now(),
     // During playback, the speed comes from the frame. While paused, keep the speed selected locally.
     publish: ({ frame, playing, speed, live }) => useRunState.setState({ frame, playing, live, ...(playing ? { speed } : {}) }),
@@ -26,7 +26,7 @@ export function startPaintingFrames(painted: () => void): void {
 
 /** Starts the engine and resolves once a run is ready. If startup fails, resolves after the user recovers from it. */
 export function connectEngine(makeWorker: () => WorkerLike, fallback: FallbackRun): Promise<void> {
-  startPaintingFrames(() => void engine.request('painted').catch(() => undefined));
+  startRenderLoop(() => void engine.request('painted').catch(() => undefined));
   const started = new Promise<void>((resolve) => {
     const stop = useRunState.subscribe((runState) => {
       if (runState.engine !== 'ready') return;
@@ -60,7 +60,7 @@ function updateOpeningProgress(progress: RunLoadProgress | null): void {
 
 const trueSpeed = new PlaybackSpeedMeter();
 
-function handleFrame(message: FrameMessage): void {
+function handleFrame(message: ViewUpdateMessage): void {
   const speed = trueSpeed.record(message, performance.now());
   if (speed !== useRunState.getState().trueSpeed) useRunState.setState({ trueSpeed: speed });
   frameSource.accept(message);

@@ -7,7 +7,7 @@ import type { ProtocolName } from '../../protocols/catalog.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 
 /** A panel next to the cluster diagram that leads the user through a run, such as a lesson. */
-export interface FeatureGuide {
+export interface InstructionPanelSpec {
   /** Label of the guide's tab on phones. */
   readonly tabLabel: string;
   readonly Panel: ComponentType;
@@ -36,7 +36,7 @@ export interface FeatureHooks {
   readonly importFile?: (file: File) => Promise<OpenRunResult | null>;
   readonly importText?: (name: string, text: string) => Promise<OpenRunResult | null>;
 
-  readonly guide?: FeatureGuide;
+  readonly guide?: InstructionPanelSpec;
   /** Rendered below the cluster diagram. */
   readonly StageHint?: ComponentType;
   /** Rendered next to the open dialog. */

@@ -5,7 +5,7 @@ import type { FragmentParams } from '../../base/url-fragment.ts';
 import type { AppCommand } from './commands.ts';
 import type { FeatureHooks } from './feature-hooks.ts';
 
-export interface RailButtonSpec {
+export interface DrawerButtonSpec {
   /** Defaults to the drawer's title. */
   readonly label?: string;
   readonly icon: LucideIcon;
@@ -18,9 +18,9 @@ export interface RailButtonSpec {
 interface DrawerSpec {
   readonly title: string;
   readonly Content: ComponentType;
-  readonly railButton?: RailButtonSpec;
+  readonly railButton?: DrawerButtonSpec;
   /** Replaces `railButton` on phones. */
-  readonly phoneButton?: RailButtonSpec;
+  readonly phoneButton?: DrawerButtonSpec;
   /** Places this drawer's button before that of the named drawer. By default, the button comes last. */
   readonly before?: DrawerName;
   /** Shows this drawer as a tab of another drawer. */
@@ -61,15 +61,15 @@ export type Feature<Names extends Partial<Record<TableName, string>>> = FeatureH
 type AnyFeature = FeatureHooks & { readonly [Table in TableName]?: Readonly<Record<string, FeatureTables[Table]>> };
 
 /** Augmented by app/features.ts with the registered manifests' types, from which the name types below are derived. @public */
-export interface RegisteredTypes {
+export interface FeatureTypeRegistry {
   readonly [name: string]: unknown;
 }
 
 type TableKeys<Manifest, Table extends TableName> = Manifest extends Record<Table, infer Entries> ? keyof Entries & string : never;
 
-export type DialogName = TableKeys<RegisteredTypes['manifest'], 'dialogs'>;
-export type DrawerName = TableKeys<RegisteredTypes['manifest'], 'drawers'>;
-export type CommandId = TableKeys<RegisteredTypes['manifest'], 'commands'> | keyof RegisteredTypes['builtInCommands'];
+export type DialogName = TableKeys<FeatureTypeRegistry['manifest'], 'dialogs'>;
+export type DrawerName = TableKeys<FeatureTypeRegistry['manifest'], 'drawers'>;
+export type CommandId = TableKeys<FeatureTypeRegistry['manifest'], 'commands'> | keyof FeatureTypeRegistry['builtInCommands'];
 
 interface Registry {
   readonly features: readonly AnyFeature[];

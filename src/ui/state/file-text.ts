@@ -1,6 +1,6 @@
 // Decodes a file as plain text, or explains why it is not text. The page and the CLI read every scenario, challenge and trace through this
 // module. Callers validate the content.
-import { findTraceParams } from '../../base/url-fragment.ts';
+import { findTraceUrlParams } from '../../base/url-fragment.ts';
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import { EMBEDDED_RUN_ELEMENT_ID } from '../../core/trace/standalone-page.ts';
 import { looksLikeLesson, looksLikeScenario } from '../../core/scenario/detect-format.ts';
@@ -110,4 +110,4 @@ const isOneLine = (head: string): boolean => /^title [^\n]* cluster (n1|[1-9])\b
 /** Detects a URL on its own or in a sentence, or a Windows or macOS shortcut file. */
 const containsLink = (head: string): boolean =>
   /^(\[InternetShortcut\]|https?:\/\/|<\?xml[^]*<key>URL<)/i.test(head) ||
-  (!head.startsWith('{') && !looksLikeScenario(head) && findTraceParams(head).length > 0);
+  (!head.startsWith('{') && !looksLikeScenario(head) && findTraceUrlParams(head).length > 0);

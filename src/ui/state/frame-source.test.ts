@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Frame } from '../../core/view/frame.ts';
-import { FrameSource, type FrameMessage } from './frame-source.ts';
+import { FrameSource, type ViewUpdateMessage } from './frame-source.ts';
 
-const message = (event: number, at: number, nextAt: number | null, rest: Partial<FrameMessage> = {}): FrameMessage => ({
+const message = (event: number, at: number, nextAt: number | null, rest: Partial<ViewUpdateMessage> = {}): ViewUpdateMessage => ({
   type: 'frame',
   frame: { event, at, nextAt } as Frame,
   shownAt: at,

@@ -4,15 +4,15 @@ import type { Micros } from '../../base/units.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import type { EngineWorkerMessage } from '../../runtime/host/protocol.ts';
 
-export type FrameMessage = Extract<EngineWorkerMessage, { type: 'frame' }>;
-export type FramePainter = (frame: Frame, t: Micros) => void;
+export type ViewUpdateMessage = Extract<EngineWorkerMessage, { type: 'frame' }>;
+export type PaintCallback = (frame: Frame, t: Micros) => void;
 
-export interface FrameSourceHost {
+export interface RenderLoopDeps {
   schedule(run: () => void): void;
   /** Real time in ms. */
   now(): number;
   /** Passes a view update from the engine worker to React. */
-  publish(message: FrameMessage): void;
+  publish(message: ViewUpdateMessage): void;
   /** Tells the engine worker that its view update is on screen, so that it can send the next. */
   painted(): void;
   /** Called the first time that each paint callback throws. */
@@ -23,35 +23,35 @@ export interface FrameSourceHost {
  * Minimum interval between React updates during playback; painters get every frame. It is longer above real-time speed so that numbers stay
  * legible.
  */
-const publishIntervalMs = (speed: number): number => (speed >= NO_ANIMATION_SPEED ? 500 : speed > 1 ? 250 : 66);
+const publishIntervalMs = (speed: number): number => (speed >= ANIMATION_CUTOFF_SPEED ? 500 : speed > 1 ? 250 : 66);
 /** At or above this playback speed, consecutive view updates have nothing in common, so they are not animated. */
-export const NO_ANIMATION_SPEED = 20;
+export const ANIMATION_CUTOFF_SPEED = 20;
 /** A frame that is late by less than this much real time does not move the playhead backward. */
 const BACKWARD_TOLERANCE_MS = 120;
 const MICROS_PER_MILLI = 1000;
 
 export class FrameSource {
-  #host: FrameSourceHost | null = null;
-  #painters = new Set<FramePainter>();
-  #failedPainters = new WeakSet<FramePainter>();
-  #frameListeners = new Set<(message: FrameMessage) => void>();
-  #message: FrameMessage | null = null;
+  #host: RenderLoopDeps | null = null;
+  #painters = new Set<PaintCallback>();
+  #failedPainters = new WeakSet<PaintCallback>();
+  #frameListeners = new Set<(message: ViewUpdateMessage) => void>();
+  #message: ViewUpdateMessage | null = null;
   /** The playhead's virtual time at real time `#since` (ms). */
   #anchor: Micros = 0;
   #since = 0;
   #dirty = false;
   #acknowledge = false;
-  #published: FrameMessage | null = null;
+  #published: ViewUpdateMessage | null = null;
   #publishedAt = Number.NEGATIVE_INFINITY;
   #scheduled = false;
 
-  connect(host: FrameSourceHost): void {
+  connect(host: RenderLoopDeps): void {
     this.#host = host;
     this.#wake();
   }
 
   /** Receives a frame from the worker. */
-  accept(message: FrameMessage): void {
+  accept(message: ViewUpdateMessage): void {
     const host = this.#host;
     if (host === null) return;
     const before = this.virtualNow();
@@ -69,13 +69,13 @@ export class FrameSource {
   }
 
   /** Subscribes to every incoming frame, even while the page is hidden. Returns an unsubscribe function. */
-  onFrame(listener: (message: FrameMessage) => void): () => void {
+  onFrame(listener: (message: ViewUpdateMessage) => void): () => void {
     this.#frameListeners.add(listener);
     return () => this.#frameListeners.delete(listener);
   }
 
   /** Returns the latest frame message with the current playhead time. */
-  latestMessage(): FrameMessage | null {
+  latestMessage(): ViewUpdateMessage | null {
     return this.#message === null ? null : { ...this.#message, shownAt: Math.floor(this.virtualNow()) };
   }
 
@@ -86,7 +86,7 @@ export class FrameSource {
   }
 
   /** Calls `painter` immediately and on every animation frame in which something changes. Returns an unsubscribe function. */
-  onPaint(painter: FramePainter): () => void {
+  onPaint(painter: PaintCallback): () => void {
     this.#painters.add(painter);
     if (this.#message !== null) painter(this.#message.frame, this.virtualNow());
     this.invalidate();
@@ -107,7 +107,7 @@ export class FrameSource {
   }
 
   /** Returns whether `next` is only a slightly late frame in continuous playback, which must not appear as a step back. */
-  #continues(last: FrameMessage, next: FrameMessage, before: Micros): boolean {
+  #continues(last: ViewUpdateMessage, next: ViewUpdateMessage, before: Micros): boolean {
     if (!last.playing || !next.playing || next.frame.event < last.frame.event) return false;
     const ahead = before - next.shownAt;
     return ahead > 0 && ahead < BACKWARD_TOLERANCE_MS * MICROS_PER_MILLI * next.speed;
@@ -133,7 +133,7 @@ export class FrameSource {
   }
 
   /** Runs all painters and returns the virtual time painted. */
-  #paint(message: FrameMessage, host: FrameSourceHost): Micros {
+  #paint(message: ViewUpdateMessage, host: RenderLoopDeps): Micros {
     this.#dirty = false;
     this.#publish(message, host);
     const t = this.virtualNow();
@@ -149,7 +149,7 @@ export class FrameSource {
     return t;
   }
 
-  #publish(message: FrameMessage, host: FrameSourceHost): void {
+  #publish(message: ViewUpdateMessage, host: RenderLoopDeps): void {
     const last = this.#published;
     if (last === message) return;
     const changed = last === null || last.playing !== message.playing || last.speed !== message.speed || last.live !== message.live;
@@ -160,7 +160,7 @@ export class FrameSource {
     host.publish(message);
   }
 
-  #isAnimating(message: FrameMessage, t: Micros): boolean {
+  #isAnimating(message: ViewUpdateMessage, t: Micros): boolean {
     return message.playing && (message.frame.nextAt === null || t < message.frame.nextAt);
   }
 }
@@ -171,7 +171,7 @@ export const frameSource = new FrameSource();
  * Registers a painter with the shared `FrameSource` and returns an unsubscribe function. Call from a layout effect, so that nothing is
  * shown before it is painted.
  */
-export const onPaint = (painter: FramePainter): (() => void) => frameSource.onPaint(painter);
-export const latestFrame = (): Frame | null => frameSource.latestFrame();
+export const onPaint = (painter: PaintCallback): (() => void) => frameSource.onPaint(painter);
+export const latestSimFrame = (): Frame | null => frameSource.latestFrame();
 export const virtualNow = (): Micros => frameSource.virtualNow();
 export const requestRepaint = (): void => frameSource.invalidate();

@@ -1,7 +1,7 @@
 // Latest result of the client history check, used by the checks panel and the timeline. A result is shown only for the run and branch that
 // were checked.
 import { create } from 'zustand';
-import type { LinearizabilityReport, NonlinearizableWindow, RunFrame } from '../../runtime/host/protocol.ts';
+import type { LinearizabilityReport, NonlinearizableWindow, RunViewModel } from '../../runtime/host/protocol.ts';
 import { errorMessageOf } from './actions.ts';
 import { engine } from './engine-client.ts';
 import { useRunState } from './run-state.ts';
@@ -16,7 +16,7 @@ export interface HistoryCheckState {
   readonly revealCount: number;
 }
 
-export const useHistoryCheck = create<HistoryCheckState>()(() => ({
+export const useLinearizabilityCheck = create<HistoryCheckState>()(() => ({
   report: null,
   branchKey: '',
   errorMessage: '',
@@ -24,24 +24,25 @@ export const useHistoryCheck = create<HistoryCheckState>()(() => ({
   revealCount: 0,
 }));
 
-export const currentBranchKey = (run: Pick<RunFrame, 'session' | 'branches'> | null): string =>
+export const currentBranchKey = (run: Pick<RunViewModel, 'session' | 'branches'> | null): string =>
   run === null ? '' : `${run.session} ${run.branches.find((b) => b.current)?.id ?? ''}`;
 
 /** Checks the client history up to the playhead. */
-export async function runHistoryCheck(): Promise<void> {
+export async function runLinearizabilityCheck(): Promise<void> {
   const of = currentBranchKey(useRunState.getState().run);
-  useHistoryCheck.setState({ busy: true });
+  useLinearizabilityCheck.setState({ busy: true });
   try {
-    useHistoryCheck.setState({ report: await engine.request('check-history'), branchKey: of, errorMessage: '', busy: false });
+    useLinearizabilityCheck.setState({ report: await engine.request('check-history'), branchKey: of, errorMessage: '', busy: false });
   } catch (error) {
-    useHistoryCheck.setState({ report: null, branchKey: of, errorMessage: errorMessageOf(error), busy: false });
+    useLinearizabilityCheck.setState({ report: null, branchKey: of, errorMessage: errorMessageOf(error), busy: false });
   }
 }
 
 /** Returns the non-linearizable window of the latest report, or null if the report is for another run or branch. */
 export const nonlinearizableWindowFor = (
   { report, branchKey: of }: HistoryCheckState,
-  run: RunFrame | null,
+  run: RunViewModel | null,
 ): NonlinearizableWindow | null => (run !== null && of === currentBranchKey(run) ? (report?.window ?? null) : null);
 
-export const revealNonlinearizableWindow = (): void => useHistoryCheck.setState(({ revealCount: shows }) => ({ revealCount: shows + 1 }));
+export const revealNonlinearizableWindow = (): void =>
+  useLinearizabilityCheck.setState(({ revealCount: shows }) => ({ revealCount: shows + 1 }));

@@ -1,9 +1,9 @@
 // JSON values in localStorage, which may be missing, blocked or full. A standalone page never uses localStorage.
-import { standalonePage } from './standalone.ts';
+import { standalonePageData } from './standalone.ts';
 
 function tryStorage<T>(access: () => T, fallback: T): T {
   try {
-    return standalonePage === null ? access() : fallback;
+    return standalonePageData === null ? access() : fallback;
   } catch {
     return fallback;
   }
@@ -29,5 +29,5 @@ export const listLocalKeys = (prefix: string): readonly string[] =>
 export const toRecordOrEmpty = (value: unknown): Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
 
-export const readLocalState = (key: string): Readonly<Record<string, unknown>> =>
+export const readPersistedStoreState = (key: string): Readonly<Record<string, unknown>> =>
   toRecordOrEmpty(toRecordOrEmpty(readLocalJson(key))['state']);

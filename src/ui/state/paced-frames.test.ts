@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { makeFrameScheduler } from './paced-frames.ts';
+import { makePaintScheduler } from './paced-frames.ts';
 
 /** Simulates one second on a 60 Hz display where each frame takes `cost` ms, and returns the number of frames painted. */
 function countPaintedFrames(cost: (frameIndex: number) => number): number {
@@ -7,7 +7,7 @@ function countPaintedFrames(cost: (frameIndex: number) => number): number {
   let painted = 0;
   let before: (() => void)[] = [];
   const after: (() => void)[] = [];
-  const schedule = makeFrameScheduler({ beforePaint: (run) => before.push(run), afterPaint: (run) => after.push(run), now: () => now });
+  const schedule = makePaintScheduler({ beforePaint: (run) => before.push(run), afterPaint: (run) => after.push(run), now: () => now });
   const paint = (): void => {
     now += cost(painted++);
     schedule(paint);

@@ -6,7 +6,7 @@ const FRAME_BUDGET_MS = 8;
 /** Weight of the newest sample in the moving average of frame cost, so that a single slow frame has no effect. */
 const SMOOTHING_FACTOR = 1 / 16;
 
-export interface FrameSchedulerHost {
+export interface PaintSchedulerDeps {
   /** Runs the callback before the next paint. */
   beforePaint(run: () => void): void;
   /** Runs the callback after the upcoming paint. */
@@ -16,7 +16,7 @@ export interface FrameSchedulerHost {
 }
 
 /** Returns a `requestAnimationFrame` replacement that runs at the full or half frame rate. */
-export function makeFrameScheduler(host: FrameSchedulerHost): (run: () => void) => void {
+export function makePaintScheduler(host: PaintSchedulerDeps): (run: () => void) => void {
   let cost = 0;
   const paint = (run: () => void): void => {
     const startedAt = host.now();
@@ -26,7 +26,7 @@ export function makeFrameScheduler(host: FrameSchedulerHost): (run: () => void) 
   return (run) => host.beforePaint(() => (cost > FRAME_BUDGET_MS ? host.beforePaint(() => paint(run)) : paint(run)));
 }
 
-export function makeBrowserFrameHost(): FrameSchedulerHost {
+export function makeBrowserPaintDeps(): PaintSchedulerDeps {
   const { port1, port2 } = new MessageChannel();
   const waiting: (() => void)[] = [];
   port1.onmessage = () => waiting.shift()?.();

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { currentPlaybackPosition } from './page-lifecycle.ts';
 import { useRunState } from './run-state.ts';
-import type { RunFrame } from '../../runtime/host/protocol.ts';
+import type { RunViewModel } from '../../runtime/host/protocol.ts';
 
-const run = { id: 'r', session: 's', branches: [{ id: 2, current: true }] } as unknown as RunFrame;
+const run = { id: 'r', session: 's', branches: [{ id: 2, current: true }] } as unknown as RunViewModel;
 
 describe('position saved when the page is hidden', () => {
   it('is the playback time of a live, playing run, and null when paused or in the past', () => {

@@ -1,6 +1,6 @@
 // Stops the engine on `pagehide` so that other tabs do not wait for its locks. After a back/forward cache restore, the engine restarts from
 // storage and advances to the last displayed position.
-import { standalonePage } from './standalone.ts';
+import { standalonePageData } from './standalone.ts';
 import { useUiState } from './ui-state.ts';
 import { engine } from './engine-client.ts';
 import { virtualNow } from './frame-source.ts';
@@ -21,7 +21,7 @@ export function currentPlaybackPosition(): LastViewedPosition | null {
 }
 
 export function watchPageLifecycle(): void {
-  if (standalonePage !== null) return;
+  if (standalonePageData !== null) return;
   const savePosition = (isUnloading: boolean): void => {
     const { run } = useRunState.getState();
     if (run !== null && !run.readOnly) rememberPlaybackPosition(run, currentPlaybackPosition(), isUnloading);

@@ -1,5 +1,5 @@
 // Measures the achieved playback speed once per second from the engine's playhead, because a busy machine may not reach the selected speed.
-import type { FrameMessage } from './frame-source.ts';
+import type { ViewUpdateMessage } from './frame-source.ts';
 
 /** Shorter samples are too noisy. */
 const MIN_SAMPLE_MS = 1000;
@@ -9,7 +9,7 @@ const MAX_SAMPLE_MS = 4000;
 const REACHED_FRACTION = 0.9;
 const MICROS_PER_MILLI = 1000;
 
-type PlaybackSample = Pick<FrameMessage, 'shownAt' | 'playing' | 'speed'>;
+type PlaybackSample = Pick<ViewUpdateMessage, 'shownAt' | 'playing' | 'speed'>;
 
 export class PlaybackSpeedMeter {
   #from: { readonly sample: PlaybackSample; readonly now: number } | null = null;

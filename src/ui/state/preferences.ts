@@ -1,6 +1,6 @@
 // Preferences and page layout, stored in localStorage. User content is stored by content-store.ts.
 import * as v from 'valibot';
-import { readLocalState, writeLocalJson } from './local-storage.ts';
+import { readPersistedStoreState, writeLocalJson } from './local-storage.ts';
 import type { DrawerName } from './feature-registry.ts';
 
 export const PREFERENCES_KEY = 'synod.choices';
@@ -71,7 +71,7 @@ export function parsePreferences(stored: unknown): Partial<StoredPreferences> {
   return valid as Partial<StoredPreferences>;
 }
 
-export const readPreferences = (): Partial<StoredPreferences> => parsePreferences(readLocalState(PREFERENCES_KEY));
+export const readPreferences = (): Partial<StoredPreferences> => parsePreferences(readPersistedStoreState(PREFERENCES_KEY));
 
 const SHARED_FIELDS: readonly (keyof StoredPreferences)[] = ['theme', 'diagram', 'hints', 'letterKeys', 'warned', 'knowsStart'];
 
@@ -79,16 +79,16 @@ const pick = (from: Partial<StoredPreferences>, names: readonly (keyof StoredPre
   Object.fromEntries(names.filter((name) => name in from).map((name) => [name, from[name]]));
 
 /** The preferences that apply to all tabs and go into backups. The other fields describe one window. */
-export const sharedPreferences = (from: Partial<StoredPreferences>): Partial<StoredPreferences> => pick(from, SHARED_FIELDS);
+export const pickCrossTabPreferences = (from: Partial<StoredPreferences>): Partial<StoredPreferences> => pick(from, SHARED_FIELDS);
 
 /** Set `on` to false while UI state changes for a reason other than a user action, as in the projector window. */
-export const preferenceSaving = { on: true };
+export const preferenceAutosave = { on: true };
 
 /** Writes only the changed fields, so that changes by other tabs survive. */
 export function savePreferences(now: StoredPreferences, before: StoredPreferences): void {
   const changed = (Object.keys(PreferencesSchema) as (keyof StoredPreferences)[]).filter((name) => now[name] !== before[name]);
-  if (changed.length === 0 || !preferenceSaving.on) return;
+  if (changed.length === 0 || !preferenceAutosave.on) return;
   // Save `lesson` and `lessonAt` together, because a position is valid only for its own lesson.
   if (changed.includes('lesson') || changed.includes('lessonAt')) changed.push('lesson', 'lessonAt');
-  writeLocalJson(PREFERENCES_KEY, { state: { ...readLocalState(PREFERENCES_KEY), ...pick(now, changed) }, version: 0 });
+  writeLocalJson(PREFERENCES_KEY, { state: { ...readPersistedStoreState(PREFERENCES_KEY), ...pick(now, changed) }, version: 0 });
 }

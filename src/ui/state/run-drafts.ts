@@ -2,9 +2,9 @@
 // confirms it, and is sent again when the run is next opened.
 import * as v from 'valibot';
 import { sameJson } from '../../base/json.ts';
-import { fingerprint } from '../../base/fingerprint.ts';
+import { jsonChecksum } from '../../base/fingerprint.ts';
 import { pickBookmarkFields, type RunAnnotations, type Bookmark } from '../../core/history/run-annotations.ts';
-import type { RunFrame } from '../../runtime/host/protocol.ts';
+import type { RunViewModel } from '../../runtime/host/protocol.ts';
 import { engine, EngineLostError } from './engine-client.ts';
 import { listLocalKeys, readLocalJson, removeLocalItem, writeLocalJson } from './local-storage.ts';
 import { useRunState } from './run-state.ts';
@@ -18,20 +18,20 @@ const Draft = v.object({
   replaces: v.array(v.string()),
 });
 
-const prefixOf = (run: RunFrame): string => `synod.draft.${run.session}.`;
+const prefixOf = (run: RunViewModel): string => `synod.draft.${run.session}.`;
 
-function storedVersion({ title, author, notes, bookmarks }: RunFrame, text: RunText): string {
-  if (!('event' in text)) return fingerprint({ title, author, notes });
-  return fingerprint(bookmarks.map(pickBookmarkFields).find((b) => b.branch === text.branch && b.event === text.event));
+function storedVersion({ title, author, notes, bookmarks }: RunViewModel, text: RunText): string {
+  if (!('event' in text)) return jsonChecksum({ title, author, notes });
+  return jsonChecksum(bookmarks.map(pickBookmarkFields).find((b) => b.branch === text.branch && b.event === text.event));
 }
 
 /** Resolves to true when the text is stored. Rejects like `engine.request`. */
-export async function saveNoteOrBookmark(run: RunFrame, text: RunText): Promise<true> {
+export async function saveRunAnnotation(run: RunViewModel, text: RunText): Promise<true> {
   const key = prefixOf(run) + ('event' in text ? `${text.branch}.${text.event}` : 'about');
   const earlier = readLocalJson(key);
   const draft = {
     text,
-    replaces: [storedVersion(run, text), ...(v.is(Draft, earlier) ? [...earlier.replaces, fingerprint(earlier.text)] : [])],
+    replaces: [storedVersion(run, text), ...(v.is(Draft, earlier) ? [...earlier.replaces, jsonChecksum(earlier.text)] : [])],
   };
   const discard = (): void => {
     if (sameJson(readLocalJson(key), draft)) removeLocalItem(key);
@@ -47,19 +47,19 @@ export async function saveNoteOrBookmark(run: RunFrame, text: RunText): Promise<
   return true;
 }
 
-export function watchUnsavedRunTexts(): void {
+export function watchAnnotationDrafts(): void {
   resendDrafts(useRunState.getState().run);
   useRunState.subscribe(({ run }, before) => {
     if (run?.token !== before.run?.token) resendDrafts(run);
   });
 }
 
-function resendDrafts(run: RunFrame | null): void {
+function resendDrafts(run: RunViewModel | null): void {
   if (run === null || run.readOnly) return;
   for (const key of listLocalKeys(prefixOf(run))) {
     const draft = readLocalJson(key);
     if (v.is(Draft, draft) && draft.replaces.includes(storedVersion(run, draft.text)))
-      saveNoteOrBookmark(run, draft.text).catch((error: unknown) => console.warn('A draft was not restored:', error));
+      saveRunAnnotation(run, draft.text).catch((error: unknown) => console.warn('A draft was not restored:', error));
     else removeLocalItem(key);
   }
 }

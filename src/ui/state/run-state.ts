@@ -1,7 +1,7 @@
 // Latest state reported by the engine worker, for React components. Animations at 60 Hz read `frame-source.ts` instead.
 import { create } from 'zustand';
 import type { Frame } from '../../core/view/frame.ts';
-import type { Notice, RunLoadProgress, RunFrame } from '../../runtime/host/protocol.ts';
+import type { Notice, RunLoadProgress, RunViewModel } from '../../runtime/host/protocol.ts';
 
 /** Replay progress of a run that is being opened. */
 export interface RunOpeningStatus extends RunLoadProgress {
@@ -17,7 +17,7 @@ export interface PageNotice extends Notice {
 export interface RunState {
   /** View of the simulation at the playhead. Null until the engine sends its first update. */
   readonly frame: Frame | null;
-  readonly run: RunFrame | null;
+  readonly run: RunViewModel | null;
   /** Version of the legacy engine that executes the run. Null for the current engine, or if not known yet. */
   readonly earlierEngine: number | null;
   readonly playing: boolean;

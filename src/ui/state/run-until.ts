@@ -5,7 +5,7 @@ import { engine, EngineLostError } from './engine-client.ts';
 import { showNotice, useRunState } from './run-state.ts';
 
 /** Evaluates a condition at the playhead, or returns the error message if the condition is invalid. */
-export async function queryCondition(condition: string): Promise<{ readonly holds: boolean; readonly refusal: string }> {
+export async function checkConditionAtPlayhead(condition: string): Promise<{ readonly holds: boolean; readonly refusal: string }> {
   try {
     return { holds: (await engine.request('holds', { condition })).holds, refusal: '' };
   } catch (error) {

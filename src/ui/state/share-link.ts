@@ -22,10 +22,10 @@ export async function makeRunLink(page: string): Promise<ShareLinkResult> {
 
 /** Builds a link that opens the given trace at the given event. */
 export const makeTraceLink = (page: string, text: string, event: number): Promise<ShareLinkResult> =>
-  makePackedLink(page, text, (trace) => formatFragment({ trace, event, ...useUrlParams.getState() }));
+  makeCompressedLink(page, text, (trace) => formatFragment({ trace, event, ...useUrlParams.getState() }));
 
 /** Builds a link that contains `text`. `page` is the URL of the app, and `fragment` places the packed text in a fragment. */
-export async function makePackedLink(page: string, text: string, fragment: (packed: string) => string): Promise<ShareLinkResult> {
+export async function makeCompressedLink(page: string, text: string, fragment: (packed: string) => string): Promise<ShareLinkResult> {
   const bytes = await runInTimeSlices(deflateText(text));
   const length = withFragment(page, fragment('')).length + base64urlLength(bytes.length);
   return length > MAX_LINK_LENGTH ? { ok: false, length } : { ok: true, url: withFragment(page, fragment(toBase64url(bytes))) };
@@ -33,7 +33,7 @@ export async function makePackedLink(page: string, text: string, fragment: (pack
 
 /** Opens the linked run, after the usual confirmation, and seeks to `event`. Errors are shown in a notice. */
 export async function openRunLink(packed: string, event: number | null): Promise<OpenRunResult> {
-  const text = await unpackLinkText(packed, LINKED_RUN_NAME);
+  const text = await decompressLinkPayload(packed, LINKED_RUN_NAME);
   if (!text.ok) return text;
   const opened = await openTraceFile({ name: LINKED_RUN_NAME, text: text.value });
   // An event past the end seeks to the end.
@@ -42,7 +42,7 @@ export async function openRunLink(packed: string, event: number | null): Promise
 }
 
 /** Decompresses a link's payload. On failure, also shows a notice that names `subject`. */
-export async function unpackLinkText(packed: string, subject: string): Promise<Result<string>> {
+export async function decompressLinkPayload(packed: string, subject: string): Promise<Result<string>> {
   const bytes = fromBase64url(packed);
   const text: Result<string> =
     bytes === null

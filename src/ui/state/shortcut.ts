@@ -1,5 +1,5 @@
 // The keyboard shortcut of a command, and its text forms.
-import type { CommandText } from './commands.ts';
+import type { AppCommandText } from './commands.ts';
 
 type NamedKey = 'Space' | 'ArrowLeft' | 'ArrowRight' | 'Home' | 'End' | 'PageUp' | 'PageDown' | 'Escape' | 'F6';
 type Characters<Text> = Text extends `${infer First}${infer Rest}` ? First | Characters<Rest> : never;
@@ -16,7 +16,7 @@ export interface Shortcut {
   /** Heading in the shortcut list. */
   readonly group: 'Time' | 'Acts' | 'Looking' | 'Page';
   /** Text in the shortcut list. Defaults to the command's label. */
-  readonly description?: CommandText;
+  readonly description?: AppCommandText;
   /** Whether the command repeats while the key is held. */
   readonly repeats?: true;
   /** Set if the command shows something that embed mode hides. */

@@ -36,11 +36,11 @@ function sourceOf(root: HTMLElement): string {
   return `<!doctype html>\n${copy.outerHTML.replace(/\s*<\/body>\s*<\/html>$/, '\n</body>\n</html>')}\n`;
 }
 
-export const standalonePage: StandalonePageData | null = typeof document === 'undefined' ? null : readStandalonePage();
+export const standalonePageData: StandalonePageData | null = typeof document === 'undefined' ? null : readStandalonePage();
 
 /** URL fragment of the projector window (projector-window.ts). */
 export const PROJECTOR_HASH = '#projector';
 export const isProjectorPage: boolean = typeof location !== 'undefined' && location.hash === PROJECTOR_HASH;
 
 export const startsInEmbedMode: boolean =
-  standalonePage?.embed === true || (typeof location !== 'undefined' && parseFragment(location.hash).has('embed'));
+  standalonePageData?.embed === true || (typeof location !== 'undefined' && parseFragment(location.hash).has('embed'));

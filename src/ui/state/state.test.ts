@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { RunFrame } from '../../runtime/host/protocol.ts';
+import type { RunViewModel } from '../../runtime/host/protocol.ts';
 import { parsePreferences } from './preferences.ts';
 import { coalesceCalls } from './coalesce-calls.ts';
-import { markRunSaved, useReplacePrompt, describeUnsavedChanges } from './confirm-replace.ts';
+import { markRunSaved, useReplaceRunPrompt, describeUnsavedChanges } from './confirm-replace.ts';
 import { useRunState } from './run-state.ts';
 
 describe('stored preferences', () => {
@@ -45,11 +45,11 @@ describe('coalesceCalls', () => {
 describe('unsaved changes', () => {
   const first = { id: 1, name: 'First run' };
   const about = { title: 'Calm', author: '', notes: '', bookmarks: [] };
-  const run = { session: 's', tipEvent: 1561, acts: 0, readOnly: false, branches: [first], ...about } as unknown as RunFrame;
-  const saved = (of: RunFrame): string => {
+  const run = { session: 's', tipEvent: 1561, acts: 0, readOnly: false, branches: [first], ...about } as unknown as RunViewModel;
+  const saved = (of: RunViewModel): string => {
     useRunState.setState({ run: of });
     markRunSaved();
-    return useReplacePrompt.getState().saved;
+    return useReplaceRunPrompt.getState().saved;
   };
   it('are empty for a run that was only played, and for a saved run that played further', () => {
     expect(describeUnsavedChanges(run, '')).toBe('');
@@ -72,7 +72,7 @@ describe('unsaved changes', () => {
     const opened = { ...run, session: 't', acts: 4 };
     useRunState.setState({ run: opened });
     markRunSaved();
-    expect(describeUnsavedChanges(opened, useReplacePrompt.getState().saved)).toBe('');
-    expect(describeUnsavedChanges({ ...opened, acts: 5 }, useReplacePrompt.getState().saved)).not.toBe('');
+    expect(describeUnsavedChanges(opened, useReplaceRunPrompt.getState().saved)).toBe('');
+    expect(describeUnsavedChanges({ ...opened, acts: 5 }, useReplaceRunPrompt.getState().saved)).not.toBe('');
   });
 });

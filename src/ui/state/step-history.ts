@@ -36,7 +36,7 @@ engine.onRequest = (type) => {
   if (PLAYHEAD_REQUESTS.has(type)) stepHistory.length = 0;
 };
 
-export function recordStep(from: PlayheadPosition | null): void {
+export function pushStepHistory(from: PlayheadPosition | null): void {
   if (from !== null) stepHistory.push(from);
   if (stepHistory.length > MAX_STEP_HISTORY) stepHistory.shift();
 }

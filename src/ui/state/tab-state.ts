@@ -1,7 +1,7 @@
 // Records which run a tab showed, its position, and which tabs have closed. Written synchronously as the page unloads, because the worker
 // is about to be stopped.
 import * as v from 'valibot';
-import type { RunFrame, LastViewedPosition, RunStartOptions } from '../../runtime/host/protocol.ts';
+import type { RunViewModel, LastViewedPosition, RunStartOptions } from '../../runtime/host/protocol.ts';
 
 /** Path of the folder that serves this page. Stored runs are scoped to it. */
 export const appBasePath = (): string => (typeof document === 'undefined' ? '/' : new URL('.', document.baseURI).pathname);
@@ -55,7 +55,7 @@ const sharedStorage = (): Storage => localStorage;
 export const wasTabReloaded = read(tabStorage).run !== '';
 
 /** Builds the engine's start options. `run` and `shown` describe what the page displayed before its engine stopped. */
-export function getEngineStartOptions(run: RunFrame | null, shown: LastViewedPosition | null): RunStartOptions {
+export function getEngineStartOptions(run: RunViewModel | null, shown: LastViewedPosition | null): RunStartOptions {
   const tabRecord = read(tabStorage);
   const sharedRecord = read(sharedStorage);
   const left = [...new Set([...sharedRecord.tokens, ...tabRecord.tokens, ...(run === null ? [] : [run.token])])];
@@ -68,7 +68,7 @@ export function getEngineStartOptions(run: RunFrame | null, shown: LastViewedPos
 }
 
 /** Records the open run, so that a reload or a new tab reopens it. */
-export function rememberOpenRun({ id }: RunFrame): void {
+export function rememberOpenRun({ id }: RunViewModel): void {
   for (const storage of [tabStorage, sharedStorage]) {
     const known = read(storage);
     if (known.run !== id) write(storage, { ...known, run: id, shown: null });
@@ -76,7 +76,7 @@ export function rememberOpenRun({ id }: RunFrame): void {
 }
 
 /** Records the playback position. If `released`, this tab's engine has stopped and any tab may take over the run. */
-export function rememberPlaybackPosition({ id, token }: RunFrame, shown: LastViewedPosition | null, released: boolean): void {
+export function rememberPlaybackPosition({ id, token }: RunViewModel, shown: LastViewedPosition | null, released: boolean): void {
   for (const storage of [tabStorage, sharedStorage]) {
     const { tokens } = read(storage);
     write(storage, { tokens: released ? [...tokens.filter((t) => t !== token), token].slice(-MAX_CLOSED_TABS) : tokens, run: id, shown });

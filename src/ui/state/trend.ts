@@ -1,13 +1,13 @@
 // Time-series metrics of the open run. Fetched while the charts are visible and refreshed, with throttling, as the run advances. Loaded
 // with the charts.
 import { create } from 'zustand';
-import type { TrendFrame } from '../../runtime/host/protocol.ts';
+import type { TrendViewModel } from '../../runtime/host/protocol.ts';
 import { errorMessageOf } from './actions.ts';
 import { engine } from './engine-client.ts';
 import { useRunState } from './run-state.ts';
 
 export interface TrendState {
-  readonly trend: TrendFrame | null;
+  readonly trend: TrendViewModel | null;
   /** Error message if the fetch failed, or ''. */
   readonly error: string;
 }

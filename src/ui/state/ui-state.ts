@@ -127,20 +127,20 @@ export const openRulesDialog = (codes: readonly string[]): void => useUiState.se
 
 export const closeDialog = (): void => useUiState.setState({ dialog: null });
 
-export function showSideView(beside: UiState['beside']): void {
+export function showLogOrSpaceTimeView(beside: UiState['beside']): void {
   useUiState.setState({ beside });
-  showOnPhone(beside);
+  selectPhoneView(beside);
 }
 
 /** On a phone, shows the view above the lesson, or in its own tab if there is no lesson. */
-export function showOnPhone(view: PhoneView): void {
+export function selectPhoneView(view: PhoneView): void {
   useUiState.setState((c) => {
     c.phoneView = view;
     if (view !== 'stage') c.phoneTab = view;
   });
 }
 
-export const showGuideOnPhone = (): void => useUiState.setState({ phoneTab: 'lesson', phoneView: 'stage' });
+export const selectPhoneLessonTab = (): void => useUiState.setState({ phoneTab: 'lesson', phoneView: 'stage' });
 
 export function setPanelOpen(panel: PanelName, open: boolean): void {
   useUiState.setState((c) => {

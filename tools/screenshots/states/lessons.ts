@@ -1,6 +1,6 @@
 // Screenshot states for each phase of the lesson player, and for the first stop of the first lesson in each course part.
 import { expect, type Locator } from '@playwright/test';
-import { LESSON_PARTS, LESSONS, inlineToPlainText, optionDisplayOrder } from '../../../src/features/lessons/model/index.ts';
+import { COURSE_UNITS, LESSONS, inlineToPlainText, optionDisplayOrder } from '../../../src/features/lessons/model/index.ts';
 import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
 
 /** A lesson that has both kinds of question and a task. */
@@ -59,7 +59,7 @@ async function answerAtOnce(t: PageDriver, isCorrect: boolean): Promise<void> {
 }
 
 const FIRST_STOPS: ScreenshotSetups = Object.fromEntries(
-  LESSON_PARTS.flatMap((p) => p.lessons.slice(0, 1)).map((l) => [
+  COURSE_UNITS.flatMap((p) => p.lessons.slice(0, 1)).map((l) => [
     `lesson-first-${l.id}`,
     async (t: PageDriver) => void (await beginLesson(t, l.id)),
   ]),

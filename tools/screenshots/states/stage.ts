@@ -9,7 +9,7 @@ const inWorld =
     for (const c of conditions) await t.until(c);
   };
 
-export const STAGE_SCREENSHOTS: ScreenshotSetups = {
+export const CLUSTER_DIAGRAM_SCREENSHOTS: ScreenshotSetups = {
   'stage-start': (t) => t.open(),
   'stage-no-leader': (t) => t.scenario('title Before anything\ncluster 5 seed=3 clients=2'),
   'stage-election': async (t) => {

@@ -42,7 +42,7 @@ export class ClientHistory {
     history.forgotten = answered;
     const { events: invoked, now: invokedAt } = world;
     for (const { client, id: session, sequence, operation } of world.sessions)
-      if (operation !== null) history.done.push(withoutReply({ client, session, sequence, operation, invoked, invokedAt }));
+      if (operation !== null) history.done.push(toUnansweredOperation({ client, session, sequence, operation, invoked, invokedAt }));
     return history;
   }
 
@@ -51,7 +51,10 @@ export class ClientHistory {
     for (const n of record.worldNotes) {
       if (n.kind === 'invoke' && n.attempt === 1 && this.open.get(n.session)?.sequence !== n.sequence) {
         const { client, session, sequence, operation } = n;
-        this.open.set(session, withoutReply({ client, session, sequence, operation, invoked: record.number, invokedAt: record.at }));
+        this.open.set(
+          session,
+          toUnansweredOperation({ client, session, sequence, operation, invoked: record.number, invokedAt: record.at }),
+        );
       } else if (n.kind === 'answered') this.answer(n.session, n.sequence, n.result, n.mode, record);
     }
   }
@@ -67,7 +70,7 @@ export class ClientHistory {
     copy.forgotten = this.forgotten;
     for (const o of this.operations()) {
       if (o.invoked >= event) continue;
-      if (o.answered !== null && o.answered >= event) copy.open.set(o.session, withoutReply(o));
+      if (o.answered !== null && o.answered >= event) copy.open.set(o.session, toUnansweredOperation(o));
       else if (o.answered === null && this.open.get(o.session) === o) copy.open.set(o.session, o);
       else copy.done.push(o);
     }
@@ -84,11 +87,17 @@ export class ClientHistory {
     const half = MAX_HISTORY_OPERATIONS >> 1;
     // Operations that overlap the last discarded reply may have taken effect before or after it, so their outcomes are treated as unknown.
     const since = this.done[half - 1]!.answered ?? 0;
-    this.done = this.done.slice(half).map((o) => (o.invoked < since ? withoutReply(o) : o));
+    this.done = this.done.slice(half).map((o) => (o.invoked < since ? toUnansweredOperation(o) : o));
     this.forgotten += half;
   }
 }
 
 type Invocation = Omit<ClientOperation, 'answered' | 'answeredAt' | 'result' | 'mode'>;
 
-export const withoutReply = (o: Invocation): ClientOperation => ({ ...o, answered: null, answeredAt: null, result: null, mode: 'log' });
+export const toUnansweredOperation = (o: Invocation): ClientOperation => ({
+  ...o,
+  answered: null,
+  answeredAt: null,
+  result: null,
+  mode: 'log',
+});

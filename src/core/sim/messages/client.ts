@@ -1,8 +1,8 @@
 // Display specs for client messages, which all protocols share.
 import { formatAddress } from '../../../base/units.ts';
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { formatCommandId, formatOperation, formatSession, type OperationResult } from '../../../protocols/common/entry.ts';
-import { formatSlotOrNothingYet, type MessageTable } from './spec.ts';
+import { formatSlotProgress, type MessageTable } from './spec.ts';
 import type { ReadMode, ClientMessage } from '../../../protocols/common/client-messages.ts';
 
 export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
@@ -30,7 +30,7 @@ export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
       ['Session', formatSession(m.session)],
       ['Request', `number ${m.sequence}`],
       ['Result', describeOperationResult(m.result)],
-      ['Applied up to', formatSlotOrNothingYet(m.appliedIndex)],
+      ['Applied up to', formatSlotProgress(m.appliedIndex)],
       ...(m.mode === 'log'
         ? []
         : ([
@@ -61,7 +61,7 @@ const READ_MODES: Readonly<Record<ReadMode, string>> = {
   stale: 'at once, perhaps stale',
 };
 
-const describeLag = (slots: number): string => (slots === 0 ? 'nothing that it has heard of' : plural(slots, 'slot'));
+const describeLag = (slots: number): string => (slots === 0 ? 'nothing that it has heard of' : pluralize(slots, 'slot'));
 
 const modeSuffix = (mode: ReadMode): string => (mode === 'log' ? '' : ` (${mode})`);
 

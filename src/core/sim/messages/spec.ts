@@ -50,8 +50,8 @@ export type MessageTable<M extends { readonly type: string }> = { readonly [T in
 /** Maximum number of votes or entries listed before "and N more". */
 export const MAX_LISTED_ENTRIES = 6;
 
-export const formatOverflowSuffix = (n: number): string => (n > MAX_LISTED_ENTRIES ? ` and ${n - MAX_LISTED_ENTRIES} more` : '');
-export const formatSlotOrNothingYet = (slot: Slot): string => (slot === 0 ? 'nothing yet' : `slot ${slot}`);
+export const formatAndMoreSuffix = (n: number): string => (n > MAX_LISTED_ENTRIES ? ` and ${n - MAX_LISTED_ENTRIES} more` : '');
+export const formatSlotProgress = (slot: Slot): string => (slot === 0 ? 'nothing yet' : `slot ${slot}`);
 
 export function describeLogEntry(entry: Entry): string {
   if (entry.type === 'noop') return '∅, a no-op';

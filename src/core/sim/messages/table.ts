@@ -1,6 +1,6 @@
 // The message types of all protocols, for code that counts, names, matches or draws messages.
 import type { Slot } from '../../../base/units.ts';
-import { termBallot, type Ballot } from '../../../protocols/common/ballot.ts';
+import { raftTermToBallot, type Ballot } from '../../../protocols/common/ballot.ts';
 import type { Entry } from '../../../protocols/common/entry.ts';
 import type { AnyMessage } from '../events.ts';
 import { CLIENT_MESSAGES } from './client.ts';
@@ -38,7 +38,7 @@ export const printMessage = (m: AnyMessage): string => messageSpecOf(m).line(m);
 /** Returns the slot that a message refers to, or 0 if there is none. */
 export const messageSlotOf = (m: AnyMessage): Slot => messageSpecOf(m).slot?.(m) ?? 0;
 
-export const messageEntryOf = (m: AnyMessage): Entry | undefined => messageSpecOf(m).entry?.(m);
+export const logEntryInMessage = (m: AnyMessage): Entry | undefined => messageSpecOf(m).entry?.(m);
 
 export const messageBallotOf = (m: AnyMessage): Ballot | null =>
-  messageSpecOf(m).ballot?.(m) ?? ('ballot' in m ? m.ballot : 'term' in m ? termBallot(m.term) : null);
+  messageSpecOf(m).ballot?.(m) ?? ('ballot' in m ? m.ballot : 'term' in m ? raftTermToBallot(m.term) : null);

@@ -1,9 +1,9 @@
 // Validates exported traces against Perfetto's import rules: events sort by time, then longest span first; spans on a track nest; a flow
 // arrow binds to the innermost open span; events with the same category and ID form one track, named by its first event.
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../search/run-seed.ts';
+import { runFuzzSeed } from '../../search/run-seed.ts';
 import { ChromeTraceWriter } from './chrome.ts';
-import { executeLinearRun, type LinearRun } from './replay-events.ts';
+import { replayFlattenedRun, type FlattenedRun } from './replay-events.ts';
 import { writeExportLines } from './writer.ts';
 
 interface ChromeEvent {
@@ -32,8 +32,8 @@ const PHASES: Readonly<Record<string, (e: ChromeEvent) => boolean>> = {
   i: (e) => ['g', 'p', 't'].includes(e.s!),
 };
 
-const eventsOf = (run: LinearRun): readonly ChromeEvent[] =>
-  (JSON.parse([...writeExportLines(new ChromeTraceWriter(), executeLinearRun(run))].join('\n')) as { traceEvents: ChromeEvent[] })
+const eventsOf = (run: FlattenedRun): readonly ChromeEvent[] =>
+  (JSON.parse([...writeExportLines(new ChromeTraceWriter(), replayFlattenedRun(run))].join('\n')) as { traceEvents: ChromeEvent[] })
     .traceEvents;
 
 const nanos = (micros: number): number => Math.floor(micros * 1000);
@@ -62,7 +62,7 @@ class Tracks {
   }
 }
 
-const RUNS = [1, 3, 8, 13, 21].map((seed) => runSeed(seed));
+const RUNS = [1, 3, 8, 13, 21].map((seed) => runFuzzSeed(seed));
 
 describe('Chrome trace events', () => {
   it('have the fields required by their phase and belong to uniquely named tracks', () => {

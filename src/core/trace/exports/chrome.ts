@@ -2,7 +2,7 @@
 // and requests are spans, messages are flow arrows, and notable events are instant events. Times are virtual microseconds.
 import { isClient, formatAddress, type Address, type Micros, type NodeId, type SessionId } from '../../../base/units.ts';
 import { formatOperation, formatSession } from '../../../protocols/common/entry.ts';
-import type { AnyFlight, AnyEventRecord } from '../../sim/events.ts';
+import type { AnyInFlightMessage, AnyEventRecord } from '../../sim/events.ts';
 import { isHeartbeat } from '../../sim/messages/table.ts';
 import { isEventDeferred, type ExportEvent } from './replay-events.ts';
 import { exportedMessageLabel } from './labels.ts';
@@ -90,7 +90,7 @@ export class ChromeTraceWriter implements ExportWriter {
     }
   }
 
-  private arrow({ id, from, to, message }: AnyFlight, at: Micros, end: 's' | 'f'): readonly TraceEvent[] {
+  private arrow({ id, from, to, message }: AnyInFlightMessage, at: Micros, end: 's' | 'f'): readonly TraceEvent[] {
     const name = exportedMessageLabel(message);
     const position = { ...trackOf(end === 's' ? from : to), ts: this.uniqueTimestamp(at) };
     const verb = end === 's' ? `send ${name} to ${formatAddress(to)}` : `${name} from ${formatAddress(from)}`;

@@ -6,19 +6,19 @@ import { csvParse } from 'd3-dsv';
 import { parseEDNString } from 'edn-data';
 import { describe, expect, it } from 'vitest';
 import { PAXOS_STATE_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
-import { runSeed } from '../../search/run-seed.ts';
+import { runFuzzSeed } from '../../search/run-seed.ts';
 import { ClientHistoryWriter } from './client-history.ts';
 import { EdnHistoryFormatter } from './edn.ts';
-import { executeLinearRun, type LinearRun } from './replay-events.ts';
+import { replayFlattenedRun, type FlattenedRun } from './replay-events.ts';
 import { MermaidWriter } from './mermaid.ts';
 import { MetricsCsvWriter } from './metrics.ts';
 import { ShivizLogWriter } from './shiviz.ts';
 import { writeExportLines, type ExportWriter } from './writer.ts';
 
-const RUNS = [1, 3, 8, 13, 21].map((seed) => runSeed(seed));
+const RUNS = [1, 3, 8, 13, 21].map((seed) => runFuzzSeed(seed));
 
-const textOf = (writer: ExportWriter, run: LinearRun): string =>
-  [...writeExportLines(writer, executeLinearRun(run))].map((l) => `${l}\n`).join('');
+const textOf = (writer: ExportWriter, run: FlattenedRun): string =>
+  [...writeExportLines(writer, replayFlattenedRun(run))].map((l) => `${l}\n`).join('');
 
 /** Loads Mermaid's tiny build, a browser script that defines a global, in a VM context. */
 function mermaid(): { readonly parse: (text: string) => Promise<unknown> } {
@@ -68,7 +68,7 @@ describe('client history', () => {
   it('each process has at most one pending operation, and every operation completes once', () => {
     for (const run of RUNS) {
       const open = new Set<number>();
-      [...writeExportLines(new ClientHistoryWriter(), executeLinearRun(run))].forEach((text, i) => {
+      [...writeExportLines(new ClientHistoryWriter(), replayFlattenedRun(run))].forEach((text, i) => {
         const { index, process, type } = JSON.parse(text) as { index: number; process: number; type: string };
         expect(index).toBe(i);
         if (type === 'invoke') expect(open.has(process)).toBe(false);
@@ -89,9 +89,9 @@ interface Op {
   readonly index: number;
 }
 
-const ednOf = (run: LinearRun): readonly Op[] => {
+const ednOf = (run: FlattenedRun): readonly Op[] => {
   const edn = new EdnHistoryFormatter();
-  const lines = [...writeExportLines(new ClientHistoryWriter((line) => edn.format(line)), executeLinearRun(run))];
+  const lines = [...writeExportLines(new ClientHistoryWriter((line) => edn.format(line)), replayFlattenedRun(run))];
   return lines.map((l) => parseEDNString(l, { mapAs: 'object', keywordAs: 'string' }) as unknown as Op);
 };
 

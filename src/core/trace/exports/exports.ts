@@ -5,7 +5,7 @@ import { nodeStateReaderOf } from '../../sim/reader.ts';
 import { ChromeTraceWriter } from './chrome.ts';
 import { ClientHistoryWriter } from './client-history.ts';
 import { EdnHistoryFormatter } from './edn.ts';
-import { executeLinearRun, type LinearRun, type ExecutedEvent, type ExportEvent } from './replay-events.ts';
+import { replayFlattenedRun, type FlattenedRun, type ExecutedEvent, type ExportEvent } from './replay-events.ts';
 import { EXPORT_FORMATS, type ExportFormat, type ExportId } from './formats.ts';
 import { MermaidWriter } from './mermaid.ts';
 import { MetricsCsvWriter } from './metrics.ts';
@@ -53,14 +53,14 @@ const RECORD_WRITERS = {
 } satisfies Readonly<Record<string, WriterFactory<ExportEvent>>>;
 
 function makeWriter(id: ExportId, header: RunHeader, every: Micros, from: EventNumber): ExportWriter<ExecutedEvent<AnyProtocol>> {
-  if (needsOnlyEventRecords(id)) return RECORD_WRITERS[id](header, every, from);
+  if (isRecordOnlyExportFormat(id)) return RECORD_WRITERS[id](header, every, from);
   const writer = protocolPresentationOf(header.config).exporters?.[id]?.(header);
   assert(writer !== undefined, 'the protocol supports the export format', { id });
   return writer;
 }
 
 /** True if the format needs only event records, so that legacy engines can export it too. */
-export const needsOnlyEventRecords = (id: string): id is keyof typeof RECORD_WRITERS => Object.hasOwn(RECORD_WRITERS, id);
+export const isRecordOnlyExportFormat = (id: string): id is keyof typeof RECORD_WRITERS => Object.hasOwn(RECORD_WRITERS, id);
 
 export const findExportFormat = (id: string): (ExportFormat & { readonly id: ExportId }) | undefined =>
   EXPORT_FORMATS.find((e) => e.id === id);
@@ -69,11 +69,11 @@ export const findExportFormat = (id: string): (ExportFormat & { readonly id: Exp
  * Exports a flattened branch in the given format, in chunks that each take a few milliseconds.
  * @throws AssertionFailure if the journal is inconsistent.
  */
-export const exportLinearRun = (
-  linearRun: LinearRun,
+export const exportFlattenedRun = (
+  linearRun: FlattenedRun,
   id: ExportId,
   { every = DEFAULT_INTERVAL_MICROS, from = 0 }: ExportOptions = {},
-): Generator<ExportChunk> => writeInChunks(makeWriter(id, linearRun.header, every, from), executeLinearRun(linearRun), linearRun.events);
+): Generator<ExportChunk> => writeInChunks(makeWriter(id, linearRun.header, every, from), replayFlattenedRun(linearRun), linearRun.events);
 
 /** Like `exportFlattenedRun`, but for `total` events supplied by another engine. */
 export const exportFromEvents = (

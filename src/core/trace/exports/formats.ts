@@ -1,6 +1,6 @@
 // Metadata of the text export formats. It is separate from the writers so that listing formats does not load the engine.
 import type { WorldConfig } from '../../sim/config.ts';
-import { PROTOCOL_CATALOG, protocolInfoOf, protocolTextsOf } from '../../../protocols/catalog.ts';
+import { PROTOCOL_CATALOG, protocolInfoOf, protocolUiTextsOf } from '../../../protocols/catalog.ts';
 
 export interface ExportFormat {
   /** Format name on the command line. */
@@ -85,10 +85,10 @@ export const EXPORT_FORMATS = [
 export type ExportId = (typeof EXPORT_FORMATS)[number]['id'];
 
 /** Returns an error message if the format does not support the run's protocol, otherwise null. */
-export function checkExportSupport(id: string, config: WorldConfig): string | null {
+export function unsupportedExportError(id: string, config: WorldConfig): string | null {
   const all: readonly ExportFormat[] = EXPORT_FORMATS;
   if (protocolInfoOf(config).supportsStateExports || all.find((f) => f.id === id)?.inspectsState !== true) return null;
   const others = all.filter((f) => f.inspectsState !== true).map((f) => f.id);
   const titles = Object.values(PROTOCOL_CATALOG).flatMap((p) => (p.supportsStateExports ? [p.texts.title] : []));
-  return `The format “${id}” describes ${titles.join(' and ')}, and this run is of ${protocolTextsOf(config).title}; expected one of ${others.join(', ')}.`;
+  return `The format “${id}” describes ${titles.join(' and ')}, and this run is of ${protocolUiTextsOf(config).title}; expected one of ${others.join(', ')}.`;
 }

@@ -4,13 +4,13 @@ import { formatAddress, type EventNumber } from '../../../base/units.ts';
 import { formatBallot } from '../../../protocols/common/ballot.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
 import { initialMembers, type WorldConfig } from '../../sim/config.ts';
-import type { AnyFlight } from '../../sim/events.ts';
+import type { AnyInFlightMessage } from '../../sim/events.ts';
 import type { RunHeader } from '../../sim/inputs.ts';
 import { isHeartbeat } from '../../sim/messages/table.ts';
 import type { NormalizedEventRecord } from '../../sim/node-event.ts';
 import { nodeStateReaderOf } from '../../sim/reader.ts';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
-import type { ProtocolTexts } from '../../narration/protocol-texts.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import type { ProtocolUiStrings } from '../../narration/protocol-texts.ts';
 import { isEventDeferred, type ExportEvent } from './replay-events.ts';
 import { exportedMessageLabel } from './labels.ts';
 import type { ExportWriter } from './writer.ts';
@@ -36,7 +36,7 @@ export class MermaidWriter implements ExportWriter {
 
   *take({ record }: ExportEvent): Generator<string> {
     if (record.number < this.from) return;
-    for (const line of linesOf(nodeStateReaderOf({ config: this.config }).common(record), protocolTextsOf(this.config))) {
+    for (const line of linesOf(nodeStateReaderOf({ config: this.config }).common(record), protocolUiTextsOf(this.config))) {
       this.size += line.length + 3;
       if (this.isFull()) return yield `  Note over n1: The run goes on after event ${record.number}.`;
       yield `  ${line}`;
@@ -52,7 +52,7 @@ export class MermaidWriter implements ExportWriter {
   }
 }
 
-function linesOf(r: NormalizedEventRecord, t: ProtocolTexts): readonly string[] {
+function linesOf(r: NormalizedEventRecord, t: ProtocolUiStrings): readonly string[] {
   const { happening: h } = r;
   const lines: string[] = [];
   if ((h.kind === 'deliver' || h.kind === 'lose') && !isEventDeferred(r)) lines.push(...arrow(h.flight, h.kind === 'lose' ? '-x' : '->>'));
@@ -67,7 +67,7 @@ function linesOf(r: NormalizedEventRecord, t: ProtocolTexts): readonly string[] 
   return lines;
 }
 
-const arrow = ({ from, to, message }: AnyFlight, line: '->>' | '-x'): readonly string[] =>
+const arrow = ({ from, to, message }: AnyInFlightMessage, line: '->>' | '-x'): readonly string[] =>
   from === to || isHeartbeat(message)
     ? []
     : [`${formatAddress(from)}${line}${formatAddress(to)}: ${escapeMermaid(exportedMessageLabel(message))}`];

@@ -4,7 +4,7 @@ import type { EventNumber } from '../../../base/units.ts';
 import type { Run } from '../../history/run.ts';
 import { makeInvariantChecks } from '../../checks/invariant-checks.ts';
 import type { EventRecord, Violation, AnyEventRecord } from '../../sim/events.ts';
-import type { JournalEntry, RunHeader } from '../../sim/inputs.ts';
+import type { InputJournalEntry, RunHeader } from '../../sim/inputs.ts';
 import type { AnyProtocol } from '../../sim/protocol.ts';
 import { makeAnyWorld, type World } from '../../sim/world.ts';
 import { describeEvent } from '../../narration/describe.ts';
@@ -30,16 +30,16 @@ export const isEventDeferred = ({ worldNotes }: Pick<AnyEventRecord, 'worldNotes
   worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy');
 
 /** A single branch flattened for replay: the header, all inputs and the event count. */
-export interface LinearRun {
+export interface FlattenedRun {
   readonly header: RunHeader;
-  readonly journal: readonly JournalEntry[];
+  readonly journal: readonly InputJournalEntry[];
   readonly events: EventNumber;
 }
 
 /** Flattens a branch: its ancestors' inputs before each fork, then its own. */
-export function toLinearRun(run: Run, branch = run.current): LinearRun {
+export function toFlattenedRun(run: Run, branch = run.current): FlattenedRun {
   const last = run.branches.find((b) => b.id === branch);
-  const parts: (readonly JournalEntry[])[] = [];
+  const parts: (readonly InputJournalEntry[])[] = [];
   let below = Infinity;
   for (let b = last; b !== undefined; b = run.branches.find((other) => other.id === b!.parent)) {
     const end = below;
@@ -53,7 +53,7 @@ export function toLinearRun(run: Run, branch = run.current): LinearRun {
  * Replays a run to its end, or until nothing is scheduled.
  * @throws AssertionFailure if the journal is inconsistent.
  */
-export function* executeLinearRun(linearRun: LinearRun): Generator<ExecutedEvent<AnyProtocol>> {
+export function* replayFlattenedRun(linearRun: FlattenedRun): Generator<ExecutedEvent<AnyProtocol>> {
   const world = makeAnyWorld(linearRun.header);
   const checks = makeInvariantChecks(world);
   let found = false;

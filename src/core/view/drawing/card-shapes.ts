@@ -1,7 +1,7 @@
 // Draws a node card: name, role, ballot, a few log slots, disk and status. The card uses the node's color; cells and the ballot chip use the
 // color of the ballot's owner.
 import { isStaleLeader } from '../describe-stage.ts';
-import type { NodeFrame } from '../frame.ts';
+import type { NodeViewModel } from '../frame.ts';
 import {
   diskBarSegments,
   isNodeIsolated,
@@ -12,11 +12,11 @@ import {
   timeoutRemaining,
   TIMEOUT_WARNING_FRACTION,
 } from '../node-card.ts';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { drawLogStrip } from './cell-shapes.ts';
 import { mixColors, nodeColor } from './colors.ts';
-import { groupShape, pathShape, progressBarShape, rectShape, textShape, type ImageShape, type ShapeStyle } from './shapes.ts';
-import type { StageDrawContext } from './stage-context.ts';
+import { makeGroupShape, pathShape, progressBarShape, rectShape, textShape, type ImageShape, type ShapeStyle } from './shapes.ts';
+import type { ClusterDrawContext } from './stage-context.ts';
 
 /**
  * Card measurements for each detail level, in layout units. A `cellHeight` of 0 omits the log cells and the status line. The "paused" bar
@@ -73,8 +73,8 @@ const CARD_DIMENSIONS = {
   },
 } as const;
 
-interface Card extends StageDrawContext {
-  readonly node: NodeFrame;
+interface Card extends ClusterDrawContext {
+  readonly node: NodeViewModel;
   readonly w: number;
   readonly h: number;
   readonly unit: number;
@@ -86,7 +86,7 @@ interface Card extends StageDrawContext {
 }
 
 /** Returns the card's shapes, relative to its top left corner. Log cells that hold `highlightedCommand` are outlined. */
-export function drawNodeCard(stage: StageDrawContext, node: NodeFrame, highlightedCommand = ''): ImageShape[] {
+export function drawNodeCard(stage: ClusterDrawContext, node: NodeViewModel, highlightedCommand = ''): ImageShape[] {
   const { frame, layout, c } = stage;
   const { w, h } = layout.nodes.get(node.id)!;
   const { unit } = layout;
@@ -97,15 +97,15 @@ export function drawNodeCard(stage: StageDrawContext, node: NodeFrame, highlight
   const paused = node.status === 'paused';
   // Fade only the graphics of a node that is down, so that its text stays legible from a distance.
   const fade = node.status === 'crashed' || node.status === 'damaged' ? { opacity: 0.55 } : {};
-  const content = [groupShape(0, 0, drawHeading(card)), groupShape(left, m.diskY * unit, drawDiskBar(card, inner), fade)];
+  const content = [makeGroupShape(0, 0, drawHeading(card)), makeGroupShape(left, m.diskY * unit, drawDiskBar(card, inner), fade)];
   if (m.cellHeight > 0) {
     const cells = frame.strip?.rows.find((r) => r.node === node.id)?.cells ?? [];
-    content.push(groupShape(left, m.cellsY * unit, drawLogStrip(cells, inner, m.cellHeight * unit, highlightedCommand, c), fade));
-    if (!paused) content.push(groupShape(left, m.statusY * unit, drawStatusLine(card, inner)));
+    content.push(makeGroupShape(left, m.cellsY * unit, drawLogStrip(cells, inner, m.cellHeight * unit, highlightedCommand, c), fade));
+    if (!paused) content.push(makeGroupShape(left, m.statusY * unit, drawStatusLine(card, inner)));
   }
   return [
     ...drawBackground(card),
-    groupShape(0, 0, content, paused ? { opacity: 0.5 } : {}),
+    makeGroupShape(0, 0, content, paused ? { opacity: 0.5 } : {}),
     ...(node.timeout === null ? [] : [drawTimeoutBar(card)]),
     ...(paused ? drawPausedBar(card) : []),
   ];
@@ -161,7 +161,7 @@ function drawHeading({ node, layout, w, unit, m, color, leads, stale, c }: Card)
     const ownerColor = nodeColor(c, node.ballot.node);
     const width = unit * (node.ballot.text.length * 0.6 + 0.95);
     shapes.push(
-      groupShape(w - x - width, m.chipY * unit, [
+      makeGroupShape(w - x - width, m.chipY * unit, [
         rectShape(0, 0, width, unit * 1.72, unit * 0.86, { fill: mixColors(ownerColor, 0.15, c.surface) }),
         textShape(width / 2, unit * 1.2, node.ballot.text, unit, ownerColor, { weight: 600, anchor: 'middle', mono: true }),
       ]),
@@ -218,8 +218,8 @@ function drawTimeoutBar({ node, w, h, unit, t, c }: Card): ImageShape {
   const style = { className: 'stage-timeout-left', fill: remaining < TIMEOUT_WARNING_FRACTION ? c.ink : c.ink3 };
   const target = rectShape(0, -unit / 2, width, unit, 0, { className: 'stage-timeout-hit' });
   const bar = progressBarShape('timeout', remaining, rectShape(0, 0, width, height, height / 2, style));
-  const description = node.role === 'candidate' ? protocolTextsOf(node).candidateTimeout : FOLLOWER_TIMEOUT;
-  return groupShape(inset, h - height / 2, [target, bar], { description });
+  const description = node.role === 'candidate' ? protocolUiTextsOf(node).candidateTimeout : FOLLOWER_TIMEOUT;
+  return makeGroupShape(inset, h - height / 2, [target, bar], { description });
 }
 
 function drawPausedBar({ w, unit, m, c }: Card): ImageShape[] {

@@ -1,6 +1,6 @@
 // Draws the small log cells on node cards, and styles the cells of the exported log grid. The border and fill show the slot's state, and the
 // color shows the ballot's owner.
-import type { LogCellFrame, LogCellState } from '../frame.ts';
+import type { LogCellViewModel, LogCellState } from '../frame.ts';
 import { mixColors, nodeColor, type ThemeColors } from './colors.ts';
 import { lineShape, rectShape, textShape, type ShapeStyle, type ImageShape } from './shapes.ts';
 
@@ -9,7 +9,13 @@ const GAP_SHARE = 0.14;
 const FOLD_LINE_POSITIONS = [0.36, 0.64] as const;
 
 /** Draws a card's strip of slots around the commit index. Checkpointed slots merge. Cells with the command `highlight` are outlined. */
-export function drawLogStrip(cells: readonly LogCellFrame[], width: number, h: number, highlight: string, c: ThemeColors): ImageShape[] {
+export function drawLogStrip(
+  cells: readonly LogCellViewModel[],
+  width: number,
+  h: number,
+  highlight: string,
+  c: ThemeColors,
+): ImageShape[] {
   const pitch = width / Math.max(1, cells.length);
   const w = pitch * (1 - GAP_SHARE);
   const [r, symbolSize] = [Math.min(w, h) * 0.24, Math.min(w, h) * 1.12];
@@ -28,7 +34,7 @@ export function drawLogStrip(cells: readonly LogCellFrame[], width: number, h: n
 }
 
 /** Counts the leading cells that are covered by a checkpoint. */
-export function countCheckpointedCells(cells: readonly LogCellFrame[]): number {
+export function countCheckpointedCells(cells: readonly LogCellViewModel[]): number {
   const first = cells.findIndex((cell) => cell.state !== 'folded');
   return first < 0 ? cells.length : first;
 }

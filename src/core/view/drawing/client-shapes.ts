@@ -3,8 +3,8 @@ import { abbreviateEntry } from '../describe-log.ts';
 import { formatClientStatus } from '../describe-stage.ts';
 import { CLIENT_SIZES, type CenteredBox } from '../stage-layout.ts';
 import type { ClientSessionGroup } from '../stage-positions.ts';
-import { groupShapeAtBox, rectShape, textShape, type ImageShape } from './shapes.ts';
-import type { StageDrawContext } from './stage-context.ts';
+import { makeGroupShapeAtBox, rectShape, textShape, type ImageShape } from './shapes.ts';
+import type { ClusterDrawContext } from './stage-context.ts';
 
 /** Left padding, average character widths and word gap, as multiples of the font size. */
 const PADDING = 0.85;
@@ -15,13 +15,13 @@ const WORD_GAP = 0.45;
 const MIN_OPERATION_CHARACTERS = 4;
 
 /** Returns the clients that have their own box. Their indexes match `layout.clients`. */
-export const visibleClients = ({ clients, layout }: StageDrawContext): readonly ClientSessionGroup[] =>
+export const visibleClients = ({ clients, layout }: ClusterDrawContext): readonly ClientSessionGroup[] =>
   clients.slice(0, layout.clients.length - (layout.hiddenClients > 0 ? 1 : 0));
 
-const textSizeOf = ({ layout }: StageDrawContext, box: CenteredBox): number => box.h / CLIENT_SIZES[layout.clientDetail].h;
+const textSizeOf = ({ layout }: ClusterDrawContext, box: CenteredBox): number => box.h / CLIENT_SIZES[layout.clientDetail].h;
 
 /** Returns the client's shapes, relative to the top left corner of `box`. */
-export function drawClientCard(stage: StageDrawContext, { shown, waiting }: ClientSessionGroup, box: CenteredBox): ImageShape[] {
+export function drawClientCard(stage: ClusterDrawContext, { shown, waiting }: ClientSessionGroup, box: CenteredBox): ImageShape[] {
   const { t, c } = stage;
   const size = textSizeOf(stage, box);
   const chip = stage.layout.clientDetail === 'chip';
@@ -62,7 +62,7 @@ function truncateOperation(text: string, room: number): string {
 }
 
 /** Draws the box that counts the clients that do not fit. Returns no shapes if all clients fit. */
-export function drawClientOverflow(stage: StageDrawContext): ImageShape[] {
+export function drawClientOverflow(stage: ClusterDrawContext): ImageShape[] {
   const { clients, layout, c } = stage;
   if (layout.hiddenClients === 0) return [];
   const box = layout.clients.at(-1)!;
@@ -75,5 +75,5 @@ export function drawClientOverflow(stage: StageDrawContext): ImageShape[] {
     rectShape(0, 0, box.w, box.h, Math.min(box.h / 2, size * 0.95), style),
     textShape(size * PADDING, box.h / 2 + size * 0.35, label, size, c.ink2),
   ];
-  return [groupShapeAtBox(box, shapes, `${count} more clients, ${waiting} of which wait.`)];
+  return [makeGroupShapeAtBox(box, shapes, `${count} more clients, ${waiting} of which wait.`)];
 }

@@ -1,6 +1,6 @@
 // Theme colors for shapes. The page uses CSS variables, and exported images use resolved colors.
 import type { NodeId } from '../../../base/units.ts';
-import type { BallotFrame } from '../frame.ts';
+import type { BallotViewModel } from '../frame.ts';
 import { NODE_COLOR_COUNT } from '../palette.ts';
 
 export interface ThemeColors {
@@ -49,7 +49,7 @@ export const CSS_THEME_COLORS = themeColorsFromTokens((variable) => `var(${varia
 export const nodeColor = (c: ThemeColors, node: NodeId): string => c.nodes[(node - 1) % c.nodes.length]!;
 
 /** Returns the color of the ballot's owner, or a neutral color if there is no ballot. */
-export const ballotColor = (c: ThemeColors, ballot: Pick<BallotFrame, 'node'> | null): string =>
+export const ballotColor = (c: ThemeColors, ballot: Pick<BallotViewModel, 'node'> | null): string =>
   ballot === null ? c.ink2 : nodeColor(c, ballot.node);
 
 /**

@@ -2,13 +2,13 @@
 import type { Micros } from '../../../base/units.ts';
 import type { BookmarkQuestion } from '../../history/run-annotations.ts';
 import type { Frame } from '../frame.ts';
-import { describeStage } from '../describe-stage.ts';
-import { answerLetter } from '../labels.ts';
+import { describeClusterDiagram } from '../describe-stage.ts';
+import { answerOptionLetter } from '../labels.ts';
 import { THEME_COLORS, type ImageTheme } from './image-themes.ts';
 import type { ThemeColors } from './colors.ts';
 import { wrapToWidth } from './text-width.ts';
-import { groupShape, lineShape, pathShape, rectShape, textShape, type ImageShape, type ShapeBlock } from './shapes.ts';
-import { drawStageShapes } from './stage-shapes.ts';
+import { makeGroupShape, lineShape, pathShape, rectShape, textShape, type ImageShape, type ShapesWithHeight } from './shapes.ts';
+import { drawClusterShapes } from './stage-shapes.ts';
 import type { VectorImage } from './to-svg.ts';
 
 export interface LectureSlideContent {
@@ -43,16 +43,16 @@ export function drawLectureSlide(
   const shapes: ImageShape[] = [
     rectShape(0, 0, width, height, 0, { fill: c.surface }),
     ...drawSentence(sentence, width, headerHeight, size, c),
-    groupShape(0, headerHeight, drawStageShapes(frame, stage, t, c)),
+    makeGroupShape(0, headerHeight, drawClusterShapes(frame, stage, t, c)),
   ];
   if (question !== null)
     shapes.push(
       rectShape(width - side, headerHeight, side, height - headerHeight, 0, { fill: c.sunken }),
-      groupShape(width - side, headerHeight, drawQuestion({ ...question, revealed }, side, height - headerHeight, size, c)),
+      makeGroupShape(width - side, headerHeight, drawQuestion({ ...question, revealed }, side, height - headerHeight, size, c)),
     );
-  const questionTexts = question === null ? [] : [question.ask, ...question.answers.map((a, i) => `${answerLetter(i)}: ${a.text}`)];
+  const questionTexts = question === null ? [] : [question.ask, ...question.answers.map((a, i) => `${answerOptionLetter(i)}: ${a.text}`)];
   const answer = question === null || !revealed ? [] : [...question.answers.filter((a) => a.right).map((a) => a.text), question.why];
-  const altText = [sentence, ...questionTexts, ...answer, ...describeStage({ ...frame, at: t })].filter(Boolean).join(' ');
+  const altText = [sentence, ...questionTexts, ...answer, ...describeClusterDiagram({ ...frame, at: t })].filter(Boolean).join(' ');
   return { width, height, title: sentence, description: altText, shapes };
 }
 
@@ -78,12 +78,12 @@ const FONT_SCALES = [1.7, 1.45, 1.25, 1.1, 1];
 function drawQuestion(content: QuestionContent, width: number, height: number, size: number, c: ThemeColors): ImageShape[] {
   const drawn = FONT_SCALES.map((scale) => layoutQuestion(content, width, size * scale, c));
   const best = drawn.find((d) => d.height <= height - size * 2) ?? drawn.at(-1)!;
-  return [groupShape(0, Math.max(size, (height - best.height) / 2), best.shapes)];
+  return [makeGroupShape(0, Math.max(size, (height - best.height) / 2), best.shapes)];
 }
 
 const MAX_LINES = 8;
 
-function layoutQuestion({ ask, answers, why, revealed }: QuestionContent, width: number, size: number, c: ThemeColors): ShapeBlock {
+function layoutQuestion({ ask, answers, why, revealed }: QuestionContent, width: number, size: number, c: ThemeColors): ShapesWithHeight {
   const shapes: ImageShape[] = [];
   const pad = size * 0.9;
   const step = size * 1.28;
@@ -105,7 +105,7 @@ function layoutQuestion({ ask, answers, why, revealed }: QuestionContent, width:
     shapes.push(
       right
         ? pathShape(checkPath(pad + size * 0.6, middle - size * 0.72, size * 0.8), { stroke: c.ok, width: size * 0.16, round: true })
-        : textShape(pad + size, middle, answerLetter(i), size, revealed ? c.ink3 : c.ink2, { weight: 700, anchor: 'middle' }),
+        : textShape(pad + size, middle, answerOptionLetter(i), size, revealed ? c.ink3 : c.ink2, { weight: 700, anchor: 'middle' }),
     );
     lines.forEach((line, k) => shapes.push(textShape(pad + size * 2, middle + k * step, line, size, ink, { weight: right ? 700 : 400 })));
     y += height + size * 0.5;

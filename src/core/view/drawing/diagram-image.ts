@@ -7,12 +7,12 @@ import { layoutDiagram } from '../space-time/layout.ts';
 import { NO_HIGHLIGHT } from '../space-time/causes.ts';
 import { describeDiagramRange } from '../space-time/describe-diagram.ts';
 import type { SpaceTimeData } from '../space-time/model.ts';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { THEME_COLORS, type ImageTheme } from './image-themes.ts';
 import { drawImageHeader, SLIDE_SIZE } from './frame-image.ts';
 import { drawDiagramLegend } from './legend-shapes.ts';
 import { ShapeRecordingPen } from './shape-pen.ts';
-import { groupShape, rectShape } from './shapes.ts';
+import { makeGroupShape, rectShape } from './shapes.ts';
 import type { VectorImage } from './to-svg.ts';
 
 export interface DiagramImageOptions {
@@ -38,7 +38,7 @@ export function drawDiagramImage(frame: Frame, data: SpaceTimeData, options: Dia
   const c = THEME_COLORS[theme];
   const pad = TEXT_SIZE * 2;
   const inner = width - 2 * pad;
-  const [top, legend] = [pad + TEXT_SIZE * 3.9, drawDiagramLegend(TEXT_SIZE * 0.92, inner, c, protocolTextsOf(frame.config))];
+  const [top, legend] = [pad + TEXT_SIZE * 3.9, drawDiagramLegend(TEXT_SIZE * 0.92, inner, c, protocolUiTextsOf(frame.config))];
   const room = height - top - legend.height - pad * 1.5;
   const layout = layoutDiagram(data, { width: inner, height: room, unit: TEXT_SIZE, unfolded });
   const scale = ((inner - layout.gutter) / Math.max(1, to - from)) * 1000;
@@ -55,7 +55,7 @@ export function drawDiagramImage(frame: Frame, data: SpaceTimeData, options: Dia
     scrolled: 0,
     heartbeats,
   });
-  const description = describeDiagramRange(data, from, Math.min(to, t), heartbeats, protocolTextsOf(frame.config));
+  const description = describeDiagramRange(data, from, Math.min(to, t), heartbeats, protocolUiTextsOf(frame.config));
   return {
     width,
     height: height + layout.height - room,
@@ -63,9 +63,9 @@ export function drawDiagramImage(frame: Frame, data: SpaceTimeData, options: Dia
     description: [description.summary, ...description.nodes, ...description.happenings].join(' '),
     shapes: [
       rectShape(0, 0, width, height + layout.height - room, 0, { fill: c.surface }),
-      groupShape(pad, pad * 0.8, drawImageHeader(frame, options.title, t, inner, TEXT_SIZE, c)),
-      groupShape(pad, top, pen.shapes),
-      groupShape(pad, top + layout.height + pad * 0.5, legend.shapes),
+      makeGroupShape(pad, pad * 0.8, drawImageHeader(frame, options.title, t, inner, TEXT_SIZE, c)),
+      makeGroupShape(pad, top, pen.shapes),
+      makeGroupShape(pad, top + layout.height + pad * 0.5, legend.shapes),
     ],
   };
 }

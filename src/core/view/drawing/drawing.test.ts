@@ -1,12 +1,12 @@
 // Tests that exported images are self-contained, use the page's colors and include the whole cluster diagram.
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { describe, expect, it } from 'vitest';
 import { formatTime } from '../../../base/units.ts';
 import { Moment } from '../../history/moment.ts';
-import { openScenario } from '../../scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../../scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../scenario/worlds.ts';
 import type { Frame } from '../frame.ts';
-import { projectFrame } from '../project-frame.ts';
+import { buildViewFrame } from '../project-frame.ts';
 import { mixColors } from './colors.ts';
 import { renderFrameSvg, drawFrameImage } from './frame-image.ts';
 import { truncateToWidth, estimateTextWidth, wrapToWidth } from './text-width.ts';
@@ -16,11 +16,11 @@ const SENTENCE = 'n4 leads 2.n4: n1, n3 and n4 promised it, a quorum.';
 const OPTIONS = { title: 'A run', theme: 'light', log: true } as const;
 
 function frameOf(world: string, more = 40): Frame {
-  const opened = openScenario(BUILT_IN_SCENARIOS.find((w) => w.id === world)!.text);
+  const opened = loadAndSetUpScenario(BUILT_IN_SCENARIOS.find((w) => w.id === world)!.text);
   if (!opened.ok) throw new Error(opened.error);
   const moment = Moment.first(opened.value.header);
   for (let i = 0; i < opened.value.startEvent + more; i++) moment.step(opened.value.journal);
-  return projectFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, SENTENCE);
+  return buildViewFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, SENTENCE);
 }
 
 /** Asserts that the elements are properly nested and returns their names. */
@@ -63,12 +63,12 @@ describe('frame image', () => {
     const { shapes, title, description } = drawFrameImage(frame, { ...OPTIONS, t: frame.at });
     const texts = textsOf(shapes);
     for (const n of frame.nodes) expect(texts).toContain(`n${n.id}`);
-    for (const expected of ['A run', formatTime(frame.at), plural(frame.event, 'event'), SENTENCE, 'Phase 1', 'In fact', 'commit index'])
+    for (const expected of ['A run', formatTime(frame.at), pluralize(frame.event, 'event'), SENTENCE, 'Phase 1', 'In fact', 'commit index'])
       expect(texts).toContain(expected);
     expect(frame.flights.some((f) => texts.includes(f.label))).toBe(true);
     expect(texts).toContain(frame.leader!.ballot.text);
     expect(title).toBe(
-      `A run, ${formatTime(frame.at)} ms, ${plural(frame.event, 'event')}: n${frame.leader!.node} leads ballot ${frame.leader!.ballot.text}`,
+      `A run, ${formatTime(frame.at)} ms, ${pluralize(frame.event, 'event')}: n${frame.leader!.node} leads ballot ${frame.leader!.ballot.text}`,
     );
     expect(description).toContain(SENTENCE);
   });

@@ -1,17 +1,17 @@
 // Draws a frame as an image for slides and print: title, time, stage, optional log grid, event description and legend. Pure, so the output
 // is the same in the page, a worker and the CLI.
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { formatTime, type Micros } from '../../../base/units.ts';
 import type { Frame } from '../frame.ts';
-import { describeLeadership, describeStage } from '../describe-stage.ts';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
+import { describeLeadership, describeClusterDiagram } from '../describe-stage.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { THEME_COLORS, type ImageTheme } from './image-themes.ts';
 import type { ThemeColors } from './colors.ts';
 import { drawCellLegend, drawMessageLegend } from './legend-shapes.ts';
 import { drawLogGrid } from './log-shapes.ts';
 import { truncateToWidth, estimateTextWidth, wrapToWidth } from './text-width.ts';
-import { groupShape, lineShape, rectShape, textShape, type ImageShape, type ShapeBlock } from './shapes.ts';
-import { drawStageShapes } from './stage-shapes.ts';
+import { makeGroupShape, lineShape, rectShape, textShape, type ImageShape, type ShapesWithHeight } from './shapes.ts';
+import { drawClusterShapes } from './stage-shapes.ts';
 import { toSvg, type VectorImage } from './to-svg.ts';
 
 export interface FrameImageOptions {
@@ -50,13 +50,13 @@ export function drawFrameImage(frame: Frame, options: FrameImageOptions): Vector
   const footerTop = height - pad * 0.85 - footer.height;
   const shapes: ImageShape[] = [
     rectShape(0, 0, width, height, 0, { fill: c.surface }),
-    groupShape(pad, pad * 0.8, header),
+    makeGroupShape(pad, pad * 0.8, header),
     ...body(frame, options, { x: pad, y: top, width: width - 2 * pad, height: footerTop - top - size * 0.6 }, size, t, c),
-    groupShape(pad, footerTop, footer.shapes),
+    makeGroupShape(pad, footerTop, footer.shapes),
   ];
   if (options.progress !== undefined) shapes.push(...drawProgressBar(options.progress, width, height, size, c));
-  const title = `${options.title === '' ? 'Synod' : options.title}, ${formatTime(t)} ms, ${plural(frame.event, 'event')}: ${describeLeadership(frame)}`;
-  return { width, height, title, description: [frame.sentence, ...describeStage({ ...frame, at: t })].join(' '), shapes };
+  const title = `${options.title === '' ? 'Synod' : options.title}, ${formatTime(t)} ms, ${pluralize(frame.event, 'event')}: ${describeLeadership(frame)}`;
+  return { width, height, title, description: [frame.sentence, ...describeClusterDiagram({ ...frame, at: t })].join(' '), shapes };
 }
 
 export const renderFrameSvg = (frame: Frame, options: FrameImageOptions): string => toSvg(drawFrameImage(frame, options));
@@ -73,7 +73,7 @@ export function drawImageHeader(frame: Frame, title: string, t: Micros, width: n
     textShape(0, size * 3.2, describeLeadership(frame), size * 1.1, c.ink2),
     textShape(width - unitWidth, size * 1.5, time, size * 1.45, c.ink, { weight: 600, anchor: 'end', mono: true }),
     textShape(width, size * 1.5, 'ms', size, c.ink3, { anchor: 'end' }),
-    textShape(width, size * 3.2, plural(frame.event, 'event'), size * 1.1, c.ink2, { anchor: 'end' }),
+    textShape(width, size * 3.2, pluralize(frame.event, 'event'), size * 1.1, c.ink2, { anchor: 'end' }),
   ];
 }
 
@@ -90,23 +90,23 @@ function body(frame: Frame, options: FrameImageOptions, area: Area, size: number
   const edge = { stroke: c.line, width: 1.25 };
   const drawBorder = (w: number, h: number): ImageShape => rectShape(0, 0, w, h, size * 0.8, edge);
   const stage = (w: number): ImageShape =>
-    groupShape(area.x, area.y, [
+    makeGroupShape(area.x, area.y, [
       drawBorder(w, area.height),
-      ...drawStageShapes(frame, { width: w, height: area.height, text: size }, t, c),
+      ...drawClusterShapes(frame, { width: w, height: area.height, text: size }, t, c),
     ]);
   if (!options.log) return [stage(area.width)];
   const right = Math.round(area.width * LOG_SHARE);
   const left = area.width - right - size;
   const panel = logPanel(frame, options, right, area.height, size, c);
-  return [stage(left), groupShape(area.x + left + size, area.y, [drawBorder(right, panel.height), ...panel.shapes])];
+  return [stage(left), makeGroupShape(area.x + left + size, area.y, [drawBorder(right, panel.height), ...panel.shapes])];
 }
 
 /** Draws the log panel, sized to fit its rows. */
-function logPanel(frame: Frame, options: FrameImageOptions, width: number, height: number, size: number, c: ThemeColors): ShapeBlock {
+function logPanel(frame: Frame, options: FrameImageOptions, width: number, height: number, size: number, c: ThemeColors): ShapesWithHeight {
   const pad = size * 1.1;
   const inner = width - 2 * pad;
   const folded = frame.log.rows.some((r) => r.cells.some((cell) => cell.state === 'folded'));
-  const legend = drawCellLegend(size * 0.92, inner, folded, c, protocolTextsOf(frame.config));
+  const legend = drawCellLegend(size * 0.92, inner, folded, c, protocolUiTextsOf(frame.config));
   const top = pad + size * 1.9;
   const gridSize = { width: inner, height: height - top - legend.height - pad * 2, text: size };
   const grid = drawLogGrid(frame, gridSize, options.logFromStart === true, c);
@@ -115,8 +115,8 @@ function logPanel(frame: Frame, options: FrameImageOptions, width: number, heigh
     height: Math.min(height, legendTop + legend.height + pad * 0.7),
     shapes: [
       textShape(pad, pad + size * 0.9, 'Log', size * 1.1, c.ink, { weight: 700 }),
-      groupShape(pad, top, grid.shapes),
-      groupShape(pad, legendTop, legend.shapes),
+      makeGroupShape(pad, top, grid.shapes),
+      makeGroupShape(pad, legendTop, legend.shapes),
     ],
   };
 }
@@ -124,15 +124,15 @@ function logPanel(frame: Frame, options: FrameImageOptions, width: number, heigh
 const CAPTION_LINES = 2;
 
 /** Draws the event description above the legend. The height is fixed so that the layout is stable across frames. */
-function drawFooter(frame: Frame, options: FrameImageOptions, width: number, size: number, c: ThemeColors): ShapeBlock {
+function drawFooter(frame: Frame, options: FrameImageOptions, width: number, size: number, c: ThemeColors): ShapesWithHeight {
   const caption = size * 1.25;
   const lines = wrapToWidth(frame.sentence, caption, width, CAPTION_LINES);
-  const legend = drawMessageLegend(size * 0.92, width, c, protocolTextsOf(frame.config));
+  const legend = drawMessageLegend(size * 0.92, width, c, protocolUiTextsOf(frame.config));
   const below = caption * 1.4 * CAPTION_LINES + size * 0.7;
   return {
     shapes: [
       ...lines.map((l, i) => textShape(0, caption * (1 + i * 1.4), l, caption, c.ink, { weight: 500 })),
-      groupShape(0, below, legend.shapes),
+      makeGroupShape(0, below, legend.shapes),
       ...(options.title === '' ? [] : [textShape(width, below + size * 0.9, 'Synod', size * 0.92, c.ink3, { anchor: 'end', weight: 600 })]),
     ],
     height: below + legend.height,

@@ -1,15 +1,15 @@
 // Draws the lines between cards: network links, pending client requests, and message flows.
-import { cutLinkMarkerPosition, messageSizeUnit, routingAreaOf } from '../flight-layout.ts';
+import { brokenLinkIconPosition, messageSizeUnit, routingAreaOf } from '../flight-layout.ts';
 import { routeClientRequest, routeCurvedPath } from '../flight-paths.ts';
-import type { MessageFrame } from '../frame.ts';
+import type { MessageViewModel } from '../frame.ts';
 import { pointOnPath, toSvgPathData } from '../path-geometry.ts';
 import { boxesOverlap, type CenteredBox } from '../stage-layout.ts';
-import { clientBoxIndexes, findStageBox } from '../stage-positions.ts';
+import { clientBoxIndexes, findNodeOrClientBox } from '../stage-positions.ts';
 import { ballotColor } from './colors.ts';
-import { groupShape, lineShape, pathShape, rectShape, textShape, type ImageShape, type ShapeStyle } from './shapes.ts';
-import type { StageDrawContext } from './stage-context.ts';
+import { makeGroupShape, lineShape, pathShape, rectShape, textShape, type ImageShape, type ShapeStyle } from './shapes.ts';
+import type { ClusterDrawContext } from './stage-context.ts';
 
-export interface DrawnLink {
+export interface NetworkLinkShapes {
   /** IDs of the two linked nodes, such as `1-2`. */
   readonly name: string;
   /** Blocked direction of the network link: `there` is from the first node to the second, and `back` is the reverse. */
@@ -19,7 +19,7 @@ export interface DrawnLink {
   readonly shapes: readonly ImageShape[];
 }
 
-export function drawNetworkLinks(stage: StageDrawContext): DrawnLink[] {
+export function drawNetworkLinks(stage: ClusterDrawContext): NetworkLinkShapes[] {
   const { frame, layout, c } = stage;
   const cuts = new Set(frame.cuts.map(([a, b]) => `${a}>${b}`));
   const pairs = frame.nodes.flatMap((a, i) => frame.nodes.slice(i + 1).map((b) => [a, b] as const));
@@ -37,10 +37,10 @@ export function drawNetworkLinks(stage: StageDrawContext): DrawnLink[] {
 }
 
 /** Draws a bar across the link. A one-way cut also has an arrow in the blocked direction. */
-function drawCutBar({ layout, c }: StageDrawContext, from: CenteredBox, to: CenteredBox, oneWay: boolean): ImageShape[] {
+function drawCutBar({ layout, c }: ClusterDrawContext, from: CenteredBox, to: CenteredBox, oneWay: boolean): ImageShape[] {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const scale = (messageSizeUnit(layout) * 0.85) / Math.max(1, Math.sqrt(dx * dx + dy * dy));
-  const { x, y } = cutLinkMarkerPosition(from, to, oneWay);
+  const { x, y } = brokenLinkIconPosition(from, to, oneWay);
   // `along` and `across` are offsets relative to the link, in half-lengths of the bar that marks the link as disconnected.
   const point = (along: number, across: number): string =>
     `${(x + (dx * along - dy * across) * scale).toFixed(1)} ${(y + (dy * along + dx * across) * scale).toFixed(1)}`;
@@ -50,11 +50,11 @@ function drawCutBar({ layout, c }: StageDrawContext, from: CenteredBox, to: Cent
 }
 
 /** Draws a thin line from each waiting client to the node it contacted, along the request's path. */
-export function drawPendingRequests({ clients, layout, c }: StageDrawContext): ImageShape[] {
+export function drawPendingRequests({ clients, layout, c }: ClusterDrawContext): ImageShape[] {
   const indexes = clientBoxIndexes(clients);
   const style: ShapeStyle = { stroke: c.lineStrong, dash: [1, 6], round: true, opacity: 0.7 };
   return clients.flatMap((g) => {
-    const [from, to] = [findStageBox(layout, indexes, g.client), layout.nodes.get(g.shown.to)];
+    const [from, to] = [findNodeOrClientBox(layout, indexes, g.client), layout.nodes.get(g.shown.to)];
     if (g.waiting === 0 || from === undefined || to === undefined) return [];
     return [pathShape(toSvgPathData(routeClientRequest(from, to, routingAreaOf(layout))), style)];
   });
@@ -67,11 +67,11 @@ const FLOW_BEND = 0.11;
  * Draws one line and one message count per link direction, in place of individual messages. A count is omitted if it would overlap a card
  * or a larger count; the line width still indicates it.
  */
-export function drawMessageFlows({ frame, clients, layout, c }: StageDrawContext): { lines: ImageShape[]; counts: ImageShape[] } {
+export function drawAggregatedMessages({ frame, clients, layout, c }: ClusterDrawContext): { lines: ImageShape[]; counts: ImageShape[] } {
   const indexes = clientBoxIndexes(clients);
   const unit = messageSizeUnit(layout);
   const flows = groupByDirection(frame.flights).flatMap((flights) => {
-    const [from, to] = [findStageBox(layout, indexes, flights[0]!.from), findStageBox(layout, indexes, flights[0]!.to)];
+    const [from, to] = [findNodeOrClientBox(layout, indexes, flights[0]!.from), findNodeOrClientBox(layout, indexes, flights[0]!.to)];
     if (from === undefined || to === undefined) return [];
     const color = ballotColor(c, flights.find((f) => f.ballot !== null)?.ballot ?? null);
     return [{ count: flights.length, color, path: routeCurvedPath(from, to, FLOW_BEND, routingAreaOf(layout)) }];
@@ -88,7 +88,7 @@ export function drawMessageFlows({ frame, clients, layout, c }: StageDrawContext
     const [w, h] = [digits.w + unit / 2, unit * 1.6];
     taken.push({ x, y, w, h });
     counts.push(
-      groupShape(x, y, [
+      makeGroupShape(x, y, [
         rectShape(-w / 2, -h / 2, w, h, h / 2, { fill: c.surface, stroke: color, width: 1.4 }),
         textShape(0, unit * 0.36, String(count), unit, color, { weight: 700, anchor: 'middle' }),
       ]),
@@ -97,8 +97,8 @@ export function drawMessageFlows({ frame, clients, layout, c }: StageDrawContext
   return { lines, counts };
 }
 
-function groupByDirection(flights: readonly MessageFrame[]): MessageFrame[][] {
-  const groups = new Map<string, MessageFrame[]>();
+function groupByDirection(flights: readonly MessageViewModel[]): MessageViewModel[][] {
+  const groups = new Map<string, MessageViewModel[]>();
   for (const f of flights) {
     const key = `${f.from}>${f.to}`;
     const group = groups.get(key);

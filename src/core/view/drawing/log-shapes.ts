@@ -1,19 +1,19 @@
 // Draws the log grid in an exported image: the chosen entries, each node's row, the commit index, the proposal window and configuration
 // changes. Shows as many slots as fit.
-import type { LogCellFrame, Frame, NodeFrame } from '../frame.ts';
+import type { LogCellViewModel, Frame, NodeViewModel } from '../frame.ts';
 import { configurationStartSlots, isConfigurationText, logCellLabel, logRowRoleLabel, findAmbiguousBallotSlots } from '../describe-log.ts';
 import { countCheckpointedCells, drawCheckpointedCells, logCellStyle } from './cell-shapes.ts';
 import { ballotColor, mixColors, nodeColor, type ThemeColors } from './colors.ts';
 import { estimateTextWidth } from './text-width.ts';
 import {
-  groupShape,
+  makeGroupShape,
   lineShape,
   pathShape,
   rectShape,
   textShape,
   type ImageShape,
   type RectShape,
-  type ShapeBlock,
+  type ShapesWithHeight,
   type ShapeStyle,
 } from './shapes.ts';
 
@@ -44,7 +44,7 @@ const TRAILING_SLOTS = 2;
 /**
  * Draws the log grid. If not all slots fit, shows the first slots when `fromStart` is set, and otherwise those around the last known slot.
  */
-export function drawLogGrid(frame: Frame, size: LogGridSize, fromStart: boolean, c: ThemeColors): ShapeBlock {
+export function drawLogGrid(frame: Frame, size: LogGridSize, fromStart: boolean, c: ThemeColors): ShapesWithHeight {
   const { log, nodes } = frame;
   const label = Math.max(...nodes.map((n) => labelWidth(n, size.text)), estimateTextWidth('In fact', size.text)) + size.text * 0.8;
   const room = Math.max(1, Math.floor((size.width - label) / (COLUMN_WIDTH * size.text)));
@@ -68,7 +68,8 @@ export function drawLogGrid(frame: Frame, size: LogGridSize, fromStart: boolean,
   };
 }
 
-const labelWidth = (n: NodeFrame, size: number): number => estimateTextWidth(`n${n.id} ${logRowRoleLabel(n, false)}`, size) + size * 0.3;
+const labelWidth = (n: NodeViewModel, size: number): number =>
+  estimateTextWidth(`n${n.id} ${logRowRoleLabel(n, false)}`, size) + size * 0.3;
 
 /** Returns the left edge of a slot's column. */
 const xOf = ({ frame, label, column, offset }: Grid, slot: number): number => label + (slot - frame.log.first - offset) * column;
@@ -107,7 +108,7 @@ function drawSlotNumbers(grid: Grid): ImageShape[] {
   });
 }
 
-function drawRow(grid: Grid, cells: readonly LogCellFrame[], y: number, node: NodeFrame | null): ImageShape {
+function drawRow(grid: Grid, cells: readonly LogCellViewModel[], y: number, node: NodeViewModel | null): ImageShape {
   const { c, offset, count, column, row, text: size, label } = grid;
   const shown = cells.slice(offset, offset + count);
   const down = node !== null && (node.status === 'crashed' || node.status === 'damaged');
@@ -122,13 +123,19 @@ function drawRow(grid: Grid, cells: readonly LogCellFrame[], y: number, node: No
     const showBallot = ambiguousSlots.has(grid.frame.log.first + offset + folded + i) && h > size * 2;
     shapes.push(...drawGridCell(grid, cell, { x, y: gap, w, h }, down, showBallot));
   });
-  return groupShape(0, y, shapes);
+  return makeGroupShape(0, y, shapes);
 }
 
 type CellRect = Pick<RectShape, 'x' | 'y' | 'w' | 'h'>;
 
 /** Draws a log grid cell. `faded` is for a node that is down. `showBallot` adds the ballot below the entry. */
-function drawGridCell({ c, text }: Grid, cell: LogCellFrame, { x, y, w, h }: CellRect, faded: boolean, showBallot: boolean): ImageShape[] {
+function drawGridCell(
+  { c, text }: Grid,
+  cell: LogCellViewModel,
+  { x, y, w, h }: CellRect,
+  faded: boolean,
+  showBallot: boolean,
+): ImageShape[] {
   const size = text * 0.9;
   const color = ballotColor(c, cell.ballot);
   const r = Math.min(w, h) * 0.18;
@@ -155,7 +162,7 @@ const fadedStyle = (style: ShapeStyle, color: string, c: ThemeColors): ShapeStyl
   stroke: mixColors(color, 0.38, c.surface),
 });
 
-function rowLabel(node: NodeFrame | null, right: number, y: number, size: number, c: ThemeColors): ImageShape[] {
+function rowLabel(node: NodeViewModel | null, right: number, y: number, size: number, c: ThemeColors): ImageShape[] {
   if (node === null) return [textShape(right, y, 'In fact', size, c.ink, { weight: 700, anchor: 'end' })];
   const role = logRowRoleLabel(node, false);
   const down = node.status === 'crashed' || node.status === 'damaged';

@@ -1,5 +1,5 @@
 import type { PenFillStyle, PenLineStyle, DrawingPen, PenTextStyle } from '../pen.ts';
-import { groupShape, pathShape, rectShape, roundCoordinate, textShape, type ShapeStyle, type ImageShape } from './shapes.ts';
+import { makeGroupShape, pathShape, rectShape, roundCoordinate, textShape, type ShapeStyle, type ImageShape } from './shapes.ts';
 
 const toShapeStyle = ({ alpha, ...style }: PenFillStyle): ShapeStyle => ({
   ...style,
@@ -30,19 +30,19 @@ export class ShapeRecordingPen implements DrawingPen {
       outline,
       toShapeStyle({ ...style, ...(style.stroke === undefined ? {} : { width: (style.width ?? 1) / scale }) }),
     );
-    this.#shapes.push(groupShape(x, y, [drawn], { scale }));
+    this.#shapes.push(makeGroupShape(x, y, [drawn], { scale }));
   }
 
   text(x: number, y: number, content: string, { size, fill, alpha = 1, ...more }: PenTextStyle): void {
     const mark = textShape(x, y, content, size, fill, more);
-    this.#shapes.push(alpha === 1 ? mark : groupShape(0, 0, [mark], { opacity: alpha }));
+    this.#shapes.push(alpha === 1 ? mark : makeGroupShape(0, 0, [mark], { opacity: alpha }));
   }
 
   within(x: number, y: number, w: number, h: number, draw: () => void): void {
     const before = this.#shapes;
     this.#shapes = [];
     draw();
-    before.push(groupShape(0, 0, this.#shapes, { clip: { x, y, w, h } }));
+    before.push(makeGroupShape(0, 0, this.#shapes, { clip: { x, y, w, h } }));
     this.#shapes = before;
   }
 }

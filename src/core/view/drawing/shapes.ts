@@ -71,7 +71,7 @@ export interface GroupShape {
 
 export type ImageShape = PathShape | RectShape | TextShape | GroupShape;
 
-export interface ShapeBlock {
+export interface ShapesWithHeight {
   readonly shapes: ImageShape[];
   readonly height: number;
 }
@@ -80,7 +80,7 @@ export const pathShape = (d: string, style: ShapeStyle): PathShape => ({ kind: '
 
 type GroupOptions = Omit<GroupShape, 'kind' | 'x' | 'y' | 'shapes'>;
 
-export function groupShape(x: number, y: number, shapes: readonly ImageShape[], more: GroupOptions = {}): GroupShape {
+export function makeGroupShape(x: number, y: number, shapes: readonly ImageShape[], more: GroupOptions = {}): GroupShape {
   return { kind: 'group', x, y, shapes, ...more };
 }
 
@@ -98,11 +98,11 @@ export function rectShape(x: number, y: number, w: number, h: number, r: number,
 
 /** Creates a bar that is filled to `progress`. The bar has its own group, so that scaling it keeps its left edge in place. */
 export const progressBarShape = (animated: AnimatedCardPart, progress: number, bar: RectShape): GroupShape =>
-  groupShape(bar.x, bar.y, [{ ...bar, x: 0, y: 0, animated, progress }]);
+  makeGroupShape(bar.x, bar.y, [{ ...bar, x: 0, y: 0, animated, progress }]);
 
 /** Places shapes at the top left corner of a box. */
-export const groupShapeAtBox = (box: CenteredBox, shapes: readonly ImageShape[], description: string): GroupShape =>
-  groupShape(box.x - box.w / 2, box.y - box.h / 2, shapes, { description });
+export const makeGroupShapeAtBox = (box: CenteredBox, shapes: readonly ImageShape[], description: string): GroupShape =>
+  makeGroupShape(box.x - box.w / 2, box.y - box.h / 2, shapes, { description });
 
 /** Rounds a coordinate to two decimal places for output. */
 export const roundCoordinate = (n: number): number => Math.round(n * 100) / 100;

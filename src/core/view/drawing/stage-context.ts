@@ -1,13 +1,13 @@
 import type { Micros } from '../../../base/units.ts';
 import type { Frame } from '../frame.ts';
-import type { StageLayout } from '../stage-layout.ts';
+import type { ClusterLayout } from '../stage-layout.ts';
 import type { ClientSessionGroup } from '../stage-positions.ts';
 import type { ThemeColors } from './colors.ts';
 
 /** Shared input of the functions that draw the cluster diagram, for both the page and exported images. */
-export interface StageDrawContext {
+export interface ClusterDrawContext {
   readonly frame: Frame;
-  readonly layout: StageLayout;
+  readonly layout: ClusterLayout;
   readonly clients: readonly ClientSessionGroup[];
   /** Virtual time for progress bars and countdowns. */
   readonly t: Micros;

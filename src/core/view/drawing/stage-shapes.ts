@@ -9,47 +9,47 @@ import {
   MAX_INDIVIDUAL_MESSAGES,
   messageSizeUnit,
   routingAreaOf,
-  transferProgressRect,
+  checkpointTransferFillRect,
 } from '../flight-layout.ts';
 import { messageOpacity, messageProgress } from '../flight-motion.ts';
 import { routeMessagePath } from '../flight-paths.ts';
-import type { MessageFrame, Frame } from '../frame.ts';
+import type { MessageViewModel, Frame } from '../frame.ts';
 import { placeLabels, type MessageLabel } from '../label-placement.ts';
 import { pointOnPath, toSvgPathData } from '../path-geometry.ts';
-import { layoutStage, type StageSize } from '../stage-layout.ts';
-import { clientBoxIndexes, findStageBox, groupClients } from '../stage-positions.ts';
+import { layoutCluster, type ClusterDiagramSize } from '../stage-layout.ts';
+import { clientBoxIndexes, findNodeOrClientBox, groupClients } from '../stage-positions.ts';
 import { drawNodeCard } from './card-shapes.ts';
 import { drawClientCard, drawClientOverflow, visibleClients } from './client-shapes.ts';
 import { ballotColor, type ThemeColors } from './colors.ts';
-import { drawMessageFlows, drawNetworkLinks, drawPendingRequests } from './link-shapes.ts';
-import { groupShapeAtBox, groupShape, pathShape, rectShape, textShape, type ImageShape } from './shapes.ts';
-import type { StageDrawContext } from './stage-context.ts';
-import { drawHeldMessages, drawNodeTags } from './tag-shapes.ts';
+import { drawAggregatedMessages, drawNetworkLinks, drawPendingRequests } from './link-shapes.ts';
+import { makeGroupShapeAtBox, makeGroupShape, pathShape, rectShape, textShape, type ImageShape } from './shapes.ts';
+import type { ClusterDrawContext } from './stage-context.ts';
+import { drawMessagesAwaitingSync, drawNodeStatusTags } from './tag-shapes.ts';
 
-export function drawStageShapes(frame: Frame, size: StageSize, t: Micros, c: ThemeColors): ImageShape[] {
+export function drawClusterShapes(frame: Frame, size: ClusterDiagramSize, t: Micros, c: ThemeColors): ImageShape[] {
   const clients = groupClients(frame.clients);
   const nodeIds = frame.nodes.map((n) => n.id);
-  const layout = layoutStage(size, nodeIds, clients.length);
-  const stage: StageDrawContext = { frame, layout, clients, t, c };
-  const flows = frame.flightCount > MAX_INDIVIDUAL_MESSAGES ? drawMessageFlows(stage) : null;
+  const layout = layoutCluster(size, nodeIds, clients.length);
+  const stage: ClusterDrawContext = { frame, layout, clients, t, c };
+  const flows = frame.flightCount > MAX_INDIVIDUAL_MESSAGES ? drawAggregatedMessages(stage) : null;
   const { lines, symbols } = flows === null ? drawFlights(stage) : { lines: flows.lines, symbols: flows.counts };
   return [
     ...drawNetworkLinks(stage).flatMap((link) => link.shapes),
     ...drawPendingRequests(stage),
     ...lines,
-    ...frame.nodes.map((n) => groupShapeAtBox(layout.nodes.get(n.id)!, drawNodeCard(stage, n), describeNodeFrame(n))),
+    ...frame.nodes.map((n) => makeGroupShapeAtBox(layout.nodes.get(n.id)!, drawNodeCard(stage, n), describeNodeFrame(n))),
     ...visibleClients(stage).map((g, i) =>
-      groupShapeAtBox(layout.clients[i]!, drawClientCard(stage, g, layout.clients[i]!), describeClientFrame(g.shown, t)),
+      makeGroupShapeAtBox(layout.clients[i]!, drawClientCard(stage, g, layout.clients[i]!), describeClientFrame(g.shown, t)),
     ),
     ...drawClientOverflow(stage),
     ...symbols,
-    ...frame.nodes.flatMap((n) => drawHeldMessages(stage, n)),
-    ...frame.nodes.flatMap((n) => drawNodeTags(stage, n)),
+    ...frame.nodes.flatMap((n) => drawMessagesAwaitingSync(stage, n)),
+    ...frame.nodes.flatMap((n) => drawNodeStatusTags(stage, n)),
   ];
 }
 
 /** Returns the messages' paths, which go below the cards, and their symbols and labels, which go above the cards. */
-function drawFlights(stage: StageDrawContext): { lines: ImageShape[]; symbols: ImageShape[] } {
+function drawFlights(stage: ClusterDrawContext): { lines: ImageShape[]; symbols: ImageShape[] } {
   const { frame, layout, clients, t, c } = stage;
   const unit = messageSizeUnit(layout);
   const indexes = clientBoxIndexes(clients);
@@ -57,9 +57,9 @@ function drawFlights(stage: StageDrawContext): { lines: ImageShape[]; symbols: I
   const heartbeats: MessageLabel[] = [];
   const lines: ImageShape[] = [];
   const symbols: ImageShape[] = [];
-  const faded = (f: MessageFrame) => (messageOpacity(f, t) < 1 ? { opacity: messageOpacity(f, t) } : {});
+  const faded = (f: MessageViewModel) => (messageOpacity(f, t) < 1 ? { opacity: messageOpacity(f, t) } : {});
   for (const f of frame.flights) {
-    const [from, to] = [findStageBox(layout, indexes, f.from), findStageBox(layout, indexes, f.to)];
+    const [from, to] = [findNodeOrClientBox(layout, indexes, f.from), findNodeOrClientBox(layout, indexes, f.to)];
     if (from === undefined || to === undefined) continue;
     const route = routeMessagePath(f, from, to, routingAreaOf(layout));
     const { x, y } = pointOnPath(route, messageProgress(f, t));
@@ -67,22 +67,22 @@ function drawFlights(stage: StageDrawContext): { lines: ImageShape[]; symbols: I
     lines.push(
       pathShape(toSvgPathData(route), { stroke: ballotColor(c, f.ballot), width: 1.4, opacity, ...(!f.answer && { dash: [4, 4] }) }),
     );
-    symbols.push(groupShape(x, y, drawFlightSymbol(stage, f), { description: `${describeInFlightMessage(f)}.`, ...faded(f) }));
+    symbols.push(makeGroupShape(x, y, drawFlightSymbol(stage, f), { description: `${describeInFlightMessage(f)}.`, ...faded(f) }));
     (f.shape === 'heartbeat' ? heartbeats : labels).push({ key: f.id, text: f.label, x, y, unit });
   }
   for (const { key, x, y, shown } of placeLabels(labels, layout, labelObstacles(frame, layout), heartbeats)) {
     const f = frame.flights.find((flight) => flight.id === key)!;
     const label = textShape(0, 0, f.label, unit, ballotColor(c, f.ballot), { weight: 600, anchor: 'middle', halo: c.surface });
-    if (shown) symbols.push(groupShape(x, y, [label], faded(f)));
+    if (shown) symbols.push(makeGroupShape(x, y, [label], faded(f)));
   }
   return { lines, symbols };
 }
 
-function drawFlightSymbol({ layout, t, c }: StageDrawContext, f: MessageFrame): ImageShape[] {
+function drawFlightSymbol({ layout, t, c }: ClusterDrawContext, f: MessageViewModel): ImageShape[] {
   const unit = messageSizeUnit(layout);
   const color = ballotColor(c, f.ballot);
   const symbol = pathShape(messageSymbolPath(f, unit), { fill: f.answer ? color : c.surface, stroke: color, width: 2.2, round: true });
   if (!isCheckpointTransfer(f)) return [symbol];
-  const { x, y, width, height } = transferProgressRect(unit, messageProgress(f, t));
+  const { x, y, width, height } = checkpointTransferFillRect(unit, messageProgress(f, t));
   return [symbol, rectShape(x, y, width, height, 0, { fill: color, opacity: 0.75 })];
 }

@@ -10,7 +10,7 @@ import { nodeStateReaderOf } from '../../sim/reader.ts';
 import { causingEventOf } from '../../narration/cause.ts';
 import { timelineMarkersOf } from '../../narration/timeline-markers.ts';
 import type { LearnedSlot, DiagramEvent } from './model.ts';
-import { toBallotFrame } from '../labels.ts';
+import { toBallotViewModel } from '../labels.ts';
 import type { NodeEvent } from '../../sim/node-event.ts';
 
 /** Maximum number of quorums whose responses are tracked. The oldest is evicted first. */
@@ -76,7 +76,7 @@ function learnedOf(notes: readonly NodeEvent[]): LearnedSlot[] {
   const found = new Map<number, LearnedSlot>();
   for (const n of notes) {
     if (n.kind === 'chosen')
-      found.set(n.slot, { slot: n.slot, ballot: n.ballot && toBallotFrame(n.ballot), applied: false, noop: n.entry.type === 'noop' });
+      found.set(n.slot, { slot: n.slot, ballot: n.ballot && toBallotViewModel(n.ballot), applied: false, noop: n.entry.type === 'noop' });
     if (n.kind === 'apply')
       found.set(n.slot, { slot: n.slot, ballot: found.get(n.slot)?.ballot ?? null, applied: true, noop: n.entry.type === 'noop' });
   }
@@ -92,7 +92,7 @@ function collectMarkers(record: AnyEventRecord, { world, violation }: Moment): N
 
 function roleChangeFields(n: NodeEvent): Pick<DiagramEvent, 'becomes' | 'ballot'> {
   if (n.kind !== 'campaigned' && n.kind !== 'elected') return {};
-  const ballot = toBallotFrame(n.ballot);
+  const ballot = toBallotViewModel(n.ballot);
   return ballot === null ? {} : { becomes: n.kind === 'elected' ? 'leader' : 'candidate', ballot };
 }
 

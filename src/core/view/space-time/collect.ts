@@ -3,12 +3,12 @@
 import type { ClientId, EventNumber, Micros, NodeId } from '../../../base/units.ts';
 import type { Moment } from '../../history/moment.ts';
 import { formatCommandId, formatOperation, type Operation } from '../../../protocols/common/entry.ts';
-import type { AnyFlight, AnyEventRecord } from '../../sim/events.ts';
+import type { AnyInFlightMessage, AnyEventRecord } from '../../sim/events.ts';
 import { nodeStateReaderOf } from '../../sim/reader.ts';
 import type { AnySimNode } from '../../sim/sim-node.ts';
 import type { AnyWorld } from '../../sim/world.ts';
 import { toMessageAppearance } from '../project-flight.ts';
-import { toBallotFrame } from '../labels.ts';
+import { toBallotViewModel } from '../labels.ts';
 import { DiskSyncCollector } from './collect-disks.ts';
 import { DiagramEventCollector } from './collect-events.ts';
 import {
@@ -151,14 +151,14 @@ export class MessageCollector {
     return [...this.all.values()].filter(shouldKeep);
   }
 
-  private sent(f: AnyFlight, world: AnyWorld): void {
+  private sent(f: AnyInFlightMessage, world: AnyWorld): void {
     if (f.from === f.to) return; // Messages to self do not use the network.
     const appearance = toMessageAppearance(world, f);
     this.all.set(f.id, { ...appearance, endsAt: f.endsAt, end: 'under way', sentBy: f.sentBy, endedBy: null });
   }
 
   // A message queued for a busy processor or a paused node is delivered twice. Only the first delivery counts as its arrival.
-  private ended(f: Pick<AnyFlight, 'id'>, at: Micros, by: EventNumber, end: MessageOutcome): void {
+  private ended(f: Pick<AnyInFlightMessage, 'id'>, at: Micros, by: EventNumber, end: MessageOutcome): void {
     const known = this.all.get(f.id);
     if (known === undefined || known.end !== 'under way') return;
     known.end = end;
@@ -202,7 +202,7 @@ function nodeSpanOf(world: AnyWorld, n: AnySimNode, at: Micros): NodeStateSpan {
   const { node, status, id } = n;
   const base = { node: id, from: at, to: at, status };
   if (status === 'crashed') return { ...base, role: 'follower', leader: 0, ballot: null };
-  const ballot = toBallotFrame(nodeStateReaderOf(world).ballot(node));
+  const ballot = toBallotViewModel(nodeStateReaderOf(world).ballot(node));
   return { ...base, role: node.role, leader: node.leader, ballot };
 }
 

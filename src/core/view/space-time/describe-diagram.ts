@@ -1,7 +1,7 @@
 // Describes the space-time diagram in text, for screen readers and the hover status line.
-import { formatDuration, formatWordList, plural } from '../../../base/format.ts';
+import { formatDuration, formatWordList, pluralize } from '../../../base/format.ts';
 import { formatTime, formatAddress, type Micros } from '../../../base/units.ts';
-import type { ProtocolTexts } from '../../narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../narration/protocol-texts.ts';
 import type { CausalPast } from './causes.ts';
 import type { DiagramEvent, DiagramMessage, DiagramDiskSync, SpaceTimeData, NodeStateSpan } from './model.ts';
 
@@ -35,8 +35,8 @@ function describeOutcome(f: DiagramMessage): string {
 }
 
 const describePastSync = (s: DiagramDiskSync): string => {
-  const rows = plural(s.rows, 'record');
-  const held = s.held === 0 ? '' : `; ${plural(s.held, 'message waited', 'messages waited')} for it`;
+  const rows = pluralize(s.rows, 'record');
+  const held = s.held === 0 ? '' : `; ${pluralize(s.held, 'message waited', 'messages waited')} for it`;
   if (s.end === 'lost')
     return `n${s.node} lost ${rows} that was not synced, at ${formatTime(s.endsAt)} ms.`.replace('records that was', 'records that were');
   if (s.began === null) return `n${s.node} has written ${rows} and not begun to sync${held}.`;
@@ -46,7 +46,7 @@ const describePastSync = (s: DiagramDiskSync): string => {
 };
 
 /** Returns a short placeholder, such as `n2 at 412.611 ms`, shown until the event's full description loads. */
-export function summarizeDiagramEvent(e: DiagramEvent, t: ProtocolTexts): string {
+export function summarizeDiagramEvent(e: DiagramEvent, t: ProtocolUiStrings): string {
   const marks = (e.marks ?? []).map((m) => m.text);
   const learned = (e.learned ?? []).map((l) => `${t.slot} ${l.slot} ${l.applied ? 'applied' : `known ${t.chosen}`}`);
   const actorName = e.actor === 0 ? 'The world' : formatAddress(e.actor);
@@ -57,9 +57,11 @@ export function summarizeDiagramEvent(e: DiagramEvent, t: ProtocolTexts): string
 export function describeCausalPast({ events, flights, earlier }: Pick<CausalPast, 'events' | 'flights' | 'earlier'>): string {
   const others = events.size - 1;
   if (others < 1 && earlier.length === 0) return '';
-  const through = flights.size === 0 ? '' : ` and ${plural(flights.size, 'message')}`;
+  const through = flights.size === 0 ? '' : ` and ${pluralize(flights.size, 'message')}`;
   const before = earlier.length === 0 ? '' : '; it goes on before what is drawn';
-  return others < 1 ? 'What it follows from lies before what is drawn.' : `It follows from ${plural(others, 'event')}${through}${before}.`;
+  return others < 1
+    ? 'What it follows from lies before what is drawn.'
+    : `It follows from ${pluralize(others, 'event')}${through}${before}.`;
 }
 
 /** Explains which part of the range was truncated. Returns '' if none was. */
@@ -83,7 +85,7 @@ export function describeDiagramRange(
   from: Micros,
   to: Micros,
   heartbeats: boolean,
-  t: ProtocolTexts,
+  t: ProtocolUiStrings,
 ): DiagramDescription {
   const flights = s.flights.filter((f) => f.endsAt >= from && f.sentAt <= to && (heartbeats || f.shape !== 'heartbeat'));
   const syncs = s.syncs.filter((x) => x.endsAt >= from && x.writtenAt <= to);
@@ -93,7 +95,7 @@ export function describeDiagramRange(
   const span = `From ${formatTime(Math.max(0, from))} to ${formatTime(Math.max(0, Math.min(to, s.to)))} ms`;
   return {
     summary:
-      `${span}: ${plural(flights.length, 'message')}${lost === 0 ? '' : `, ${lost} of them lost`}, ${plural(syncs.length, 'sync')}. ${describeTruncatedRange(s)}`.trim(),
+      `${span}: ${pluralize(flights.length, 'message')}${lost === 0 ? '' : `, ${lost} of them lost`}, ${pluralize(syncs.length, 'sync')}. ${describeTruncatedRange(s)}`.trim(),
     nodes: s.nodes.map((n) => describeNodeHistory(spans, n)),
     happenings: limitList(events.map((e) => summarizeDiagramEvent(e, t))),
     messages: limitList(flights.map(describeDiagramMessage)),
@@ -103,7 +105,7 @@ export function describeDiagramRange(
 
 function limitList(sentences: readonly string[]): readonly string[] {
   const left = sentences.length - MAX_LISTED;
-  return left <= 0 ? sentences : [`${plural(left, 'earlier one')} left out.`, ...sentences.slice(-MAX_LISTED)];
+  return left <= 0 ? sentences : [`${pluralize(left, 'earlier one')} left out.`, ...sentences.slice(-MAX_LISTED)];
 }
 
 /** Describes a node's history, such as `n2: follows n1; crashed from 402.000 ms`. */

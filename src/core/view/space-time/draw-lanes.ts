@@ -1,7 +1,7 @@
 // Draws the lanes of the space-time diagram. A node's band has the color of the leader it follows, and is opaque while it leads. Lanes also
 // show crashes, pauses, syncs and client operations.
 import { isClient } from '../../../base/units.ts';
-import { MARKER_ICONS, type MarkerKind, type MarkerIconShape } from '../marker-icons.ts';
+import { TIMELINE_MARKER_ICONS, type TimelineMarkerKind, type TimelineMarkerIconShape } from '../marker-icons.ts';
 import { circlePath } from '../palette.ts';
 import type { DrawingPen } from '../pen.ts';
 import { nodeColor, type ThemeColors } from '../drawing/colors.ts';
@@ -14,7 +14,7 @@ import { highlightAlpha, DIMMED_ALPHA, type DiagramScene, type DiagramTimeAxis }
 const FOLLOWER_ALPHA = 0.34;
 const PAUSED_ALPHA = 0.25;
 
-export function drawLanes(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
+export function drawDiagramLanes(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
   drawLaneBackgrounds(pen, scene);
   for (const s of scene.data.stretches) {
     const lane = scene.layout.laneOf.get(s.node);
@@ -169,7 +169,7 @@ function layoutOperationLabels({ layout, data, now }: DiagramScene, axis: Diagra
   return all;
 }
 
-export function drawEventMarkers(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
+export function drawDiagramEventIcons(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
   const ends = new Map<DiagramLane, number>();
   for (const e of scene.data.events) {
     if (e.at < axis.from || e.at > axis.to) continue;
@@ -240,30 +240,30 @@ function drawCandidate(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAx
   const { colors, layout, highlight } = scene;
   const color = nodeColor(colors, e.ballot!.node);
   const alpha = highlightAlpha(highlight, highlight.events.has(e.event));
-  drawIcon(pen, scene, axis.x(e.at), lane.y, { d: MARKER_ICONS.election.d, filled: false }, color, alpha);
+  drawIcon(pen, scene, axis.x(e.at), lane.y, { d: TIMELINE_MARKER_ICONS.election.d, filled: false }, color, alpha);
   const label = electionStartLabel(layout, lane, e.ballot!);
   pen.text(axis.x(e.at) + label.x, label.y, label.text, { size: layout.unit, fill: color, weight: 600, halo: colors.surface, alpha });
 }
 
-function drawMarker(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, e: DiagramEvent, kind: MarkerKind): void {
+function drawMarker(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, e: DiagramEvent, kind: TimelineMarkerKind): void {
   const { colors, layout, highlight, scrolled } = scene;
   if (kind === 'lost') return; // A lost message needs no icon, because its line already shows the loss.
   const lane = layout.laneOf.get(e.actor);
   const x = axis.x(e.at);
   const alpha = highlightAlpha(highlight, highlight.events.has(e.event));
-  const color = markerColor(colors, MARKER_ICONS[kind], e);
+  const color = markerColor(colors, TIMELINE_MARKER_ICONS[kind], e);
   const world = lane === undefined || kind === 'violation';
   if (world) pen.lines([x, layout.axis + scrolled, x, layout.height], { stroke: color, width: 1.2, dash: [5, 4], alpha: alpha * 0.8 });
-  if (lane !== undefined && !isClient(e.actor)) drawIcon(pen, scene, x, lane.y, MARKER_ICONS[kind], color, alpha);
-  if (world) drawIcon(pen, scene, x, layout.axis + scrolled + layout.unit * 0.7, MARKER_ICONS[kind], color, alpha);
+  if (lane !== undefined && !isClient(e.actor)) drawIcon(pen, scene, x, lane.y, TIMELINE_MARKER_ICONS[kind], color, alpha);
+  if (world) drawIcon(pen, scene, x, layout.axis + scrolled + layout.unit * 0.7, TIMELINE_MARKER_ICONS[kind], color, alpha);
 }
 
-function markerColor(c: ThemeColors, { colour: color }: MarkerIconShape, e: DiagramEvent): string {
+function markerColor(c: ThemeColors, { colour: color }: TimelineMarkerIconShape, e: DiagramEvent): string {
   if (color === null) return e.actor === 0 || isClient(e.actor) ? c.ink2 : nodeColor(c, e.actor);
   return color === 'ink-2' ? c.ink2 : c[color];
 }
 
-type Icon = Pick<MarkerIconShape, 'd' | 'filled'>;
+type Icon = Pick<TimelineMarkerIconShape, 'd' | 'filled'>;
 
 /** Draws an icon on a background disc that masks the lines below it. */
 function drawIcon(pen: DrawingPen, { layout, colors }: DiagramScene, x: number, y: number, icon: Icon, color: string, alpha: number): void {

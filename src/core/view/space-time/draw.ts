@@ -1,13 +1,13 @@
 // Draws the space-time diagram, back to front: lanes, messages, an overlay that dims the future, past events, labels, the axis and lane
 // names. The output depends only on the scene.
-import { MARKER_ICONS } from '../marker-icons.ts';
+import { TIMELINE_MARKER_ICONS } from '../marker-icons.ts';
 import { messageShapePath } from '../palette.ts';
 import { vectorLength, type Point } from '../path-geometry.ts';
 import type { DrawingPen, PenLineStyle } from '../pen.ts';
 import { nodeColor, ballotColor } from '../drawing/colors.ts';
 import { estimateTextWidth } from '../drawing/text-width.ts';
 import { formatTick, computeTimeTicks, type TimeAxisTicks } from '../ticks.ts';
-import { drawLanes, drawEventMarkers, drawOperationLabels, drawCausalLaneSegments } from './draw-lanes.ts';
+import { drawDiagramLanes, drawDiagramEventIcons, drawOperationLabels, drawCausalLaneSegments } from './draw-lanes.ts';
 import { electionStartLabel } from './labels.ts';
 import { visibleTimeRange, messageSegmentOf, timeToX, type MessageSegment } from './layout.ts';
 import type { DiagramMessage } from './model.ts';
@@ -23,16 +23,16 @@ export function drawSpaceTimeDiagram(pen: DrawingPen, scene: DiagramScene): void
   pen.within(layout.gutter, 0, layout.width - layout.gutter, layout.height, () => {
     const visibleFlights = findVisibleFlights(scene, axis);
     drawTickLines(pen, scene, axis);
-    drawLanes(pen, scene, axis);
+    drawDiagramLanes(pen, scene, axis);
     drawFlightLines(pen, scene, visibleFlights);
     drawFlightIcons(pen, scene, visibleFlights, false);
     drawCausalLaneSegments(pen, scene, axis);
-    drawEventMarkers(pen, scene, { ...axis, from: Math.floor(scene.now) + 1 });
+    drawDiagramEventIcons(pen, scene, { ...axis, from: Math.floor(scene.now) + 1 });
     drawFutureOverlay(pen, scene, axis);
     // Draw past events after the overlay so that those on the playhead are not half dimmed.
     drawFlightIcons(pen, scene, visibleFlights, true);
     drawOperationLabels(pen, scene, axis);
-    drawEventMarkers(pen, scene, { ...axis, to: Math.min(axis.to, scene.now) });
+    drawDiagramEventIcons(pen, scene, { ...axis, to: Math.min(axis.to, scene.now) });
     drawFlightLabels(pen, scene, axis);
     drawTruncatedAreas(pen, scene, axis);
     drawAxis(pen, scene, axis);
@@ -200,7 +200,7 @@ function drawFlightIcon(
 
 function drawLost(pen: DrawingPen, { colors, layout, highlight }: DiagramScene, segment: MessageSegment, isLit: boolean): void {
   const scale = (layout.unit * 0.95) / 14;
-  pen.sign(MARKER_ICONS.lost.d, segment.x1 - 7 * scale, segment.y1 - 7 * scale, scale, {
+  pen.sign(TIMELINE_MARKER_ICONS.lost.d, segment.x1 - 7 * scale, segment.y1 - 7 * scale, scale, {
     fill: colors.warn,
     alpha: highlightAlpha(highlight, isLit),
   });

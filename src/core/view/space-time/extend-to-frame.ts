@@ -1,10 +1,10 @@
 // During playback the diagram data lags behind the current frame. This module fills the gap from the frame's in-flight messages, syncs and
 // node states. It assumes that a message missing from the frame has arrived.
-import type { MessageFrame, Frame, NodeFrame } from '../frame.ts';
+import type { MessageViewModel, Frame, NodeViewModel } from '../frame.ts';
 import type { DiagramMessage, DiagramDiskSync, SpaceTimeData, NodeStateSpan } from './model.ts';
 
 /** Extends the diagram data to time `frame.at`, unless it already reaches that time or its end was truncated. */
-export function extendDiagramToFrame(s: SpaceTimeData, frame: Frame): SpaceTimeData {
+export function extendDiagramToPlayhead(s: SpaceTimeData, frame: Frame): SpaceTimeData {
   if (frame.event <= s.end || frame.at < s.to || s.leftOut.later) return s;
   const inFlight = new Map(frame.flights.map((f) => [f.id, f]));
   const known = new Set(s.flights.map((f) => f.id));
@@ -28,7 +28,7 @@ export function extendDiagramToFrame(s: SpaceTimeData, frame: Frame): SpaceTimeD
 const finishFlight = (f: DiagramMessage, frame: Frame): DiagramMessage =>
   f.endsAt > frame.at ? { ...f, endsAt: frame.at, end: 'dropped' } : { ...f, end: f.endsAt < f.arrivesAt ? 'lost' : 'arrived' };
 
-const toPastFlight = (f: MessageFrame): DiagramMessage => ({
+const toPastFlight = (f: MessageViewModel): DiagramMessage => ({
   ...f,
   endsAt: f.lostAt ?? f.arrivesAt,
   end: 'under way',
@@ -44,7 +44,7 @@ function extendNodeSpan(x: NodeStateSpan, frame: Frame): NodeStateSpan[] {
   return [x, { node: n.id, from: x.to, to: frame.at, status: n.status, role: n.role, leader: n.leader, ballot: n.ballot }];
 }
 
-function currentSync({ id, disk }: NodeFrame, s: SpaceTimeData): DiagramDiskSync[] {
+function currentSync({ id, disk }: NodeViewModel, s: SpaceTimeData): DiagramDiskSync[] {
   if (disk.sync === null) return [];
   const { began, dueAt, covers } = disk.sync;
   const known = s.syncs.find((x) => x.node === id && x.began === began);

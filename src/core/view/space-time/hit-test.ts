@@ -6,7 +6,7 @@ import type { DiagramEvent, DiagramMessage, SpaceTimeData } from './model.ts';
 import { makeTimeAxis, type DiagramScene } from './scene.ts';
 import { vectorLength } from '../path-geometry.ts';
 
-export type DiagramHit =
+export type DiagramHitTestResult =
   | { readonly kind: 'flight'; readonly flight: DiagramMessage }
   | { readonly kind: 'event'; readonly event: DiagramEvent }
   | { readonly kind: 'node'; readonly node: NodeId };
@@ -16,7 +16,7 @@ const HIT_RADIUS = 0.75;
 /** Distance bonus that favors an event over a message line passing nearby. */
 const EVENT_BONUS = 0.35;
 
-export function hitTestDiagram(scene: DiagramScene, x: number, y: number): DiagramHit | null {
+export function hitTestDiagram(scene: DiagramScene, x: number, y: number): DiagramHitTestResult | null {
   const { layout } = scene;
   if (x < layout.gutter) {
     const lane = layout.lanes.find((l) => y >= l.top && y < l.top + l.height);
@@ -75,7 +75,7 @@ function distanceTo({ x0, y0, x1, y1 }: MessageSegment, x: number, y: number): n
 }
 
 /** A hit on a sync selects the event that ended it, or else the event that started it. */
-function syncAt(scene: DiagramScene, x: number, y: number): DiagramHit | null {
+function syncAt(scene: DiagramScene, x: number, y: number): DiagramHitTestResult | null {
   const { layout, data } = scene;
   const axis = makeTimeAxis(scene);
   for (const s of data.syncs) {

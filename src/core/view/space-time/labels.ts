@@ -1,7 +1,7 @@
 // Places message labels in the space-time diagram on their lines, between lanes and without overlap. A broadcast gets a single label.
 // Placement depends on the scale but not on the viewport, so labels stay put while panning.
 import { estimateTextWidth } from '../drawing/text-width.ts';
-import type { BallotFrame } from '../frame.ts';
+import type { BallotViewModel } from '../frame.ts';
 import { messageSegmentOf, type DiagramLayout, type DiagramLane, type MessageSegment } from './layout.ts';
 import type { DiagramMessage, SpaceTimeData } from './model.ts';
 import type { Point } from '../path-geometry.ts';
@@ -22,7 +22,7 @@ const MIN_LABELED_LENGTH = 14;
 export function electionStartLabel(
   { unit, band }: DiagramLayout,
   lane: DiagramLane,
-  ballot: BallotFrame,
+  ballot: BallotViewModel,
 ): Point & { readonly text: string } {
   return { x: unit * 0.6, y: lane.y - band - unit * 0.4, text: `election ${ballot.text}` };
 }

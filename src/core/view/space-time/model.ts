@@ -1,7 +1,7 @@
 // Data model of the space-time diagram. `SpaceTimeCollector` builds it in the worker; the renderer and the text alternative read it.
 import type { Address, ClientId, EventNumber, Micros, NodeId, Slot } from '../../../base/units.ts';
 import type { TimelineMarker } from '../../narration/described-event.ts';
-import type { BallotFrame, MessageFrame, NodeStatus, NodeRole } from '../frame.ts';
+import type { BallotViewModel, MessageViewModel, NodeStatus, NodeRole } from '../frame.ts';
 
 /** The messages, events, node states, syncs and client operations between `from` and `to`. */
 export interface SpaceTimeData {
@@ -28,7 +28,7 @@ export type MessageOutcome = 'arrived' | 'lost' | 'cut' | 'down' | 'dropped' | '
 
 /** A message's whole lifetime. Its line runs from (`sentAt`, `from`) toward (`arrivesAt`, `to`) and stops at `endsAt`. */
 export interface DiagramMessage extends Pick<
-  MessageFrame,
+  MessageViewModel,
   'id' | 'from' | 'to' | 'type' | 'shape' | 'answer' | 'ballot' | 'label' | 'sentAt' | 'arrivesAt' | 'duplicate' | 'command' | 'slot'
 > {
   readonly endsAt: Micros;
@@ -53,7 +53,7 @@ export interface DiagramEvent {
   readonly learned?: readonly LearnedSlot[];
   readonly marks?: readonly Pick<TimelineMarker, 'kind' | 'text'>[];
   /** The ballot in which the node becomes a candidate or leader. */
-  readonly ballot?: BallotFrame;
+  readonly ballot?: BallotViewModel;
   readonly becomes?: 'candidate' | 'leader';
   readonly command?: string;
 }
@@ -62,7 +62,7 @@ export interface DiagramEvent {
 export interface LearnedSlot {
   readonly slot: Slot;
   /** The slot's ballot, or null if the event does not record it. */
-  readonly ballot: BallotFrame | null;
+  readonly ballot: BallotViewModel | null;
   readonly applied: boolean;
   readonly noop: boolean;
 }
@@ -77,7 +77,7 @@ export interface NodeStateSpan {
   /** The leader according to this node, or 0 if it knows none. */
   readonly leader: NodeId;
   /** The node's own ballot as leader or candidate; otherwise its promised ballot. */
-  readonly ballot: BallotFrame | null;
+  readonly ballot: BallotViewModel | null;
 }
 
 /** One disk sync, from the first write it covers to its completion. */

@@ -1,7 +1,7 @@
 // Tests collection, causality, truncation and drawing of the space-time diagram on a golden scenario.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { Moment } from '../../history/moment.ts';
-import { openScenario } from '../../scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../../scenario/open-scenario.ts';
 import { DEFAULT_CONFIG } from '../../sim/config.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import type { DrawingPen, PenTextStyle } from '../pen.ts';
@@ -9,9 +9,9 @@ import { THEME_COLORS } from '../drawing/image-themes.ts';
 import { drawDiagramImage } from '../drawing/diagram-image.ts';
 import { estimateTextWidth } from '../drawing/text-width.ts';
 import { toSvg } from '../drawing/to-svg.ts';
-import { projectFrame } from '../project-frame.ts';
-import { PAXOS_TEXTS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
-import { RAFT_TEXTS } from '../../../protocols/raft/presentation/raft-texts.ts';
+import { buildViewFrame } from '../project-frame.ts';
+import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
+import { RAFT_UI_STRINGS } from '../../../protocols/raft/presentation/raft-texts.ts';
 import { findCausalPast, computeHighlight, NO_HIGHLIGHT, type DiagramSelection } from './causes.ts';
 import { truncateDiagramData, SpaceTimeCollector } from './collect.ts';
 import { drawSpaceTimeDiagram } from './draw.ts';
@@ -37,7 +37,7 @@ const NO_SELECTION: DiagramSelection = { event: null, flight: null, slot: null, 
 
 /** Replays the whole scenario and collects its diagram data. */
 function collect(heartbeats = false, scenario = GOLDEN): SpaceTimeData {
-  const opened = openScenario(scenario);
+  const opened = loadAndSetUpScenario(scenario);
   if (!opened.ok) throw new Error(opened.error);
   const { header, journal, startEvent } = opened.value;
   const moment = Moment.first(header);
@@ -229,7 +229,7 @@ describe('drawing', () => {
 
 describe('image export', () => {
   it('contains the clipped diagram and its alt text', () => {
-    const frame = projectFrame(makePaxosWorld({ config: DEFAULT_CONFIG }), { firstSlot: null, slots: 12 }, null, '');
+    const frame = buildViewFrame(makePaxosWorld({ config: DEFAULT_CONFIG }), { firstSlot: null, slots: 12 }, null, '');
     const span = { from: run.from, to: run.to, t: run.to };
     const picture = drawDiagramImage(frame, run, { title: 'Golden & more', theme: 'light', ...span, heartbeats: false, unfolded: false });
     const svg = toSvg(picture);
@@ -278,7 +278,7 @@ describe('interaction', () => {
 
 describe('text alternative', () => {
   it('describes the range, nodes and messages', () => {
-    const words = describeDiagramRange(run, run.from, run.to, false, PAXOS_TEXTS);
+    const words = describeDiagramRange(run, run.from, run.to, false, PAXOS_UI_STRINGS);
     expect(words.summary).toMatch(/^From 0\.000 to [\d.,]+ ms: \d+ messages/);
     expect(words.nodes[0]).toContain('crashed from');
     expect(words.nodes[0]).toContain('leads 1.n1');
@@ -289,7 +289,7 @@ describe('text alternative', () => {
 
   it('uses Raft terminology for a Raft run', () => {
     const raft = collect(false, GOLDEN.replace('cluster 3', 'cluster 3 protocol=raft'));
-    const description = JSON.stringify(describeDiagramRange(raft, raft.from, raft.to, false, RAFT_TEXTS));
+    const description = JSON.stringify(describeDiagramRange(raft, raft.from, raft.to, false, RAFT_UI_STRINGS));
     expect(description).toContain('index 2 applied');
     expect(description).not.toMatch(/ballot|slot|promise|chosen/i);
   });

@@ -3,12 +3,12 @@
 import { create } from 'zustand';
 import { formatInteger } from '../../../base/units.ts';
 import { pickBookmarkFields, type Bookmark, type BookmarkQuestion } from '../../../core/history/run-annotations.ts';
-import type { RunFrame } from '../../../runtime/host/protocol.ts';
-import { tryWithNotice, seekToEvent } from '../../../ui/state/actions.ts';
+import type { RunViewModel } from '../../../runtime/host/protocol.ts';
+import { requestOrShowError, seekToEvent } from '../../../ui/state/actions.ts';
 import { findAdjacentBookmark, bookmarkAt } from '../../../ui/state/bookmark-path.ts';
 import { closeDialog, openDialog } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
-import { saveNoteOrBookmark } from '../../../ui/state/run-drafts.ts';
+import { saveRunAnnotation } from '../../../ui/state/run-drafts.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { goToBookmark, type BookmarkLocation } from '../../../ui/state/go-to-bookmark.ts';
 
@@ -43,13 +43,13 @@ export async function bookmarkCurrentEvent(): Promise<void> {
   if (run === null || frame === null || current === undefined) return;
   const { event } = frame;
   if (playing) {
-    await tryWithNotice('It does not pause', () => engine.request('pause'));
+    await requestOrShowError('It does not pause', () => engine.request('pause'));
     await seekToEvent(event);
   }
   const existing = bookmarkAt(run, event);
   if (existing !== undefined) return openBookmarkEditor(existing);
   const bookmark = { branch: current.id, event, title: stripControlChars(frame.sentence).slice(0, MAX_TITLE_LENGTH), text: '' };
-  const put = await tryWithNotice('The bookmark was not added', () => engine.request('put-bookmark', { bookmark }));
+  const put = await requestOrShowError('The bookmark was not added', () => engine.request('put-bookmark', { bookmark }));
   if (put !== null) openBookmarkEditor(put);
 }
 
@@ -76,7 +76,7 @@ export async function saveBookmark(b: Bookmark, { title, text, question }: Bookm
   };
   const { run } = useRunState.getState();
   if (run === null || JSON.stringify(bookmark) === JSON.stringify(pickBookmarkFields(b))) return;
-  await tryWithNotice('The bookmark stays as it was', () => saveNoteOrBookmark(run, bookmark));
+  await requestOrShowError('The bookmark stays as it was', () => saveRunAnnotation(run, bookmark));
 }
 
 /** Removes empty answers. Returns null if the question text is empty. */
@@ -88,7 +88,7 @@ function normalizeQuestion({ ask, answers, why }: BookmarkQuestion): BookmarkQue
 
 export async function removeBookmark({ branch, event }: BookmarkLocation): Promise<void> {
   closeDialog();
-  const removed = await tryWithNotice('The bookmark was not removed', () => engine.request('remove-bookmark', { branch, event }));
+  const removed = await requestOrShowError('The bookmark was not removed', () => engine.request('remove-bookmark', { branch, event }));
   if (removed === null) return;
   const bookmark = pickBookmarkFields(removed);
   showNotice({
@@ -98,20 +98,20 @@ export async function removeBookmark({ branch, event }: BookmarkLocation): Promi
     text: `“${removed.title}”, at event ${formatInteger(event)}.`,
     action: {
       label: 'Put it back',
-      run: () => void tryWithNotice('The bookmark was not put back', () => engine.request('put-bookmark', { bookmark })),
+      run: () => void requestOrShowError('The bookmark was not put back', () => engine.request('put-bookmark', { bookmark })),
     },
   });
 }
 
 /** Saves the run's title, author and notes, and resolves to true on success. An empty title keeps the old title. */
-export async function saveRunMetadata(run: RunFrame, title: string, author: string, notes: string): Promise<boolean> {
+export async function saveRunMetadata(run: RunViewModel, title: string, author: string, notes: string): Promise<boolean> {
   const fields = {
     title: stripControlChars(title).trim() || run.title,
     author: stripControlChars(author).trim(),
     notes: stripControlChars(notes),
   };
   if (fields.title === run.title && fields.author === run.author && fields.notes === run.notes) return true;
-  return (await tryWithNotice('The notes were not saved', () => saveNoteOrBookmark(run, fields))) !== null;
+  return (await requestOrShowError('The notes were not saved', () => saveRunAnnotation(run, fields))) !== null;
 }
 
 const toSingleLine = (text: string): string => stripControlChars(text.replaceAll(/\s+/g, ' ')).trim();

@@ -1,12 +1,12 @@
 // Edits an existing bookmark. Changes are autosaved, so closing the dialog loses nothing.
 import { formatTime } from '../../../base/units.ts';
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { useState } from 'react';
 import { ClipboardPen, Trash2 } from 'lucide-react';
 import { saveBookmark, removeBookmark, useEditedBookmark, type BookmarkFields } from '../state/bookmarks.ts';
 import { closeDialog, openDialog } from '../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';
+import type { BookmarkViewModel } from '../../../runtime/host/protocol.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
@@ -19,7 +19,7 @@ export function BookmarkDialog() {
   return existing === undefined ? null : <BookmarkForm key={`${existing.branch} ${existing.event}`} bookmark={existing} />;
 }
 
-function BookmarkForm({ bookmark }: { readonly bookmark: BookmarkFrame }) {
+function BookmarkForm({ bookmark }: { readonly bookmark: BookmarkViewModel }) {
   const { branch, event, at } = bookmark;
   const [typed, setTyped] = useState<BookmarkFields>({ title: bookmark.title, text: bookmark.text, question: bookmark.question ?? null });
   const isLegacyEngine = useRunState((s) => s.earlierEngine !== null);
@@ -36,7 +36,7 @@ function BookmarkForm({ bookmark }: { readonly bookmark: BookmarkFrame }) {
       open
       onClose={done}
       title="Bookmark"
-      text={`At ${formatTime(at)} ms, after ${plural(event, 'event')}. What is written here is shown whenever this moment is, and is saved with the run. In a lecture the class reads the title and the question; the text is for you.`}
+      text={`At ${formatTime(at)} ms, after ${pluralize(event, 'event')}. What is written here is shown whenever this moment is, and is saved with the run. In a lecture the class reads the title and the question; the text is for you.`}
       actions={
         <>
           <Button icon={Trash2} variant="danger" onClick={() => void removeBookmark(bookmark)}>

@@ -1,11 +1,11 @@
 // Drawer for a run's title, author, notes and bookmarks, which are all stored and exported with the run.
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { Bookmark, ChevronLeft, ChevronRight, Pencil, Trash2 } from 'lucide-react';
 import { findAdjacentBookmark, bookmarksOnOtherBranches, bookmarksOnBranchPath } from '../../../ui/state/bookmark-path.ts';
 import { goToBookmark } from '../../../ui/state/go-to-bookmark.ts';
 import { openBookmarkEditor, removeBookmark } from '../state/bookmarks.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import type { BookmarkFrame, RunFrame } from '../../../runtime/host/protocol.ts';
+import type { BookmarkViewModel, RunViewModel } from '../../../runtime/host/protocol.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
@@ -35,7 +35,7 @@ export function NotesDrawer() {
   );
 }
 
-function MetadataForm({ run }: { readonly run: RunFrame }) {
+function MetadataForm({ run }: { readonly run: RunViewModel }) {
   const { values, change, commit } = useRunMetadataForm(run);
   const { readOnly } = run;
   const field = (name: keyof RunMetadataFields) => ({
@@ -56,7 +56,7 @@ function MetadataForm({ run }: { readonly run: RunFrame }) {
   );
 }
 
-function Bookmarks({ run }: { readonly run: RunFrame }) {
+function Bookmarks({ run }: { readonly run: RunViewModel }) {
   const here = bookmarksOnBranchPath(run);
   const elsewhere = bookmarksOnOtherBranches(run);
   const names = new Map(run.branches.map((b) => [b.id, b.name]));
@@ -85,7 +85,7 @@ function NoBookmarks() {
   );
 }
 
-function BookmarkToolbar({ run }: { readonly run: RunFrame }) {
+function BookmarkToolbar({ run }: { readonly run: RunViewModel }) {
   const event = useRunState((s) => s.frame?.event ?? 0);
   return (
     <div className="kit-row">
@@ -98,7 +98,7 @@ function BookmarkToolbar({ run }: { readonly run: RunFrame }) {
 }
 
 interface ListProps {
-  readonly bookmarks: readonly BookmarkFrame[];
+  readonly bookmarks: readonly BookmarkViewModel[];
   readonly readOnly: boolean;
   readonly label: string;
   /** Branch names by ID. If given, each bookmark shows its branch. */
@@ -119,7 +119,7 @@ function BookmarkList({ bookmarks, readOnly, label, names }: ListProps) {
           >
             <span className="notes-title">{b.title}</span>
             <span className="kit-list-card-time">
-              {formatTime(b.at)} ms · after {plural(b.event, 'event')}
+              {formatTime(b.at)} ms · after {pluralize(b.event, 'event')}
               {names !== undefined && ` · ${names.get(b.branch) ?? ''}`}
             </span>
             {b.text !== '' && <span className="notes-text">{b.text}</span>}

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { MessageCircleQuestionMark, Plus, X } from 'lucide-react';
 import { ANNOTATION_LIMITS, type BookmarkAnswer, type BookmarkQuestion } from '../../../core/history/run-annotations.ts';
-import { answerLetter } from '../../../core/view/labels.ts';
+import { answerOptionLetter } from '../../../core/view/labels.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import './notes.css';
@@ -52,16 +52,16 @@ export function BookmarkQuestionFields({ question, onChange }: QuestionFieldsPro
             <li key={i} className="kit-row">
               <TextField
                 bare
-                label={`Answer ${answerLetter(i)}`}
+                label={`Answer ${answerOptionLetter(i)}`}
                 maxLength={ANNOTATION_LIMITS.answer}
-                placeholder={`Answer ${answerLetter(i)}`}
+                placeholder={`Answer ${answerOptionLetter(i)}`}
                 value={a.text}
                 onChange={(e) => setAnswer(i, { text: e.target.value })}
               />
               <label className="notes-right">
                 <input
                   type="checkbox"
-                  aria-label={`Answer ${answerLetter(i)} is right`}
+                  aria-label={`Answer ${answerOptionLetter(i)} is right`}
                   checked={a.right}
                   onChange={(e) => setAnswer(i, { right: e.target.checked })}
                 />
@@ -71,7 +71,7 @@ export function BookmarkQuestionFields({ question, onChange }: QuestionFieldsPro
                 icon={X}
                 size="sm"
                 variant="quiet"
-                label={`Remove answer ${answerLetter(i)}`}
+                label={`Remove answer ${answerOptionLetter(i)}`}
                 onClick={() => onChange({ ...question, answers: answers.filter((_, k) => k !== i) })}
               />
             </li>

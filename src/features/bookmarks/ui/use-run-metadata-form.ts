@@ -2,10 +2,10 @@
 import { useState } from 'react';
 import { saveRunMetadata } from '../state/bookmarks.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import type { RunFrame } from '../../../runtime/host/protocol.ts';
+import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { useAutosave } from '../../../ui/kit/use-autosave.ts';
 
-export type RunMetadataFields = Pick<RunFrame, 'title' | 'author' | 'notes'>;
+export type RunMetadataFields = Pick<RunViewModel, 'title' | 'author' | 'notes'>;
 
 interface RunMetadataForm {
   readonly values: RunMetadataFields;
@@ -14,7 +14,7 @@ interface RunMetadataForm {
   readonly commit: () => Promise<void>;
 }
 
-export function useRunMetadataForm(run: RunFrame): RunMetadataForm {
+export function useRunMetadataForm(run: RunViewModel): RunMetadataForm {
   const [typed, setTyped] = useState<Partial<RunMetadataFields>>({});
   const save = async ({ title, author, notes }: Partial<RunMetadataFields>): Promise<boolean> => {
     const now = useRunState.getState().run;

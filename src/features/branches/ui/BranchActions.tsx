@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { CornerDownLeft, GitCompareArrows, Pencil, Trash2, type LucideIcon } from 'lucide-react';
 import { compareBranches } from '../state/branch-comparison.ts';
-import type { BranchFrame } from '../../../runtime/host/protocol.ts';
+import type { BranchViewModel } from '../../../runtime/host/protocol.ts';
 import { Button, type ButtonProps } from '../../../ui/kit/Button.tsx';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import type { BranchAction } from './BranchesDialog.tsx';
@@ -18,8 +18,8 @@ const ACTION_BUTTONS: Readonly<
 };
 
 interface BranchActionsProps {
-  readonly selected: BranchFrame;
-  readonly branches: readonly BranchFrame[];
+  readonly selected: BranchViewModel;
+  readonly branches: readonly BranchViewModel[];
   readonly actions: readonly BranchAction[];
 }
 

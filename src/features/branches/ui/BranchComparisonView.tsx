@@ -1,6 +1,6 @@
 // Compares two branches: their common prefix, the action where they diverge, the first differing event, and their outcomes.
 import { ArrowLeft } from 'lucide-react';
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { showBranchEvent } from '../../../ui/state/actions.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { stopBranchComparison, type BranchComparisonState } from '../state/branch-comparison.ts';
@@ -110,7 +110,7 @@ function SideEventLine({ event, before, side, divergesAt }: SideEventLineProps) 
   const mark = event.event === divergesAt ? 'parts' : event.event === side.differs ? 'differs' : undefined;
   return (
     <>
-      {gap > 0 && <p className="compared-gap">{plural(gap, 'event')} as on the other side</p>}
+      {gap > 0 && <p className="compared-gap">{pluralize(gap, 'event')} as on the other side</p>}
       {mark === 'differs' && <p className="compared-mark">What follows differs from here:</p>}
       <EventLine event={event} branch={side.branch} {...(mark === undefined ? {} : { mark })} />
     </>

@@ -4,7 +4,7 @@ import { removeBranch, renameBranch, switchBranch } from '../../../ui/state/acti
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { compareBranches, stopBranchComparison, useBranchComparison } from '../state/branch-comparison.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import type { BranchFrame } from '../../../runtime/host/protocol.ts';
+import type { BranchViewModel } from '../../../runtime/host/protocol.ts';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { BranchActions } from './BranchActions.tsx';
 import { BranchComparisonView } from './BranchComparisonView.tsx';
@@ -12,7 +12,7 @@ import { BranchTree } from './BranchTree.tsx';
 import { defaultComparisonBranch, layoutBranchTree } from './tree-layout.ts';
 import './branches.css';
 
-const NO_BRANCHES: readonly BranchFrame[] = [];
+const NO_BRANCHES: readonly BranchViewModel[] = [];
 const DESCRIPTION =
   'Acting in the past begins a branch; what had happened stays. Each line begins where its branch leaves another, and ends where it was left.';
 
@@ -74,7 +74,12 @@ export interface BranchAction {
   readonly run: () => void;
 }
 
-function actionsFor(b: BranchFrame, branches: readonly BranchFrame[], readOnly: boolean, rename: () => void): readonly BranchAction[] {
+function actionsFor(
+  b: BranchViewModel,
+  branches: readonly BranchViewModel[],
+  readOnly: boolean,
+  rename: () => void,
+): readonly BranchAction[] {
   const locked = readOnly ? 'The run is open in another tab: here nothing can be changed.' : null;
   const other = defaultComparisonBranch(branches, b.id);
   return [

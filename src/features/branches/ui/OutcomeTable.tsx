@@ -1,10 +1,10 @@
 // Table of two branches' outcomes, at a common time or at each branch's end. Differences are marked with text as well as color.
-import { capitalize, plural } from '../../../base/format.ts';
+import { capitalize, pluralize } from '../../../base/format.ts';
 import { useState } from 'react';
 import type { BranchComparison, RunOutcomeSummary } from '../../../runtime/host/protocol.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 import { formatInteger, formatTime } from '../../../base/units.ts';
-import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 
 type Pair = readonly [string, string];
@@ -71,11 +71,11 @@ export function OutcomeTable({ comparison }: { readonly comparison: BranchCompar
 }
 
 /** Builds one table row per outcome field, formatted the same way for both branches. */
-export function buildOutcomeRows(a: RunOutcomeSummary, b: RunOutcomeSummary, t: ProtocolTexts): OutcomeRow[] {
+export function buildOutcomeRows(a: RunOutcomeSummary, b: RunOutcomeSummary, t: ProtocolUiStrings): OutcomeRow[] {
   const row = (label: string, format: (o: RunOutcomeSummary) => string): OutcomeRow => ({ label, sides: [format(a), format(b)] });
   const nodes = [...new Set([...a.nodes, ...b.nodes].map((n) => n.node))].sort((x, y) => x - y);
   return [
-    row('Last event', (o) => `${formatTime(o.at)} ms, after ${plural(o.event, 'event')}`),
+    row('Last event', (o) => `${formatTime(o.at)} ms, after ${pluralize(o.event, 'event')}`),
     row('Leads', (o) => (o.leader === null ? 'nobody' : `n${o.leader.node} in ${t.nameBallot(o.leader.ballot)}`)),
     row(`${capitalize(t.chosen)} up to`, (o) => (o.chosen === 0 ? 'nothing' : `${t.slot} ${formatInteger(o.chosen)}`)),
     row('Answers', (o) => formatInteger(o.acknowledged)),
@@ -86,7 +86,7 @@ export function buildOutcomeRows(a: RunOutcomeSummary, b: RunOutcomeSummary, t: 
   ];
 }
 
-function describeNode({ nodes }: RunOutcomeSummary, node: number, t: ProtocolTexts): string {
+function describeNode({ nodes }: RunOutcomeSummary, node: number, t: ProtocolUiStrings): string {
   const n = nodes.find((candidate) => candidate.node === node);
   if (n === undefined) return 'not there';
   const promised = n.promised === '' ? t.promised.none : `${t.promised.label} ${n.promised}`;

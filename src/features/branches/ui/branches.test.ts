@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { BranchFrame, RunOutcomeSummary } from '../../../runtime/host/protocol.ts';
-import { PAXOS_TEXTS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
+import type { BranchViewModel, RunOutcomeSummary } from '../../../runtime/host/protocol.ts';
+import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
 import { buildOutcomeRows } from './OutcomeTable.tsx';
 import {
   defaultComparisonBranch,
@@ -10,7 +10,7 @@ import {
   findRowForNavigationKey,
 } from './tree-layout.ts';
 
-const branch = (id: number, parent: number | null, forkAt: number, tipAt: number, current = false): BranchFrame => ({
+const branch = (id: number, parent: number | null, forkAt: number, tipAt: number, current = false): BranchViewModel => ({
   ...{ id, name: `b${id}`, parent, forkAt, tipAt, current, did: '', acts: 0, stops: null },
   ...{ forkEvent: forkAt / 1000, tipEvent: tipAt / 1000 },
 });
@@ -82,7 +82,7 @@ describe('outcomes', () => {
         { node: 2, status: 'paused', promised: '2.n2', applied: 0, digest: '00' },
       ],
     };
-    const rows = new Map(buildOutcomeRows(outcome, other, PAXOS_TEXTS).map((r) => [r.label, r.sides]));
+    const rows = new Map(buildOutcomeRows(outcome, other, PAXOS_UI_STRINGS).map((r) => [r.label, r.sides]));
     expect(rows.get('Leads')).toEqual(['nobody', 'n2 in ballot 2.n2']);
     expect(rows.get('n1')).toEqual(['promised 1.n1; applied up to slot 4, digest 00ab', 'crashed; nothing promised']);
     expect(rows.get('n2')).toEqual(['not there', 'paused; promised 2.n2; nothing applied']);

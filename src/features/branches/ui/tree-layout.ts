@@ -1,10 +1,10 @@
 // Lays out the branch tree as rows. Parents precede children, and later forks come first so that no lines cross.
-import { plural } from '../../../base/format.ts';
-import type { BranchFrame } from '../../../runtime/host/protocol.ts';
+import { pluralize } from '../../../base/format.ts';
+import type { BranchViewModel } from '../../../runtime/host/protocol.ts';
 import { formatInteger, formatTime } from '../../../base/units.ts';
 
 export interface BranchTreeRow {
-  readonly branch: BranchFrame;
+  readonly branch: BranchViewModel;
   readonly depth: number;
   readonly row: number;
   /** Row of the parent branch, or null for the root. */
@@ -14,10 +14,10 @@ export interface BranchTreeRow {
   readonly to: number;
 }
 
-export function layoutBranchTree(branches: readonly BranchFrame[]): readonly BranchTreeRow[] {
+export function layoutBranchTree(branches: readonly BranchViewModel[]): readonly BranchTreeRow[] {
   const end = Math.max(1, ...branches.map((b) => b.tipAt));
   const rows: BranchTreeRow[] = [];
-  const add = (branch: BranchFrame, depth: number, parentRow: number | null): void => {
+  const add = (branch: BranchViewModel, depth: number, parentRow: number | null): void => {
     const row = rows.length;
     rows.push({ branch, depth, row, parentRow, from: branch.forkAt / end, to: branch.tipAt / end });
     const children = branches.filter((b) => b.parent === branch.id);
@@ -43,18 +43,18 @@ export function findRowForNavigationKey(rows: readonly BranchTreeRow[], from: nu
 /** Describes a branch's extent, such as `From event 75 of "First run" to 190: 181.564 to 767.815 ms.` */
 export function describeBranchRange({ branch, parentRow }: BranchTreeRow, rows: readonly BranchTreeRow[]): string {
   const { forkEvent, forkAt, tipEvent, tipAt } = branch;
-  if (parentRow === null) return `From the beginning to ${formatTime(tipAt)} ms: ${plural(tipEvent, 'event')}.`;
+  if (parentRow === null) return `From the beginning to ${formatTime(tipAt)} ms: ${pluralize(tipEvent, 'event')}.`;
   const from = `From event ${formatInteger(forkEvent)} of “${rows[parentRow]!.branch.name}”`;
   return `${from} to ${formatInteger(tipEvent)}: ${formatTime(forkAt)} to ${formatTime(tipAt)} ms.`;
 }
 
 /** Counts the descendants of a branch, which are deleted with it. */
-export function countDescendants(branches: readonly BranchFrame[], id: number): number {
+export function countDescendants(branches: readonly BranchViewModel[], id: number): number {
   return branches.filter((b) => b.parent === id).reduce((sum, b) => sum + 1 + countDescendants(branches, b.id), 0);
 }
 
 /** Returns the default branch to compare with: the current branch, else the parent, else any other branch. */
-export function defaultComparisonBranch(branches: readonly BranchFrame[], id: number): number | null {
+export function defaultComparisonBranch(branches: readonly BranchViewModel[], id: number): number | null {
   const shown = branches.find((b) => b.current);
   if (shown !== undefined && shown.id !== id) return shown.id;
   const parent = branches.find((b) => b.id === id)?.parent ?? null;

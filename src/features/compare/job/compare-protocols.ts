@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { configSchema, validateWithSchema } from '../../../core/trace/schema.ts';
+import { simConfigSchema, validateWithSchema } from '../../../core/trace/schema.ts';
 import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 import { measureComparison } from '../model/compare.ts';
@@ -8,7 +8,7 @@ import { COMPARISON_TOPIC_IDS, MAX_COMPARISON_SEEDS, type ComparisonReport, type
 /** The request is validated because it can come from a URL. */
 const comparisonSchema = v.object({
   topic: v.picklist(COMPARISON_TOPIC_IDS),
-  cluster: configSchema,
+  cluster: simConfigSchema,
   seeds: v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_COMPARISON_SEEDS)),
 });
 

@@ -2,17 +2,23 @@
 import { describe, expect, it } from 'vitest';
 import { drainGenerator } from '../../../core/history/searching.ts';
 import { Timeline } from '../../../core/history/timeline.ts';
-import { openScenario } from '../../../core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import { measureComparison } from './compare.ts';
-import { toComparisonCluster, COMPARED_PROTOCOLS, defaultComparison, type ComparisonReport, type ComparisonTopicId } from './comparison.ts';
+import {
+  toComparisonCluster,
+  COMPARED_PROTOCOLS,
+  defaultProtocolComparison,
+  type ComparisonReport,
+  type ComparisonTopicId,
+} from './comparison.ts';
 import { measureFailover } from './failover.ts';
 import { measureSteadyState } from './steady-state.ts';
 import { MeasurementTrial } from './trial.ts';
 
 function reportOf(topic: ComparisonTopicId, change: Partial<WorldConfig> = {}): ComparisonReport {
   const report = drainGenerator(
-    measureComparison({ topic, seeds: 1, cluster: toComparisonCluster({ ...defaultComparison(topic).cluster, ...change }) }),
+    measureComparison({ topic, seeds: 1, cluster: toComparisonCluster({ ...defaultProtocolComparison(topic).cluster, ...change }) }),
   );
   if (!report.ok) throw new Error(report.error);
   return report.value;
@@ -20,7 +26,7 @@ function reportOf(topic: ComparisonTopicId, change: Partial<WorldConfig> = {}): 
 
 describe.each(COMPARED_PROTOCOLS)('$name', ({ settings }) => {
   it('commits with 2(n − 1) messages, in a round trip to the nearest majority and a sync', () => {
-    const steady = measureSteadyState({ ...defaultComparison('leader').cluster, ...settings, jitterMicros: 0 }, 3, '');
+    const steady = measureSteadyState({ ...defaultProtocolComparison('leader').cluster, ...settings, jitterMicros: 0 }, 3, '');
     expect(steady.messages).toBeCloseTo(4, 0);
     expect(steady.roundTrips).toBeCloseTo(1, 1);
     expect(steady.commitMicros / 1000).toBeCloseTo(86 + 1, 0);
@@ -28,10 +34,10 @@ describe.each(COMPARED_PROTOCOLS)('$name', ({ settings }) => {
   });
 
   it('the scenario of a measured run reproduces that run', () => {
-    const trial = new MeasurementTrial({ ...defaultComparison('leader').cluster, ...settings });
+    const trial = new MeasurementTrial({ ...defaultProtocolComparison('leader').cluster, ...settings });
     trial.apply({ kind: 'crash', node: trial.warmUp() });
     trial.run(5);
-    const opened = openScenario(trial.asRun('A crash').scenario);
+    const opened = loadAndSetUpScenario(trial.asRun('A crash').scenario);
     if (!opened.ok) throw new Error(opened.error);
     const timeline = new Timeline(opened.value.header, opened.value.journal);
     while (timeline.tipEvent < opened.value.startEvent && timeline.forward() !== null);

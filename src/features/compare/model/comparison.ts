@@ -37,7 +37,7 @@ export function toComparisonCluster(run: Partial<WorldConfig>): WorldConfig {
   return { ...cluster, ...suggestLongerTimeouts(cluster) };
 }
 
-export const defaultComparison = (topic: ComparisonTopicId): ProtocolComparison => ({
+export const defaultProtocolComparison = (topic: ComparisonTopicId): ProtocolComparison => ({
   topic,
   cluster: toComparisonCluster(topic === 'leader' ? { nodes: 3, ...settingsForRegions(DEPLOYMENT_PRESETS[0].regions) } : {}),
   seeds: DEFAULT_COMPARISON_SEEDS,

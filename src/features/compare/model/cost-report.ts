@@ -2,7 +2,7 @@
 import { formatDuration, formatWordList } from '../../../base/format.ts';
 import { COMPARED_PROTOCOLS, type ReportCell, type ProtocolComparison, type ComparisonReport } from './comparison.ts';
 import { FAILOVER_CLIENTS, measureFailover, type FailoverMeasurement } from './failover.ts';
-import { BALLOT_ELECTION_NOTE, latencyColumnHeader, describeComparisonCluster, describeSeeds } from './setup-notes.ts';
+import { BLE_FOOTNOTE_TEXT, latencyColumnHeader, describeComparisonCluster, describeSeeds } from './setup-notes.ts';
 import { clientRegionsOf, measureSteadyState, type SteadyStateMeasurement } from './steady-state.ts';
 import { measureEachSeed, meanOf, type MeasurementTask } from './trial.ts';
 
@@ -54,7 +54,7 @@ export function* measureProtocolCosts({ cluster, seeds }: ProtocolComparison): M
     notes: [
       'A new Multi-Paxos leader proposes every open slot again, and fills gaps with no-ops. A new Raft leader sends only what a follower lacks, and begins its term with one no-op.',
       `The first answer also waits for a client to give up on the old leader, which takes ${formatDuration(cluster.clientTimeoutMicros)}.`,
-      `“Round trips” is the commit time divided by the round trip to the nearest majority; it includes the sync. ${BALLOT_ELECTION_NOTE}`,
+      `“Round trips” is the commit time divided by the round trip to the nearest majority; it includes the sync. ${BLE_FOOTNOTE_TEXT}`,
       `${describeComparisonCluster(cluster)} ${describeSeeds(seeds)}`,
     ],
   };

@@ -12,9 +12,9 @@ import {
   roundTripBetween,
 } from '../../../core/sim/regions.ts';
 import { COMPARED_PROTOCOLS, type ReportCell, type ProtocolComparison, type MeasuredRun, type ComparisonReport } from './comparison.ts';
-import { BALLOT_ELECTION_NOTE, latencyColumnHeader, describeComparisonCluster, describeSeeds } from './setup-notes.ts';
+import { BLE_FOOTNOTE_TEXT, latencyColumnHeader, describeComparisonCluster, describeSeeds } from './setup-notes.ts';
 import { clientRegionsOf, measureSteadyState } from './steady-state.ts';
-import { measureEachSeed, meanOf, UnmeasurableError, type MeasurementTask } from './trial.ts';
+import { measureEachSeed, meanOf, MeasurementSetupError, type MeasurementTask } from './trial.ts';
 
 interface LeaderPlacement {
   readonly name: string;
@@ -32,7 +32,7 @@ const isFaster = (a: Micros, b: Micros): boolean => a * (100 + TIE_PERCENT) < b 
 export function* leaderPlacementReport({ cluster, seeds }: ProtocolComparison): MeasurementTask<ComparisonReport> {
   const nodeRegions = hasRegions(cluster) ? initialMembers(cluster.nodes).map((n) => regionOfAddress(cluster, n)) : [];
   const regions = [...new Set(nodeRegions)];
-  if (regions.length < 2) throw new UnmeasurableError('All nodes are in one place. Move a node to another region.');
+  if (regions.length < 2) throw new MeasurementSetupError('All nodes are in one place. Move a node to another region.');
   const distances = regions.map((a) => meanOf(regions, (b) => roundTripBetween(cluster, a, b)));
   const middles = regions.filter((_, i) => distances[i] === Math.min(...distances));
   const measured: LeaderPlacement[][] = [];
@@ -62,7 +62,7 @@ export function* leaderPlacementReport({ cluster, seeds }: ProtocolComparison): 
     })),
     notes: [
       'A commit waits only for the nearest majority. A client also waits for its own round trip to the leader.',
-      `The middle is the region with the shortest round trips to the others. The answer uses the first table; times within ${TIE_PERCENT} % count as equal. ${BALLOT_ELECTION_NOTE}`,
+      `The middle is the region with the shortest round trips to the others. The answer uses the first table; times within ${TIE_PERCENT} % count as equal. ${BLE_FOOTNOTE_TEXT}`,
       `${describeComparisonCluster(cluster)} ${describeSeeds(seeds)}`,
       ...(distinctRegionsOf(cluster).filter(isCloudRegion).length > 1
         ? [`Round trips between cloud regions${except}: ${CLOUD_LATENCY_SOURCE}.`]

@@ -5,9 +5,9 @@ import { ZERO_FAULT_COUNTS } from '../../../core/search/bounds.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { ParameterSweep } from '../../sweep/model/sweep.ts';
 import { defaultSweepValues, SWEEPABLE_FIELDS } from '../../sweep/model/sweep-options.ts';
-import { toComparisonCluster, defaultComparison, COMPARISON_TOPIC_IDS, type ProtocolComparison } from './comparison.ts';
+import { toComparisonCluster, defaultProtocolComparison, COMPARISON_TOPIC_IDS, type ProtocolComparison } from './comparison.ts';
 import { engineMismatchWarning } from '../../sweep/model/measurement-link.ts';
-import { parseSweepFragment, sweepFragment } from '../../sweep/model/sweep-link.ts';
+import { parseSweepUrlHash, formatSweepUrlHash } from '../../sweep/model/sweep-link.ts';
 import { explorationFragment, parseExplorationFragment } from '../../explore/model/exploration-link.ts';
 import { comparisonFragment, parseComparisonFragment } from './comparison-link.ts';
 import { ENGINE_VERSION } from '../../../core/trace/version.ts';
@@ -18,7 +18,7 @@ it('round-trips a comparison', () => {
     seeds: 3,
     cluster: toComparisonCluster({ regions: 'site-a,east-us', roundTrips: 'site-a:east-us:300.5ms' }),
   };
-  for (const request of [custom, ...COMPARISON_TOPIC_IDS.map(defaultComparison)])
+  for (const request of [custom, ...COMPARISON_TOPIC_IDS.map(defaultProtocolComparison)])
     expect(parseComparisonFragment(parseFragment(comparisonFragment(request)))).toEqual(ok(request));
 });
 
@@ -26,7 +26,7 @@ it('round-trips a sweep of any setting', () => {
   const base = { ...DEFAULT_CONFIG, protocol: 'raft', lossPpm: 15_000, switches: ['any-log'] } as const;
   for (const field of SWEEPABLE_FIELDS) {
     const sweep: ParameterSweep = { base, field, values: defaultSweepValues(field, base), warmUpMicros: 0, spanMicros: 1_500_000 };
-    expect(parseSweepFragment(parseFragment(sweepFragment(sweep)))).toEqual(ok(sweep));
+    expect(parseSweepUrlHash(parseFragment(formatSweepUrlHash(sweep)))).toEqual(ok(sweep));
   }
 });
 
@@ -43,8 +43,8 @@ it.each([
   [parseComparisonFragment, 'compare=costs&seeds=1e9', 'expected 1 to 100'],
   [parseComparisonFragment, 'compare=costs&with=regions=moon', 'west-us'],
   [parseComparisonFragment, 'compare=costs&with=window=1', 'chooses itself'],
-  [parseSweepFragment, 'measure=constructor&values=1', 'cannot be varied'],
-  [parseSweepFragment, 'measure=window&values=1&warm-up=1s&span=9999s', 'span=9999s'],
+  [parseSweepUrlHash, 'measure=constructor&values=1', 'cannot be varied'],
+  [parseSweepUrlHash, 'measure=window&values=1&warm-up=1s&span=9999s', 'span=9999s'],
   [parseExplorationFragment, 'explore=crashes:99', 'counts up to 15'],
 ])('rejects a malformed link %#', (read, fragment, expectedError) => {
   expect(read(parseFragment(fragment))).toEqual({ ok: false, error: expect.stringContaining(expectedError) as string });
@@ -55,11 +55,11 @@ it('formats links as released', () => {
   const cluster = toComparisonCluster({ nodes: 3 });
   expect(comparisonFragment({ topic: 'costs', seeds: 20, cluster })).toBe(`compare=costs&seeds=20&with=nodes=3${engine}`);
   const sweep: ParameterSweep = { base: DEFAULT_CONFIG, field: 'window', values: [1, 4], warmUpMicros: 1_000_000, spanMicros: 1_000_000 };
-  expect(sweepFragment(sweep)).toBe(`measure=window&values=1,4&warm-up=1s&span=1s${engine}`);
+  expect(formatSweepUrlHash(sweep)).toBe(`measure=window&values=1,4&warm-up=1s&span=1s${engine}`);
   expect(explorationFragment('abc', 12, { faults: ZERO_FAULT_COUNTS, condition: '' })).toBe(`trace=abc&event=12&explore=none${engine}`);
 });
 
 it('warns about a link from a different engine version', () => {
-  expect(engineMismatchWarning(parseFragment(comparisonFragment(defaultComparison('costs'))))).toBeNull();
+  expect(engineMismatchWarning(parseFragment(comparisonFragment(defaultProtocolComparison('costs'))))).toBeNull();
   expect(engineMismatchWarning(parseFragment('engine=99'))).toContain('engine 99');
 });

@@ -1,5 +1,5 @@
 // Reports which protocols recover in each partial-connectivity scenario, next to the claims of the Omni-Paxos paper.
-import { formatDuration, formatWordList, plural } from '../../../base/format.ts';
+import { formatDuration, formatWordList, pluralize } from '../../../base/format.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { ReportCell, ProtocolComparison, ComparisonReport } from './comparison.ts';
 import { OMNI_PAXOS_CITATION, OMNI_PAXOS_TIMEOUT_MS, OUTAGE_PROTOCOL_VARIANTS, type OmniPaxosPaperResult } from './omni-paxos.ts';
@@ -11,7 +11,7 @@ import {
   type OutageMeasurement,
   type OutageOutcome,
 } from './outage.ts';
-import { BALLOT_ELECTION_NOTE, describeSeeds } from './setup-notes.ts';
+import { BLE_FOOTNOTE_TEXT, describeSeeds } from './setup-notes.ts';
 import { measureEachSeed, meanOf, type MeasurementTask } from './trial.ts';
 
 const OUTCOME_CELLS: Readonly<Record<OutageOutcome, ReportCell>> = {
@@ -21,7 +21,7 @@ const OUTCOME_CELLS: Readonly<Record<OutageOutcome, ReportCell>> = {
 };
 
 /** Always uses the default cluster, because the scenarios determine the number of nodes. */
-export function* outageReport({ seeds }: ProtocolComparison): MeasurementTask<ComparisonReport> {
+export function* partialConnectivityReport({ seeds }: ProtocolComparison): MeasurementTask<ComparisonReport> {
   const rows: ReportCell[][] = [];
   const survivors: string[] = [];
   const differences: string[] = [];
@@ -57,7 +57,7 @@ export function* outageReport({ seeds }: ProtocolComparison): MeasurementTask<Co
       'Quorum loss: five nodes, and only the links of one follower, the hub, still work. Constrained election: the same, but the hub has lost the leader too, and its log is behind. Chain: three nodes, and only the links of the hub work.',
       ...differences,
       `The links stay cut for ${OUTAGE_LENGTH_IN_TIMEOUTS} T, with T = ${formatDuration(DEFAULT_CONFIG.electionTimeoutMicros)}. “Stable” means answers and no new leader in the second half. The paper’s table knows only stable and unavailable, so leaders that keep changing count as agreeing with “unavailable”. “Down” is the longest time without an answer. ${describeSeeds(seeds)} A cell names the worst outcome, and its run is the worst one.`,
-      `${BALLOT_ELECTION_NOTE} Its row has the paper’s claims for Omni-Paxos, but its log replication is that of Multi-Paxos.`,
+      `${BLE_FOOTNOTE_TEXT} Its row has the paper’s claims for Omni-Paxos, but its log replication is that of Multi-Paxos.`,
       OMNI_PAXOS_CITATION,
     ],
   };
@@ -89,5 +89,5 @@ function cellOf(outages: readonly OutageMeasurement[], claim: readonly string[])
 function describeDowntime(outages: readonly OutageMeasurement[]): string {
   const downs = outages.map((o) => o.downTimeouts);
   const leaders = Math.round(meanOf(outages, (o) => o.leaders));
-  return `down ${formatTimeouts(meanOf(downs, Number))}, at most ${formatTimeouts(Math.max(...downs))}, ${plural(leaders, 'new leader')}`;
+  return `down ${formatTimeouts(meanOf(downs, Number))}, at most ${formatTimeouts(Math.max(...downs))}, ${pluralize(leaders, 'new leader')}`;
 }

@@ -1,7 +1,7 @@
 // The three partial-connectivity scenarios of the Omni-Paxos paper. In each, at least one node still reaches a majority.
 import type { NodeId } from '../../../base/units.ts';
 import { initialMembers, type WorldConfig } from '../../../core/sim/config.ts';
-import type { WorldInput } from '../../../core/sim/inputs.ts';
+import type { SimulationInput } from '../../../core/sim/inputs.ts';
 import type { MeasuredRun } from './comparison.ts';
 import { MeasurementTrial } from './trial.ts';
 
@@ -25,11 +25,11 @@ export interface OutageMeasurement {
 
 export const OUTAGE_LENGTH_IN_TIMEOUTS = 60;
 
-const cutBoth = (a: NodeId, b: NodeId): readonly WorldInput[] => [
+const cutBoth = (a: NodeId, b: NodeId): readonly SimulationInput[] => [
   { kind: 'cut', from: a, to: b },
   { kind: 'cut', from: b, to: a },
 ];
-const cutAmong = (nodes: readonly NodeId[]): readonly WorldInput[] =>
+const cutAmong = (nodes: readonly NodeId[]): readonly SimulationInput[] =>
   nodes.flatMap((a, i) => nodes.slice(i + 1).flatMap((b) => cutBoth(a, b)));
 
 export function measureOutage(cluster: WorldConfig, scenario: OutageScenario, title: string): OutageMeasurement {

@@ -3,7 +3,7 @@ import { formatDuration, formatWordList } from '../../../base/format.ts';
 import { initialMembers, type WorldConfig } from '../../../core/sim/config.ts';
 import { hasRegions, regionLabel, regionOfAddress } from '../../../core/sim/regions.ts';
 
-export const BALLOT_ELECTION_NOTE = 'BLE is ballot leader election, the election of Omni-Paxos.';
+export const BLE_FOOTNOTE_TEXT = 'BLE is ballot leader election, the election of Omni-Paxos.';
 
 export const describeSeeds = (seeds: number): string =>
   seeds === 1 ? 'Figures are from seed 1, in virtual time.' : `Figures are means over seeds 1 to ${seeds}, in virtual time.`;

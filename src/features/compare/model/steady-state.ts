@@ -1,7 +1,7 @@
 // Measures the cost of a command under a stable leader, with one client per client region.
 import type { Micros, NodeId, Slot } from '../../../base/units.ts';
 import { initialMembers, type WorldConfig } from '../../../core/sim/config.ts';
-import { RunMeter } from '../../../core/metrics/meter.ts';
+import { RunMetricsCollector } from '../../../core/metrics/meter.ts';
 import { nodeStateReaderOf } from '../../../core/sim/reader.ts';
 import { hasRegions, linkDelay, regionPlacementOf, regionOfAddress } from '../../../core/sim/regions.ts';
 import type { MeasuredRun } from './comparison.ts';
@@ -43,7 +43,7 @@ export function measureSteadyState(cluster: WorldConfig, leader: NodeId, title: 
   const proposedAt = new Map<Slot, Micros>();
   const commits: Micros[] = [];
   const latencies = regions.map((): Micros[] => []);
-  const meter = new RunMeter();
+  const meter = new RunMetricsCollector();
   trial.run(MEASURED_TIMEOUTS, (event) => {
     const r = nodeStateReaderOf(trial.world).common(event);
     const reply = meter.observe(r);

@@ -4,12 +4,12 @@ import { printClusterDirective, printInputDirective } from '../../../core/scenar
 import { printMicros } from '../../../core/scenario/token-reader.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import type { AnyEventRecord } from '../../../core/sim/events.ts';
-import type { WorldInput } from '../../../core/sim/inputs.ts';
+import type { SimulationInput } from '../../../core/sim/inputs.ts';
 import { makeAnyWorld, type AnyWorld } from '../../../core/sim/world.ts';
 import type { MeasuredRun } from './comparison.ts';
 
 /** Thrown when the settings make a measurement impossible. The message is shown to the user. */
-export class UnmeasurableError extends Error {}
+export class MeasurementSetupError extends Error {}
 
 /** A measurement written as a generator that yields after each simulation run. */
 export type MeasurementTask<T> = Generator<void, T>;
@@ -38,13 +38,13 @@ export class MeasurementTrial {
     this.now += span;
     this.lines.push(`run ${printMicros(span)}`);
     while ((world.nextAt() ?? Infinity) <= this.now) {
-      if (world.events > MAX_EVENTS) throw new UnmeasurableError('These settings make too many events. Try fewer heartbeats.');
+      if (world.events > MAX_EVENTS) throw new MeasurementSetupError('These settings make too many events. Try fewer heartbeats.');
       const record = world.step()!;
       onEvent?.(record);
     }
   }
 
-  apply(...inputs: readonly WorldInput[]): void {
+  apply(...inputs: readonly SimulationInput[]): void {
     for (const input of inputs) {
       this.world.apply(input, this.now);
       this.lines.push(printInputDirective(input)!);
@@ -75,8 +75,8 @@ export class MeasurementTrial {
   }
 }
 
-export const noStableLeaderError = (): UnmeasurableError =>
-  new UnmeasurableError('With these settings no leader stays long enough. Try a longer election time-out, or shorter delays.');
+export const noStableLeaderError = (): MeasurementSetupError =>
+  new MeasurementSetupError('With these settings no leader stays long enough. Try a longer election time-out, or shorter delays.');
 
 export function* measureEachSeed<T>(
   config: WorldConfig,

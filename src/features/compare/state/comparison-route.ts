@@ -1,9 +1,9 @@
 import { openDialog } from '../../../ui/state/ui-state.ts';
-import { makeMeasurementRoute } from '../../sweep/state/measurement-links.ts';
+import { makeMeasurementLinkHandler } from '../../sweep/state/measurement-links.ts';
 import { parseComparisonFragment } from '../model/comparison-link.ts';
 import { startComparison } from './protocol-comparison.ts';
 
-export const openComparisonLink = makeMeasurementRoute(parseComparisonFragment, (comparison) => {
+export const openComparisonLink = makeMeasurementLinkHandler(parseComparisonFragment, (comparison) => {
   startComparison(comparison);
   openDialog('compare');
 });

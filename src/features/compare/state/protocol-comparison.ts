@@ -3,7 +3,7 @@ import { create } from 'zustand';
 import { errorResult, ok, type Result } from '../../../base/result.ts';
 import {
   toComparisonCluster,
-  defaultComparison,
+  defaultProtocolComparison,
   type ProtocolComparison,
   type ComparisonReport,
   type ComparisonTopicId,
@@ -11,7 +11,7 @@ import {
 import { comparisonFragment } from '../model/comparison-link.ts';
 import { hasRegions } from '../../../core/sim/regions.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { JobSlot } from '../../../runtime/jobs/job-slot.ts';
+import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 
 export type CompareTab = ComparisonTopicId | 'words';
@@ -31,33 +31,40 @@ interface ComparisonState {
   readonly seenCluster: string;
 }
 
-export const useComparison = create<ComparisonState>()(() => ({ tab: 'leader', topics: {}, measuring: null, runs: 0, seenCluster: '' }));
+export const useProtocolComparison = create<ComparisonState>()(() => ({
+  tab: 'leader',
+  topics: {},
+  measuring: null,
+  runs: 0,
+  seenCluster: '',
+}));
 
-const slot = new JobSlot();
+const slot = new LatestJobController();
 
 /** Returns the leader placement comparison for the open run, if the run has regions. */
 function leaderComparisonForRun(): { readonly comparison: ProtocolComparison | null; readonly text: string } {
   const run = useRunState.getState().frame?.config;
   if (run === undefined || !hasRegions(run)) return { comparison: null, text: '' };
-  const comparison = { ...defaultComparison('leader'), cluster: toComparisonCluster(run) };
+  const comparison = { ...defaultProtocolComparison('leader'), cluster: toComparisonCluster(run) };
   return { comparison, text: comparisonFragment(comparison) };
 }
 
 /** Selects a tab and measures its comparison if needed. The leader tab is measured again when the run's regions have changed. */
 export function showComparisonTab(tab: CompareTab): void {
-  useComparison.setState({ tab });
+  useProtocolComparison.setState({ tab });
   if (tab === 'words') return;
-  const { topics, measuring, seenCluster } = useComparison.getState();
+  const { topics, measuring, seenCluster } = useProtocolComparison.getState();
   const runComparison = leaderComparisonForRun();
   if (tab === 'leader' && runComparison.comparison !== null && runComparison.text !== seenCluster)
     startComparison(runComparison.comparison);
-  else if (topics[tab]?.report?.ok !== true && measuring?.topic !== tab) startComparison(topics[tab]?.comparison ?? defaultComparison(tab));
+  else if (topics[tab]?.report?.ok !== true && measuring?.topic !== tab)
+    startComparison(topics[tab]?.comparison ?? defaultProtocolComparison(tab));
 }
 
 /** Starts a comparison and cancels any comparison in progress. */
 export function startComparison(comparison: ProtocolComparison): void {
   const { topic } = comparison;
-  useComparison.setState(({ topics, seenCluster }) => ({
+  useProtocolComparison.setState(({ topics, seenCluster }) => ({
     tab: topic,
     topics: { ...topics, [topic]: { comparison, report: null } },
     measuring: comparison,
@@ -65,8 +72,8 @@ export function startComparison(comparison: ProtocolComparison): void {
     seenCluster: topic === 'leader' ? leaderComparisonForRun().text : seenCluster,
   }));
   const finish = (report: Result<ComparisonReport>): void =>
-    useComparison.setState(({ topics }) => ({ topics: { ...topics, [topic]: { comparison, report } }, measuring: null }));
-  const onProgress = (runs: number): void => useComparison.setState({ runs });
+    useProtocolComparison.setState(({ topics }) => ({ topics: { ...topics, [topic]: { comparison, report } }, measuring: null }));
+  const onProgress = (runs: number): void => useProtocolComparison.setState({ runs });
   void slot.run(
     async ({ signal }) => finish(ok(await runJob('compareProtocols', comparison, { signal, onProgress }))),
     (error) => finish(errorResult(error)),

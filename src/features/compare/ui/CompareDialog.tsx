@@ -7,7 +7,7 @@ import { reportAsMarkdown } from '../model/markdown.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { downloadText } from '../../../ui/state/run-files.ts';
 import { copyMeasurementLink } from '../../sweep/state/measurement-links.ts';
-import { showComparisonTab, useComparison, type CompareTab } from '../state/protocol-comparison.ts';
+import { showComparisonTab, useProtocolComparison, type CompareTab } from '../state/protocol-comparison.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { openProtocolWhatIf } from '../../what-if/state/side-by-side.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
@@ -29,9 +29,9 @@ const TABS: readonly ChoiceOption<CompareTab>[] = [
 
 /** `first` is the initial tab. Defaults to the tab shown last. */
 export function CompareDialog({ first }: { readonly first?: CompareTab }) {
-  const { tab, topics } = useComparison();
+  const { tab, topics } = useProtocolComparison();
   const isRaft = useRunState((s) => s.frame?.config.protocol === 'raft');
-  useLayoutEffect(() => showComparisonTab(first ?? useComparison.getState().tab), [first]);
+  useLayoutEffect(() => showComparisonTab(first ?? useProtocolComparison.getState().tab), [first]);
   const topicState = tab === 'words' ? undefined : topics[tab];
   return (
     <Dialog
@@ -66,7 +66,7 @@ export function CompareDialog({ first }: { readonly first?: CompareTab }) {
 }
 
 function TopicPanel({ topic }: { readonly topic: ComparisonTopicId }) {
-  const { topics, runs } = useComparison();
+  const { topics, runs } = useProtocolComparison();
   const topicState = topics[topic];
   if (topicState === undefined) return null;
   const { comparison, report } = topicState;

@@ -1,5 +1,5 @@
 // Form for a comparison's cluster and seed count. Every change starts a new measurement.
-import { toComparisonCluster, MAX_COMPARISON_SEEDS, defaultComparison, type ProtocolComparison } from '../model/comparison.ts';
+import { toComparisonCluster, MAX_COMPARISON_SEEDS, defaultProtocolComparison, type ProtocolComparison } from '../model/comparison.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import { settingsForRegions } from '../../../core/sim/deployments.ts';
 import { hasRegions, regionPlacementOf } from '../../../core/sim/regions.ts';
@@ -45,7 +45,7 @@ export function CompareForm({ comparison }: { readonly comparison: ProtocolCompa
           Use the cluster of this run
         </Button>
       )}
-      <Button onClick={() => startComparison(defaultComparison(topic))}>Reset</Button>
+      <Button onClick={() => startComparison(defaultProtocolComparison(topic))}>Reset</Button>
     </div>
   );
 }

@@ -1,9 +1,9 @@
 // Compares the rules of Multi-Paxos and Raft, with measurements if the current run uses Multi-Paxos. On narrow pages CSS displays the rows
 // as cards; explicit ARIA roles preserve the table semantics.
 import { formatTime } from '../../../base/units.ts';
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { measureProtocolDifferences, type DifferenceMeasurement } from './topic-measurements.ts';
+import { measureProtocolDifferences, type ProtocolDifferenceMetric } from './topic-measurements.ts';
 import { PROTOCOL_DIFFERENCES, type ProtocolDifference } from './comparison-topics.ts';
 import './raft.css';
 
@@ -15,7 +15,7 @@ export function RuleComparisonTable() {
       <h3>Rules that differ</h3>
       {paxos !== null && (
         <p className="raft-when">
-          The figures are from this run, up to the moment shown: {formatTime(paxos.at)} ms, {plural(paxos.event, 'event')}.
+          The figures are from this run, up to the moment shown: {formatTime(paxos.at)} ms, {pluralize(paxos.event, 'event')}.
         </p>
       )}
       <Table measured={paxos === null ? null : measureProtocolDifferences(paxos)} />
@@ -49,7 +49,7 @@ function Table({ measured }: { readonly measured: ReturnType<typeof measureProto
   );
 }
 
-function Row({ topic, measured }: { readonly topic: ProtocolDifference; readonly measured: DifferenceMeasurement | undefined }) {
+function Row({ topic, measured }: { readonly topic: ProtocolDifference; readonly measured: ProtocolDifferenceMetric | undefined }) {
   return (
     <tr role="row" data-topic={topic.name}>
       <th scope="row" role="rowheader">

@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { updateRunCounters, makeRunCounters } from '../../../core/metrics/counters.ts';
 import { computeRecentMetrics } from '../../../core/metrics/recent-metrics.ts';
 import { LESSONS } from '../../lessons/model/index.ts';
-import { runLessonToStop } from '../../lessons/model/testing.ts';
+import { simulateToLessonStop } from '../../lessons/model/testing.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import type { World } from '../../../core/sim/world.ts';
-import { projectFrame } from '../../../core/view/project-frame.ts';
+import { buildViewFrame } from '../../../core/view/project-frame.ts';
 import { measureProtocolDifferences } from './topic-measurements.ts';
 import { PROTOCOL_DIFFERENCES } from './comparison-topics.ts';
 import { PAXOS_STATE_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
@@ -19,7 +19,7 @@ function measured(world: World<MultiPaxos>, records: readonly EventRecord<MultiP
   for (const r of records) updateRunCounters(counters, PAXOS_STATE_READER.common(r));
   const { answers, before: _before, ...counted } = counters;
   return measureProtocolDifferences(
-    projectFrame(world, { firstSlot: null, slots: 8 }, null, '', {
+    buildViewFrame(world, { firstSlot: null, slots: 8 }, null, '', {
       counters: { ...counted, recent: computeRecentMetrics({ answers }, world.now) },
     }),
   );
@@ -27,7 +27,7 @@ function measured(world: World<MultiPaxos>, records: readonly EventRecord<MultiP
 
 const atEnd = (id: string, stop = -1) => {
   const lesson = LESSONS.find((l) => l.id === id)!;
-  const { world, records } = runLessonToStop(lesson, stop < 0 ? lesson.stops.length - 1 : stop);
+  const { world, records } = simulateToLessonStop(lesson, stop < 0 ? lesson.stops.length - 1 : stop);
   return measured(world, records);
 };
 

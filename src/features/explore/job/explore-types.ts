@@ -2,7 +2,7 @@
 import type { EventNumber, Micros, Slot } from '../../../base/units.ts';
 import type { ExplorationBounds } from '../../../core/search/bounds.ts';
 import type { ProtocolName } from '../../../protocols/catalog.ts';
-import type { JournalEntry } from '../../../core/sim/inputs.ts';
+import type { InputJournalEntry } from '../../../core/sim/inputs.ts';
 
 export interface ExplorationRequest {
   /** The run as trace text. `branch` and `event` select the starting state. */
@@ -24,7 +24,7 @@ export interface ExploredPath {
   /** A description of each action. */
   readonly steps: readonly string[];
   /** Simulator inputs that reproduce this outcome on a branch forked from the model checker's starting state. */
-  readonly journal: readonly JournalEntry[];
+  readonly journal: readonly InputJournalEntry[];
   readonly events: EventNumber;
   readonly at: Micros;
 }

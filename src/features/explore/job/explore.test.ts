@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest';
 import { ZERO_FAULT_COUNTS } from '../../../core/search/bounds.ts';
-import { openScenario } from '../../../core/scenario/open-scenario.ts';
-import { titleOnlyAnnotations } from '../../../core/history/run-annotations.ts';
+import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
+import { makeRunAnnotations } from '../../../core/history/run-annotations.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
-import { RejectedError } from '../../../runtime/host/rejected-error.ts';
+import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
 import type { ExplorationReport, ExplorationRequest } from './explore-types.ts';
-import { exploreRun } from './explore.ts';
+import { runModelCheckerJob } from './explore.ts';
 
-const opened = openScenario('cluster 3 clients=0\ntimeout n1\nrun until leader n1\ncommand x=1 to n1');
+const opened = loadAndSetUpScenario('cluster 3 clients=0\ntimeout n1\nrun until leader n1\ncommand x=1 to n1');
 if (!opened.ok) throw new Error(opened.error);
 const { header, journal, startEvent: event } = opened.value;
 const branches = [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip: event }];
 const trace = writeTrace(
-  { ...titleOnlyAnnotations('One command'), header, branches, journal: new Map([[0, journal]]), current: 0 },
+  { ...makeRunAnnotations('One command'), header, branches, journal: new Map([[0, journal]]), current: 0 },
   new Map(),
 );
 const request = {
@@ -25,7 +25,7 @@ const request = {
 } as const;
 
 const runExploration = (input: ExplorationRequest, stopAtFirstReport = false): Promise<ExplorationReport> =>
-  exploreRun(input, makeTestJobContext(() => stopAtFirstReport).context);
+  runModelCheckerJob(input, makeTestJobContext(() => stopAtFirstReport).context);
 
 it('reports which entries can still be chosen, with a history for each', async () => {
   expect(await runExploration(request)).toMatchObject({
@@ -42,7 +42,7 @@ it('returns partial results when stopped', async () => {
 });
 
 it('rejects an invalid condition, bound or trace', async () => {
-  await expect(runExploration({ ...request, condition: 'leader of all' })).rejects.toThrow(RejectedError);
+  await expect(runExploration({ ...request, condition: 'leader of all' })).rejects.toThrow(UserFacingError);
   await expect(runExploration({ ...request, bounds: { ...request.bounds, crashes: 99 } })).rejects.toThrow('expected 0 to 15');
-  await expect(runExploration({ ...request, trace: 'nothing' })).rejects.toThrow(RejectedError);
+  await expect(runExploration({ ...request, trace: 'nothing' })).rejects.toThrow(UserFacingError);
 });

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { EXPLORER_FAULTS } from '../../../core/search/bounds.ts';
+import { MODEL_CHECKER_FAULTS } from '../../../core/search/bounds.ts';
 import type { ExplorationResult, ExplorerFinding } from '../model/explore.ts';
 import { prepareExploration } from '../model/start-exploration.ts';
 import { describeExplorerAction } from '../model/describe-action.ts';
-import { toLinearRun } from '../../../core/trace/exports/replay-events.ts';
+import { toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { validateWithSchema } from '../../../core/trace/schema.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
 import type { ExplorationReport, ExplorationRequest, ExploredPath } from './explore-types.ts';
@@ -16,14 +16,14 @@ const requestSchema = v.object({
   trace: v.pipe(v.string(), v.maxLength(100_000_000)),
   branch: count,
   event: count,
-  bounds: v.object({ ...v.entriesFromList(EXPLORER_FAULTS, count), slots: v.nullable(count), states: count }),
+  bounds: v.object({ ...v.entriesFromList(MODEL_CHECKER_FAULTS, count), slots: v.nullable(count), states: count }),
   condition: v.nullable(v.pipe(v.string(), v.maxLength(2_000))),
 });
 
 /** Explores the states reachable from a point in the run. If stopped, returns the results found so far. */
-export async function exploreRun(request: ExplorationRequest, context: JobContext<ExplorationReport>): Promise<ExplorationReport> {
+export async function runModelCheckerJob(request: ExplorationRequest, context: JobContext<ExplorationReport>): Promise<ExplorationReport> {
   const { trace, branch, ...start } = unwrapOrReject(validateWithSchema(requestSchema, 'The exploration', request));
-  const { header, journal } = toLinearRun(unwrapOrReject(readTrace(trace)).run, branch);
+  const { header, journal } = toFlattenedRun(unwrapOrReject(readTrace(trace)).run, branch);
   const prepared = await context.drive(prepareExploration({ header, journal, ...start }));
   const { work, protocol, firstSlot, bounds, condition } = unwrapOrReject(prepared);
   const toFrame = ({ states, tried, unconfirmed, shown }: ExplorationResult, end: ExplorationReport['end']): ExplorationReport => {

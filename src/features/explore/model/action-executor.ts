@@ -2,26 +2,26 @@
 // messages and the events for the checks. Time does not advance, so the result depends only on the state and the action.
 import { assert } from '../../../base/assert.ts';
 import type { EventNumber, Micros } from '../../../base/units.ts';
-import { EventQueue, EVENT_RANK } from '../../../core/sim/event-queue.ts';
+import { EventQueue, EVENT_TIE_BREAK_ORDER } from '../../../core/sim/event-queue.ts';
 import { cloneSession, type SimClientSession } from '../../../core/sim/clients.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
-import type { AnyEventRecord, AnyFlight } from '../../../core/sim/events.ts';
+import type { AnyEventRecord, AnyInFlightMessage } from '../../../core/sim/events.ts';
 import { cloneSimNode, type AnySimNode } from '../../../core/sim/sim-node.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 import type { ExplorerClientAction, ExplorerMessage, ExplorerNodeAction } from './actions.ts';
-import { explorerAdapterFor } from '../../../core/search/protocol-adapter.ts';
+import { modelCheckerAdapterFor } from '../../../core/search/protocol-adapter.ts';
 
 /** An event, and the acting node's state right after it. `after` is null for a client event. */
-export interface ObservedEvent {
+export interface EventWithNodeState {
   readonly record: AnyEventRecord;
   readonly after: AnySimNode | null;
 }
 
-export interface ActionOutcome<T> {
+export interface ExplorerActionResult<T> {
   readonly after: T;
   readonly sent: readonly ExplorerMessage[];
-  readonly seen: readonly ObservedEvent[];
+  readonly seen: readonly EventWithNodeState[];
 }
 
 /** Disables timing costs and randomness, because the explorer decides when things happen. */
@@ -41,7 +41,7 @@ const TIMELESS_CONFIG: Partial<WorldConfig> = {
 };
 
 /** Mutable; do not share an instance between explorations. */
-export class ActionExecutor {
+export class ExplorerActionExecutor {
   readonly world: AnyWorld;
   private readonly event: EventNumber;
   private readonly start: Micros;
@@ -56,37 +56,41 @@ export class ActionExecutor {
     this.step = halfLeaseMicros(start.header.config);
   }
 
-  onNode(before: AnySimNode, action: ExplorerNodeAction, waits: number): ActionOutcome<AnySimNode> {
+  onNode(before: AnySimNode, action: ExplorerNodeAction, waits: number): ExplorerActionResult<AnySimNode> {
     const { world } = this;
     const n = cloneSimNode(world.rules, before);
-    explorerAdapterFor(world).age?.(n.node, action.kind === 'timer' ? action.timer : null);
+    modelCheckerAdapterFor(world).age?.(n.node, action.kind === 'timer' ? action.timer : null);
     this.begin(waits);
     world.nodes = world.nodes.map((other) => (other.id === n.id ? n : other));
-    const seen: ObservedEvent[] = [];
+    const seen: EventWithNodeState[] = [];
     const recordEvent = (record: AnyEventRecord | null): void => {
       assert(record !== null, 'an act is an event', { act: action.kind });
       seen.push({ record, after: clearNodeTiming(cloneSimNode(world.rules, n)) });
       world.events = this.event;
     };
     if (action.kind === 'deliver') this.arrive(action.letter);
-    else if (action.kind === 'sync') n.syncTag = this.schedule(EVENT_RANK.sync, { kind: 'sync', node: n.id });
+    else if (action.kind === 'sync') n.syncTag = this.schedule(EVENT_TIE_BREAK_ORDER.sync, { kind: 'sync', node: n.id });
     else if (action.kind === 'timer') this.fire(n, action.timer);
     else recordEvent(world.apply(action, world.now));
     if (seen.length === 0) recordEvent(world.step());
     // Messages that a node sent to itself and that waited for the disk sync are delivered before any other event.
     while (hasPendingSelfMessage(world)) recordEvent(world.step());
-    explorerAdapterFor(world).age?.(n.node, null); // Normalize so that equivalent states compare equal.
+    modelCheckerAdapterFor(world).age?.(n.node, null); // Normalize so that equivalent states compare equal.
     return { after: clearNodeTiming(n), sent: sentMessages(seen), seen };
   }
 
-  onClients(before: readonly SimClientSession[], action: ExplorerClientAction, waits: number): ActionOutcome<readonly SimClientSession[]> {
+  onClients(
+    before: readonly SimClientSession[],
+    action: ExplorerClientAction,
+    waits: number,
+  ): ExplorerActionResult<readonly SimClientSession[]> {
     const { world } = this;
     this.begin(waits);
     world.sessions = before.map(cloneSession);
     const record = this.applyClientAction(action);
     assert(record !== null, 'an act is an event', { act: action.kind });
     const seen = [{ record, after: null }];
-    return { after: world.sessions.map(clearSessionTiming), sent: sentMessages(seen), seen };
+    return { after: world.sessions.map(clearClientSessionTiming), sent: sentMessages(seen), seen };
   }
 
   private applyClientAction(action: ExplorerClientAction): AnyEventRecord | null {
@@ -95,7 +99,11 @@ export class ActionExecutor {
       return world.apply({ kind: 'command', operation: makeExplorerCommand(action.nth), to: action.to }, world.now);
     if (action.kind === 'deliver') this.arrive(action.letter);
     else
-      world.session(action.session)!.timer = this.schedule(EVENT_RANK.other, { kind: 'client', session: action.session, what: 'timeout' });
+      world.session(action.session)!.timer = this.schedule(EVENT_TIE_BREAK_ORDER.other, {
+        kind: 'client',
+        session: action.session,
+        what: 'timeout',
+      });
     return world.step();
   }
 
@@ -112,13 +120,23 @@ export class ActionExecutor {
 
   private arrive({ from, to, message }: ExplorerMessage): void {
     const { now, events } = this.world;
-    const flight: AnyFlight = { id: 0, from, to, message, sentAt: now, endsAt: now, arrivesAt: now, fate: 'arrive', sentBy: events };
-    this.schedule(EVENT_RANK.other, { kind: 'deliver', flight });
+    const flight: AnyInFlightMessage = {
+      id: 0,
+      from,
+      to,
+      message,
+      sentAt: now,
+      endsAt: now,
+      arrivesAt: now,
+      fate: 'arrive',
+      sentBy: events,
+    };
+    this.schedule(EVENT_TIE_BREAK_ORDER.other, { kind: 'deliver', flight });
   }
 
   private fire(n: AnySimNode, timer: AnyProtocol['timer']): void {
     const { now, events } = this.world;
-    const tag = this.schedule(EVENT_RANK.other, { kind: 'timer', node: n.id, timer });
+    const tag = this.schedule(EVENT_TIE_BREAK_ORDER.other, { kind: 'timer', node: n.id, timer });
     n.timers.set(timer, { setAt: now, dueAt: now, cause: events, tag, queuedAt: now });
   }
 }
@@ -135,7 +153,7 @@ export const makeExplorerCommand = (nth: number) => ({ op: 'put', key: 'x', valu
 /** Half of the longest lease duration, or 1 µs if leases are disabled. */
 export const halfLeaseMicros = (c: WorldConfig): Micros => Math.max(1, Math.ceil(Math.max(c.leaseMicros, c.followerLeaseMicros) / 2));
 
-const sentMessages = (seen: readonly ObservedEvent[]): ExplorerMessage[] =>
+const sentMessages = (seen: readonly EventWithNodeState[]): ExplorerMessage[] =>
   seen.flatMap(({ record }) =>
     record.sent.filter((f) => f.from !== f.to && f.fate === 'arrive').map(({ from, to, message }) => ({ from, to, message })),
   );
@@ -154,7 +172,7 @@ export function clearNodeTiming(n: AnySimNode): AnySimNode {
   return n;
 }
 
-export const clearSessionTiming = (s: SimClientSession): SimClientSession => ({
+export const clearClientSessionTiming = (s: SimClientSession): SimClientSession => ({
   ...s,
   since: 0,
   timer: -1,

@@ -1,7 +1,7 @@
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { formatAddress } from '../../../base/units.ts';
 import { formatOperation } from '../../../protocols/common/entry.ts';
-import { formatMessageName } from '../../../core/narration/describe-message.ts';
+import { formatMessageWithSender } from '../../../core/narration/describe-message.ts';
 import type { ExplorerAction } from './actions.ts';
 import { makeExplorerCommand } from './action-executor.ts';
 
@@ -9,7 +9,7 @@ export function describeExplorerAction(action: ExplorerAction): string {
   switch (action.kind) {
     case 'deliver': {
       const { from, to, message } = action.letter;
-      return `${formatMessageName(message, from)} reaches ${formatAddress(to)}${action.again ? ', and a copy of it is still under way' : ''}.`;
+      return `${formatMessageWithSender(message, from)} reaches ${formatAddress(to)}${action.again ? ', and a copy of it is still under way' : ''}.`;
     }
     case 'sync':
       return `What n${action.node} wrote is synced.`;
@@ -20,7 +20,7 @@ export function describeExplorerAction(action: ExplorerAction): string {
     case 'crash':
       return action.keeps === 0
         ? `n${action.node} crashes, without what was not synced.`
-        : `n${action.node} crashes, and ${plural(action.keeps, 'record')} more than were synced are on its disk.`;
+        : `n${action.node} crashes, and ${pluralize(action.keeps, 'record')} more than were synced are on its disk.`;
     case 'restart':
       return `n${action.node} comes back.`;
     case 'command':

@@ -1,21 +1,21 @@
 // Example: `#trace=…&event=12&explore=candidacies:1,crashes:1&condition=leader+n3`.
 import type { FragmentParams } from '../../../base/url-fragment.ts';
 import { ok, type Result } from '../../../base/result.ts';
-import { EXPLORER_FAULTS, MAX_FAULT_COUNT, ZERO_FAULT_COUNTS, type ExplorerFault } from '../../../core/search/bounds.ts';
-import { formatMeasurementFragment, invalidLinkParam } from '../../sweep/model/measurement-link.ts';
+import { MODEL_CHECKER_FAULTS, MAX_FAULT_COUNT, ZERO_FAULT_COUNTS, type ModelCheckerFault } from '../../../core/search/bounds.ts';
+import { formatMeasurementUrlHash, invalidUrlParamError } from '../../sweep/model/measurement-link.ts';
 
 export interface ExplorationOptions {
-  readonly faults: Readonly<Record<ExplorerFault, number>>;
+  readonly faults: Readonly<Record<ModelCheckerFault, number>>;
   /** The condition to search for, or ''. */
   readonly condition: string;
 }
 
 /** `trace` is the packed run, and `event` is the point at which the exploration starts. */
 export const explorationFragment = (trace: string, event: number, { faults, condition }: ExplorationOptions): string =>
-  formatMeasurementFragment({
+  formatMeasurementUrlHash({
     trace,
     event,
-    explore: EXPLORER_FAULTS.flatMap((f) => (faults[f] === 0 ? [] : [`${f}:${faults[f]}`])).join() || 'none',
+    explore: MODEL_CHECKER_FAULTS.flatMap((f) => (faults[f] === 0 ? [] : [`${f}:${faults[f]}`])).join() || 'none',
     condition: condition || null,
   });
 
@@ -24,9 +24,9 @@ export function parseExplorationFragment(params: FragmentParams): Result<Explora
   const faults = { ...ZERO_FAULT_COUNTS };
   for (const word of text === 'none' ? [] : text.split(',')) {
     const [, name, times] = /^(\w+):(\d+)$/.exec(word) ?? [];
-    const fault = EXPLORER_FAULTS.find((f) => f === name);
+    const fault = MODEL_CHECKER_FAULTS.find((f) => f === name);
     if (fault === undefined || Number(times) > MAX_FAULT_COUNT)
-      return invalidLinkParam(params, 'explore', `none, or counts up to ${MAX_FAULT_COUNT}, as candidacies:1,crashes:2`);
+      return invalidUrlParamError(params, 'explore', `none, or counts up to ${MAX_FAULT_COUNT}, as candidacies:1,crashes:2`);
     faults[fault] = Number(times);
   }
   return ok({ faults, condition: params.get('condition') ?? '' });

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { PAXOS_RULE_SWITCH_NAMES } from '../../../protocols/paxos/algorithm/switches.ts';
 import { Moment } from '../../../core/history/moment.ts';
-import { openScenario } from '../../../core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { exploreStates, type ExplorationResult } from './explore.ts';
 import { ZERO_FAULT_COUNTS } from '../../../core/search/bounds.ts';
 import { DISABLED_RULE_TEST_CASES, DUELING_CANDIDATES_SCENARIO, exploreScenario } from './testing.ts';
@@ -37,7 +37,7 @@ command x=2 to n1`;
   });
 
   it("replaying a finding's journal reproduces the finding", () => {
-    const opened = openScenario(DUELING_CANDIDATES_SCENARIO);
+    const opened = loadAndSetUpScenario(DUELING_CANDIDATES_SCENARIO);
     if (!opened.ok) throw new Error(opened.error);
     const { header, journal, startEvent } = opened.value;
     for (const { what, replayed } of exploreScenario(DUELING_CANDIDATES_SCENARIO, { states: 5_000 }).shown) {
@@ -60,7 +60,7 @@ command x=2 to n1`;
       { candidacies: 1 },
     ],
   ])('gives the same result without reductions: %s', { tags: ['soak'] }, (_, scenario, bounds) => {
-    const opened = openScenario(scenario);
+    const opened = loadAndSetUpScenario(scenario);
     if (!opened.ok) throw new Error(opened.error);
     const { header, journal, startEvent } = opened.value;
     const moment = Moment.first(header);

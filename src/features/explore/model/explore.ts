@@ -7,10 +7,10 @@ import type { AnyWorld } from '../../../core/sim/world.ts';
 import type { ExplorerAction } from './actions.ts';
 import { packedFaultIncrement, unpackFaultCount, type ExplorationBounds } from '../../../core/search/bounds.ts';
 import type { ReachabilityQuery } from './reachability-query.ts';
-import { replayFinding, type ConfirmedReplay } from './replay.ts';
+import { reproduceExplorerFinding, type ReproducedFinding } from './replay.ts';
 import { hasPendingSelfMessage } from './action-executor.ts';
 import { ExplorerStateSpace, waitActionCount } from './state-space.ts';
-import { StateTable } from './state-table.ts';
+import { IntTupleHashSet } from './state-table.ts';
 
 /** A reachable outcome, and a shortest sequence of actions that leads to it. */
 export interface ExplorerFinding {
@@ -20,7 +20,7 @@ export interface ExplorerFinding {
     | { readonly kind: 'condition' };
   readonly acts: readonly ExplorerAction[];
   /** The result of replaying this finding's actions in the simulator, as a continuation of the run. */
-  readonly replayed: ConfirmedReplay;
+  readonly replayed: ReproducedFinding;
 }
 
 export interface ExplorationResult {
@@ -82,7 +82,7 @@ function prepareStart(world: AnyWorld, checks: InvariantChecks): readonly [AnyWo
 class Explorer {
   end: ExplorationResult['end'] = 'every';
   private readonly space: ExplorerStateSpace;
-  private readonly table: StateTable;
+  private readonly table: IntTupleHashSet;
   private readonly bounds: ExplorationBounds;
   private readonly question: ReachabilityQuery | null;
   private readonly reductions: StateSpaceReductions;
@@ -121,7 +121,7 @@ class Explorer {
     this.row = this.space.start(first, startChecks);
     this.before = new Int32Array(this.space.width);
     this.after = new Int32Array(this.space.width);
-    this.table = new StateTable(this.space.width);
+    this.table = new IntTupleHashSet(this.space.width);
     this.table.add(this.row);
     for (const [slot, entry] of this.space.checkStates.at(this.row[this.space.size + 2]!).chosen) this.known.add(`${slot} ${entry}`);
     this.evaluateQuery(-1, this.row, -1);
@@ -263,7 +263,7 @@ class Explorer {
     if (attempts > MAX_REPLAYS) return true;
     this.replays.set(key, attempts);
     const actions = this.pathTo(label);
-    const replayed = replayFinding(this.start.world, this.start.checks, outcome, actions, this.question?.condition ?? null);
+    const replayed = reproduceExplorerFinding(this.start.world, this.start.checks, outcome, actions, this.question?.condition ?? null);
     if (replayed === null) return false;
     this.known.add(key);
     this.shown.push({ what: outcome, acts: actions, replayed });

@@ -1,7 +1,7 @@
-import { StateTable } from './state-table.ts';
+import { IntTupleHashSet } from './state-table.ts';
 
 /** Assigns integer IDs to values so that equal values share an ID. Mutable; do not share. */
-export class Interner<T> {
+export class ValueInterner<T> {
   private readonly numbers = new Map<string, number>();
   private readonly values: T[] = [];
 
@@ -23,8 +23,8 @@ export class Interner<T> {
 }
 
 /** Memoizes a function of up to four integers. Mutable; do not share. */
-export class IntegerMemo {
-  private readonly keys = new StateTable(4);
+export class MemoizedIntFunction {
+  private readonly keys = new IntTupleHashSet(4);
   private readonly results: number[] = [];
   private readonly key = new Int32Array(4);
   private readonly compute: (a: number, b: number, c: number, d: number) => number;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Moment } from '../../../core/history/moment.ts';
 import type { RaftRuleSwitch } from '../../../protocols/raft/algorithm/settings.ts';
-import { openScenario } from '../../../core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { ZERO_FAULT_COUNTS, type ExplorationBounds } from '../../../core/search/bounds.ts';
 import { exploreStates, type ExplorationResult } from './explore.ts';
 import { exploreScenario } from './testing.ts';
@@ -15,7 +15,7 @@ const summarizeFindings = ({ shown }: ExplorationResult): string[] =>
   shown.map(({ what, acts }) => `${what.kind === 'chosen' ? `${what.slot} ${what.entry}` : what.kind} after ${acts.length}`).sort();
 
 function momentOf(scenario: string): Moment {
-  const opened = openScenario(scenario);
+  const opened = loadAndSetUpScenario(scenario);
   if (!opened.ok) throw new Error(opened.error);
   const moment = Moment.first(opened.value.header);
   while (moment.event < opened.value.startEvent) moment.step(opened.value.journal);
@@ -116,7 +116,7 @@ describe('Raft with a rule disabled', () => {
     const scenario = raftScenario(`${cluster} break=${name}`, lines);
     const { acts, replayed } = exploreScenario(scenario, bounds).shown.find((s) => s.what.kind === 'violation')!;
     const moment = momentOf(scenario);
-    const opened = openScenario(scenario);
+    const opened = loadAndSetUpScenario(scenario);
     const journal = [...(opened.ok ? opened.value.journal : []), ...replayed.journal];
     for (let remaining = replayed.events - moment.event; remaining > 0; remaining--) moment.step(journal);
     expect([moment.violation?.invariant, acts.length]).toEqual([check, steps]);

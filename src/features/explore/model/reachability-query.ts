@@ -1,5 +1,5 @@
-import { conditionHolds, type Condition } from '../../../core/scenario/condition.ts';
-import type { AnyFlight } from '../../../core/sim/events.ts';
+import { conditionHolds, type ScenarioCondition } from '../../../core/scenario/condition.ts';
+import type { AnyInFlightMessage } from '../../../core/sim/events.ts';
 import { EventQueue } from '../../../core/sim/event-queue.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 import type { ExplorerStateSpace } from './state-space.ts';
@@ -10,9 +10,9 @@ export class ReachabilityQuery {
   /** If the condition refers to events, their order matters. If it refers to in-flight messages, no message may be pruned. */
   readonly aboutEvents: boolean;
   readonly aboutMessages: boolean;
-  readonly condition: Condition;
+  readonly condition: ScenarioCondition;
 
-  constructor(condition: Condition) {
+  constructor(condition: ScenarioCondition) {
     this.condition = condition;
     this.aboutEvents = mentions(condition, 'moment');
     this.aboutMessages = mentions(condition, 'in-flight');
@@ -36,12 +36,12 @@ export class ReachabilityQuery {
     space.inFlightSets.at(messageSetId).forEach((messageId, i) => {
       const { now, events } = world;
       const times = { sentAt: now, endsAt: now, arrivesAt: now, sentBy: events };
-      const flight: AnyFlight = { id: i + 1, ...space.messages.at(messageId), ...times, fate: 'arrive', waits: true };
+      const flight: AnyInFlightMessage = { id: i + 1, ...space.messages.at(messageId), ...times, fate: 'arrive', waits: true };
       world.agenda.hold(flight);
     });
   }
 }
 
-function mentions(c: Condition, kind: Condition['kind']): boolean {
+function mentions(c: ScenarioCondition, kind: ScenarioCondition['kind']): boolean {
   return c.kind === kind || ((c.kind === 'all' || c.kind === 'any') && c.of.some((part) => mentions(part, kind)));
 }

@@ -2,11 +2,11 @@
 // A finding is reported only if the replay reproduces it.
 import type { EventNumber, Micros, NodeId } from '../../../base/units.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
-import { conditionHolds, type Condition } from '../../../core/scenario/condition.ts';
+import { conditionHolds, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import type { InvariantChecks } from '../../../core/checks/invariant-checks.ts';
-import { explorerAdapterFor } from '../../../core/search/protocol-adapter.ts';
-import type { AnyEventRecord, AnyFlight, Violation } from '../../../core/sim/events.ts';
-import type { WorldInput, JournalEntry } from '../../../core/sim/inputs.ts';
+import { modelCheckerAdapterFor } from '../../../core/search/protocol-adapter.ts';
+import type { AnyEventRecord, AnyInFlightMessage, Violation } from '../../../core/sim/events.ts';
+import type { SimulationInput, InputJournalEntry } from '../../../core/sim/inputs.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import type { ExplorerAction, ExplorerMessage } from './actions.ts';
 import { toCanonicalString } from './canonical.ts';
@@ -15,9 +15,9 @@ import { halfLeaseMicros, hasPendingSelfMessage, makeExplorerCommand } from './a
 
 type Outcome = ExplorerFinding['what'];
 
-export interface ConfirmedReplay {
+export interface ReproducedFinding {
   /** The inputs to apply from the starting state onward. */
-  readonly journal: readonly JournalEntry[];
+  readonly journal: readonly InputJournalEntry[];
   /** The run's event count after the replay, and the time of the last event. */
   readonly events: EventNumber;
   readonly at: Micros;
@@ -47,13 +47,13 @@ const PACES: readonly ReplayPace[] = [
  * Returns null if the simulator does not reproduce the outcome. `world` and `checks` are the starting state and are not modified.
  * `condition` is the queried condition, if any.
  */
-export function replayFinding(
+export function reproduceExplorerFinding(
   world: AnyWorld,
   checks: InvariantChecks,
   outcome: Outcome,
   actions: readonly ExplorerAction[],
-  condition: Condition | null,
-): ConfirmedReplay | null {
+  condition: ScenarioCondition | null,
+): ReproducedFinding | null {
   for (const pace of PACES) {
     const player = new PathReplayer(world.clone(), checks.clone(), actions, pace);
     if (player.play() && player.reproduces(outcome, condition)) return player.replayed(outcome);
@@ -78,9 +78,9 @@ class PathReplayer {
   private readonly acts: readonly ExplorerAction[];
   private readonly pace: ReplayPace;
   /** Heartbeats and replies waiting to be delivered. A leader that gets no replies steps down (rule E6). */
-  private pendingHeartbeats: AnyFlight[] = [];
+  private pendingHeartbeats: AnyInFlightMessage[] = [];
   private readonly alive = new Set<number>();
-  private readonly journal: JournalEntry[] = [];
+  private readonly journal: InputJournalEntry[] = [];
   private readonly wasByHand: boolean;
   private violation: Violation | null = null;
   private last: AnyEventRecord | null = null;
@@ -109,14 +109,14 @@ class PathReplayer {
     return true;
   }
 
-  reproduces(outcome: Outcome, condition: Condition | null): boolean {
+  reproduces(outcome: Outcome, condition: ScenarioCondition | null): boolean {
     if (outcome.kind === 'violation') return this.violation?.invariant === outcome.violation.invariant;
     if (outcome.kind === 'condition') return condition !== null && conditionHolds(condition, this.last, this.world, this.violation);
     const choice = this.checks.chosen(outcome.slot);
     return choice !== undefined && formatEntry(choice.entry) === outcome.entry;
   }
 
-  replayed(outcome: Outcome): ConfirmedReplay {
+  replayed(outcome: Outcome): ReproducedFinding {
     // Resume paused nodes and automatic message delivery so that the run can continue.
     if (outcome.kind !== 'violation') for (const n of this.world.nodes) this.wake(n.id);
     if (outcome.kind !== 'violation' && !this.wasByHand) this.input({ kind: 'set', field: 'byHand', value: false });
@@ -150,7 +150,7 @@ class PathReplayer {
     }
   }
 
-  private applyAfterGap(input: WorldInput): boolean {
+  private applyAfterGap(input: SimulationInput): boolean {
     if (!this.advanceTo(this.now + this.gap())) return false;
     if (input.kind === 'campaign') this.wake(input.node);
     return this.input(input);
@@ -202,7 +202,7 @@ class PathReplayer {
 
   // Whether the resend timer fired without sending, because the node's messages were not yet old enough to resend.
   private isTooEarly({ timer }: Extract<ExplorerAction, { kind: 'timer' }>): boolean {
-    return timer === 'resend' && explorerAdapterFor(this.world).age !== undefined && this.last?.sent.length === 0;
+    return timer === 'resend' && modelCheckerAdapterFor(this.world).age !== undefined && this.last?.sent.length === 0;
   }
 
   private untilRetry(session: number): boolean {
@@ -245,7 +245,7 @@ class PathReplayer {
     this.input({ kind: 'stall', node, micros: Math.max(1, until - sync!.dueAt + 1 + later) });
   }
 
-  private input(input: WorldInput): boolean {
+  private input(input: SimulationInput): boolean {
     const { world } = this;
     const at = Math.min(this.now, world.nextAt() ?? Infinity);
     this.journal.push({ event: world.events, at, input });
@@ -269,11 +269,11 @@ class PathReplayer {
     if (this.violation !== null || (happening.kind === 'input' && 'flight' in happening.input)) return;
     for (const f of record.sent) this.hold(f);
     if ((this.pace.alive && happening.kind === 'timer') || (happening.kind === 'deliver' && this.alive.has(happening.flight.id)))
-      this.pendingHeartbeats.push(...record.sent.filter((f) => explorerAdapterFor(this.world).keepsAlive(f.message)));
+      this.pendingHeartbeats.push(...record.sent.filter((f) => modelCheckerAdapterFor(this.world).keepsAlive(f.message)));
   }
 
   // Suspends a message's delivery. This also applies to client messages and to messages in flight before the replay.
-  private hold(f: AnyFlight): void {
+  private hold(f: AnyInFlightMessage): void {
     if (f.waits !== true && f.fate === 'arrive' && f.from !== f.to) this.input({ kind: 'hold', flight: f.id });
   }
 }

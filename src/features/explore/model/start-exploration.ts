@@ -4,9 +4,9 @@ import type { EventNumber, Slot } from '../../../base/units.ts';
 import { Moment } from '../../../core/history/moment.ts';
 import { parseCondition, printCondition } from '../../../core/scenario/condition.ts';
 import type { InvariantChecks } from '../../../core/checks/invariant-checks.ts';
-import { explorerAdapterFor } from '../../../core/search/protocol-adapter.ts';
+import { modelCheckerAdapterFor } from '../../../core/search/protocol-adapter.ts';
 import type { ProtocolName } from '../../../protocols/catalog.ts';
-import type { JournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
+import type { InputJournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import { checkExplorationBounds, type ExplorationBounds } from '../../../core/search/bounds.ts';
 import { exploreStates, type ExplorationResult } from './explore.ts';
@@ -15,7 +15,7 @@ import { firstUnchosenSlot } from './state-space.ts';
 
 export interface ExplorationSetup {
   readonly header: RunHeader;
-  readonly journal: readonly JournalEntry[];
+  readonly journal: readonly InputJournalEntry[];
   /** The number of events to replay before exploring. */
   readonly event: EventNumber;
   /**
@@ -55,7 +55,7 @@ export function* prepareExploration(setup: ExplorationSetup): Generator<EventNum
   if (moment.violation !== null && !moment.wentOn)
     return errorResult('A check has failed here: nothing can happen any more. Step back before it.');
   const { world, checks } = moment;
-  const adapter = explorerAdapterFor(world);
+  const adapter = modelCheckerAdapterFor(world);
   const unsupported = adapter.explainUnexplorable?.(world) ?? null;
   if (unsupported !== null) return errorResult(unsupported);
   const slots = bounds.slots ?? defaultSlotBound(world, checks) + (adapter.slotsForElections?.(world, bounds) ?? 0);

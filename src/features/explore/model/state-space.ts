@@ -3,32 +3,32 @@
 import { isClient, type NodeId, type Slot } from '../../../base/units.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
 import type { InvariantChecks } from '../../../core/checks/invariant-checks.ts';
-import { explorerAdapterFor } from '../../../core/search/protocol-adapter.ts';
+import { modelCheckerAdapterFor } from '../../../core/search/protocol-adapter.ts';
 import type { SimClientSession } from '../../../core/sim/clients.ts';
 import type { Violation } from '../../../core/sim/events.ts';
 import { cloneSimNode, type AnySimNode } from '../../../core/sim/sim-node.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import type { ExplorerAction, ExplorerClientAction, ExplorerMessage, ExplorerNodeAction } from './actions.ts';
-import { unpackFaultCount, type ExplorationBounds, type ExplorerFault } from '../../../core/search/bounds.ts';
+import { unpackFaultCount, type ExplorationBounds, type ModelCheckerFault } from '../../../core/search/bounds.ts';
 import { toCanonicalString } from './canonical.ts';
-import { Interner, IntegerMemo } from './interner.ts';
-import { ActionExecutor, clearNodeTiming, clearSessionTiming, type ObservedEvent } from './action-executor.ts';
-import { StateTable } from './state-table.ts';
+import { ValueInterner, MemoizedIntFunction } from './interner.ts';
+import { ExplorerActionExecutor, clearNodeTiming, clearClientSessionTiming, type EventWithNodeState } from './action-executor.ts';
+import { IntTupleHashSet } from './state-table.ts';
 
-export interface LabeledAction {
+export interface ExplorerActionInfo {
   readonly act: ExplorerAction;
   /** The component that the action affects: a zero-based node index, the index after the last node for the clients, or -1 for all. */
   readonly part: number;
   /** The ID of the in-flight message that the action consumes, or -1. */
   readonly takes: number;
-  readonly fault: ExplorerFault | null;
+  readonly fault: ModelCheckerFault | null;
 }
 
-export interface ActionEffect {
+export interface InternedActionResult {
   /** Interned ID of the node or client state after the action. */
   readonly after: number;
   readonly sent: readonly number[];
-  readonly seen: readonly ObservedEvent[];
+  readonly seen: readonly EventWithNodeState[];
   readonly isCrash: boolean;
 }
 
@@ -44,33 +44,33 @@ const IGNORED_FIELDS: readonly string[] = ['settings', 'replayed', 'lsn', 'nextL
 
 /** Mutable; do not share an instance between explorations. */
 export class ExplorerStateSpace {
-  readonly executor: ActionExecutor;
-  readonly nodes = new Interner<AnySimNode>();
-  readonly clients = new Interner<readonly SimClientSession[]>();
-  readonly messages = new Interner<ExplorerMessage>();
-  readonly inFlightSets = new Interner<readonly number[]>();
-  readonly checkStates = new Interner<InvariantCheckState>();
-  readonly acts = new Interner<LabeledAction>();
-  readonly effects: ActionEffect[] = [];
+  readonly executor: ExplorerActionExecutor;
+  readonly nodes = new ValueInterner<AnySimNode>();
+  readonly clients = new ValueInterner<readonly SimClientSession[]>();
+  readonly messages = new ValueInterner<ExplorerMessage>();
+  readonly inFlightSets = new ValueInterner<readonly number[]>();
+  readonly checkStates = new ValueInterner<InvariantCheckState>();
+  readonly acts = new ValueInterner<ExplorerActionInfo>();
+  readonly effects: InternedActionResult[] = [];
   /** Number of nodes. */
   readonly size: number;
   private readonly skip: ReadonlySet<string>;
   private readonly mayCrash: boolean;
   private readonly acksMatter: boolean;
-  private readonly groups: StateTable;
+  private readonly groups: IntTupleHashSet;
   private readonly group: Int32Array;
   private readonly openFrom: Slot;
   private readonly openTo: Slot;
 
   constructor(world: AnyWorld, checks: InvariantChecks, bounds: ExplorationBounds) {
-    this.executor = new ActionExecutor(world);
+    this.executor = new ExplorerActionExecutor(world);
     this.size = world.nodes.length;
     // If no timer may fire, it does not matter which timers are set.
-    const protocol = explorerAdapterFor(world);
+    const protocol = modelCheckerAdapterFor(world);
     this.acksMatter = protocol.acksMatter(world, bounds);
     this.skip = new Set([...IGNORED_FIELDS, ...(bounds.timers > 0 ? [] : ['timers']), ...(this.acksMatter ? [] : protocol.ackFields)]);
     this.mayCrash = bounds.crashes > 0 || world.nodes.some((n) => n.status === 'crashed');
-    this.groups = new StateTable(this.size);
+    this.groups = new IntTupleHashSet(this.size);
     this.group = new Int32Array(this.size);
     this.openFrom = firstUnchosenSlot(world, checks);
     this.openTo = bounds.slots;
@@ -88,14 +88,14 @@ export class ExplorerStateSpace {
     const air = [...flights, ...arrived].map(({ from, to, message }) => this.letter({ from, to, message }));
     return Int32Array.from([
       ...world.nodes.map((n) => this.node(clearNodeTiming(cloneSimNode(world.rules, n)))),
-      this.sessions(world.sessions.map(clearSessionTiming)),
+      this.sessions(world.sessions.map(clearClientSessionTiming)),
       this.internInFlightSet(air),
       this.internCheckState(checks.clone(), null),
       0,
     ]);
   }
 
-  label(action: ExplorerAction, part: number, takes = -1, fault: ExplorerFault | null = null): number {
+  label(action: ExplorerAction, part: number, takes = -1, fault: ModelCheckerFault | null = null): number {
     const key = action.kind === 'deliver' ? `${takes}${action.again ? '+' : ''}` : toCanonicalString(action, this.skip);
     return this.acts.intern(key, { act: action, part, takes, fault });
   }
@@ -105,7 +105,7 @@ export class ExplorerStateSpace {
     return this.steps.get(part, before, action, waits);
   }
 
-  private readonly steps = new IntegerMemo((part, before, label, waits) => {
+  private readonly steps = new MemoizedIntFunction((part, before, label, waits) => {
     const { act } = this.acts.at(label);
     if (part === this.size) {
       const outcome = this.executor.onClients(this.clients.at(before), act as ExplorerClientAction, waits);
@@ -115,7 +115,7 @@ export class ExplorerStateSpace {
     return this.addEffect(this.node(outcome.after), outcome.sent, outcome.seen, act.kind === 'crash');
   });
 
-  private addEffect(after: number, sent: readonly ExplorerMessage[], seen: readonly ObservedEvent[], isCrash: boolean): number {
+  private addEffect(after: number, sent: readonly ExplorerMessage[], seen: readonly EventWithNodeState[], isCrash: boolean): number {
     return this.effects.push({ after, sent: sent.map((l) => this.letter(l)), seen, isCrash }) - 1;
   }
 
@@ -124,7 +124,7 @@ export class ExplorerStateSpace {
     return takes < 0 && this.effects[effect]!.sent.length === 0 ? air : this.inFlightMemo.get(air, takes, effect);
   }
 
-  private readonly inFlightMemo = new IntegerMemo((air, takes, effect) => {
+  private readonly inFlightMemo = new MemoizedIntFunction((air, takes, effect) => {
     const list = this.inFlightSets.at(air).slice();
     if (takes >= 0) list.splice(list.indexOf(takes), 1);
     return this.internInFlightSet([...list, ...this.effects[effect]!.sent]);
@@ -135,7 +135,7 @@ export class ExplorerStateSpace {
     return this.withoutSpentMemo.get(air, part, state, waits);
   }
 
-  private readonly withoutSpentMemo = new IntegerMemo((air, part, state, waits) => {
+  private readonly withoutSpentMemo = new MemoizedIntFunction((air, part, state, waits) => {
     const list = this.inFlightSets.at(air);
     const remaining = list.filter((l) => this.partOf(this.messages.at(l)) !== part || !this.isSpent(l, part, state, waits));
     return remaining.length === list.length ? air : this.internInFlightSet(remaining);
@@ -144,7 +144,10 @@ export class ExplorerStateSpace {
   private isSpent(letter: number, part: number, state: number, waits: number): boolean {
     const { message } = this.messages.at(letter);
     // `isSpent` applies only to nodes. A reply that a client ignores stays obsolete: request numbers never decrease (rule S1).
-    if (part < this.size && !explorerAdapterFor(this.executor.world).isSpent(this.nodes.at(state), message, this.mayCrash, this.acksMatter))
+    if (
+      part < this.size &&
+      !modelCheckerAdapterFor(this.executor.world).isSpent(this.nodes.at(state), message, this.mayCrash, this.acksMatter)
+    )
       return false;
     const { after, sent, seen } = this.effects[this.effect(part, state, this.delivery(letter), waits)]!;
     return after === state && sent.length === 0 && seen.every(({ record: r }) => r.worldNotes.length === 0 && r.written.length === 0);
@@ -206,7 +209,7 @@ export class ExplorerStateSpace {
     return this.checksMemo.get(judgement, effect, 1 + (known >= 0 ? known : this.groups.add(this.group)));
   }
 
-  private readonly checksMemo = new IntegerMemo((judgement, effect) => {
+  private readonly checksMemo = new MemoizedIntFunction((judgement, effect) => {
     const { checks, violation } = this.checkStates.at(judgement);
     const next = checks.clone();
     const nodes = Array.from(this.group, (n) => this.nodes.at(n));

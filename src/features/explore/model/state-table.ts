@@ -6,7 +6,7 @@ const CHUNK = 1 << CHUNK_SHIFT;
 const MASK = CHUNK - 1;
 
 /** Mutable; do not share an instance between explorations. */
-export class StateTable {
+export class IntTupleHashSet {
   /** Number of rows. Row indexes start at 0. */
   size = 0;
   private readonly width: number;

@@ -1,5 +1,5 @@
 // Small clusters and helpers for the explorer's tests and benchmark command.
-import { openScenario } from '../../../core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import type { PaxosRuleSwitch } from '../../../protocols/paxos/algorithm/switches.ts';
 import { ZERO_FAULT_COUNTS, type ExplorationBounds } from '../../../core/search/bounds.ts';
 import type { ExplorationResult } from './explore.ts';
@@ -13,7 +13,7 @@ export interface ExplorerTestCase {
 
 /** Prepares an exploration from the scenario's opening state. */
 function prepareFromScenario(scenario: string, bounds: Partial<ExplorationBounds>, condition: string | null = null): PreparedExploration {
-  const opened = openScenario(scenario);
+  const opened = loadAndSetUpScenario(scenario);
   if (!opened.ok) throw new Error(opened.error);
   const { header, journal, startEvent: event } = opened.value;
   const work = prepareExploration({

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { openScenario } from '../../../core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { ZERO_FAULT_COUNTS } from '../../../core/search/bounds.ts';
 import { prepareExploration } from './start-exploration.ts';
 
 function errorOf(options: string, extraLines = ''): string {
-  const opened = openScenario(`cluster 3 exact ${options}\ntimeout n1\nrun until leader n1\n${extraLines}`);
+  const opened = loadAndSetUpScenario(`cluster 3 exact ${options}\ntimeout n1\nrun until leader n1\n${extraLines}`);
   if (!opened.ok) throw new Error(opened.error);
   const { header, journal, startEvent: event } = opened.value;
   const prepared = prepareExploration({

@@ -2,18 +2,18 @@
 // closed. Loaded with the drawer.
 import { create } from 'zustand';
 import type { EventNumber, Micros } from '../../../base/units.ts';
-import type { ExplorerFault } from '../../../core/search/bounds.ts';
+import type { ModelCheckerFault } from '../../../core/search/bounds.ts';
 import type { ExplorationReport, ExploredPath } from '../job/explore-types.ts';
-import { tryWithNotice, startPlayback } from '../../../ui/state/actions.ts';
+import { requestOrShowError, startPlayback } from '../../../ui/state/actions.ts';
 import { openDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
-import { JobSlot } from '../../../runtime/jobs/job-slot.ts';
+import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import type { ExplorationOptions } from '../model/exploration-link.ts';
 
 /** The point in the run at which an exploration starts. */
-export interface ExplorationStart {
+export interface ExplorationStartPoint {
   readonly branch: number;
   readonly event: EventNumber;
   readonly at: Micros;
@@ -30,7 +30,7 @@ export interface ExplorationState {
   readonly explored: ExplorationLinkData | null;
   readonly options: ExplorationOptions;
   readonly stage: 'idle' | 'going' | 'exploring' | 'done' | 'failed';
-  readonly from: ExplorationStart | null;
+  readonly from: ExplorationStartPoint | null;
   readonly frame: ExplorationReport | null;
   /** Error message if the exploration failed. */
   readonly error: string;
@@ -51,13 +51,13 @@ export const useExploration = create<ExplorationState>()(() => ({ options: DEFAU
 
 export const isExploring = ({ stage }: Pick<ExplorationState, 'stage'>): boolean => stage === 'going' || stage === 'exploring';
 
-export const setExplorationFaultLimit = (fault: ExplorerFault, times: number): void =>
+export const setExplorationFaultLimit = (fault: ModelCheckerFault, times: number): void =>
   useExploration.setState(({ options }) => ({ options: { ...options, faults: { ...options.faults, [fault]: times } } }));
 
 export const setExplorationCondition = (condition: string): void =>
   useExploration.setState(({ options }) => ({ options: { ...options, condition } }));
 
-const slot = new JobSlot();
+const slot = new LatestJobController();
 
 /** Pauses the run and explores from the displayed state. */
 export function startExploring(): Promise<void> {
@@ -111,7 +111,9 @@ export async function playExploredPath(history: ExploredPath, name: string): Pro
   if (from === null) return false;
   const { branch, event } = from;
   const { journal, events: tip } = history;
-  const reply = await tryWithNotice('The history is not played', () => engine.request('add-branch', { branch, event, name, journal, tip }));
+  const reply = await requestOrShowError('The history is not played', () =>
+    engine.request('add-branch', { branch, event, name, journal, tip }),
+  );
   if (reply !== null) await startPlayback();
   return reply !== null;
 }

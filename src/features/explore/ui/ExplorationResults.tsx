@@ -2,7 +2,7 @@
 // as a branch.
 import { OctagonAlert, Play } from 'lucide-react';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
-import { playExploredPath, type ExplorationStart } from '../state/exploration.ts';
+import { playExploredPath, type ExplorationStartPoint } from '../state/exploration.ts';
 import type { ExplorationReport, ExploredPath } from '../job/explore-types.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { formatInteger } from '../../../base/units.ts';
@@ -20,7 +20,7 @@ import {
 import type { ExplorationOptions } from '../model/exploration-link.ts';
 
 interface ExplorationResultsProps {
-  readonly from: ExplorationStart;
+  readonly from: ExplorationStartPoint;
   readonly frame: ExplorationReport;
   readonly request: ExplorationOptions;
 }

@@ -7,7 +7,7 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx';
 import { ExploreForm } from './ExploreForm.tsx';
 import { ExplorationResults } from './ExplorationResults.tsx';
-import { describeExplorationStage } from './explore-labels.ts';
+import { describeExplorationStatus } from './explore-labels.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
 import './explore.css';
@@ -20,7 +20,7 @@ export function ExploreDrawer() {
   return (
     <div className="kit-form explore">
       <ExploreForm exploring={exploring} />
-      <Status className="unseen">{describeExplorationStage(exploring)}</Status>
+      <Status className="unseen">{describeExplorationStatus(exploring)}</Status>
       {exploring.stage === 'failed' && (
         <p className="explore-failed" role="alert">
           {exploring.error}

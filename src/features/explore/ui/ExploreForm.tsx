@@ -1,6 +1,6 @@
 // Form for an exploration's fault budgets and optional condition.
 import { Split, Square } from 'lucide-react';
-import { EXPLORER_FAULT_LABELS, type ExplorerFault } from '../../../core/search/bounds.ts';
+import { MODEL_CHECKER_FAULT_LABELS, type ModelCheckerFault } from '../../../core/search/bounds.ts';
 import {
   setExplorationCondition,
   setExplorationFaultLimit,
@@ -14,19 +14,19 @@ import { TextField } from '../../../ui/kit/Field.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 
-const BASIC_FAULTS: readonly ExplorerFault[] = ['candidacies', 'crashes', 'commands'];
-const ADVANCED_FAULTS: readonly ExplorerFault[] = ['copies', 'retries', 'timers', 'waits'];
+const BASIC_FAULTS: readonly ModelCheckerFault[] = ['candidacies', 'crashes', 'commands'];
+const ADVANCED_FAULTS: readonly ModelCheckerFault[] = ['copies', 'retries', 'timers', 'waits'];
 const BUDGET_OPTIONS = ['0', '1', '2', '3'] as const;
 
 export function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
   const t = useProtocolTexts();
   const { options, stopping } = exploring;
   const busy = isExploring(exploring);
-  const renderBudget = (fault: ExplorerFault) => (
+  const renderBudget = (fault: ModelCheckerFault) => (
     <Segmented
       key={fault}
-      label={EXPLORER_FAULT_LABELS[fault].label}
-      sentence={EXPLORER_FAULT_LABELS[fault].describe(t)}
+      label={MODEL_CHECKER_FAULT_LABELS[fault].label}
+      sentence={MODEL_CHECKER_FAULT_LABELS[fault].describe(t)}
       value={String(options.faults[fault])}
       options={BUDGET_OPTIONS.map((value) => ({ value, label: value }))}
       disabled={busy}

@@ -1,13 +1,13 @@
-import { capitalize, plural } from '../../../base/format.ts';
-import type { ExplorationState, ExplorationStart } from '../state/exploration.ts';
+import { capitalize, pluralize } from '../../../base/format.ts';
+import type { ExplorationState, ExplorationStartPoint } from '../state/exploration.ts';
 import type { ExplorationReport, ExploredPath } from '../job/explore-types.ts';
 import { formatInteger, formatTime } from '../../../base/units.ts';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 
 type EndReason = ExplorationReport['end'];
 
 /** Status text for screen readers. It changes only when the stage changes. */
-export function describeExplorationStage({ stage, frame, stopping }: ExplorationState): string {
+export function describeExplorationStatus({ stage, frame, stopping }: ExplorationState): string {
   if (stopping) return 'Stopping.';
   if (stage === 'going') return 'Getting the run.';
   if (stage === 'exploring') return 'Trying every order.';
@@ -28,12 +28,12 @@ export function describeExplorationEnd({ end }: ExplorationReport): string {
   }
 }
 
-export const describeExplorationStart = ({ event, at }: ExplorationStart): string =>
+export const describeExplorationStart = ({ event, at }: ExplorationStartPoint): string =>
   `From event ${formatInteger(event)}, at ${formatTime(at)} ms`;
 
 export function describeSlotOutcomes(slot: number, entries: number, frame: ExplorationReport): string {
   const { end } = frame;
-  const position = `${capitalize(protocolTextsOf(frame).slot)} ${slot}`;
+  const position = `${capitalize(protocolUiTextsOf(frame).slot)} ${slot}`;
   if (entries > 0) return `${position} can still hold`;
   return end === 'every' ? `${position} stays open` : `${position}: nothing found${end === null ? ' yet' : ''}`;
 }
@@ -48,10 +48,10 @@ export function describeInvariantOutcome(fails: boolean, end: EndReason): string
   return end === 'every' ? 'No check can fail' : `No check has failed${end === null ? ' yet' : ''}`;
 }
 
-export const describeStepCount = (n: number): string => (n === 0 ? 'It is so already' : `after ${plural(n, 'step')}`);
+export const describeStepCount = (n: number): string => (n === 0 ? 'It is so already' : `after ${pluralize(n, 'step')}`);
 
 export const describeUnconfirmedFindings = (n: number): string =>
   `${n === 1 ? 'One thing' : `${n} things`} more can come by the rules of the protocol, but not with the time-outs of this run.`;
 
 export const exploredBranchName = ({ kind, slot, text, invariant }: ExploredPath, frame: ExplorationReport): string =>
-  kind === 'chosen' ? `${capitalize(protocolTextsOf(frame).slot)} ${slot}: ${text}` : kind === 'violation' ? `${invariant} fails` : text;
+  kind === 'chosen' ? `${capitalize(protocolUiTextsOf(frame).slot)} ${slot}: ${text}` : kind === 'violation' ? `${invariant} fails` : text;

@@ -1,10 +1,10 @@
 // Tests the parts of the export worker that do not need a browser.
 import { strFromU8, strToU8, unzipSync, unzlibSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { openScenario } from '../../../core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../../core/scenario/worlds.ts';
 import { EXPORT_FORMATS } from '../../../core/trace/exports/exports.ts';
-import type { ProgressCallback, TraceSource } from '../../../runtime/engines/engine.ts';
+import type { ProgressCallback, TraceOperationInput } from '../../../runtime/engines/engine.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
 import { videoFrameTime, countAnimatedFrames } from '../model/video-timing.ts';
 import { THEME_COLORS } from '../../../core/view/drawing/image-themes.ts';
@@ -21,8 +21,8 @@ import { exportTextFile } from './text-job.ts';
 const quiet = (): void => undefined;
 const STYLE = { theme: 'light', log: true } as const;
 
-function traceOf(world: string): TraceSource {
-  const opened = openScenario(BUILT_IN_SCENARIOS.find((w) => w.id === world)!.text);
+function traceOf(world: string): TraceOperationInput {
+  const opened = loadAndSetUpScenario(BUILT_IN_SCENARIOS.find((w) => w.id === world)!.text);
   if (!opened.ok) throw new Error(opened.error);
   const { title, header, journal, startEvent } = opened.value;
   const branch = { id: 0, name: 'First run', parent: null, forkEvent: 0, tip: startEvent };
@@ -118,7 +118,7 @@ describe('slide index pages', () => {
 });
 
 describe('text export', () => {
-  const written = (job: TextExportJob, source: TraceSource, report: ProgressCallback = quiet): ExportedFile =>
+  const written = (job: TextExportJob, source: TraceOperationInput, report: ProgressCallback = quiet): ExportedFile =>
     exportTextFile(job, writeRunExport(source, job), report);
 
   it('ends at the requested event in every format', async () => {

@@ -2,7 +2,7 @@
 import { applyPalette, GIFEncoder } from 'gifenc';
 import { THEME_COLORS, type ImageTheme } from '../../../core/view/drawing/image-themes.ts';
 import { mixColors } from '../../../core/view/drawing/colors.ts';
-import type { FrameEncoder, FrameEncoderFactory } from './video-job.ts';
+import type { VideoFrameEncoder, VideoEncoderFactory } from './video-job.ts';
 
 type Rgb = [number, number, number];
 
@@ -22,7 +22,7 @@ export function buildGifPalette(theme: ImageTheme): Rgb[] {
   return [...colors, '#000000'].map((hex) => [1, 3, 5].map((i) => parseInt(hex.slice(i, i + 2), 16)) as Rgb);
 }
 
-export const makeGifEncoder: FrameEncoderFactory = (canvas, job): Promise<FrameEncoder> => {
+export const makeGifEncoder: VideoEncoderFactory = (canvas, job): Promise<VideoFrameEncoder> => {
   const { width, height } = canvas;
   const context = canvas.getContext('2d')!;
   const palette = buildGifPalette(job.theme);

@@ -1,10 +1,10 @@
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
-import { makeCueFreezeFrames } from '../model/video-timing.ts';
+import { makeLectureFreezeFrames } from '../model/video-timing.ts';
 import { drawLectureSlide } from '../../../core/view/drawing/cue-slide.ts';
 import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
 import type { ExportedFile, LectureSlidesJob } from './export-types.ts';
-import { RejectedError } from '../../../runtime/host/rejected-error.ts';
+import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { PdfFile } from './pdf.ts';
 import { rasterizeImage, encodeImage } from './image-job.ts';
 import { ZipWriter } from './zip-file.ts';
@@ -26,20 +26,20 @@ export async function exportLectureSlides(
   walk: RunCursor,
   report: ProgressCallback,
 ): Promise<ExportedFile> {
-  if (cues.length === 0) throw new RejectedError('This run has no cues. B makes one of the moment that is shown.');
-  const count = cues.reduce((sum, cue) => sum + makeCueFreezeFrames(cue).length, 0);
+  if (cues.length === 0) throw new UserFacingError('This run has no cues. B makes one of the moment that is shown.');
+  const count = cues.reduce((sum, cue) => sum + makeLectureFreezeFrames(cue).length, 0);
   const writer = as === 'pdf' ? makePdfWriter(title) : makeZipWriter(as);
   let slideNumber = 0;
   for (const cue of cues) {
     walk.to(cue.event, report);
     const frame = walk.frame();
-    for (const { shown } of makeCueFreezeFrames(cue)) {
+    for (const { shown } of makeLectureFreezeFrames(cue)) {
       slideNumber++;
       await writer.add(drawLectureSlide(frame, shown, { ...SIZE, theme }), String(slideNumber).padStart(String(count).length, '0'));
       report('Drawing', slideNumber, count);
     }
   }
-  const note = `${plural(count, 'slide')} from ${plural(cues.length, 'cue')}.`;
+  const note = `${pluralize(count, 'slide')} from ${pluralize(cues.length, 'cue')}.`;
   return { file: writer.end(), extension: writer.extension, note };
 }
 

@@ -1,12 +1,12 @@
 // Renders a lecture as a video that pauses at each cue for reading time. A question is shown, then its answer, and then the run continues.
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { formatInteger } from '../../../base/units.ts';
 import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
-import { MAX_VIDEO_FRAMES, countAnimatedFrames, makeCueFreezeFrames, type VideoPlan } from '../model/video-timing.ts';
+import { MAX_VIDEO_FRAMES, countAnimatedFrames, makeLectureFreezeFrames, type VideoPlan } from '../model/video-timing.ts';
 import { drawLectureSlide, type LectureSlideContent } from '../../../core/view/drawing/cue-slide.ts';
 import type { ExportedFile, VideoExportJob } from './export-types.ts';
-import { RejectedError } from '../../../runtime/host/rejected-error.ts';
-import { generateVideoFrames, type FrameEncoderFactory } from './video-job.ts';
+import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
+import { generateVideoFrames, type VideoEncoderFactory } from './video-job.ts';
 import { makeCanvas, paintImage } from './paint-shapes.ts';
 
 const DRAWING_SIZE = { width: 1280, height: 720 } as const;
@@ -18,17 +18,17 @@ export async function exportLectureVideo(
   job: VideoExportJob,
   walk: RunCursor,
   report: ProgressCallback,
-  makeEncoder: FrameEncoderFactory,
+  makeEncoder: VideoEncoderFactory,
 ): Promise<ExportedFile> {
   const cues = job.cues ?? [];
   const transitions = planTransitions(job, walk.fork(), report);
-  const stills = cues.map(makeCueFreezeFrames);
+  const stills = cues.map(makeLectureFreezeFrames);
   const count =
     stills.flat().reduce((sum, s) => sum + s.seconds * job.fps, 0) +
     transitions.reduce((sum, w) => sum + (w === null ? 0 : countAnimatedFrames(w)), 0);
   const maxFrames = MAX_VIDEO_FRAMES[job.as];
   if (count > maxFrames)
-    throw new RejectedError(
+    throw new UserFacingError(
       `The film would have ${formatInteger(Math.round(count))} pictures (${Math.round(count / job.fps)} seconds); expected at most ${formatInteger(maxFrames)}. Choose a higher speed, or remove cues.`,
     );
   const { canvas, context } = makeCanvas(job.width, 2 * Math.round((job.width * 9) / 32));
@@ -55,7 +55,7 @@ export async function exportLectureVideo(
     for (const videoFrame of generateVideoFrames(walk.fork(), transition, cues[i + 1]!.event))
       await add(videoFrame.frame, { ...shown, sentence: videoFrame.frame.sentence }, videoFrame.t, 1 / job.fps);
   }
-  const note = `${(count / job.fps).toFixed(1)} seconds, from ${plural(cues.length, 'cue')}.`;
+  const note = `${(count / job.fps).toFixed(1)} seconds, from ${pluralize(cues.length, 'cue')}.`;
   return { file: await encoder.end(), extension: `.${job.as}`, note };
 }
 

@@ -2,13 +2,13 @@
 // oversized export is rejected before drawing.
 import { strToU8 } from 'fflate';
 import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
-import type { AnyFlight, AnyEventRecord } from '../../../core/sim/events.ts';
+import type { AnyInFlightMessage, AnyEventRecord } from '../../../core/sim/events.ts';
 import { isHeartbeat } from '../../../core/sim/messages/table.ts';
 import { MAX_SLIDE_IMAGES } from '../model/video-timing.ts';
 import { drawFrameImage } from '../../../core/view/drawing/frame-image.ts';
 import { formatInteger } from '../../../base/units.ts';
 import type { ExportedFile, MessageSlidesJob } from './export-types.ts';
-import { RejectedError } from '../../../runtime/host/rejected-error.ts';
+import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { renderHtmlIndex, renderMarkdownIndex, type SlideIndexEntry } from './index-pages.ts';
 import { encodeImage } from './image-job.ts';
 import { ZipWriter } from './zip-file.ts';
@@ -23,11 +23,11 @@ export async function exportMessageSlides(
   const count = countSlides(walk.fork(), job, report);
   const maxSlides = MAX_SLIDE_IMAGES[job.as];
   if (count === 0)
-    throw new RejectedError(
+    throw new UserFacingError(
       `No message ${job.messages === 'arrive' ? 'arrives' : 'is sent or arrives'} from event ${job.from} to event ${job.to}.`,
     );
   if (count > maxSlides)
-    throw new RejectedError(
+    throw new UserFacingError(
       `There would be ${formatInteger(count)} pictures; expected at most ${formatInteger(maxSlides)} as ${job.as.toUpperCase()}. Choose fewer events.`,
     );
   const zip = new ZipWriter();
@@ -59,7 +59,7 @@ function countSlides(walk: RunCursor, job: MessageSlidesJob, report: ProgressCal
   return count;
 }
 
-const isShownMessage = (f: AnyFlight): boolean => f.from !== f.to && !isHeartbeat(f.message);
+const isShownMessage = (f: AnyInFlightMessage): boolean => f.from !== f.to && !isHeartbeat(f.message);
 
 /** Returns whether an event gets a slide. Heartbeats and messages from a node to itself are skipped. */
 function isSlideEvent(record: AnyEventRecord, messages: MessageSlidesJob['messages']): boolean {

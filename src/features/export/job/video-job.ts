@@ -12,17 +12,17 @@ import {
 import type { Frame } from '../../../core/view/frame.ts';
 import { drawFrameImage } from '../../../core/view/drawing/frame-image.ts';
 import type { ExportedFile, VideoExportJob } from './export-types.ts';
-import { RejectedError } from '../../../runtime/host/rejected-error.ts';
+import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { makeCanvas, paintImage, type ExportCanvas } from './paint-shapes.ts';
 
 /** Encodes video frames in order. */
-export interface FrameEncoder {
+export interface VideoFrameEncoder {
   /** Appends the current canvas contents, shown for `seconds`. */
   add(seconds: number): Promise<void>;
   end(): Promise<Blob>;
 }
 
-export type FrameEncoderFactory = (canvas: ExportCanvas, job: VideoExportJob) => Promise<FrameEncoder>;
+export type VideoEncoderFactory = (canvas: ExportCanvas, job: VideoExportJob) => Promise<VideoFrameEncoder>;
 
 /** Narrower videos are drawn at this width and scaled down. */
 const MIN_DRAWING_WIDTH = 960;
@@ -34,7 +34,7 @@ export async function exportVideo(
   title: string,
   walk: RunCursor,
   report: ProgressCallback,
-  makeEncoder: FrameEncoderFactory,
+  makeEncoder: VideoEncoderFactory,
 ): Promise<ExportedFile> {
   walk.to(job.from, report);
   const plan = planVideo(walk, job, report);
@@ -73,7 +73,7 @@ function planVideo(walk: RunCursor, job: VideoExportJob, report: ProgressCallbac
   const count = countVideoFrames(plan);
   const maxFrames = MAX_VIDEO_FRAMES[job.as];
   if (count > maxFrames)
-    throw new RejectedError(
+    throw new UserFacingError(
       `The film would have ${formatInteger(count)} pictures (${Math.round(count / job.fps)} seconds); expected at most ${formatInteger(maxFrames)}. Choose fewer events, or a higher speed.`,
     );
   return plan;

@@ -2,8 +2,8 @@
 // This module is loaded lazily and imports the library by name. A dynamic import of the library would defeat tree shaking in the
 // standalone page.
 import { BufferTarget, canEncodeVideo, CanvasSource, Mp4OutputFormat, Output, WebMOutputFormat } from 'mediabunny';
-import type { FrameEncoder, FrameEncoderFactory } from './video-job.ts';
-import { RejectedError } from '../../../runtime/host/rejected-error.ts';
+import type { VideoFrameEncoder, VideoEncoderFactory } from './video-job.ts';
+import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 
 /** MP4 uses only H.264, which presentation software and players support everywhere. */
 const CODECS = { mp4: ['avc'], webm: ['vp9', 'vp8', 'av1'] } as const;
@@ -16,14 +16,14 @@ const UNSUPPORTED_MESSAGES = {
 const BITS_PER_PIXEL = 4;
 const KEYFRAME_SECONDS = 2;
 
-export const makeVideoEncoder: FrameEncoderFactory = async (canvas, job): Promise<FrameEncoder> => {
+export const makeVideoEncoder: VideoEncoderFactory = async (canvas, job): Promise<VideoFrameEncoder> => {
   const as = job.as === 'mp4' ? 'mp4' : 'webm';
   const bitrate = Math.round(canvas.width * canvas.height * BITS_PER_PIXEL);
   const supported = await Promise.all(
     CODECS[as].map((codec) => canEncodeVideo(codec, { width: canvas.width, height: canvas.height, bitrate }).catch(() => false)),
   );
   const codec = CODECS[as].find((_, i) => supported[i] === true);
-  if (codec === undefined) throw new RejectedError(UNSUPPORTED_MESSAGES[as]);
+  if (codec === undefined) throw new UserFacingError(UNSUPPORTED_MESSAGES[as]);
   const target = new BufferTarget();
   // Put the index first so that the file can play while downloading.
   const format = as === 'mp4' ? new Mp4OutputFormat({ fastStart: 'in-memory' }) : new WebMOutputFormat();

@@ -38,7 +38,7 @@ export const MAX_VIDEO_FRAMES: Readonly<Record<VideoFormat, number>> = { mp4: 90
 export const MAX_SLIDE_IMAGES = { svg: 1000, png: 300 } as const;
 
 /** A pause in the video that displays a lecture cue for `seconds`. */
-export interface CueFreezeFrame {
+export interface LectureFreezeFrame {
   readonly shown: LectureSlideContent;
   readonly seconds: number;
 }
@@ -51,7 +51,7 @@ const readingSeconds = (...texts: readonly string[]): number =>
   Math.round(Math.min(MAX_READING_SECONDS, MIN_READING_SECONDS + texts.join(' ').length / CHARACTERS_PER_SECOND));
 
 /** Returns the freeze frames for a lecture cue: its title and question, followed by the answer if there is a question. */
-export function makeCueFreezeFrames({ title, question }: Pick<Bookmark, 'title' | 'question'>): readonly CueFreezeFrame[] {
+export function makeLectureFreezeFrames({ title, question }: Pick<Bookmark, 'title' | 'question'>): readonly LectureFreezeFrame[] {
   const shown = { sentence: title, question: question ?? null, revealed: false };
   if (question === undefined) return [{ shown, seconds: readingSeconds(title) }];
   const questionSeconds = readingSeconds(title, question.ask, ...question.answers.map((a) => a.text));

@@ -7,7 +7,7 @@ import type { VideoFormat } from '../model/video-timing.ts';
 import type { ExportJob, ExportProgress, ExportResult } from '../job/export-types.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
-import { JobSlot } from '../../../runtime/jobs/job-slot.ts';
+import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { downloadFile } from '../../../ui/state/run-files.ts';
 import { listPageFonts } from './page-fonts.ts';
@@ -40,7 +40,7 @@ export interface ExportDialogOptions {
   readonly embed: boolean;
 }
 
-export type ExportStage =
+export type ExportJobStatus =
   | { readonly stage: 'idle' }
   | ({ readonly stage: 'working' } & ExportProgress)
   | { readonly stage: 'done'; readonly name: string; readonly bytes: number; readonly note: string }
@@ -48,7 +48,7 @@ export type ExportStage =
 
 export interface ExportState {
   readonly options: ExportDialogOptions;
-  readonly now: ExportStage;
+  readonly now: ExportJobStatus;
 }
 
 const DEFAULT_OPTIONS: ExportDialogOptions = {
@@ -76,7 +76,7 @@ export function updateExportOptions(change: Partial<ExportDialogOptions>): void 
   useExportState.setState((s) => ({ options: { ...s.options, ...change }, now: s.now.stage === 'working' ? s.now : { stage: 'idle' } }));
 }
 
-const slot = new JobSlot();
+const slot = new LatestJobController();
 
 /** Exports in a worker. Errors are shown in the dialog, or in a notice if it is closed. */
 export const startExport = (job: ExportJob): Promise<void> =>
@@ -118,4 +118,4 @@ function notifyIfDialogClosed(tone: 'info' | 'error', title: string, text: strin
   if (useUiState.getState().dialog !== 'export') showNotice({ id: 'exported', tone, title, text });
 }
 
-const setStage = (now: ExportStage): void => useExportState.setState({ now });
+const setStage = (now: ExportJobStatus): void => useExportState.setState({ now });

@@ -3,10 +3,10 @@ import { useMemo } from 'react';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import { updateExportOptions, useExportState } from '../state/export-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { MAX_VIDEO_FRAMES, makeCueFreezeFrames } from '../model/video-timing.ts';
+import { MAX_VIDEO_FRAMES, makeLectureFreezeFrames } from '../model/video-timing.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { drawLectureSlide } from '../../../core/view/drawing/cue-slide.ts';
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 import { VideoSettingsFields } from './VideoFields.tsx';
@@ -18,7 +18,7 @@ interface CuesProps {
   readonly cues: readonly Bookmark[];
 }
 
-export function CueSlideFields({ cues }: CuesProps) {
+export function LectureSlideFields({ cues }: CuesProps) {
   const as = useExportState((s) => s.options.cuesAs);
   if (cues.length === 0)
     return (
@@ -26,7 +26,7 @@ export function CueSlideFields({ cues }: CuesProps) {
         This run has no cues yet. Close this, go to a moment, and press B: it gets a sentence, and a question if you like.
       </p>
     );
-  const slides = cues.flatMap(makeCueFreezeFrames).length;
+  const slides = cues.flatMap(makeLectureFreezeFrames).length;
   return (
     <Segmented
       label="File"
@@ -36,7 +36,7 @@ export function CueSlideFields({ cues }: CuesProps) {
         { value: 'png', label: 'PNG' },
         { value: 'svg', label: 'SVG' },
       ]}
-      sentence={`${plural(slides, 'slide')} from ${plural(cues.length, 'cue')}${as === 'pdf' ? '.' : ', numbered, in a ZIP.'}`}
+      sentence={`${pluralize(slides, 'slide')} from ${pluralize(cues.length, 'cue')}${as === 'pdf' ? '.' : ', numbered, in a ZIP.'}`}
       onChange={(next) => updateExportOptions({ cuesAs: next })}
     />
   );
@@ -57,7 +57,7 @@ export function VideoSourceField() {
   );
 }
 
-export function CueVideoFields({ speed, cues }: CuesProps & { readonly speed: number }) {
+export function LectureVideoFields({ speed, cues }: CuesProps & { readonly speed: number }) {
   return (
     <>
       <VideoSourceField />
@@ -71,18 +71,18 @@ function useDurationText(cues: readonly Bookmark[], speed: number): string {
   const { filmAs: as, fps } = useExportState((s) => s.options);
   const placed = useRunState((s) => s.run?.bookmarks ?? []);
   const times = cues.map((c) => placed.find((b) => b.branch === c.branch && b.event === c.event)?.at ?? 0);
-  const readingSeconds = cues.flatMap(makeCueFreezeFrames).reduce((sum, s) => sum + s.seconds, 0);
+  const readingSeconds = cues.flatMap(makeLectureFreezeFrames).reduce((sum, s) => sum + s.seconds, 0);
   const seconds = readingSeconds + ((times.at(-1) ?? 0) - (times[0] ?? 0)) / 1_000_000 / speed;
   const maxSeconds = MAX_VIDEO_FRAMES[as] / fps[as];
-  const length = `From ${plural(cues.length, 'cue')}: a film of about ${formatInteger(Math.round(seconds))} seconds.`;
+  const length = `From ${pluralize(cues.length, 'cue')}: a film of about ${formatInteger(Math.round(seconds))} seconds.`;
   return seconds <= maxSeconds ? length : `${length} At most ${formatInteger(Math.floor(maxSeconds))} are made: choose a higher speed.`;
 }
 
 /** Previews the slide of the lecture step at the playhead, if there is one. */
-export function CuePreview({ cues, frame, theme }: CuesProps & { readonly frame: Frame; readonly theme: 'light' | 'dark' }) {
+export function LectureSlidePreview({ cues, frame, theme }: CuesProps & { readonly frame: Frame; readonly theme: 'light' | 'dark' }) {
   const cue = cues.find((c) => c.event === frame.event);
   const picture = useMemo(
-    () => (cue === undefined ? null : drawLectureSlide(frame, makeCueFreezeFrames(cue)[0]!.shown, { ...SIZE, theme })),
+    () => (cue === undefined ? null : drawLectureSlide(frame, makeLectureFreezeFrames(cue)[0]!.shown, { ...SIZE, theme })),
     [cue, frame, theme],
   );
   return picture === null ? null : <ImagePreview picture={picture} />;

@@ -4,18 +4,18 @@ import { pickBookmarkFields } from '../../../core/history/run-annotations.ts';
 import { bookmarksOnBranchPath } from '../../../ui/state/bookmark-path.ts';
 import { closeDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { cancelExport, updateExportOptions, startExport, startMainThreadExport, useExportState } from '../state/export-state.ts';
-import { latestFrame, virtualNow } from '../../../ui/state/frame-source.ts';
+import { latestSimFrame, virtualNow } from '../../../ui/state/frame-source.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { drawFrameImage } from '../../../core/view/drawing/frame-image.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { Switch } from '../../../ui/kit/ChoiceControls.tsx';
+import { ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { NumberField } from '../../../ui/kit/Field.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
-import { isCueVideo, buildExportJob, buildPageExport, type ExportSettings } from './export-job.ts';
-import { CueVideoFields, CuePreview, CueSlideFields, VideoSourceField } from './CueFields.tsx';
+import { isLectureVideo, buildExportJob, buildStandaloneHtmlExport, type ExportSettings } from './export-job.ts';
+import { LectureVideoFields, LectureSlidePreview, LectureSlideFields, VideoSourceField } from './CueFields.tsx';
 import { VideoFields } from './VideoFields.tsx';
 import { ExportFormatList, ExportFormatSelect } from './FormatList.tsx';
 import { ALL_EXPORT_FORMATS, VIDEO_SPEEDS, FULL_HISTORY_FORMATS, nearestOnLogScale, VISUAL_FORMATS } from './formats.ts';
@@ -29,7 +29,7 @@ import { resolvedPageTheme } from '../../../ui/kit/page-theme.ts';
 import './export.css';
 
 export function ExportDialog() {
-  const [shown] = useState(() => ({ frame: latestFrame(), t: virtualNow(), logFromStart: useUiState.getState().logFirst !== null }));
+  const [shown] = useState(() => ({ frame: latestSimFrame(), t: virtualNow(), logFromStart: useUiState.getState().logFirst !== null }));
   if (shown.frame === null)
     return (
       <Dialog
@@ -67,7 +67,8 @@ function ExportForm({ frame, t, logFromStart }: Pick<ExportSettings, 't' | 'logF
   };
   const phone = useLayoutMode() === 'phone';
   const job = buildExportJob(settings);
-  const start = (): void => void (job === null ? startMainThreadExport(() => buildPageExport(settings, title)) : startExport(job));
+  const start = (): void =>
+    void (job === null ? startMainThreadExport(() => buildStandaloneHtmlExport(settings, title)) : startExport(job));
   return (
     <Dialog
       open
@@ -131,12 +132,12 @@ function FormatOptions({ settings, title, tip, onRange }: FormatOptionsProps) {
       </>
     );
   const isVideo = request.format === 'film';
-  if (request.format === 'cues' || (isVideo && isCueVideo(request, cues)))
+  if (request.format === 'cues' || (isVideo && isLectureVideo(request, cues)))
     return (
       <>
-        {isVideo ? <CueVideoFields speed={settings.speed} cues={cues} /> : <CueSlideFields cues={cues} />}
+        {isVideo ? <LectureVideoFields speed={settings.speed} cues={cues} /> : <LectureSlideFields cues={cues} />}
         <ExportThemeField theme={theme} />
-        <CuePreview cues={cues} frame={frame} theme={theme} />
+        <LectureSlidePreview cues={cues} frame={frame} theme={theme} />
       </>
     );
   return (
@@ -208,7 +209,7 @@ function PageFields() {
         ]}
         onChange={(at) => updateExportOptions({ opensAt: at })}
       />
-      <Switch
+      <ToggleSwitch
         label="Stage and time only"
         checked={embed}
         sentence="For a slide or a frame in another page: no panels, no menus."

@@ -1,5 +1,5 @@
 // Export progress and result, shown in the dialog footer and announced to screen readers.
-import { useExportState, type ExportStage } from '../state/export-state.ts';
+import { useExportState, type ExportJobStatus } from '../state/export-state.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { formatInteger } from '../../../base/units.ts';
 import { formatBytes } from '../../../ui/kit/format.ts';
@@ -24,7 +24,7 @@ export function ExportStatus() {
   );
 }
 
-function describeStage(now: Exclude<ExportStage, { stage: 'failed' }>): string {
+function describeStage(now: Exclude<ExportJobStatus, { stage: 'failed' }>): string {
   switch (now.stage) {
     case 'idle':
       return '';

@@ -1,7 +1,7 @@
 // Export format pickers: a radio list, or a select for narrow screens.
 import { RadioGroup } from 'radix-ui';
 import { updateExportOptions, useExportState, type ExportFormatId } from '../state/export-state.ts';
-import { checkExportSupport } from '../../../core/trace/exports/formats.ts';
+import { unsupportedExportError } from '../../../core/trace/exports/formats.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
@@ -10,7 +10,7 @@ import { ALL_EXPORT_FORMATS, EXPORT_FORMAT_GROUPS } from './formats.ts';
 /** Returns a filter that hides the formats that the run's protocol lacks. The selected format stays visible. */
 function useFormatFilter(selected: ExportFormatId): (format: { readonly id: ExportFormatId }) => boolean {
   const config = useRunState((s) => s.frame?.config);
-  return ({ id }) => id === selected || config === undefined || checkExportSupport(id, config) === null;
+  return ({ id }) => id === selected || config === undefined || unsupportedExportError(id, config) === null;
 }
 
 export function ExportFormatList() {

@@ -39,7 +39,7 @@ export function buildExportJob({ ask, range, theme, speed, frame, t, logFromStar
       return { kind: 'cues', as: ask.cuesAs, theme, cues };
     case 'film': {
       const video = { kind: 'film', as: filmAs, speed, fps: ask.fps[filmAs], width: ask.width[filmAs], ...range, ...style } as const;
-      return isCueVideo(ask, cues) ? { ...video, cues } : video;
+      return isLectureVideo(ask, cues) ? { ...video, cues } : video;
     }
     case 'page':
       return null;
@@ -50,10 +50,11 @@ export function buildExportJob({ ask, range, theme, speed, frame, t, logFromStar
   }
 }
 
-export const isCueVideo = ({ filmFrom }: ExportDialogOptions, cues: readonly Bookmark[]): boolean => filmFrom === 'cues' && cues.length > 0;
+export const isLectureVideo = ({ filmFrom }: ExportDialogOptions, cues: readonly Bookmark[]): boolean =>
+  filmFrom === 'cues' && cues.length > 0;
 
 /** Builds a standalone HTML file of the open run. */
-export async function buildPageExport({ ask, frame }: ExportSettings, title: string): Promise<ExportResult> {
+export async function buildStandaloneHtmlExport({ ask, frame }: ExportSettings, title: string): Promise<ExportResult> {
   const { makeStandalonePage } = await import('../state/standalone-export.ts');
   const { name, text } = await engine.request('save');
   const event = ask.opensAt === 'shown' ? frame.event : null;

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { LESSONS } from '../../lessons/model/index.ts';
 import { rightAnswerOf } from '../../lessons/model/right-answer.ts';
-import { runLessonToStop } from '../../lessons/model/testing.ts';
-import { lessonStopFrames } from './stop-frames.ts';
+import { simulateToLessonStop } from '../../lessons/model/testing.ts';
+import { generateLessonSnapshots } from './stop-frames.ts';
 import { HANDOUT_FORMATS } from './handouts.ts';
 import { renderInlineHtml, toBase64 } from './markup.ts';
 
@@ -11,10 +11,10 @@ const renderHandout = (id: string): string => [...HANDOUT_FORMATS.find((h) => h.
 const questions = lesson.stops.flatMap((s) => (s.question === null ? [] : [s.question]));
 
 it('captures a frame at each stop of the lesson', () => {
-  const frames = [...lessonStopFrames(lesson)];
+  const frames = [...generateLessonSnapshots(lesson)];
   expect(frames.length).toBe(lesson.stops.length);
   frames.forEach((frame, stop) => {
-    const { runner } = runLessonToStop(lesson, stop);
+    const { runner } = simulateToLessonStop(lesson, stop);
     expect([frame.event, frame.at]).toEqual([runner.events, runner.world.now]);
   });
 });

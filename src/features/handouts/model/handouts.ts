@@ -1,6 +1,6 @@
 // Lesson export formats for printing and for other tools.
 import type { Lesson } from '../../lessons/model/lesson.ts';
-import type { lessonStopFrames } from './stop-frames.ts';
+import type { generateLessonSnapshots } from './stop-frames.ts';
 import { generateMoodleXml } from './moodle.ts';
 import { generateTeacherNotes } from './teacher-notes.ts';
 import { generateWorksheet } from './worksheet.ts';
@@ -15,7 +15,7 @@ export interface HandoutFormat {
    * Yields the file in chunks, one per lesson stop, because simulating a stop can be slow. Pass `frames` to use an engine other than the
    * current engine.
    */
-  readonly make: (lessons: readonly Lesson[], frames?: typeof lessonStopFrames) => Generator<string>;
+  readonly make: (lessons: readonly Lesson[], frames?: typeof generateLessonSnapshots) => Generator<string>;
 }
 
 export const HANDOUT_FORMATS: readonly HandoutFormat[] = [

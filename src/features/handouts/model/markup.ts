@@ -38,7 +38,7 @@ export const renderInlineHtml = (markdown: string): string => parseInlineMarkdow
 export const renderBlocksHtml = (blocks: readonly string[]): string => blocks.flatMap(parseBlockMarkdown).map(render).join('\n');
 
 /** Like `renderBlocksHtml`, but the first paragraph has no `<p>`, so it continues the preceding line. */
-export const renderContinuationHtml = (blocks: readonly string[]): string =>
+export const renderHtmlWithInlineStart = (blocks: readonly string[]): string =>
   blocks
     .flatMap(parseBlockMarkdown)
     .flatMap((node, i) => (i === 0 && typeof node !== 'string' && node.tag === 'p' ? node.children : node))

@@ -1,14 +1,14 @@
 // Exports lesson questions as a question bank in Moodle XML format. The requirements come from Moodle's importer
 // (question/format/xml/format.php, question/format.php) and are checked in moodle.test.ts.
-import type { Lesson, LessonStop, LessonOption, LessonQuestion } from '../../lessons/model/lesson.ts';
+import type { Lesson, LessonStop, LessonAnswerOption, LessonQuestion } from '../../lessons/model/lesson.ts';
 import { rightAnswerOf } from '../../lessons/model/right-answer.ts';
 import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { lessonStopFrames } from './stop-frames.ts';
-import { renderInlineHtml, renderBlocksHtml, renderHandoutImage, renderContinuationHtml } from './markup.ts';
+import { generateLessonSnapshots } from './stop-frames.ts';
+import { renderInlineHtml, renderBlocksHtml, renderHandoutImage, renderHtmlWithInlineStart } from './markup.ts';
 import { makeMoodleIdAllocator, type MoodleIdAllocator } from './moodle-ids.ts';
 
-export function* generateMoodleXml(lessons: readonly Lesson[], frames = lessonStopFrames): Generator<string> {
+export function* generateMoodleXml(lessons: readonly Lesson[], frames = generateLessonSnapshots): Generator<string> {
   yield '<?xml version="1.0" encoding="UTF-8"?>\n<quiz>\n';
   const allocateId = makeMoodleIdAllocator();
   for (const lesson of lessons) {
@@ -24,7 +24,7 @@ export function* generateMoodleXml(lessons: readonly Lesson[], frames = lessonSt
 function renderCategory({ title, intro }: Lesson): string {
   return `<question type="category">
 <category>${text(`$course$/top/Synod/${title.replaceAll('/', '//')}`)}</category>
-<info format="html">${text(renderContinuationHtml(intro))}</info>
+<info format="html">${text(renderHtmlWithInlineStart(intro))}</info>
 </question>
 `;
 }
@@ -81,7 +81,7 @@ ${question.options.map(renderAnswer).join('\n')}
 </question>
 `;
 
-const renderAnswer = (o: LessonOption): string =>
+const renderAnswer = (o: LessonAnswerOption): string =>
   `<answer fraction="${o.right ? 100 : 0}" format="html">${text(`<p>${renderInlineHtml(o.text)}</p>`)}<feedback format="html">${text(renderBlocksHtml([o.reply]))}</feedback></answer>`;
 
 /** Wraps a value in `<text>`, escaped so that the importer does not parse it as elements. */

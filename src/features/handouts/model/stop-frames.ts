@@ -1,18 +1,18 @@
 import type { Lesson } from '../../lessons/model/lesson.ts';
-import { lastStopOfEachRun } from '../../lessons/model/stop-scenario.ts';
+import { lastLessonStopPerRun } from '../../lessons/model/stop-scenario.ts';
 import { visitLessonStops } from '../../lessons/model/visit-stops.ts';
 import type { ScenarioInterpreter } from '../../../core/scenario/interpreter.ts';
 import { describeEvent } from '../../../core/narration/describe.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { projectFrame } from '../../../core/view/project-frame.ts';
+import { buildViewFrame } from '../../../core/view/project-frame.ts';
 
 /** Number of log slots that fit in a handout image. */
 const VISIBLE_SLOTS = 16;
 
 /** Runs the lesson and yields the cluster state at each lesson stop, in order. */
-export function* lessonStopFrames(lesson: Lesson): Generator<Frame> {
+export function* generateLessonSnapshots(lesson: Lesson): Generator<Frame> {
   let first = 0;
-  for (const last of lastStopOfEachRun(lesson)) {
+  for (const last of lastLessonStopPerRun(lesson)) {
     for (const script of visitLessonStops(lesson, first, last)) yield frameOf(script);
     first = last + 1;
   }
@@ -21,5 +21,5 @@ export function* lessonStopFrames(lesson: Lesson): Generator<Frame> {
 function frameOf({ runner }: ScenarioInterpreter): Frame {
   const { world, last, checks, violation } = runner;
   const sentence = last === null ? 'Nothing has happened yet.' : describeEvent(last, world).text;
-  return projectFrame(world, { firstSlot: null, slots: VISIBLE_SLOTS }, checks, sentence, { violation });
+  return buildViewFrame(world, { firstSlot: null, slots: VISIBLE_SLOTS }, checks, sentence, { violation });
 }

@@ -4,7 +4,7 @@ import { estimateLessonMinutes } from '../../lessons/model/duration.ts';
 import { COURSE_QUESTIONS } from '../../lessons/model/questions.ts';
 import { rightAnswerOf } from '../../lessons/model/right-answer.ts';
 import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
-import { renderInlineHtml, renderContinuationHtml } from './markup.ts';
+import { renderInlineHtml, renderHtmlWithInlineStart } from './markup.ts';
 import { generateHandoutPage } from './handout-page.ts';
 
 export const generateTeacherNotes = (lessons: readonly Lesson[]): Generator<string> =>
@@ -18,7 +18,7 @@ function* notes(lessons: readonly Lesson[]): Generator<string> {
     yield `<section class="lesson">
 <h1>${escapeXml(lesson.title)}</h1>
 <dl class="facts">
-<dt>Aim</dt><dd>${renderContinuationHtml(lesson.intro)}</dd>
+<dt>Aim</dt><dd>${renderHtmlWithInlineStart(lesson.intro)}</dd>
 <dt>Time</dt><dd>about ${estimateLessonMinutes(lesson)} minutes for one who reads alone</dd>
 ${renderTopics(lesson)}</dl>
 ${lesson.stops.map(renderStop).join('')}</section>
@@ -45,9 +45,9 @@ function renderQuestion(question: LessonQuestion): string {
   const { text, reason } = rightAnswerOf(question);
   const wrong = question.options.filter((o) => !o.right);
   return `<p><strong>Ask:</strong> ${renderInlineHtml(question.ask)}</p>
-<div><strong>Right:</strong> ${renderInlineHtml(text)} – ${renderContinuationHtml([reason])}</div>
+<div><strong>Right:</strong> ${renderInlineHtml(text)} – ${renderHtmlWithInlineStart([reason])}</div>
 <h3>What students get wrong</h3>
 <ul>
-${wrong.map((o) => `<li>“${renderInlineHtml(o.text)}”${o.reply === '' ? '' : ` – ${renderContinuationHtml([o.reply])}`}</li>`).join('\n')}
+${wrong.map((o) => `<li>“${renderInlineHtml(o.text)}”${o.reply === '' ? '' : ` – ${renderHtmlWithInlineStart([o.reply])}`}</li>`).join('\n')}
 </ul>`;
 }

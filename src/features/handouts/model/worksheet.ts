@@ -2,14 +2,14 @@
 import { optionDisplayOrder } from '../../lessons/model/option-order.ts';
 import type { Lesson, LessonStop, LessonQuestion } from '../../lessons/model/lesson.ts';
 import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
-import { lessonStopFrames } from './stop-frames.ts';
+import { generateLessonSnapshots } from './stop-frames.ts';
 import { renderInlineHtml, renderBlocksHtml, renderHandoutImage } from './markup.ts';
 import { generateHandoutPage } from './handout-page.ts';
 
-export const generateWorksheet = (lessons: readonly Lesson[], frames = lessonStopFrames): Generator<string> =>
+export const generateWorksheet = (lessons: readonly Lesson[], frames = generateLessonSnapshots): Generator<string> =>
   generateHandoutPage(lessons.length === 1 ? `${lessons[0]!.title}: worksheet` : 'Synod: worksheets', sheets(lessons, frames));
 
-function* sheets(lessons: readonly Lesson[], frames: typeof lessonStopFrames): Generator<string> {
+function* sheets(lessons: readonly Lesson[], frames: typeof generateLessonSnapshots): Generator<string> {
   for (const lesson of lessons) {
     yield `<section class="lesson">
 <h1>${escapeXml(lesson.title)}</h1>
@@ -22,7 +22,7 @@ ${renderBlocksHtml(lesson.intro)}
   }
 }
 
-function* questions(lesson: Lesson, frames: typeof lessonStopFrames): Generator<string> {
+function* questions(lesson: Lesson, frames: typeof generateLessonSnapshots): Generator<string> {
   let stop = 0;
   let number = 0;
   const before: string[] = [];

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { GradingUpdate, GradedSubmission } from './grading-types.ts';
 import { gradeClass } from './grading.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
-import { TestPage } from '../../../runtime/host/testing.ts';
+import { HostTestPage } from '../../../runtime/host/testing.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
 
 const WORLD = 'title A world\ncluster 3 exact election=lazy\ntimeout n1\nrun until leader n1\nrun 50ms\n';
@@ -11,7 +11,7 @@ const TEXT = 'Who may lead?\n\ngoal leader n3\ngoal applied 1 everywhere\nby 2s'
 
 /** Creates an assignment from a teacher's run that has later events and notes, which students must not see. */
 async function createAssignment(): Promise<{ readonly text: string; readonly event: number }> {
-  const page = await TestPage.open();
+  const page = await HostTestPage.open();
   await page.request('open-scenario', { title: 'A world', scenario: WORLD });
   const { event } = await page.request('digest');
   await page.request('about', { title: 'A world', author: 'A. Teacher', notes: 'The answer is: by promises.' });
@@ -21,8 +21,8 @@ async function createAssignment(): Promise<{ readonly text: string; readonly eve
   return page.request('assignment', { title: 'Elect n3', text: TEXT });
 }
 
-async function makeSubmission(text: string, author: string, actions: (page: TestPage) => Promise<unknown>): Promise<string> {
-  const page = await TestPage.open();
+async function makeSubmission(text: string, author: string, actions: (page: HostTestPage) => Promise<unknown>): Promise<string> {
+  const page = await HostTestPage.open();
   await page.request('open-trace', { name: 'task', text });
   await page.request('about', { title: 'Elect n3', author, notes: `${author} thinks that promises decide.` });
   await actions(page);
@@ -31,7 +31,7 @@ async function makeSubmission(text: string, author: string, actions: (page: Test
 
 const goals = { goals: ['leader n3', 'applied 1 everywhere'], by: 2_000_000 };
 
-async function solve(page: TestPage): Promise<void> {
+async function solve(page: HostTestPage): Promise<void> {
   const { event: from } = await page.request('digest');
   expect((await page.request('goals', { ...goals, from })).goals.map((g) => g.event)).toEqual([null, null]);
   await page.request('input', { input: { kind: 'campaign', node: 3 } });
@@ -107,7 +107,7 @@ describe('an assignment', () => {
   });
 
   it('can be a handwritten challenge', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     const challenge = `title By hand\nquestion Why?\ngoal leader n2\nfrom below\n${WORLD.replace('title A world\n', '')}`;
     await page.request('open-trace', { name: 'challenge.txt', text: challenge });
     expect(page.run).toMatchObject({ title: 'By hand', bookmarks: [{ title: 'By hand', text: 'Why?\n\ngoal leader n2' }] });

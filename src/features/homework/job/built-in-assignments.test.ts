@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { BUILT_IN_ASSIGNMENTS } from '../model/assignments.ts';
 import { parseAssignment, printAssignment } from '../../../core/scenario/assignment.ts';
-import { readGradingAssignment, type GradingAssignment } from './load-assignment.ts';
+import { readGradingAssignment, type GradableAssignment } from './load-assignment.ts';
 import { SubmissionGrader } from './submission-grader.ts';
 import { makeTestSubmission } from './submission-testing.ts';
 import { SAMPLE_SOLUTIONS } from './solutions-testing.ts';
@@ -16,7 +16,7 @@ const runToCompletion = <T>(work: ChunkedTask<T>): Promise<T> => {
   }
 };
 
-const gradingAssignment = (text: string): GradingAssignment =>
+const gradingAssignment = (text: string): GradableAssignment =>
   readGradingAssignment('The assignment', text, () => {
     throw new Error('no other file');
   });

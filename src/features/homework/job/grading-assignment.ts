@@ -1,38 +1,38 @@
 // Chooses the assignment that a class is graded against in the page. One student's file must never decide it for the others.
 import { canonicalJson } from '../../../base/json.ts';
-import { isUntouchedAssignment } from '../../../core/scenario/assignment.ts';
-import { isChallenge } from '../../../core/scenario/challenge.ts';
+import { isUnstartedHomework } from '../../../core/scenario/assignment.ts';
+import { isChallengeFileText } from '../../../core/scenario/challenge.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
-import type { ChosenAssignment, UploadedClassFile, GradingRequest } from './grading-types.ts';
-import { isRejectedError, RejectedError } from '../../../runtime/host/rejected-error.ts';
-import { findAssignmentInTrace, readGradingAssignment, loadAssignment, type GradingAssignment } from './load-assignment.ts';
-import { readChallengeStart } from '../../../runtime/traces/grade.ts';
+import type { AssignmentSelection, UploadedClassFile, GradingRequest } from './grading-types.ts';
+import { isUserFacingError, UserFacingError } from '../../../runtime/host/rejected-error.ts';
+import { findAssignmentInTrace, readGradingAssignment, loadAssignment, type GradableAssignment } from './load-assignment.ts';
+import { readChallengeStartState } from '../../../runtime/traces/grade.ts';
 
 const ADD_YOUR_FILE = 'Add your assignment file.';
 
 /** Returns a key that is equal for two copies of an assignment, even if they run on different engines. */
-export const assignmentContentKey = (a: GradingAssignment): string => JSON.stringify([a.title, a.question, a.goals, a.by]);
+export const assignmentContentKey = (a: GradableAssignment): string => JSON.stringify([a.title, a.question, a.goals, a.by]);
 
 /** @throws RejectedError if the assignment is invalid or cannot be determined */
-export async function chooseAssignment({ assignment: given, handIns }: GradingRequest): Promise<ChosenAssignment<GradingAssignment>> {
+export async function chooseAssignment({ assignment: given, handIns }: GradingRequest): Promise<AssignmentSelection<GradableAssignment>> {
   const unowned = handIns.filter(({ student }) => student === '');
   const assignmentIds: number[] = [];
   const readSibling = (path: string): string => {
     const [file, duplicate] = unowned.filter(({ name }) => name === path.split(/[/\\]/).at(-1));
     if (file === undefined || duplicate !== undefined)
-      throw new RejectedError(`The challenge starts from another file, ${path}. Add exactly one file of that name.`);
+      throw new UserFacingError(`The challenge starts from another file, ${path}. Add exactly one file of that name.`);
     assignmentIds.push(file.id);
     return file.text;
   };
-  const load = (text: string): Promise<GradingAssignment> => loadAssignment('The assignment', text, readSibling);
+  const load = (text: string): Promise<GradableAssignment> => loadAssignment('The assignment', text, readSibling);
   if (given !== null) return { assignment: await load(given), assignmentIds, sourceId: null };
 
   // A separate assignment file may be the teacher's or a student's, so the copies embedded in the submissions take precedence.
-  const candidates = unowned.filter(({ text, inArchive }) => inArchive !== true && (isChallenge(text) || isUntouched(text)));
+  const candidates = unowned.filter(({ text, inArchive }) => inArchive !== true && (isChallengeFileText(text) || isUntouched(text)));
   const candidate = candidates.length === 1 ? candidates[0] : undefined;
-  const majority = findMajorityAssignment(handIns.filter(({ text }) => !isChallenge(text)));
+  const majority = findMajorityAssignment(handIns.filter(({ text }) => !isChallengeFileText(text)));
   if (majority === null && candidate === undefined)
-    throw new RejectedError(`None of these files says which assignment it belongs to. ${ADD_YOUR_FILE}`);
+    throw new UserFacingError(`None of these files says which assignment it belongs to. ${ADD_YOUR_FILE}`);
   if (majority === null) {
     const assignment = await load(candidate!.text);
     return { assignment, assignmentIds: [...assignmentIds, candidate!.id], sourceId: candidate!.id };
@@ -43,21 +43,21 @@ export async function chooseAssignment({ assignment: given, handIns }: GradingRe
 
 function isUntouched(text: string): boolean {
   const file = readTrace(text);
-  return file.ok && isUntouchedAssignment(file.value);
+  return file.ok && isUnstartedHomework(file.value);
 }
 
-function hasSameGoals({ name, text }: UploadedClassFile, other: GradingAssignment, readSibling: (path: string) => string): boolean {
+function hasSameGoals({ name, text }: UploadedClassFile, other: GradableAssignment, readSibling: (path: string) => string): boolean {
   try {
     return assignmentContentKey({ ...readGradingAssignment(name, text, readSibling), title: other.title }) === assignmentContentKey(other);
   } catch (error) {
-    if (!isRejectedError(error)) throw error;
+    if (!isUserFacingError(error)) throw error;
     return false;
   }
 }
 
 /** Returns the assignment (goals and starting state) that most students used, or null if no run contains an assignment. */
-function findMajorityAssignment(files: readonly UploadedClassFile[]): GradingAssignment | null {
-  const votes = new Map<string, { readonly assignment: GradingAssignment; readonly voters: Set<string | number> }>();
+function findMajorityAssignment(files: readonly UploadedClassFile[]): GradableAssignment | null {
+  const votes = new Map<string, { readonly assignment: GradableAssignment; readonly voters: Set<string | number> }>();
   const students = new Set<string | number>();
   for (const { id, student, text } of files) {
     const file = readTrace(text);
@@ -73,16 +73,16 @@ function findMajorityAssignment(files: readonly UploadedClassFile[]): GradingAss
   const [first, second] = [...votes.values()].sort((a, b) => b.voters.size - a.voters.size);
   if (first === undefined) return null;
   if (first.voters.size === second?.voters.size || (first.voters.size === 1 && students.size > 1))
-    throw new RejectedError(`The hand-ins do not agree on the assignment. ${ADD_YOUR_FILE}`);
+    throw new UserFacingError(`The hand-ins do not agree on the assignment. ${ADD_YOUR_FILE}`);
   return first.assignment;
 }
 
 /** Returns null if the assignment's starting state cannot be read. */
-function voteKeyOf(assignment: GradingAssignment): string | null {
+function voteKeyOf(assignment: GradableAssignment): string | null {
   try {
-    return canonicalJson([assignmentContentKey(assignment), readChallengeStart(assignment.scenario)]);
+    return canonicalJson([assignmentContentKey(assignment), readChallengeStartState(assignment.scenario)]);
   } catch (error) {
-    if (!isRejectedError(error)) throw error;
+    if (!isUserFacingError(error)) throw error;
     return null;
   }
 }

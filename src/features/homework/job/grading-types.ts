@@ -48,7 +48,7 @@ export interface GradedSubmission {
   readonly tip: EventNumber;
 }
 
-export interface ChosenAssignment<Assignment> {
+export interface AssignmentSelection<Assignment> {
   readonly assignment: Assignment;
   /** IDs of uploaded files that are part of the assignment and are not graded. */
   readonly assignmentIds: readonly number[];
@@ -57,7 +57,7 @@ export interface ChosenAssignment<Assignment> {
 }
 
 export type GradingUpdate =
-  | ({ readonly type: 'assignment' } & ChosenAssignment<GradingCriteria>)
+  | ({ readonly type: 'assignment' } & AssignmentSelection<GradingCriteria>)
   | { readonly type: 'graded'; readonly graded: GradedSubmission }
   /** Events replayed so far for the current submission. */
   | { readonly type: 'progress'; readonly done: EventNumber; readonly total: EventNumber };

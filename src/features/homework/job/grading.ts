@@ -1,14 +1,14 @@
 import { canonicalJson } from '../../../base/json.ts';
-import { isChallenge } from '../../../core/scenario/challenge.ts';
+import { isChallengeFileText } from '../../../core/scenario/challenge.ts';
 import { describeInput } from '../../../core/narration/describe-input.ts';
-import { toLinearRun } from '../../../core/trace/exports/replay-events.ts';
+import { toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { readTrace, type TraceFile } from '../../../core/trace/trace-file.ts';
 import { chooseAssignment, assignmentContentKey } from './grading-assignment.ts';
 import type { GradingUpdate, GradedSubmission, GradingRequest } from './grading-types.ts';
-import { findAssignmentInTrace, type GradingAssignment } from './load-assignment.ts';
+import { findAssignmentInTrace, type GradableAssignment } from './load-assignment.ts';
 import { SubmissionGrader } from './submission-grader.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 
 const MAX_DESCRIBED_ACTIONS = 12;
 /**
@@ -24,7 +24,7 @@ export async function gradeClass(request: GradingRequest, context: JobContext<Gr
   context.emit({ type: 'assignment', ...chosen, assignment: { title, question, goals, by, notice } });
   const grader = new SubmissionGrader(assignment);
   for (const { id, name, text } of request.handIns) {
-    if (assignmentIds.includes(id) || isChallenge(text)) continue;
+    if (assignmentIds.includes(id) || isChallengeFileText(text)) continue;
     const grade = await grader.grade({ name, text }, (work) =>
       context.drive(work, ({ done, total }) => context.report(() => ({ type: 'progress', done, total }))),
     );
@@ -37,16 +37,16 @@ export async function gradeClass(request: GradingRequest, context: JobContext<Gr
 
 const EMPTY_SUMMARY: Omit<GradedSubmission, 'id' | 'grade'> = { answer: '', did: [], acts: '', firstActs: '', altered: false, tip: 0 };
 
-function summarizeSubmission(file: TraceFile, assignment: GradingAssignment): typeof EMPTY_SUMMARY {
+function summarizeSubmission(file: TraceFile, assignment: GradableAssignment): typeof EMPTY_SUMMARY {
   const { run } = file;
   const own = findAssignmentInTrace(file);
-  const { journal, events } = toLinearRun(run);
+  const { journal, events } = toFlattenedRun(run);
   // Skip the scripted inputs, which are not the student's actions.
   const actions = journal.slice(run.header.scripted ?? 0);
   return {
     protocol: run.header.config.protocol,
     answer: run.notes,
-    did: actions.slice(0, MAX_DESCRIBED_ACTIONS).map((e) => describeInput(e.input, protocolTextsOf(run.header.config))),
+    did: actions.slice(0, MAX_DESCRIBED_ACTIONS).map((e) => describeInput(e.input, protocolUiTextsOf(run.header.config))),
     acts: actions.length === 0 ? '' : canonicalJson(actions),
     firstActs: actions.length <= FINGERPRINT_ACTIONS ? '' : canonicalJson(actions.slice(0, FINGERPRINT_ACTIONS)),
     altered: own !== null && assignmentContentKey(own) !== assignmentContentKey(assignment),

@@ -4,15 +4,15 @@ import type { Result } from '../../../base/result.ts';
 import { chooseEngine, unknownEngineError } from '../../../runtime/engines/choose-engine.ts';
 import { isTraceText } from '../../../runtime/engines/trace-engine.ts';
 import type { GradingChallenge } from '../../../runtime/engines/engine.ts';
-import { parseAssignment, type Assignment } from '../../../core/scenario/assignment.ts';
-import { parseChallenge, type ChallengeStart } from '../../../core/scenario/challenge.ts';
+import { parseAssignment, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
+import { parseChallenge, type ChallengeStartingPoint } from '../../../core/scenario/challenge.ts';
 import { appendEngineDirective, declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { builtInScenarioText } from '../../../core/scenario/worlds.ts';
 import { truncateRun } from '../../../core/trace/truncate-run.ts';
 import { TRACE_FILE_VERSION, readTrace, writeTrace, type TraceFile } from '../../../core/trace/trace-file.ts';
-import { RejectedError } from '../../../runtime/host/rejected-error.ts';
+import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 
-export interface GradingAssignment extends GradingChallenge, Assignment {
+export interface GradableAssignment extends GradingChallenge, HomeworkAssignment {
   readonly title: string;
   /** The engine version that the challenge file or its scenario specifies, or null. */
   readonly engine: number | null;
@@ -21,7 +21,7 @@ export interface GradingAssignment extends GradingChallenge, Assignment {
 }
 
 /** Like `readGradingAssignment`, but also checks that an engine can run the challenge's scenario. */
-export async function loadAssignment(name: string, text: string, readOtherFile: (file: string) => string): Promise<GradingAssignment> {
+export async function loadAssignment(name: string, text: string, readOtherFile: (file: string) => string): Promise<GradableAssignment> {
   const assignment = readGradingAssignment(name, text, readOtherFile);
   const { scenario, world, engine } = assignment;
   if (isTraceText(scenario) || world !== null) return assignment;
@@ -35,16 +35,16 @@ export async function loadAssignment(name: string, text: string, readOtherFile: 
  * Reads an assignment from a trace or challenge. `readOtherFile` returns a file that the challenge refers to. Throws an error naming the
  * invalid line.
  */
-export function readGradingAssignment(name: string, text: string, readOtherFile: (file: string) => string): GradingAssignment {
+export function readGradingAssignment(name: string, text: string, readOtherFile: (file: string) => string): GradableAssignment {
   if (!isTraceText(text)) return assignmentFromChallenge(name, text, readOtherFile);
   const found = findAssignmentInTrace(unwrap(readTrace(text), `${name}: `));
   if (found === null)
-    throw new RejectedError(`${name} is a run without an assignment; expected one with a question and goals, or a challenge.`);
+    throw new UserFacingError(`${name} is a run without an assignment; expected one with a question and goals, or a challenge.`);
   return found;
 }
 
 /** Returns the assignment stored in a trace, or null if no bookmark has goals. */
-export function findAssignmentInTrace({ run, engine }: TraceFile): GradingAssignment | null {
+export function findAssignmentInTrace({ run, engine }: TraceFile): GradableAssignment | null {
   for (const { branch, event, title, text } of run.bookmarks) {
     const found = parseAssignment(text);
     if (found === null) continue;
@@ -55,27 +55,27 @@ export function findAssignmentInTrace({ run, engine }: TraceFile): GradingAssign
   return null;
 }
 
-function assignmentFromChallenge(name: string, text: string, readOtherFile: (file: string) => string): GradingAssignment {
+function assignmentFromChallenge(name: string, text: string, readOtherFile: (file: string) => string): GradableAssignment {
   const { title, question, goals, by, from, fromLine, engine: named } = unwrap(parseChallenge(text, name));
   const scenario = readStartText(from, readOtherFile);
   const inScenario = isTraceText(scenario) || from.kind === 'world' ? null : declaredEngineVersion(scenario);
   const engine = named ?? inScenario;
   if (inScenario !== null && inScenario !== engine)
-    throw new RejectedError(
+    throw new UserFacingError(
       `${name}, line ${fromLine}: the scenario names engine ${inScenario}; expected the challenge’s engine ${engine}.`,
     );
   const unknown = engine === null ? null : unknownEngineError(engine);
-  if (unknown !== null) throw new RejectedError(`${name}: ${unknown}`);
+  if (unknown !== null) throw new UserFacingError(`${name}: ${unknown}`);
   return { title: title === '' ? name : title, question, goals, by, engine, scenario, world: from.kind === 'world' ? from.id : null };
 }
 
-function readStartText(from: ChallengeStart, readOtherFile: (file: string) => string): string {
+function readStartText(from: ChallengeStartingPoint, readOtherFile: (file: string) => string): string {
   if (from.kind === 'below') return from.text;
   if (from.kind === 'file') return readOtherFile(from.name);
   return unwrap(builtInScenarioText(from.id));
 }
 
 function unwrap<T>(read: Result<T>, where = ''): T {
-  if (!read.ok) throw new RejectedError(`${where}${read.error}`);
+  if (!read.ok) throw new UserFacingError(`${where}${read.error}`);
   return read.value;
 }

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { TraceGrade, ChunkedTask } from '../../../runtime/engines/engine.ts';
 import { loadEngine } from '../../../runtime/engines/load.ts';
 import { STALE_READ_SCENARIOS } from '../../../runtime/engines/testing.ts';
-import { titleOnlyAnnotations } from '../../../core/history/run-annotations.ts';
+import { makeRunAnnotations } from '../../../core/history/run-annotations.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
 import { readGradingAssignment, loadAssignment } from './load-assignment.ts';
 import { SubmissionGrader } from './submission-grader.ts';
@@ -26,7 +26,7 @@ async function onEngine3(scenario: string, assignment?: string): Promise<string>
   const { header, journal, events: event } = walker.course;
   const bookmarks = assignment === undefined ? [] : [{ branch: 1, event, title: 'Task', text: assignment }];
   const branches = [{ id: 1, name: 'main', parent: null, forkEvent: 0, tip: event }];
-  const run = { ...titleOnlyAnnotations(''), header, bookmarks, branches, journal: new Map([[1, journal]]), current: 1 };
+  const run = { ...makeRunAnnotations(''), header, bookmarks, branches, journal: new Map([[1, journal]]), current: 1 };
   return writeTrace(run, new Map([[1, [{ event, digest: walker.moment.world.digest() }]]]), 3);
 }
 

@@ -1,8 +1,8 @@
 // Test helper that builds a submission trace by appending a student's scenario lines to an assignment.
-import { openScenario, type OpenedScenario } from '../../../core/scenario/open-scenario.ts';
-import { executeLinearRun } from '../../../core/trace/exports/replay-events.ts';
+import { loadAndSetUpScenario, type LoadedScenario } from '../../../core/scenario/open-scenario.ts';
+import { replayFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
-import type { GradingAssignment } from './load-assignment.ts';
+import type { GradableAssignment } from './load-assignment.ts';
 import { printAssignment } from '../../../core/scenario/assignment.ts';
 
 export interface TestSubmissionOptions {
@@ -11,14 +11,14 @@ export interface TestSubmissionOptions {
 }
 
 export function makeTestSubmission(
-  assignment: GradingAssignment,
+  assignment: GradableAssignment,
   lines: string,
   { author = 'Ada L.', answer = '' }: TestSubmissionOptions = {},
 ): string {
   const start = openScenarioOrThrow(assignment.scenario);
   const { header, journal, startEvent } = openScenarioOrThrow(`${assignment.scenario}\n${lines}\n`);
   let digest = 0;
-  for (const { world } of executeLinearRun({ header, journal, events: startEvent }))
+  for (const { world } of replayFlattenedRun({ header, journal, events: startEvent }))
     if (world.events === startEvent) digest = world.digest();
   return writeTrace(
     {
@@ -35,8 +35,8 @@ export function makeTestSubmission(
   );
 }
 
-function openScenarioOrThrow(text: string): OpenedScenario {
-  const opened = openScenario(text);
+function openScenarioOrThrow(text: string): LoadedScenario {
+  const opened = loadAndSetUpScenario(text);
   if (!opened.ok) throw new Error(opened.error);
   return opened.value;
 }

@@ -1,16 +1,16 @@
 // Detects whether the open run is an assignment, meaning that a bookmark has goals. This module is in the initial bundle, so it uses a
 // cheap pattern and loads the parser only on a match.
 import { useEffect, useState } from 'react';
-import type { BookmarkFrame, RunFrame } from '../../../runtime/host/protocol.ts';
-import { showGuideOnPhone, useUiState } from '../../../ui/state/ui-state.ts';
+import type { BookmarkViewModel, RunViewModel } from '../../../runtime/host/protocol.ts';
+import { selectPhoneLessonTab, useUiState } from '../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 
 const GOAL_LINE = /^goal +\S/m;
 
-const assignedBookmark = (run: RunFrame | null): BookmarkFrame | undefined => run?.bookmarks.find((b) => GOAL_LINE.test(b.text));
+const assignedBookmark = (run: RunViewModel | null): BookmarkViewModel | undefined => run?.bookmarks.find((b) => GOAL_LINE.test(b.text));
 
 /** Returns the bookmark that holds the open run's assignment, or null. */
-export function useAssignmentBookmark(): BookmarkFrame | null {
+export function useAssignmentBookmark(): BookmarkViewModel | null {
   const bookmark = useRunState((s) => assignedBookmark(s.run));
   const text = bookmark?.text ?? '';
   const [parsedText, setParsedText] = useState('');
@@ -38,5 +38,5 @@ export function setAssignmentPanelOpen(shown: boolean): void {
   useUiState.setState((c) => {
     c.hiddenSheet = shown ? '' : session;
   });
-  if (shown) showGuideOnPhone();
+  if (shown) selectPhoneLessonTab();
 }

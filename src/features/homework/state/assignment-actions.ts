@@ -2,9 +2,9 @@
 import { create } from 'zustand';
 import { replaceUnsafeFileNameCharacters } from '../../../base/slug.ts';
 import type { Micros } from '../../../base/units.ts';
-import { parseAssignment, printAssignment, type Assignment } from '../../../core/scenario/assignment.ts';
-import type { BookmarkFrame, EngineReplies } from '../../../runtime/host/protocol.ts';
-import { tryWithNotice, pausePlayback } from '../../../ui/state/actions.ts';
+import { parseAssignment, printAssignment, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
+import type { BookmarkViewModel, EngineReplies } from '../../../runtime/host/protocol.ts';
+import { requestOrShowError, pausePlayback } from '../../../ui/state/actions.ts';
 import { bookmarkAt } from '../../../ui/state/bookmark-path.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { downloadText, openTraceFile } from '../../../ui/state/run-files.ts';
@@ -12,7 +12,7 @@ import { makeTraceLink } from '../../../ui/state/share-link.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { copyShareLink } from '../../../ui/state/share.ts';
 
-export interface AssignmentDraft extends Pick<Assignment, 'question' | 'goals'> {
+export interface AssignmentDraft extends Pick<HomeworkAssignment, 'question' | 'goals'> {
   readonly title: string;
   /** Time limit, measured from the assignment's starting point. Null means no limit. */
   readonly within: Micros | null;
@@ -22,8 +22,8 @@ function requestAssignment({ title, question, goals, within }: AssignmentDraft):
   const by = within === null ? null : (useRunState.getState().frame?.at ?? 0) + within;
   return engine.request('assignment', { title: title.trim() || 'An assignment', text: printAssignment({ question, goals, by }) });
 }
-const tryCreateAssignment = (draft: AssignmentDraft): ReturnType<typeof tryWithNotice<EngineReplies['assignment']>> =>
-  tryWithNotice('The assignment was not made', () => requestAssignment(draft));
+const tryCreateAssignment = (draft: AssignmentDraft): ReturnType<typeof requestOrShowError<EngineReplies['assignment']>> =>
+  requestOrShowError('The assignment was not made', () => requestAssignment(draft));
 
 /** Downloads the assignment as a file. Resolves to whether it succeeded. */
 export async function downloadAssignment(draft: AssignmentDraft): Promise<boolean> {
@@ -61,9 +61,9 @@ export async function previewAssignment(draft: AssignmentDraft): Promise<boolean
 }
 
 /** Downloads the run as a submission file named after the student. */
-export async function downloadSubmission(assigned: BookmarkFrame, author: string): Promise<void> {
+export async function downloadSubmission(assigned: BookmarkViewModel, author: string): Promise<void> {
   await pausePlayback();
-  const saved = await tryWithNotice('Nothing was handed in', () => engine.request('save'));
+  const saved = await requestOrShowError('Nothing was handed in', () => engine.request('save'));
   if (saved === null) return;
   const name = `${sanitizeFileName(author)} - ${sanitizeFileName(assigned.title)}.synod.json`;
   downloadText(name, saved.text);
@@ -117,7 +117,7 @@ export async function startAssignmentDraft(): Promise<void> {
 }
 
 /** Returns the bookmark's question without revealing the right answer, or its text if it has no question. */
-function questionOf({ text, question }: BookmarkFrame): string {
+function questionOf({ text, question }: BookmarkViewModel): string {
   if (question === undefined) return text;
   return [question.ask, ...question.answers.map((a) => `– ${a.text}`)].join('\n');
 }

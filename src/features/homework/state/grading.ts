@@ -1,18 +1,18 @@
 // Page state for grading a class. Submissions are graded in a worker and can be opened one at a time. The state exists only in this tab.
 import { create } from 'zustand';
-import { fingerprint } from '../../../base/fingerprint.ts';
+import { jsonChecksum } from '../../../base/fingerprint.ts';
 import { pickBookmarkFields } from '../../../core/history/run-annotations.ts';
 import type { GradingUpdate, GradedSubmission, GradingCriteria } from '../job/grading-types.ts';
-import type { RunFrame } from '../../../runtime/host/protocol.ts';
+import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { seekToEvent } from '../../../ui/state/actions.ts';
 import { readAnswersFile, type LessonAnswersFile } from '../../lessons/state/answers.ts';
 import { closeDialog, openDialog } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { openTraceFile } from '../../../ui/state/run-files.ts';
-import { buildRoster, fileNameOf, mergeSubmissions, withDistinctNames } from '../submissions/submission-roster.ts';
+import { buildRoster, fileNameOf, mergeSubmissions, withUniqueStudentNames } from '../submissions/submission-roster.ts';
 import type { SubmissionFile } from '../submissions/read-submissions.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { JobSlot } from '../../../runtime/jobs/job-slot.ts';
+import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { makeThrottle } from '../../../ui/state/throttle.ts';
 
@@ -92,7 +92,7 @@ export async function importAssignmentFiles(files: readonly File[]): Promise<voi
 }
 
 /** Uses a challenge file that was uploaded with the submissions as the assignment to grade against. */
-export function chooseAsAssignment(id: number): void {
+export function selectFileAsAssignment(id: number): void {
   add([], useGrading.getState().handIns[id]);
 }
 
@@ -115,7 +115,7 @@ export function clearSubmissions(): void {
 /** If a student submitted several answer files for a lesson, only the last file counts. */
 function answersIn(submissions: readonly SubmissionFile[]): readonly LessonAnswersFile[] {
   const latest = new Map<string, LessonAnswersFile>();
-  for (const [id, { kind, text, path, student, studentKey }] of withDistinctNames(submissions).entries()) {
+  for (const [id, { kind, text, path, student, studentKey }] of withUniqueStudentNames(submissions).entries()) {
     const answers = kind === 'answers' ? readAnswersFile(text!, path) : null;
     if (answers?.ok !== true) continue;
     const { author, lesson } = answers.value;
@@ -124,7 +124,7 @@ function answersIn(submissions: readonly SubmissionFile[]): readonly LessonAnswe
   return [...latest.values()];
 }
 
-const slot = new JobSlot();
+const slot = new LatestJobController();
 
 /** Grades reach the store in batches, because each update recomputes the whole table. */
 const BATCH_MS = 500;
@@ -182,8 +182,8 @@ function fail(error: string): void {
 }
 
 /** Changes when the user acts in the run, renames it or a branch, or edits its notes or bookmarks. */
-const fingerprintContents = ({ acts, title, author, notes, bookmarks, branches }: RunFrame): string =>
-  fingerprint([acts, title, author, notes, bookmarks.map(pickBookmarkFields), branches.map(({ id, name }) => [id, name])]);
+const fingerprintContents = ({ acts, title, author, notes, bookmarks, branches }: RunViewModel): string =>
+  jsonChecksum([acts, title, author, notes, bookmarks.map(pickBookmarkFields), branches.map(({ id, name }) => [id, name])]);
 
 /** Opens a submission at `event`, or at its end if null. Deletes the previous submission's run unless the user changed that run. */
 export async function openSubmission(id: number, event: number | null): Promise<void> {

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import type { RunFrame } from '../../../runtime/host/protocol.ts';
+import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { openSubmission, useGrading } from './grading.ts';
 import type { SubmissionFile } from '../submissions/read-submissions.ts';
@@ -7,7 +7,7 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 
 const MAIN = { id: 1, name: 'main' };
 const RUN = { id: 'first', acts: 2, title: 'Homework', author: '', notes: '', bookmarks: [], branches: [MAIN] };
-const showRun = (change: object): void => useRunState.setState({ run: { ...RUN, ...change } as unknown as RunFrame });
+const showRun = (change: object): void => useRunState.setState({ run: { ...RUN, ...change } as unknown as RunViewModel });
 
 vi.mock('../../../ui/state/run-files.ts', () => ({ openTraceFile: () => Promise.resolve({ ok: true }) }));
 vi.mock('../../../ui/state/actions.ts', () => ({ seek: vi.fn() }));

@@ -1,6 +1,6 @@
 // Collects dropped files, including those in folders, and detects class submissions.
 import { appendAll } from '../../../base/arrays.ts';
-import { isUntouchedAssignment } from '../../../core/scenario/assignment.ts';
+import { isUnstartedHomework } from '../../../core/scenario/assignment.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
 import { readSubmissions, splitPath, type SubmissionFile } from './read-submissions.ts';
 import { blobSource } from './zip-reader.ts';
@@ -52,7 +52,7 @@ export function findTeacherAssignmentFile(files: readonly SubmissionFile[]): Sub
   if (file === undefined || another !== undefined) return undefined;
   if (file.kind === 'challenge') return file;
   const trace = readTrace(file.text!);
-  return trace.ok && isUntouchedAssignment(trace.value) ? file : undefined;
+  return trace.ok && isUnstartedHomework(trace.value) ? file : undefined;
 }
 
 /** Matches a trace bookmark whose text has a `goal` line. */

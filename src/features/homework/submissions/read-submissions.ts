@@ -9,7 +9,7 @@ import {
   makeUnusableSubmission,
   type SubmissionContent,
 } from './submission-content.ts';
-import { findSubmissionOwners, type SubmissionOwner, type PathPart } from './submission-owners.ts';
+import { findSubmissionOwners, type SubmissionOwner, type SubmissionPathSegment } from './submission-owners.ts';
 import { FILE_HEADER_BYTES, isZip, openZip, type ByteSource } from './zip-reader.ts';
 
 export interface SubmissionInputFile {
@@ -72,15 +72,15 @@ export async function readSubmissions(
     .sort((a, b) => (a.path < b.path ? -1 : a.path > b.path ? 1 : 0));
 }
 
-function partsOf(path: string, parentFolders = 0): readonly PathPart[] {
+function partsOf(path: string, parentFolders = 0): readonly SubmissionPathSegment[] {
   const names = splitPath(path);
-  const folders = names.slice(0, -1).map((name, i): PathPart => ({ name, kind: i < parentFolders ? 'parent' : 'folder' }));
+  const folders = names.slice(0, -1).map((name, i): SubmissionPathSegment => ({ name, kind: i < parentFolders ? 'parent' : 'folder' }));
   return [...folders.slice(0, MAX_PATH_PARTS), { name: names.at(-1) ?? path, kind: 'file' }];
 }
 
 interface FileLocation {
   readonly path: string;
-  readonly parts: readonly PathPart[];
+  readonly parts: readonly SubmissionPathSegment[];
   readonly inputIndex: number;
   /** Number of archives that enclose the file. */
   readonly depth: number;

@@ -1,7 +1,7 @@
 // Classifies the content of one submitted file. A text or link submission may carry a run; links are decoded here and never fetched.
-import { findTraceParams } from '../../../base/url-fragment.ts';
+import { findTraceUrlParams } from '../../../base/url-fragment.ts';
 import { isTraceText } from '../../../runtime/engines/trace-engine.ts';
-import { isChallenge } from '../../../core/scenario/challenge.ts';
+import { isChallengeFileText } from '../../../core/scenario/challenge.ts';
 import { looksLikeScenario } from '../../../core/scenario/detect-format.ts';
 import { fromBase64url, inflateText } from '../../../core/trace/compression.ts';
 import { EMBEDDED_RUN_ELEMENT_ID } from '../../../core/trace/standalone-page.ts';
@@ -42,7 +42,8 @@ export function readSubmissionContent(bytes: Uint8Array, name: string): readonly
 
 function classify(text: string, name: string): SubmissionContent | null {
   if (isTraceText(text)) return { kind: 'trace', text, refusal: '' };
-  if (isChallenge(text)) return { kind: 'challenge', text, refusal: `${name} is a challenge, not a run; ${EXPECTED_SUBMISSION_MESSAGE}` };
+  if (isChallengeFileText(text))
+    return { kind: 'challenge', text, refusal: `${name} is a challenge, not a run; ${EXPECTED_SUBMISSION_MESSAGE}` };
   if (looksLikeScenario(text)) return { kind: 'scenario', text, refusal: '' };
   if (!isAnswersFile(text)) return null;
   const answers = readAnswersFile(text, name);
@@ -67,7 +68,7 @@ function readEmbedded(raw: string, name: string): readonly SubmissionContent[] {
 }
 
 function readLinks(text: string, name: string): readonly SubmissionContent[] {
-  const payloads = findTraceParams(text);
+  const payloads = findTraceUrlParams(text);
   if (payloads.length > MAX_LINKS)
     return [makeUnusableSubmission(`${name} has links to ${payloads.length} runs; expected at most ${MAX_LINKS}.`)];
   const results = payloads.map((payload) => decodeLink(payload, `The link in ${name}`));

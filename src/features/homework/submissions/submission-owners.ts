@@ -2,14 +2,14 @@
 // When in doubt a file gets no owner, because a file without an owner has its own row and cannot be merged with another student's.
 import { parseCanvasLmsFileName, parseLmsFileName, withFullBlackboardUserName, type ParsedSubmissionName } from './submission-names.ts';
 
-export interface PathPart {
+export interface SubmissionPathSegment {
   readonly name: string;
   /** `parent` is an ancestor of the file or folder that the teacher selected for upload. */
   readonly kind: 'parent' | 'folder' | 'archive' | 'file';
 }
 
 export interface SubmissionFileLocation {
-  readonly parts: readonly PathPart[];
+  readonly parts: readonly SubmissionPathSegment[];
   /** The author name recorded in the file, or null if the file is neither a trace nor lesson answers. */
   readonly author: string | null;
   readonly isSystem: boolean;
@@ -25,9 +25,9 @@ export interface SubmissionOwner {
   readonly late: boolean;
 }
 
-export const NO_OWNER: SubmissionOwner = { student: '', studentId: '', studentKey: '', late: false };
+export const UNKNOWN_SUBMISSION_OWNER: SubmissionOwner = { student: '', studentId: '', studentKey: '', late: false };
 
-interface TreeNode extends PathPart {
+interface TreeNode extends SubmissionPathSegment {
   readonly path: string;
   readonly children: Map<string, TreeNode>;
   readonly files: SubmissionFileLocation[];
@@ -55,7 +55,7 @@ export function findSubmissionOwners(files: readonly SubmissionFileLocation[]): 
   const root = buildTree(files);
   markSharedNames(root);
   visit(root, true);
-  return files.map((file) => owners.get(file) ?? NO_OWNER);
+  return files.map((file) => owners.get(file) ?? UNKNOWN_SUBMISSION_OWNER);
 }
 
 function buildTree(files: readonly SubmissionFileLocation[]): TreeNode {
@@ -161,7 +161,7 @@ function folderOwner(node: TreeNode, { isSelection, hasSeveralEntries, hasSectio
       !hasSections &&
       !containsClass(node) &&
       !entriesOf(node).some((entry) => entry.kind === 'folder' && isNamedAfterAuthor(entry));
-  return isStudent && !containsDownload(node) ? { ...NO_OWNER, student: displayName(node), studentKey: node.path } : null;
+  return isStudent && !containsDownload(node) ? { ...UNKNOWN_SUBMISSION_OWNER, student: displayName(node), studentKey: node.path } : null;
 }
 
 const entriesOf = (node: TreeNode): readonly TreeNode[] =>

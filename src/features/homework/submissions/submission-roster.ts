@@ -38,7 +38,7 @@ export function buildRoster(files: readonly SubmissionFile[], assignmentIds: rea
 
   const submissions: RosterEntry[] = [];
   const otherFiles: RosterEntry[] = [];
-  for (const [id, file] of withDistinctNames(files).entries()) {
+  for (const [id, file] of withUniqueStudentNames(files).entries()) {
     const name = fileNameOf(file.path);
     if (assignmentIds.includes(id)) otherFiles.push({ ...file, id, refusal: `${name} is part of the assignment.` });
     else if (getsRow(file)) submissions.push({ ...file, id });
@@ -49,7 +49,7 @@ export function buildRoster(files: readonly SubmissionFile[], assignmentIds: rea
 }
 
 /** Adds the platform's ID to a name that several students share, and a number if that is not enough. */
-export function withDistinctNames(files: readonly SubmissionFile[]): readonly SubmissionFile[] {
+export function withUniqueStudentNames(files: readonly SubmissionFile[]): readonly SubmissionFile[] {
   const withIds = disambiguateNames(files, ({ student, studentId }) => (studentId === '' ? student : `${student} (${studentId})`));
   return disambiguateNames(withIds, ({ student }, number) => `${student} #${number}`);
 }

@@ -2,18 +2,18 @@
 // grading. The answer and name are saved with the run as they are typed.
 import { useEffect, useRef, useState } from 'react';
 import { ClipboardList, FileCheck, RotateCcw, X } from 'lucide-react';
-import { parseAssignment, type Assignment } from '../../../core/scenario/assignment.ts';
+import { parseAssignment, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
 import { setAssignmentPanelOpen, useAssignmentBookmark } from '../state/active-assignment.ts';
 import { downloadSubmission } from '../state/assignment-actions.ts';
 import { isOnCurrentBranchPath } from '../../../ui/state/bookmark-path.ts';
 import { goToBookmark } from '../../../ui/state/go-to-bookmark.ts';
 import { useGrading } from '../state/grading.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import type { BookmarkFrame, RunFrame } from '../../../runtime/host/protocol.ts';
+import type { BookmarkViewModel, RunViewModel } from '../../../runtime/host/protocol.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { focusGuideIfAllowed } from '../../../ui/kit/guide-focus.ts';
+import { focusLessonIfAllowed } from '../../../ui/kit/guide-focus.ts';
 import { useRunMetadataForm } from '../../bookmarks/ui/use-run-metadata-form.ts';
 import { GoalChecklist } from './GoalChecklist.tsx';
 import { SubmissionNavBar } from './SubmissionNavBar.tsx';
@@ -24,7 +24,7 @@ export function AssignmentPanel() {
   const run = useRunState((s) => s.run);
   const heading = useRef<HTMLHeadingElement>(null);
   const shown = bookmark === null ? '' : run?.session;
-  useEffect(() => focusGuideIfAllowed(heading.current), [shown]);
+  useEffect(() => focusLessonIfAllowed(heading.current), [shown]);
   const assignment = bookmark === null ? null : parseAssignment(bookmark.text);
   if (bookmark === null || run === null || assignment === null) return null;
   return (
@@ -59,9 +59,9 @@ export function AssignmentPanel() {
 }
 
 interface AssignmentFormProps {
-  readonly run: RunFrame;
-  readonly bookmark: BookmarkFrame;
-  readonly assignment: Assignment;
+  readonly run: RunViewModel;
+  readonly bookmark: BookmarkViewModel;
+  readonly assignment: HomeworkAssignment;
 }
 
 function AssignmentForm({ run, bookmark, assignment }: AssignmentFormProps) {

@@ -12,8 +12,8 @@ import {
 } from '../state/assignment-actions.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { queryCondition } from '../../../ui/state/run-until.ts';
-import { plural } from '../../../base/format.ts';
+import { checkConditionAtPlayhead } from '../../../ui/state/run-until.ts';
+import { pluralize } from '../../../base/format.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
@@ -48,7 +48,7 @@ export function CreateAssignmentDialog() {
       onClose={closeDialog}
       title="Make an assignment"
       width="wide"
-      text={`Students begin at the moment shown: ${formatTime(at)} ms, after ${plural(event, 'event')}. What came later in your run is left out, and so are your notes and bookmarks.`}
+      text={`Students begin at the moment shown: ${formatTime(at)} ms, after ${pluralize(event, 'event')}. What came later in your run is left out, and so are your notes and bookmarks.`}
       actions={
         <>
           {!ready && <p className="kit-note assign-missing">Add at least one goal.</p>}
@@ -109,7 +109,7 @@ function GoalRow({ goal, onRemove }: { readonly goal: string; readonly onRemove:
   const [holds, setHolds] = useState(false);
   useEffect(() => {
     let isCurrent = true;
-    void queryCondition(goal).then((reply) => isCurrent && setHolds(reply.holds));
+    void checkConditionAtPlayhead(goal).then((reply) => isCurrent && setHolds(reply.holds));
     return () => {
       isCurrent = false;
     };

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { Circle, CircleCheck } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
-import type { Assignment } from '../../../core/scenario/assignment.ts';
+import type { HomeworkAssignment } from '../../../core/scenario/assignment.ts';
 import type { GoalProgress } from '../../../core/scenario/goal-tracker.ts';
 import { seekToEvent, errorMessageOf } from '../../../ui/state/actions.ts';
 import { engine, EngineLostError } from '../../../ui/state/engine-client.ts';
@@ -14,7 +14,7 @@ import { makeThrottle } from '../../../ui/state/throttle.ts';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 
 interface GoalChecklistProps {
-  readonly assignment: Assignment;
+  readonly assignment: HomeworkAssignment;
   /** Number of events before the student's work starts. */
   readonly from: number;
 }
@@ -72,7 +72,10 @@ function GoalItem({ goal, reached }: { readonly goal: string; readonly reached: 
 
 const REFRESH_INTERVAL_MS = 300;
 
-function useReachedGoals({ goals, by }: Assignment, from: number): { readonly reached: readonly GoalProgress[]; readonly refusal: string } {
+function useReachedGoals(
+  { goals, by }: HomeworkAssignment,
+  from: number,
+): { readonly reached: readonly GoalProgress[]; readonly refusal: string } {
   const [state, setState] = useState<{ readonly reached: readonly GoalProgress[]; readonly refusal: string }>({ reached: [], refusal: '' });
   const queryKey = JSON.stringify([goals, by, from]);
   useEffect(() => {

@@ -10,7 +10,7 @@ import { TextField } from '../../../ui/kit/Field.tsx';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import {
   buildGoalCondition,
-  goalFields,
+  getGoalFormFields,
   GOAL_TEMPLATES,
   getGoalTemplate,
   type GoalTemplateId,
@@ -58,9 +58,9 @@ export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }
       {getGoalTemplate(kind).fields.map((field) => (
         <TextField
           key={field}
-          label={goalFields(t)[field].label}
+          label={getGoalFormFields(t)[field].label}
           className={field === 'text' ? 'assign-wide' : 'assign-short'}
-          placeholder={goalFields(t)[field].example}
+          placeholder={getGoalFormFields(t)[field].example}
           value={fields[field]}
           onChange={(e) => setFields({ ...fields, [field]: e.target.value })}
         />

@@ -1,7 +1,7 @@
 // Grading dialog. Submissions are graded locally as they are added, and shown as a goal table, written answers or lesson answer totals.
 import { useState } from 'react';
 import { ClipboardCheck } from 'lucide-react';
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { useGrading } from '../state/grading.ts';
 import { buildRoster } from '../submissions/submission-roster.ts';
@@ -99,7 +99,7 @@ function AssignmentSummary({ assignment, rows }: { readonly assignment: GradingC
     <div className="grades-about">
       <h3>{assignment.title}</h3>
       <p>
-        {plural(rows.length, 'hand-in')}: {passed} reached every goal, {rows.length - ungradable - passed} did not
+        {pluralize(rows.length, 'hand-in')}: {passed} reached every goal, {rows.length - ungradable - passed} did not
         {ungradable > 0 && `, ${ungradable} cannot be graded`}.{' '}
         <span className="kit-sentence">
           {file === null

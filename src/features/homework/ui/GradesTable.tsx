@@ -2,8 +2,8 @@
 import { memo } from 'react';
 import { Check, Copy, Minus, X } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
-import { plural } from '../../../base/format.ts';
-import { chooseAsAssignment, openSubmission } from '../state/grading.ts';
+import { pluralize } from '../../../base/format.ts';
+import { selectFileAsAssignment, openSubmission } from '../state/grading.ts';
 import { fileNameOf } from '../submissions/submission-roster.ts';
 import type { GradedSubmission } from '../job/grading-types.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
@@ -140,11 +140,11 @@ function Notes({ row }: { readonly row: GradeRow }) {
       {graded?.altered === true && <span>Its copy of the assignment was changed.</span>}
       {late && <span>Late.</span>}
       {otherFiles.length > 0 && (
-        <span>Also submitted {otherFiles.length === 1 ? fileNameOf(otherFiles[0]!) : plural(otherFiles.length, 'other file')}.</span>
+        <span>Also submitted {otherFiles.length === 1 ? fileNameOf(otherFiles[0]!) : pluralize(otherFiles.length, 'other file')}.</span>
       )}
       {row.sharesName && <small className="grades-file">{row.path}</small>}
       {row.mayBeAssignment && (
-        <Button size="sm" onClick={() => chooseAsAssignment(row.id)}>
+        <Button size="sm" onClick={() => selectFileAsAssignment(row.id)}>
           Use as the assignment
         </Button>
       )}

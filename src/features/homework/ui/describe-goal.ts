@@ -1,10 +1,10 @@
 import { parseCondition } from '../../../core/scenario/condition.ts';
 import { describeCondition } from '../../../core/scenario/describe-condition.ts';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
-import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import type { GradeRow } from './grade-rows.ts';
 
-export function describeGoal(goal: string, t: ProtocolTexts): string {
+export function describeGoal(goal: string, t: ProtocolUiStrings): string {
   const parsed = parseCondition(goal);
   return parsed.ok ? describeCondition(parsed.value, t) : goal;
 }
@@ -12,5 +12,5 @@ export function describeGoal(goal: string, t: ProtocolTexts): string {
 /** Describes the goals in the terminology of the protocol that the submissions use. */
 export function describeGradingGoals(goals: readonly string[], rows: readonly GradeRow[]): readonly string[] {
   const gradedRow = rows.find((r) => r.graded !== null && r.graded.grade.verdict !== 'refused');
-  return goals.map((goal) => describeGoal(goal, protocolTextsOf(gradedRow?.graded ?? undefined)));
+  return goals.map((goal) => describeGoal(goal, protocolUiTextsOf(gradedRow?.graded ?? undefined)));
 }

@@ -1,5 +1,5 @@
 // Goal templates, which build scenario-language conditions from a slot, node or command.
-import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { capitalize } from '../../../base/format.ts';
 
 export type GoalFieldName = 'slot' | 'node' | 'command' | 'ballot' | 'text';
@@ -9,7 +9,7 @@ export type GoalFieldValues = Readonly<Record<GoalFieldName, string>>;
 
 interface GoalTemplate {
   readonly id: string;
-  readonly label: (t: ProtocolTexts) => string;
+  readonly label: (t: ProtocolUiStrings) => string;
   readonly fields: readonly GoalFieldName[];
   readonly condition: (values: GoalFieldValues) => string;
 }
@@ -45,7 +45,9 @@ export const GOAL_TEMPLATES = [
 
 export type GoalTemplateId = (typeof GOAL_TEMPLATES)[number]['id'];
 
-export const goalFields = (t: ProtocolTexts): Readonly<Record<GoalFieldName, { readonly label: string; readonly example: string }>> => ({
+export const getGoalFormFields = (
+  t: ProtocolUiStrings,
+): Readonly<Record<GoalFieldName, { readonly label: string; readonly example: string }>> => ({
   slot: { label: capitalize(t.slot), example: '8' },
   node: { label: 'Node', example: 'n3' },
   command: { label: 'Command', example: 'x=4' },

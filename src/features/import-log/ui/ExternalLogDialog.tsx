@@ -1,7 +1,7 @@
 // Shows a log imported from another program as a space-time diagram that can be saved as SVG.
 import { useMemo } from 'react';
 import { Download } from 'lucide-react';
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { downloadText } from '../../../ui/state/run-files.ts';
 import { useExternalLog } from '../state/external-log.ts';
@@ -27,7 +27,7 @@ function DiagramDialog({ name, log }: { readonly name: string; readonly log: Vec
       onClose={closeDialog}
       title={name}
       width="full"
-      text={`The log of another program: ${plural(log.events.length, 'event')} of ${plural(log.hosts.length, 'host')}. Time runs downwards; an arrow goes to the first event that knows of another host’s.`}
+      text={`The log of another program: ${pluralize(log.events.length, 'event')} of ${pluralize(log.hosts.length, 'host')}. Time runs downwards; an arrow goes to the first event that knows of another host’s.`}
       actions={
         <Button icon={Download} onClick={() => downloadText(`${name.replace(/\.\w+$/, '')}.svg`, toSvg(picture), 'image/svg+xml')}>
           Save as SVG

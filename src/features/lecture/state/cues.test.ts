@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { RunFrame } from '../../../runtime/host/protocol.ts';
-import { buildAudienceContent, cueAfter, cueAt, EMPTY_AUDIENCE_CONTENT } from './cues.ts';
+import type { RunViewModel } from '../../../runtime/host/protocol.ts';
+import { buildAudienceContent, findNextLectureStep, findCurrentLectureStep, EMPTY_AUDIENCE_CONTENT } from './cues.ts';
 
 const branch = (id: number, parent: number | null, forkEvent: number, current = false) => ({ id, parent, forkEvent, current });
 const question = {
@@ -20,21 +20,21 @@ const cue = (branchId: number, event: number) => ({
   question,
 });
 const bookmarks = [cue(1, 40), cue(1, 100), cue(1, 160)];
-const run = (branches: object[]) => ({ branches, bookmarks }) as unknown as RunFrame;
+const run = (branches: object[]) => ({ branches, bookmarks }) as unknown as RunViewModel;
 const planned = run([branch(1, null, 0, true)]);
 /** The lecturer crashed a node at the second lecture step and continued on the resulting branch. */
 const forked = run([branch(1, null, 0), branch(2, 1, 100, true)]);
 
 describe('cues', () => {
   it('a cue stays active until the next one', () => {
-    expect([39, 40, 99, 100].map((e) => cueAt(planned, e)?.title)).toEqual([undefined, '1/40', '1/40', '1/100']);
+    expect([39, 40, 99, 100].map((e) => findCurrentLectureStep(planned, e)?.title)).toEqual([undefined, '1/40', '1/40', '1/100']);
   });
   it('advance in order and end after the last one', () => {
-    expect([0, 40, 130, 160].map((e) => cueAfter(planned, e, 1)?.title)).toEqual(['1/40', '1/100', '1/160', undefined]);
+    expect([0, 40, 130, 160].map((e) => findNextLectureStep(planned, e, 1)?.title)).toEqual(['1/40', '1/100', '1/160', undefined]);
   });
   it('continue along the planned branch after a fork that has no cues', () => {
-    expect(cueAfter(forked, 140, 1)?.title).toBe('1/160');
-    expect(cueAfter(forked, 140, null)).toBeUndefined();
+    expect(findNextLectureStep(forked, 140, 1)?.title).toBe('1/160');
+    expect(findNextLectureStep(forked, 140, null)).toBeUndefined();
   });
 });
 

@@ -1,27 +1,27 @@
 // Queries for lecture steps, which are stored as the run's bookmarks.
 import type { BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import type { EventNumber } from '../../../base/units.ts';
-import type { BookmarkFrame, RunFrame } from '../../../runtime/host/protocol.ts';
+import type { BookmarkViewModel, RunViewModel } from '../../../runtime/host/protocol.ts';
 import { bookmarksOnBranchPath } from '../../../ui/state/bookmark-path.ts';
 
-type Run = Pick<RunFrame, 'bookmarks' | 'branches'>;
+type Run = Pick<RunViewModel, 'bookmarks' | 'branches'>;
 
-export const cueKeyOf = ({ branch, event }: Pick<BookmarkFrame, 'branch' | 'event'>): string => `${branch} ${event}`;
+export const lectureStepKey = ({ branch, event }: Pick<BookmarkViewModel, 'branch' | 'event'>): string => `${branch} ${event}`;
 
 /** Returns the latest lecture step at or before `event` on the current branch. Its question stays visible until the next step. */
-export const cueAt = (run: Run, event: EventNumber): BookmarkFrame | undefined =>
+export const findCurrentLectureStep = (run: Run, event: EventNumber): BookmarkViewModel | undefined =>
   bookmarksOnBranchPath(run).findLast((b) => b.event <= event);
 
 /**
  * Returns the next lecture step. If the lecturer has forked to a branch with no further steps, continues with those on `planned`, the
  * branch that the lecture follows.
  */
-export function cueAfter(run: Run, event: EventNumber, planned: number | null): BookmarkFrame | undefined {
+export function findNextLectureStep(run: Run, event: EventNumber, planned: number | null): BookmarkViewModel | undefined {
   const next = bookmarksOnBranchPath(run).find((b) => b.event > event);
-  const last = cueAt(run, event);
+  const last = findCurrentLectureStep(run, event);
   if (next !== undefined || last === undefined) return next;
   const plannedCues = bookmarksOnBranchPath({ ...run, branches: run.branches.map((b) => ({ ...b, current: b.id === planned })) });
-  const index = plannedCues.findIndex((b) => cueKeyOf(b) === cueKeyOf(last));
+  const index = plannedCues.findIndex((b) => lectureStepKey(b) === lectureStepKey(last));
   return index < 0 ? undefined : plannedCues[index + 1];
 }
 
@@ -42,9 +42,9 @@ export const LOADING_AUDIENCE_CONTENT: AudienceContent = { ...EMPTY_AUDIENCE_CON
 
 /** Builds the audience content. The answer is omitted until it is revealed. */
 export function buildAudienceContent(run: Run, event: EventNumber, revealed: readonly string[]): AudienceContent {
-  const cue = cueAt(run, event);
+  const cue = findCurrentLectureStep(run, event);
   if (cue === undefined) return EMPTY_AUDIENCE_CONTENT;
-  const shown = revealed.includes(cueKeyOf(cue));
+  const shown = revealed.includes(lectureStepKey(cue));
   const { question = null } = cue;
   return {
     sentence: cue.event === event ? cue.title : null,

@@ -2,22 +2,22 @@
 // a lecture starts.
 import { create } from 'zustand';
 import type { EventNumber, Micros } from '../../../base/units.ts';
-import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';
-import { tryWithNotice, pausePlayback } from '../../../ui/state/actions.ts';
+import type { BookmarkViewModel } from '../../../runtime/host/protocol.ts';
+import { requestOrShowError, pausePlayback } from '../../../ui/state/actions.ts';
 import { goToBookmark } from '../../../ui/state/go-to-bookmark.ts';
-import { showGuideOnPhone, useUiState, type UiState } from '../../../ui/state/ui-state.ts';
+import { selectPhoneLessonTab, useUiState, type UiState } from '../../../ui/state/ui-state.ts';
 import {
   LOADING_AUDIENCE_CONTENT,
   buildAudienceContent,
-  cueAfter,
-  cueAt,
-  cueKeyOf,
+  findNextLectureStep,
+  findCurrentLectureStep,
+  lectureStepKey,
   EMPTY_AUDIENCE_CONTENT,
   type AudienceContent,
 } from './cues.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
-import type { LessonContinuation } from './lesson-lecture.ts';
-import { frameSource, latestFrame, virtualNow } from '../../../ui/state/frame-source.ts';
+import type { LessonResumePoint } from './lesson-lecture.ts';
+import { frameSource, latestSimFrame, virtualNow } from '../../../ui/state/frame-source.ts';
 import { closeProjector, connectProjector, markProjectorOpening } from './projector.ts';
 import { dismissNotice, showNotice, useRunState, reportDisplayError } from '../../../ui/state/run-state.ts';
 
@@ -38,7 +38,7 @@ export interface LectureState {
   readonly revealed: readonly string[];
   readonly history: readonly LectureSnapshot[];
   /** The lesson stop that starts the presented lesson's next simulation run, or null. */
-  readonly continuation: LessonContinuation | null;
+  readonly continuation: LessonResumePoint | null;
   /** True while another run of the lesson is being opened. */
   readonly opening: boolean;
 }
@@ -66,7 +66,7 @@ export async function startLecture(where: 'two' | 'one', opened: Window | null):
   else closeProjector();
   if (lecture === 'off') initLecture();
   useUiState.setState({ lecture: where === 'two' ? 'desk' : 'hall', drawer: null });
-  showGuideOnPhone();
+  selectPhoneLessonTab();
   if (lecture === 'off') await enqueueStep(showFirstCue);
 }
 
@@ -80,15 +80,15 @@ async function showFirstCue(): Promise<void> {
   if (first !== undefined) await showCue(first);
 }
 
-function firstCue(): BookmarkFrame | undefined {
+function firstCue(): BookmarkViewModel | undefined {
   const { run } = useRunState.getState();
-  return run === null ? undefined : cueAfter(run, -1, null);
+  return run === null ? undefined : findNextLectureStep(run, -1, null);
 }
 
 /** Opens one run of a lesson as a lecture, with one step per lesson stop, and goes to the first step. */
-const presentLessonRun = (lesson: LessonContinuation, left: readonly LectureSnapshot[] = []): Promise<void> =>
+const presentLessonRun = (lesson: LessonResumePoint, left: readonly LectureSnapshot[] = []): Promise<void> =>
   withAudienceHidden(async () => {
-    const given = await (await import('./lesson-lecture.ts')).openLessonWithCues(lesson);
+    const given = await (await import('./lesson-lecture.ts')).openLessonAsLecture(lesson);
     if (given === null) return;
     useLecture.setState({ continuation: given.further, revealed: [], history: left });
     // The run opens at its last event. Jump to the first lecture step without adding to the back history.
@@ -110,11 +110,11 @@ export function attachProjectorWindow(window: Window): void {
 }
 
 /** Continues the lecture in the projector window, with its own engine, after the presenter window has closed. */
-export function takeOverLecture(revealed: boolean): void {
+export function resumeLectureInProjector(revealed: boolean): void {
   initLecture();
   const { run, frame } = useRunState.getState();
-  const cue = run === null || frame === null ? undefined : cueAt(run, frame.event);
-  if (revealed && cue !== undefined) useLecture.setState({ revealed: [cueKeyOf(cue)] });
+  const cue = run === null || frame === null ? undefined : findCurrentLectureStep(run, frame.event);
+  if (revealed && cue !== undefined) useLecture.setState({ revealed: [lectureStepKey(cue)] });
 }
 
 export function endLecture(): void {
@@ -130,7 +130,7 @@ function initLecture(): void {
   watch.stop();
   const updateAudienceView = (): void => {
     const { run } = useRunState.getState();
-    const frame = latestFrame();
+    const frame = latestSimFrame();
     const { opening, revealed } = useLecture.getState();
     const view = opening
       ? LOADING_AUDIENCE_CONTENT
@@ -163,7 +163,7 @@ function initLecture(): void {
 async function restoreContinuation(): Promise<void> {
   const { run } = useRunState.getState();
   if (run === null || run.bookmarks.length === 0 || useLecture.getState().opening) return;
-  const further = (await import('./lesson-lecture.ts')).findLessonContinuation(run);
+  const further = (await import('./lesson-lecture.ts')).findLessonResumePoint(run);
   if (useRunState.getState().run?.session === run.session && useLecture.getState().continuation === null)
     useLecture.setState({ continuation: further });
 }
@@ -186,7 +186,7 @@ function enqueueStep(step: () => Promise<void>): Promise<void> {
 /** Reveals the answer to the current question or, if none is pending, shows the next lecture step. */
 export const advanceLecture = (): Promise<void> =>
   enqueueStep(async () => {
-    const { due, next } = getCueStatus();
+    const { due, next } = getLectureStepStatus();
     if (due !== undefined) return revealNow(due);
     if (next !== undefined) return showCue(next);
     const { continuation: further } = useLecture.getState();
@@ -202,15 +202,15 @@ export const advanceLecture = (): Promise<void> =>
   });
 
 /** Shows the next lecture step without revealing the current question's answer. */
-export const skipToNextCue = (): Promise<void> =>
+export const skipToNextLectureStep = (): Promise<void> =>
   enqueueStep(async () => {
-    const { next } = getCueStatus();
+    const { next } = getLectureStepStatus();
     if (next !== undefined) await showCue(next);
   });
 
-export const revealCueAnswer = (): Promise<void> =>
+export const revealLectureAnswer = (): Promise<void> =>
   enqueueStep(async () => {
-    const { due } = getCueStatus();
+    const { due } = getLectureStepStatus();
     if (due !== undefined) revealNow(due);
   });
 
@@ -222,8 +222,8 @@ export const stepLectureBack = (): Promise<void> =>
     const view = left.at(-1);
     if (view === undefined) {
       const { run } = useRunState.getState();
-      const frame = latestFrame();
-      const before = run === null || frame === null ? undefined : cueAt(run, frame.event - 1);
+      const frame = latestSimFrame();
+      const before = run === null || frame === null ? undefined : findCurrentLectureStep(run, frame.event - 1);
       if (before !== undefined) await goToBookmark(before);
       return;
     }
@@ -239,7 +239,7 @@ export const stepLectureBack = (): Promise<void> =>
 async function restoreSnapshot(view: LectureSnapshot, history: readonly LectureSnapshot[]): Promise<void> {
   const { branch, event, at, revealed, cueBranch, continuation, selection, logFirst } = view;
   useLecture.setState({ history, revealed, cueBranch, continuation });
-  await tryWithNotice('That view cannot be shown again', async () => {
+  await requestOrShowError('That view cannot be shown again', async () => {
     if (useRunState.getState().run?.branches.find((b) => b.current)?.id !== branch) await engine.request('switch-branch', { branch });
     await engine.request('seek', { event, at });
   });
@@ -248,25 +248,25 @@ async function restoreSnapshot(view: LectureSnapshot, history: readonly LectureS
 
 interface CueStatus {
   /** The current lecture step, if its answer has not been revealed yet. */
-  readonly due: BookmarkFrame | undefined;
-  readonly next: BookmarkFrame | undefined;
+  readonly due: BookmarkViewModel | undefined;
+  readonly next: BookmarkViewModel | undefined;
 }
 
 /** Returns the current lecture step (if its answer is still hidden) and the next step. */
-export function getCueStatus(event = latestFrame()?.event, { revealed, cueBranch: planned } = useLecture.getState()): CueStatus {
+export function getLectureStepStatus(event = latestSimFrame()?.event, { revealed, cueBranch: planned } = useLecture.getState()): CueStatus {
   const { run } = useRunState.getState();
   if (run === null || event === undefined) return { due: undefined, next: undefined };
-  const cue = cueAt(run, event);
-  const due = cue?.question !== undefined && !revealed.includes(cueKeyOf(cue)) ? cue : undefined;
-  return { due, next: cueAfter(run, event, planned) };
+  const cue = findCurrentLectureStep(run, event);
+  const due = cue?.question !== undefined && !revealed.includes(lectureStepKey(cue)) ? cue : undefined;
+  return { due, next: findNextLectureStep(run, event, planned) };
 }
 
-function revealNow(cue: BookmarkFrame): void {
+function revealNow(cue: BookmarkViewModel): void {
   pushHistory();
-  useLecture.setState(({ revealed }) => ({ revealed: [...revealed, cueKeyOf(cue)] }));
+  useLecture.setState(({ revealed }) => ({ revealed: [...revealed, lectureStepKey(cue)] }));
 }
 
-async function showCue(cue: BookmarkFrame): Promise<void> {
+async function showCue(cue: BookmarkViewModel): Promise<void> {
   pushHistory();
   await goToBookmark(cue);
 }
@@ -275,7 +275,7 @@ const pushHistory = (): void => useLecture.setState({ history: historyWithCurren
 
 function historyWithCurrentView(): readonly LectureSnapshot[] {
   const { history, revealed, cueBranch, continuation } = useLecture.getState();
-  const frame = latestFrame();
+  const frame = latestSimFrame();
   const { run } = useRunState.getState();
   if (frame === null || run === null) return history;
   const branch = run.branches.find((b) => b.current)!.id;

@@ -1,61 +1,61 @@
 // Presents the open lesson as a lecture: each run is played to its last lesson stop, and each stop becomes a cue. Loaded on demand.
-import { lessonToCues, withQuestionInNotes } from '../../lessons/model/lesson-to-cues.ts';
+import { lessonToLectureSteps, withQuestionInSpeakerNotes } from '../../lessons/model/lesson-to-cues.ts';
 import { LESSONS } from '../../lessons/model/index.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
-import { lastStopOfRun } from '../../lessons/model/stop-scenario.ts';
-import type { RunFrame } from '../../../runtime/host/protocol.ts';
-import { tryWithNotice } from '../../../ui/state/actions.ts';
+import { lastLessonStopInRun } from '../../lessons/model/stop-scenario.ts';
+import type { RunViewModel } from '../../../runtime/host/protocol.ts';
+import { requestOrShowError } from '../../../ui/state/actions.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { openStoredRun } from '../../../ui/state/run-files.ts';
-import { countLegacyStopEvents, openLessonRun } from '../../lessons/state/lesson-engine.ts';
+import { legacyLessonEventCounts, openLessonRun } from '../../lessons/state/lesson-engine.ts';
 import { useUserLessons } from '../../lessons/state/user-lessons.ts';
 import { parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 
 /** The lesson stop at which a presented lesson continues in a new run. */
-export interface LessonContinuation {
+export interface LessonResumePoint {
   readonly lesson: Lesson;
   readonly stop: number;
 }
 
-export function getActiveLessonStop(): LessonContinuation | null {
+export function getActiveLessonStop(): LessonResumePoint | null {
   const { lesson: id, lessonAt, lessons } = useUiState.getState();
   const lesson = LESSONS.find((l) => l.id === id) ?? parseUserLesson(id)?.lesson ?? null;
   return lesson === null ? null : { lesson, stop: Math.min(lessonAt?.stop ?? lessons[id]?.stop ?? 0, lesson.stops.length - 1) };
 }
 
 /** After a page reload, finds where a presented lesson continues by matching the run's title and cues to a lesson and its stops. */
-export function findLessonContinuation({ title, bookmarks }: RunFrame): LessonContinuation | null {
+export function findLessonResumePoint({ title, bookmarks }: RunViewModel): LessonResumePoint | null {
   const own = useUserLessons.getState().lessons.flatMap(({ id }) => parseUserLesson(id)?.lesson ?? []);
   const lesson = [...LESSONS, ...own].find((l) => l.title === title);
   if (lesson === undefined) return null;
   const shown = lesson.stops.findLastIndex((s) => bookmarks.some((b) => b.title === s.title));
-  return shown < 0 ? null : continuationAfter(lesson, lastStopOfRun(lesson, shown));
+  return shown < 0 ? null : continuationAfter(lesson, lastLessonStopInRun(lesson, shown));
 }
 
-const continuationAfter = (lesson: Lesson, last: number): LessonContinuation | null =>
+const continuationAfter = (lesson: Lesson, last: number): LessonResumePoint | null =>
   last + 1 < lesson.stops.length ? { lesson, stop: last + 1 } : null;
 
 /** Opens the lesson stop's run and adds its lecture steps. Returns where the lesson's next run starts, or null on failure. */
-export async function openLessonWithCues(from: LessonContinuation): Promise<{ readonly further: LessonContinuation | null } | null> {
+export async function openLessonAsLecture(from: LessonResumePoint): Promise<{ readonly further: LessonResumePoint | null } | null> {
   const { lesson, stop } = from;
-  const last = lastStopOfRun(lesson, stop);
+  const last = lastLessonStopInRun(lesson, stop);
   const opened = await openLessonRun(lesson, last);
   if (!opened.ok) return null;
-  await tryWithNotice('The lesson has no cues', async () => {
-    const { cues } = lessonToCues(lesson, stop, await countLegacyStopEvents(lesson));
-    const supported = useRunState.getState().earlierEngine === 3 ? cues.map(withQuestionInNotes) : cues;
+  await requestOrShowError('The lesson has no cues', async () => {
+    const { cues } = lessonToLectureSteps(lesson, stop, await legacyLessonEventCounts(lesson));
+    const supported = useRunState.getState().earlierEngine === 3 ? cues.map(withQuestionInSpeakerNotes) : cues;
     for (const cue of supported) await engine.request('put-bookmark', { bookmark: { branch: FIRST_BRANCH, ...cue } });
   });
   return { further: continuationAfter(lesson, last) };
 }
 
 /** Reopens the stored run that precedes this lesson stop, including the user's actions. Recreates the run if it is not stored. */
-export async function reopenPreviousLessonRun({ lesson, stop }: LessonContinuation, id: string): Promise<boolean> {
+export async function reopenPreviousLessonRun({ lesson, stop }: LessonResumePoint, id: string): Promise<boolean> {
   const stored = useRunState.getState().run?.storage.kind === 'indexeddb';
   const runs = stored ? await engine.request('runs').catch(() => []) : [];
-  if (!runs.some((r) => r.id === id)) return (await openLessonWithCues({ lesson, stop: stop - 1 })) !== null;
+  if (!runs.some((r) => r.id === id)) return (await openLessonAsLecture({ lesson, stop: stop - 1 })) !== null;
   return (await openStoredRun(id, lesson.title, { forLesson: true })).ok;
 }
 

@@ -2,11 +2,11 @@
 // so keep it small.
 
 /** Handshake message that the projector window repeats until it gets a reply. */
-export const PROJECTOR_HELLO = 'synod projector';
+export const PROJECTOR_HANDSHAKE = 'synod projector';
 
 export function listenForProjector(): void {
   window.addEventListener('message', ({ data, source, origin }) => {
-    if (data === PROJECTOR_HELLO && origin === location.origin)
+    if (data === PROJECTOR_HANDSHAKE && origin === location.origin)
       void import('./lecture.ts').then(({ attachProjectorWindow }) => attachProjectorWindow(source as Window));
   });
 }

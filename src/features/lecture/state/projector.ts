@@ -1,16 +1,16 @@
 // Presenter side of the connection to the projector window, so that one engine serves both. Sends frames, the audience view and the
 // selection. Receives key presses, because a presentation remote targets whichever window has focus.
 import { create } from 'zustand';
-import type { RunFrame } from '../../../runtime/host/protocol.ts';
+import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { useUiState, type UiState } from '../../../ui/state/ui-state.ts';
 import type { AudienceContent } from './cues.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
-import { frameSource, type FrameMessage } from '../../../ui/state/frame-source.ts';
+import { frameSource, type ViewUpdateMessage } from '../../../ui/state/frame-source.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 
 export type ToProjectorMessage =
-  | { readonly frame: FrameMessage }
-  | { readonly run: RunFrame }
+  | { readonly frame: ViewUpdateMessage }
+  | { readonly run: RunViewModel }
   | { readonly view: AudienceContent }
   | { readonly look: ProjectorUiState }
   /** Trace of a run that is not persisted, so that the projector window can continue on its own. */
@@ -105,7 +105,7 @@ const pickUiState = ({ selection, hoverCommand, hoverFlight, theme }: ProjectorU
   theme,
 });
 
-function postRun(run: RunFrame, post: (outgoing: ToProjectorMessage) => void): void {
+function postRun(run: RunViewModel, post: (outgoing: ToProjectorMessage) => void): void {
   post({ run });
   const now = performance.now();
   if (run.storage.kind !== 'memory' || now - connection.savedAt < MIN_SAVE_INTERVAL_MS) return;

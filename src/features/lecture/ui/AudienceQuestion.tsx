@@ -1,7 +1,7 @@
 // Shows a cue's question to the audience in large type, and its answer once revealed.
 import { Check } from 'lucide-react';
 import type { BookmarkQuestion } from '../../../core/history/run-annotations.ts';
-import { answerLetter } from '../../../core/view/labels.ts';
+import { answerOptionLetter } from '../../../core/view/labels.ts';
 
 /** Character limits, for a question plus its answers, of the large and medium font sizes. */
 const MAX_LARGE_CHARS = 150;
@@ -28,7 +28,7 @@ export function AudienceQuestion({ question: { ask, answers, why }, length, reve
           {answers.map(({ text, right }, i) => (
             <li key={i} data-verdict={revealed ? (right ? 'right' : 'other') : undefined}>
               <span className="asked-letter" aria-hidden>
-                {answerLetter(i)}
+                {answerOptionLetter(i)}
               </span>
               <span>
                 {text}

@@ -8,7 +8,7 @@ import { startPresenting, toggleFullScreen } from '../state/projector-window.ts'
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
 import { StageBody } from '../../../ui/panels/stage/Stage.tsx';
-import { describeCurrentFrame } from '../../../ui/panels/start/describe-status.ts';
+import { formatSimulationStatus } from '../../../ui/panels/start/describe-status.ts';
 import { AudienceQuestion } from './AudienceQuestion.tsx';
 import { CommandIconButton } from '../../../ui/kit/CommandButton.tsx';
 import './lecture.css';
@@ -20,7 +20,7 @@ export function AudienceView() {
   const { sentence, question, length, revealed, blank } = useAudienceContent();
   return (
     <main className="hall" data-asks={question !== null || undefined} data-projects={isProjector || undefined}>
-      <Caption text={sentence ?? (frame === null ? 'The cluster is starting.' : describeCurrentFrame(frame, playing))} />
+      <Caption text={sentence ?? (frame === null ? 'The cluster is starting.' : formatSimulationStatus(frame, playing))} />
       <div className="hall-stage">{frame !== null && !blank && <StageBody frame={frame} />}</div>
       {question !== null && <AudienceQuestion question={question} length={length} revealed={revealed} />}
       {isProjector ? <FullScreenButton /> : <LectureControls />}

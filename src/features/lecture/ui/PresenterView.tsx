@@ -3,21 +3,21 @@ import { useEffect, useState } from 'react';
 import { ArrowLeft, ArrowRight, BookmarkPlus, Check, Eye, MonitorUp, Pencil, Presentation, SkipForward, X } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
 import { openBookmarkEditor } from '../../bookmarks/state/bookmarks.ts';
-import { cueAt } from '../state/cues.ts';
+import { findCurrentLectureStep } from '../state/cues.ts';
 import {
   endLecture,
   stepLectureBack,
   advanceLecture,
-  revealCueAnswer,
-  skipToNextCue,
-  getCueStatus,
+  revealLectureAnswer,
+  skipToNextLectureStep,
+  getLectureStepStatus,
   useLecture,
   type LectureState,
 } from '../state/lecture.ts';
 import { useProjector } from '../state/projector.ts';
 import { startPresenting } from '../state/projector-window.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';
+import type { BookmarkViewModel } from '../../../runtime/host/protocol.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { KeyHint } from '../../../ui/kit/KeyHint.tsx';
@@ -30,8 +30,8 @@ export function PresenterView() {
   const event = useRunState((s) => s.frame?.event);
   const lecture = useLecture();
   if (run === null || event === undefined) return null;
-  const cue = cueAt(run, event);
-  const { due, next } = getCueStatus(event, lecture);
+  const cue = findCurrentLectureStep(run, event);
+  const { due, next } = getLectureStepStatus(event, lecture);
   return (
     <section className="kit-panel desk" aria-label="Lecture" data-part="lecture">
       <header className="desk-head">
@@ -66,14 +66,19 @@ export function PresenterView() {
           <KeyHint shortcut="cueBack" />
         </Button>
         {due !== undefined && next !== undefined && (
-          <IconButton icon={SkipForward} label="To the next cue without the answer" variant="quiet" onClick={() => void skipToNextCue()} />
+          <IconButton
+            icon={SkipForward}
+            label="To the next cue without the answer"
+            variant="quiet"
+            onClick={() => void skipToNextLectureStep()}
+          />
         )}
         <Button
           variant="primary"
           icon={due === undefined ? ArrowRight : Eye}
           keys="cueNext"
           disabled={due === undefined && next === undefined && lecture.continuation === null}
-          onClick={() => void (due === undefined ? advanceLecture() : revealCueAnswer())}
+          onClick={() => void (due === undefined ? advanceLecture() : revealLectureAnswer())}
         >
           {due === undefined ? 'Next cue' : 'Reveal'}
           <KeyHint shortcut="cueNext" />
@@ -111,7 +116,7 @@ function ProjectorStatus() {
 }
 
 interface CurrentCueProps {
-  readonly cue: BookmarkFrame;
+  readonly cue: BookmarkViewModel;
   /** True if the playhead is exactly at the lecture step's event. */
   readonly atCue: boolean;
   readonly answered: boolean;
@@ -154,7 +159,7 @@ function CurrentCue({ cue, atCue, answered, readOnly }: CurrentCueProps) {
 }
 
 interface NextCueProps {
-  readonly next: BookmarkFrame | undefined;
+  readonly next: BookmarkViewModel | undefined;
   /** The lesson stop that follows this run's last lecture step. */
   readonly lesson: LectureState['continuation'];
   readonly hasCues: boolean;

@@ -1,10 +1,10 @@
 // Plays each lesson through the worker, with and without real-time pacing. The state at each lesson stop must match the end of its scenario
 // exactly, so that advancing to a stop and returning to it give the same run.
 import { describe, expect, it } from 'vitest';
-import { LESSONS, lastStopOfEachRun, scenarioUpToLessonStop, type Lesson, type LessonStop } from '../model/index.ts';
-import { TestPage } from '../../../runtime/host/testing.ts';
+import { LESSONS, lastLessonStopPerRun, scenarioUpToLessonStop, type Lesson, type LessonStop } from '../model/index.ts';
+import { HostTestPage } from '../../../runtime/host/testing.ts';
 
-async function advanceToStop(page: TestPage, stop: LessonStop, speed: number | null): Promise<void> {
+async function advanceToStop(page: HostTestPage, stop: LessonStop, speed: number | null): Promise<void> {
   for (const input of stop.acts) await page.request('input', { input });
   if (stop.until === null) return;
   let reached: boolean | null = null;
@@ -15,8 +15,8 @@ async function advanceToStop(page: TestPage, stop: LessonStop, speed: number | n
 }
 
 async function takeLesson(lesson: Lesson, paced: boolean): Promise<void> {
-  const page = await TestPage.open();
-  const reference = await TestPage.open();
+  const page = await HostTestPage.open();
+  const reference = await HostTestPage.open();
   await page.request('open-scenario', { title: lesson.title, scenario: scenarioUpToLessonStop(lesson, 0) });
   for (const [i, stop] of lesson.stops.entries()) {
     if (i === 0) continue;
@@ -36,11 +36,11 @@ describe.each(LESSONS.map((l, i) => [l.title, l, i] as const))('%s', (_title, le
   );
   it('gives the same run when playback is skipped', () => takeLesson(lesson, false));
 
-  it.each(lastStopOfEachRun(lesson))(
+  it.each(lastLessonStopPerRun(lesson))(
     'saves a file under 10 kB that reopens as the same run, at stop %i',
     { tags: ['slow'] },
     async (last) => {
-      const page = await TestPage.open();
+      const page = await HostTestPage.open();
       await page.request('open-scenario', { title: lesson.title, scenario: scenarioUpToLessonStop(lesson, last) });
       const digest = await page.request('digest');
       const { name, text } = await page.request('save');

@@ -1,18 +1,18 @@
 // Validates a lesson by running it: every lesson stop must be reachable, and no task's goal may already hold. This simulates all of the
 // lesson's runs, so it can be slow.
 import type { Result } from '../../../base/result.ts';
-import { openScenario } from '../../../core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { errorToDiagnostic } from './lesson-scenarios.ts';
 import type { LessonDiagnostic, LessonParseResult } from './parse-lesson.ts';
-import { lastStopOfEachRun } from './stop-scenario.ts';
+import { lastLessonStopPerRun } from './stop-scenario.ts';
 
 /** Returns the parse errors or, if there are none, the errors found by running the scenarios with `open`. */
 export function checkLesson(
   { lesson, mistakes, scenarios, stopLines }: LessonParseResult,
-  open: (scenario: string) => Result<unknown> = openScenario,
+  open: (scenario: string) => Result<unknown> = loadAndSetUpScenario,
 ): readonly LessonDiagnostic[] {
   if (lesson === null || mistakes.length > 0) return mistakes;
-  const found = lastStopOfEachRun(lesson).flatMap((last): LessonDiagnostic[] => {
+  const found = lastLessonStopPerRun(lesson).flatMap((last): LessonDiagnostic[] => {
     const opened = open(scenarios[last]!);
     return opened.ok ? [] : [errorToDiagnostic(opened.error)];
   });

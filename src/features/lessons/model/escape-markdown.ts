@@ -11,10 +11,10 @@ export const escapeInlineMarkdown = (text: string): string =>
   });
 
 /** Keeps the start of a paragraph from being read as a list, quote, heading or rule. */
-export const escapeBlockStart = (markdown: string): string =>
+export const escapeMarkdownBlockStart = (markdown: string): string =>
   markdown
     .replace(/^(?:[-+>#]|\*(?= ))/, '\\$&')
     .replace(/^(\d+)([.)])(?!\S)/, '$1\\$2')
     .replace(/^[•–—]/, (bullet) => `&#${bullet.charCodeAt(0)};`);
 
-export const escapeParagraph = (text: string): string => escapeBlockStart(escapeInlineMarkdown(text));
+export const escapeParagraph = (text: string): string => escapeMarkdownBlockStart(escapeInlineMarkdown(text));

@@ -8,10 +8,10 @@ export type { Lesson, LessonStop, LessonQuestion } from './lesson.ts';
 export { estimateLessonMinutes } from './duration.ts';
 export { inlineToPlainText } from '../../../core/markdown/markup.ts';
 export { optionDisplayOrder } from './option-order.ts';
-export { lessonsAnswering, COURSE_QUESTIONS } from './questions.ts';
-export { lastStopOfEachRun, scenarioUpToLessonStop } from './stop-scenario.ts';
+export { findLessonsForQuestion, COURSE_QUESTIONS } from './questions.ts';
+export { lastLessonStopPerRun, scenarioUpToLessonStop } from './stop-scenario.ts';
 
-export interface LessonPart {
+export interface CourseUnit {
   readonly title: string;
   readonly lessons: readonly Lesson[];
 }
@@ -22,9 +22,9 @@ function loadLesson(id: string): Lesson {
   return lesson;
 }
 
-const part = (title: string, ids: readonly string[]): LessonPart => ({ title, lessons: ids.map(loadLesson) });
+const part = (title: string, ids: readonly string[]): CourseUnit => ({ title, lessons: ids.map(loadLesson) });
 
-export const LESSON_PARTS: readonly LessonPart[] = [
+export const COURSE_UNITS: readonly CourseUnit[] = [
   part('From zero', ['one-log', 'majority', 'one-value', 'ballots']),
   part('One leader', ['phase-one', 'leader-dies', 'phantom']),
   part('Clients', ['retries', 'race']),
@@ -34,7 +34,7 @@ export const LESSON_PARTS: readonly LessonPart[] = [
   part('Larger systems', ['membership', 'reads', 'relatives', 'side-by-side']),
 ];
 
-export const LESSONS: readonly Lesson[] = LESSON_PARTS.flatMap((p) => p.lessons);
+export const LESSONS: readonly Lesson[] = COURSE_UNITS.flatMap((p) => p.lessons);
 
 /** Returns the course lesson with this ID, which must exist. */
 export function getCourseLesson(id: string): Lesson {

@@ -21,7 +21,7 @@ import {
   parseBlockTokens,
   appendLinkDefinitions,
   type LinkDefinitions,
-  type TokenNode,
+  type MarkdownTokenNode,
 } from '../../../core/markdown/markdown-parser.ts';
 import { warnAboutMarkup } from './markup-warnings.ts';
 import { inlineToPlainText } from '../../../core/markdown/markup.ts';
@@ -74,25 +74,25 @@ function withFrontMatter(body: readonly LessonBlock[], values: ReadonlyMap<strin
 type Lines = readonly SourceLine[];
 
 const joinLines = (lines: Lines): string => lines.map((l) => l.text).join('\n');
-const linesOf = ({ token }: TokenNode, lines: Lines): Lines => lines.slice(...token.map!);
-const isList = (node: TokenNode | undefined): boolean => node?.token.type.endsWith('_list_open') === true;
+const linesOf = ({ token }: MarkdownTokenNode, lines: Lines): Lines => lines.slice(...token.map!);
+const isList = (node: MarkdownTokenNode | undefined): boolean => node?.token.type.endsWith('_list_open') === true;
 
 /** The inline source of a paragraph or heading. Wrapped lines are joined; hard line breaks stay. */
-const inlineSource = (node: TokenNode): string =>
+const inlineSource = (node: MarkdownTokenNode): string =>
   node.children[0]!.token.content.split('\n')
     .map((line) => line.trim() + (line.endsWith('  ') ? '  \n' : line.endsWith('\\') ? '\n' : ' '))
     .join('')
     .trim();
 
-const itemText = ({ children: [first] }: TokenNode): string => (first?.token.type === 'paragraph_open' ? inlineSource(first) : '');
+const itemText = ({ children: [first] }: MarkdownTokenNode): string => (first?.token.type === 'paragraph_open' ? inlineSource(first) : '');
 
-function blockSource(node: TokenNode, lines: Lines): string {
+function blockSource(node: MarkdownTokenNode, lines: Lines): string {
   const joined = node.token.type === 'paragraph_open' ? inlineSource(node) : null;
   return joined === null || joined.includes('\n') ? joinLines(linesOf(node, lines)).trimEnd() : joined;
 }
 
 /** Whether the node is a checkbox list with quoted feedback under an item, which is valid only under a question. */
-const hasReplies = (list: TokenNode | undefined): boolean =>
+const hasReplies = (list: MarkdownTokenNode | undefined): boolean =>
   isList(list) &&
   list!.children.some((item) => parseOptionItem(itemText(item)) !== null && item.children[1]?.token.type === 'blockquote_open');
 
@@ -118,7 +118,7 @@ class Classifier {
     return this.blocks;
   }
 
-  private parse(lines: Lines): readonly TokenNode[] {
+  private parse(lines: Lines): readonly MarkdownTokenNode[] {
     return parseBlockTokens(joinLines(lines), this.references);
   }
 
@@ -133,7 +133,7 @@ class Classifier {
     return complete;
   }
 
-  private addAll(nodes: readonly TokenNode[], lines: Lines): void {
+  private addAll(nodes: readonly MarkdownTokenNode[], lines: Lines): void {
     nodes.forEach((node, i) => {
       const { type, info, content, map } = node.token;
       const { line } = lines[map![0]]!;
@@ -150,7 +150,7 @@ class Classifier {
     });
   }
 
-  private addHeading(node: TokenNode, lines: Lines, next: TokenNode | undefined): void {
+  private addHeading(node: MarkdownTokenNode, lines: Lines, next: MarkdownTokenNode | undefined): void {
     const { tag, markup, map } = node.token;
     const { line } = lines[map![0]]!;
     const { text, id } = splitHeading(inlineSource(node));
@@ -186,7 +186,7 @@ class Classifier {
   }
 
   /** Markdown merges adjacent lists, so one list can hold both prose and fields. */
-  private addList(list: TokenNode, lines: Lines): void {
+  private addList(list: MarkdownTokenNode, lines: Lines): void {
     const hasGoal = list.children.some((item) => parseLessonField(itemText(item))?.field === 'goal');
     const classified = list.children.map((item) => this.classifyItem(item, lines[item.token.map![0]]!.line, hasGoal));
     const hasFields = classified.some((block) => block?.kind === 'field');
@@ -215,7 +215,7 @@ class Classifier {
   }
 
   /** Returns null for an ordinary list item. */
-  private classifyItem(item: TokenNode, line: number, hasGoal: boolean): LessonBlock | null {
+  private classifyItem(item: MarkdownTokenNode, line: number, hasGoal: boolean): LessonBlock | null {
     const text = itemText(item);
     const option = this.question === 'none' ? null : parseOptionItem(text);
     if (option !== null) return { kind: 'option', line, right: option.right, text: this.fragment(option.text) };

@@ -2,7 +2,7 @@
 // block of inputs with at most one final `run until` becomes `acts` and `until`; anything more complex is kept verbatim as `script`.
 import { capitalize } from '../../../base/format.ts';
 import { normalizeImportedText } from '../../../core/scenario/clean-text.ts';
-import { parseDirective, type Directive } from '../../../core/scenario/directive.ts';
+import { parseDirective, type ScenarioDirective } from '../../../core/scenario/directive.ts';
 import { declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { parseScenario } from '../../../core/scenario/parse-scenario.ts';
 import { tryParse, TokenReader } from '../../../core/scenario/token-reader.ts';
@@ -15,7 +15,7 @@ export type LessonStopTransition = Pick<LessonStop, 'acts' | 'until' | 'scenario
 const beginsRun = (lines: readonly SourceLine[]): boolean => lines.some((l) => /^\s*cluster\b/.test(l.text));
 
 /** Parses the scenario lines that lead to a lesson stop. */
-export function parseStopTransition(lines: readonly SourceLine[], first: boolean): LessonStopTransition {
+export function parseLessonStopTransition(lines: readonly SourceLine[], first: boolean): LessonStopTransition {
   const text = lines
     .map((l) => l.text.trimEnd())
     .join('\n')
@@ -32,7 +32,7 @@ export function parseStopTransition(lines: readonly SourceLine[], first: boolean
 }
 
 // Parse errors are reported later, when the complete scenario is parsed.
-function directiveOf(line: string): Directive[] {
+function directiveOf(line: string): ScenarioDirective[] {
   const read = tryParse('', () => parseDirective(new TokenReader(line), MAX_NODES));
   return read.ok ? [read.value] : [];
 }
@@ -50,11 +50,11 @@ export function isScenarioCode(lines: readonly string[]): boolean {
   return directives.length === sample.length || directives.some(({ kind }) => kind !== 'head');
 }
 
-const toLessonActions = (d: Directive): LessonAction[] =>
+const toLessonActions = (d: ScenarioDirective): LessonAction[] =>
   d.kind === 'input' && !('flight' in d.input) ? Array.from({ length: d.times ?? 1 }, () => d.input as LessonAction) : [];
 
 /** For each lesson stop, returns all scenario lines from the start of its run up to that stop. */
-export const scenarioLinesByStop = (stops: readonly (readonly SourceLine[])[]): readonly (readonly SourceLine[])[] =>
+export const scenarioLinesByLessonStop = (stops: readonly (readonly SourceLine[])[]): readonly (readonly SourceLine[])[] =>
   stops.map((_, stop) => {
     const first = stops.findLastIndex((s, i) => i <= stop && beginsRun(s));
     return stops.slice(Math.max(0, first), stop + 1).flat();

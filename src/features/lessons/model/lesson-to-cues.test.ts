@@ -1,14 +1,14 @@
 // Every course lesson must convert to lecture cues within the bookmark limits.
 import { describe, expect, it } from 'vitest';
 import { ANNOTATION_LIMITS } from '../../../core/history/run-annotations.ts';
-import { lessonToCues } from './lesson-to-cues.ts';
+import { lessonToLectureSteps } from './lesson-to-cues.ts';
 import { LESSONS } from './index.ts';
 import { inlineToPlainText } from '../../../core/markdown/markup.ts';
 
 describe('converting a lesson to a lecture', () => {
   it.each(LESSONS.map((l) => [l.id, l] as const))('%s', (_, lesson) => {
     for (let stop = 0; stop < lesson.stops.length;) {
-      const { cues, last } = lessonToCues(lesson, stop);
+      const { cues, last } = lessonToLectureSteps(lesson, stop);
       const stops = lesson.stops.slice(stop, last + 1);
       expect(new Set(cues.map((c) => c.event)).size).toBe(cues.length);
       for (const { title, text, question } of cues) {

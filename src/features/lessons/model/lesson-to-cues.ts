@@ -5,10 +5,10 @@ import type { Lesson } from './lesson.ts';
 import { blocksToPlainText, inlineToPlainText } from '../../../core/markdown/markup.ts';
 import { optionDisplayOrder } from './option-order.ts';
 import { rightAnswerOf } from './right-answer.ts';
-import { firstStopOfRun, lastStopOfRun } from './stop-scenario.ts';
+import { firstLessonStopInRun, lastLessonStopInRun } from './stop-scenario.ts';
 import { visitLessonStops } from './visit-stops.ts';
 
-export interface LessonCues {
+export interface LessonLectureSteps {
   readonly cues: readonly Cue[];
   /** Index of the last lesson stop in this run. The following stop starts another run. */
   readonly last: number;
@@ -20,9 +20,9 @@ type Cue = Omit<Bookmark, 'branch'>;
  * Returns the lecture cues of the run that contains the lesson stop. `eventsAtStops` gives each stop's event number; if omitted, the lesson
  * is simulated on the current engine.
  */
-export function lessonToCues(lesson: Lesson, stop: number, eventsAtStops?: readonly number[]): LessonCues {
-  const first = firstStopOfRun(lesson, stop);
-  const last = lastStopOfRun(lesson, stop);
+export function lessonToLectureSteps(lesson: Lesson, stop: number, eventsAtStops?: readonly number[]): LessonLectureSteps {
+  const first = firstLessonStopInRun(lesson, stop);
+  const last = lastLessonStopInRun(lesson, stop);
   const cues: Cue[] = [];
   let at = first;
   const events = eventsAtStops?.slice(first, last + 1) ?? Array.from(visitLessonStops(lesson, first, last), ({ runner }) => runner.events);
@@ -41,7 +41,7 @@ function withNotes(cue: Cue, { title, text, question }: Cue): Cue {
 }
 
 /** Moves the question into the presenter notes, because bookmarks in engine version 3 cannot hold questions. */
-export function withQuestionInNotes({ question, ...cue }: Cue): Cue {
+export function withQuestionInSpeakerNotes({ question, ...cue }: Cue): Cue {
   return { ...cue, text: joinNotes([cue.text, ...questionNotes(question)]) };
 }
 

@@ -2,10 +2,10 @@
 // condition that lead to it, text to read, things to look at, and an optional question and task. Conditions and scenario lines use the
 // scenario language (src/core/scenario).
 import type { ClientId, NodeId, Slot } from '../../../base/units.ts';
-import type { MessageInput, WorldInput } from '../../../core/sim/inputs.ts';
+import type { InFlightMessageAction, SimulationInput } from '../../../core/sim/inputs.ts';
 
 /** An input that a lesson can apply: any input that does not target a specific in-flight message. */
-export type LessonAction = Exclude<WorldInput, MessageInput>;
+export type LessonAction = Exclude<SimulationInput, InFlightMessageAction>;
 
 export interface Lesson {
   /** The ID used in URLs, such as `leader-dies`. */
@@ -95,10 +95,10 @@ export interface LessonQuestion {
    */
   readonly answered: 'as-it-happens' | 'at-once';
   /** Options are shuffled for display (option-order.ts), so their text must not refer to another option's position. */
-  readonly options: readonly LessonOption[];
+  readonly options: readonly LessonAnswerOption[];
 }
 
-export interface LessonOption {
+export interface LessonAnswerOption {
   readonly text: string;
   readonly right: boolean;
   /**

@@ -1,10 +1,10 @@
 // Checks that every lesson is well formed, that its stops are reachable, and that playing from stop to stop matches its scenario.
 import { describe, expect, it } from 'vitest';
-import { conditionHolds, parseCondition, type Condition } from '../../../core/scenario/condition.ts';
+import { conditionHolds, parseCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import type { ScenarioRunner } from '../../../core/scenario/runner.ts';
-import { recallOptionOrder } from './option-order.ts';
+import { reviewQuestionOptionOrder } from './option-order.ts';
 import {
-  lessonsAnswering,
+  findLessonsForQuestion,
   LESSONS,
   estimateLessonMinutes,
   COURSE_QUESTIONS,
@@ -14,9 +14,9 @@ import {
   type LessonStop,
 } from './index.ts';
 import { repliesBeforeSync } from '../../../core/sim/config.ts';
-import { runLessonToStop, type RunAtStop } from './testing.ts';
+import { simulateToLessonStop, type LessonStopState } from './testing.ts';
 
-const condition = (text: string): Condition => {
+const condition = (text: string): ScenarioCondition => {
   const parsed = parseCondition(text, 9);
   if (!parsed.ok) throw new Error(parsed.error);
   return parsed.value;
@@ -57,9 +57,9 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: 
   // The run's state at each lesson stop, memoized.
   const runAtStop = (
     (cache) =>
-    (i: number): RunAtStop =>
-      (cache[i] ??= runLessonToStop(lesson, i))
-  )([] as RunAtStop[]);
+    (i: number): LessonStopState =>
+      (cache[i] ??= simulateToLessonStop(lesson, i))
+  )([] as LessonStopState[]);
 
   it('halts at a violation only if a rule is disabled and the stop waits for the violation', () => {
     lesson.stops.forEach((stop, i) => {
@@ -109,7 +109,7 @@ describe('the course', () => {
 
   it('covers all twenty course questions', () => {
     expect(COURSE_QUESTIONS).toHaveLength(20);
-    expect(COURSE_QUESTIONS.filter((q) => lessonsAnswering(q, LESSONS).length === 0)).toEqual([]);
+    expect(COURSE_QUESTIONS.filter((q) => findLessonsForQuestion(q, LESSONS).length === 0)).toEqual([]);
   });
 
   it('covers every required topic and failure case', () => {
@@ -136,7 +136,7 @@ describe('the course', () => {
 
   it('distributes the right option evenly in the recall questions', () => {
     const positions = LESSONS.flatMap((lesson) =>
-      (lesson.recall ?? []).map(({ options }, i) => recallOptionOrder(lesson, i).findIndex((option) => options[option]!.right)),
+      (lesson.recall ?? []).map(({ options }, i) => reviewQuestionOptionOrder(lesson, i).findIndex((option) => options[option]!.right)),
     );
     for (const position of [0, 1, 2]) {
       const occurrences = positions.filter((p) => p === position).length;

@@ -6,7 +6,7 @@ import { is } from 'valibot';
 import { declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { looksLikeLesson } from '../../../core/scenario/detect-format.ts';
 import { bookmarkSchema } from '../../../core/trace/schema.ts';
-import { lessonToCues } from './lesson-to-cues.ts';
+import { lessonToLectureSteps } from './lesson-to-cues.ts';
 import { withEngineVersionField } from './engine-field.ts';
 import { extractExampleLesson } from './guide.ts';
 import type { Lesson } from './lesson.ts';
@@ -74,7 +74,7 @@ describe('structure', () => {
 
   it('gives a lecture plain text that fits its bookmarks', () => {
     const body = `**Bold** <!-- note -->\n\n| a | b |\n|-|-|\n| 1 | 2 |\n\n${'1. item\n'.repeat(300)}\n${QUESTION.replace('One', 'long '.repeat(30))}  > - more`;
-    const [cue] = lessonToCues(lessonOf(START + body), 0).cues;
+    const [cue] = lessonToLectureSteps(lessonOf(START + body), 0).cues;
     expect(cue!.text).toMatch(/^Bold\n\na \| b\n1 \| 2\n\n1\. item\n2\. item[^]*item$/);
     expect(is(bookmarkSchema, { branch: 1, ...cue })).toBe(true);
   });

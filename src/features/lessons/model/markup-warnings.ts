@@ -2,7 +2,7 @@
 import type { DiagnosticCollector } from './diagnostics.ts';
 import { truncateForDiagnostic } from './lesson-fields.ts';
 import type { SourceLine } from './lesson-lines.ts';
-import { visitTokens, type TokenNode } from '../../../core/markdown/markdown-parser.ts';
+import { visitMarkdownTokens, type MarkdownTokenNode } from '../../../core/markdown/markdown-parser.ts';
 import { isEmbeddedImage, isSafeLink } from '../../../core/markdown/markup.ts';
 
 const TEXT_WARNINGS: readonly (readonly [pattern: RegExp, warning: string])[] = [
@@ -13,11 +13,11 @@ const TEXT_WARNINGS: readonly (readonly [pattern: RegExp, warning: string])[] = 
 ];
 
 /** Each warning names the first line of its paragraph, heading or table row. */
-export function warnAboutMarkup(nodes: readonly TokenNode[], lines: readonly SourceLine[], diagnostics: DiagnosticCollector): void {
+export function warnAboutMarkup(nodes: readonly MarkdownTokenNode[], lines: readonly SourceLine[], diagnostics: DiagnosticCollector): void {
   let line = 1;
   let previous = '';
   const warn = (message: string): void => diagnostics.warn(line, message);
-  visitTokens(nodes, (token) => {
+  visitMarkdownTokens(nodes, (token) => {
     if (token.map !== null) line = lines[token.map[0]]?.line ?? line;
     const url = String(token.attrGet('href') ?? token.attrGet('src') ?? '');
     if (token.type === 'link_open' && !isSafeLink(url))

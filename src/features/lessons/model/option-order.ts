@@ -12,7 +12,7 @@ export function optionDisplayOrder(lesson: Lesson, stop: number): readonly numbe
 }
 
 /** Returns the display order of the options of one of a lesson's review questions. */
-export function recallOptionOrder(lesson: Lesson, questionIndex: number): readonly number[] {
+export function reviewQuestionOptionOrder(lesson: Lesson, questionIndex: number): readonly number[] {
   const question = lesson.recall![questionIndex]!;
   const position = rightOptionPosition(`${lesson.id} recall`, questionIndex, question.options.length);
   return orderWith(question, `${lesson.id}/${questionIndex}`, position);

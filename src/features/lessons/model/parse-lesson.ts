@@ -6,10 +6,10 @@ import { DiagnosticCollector, MAX_DIAGNOSTICS, type LessonDiagnostic } from './d
 import { readLessonBlocks, type LessonBlock } from './lesson-blocks.ts';
 import { truncateForDiagnostic, LESSON_FIELD_LABELS, parseHighlightField, parseLessonSpeed, type LessonField } from './lesson-fields.ts';
 import type { QuestionKind, SourceLine } from './lesson-lines.ts';
-import { buildLineAlignedScenario, parseStopTransition, scenarioLinesByStop, findScenarioErrors } from './lesson-scenarios.ts';
-import type { Lesson, LessonStop, LessonHighlight, LessonOption, LessonQuestion } from './lesson.ts';
+import { buildLineAlignedScenario, parseLessonStopTransition, scenarioLinesByLessonStop, findScenarioErrors } from './lesson-scenarios.ts';
+import type { Lesson, LessonStop, LessonHighlight, LessonAnswerOption, LessonQuestion } from './lesson.ts';
 import { blocksToPlainText } from '../../../core/markdown/markup.ts';
-import { lastStopOfEachRun } from './stop-scenario.ts';
+import { lastLessonStopPerRun } from './stop-scenario.ts';
 
 export type { LessonDiagnostic };
 
@@ -83,11 +83,11 @@ class LessonParser {
 
   private scenarios(lesson: Lesson, head: SectionDraft): readonly string[] {
     const engineLine = (head.fields.get('engine') ?? head).line;
-    const scenarios = scenarioLinesByStop(this.stops.map((s) => s.scenario)).map((run) =>
+    const scenarios = scenarioLinesByLessonStop(this.stops.map((s) => s.scenario)).map((run) =>
       buildLineAlignedScenario(run, lesson, head.line, engineLine),
     );
     const found: LessonDiagnostic[] = [];
-    for (const last of lastStopOfEachRun(lesson)) found.push(...findScenarioErrors(scenarios[last]!, MAX_DIAGNOSTICS - found.length));
+    for (const last of lastLessonStopPerRun(lesson)) found.push(...findScenarioErrors(scenarios[last]!, MAX_DIAGNOSTICS - found.length));
     for (const { line, says } of found) this.reportError(line, says);
     return scenarios;
   }
@@ -219,7 +219,7 @@ class LessonParser {
         part.exampleLine,
         'This code block is only shown, and the stop has no scenario. To run the block, start it with ```scenario.',
       );
-    const transition = parseStopTransition(part.scenario, index === 0);
+    const transition = parseLessonStopTransition(part.scenario, index === 0);
     const pace = this.pace(part);
     return {
       id: part.id,
@@ -263,7 +263,7 @@ class LessonParser {
     return {
       ask,
       answered: kind === 'predict' ? 'as-it-happens' : 'at-once',
-      options: options.map(({ text, right, reply }): LessonOption => ({ text, right, reply })),
+      options: options.map(({ text, right, reply }): LessonAnswerOption => ({ text, right, reply })),
     };
   }
 

@@ -33,5 +33,5 @@ const QUESTION_TEXTS = [
 export const COURSE_QUESTIONS: readonly CourseQuestion[] = QUESTION_TEXTS.map((text, i) => ({ id: `Q${i + 1}`, ask: text }));
 
 /** Returns the lessons that answer a question, in list order. */
-export const lessonsAnswering = (question: CourseQuestion, lessons: readonly Lesson[]): readonly Lesson[] =>
+export const findLessonsForQuestion = (question: CourseQuestion, lessons: readonly Lesson[]): readonly Lesson[] =>
   lessons.filter((l) => l.teaches.includes(question.id));

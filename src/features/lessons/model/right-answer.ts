@@ -1,5 +1,5 @@
 // Extracts a question's right option and its feedback, without the leading "Right.".
-import { escapeBlockStart } from './escape-markdown.ts';
+import { escapeMarkdownBlockStart } from './escape-markdown.ts';
 import type { LessonQuestion } from './lesson.ts';
 
 /** Matches one word followed by a period or exclamation mark, optionally in bold or italics. */
@@ -7,5 +7,5 @@ const VERDICT = /^([*_]{0,3})\p{L}+(?:[.!]\1|\1[.!]) */u;
 
 export function rightAnswerOf({ options }: LessonQuestion): { readonly text: string; readonly reason: string } {
   const { text, reply } = options.find((o) => o.right)!;
-  return { text, reason: VERDICT.test(reply) ? escapeBlockStart(reply.replace(VERDICT, '')).replace(/^\\?\n+/, '') : reply };
+  return { text, reason: VERDICT.test(reply) ? escapeMarkdownBlockStart(reply.replace(VERDICT, '')).replace(/^\\?\n+/, '') : reply };
 }

@@ -3,19 +3,19 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Run } from '../../../core/history/run.ts';
 import { formatBallot } from '../../../protocols/common/ballot.ts';
-import { openScenario } from '../../../core/scenario/open-scenario.ts';
-import { runSeed } from '../../../core/search/run-seed.ts';
+import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
+import { runFuzzSeed } from '../../../core/search/run-seed.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
-import type { JournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
+import type { InputJournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
 import { ENGINE_VERSION } from '../../../core/trace/version.ts';
-import { runToLesson } from './run-to-lesson.ts';
+import { convertRunToLessonText } from './run-to-lesson.ts';
 import { blocksToPlainText, inlineToPlainText } from '../../../core/markdown/markup.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { rightAnswerOf } from './right-answer.ts';
 import { scenarioUpToLessonStop } from './stop-scenario.ts';
 
 /** Builds a run with a bookmark at each of these events. */
-function runWithBookmarks(header: RunHeader, journal: readonly JournalEntry[], events: readonly number[]): Run {
+function runWithBookmarks(header: RunHeader, journal: readonly InputJournalEntry[], events: readonly number[]): Run {
   const tip = events.at(-1)!;
   const bookmarks = events.map((event, i) => ({ branch: 0, event, title: `Moment ${i % 2}`, text: '# See\n- this\n\nand that' }));
   const branches = [{ id: 0, name: 'First run', parent: null, forkEvent: 0, tip }];
@@ -25,7 +25,7 @@ function runWithBookmarks(header: RunHeader, journal: readonly JournalEntry[], e
 /**
  * Summarizes the world's state. Events cannot be compared directly, because a rejected input is an event in the run but not in the lesson.
  */
-function stateAt(header: RunHeader, journal: readonly JournalEntry[], events: number): readonly string[] {
+function stateAt(header: RunHeader, journal: readonly InputJournalEntry[], events: number): readonly string[] {
   const world = makePaxosWorld(header);
   const inputs = new Map(journal.map((e) => [e.event, e]));
   while (world.events < events) {
@@ -44,7 +44,7 @@ function stateAt(header: RunHeader, journal: readonly JournalEntry[], events: nu
 
 describe('exporting a run as a lesson', () => {
   it('converts bookmark questions to lesson questions', () => {
-    const { header, journal } = runSeed(1);
+    const { header, journal } = runFuzzSeed(1);
     const run = runWithBookmarks(header, journal, [10, 20, 30]);
     const answers = [
       { text: '- [x] n2', right: true },
@@ -54,7 +54,7 @@ describe('exporting a run as a lesson', () => {
       ...b,
       question: { ask: `Who *leads* next, ${i}?`, answers: i === 1 ? [] : answers, why: i === 0 ? '' : 'Its time-out ends first.' },
     }));
-    const text = runToLesson({ ...run, bookmarks: withQuestions });
+    const text = convertRunToLessonText({ ...run, bookmarks: withQuestions });
     const { lesson, mistakes } = parseLesson(text.ok ? text.value : text.error);
     expect(mistakes).toEqual([]);
     const [first, second, third] = lesson!.stops;
@@ -71,16 +71,16 @@ describe('exporting a run as a lesson', () => {
   });
 
   it.each([1, 2, 3, 5, 8, 13, 21, 34])('reaches the same states as the run: seed %i', (seed) => {
-    const { header, journal, events } = runSeed(seed);
+    const { header, journal, events } = runFuzzSeed(seed);
     const cues = [0.1, 0.3, 0.7, 1].map((part) => Math.floor(Math.min(events, 4_000) * part));
-    const text = runToLesson(runWithBookmarks(header, journal, cues));
+    const text = convertRunToLessonText(runWithBookmarks(header, journal, cues));
     if (!text.ok) throw new Error(text.error);
     const { lesson, mistakes } = parseLesson(text.value);
     expect(mistakes).toEqual([]);
     expect(lesson!.stops.map((s) => s.prose.map(blocksToPlainText))).toEqual(cues.map(() => ['# See', '- this', 'and that']));
     expect(new Set(lesson!.stops.map((s) => s.id)).size).toBe(4);
     cues.forEach((event, i) => {
-      const opened = openScenario(scenarioUpToLessonStop(lesson!, i));
+      const opened = loadAndSetUpScenario(scenarioUpToLessonStop(lesson!, i));
       if (!opened.ok) throw new Error(opened.error);
       const { startEvent, ...lessonRun } = opened.value;
       expect(stateAt(lessonRun.header, lessonRun.journal, startEvent)).toEqual(stateAt(header, journal, event));
@@ -88,7 +88,7 @@ describe('exporting a run as a lesson', () => {
   });
 
   it('names its engine and keeps all user text as text', () => {
-    const { header, journal } = runSeed(1);
+    const { header, journal } = runFuzzSeed(1);
     const pieces = [
       ...'\\`*_[]()<>!#|~&-+=:.•–{}$%aß多1',
       ' ',
@@ -114,7 +114,7 @@ describe('exporting a run as a lesson', () => {
     fc.assert(
       fc.property(texts, (text) => {
         const question = { ask: text, answers: [true, false].map((right) => ({ text, right })), why: text };
-        const written = runToLesson({
+        const written = convertRunToLessonText({
           ...run,
           title: text,
           notes: text,
@@ -138,8 +138,8 @@ describe('exporting a run as a lesson', () => {
   });
 
   it('fails with an error message if the run has no bookmarks', () => {
-    const { header, journal } = runSeed(1);
-    expect(runToLesson({ ...runWithBookmarks(header, journal, [10]), bookmarks: [] })).toMatchObject({
+    const { header, journal } = runFuzzSeed(1);
+    expect(convertRunToLessonText({ ...runWithBookmarks(header, journal, [10]), bookmarks: [] })).toMatchObject({
       ok: false,
       error: expect.stringMatching(/no bookmarks/),
     });

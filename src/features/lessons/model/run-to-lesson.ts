@@ -7,7 +7,7 @@ import type { Run } from '../../../core/history/run.ts';
 import { printRunHeader } from '../../../core/scenario/print-directive.ts';
 import { ScenarioTranscriber } from '../../../core/scenario/scenario-transcriber.ts';
 import { tryParse } from '../../../core/scenario/token-reader.ts';
-import { toLinearRun, type LinearRun } from '../../../core/trace/exports/replay-events.ts';
+import { toFlattenedRun, type FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { escapeInlineMarkdown, escapeParagraph } from './escape-markdown.ts';
 import { titleToLessonId } from '../../../base/slug.ts';
 import type { Lesson, LessonStop, LessonQuestion } from './lesson.ts';
@@ -19,11 +19,11 @@ const DEFAULT_PACE = 0.01;
 const MAX_SEGMENT_SECONDS = 10;
 
 /** Fails if the run has no bookmarks or contains something that the scenario language cannot express. */
-export function runToLesson(run: Run): Result<string> {
+export function convertRunToLessonText(run: Run): Result<string> {
   const cues = bookmarksOf(run);
   if (cues.length === 0)
     return errorResult('The run has no bookmarks; expected one for each stop of the lesson. B puts one at the moment that is shown.');
-  const written = tryParse('The run', () => segmentsTo(toLinearRun(run), cues));
+  const written = tryParse('The run', () => segmentsTo(toFlattenedRun(run), cues));
   if (!written.ok) return written;
   const segments = written.value;
   const stops = cues.map((cue, i) => ({
@@ -60,7 +60,7 @@ interface Segment {
 }
 
 /** For each bookmark, returns the scenario lines that lead to it from the previous one. The first segment includes the cluster line. */
-function segmentsTo({ header, journal }: LinearRun, cues: readonly Bookmark[]): readonly Segment[] {
+function segmentsTo({ header, journal }: FlattenedRun, cues: readonly Bookmark[]): readonly Segment[] {
   const run = new ScenarioTranscriber(header);
   let next = 0;
   return cues.map(({ event }, i) => {

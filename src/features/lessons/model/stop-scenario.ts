@@ -6,7 +6,7 @@ import type { Lesson, LessonStop } from './lesson.ts';
 
 /** Returns the scenario text that leads from the start of the run to the given lesson stop. */
 export function scenarioUpToLessonStop(lesson: Lesson, stop: number): string {
-  const first = firstStopOfRun(lesson, stop);
+  const first = firstLessonStopInRun(lesson, stop);
   const parts = lesson.stops.slice(first + 1, stop + 1).map(lessonTransitionScript);
   const opening = lesson.stops[first]!.scenario ?? lesson.scenario;
   const text = [`title ${lesson.title}`, `about ${lesson.about}`, opening.trim(), ...parts].filter((p) => p !== '').join('\n\n') + '\n';
@@ -14,15 +14,15 @@ export function scenarioUpToLessonStop(lesson: Lesson, stop: number): string {
 }
 
 /** Returns the index of the first lesson stop in the same run as `stop`. */
-export function firstStopOfRun(lesson: Lesson, stop: number): number {
+export function firstLessonStopInRun(lesson: Lesson, stop: number): number {
   const first = lesson.stops.findLastIndex((s, i) => i <= stop && s.scenario !== undefined);
   return Math.max(0, first);
 }
 
-export const lastStopOfRun = (lesson: Lesson, stop: number): number => lastStopOfEachRun(lesson).find((last) => last >= stop)!;
+export const lastLessonStopInRun = (lesson: Lesson, stop: number): number => lastLessonStopPerRun(lesson).find((last) => last >= stop)!;
 
 /** Returns the index of the last lesson stop of each run. */
-export const lastStopOfEachRun = (lesson: Lesson): readonly number[] =>
+export const lastLessonStopPerRun = (lesson: Lesson): readonly number[] =>
   lesson.stops.flatMap((_, i) => (i + 1 === lesson.stops.length || lesson.stops[i + 1]!.scenario !== undefined ? [i] : []));
 
 /** Returns the scenario lines that lead to a lesson stop from the previous stop. */

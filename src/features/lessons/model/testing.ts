@@ -1,6 +1,6 @@
 // Helpers that verify a lesson's text against the simulator. A sentence that mentions a node, slot, ballot, command or time is a claim, and
 // a claim without a check fails the test.
-import { openScenario } from '../../../core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { ScenarioRunner } from '../../../core/scenario/runner.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
 import type { World } from '../../../core/sim/world.ts';
@@ -11,7 +11,7 @@ import { scenarioUpToLessonStop } from './stop-scenario.ts';
 import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 
 /** The state of the simulation at a lesson stop. */
-export interface RunAtStop {
+export interface LessonStopState {
   /** Typed for Multi-Paxos, which most lessons use. `runner.world` is the same object, typed for any protocol. */
   readonly world: World<MultiPaxos>;
   /** The runner, which also holds the results of the invariant checks. */
@@ -22,11 +22,11 @@ export interface RunAtStop {
 }
 
 /** Verifies a sentence of a lesson against the run. `reasoning` marks an uncheckable hypothetical, explanation or question. */
-export type LessonClaimCheck = ((at: RunAtStop) => boolean) | 'reasoning';
+export type LessonClaimCheck = ((at: LessonStopState) => boolean) | 'reasoning';
 
 /** Opens the lesson's scenario up to the stop, as the page does, and replays the resulting run. */
-export function runLessonToStop(lesson: Lesson, stop: number): RunAtStop {
-  const opened = openScenario(scenarioUpToLessonStop(lesson, stop));
+export function simulateToLessonStop(lesson: Lesson, stop: number): LessonStopState {
+  const opened = loadAndSetUpScenario(scenarioUpToLessonStop(lesson, stop));
   if (!opened.ok) throw new Error(opened.error);
   const { header, journal, startEvent, startAt } = opened.value;
   const records: EventRecord<MultiPaxos>[] = [];
@@ -58,7 +58,11 @@ function extractClaims(stop: LessonStop): string[] {
 }
 
 /** Lists the problems in a lesson stop's text: claims without a check, checks without a claim, and false claims. */
-export function findLessonClaimFailures(stop: LessonStop, at: RunAtStop, proofs: Readonly<Record<string, LessonClaimCheck>>): string[] {
+export function findLessonClaimFailures(
+  stop: LessonStop,
+  at: LessonStopState,
+  proofs: Readonly<Record<string, LessonClaimCheck>>,
+): string[] {
   const claims = extractClaims(stop);
   const missing = claims.filter((c) => !Object.hasOwn(proofs, c)).map((c) => `no proof: ${c}`);
   const unused = Object.keys(proofs)

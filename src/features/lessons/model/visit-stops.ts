@@ -1,6 +1,6 @@
 import { assert } from '../../../base/assert.ts';
 import { parseScenario, type Scenario } from '../../../core/scenario/parse-scenario.ts';
-import { scenarioToHeader, runScenarioBlock } from '../../../core/scenario/run-scenario.ts';
+import { scenarioToRunHeader, runScenarioBlock } from '../../../core/scenario/run-scenario.ts';
 import { ScenarioInterpreter } from '../../../core/scenario/interpreter.ts';
 import type { Lesson } from './lesson.ts';
 import { scenarioUpToLessonStop } from './stop-scenario.ts';
@@ -9,7 +9,7 @@ import { scenarioUpToLessonStop } from './stop-scenario.ts';
 export function* visitLessonStops(lesson: Lesson, first: number, last: number): Generator<ScenarioInterpreter> {
   const scenario = parseStopScenario(lesson, last);
   const { blocks } = scenario;
-  const script = new ScenarioInterpreter(scenarioToHeader(scenario), 'nothing', false);
+  const script = new ScenarioInterpreter(scenarioToRunHeader(scenario), 'nothing', false);
   let blockIndex = 0;
   for (let stop = first; stop <= last; stop++) {
     for (const end = parseStopScenario(lesson, stop).blocks.length; blockIndex < end; blockIndex++) {

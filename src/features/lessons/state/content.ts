@@ -1,22 +1,22 @@
 // Connects the content store to the page: shows its items in the zustand stores, saves changes to progress, and reports failures.
 import { sameJson } from '../../../base/json.ts';
-import { standalonePage } from '../../../ui/state/standalone.ts';
+import { standalonePageData } from '../../../ui/state/standalone.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { CONTENT_STATE_FIELDS, contentItemsOfKind, type ContentItemMap } from '../../../ui/state/content/content-items.ts';
 import { ContentStore } from '../../../ui/state/content/content-store.ts';
 import {
   PREFERENCES_KEY,
-  preferenceSaving,
+  preferenceAutosave,
   LEGACY_LESSONS_KEY,
   readPreferences,
-  sharedPreferences,
+  pickCrossTabPreferences,
 } from '../../../ui/state/preferences.ts';
-import { readLocalState } from '../../../ui/state/local-storage.ts';
+import { readPersistedStoreState } from '../../../ui/state/local-storage.ts';
 import { findUserLesson, useUserLessons } from './user-lessons.ts';
-import { watchUnsavedRunTexts } from '../../../ui/state/run-drafts.ts';
+import { watchAnnotationDrafts } from '../../../ui/state/run-drafts.ts';
 import { dismissNotice, showNotice } from '../../../ui/state/run-state.ts';
 
-export const contentStore = new ContentStore({ changed: showItems, synced: reportSync }, standalonePage === null);
+export const lessonContentStore = new ContentStore({ changed: showItems, synced: reportSync }, standalonePageData === null);
 
 /** Set while stored items are copied into the UI state, so that the copy is not saved as an edit. */
 let showing = false;
@@ -30,31 +30,31 @@ export async function initContentStore(): Promise<void> {
       if (now[field] === before[field]) continue;
       for (const id of Object.keys({ ...before[field], ...now[field] })) {
         const [from = null, to = null] = [before[field][id], now[field][id]];
-        if (!sameJson(from, to)) contentStore.edit(`${kind}/${id}`, from, to);
+        if (!sameJson(from, to)) lessonContentStore.edit(`${kind}/${id}`, from, to);
       }
     }
   });
   window.addEventListener('storage', ({ key }) => {
     if (key === PREFERENCES_KEY) showPreferences();
-    else if (key?.startsWith('synod.') === true) void contentStore.sync();
+    else if (key?.startsWith('synod.') === true) void lessonContentStore.sync();
   });
   // Reload on focus, because a suspended page misses storage events and a full localStorage fires none. Edits from a tab that runs an
   // earlier release are imported only here: that tab saves as the user types, and importing each save would create a copy.
-  for (const type of ['focus', 'pageshow']) window.addEventListener(type, () => void contentStore.load());
+  for (const type of ['focus', 'pageshow']) window.addEventListener(type, () => void lessonContentStore.load());
   window.addEventListener('beforeunload', (event) => {
-    if (contentStore.hasUnsavedEdits) event.preventDefault();
+    if (lessonContentStore.hasUnsavedEdits) event.preventDefault();
   });
-  watchUnsavedRunTexts();
-  const { writing } = readLocalState(LEGACY_LESSONS_KEY);
+  watchAnnotationDrafts();
+  const { writing } = readPersistedStoreState(LEGACY_LESSONS_KEY);
   if (readPreferences().writing === undefined && typeof writing === 'string') useUiState.setState({ writing });
-  await contentStore.load();
+  await lessonContentStore.load();
   useUserLessons.setState({ loaded: true });
 }
 
 function showPreferences(): void {
-  preferenceSaving.on = false;
-  useUiState.setState(sharedPreferences(readPreferences()));
-  preferenceSaving.on = true;
+  preferenceAutosave.on = false;
+  useUiState.setState(pickCrossTabPreferences(readPreferences()));
+  preferenceAutosave.on = true;
 }
 
 function showItems(items: ContentItemMap): void {

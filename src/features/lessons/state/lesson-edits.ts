@@ -1,21 +1,21 @@
 import { leaveLesson, useUiState } from '../../../ui/state/ui-state.ts';
 import type { ContentItem } from '../../../ui/state/content/content-items.ts';
 import { randomId } from '../../../ui/state/content/content-store.ts';
-import { contentStore } from './content.ts';
+import { lessonContentStore } from './content.ts';
 import { findUserLesson, useUserLessons, type UserLesson } from './user-lessons.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
 
 /** Returns the new lesson's ID. */
 export function addUserLesson(lesson: ContentItem<'lesson'>): string {
   const id = `own-${randomId()}`;
-  contentStore.edit(`lesson/${id}`, null, { ...lesson, created: Date.now() });
+  lessonContentStore.edit(`lesson/${id}`, null, { ...lesson, created: Date.now() });
   return id;
 }
 
 /** The first argument is the version that the user edited. If another tab has saved a different version since, both are kept. */
 export function editUserLesson({ id, ...base }: UserLesson, name: string, text: string): void {
   if (text === base.text) return;
-  contentStore.edit(`lesson/${id}`, base, { name, text, created: base.created, copy: name === base.name ? base.copy : undefined });
+  lessonContentStore.edit(`lesson/${id}`, base, { name, text, created: base.created, copy: name === base.name ? base.copy : undefined });
 }
 
 export function deleteUserLesson(lessonId: string, title: string): void {
@@ -23,26 +23,26 @@ export function deleteUserLesson(lessonId: string, title: string): void {
   if (own === undefined) return;
   const { id, ...lesson } = own;
   if (useUiState.getState().lesson === id) leaveLesson();
-  contentStore.edit(`lesson/${id}`, lesson, null);
+  lessonContentStore.edit(`lesson/${id}`, lesson, null);
   showNotice({
     id: `deleted:${id}`,
     tone: 'info',
     title: 'The lesson was deleted',
     text: `“${title}”.`,
-    action: { label: 'Undo', run: () => contentStore.edit(`lesson/${id}`, null, lesson) },
+    action: { label: 'Undo', run: () => lessonContentStore.edit(`lesson/${id}`, null, lesson) },
   });
 }
 
 /** Replaces a lesson with the text of the file or link named `source`. Returns the lesson's ID. */
 export function replaceUserLesson({ id, ...before }: UserLesson, text: string, source: string): string {
   const after = { ...before, text, imported: true };
-  contentStore.edit(`lesson/${id}`, before, after);
+  lessonContentStore.edit(`lesson/${id}`, before, after);
   showNotice({
     id: `replaced:${randomId()}`,
     tone: 'info',
     title: 'The lesson was replaced',
     text: `${source} replaced the stored version.`,
-    action: { label: 'Undo', run: () => contentStore.edit(`lesson/${id}`, after, before) },
+    action: { label: 'Undo', run: () => lessonContentStore.edit(`lesson/${id}`, after, before) },
   });
   return id;
 }

@@ -1,13 +1,13 @@
 // Selects a single engine version for all stops of a user's lesson. Falling back per stop could change the engine in the middle of a run.
 import type { Lesson } from '../model/lesson.ts';
-import { lastStopOfEachRun } from '../model/stop-scenario.ts';
+import { lastLessonStopPerRun } from '../model/stop-scenario.ts';
 import { declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { openScenarioPaused, type OpenRunResult } from '../../../ui/state/run-files.ts';
-import { parseUserLesson, sourceScenarioForStop } from './parse-user-lesson.ts';
+import { parseUserLesson, getLessonStopScenario } from './parse-user-lesson.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 
 type EngineChoice = Pick<EngineReplies['choose-engine'], 'engine' | 'notice'>;
@@ -21,7 +21,7 @@ const choices = new WeakMap<Lesson, EngineChoice>();
 export async function selectLessonEngine(id: string): Promise<EngineChoice> {
   const lesson = parseUserLesson(id)?.lesson ?? null;
   if (lesson === null) return CURRENT_ENGINE_CHOICE;
-  const scenarios = lastStopOfEachRun(lesson).map((stop) => sourceScenarioForStop(lesson, stop));
+  const scenarios = lastLessonStopPerRun(lesson).map((stop) => getLessonStopScenario(lesson, stop));
   const [named] = scenarios.flatMap((text) => declaredEngineVersion(text) ?? []);
   if (named !== undefined) return { engine: named, notice: null };
   const choice = choices.get(lesson) ?? (await engine.request('choose-engine', { scenarios }).catch(() => CURRENT_ENGINE_CHOICE));
@@ -31,7 +31,7 @@ export async function selectLessonEngine(id: string): Promise<EngineChoice> {
 
 /** Opens the lesson's run at a lesson stop. With `confirm`, asks the user before replacing the open run. */
 export async function openLessonRun(lesson: Lesson, stop: number, confirm = true): Promise<OpenRunResult> {
-  const scenario = sourceScenarioForStop(lesson, stop);
+  const scenario = getLessonStopScenario(lesson, stop);
   const { engine: version, notice } = await selectLessonEngine(lesson.id);
   const announced = useUiState.getState().lesson === lesson.id && useRunState.getState().earlierEngine === version;
   const opened = await openScenarioPaused(lesson.title, withEngineLine(scenario, version), { confirm, forLesson: true });
@@ -40,10 +40,10 @@ export async function openLessonRun(lesson: Lesson, stop: number, confirm = true
 }
 
 /** Returns the event count at each lesson stop if the lesson runs on a legacy engine, which only the worker can load. */
-export async function countLegacyStopEvents(lesson: Lesson): Promise<readonly number[] | undefined> {
+export async function legacyLessonEventCounts(lesson: Lesson): Promise<readonly number[] | undefined> {
   const { engine: version } = await selectLessonEngine(lesson.id);
   if (version === ENGINE_VERSION) return undefined;
-  const scenarios = lesson.stops.map((_, stop) => withEngineLine(sourceScenarioForStop(lesson, stop), version));
+  const scenarios = lesson.stops.map((_, stop) => withEngineLine(getLessonStopScenario(lesson, stop), version));
   return (await engine.request('choose-engine', { scenarios })).events;
 }
 

@@ -1,13 +1,13 @@
 // Lesson links: `#lesson=leader-dies` names a built-in lesson, and `#lesson-text=…` contains a lesson's text.
 import { formatFragment } from '../../../base/url-fragment.ts';
-import { makePackedLink, unpackLinkText } from '../../../ui/state/share-link.ts';
+import { makeCompressedLink, decompressLinkPayload } from '../../../ui/state/share-link.ts';
 import { copyShareLink } from '../../../ui/state/share.ts';
 import { queueLessonImport } from './user-lessons.ts';
 
 const LINKED_LESSON_NAME = 'The linked lesson';
 
 export const copyLessonLink = (text: Promise<string>, saveLesson: () => void): Promise<void> =>
-  copyShareLink(async (page) => makePackedLink(page, await text, (packed) => formatFragment({ 'lesson-text': packed })), {
+  copyShareLink(async (page) => makeCompressedLink(page, await text, (packed) => formatFragment({ 'lesson-text': packed })), {
     what: 'lesson',
     copied: 'hold the whole lesson: whoever opens it can take it at once, and has a copy of their own.',
     save: { label: 'Save the lesson as a file', run: saveLesson },
@@ -19,7 +19,7 @@ export function openCourseLessonLink(id: string): boolean {
 }
 
 export async function openPackedLessonLink(packed: string): Promise<boolean> {
-  const text = await unpackLinkText(packed, LINKED_LESSON_NAME);
+  const text = await decompressLinkPayload(packed, LINKED_LESSON_NAME);
   if (text.ok) queueLessonImport({ kind: 'text', name: LINKED_LESSON_NAME, text: text.value, linked: true });
   return text.ok;
 }

@@ -27,7 +27,7 @@ export function parseUserLesson(id: string): ParsedUserLesson | null {
  * Returns the scenario up to the lesson stop. For a user's lesson, line numbers match the lesson text so that errors point to the right
  * line.
  */
-export function sourceScenarioForStop(lesson: Lesson, stop: number): string {
+export function getLessonStopScenario(lesson: Lesson, stop: number): string {
   const own = parseUserLesson(lesson.id);
   return own?.scenarios[stop] ?? scenarioUpToLessonStop(lesson, stop);
 }

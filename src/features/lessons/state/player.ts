@@ -8,8 +8,8 @@ import { create } from 'zustand';
 import { FIRST_BRANCH_NAME } from '../../../core/history/run.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { LESSONS } from '../model/index.ts';
-import { tryWithNotice, seekToEvent, setSpeed, type OpenRunResult } from '../../../ui/state/actions.ts';
-import { showGuideOnPhone, useUiState } from '../../../ui/state/ui-state.ts';
+import { requestOrShowError, seekToEvent, setSpeed, type OpenRunResult } from '../../../ui/state/actions.ts';
+import { selectPhoneLessonTab, useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import type { LessonProgress } from '../../../ui/state/content/content-items.ts';
 import type { LessonPosition, RunPosition } from '../../../ui/state/preferences.ts';
@@ -17,10 +17,10 @@ import { openStoredRun } from '../../../ui/state/run-files.ts';
 import { openLessonRun } from './lesson-engine.ts';
 import { useUserLessons } from './user-lessons.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
-import { parseUserLesson, sourceScenarioForStop } from './parse-user-lesson.ts';
-import type { RunFrame } from '../../../runtime/host/protocol.ts';
+import { parseUserLesson, getLessonStopScenario } from './parse-user-lesson.ts';
+import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { requestLessonFocus } from '../../../ui/kit/guide-focus.ts';
-import { EMPTY_LESSON_PROGRESS, withAnswer, withLessonStopReached } from './progress.ts';
+import { EMPTY_LESSON_PROGRESS, withLessonAnswer, withLessonStopReached } from './progress.ts';
 
 export interface LessonState extends LessonPosition {
   /** `opening`: creating the run. `there`: at a lesson stop. `running`: playing to the next. `strayed`: interrupted on the way. */
@@ -87,7 +87,7 @@ export async function tryOpenLessonStop(lesson: Lesson, stop: number): Promise<O
   const before = useLesson.getState();
   useLesson.setState({ stop, phase: 'opening' });
   // Read the scenario first, because the lesson text may be edited while the run is being created.
-  const scenario = sourceScenarioForStop(lesson, stop);
+  const scenario = getLessonStopScenario(lesson, stop);
   const opened = await makeRun(lesson, stop);
   if (number !== transition.number) return { ok: false, error: '' };
   if (!opened.ok) {
@@ -112,7 +112,7 @@ async function makeRun(lesson: Lesson, stop: number): Promise<OpenRunResult> {
   return opened;
 }
 
-function hasUserChanges({ author, notes, bookmarks, branches }: RunFrame): boolean {
+function hasUserChanges({ author, notes, bookmarks, branches }: RunViewModel): boolean {
   const { place, left } = useLesson.getState();
   const expected = left ?? place;
   const hasOwnBranch = branches.length > 1 || branches[0]?.name !== FIRST_BRANCH_NAME;
@@ -126,7 +126,7 @@ function showLesson(lesson: Lesson): void {
     // Keep the editor drawer open next to its lesson.
     if (c.drawer !== 'writing') c.drawer = null;
   });
-  showGuideOnPhone();
+  selectPhoneLessonTab();
 }
 
 /** Resumes the lesson in its stored run, or in a new run if that was deleted. */
@@ -179,7 +179,7 @@ async function applyStopInputs(lesson: Lesson, acts: Lesson['stops'][number]['ac
   if (!(await returnToLessonStop(lesson))) return null;
   const number = ++transition.number;
   useLesson.setState({ phase: 'running', left: null });
-  const left = await tryWithNotice(ADVANCE_ERROR_TITLE, async () => {
+  const left = await requestOrShowError(ADVANCE_ERROR_TITLE, async () => {
     for (const input of acts) await engine.request('input', { input });
     return fetchRunPosition();
   });
@@ -215,7 +215,7 @@ async function playToNextStop(lesson: Lesson, left: RunPosition, to?: string): P
   const reply =
     until === null
       ? { reached: true, event: from }
-      : await tryWithNotice(ADVANCE_ERROR_TITLE, () => engine.request('run-until', { condition: until, speed, from }));
+      : await requestOrShowError(ADVANCE_ERROR_TITLE, () => engine.request('run-until', { condition: until, speed, from }));
   if (number !== transition.number) return;
   // If the user changed the run, the next lesson stop's text would no longer match the run.
   if (reply?.reached === true && !hasRunChangedSince(left)) arriveAtStop(lesson, stop + 1, { ...left, event: reply.event });
@@ -238,7 +238,7 @@ export function hasRunChangedSince(place: RunPosition): boolean {
 
 export function answerLessonQuestion(lesson: Lesson, option: number): void {
   const { stop } = useLesson.getState();
-  saveProgress(lesson, withAnswer(lessonProgressOf(lesson.id), stop, option));
+  saveProgress(lesson, withLessonAnswer(lessonProgressOf(lesson.id), stop, option));
   if (lesson.stops[stop]?.question?.answered === 'as-it-happens') void advanceLesson(lesson);
 }
 
@@ -256,10 +256,10 @@ export async function restartLesson(lesson: Lesson): Promise<void> {
   showNotice({ id: `answers:${lesson.id}`, tone: 'info', title: 'Your answers were cleared', text, action: { label: 'Undo', run: undo } });
 }
 
-function arriveAtStop(lesson: Lesson, stop: number, place: RunPosition | null, scenario = sourceScenarioForStop(lesson, stop)): void {
+function arriveAtStop(lesson: Lesson, stop: number, place: RunPosition | null, scenario = getLessonStopScenario(lesson, stop)): void {
   transition.scenario = scenario;
   useLesson.setState({ stop, phase: 'there', place, left: null });
-  showGuideOnPhone();
+  selectPhoneLessonTab();
   saveProgress(lesson, withLessonStopReached(lesson, lessonProgressOf(lesson.id), stop));
 }
 

@@ -1,12 +1,12 @@
 // Pure functions over a lesson and the progress stored on this device.
-import type { Lesson, LessonOption, LessonQuestion } from '../model/lesson.ts';
+import type { Lesson, LessonAnswerOption, LessonQuestion } from '../model/lesson.ts';
 import type { LessonProgress } from '../../../ui/state/content/content-items.ts';
 
 export const EMPTY_LESSON_PROGRESS: LessonProgress = { stop: 0, answers: {}, done: false };
 
 export interface LessonAnswer {
   readonly question: LessonQuestion;
-  readonly option: LessonOption;
+  readonly option: LessonAnswerOption;
 }
 
 /** The answer given at a lesson stop. Null if there is none, or if an edit to the lesson removed that option. */
@@ -32,7 +32,7 @@ export function scoreLesson(lesson: Lesson, progress: LessonProgress): { readonl
   return { right: answers.filter((a) => a.option.right).length, of: answers.length };
 }
 
-export function withAnswer(progress: LessonProgress, stop: number, option: number): LessonProgress {
+export function withLessonAnswer(progress: LessonProgress, stop: number, option: number): LessonProgress {
   return { ...progress, answers: { ...progress.answers, [String(stop)]: option } };
 }
 

@@ -1,25 +1,25 @@
 import { describe, expect, it } from 'vitest';
 import { getCourseLesson, LESSONS } from '../model/index.ts';
 import type { Lesson } from '../model/lesson.ts';
-import type { LessonProgress, RecallResults } from '../../../ui/state/content/content-items.ts';
-import { selectRecallCards, findMissedRecallCards, withRecallAnswer, type RecallCard } from './recall.ts';
+import type { LessonProgress, RecallQuizResults } from '../../../ui/state/content/content-items.ts';
+import { selectReviewQuestions, findMissedReviewQuestions, withReviewAnswer, type ReviewQuestionCard } from './recall.ts';
 
 const MAX_CARDS = 2;
 
 /** Completes the lessons in order. `answer` decides whether each recall question is answered correctly. */
-function completeLessons(lessons: readonly Lesson[], answer: (card: RecallCard) => boolean) {
+function completeLessons(lessons: readonly Lesson[], answer: (card: ReviewQuestionCard) => boolean) {
   const done: Record<string, LessonProgress> = {};
-  let recalled: RecallResults = {};
+  let recalled: RecallQuizResults = {};
   return lessons.map((lesson) => {
     const answers = Object.fromEntries(lesson.stops.map(({ question }, i) => [i, question?.options.findIndex((o) => o.right) ?? 0]));
     done[lesson.id] = { stop: lesson.stops.length - 1, answers, done: true };
-    const cards = selectRecallCards(LESSONS, { lessons: done, recalled }, lesson, MAX_CARDS);
-    for (const card of cards) recalled = withRecallAnswer(recalled, card, answer(card));
+    const cards = selectReviewQuestions(LESSONS, { lessons: done, recalled }, lesson, MAX_CARDS);
+    for (const card of cards) recalled = withReviewAnswer(recalled, card, answer(card));
     return { lesson, cards, recalled };
   });
 }
 
-const keys = (cards: readonly RecallCard[]): string[] => cards.map((c) => c.key);
+const keys = (cards: readonly ReviewQuestionCard[]): string[] => cards.map((c) => c.key);
 
 function buildsOn(lesson: Lesson, id: string): boolean {
   return (lesson.buildsOn ?? []).some((before) => before === id || buildsOn(getCourseLesson(before), id));
@@ -43,21 +43,27 @@ describe('recall questions at the end of a lesson', () => {
       'one-log/0',
       expect.not.stringMatching('one-log/0'),
     ]);
-    expect(taken.map(({ recalled }) => keys(findMissedRecallCards(LESSONS, recalled)))).toEqual([[], ['one-log/0'], ['one-log/0'], [], []]);
+    expect(taken.map(({ recalled }) => keys(findMissedReviewQuestions(LESSONS, recalled)))).toEqual([
+      [],
+      ['one-log/0'],
+      ['one-log/0'],
+      [],
+      [],
+    ]);
   });
 
   it('start with a lesson that had wrong predictions', () => {
     const [one, two, three] = ['race', 'persist-first', 'membership'].map(getCourseLesson);
     const wrong = { stop: 0, answers: { 0: two!.stops[0]!.question!.options.findIndex((o) => !o.right) }, done: true };
     const lessons = { [one!.id]: { ...wrong, answers: {} }, [two!.id]: wrong };
-    expect(selectRecallCards(LESSONS, { lessons, recalled: {} }, three!, MAX_CARDS).map((c) => c.lesson.id)).toEqual([
+    expect(selectReviewQuestions(LESSONS, { lessons, recalled: {} }, three!, MAX_CARDS).map((c) => c.lesson.id)).toEqual([
       two!.id,
       'checkpoints',
     ]);
   });
 
   it('are also asked when the user starts in the middle of the course', () => {
-    expect(keys(selectRecallCards(LESSONS, { lessons: {}, recalled: {} }, getCourseLesson('gaps'), MAX_CARDS))).toEqual([
+    expect(keys(selectReviewQuestions(LESSONS, { lessons: {}, recalled: {} }, getCourseLesson('gaps'), MAX_CARDS))).toEqual([
       'leader-dies/0',
       'leader-dies/1',
     ]);

@@ -1,10 +1,10 @@
 // Spaced repetition of questions about earlier lessons: missed questions first, then unasked ones, then those answered correctly long ago.
 import type { Lesson, LessonQuestion } from '../model/lesson.ts';
-import { recallOptionOrder } from '../model/option-order.ts';
-import type { LessonProgress, RecallResults } from '../../../ui/state/content/content-items.ts';
+import { reviewQuestionOptionOrder } from '../model/option-order.ts';
+import type { LessonProgress, RecallQuizResults } from '../../../ui/state/content/content-items.ts';
 import { EMPTY_LESSON_PROGRESS, scoreLesson } from './progress.ts';
 
-export interface RecallCard {
+export interface ReviewQuestionCard {
   /** Storage key of the answer, such as `phantom/0`. */
   readonly key: string;
   readonly lesson: Lesson;
@@ -18,31 +18,31 @@ const REPEAT_INTERVAL = 10;
 
 interface LearningHistory {
   readonly lessons: Readonly<Record<string, LessonProgress>>;
-  readonly recalled: RecallResults;
+  readonly recalled: RecallQuizResults;
 }
 
-const cardsOf = (lesson: Lesson): readonly RecallCard[] =>
-  (lesson.recall ?? []).map((question, i) => ({ key: `${lesson.id}/${i}`, lesson, question, order: recallOptionOrder(lesson, i) }));
+const cardsOf = (lesson: Lesson): readonly ReviewQuestionCard[] =>
+  (lesson.recall ?? []).map((question, i) => ({ key: `${lesson.id}/${i}`, lesson, question, order: reviewQuestionOptionOrder(lesson, i) }));
 
 /**
  * Picks up to `maxCards` questions for the end of lesson `after`, from completed lessons and from all prerequisites of `after`. A missed
  * question, or one about a lesson with wrong predictions, is first; a question about a prerequisite is second.
  */
-export function selectRecallCards(
+export function selectReviewQuestions(
   all: readonly Lesson[],
   { lessons, recalled }: LearningHistory,
   after: Lesson,
   maxCards: number,
-): readonly RecallCard[] {
+): readonly ReviewQuestionCard[] {
   const next = nextNumber(recalled);
   const prerequisites = findPrerequisites(all, after);
   const isDone = ({ id }: Lesson): boolean => lessons[id]?.done === true;
-  const wrong = ({ lesson }: RecallCard): number => {
+  const wrong = ({ lesson }: ReviewQuestionCard): number => {
     const { right, of } = scoreLesson(lesson, lessons[lesson.id] ?? EMPTY_LESSON_PROGRESS);
     return of - right;
   };
-  const lastAt = ({ key }: RecallCard): number => recalled[key]?.at ?? 0;
-  const distance = ({ lesson }: RecallCard): number => prerequisites.get(lesson.id) ?? all.length;
+  const lastAt = ({ key }: ReviewQuestionCard): number => recalled[key]?.at ?? 0;
+  const distance = ({ lesson }: ReviewQuestionCard): number => prerequisites.get(lesson.id) ?? all.length;
   const due = all
     .filter((lesson) => lesson !== after && (prerequisites.has(lesson.id) || isDone(lesson)))
     .flatMap(cardsOf)
@@ -70,12 +70,12 @@ function findPrerequisites(all: readonly Lesson[], lesson: Lesson): ReadonlyMap<
 }
 
 /** Questions whose most recent answer was wrong. */
-export const findMissedRecallCards = (all: readonly Lesson[], recalled: RecallResults): readonly RecallCard[] =>
+export const findMissedReviewQuestions = (all: readonly Lesson[], recalled: RecallQuizResults): readonly ReviewQuestionCard[] =>
   all.flatMap(cardsOf).filter(({ key }) => recalled[key]?.right === false);
 
-const nextNumber = (recalled: RecallResults): number => 1 + Math.max(0, ...Object.values(recalled).map((r) => r.at));
+const nextNumber = (recalled: RecallQuizResults): number => 1 + Math.max(0, ...Object.values(recalled).map((r) => r.at));
 
-export const withRecallAnswer = (recalled: RecallResults, { key }: RecallCard, right: boolean): RecallResults => ({
+export const withReviewAnswer = (recalled: RecallQuizResults, { key }: ReviewQuestionCard, right: boolean): RecallQuizResults => ({
   ...recalled,
   [key]: { right, at: nextNumber(recalled) },
 });

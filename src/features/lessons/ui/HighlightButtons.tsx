@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { Eye } from 'lucide-react';
 import type { LessonHighlight } from '../model/lesson.ts';
-import { openDialog, openDrawer, setPanelOpen, showSideView, showOnPhone, useUiState } from '../../../ui/state/ui-state.ts';
+import { openDialog, openDrawer, setPanelOpen, showLogOrSpaceTimeView, selectPhoneView, useUiState } from '../../../ui/state/ui-state.ts';
 import { openProtocolWhatIf } from '../../what-if/state/side-by-side.ts';
 import { useLesson } from '../state/player.ts';
 import { InlineMarkdown } from './LessonProse.tsx';
@@ -32,7 +32,7 @@ export function HighlightButtons({ targets }: { readonly targets: readonly Lesso
   // Phones show one panel above the text: the first highlighted panel, or the cluster during playback.
   useEffect(() => {
     const panel = targets[0]?.panel;
-    showOnPhone(!running && (panel === 'log' || panel === 'events') ? panel : 'stage');
+    selectPhoneView(!running && (panel === 'log' || panel === 'events') ? panel : 'stage');
   }, [targets, running]);
   if (targets.length === 0) return null;
   return (
@@ -70,9 +70,9 @@ function revealTarget(target: LessonHighlight): void {
   if (target.panel === 'both') openProtocolWhatIf();
   if (target.panel === 'numbers') openDrawer('numbers');
   if (target.panel === 'timeline') document.getElementById('time')?.scrollIntoView({ block: 'nearest' });
-  if (PART_BY_PANEL[target.panel] === 'stage') showOnPhone('stage');
+  if (PART_BY_PANEL[target.panel] === 'stage') selectPhoneView('stage');
   if (target.panel !== 'log' && target.panel !== 'events') return;
   setPanelOpen(target.panel, true);
-  if (target.panel === 'log') showSideView('log');
-  else showOnPhone('events');
+  if (target.panel === 'log') showLogOrSpaceTimeView('log');
+  else selectPhoneView('events');
 }

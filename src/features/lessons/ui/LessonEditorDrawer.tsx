@@ -7,7 +7,7 @@ import { closeDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { editUserLesson } from '../state/lesson-edits.ts';
 import { useUserLessons, type UserLesson } from '../state/user-lessons.ts';
 import { copyLessonLink } from '../state/lesson-links.ts';
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
@@ -114,7 +114,7 @@ function LessonEditor({ stored }: { readonly stored: UserLesson }) {
       <ProblemList mistakes={mistakes} warnings={parsed.warnings} onSelectLine={(to) => goToLine(field.current!, to)}>
         {parsed.lesson !== null && (
           <>
-            No mistakes. {plural(parsed.lesson.stops.length, 'stop')}, about {plural(estimateLessonMinutes(parsed.lesson), 'minute')}.
+            No mistakes. {pluralize(parsed.lesson.stops.length, 'stop')}, about {pluralize(estimateLessonMinutes(parsed.lesson), 'minute')}.
           </>
         )}
       </ProblemList>
@@ -169,7 +169,7 @@ function ProblemList({ mistakes, warnings, onSelectLine, children }: ProblemList
     >
       <Status>
         <TriangleAlert className="kit-icon" aria-hidden />
-        {[mistakes.length > 0 && plural(mistakes.length, 'mistake'), warnings.length > 0 && plural(warnings.length, 'warning')]
+        {[mistakes.length > 0 && pluralize(mistakes.length, 'mistake'), warnings.length > 0 && pluralize(warnings.length, 'warning')]
           .filter(Boolean)
           .join(', ')}
       </Status>

@@ -6,7 +6,7 @@ import { useUiState } from '../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { focusGuideIfAllowed } from '../../../ui/kit/guide-focus.ts';
+import { focusLessonIfAllowed } from '../../../ui/kit/guide-focus.ts';
 import { scrollToNextStep, useNextStepOffscreen } from './LessonNextStep.tsx';
 import {
   returnToLessonStop,
@@ -35,7 +35,7 @@ export function LessonFooter({ lesson }: { readonly lesson: Lesson }) {
   const skip = useRef<HTMLButtonElement>(null);
   // The button that started playback is removed or disabled, so move focus to "Skip ahead".
   useEffect(() => {
-    if (phase === 'running') focusGuideIfAllowed(skip.current);
+    if (phase === 'running') focusLessonIfAllowed(skip.current);
   }, [phase]);
   return (
     <footer className="kit-row lesson-foot">
@@ -91,7 +91,7 @@ function useFocusOnceAnswered(stop: number, asking: boolean) {
   const continueButton = useRef<HTMLButtonElement>(null);
   const before = useRef({ stop, asking });
   useEffect(() => {
-    if (before.current.stop === stop && before.current.asking && !asking) focusGuideIfAllowed(continueButton.current);
+    if (before.current.stop === stop && before.current.asking && !asking) focusLessonIfAllowed(continueButton.current);
     before.current = { stop, asking };
   }, [stop, asking]);
   return continueButton;

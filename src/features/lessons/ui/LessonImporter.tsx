@@ -1,7 +1,7 @@
 // Imports a lesson from a file, a link or the clipboard and starts it. A lesson with mistakes opens in the editor. Asks before replacing edits.
 import { useEffect, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { LESSONS } from '../model/index.ts';
 import { MAX_LESSON_LENGTH, parseLesson } from '../model/parse-lesson.ts';
 import { closeDrawer, useUiState } from '../../../ui/state/ui-state.ts';
@@ -102,7 +102,7 @@ async function importLesson(pending: Lesson, resolveConflict: ResolveConflict): 
     showNotice({
       id: 'opened',
       tone: 'warning',
-      title: `${name} has ${plural(warnings.length, 'warning')}`,
+      title: `${name} has ${pluralize(warnings.length, 'warning')}`,
       text: `Line ${warning.line}: ${warning.says}`,
       action: { label: 'Edit the lesson', run: () => openLessonEditor(id) },
     });

@@ -9,7 +9,7 @@ import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { PredictionQuestion, PredictionFeedback } from './PredictionQuestion.tsx';
 import { LessonStopDots } from './LessonStopDots.tsx';
 import { LessonSummary } from './LessonSummary.tsx';
-import { focusGuideIfAllowed } from '../../../ui/kit/guide-focus.ts';
+import { focusLessonIfAllowed } from '../../../ui/kit/guide-focus.ts';
 import { LessonFooter } from './LessonFooter.tsx';
 import { LessonHighlightStyle } from './LessonHighlightStyle.tsx';
 import { HighlightButtons } from './HighlightButtons.tsx';
@@ -18,7 +18,7 @@ import { answerLessonQuestion, findLessonById, useLesson } from '../state/player
 import { answerAtLessonStop, EMPTY_LESSON_PROGRESS, findPredictionFeedback } from '../state/progress.ts';
 import { LessonProse } from './LessonProse.tsx';
 import { PaxosRolesTable } from './PaxosRolesTable.tsx';
-import { LessonViolationNote, RulesRestoredNote } from './RunNotes.tsx';
+import { LessonViolationNotice, RulesReenabledNotice } from './RunNotes.tsx';
 import { LessonTaskLine } from './LessonTaskLine.tsx';
 import './lesson.css';
 
@@ -92,7 +92,7 @@ function StopContent({ lesson, stop }: { readonly lesson: Lesson; readonly stop:
   const ended = progress.done && stop === lesson.stops.length - 1;
   const heading = useRef<HTMLHeadingElement>(null);
   // Focus the heading at each new lesson stop so that screen readers announce it.
-  useEffect(() => focusGuideIfAllowed(heading.current), [stop]);
+  useEffect(() => focusLessonIfAllowed(heading.current), [stop]);
   const prediction = question !== null && <StopPrediction lesson={lesson} stop={stop} />;
   const replied = givenAnswer !== null && question?.answered === 'at-once';
   return (
@@ -101,9 +101,9 @@ function StopContent({ lesson, stop }: { readonly lesson: Lesson; readonly stop:
       <h2 id="lesson-title" ref={heading} tabIndex={-1}>
         {title}
       </h2>
-      <RulesRestoredNote lesson={lesson} stop={stop} />
+      <RulesReenabledNotice lesson={lesson} stop={stop} />
       <LessonProse paragraphs={prose} />
-      {until?.startsWith('violation') === true && <LessonViolationNote />}
+      {until?.startsWith('violation') === true && <LessonViolationNotice />}
       {look.some((l) => l.panel === 'roles') && <PaxosRolesTable slot={look.find((l) => l.panel === 'roles')!.slots?.[0] ?? 1} />}
       <HighlightButtons targets={look} />
       {task !== null && <LessonTaskLine key={stop} task={task} />}

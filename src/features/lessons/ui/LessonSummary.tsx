@@ -8,10 +8,10 @@ import type { LessonProgress } from '../../../ui/state/content/content-items.ts'
 import { SubmitLessonAnswers } from './SubmitLessonAnswers.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { focusGuideIfAllowed } from '../../../ui/kit/guide-focus.ts';
+import { focusLessonIfAllowed } from '../../../ui/kit/guide-focus.ts';
 import { restartLesson } from '../state/player.ts';
 import { scoreLesson } from '../state/progress.ts';
-import { selectRecallCards } from '../state/recall.ts';
+import { selectReviewQuestions } from '../state/recall.ts';
 import { ReviewQuestions } from './ReviewQuestions.tsx';
 
 const MAX_REVIEW_QUESTIONS = 2;
@@ -23,10 +23,10 @@ interface LessonSummaryProps {
 
 export function LessonSummary({ lesson, progress }: LessonSummaryProps) {
   const { right, of } = scoreLesson(lesson, progress);
-  const [cards] = useState(() => selectRecallCards(LESSONS, useUiState.getState(), lesson, MAX_REVIEW_QUESTIONS));
+  const [cards] = useState(() => selectReviewQuestions(LESSONS, useUiState.getState(), lesson, MAX_REVIEW_QUESTIONS));
   const [reviewing, setReviewing] = useState(cards.length > 0);
   const section = useRef<HTMLElement>(null);
-  useEffect(() => focusGuideIfAllowed(section.current), []);
+  useEffect(() => focusLessonIfAllowed(section.current), []);
   return (
     <section ref={section} className="lesson-finish" aria-label="End of the lesson" tabIndex={-1}>
       <Award className="kit-icon" aria-hidden />

@@ -1,9 +1,9 @@
 // Lists the lessons with their duration and progress, grouped by topic or by course question.
 import { useState } from 'react';
 import { CircleCheck, Cpu, FolderOpen, PencilLine, Play, Printer, RotateCcw, Trash2 } from 'lucide-react';
-import { formatWordList, plural } from '../../../base/format.ts';
+import { formatWordList, pluralize } from '../../../base/format.ts';
 import type { Lesson } from '../model/lesson.ts';
-import { lessonsAnswering, LESSON_PARTS, LESSONS, estimateLessonMinutes, COURSE_QUESTIONS } from '../model/index.ts';
+import { findLessonsForQuestion, COURSE_UNITS, LESSONS, estimateLessonMinutes, COURSE_QUESTIONS } from '../model/index.ts';
 import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { deleteUserLesson } from '../state/lesson-edits.ts';
 import { isUserLessonId, useUserLessons } from '../state/user-lessons.ts';
@@ -14,7 +14,7 @@ import { parseUserLesson } from '../state/parse-user-lesson.ts';
 import { resumeLesson, restartLesson } from '../state/player.ts';
 import { formatLessonProgress } from '../state/progress.ts';
 import { BlockMarkdown } from './LessonProse.tsx';
-import { findMissedRecallCards, type RecallCard } from '../state/recall.ts';
+import { findMissedReviewQuestions, type ReviewQuestionCard } from '../state/recall.ts';
 import { ReviewQuestions } from './ReviewQuestions.tsx';
 import { openLessonEditor } from '../state/authoring.ts';
 import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
@@ -67,13 +67,13 @@ export function LessonsDrawer() {
 /** Offers to retry missed review questions. */
 function MissedQuestions() {
   const recalled = useUiState((c) => c.recalled);
-  const [cards, setCards] = useState<readonly RecallCard[]>([]);
-  const missed = findMissedRecallCards(LESSONS, recalled);
+  const [cards, setCards] = useState<readonly ReviewQuestionCard[]>([]);
+  const missed = findMissedReviewQuestions(LESSONS, recalled);
   if (cards.length > 0) return <ReviewQuestions cards={cards} onDone={() => setCards([])} />;
   if (missed.length === 0) return null;
   return (
     <p className="kit-row-wrap lesson-missed">
-      <span>{plural(missed.length, 'question')} that you missed.</span>
+      <span>{pluralize(missed.length, 'question')} that you missed.</span>
       <Button size="sm" icon={RotateCcw} onClick={() => setCards(missed)}>
         Answer again
       </Button>
@@ -82,7 +82,7 @@ function MissedQuestions() {
 }
 
 function LessonsByTopic() {
-  return LESSON_PARTS.map(({ title, lessons }) => (
+  return COURSE_UNITS.map(({ title, lessons }) => (
     <section key={title} className="lesson-part" aria-label={title}>
       <h3>{title}</h3>
       <ul className="kit-stack">
@@ -175,7 +175,7 @@ function LessonCard({ lesson }: { readonly lesson: Lesson }) {
       )}
       <div className="kit-row-wrap lesson-card-acts">
         <p className="kit-fine-print lesson-facts">
-          about {plural(estimateLessonMinutes(lesson), 'minute')} · {open ? 'open now, ' : ''}
+          about {pluralize(estimateLessonMinutes(lesson), 'minute')} · {open ? 'open now, ' : ''}
           {formatLessonProgress(lesson, progress)}
         </p>
         {begun && (
@@ -220,7 +220,7 @@ function LessonsByQuestion() {
   return (
     <ol className="lesson-questions">
       {COURSE_QUESTIONS.map((question) => (
-        <QuestionRow key={question.id} ask={question.ask} lessons={lessonsAnswering(question, LESSONS)} />
+        <QuestionRow key={question.id} ask={question.ask} lessons={findLessonsForQuestion(question, LESSONS)} />
       ))}
       {OTHER_LESSONS.length > 0 && <QuestionRow ask="What else do the lessons teach?" lessons={OTHER_LESSONS} />}
     </ol>

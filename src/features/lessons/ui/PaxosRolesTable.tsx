@@ -1,6 +1,6 @@
 // Table of what each node is doing as proposer, acceptor and learner for one slot. Every node has all three roles, as in real systems.
 import { useRunState } from '../../../ui/state/run-state.ts';
-import type { LogCellFrame, NodeFrame } from '../../../core/view/frame.ts';
+import type { LogCellViewModel, NodeViewModel } from '../../../core/view/frame.ts';
 
 export function PaxosRolesTable({ slot }: { readonly slot: number }) {
   const frame = useRunState((s) => s.frame);
@@ -39,7 +39,7 @@ interface RoleDescriptions {
   readonly learner: string;
 }
 
-function describePaxosRoles({ status, role, ballot, promised }: NodeFrame, cell: LogCellFrame | undefined): RoleDescriptions {
+function describePaxosRoles({ status, role, ballot, promised }: NodeViewModel, cell: LogCellViewModel | undefined): RoleDescriptions {
   if (status === 'crashed') return { proposer: '', acceptor: 'down', learner: '' };
   const vote = cell === undefined || cell.ballot === null || cell.text === '' ? '' : `voted ${cell.text} in ${cell.ballot.text}`;
   const promise = promised === null ? '' : `promised ${promised.text}`;

@@ -1,7 +1,7 @@
 // A lesson's multiple-choice prediction and its feedback. After a wrong answer, the feedback also gives the right answer and its reason.
 import { useLayoutEffect } from 'react';
 import { Check, X } from 'lucide-react';
-import type { LessonOption, LessonQuestion } from '../model/lesson.ts';
+import type { LessonAnswerOption, LessonQuestion } from '../model/lesson.ts';
 import { rightAnswerOf } from '../model/right-answer.ts';
 import type { LessonAnswer } from '../state/progress.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
@@ -13,7 +13,7 @@ interface PredictionQuestionProps {
   /** Option indexes in display order. */
   readonly order: readonly number[];
   /** The selected option, or null. */
-  readonly chosen: LessonOption | null;
+  readonly chosen: LessonAnswerOption | null;
   /** True once the correct answer may be shown. */
   readonly revealed: boolean;
   readonly disabled: boolean;
@@ -85,7 +85,7 @@ function useNumberKeys(choose: ((position: number) => unknown) | null): void {
   }, [choose]);
 }
 
-function verdictOf(option: LessonOption, chosen: LessonOption | null): 'right' | 'wrong' | 'other' {
+function verdictOf(option: LessonAnswerOption, chosen: LessonAnswerOption | null): 'right' | 'wrong' | 'other' {
   if (option.right) return 'right';
   return option === chosen ? 'wrong' : 'other';
 }

@@ -4,12 +4,12 @@ import { ArrowRight } from 'lucide-react';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { PredictionQuestion, PredictionFeedback } from './PredictionQuestion.tsx';
-import { focusGuideIfAllowed } from '../../../ui/kit/guide-focus.ts';
-import { withRecallAnswer, type RecallCard } from '../state/recall.ts';
+import { focusLessonIfAllowed } from '../../../ui/kit/guide-focus.ts';
+import { withReviewAnswer, type ReviewQuestionCard } from '../state/recall.ts';
 
 interface ReviewQuestionsProps {
   /** The list must not change after mount, although answering a question changes which questions are due for review. */
-  readonly cards: readonly RecallCard[];
+  readonly cards: readonly ReviewQuestionCard[];
   readonly onDone: () => void;
 }
 
@@ -22,12 +22,12 @@ export function ReviewQuestions({ cards, onDone }: ReviewQuestionsProps) {
   const last = at === cards.length - 1;
   const continueButton = useRef<HTMLButtonElement>(null);
   useEffect(() => {
-    if (chosen !== null) focusGuideIfAllowed(continueButton.current);
+    if (chosen !== null) focusLessonIfAllowed(continueButton.current);
   }, [chosen]);
   const choose = (index: number): void => {
     setChosen(index);
     useUiState.setState((c) => {
-      c.recalled = withRecallAnswer(c.recalled, card, question.options[index]!.right);
+      c.recalled = withReviewAnswer(c.recalled, card, question.options[index]!.right);
     });
   };
   const advance = (): void => {

@@ -10,7 +10,7 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 const BROKEN_RULE_PATTERN = /\bbreak=|\bsync-policy=(early|background)/;
 
 /** Tells the student that all protocol rules are enabled again, when the lesson's previous run had a rule disabled. */
-export function RulesRestoredNote({ lesson, stop }: { readonly lesson: Lesson; readonly stop: number }) {
+export function RulesReenabledNotice({ lesson, stop }: { readonly lesson: Lesson; readonly stop: number }) {
   const config = useRunState((s) => s.frame?.config);
   const before = [lesson.scenario, ...lesson.stops.slice(0, stop).flatMap((s) => s.scenario ?? [])];
   const startsNewRun = lesson.stops[stop]!.scenario !== undefined;
@@ -25,7 +25,7 @@ export function RulesRestoredNote({ lesson, stop }: { readonly lesson: Lesson; r
 }
 
 /** Shows the invariant violation at this lesson stop, with the two facts that conflict. */
-export function LessonViolationNote() {
+export function LessonViolationNotice() {
   const violation = useRunState((s) => (s.frame?.wentOn === true ? null : (s.frame?.violation ?? null)));
   const shown = violation !== null;
   useEffect(() => {

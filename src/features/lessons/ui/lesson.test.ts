@@ -9,7 +9,7 @@ import {
   findPredictionFeedback,
   formatLessonProgress,
   scoreLesson,
-  withAnswer,
+  withLessonAnswer,
   withLessonStopReached,
 } from '../state/progress.ts';
 
@@ -45,14 +45,14 @@ const lesson: Lesson = {
 describe('progress in a lesson', () => {
   it('asks until answered, and shows the reply at the stop that reveals the outcome', () => {
     expect(isAwaitingAnswer(lesson, EMPTY_LESSON_PROGRESS, 0)).toBe(true);
-    const withResponse = withAnswer(EMPTY_LESSON_PROGRESS, 0, 1);
+    const withResponse = withLessonAnswer(EMPTY_LESSON_PROGRESS, 0, 1);
     expect(isAwaitingAnswer(lesson, withResponse, 0)).toBe(false);
     expect(findPredictionFeedback(lesson, withResponse, 0)).toBeNull();
     expect(findPredictionFeedback(lesson, withResponse, 1)?.option.reply).toBe('Right. It is so.');
     expect(isAwaitingAnswer(lesson, withResponse, 1)).toBe(false);
   });
   it('replies immediately to an at-once question, and not again at the next stop', () => {
-    const withResponse = withAnswer(EMPTY_LESSON_PROGRESS, 2, 0);
+    const withResponse = withLessonAnswer(EMPTY_LESSON_PROGRESS, 2, 0);
     expect(answerAtLessonStop(lesson, withResponse, 2)?.option.right).toBe(false);
     expect(findPredictionFeedback(lesson, withResponse, 3)).toBeNull();
   });
@@ -60,7 +60,7 @@ describe('progress in a lesson', () => {
     expect(rightAnswerOf(makeQuestion('at-once'))).toEqual({ text: 'That', reason: 'It is so.' });
   });
   it('counts correct predictions', () => {
-    expect(scoreLesson(lesson, withAnswer(withAnswer(EMPTY_LESSON_PROGRESS, 0, 1), 2, 0))).toEqual({ right: 1, of: 2 });
+    expect(scoreLesson(lesson, withLessonAnswer(withLessonAnswer(EMPTY_LESSON_PROGRESS, 0, 1), 2, 0))).toEqual({ right: 1, of: 2 });
   });
   it('remembers the furthest stop, capped at the last stop', () => {
     const far = withLessonStopReached(lesson, EMPTY_LESSON_PROGRESS, 2);
@@ -73,8 +73,8 @@ describe('progress in a lesson', () => {
     expect(formatLessonProgress(lesson, { ...EMPTY_LESSON_PROGRESS, done: true })).toBe('done');
   });
   it('ignores an answer that no longer exists in an edited lesson', () => {
-    expect(answerAtLessonStop(lesson, withAnswer(EMPTY_LESSON_PROGRESS, 0, 7), 0)).toBeNull();
-    expect(answerAtLessonStop(lesson, withAnswer(EMPTY_LESSON_PROGRESS, 1, 0), 1)).toBeNull();
+    expect(answerAtLessonStop(lesson, withLessonAnswer(EMPTY_LESSON_PROGRESS, 0, 7), 0)).toBeNull();
+    expect(answerAtLessonStop(lesson, withLessonAnswer(EMPTY_LESSON_PROGRESS, 1, 0), 1)).toBeNull();
   });
 });
 
@@ -90,7 +90,7 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, courseIt
       if (question === null) return;
       expect([id, rightAnswerOf(question).reason]).toEqual([id, expect.stringMatching(/^(?!Right\b).+\.$/)]);
       const chosen = optionDisplayOrder(courseItem, i).find((option) => question.options[option]!.right === right)!;
-      progress = withAnswer(progress, i, chosen);
+      progress = withLessonAnswer(progress, i, chosen);
       expect(answerAtLessonStop(courseItem, progress, i)?.option.right).toBe(right);
     });
     expect(scoreLesson(courseItem, progress)).toEqual({ right: right ? questionCount : 0, of: questionCount });

@@ -9,13 +9,13 @@ import type { DiskRecord } from '../../../protocols/paxos/algorithm/records.ts';
 import { beginDiskReplay, replayRecord } from '../../../protocols/paxos/algorithm/recovery.ts';
 import { NONE_OF_THESE_CHOICE, type PracticeChoice, type PracticeQuestionSet, type PracticeQuestion } from './decision.ts';
 import {
-  engineEffects,
+  simulateNodeStep,
   incomingMessage,
-  plannedSends,
-  firstWrittenRecord,
+  messagesToSend,
+  firstDiskRecordWritten,
   incomingSender,
-  type PlannedSend,
-  type PracticeSituation,
+  type MessageToSend,
+  type PracticeDecisionPoint,
 } from './situation.ts';
 
 /** Questions with more slots than this are omitted. */
@@ -77,15 +77,15 @@ export const HEARTBEAT_QUESTIONS: PracticeQuestionSet = {
 const isStaleBallot = (node: PaxosNode, ballot: Ballot): boolean =>
   compareBallots(ballot, node.promised) < 0 || compareBallots(ballot, node.leaderBallot) < 0;
 
-const isReply = ({ message }: PlannedSend): boolean => REPLY_TYPES.includes(message.type);
+const isReply = ({ message }: MessageToSend): boolean => REPLY_TYPES.includes(message.type);
 
-function replyQuestion(s: PracticeSituation, replyTypes: readonly MessageType[], rule: string): PracticeQuestion {
+function replyQuestion(s: PracticeDecisionPoint, replyTypes: readonly MessageType[], rule: string): PracticeQuestion {
   return {
     id: 'answer',
     prompt: `What does n${s.node.id} answer?`,
     choices: replyTypes.map((id) => ({ id, text: id })),
     decided: (effects) => {
-      const sent = plannedSends(effects).find((l) => l.to === incomingSender(s) && isReply(l));
+      const sent = messagesToSend(effects).find((l) => l.to === incomingSender(s) && isReply(l));
       return sent === undefined ? [] : [sent.message.type];
     },
     rule: () => rule,
@@ -96,7 +96,7 @@ function replyQuestion(s: PracticeSituation, replyTypes: readonly MessageType[],
 const durabilityRule = (answered: readonly string[] | undefined): string =>
   answered?.includes('Promise') === true ? 'D2' : answered?.includes('Accepted') === true ? 'D3' : 'D4';
 
-function writeQuestion(s: PracticeSituation, records: Readonly<Partial<Record<'promise' | 'vote', DiskRecord>>>): PracticeQuestion {
+function writeQuestion(s: PracticeDecisionPoint, records: Readonly<Partial<Record<'promise' | 'vote', DiskRecord>>>): PracticeQuestion {
   const choices: readonly PracticeChoice[] = [
     { id: 'nothing', text: 'Nothing' },
     ...Object.entries(records).map(([id, record]) => ({ id, text: recordText(record) })),
@@ -105,13 +105,13 @@ function writeQuestion(s: PracticeSituation, records: Readonly<Partial<Record<'p
     id: 'write',
     prompt: 'What does it write to its disk first?',
     choices,
-    decided: (effects) => [firstWrittenRecord(effects)?.type ?? 'nothing'],
+    decided: (effects) => [firstDiskRecordWritten(effects)?.type ?? 'nothing'],
     rule: (_, move) => durabilityRule(move['answer']),
     // Rewriting what the disk already holds is allowed, but a rejection must not write a promise (rule D4).
     allows: ([chosen], move) =>
       move['answer']?.includes('Reject') !== true &&
       recoveredState(s.node, records[chosen as 'promise' | 'vote'] ?? null) ===
-        recoveredState(s.node, firstWrittenRecord(engineEffects(s))),
+        recoveredState(s.node, firstDiskRecordWritten(simulateNodeStep(s))),
   };
 }
 
@@ -128,7 +128,7 @@ function recoveredState(node: PaxosNode, record: DiskRecord | null): string {
   return [formatBallot(found.promised), ...slots.map((n) => formatBallot(found.log.vote(n)?.ballot ?? { round: 0, node: 0 }))].join();
 }
 
-function sendTimingQuestion(s: PracticeSituation): PracticeQuestion {
+function sendTimingQuestion(s: PracticeDecisionPoint): PracticeQuestion {
   return {
     id: 'leave',
     prompt: 'When does the answer leave?',
@@ -137,7 +137,7 @@ function sendTimingQuestion(s: PracticeSituation): PracticeQuestion {
       { id: 'synced', text: 'After the sync' },
     ],
     decided: (effects) =>
-      plannedSends(effects)
+      messagesToSend(effects)
         .filter((l) => l.to === incomingSender(s) && isReply(l))
         .map((l) => (l.waitsForSync ? 'synced' : 'now')),
     rule: (_, move) => durabilityRule(move['answer']),
@@ -147,7 +147,7 @@ function sendTimingQuestion(s: PracticeSituation): PracticeQuestion {
 }
 
 /** (rules D2, D3) Whether the requested promise or vote is already synced. */
-function isSynced(s: PracticeSituation): boolean {
+function isSynced(s: PracticeDecisionPoint): boolean {
   const prepareMessage = incomingMessage(s, 'Prepare');
   if (prepareMessage !== null) return compareBallots(s.syncedPromise, prepareMessage.ballot) >= 0;
   const { slot, ballot } = incomingMessage(s, 'Accept')!;
@@ -155,15 +155,15 @@ function isSynced(s: PracticeSituation): boolean {
   return vote !== undefined && sameBallot(vote.ballot, ballot) && !s.unsynced.some((r) => r.type === 'vote' && r.slot === slot);
 }
 
-function reportedVotesQuestion(s: PracticeSituation, slots: readonly Slot[]): PracticeQuestion {
+function reportedVotesQuestion(s: PracticeDecisionPoint, slots: readonly Slot[]): PracticeQuestion {
   return {
     id: 'reports',
     prompt: 'Which of its votes does the Promise report?',
-    choices: [...slots.map(slotChoice), NONE_OF_THESE_CHOICE],
+    choices: [...slots.map(makeSlotAnswerChoice), NONE_OF_THESE_CHOICE],
     multiple: true,
     after: { part: 'answer', choice: 'Promise' },
     decided: (effects) => {
-      for (const { to, message } of plannedSends(effects))
+      for (const { to, message } of messagesToSend(effects))
         if (message.type === 'Promise' && to === incomingSender(s)) return toSlotChoiceIds(message.votes.map((v) => v.slot));
       return [];
     },
@@ -171,11 +171,11 @@ function reportedVotesQuestion(s: PracticeSituation, slots: readonly Slot[]): Pr
   };
 }
 
-function chosenSlotsQuestion(s: PracticeSituation, slots: readonly Slot[], upTo: Slot): PracticeQuestion {
+function chosenSlotsQuestion(s: PracticeDecisionPoint, slots: readonly Slot[], upTo: Slot): PracticeQuestion {
   return {
     id: 'chosen',
     prompt: `The leader says: chosen up to slot ${upTo}. In which slots may n${s.node.id} take its own vote for the chosen entry?`,
-    choices: [...slots.map(slotChoice), NONE_OF_THESE_CHOICE],
+    choices: [...slots.map(makeSlotAnswerChoice), NONE_OF_THESE_CHOICE],
     multiple: true,
     after: { part: 'answer', choice: 'HeartbeatAck' },
     decided: (effects) => toSlotChoiceIds(effects.flatMap((e) => (e.kind === 'chosen' ? [e.slot] : []))),
@@ -190,7 +190,7 @@ const votedFrom = (node: PaxosNode, from: Slot): readonly Slot[] =>
 export const slotsBetween = (from: Slot, to: Slot): readonly Slot[] =>
   Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => from + i);
 
-export const slotChoice = (slot: Slot): PracticeChoice => ({ id: String(slot), text: `Slot ${slot}` });
+export const makeSlotAnswerChoice = (slot: Slot): PracticeChoice => ({ id: String(slot), text: `Slot ${slot}` });
 
 export const toSlotChoiceIds = (slots: readonly Slot[]): readonly string[] =>
   slots.length === 0 ? [NONE_OF_THESE_CHOICE.id] : slots.map(String);

@@ -3,12 +3,12 @@
 import type { Slot } from '../../../base/units.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../../protocols/common/ballot.ts';
 import { isMember, activeMembers } from '../../../protocols/paxos/algorithm/configuration.ts';
-import type { Effect } from '../../../protocols/paxos/algorithm/effects.ts';
+import type { PaxosNodeEffect } from '../../../protocols/paxos/algorithm/effects.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
 import type { PromiseMessage, ReportedVote } from '../../../protocols/paxos/algorithm/messages.ts';
 import { slotsBetween } from './acceptor.ts';
 import { yesNoChoices, type PracticeChoice, type PracticeQuestionSet, type PracticeQuestion } from './decision.ts';
-import { incomingMessage, plannedSends, incomingSender, type PracticeSituation } from './situation.ts';
+import { incomingMessage, messagesToSend, incomingSender, type PracticeDecisionPoint } from './situation.ts';
 
 /** An exercise omits situations in which the new leader must propose in more slots than this. */
 const MAX_SLOTS = 4;
@@ -43,7 +43,7 @@ export const TIMEOUT_QUESTIONS: PracticeQuestionSet = {
           { id: 'synced', text: 'After its own promise is synced' },
         ],
         decided: (effects) => {
-          const sent = plannedSends(effects).find((l) => l.message.type === 'Prepare');
+          const sent = messagesToSend(effects).find((l) => l.message.type === 'Prepare');
           return sent === undefined ? [] : [sent.waitsForSync ? 'synced' : 'now'];
         },
         rule: () => 'D1',
@@ -78,7 +78,7 @@ export const PROMISE_QUESTIONS: PracticeQuestionSet = {
 };
 
 /** (rule L3) The slots that are not known to be chosen, up to the highest reported vote. */
-function slotsToPropose({ node }: PracticeSituation, promises: readonly PromiseMessage[]): readonly Slot[] {
+function slotsToPropose({ node }: PracticeDecisionPoint, promises: readonly PromiseMessage[]): readonly Slot[] {
   const chosen = Math.max(node.commitIndex, ...promises.map((p) => p.chosenUpTo));
   const last = Math.max(chosen, ...promises.flatMap((p) => p.votes.map((v) => v.slot)));
   const reach = node.commitIndex + node.settings.alpha;
@@ -104,7 +104,7 @@ function proposalQuestion(slot: Slot, reported: readonly ReportedVote[]): Practi
   };
 }
 
-const entryOf = (e: Extract<Effect, { kind: 'propose' }>): string => (e.why === 'new' ? 'new' : formatEntry(e.entry));
+const entryOf = (e: Extract<PaxosNodeEffect, { kind: 'propose' }>): string => (e.why === 'new' ? 'new' : formatEntry(e.entry));
 
 /** (rules L7, E2) A leader or candidate receives a Reject. */
 export const REJECT_QUESTIONS: PracticeQuestionSet = {

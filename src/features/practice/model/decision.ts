@@ -1,7 +1,7 @@
 // The questions of an exercise step and their grading. Questions have no answer key: each lists its choices, derives the correct answer
 // from the engine's effects, and names the rule that a wrong choice violates.
-import type { Effect } from '../../../protocols/paxos/algorithm/effects.ts';
-import { engineEffects, type PracticeSituation } from './situation.ts';
+import type { PaxosNodeEffect } from '../../../protocols/paxos/algorithm/effects.ts';
+import { simulateNodeStep, type PracticeDecisionPoint } from './situation.ts';
 
 export interface PracticeChoice {
   readonly id: string;
@@ -17,7 +17,7 @@ export interface PracticeQuestion {
   /** The question is asked only if the question `part` was answered with `choice`. */
   readonly after?: { readonly part: string; readonly choice: string };
   /** Derives the correct answer from the node's outputs in the simulation, such as messages and disk writes. */
-  readonly decided: (effects: readonly Effect[]) => readonly string[];
+  readonly decided: (effects: readonly PaxosNodeEffect[]) => readonly string[];
   /** Returns the rule that a wrong choice violates. */
   readonly rule: (chosen: readonly string[], answers: PracticeAnswers) => string;
   /** Whether the protocol specification also allows a choice that differs from the engine's. */
@@ -38,7 +38,7 @@ export type PracticeAnswers = Readonly<Record<string, readonly string[]>>;
 export interface PracticeQuestionSet {
   readonly id: string;
   /** Returns the questions, or null if the situation is of another kind. Uses only the node's state, not the engine's result. */
-  readonly parts: (s: PracticeSituation) => readonly PracticeQuestion[] | null;
+  readonly parts: (s: PracticeDecisionPoint) => readonly PracticeQuestion[] | null;
 }
 
 export interface PracticeMistake {
@@ -54,22 +54,22 @@ export const isFullyAnswered = (parts: readonly PracticeQuestion[], answers: Pra
   applicableQuestions(parts, answers).every((p) => (answers[p.id] ?? []).length > 0);
 
 /** Returns the answers that correspond to the given effects. */
-export function answersFromEffects(parts: readonly PracticeQuestion[], effects: readonly Effect[]): PracticeAnswers {
+export function answersFromEffects(parts: readonly PracticeQuestion[], effects: readonly PaxosNodeEffect[]): PracticeAnswers {
   const answers: Record<string, readonly string[]> = {};
   for (const p of parts) if (applicableQuestions([p], answers).length > 0) answers[p.id] = p.decided(effects);
   return answers;
 }
 
-export const engineAnswers = (s: PracticeSituation, parts: readonly PracticeQuestion[]): PracticeAnswers =>
-  answersFromEffects(parts, engineEffects(s));
+export const computeCorrectAnswers = (s: PracticeDecisionPoint, parts: readonly PracticeQuestion[]): PracticeAnswers =>
+  answersFromEffects(parts, simulateNodeStep(s));
 
 /** Returns the first answer that violates a rule, or null if all are allowed. Answers after a wrong one are not graded. */
 export function gradePracticeAnswers(
-  s: PracticeSituation,
+  s: PracticeDecisionPoint,
   parts: readonly PracticeQuestion[],
   answers: PracticeAnswers,
 ): PracticeMistake | null {
-  const effects = engineEffects(s);
+  const effects = simulateNodeStep(s);
   for (const p of applicableQuestions(parts, answers)) {
     const chosen = answers[p.id] ?? [];
     if (sameChoices(chosen, p.decided(effects)) || p.allows?.(chosen, answers) === true) continue;

@@ -11,10 +11,10 @@ import type { World } from '../../../core/sim/world.ts';
 import { describeEvent } from '../../../core/narration/describe.ts';
 import { ACCEPT_QUESTIONS, HEARTBEAT_QUESTIONS, PREPARE_QUESTIONS } from './acceptor.ts';
 import { PROMISE_QUESTIONS, REJECT_QUESTIONS, TIMEOUT_QUESTIONS } from './candidate.ts';
-import { engineAnswers, type PracticeQuestionSet, type PracticeAnswers, type PracticeQuestion } from './decision.ts';
-import { ACCEPTED_QUESTIONS, REQUEST_QUESTIONS } from './leader.ts';
+import { computeCorrectAnswers, type PracticeQuestionSet, type PracticeAnswers, type PracticeQuestion } from './decision.ts';
+import { ACCEPTED_QUESTIONS, CLIENT_REQUEST_QUESTIONS } from './leader.ts';
 import { generatePracticeRun } from './random-run.ts';
-import type { PracticeSituation } from './situation.ts';
+import type { PracticeDecisionPoint } from './situation.ts';
 import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 
 export interface PracticeLevel {
@@ -29,7 +29,7 @@ export interface PracticeLevel {
 }
 
 const FOLLOWER_DECISIONS = [PREPARE_QUESTIONS, ACCEPT_QUESTIONS, HEARTBEAT_QUESTIONS];
-const LEADER_DECISIONS = [TIMEOUT_QUESTIONS, PROMISE_QUESTIONS, ACCEPTED_QUESTIONS, REQUEST_QUESTIONS, REJECT_QUESTIONS];
+const LEADER_DECISIONS = [TIMEOUT_QUESTIONS, PROMISE_QUESTIONS, ACCEPTED_QUESTIONS, CLIENT_REQUEST_QUESTIONS, REJECT_QUESTIONS];
 
 export const PRACTICE_LEVELS: readonly PracticeLevel[] = [
   {
@@ -67,7 +67,7 @@ export const PRACTICE_LEVELS: readonly PracticeLevel[] = [
 ];
 
 export interface ExerciseStep {
-  readonly situation: PracticeSituation;
+  readonly situation: PracticeDecisionPoint;
   readonly decision: string;
   readonly parts: readonly PracticeQuestion[];
   /** A description of what the engine did and why. */
@@ -168,11 +168,11 @@ class DecisionRecorder {
     const synced = beginDiskReplay();
     for (const r of records.slice(0, disk.durable)) replayRecord(synced, r);
     const unsynced = records.slice(disk.durable);
-    const situation: PracticeSituation = { event: record.number, at: record.at, node, unsynced, syncedPromise: synced.promised, input };
+    const situation: PracticeDecisionPoint = { event: record.number, at: record.at, node, unsynced, syncedPromise: synced.promised, input };
     for (const { id, parts: partsOf } of this.level.decisions) {
       const parts = partsOf(situation)?.filter((p) => !this.level.without.includes(p.id));
       if (parts === undefined) continue;
-      const correct = engineAnswers(situation, parts);
+      const correct = computeCorrectAnswers(situation, parts);
       return { situation, decision: id, parts, told, kind: kindOf(id, parts, correct), questionCount: Object.keys(correct).length };
     }
     return null;

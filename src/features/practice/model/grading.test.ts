@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { randomBelow, makeRandomStream, type RandomStream } from '../../../base/prng.ts';
 import {
   applicableQuestions,
-  engineAnswers,
+  computeCorrectAnswers,
   gradePracticeAnswers,
   NONE_OF_THESE_CHOICE,
   type PracticeAnswers,
@@ -47,7 +47,7 @@ it('accepts the answers that the rules allow and names a violated rule for the o
   for (const level of PRACTICE_LEVELS)
     for (let seed = 1; seed <= (EXERCISES[level.id] ?? 0); seed++)
       for (const { situation, parts } of makeExercise(level, seed).steps) {
-        const right = engineAnswers(situation, parts);
+        const right = computeCorrectAnswers(situation, parts);
         const others = Array.from({ length: ANSWERS_PER_STEP }, (_, n) =>
           n % 2 === 0 ? randomAnswers(parts, stream) : { ...right, ...randomSingleAnswer(applicableQuestions(parts, right), stream) },
         );

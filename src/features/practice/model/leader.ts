@@ -6,9 +6,9 @@ import { sameBallot } from '../../../protocols/common/ballot.ts';
 import { formatEntry, formatOperation } from '../../../protocols/common/entry.ts';
 import type { ClientRequest } from '../../../protocols/common/client-messages.ts';
 import type { LeaderState } from '../../../protocols/paxos/algorithm/node.ts';
-import { toSlotChoiceIds, slotsBetween, slotChoice } from './acceptor.ts';
+import { toSlotChoiceIds, slotsBetween, makeSlotAnswerChoice } from './acceptor.ts';
 import { NONE_OF_THESE_CHOICE, yesNoChoices, type PracticeChoice, type PracticeQuestionSet, type PracticeQuestion } from './decision.ts';
-import { incomingMessage, plannedSends, incomingSender, type PracticeSituation } from './situation.ts';
+import { incomingMessage, messagesToSend, incomingSender, type PracticeDecisionPoint } from './situation.ts';
 
 const MAX_SLOTS = 6;
 
@@ -39,7 +39,7 @@ function appliedSlotsQuestion(slots: readonly Slot[]): PracticeQuestion {
   return {
     id: 'applied',
     prompt: 'Which slots can it apply now?',
-    choices: [...slots.map(slotChoice), NONE_OF_THESE_CHOICE],
+    choices: [...slots.map(makeSlotAnswerChoice), NONE_OF_THESE_CHOICE],
     multiple: true,
     after: { part: 'chosen', choice: 'yes' },
     decided: (effects) => toSlotChoiceIds(effects.flatMap((e) => (e.kind === 'apply' ? [e.slot] : []))),
@@ -48,7 +48,7 @@ function appliedSlotsQuestion(slots: readonly Slot[]): PracticeQuestion {
 }
 
 /** Handling a client request (rules L4, L5, S2). */
-export const REQUEST_QUESTIONS: PracticeQuestionSet = {
+export const CLIENT_REQUEST_QUESTIONS: PracticeQuestionSet = {
   id: 'request',
   parts: (s) => {
     const m = incomingMessage(s, 'Request');
@@ -63,7 +63,7 @@ export const REQUEST_QUESTIONS: PracticeQuestionSet = {
         decided: (effects) => {
           const proposed = effects.find((e) => e.kind === 'propose');
           if (proposed !== undefined) return [String(proposed.slot)];
-          if (plannedSends(effects).some((o) => o.message.type === 'Reply')) return ['answer'];
+          if (messagesToSend(effects).some((o) => o.message.type === 'Reply')) return ['answer'];
           return [effects.some((e) => e.kind === 'known') ? 'known' : 'wait'];
         },
         rule: ([chosen]) => {
@@ -83,7 +83,7 @@ export const REQUEST_QUESTIONS: PracticeQuestionSet = {
 };
 
 /** Whether the command is queued, or is in the log but not yet applied. */
-function isPendingCommand({ node }: PracticeSituation, m: ClientRequest): boolean {
+function isPendingCommand({ node }: PracticeDecisionPoint, m: ClientRequest): boolean {
   const isSameCommand = (c: Pick<ClientRequest, 'session' | 'sequence'>): boolean => c.session === m.session && c.sequence === m.sequence;
   const open = slotsBetween(node.appliedIndex + 1, node.log.last()).map((slot) => node.log.chosen(slot) ?? node.log.vote(slot)?.entry);
   return node.queue.some(isSameCommand) || open.some((entry) => entry?.type === 'commands' && entry.commands.some(isSameCommand));

@@ -5,7 +5,7 @@ import { nodeBit } from '../../../protocols/common/members.ts';
 import { activeMembers } from '../../../protocols/paxos/algorithm/configuration.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
 import type { PaxosNode } from '../../../protocols/paxos/algorithm/node.ts';
-import { incomingMessage, type PracticeSituation } from './situation.ts';
+import { incomingMessage, type PracticeDecisionPoint } from './situation.ts';
 
 export interface LocalSlotState {
   readonly slot: Slot;
@@ -31,7 +31,7 @@ export interface NodeKnowledge {
 const CONTEXT_SLOTS = 2;
 const MAX_SLOTS = 12;
 
-export function describeNodeKnowledge(s: PracticeSituation): NodeKnowledge {
+export function describeNodeKnowledge(s: PracticeDecisionPoint): NodeKnowledge {
   const { node } = s;
   const { candidacy } = node;
   return {
@@ -72,7 +72,7 @@ function roleOf({ role, ballot, leader, leaderBallot }: PaxosNode): string {
 }
 
 /** Selects the slots to show, starting shortly before the first unapplied slot or the first slot that a Prepare requests. */
-function shownSlots(s: PracticeSituation): readonly Slot[] {
+function shownSlots(s: PracticeDecisionPoint): readonly Slot[] {
   const { node } = s;
   const last = node.log.last();
   const firstRequested = incomingMessage(s, 'Prepare')?.firstSlot ?? node.commitIndex + 1;
@@ -80,7 +80,7 @@ function shownSlots(s: PracticeSituation): readonly Slot[] {
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => first + i);
 }
 
-function slotOf({ node, unsynced }: PracticeSituation, slot: Slot): LocalSlotState {
+function slotOf({ node, unsynced }: PracticeDecisionPoint, slot: Slot): LocalSlotState {
   const vote = node.log.vote(slot);
   const chosen = node.log.chosen(slot);
   const open = node.leadership?.proposals.get(slot);

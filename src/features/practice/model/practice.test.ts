@@ -1,12 +1,12 @@
 // Over many random runs, the grader must accept the engine's decisions. With a protocol rule disabled, the grader must reject the resulting
 // decisions and cite that rule.
 import { describe as group, expect, it } from 'vitest';
-import { openScenario } from '../../../core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { ScenarioRunner } from '../../../core/scenario/runner.ts';
 import type { PaxosRuleSwitch } from '../../../protocols/paxos/algorithm/switches.ts';
 import {
   applicableQuestions,
-  engineAnswers,
+  computeCorrectAnswers,
   isFullyAnswered,
   gradePracticeAnswers,
   answersFromEffects,
@@ -16,7 +16,7 @@ import {
 import { PRACTICE_LEVELS, makeExercise, type ExerciseStep } from './exercise.ts';
 import { describeNodeKnowledge } from './node-knowledge.ts';
 import { recordFirstAttempt, rulesToPractice } from './score.ts';
-import { incomingMessage, engineEffects, firstWrittenRecord } from './situation.ts';
+import { incomingMessage, simulateNodeStep, firstDiskRecordWritten } from './situation.ts';
 
 const SEEDS = Array.from({ length: 12 }, (_, i) => i + 1);
 const exercises = PRACTICE_LEVELS.flatMap((level) => SEEDS.map((seed) => makeExercise(level, seed)));
@@ -32,7 +32,7 @@ group('exercises', () => {
 
   it('have varied correct answers', () => {
     for (const decision of ['prepare', 'accept', 'promise', 'accepted']) {
-      const correctAnswers = stepsFor(decision).map((s) => engineAnswers(s.situation, s.parts)[s.parts[0]!.id]!.join());
+      const correctAnswers = stepsFor(decision).map((s) => computeCorrectAnswers(s.situation, s.parts)[s.parts[0]!.id]!.join());
       const maxCount = Math.max(...[...new Set(correctAnswers)].map((r) => correctAnswers.filter((x) => x === r).length));
       expect(maxCount / correctAnswers.length, decision).toBeLessThan(0.8);
     }
@@ -40,7 +40,7 @@ group('exercises', () => {
 
   it('come from a scenario that reproduces their events', () => {
     const { scenario, steps } = exercises.at(-1)!;
-    const opened = openScenario(scenario);
+    const opened = loadAndSetUpScenario(scenario);
     if (!opened.ok) throw new Error(opened.error);
     const { header, journal, startEvent } = opened.value;
     const inputs = new Map(journal.map((e) => [e.event, e]));
@@ -68,7 +68,7 @@ group('exercises', () => {
 group('the judge', () => {
   it("accepts the engine's answers, which are always among the choices", () => {
     for (const { situation, parts } of steps) {
-      const move = engineAnswers(situation, parts);
+      const move = computeCorrectAnswers(situation, parts);
       expect(gradePracticeAnswers(situation, parts, move)).toBeNull();
       expect(isFullyAnswered(parts, move)).toBe(true);
       for (const p of applicableQuestions(parts, move))
@@ -91,10 +91,10 @@ group('the judge', () => {
   ])('rejects the answers of an engine with %s at %s under rule %s', (name, decision, rule) => {
     let rejected = 0;
     for (const { situation, parts } of stepsFor(decision)) {
-      const move = answersFromEffects(parts, engineEffects(situation, [name]));
+      const move = answersFromEffects(parts, simulateNodeStep(situation, [name]));
       const fault = gradePracticeAnswers(situation, parts, move);
       // The grader accepts only the engine's answer, except that a reply may be sent at once if its promise or vote is synced.
-      const correct = engineAnswers(situation, parts);
+      const correct = computeCorrectAnswers(situation, parts);
       const slot = incomingMessage(situation, 'Accept')?.slot;
       const isPending = situation.unsynced.some((r) => (slot === undefined ? r.type === 'promise' : r.type === 'vote' && r.slot === slot));
       const isDurable = correct['write']?.[0] === 'nothing' && !isPending;
@@ -109,7 +109,7 @@ group('the judge', () => {
   it('names a rule for every other choice, unless the choice is equivalent', () => {
     const accepted = new Set<string>();
     for (const { situation, parts, decision } of steps) {
-      const right = engineAnswers(situation, parts);
+      const right = computeCorrectAnswers(situation, parts);
       for (const part of applicableQuestions(parts, right))
         for (const { id } of part.choices) {
           const chosen = part.multiple === true ? toggled(right[part.id]!, id) : [id];
@@ -132,9 +132,9 @@ group('the judge', () => {
   });
 
   it('allows a redundant write, but not a write or sync before a Reject', () => {
-    const again = stepsFor('accept').filter((s) => firstWrittenRecord(engineEffects(s.situation)) === null);
+    const again = stepsFor('accept').filter((s) => firstDiskRecordWritten(simulateNodeStep(s.situation)) === null);
     for (const { situation, parts } of again) {
-      const right = engineAnswers(situation, parts);
+      const right = computeCorrectAnswers(situation, parts);
       const refuses = right['answer']!.includes('Reject');
       expect(gradePracticeAnswers(situation, parts, { ...right, write: ['vote'] })).toEqual(refuses ? { part: 'write', rule: 'D4' } : null);
       if (refuses) expect(gradePracticeAnswers(situation, parts, { ...right, leave: ['synced'] })).toEqual({ part: 'leave', rule: 'D4' });
@@ -150,8 +150,8 @@ const toggled = (chosen: readonly string[], id: string): readonly string[] => {
 };
 
 it('counts first attempts per rule, up to the first wrong answer', () => {
-  const { situation, parts } = stepsFor('accept').find((s) => engineAnswers(s.situation, s.parts)['answer']!.includes('Accepted'))!;
-  const move: PracticeAnswers = { ...engineAnswers(situation, parts), write: ['nothing'] };
+  const { situation, parts } = stepsFor('accept').find((s) => computeCorrectAnswers(s.situation, s.parts)['answer']!.includes('Accepted'))!;
+  const move: PracticeAnswers = { ...computeCorrectAnswers(situation, parts), write: ['nothing'] };
   const wrong = recordFirstAttempt({}, parts, move, { part: 'write', rule: 'D3' });
   expect(wrong).toEqual({ A3: { right: 1, wrong: 0 }, D3: { right: 0, wrong: 1 } });
   expect(rulesToPractice(wrong)).toEqual(['D3']);

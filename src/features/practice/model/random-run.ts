@@ -6,7 +6,7 @@ import { printClusterDirective, printInputDirective } from '../../../core/scenar
 import { ScenarioRunner, type EventRecordListener } from '../../../core/scenario/runner.ts';
 import { printMicros } from '../../../core/scenario/token-reader.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
-import type { WorldInput } from '../../../core/sim/inputs.ts';
+import type { SimulationInput } from '../../../core/sim/inputs.ts';
 import { asPaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 
 const EPISODES = 8;
@@ -97,7 +97,7 @@ class RunGenerator {
     this.runFor(ms(randomBetween(this.stream, 40, 160)));
   }
 
-  private do(input: WorldInput): void {
+  private do(input: SimulationInput): void {
     this.runner.input(input);
     this.lines.push(printInputDirective(input)!);
   }

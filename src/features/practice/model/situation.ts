@@ -1,14 +1,14 @@
 // A decision point of one node: its state just before the event, and its input. Contains only what the node itself knows.
 import type { Address, EventNumber, Micros } from '../../../base/units.ts';
 import type { Ballot } from '../../../protocols/common/ballot.ts';
-import type { Effect, NodeInput } from '../../../protocols/paxos/algorithm/effects.ts';
+import type { PaxosNodeEffect, NodeInput } from '../../../protocols/paxos/algorithm/effects.ts';
 import type { Message, MessageType } from '../../../protocols/paxos/algorithm/messages.ts';
 import { cloneNode, type PaxosNode } from '../../../protocols/paxos/algorithm/node.ts';
 import type { DiskRecord } from '../../../protocols/paxos/algorithm/records.ts';
-import { step } from '../../../protocols/paxos/algorithm/step.ts';
+import { stepPaxosNode } from '../../../protocols/paxos/algorithm/step.ts';
 import type { PaxosRuleSwitch } from '../../../protocols/paxos/algorithm/switches.ts';
 
-export interface PracticeSituation {
+export interface PracticeDecisionPoint {
   readonly event: EventNumber;
   readonly at: Micros;
   /** The node's state just before the event. Never mutated. */
@@ -21,35 +21,38 @@ export interface PracticeSituation {
 }
 
 /** Runs the engine on a copy of the node and returns its effects. Tests can disable protocol rules with `broken`. */
-export function engineEffects({ node, input, at }: PracticeSituation, broken: readonly PaxosRuleSwitch[] = []): readonly Effect[] {
+export function simulateNodeStep(
+  { node, input, at }: PracticeDecisionPoint,
+  broken: readonly PaxosRuleSwitch[] = [],
+): readonly PaxosNodeEffect[] {
   const copy = cloneNode(node);
   copy.settings = { ...copy.settings, broken: new Set(broken) };
-  return step(copy, input, at);
+  return stepPaxosNode(copy, input, at);
 }
 
 /** Returns the incoming message if it has the given type, otherwise null. */
-export function incomingMessage<T extends MessageType>(s: PracticeSituation, type: T): Extract<Message, { type: T }> | null {
+export function incomingMessage<T extends MessageType>(s: PracticeDecisionPoint, type: T): Extract<Message, { type: T }> | null {
   return s.input.kind === 'message' && s.input.message.type === type ? (s.input.message as Extract<Message, { type: T }>) : null;
 }
 
 /** The sender of the incoming message, or 0 if the input is not a message. */
-export const incomingSender = ({ input }: PracticeSituation): Address => (input.kind === 'message' ? input.from : 0);
+export const incomingSender = ({ input }: PracticeDecisionPoint): Address => (input.kind === 'message' ? input.from : 0);
 
-export interface PlannedSend {
+export interface MessageToSend {
   readonly to: Address;
   readonly message: Message;
   /** True if the message is held until the disk has synced. */
   readonly waitsForSync: boolean;
 }
 
-export const plannedSends = (effects: readonly Effect[]): readonly PlannedSend[] =>
-  effects.flatMap((e): PlannedSend[] => {
+export const messagesToSend = (effects: readonly PaxosNodeEffect[]): readonly MessageToSend[] =>
+  effects.flatMap((e): MessageToSend[] => {
     if (e.kind === 'send') return [{ to: e.to, message: e.message, waitsForSync: false }];
     return e.kind === 'write' ? e.then.map(({ to, message }) => ({ to, message, waitsForSync: true })) : [];
   });
 
 /** Returns the first record that the effects write, ignoring lazy writes. */
-export function firstWrittenRecord(effects: readonly Effect[]): DiskRecord | null {
+export function firstDiskRecordWritten(effects: readonly PaxosNodeEffect[]): DiskRecord | null {
   for (const e of effects) if (e.kind === 'write' && e.record !== null && e.lazy !== true) return e.record;
   return null;
 }

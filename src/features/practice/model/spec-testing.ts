@@ -6,10 +6,10 @@ import { formatEntry } from '../../../protocols/common/entry.ts';
 import type { ClientRequest } from '../../../protocols/common/client-messages.ts';
 import type { Accept, Accepted, Heartbeat, Prepare, PromiseMessage, Reject } from '../../../protocols/paxos/algorithm/messages.ts';
 import type { PracticeAnswers } from './decision.ts';
-import { incomingSender, type PracticeSituation } from './situation.ts';
+import { incomingSender, type PracticeDecisionPoint } from './situation.ts';
 
 const atLeast = (a: Ballot, b: Ballot): boolean => compareBallots(a, b) >= 0;
-const isQuorum = (s: PracticeSituation, votes: number): boolean => votes > s.node.settings.members.length / 2;
+const isQuorum = (s: PracticeDecisionPoint, votes: number): boolean => votes > s.node.settings.members.length / 2;
 const slotsOf = (chosen: readonly string[] | undefined): string =>
   (chosen ?? [])
     .filter((c) => c !== 'none')
@@ -19,16 +19,16 @@ const from = (first: Slot, last: Slot): readonly Slot[] => Array.from({ length: 
 const slotListKey = (slots: readonly Slot[]): string => slots.map(String).sort().join();
 
 /** Returns the IDs of the rules that the answers violate. */
-export function rulesViolatedBy(s: PracticeSituation, answers: PracticeAnswers): readonly string[] {
+export function rulesViolatedBy(s: PracticeDecisionPoint, answers: PracticeAnswers): readonly string[] {
   const { input } = s;
   const found: Readonly<Record<string, boolean>> =
     input.kind !== 'message' ? onTimeOut(s, answers) : input.message.type in BY_MESSAGE ? BY_MESSAGE[input.message.type]!(s, answers) : {};
   return Object.keys(found).filter((rule) => found[rule]);
 }
 
-const messageOf = <T>({ input }: PracticeSituation): T => (input as unknown as { readonly message: T }).message;
+const messageOf = <T>({ input }: PracticeDecisionPoint): T => (input as unknown as { readonly message: T }).message;
 
-const BY_MESSAGE: Readonly<Record<string, (s: PracticeSituation, answers: PracticeAnswers) => Readonly<Record<string, boolean>>>> = {
+const BY_MESSAGE: Readonly<Record<string, (s: PracticeDecisionPoint, answers: PracticeAnswers) => Readonly<Record<string, boolean>>>> = {
   Prepare: (s, { answer, write, leave, reports }) => {
     const { ballot, firstSlot } = messageOf<Prepare>(s);
     const promises = answer![0] === 'Promise';
@@ -117,6 +117,6 @@ const BY_MESSAGE: Readonly<Record<string, (s: PracticeSituation, answers: Practi
   },
 };
 
-function onTimeOut({ node }: PracticeSituation, { ballot, leave }: PracticeAnswers): Readonly<Record<string, boolean>> {
+function onTimeOut({ node }: PracticeDecisionPoint, { ballot, leave }: PracticeAnswers): Readonly<Record<string, boolean>> {
   return { E1: ballot![0] !== formatBallot({ round: node.roundSeen + 1, node: node.id }), D1: leave![0] === 'now' };
 }

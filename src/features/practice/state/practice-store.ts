@@ -3,7 +3,7 @@ import { create } from 'zustand';
 import type { FragmentParams } from '../../../base/url-fragment.ts';
 import {
   applicableQuestions,
-  engineAnswers,
+  computeCorrectAnswers,
   isFullyAnswered,
   gradePracticeAnswers,
   NONE_OF_THESE_CHOICE,
@@ -115,7 +115,13 @@ export function revealExerciseAnswer(): void {
   const step = currentExerciseStep(state);
   if (step === null || state.stage === 'right') return;
   const firstTries = state.tried || state.showingSolution ? state.firstTries : [...state.firstTries, false];
-  usePracticeStore.setState({ move: engineAnswers(step.situation, step.parts), stage: 'shown', fault: null, tried: true, firstTries });
+  usePracticeStore.setState({
+    move: computeCorrectAnswers(step.situation, step.parts),
+    stage: 'shown',
+    fault: null,
+    tried: true,
+    firstTries,
+  });
 }
 
 export function nextExerciseStep(): void {

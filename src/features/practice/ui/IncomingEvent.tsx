@@ -1,9 +1,9 @@
 // Shows the message or timeout that the node must handle, and the node's events since the previous step.
 import { isClient, formatAddress } from '../../../base/units.ts';
 import type { ExerciseStep } from '../model/exercise.ts';
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { messageSpecOf } from '../../../core/sim/messages/table.ts';
-import { FactList } from './NodeKnowledgeView.tsx';
+import { NodeFactList } from './NodeKnowledgeView.tsx';
 
 export function IncomingEvent({ step }: { readonly step: ExerciseStep }) {
   const { input, node } = step.situation;
@@ -12,7 +12,7 @@ export function IncomingEvent({ step }: { readonly step: ExerciseStep }) {
       {step.since.length > 0 && (
         <details className="kit-note practice-since">
           <summary>
-            Meanwhile: {plural(step.since.length, 'event')} at n{node.id}
+            Meanwhile: {pluralize(step.since.length, 'event')} at n{node.id}
           </summary>
           <ol>
             {step.since.map((text, i) => (
@@ -27,7 +27,7 @@ export function IncomingEvent({ step }: { readonly step: ExerciseStep }) {
             <h3>
               {input.message.type} <span>{input.from === node.id ? 'its own, now synced' : `from ${formatAddress(input.from)}`}</span>
             </h3>
-            <FactList
+            <NodeFactList
               facts={messageSpecOf(input.message)
                 .fields(input.message)
                 .filter(([name]) => !isClient(input.from) || name !== 'Session')}

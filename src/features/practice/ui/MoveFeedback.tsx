@@ -1,7 +1,7 @@
 // Feedback on the student's answers: the protocol rule that they break, or what the engine did and why.
 import { useEffect, useRef } from 'react';
 import { Check, Eye, X } from 'lucide-react';
-import { engineAnswers, type PracticeAnswers } from '../model/decision.ts';
+import { computeCorrectAnswers, type PracticeAnswers } from '../model/decision.ts';
 import type { ExerciseStep } from '../model/exercise.ts';
 import { RuleText } from '../../../ui/panels/rules/RuleText.tsx';
 import { usePracticeStore } from '../state/practice-store.ts';
@@ -40,6 +40,6 @@ export function MoveFeedback({ step }: { readonly step: ExerciseStep }) {
 }
 
 const differsFromEngine = (move: PracticeAnswers, { situation, parts }: ExerciseStep): boolean =>
-  Object.entries(engineAnswers(situation, parts)).some(
+  Object.entries(computeCorrectAnswers(situation, parts)).some(
     ([part, chosen]) => [...chosen].sort().join() !== [...(move[part] ?? [])].sort().join(),
   );

@@ -2,22 +2,22 @@
 import { useMemo } from 'react';
 import { HardDrive } from 'lucide-react';
 import { describeNodeKnowledge, type NodeKnowledge, type LocalSlotState } from '../model/node-knowledge.ts';
-import type { PracticeSituation } from '../model/situation.ts';
+import type { PracticeDecisionPoint } from '../model/situation.ts';
 
-export function NodeKnowledgeView({ situation }: { readonly situation: PracticeSituation }) {
+export function NodeKnowledgeView({ situation }: { readonly situation: PracticeDecisionPoint }) {
   const known = useMemo(() => describeNodeKnowledge(situation), [situation]);
   const { id } = situation.node;
   return (
     <section className="practice-known" aria-label={`What n${id} knows`}>
       <h3>What n{id} knows</h3>
-      <FactList facts={known.facts} />
+      <NodeFactList facts={known.facts} />
       {known.slots.length === 0 ? <p>Its log is empty.</p> : <Log slots={known.slots} />}
       {known.promises !== null && <Promises promises={known.promises} />}
     </section>
   );
 }
 
-export const FactList = ({ facts }: Pick<NodeKnowledge, 'facts'>) => (
+export const NodeFactList = ({ facts }: Pick<NodeKnowledge, 'facts'>) => (
   <dl className="practice-facts">
     {facts.map(([name, value]) => (
       <div key={name}>

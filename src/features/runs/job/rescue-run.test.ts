@@ -1,11 +1,11 @@
 // Tests exporting a stored run as a trace without executing it.
 import { expect, it } from 'vitest';
 import { recoverRunAsTrace } from './rescue-run.ts';
-import { TestDevice, TestPage } from '../../../runtime/host/testing.ts';
+import { FakeBrowserStorage, HostTestPage } from '../../../runtime/host/testing.ts';
 
-async function storeTestRun(): Promise<{ device: TestDevice; digest: unknown }> {
-  const device = new TestDevice();
-  const page = await TestPage.open(device);
+async function storeTestRun(): Promise<{ device: FakeBrowserStorage; digest: unknown }> {
+  const device = new FakeBrowserStorage();
+  const page = await HostTestPage.open(device);
   await page.request('play', { speed: 1 });
   await page.advance(900);
   await page.request('pause');
@@ -14,10 +14,10 @@ async function storeTestRun(): Promise<{ device: TestDevice; digest: unknown }> 
   return { device, digest: await page.request('digest') };
 }
 
-async function rescueAndReopen(device: TestDevice): Promise<unknown> {
+async function rescueAndReopen(device: FakeBrowserStorage): Promise<unknown> {
   const found = await recoverRunAsTrace(device.platform());
   if (!found.ok) throw new Error(found.error);
-  const page = await TestPage.open();
+  const page = await HostTestPage.open();
   expect(await page.request('open-trace', found.value)).toEqual({ note: null });
   return page.request('digest');
 }
@@ -34,5 +34,5 @@ it('rescues the same run from the backup journal if the database cannot be read'
 });
 
 it('returns an error if nothing can be read', async () => {
-  expect(await recoverRunAsTrace(new TestDevice().platform())).toEqual({ ok: false, error: 'Nothing is stored of this run.' });
+  expect(await recoverRunAsTrace(new FakeBrowserStorage().platform())).toEqual({ ok: false, error: 'Nothing is stored of this run.' });
 });

@@ -1,7 +1,7 @@
 // Jobs that read and write stored runs without executing them, for backups and for runs that fail to open.
 import { errorResult } from '../../../base/result.ts';
 import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
-import { openBrowserLibrary, makeBrowserPlatform } from '../../../runtime/storage/browser.ts';
+import { openBrowserRunLibrary, makeBrowserPlatform } from '../../../runtime/storage/browser.ts';
 import { toStorageFailure } from '../../../runtime/storage/failure.ts';
 import { exportRuns, importRuns, type ExportedRuns, type ImportedRuns } from '../../../runtime/storage/run-backup.ts';
 import { recoverRunAsTrace, type RecoveredTraceFile } from './rescue-run.ts';
@@ -12,9 +12,9 @@ interface StorageRequest {
 }
 
 /** Exports a run as a trace file. A null `run` selects the most recently used run. */
-export async function rescueRun({ home, run }: StorageRequest & { readonly run: string | null }): Promise<RecoveredTraceFile> {
+export async function exportStoredRunTrace({ home, run }: StorageRequest & { readonly run: string | null }): Promise<RecoveredTraceFile> {
   const rescued = await withStorageErrors(async () => {
-    const id = run ?? (await openBrowserLibrary(home).all())[0]?.id;
+    const id = run ?? (await openBrowserRunLibrary(home).all())[0]?.id;
     return id === undefined ? errorResult('This browser keeps no run of this page.') : recoverRunAsTrace(makeBrowserPlatform(id, home));
   });
   return unwrapOrReject(rescued);
@@ -22,10 +22,10 @@ export async function rescueRun({ home, run }: StorageRequest & { readonly run: 
 
 /** Exports a run as a backup record. A null `run` selects all runs. */
 export const exportRunRecords = ({ home, run }: StorageRequest & { readonly run: string | null }): Promise<ExportedRuns> =>
-  withStorageErrors(() => exportRuns(openBrowserLibrary(home), run));
+  withStorageErrors(() => exportRuns(openBrowserRunLibrary(home), run));
 
 export const importRunRecords = ({ home, records }: StorageRequest & { readonly records: readonly unknown[] }): Promise<ImportedRuns> =>
-  withStorageErrors(() => importRuns(openBrowserLibrary(home), records));
+  withStorageErrors(() => importRuns(openBrowserRunLibrary(home), records));
 
 /** Replaces the browser's storage errors with messages for the user. */
 async function withStorageErrors<T>(task: () => Promise<T>): Promise<T> {

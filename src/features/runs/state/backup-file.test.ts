@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { fingerprint } from '../../../base/fingerprint.ts';
-import { isBackup, MAX_BACKUP_BYTES, readBackup, writeBackup, type BackupFileContents } from './backup-file.ts';
+import { jsonChecksum } from '../../../base/fingerprint.ts';
+import { isBackupFile, MAX_BACKUP_BYTES, readBackup, writeBackup, type BackupFileContents } from './backup-file.ts';
 
 const BACKUP: BackupFileContents = {
   runs: [{ id: 'a' }],
@@ -15,7 +15,7 @@ const TEXT = await writeBackup(BACKUP).text();
 const read = (text: string): ReturnType<typeof readBackup> => readBackup(new Blob([text]));
 
 it('computes the checksums that existing backups contain', () => {
-  expect(fingerprint({ b: [1, 'ü'], a: null })).toMatchInlineSnapshot(`"03a65e2f6a3e38"`);
+  expect(jsonChecksum({ b: [1, 'ü'], a: null })).toMatchInlineSnapshot(`"03a65e2f6a3e38"`);
 });
 
 it.each([
@@ -25,7 +25,7 @@ it.each([
   ['in UTF-16', new Uint8Array(Buffer.from(`\ufeff${TEXT}`, 'utf16le'))],
 ])('reads a backup %s', async (_, content) => {
   const file = new Blob([content]);
-  expect([await isBackup(file), await readBackup(file)]).toEqual([true, { ok: true, value: { ...BACKUP, damaged: 0 } }]);
+  expect([await isBackupFile(file), await readBackup(file)]).toEqual([true, { ok: true, value: { ...BACKUP, damaged: 0 } }]);
 });
 
 it('reports why a backup was rejected', async () => {

@@ -1,10 +1,10 @@
 // The backup file: one JSON document with a checksum for each entry. docs/guide/runs.md describes the format.
 import * as v from 'valibot';
-import { fingerprint } from '../../../base/fingerprint.ts';
+import { jsonChecksum } from '../../../base/fingerprint.ts';
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import { isValidContentItem } from '../../../ui/state/content/content-items.ts';
 import { detectEncoding } from '../../../ui/state/file-text.ts';
-import { parsePreferences, sharedPreferences, type StoredPreferences } from '../../../ui/state/preferences.ts';
+import { parsePreferences, pickCrossTabPreferences, type StoredPreferences } from '../../../ui/state/preferences.ts';
 
 const FORMAT = 'synod-backup';
 const VERSION = 1;
@@ -27,7 +27,7 @@ export interface ParsedBackup extends BackupFileContents {
 /** The file is pure ASCII, so it survives a change of encoding. */
 export function writeBackup({ runs, items, preferences }: BackupFileContents): Blob {
   const entries = (values: readonly unknown[]): string[] =>
-    values.map((data, i) => `${i === 0 ? '' : ','}\n${asciiJson({ sum: fingerprint(data), data })}`);
+    values.map((data, i) => `${i === 0 ? '' : ','}\n${asciiJson({ sum: jsonChecksum(data), data })}`);
   const head = `{"format":"${FORMAT}","version":${VERSION},"preferences":${asciiJson(preferences)},`;
   return new Blob([head, '\n"items":[', ...entries(items), '],\n"runs":[', ...entries(runs), ']}\n'], { type: 'application/json' });
 }
@@ -41,7 +41,7 @@ async function decode(file: Blob): Promise<string> {
 }
 
 /** Reads only both ends of the file. The format's name is at the end if a tool has reordered the keys. */
-export async function isBackup(file: Blob): Promise<boolean> {
+export async function isBackupFile(file: Blob): Promise<boolean> {
   const ends = await decode(new Blob([file.slice(0, SNIFF_BYTES), file.slice(-SNIFF_BYTES)]));
   return /^\s*\{[^]*"format"\s*:\s*"synod-backup"/.test(ends);
 }
@@ -64,11 +64,11 @@ export async function readBackup(file: Blob): Promise<Result<ParsedBackup>> {
       (item): item is [string, unknown] => v.is(ItemSchema, item) && isValidContentItem(item[0], item[1]),
     );
     const damaged = found.runs.length + found.items.length - runs.length - items.length;
-    return ok({ runs, items, preferences: sharedPreferences(parsePreferences(found.preferences)), damaged });
+    return ok({ runs, items, preferences: pickCrossTabPreferences(parsePreferences(found.preferences)), damaged });
   } catch {
     return errorResult(DAMAGED);
   }
 }
 
 const intactData = (entries: readonly unknown[]): unknown[] =>
-  entries.flatMap((entry) => (v.is(EntrySchema, entry) && entry.sum === fingerprint(entry.data) ? [entry.data] : []));
+  entries.flatMap((entry) => (v.is(EntrySchema, entry) && entry.sum === jsonChecksum(entry.data) ? [entry.data] : []));

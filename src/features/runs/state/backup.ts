@@ -1,29 +1,35 @@
 // "Back up everything" and restore: all runs, lessons, answers and preferences in one file.
 import { create } from 'zustand';
 import { sameJson } from '../../../base/json.ts';
-import { formatWordList, plural } from '../../../base/format.ts';
+import { formatWordList, pluralize } from '../../../base/format.ts';
 import { MAX_BACKUP_BYTES, readBackup, writeBackup, type BackupFileContents } from './backup-file.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
-import { itemIdOf, isValidContentItem, keyForLesson, itemKindOf, type ContentItem } from '../../../ui/state/content/content-items.ts';
-import { contentStore } from '../../lessons/state/content.ts';
+import {
+  contentIdFromKey,
+  isValidContentItem,
+  uniqueLessonKey,
+  contentKindFromKey,
+  type ContentItem,
+} from '../../../ui/state/content/content-items.ts';
+import { lessonContentStore } from '../../lessons/state/content.ts';
 import { downloadFile } from '../../../ui/state/download.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
-import { readPreferences, sharedPreferences } from '../../../ui/state/preferences.ts';
+import { readPreferences, pickCrossTabPreferences } from '../../../ui/state/preferences.ts';
 import { exportStoredRuns, importStoredRuns } from './run-storage.ts';
 import { dismissNotice, showNotice, useRunState } from '../../../ui/state/run-state.ts';
 
-export const useBackup = create<{ readonly busy: boolean }>()(() => ({ busy: false }));
+export const useBackupStatus = create<{ readonly busy: boolean }>()(() => ({ busy: false }));
 
 const MAX_PROBLEMS_SHOWN = 5;
 
 async function whileBusy<T>(title: string, task: () => Promise<T>): Promise<T> {
-  useBackup.setState({ busy: true });
+  useBackupStatus.setState({ busy: true });
   showNotice({ id: 'backup-busy', tone: 'info', title, text: 'Keep this tab open until it is done.' });
   try {
     return await task();
   } finally {
     dismissNotice('backup-busy');
-    useBackup.setState({ busy: false });
+    useBackupStatus.setState({ busy: false });
   }
 }
 
@@ -31,10 +37,10 @@ export const backUpEverything = (): Promise<void> =>
   whileBusy('Backing up', async () => {
     // Wait for pending writes: the engine replies only after it has stored the results of all earlier requests.
     await engine.request('digest').catch(() => null);
-    const [exported, synced] = await Promise.all([exportStoredRuns(null), contentStore.load()]);
+    const [exported, synced] = await Promise.all([exportStoredRuns(null), lessonContentStore.load()]);
     const runs = exported.records;
-    const items = [...contentStore.items].filter(([key, value]) => isValidContentItem(key, value));
-    const file = writeBackup({ runs, items, preferences: sharedPreferences(useUiState.getState()) });
+    const items = [...lessonContentStore.items].filter(([key, value]) => isValidContentItem(key, value));
+    const file = writeBackup({ runs, items, preferences: pickCrossTabPreferences(useUiState.getState()) });
     if (file.size > MAX_BACKUP_BYTES) {
       const text = `It would exceed ${MAX_BACKUP_BYTES / 1e6} MB. Save the largest runs as files, delete them, and try again.`;
       return showNotice({ id: 'backup', tone: 'error', title: 'The backup was not saved', text });
@@ -58,13 +64,15 @@ export const restoreBackup = (file: Blob, name: string): Promise<string | null> 
       return read.error;
     }
     const { runs, items, preferences, damaged } = read.value;
-    const problems = damaged === 0 ? [] : [`Skipped ${plural(damaged, 'damaged item')}.`];
-    await contentStore.sync();
-    const before = contentStore.items;
-    if (!(await contentStore.import(remapLessonIds(items))))
+    const problems = damaged === 0 ? [] : [`Skipped ${pluralize(damaged, 'damaged item')}.`];
+    await lessonContentStore.sync();
+    const before = lessonContentStore.items;
+    if (!(await lessonContentStore.import(remapLessonIds(items))))
       problems.push('The lessons and answers could not be stored. Keep the backup file.');
-    const changed = [...contentStore.items].filter(([key, value]) => isValidContentItem(key, value) && !sameJson(before.get(key), value));
-    useUiState.setState({ ...preferences, ...sharedPreferences(readPreferences()) });
+    const changed = [...lessonContentStore.items].filter(
+      ([key, value]) => isValidContentItem(key, value) && !sameJson(before.get(key), value),
+    );
+    useUiState.setState({ ...preferences, ...pickCrossTabPreferences(readPreferences()) });
     const imported = runs.length === 0 ? { added: 0, problems: [] } : await importStoredRuns(runs);
     problems.push(...imported.problems);
     const added = describe(imported.added, changed);
@@ -78,19 +86,33 @@ export const restoreBackup = (file: Blob, name: string): Promise<string | null> 
 function remapLessonIds(items: BackupFileContents['items']): BackupFileContents['items'] {
   const ids = new Map<string, string>();
   for (const [key, value] of items)
-    if (itemKindOf(key) === 'lesson')
-      ids.set(itemIdOf(key), itemIdOf(keyForLesson(contentStore.items, key, (value as ContentItem<'lesson'>).text)));
-  return items.map(([key, value]) => [itemKindOf(key) === 'lesson' ? key : key.replace(/own-\w+/, (id) => ids.get(id) ?? id), value]);
+    if (contentKindFromKey(key) === 'lesson')
+      ids.set(
+        contentIdFromKey(key),
+        contentIdFromKey(uniqueLessonKey(lessonContentStore.items, key, (value as ContentItem<'lesson'>).text)),
+      );
+  return items.map(([key, value]) => [
+    contentKindFromKey(key) === 'lesson' ? key : key.replace(/own-\w+/, (id) => ids.get(id) ?? id),
+    value,
+  ]);
 }
 
 function describe(runs: number, items: BackupFileContents['items']): string {
-  const lessons = items.filter(([key]) => itemKindOf(key) === 'lesson').length;
-  const parts = [runs > 0 && plural(runs, 'run'), lessons > 0 && plural(lessons, 'lesson'), items.length > lessons && 'your progress'];
+  const lessons = items.filter(([key]) => contentKindFromKey(key) === 'lesson').length;
+  const parts = [
+    runs > 0 && pluralize(runs, 'run'),
+    lessons > 0 && pluralize(lessons, 'lesson'),
+    items.length > lessons && 'your progress',
+  ];
   return parts.some(Boolean) ? formatWordList(parts.filter((part) => part !== false)) : '';
 }
 
 function report(title: string, summary: string, problems: readonly string[]): void {
   const hidden = problems.length - MAX_PROBLEMS_SHOWN;
-  const sentences = [summary, ...problems.slice(0, MAX_PROBLEMS_SHOWN), ...(hidden > 0 ? [`${plural(hidden, 'more run')} failed.`] : [])];
+  const sentences = [
+    summary,
+    ...problems.slice(0, MAX_PROBLEMS_SHOWN),
+    ...(hidden > 0 ? [`${pluralize(hidden, 'more run')} failed.`] : []),
+  ];
   showNotice({ id: 'backup', tone: problems.length === 0 ? 'info' : 'warning', title, text: sentences.join(' ') });
 }

@@ -2,7 +2,7 @@
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import type { JobResult } from '../../../runtime/jobs/job.ts';
 import { errorMessageOf } from '../../../ui/state/actions.ts';
-import { standalonePage } from '../../../ui/state/standalone.ts';
+import { standalonePageData } from '../../../ui/state/standalone.ts';
 import { appBasePath } from '../../../ui/state/tab-state.ts';
 
 /** A null `run` selects all runs. */
@@ -20,4 +20,4 @@ export const importStoredRuns = (records: readonly unknown[]): Promise<JobResult
 
 /** Storage jobs always fail in a standalone page, because its worker does not include them. */
 export const describeStorageJobError = (error: unknown): string =>
-  standalonePage === null ? errorMessageOf(error) : 'A stand-alone page does not store runs.';
+  standalonePageData === null ? errorMessageOf(error) : 'A stand-alone page does not store runs.';

@@ -1,7 +1,7 @@
 // List of the runs stored in this browser. Fetched on demand and modified through the engine.
 import { create } from 'zustand';
 import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
-import { tryWithNotice } from '../../../ui/state/actions.ts';
+import { requestOrShowError } from '../../../ui/state/actions.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { downloadText, openStoredRun } from '../../../ui/state/run-files.ts';
 import { queryOtherTabs } from '../../../ui/state/other-tabs.ts';
@@ -21,7 +21,7 @@ export const useStoredRuns = create<StoredRunsState>()(() => ({ runs: null, fetc
 
 export async function refreshStoredRuns(): Promise<void> {
   queryOtherTabs();
-  const runs = await tryWithNotice('The list of runs cannot be read', () => engine.request('runs'));
+  const runs = await requestOrShowError('The list of runs cannot be read', () => engine.request('runs'));
   if (runs !== null) useStoredRuns.setState({ runs, fetchedAt: Date.now() });
 }
 
@@ -36,11 +36,11 @@ async function withRunBusy<T>({ id }: StoredRunSummary, operation: () => Promise
 }
 
 /** Returns whether the run was opened. The previously open run stays in storage. */
-export const openListedRun = (run: StoredRunSummary): Promise<boolean> =>
+export const openRunFromList = (run: StoredRunSummary): Promise<boolean> =>
   withRunBusy(run, async () => (await openStoredRun(run.id, run.title)).ok);
 
 export const renameStoredRun = (run: StoredRunSummary, title: string): Promise<null> =>
-  withRunBusy(run, () => tryWithNotice('The run keeps its name', () => engine.request('rename-run', { run: run.id, title })));
+  withRunBusy(run, () => requestOrShowError('The run keeps its name', () => engine.request('rename-run', { run: run.id, title })));
 
 /**
  * Deletes a run, which frees its space at once. The undo notification keeps a copy. If no copy can be made, the user must confirm again.
@@ -60,7 +60,7 @@ export const deleteRunWithUndo = (run: StoredRunSummary): Promise<void> =>
   });
 
 async function deleteRun(run: StoredRunSummary, records: readonly unknown[]): Promise<void> {
-  const removed = await tryWithNotice('The run was not deleted', () => engine.request('remove-run', { run: run.id }).then(() => true));
+  const removed = await requestOrShowError('The run was not deleted', () => engine.request('remove-run', { run: run.id }).then(() => true));
   if (removed === null) return;
   showNotice({
     id: `deleted:${run.id}`,
@@ -79,9 +79,9 @@ async function undoRemoval(run: StoredRunSummary, records: readonly unknown[]): 
 }
 
 /** Downloads a run as a trace file without opening it. Returns whether the download started. */
-export const downloadListedRun = (run: StoredRunSummary): Promise<boolean> =>
+export const downloadRunFromList = (run: StoredRunSummary): Promise<boolean> =>
   withRunBusy(run, async () => {
-    const file = await tryWithNotice('The run was not saved', () => engine.request('save-run', { run: run.id }));
+    const file = await requestOrShowError('The run was not saved', () => engine.request('save-run', { run: run.id }));
     if (file !== null) downloadText(file.name, file.text);
     return file !== null;
   });

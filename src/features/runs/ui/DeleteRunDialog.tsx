@@ -1,5 +1,5 @@
 // Confirms the deletion of a run and offers to save the run first.
-import { deleteRunWithUndo, downloadListedRun } from '../state/stored-runs.ts';
+import { deleteRunWithUndo, downloadRunFromList } from '../state/stored-runs.ts';
 import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
@@ -12,7 +12,7 @@ export function DeleteRunDialog({ run, onDone }: { readonly run: StoredRunSummar
   };
   const saveFirst = async (): Promise<void> => {
     onDone();
-    if (await downloadListedRun(run)) await deleteRunWithUndo(run);
+    if (await downloadRunFromList(run)) await deleteRunWithUndo(run);
   };
   return (
     <Dialog

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { Download, Pencil, Trash2 } from 'lucide-react';
 import { useOtherTabs } from '../../../ui/state/other-tabs.ts';
-import { openListedRun, renameStoredRun, downloadListedRun, useStoredRuns } from '../state/stored-runs.ts';
+import { openRunFromList, renameStoredRun, downloadRunFromList, useStoredRuns } from '../state/stored-runs.ts';
 import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
@@ -23,7 +23,7 @@ export function RunCard({ run, open, onDelete }: RunCardProps) {
   const [renaming, setRenaming] = useState(false);
   const title = runDisplayTitle(run);
   const handleOpen = async (): Promise<void> => {
-    if (open || (await openListedRun(run))) closeDrawerOnPhone();
+    if (open || (await openRunFromList(run))) closeDrawerOnPhone();
   };
   const rename = (name: string | null): void => {
     setRenaming(false);
@@ -69,7 +69,7 @@ export function RunCard({ run, open, onDelete }: RunCardProps) {
           variant="quiet"
           size="sm"
           disabled={busy}
-          onClick={() => void downloadListedRun(run)}
+          onClick={() => void downloadRunFromList(run)}
         />
         <IconButton
           icon={Trash2}

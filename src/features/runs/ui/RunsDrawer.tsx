@@ -1,7 +1,7 @@
 // "My runs" drawer: lists all runs stored in this browser, most recently used first.
 import { useEffect, useState } from 'react';
 import { Archive, ArchiveRestore, FolderClock, Globe } from 'lucide-react';
-import { backUpEverything, useBackup } from '../state/backup.ts';
+import { backUpEverything, useBackupStatus } from '../state/backup.ts';
 import { openDrawer } from '../../../ui/state/ui-state.ts';
 import { describeStoragePersistence, useStoragePersistence } from '../../../ui/state/storage-persistence.ts';
 import { refreshStoredRuns, useStoredRuns } from '../state/stored-runs.ts';
@@ -25,7 +25,7 @@ export function RunsDrawer() {
   const open = useRunState((s) => s.run);
   const ready = useRunState((s) => s.engine === 'ready');
   const persistence = useStoragePersistence((p) => p.persisted);
-  const busy = useBackup((b) => b.busy);
+  const busy = useBackupStatus((b) => b.busy);
   const [search, setSearch] = useState('');
   const [deleting, setDeleting] = useState<StoredRunSummary | null>(null);
   useEffect(() => {

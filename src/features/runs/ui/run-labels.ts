@@ -1,5 +1,5 @@
 // Text for the cards in the list of runs: last use, length and storage size.
-import { formatDuration, plural } from '../../../base/format.ts';
+import { formatDuration, pluralize } from '../../../base/format.ts';
 import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
 import { formatBytes } from '../../../ui/kit/format.ts';
 
@@ -29,7 +29,7 @@ export function describeRunDates({ begun, used }: StoredRunSummary, open: boolea
 
 export function describeRunSize({ begun, events, at, bytes }: StoredRunSummary): string {
   if (begun === 0) return '';
-  return `${plural(events, 'event')}, ${formatDuration(at)} · ${formatBytes(bytes)}`;
+  return `${pluralize(events, 'event')}, ${formatDuration(at)} · ${formatBytes(bytes)}`;
 }
 
 export function describeRunRetention({ touched, custom }: StoredRunSummary): string {

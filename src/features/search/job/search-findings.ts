@@ -2,16 +2,16 @@
 // written, a trace of the original run.
 import { capitalize } from '../../../base/format.ts';
 import type { Run } from '../../../core/history/run.ts';
-import { openScenario } from '../../../core/scenario/open-scenario.ts';
-import { shrunkRunTitle, violatingRunToScenario } from '../../../core/scenario/write-scenario.ts';
-import { replayRun, type SeedOutcome } from '../../../core/search/run-seed.ts';
+import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
+import { minimizedRunTitle, violatingRunToScenario } from '../../../core/scenario/write-scenario.ts';
+import { replayRun, type FuzzSeedOutcome } from '../../../core/search/run-seed.ts';
 import type { FailingRun } from '../../../core/search/shrink.ts';
-import { titleOnlyAnnotations } from '../../../core/history/run-annotations.ts';
+import { makeRunAnnotations } from '../../../core/history/run-annotations.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
-import type { SearchFindingSummary, CounterexampleSize, ReplayableRun } from './search-types.ts';
+import type { FailingSeedSummary, CounterexampleSize, ReplayableRun } from './search-types.ts';
 
 /** Summarizes a seed whose run violated an invariant, hit an engine error or stopped making progress. */
-export function describeFinding(o: SeedOutcome): SearchFindingSummary {
+export function summarizeFailingSeed(o: FuzzSeedOutcome): FailingSeedSummary {
   const { seed, violation, header, journal } = o;
   if (violation !== null) return toViolationFrame({ header, journal, violation }, seed);
   const { nodes, clients } = header.config;
@@ -26,7 +26,7 @@ export function describeFinding(o: SeedOutcome): SearchFindingSummary {
   };
 }
 
-function toViolationFrame(found: FailingRun, seed: number): SearchFindingSummary {
+function toViolationFrame(found: FailingRun, seed: number): FailingSeedSummary {
   const { invariant, says, facts, event } = found.violation;
   return { seed, kind: 'violation', invariant, says, facts, event, size: counterexampleSizeOf(found) };
 }
@@ -36,18 +36,18 @@ export function counterexampleSizeOf({ header, journal, violation }: FailingRun)
   return { events: violation.event + 1, inputs: journal.length, nodes, clients };
 }
 
-export interface PlayableFinding {
+export interface ReplayableCounterexample {
   /** The minimized counterexample, with the event numbers that it has when opened in the simulator. Null if there is none. */
-  readonly small: SearchFindingSummary | null;
+  readonly small: FailingSeedSummary | null;
   readonly play: ReplayableRun;
 }
 
 /** `small` is the minimized failing run, or null if no invariant was violated. */
-export function toPlayableFinding(o: SeedOutcome, small: FailingRun | null): PlayableFinding {
+export function toReplayableCounterexample(o: FuzzSeedOutcome, small: FailingRun | null): ReplayableCounterexample {
   if (small === null) return { small: null, play: asTrace(o, `Seed ${o.seed}: ${o.kind}`, '') };
-  const title = shrunkRunTitle(small, o.seed);
+  const title = minimizedRunTitle(small, o.seed);
   const written = violatingRunToScenario(small, title);
-  const opened = written.ok ? openScenario(written.value) : written;
+  const opened = written.ok ? loadAndSetUpScenario(written.value) : written;
   if (!written.ok || !opened.ok)
     return { small: null, play: asTrace(o, title.replace(', made smaller', ''), opened.ok ? '' : opened.error) };
   const { startAt, violation, header, journal } = opened.value;
@@ -58,12 +58,12 @@ export function toPlayableFinding(o: SeedOutcome, small: FailingRun | null): Pla
 }
 
 // Exports the seed's unminimized run as a trace. After an engine error, one extra event is included to reproduce the error.
-function asTrace(o: SeedOutcome, title: string, whyNot: string): ReplayableRun {
+function asTrace(o: FuzzSeedOutcome, title: string, whyNot: string): ReplayableRun {
   const { header, journal, kind, violation } = o;
   const events = violation === null ? o.events : violation.event + 1;
   const tip = kind === 'failed' ? events + 1 : events;
   const run: Run = {
-    ...titleOnlyAnnotations(title),
+    ...makeRunAnnotations(title),
     header,
     branches: [{ id: 0, name: 'Main', parent: null, forkEvent: 0, tip }],
     journal: new Map([[0, journal.filter((e) => e.event < tip)]]),

@@ -12,7 +12,7 @@ export interface ViolationSearchRequest {
   readonly last: number;
 }
 
-export interface SearchProgress {
+export interface RandomSearchProgress {
   readonly seeds: number;
   readonly events: number;
   /** Number of faults and other inputs applied. */
@@ -34,7 +34,7 @@ export interface CounterexampleSize {
 }
 
 /** A problem that the search found in one seed. */
-export interface SearchFindingSummary {
+export interface FailingSeedSummary {
   readonly seed: number;
   /**
    * `violation`: an invariant check failed. `stuck`: requests stay unanswered without faults. `failed`: the engine reached an impossible
@@ -62,18 +62,18 @@ export interface ReplayableRun {
   readonly stops: boolean;
 }
 
-export interface SearchResult {
+export interface RandomSearchResult {
   /** True if the search was stopped before all seeds ran or shrinking finished. */
   readonly stopped: boolean;
-  readonly progress: SearchProgress;
-  readonly found: SearchFindingSummary | null;
+  readonly progress: RandomSearchProgress;
+  readonly found: FailingSeedSummary | null;
   /** The minimized counterexample, or null if there was nothing to minimize. */
-  readonly small: SearchFindingSummary | null;
+  readonly small: FailingSeedSummary | null;
   readonly play: ReplayableRun | null;
 }
 
-export type SearchUpdate =
-  | { readonly type: 'progress'; readonly progress: SearchProgress }
+export type RandomSearchUpdate =
+  | { readonly type: 'progress'; readonly progress: RandomSearchProgress }
   /** A failing seed was found. Its run is minimized next. */
-  | { readonly type: 'found'; readonly progress: SearchProgress; readonly found: SearchFindingSummary }
+  | { readonly type: 'found'; readonly progress: RandomSearchProgress; readonly found: FailingSeedSummary }
   | { readonly type: 'smaller'; readonly attempts: number; readonly most: number; readonly size: CounterexampleSize };

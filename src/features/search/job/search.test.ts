@@ -1,34 +1,34 @@
 import { describe, expect, it } from 'vitest';
-import { openScenario } from '../../../core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { PAXOS_COVERAGE_POINTS } from '../../../protocols/paxos/search/paxos-coverage.ts';
 import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
-import type { SearchResult, SearchUpdate } from './search-types.ts';
+import type { RandomSearchResult, RandomSearchUpdate } from './search-types.ts';
 import { searchForViolation } from './search.ts';
 
 /** Requests a stop at the first update of type `stopAt`. */
-async function runSearch(switchName: AnyRuleSwitch | null, first: number, last: number, stopAt?: SearchUpdate['type']) {
-  const { context, progress: updates } = makeTestJobContext<SearchUpdate>(({ type }) => type === stopAt);
+async function runSearch(switchName: AnyRuleSwitch | null, first: number, last: number, stopAt?: RandomSearchUpdate['type']) {
+  const { context, progress: updates } = makeTestJobContext<RandomSearchUpdate>(({ type }) => type === stopAt);
   return { result: await searchForViolation({ protocol: 'multi-paxos', switchName, first, last }, context), updates };
 }
 
 describe('a search with one rule disabled', () => {
   it('deterministically finds a violation, shrinks it and returns a scenario that reproduces it', { tags: ['slow'] }, async () => {
-    const results: SearchResult[] = [];
+    const results: RandomSearchResult[] = [];
     for (let n = 0; n < 2; n++) {
       const { result, updates } = await runSearch('promise-before-sync', 1, 50);
       results.push(result);
       expect(updates.some((m) => m.type === 'found')).toBe(true);
       expect(updates.some((m) => m.type === 'smaller')).toBe(true);
     }
-    const [{ found, small, play, stopped }] = results as [SearchResult, SearchResult];
-    const plain = (r: SearchResult): unknown => ({ ...r, progress: { ...r.progress, millis: 0 } });
+    const [{ found, small, play, stopped }] = results as [RandomSearchResult, RandomSearchResult];
+    const plain = (r: RandomSearchResult): unknown => ({ ...r, progress: { ...r.progress, millis: 0 } });
     expect(plain(results[1]!)).toEqual(plain(results[0]!));
     expect(stopped).toBe(false);
     expect(found).toMatchObject({ kind: 'violation', seed: 5 });
     expect(small!.size.inputs).toBeLessThan(found!.size.inputs);
     expect(play).toMatchObject({ trace: null, whyNot: '', stops: true });
-    const opened = openScenario(play!.scenario!);
+    const opened = loadAndSetUpScenario(play!.scenario!);
     expect(opened.ok && opened.value.violation?.invariant).toBe(small!.invariant);
     expect(opened.ok && opened.value.startAt).toBe(play!.at);
     expect(opened.ok && opened.value.header.config.switches).toEqual(['promise-before-sync']);
@@ -39,7 +39,7 @@ describe('a search with one rule disabled', () => {
     expect(stopped).toBe(true);
     expect(found).not.toBeNull();
     expect(small).not.toBeNull();
-    expect(openScenario(play!.scenario!).ok).toBe(true);
+    expect(loadAndSetUpScenario(play!.scenario!).ok).toBe(true);
   });
 });
 

@@ -1,51 +1,51 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { SearchProgress, SearchResult } from '../job/search-types.ts';
+import type { RandomSearchProgress, RandomSearchResult } from '../job/search-types.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { updateSearchRequest, DEFAULT_SEARCH_REQUEST, startSearch, stopSearch, useSearch } from './search.ts';
+import { updateRandomSearchRequest, DEFAULT_RANDOM_SEARCH, startRandomSearch, stopRandomSearch, useRandomSearch } from './search.ts';
 import { FakeJobWorker } from '../../../runtime/jobs/testing.ts';
 
-const PROGRESS: SearchProgress = { seeds: 3, events: 900, inputs: 20, chosen: 12, millis: 400, marks: [['a', 0]] };
-const EMPTY_RESULT: SearchResult = { stopped: false, progress: PROGRESS, found: null, small: null, play: null };
+const PROGRESS: RandomSearchProgress = { seeds: 3, events: 900, inputs: 20, chosen: 12, millis: 400, marks: [['a', 0]] };
+const EMPTY_RESULT: RandomSearchResult = { stopped: false, progress: PROGRESS, found: null, small: null, play: null };
 
 function startWithFakeWorker(): FakeJobWorker<'search'> {
   const worker = FakeJobWorker.install<'search'>();
-  startSearch();
+  startRandomSearch();
   return worker;
 }
 
 beforeEach(() => {
-  updateSearchRequest(DEFAULT_SEARCH_REQUEST);
+  updateRandomSearchRequest(DEFAULT_RANDOM_SEARCH);
   useRunState.setState({ notices: [] });
 });
 
 describe('search', () => {
   it('starts the request and stores its progress and result', async () => {
-    updateSearchRequest({ switchName: null, first: 5, last: 9 });
+    updateRandomSearchRequest({ switchName: null, first: 5, last: 9 });
     const worker = startWithFakeWorker();
     expect(worker.input).toEqual({ protocol: 'multi-paxos', switchName: null, first: 5, last: 9 });
     worker.progress({ type: 'progress', progress: PROGRESS });
-    expect(useSearch.getState()).toMatchObject({ stage: 'seeds', progress: PROGRESS });
+    expect(useRandomSearch.getState()).toMatchObject({ stage: 'seeds', progress: PROGRESS });
     useUiState.setState({ drawer: 'search' });
     await worker.finish(EMPTY_RESULT);
-    expect(useSearch.getState()).toMatchObject({ stage: 'done', result: EMPTY_RESULT });
+    expect(useRandomSearch.getState()).toMatchObject({ stage: 'done', result: EMPTY_RESULT });
     expect(useRunState.getState().notices).toEqual([]);
   });
 
   it('keeps the protocol and the rule switch consistent', () => {
-    updateSearchRequest({ protocol: 'raft' });
-    expect(useSearch.getState().request).toMatchObject({ protocol: 'raft', switchName: 'vote-twice' });
-    updateSearchRequest({ switchName: 'amnesia' });
-    expect(useSearch.getState().request).toMatchObject({ protocol: 'multi-paxos', switchName: 'amnesia' });
+    updateRandomSearchRequest({ protocol: 'raft' });
+    expect(useRandomSearch.getState().request).toMatchObject({ protocol: 'raft', switchName: 'vote-twice' });
+    updateRandomSearchRequest({ switchName: 'amnesia' });
+    expect(useRandomSearch.getState().request).toMatchObject({ protocol: 'multi-paxos', switchName: 'amnesia' });
   });
 
   it('stays in the stopping state until the worker finishes', async () => {
     const worker = startWithFakeWorker();
-    stopSearch();
+    stopRandomSearch();
     expect(worker.stopRequested).toBe(true);
-    expect(useSearch.getState().stopping).toBe(true);
+    expect(useRandomSearch.getState().stopping).toBe(true);
     await worker.finish({ ...EMPTY_RESULT, stopped: true });
-    expect(useSearch.getState()).toMatchObject({ stage: 'done', stopping: false });
+    expect(useRandomSearch.getState()).toMatchObject({ stage: 'done', stopping: false });
   });
 
   it('shows a notice if it finishes while another drawer is open', async () => {
@@ -59,6 +59,6 @@ describe('search', () => {
 
   it('shows the error if it fails', async () => {
     await startWithFakeWorker().fail('Out of memory.');
-    expect(useSearch.getState()).toMatchObject({ stage: 'failed', error: 'Out of memory.' });
+    expect(useRandomSearch.getState()).toMatchObject({ stage: 'failed', error: 'Out of memory.' });
   });
 });

@@ -1,31 +1,37 @@
 // State of the search for a violation. Each search runs in its own worker and continues when the drawer is closed. Loaded with the drawer.
 import { create } from 'zustand';
 import { ruleSwitchesOf } from '../../../core/sim/switches.ts';
-import type { SearchFindingSummary, SearchUpdate, SearchProgress, SearchResult, ViolationSearchRequest } from '../job/search-types.ts';
+import type {
+  FailingSeedSummary,
+  RandomSearchUpdate,
+  RandomSearchProgress,
+  RandomSearchResult,
+  ViolationSearchRequest,
+} from '../job/search-types.ts';
 import { openDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { downloadText, openScenarioAtTime, openTraceFile, type OpenRunResult } from '../../../ui/state/run-files.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
-import { JobSlot } from '../../../runtime/jobs/job-slot.ts';
+import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { protocolNames, type ProtocolName, DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 import { copyWithNotice } from '../../../ui/state/clipboard.ts';
 
-export interface SearchState {
+export interface RandomSearchState {
   readonly request: ViolationSearchRequest;
   readonly stage: 'idle' | 'seeds' | 'smaller' | 'done' | 'failed';
   /** Request of the current or most recent search. */
   readonly activeRequest: ViolationSearchRequest | null;
-  readonly progress: SearchProgress | null;
-  readonly found: SearchFindingSummary | null;
-  readonly smaller: Omit<Extract<SearchUpdate, { type: 'smaller' }>, 'type'> | null;
-  readonly result: SearchResult | null;
+  readonly progress: RandomSearchProgress | null;
+  readonly found: FailingSeedSummary | null;
+  readonly smaller: Omit<Extract<RandomSearchUpdate, { type: 'smaller' }>, 'type'> | null;
+  readonly result: RandomSearchResult | null;
   /** Error message if the search failed. */
   readonly error: string;
   /** True from a stop request until the worker finishes. */
   readonly stopping: boolean;
 }
 
-const IDLE: Omit<SearchState, 'request'> = {
+const IDLE: Omit<RandomSearchState, 'request'> = {
   stage: 'idle',
   activeRequest: null,
   progress: null,
@@ -36,71 +42,72 @@ const IDLE: Omit<SearchState, 'request'> = {
   stopping: false,
 };
 
-export const DEFAULT_SEARCH_REQUEST: ViolationSearchRequest = {
+export const DEFAULT_RANDOM_SEARCH: ViolationSearchRequest = {
   protocol: DEFAULT_PROTOCOL,
   switchName: 'promise-before-sync',
   first: 1,
   last: 500,
 };
-export const MAX_SEARCH_SEED = 4_294_967_295;
-export const MAX_SEARCH_SEED_COUNT = 1_000_000;
+export const MAX_RANDOM_SEARCH_SEED = 4_294_967_295;
+export const MAX_SEEDS_PER_SEARCH = 1_000_000;
 
-export const useSearch = create<SearchState>()(() => ({ request: DEFAULT_SEARCH_REQUEST, ...IDLE }));
+export const useRandomSearch = create<RandomSearchState>()(() => ({ request: DEFAULT_RANDOM_SEARCH, ...IDLE }));
 
-export const isSearching = (s: Pick<SearchState, 'stage'>): boolean => s.stage === 'seeds' || s.stage === 'smaller';
+export const isRandomSearchRunning = (s: Pick<RandomSearchState, 'stage'>): boolean => s.stage === 'seeds' || s.stage === 'smaller';
 
 /**
  * Updates the request and keeps it consistent: selecting a rule switches to its protocol, and selecting a protocol switches to its first
  * rule if needed.
  */
-export function updateSearchRequest(change: Partial<ViolationSearchRequest>): void {
-  const request = { ...useSearch.getState().request, ...change };
+export function updateRandomSearchRequest(change: Partial<ViolationSearchRequest>): void {
+  const request = { ...useRandomSearch.getState().request, ...change };
   const supportsSwitch = (protocol: ProtocolName): boolean =>
     request.switchName === null || ruleSwitchesOf(protocol).includes(request.switchName);
   if (!supportsSwitch(request.protocol)) {
     if (change.switchName === undefined) request.switchName = ruleSwitchesOf(request.protocol)[0]!;
     else request.protocol = protocolNames().find(supportsSwitch)!;
   }
-  useSearch.setState({ request });
+  useRandomSearch.setState({ request });
 }
 
 // The search defaults to the protocol of the open run.
 function followRun(protocol: ProtocolName | undefined, before?: ProtocolName): void {
-  if (protocol !== undefined && protocol !== before && !isSearching(useSearch.getState())) updateSearchRequest({ protocol });
+  if (protocol !== undefined && protocol !== before && !isRandomSearchRunning(useRandomSearch.getState()))
+    updateRandomSearchRequest({ protocol });
 }
 followRun(useRunState.getState().frame?.config.protocol);
 useRunState.subscribe((now, before) => followRun(now.frame?.config.protocol, before.frame?.config.protocol));
 
-const slot = new JobSlot();
+const slot = new LatestJobController();
 
 /** Starts a search with the current request and cancels any search in progress. */
-export function startSearch(): void {
-  const { request } = useSearch.getState();
-  useSearch.setState({ ...IDLE, activeRequest: request, stage: 'seeds' });
+export function startRandomSearch(): void {
+  const { request } = useRandomSearch.getState();
+  useRandomSearch.setState({ ...IDLE, activeRequest: request, stage: 'seeds' });
   void slot.run(
     async (signals) => {
       const result = await runJob('search', request, { ...signals, onProgress: applyUpdate });
-      useSearch.setState({ stage: 'done', result, progress: result.progress, stopping: false });
+      useRandomSearch.setState({ stage: 'done', result, progress: result.progress, stopping: false });
       notifyIfDrawerClosed(result);
     },
-    (error) => useSearch.setState({ stage: 'failed', error, stopping: false }),
+    (error) => useRandomSearch.setState({ stage: 'failed', error, stopping: false }),
   );
 }
 
 /** Stops the search early. The result has the counts so far, or the smallest counterexample so far. */
-export function stopSearch(): void {
-  if (!isSearching(useSearch.getState())) return;
-  useSearch.setState({ stopping: true });
+export function stopRandomSearch(): void {
+  if (!isRandomSearchRunning(useRandomSearch.getState())) return;
+  useRandomSearch.setState({ stopping: true });
   slot.stop();
 }
 
-function applyUpdate(update: SearchUpdate): void {
-  if (update.type === 'progress') useSearch.setState({ progress: update.progress });
-  else if (update.type === 'found') useSearch.setState({ stage: 'smaller', progress: update.progress, found: update.found });
-  else useSearch.setState({ smaller: update });
+function applyUpdate(update: RandomSearchUpdate): void {
+  if (update.type === 'progress') useRandomSearch.setState({ progress: update.progress });
+  else if (update.type === 'found') useRandomSearch.setState({ stage: 'smaller', progress: update.progress, found: update.found });
+  else useRandomSearch.setState({ smaller: update });
 }
 
-function notifyIfDrawerClosed({ found, small }: SearchResult): void {
+function notifyIfDrawerClosed({ found, small }: RandomSearchResult): void {
   if (useUiState.getState().drawer === 'search') return;
   showNotice({
     id: 'search',
@@ -117,7 +124,7 @@ const MICROS_PER_SECOND = 1_000_000;
 
 /** Opens the counterexample and plays it from shortly before the violation, or from the start. */
 export async function playCounterexample(from: 'before' | 'start'): Promise<OpenRunResult> {
-  const play = useSearch.getState().result?.play ?? null;
+  const play = useRandomSearch.getState().result?.play ?? null;
   if (play === null) return { ok: false, error: 'Nothing was found.' };
   if (play.scenario === null) return openTraceFile({ name: play.title, text: play.trace ?? '' });
   const lead = LEAD_IN_SECONDS * MICROS_PER_SECOND * useRunState.getState().speed;
@@ -126,7 +133,7 @@ export async function playCounterexample(from: 'before' | 'start'): Promise<Open
 
 /** Downloads the counterexample as a scenario, or as a trace if it has no scenario. */
 export function downloadCounterexample(): void {
-  const { result } = useSearch.getState();
+  const { result } = useRandomSearch.getState();
   const { play, found } = result ?? {};
   if (play === null || play === undefined || !found) return;
   const name = `seed-${found.seed}${found.invariant === '' ? '' : `-${found.invariant}`}`;
@@ -135,7 +142,7 @@ export function downloadCounterexample(): void {
 }
 
 export async function copyCounterexample(): Promise<void> {
-  const scenario = useSearch.getState().result?.play?.scenario ?? '';
+  const scenario = useRandomSearch.getState().result?.play?.scenario ?? '';
   const hint = 'Pasted into a file, it is run by npm run synod -- run FILE.';
   if (await copyWithNotice(scenario, 'copied', 'The scenario is copied', hint)) return;
   const text = 'The browser does not let the page write to the clipboard. Save it as a file instead.';

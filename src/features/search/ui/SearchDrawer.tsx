@@ -1,19 +1,19 @@
 // "Find a violation" drawer: the search form, progress and result. The search runs in a worker (features/search/state/search.ts).
-import { useSearch } from '../state/search.ts';
+import { useRandomSearch } from '../state/search.ts';
 import { ViolationCard, NoViolationCard } from './ViolationCard.tsx';
 import { SearchProgressView } from './SearchProgressView.tsx';
 import { SearchForm } from './SearchForm.tsx';
-import { describeSearchStage } from './describe-search.ts';
+import { describeRandomSearchStatus } from './describe-search.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 import './search.css';
 
 export function SearchDrawer() {
-  const search = useSearch();
+  const search = useRandomSearch();
   const { stage, result, progress, error } = search;
   return (
     <div className="kit-sections">
       <SearchForm search={search} />
-      <Status className="unseen">{describeSearchStage(search)}</Status>
+      <Status className="unseen">{describeRandomSearchStatus(search)}</Status>
       {stage === 'failed' && (
         <p className="search-failed" role="alert">
           <b>The search failed:</b> {error} What had been counted is shown below. It can be begun again.

@@ -1,18 +1,18 @@
 // Form that starts and stops a violation search, given a protocol, an optional rule to disable, and a seed range.
 import { useState, type SyntheticEvent } from 'react';
 import { Hammer, Search, Square } from 'lucide-react';
-import { protocolNames, type ProtocolName, protocolTextsOf } from '../../../protocols/catalog.ts';
+import { protocolNames, type ProtocolName, protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { type AnyRuleSwitch, protocolHelpOf } from '../../../protocols/help.ts';
 import { describeRuleSwitch, ruleSwitchesOf } from '../../../core/sim/switches.ts';
 import type { ViolationSearchRequest } from '../job/search-types.ts';
 import {
-  updateSearchRequest,
-  MAX_SEARCH_SEED,
-  isSearching,
-  MAX_SEARCH_SEED_COUNT,
-  startSearch,
-  stopSearch,
-  type SearchState,
+  updateRandomSearchRequest,
+  MAX_RANDOM_SEARCH_SEED,
+  isRandomSearchRunning,
+  MAX_SEEDS_PER_SEARCH,
+  startRandomSearch,
+  stopRandomSearch,
+  type RandomSearchState,
 } from '../state/search.ts';
 import { formatRuleName } from '../../../ui/panels/controls/rule-labels.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
@@ -31,7 +31,7 @@ const ruleOptionsOf = (protocol: ProtocolName) => [
   })),
 ];
 
-export function SearchForm({ search }: { readonly search: SearchState }) {
+export function SearchForm({ search }: { readonly search: RandomSearchState }) {
   const { request, stage, stopping } = search;
   const [first, setFirst] = useState(String(request.first));
   const [last, setLast] = useState(String(request.last));
@@ -43,12 +43,12 @@ export function SearchForm({ search }: { readonly search: SearchState }) {
     setLast(String(request.last));
   }
   const errors = validateSeedRange(first, last);
-  const busy = isSearching(search);
+  const busy = isRandomSearchRunning(search);
   const begin = (event: SyntheticEvent): void => {
     event.preventDefault();
     if (busy || errors.any) return;
-    updateSearchRequest({ first: Number(first), last: Number(last) });
-    startSearch();
+    updateRandomSearchRequest({ first: Number(first), last: Number(last) });
+    startRandomSearch();
   };
   const seedField = { className: 'search-seed', inputMode: 'numeric', disabled: busy } as const;
   return (
@@ -60,16 +60,16 @@ export function SearchForm({ search }: { readonly search: SearchState }) {
       <Segmented
         label="Protocol"
         value={request.protocol}
-        options={protocolNames().map((value) => ({ value, label: protocolTextsOf({ protocol: value }).title }))}
+        options={protocolNames().map((value) => ({ value, label: protocolUiTextsOf({ protocol: value }).title }))}
         disabled={busy}
-        onChange={(protocol) => updateSearchRequest({ protocol })}
+        onChange={(protocol) => updateRandomSearchRequest({ protocol })}
       />
       <Select
         label="Rule turned off"
         value={request.switchName ?? NONE}
         options={ruleOptionsOf(request.protocol)}
         disabled={busy}
-        onChange={(value) => updateSearchRequest({ switchName: value === NONE ? null : (value as AnyRuleSwitch) })}
+        onChange={(value) => updateRandomSearchRequest({ switchName: value === NONE ? null : (value as AnyRuleSwitch) })}
       />
       <RuleSwitchDescription ask={request} />
       <div className="search-seeds">
@@ -77,7 +77,7 @@ export function SearchForm({ search }: { readonly search: SearchState }) {
         <TextField {...seedField} label="to seed" value={last} error={errors.last} onChange={(e) => setLast(e.target.value)} />
       </div>
       {busy ? (
-        <Button icon={Square} disabled={stopping} data-key-target="search" onClick={stopSearch}>
+        <Button icon={Square} disabled={stopping} data-key-target="search" onClick={stopRandomSearch}>
           {stopping ? 'Stopping' : stage === 'smaller' ? 'Enough: take it as it is' : 'Stop'}
         </Button>
       ) : (
@@ -110,11 +110,11 @@ function RuleSwitchDescription({ ask: { protocol, switchName } }: { readonly ask
 
 /** Returns an error message for each field, or '' where the field is valid. */
 function validateSeedRange(first: string, last: string): { readonly first: string; readonly last: string; readonly any: boolean } {
-  const firstError = validateIntegerInput(first, 1, MAX_SEARCH_SEED, '');
-  const lastError = validateIntegerInput(last, 1, MAX_SEARCH_SEED, '');
+  const firstError = validateIntegerInput(first, 1, MAX_RANDOM_SEARCH_SEED, '');
+  const lastError = validateIntegerInput(last, 1, MAX_RANDOM_SEARCH_SEED, '');
   if (firstError !== '' || lastError !== '') return { first: firstError, last: lastError, any: true };
   const span = Number(last) - Number(first) + 1;
   if (span < 1) return { first: '', last: `Found ${last}; expected a seed not below ${first}.`, any: true };
-  if (span <= MAX_SEARCH_SEED_COUNT) return { first: '', last: '', any: false };
-  return { first: '', last: `Found ${formatInteger(span)} seeds; expected at most ${formatInteger(MAX_SEARCH_SEED_COUNT)}.`, any: true };
+  if (span <= MAX_SEEDS_PER_SEARCH) return { first: '', last: '', any: false };
+  return { first: '', last: `Found ${formatInteger(span)} seeds; expected at most ${formatInteger(MAX_SEEDS_PER_SEARCH)}.`, any: true };
 }

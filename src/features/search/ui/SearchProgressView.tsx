@@ -1,14 +1,14 @@
 import { useEffect, useRef } from 'react';
-import type { SearchState } from '../state/search.ts';
-import type { SearchProgress } from '../job/search-types.ts';
+import type { RandomSearchState } from '../state/search.ts';
+import type { RandomSearchProgress } from '../job/search-types.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { Section } from '../../../ui/kit/Panel.tsx';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { capitalize } from '../../../base/format.ts';
 import {
-  summarizeSearchCoverage,
-  describeSearchFinding,
-  formatSearchRate,
+  summarizeFuzzCoverage,
+  describeFailingSeed,
+  formatEventsPerSecond,
   formatCounterexampleSize,
   formatOccurrences,
 } from './describe-search.ts';
@@ -16,22 +16,22 @@ import {
 /** Number of least-reached coverage points to list. */
 const MAX_RARE_CASES = 12;
 
-export function SearchProgressView({ search, progress }: { readonly search: SearchState; readonly progress: SearchProgress }) {
+export function SearchProgressView({ search, progress }: { readonly search: RandomSearchState; readonly progress: RandomSearchProgress }) {
   const { activeRequest, stage, found, smaller } = search;
-  const t = protocolTextsOf(activeRequest!);
+  const t = protocolUiTextsOf(activeRequest!);
   const total = activeRequest!.last - activeRequest!.first + 1;
   const top = useRef<HTMLDivElement>(null);
   // Scroll into view, since the form above can fill a small drawer.
   useEffect(() => {
     if (stage === 'seeds') top.current?.scrollIntoView({ block: 'nearest' });
   }, [stage]);
-  const rate = stage === 'seeds' ? formatSearchRate(progress) : '';
+  const rate = stage === 'seeds' ? formatEventsPerSecond(progress) : '';
   return (
     <div ref={top} className="search-progress">
       {stage === 'smaller' && found !== null && (
         <Section title="Making it smaller">
           <p>
-            <b>{describeSearchFinding(found)}</b> {found.says}
+            <b>{describeFailingSeed(found)}</b> {found.says}
           </p>
           <Bar label="Made smaller" value={smaller?.attempts ?? 0} of={smaller?.most ?? 1} />
           <p className="kit-sentence">
@@ -73,8 +73,8 @@ function Bar({ label, value, of }: { readonly label: string; readonly value: num
 }
 
 /** Shows which protocol corner cases the search reached. The search proves nothing about the other cases. */
-function CoverageDetails({ progress }: { readonly progress: SearchProgress }) {
-  const { reached, seldom } = summarizeSearchCoverage(progress, MAX_RARE_CASES);
+function CoverageDetails({ progress }: { readonly progress: RandomSearchProgress }) {
+  const { reached, seldom } = summarizeFuzzCoverage(progress, MAX_RARE_CASES);
   return (
     <details className="search-corners">
       <summary>

@@ -1,27 +1,27 @@
 // Result cards of a violation search: the violation with its facts, minimized size and actions, or a report that nothing was found.
 import { CircleCheck, Copy, Download, OctagonAlert, Play, SkipBack } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import type { ViolationSearchRequest, SearchFindingSummary, ReplayableRun, SearchResult } from '../job/search-types.ts';
+import type { ViolationSearchRequest, FailingSeedSummary, ReplayableRun, RandomSearchResult } from '../job/search-types.ts';
 import {
-  updateSearchRequest,
+  updateRandomSearchRequest,
   copyCounterexample,
-  MAX_SEARCH_SEED,
+  MAX_RANDOM_SEARCH_SEED,
   playCounterexample,
   downloadCounterexample,
-  startSearch,
+  startRandomSearch,
 } from '../state/search.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { formatInteger } from '../../../base/units.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import {
   toFuzzCommand,
-  describeSearchCaveat,
+  describeNoViolationCaveat,
   describeNoViolationFound,
-  describeSearchFinding,
+  describeFailingSeed,
   counterexampleSizeRows,
 } from './describe-search.ts';
 
-export function ViolationCard({ result }: { readonly result: SearchResult }) {
+export function ViolationCard({ result }: { readonly result: RandomSearchResult }) {
   const found = result.found!;
   const shown = result.small ?? found;
   const card = useRef<HTMLElement>(null);
@@ -30,10 +30,10 @@ export function ViolationCard({ result }: { readonly result: SearchResult }) {
     card.current?.scrollIntoView({ block: 'nearest' });
   }, []);
   return (
-    <section ref={card} className="search-found" aria-label={describeSearchFinding(found)}>
+    <section ref={card} className="search-found" aria-label={describeFailingSeed(found)}>
       <h3>
         <OctagonAlert className="kit-icon" aria-hidden />
-        {describeSearchFinding(found)}
+        {describeFailingSeed(found)}
       </h3>
       <p>{shown.says}</p>
       {shown.facts.length > 0 && (
@@ -49,7 +49,7 @@ export function ViolationCard({ result }: { readonly result: SearchResult }) {
   );
 }
 
-function SizeTable({ found, result: { small, stopped } }: { readonly found: SearchFindingSummary; readonly result: SearchResult }) {
+function SizeTable({ found, result: { small, stopped } }: { readonly found: FailingSeedSummary; readonly result: RandomSearchResult }) {
   return (
     <table className="kit-table-compact search-sizes">
       <thead>
@@ -72,7 +72,7 @@ function SizeTable({ found, result: { small, stopped } }: { readonly found: Sear
   );
 }
 
-function ViolationActions({ play, found }: { readonly play: ReplayableRun; readonly found: SearchFindingSummary }) {
+function ViolationActions({ play, found }: { readonly play: ReplayableRun; readonly found: FailingSeedSummary }) {
   const [errorMessage, setErrorMessage] = useState('');
   const open = async (from: 'before' | 'start'): Promise<void> => {
     const opened = await playCounterexample(from);
@@ -128,7 +128,7 @@ function ViolationActions({ play, found }: { readonly play: ReplayableRun; reado
 }
 
 /** Returns a warning to show before the user opens the counterexample, or '' if none is needed. */
-function describeCaveat({ stops, scenario, whyNot }: ReplayableRun, { kind }: SearchFindingSummary): string {
+function describeCaveat({ stops, scenario, whyNot }: ReplayableRun, { kind }: FailingSeedSummary): string {
   if (kind === 'stuck') return 'No check is broken: the world is calm, and goes on without an answer.';
   if (kind === 'failed') return 'The engine halts there, and says why.';
   if (scenario === null) return `It cannot be written as a scenario${whyNot === '' ? '' : `: ${whyNot}`} The run itself can be opened.`;
@@ -137,13 +137,13 @@ function describeCaveat({ stops, scenario, whyNot }: ReplayableRun, { kind }: Se
     : 'No check stops this run: what the clients saw, taken together, is what no order explains. Under Checks, the whole history shows it.';
 }
 
-export function NoViolationCard({ result, query }: { readonly result: SearchResult; readonly query: ViolationSearchRequest }) {
+export function NoViolationCard({ result, query }: { readonly result: RandomSearchResult; readonly query: ViolationSearchRequest }) {
   const { progress, stopped } = result;
   const from = stopped ? query.first + progress.seeds : query.last + 1;
-  const to = Math.min(MAX_SEARCH_SEED, stopped ? query.last : from + query.last - query.first);
+  const to = Math.min(MAX_RANDOM_SEARCH_SEED, stopped ? query.last : from + query.last - query.first);
   const searchNextRange = (): void => {
-    updateSearchRequest({ ...query, first: from, last: to });
-    startSearch();
+    updateRandomSearchRequest({ ...query, first: from, last: to });
+    startRandomSearch();
   };
   return (
     <section className="search-nothing" aria-label="Nothing was found">
@@ -152,7 +152,7 @@ export function NoViolationCard({ result, query }: { readonly result: SearchResu
         Nothing was found
       </h3>
       <p>{describeNoViolationFound(progress, stopped)}</p>
-      <p className="kit-sentence">{describeSearchCaveat(query, stopped)}</p>
+      <p className="kit-sentence">{describeNoViolationCaveat(query, stopped)}</p>
       {from <= to && (
         <Button size="sm" onClick={searchNextRange}>
           Go on: seeds {formatInteger(from)} to {formatInteger(to)}

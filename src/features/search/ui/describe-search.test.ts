@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_SEARCH_REQUEST, useSearch } from '../state/search.ts';
-import type { SearchFindingSummary, SearchProgress } from '../job/search-types.ts';
+import { DEFAULT_RANDOM_SEARCH, useRandomSearch } from '../state/search.ts';
+import type { FailingSeedSummary, RandomSearchProgress } from '../job/search-types.ts';
 import {
   toFuzzCommand,
-  summarizeSearchCoverage,
-  describeSearchFinding,
+  summarizeFuzzCoverage,
+  describeFailingSeed,
   describeNoViolationFound,
-  formatSearchRate,
-  describeSearchStage,
+  formatEventsPerSecond,
+  describeRandomSearchStatus,
   formatOccurrences,
   counterexampleSizeRows,
 } from './describe-search.ts';
 
-const progress: SearchProgress = {
+const progress: RandomSearchProgress = {
   seeds: 1200,
   events: 1_700_000,
   inputs: 1,
@@ -25,7 +25,7 @@ const progress: SearchProgress = {
   ],
 };
 const size = { events: 497, inputs: 56, nodes: 3, clients: 3 };
-const found: SearchFindingSummary = { seed: 1234, kind: 'violation', invariant: 'I9', says: 'It is gone.', facts: [], event: 496, size };
+const found: FailingSeedSummary = { seed: 1234, kind: 'violation', invariant: 'I9', says: 'It is gone.', facts: [], event: 496, size };
 
 describe('search descriptions', () => {
   it('reports how much was searched, and whether the search was stopped', () => {
@@ -33,25 +33,27 @@ describe('search descriptions', () => {
     expect(describeNoViolationFound({ ...progress, seeds: 1 }, true)).toMatch(
       /^No check failed in 1 seed: .* The search was stopped there\.$/,
     );
-    expect(formatSearchRate(progress)).toBe('170,000 a second');
-    expect(formatSearchRate({ ...progress, millis: 10 })).toBe('');
+    expect(formatEventsPerSecond(progress)).toBe('170,000 a second');
+    expect(formatEventsPerSecond({ ...progress, millis: 10 })).toBe('');
   });
   it('reports the violation and its size before and after minimization', () => {
-    expect(describeSearchFinding(found)).toBe('I9 does not hold in seed 1,234.');
-    expect(describeSearchFinding({ ...found, kind: 'stuck' })).toBe('Seed 1,234 gets stuck.');
+    expect(describeFailingSeed(found)).toBe('I9 does not hold in seed 1,234.');
+    expect(describeFailingSeed({ ...found, kind: 'stuck' })).toBe('Seed 1,234 gets stuck.');
     expect(counterexampleSizeRows(size, { ...size, inputs: 2 })[1]).toEqual(['Faults and other inputs', '56', '2']);
     expect(counterexampleSizeRows(size, null)[0]).toEqual(['Events', '497', '']);
   });
   it('reports coverage, rarest cases first', () => {
-    expect(summarizeSearchCoverage(progress, 2)).toEqual({ reached: 2, seldom: progress.marks.slice(0, 2) });
+    expect(summarizeFuzzCoverage(progress, 2)).toEqual({ reached: 2, seldom: progress.marks.slice(0, 2) });
     expect([0, 1, 4000].map(formatOccurrences)).toEqual(['never', 'once', '4,000 times']);
   });
   it('describes the stage for screen readers, and gives the equivalent CLI command', () => {
-    const state = useSearch.getState();
-    expect(describeSearchStage(state)).toBe('');
-    expect(describeSearchStage({ ...state, stage: 'smaller', found })).toBe('I9 does not hold in seed 1,234. It is being made smaller.');
-    expect(describeSearchStage({ ...state, stage: 'failed', error: 'out of memory.' })).toBe('The search failed: out of memory.');
-    expect(toFuzzCommand(DEFAULT_SEARCH_REQUEST)).toBe('npm run fuzz -- --seeds 1..500 --switch promise-before-sync --minimize');
+    const state = useRandomSearch.getState();
+    expect(describeRandomSearchStatus(state)).toBe('');
+    expect(describeRandomSearchStatus({ ...state, stage: 'smaller', found })).toBe(
+      'I9 does not hold in seed 1,234. It is being made smaller.',
+    );
+    expect(describeRandomSearchStatus({ ...state, stage: 'failed', error: 'out of memory.' })).toBe('The search failed: out of memory.');
+    expect(toFuzzCommand(DEFAULT_RANDOM_SEARCH)).toBe('npm run fuzz -- --seeds 1..500 --switch promise-before-sync --minimize');
     expect(toFuzzCommand({ protocol: 'multi-paxos', switchName: null, first: 2, last: 9 })).toBe('npm run fuzz -- --seeds 2..9 --minimize');
   });
 });

@@ -1,33 +1,33 @@
 // Text that describes the progress and result of a violation search.
-import { plural } from '../../../base/format.ts';
-import type { ViolationSearchRequest, SearchFindingSummary, CounterexampleSize, SearchProgress } from '../job/search-types.ts';
-import type { SearchState } from '../state/search.ts';
+import { pluralize } from '../../../base/format.ts';
+import type { ViolationSearchRequest, FailingSeedSummary, CounterexampleSize, RandomSearchProgress } from '../job/search-types.ts';
+import type { RandomSearchState } from '../state/search.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 
 /** Status text for screen readers. Omits progress counts, so that it changes only when the status does. */
-export function describeSearchStage({ stage, found, result, error, stopping }: SearchState): string {
+export function describeRandomSearchStatus({ stage, found, result, error, stopping }: RandomSearchState): string {
   if (stage === 'idle') return '';
   if (stage === 'failed') return `The search failed: ${error}`;
   if (stopping) return 'Stopping.';
   if (stage === 'seeds') return 'Searching.';
-  if (stage === 'smaller') return `${describeSearchFinding(found!)} It is being made smaller.`;
-  return result!.found === null ? 'Nothing was found.' : `${describeSearchFinding(result!.found)} The search is over.`;
+  if (stage === 'smaller') return `${describeFailingSeed(found!)} It is being made smaller.`;
+  return result!.found === null ? 'Nothing was found.' : `${describeFailingSeed(result!.found)} The search is over.`;
 }
 
-export function describeSearchFinding({ kind, invariant, seed }: SearchFindingSummary): string {
+export function describeFailingSeed({ kind, invariant, seed }: FailingSeedSummary): string {
   if (kind === 'violation') return `${invariant} does not hold in seed ${formatInteger(seed)}.`;
   return kind === 'stuck' ? `Seed ${formatInteger(seed)} gets stuck.` : `The engine fails in seed ${formatInteger(seed)}.`;
 }
 
 /** Reports exactly how much was searched without finding a violation. */
-export function describeNoViolationFound({ seeds, events, inputs }: SearchProgress, stopped: boolean): string {
-  const summary = `No check failed in ${plural(seeds, 'seed')}: ${plural(events, 'event')}, ${plural(inputs, 'fault or other input', 'faults and other inputs')}.`;
+export function describeNoViolationFound({ seeds, events, inputs }: RandomSearchProgress, stopped: boolean): string {
+  const summary = `No check failed in ${pluralize(seeds, 'seed')}: ${pluralize(events, 'event')}, ${pluralize(inputs, 'fault or other input', 'faults and other inputs')}.`;
   return stopped ? `${summary} The search was stopped there.` : summary;
 }
 
 /** Explains what an empty search result does and does not prove. */
-export const describeSearchCaveat = ({ switchName }: ViolationSearchRequest, stopped: boolean): string =>
+export const describeNoViolationCaveat = ({ switchName }: ViolationSearchRequest, stopped: boolean): string =>
   stopped
     ? 'What lies beyond has not been looked at.'
     : switchName === null
@@ -35,15 +35,15 @@ export const describeSearchCaveat = ({ switchName }: ViolationSearchRequest, sto
       : 'The absence of this rule shows seldom: other seeds may come to it.';
 
 /** Formats events per second of wall-clock time. Returns '' until enough time has passed to measure it. */
-export function formatSearchRate({ events, millis }: SearchProgress): string {
+export function formatEventsPerSecond({ events, millis }: RandomSearchProgress): string {
   return millis < 200 ? '' : `${formatInteger(Math.round((events * 1000) / millis / 100) * 100)} a second`;
 }
 
 /** Counts the coverage points reached and lists up to `limit` of the rarest, unreached ones first. */
-export function summarizeSearchCoverage(
-  { marks }: SearchProgress,
+export function summarizeFuzzCoverage(
+  { marks }: RandomSearchProgress,
   limit: number,
-): { readonly reached: number; readonly seldom: SearchProgress['marks'] } {
+): { readonly reached: number; readonly seldom: RandomSearchProgress['marks'] } {
   return { reached: marks.filter(([, n]) => n > 0).length, seldom: marks.slice(0, limit) };
 }
 
@@ -63,7 +63,7 @@ export function counterexampleSizeRows(
 }
 
 export const formatCounterexampleSize = ({ events, inputs, nodes, clients }: CounterexampleSize): string =>
-  `${plural(events, 'event')}, ${plural(inputs, 'input')}, ${plural(nodes, 'node')}, ${plural(clients, 'client')}`;
+  `${pluralize(events, 'event')}, ${pluralize(inputs, 'input')}, ${pluralize(nodes, 'node')}, ${pluralize(clients, 'client')}`;
 
 /** The CLI command that runs the same search. */
 export const toFuzzCommand = ({ protocol, switchName, first, last }: ViolationSearchRequest): string =>

@@ -5,7 +5,7 @@ import { measureSweepPoint, type ParameterSweep } from '../model/sweep.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
 import { measureSweep, type SweepUpdate } from './sweep.ts';
-import { TestPage } from '../../../runtime/host/testing.ts';
+import { HostTestPage } from '../../../runtime/host/testing.ts';
 
 const SWEEP: ParameterSweep = {
   base: { ...DEFAULT_CONFIG, clients: 4 },
@@ -53,7 +53,7 @@ describe('a sweep', () => {
 
 describe('the run for one sweep value', () => {
   it('opens where measurement began and continues identically', async () => {
-    const page = await TestPage.open();
+    const page = await HostTestPage.open();
     const config = { ...SWEEP.base, electionTimeoutMicros: 30_000 };
     await page.request('open-config', { title: 'Churn', config, at: 500_000 });
     await page.request('run-until', { condition: 'acknowledged 3', speed: null });

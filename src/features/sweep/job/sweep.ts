@@ -3,15 +3,15 @@ import type { Micros } from '../../../base/units.ts';
 import {
   configWithSetting,
   measureSweepPoint,
-  effectiveWarmUp,
+  effectiveWarmUpMicros,
   type SettingValue,
   type ParameterSweep,
   type SweepPoint,
 } from '../model/sweep.ts';
 import { checkSweepValues, SWEEP_DURATION_BOUNDS, SWEEPABLE_FIELDS, WARM_UP_BOUNDS } from '../model/sweep-options.ts';
-import { validateWithSchema, configSchema } from '../../../core/trace/schema.ts';
+import { validateWithSchema, simConfigSchema } from '../../../core/trace/schema.ts';
 import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
-import { RejectedError } from '../../../runtime/host/rejected-error.ts';
+import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 
 export type SweepUpdate =
@@ -23,7 +23,7 @@ const integerWithin = ({ min, max }: { readonly min: number; readonly max: numbe
   v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
 /** The request is validated because it can come from a URL. */
 const sweepSchema = v.object({
-  base: configSchema,
+  base: simConfigSchema,
   field: v.picklist(SWEEPABLE_FIELDS),
   values: v.array(v.union([v.number(), v.string()])),
   warmUpMicros: integerWithin(WARM_UP_BOUNDS),
@@ -34,10 +34,10 @@ const sweepSchema = v.object({
 export async function measureSweep(request: ParameterSweep, context: JobContext<SweepUpdate>): Promise<void> {
   const parsed = unwrapOrReject(validateWithSchema(sweepSchema, 'The sweep', request));
   const values = checkSweepValues(parsed.field, parsed.values);
-  if (!values.ok) throw new RejectedError(`The sweep: ${values.error}`);
+  if (!values.ok) throw new UserFacingError(`The sweep: ${values.error}`);
   const sweep = { ...parsed, values: values.value };
   for (const value of sweep.values) {
-    const end = effectiveWarmUp(sweep.warmUpMicros, configWithSetting(sweep.base, sweep.field, value)) + sweep.spanMicros;
+    const end = effectiveWarmUpMicros(sweep.warmUpMicros, configWithSetting(sweep.base, sweep.field, value)) + sweep.spanMicros;
     const point = await context.drive(measureSweepPoint(sweep, value), (at) =>
       context.report(() => ({ type: 'progress', value, at, end })),
     );

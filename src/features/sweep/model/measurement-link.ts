@@ -1,15 +1,15 @@
 // The parts that links to sweeps, comparisons and explorations have in common. Such a link contains only the parameters and the engine
 // version, so opening the link repeats the measurement.
-import { escapeFragmentReadably, formatFragment, type FragmentParams, type FragmentValues } from '../../../base/url-fragment.ts';
+import { encodeReadableUrlValue, formatFragment, type FragmentParams, type UrlFragmentInput } from '../../../base/url-fragment.ts';
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import { parseWorldConfig, DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import { ENGINE_VERSION } from '../../../core/trace/version.ts';
-import { changedFields, printConfigChange, parseConfigChange } from '../../../core/scenario/config-change.ts';
+import { changedConfigFields, printConfigChange, parseConfigChange } from '../../../core/scenario/config-change.ts';
 
-export const formatMeasurementFragment = (values: FragmentValues): string =>
-  formatFragment({ ...values, engine: ENGINE_VERSION }, escapeFragmentReadably);
+export const formatMeasurementUrlHash = (values: UrlFragmentInput): string =>
+  formatFragment({ ...values, engine: ENGINE_VERSION }, encodeReadableUrlValue);
 
-export const invalidLinkParam = <T>(params: FragmentParams, name: string, expected: string): Result<T> =>
+export const invalidUrlParamError = <T>(params: FragmentParams, name: string, expected: string): Result<T> =>
   errorResult(`The link has ${name}=${(params.get(name) ?? '').slice(0, 40)}; expected ${expected}.`);
 
 /** Instructions for an exported file, which cannot know the URL at which Synod is served. */
@@ -24,7 +24,7 @@ export function engineMismatchWarning(params: FragmentParams): string | null {
 
 /** Formats the link's `with` parameter: the settings that differ from the defaults, or null if none differ. */
 export const formatLinkSettings = (config: WorldConfig): string | null =>
-  printConfigChange(Object.fromEntries(changedFields(DEFAULT_CONFIG, config).map((name) => [name, config[name]]))) || null;
+  printConfigChange(Object.fromEntries(changedConfigFields(DEFAULT_CONFIG, config).map((name) => [name, config[name]]))) || null;
 
 export function parseLinkSettings(params: FragmentParams, fallback: WorldConfig): Result<WorldConfig> {
   const text = params.get('with');

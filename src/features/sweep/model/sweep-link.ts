@@ -5,10 +5,10 @@ import { printMicros, readMicros } from '../../../core/scenario/token-reader.ts'
 import { DEFAULT_CONFIG, type ConfigFieldName } from '../../../core/sim/config.ts';
 import type { ParameterSweep } from './sweep.ts';
 import { checkSweepValues, SWEEP_DURATION_BOUNDS, WARM_UP_BOUNDS } from './sweep-options.ts';
-import { formatMeasurementFragment, invalidLinkParam, parseLinkSettings, formatLinkSettings } from './measurement-link.ts';
+import { formatMeasurementUrlHash, invalidUrlParamError, parseLinkSettings, formatLinkSettings } from './measurement-link.ts';
 
-export const sweepFragment = ({ field, values, warmUpMicros, spanMicros, base }: ParameterSweep): string =>
-  formatMeasurementFragment({
+export const formatSweepUrlHash = ({ field, values, warmUpMicros, spanMicros, base }: ParameterSweep): string =>
+  formatMeasurementUrlHash({
     measure: field,
     values: values.join(),
     'warm-up': printMicros(warmUpMicros),
@@ -17,7 +17,7 @@ export const sweepFragment = ({ field, values, warmUpMicros, spanMicros, base }:
     with: formatLinkSettings({ ...base, nodeSyncMicros: base.nodeSyncMicros.slice(0, 9) }),
   });
 
-export function parseSweepFragment(params: FragmentParams): Result<ParameterSweep> {
+export function parseSweepUrlHash(params: FragmentParams): Result<ParameterSweep> {
   const field = (params.get('measure') ?? '').slice(0, 40) as ConfigFieldName;
   const words = params.get('values')?.split(',') ?? [];
   const typed = words.map((word) => (/^\d+$/.test(word) ? Number(word) : word));
@@ -35,5 +35,5 @@ function readTime(params: FragmentParams, name: string, { min, max }: { readonly
   const micros = readMicros(params.get(name) ?? '');
   return micros !== null && micros >= min && micros <= max
     ? ok(micros)
-    : invalidLinkParam(params, name, `${printMicros(min)} to ${printMicros(max)}`);
+    : invalidUrlParamError(params, name, `${printMicros(min)} to ${printMicros(max)}`);
 }

@@ -4,7 +4,7 @@ import { validateConfigField, type WorldConfig, type ConfigFieldName } from '../
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { SettingValue } from './sweep.ts';
 import { maxLinkDelay } from '../../../core/sim/regions.ts';
-import type { ProtocolHelp, ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolHelp, ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 
 export const MAX_SWEEP_VALUES = 16;
 /** Allowed duration of the measured period, in microseconds. */
@@ -78,9 +78,9 @@ export interface SweepPreset {
   readonly id: 'churn' | 'sync' | 'window' | 'nodes' | 'group';
   readonly title: string;
   /** Short subtitle. */
-  readonly asks: (t: ProtocolTexts) => string;
+  readonly asks: (t: ProtocolUiStrings) => string;
   /** One-sentence description of the expected result. */
-  readonly says: (t: ProtocolTexts, help: ProtocolHelp) => string;
+  readonly says: (t: ProtocolUiStrings, help: ProtocolHelp) => string;
   readonly field: ConfigFieldName;
   readonly busy: boolean;
   /** Settings that override the current run's configuration. */

@@ -5,7 +5,7 @@ import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
 import { nodeStateReaderOf } from '../../../core/sim/reader.ts';
 import { makeAnyWorld, type AnyWorld } from '../../../core/sim/world.ts';
 import { estimatePowerFailureLoss } from '../../../core/metrics/crash-cost.ts';
-import { RunMeter } from '../../../core/metrics/meter.ts';
+import { RunMetricsCollector } from '../../../core/metrics/meter.ts';
 import { predictSteadyLoad, type SteadyLoadPrediction } from '../../../core/metrics/performance-model.ts';
 
 export type SettingValue = number | string;
@@ -61,15 +61,15 @@ export function configWithSetting(base: WorldConfig, field: ConfigFieldName, val
   return field === 'window' ? { ...config, alpha: Math.max(config.alpha, config.window) } : config;
 }
 
-export const effectiveWarmUp = (requested: Micros, { electionTimeoutMicros }: WorldConfig): Micros =>
+export const effectiveWarmUpMicros = (requested: Micros, { electionTimeoutMicros }: WorldConfig): Micros =>
   Math.max(requested, 3 * electionTimeoutMicros);
 
 /** Measures one value of the swept setting. Yields the virtual time reached, for progress reporting. */
 export function* measureSweepPoint(sweep: ParameterSweep, value: SettingValue): Generator<Micros, SweepPoint> {
   const config = configWithSetting(sweep.base, sweep.field, value);
   const world = makeAnyWorld({ config });
-  const warmUpMicros = effectiveWarmUp(sweep.warmUpMicros, config);
-  const meter = new RunMeter();
+  const warmUpMicros = effectiveWarmUpMicros(sweep.warmUpMicros, config);
+  const meter = new RunMetricsCollector();
   yield* runUntil(world, warmUpMicros, meter);
   meter.reset();
   const crash = { records: 0, gone: 0 };
@@ -105,7 +105,7 @@ export function* measureSweepPoint(sweep: ParameterSweep, value: SettingValue): 
   };
 }
 
-function* runUntil(world: AnyWorld, at: Micros, meter: RunMeter): Generator<Micros, void> {
+function* runUntil(world: AnyWorld, at: Micros, meter: RunMetricsCollector): Generator<Micros, void> {
   while (world.events < MAX_SWEEP_EVENTS && (world.nextAt() ?? Infinity) <= at) {
     meter.observe(nodeStateReaderOf(world).common(world.step()!));
     if (world.events % EVENTS_PER_YIELD === 0) yield world.now;

@@ -14,7 +14,7 @@ export const copyMeasurementLink = (fragment: string, save: () => void): Promise
   });
 
 /** Makes a route handler that parses a measurement's parameters and starts the measurement. */
-export const makeMeasurementRoute =
+export const makeMeasurementLinkHandler =
   <T>(parse: (params: FragmentParams) => Result<T>, start: (request: T) => void) =>
   (_value: string, params: FragmentParams): boolean => {
     const request = parse(params);

@@ -8,7 +8,7 @@ import type { SweepUpdate } from '../job/sweep.ts';
 import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { openNewCluster, type OpenRunResult } from '../../../ui/state/run-files.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
-import { JobSlot } from '../../../runtime/jobs/job-slot.ts';
+import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 
 /** Sweep options, applied on top of the open run's settings. */
@@ -78,7 +78,7 @@ export function buildSweep({ field, values, busy, also, warmUpMicros, spanMicros
   return { base, field, values: values ?? defaultSweepValues(field, base), warmUpMicros, spanMicros };
 }
 
-const slot = new JobSlot();
+const slot = new LatestJobController();
 
 /** Starts a sweep and cancels any sweep in progress. The previous result is kept if it varied the same setting. */
 export function startSweep(sweep: ParameterSweep): void {

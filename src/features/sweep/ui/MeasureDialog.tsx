@@ -25,9 +25,9 @@ import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { protocolHelpOf } from '../../../protocols/help.ts';
-import { settingLabel } from '../../../core/narration/describe-input.ts';
+import { configFieldLabel } from '../../../core/narration/describe-input.ts';
 import { buildSweepCharts, summarizeSweep } from './sweep-charts.ts';
 import { SweepTable } from './SweepTable.tsx';
 import { MeasureForm } from './MeasureForm.tsx';
@@ -112,7 +112,7 @@ function Results({ state, now }: { readonly state: SweepState; readonly now: Swe
   const open = (value: SettingValue): void => {
     const point = now.points.find((p) => p.value === value);
     if (point !== undefined)
-      void openSweepPoint(now.sweep, point, `${settingLabel(field, protocolTextsOf(now.sweep.base))} ${formatSweptValue(value)}`);
+      void openSweepPoint(now.sweep, point, `${configFieldLabel(field, protocolUiTextsOf(now.sweep.base))} ${formatSweptValue(value)}`);
   };
   const values = [...now.sweep.values, ...(before?.points.map((p) => p.value) ?? [])];
   return (
@@ -142,10 +142,10 @@ function ResultsSummary({ now, before }: { readonly now: SweepResult; readonly b
   const findings = summarizeSweep(now, (value) => formatSweepValue(field, value));
   return (
     <div className="measure-lead">
-      <h3>{settingLabel(field, protocolTextsOf(base))}</h3>
+      <h3>{configFieldLabel(field, protocolUiTextsOf(base))}</h3>
       <p>
         {findings === ''
-          ? (question?.says(protocolTextsOf(base), protocolHelpOf(base)) ?? describeSetting(field, base.protocol))
+          ? (question?.says(protocolUiTextsOf(base), protocolHelpOf(base)) ?? describeSetting(field, base.protocol))
           : findings}
       </p>
       <p className="kit-sentence">
@@ -187,7 +187,7 @@ function describeDifference(then: WorldConfig, now: WorldConfig, varied: ConfigF
   const other = (Object.keys(CONFIG_FIELDS) as ConfigFieldName[]).filter((f) => f !== varied && f !== 'alpha' && then[f] !== now[f]);
   return other.length === 0
     ? ''
-    : `, with ${other.map((f) => `${settingLabel(f, protocolTextsOf(now))} ${formatFieldValue(f, then[f])}`).join(', ')}`;
+    : `, with ${other.map((f) => `${configFieldLabel(f, protocolUiTextsOf(now))} ${formatFieldValue(f, then[f])}`).join(', ')}`;
 }
 
 /** The progress bar updates continuously; screen readers get one announcement per value. */

@@ -6,13 +6,13 @@ import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { SettingValue, ParameterSweep } from '../model/sweep.ts';
 import { SWEEP_PRESETS, SWEEP_DURATION_BOUNDS, SWEEPABLE_FIELDS, WARM_UP_BOUNDS, type SweepPreset } from '../model/sweep-options.ts';
 import { updateSweepRequest, type SweepRequest } from '../state/sweep-store.ts';
-import { changedFields } from '../../../core/scenario/config-change.ts';
+import { changedConfigFields } from '../../../core/scenario/config-change.ts';
 import { describeSetting, formatFieldValue } from '../../../ui/panels/controls/field-values.ts';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { NumberField, TextField } from '../../../ui/kit/Field.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
-import { protocolTextsOf, protocolUsesSetting, DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
-import { settingLabel } from '../../../core/narration/describe-input.ts';
+import { protocolUiTextsOf, protocolUsesSetting, DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
+import { configFieldLabel } from '../../../core/narration/describe-input.ts';
 import { parseSweepValues, sweepValuesHint, displayUnitOf, serializeSweepValues } from './values.ts';
 
 interface MeasureFormProps {
@@ -27,7 +27,7 @@ interface MeasureFormProps {
 
 export function MeasureForm({ ask, run, sweep, busy, onQuestion, onValidityChange }: MeasureFormProps) {
   const protocol = sweep.base.protocol ?? DEFAULT_PROTOCOL;
-  const t = protocolTextsOf(sweep.base);
+  const t = protocolUiTextsOf(sweep.base);
   const fields = SWEEPABLE_FIELDS.filter((field) => field === ask.field || protocolUsesSetting({ protocol }, field));
   return (
     <div className="kit-sections">
@@ -46,7 +46,7 @@ export function MeasureForm({ ask, run, sweep, busy, onQuestion, onValidityChang
       <Select
         label="Setting varied"
         value={ask.field}
-        options={fields.map((field) => ({ value: field, label: settingLabel(field, t), sentence: describeSetting(field, protocol) }))}
+        options={fields.map((field) => ({ value: field, label: configFieldLabel(field, t), sentence: describeSetting(field, protocol) }))}
         disabled={busy}
         onChange={(field) => updateSweepRequest({ field, values: null, also: {} })}
       />
@@ -142,7 +142,7 @@ function formatSetting(config: WorldConfig, name: keyof WorldConfig): string {
 
 /** Lists settings that a preset question or link overrides, where they differ from the run. */
 function SettingOverrides({ also, run, busy }: { readonly also: Partial<WorldConfig>; readonly run: WorldConfig; readonly busy: boolean }) {
-  const overridden = changedFields(run, also);
+  const overridden = changedConfigFields(run, also);
   const merged = { ...run, ...also };
   if (overridden.length === 0) return null;
   return (

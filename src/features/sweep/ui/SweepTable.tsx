@@ -2,7 +2,7 @@
 import { formatDuration } from '../../../base/format.ts';
 import { ClipboardCopy, Download, Link, Play } from 'lucide-react';
 import { describeHowToRemeasure } from '../model/measurement-link.ts';
-import { sweepFragment } from '../model/sweep-link.ts';
+import { formatSweepUrlHash } from '../model/sweep-link.ts';
 import { copyMeasurementLink } from '../state/measurement-links.ts';
 import { downloadText } from '../../../ui/state/run-files.ts';
 import { highlightSweepValue, type SweepResult } from '../state/sweep-store.ts';
@@ -11,9 +11,9 @@ import type { SettingValue, SweepPoint } from '../model/sweep.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { formatInteger } from '../../../base/units.ts';
 import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
-import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
-import { settingLabel } from '../../../core/narration/describe-input.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
+import { configFieldLabel } from '../../../core/narration/describe-input.ts';
 import { sweepToCsv } from './csv.ts';
 import { formatSweepValue } from './values.ts';
 import { copyWithNotice } from '../../../ui/state/clipboard.ts';
@@ -28,7 +28,7 @@ const rate = (n: number | null): string => (n === null ? '–' : formatRate(n));
 const span = (n: number | null): string => (n === null ? '–' : formatDuration(n));
 
 const columnsFor = (
-  t: ProtocolTexts,
+  t: ProtocolUiStrings,
 ): readonly { readonly header: string; readonly model?: true; readonly of: (p: SweepPoint) => string }[] => [
   { header: 'Answers per second', of: (p) => rate(p.perSecond) },
   { header: 'model', model: true, of: (p) => rate(p.model.perSecond) },
@@ -48,11 +48,11 @@ const columnsFor = (
 
 export function SweepTable({ measured, highlightedValue: looked, onOpen }: SweepTableProps) {
   const { sweep, points } = measured;
-  const t = protocolTextsOf(sweep.base);
+  const t = protocolUiTextsOf(sweep.base);
   const columns = columnsFor(t);
-  const label = settingLabel(sweep.field, t);
+  const label = configFieldLabel(sweep.field, t);
   const short = points.filter((p) => p.spanMicros < sweep.spanMicros);
-  const fragment = sweepFragment(sweep);
+  const fragment = formatSweepUrlHash(sweep);
   const saveWithLink = (): void =>
     downloadText('measured.txt', `${sweepToCsv(measured)}\n${describeHowToRemeasure(fragment)}\n`, 'text/plain');
   return (

@@ -2,7 +2,7 @@
 import type { ChartDimensions, ChartXAxis, ChartYAxis } from '../../../ui/kit/axis.ts';
 import type { SweepChartData, SweepChartPoint } from './sweep-charts.ts';
 
-export interface LineLabel {
+export interface ChartLineLabel {
   readonly of: 'measured' | 'model' | 'before' | 'reference';
   readonly text: string;
   readonly x: number;
@@ -29,12 +29,12 @@ export function placeLineLabels(
   yAxis: ChartYAxis,
   frame: ChartDimensions,
   em: number,
-): readonly LineLabel[] {
+): readonly ChartLineLabel[] {
   const pointsOf = (places: readonly SweepChartPoint[] | null | undefined): readonly Point[] =>
     (places ?? []).flatMap(([value, y]) => (y === null ? [] : [[xAxis.x(value), yAxis.y(Math.min(y, yAxis.cap ?? Infinity))] as const]));
   const lines = [chart.measured, chart.model, chart.before, chart.reference?.places].map(pointsOf);
-  const taken: (LineLabel & { readonly box: Box })[] = [];
-  const add = (of: LineLabel['of'], text: string, points: readonly Point[], end: 'first' | 'last'): void => {
+  const taken: (ChartLineLabel & { readonly box: Box })[] = [];
+  const add = (of: ChartLineLabel['of'], text: string, points: readonly Point[], end: 'first' | 'last'): void => {
     if (points.length === 0) return;
     const places = (end === 'first' ? ['first', 'last'] : ['last', 'first']).flatMap((at) => {
       const anchor = at === 'first' ? ('start' as const) : ('end' as const);
@@ -54,7 +54,7 @@ export function placeLineLabels(
   return taken;
 }
 
-function boxOf(text: string, x: number, y: number, anchor: LineLabel['anchor'], em: number): Box {
+function boxOf(text: string, x: number, y: number, anchor: ChartLineLabel['anchor'], em: number): Box {
   const width = text.length * CHAR_WIDTH * em;
   const left = anchor === 'start' ? x : x - width;
   return { left, right: left + width, top: y - 0.9 * em, bottom: y + 0.2 * em };

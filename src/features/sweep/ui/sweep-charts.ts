@@ -4,8 +4,8 @@ import type { SweepResult } from '../state/sweep-store.ts';
 import type { SettingValue, SweepPoint } from '../model/sweep.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
-import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
-import { protocolTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
+import { protocolUiTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
 
 export type SweepChartPoint = readonly [value: SettingValue, y: number | null];
 
@@ -40,7 +40,7 @@ const messages = ({ phase1, phase2 }: SweepPoint): number | null => (phase1 === 
 const modelMessages = ({ model }: SweepPoint): number | null =>
   model.phase1 === null || model.phase2 === null ? null : model.phase1 + model.phase2;
 
-const sweepMetrics = (t: ProtocolTexts): readonly MetricSpec[] => [
+const sweepMetrics = (t: ProtocolUiStrings): readonly MetricSpec[] => [
   { id: 'throughput', title: 'Answers per second', of: (p) => p.perSecond, model: (p) => p.model.perSecond, format: formatRate },
   { id: 'messages', title: 'Messages per command', of: messages, model: modelMessages, format: formatRate },
   { id: 'p50', title: 'Latency, half within', of: (p) => p.p50Micros, model: (p) => p.model.latencyMicros, format: formatLatency },
@@ -64,7 +64,7 @@ const MESSAGE_CAP_FACTOR = 3;
 export function buildSweepCharts({ sweep, points }: SweepResult, before: SweepResult | null): readonly SweepChartData[] {
   const basic: readonly SweepChartPoint[] = points.map((p) => [p.value, basicMessages(nodesAt(sweep, p.value))]);
   const highest = Math.max(0, ...basic.map(([, y]) => y ?? 0));
-  return sweepMetrics(protocolTextsOf(sweep.base)).map(({ id, title, of, model, format, integerTicks = false }) => ({
+  return sweepMetrics(protocolUiTextsOf(sweep.base)).map(({ id, title, of, model, format, integerTicks = false }) => ({
     id,
     title,
     format,

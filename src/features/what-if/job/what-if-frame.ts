@@ -1,18 +1,22 @@
-import { differenceTime } from '../model/difference.ts';
+import { earliestDifferenceTime } from '../model/difference.ts';
 import { NO_DIFFERENCE_TEXT, describeWhatIfFinding, describeRunDifference } from '../model/describe-findings.ts';
 import { describeStepTrigger } from '../model/describe-trigger.ts';
 import { describeStepAction, printTriggerCondition, type WhatIfScript } from '../model/what-if-script.ts';
 import type { WhatIfResult } from '../model/what-if.ts';
-import type { TimeTrackBuilder } from '../../../runtime/host/time-track.ts';
-import type { ScriptActionFrame, ReplayedActionFrame, WhatIfTrackFrame, WhatIfFrame } from './what-if-types.ts';
+import type { TimelineMarkerCollector } from '../../../runtime/host/time-track.ts';
+import type { ScriptActionDescription, ReplayedActionOutcome, WhatIfTimelineData, WhatIfViewModel } from './what-if-types.ts';
 
-export const toScriptActionFrames = (script: WhatIfScript): readonly ScriptActionFrame[] =>
+export const describeScriptActions = (script: WhatIfScript): readonly ScriptActionDescription[] =>
   script.map((s) => ({ act: describeStepAction(s), says: describeStepTrigger(s), when: printTriggerCondition(s), at: s.at }));
 
 /** Builds the frame for a what-if comparison. Both runs are identical up to event `from`. */
-export function toWhatIfFrame(answer: WhatIfResult, from: number, tracks: readonly [TimeTrackBuilder, TimeTrackBuilder]): WhatIfFrame {
+export function toWhatIfViewModel(
+  answer: WhatIfResult,
+  from: number,
+  tracks: readonly [TimelineMarkerCollector, TimelineMarkerCollector],
+): WhatIfViewModel {
   const { story, sides, until, difference, verdict } = answer;
-  const side = (i: 0 | 1): WhatIfTrackFrame => {
+  const side = (i: 0 | 1): WhatIfTimelineData => {
     const { timeline } = sides[i];
     const { marks, leaderSpans } = tracks[i].frameOf(timeline.current);
     return { marks, leaderSpans, endsAt: timeline.stopped() === null ? until : timeline.live.at };
@@ -22,12 +26,12 @@ export function toWhatIfFrame(answer: WhatIfResult, from: number, tracks: readon
     sides: [side(0), side(1)],
     until,
     difference:
-      difference === null ? null : { at: differenceTime(difference), each: difference.at, says: describeRunDifference(difference) },
+      difference === null ? null : { at: earliestDifferenceTime(difference), each: difference.at, says: describeRunDifference(difference) },
     verdict: verdict.length === 0 ? [NO_DIFFERENCE_TEXT] : verdict.map((clause) => describeWhatIfFinding(clause, story)),
   };
 }
 
-function toReplayedAction({ story, leftOut, retold }: WhatIfResult, i: number, from: number): ReplayedActionFrame {
+function toReplayedAction({ story, leftOut, retold }: WhatIfResult, i: number, from: number): ReplayedActionOutcome {
   const { event, at } = story[i]!;
   if (event < from) return { at, not: '' };
   const not = leftOut.includes(i)

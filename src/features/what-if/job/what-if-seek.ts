@@ -4,14 +4,14 @@ import type { Timeline } from '../../../core/history/timeline.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { WhatIfResult } from '../model/what-if.ts';
 import { buildDisplayedFrame } from '../../../runtime/host/update-sender.ts';
-import type { FramePair, FramePairRequest } from './what-if-types.ts';
+import type { ComparisonFrames, ComparisonFramesRequest } from './what-if-types.ts';
 
 /** The comparison needs only a few log slots, because it shows node cards but no log grid. */
 const VIEW = { firstSlot: null, slots: 8 };
 /** A seek within this much virtual time steps through events. A longer seek restores a keyframe. */
 const NEAR_MICROS = 100_000;
 
-export function projectFramePair({ sides, until }: WhatIfResult, request: FramePairRequest): FramePair {
+export function buildComparisonFrames({ sides, until }: WhatIfResult, request: ComparisonFramesRequest): ComparisonFrames {
   const timelines = [sides[0].timeline, sides[1].timeline] as const;
   const at = Math.min(until, request.type === 'show' ? request.at : stepFrom(timelines, request));
   const next = timelines.map((t) => seekTimeline(t, at));
@@ -28,7 +28,10 @@ function seekTimeline(t: Timeline, at: Micros): Micros {
 }
 
 /** Returns the time of the next event in either run or, when stepping back, of the previous one. */
-function stepFrom(timelines: readonly [Timeline, Timeline], { from, direction }: Extract<FramePairRequest, { type: 'step' }>): Micros {
+function stepFrom(
+  timelines: readonly [Timeline, Timeline],
+  { from, direction }: Extract<ComparisonFramesRequest, { type: 'step' }>,
+): Micros {
   const next = timelines.map((t) => seekTimeline(t, from));
   return direction === 1 ? Math.min(...next) : Math.max(...timelines.map((t) => lastBefore(t, from)));
 }

@@ -5,7 +5,7 @@ import type { Frame } from '../../../core/view/frame.ts';
 import type { LeaderSpan } from '../../../runtime/host/protocol.ts';
 
 /** Description of one action in a what-if script. */
-export interface ScriptActionFrame {
+export interface ScriptActionDescription {
   readonly act: string;
   /** Describes the action's timing, such as "When a node leads, 20 ms later". */
   readonly says: string;
@@ -15,23 +15,23 @@ export interface ScriptActionFrame {
 }
 
 /** The outcome of an action in the alternative run. */
-export interface ReplayedActionFrame {
+export interface ReplayedActionOutcome {
   /** Null if the action did not occur. */
   readonly at: Micros | null;
   /** Why the action did not occur. Empty if it occurred, or if an earlier action prevented it. */
   readonly not: string;
 }
 
-export interface WhatIfTrackFrame {
+export interface WhatIfTimelineData {
   readonly leaderSpans: readonly LeaderSpan[];
   readonly marks: readonly TimelineMarker[];
   readonly endsAt: Micros;
 }
 
-export interface WhatIfFrame {
+export interface WhatIfViewModel {
   /** One entry per action, in script order. */
-  readonly acts: readonly ReplayedActionFrame[];
-  readonly sides: readonly [WhatIfTrackFrame, WhatIfTrackFrame];
+  readonly acts: readonly ReplayedActionOutcome[];
+  readonly sides: readonly [WhatIfTimelineData, WhatIfTimelineData];
   readonly until: Micros;
   /** The first difference. `at` is its earliest time; `each` is its time in each run, or null if it does not occur there. */
   readonly difference: { readonly at: Micros; readonly each: readonly [Micros | null, Micros | null]; readonly says: string } | null;
@@ -45,13 +45,13 @@ export interface WhatIfProgress {
   readonly events: EventNumber;
 }
 
-export type FramePairRequest =
+export type ComparisonFramesRequest =
   | { readonly type: 'show'; readonly at: Micros }
   /** Steps both runs to the next or previous event of either. */
   | { readonly type: 'step'; readonly from: Micros; readonly direction: 1 | -1 };
 
 /** Display state of both compared runs at time `at`. `nextAt` is the time of the next event in either run, or null at the end. */
-export interface FramePair {
+export interface ComparisonFrames {
   readonly at: Micros;
   readonly nextAt: Micros | null;
   readonly frames: readonly [Frame, Frame];

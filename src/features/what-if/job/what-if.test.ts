@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
-import { titleOnlyAnnotations } from '../../../core/history/run-annotations.ts';
-import { openScenario } from '../../../core/scenario/open-scenario.ts';
+import { makeRunAnnotations } from '../../../core/history/run-annotations.ts';
+import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { writeTrace, readTrace } from '../../../core/trace/trace-file.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
 import { compareWhatIfRuns, loadWhatIfScript, seekWhatIfRuns, buildWhatIfExport } from './what-if.ts';
 
-const opened = openScenario(
+const opened = loadAndSetUpScenario(
   'cluster 3 clients=2 seed=3\ntimeout n1\nrun until acknowledged 2\nrun until in flight 1 Accept\ncrash n1\nrun 400ms',
 );
 if (!opened.ok) throw new Error(opened.error);
 const { header, journal, startEvent: tip } = opened.value;
 const branches = [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip }];
-const trace = writeTrace({ ...titleOnlyAnnotations('A crash'), header, branches, journal: new Map([[0, journal]]), current: 0 }, new Map());
+const trace = writeTrace({ ...makeRunAnnotations('A crash'), header, branches, journal: new Map([[0, journal]]), current: 0 }, new Map());
 
 const { context } = makeTestJobContext();
 
@@ -38,7 +38,7 @@ it('lists the actions, compares the runs and shows both at any time', async () =
 it('exports the alternative run as a trace and the actions as a scenario', async () => {
   await loadWhatIfScript({ trace, branch: 0 }, context);
   const scenario = buildWhatIfExport('scenario');
-  expect(openScenario(scenario.text)).toMatchObject({ ok: true, value: { title: 'A crash' } });
+  expect(loadAndSetUpScenario(scenario.text)).toMatchObject({ ok: true, value: { title: 'A crash' } });
   await compareWhatIfRuns('window=1', context);
   const other = buildWhatIfExport('trace');
   expect(readTrace(other.text)).toMatchObject({ ok: true, value: { run: { header: { config: { window: 1 } } } } });

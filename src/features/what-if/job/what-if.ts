@@ -1,7 +1,7 @@
 // The what-if jobs replay a run's actions with different settings, compare the two runs and export the results. They run in one
 // long-lived worker, which holds the loaded script and the latest comparison.
 import { formatInteger } from '../../../base/units.ts';
-import { toLinearRun, type LinearRun } from '../../../core/trace/exports/replay-events.ts';
+import { toFlattenedRun, type FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { readTrace, writeTrace } from '../../../core/trace/trace-file.ts';
 import { parseComparisonSpec } from '../model/comparison-spec.ts';
 import type { WhatIfScript } from '../model/what-if-script.ts';
@@ -9,13 +9,20 @@ import { MAX_WHAT_IF_EVENTS, deriveWhatIfScript } from '../model/derive-script.t
 import { whatIfScriptToScenario } from '../model/to-scenario.ts';
 import { runWhatIf, type WhatIfResult, type WhatIfPhaseProgress } from '../model/what-if.ts';
 import { titleToFileName } from '../../../base/slug.ts';
-import { prepareRunForTrace } from '../../../runtime/host/replay-trace.ts';
+import { prepareTraceExport } from '../../../runtime/host/replay-trace.ts';
 import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
-import { RejectedError } from '../../../runtime/host/rejected-error.ts';
-import { TimeTrackBuilder } from '../../../runtime/host/time-track.ts';
-import { toScriptActionFrames, toWhatIfFrame } from './what-if-frame.ts';
-import { projectFramePair } from './what-if-seek.ts';
-import type { FramePair, FramePairRequest, ScriptActionFrame, WhatIfExportFile, WhatIfFrame, WhatIfProgress } from './what-if-types.ts';
+import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
+import { TimelineMarkerCollector } from '../../../runtime/host/time-track.ts';
+import { describeScriptActions, toWhatIfViewModel } from './what-if-frame.ts';
+import { buildComparisonFrames } from './what-if-seek.ts';
+import type {
+  ComparisonFrames,
+  ComparisonFramesRequest,
+  ScriptActionDescription,
+  WhatIfExportFile,
+  WhatIfViewModel,
+  WhatIfProgress,
+} from './what-if-types.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 
 const PROGRESS_LABELS: Readonly<Record<WhatIfPhaseProgress['part'], string>> = {
@@ -25,7 +32,7 @@ const PROGRESS_LABELS: Readonly<Record<WhatIfPhaseProgress['part'], string>> = {
 
 interface LoadedScript {
   readonly title: string;
-  readonly course: LinearRun;
+  readonly course: FlattenedRun;
   readonly story: WhatIfScript;
 }
 
@@ -33,12 +40,12 @@ let script: LoadedScript | null = null;
 let comparison: WhatIfResult | null = null;
 
 function requireScript(): LoadedScript {
-  if (script === null) throw new RejectedError('No run is loaded; expected a run first.');
+  if (script === null) throw new UserFacingError('No run is loaded; expected a run first.');
   return script;
 }
 
 function requireComparison(): WhatIfResult {
-  if (comparison === null) throw new RejectedError('There is nothing to show yet; expected a comparison first.');
+  if (comparison === null) throw new UserFacingError('There is nothing to show yet; expected a comparison first.');
   return comparison;
 }
 
@@ -46,11 +53,11 @@ function requireComparison(): WhatIfResult {
 export async function loadWhatIfScript(
   { trace, branch }: { readonly trace: string; readonly branch: number },
   context: JobContext<WhatIfProgress>,
-): Promise<readonly ScriptActionFrame[]> {
+): Promise<readonly ScriptActionDescription[]> {
   const { run } = unwrapOrReject(readTrace(trace));
-  const course = toLinearRun(run, branch);
+  const course = toFlattenedRun(run, branch);
   if (course.events > MAX_WHAT_IF_EVENTS)
-    throw new RejectedError(
+    throw new UserFacingError(
       `The run has ${formatInteger(course.events)} events; a story is told again of runs with up to ${formatInteger(MAX_WHAT_IF_EVENTS)}. Begin a shorter run, or go back and act there: a branch ends earlier.`,
     );
   const derivedScript = await context.drive(deriveWhatIfScript(course), (events) =>
@@ -58,22 +65,22 @@ export async function loadWhatIfScript(
   );
   script = { title: run.title, course, story: derivedScript };
   comparison = null;
-  return toScriptActionFrames(derivedScript);
+  return describeScriptActions(derivedScript);
 }
 
 /** `specText` holds the changes in URL syntax (see `parseComparisonSpec`). */
-export async function compareWhatIfRuns(specText: string, context: JobContext<WhatIfProgress>): Promise<WhatIfFrame> {
+export async function compareWhatIfRuns(specText: string, context: JobContext<WhatIfProgress>): Promise<WhatIfViewModel> {
   const { course, story } = requireScript();
   const spec = unwrapOrReject(parseComparisonSpec(specText));
-  const tracks = [new TimeTrackBuilder(), new TimeTrackBuilder()] as const;
+  const tracks = [new TimelineMarkerCollector(), new TimelineMarkerCollector()] as const;
   const events = Math.min(course.events, spec.to ?? Infinity);
   const work = runWhatIf({ ...spec, course: { ...course, events }, story: story.filter((s) => s.event < events), observers: tracks });
   const result = await context.drive(work, (step) => context.report(() => ({ says: PROGRESS_LABELS[step.part], events: step.events })));
   comparison = unwrapOrReject(result);
-  return toWhatIfFrame(comparison, spec.from, tracks);
+  return toWhatIfViewModel(comparison, spec.from, tracks);
 }
 
-export const seekWhatIfRuns = (request: FramePairRequest): FramePair => projectFramePair(requireComparison(), request);
+export const seekWhatIfRuns = (request: ComparisonFramesRequest): ComparisonFrames => buildComparisonFrames(requireComparison(), request);
 
 /** Exports the alternative run as a trace, or the original run's actions as a scenario. */
 export function buildWhatIfExport(format: 'trace' | 'scenario'): WhatIfExportFile {
@@ -81,6 +88,6 @@ export function buildWhatIfExport(format: 'trace' | 'scenario'): WhatIfExportFil
   if (format === 'scenario')
     return { name: `${titleToFileName(title)}.txt`, text: unwrapOrReject(whatIfScriptToScenario(course, story, title)) };
   const name = `${title} – what if`;
-  const { run, digests } = prepareRunForTrace(requireComparison().sides[1].timeline);
+  const { run, digests } = prepareTraceExport(requireComparison().sides[1].timeline);
   return { name, text: writeTrace({ ...run, title: name }, digests) };
 }

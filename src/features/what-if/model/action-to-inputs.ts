@@ -2,7 +2,7 @@
 import { isClient, type NodeId } from '../../../base/units.ts';
 import type { ActionDirective } from '../../../core/scenario/input-to-directive.ts';
 import { matchesMessagePattern, printMessagePattern } from '../../../core/scenario/message-pattern.ts';
-import type { WorldInput } from '../../../core/sim/inputs.ts';
+import type { SimulationInput } from '../../../core/sim/inputs.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 
 /** Returns the ID of a node that the action refers to but that is not in the cluster, or 0 if there is none. */
@@ -17,19 +17,19 @@ export const isNetworkAction = (action: ActionDirective): boolean =>
   action.kind === 'message' || action.input.kind === 'cut' || action.input.kind === 'mend';
 
 /** Returns an error message if no in-flight message matches. `nodes` is the size of the original cluster at that point. */
-export function actionToInputs(action: ActionDirective, world: AnyWorld, nodes: number): readonly WorldInput[] | string {
+export function actionToInputs(action: ActionDirective, world: AnyWorld, nodes: number): readonly SimulationInput[] | string {
   if (action.kind === 'input') return [action.input.kind === 'partition' ? withNewNodes(action.input, world, nodes) : action.input];
   const matching = world.flights().filter((f) => matchesMessagePattern(action.pattern, f));
   const nth = typeof action.which === 'number' ? action.which : 1;
   const flights = action.which === 'all' ? matching : matching.slice(nth - 1, nth);
   if (flights.length === 0) return `No message “${printMessagePattern(action.pattern)}” is under way then.`;
-  return flights.map(({ id: flight }): WorldInput =>
+  return flights.map(({ id: flight }): SimulationInput =>
     action.act === 'delay' ? { kind: 'delay', flight, byMicros: action.byMicros } : { kind: action.act, flight },
   );
 }
 
 // Adapts a network partition to another cluster size: extra nodes join the largest group, and missing nodes are dropped.
-function withNewNodes(input: Extract<WorldInput, { kind: 'partition' }>, world: AnyWorld, nodes: number): WorldInput {
+function withNewNodes(input: Extract<SimulationInput, { kind: 'partition' }>, world: AnyWorld, nodes: number): SimulationInput {
   const added = world.nodes.map((n) => n.id).filter((id) => id > nodes);
   const largest = input.groups.reduce((a, b) => (b.length > a.length ? b : a));
   const existingNodes = (g: readonly NodeId[]): readonly NodeId[] => g.filter((id) => id <= world.nodes.length);

@@ -1,7 +1,7 @@
 // One of the two runs in a comparison: its seekable timeline and its collected results.
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import { Timeline, type TimelineObserver } from '../../../core/history/timeline.ts';
-import type { JournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
+import type { InputJournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
 import { RunOutcomeTracker } from './run-outcome.ts';
 
 const EVENTS_PER_YIELD = 500;
@@ -11,7 +11,7 @@ export class ComparedRun {
   readonly account = new RunOutcomeTracker();
 
   /** `observer` also receives every event of the run. */
-  constructor(header: RunHeader, journal: readonly JournalEntry[], observer?: Pick<TimelineObserver, 'onEvent'>) {
+  constructor(header: RunHeader, journal: readonly InputJournalEntry[], observer?: Pick<TimelineObserver, 'onEvent'>) {
     const onEvent: TimelineObserver['onEvent'] = (branch, record, moment) => {
       this.account.observe(record, moment);
       observer?.onEvent(branch, record, moment);

@@ -2,17 +2,17 @@
 // user edited. Example: `sync=20ms window=1; from 120; to 900; act 2: in flight 1 Accept`.
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import type { EventNumber } from '../../../base/units.ts';
-import { parseCondition, type Condition } from '../../../core/scenario/condition.ts';
+import { parseCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import { printConfigChange, parseConfigChange, type ConfigChange } from '../../../core/scenario/config-change.ts';
 
-export interface ComparisonSpec {
+export interface WhatIfComparisonSpec {
   readonly change: ConfigChange;
   /** The event from which the changed settings apply. 0 means from the start. */
   readonly from: EventNumber;
   /** The number of events of the run to compare, or null for all. */
   readonly to: EventNumber | null;
   /** Edited trigger conditions, keyed by the action's zero-based index in the script. */
-  readonly whens: ReadonlyMap<number, Condition>;
+  readonly whens: ReadonlyMap<number, ScenarioCondition>;
 }
 
 const MAX_TEXT_LENGTH = 4_000;
@@ -32,7 +32,7 @@ export function printComparisonSpec(
 }
 
 /** Parses untrusted text from a URL. The error message gives the found and the expected text. */
-export function parseComparisonSpec(text: string): Result<ComparisonSpec> {
+export function parseComparisonSpec(text: string): Result<WhatIfComparisonSpec> {
   if (text.length > MAX_TEXT_LENGTH)
     return errorResult(`The comparison has ${text.length} characters; expected at most ${MAX_TEXT_LENGTH}.`);
   const [first = '', ...rest] = text.split(';').map((part) => part.trim());
@@ -40,7 +40,7 @@ export function parseComparisonSpec(text: string): Result<ComparisonSpec> {
   if (!change.ok) return change;
   let from = 0;
   let to: EventNumber | null = null;
-  const whens = new Map<number, Condition>();
+  const whens = new Map<number, ScenarioCondition>();
   for (const part of rest) {
     const bound = /^(from|to) (\d{1,9})$/.exec(part);
     const actionMatch = /^act (\d{1,4}): (.+)$/.exec(part);

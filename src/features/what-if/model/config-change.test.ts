@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { printComparisonSpec, parseComparisonSpec } from './comparison-spec.ts';
 import {
-  canChangeLive,
+  canApplyWithoutRestart,
   configChangeToInputs,
   undoesConfigChange,
   applyConfigChange,
@@ -45,10 +45,10 @@ describe('configuration changes', () => {
   });
 
   it('applies to a running cluster only if every changed field allows it', () => {
-    expect(canChangeLive(DEFAULT_CONFIG, { syncMicros: 5_000, window: 8 })).toBe(true);
-    expect(canChangeLive(DEFAULT_CONFIG, { nodes: 3 })).toBe(false);
-    expect(canChangeLive(DEFAULT_CONFIG, { switches: ['own-value'] })).toBe(false);
-    expect(canChangeLive(DEFAULT_CONFIG, { window: 32 })).toBe(false);
+    expect(canApplyWithoutRestart(DEFAULT_CONFIG, { syncMicros: 5_000, window: 8 })).toBe(true);
+    expect(canApplyWithoutRestart(DEFAULT_CONFIG, { nodes: 3 })).toBe(false);
+    expect(canApplyWithoutRestart(DEFAULT_CONFIG, { switches: ['own-value'] })).toBe(false);
+    expect(canApplyWithoutRestart(DEFAULT_CONFIG, { window: 32 })).toBe(false);
     expect(configChangeToInputs(DEFAULT_CONFIG, { syncMicros: 5_000 })).toEqual([{ kind: 'set', field: 'syncMicros', value: 5_000 }]);
     expect(applyConfigChange(DEFAULT_CONFIG, { window: 32 })).toMatchObject({ window: 32, alpha: 32 });
     expect(undoesConfigChange({ kind: 'set', field: 'syncMicros', value: 1 }, { syncMicros: 5_000 })).toBe(true);

@@ -3,13 +3,13 @@
 // candidate conditions became true.
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import { Moment } from '../../../core/history/moment.ts';
-import { conditionHolds, type Condition } from '../../../core/scenario/condition.ts';
+import { conditionHolds, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import { highestLogSlot, findCurrentLeader } from '../../../core/scenario/ground-truth.ts';
 import { inputToDirective, type ActionDirective } from '../../../core/scenario/input-to-directive.ts';
-import type { JournalEntry } from '../../../core/sim/inputs.ts';
+import type { InputJournalEntry } from '../../../core/sim/inputs.ts';
 import { maxLinkDelay } from '../../../core/sim/regions.ts';
-import type { LinearRun } from '../../../core/trace/exports/replay-events.ts';
-import { mergeMessageInputs } from './merge-message-inputs.ts';
+import type { FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
+import { mergeMessageFaultInputs } from './merge-message-inputs.ts';
 import { findTriggerCandidates, replyCountCondition } from './trigger-conditions.ts';
 import type { WhatIfStep, WhatIfScript } from './what-if-script.ts';
 
@@ -20,7 +20,7 @@ const RECENT_ROUND_TRIPS = 10;
 const EVENTS_PER_YIELD = 500;
 
 /** Yields the number of events executed, to report progress. Omits inputs that the simulator rejected (they had no effect). */
-export function* deriveWhatIfScript({ header, journal, events }: LinearRun): Generator<EventNumber, WhatIfScript> {
+export function* deriveWhatIfScript({ header, journal, events }: FlattenedRun): Generator<EventNumber, WhatIfScript> {
   const script: WhatIfStep[] = [];
   const moment = Moment.first(header);
   const entries = journal.filter((e) => e.event < events);
@@ -37,7 +37,7 @@ export function* deriveWhatIfScript({ header, journal, events }: LinearRun): Gen
     const { world } = moment;
     if (entry.at > from) slot = reached;
     const context = { slot, leader: findCurrentLeader(world)?.id ?? 0, nodes: world.nodes.length, scripted: i < (header.scripted ?? 0) };
-    const merged = mergeMessageInputs(entries, i, world);
+    const merged = mergeMessageFaultInputs(entries, i, world);
     const action = merged?.act ?? inputToDirective(entry.input, world);
     const candidates = action === null ? [] : candidatesOf(action, moment);
     const count = merged?.count ?? 1;
@@ -57,19 +57,19 @@ export function* deriveWhatIfScript({ header, journal, events }: LinearRun): Gen
 }
 
 /** Conditions that could trigger the action, best first: each alone, each activity plus the client reply count, then that count. */
-function candidatesOf(action: ActionDirective, { world }: Moment): readonly Condition[] {
+function candidatesOf(action: ActionDirective, { world }: Moment): readonly ScenarioCondition[] {
   const { activity: underWay, leadership: led } = findTriggerCandidates(action, world);
   const progress = replyCountCondition(world);
   const singleConditions = led === null ? underWay : [...underWay, led];
   if (progress === null) return singleConditions;
-  return [...singleConditions, ...underWay.map((c): Condition => ({ kind: 'all', of: [progress, c] })), progress];
+  return [...singleConditions, ...underWay.map((c): ScenarioCondition => ({ kind: 'all', of: [progress, c] })), progress];
 }
 
 interface ActionInterval {
   readonly start: Moment;
   readonly from: Micros;
-  readonly entry: JournalEntry;
-  readonly candidates: readonly Condition[];
+  readonly entry: InputJournalEntry;
+  readonly candidates: readonly ScenarioCondition[];
   /** A "has a leader" or "has no leader" condition is preferred only if it became true at most this long before the action. */
   readonly near: Micros;
   /** Whether to accept a trigger condition that already held right after the previous action. */
@@ -77,7 +77,7 @@ interface ActionInterval {
 }
 
 interface Trigger {
-  readonly when: Condition | null;
+  readonly when: ScenarioCondition | null;
   readonly since: Micros;
   readonly then: number;
 }
@@ -85,7 +85,7 @@ interface Trigger {
 /** Picks the action's trigger: the first condition that became true once and still holds at the action, or else a fixed delay. */
 function* findTrigger(
   { start, from, entry, candidates, near, already }: ActionInterval,
-  journal: readonly JournalEntry[],
+  journal: readonly InputJournalEntry[],
 ): Generator<EventNumber, Trigger> {
   const moment = start.clone();
   /** Number of events so far at the action's timestamp. */
@@ -110,4 +110,4 @@ function* findTrigger(
   return { when: found.when, since: found.since, then: instant - found.instant };
 }
 
-const isLeadershipCondition = ({ kind }: Condition): boolean => kind === 'leader' || kind === 'no-leader';
+const isLeadershipCondition = ({ kind }: ScenarioCondition): boolean => kind === 'leader' || kind === 'no-leader';

@@ -1,12 +1,12 @@
 // Describes the findings of a what-if comparison. "This run" is the original run. The alternative run is mentioned first because the user
 // asked about it.
 import { formatInteger, formatTime, formatAddress } from '../../../base/units.ts';
-import { formatDuration, plural } from '../../../base/format.ts';
+import { formatDuration, pluralize } from '../../../base/format.ts';
 import { formatOperation } from '../../../protocols/common/entry.ts';
 import type { Violation } from '../../../core/sim/events.ts';
 import type { ThroughputBottleneck } from '../../../core/metrics/performance-model.ts';
 import { formatNodeNames } from '../../../core/narration/narration-helpers.ts';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import type { WriteOutcome } from './run-outcome.ts';
 import type { RunDifference } from './difference.ts';
 import { describeStepAction, type WhatIfScript } from './what-if-script.ts';
@@ -17,7 +17,7 @@ export function describeWhatIfFinding(c: WhatIfFinding, script: WhatIfScript): s
     case 'ends':
       return `The story cannot take place there as it did here. “${describeStepAction(script[c.step]!)}”: ${c.why}`;
     case 'skipped':
-      return `${plural(c.acts, 'act')} could not be done in the other protocol. The list below says why.`;
+      return `${pluralize(c.acts, 'act')} could not be done in the other protocol. The list below says why.`;
     case 'protocols':
       return c.found.map(describeSummary).join('\n');
     case 'violation':
@@ -54,7 +54,7 @@ const formatOneDecimal = (n: number): string => String(Math.round(n * 10) / 10);
 
 function describeSummary({ protocol, answered, latency, silence, elections }: ProtocolRunSummary): string {
   const times = latency === null ? '' : `, median ${formatDuration(latency)}, longest pause ${formatDuration(silence)}`;
-  return `${protocolTextsOf({ protocol }).title}: ${plural(answered, 'answer')}${times}, ${plural(elections, 'leader')}.`;
+  return `${protocolUiTextsOf({ protocol }).title}: ${pluralize(answered, 'answer')}${times}, ${pluralize(elections, 'leader')}.`;
 }
 
 function describeViolations([original, alternative]: RunPair<Violation | null>): string {
@@ -91,7 +91,7 @@ function describeReproposal({ leader, reporters }: NonNullable<WriteOutcome['res
 
 function describeThroughput([original, alternative]: RunPair<number>): string {
   const [fast, slow] = alternative > original ? [alternative, original] : [original, alternative];
-  return `The other run is ${formatOneDecimal(fast / slow)} times ${alternative > original ? 'faster' : 'slower'}: ${plural(alternative, 'answer')} where this run has ${formatInteger(original)}`;
+  return `The other run is ${formatOneDecimal(fast / slow)} times ${alternative > original ? 'faster' : 'slower'}: ${pluralize(alternative, 'answer')} where this run has ${formatInteger(original)}`;
 }
 
 const BOTTLENECK_LABELS: Readonly<Record<ThroughputBottleneck, string>> = {

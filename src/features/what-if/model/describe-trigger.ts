@@ -1,10 +1,10 @@
 // Describes in English when a script action happens. For the editable scenario syntax, see `printTriggerCondition`.
 import { formatAddress } from '../../../base/units.ts';
-import { formatDuration, formatWordList, plural } from '../../../base/format.ts';
-import { printCondition, type Condition } from '../../../core/scenario/condition.ts';
+import { formatDuration, formatWordList, pluralize } from '../../../base/format.ts';
+import { printCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import type { MessagePattern } from '../../../core/scenario/message-pattern.ts';
 import { protocolOfMessage } from '../../../core/sim/messages/table.ts';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import type { WhatIfStep } from './what-if-script.ts';
 
 export function describeStepTrigger({ when, after }: Pick<WhatIfStep, 'when' | 'after'>): string {
@@ -14,8 +14,8 @@ export function describeStepTrigger({ when, after }: Pick<WhatIfStep, 'when' | '
 }
 
 /** Returns a qualifier such as ` for slot 8 from n5 to n1`, or an empty string. */
-export function describePatternFields({ type, slot, from, to }: MessagePattern): string {
-  const t = protocolTextsOf({ protocol: protocolOfMessage(type) });
+export function describeSlotAndEndpoints({ type, slot, from, to }: MessagePattern): string {
+  const t = protocolUiTextsOf({ protocol: protocolOfMessage(type) });
   return [
     slot === null ? '' : ` for ${t.slot} ${slot}`,
     from === null ? '' : ` from ${formatAddress(from)}`,
@@ -24,12 +24,12 @@ export function describePatternFields({ type, slot, from, to }: MessagePattern):
 }
 
 /** Describes the kinds of condition that are derived from a run. Other conditions, written by the user, are quoted. */
-function describeTriggerCondition(c: Condition): string {
+function describeTriggerCondition(c: ScenarioCondition): string {
   switch (c.kind) {
     case 'in-flight': {
       const { type } = c.pattern;
       const subject = c.count === 1 ? `${/^[AEIO]/.test(type) ? 'an' : 'a'} ${type}` : `${c.count} ${type} messages`;
-      return `${subject}${describePatternFields(c.pattern)} ${c.count === 1 ? 'is' : 'are'} under way`;
+      return `${subject}${describeSlotAndEndpoints(c.pattern)} ${c.count === 1 ? 'is' : 'are'} under way`;
     }
     case 'leader':
       return 'a node leads';
@@ -38,7 +38,7 @@ function describeTriggerCondition(c: Condition): string {
     case 'candidate':
       return 'a node is a candidate';
     case 'acknowledged':
-      return `the clients have ${plural(c.count, 'answer')}`;
+      return `the clients have ${pluralize(c.count, 'answer')}`;
     case 'violation':
       return 'a check fails';
     case 'all':

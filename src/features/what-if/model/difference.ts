@@ -1,7 +1,7 @@
 // Finds where two runs first differ. A difference in outcome takes priority over a difference in timing. Leaders are compared in election
 // order, and chosen entries slot by slot.
 import { formatAddress, type Micros, type Slot } from '../../../base/units.ts';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import type { RunOutcomeTracker, ChosenSlotRecord } from './run-outcome.ts';
 
 export interface RunDifference {
@@ -19,12 +19,15 @@ export function firstRunDifference(a: RunOutcomeTracker, b: RunOutcomeTracker): 
   const earliest = (kind: RunDifference['in']): RunDifference | null =>
     differences
       .filter((d) => d.in === kind)
-      .reduce<RunDifference | null>((first, d) => (first === null || differenceTime(d) < differenceTime(first) ? d : first), null);
+      .reduce<RunDifference | null>(
+        (first, d) => (first === null || earliestDifferenceTime(d) < earliestDifferenceTime(first) ? d : first),
+        null,
+      );
   return earliest('what') ?? earliest('when');
 }
 
 /** Returns the earlier of the times at which the difference appears in the two runs. */
-export const differenceTime = ({ at: [a, b] }: RunDifference): Micros => Math.min(a ?? Infinity, b ?? Infinity);
+export const earliestDifferenceTime = ({ at: [a, b] }: RunDifference): Micros => Math.min(a ?? Infinity, b ?? Infinity);
 
 function* checkDifferences(a: RunOutcomeTracker, b: RunOutcomeTracker): Generator<RunDifference> {
   const [x, y] = [a.violatedAt, b.violatedAt];
@@ -55,6 +58,6 @@ function* slotDifferences(a: RunOutcomeTracker, b: RunOutcomeTracker): Generator
 }
 
 function describeChoice(slot: Slot, { entry, protocol }: ChosenSlotRecord): string {
-  const t = protocolTextsOf({ protocol });
+  const t = protocolUiTextsOf({ protocol });
   return `${entry === '∅' ? 'a no-op' : entry} is ${t.chosen} ${t.inSlot} ${slot}`;
 }

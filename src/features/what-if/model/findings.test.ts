@@ -9,10 +9,10 @@ import { formatCommandId, formatOperation, type Command, type Entry } from '../.
 import { findChosenByQuorum } from '../../../core/scenario/ground-truth.ts';
 import { BUILT_IN_SCENARIOS } from '../../../core/scenario/worlds.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
-import { executeLinearRun, type LinearRun } from '../../../core/trace/exports/replay-events.ts';
+import { replayFlattenedRun, type FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import type { World } from '../../../core/sim/world.ts';
 import type { WriteOutcome } from './run-outcome.ts';
-import { changedFields, applyConfigChange, type ConfigChange } from '../../../core/scenario/config-change.ts';
+import { changedConfigFields, applyConfigChange, type ConfigChange } from '../../../core/scenario/config-change.ts';
 import { describeWhatIfFinding } from './describe-findings.ts';
 import { makeRandomWhatIfRun, runFromScenario, deriveWhatIfScriptSync } from './testing.ts';
 import type { WhatIfFinding } from './findings.ts';
@@ -34,7 +34,7 @@ const CHANGES: readonly ConfigChange[] = [
   { electionTimeoutMicros: 300_000 },
 ];
 
-function runComparison(course: LinearRun, change: ConfigChange): WhatIfResult {
+function runComparison(course: FlattenedRun, change: ConfigChange): WhatIfResult {
   const answer = drainGenerator(runWhatIf({ course, story: deriveWhatIfScriptSync(course), change, from: 0, whens: new Map() }));
   if (!answer.ok) throw new Error(answer.error);
   return answer.value;
@@ -51,7 +51,7 @@ function replayPlainly({ sides, until }: WhatIfResult, side: 0 | 1): PlainReplay
   const records: EventRecord<AnyProtocol>[] = [];
   let world: World<AnyProtocol> | null = null;
   let violated: string | null = null;
-  for (const e of executeLinearRun({ header, journal: current.journal, events: current.tipEvent })) {
+  for (const e of replayFlattenedRun({ header, journal: current.journal, events: current.tipEvent })) {
     records.push(e.record);
     world = e.world;
     violated ??= e.violation?.invariant ?? null;
@@ -135,7 +135,7 @@ describe('comparing two runs', () => {
     for (let seed = 1; seed <= 60; seed++) {
       const course = makeRandomWhatIfRun(seed);
       const change = pickRandom(makeRandomStream(seed, 'changes'), CHANGES);
-      if (changedFields(course.header.config, change).length === 0) continue;
+      if (changedConfigFields(course.header.config, change).length === 0) continue;
       const answer = runComparison(course, change);
       const both = [replayPlainly(answer, 0), replayPlainly(answer, 1)] as const;
       expect(both[1].world.header.config).toEqual(applyConfigChange(course.header.config, change));

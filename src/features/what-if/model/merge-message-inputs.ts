@@ -2,7 +2,7 @@
 // works in a run with a different number of such messages.
 import type { ActionDirective } from '../../../core/scenario/input-to-directive.ts';
 import { matchesMessagePattern, type MessagePattern } from '../../../core/scenario/message-pattern.ts';
-import type { JournalEntry } from '../../../core/sim/inputs.ts';
+import type { InputJournalEntry } from '../../../core/sim/inputs.ts';
 import { messageSlotOf } from '../../../core/sim/messages/table.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 
@@ -10,8 +10,8 @@ import type { AnyWorld } from '../../../core/sim/world.ts';
  * Returns the merged action for the entries from `index` onward and the number of entries it covers, or null if they cannot be merged.
  * `world` is the state before the first entry.
  */
-export function mergeMessageInputs(
-  entries: readonly JournalEntry[],
+export function mergeMessageFaultInputs(
+  entries: readonly InputJournalEntry[],
   index: number,
   world: AnyWorld,
 ): { readonly act: ActionDirective; readonly count: number } | null {

@@ -3,12 +3,12 @@
 import type { EventNumber, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { formatExactDuration } from '../../../base/format.ts';
 import { Moment } from '../../../core/history/moment.ts';
-import { conditionHolds, printCondition, type Condition } from '../../../core/scenario/condition.ts';
+import { conditionHolds, printCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import { highestLogSlot, findCurrentLeader } from '../../../core/scenario/ground-truth.ts';
 import type { ActionDirective } from '../../../core/scenario/input-to-directive.ts';
-import type { WorldInput, JournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
+import type { SimulationInput, InputJournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
 import { actionToInputs, isNetworkAction, findMissingNode } from './action-to-inputs.ts';
-import { applyRoleMapping, withSwappedRole, withSubstituteNode, type NodeRoleMapping } from './role-mapping.ts';
+import { applyRoleMapping, swapNodeMapping, withSubstituteNode, type NodeRoleMapping } from './role-mapping.ts';
 import type { WhatIfStep } from './what-if-script.ts';
 
 /** An action that was performed in the alternative run. */
@@ -27,7 +27,7 @@ interface UnperformedAction {
 
 export interface ScriptReplayResult {
   readonly header: RunHeader;
-  readonly journal: readonly JournalEntry[];
+  readonly journal: readonly InputJournalEntry[];
   readonly done: readonly PerformedAction[];
   /** Actions that had no target in the alternative run. */
   readonly skipped: readonly UnperformedAction[];
@@ -38,10 +38,10 @@ export interface ScriptReplayResult {
 /** The point at which a what-if replay diverges from the original run. Earlier events are the same in both. */
 export interface ReplayForkPoint {
   readonly moment: Moment;
-  readonly journal: readonly JournalEntry[];
+  readonly journal: readonly InputJournalEntry[];
   readonly at: Micros;
   /** The inputs that apply the configuration change at the fork point. */
-  readonly inputs: readonly WorldInput[];
+  readonly inputs: readonly SimulationInput[];
 }
 
 const EVENTS_PER_YIELD = 500;
@@ -76,7 +76,7 @@ export function* replayWhatIfScript(
 type Outcome = Omit<PerformedAction, 'step'> | { readonly why: string; readonly skippable: boolean };
 
 class ScriptReplayer {
-  readonly journal: JournalEntry[];
+  readonly journal: InputJournalEntry[];
   private moment: Moment;
   private at: Micros;
   private roleMapping: NodeRoleMapping = new Map();
@@ -145,7 +145,7 @@ class ScriptReplayer {
     return { why: 'No check fails there.', skippable: true };
   }
 
-  private act(input: WorldInput): string | null {
+  private act(input: SimulationInput): string | null {
     if (input.kind !== 'go-on' && this.moment.stops(this.journal)) this.act({ kind: 'go-on' });
     this.journal.push({ event: this.moment.event, at: this.at, input });
     const rejection = this.moment.step(this.journal)!.worldNotes.find((n) => n.kind === 'refused');
@@ -155,7 +155,7 @@ class ScriptReplayer {
   /** Maps the original run's leader to the current leader. Keeps the mapping if either run has no leader. */
   private roleMappingFor(leader: NodeId): NodeRoleMapping {
     const currentLeader = findCurrentLeader(this.moment.world)?.id ?? 0;
-    return leader === 0 || currentLeader === 0 ? this.roleMapping : withSwappedRole(this.roleMapping, leader, currentLeader);
+    return leader === 0 || currentLeader === 0 ? this.roleMapping : swapNodeMapping(this.roleMapping, leader, currentLeader);
   }
 
   /** In a smaller cluster, substitutes another follower for a missing node. Actions on links and messages get no substitute. */
@@ -225,7 +225,7 @@ class ScriptReplayer {
   }
 
   /** Translates the node IDs and slots in a trigger condition from the original run to the replay. */
-  private mappedCondition({ when, leader, own }: WhatIfStep): Condition {
+  private mappedCondition({ when, leader, own }: WhatIfStep): ScenarioCondition {
     return applyRoleMapping(when!, this.roleMappingFor(leader), own === true ? 0 : this.shift);
   }
 }

@@ -36,7 +36,7 @@ export function withSubstituteNode(mapping: NodeRoleMapping, missing: NodeId, by
 }
 
 /** Maps `node` to `by`, swapping with the node that was mapped to `by`. */
-export function withSwappedRole(mapping: NodeRoleMapping, node: NodeId, by: NodeId): NodeRoleMapping {
+export function swapNodeMapping(mapping: NodeRoleMapping, node: NodeId, by: NodeId): NodeRoleMapping {
   const before = mappedNodeId(mapping, node);
   if (before === by) return mapping;
   const next = new Map(mapping);

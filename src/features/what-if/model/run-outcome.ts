@@ -12,7 +12,7 @@ import {
 } from '../../../protocols/common/entry.ts';
 import type { ProtocolName } from '../../../protocols/catalog.ts';
 import type { AnyEventRecord } from '../../../core/sim/events.ts';
-import { RunMeter } from '../../../core/metrics/meter.ts';
+import { RunMetricsCollector } from '../../../core/metrics/meter.ts';
 import { nodeStateReaderOf } from '../../../core/sim/reader.ts';
 import type { NodeEvent } from '../../../core/sim/node-event.ts';
 
@@ -53,7 +53,7 @@ const MAX_TRACKED_WRITES = 50_000;
 export class RunOutcomeTracker {
   readonly elected: ElectionRecord[] = [];
   readonly choices = new Map<Slot, ChosenSlotRecord>();
-  readonly meter = new RunMeter();
+  readonly meter = new RunMetricsCollector();
   readonly writes = new Map<string, WriteOutcome>();
   /** The longest period since the first election in which a client was waiting and no client got a reply. */
   silence: Micros = 0;

@@ -1,15 +1,15 @@
 import { randomBetween, makeRandomStream, pickRandom, type RandomStream } from '../../../base/prng.ts';
 import { drainGenerator } from '../../../core/history/searching.ts';
 import { Timeline } from '../../../core/history/timeline.ts';
-import { openScenario } from '../../../core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
-import type { WorldInput } from '../../../core/sim/inputs.ts';
-import { toLinearRun, type LinearRun } from '../../../core/trace/exports/replay-events.ts';
+import type { SimulationInput } from '../../../core/sim/inputs.ts';
+import { toFlattenedRun, type FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import type { WhatIfScript } from './what-if-script.ts';
 import { deriveWhatIfScript } from './derive-script.ts';
 
 /** Generates a short run with up to six random actions. Checkpoints are disabled so that the disks keep every vote. */
-export function makeRandomWhatIfRun(seed: number): LinearRun {
+export function makeRandomWhatIfRun(seed: number): FlattenedRun {
   const stream = makeRandomStream(seed, 'what if');
   const nodes = pickRandom(stream, [3, 3, 5]);
   const config: WorldConfig = {
@@ -32,15 +32,15 @@ export function makeRandomWhatIfRun(seed: number): LinearRun {
     t.forward();
   }
   for (let events = 0; events < 300; events++) t.forward();
-  return toLinearRun(t.run());
+  return toFlattenedRun(t.run());
 }
 
-function randomInput(stream: RandomStream, { shown: { world } }: Timeline): WorldInput {
+function randomInput(stream: RandomStream, { shown: { world } }: Timeline): SimulationInput {
   const node = randomBetween(stream, 1, world.nodes.length);
   const down = world.nodes.find((n) => n.status === 'crashed');
   const flight = world.flights()[0]?.id ?? 0;
   const leader = world.nodes.find((n) => n.node.role === 'leader')?.id ?? node;
-  return pickRandom<WorldInput>(stream, [
+  return pickRandom<SimulationInput>(stream, [
     { kind: 'command', operation: { op: 'put', key: 'x', value: String(randomBetween(stream, 1, 99)) } },
     { kind: 'command', operation: { op: 'put', key: 'y', value: String(randomBetween(stream, 1, 99)) } },
     down === undefined ? { kind: 'crash', node: leader } : { kind: 'restart', node: down.id },
@@ -53,11 +53,11 @@ function randomInput(stream: RandomStream, { shown: { world } }: Timeline): Worl
   ]);
 }
 
-export const deriveWhatIfScriptSync = (course: LinearRun): WhatIfScript => drainGenerator(deriveWhatIfScript(course));
+export const deriveWhatIfScriptSync = (course: FlattenedRun): WhatIfScript => drainGenerator(deriveWhatIfScript(course));
 
 /** Returns the run that a user gets by opening the scenario. */
-export function runFromScenario(text: string): LinearRun {
-  const opened = openScenario(text);
+export function runFromScenario(text: string): FlattenedRun {
+  const opened = loadAndSetUpScenario(text);
   if (!opened.ok) throw new Error(opened.error);
   const { header, journal, startEvent } = opened.value;
   return { header, journal, events: startEvent };

@@ -3,17 +3,17 @@
 import { sameJson } from '../../../base/json.ts';
 import { errorResult, type Result } from '../../../base/result.ts';
 import { insertEngineDirective } from '../../../core/scenario/engine-line.ts';
-import { openScenario } from '../../../core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { printDirective, printRunHeader } from '../../../core/scenario/print-directive.ts';
 import { tryParse, printMicros } from '../../../core/scenario/token-reader.ts';
-import type { LinearRun } from '../../../core/trace/exports/replay-events.ts';
+import type { FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { printTriggerCondition, type WhatIfStep, type WhatIfScript } from './what-if-script.ts';
 
 /** Fails if the scenario language cannot express the run. */
-export function whatIfScriptToScenario({ header, journal, events }: LinearRun, script: WhatIfScript, title: string): Result<string> {
+export function whatIfScriptToScenario({ header, journal, events }: FlattenedRun, script: WhatIfScript, title: string): Result<string> {
   const written = tryParse('The run', () => [`title ${title}`, ...printRunHeader(header), '', ...script.flatMap(linesOf), '']);
   if (!written.ok) return written;
-  const opened = openScenario(written.value.join('\n'));
+  const opened = loadAndSetUpScenario(written.value.join('\n'));
   if (!opened.ok) return errorResult(`What was done does not run as a scenario. ${opened.error}`);
   const scriptedEntries = journal.filter((e) => e.event < events && script.some((s) => s.event === e.event));
   const same = sameJson(opened.value.journal, scriptedEntries);

@@ -2,21 +2,21 @@
 // nodes only to identify a message, so they keep their meaning under other settings.
 import { maxOf } from '../../../base/arrays.ts';
 import type { Slot } from '../../../base/units.ts';
-import type { Condition } from '../../../core/scenario/condition.ts';
+import type { ScenarioCondition } from '../../../core/scenario/condition.ts';
 import type { ActionDirective } from '../../../core/scenario/input-to-directive.ts';
 import type { MessagePattern } from '../../../core/scenario/message-pattern.ts';
-import type { WorldInput } from '../../../core/sim/inputs.ts';
+import type { SimulationInput } from '../../../core/sim/inputs.ts';
 import { isHeartbeat, messageSlotOf } from '../../../core/sim/messages/table.ts';
 import { messageTypesWithRole } from '../../../protocols/catalog.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 
 export interface TriggerCandidates {
-  readonly activity: readonly Condition[];
+  readonly activity: readonly ScenarioCondition[];
   /** Whether the cluster has a leader, or null if that is irrelevant. */
-  readonly leadership: Condition | null;
+  readonly leadership: ScenarioCondition | null;
 }
 
-const ACTIVITY_INDEPENDENT_INPUTS: readonly WorldInput['kind'][] = [
+const ACTIVITY_INDEPENDENT_INPUTS: readonly SimulationInput['kind'][] = [
   'restart',
   'resume',
   'heal',
@@ -34,12 +34,12 @@ export function findTriggerCandidates(action: ActionDirective, world: AnyWorld):
   if (action.kind === 'message') return { activity: [inFlight(action.pattern)], leadership: null };
   if (action.input.kind === 'go-on') return { activity: [{ kind: 'violation', invariant: null }], leadership: null };
   const hasLeader = world.nodes.some((n) => n.status !== 'crashed' && n.node.role === 'leader');
-  const leadership: Condition = hasLeader ? { kind: 'leader', node: null, ballot: null } : { kind: 'no-leader' };
+  const leadership: ScenarioCondition = hasLeader ? { kind: 'leader', node: null, ballot: null } : { kind: 'no-leader' };
   return { activity: ACTIVITY_INDEPENDENT_INPUTS.includes(action.input.kind) ? [] : activityConditions(world), leadership };
 }
 
 /** A condition on the number of client replies so far. That count never decreases, so the condition becomes true only once. */
-export function replyCountCondition(world: AnyWorld): Condition | null {
+export function replyCountCondition(world: AnyWorld): ScenarioCondition | null {
   const count = world.sessions.reduce((sum, s) => sum + s.acknowledged, 0);
   return count === 0 ? null : { kind: 'acknowledged', count };
 }
@@ -49,9 +49,9 @@ const DISTINCTIVE_MESSAGE_TYPES = (['electionReply', 'electionRequest', 'replica
   messageTypesWithRole,
 );
 
-function activityConditions(world: AnyWorld): Condition[] {
+function activityConditions(world: AnyWorld): ScenarioCondition[] {
   const flights = world.flights();
-  const conditions: Condition[] = [];
+  const conditions: ScenarioCondition[] = [];
   for (const type of DISTINCTIVE_MESSAGE_TYPES) {
     const slots: Slot[] = flights.filter((f) => f.message.type === type && !isHeartbeat(f.message)).map((f) => messageSlotOf(f.message));
     if (slots.length === 0) continue;
@@ -62,4 +62,4 @@ function activityConditions(world: AnyWorld): Condition[] {
   return conditions;
 }
 
-const inFlight = (pattern: MessagePattern): Condition => ({ kind: 'in-flight', count: 1, pattern });
+const inFlight = (pattern: MessagePattern): ScenarioCondition => ({ kind: 'in-flight', count: 1, pattern });

@@ -1,18 +1,18 @@
 // Replaying a script with unchanged settings must reproduce the original journal exactly.
 import { describe, expect, it } from 'vitest';
 import { drainGenerator } from '../../../core/history/searching.ts';
-import { openScenario } from '../../../core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { parseCondition } from '../../../core/scenario/condition.ts';
 import { BUILT_IN_SCENARIOS } from '../../../core/scenario/worlds.ts';
-import type { LinearRun } from '../../../core/trace/exports/replay-events.ts';
-import { mappedNodeId, applyRoleMapping, withSwappedRole } from './role-mapping.ts';
+import type { FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
+import { mappedNodeId, applyRoleMapping, swapNodeMapping } from './role-mapping.ts';
 import { replayWhatIfScript } from './replay-script.ts';
 import { describeStepTrigger } from './describe-trigger.ts';
 import { describeStepAction, printTriggerCondition } from './what-if-script.ts';
 import { makeRandomWhatIfRun, runFromScenario, deriveWhatIfScriptSync } from './testing.ts';
 import { whatIfScriptToScenario } from './to-scenario.ts';
 
-const replay = ({ header, journal, events }: LinearRun, story = deriveWhatIfScriptSync({ header, journal, events })) =>
+const replay = ({ header, journal, events }: FlattenedRun, story = deriveWhatIfScriptSync({ header, journal, events })) =>
   drainGenerator(replayWhatIfScript(header, story));
 describe('what-if script', () => {
   it('reproduces every built-in scenario when replayed with the same settings', () => {
@@ -65,21 +65,21 @@ describe('what-if script', () => {
       const text = whatIfScriptToScenario(course, deriveWhatIfScriptSync(course), 'What I did');
       if (!text.ok) throw new Error(`seed ${seed}: ${text.error}`);
       expect(text.value).toMatch(/^engine \d+$/m);
-      expect(openScenario(text.value)).toMatchObject({ ok: true });
+      expect(loadAndSetUpScenario(text.value)).toMatchObject({ ok: true });
     }
   });
 });
 
 describe('role mapping', () => {
   it('swaps the roles of two nodes', () => {
-    const mapping = withSwappedRole(new Map(), 1, 2);
+    const mapping = swapNodeMapping(new Map(), 1, 2);
     expect([1, 2, 3].map((n) => mappedNodeId(mapping, n))).toEqual([2, 1, 3]);
-    const next = withSwappedRole(mapping, 3, 1);
+    const next = swapNodeMapping(mapping, 3, 1);
     expect([1, 2, 3].map((n) => mappedNodeId(next, n))).toEqual([2, 3, 1]);
   });
 
   it('maps node IDs and leaves other numbers unchanged', () => {
-    const mapping = withSwappedRole(new Map(), 1, 2);
+    const mapping = swapNodeMapping(new Map(), 1, 2);
     expect(applyRoleMapping({ kind: 'crash', node: 1, keeps: 1 }, mapping)).toEqual({ kind: 'crash', node: 2, keeps: 1 });
     expect(applyRoleMapping({ kind: 'partition', groups: [[1, 3], [2]] }, mapping)).toEqual({ kind: 'partition', groups: [[2, 3], [1]] });
     expect(applyRoleMapping({ slot: 1, from: 100, to: 1 }, mapping)).toEqual({ slot: 1, from: 100, to: 2 });

@@ -2,17 +2,17 @@
 // triggered when its condition first holds after the previous action.
 import type { EventNumber, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { capitalize, formatDuration } from '../../../base/format.ts';
-import { printCondition, type Condition } from '../../../core/scenario/condition.ts';
+import { printCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import type { ActionDirective } from '../../../core/scenario/input-to-directive.ts';
 import { formatOrdinal } from '../../../core/scenario/print-directive.ts';
-import type { WorldInput } from '../../../core/sim/inputs.ts';
+import type { SimulationInput } from '../../../core/sim/inputs.ts';
 import { describeInput } from '../../../core/narration/describe-input.ts';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
-import { describePatternFields } from './describe-trigger.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { describeSlotAndEndpoints } from './describe-trigger.ts';
 
 export interface WhatIfStep {
   /** The trigger condition, or null if the step only waits for time to pass. */
-  readonly when: Condition | null;
+  readonly when: ScenarioCondition | null;
   /** Delay between the trigger condition becoming true and the action. Ends early if the condition stops holding. */
   readonly after: Micros;
   /** Number of events at the same instant that precede the action. */
@@ -38,18 +38,18 @@ export interface WhatIfStep {
 export type WhatIfScript = readonly WhatIfStep[];
 
 /** If one of these faults hit the leader in the original run, the replay applies it to whichever node leads there. */
-const LEADER_TARGETED_INPUTS: readonly WorldInput['kind'][] = ['crash', 'pause', 'isolate'];
+const LEADER_TARGETED_INPUTS: readonly SimulationInput['kind'][] = ['crash', 'pause', 'isolate'];
 
 /** Describes an action, such as "Crash n5, the leader" or "Drop the Accept for slot 8 from n5 to n1". */
 export function describeStepAction({ act, leader }: Pick<WhatIfStep, 'act' | 'leader'>): string {
   if (act.kind === 'input') {
     const { input } = act;
     const onLeader = LEADER_TARGETED_INPUTS.includes(input.kind) && 'node' in input && input.node === leader;
-    return `${describeInput(input, protocolTextsOf())}${onLeader ? ', the leader' : ''}`;
+    return `${describeInput(input, protocolUiTextsOf())}${onLeader ? ', the leader' : ''}`;
   }
   const which = act.which === 'all' ? 'every' : typeof act.which === 'number' ? `the ${formatOrdinal(act.which)}` : 'the';
   const by = act.act === 'delay' ? ` by ${formatDuration(act.byMicros)}` : '';
-  return `${capitalize(act.act)} ${which} ${act.pattern.type}${describePatternFields(act.pattern)}${by}`;
+  return `${capitalize(act.act)} ${which} ${act.pattern.type}${describeSlotAndEndpoints(act.pattern)}${by}`;
 }
 
 /** Prints the trigger in the scenario language, for the user to edit. Returns an empty string if the step has none. */

@@ -4,13 +4,13 @@ import { ok, errorResult, type Result } from '../../../base/result.ts';
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { Moment } from '../../../core/history/moment.ts';
 import type { TimelineObserver } from '../../../core/history/timeline.ts';
-import type { Condition } from '../../../core/scenario/condition.ts';
+import type { ScenarioCondition } from '../../../core/scenario/condition.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import { maxLinkDelay } from '../../../core/sim/regions.ts';
-import type { LinearRun } from '../../../core/trace/exports/replay-events.ts';
+import type { FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import {
-  canChangeLive,
-  changedFields,
+  canApplyWithoutRestart,
+  changedConfigFields,
   configChangeToInputs,
   undoesConfigChange,
   applyConfigChange,
@@ -24,14 +24,14 @@ import type { WhatIfStep, WhatIfScript } from './what-if-script.ts';
 import { compareRunResults, type WhatIfFinding, type RunPair, type CompletedRunResult } from './findings.ts';
 
 export interface WhatIfOptions {
-  readonly course: LinearRun;
+  readonly course: FlattenedRun;
   /** The actions of the original run (see derive-script.ts). */
   readonly story: WhatIfScript;
   readonly change: ConfigChange;
   /** The event from which the changed settings apply. 0 means from the start. */
   readonly from: EventNumber;
   /** User-written triggers that replace the derived ones, keyed by script index. The action is performed as soon as its trigger holds. */
-  readonly whens: ReadonlyMap<number, Condition>;
+  readonly whens: ReadonlyMap<number, ScenarioCondition>;
   /** Additional observers of each run's events. */
   readonly observers?: RunPair<Pick<TimelineObserver, 'onEvent'>>;
 }
@@ -66,7 +66,7 @@ export function* runWhatIf(options: WhatIfOptions): Generator<WhatIfPhaseProgres
   const leftOut = script.flatMap(({ act, event }, i) =>
     event >= from && act.kind === 'input' && undoesConfigChange(act.input, change) ? [i] : [],
   );
-  if (changedFields(start.world.config, change).length === 0 && leftOut.length === 0)
+  if (changedConfigFields(start.world.config, change).length === 0 && leftOut.length === 0)
     return errorResult('The other run would be the same: expected a setting that differs.');
   const forkPoint = from === 0 ? undefined : forkPointAt(start, course, change);
   if (typeof forkPoint === 'string') return errorResult(forkPoint);
@@ -99,9 +99,9 @@ function* withProgress<T>(part: WhatIfPhaseProgress['part'], work: Generator<Eve
 }
 
 // A comparison that forks mid-run can only change settings that a running world accepts.
-function forkPointAt(moment: Moment, { journal }: LinearRun, change: ConfigChange): ReplayForkPoint | string {
+function forkPointAt(moment: Moment, { journal }: FlattenedRun, change: ConfigChange): ReplayForkPoint | string {
   const { config } = moment.world;
-  if (!canChangeLive(config, change)) return 'A running cluster does not take this change; expected it from the beginning on.';
+  if (!canApplyWithoutRestart(config, change)) return 'A running cluster does not take this change; expected it from the beginning on.';
   return { moment, journal: journal.filter((e) => e.event < moment.event), at: moment.at, inputs: configChangeToInputs(config, change) };
 }
 

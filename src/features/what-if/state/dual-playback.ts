@@ -5,8 +5,8 @@ import type { Micros } from '../../../base/units.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { FrameSource } from '../../../ui/state/frame-source.ts';
 import { reportDisplayError } from '../../../ui/state/run-state.ts';
-import { makeBrowserFrameHost, makeFrameScheduler } from '../../../ui/state/paced-frames.ts';
-import type { FramePair, FramePairRequest } from '../job/what-if-types.ts';
+import { makeBrowserPaintDeps, makePaintScheduler } from '../../../ui/state/paced-frames.ts';
+import type { ComparisonFrames, ComparisonFramesRequest } from '../job/what-if-types.ts';
 
 interface DualPlaybackState {
   /** Both runs' frames for React components, which update less often than the animation. Null until loaded. */
@@ -29,19 +29,24 @@ const MICROS_PER_MILLI = 1000;
 const playhead = { at: 0, since: 0 };
 
 interface FrameProvider {
-  ask: ((question: FramePairRequest) => void) | null;
+  ask: ((question: ComparisonFramesRequest) => void) | null;
   waits: boolean;
-  next: FramePairRequest | null;
-  last: FramePair | null;
+  next: ComparisonFramesRequest | null;
+  last: ComparisonFrames | null;
 }
 const NO_PROVIDER: Readonly<FrameProvider> = { ask: null, waits: false, next: null, last: null };
 const provider: FrameProvider = { ...NO_PROVIDER };
 
 /** Shows two runs from time `at`. The caller answers each `fetchFrames` call by calling `receiveComparisonFrames`. */
-export function startDualPlayback(until: Micros, at: Micros, speed: number, fetchFrames: (question: FramePairRequest) => void): void {
+export function startDualPlayback(
+  until: Micros,
+  at: Micros,
+  speed: number,
+  fetchFrames: (question: ComparisonFramesRequest) => void,
+): void {
   dualFrameSources.forEach((source, i) =>
     source.connect({
-      schedule: makeFrameScheduler(makeBrowserFrameHost()),
+      schedule: makePaintScheduler(makeBrowserPaintDeps()),
       now: () => performance.now(),
       publish: ({ frame }) => useDualPlayback.setState(({ frames: [a, b] }) => ({ frames: i === 0 ? [frame, b] : [a, frame] })),
       painted: () => undefined,
@@ -59,7 +64,7 @@ export function endDualPlayback(): void {
   useDualPlayback.setState(INITIAL_STATE);
 }
 
-export function receiveFramePair(pair: FramePair): void {
+export function receiveComparisonFrames(pair: ComparisonFrames): void {
   if (provider.ask === null) return;
   provider.waits = false;
   provider.last = pair;
@@ -113,7 +118,7 @@ export function setDualPlaybackSpeed(speed: number): void {
 }
 
 /** Keeps one frame request in flight. Of the requests made meanwhile, only the newest is queued. */
-function requestFrames(q: FramePairRequest): void {
+function requestFrames(q: ComparisonFramesRequest): void {
   if (provider.waits) provider.next = q;
   else if (provider.ask !== null) {
     provider.waits = true;

@@ -5,15 +5,15 @@ import type { EventNumber } from '../../../base/units.ts';
 import { printCondition } from '../../../core/scenario/condition.ts';
 import { type ConfigChange } from '../../../core/scenario/config-change.ts';
 import { printComparisonSpec, parseComparisonSpec } from '../model/comparison-spec.ts';
-import type { ScriptActionFrame, WhatIfExportFile, WhatIfFrame, WhatIfProgress } from '../job/what-if-types.ts';
+import type { ScriptActionDescription, WhatIfExportFile, WhatIfViewModel, WhatIfProgress } from '../job/what-if-types.ts';
 import { errorMessageOf } from '../../../ui/state/actions.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { downloadText, openTraceFile } from '../../../ui/state/run-files.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
-import { JobSlot } from '../../../runtime/jobs/job-slot.ts';
+import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { JobWorker } from '../../../runtime/jobs/run-job.ts';
-import { startDualPlayback, endDualPlayback, receiveFramePair } from './dual-playback.ts';
+import { startDualPlayback, endDualPlayback, receiveComparisonFrames } from './dual-playback.ts';
 import { setUrlParam, useUrlParams } from '../../../ui/state/url-params.ts';
 import { copyWithNotice } from '../../../ui/state/clipboard.ts';
 
@@ -25,11 +25,11 @@ export interface WhatIfState {
   readonly to: EventNumber | null;
   /** Trigger conditions edited by the user, as typed, keyed by the action's index in the script. */
   readonly conditionOverrides: Readonly<Record<number, string>>;
-  readonly story: readonly ScriptActionFrame[] | null;
+  readonly story: readonly ScriptActionDescription[] | null;
   /** In the 'telling' state, the worker is extracting the actions to replay, such as crashes, from the current run. */
   readonly stage: 'telling' | 'choosing' | 'comparing' | 'ready';
   readonly progress: WhatIfProgress | null;
-  readonly frame: WhatIfFrame | null;
+  readonly frame: WhatIfViewModel | null;
   /** Error message, or ''. */
   readonly error: string;
 }
@@ -48,7 +48,7 @@ const INITIAL_STATE: WhatIfState = {
 
 export const useWhatIf = create<WhatIfState>()(() => INITIAL_STATE);
 
-const slot = new JobSlot();
+const slot = new LatestJobController();
 /** Holds the loaded run and the latest comparison while the dialog is open. */
 let worker: JobWorker | null = null;
 
@@ -127,11 +127,11 @@ export const exportWhatIf = (format: 'trace' | 'scenario'): void =>
   );
 
 /** Shows the comparison at the first difference, or at the page's playhead if the runs do not differ. */
-function showComparison(frame: WhatIfFrame): void {
+function showComparison(frame: WhatIfViewModel): void {
   const { frame: shown, speed } = useRunState.getState();
   useWhatIf.setState({ frame, stage: 'ready', progress: null });
   startDualPlayback(frame.until, frame.difference?.at ?? shown?.at ?? 0, speed, (request) =>
-    withWorker((w) => w.run('seekWhatIf', request).then(receiveFramePair)),
+    withWorker((w) => w.run('seekWhatIf', request).then(receiveComparisonFrames)),
   );
 }
 

@@ -10,25 +10,30 @@ import {
   toggleDualPlayback,
   useDualPlayback,
 } from '../state/dual-playback.ts';
-import type { WhatIfTrackFrame, WhatIfFrame } from '../job/what-if-types.ts';
+import type { WhatIfTimelineData, WhatIfViewModel } from '../job/what-if-types.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { formatSpeed } from '../../../ui/kit/format.ts';
 import { Menu } from '../../../ui/kit/Menu.tsx';
 import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
 import { useElementMetrics } from '../../../ui/kit/use-width.ts';
 import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
-import { layoutMarkers, layoutLeaderSpans, describeMarkerGroup, type TimeToPixels } from '../../../ui/panels/timeline/layout.ts';
-import { MarkerIcon } from '../../../ui/panels/timeline/marker-icons.tsx';
+import {
+  layoutTimelineMarkers,
+  layoutLeaderSpans,
+  describeTimelineMarkers,
+  type TimeToPixels,
+} from '../../../ui/panels/timeline/layout.ts';
+import { TimelineMarkerIcon } from '../../../ui/panels/timeline/marker-icons.tsx';
 import { describeSpeed, PLAYBACK_SPEEDS } from '../../../ui/panels/transport/SpeedControls.tsx';
-import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import '../../../ui/panels/timeline/timeline.css';
 import '../../../ui/panels/transport/transport.css';
 
-type Difference = WhatIfFrame['difference'];
+type Difference = WhatIfViewModel['difference'];
 
-interface ComparisonTimelineProps extends Pick<WhatIfFrame, 'sides' | 'until' | 'difference'> {
+interface ComparisonTimelineProps extends Pick<WhatIfViewModel, 'sides' | 'until' | 'difference'> {
   /** Protocol-specific UI text for each of the two runs. */
-  readonly texts: readonly [ProtocolTexts, ProtocolTexts];
+  readonly texts: readonly [ProtocolUiStrings, ProtocolUiStrings];
 }
 
 export function ComparisonTimeline({ sides, until, difference, texts }: ComparisonTimelineProps) {
@@ -155,8 +160,8 @@ function Tracks({ sides, until, difference, texts }: ComparisonTimelineProps) {
 }
 
 interface LaneProps {
-  readonly side: WhatIfTrackFrame;
-  readonly texts: ProtocolTexts;
+  readonly side: WhatIfTimelineData;
+  readonly texts: ProtocolUiStrings;
   /** Time of the first difference in this run. */
   readonly differsAt: Micros | null;
   readonly x: TimeToPixels;
@@ -169,10 +174,10 @@ function Lane({ side, texts, differsAt, x, width, scale }: LaneProps) {
     <div className="two-tracks-lane">
       {differsAt !== null && <div className="two-tracks-mark" style={{ left: x(differsAt) }} />}
       <div className="two-tracks-marks">
-        {layoutMarkers(side.marks, x, width, scale).map((group) => (
-          <Tooltip key={group.mark.event} text={`${formatTime(group.mark.at)} ms · ${describeMarkerGroup(group).join('; ')}`}>
+        {layoutTimelineMarkers(side.marks, x, width, scale).map((group) => (
+          <Tooltip key={group.mark.event} text={`${formatTime(group.mark.at)} ms · ${describeTimelineMarkers(group).join('; ')}`}>
             <span className="mark" style={{ left: `max(0.5625rem, ${group.x}px)` }}>
-              <MarkerIcon kind={group.mark.kind} node={group.mark.actor} />
+              <TimelineMarkerIcon kind={group.mark.kind} node={group.mark.actor} />
               {group.marks.length > 1 && <span className="mark-count">+{group.marks.length - 1}</span>}
             </span>
           </Tooltip>

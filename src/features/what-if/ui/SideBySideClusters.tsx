@@ -2,12 +2,12 @@
 import { useRef, useState } from 'react';
 import { dualFrameSources, useDualPlayback } from '../state/dual-playback.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { describeLeadership, describeStage } from '../../../core/view/describe-stage.ts';
+import { describeLeadership, describeClusterDiagram } from '../../../core/view/describe-stage.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
-import { classifyNodeCount, useLayoutMode } from '../../../ui/kit/layout-mode.ts';
+import { clusterSizeCategory, useLayoutMode } from '../../../ui/kit/layout-mode.ts';
 import { explainMessageAggregation } from '../../../ui/panels/stage/flow-mode.ts';
 import { StageSvg } from '../../../ui/panels/stage/StageSvg.tsx';
-import { useStageSize } from '../../../ui/panels/stage/use-stage-size.ts';
+import { useClusterDiagramSize } from '../../../ui/panels/stage/use-stage-size.ts';
 import '../../../ui/panels/stage/stage.css';
 import '../../../ui/panels/stage/flights.css';
 
@@ -32,7 +32,7 @@ export function SideBySideClusters({ names }: { readonly names: readonly [string
           onChange={(value) => setShown(value === '0' ? 0 : 1)}
         />
       )}
-      <div className="two-clusters" data-nodes={classifyNodeCount(nodes)}>
+      <div className="two-clusters" data-nodes={clusterSizeCategory(nodes)}>
         {sides.map((side) => (
           <Cluster key={side} side={side} name={names[side]} />
         ))}
@@ -56,7 +56,7 @@ function Cluster({ side, name }: { readonly side: Side; readonly name: string })
 
 function ClusterStage({ frame, side }: { readonly frame: Frame; readonly side: Side }) {
   const ref = useRef<HTMLDivElement>(null);
-  const size = useStageSize(ref);
+  const size = useClusterDiagramSize(ref);
   const flows = useDualPlayback((s) => explainMessageAggregation(frame, s.playing, s.speed) !== '');
   return (
     <div ref={ref} className="stage-body">
@@ -64,7 +64,7 @@ function ClusterStage({ frame, side }: { readonly frame: Frame; readonly side: S
         <StageSvg frame={frame} size={size} flows={flows} source={dualFrameSources[side]} />
       )}
       <ul className="unseen">
-        {describeStage(frame).map((sentence, i) => (
+        {describeClusterDiagram(frame).map((sentence, i) => (
           <li key={i}>{sentence}</li>
         ))}
       </ul>

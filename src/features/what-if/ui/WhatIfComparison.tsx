@@ -1,7 +1,7 @@
 // Result of a what-if replay: a summary, both clusters on a shared timeline, and the time of each action in both runs.
 import { formatTime } from '../../../base/units.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import type { WhatIfFrame } from '../job/what-if-types.ts';
+import type { WhatIfViewModel } from '../job/what-if-types.ts';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
 import { useWhatIf } from '../state/what-if.ts';
 import type { ConfigChange } from '../../../core/scenario/config-change.ts';
@@ -10,13 +10,13 @@ import { formatRuleName } from '../../../ui/panels/controls/rule-labels.ts';
 import { SideBySideClusters } from './SideBySideClusters.tsx';
 import { ComparisonTimeline } from './ComparisonTimeline.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { protocolTextsOf, DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
-import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
-import { settingLabel } from '../../../core/narration/describe-input.ts';
+import { protocolUiTextsOf, DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
+import { configFieldLabel } from '../../../core/narration/describe-input.ts';
 
-export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfFrame; readonly change: ConfigChange }) {
+export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfViewModel; readonly change: ConfigChange }) {
   const protocol = useRunState((s) => s.frame?.config.protocol ?? DEFAULT_PROTOCOL);
-  const texts = [protocolTextsOf({ protocol }), protocolTextsOf({ protocol: change.protocol ?? protocol })] as const;
+  const texts = [protocolUiTextsOf({ protocol }), protocolUiTextsOf({ protocol: change.protocol ?? protocol })] as const;
   const thisRun = change.protocol === undefined ? 'This run' : `This run: ${texts[0].title}`;
   const [first, ...rest] = frame.verdict;
   return (
@@ -45,19 +45,19 @@ export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfFram
 }
 
 /** Formats a change, as in `sync latency 20 ms, window 1`. */
-function describeChange(change: ConfigChange, t: ProtocolTexts): string {
+function describeChange(change: ConfigChange, t: ProtocolUiStrings): string {
   return (Object.entries(change) as [keyof WorldConfig, unknown][])
     .map(([name, value]) => {
       if (name === 'switches')
         return change.switches!.length === 0 ? 'every rule holds' : `without “${change.switches!.map(formatRuleName).join('”, “')}”`;
-      if (name === 'protocol') return protocolTextsOf({ protocol: change.protocol }).title;
+      if (name === 'protocol') return protocolUiTextsOf({ protocol: change.protocol }).title;
       if (name === 'nodeSyncMicros') return 'other disks';
-      return `${settingLabel(name, t).toLowerCase()} ${formatFieldValue(name as ConfigFieldName, value as string)}`;
+      return `${configFieldLabel(name, t).toLowerCase()} ${formatFieldValue(name as ConfigFieldName, value as string)}`;
     })
     .join(', ');
 }
 
-function ActionTimesTable({ frame }: { readonly frame: WhatIfFrame }) {
+function ActionTimesTable({ frame }: { readonly frame: WhatIfViewModel }) {
   const script = useWhatIf((s) => s.story) ?? [];
   if (script.length === 0) return null;
   return (

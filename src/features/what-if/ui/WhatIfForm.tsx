@@ -9,16 +9,16 @@ import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 import { describeRuleSwitch, ruleSwitchesOf } from '../../../core/sim/switches.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { updateWhatIfOptions, useWhatIf } from '../state/what-if.ts';
-import { canChangeLive, type ConfigChange } from '../../../core/scenario/config-change.ts';
+import { canApplyWithoutRestart, type ConfigChange } from '../../../core/scenario/config-change.ts';
 import { FieldControl } from '../../../ui/panels/controls/FieldControl.tsx';
-import { fieldsInGroup, formatFieldValue, type FieldGroup, type FieldValue } from '../../../ui/panels/controls/field-values.ts';
+import { configFieldsInGroup, formatFieldValue, type ConfigFieldGroup, type FieldValue } from '../../../ui/panels/controls/field-values.ts';
 import { formatRuleName } from '../../../ui/panels/controls/rule-labels.ts';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 import { WhatIfScriptEditor } from './WhatIfScriptEditor.tsx';
 
 const COMMON_FIELDS: readonly ConfigFieldName[] = ['protocol', 'syncMicros', 'delayMicros', 'window', 'nodes'];
-const GROUPS: readonly (readonly [FieldGroup, string])[] = [
+const GROUPS: readonly (readonly [ConfigFieldGroup, string])[] = [
   ['cluster', 'Cluster'],
   ['network', 'Network'],
   ['disks', 'Disks'],
@@ -106,7 +106,9 @@ function AllSettings({ control }: { readonly control: (name: ConfigFieldName) =>
         GROUPS.map(([group, title]) => (
           <div key={group} className="controls-fold-body" role="group" aria-label={title}>
             <h4>{title}</h4>
-            {[...fieldsInGroup(group, true), ...fieldsInGroup(group, false)].filter((name) => !COMMON_FIELDS.includes(name)).map(control)}
+            {[...configFieldsInGroup(group, true), ...configFieldsInGroup(group, false)]
+              .filter((name) => !COMMON_FIELDS.includes(name))
+              .map(control)}
           </div>
         ))}
     </details>
@@ -117,8 +119,10 @@ function StartTimeSelect({ change, run, busy }: { readonly change: ConfigChange;
   const { from } = useWhatIf();
   const event = useRunState((s) => s.frame?.event ?? 0);
   const at = useRunState((s) => s.frame?.at ?? 0);
-  const live = canChangeLive(run, change);
-  const blockingField = (Object.keys(change) as (keyof WorldConfig)[]).find((name) => !canChangeLive(run, { [name]: change[name] }));
+  const live = canApplyWithoutRestart(run, change);
+  const blockingField = (Object.keys(change) as (keyof WorldConfig)[]).find(
+    (name) => !canApplyWithoutRestart(run, { [name]: change[name] }),
+  );
   return (
     <Segmented
       label="It is different"

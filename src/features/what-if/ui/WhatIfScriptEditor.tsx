@@ -4,7 +4,7 @@ import { Pencil, Undo2 } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
 import { parseCondition } from '../../../core/scenario/condition.ts';
 import { updateWhatIfOptions, useWhatIf } from '../state/what-if.ts';
-import type { ScriptActionFrame } from '../job/what-if-types.ts';
+import type { ScriptActionDescription } from '../job/what-if-types.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 
@@ -18,7 +18,7 @@ export function WhatIfScriptEditor({ busy }: { readonly busy: boolean }) {
   );
 }
 
-function ActionList({ story, busy }: { readonly story: readonly ScriptActionFrame[]; readonly busy: boolean }) {
+function ActionList({ story, busy }: { readonly story: readonly ScriptActionDescription[]; readonly busy: boolean }) {
   const changesProtocol = useWhatIf((s) => s.change.protocol !== undefined);
   if (story.length === 0)
     return (
@@ -43,7 +43,7 @@ function ActionList({ story, busy }: { readonly story: readonly ScriptActionFram
 }
 
 interface ActionItemProps {
-  readonly act: ScriptActionFrame;
+  readonly act: ScriptActionDescription;
   readonly index: number;
   readonly busy: boolean;
 }

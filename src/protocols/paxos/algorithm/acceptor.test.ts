@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import {
   makeBallot,
   withDisabledRules,
-  notesOfKind,
+  decisionsOfKind,
   makePutEntry,
   deliverMessage,
   sentMessages,
   startTestNode,
-  heldMessages,
+  messagesAwaitingSync,
 } from './testing.ts';
 
 const prepare = (round: number, node: number, firstSlot = 1) => ({ type: 'Prepare', ballot: makeBallot(round, node), firstSlot }) as const;
@@ -17,9 +17,9 @@ const accept = (round: number, node: number, slot: number, value: string, commit
 describe('an acceptor', () => {
   it('[A1] promises a higher ballot, repeats the promise for an equal ballot, and rejects a lower ballot', () => {
     const n2 = startTestNode(2);
-    expect(heldMessages(deliverMessage(n2, 1, prepare(2, 1)), 'Promise')).toHaveLength(1);
+    expect(messagesAwaitingSync(deliverMessage(n2, 1, prepare(2, 1)), 'Promise')).toHaveLength(1);
     expect(n2.promised).toEqual(makeBallot(2, 1));
-    expect(heldMessages(deliverMessage(n2, 1, prepare(2, 1)), 'Promise')).toHaveLength(1);
+    expect(messagesAwaitingSync(deliverMessage(n2, 1, prepare(2, 1)), 'Promise')).toHaveLength(1);
     const refused = sentMessages(deliverMessage(n2, 3, prepare(1, 3)), 'Reject')[0]!;
     expect(refused.message).toEqual({ type: 'Reject', refused: makeBallot(1, 3), promised: makeBallot(2, 1) });
     expect(n2.promised).toEqual(makeBallot(2, 1));
@@ -29,7 +29,7 @@ describe('an acceptor', () => {
     const n2 = startTestNode(2);
     deliverMessage(n2, 3, prepare(1, 3));
     expect(sentMessages(deliverMessage(n2, 1, prepare(1, 1)), 'Reject')).toHaveLength(1);
-    expect(heldMessages(deliverMessage(n2, 1, prepare(2, 1)), 'Promise')).toHaveLength(1);
+    expect(messagesAwaitingSync(deliverMessage(n2, 1, prepare(2, 1)), 'Promise')).toHaveLength(1);
   });
 
   it('[A2] reports every vote from firstSlot onward and its commit index', () => {
@@ -40,7 +40,7 @@ describe('an acceptor', () => {
       [4, 'd'],
     ] as const)
       deliverMessage(n2, 1, accept(1, 1, slot, value, 1));
-    const { message } = heldMessages(deliverMessage(n2, 3, prepare(2, 3, 2)), 'Promise')[0]!;
+    const { message } = messagesAwaitingSync(deliverMessage(n2, 3, prepare(2, 3, 2)), 'Promise')[0]!;
     expect(message.votes.map((v) => [v.slot, v.ballot])).toEqual([
       [2, makeBallot(1, 1)],
       [4, makeBallot(1, 1)],
@@ -50,7 +50,7 @@ describe('an acceptor', () => {
 
   it('[A3] votes at or above its promise, and the vote raises the promise', () => {
     const n2 = startTestNode(2);
-    expect(heldMessages(deliverMessage(n2, 1, accept(3, 1, 5, 'a')), 'Accepted')[0]!.message).toEqual({
+    expect(messagesAwaitingSync(deliverMessage(n2, 1, accept(3, 1, 5, 'a')), 'Accepted')[0]!.message).toEqual({
       type: 'Accepted',
       ballot: makeBallot(3, 1),
       slot: 5,
@@ -73,7 +73,7 @@ describe('an acceptor', () => {
     const beat = { type: 'Heartbeat', ballot: makeBallot(4, 3), commitIndex: 0, sentAt: 0, round: 1, checkpointAt: 0 } as const;
     const out = deliverMessage(n2, 3, beat);
     expect(sentMessages(out, 'HeartbeatAck')).toHaveLength(1);
-    expect(notesOfKind(out, 'follow')).toEqual([{ kind: 'follow', leader: 3, ballot: makeBallot(4, 3) }]);
+    expect(decisionsOfKind(out, 'follow')).toEqual([{ kind: 'follow', leader: 3, ballot: makeBallot(4, 3) }]);
     expect([n2.leader, n2.promised.round]).toEqual([3, 0]);
     deliverMessage(n2, 1, prepare(5, 1));
     expect(sentMessages(deliverMessage(n2, 3, beat), 'Reject')).toHaveLength(1);
@@ -82,7 +82,7 @@ describe('an acceptor', () => {
   it('[D2] holds a Promise until its record is synced', () => {
     const out = deliverMessage(startTestNode(2), 1, prepare(1, 1));
     expect(sentMessages(out, 'Promise')).toEqual([]);
-    expect(heldMessages(out, 'Promise')[0]!.record).toMatchObject({ type: 'promise', ballot: makeBallot(1, 1) });
+    expect(messagesAwaitingSync(out, 'Promise')[0]!.record).toMatchObject({ type: 'promise', ballot: makeBallot(1, 1) });
     const early = deliverMessage(startTestNode(2, withDisabledRules('promise-before-sync')), 1, prepare(1, 1));
     expect(sentMessages(early, 'Promise')).toHaveLength(1);
   });
@@ -91,8 +91,8 @@ describe('an acceptor', () => {
     const n2 = startTestNode(2);
     const out = deliverMessage(n2, 1, accept(1, 1, 1, 'a'));
     expect(sentMessages(out, 'Accepted')).toEqual([]);
-    expect(heldMessages(out, 'Accepted')[0]!.record).toMatchObject({ type: 'vote', slot: 1 });
-    expect(heldMessages(deliverMessage(n2, 1, accept(1, 1, 1, 'a')), 'Accepted')[0]!.record).toBeNull();
+    expect(messagesAwaitingSync(out, 'Accepted')[0]!.record).toMatchObject({ type: 'vote', slot: 1 });
+    expect(messagesAwaitingSync(deliverMessage(n2, 1, accept(1, 1, 1, 'a')), 'Accepted')[0]!.record).toBeNull();
     expect(
       sentMessages(deliverMessage(startTestNode(2, withDisabledRules('vote-before-sync')), 1, accept(1, 1, 1, 'a')), 'Accepted'),
     ).toHaveLength(1);
@@ -102,6 +102,6 @@ describe('an acceptor', () => {
     const n2 = startTestNode(2);
     const out = [...deliverMessage(n2, 1, prepare(2, 1)), ...deliverMessage(n2, 3, prepare(1, 3))];
     expect(sentMessages(out, 'Reject')).toHaveLength(1);
-    expect(heldMessages(out, 'Reject')).toEqual([]);
+    expect(messagesAwaitingSync(out, 'Reject')).toEqual([]);
   });
 });

@@ -2,7 +2,7 @@
 import type { Address, Micros, Slot } from '../../../base/units.ts';
 import { compareBallots, sameBallot, type Ballot } from '../../common/ballot.ts';
 import { isRemoved, newestConfiguration } from './configuration.ts';
-import type { Effect } from './effects.ts';
+import type { PaxosNodeEffect } from './effects.ts';
 import { learnCommitIndex } from './learner.ts';
 import { grantLease, isBoundByLease, blockingLease, releaseLease } from './leases.ts';
 import type { Accept, Heartbeat, Message, Prepare, PromiseMessage, ReportedVote } from './messages.ts';
@@ -16,7 +16,7 @@ export function trackHighestRound(node: PaxosNode, ballot: Ballot): void {
 }
 
 /** Rules A1, A2, D2: promises the ballot and reports all votes from `firstSlot` onward, or rejects it with the current promise. */
-export function onPrepare(node: PaxosNode, from: Address, m: Prepare, now: Micros, out: Effect[]): void {
+export function onPrepare(node: PaxosNode, from: Address, m: Prepare, now: Micros, out: PaxosNodeEffect[]): void {
   if (isRemoved(node, from)) return replyToRemovedNode(node, from, 'Prepare', out);
   if (m.resigned !== undefined) releaseLease(node, m.resigned);
   if (isBoundByLease(node, from, now)) {
@@ -28,7 +28,7 @@ export function onPrepare(node: PaxosNode, from: Address, m: Prepare, now: Micro
   trackHighestRound(node, m.ballot);
   const order = compareBallots(m.ballot, node.promised);
   if (order < 0) return sendReject(node, from, 'Prepare', m.ballot, out);
-  const promise = makePromise(node, m);
+  const promise = buildPromiseMessage(node, m);
   out.push({ kind: 'promise', ballot: m.ballot, previous: node.promised, votes: promise.votes.length });
   if (order > 0) {
     raisePromise(node, m.ballot, out);
@@ -43,14 +43,14 @@ export function onPrepare(node: PaxosNode, from: Address, m: Prepare, now: Micro
 }
 
 /** Rule A4: replies to a removed node with the current membership. */
-export function replyToRemovedNode(node: PaxosNode, to: Address, what: 'Prepare' | 'PreVote' | 'Probe', out: Effect[]): void {
+export function replyToRemovedNode(node: PaxosNode, to: Address, what: 'Prepare' | 'PreVote' | 'Probe', out: PaxosNodeEffect[]): void {
   const { slot, members } = newestConfiguration(node);
   out.push({ kind: 'ignore', what, why: 'removed' });
   out.push({ kind: 'send', to, message: { type: 'Members', slot, members } });
 }
 
 /** Rule A2: builds a Promise message. Also used for a candidate's promise to itself. */
-export function makePromise(node: PaxosNode, m: Prepare): PromiseMessage {
+export function buildPromiseMessage(node: PaxosNode, m: Prepare): PromiseMessage {
   const votes: ReportedVote[] = [];
   for (let slot = Math.max(m.firstSlot, node.log.floor + 1); slot <= node.log.lastVote(); slot++) {
     const vote = node.log.vote(slot);
@@ -69,7 +69,7 @@ export function makePromise(node: PaxosNode, m: Prepare): PromiseMessage {
 /**
  * Rules A3, D3: votes unless the node has promised a higher ballot. A duplicate Accept is acknowledged again once the existing vote is synced.
  */
-export function onAccept(node: PaxosNode, from: Address, m: Accept, now: Micros, out: Effect[]): void {
+export function onAccept(node: PaxosNode, from: Address, m: Accept, now: Micros, out: PaxosNodeEffect[]): void {
   trackHighestRound(node, m.ballot);
   const order = compareBallots(m.ballot, node.promised);
   if (order < 0 && !node.settings.broken.has('ignore-promise')) return sendReject(node, from, 'Accept', m.ballot, out, m.slot);
@@ -85,7 +85,7 @@ export function onAccept(node: PaxosNode, from: Address, m: Accept, now: Micros,
 }
 
 // Rule D6: a durable checkpoint covers this chosen slot and substitutes for the vote. A newly raised promise must still be synced.
-function acceptCheckpointedSlot(node: PaxosNode, from: Address, m: Accept, raised: boolean, out: Effect[]): void {
+function acceptCheckpointedSlot(node: PaxosNode, from: Address, m: Accept, raised: boolean, out: PaxosNodeEffect[]): void {
   const record: DiskRecord | null = raised ? { type: 'promise', ballot: m.ballot, commitIndex: node.commitIndex } : null;
   out.push({ kind: 'vote', slot: m.slot, ballot: m.ballot, entry: m.entry, again: true });
   writeThenSend(node, record, from, { type: 'Accepted', ballot: m.ballot, slot: m.slot }, 'vote-before-sync', out);
@@ -104,7 +104,7 @@ const highestKnownBallot = ({ promised, leaderBallot, settings }: PaxosNode): Ba
   compareBallots(leaderBallot, promised) > 0 && !settings.broken.has('follow-old-leader') ? leaderBallot : promised;
 
 /** Rule A5: records the leader and learns its commit index. A heartbeat never raises the promise. */
-export function onHeartbeat(node: PaxosNode, from: Address, m: Heartbeat, now: Micros, out: Effect[]): void {
+export function onHeartbeat(node: PaxosNode, from: Address, m: Heartbeat, now: Micros, out: PaxosNodeEffect[]): void {
   trackHighestRound(node, m.ballot);
   if (compareBallots(m.ballot, highestKnownBallot(node)) < 0) return sendReject(node, from, 'Heartbeat', m.ballot, out);
   if (node.role !== 'follower' && compareBallots(m.ballot, node.ballot) > 0) stepDown(node, m.ballot, 'higher-ballot', out);
@@ -115,7 +115,7 @@ export function onHeartbeat(node: PaxosNode, from: Address, m: Heartbeat, now: M
 }
 
 /** Rule A5: acknowledges a heartbeat unless it was rejected. Called last, because the reply reports the current applied index. */
-export function acknowledgeHeartbeat(node: PaxosNode, from: Address, m: Heartbeat, readyToLead: boolean, out: Effect[]): void {
+export function acknowledgeHeartbeat(node: PaxosNode, from: Address, m: Heartbeat, readyToLead: boolean, out: PaxosNodeEffect[]): void {
   if (node.leader !== from || !sameBallot(node.leaderBallot, m.ballot)) return;
   const { ballot, sentAt, round } = m;
   const { appliedIndex, checkpoint } = node;
@@ -129,7 +129,7 @@ function sendReject(
   to: Address,
   what: 'Prepare' | 'Accept' | 'Heartbeat',
   ballot: Ballot,
-  out: Effect[],
+  out: PaxosNodeEffect[],
   slot?: Slot,
 ): void {
   const promised = what === 'Heartbeat' ? highestKnownBallot(node) : node.promised;
@@ -137,7 +137,7 @@ function sendReject(
   out.push({ kind: 'send', to, message: { type: 'Reject', refused: ballot, promised } });
 }
 
-function raisePromise(node: PaxosNode, ballot: Ballot, out: Effect[]): void {
+function raisePromise(node: PaxosNode, ballot: Ballot, out: PaxosNodeEffect[]): void {
   node.promised = ballot;
   if (node.role !== 'follower') stepDown(node, ballot, 'higher-ballot', out);
 }
@@ -149,7 +149,7 @@ export function writeThenSend(
   to: Address,
   message: Message,
   rule: 'promise-before-sync' | 'vote-before-sync',
-  out: Effect[],
+  out: PaxosNodeEffect[],
 ): void {
   if (!node.settings.broken.has(rule)) {
     out.push({ kind: 'write', record, then: [{ to, message }] });

@@ -4,19 +4,19 @@ import { assert } from '../../../base/assert.ts';
 import type { Micros, Slot } from '../../../base/units.ts';
 import { isElected } from './candidate.ts';
 import { takeDueCheckpoint } from './checkpoint.ts';
-import type { AppliedResult } from '../../common/effects.ts';
-import type { Effect } from './effects.ts';
+import type { AppliedCommandOutcome } from '../../common/effects.ts';
+import type { PaxosNodeEffect } from './effects.ts';
 import type { Entry } from '../../common/entry.ts';
-import { stepDownIfBasicPaxosDone, proposeRecovered, becomeLeader } from './leader.ts';
+import { stepDownIfBasicPaxosDone, proposeRecoveredEntries, becomeLeader } from './leader.ts';
 import { applyConfiguration, stepDownIfRemoved, advanceMembershipChange } from './membership.ts';
 import type { PaxosNode } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
 import { serveReadyReads } from './reads.ts';
 import { replyAfterApply } from './replies.ts';
-import { proposeQueued } from './requests.ts';
+import { proposeQueuedRequests } from './requests.ts';
 import { advanceTransfer } from './transfer.ts';
 
-export function advanceNode(node: PaxosNode, now: Micros, out: Effect[]): void {
+export function runEnabledNodeActions(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   do {
     if (isElected(node)) becomeLeader(node, now, out);
     const applied = applyChosen(node, out);
@@ -27,22 +27,22 @@ export function advanceNode(node: PaxosNode, now: Micros, out: Effect[]): void {
 }
 
 // Priority order: Phase 1 recovery (rules L2, L3), then a transfer (rule H1) or membership change (M), then commands (rule L4).
-function advanceLeader(node: PaxosNode, now: Micros, out: Effect[]): void {
+function advanceLeader(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
   if (l === null) return;
-  proposeRecovered(node, l, out);
+  proposeRecoveredEntries(node, l, out);
   if (node.leadership === l && l.transfer !== null) advanceTransfer(node, l, l.transfer, now, out);
   if (node.leadership !== l) return;
   // A removed leader gets no votes for recovered slots, so a member must recover them (rule M6).
   if (l.nextSlot <= l.recoverTo) return stepDownIfRemoved(node, now, out);
   advanceMembershipChange(node, l, now, out); // Runs before client commands are proposed, because they would take every free slot.
-  proposeQueued(node, l, out);
+  proposeQueuedRequests(node, l, out);
   stepDownIfRemoved(node, now, out);
   stepDownIfBasicPaxosDone(node, now, out);
 }
 
 /** Rule R3: applies the chosen prefix in slot order, never past a gap. Returns whether any slot was applied. */
-function applyChosen(node: PaxosNode, out: Effect[]): boolean {
+function applyChosen(node: PaxosNode, out: PaxosNodeEffect[]): boolean {
   const before = node.appliedIndex;
   while (node.appliedIndex < node.commitIndex) {
     node.appliedIndex++;
@@ -55,13 +55,13 @@ function applyChosen(node: PaxosNode, out: Effect[]): boolean {
   return node.appliedIndex > before;
 }
 
-function applyEntry(node: PaxosNode, slot: Slot, entry: Entry, out: Effect[]): void {
+function applyEntry(node: PaxosNode, slot: Slot, entry: Entry, out: PaxosNodeEffect[]): void {
   // Rule W1: a witness has no state machine and tracks only the membership.
   if (isWitness(node.settings, node.id)) {
     if (entry.type === 'configuration') applyConfiguration(node, slot, entry, out);
     return;
   }
-  const results: AppliedResult[] = [];
+  const results: AppliedCommandOutcome[] = [];
   if (entry.type === 'commands')
     for (const command of entry.commands) {
       const { result, repeated } = node.machine.apply(command, !node.settings.broken.has('no-dedup'));

@@ -3,10 +3,10 @@
 import type { Address, Micros, NodeId } from '../../../base/units.ts';
 import { replyToRemovedNode } from './acceptor.ts';
 import { compareBallots, higherBallot, NO_BALLOT, type Ballot } from '../../common/ballot.ts';
-import { startCampaign } from './candidate.ts';
+import { startPhase1 } from './candidate.ts';
 import { nodeBit, nodeBitmask } from '../../common/members.ts';
 import { isMember, isQuorumOfAllConfigs, isRemoved, mayLead, activeMembers } from './configuration.ts';
-import type { Effect } from './effects.ts';
+import type { PaxosNodeEffect } from './effects.ts';
 import { isBoundByLease } from './leases.ts';
 import type { ProbeReply } from './messages.ts';
 import type { BallotElection, PaxosNode } from './node.ts';
@@ -18,22 +18,22 @@ const ROUNDS_BEFORE_RETRY = 3;
 const firstBallot = (node: NodeId): Ballot => ({ round: 1, node });
 
 /** The election state is not persisted, so a restarted node begins with its lowest ballot. */
-export function startBallotElection(node: PaxosNode, out: Effect[]): void {
+export function startBallotElection(node: PaxosNode, out: PaxosNodeEffect[]): void {
   node.ble = { ballot: firstBallot(node.id), elected: NO_BALLOT, connected: nodeBit(node.id), leaderless: 0, replies: new Map() };
   startRound(node, out);
 }
 
-function startRound(node: PaxosNode, out: Effect[]): void {
+function startRound(node: PaxosNode, out: PaxosNodeEffect[]): void {
   if (isMember(node)) sendProbes(node, out);
   out.push(fixedTimerEffect('probe', node.settings.electionTimeoutMicros));
 }
 
-export function sendProbes(node: PaxosNode, out: Effect[]): void {
+export function sendProbes(node: PaxosNode, out: PaxosNodeEffect[]): void {
   for (const to of activeMembers(node)) if (to !== node.id) out.push({ kind: 'send', to, message: { type: 'Probe' } });
 }
 
 /** Rule E7: replies with this node's own ballot, never the leader's. In other election modes, the reply only shows reachability (rule H3). */
-export function onProbe(node: PaxosNode, from: Address, out: Effect[]): void {
+export function onProbe(node: PaxosNode, from: Address, out: PaxosNodeEffect[]): void {
   if (isRemoved(node, from)) return replyToRemovedNode(node, from, 'Probe', out);
   out.push({ kind: 'send', to: from, message: makeProbeReply(node, from) });
 }
@@ -49,7 +49,7 @@ function makeProbeReply(node: PaxosNode, requester: Address): ProbeReply {
 }
 
 /** Rule E7: ends the current probe round. A leader needs only a Phase 2 quorum (rule F2). */
-export function onProbeTimer(node: PaxosNode, now: Micros, out: Effect[]): void {
+export function onProbeTimer(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   const ble = node.ble!;
   const wasQuorumConnected = (ble.connected & nodeBit(node.id)) !== 0;
   const isQuorumConnected = isQuorumOfAllConfigs(
@@ -68,7 +68,7 @@ export function onProbeTimer(node: PaxosNode, now: Micros, out: Effect[]): void 
 }
 
 // Rule E8: elects the highest ballot among nodes that reach a quorum. If it is lower than before, the previous winner is gone.
-function elect(node: PaxosNode, ble: BallotElection, now: Micros, out: Effect[]): void {
+function elect(node: PaxosNode, ble: BallotElection, now: Micros, out: PaxosNodeEffect[]): void {
   const replies = [makeProbeReply(node, node.id), ...ble.replies.values()];
   const top = replies.reduce((high, r) => (r.connected ? higherBallot(high, r.ballot) : high), NO_BALLOT);
   ble.leaderless = node.role !== 'follower' || replies.some((r) => r.hasLeader) ? 0 : ble.leaderless + 1;
@@ -85,5 +85,5 @@ function elect(node: PaxosNode, ble: BallotElection, now: Micros, out: Effect[])
   if (compareBallots(top, higherBallot(node.promised, node.leaderBallot)) <= 0 && ble.leaderless < ROUNDS_BEFORE_RETRY) return;
   node.roundSeen = Math.max(node.roundSeen, top.round - 1);
   ble.leaderless = 0;
-  startCampaign(node, 'elected', now, out);
+  startPhase1(node, 'elected', now, out);
 }

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import type { Effect, TimerName } from './effects.ts';
+import type { PaxosNodeEffect, TimerName } from './effects.ts';
 import {
   makeBallot,
   withDisabledRules,
   fireTimer,
   makeTestLeader,
-  notesOfKind,
+  decisionsOfKind,
   makePutRequest,
   deliverMessage,
   sentMessages,
   startTestNode,
-  heldMessages,
+  messagesAwaitingSync,
   makePutEntry,
 } from './testing.ts';
 
-const timer = (out: readonly Effect[], name: TimerName): { min: number; max: number } | undefined => {
+const timer = (out: readonly PaxosNodeEffect[], name: TimerName): { min: number; max: number } | undefined => {
   const found = out.find((e) => e.kind === 'timer' && e.timer === name);
   return found?.kind === 'timer' ? { min: found.min, max: found.max } : undefined;
 };
@@ -24,7 +24,7 @@ describe('an election', () => {
   it('[D1] sends no Prepare before the candidate’s own promise is synced', () => {
     const out = fireTimer(startTestNode(1), 'election');
     expect(sentMessages(out, 'Prepare')).toEqual([]);
-    expect(heldMessages(out, 'Prepare').map((w) => [w.to, w.record?.type])).toEqual([
+    expect(messagesAwaitingSync(out, 'Prepare').map((w) => [w.to, w.record?.type])).toEqual([
       [2, 'promise'],
       [3, 'promise'],
     ]);
@@ -33,14 +33,14 @@ describe('an election', () => {
 
   it('[D1] never reuses a ballot after a restart', () => {
     const record = { type: 'promise', ballot: makeBallot(3, 1), commitIndex: 0 } as const;
-    expect(notesOfKind(fireTimer(startTestNode(1, {}, [record]), 'election'), 'candidate')[0]!.ballot).toEqual(makeBallot(4, 1));
+    expect(decisionsOfKind(fireTimer(startTestNode(1, {}, [record]), 'election'), 'candidate')[0]!.ballot).toEqual(makeBallot(4, 1));
   });
 
   it('[E1] uses a timeout in [T, 2T) that a promise restarts, and a round one above the highest seen', () => {
     const n1 = startTestNode(1);
     const out = deliverMessage(n1, 3, { type: 'Prepare', ballot: makeBallot(7, 3), firstSlot: 1 });
     expect(timer(out, 'election')).toEqual({ min: 200_000, max: 399_999 });
-    expect(notesOfKind(fireTimer(n1, 'election'), 'candidate')[0]).toMatchObject({ ballot: makeBallot(8, 1), why: 'timeout' });
+    expect(decisionsOfKind(fireTimer(n1, 'election'), 'candidate')[0]).toMatchObject({ ballot: makeBallot(8, 1), why: 'timeout' });
   });
 
   it('[E2] a rejected candidate backs off for an increasing but bounded time', () => {
@@ -49,7 +49,7 @@ describe('an election', () => {
     for (let i = 0; i < 7; i++) {
       fireTimer(n1, 'election');
       const out = deliverMessage(n1, 3, reject(n1.ballot.round));
-      expect(notesOfKind(out, 'back-off')).toHaveLength(1);
+      expect(decisionsOfKind(out, 'back-off')).toHaveLength(1);
       ranges.push(timer(out, 'election')!.max);
     }
     expect(ranges[1]).toBeGreaterThan(ranges[0]!);
@@ -59,23 +59,23 @@ describe('an election', () => {
   it('[E2] a candidate that times out without a quorum also backs off', () => {
     const n1 = startTestNode(1);
     fireTimer(n1, 'election');
-    expect(notesOfKind(fireTimer(n1, 'candidacy'), 'back-off')).toHaveLength(1);
+    expect(decisionsOfKind(fireTimer(n1, 'candidacy'), 'back-off')).toHaveLength(1);
     expect(n1.role).toBe('follower');
-    expect(notesOfKind(fireTimer(n1, 'election'), 'candidate')[0]!.why).toBe('retry');
+    expect(decisionsOfKind(fireTimer(n1, 'election'), 'candidate')[0]!.why).toBe('retry');
   });
 
   it('[E3] in lazy mode starts on a request, not on a timeout', () => {
     const n1 = startTestNode(1, { election: 'lazy' });
-    expect(notesOfKind(fireTimer(n1, 'election'), 'candidate')).toEqual([]);
-    expect(notesOfKind(deliverMessage(n1, 101, makePutRequest('v')), 'candidate')[0]!.why).toBe('request');
+    expect(decisionsOfKind(fireTimer(n1, 'election'), 'candidate')).toEqual([]);
+    expect(decisionsOfKind(deliverMessage(n1, 101, makePutRequest('v')), 'candidate')[0]!.why).toBe('request');
   });
 
   it('[E3] in lazy mode a node that has promised waits one timeout for the candidate, then campaigns to serve the request', () => {
     const n1 = startTestNode(1, { election: 'lazy' });
     deliverMessage(n1, 2, { type: 'Prepare', ballot: makeBallot(3, 2), firstSlot: 1 });
-    expect(notesOfKind(deliverMessage(n1, 101, makePutRequest('v')), 'queue')).toMatchObject([{ why: 'no-leader' }]);
+    expect(decisionsOfKind(deliverMessage(n1, 101, makePutRequest('v')), 'queue')).toMatchObject([{ why: 'no-leader' }]);
     expect(n1.role).toBe('follower');
-    expect(notesOfKind(fireTimer(n1, 'election'), 'candidate')).toMatchObject([{ ballot: makeBallot(4, 1) }]);
+    expect(decisionsOfKind(fireTimer(n1, 'election'), 'candidate')).toMatchObject([{ ballot: makeBallot(4, 1) }]);
   });
 
   it('[E3] queued requests are redirected once the candidate becomes leader', () => {
@@ -98,15 +98,17 @@ describe('an election', () => {
       const n1 = startTestNode(1, { election });
       deliverMessage(n1, 101, makePutRequest('v'));
       deliverMessage(n1, 2, { type: 'Reject', refused: makeBallot(1, 1), promised: makeBallot(7, 2) });
-      expect(notesOfKind(deliverMessage(n1, 102, makePutRequest('w', 102_000)), 'queue')).toMatchObject([{ why: 'no-leader', length: 2 }]);
+      expect(decisionsOfKind(deliverMessage(n1, 102, makePutRequest('w', 102_000)), 'queue')).toMatchObject([
+        { why: 'no-leader', length: 2 },
+      ]);
       expect(n1.role).toBe('follower');
-      expect(notesOfKind(fireTimer(n1, 'election'), 'candidate')).toMatchObject([{ ballot: makeBallot(8, 1) }]);
+      expect(decisionsOfKind(fireTimer(n1, 'election'), 'candidate')).toMatchObject([{ ballot: makeBallot(8, 1) }]);
     }
   });
 
   it('[E4] a Basic leader keeps leading until it has learned the chosen entries below its command', () => {
     const n1 = startTestNode(1, { election: 'basic' });
-    const own = heldMessages(deliverMessage(n1, 101, makePutRequest('v')), 'Promise')[0]!.message;
+    const own = messagesAwaitingSync(deliverMessage(n1, 101, makePutRequest('v')), 'Promise')[0]!.message;
     deliverMessage(n1, 1, own);
     deliverMessage(n1, 2, {
       ...own,
@@ -117,27 +119,27 @@ describe('an election', () => {
     deliverMessage(n1, 2, { type: 'Accepted', ballot: n1.ballot, slot: 2 });
     expect(n1.role).toBe('leader');
     const out = deliverMessage(n1, 2, { type: 'CatchUpReply', fromSlot: 1, entries: [makePutEntry('x', '0', 102_000)], commitIndex: 1 });
-    expect(notesOfKind(out, 'abdicate')).toHaveLength(1);
+    expect(decisionsOfKind(out, 'abdicate')).toHaveLength(1);
     expect(sentMessages(out, 'Heartbeat')[0]!.message.commitIndex).toBe(2);
   });
 
   it('[E4] in Basic mode a leader steps down after one command', () => {
     const n1 = startTestNode(1, { election: 'basic' });
-    const own = heldMessages(deliverMessage(n1, 101, makePutRequest('v')), 'Promise')[0]!.message;
+    const own = messagesAwaitingSync(deliverMessage(n1, 101, makePutRequest('v')), 'Promise')[0]!.message;
     deliverMessage(n1, 1, own);
     deliverMessage(n1, 2, { ...own, votes: [] });
     expect(n1.role).toBe('leader');
     deliverMessage(n1, 1, { type: 'Accepted', ballot: n1.ballot, slot: 1 });
     const out = deliverMessage(n1, 2, { type: 'Accepted', ballot: n1.ballot, slot: 1 });
-    expect(notesOfKind(out, 'abdicate')).toHaveLength(1);
+    expect(decisionsOfKind(out, 'abdicate')).toHaveLength(1);
     expect(n1.role).toBe('follower');
-    expect(notesOfKind(deliverMessage(n1, 102, makePutRequest('w', 102_000)), 'candidate')[0]!.ballot.round).toBe(2);
+    expect(decisionsOfKind(deliverMessage(n1, 102, makePutRequest('w', 102_000)), 'candidate')[0]!.ballot.round).toBe(2);
   });
 
   it('[L6] resends Prepare to nodes that have not promised, after the ballot is synced', () => {
     const n1 = startTestNode(1);
     fireTimer(n1, 'election');
-    expect(heldMessages(fireTimer(n1, 'resend'), 'Prepare').map((w) => [w.to, w.record])).toEqual([
+    expect(messagesAwaitingSync(fireTimer(n1, 'resend'), 'Prepare').map((w) => [w.to, w.record])).toEqual([
       [2, null],
       [3, null],
     ]);
@@ -160,8 +162,8 @@ describe('an election', () => {
 
   it('small-quorum requires one vote fewer than a majority', () => {
     const n1 = startTestNode(1, withDisabledRules('small-quorum'));
-    const own = heldMessages(fireTimer(n1, 'election'), 'Promise')[0]!.message;
-    expect(notesOfKind(deliverMessage(n1, 1, own), 'lead')).toHaveLength(1);
+    const own = messagesAwaitingSync(fireTimer(n1, 'election'), 'Promise')[0]!.message;
+    expect(decisionsOfKind(deliverMessage(n1, 1, own), 'lead')).toHaveLength(1);
     expect(makeTestLeader().role).toBe('leader');
   });
 });

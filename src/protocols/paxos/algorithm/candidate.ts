@@ -1,11 +1,11 @@
 // The candidate role: runs Phase 1 until a quorum promises or the candidacy fails (rules D1, L1, E2). An elected candidate continues in
 // `leader.ts`.
 import type { Address, Micros } from '../../../base/units.ts';
-import { makePromise, trackHighestRound } from './acceptor.ts';
+import { buildPromiseMessage, trackHighestRound } from './acceptor.ts';
 import { compareBallots, sameBallot, type Ballot } from '../../common/ballot.ts';
 import { nodeBitmask, countMembersInMask } from '../../common/members.ts';
 import { activeConfigurations, isQuorumOfAllConfigs, activeMembers, requiredVotes } from './configuration.ts';
-import { type Effect, type CandidacyReason, reportIgnored } from './effects.ts';
+import { type PaxosNodeEffect, type CandidacyReason, reportIgnoredMessage } from './effects.ts';
 import { isBoundByLease, blockingLease } from './leases.ts';
 import type { Message, OutgoingMessage, Prepare, PromiseMessage, Reject } from './messages.ts';
 import type { PaxosNode } from './node.ts';
@@ -13,7 +13,7 @@ import { backOff, becomeFollower, backoffFactor, stepDown } from './role.ts';
 import { fixedTimerEffect } from '../../common/effects.ts';
 
 /** Rule Q3: postpones the election until the lease that this node granted to another leader expires. */
-export function waitForLeaseExpiry(node: PaxosNode, now: Micros, out: Effect[]): void {
+export function waitForLeaseExpiry(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   const { to, until } = blockingLease(node, now);
   const wait = until - now;
   out.push({ kind: 'lease', what: 'refused', whose: 'leader', node: to, until });
@@ -21,7 +21,7 @@ export function waitForLeaseExpiry(node: PaxosNode, now: Micros, out: Effect[]):
 }
 
 /** Starts Phase 1 with a ballot higher than any the node has seen. Rule D1: no Prepare is sent before that ballot is synced. */
-export function startCampaign(node: PaxosNode, why: CandidacyReason, now: Micros, out: Effect[], resigned?: Ballot): void {
+export function startPhase1(node: PaxosNode, why: CandidacyReason, now: Micros, out: PaxosNodeEffect[], resigned?: Ballot): void {
   if (isBoundByLease(node, node.id, now)) return waitForLeaseExpiry(node, now, out);
   if (node.role === 'leader') becomeFollower(node, out);
   const ballot: Ballot = { round: node.roundSeen + 1, node: node.id };
@@ -38,7 +38,7 @@ export function startCampaign(node: PaxosNode, why: CandidacyReason, now: Micros
   node.candidacy = { ballot, firstSlot: prepare.firstSlot, promises: new Map(), ...(resigned && { resigned }) };
   out.push({ kind: 'candidate', ballot, firstSlot: prepare.firstSlot, why });
   out.push({ kind: 'cancel', timer: 'election' });
-  const own = makePromise(node, prepare);
+  const own = buildPromiseMessage(node, prepare);
   out.push({ kind: 'promise', ballot, previous, votes: own.votes.length });
   writeOwnPromise(node, prepare, own, out);
   if (node.settings.broken.has('skip-phase-1')) return;
@@ -47,7 +47,7 @@ export function startCampaign(node: PaxosNode, why: CandidacyReason, now: Micros
   out.push(fixedTimerEffect('resend', node.settings.resendMicros));
 }
 
-function writeOwnPromise(node: PaxosNode, prepare: Prepare, own: PromiseMessage, out: Effect[]): void {
+function writeOwnPromise(node: PaxosNode, prepare: Prepare, own: PromiseMessage, out: PaxosNodeEffect[]): void {
   const prepares = toOthers(node, prepare);
   // Rule E10: a candidate counts its own promise only if it is a member of an active configuration.
   const toSelf: OutgoingMessage[] = activeMembers(node).includes(node.id) ? [{ to: node.id, message: own }] : [];
@@ -69,7 +69,7 @@ const toOthers = (node: PaxosNode, message: Message): OutgoingMessage[] =>
     .map((to) => ({ to, message }));
 
 /** Rule L6: resends Prepare to nodes that have not promised, after the candidate's own promise is synced (rule D1). */
-export function resendPrepare(node: PaxosNode, out: Effect[]): void {
+export function resendPrepare(node: PaxosNode, out: PaxosNodeEffect[]): void {
   const c = node.candidacy!;
   const message: Prepare = { type: 'Prepare', ballot: c.ballot, firstSlot: c.firstSlot, ...(c.resigned && { resigned: c.resigned }) };
   const unanswered = toOthers(node, message).filter((o) => !c.promises.has(o.to));
@@ -79,17 +79,17 @@ export function resendPrepare(node: PaxosNode, out: Effect[]): void {
 }
 
 /** Rule L1: counts a promise for this node's current candidacy. */
-export function onPromise(node: PaxosNode, from: Address, m: PromiseMessage, out: Effect[]): void {
+export function onPromise(node: PaxosNode, from: Address, m: PromiseMessage, out: PaxosNodeEffect[]): void {
   const c = node.candidacy;
-  if (c === null || !sameBallot(c.ballot, m.ballot)) return reportIgnored(m.type, 'stale', out);
-  if (c.promises.has(from)) return reportIgnored(m.type, 'repeated', out);
-  if (!activeMembers(node).includes(from)) return reportIgnored(m.type, 'stale', out);
+  if (c === null || !sameBallot(c.ballot, m.ballot)) return reportIgnoredMessage(m.type, 'stale', out);
+  if (c.promises.has(from)) return reportIgnoredMessage(m.type, 'repeated', out);
+  if (!activeMembers(node).includes(from)) return reportIgnoredMessage(m.type, 'stale', out);
   c.promises.set(from, m);
   reportPromiseCount(node, c.ballot, from, nodeBitmask(c.promises.keys()), out);
 }
 
 /** `promised` is a bitmask of the nodes that have promised the ballot so far. */
-export function reportPromiseCount(node: PaxosNode, ballot: Ballot, by: Address, promised: number, out: Effect[]): void {
+export function reportPromiseCount(node: PaxosNode, ballot: Ballot, by: Address, promised: number, out: PaxosNodeEffect[]): void {
   const next = activeConfigurations(node)[0]!;
   out.push({
     kind: 'promised',
@@ -106,21 +106,21 @@ export const isElected = (node: PaxosNode): boolean =>
   (node.settings.broken.has('skip-phase-1') || isQuorumOfAllConfigs(node, nodeBitmask(node.candidacy.promises.keys()), 'phase1'));
 
 /** Rules E2, L7: steps down if an acceptor has promised a higher ballot. */
-export function onReject(node: PaxosNode, m: Reject, out: Effect[]): void {
+export function onReject(node: PaxosNode, m: Reject, out: PaxosNodeEffect[]): void {
   trackHighestRound(node, m.promised);
   const current = node.role !== 'follower' && sameBallot(node.ballot, m.refused);
-  if (!current || compareBallots(m.promised, node.ballot) <= 0) return reportIgnored(m.type, 'stale', out);
+  if (!current || compareBallots(m.promised, node.ballot) <= 0) return reportIgnoredMessage(m.type, 'stale', out);
   stepDown(node, m.promised, 'higher-ballot', out);
 }
 
 /** Rule E2: backs off after failing to reach a quorum in time. */
-export function onCandidacyTimeout(node: PaxosNode, out: Effect[]): void {
+export function onCandidacyTimeout(node: PaxosNode, out: PaxosNodeEffect[]): void {
   if (node.role !== 'candidate') return;
   becomeFollower(node, out);
   backOff(node, out);
 }
 
 /** Rule E4: starts a new ballot if requests are queued while there is no leader. */
-export function campaignIfRequestsQueued(node: PaxosNode, now: Micros, out: Effect[]): void {
-  if (node.queue.length > 0) startCampaign(node, 'request', now, out);
+export function campaignIfRequestsQueued(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
+  if (node.queue.length > 0) startPhase1(node, 'request', now, out);
 }

@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import { captureCheckpoint, type Checkpoint } from './checkpoint.ts';
-import type { Effect } from './effects.ts';
+import type { PaxosNodeEffect } from './effects.ts';
 import type { PaxosNode } from './node.ts';
-import { step } from './step.ts';
+import { stepPaxosNode } from './step.ts';
 import { recoverNode } from './recovery.ts';
 import {
   makeBallot,
   withDisabledRules,
   fireTimer,
   makeTestLeader,
-  notesOfKind,
+  decisionsOfKind,
   makePutEntry,
   makePutRequest,
   deliverMessage,
   sentMessages,
   makeTestSettings,
   startTestNode,
-  heldMessages,
+  messagesAwaitingSync,
 } from './testing.ts';
 
 const accept = (slot: number, value: string, commitIndex: number, round = 1) =>
@@ -30,9 +30,9 @@ function follower(applied: number, change: Parameters<typeof startTestNode>[1] =
   return n2;
 }
 
-const saved = (out: readonly Effect[]): Checkpoint => heldMessages(out, 'CheckpointSaved')[0]!.message.checkpoint;
+const saved = (out: readonly PaxosNodeEffect[]): Checkpoint => messagesAwaitingSync(out, 'CheckpointSaved')[0]!.message.checkpoint;
 /** Completes the checkpoint that is being serialized. */
-function finish(node: PaxosNode): Effect[] {
+function finish(node: PaxosNode): PaxosNodeEffect[] {
   const checkpoint = saved(fireTimer(node, 'checkpoint'));
   return deliverMessage(node, node.id, { type: 'CheckpointSaved', checkpoint });
 }
@@ -61,13 +61,13 @@ describe('a checkpoint', () => {
   it('[D6] truncates the log when it is synced, not when it is written', () => {
     const n2 = follower(3, { checkpointEvery: 3 });
     const written = fireTimer(n2, 'checkpoint');
-    expect(notesOfKind(written, 'truncate')).toEqual([]);
+    expect(decisionsOfKind(written, 'truncate')).toEqual([]);
     expect(n2.log.floor).toBe(0);
     const out = deliverMessage(n2, 2, { type: 'CheckpointSaved', checkpoint: saved(written) });
-    expect(notesOfKind(out, 'truncate')).toEqual([{ kind: 'truncate', index: 3 }]);
+    expect(decisionsOfKind(out, 'truncate')).toEqual([{ kind: 'truncate', index: 3 }]);
     expect(n2.log.vote(3)).toBeUndefined();
     const earlyTruncator = follower(3, { checkpointEvery: 3, ...withDisabledRules('truncate-early') });
-    expect(notesOfKind(fireTimer(earlyTruncator, 'checkpoint'), 'truncate')).toHaveLength(1);
+    expect(decisionsOfKind(fireTimer(earlyTruncator, 'checkpoint'), 'truncate')).toHaveLength(1);
   });
 
   it("[C4] coordinated: is taken at the leader's index, and the log is truncated only on Truncate", () => {
@@ -94,23 +94,23 @@ describe('a checkpoint', () => {
     deliverMessage(n2, 1, { ...beat, commitIndex: 1 });
     finish(n2);
     const ack = sentMessages(deliverMessage(n2, 1, beat), 'HeartbeatAck')[0]!.message;
-    expect(notesOfKind(deliverMessage(n1, 2, ack), 'truncate')).toEqual([]);
+    expect(decisionsOfKind(deliverMessage(n1, 2, ack), 'truncate')).toEqual([]);
     expect(sentMessages(deliverMessage(n1, 3, ack), 'Truncate').map((s) => s.to)).toEqual([2, 3]);
     expect(sentMessages(fireTimer(n1, 'heartbeat'), 'Heartbeat')[0]!.message.checkpointAt).toBe(0);
   });
 
   it('[C4] is taken independently by each node in Basic mode, which has no stable leader', () => {
     const n2 = follower(3, { checkpointEvery: 3, checkpointPolicy: 'coordinated', election: 'basic' });
-    expect(notesOfKind(finish(n2), 'truncate')).toEqual([{ kind: 'truncate', index: 3 }]);
+    expect(decisionsOfKind(finish(n2), 'truncate')).toEqual([{ kind: 'truncate', index: 3 }]);
   });
 
   it('[C5] blocks the node, runs in the background, or waits until the node is idle', () => {
-    const busy = (mode: 'blocking' | 'background'): Effect[] => {
+    const busy = (mode: 'blocking' | 'background'): PaxosNodeEffect[] => {
       const n2 = follower(2, { checkpointEvery: 3, checkpointMode: mode, serialiseMicrosPerKib: 1024 });
       deliverMessage(n2, 1, accept(3, '3', 2));
       return deliverMessage(n2, 1, { type: 'Heartbeat', ballot: makeBallot(1, 1), commitIndex: 3, sentAt: 0, round: 2, checkpointAt: 0 });
     };
-    const bytes = notesOfKind(busy('blocking'), 'checkpoint')[0]!.bytes;
+    const bytes = decisionsOfKind(busy('blocking'), 'checkpoint')[0]!.bytes;
     expect(busy('blocking').find((e) => e.kind === 'busy')).toEqual({ kind: 'busy', micros: bytes });
     expect(busy('background').some((e) => e.kind === 'busy')).toBe(false);
     const idle = follower(3, { checkpointEvery: 3, checkpointMode: 'idle' });
@@ -137,7 +137,7 @@ describe('a lagging node', () => {
     const out = deliverMessage(n3, 2, { type: 'InstallCheckpoint', checkpoint });
     expect(n3).toMatchObject({ appliedIndex: 3, commitIndex: 3 });
     expect(n3.machine.digest()).toBe(checkpoint.digest);
-    expect(heldMessages(out, 'CheckpointSaved')[0]!.record).toMatchObject({ type: 'checkpoint', ballot: makeBallot(1, 1) });
+    expect(messagesAwaitingSync(out, 'CheckpointSaved')[0]!.record).toMatchObject({ type: 'checkpoint', ballot: makeBallot(1, 1) });
     expect(out).toContainEqual({ kind: 'busy', micros: Math.ceil((checkpoint.bytes * n3.settings.serialiseMicrosPerKib) / 1024) });
     const synced = deliverMessage(n3, 3, { type: 'CheckpointSaved', checkpoint });
     expect(sentMessages(synced, 'Installed')).toEqual([{ to: 2, message: { type: 'Installed', index: 3 } }]);
@@ -172,10 +172,10 @@ describe('a new leader', () => {
 
   it('[L2] does not propose in checkpointed slots, or in any slot before it has learned them', () => {
     const n1 = startTestNode(1);
-    deliverMessage(n1, 1, heldMessages(fireTimer(n1, 'election'), 'Promise')[0]!.message);
+    deliverMessage(n1, 1, messagesAwaitingSync(fireTimer(n1, 'election'), 'Promise')[0]!.message);
     const out = deliverMessage(n1, 2, promise([], 5, 5));
     expect(sentMessages(out, 'CatchUpRequest')[0]).toEqual({ to: 2, message: { type: 'CatchUpRequest', fromSlot: 1 } });
-    step(
+    stepPaxosNode(
       n1,
       {
         kind: 'message',
@@ -185,6 +185,6 @@ describe('a new leader', () => {
       0,
     );
     expect(n1.leadership!.proposals.size).toBe(0);
-    expect(notesOfKind(fireTimer(n1, 'learn'), 'propose')).toEqual([]);
+    expect(decisionsOfKind(fireTimer(n1, 'learn'), 'propose')).toEqual([]);
   });
 });

@@ -4,11 +4,11 @@ import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots } from '../../common/ballot.ts';
 import { nodeBit, nodeBitmask, configurationForSlot, type Configuration } from '../../common/members.ts';
 import { isQuorum, activeMembers, newestConfiguration, activeReplicas } from './configuration.ts';
-import { type Effect, reportIgnored } from './effects.ts';
-import type { CheckpointAt, InstallCheckpoint, Truncate } from './messages.ts';
+import { type PaxosNodeEffect, reportIgnoredMessage } from './effects.ts';
+import type { CheckpointAtMessage, InstallCheckpoint, TruncateLogMessage } from './messages.ts';
 import type { PaxosNode } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
-import { replyAfterInstall } from '../../common/replies.ts';
+import { replyAfterCheckpointInstall } from '../../common/replies.ts';
 import { usesCoordinatedCheckpoints } from './settings.ts';
 import { StateMachine, type StateMachineDump, checkpointBytes } from '../../common/state-machine.ts';
 import { fixedTimerEffect } from '../../common/effects.ts';
@@ -51,7 +51,7 @@ function withoutState(checkpoint: Checkpoint): Checkpoint {
 
 // Rule W2: a witness truncates its log only up to an index that every replica has checkpointed. It knows the members at that index only if no
 // configuration was applied later.
-function takeWitnessCheckpoint(node: PaxosNode, out: Effect[]): void {
+function takeWitnessCheckpoint(node: PaxosNode, out: PaxosNodeEffect[]): void {
   const index = Math.min(...activeReplicas(node).map((m) => node.replicaCheckpoints[m] ?? 0));
   if (index <= (node.checkpoint?.index ?? 0) || index > node.appliedIndex || index < newestConfiguration(node).slot) return;
   beginCheckpoint(node, out, { ...captureCheckpoint(node), index, configurations: node.configurations });
@@ -73,7 +73,7 @@ function applyUnchosenVotes(node: PaxosNode, machine: PaxosNode['machine']): Slo
  * Rules C3, C4: starts a checkpoint if the leader has requested an index or enough slots have been applied. `applied` is true if this step
  * applied an entry.
  */
-export function takeDueCheckpoint(node: PaxosNode, applied: boolean, out: Effect[]): void {
+export function takeDueCheckpoint(node: PaxosNode, applied: boolean, out: PaxosNodeEffect[]): void {
   const { checkpointEvery, checkpointMode, checkpointWaitMicros } = node.settings;
   if (checkpointEvery === 0 || node.taking !== null || node.installing !== null) return;
   if (isWitness(node.settings, node.id)) return takeWitnessCheckpoint(node, out);
@@ -92,12 +92,12 @@ export function takeDueCheckpoint(node: PaxosNode, applied: boolean, out: Effect
 }
 
 /** Rule C5: starts a deferred checkpoint once the node is idle or the deadline has passed. */
-export function onCheckpointDue(node: PaxosNode, out: Effect[]): void {
+export function onCheckpointDue(node: PaxosNode, out: PaxosNodeEffect[]): void {
   if (node.taking === null && node.appliedIndex > (node.checkpoint?.index ?? 0)) beginCheckpoint(node, out);
 }
 
 // Rule C5: in blocking mode, the node does nothing else while it serializes.
-function beginCheckpoint(node: PaxosNode, out: Effect[], checkpoint: Checkpoint = captureCheckpoint(node)): void {
+function beginCheckpoint(node: PaxosNode, out: PaxosNodeEffect[], checkpoint: Checkpoint = captureCheckpoint(node)): void {
   const { checkpointMode } = node.settings;
   const cost = checkpointCostMicros(node, checkpoint);
   node.taking = checkpoint;
@@ -110,7 +110,7 @@ function beginCheckpoint(node: PaxosNode, out: Effect[], checkpoint: Checkpoint 
 }
 
 /** Writes the checkpoint to disk once serialization has finished. */
-export function onCheckpointTimer(node: PaxosNode, out: Effect[]): void {
+export function onCheckpointTimer(node: PaxosNode, out: PaxosNodeEffect[]): void {
   const checkpoint = node.taking;
   if (checkpoint === null) return;
   writeCheckpoint(node, checkpoint, out);
@@ -118,7 +118,7 @@ export function onCheckpointTimer(node: PaxosNode, out: Effect[]): void {
 }
 
 // Rule D6: the log is truncated only after the checkpoint is synced, unless the `truncate-early` rule switch is on.
-function writeCheckpoint(node: PaxosNode, checkpoint: Checkpoint, out: Effect[]): void {
+function writeCheckpoint(node: PaxosNode, checkpoint: Checkpoint, out: PaxosNodeEffect[]): void {
   const record = { type: 'checkpoint', checkpoint, ballot: node.promised, commitIndex: node.commitIndex } as const;
   out.push({ kind: 'write', record, then: [{ to: node.id, message: { type: 'CheckpointSaved', checkpoint } }] });
   if (!node.settings.broken.has('truncate-early')) return;
@@ -127,7 +127,7 @@ function writeCheckpoint(node: PaxosNode, checkpoint: Checkpoint, out: Effect[])
 }
 
 /** Handles a checkpoint becoming durable: truncates the log (rule C3), or notifies the leader (rule C4) or the sender (rule C6). */
-export function onCheckpointSaved(node: PaxosNode, checkpoint: Checkpoint, out: Effect[]): void {
+export function onCheckpointSaved(node: PaxosNode, checkpoint: Checkpoint, out: PaxosNodeEffect[]): void {
   if (node.taking?.index === checkpoint.index) node.taking = null;
   if (checkpoint.index <= (node.checkpoint?.index ?? 0) && !node.settings.broken.has('truncate-early')) return;
   // Rule F4: a thrifty leader sends Accepts only to a quorum, so other nodes lag. Keep one more checkpoint interval of log for them.
@@ -149,14 +149,14 @@ export function onCheckpointSaved(node: PaxosNode, checkpoint: Checkpoint, out: 
 }
 
 /** Rule D6: requires a durable checkpoint that covers `index`. */
-function truncate(node: PaxosNode, index: Slot, out: Effect[]): void {
+function truncate(node: PaxosNode, index: Slot, out: PaxosNodeEffect[]): void {
   if (index <= node.log.floor) return;
   node.log.truncate(index);
   out.push({ kind: 'truncate', index });
 }
 
 // Rule C4: the leader announces the index at which all nodes take a checkpoint.
-function announceCheckpointIndex(node: PaxosNode, out: Effect[]): void {
+function announceCheckpointIndex(node: PaxosNode, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
   if (l === null || l.checkpointRound !== null) return;
   const index = node.appliedIndex;
@@ -171,12 +171,12 @@ function announceCheckpointIndex(node: PaxosNode, out: Effect[]): void {
 }
 
 /** Rule C4: records the index announced by the leader. The checkpoint is taken once that index is applied. */
-export function onCheckpointAt(node: PaxosNode, m: CheckpointAt): void {
+export function onCheckpointAtMessage(node: PaxosNode, m: CheckpointAtMessage): void {
   if (compareBallots(m.ballot, node.promised) >= 0) node.checkpointAt = Math.max(node.checkpointAt, m.index);
 }
 
 /** Handles CheckpointDone on the leader (rule C4) or on a witness (rule W2). */
-export function onCheckpointDone(node: PaxosNode, from: Address, index: Slot, out: Effect[]): void {
+export function onCheckpointDone(node: PaxosNode, from: Address, index: Slot, out: PaxosNodeEffect[]): void {
   if (!isWitness(node.settings, node.id)) return recordMemberCheckpoint(node, from, index, out);
   node.replicaCheckpoints = { ...node.replicaCheckpoints, [from]: Math.max(index, node.replicaCheckpoints[from] ?? 0) };
 }
@@ -184,7 +184,7 @@ export function onCheckpointDone(node: PaxosNode, from: Address, index: Slot, ou
 /**
  * Rule C4: records a member's checkpoint, reported by CheckpointDone or HeartbeatAck. Truncates the log as soon as all members have reported.
  */
-export function recordMemberCheckpoint(node: PaxosNode, from: Address, index: Slot, out: Effect[]): void {
+export function recordMemberCheckpoint(node: PaxosNode, from: Address, index: Slot, out: PaxosNodeEffect[]): void {
   const round = node.leadership?.checkpointRound;
   if (round === undefined || round === null || index < round.index) return;
   round.done |= nodeBit(from);
@@ -193,14 +193,14 @@ export function recordMemberCheckpoint(node: PaxosNode, from: Address, index: Sl
 }
 
 /** Rule C4: after the deadline, a quorum is enough to truncate. Without a quorum, the leader keeps waiting. */
-export function onCheckpointDeadline(node: PaxosNode, out: Effect[]): void {
+export function onCheckpointDeadline(node: PaxosNode, out: PaxosNodeEffect[]): void {
   const round = node.leadership?.checkpointRound;
   if (round === undefined || round === null) return onCheckpointDue(node, out);
   if (isQuorum(node, configurationForSlot(node, round.index + 1), round.done, 'phase2')) return endRound(node, out);
   out.push(fixedTimerEffect('checkpoint-bound', node.settings.checkpointWaitMicros));
 }
 
-function endRound(node: PaxosNode, out: Effect[]): void {
+function endRound(node: PaxosNode, out: PaxosNodeEffect[]): void {
   const l = node.leadership!;
   const { index } = l.checkpointRound!;
   l.checkpointRound = null;
@@ -212,18 +212,18 @@ function endRound(node: PaxosNode, out: Effect[]): void {
 }
 
 /** Rules C4, D6: truncates the log, but never beyond this node's own checkpoint. */
-export function onTruncate(node: PaxosNode, m: Truncate, out: Effect[]): void {
+export function onTruncate(node: PaxosNode, m: TruncateLogMessage, out: PaxosNodeEffect[]): void {
   if (compareBallots(m.ballot, node.promised) < 0) return;
   truncate(node, Math.min(m.index, node.checkpoint?.index ?? 0), out);
 }
 
 /** Rule R5: sends the checkpoint in place of a truncated slot, unless the same checkpoint is probably still in flight. */
-export function offerCheckpoint(node: PaxosNode, to: Address, now: Micros, out: Effect[]): void {
-  if (isWitness(node.settings, node.id)) return reportIgnored('CatchUpRequest', 'witness', out);
+export function offerCheckpoint(node: PaxosNode, to: Address, now: Micros, out: PaxosNodeEffect[]): void {
+  if (isWitness(node.settings, node.id)) return reportIgnoredMessage('CatchUpRequest', 'witness', out);
   const checkpoint = isWitness(node.settings, to) ? withoutState(node.checkpoint!) : node.checkpoint!;
   const offer = node.offers.get(to);
   if (offer !== undefined && offer.index === checkpoint.index && now - offer.at < OFFER_TICKS * node.settings.resendMicros)
-    return reportIgnored('CatchUpRequest', 'repeated', out);
+    return reportIgnoredMessage('CatchUpRequest', 'repeated', out);
   node.offers.set(to, { index: checkpoint.index, at: now });
   out.push({ kind: 'offer', to, index: checkpoint.index, bytes: checkpoint.bytes });
   out.push({ kind: 'send', to, message: { type: 'InstallCheckpoint', checkpoint } });
@@ -233,10 +233,10 @@ export function offerCheckpoint(node: PaxosNode, to: Address, now: Micros, out: 
  * Rule C6: replaces the state, sessions, configuration and log prefix, immediately in memory and as one record on disk. Votes above the
  * checkpoint's index are kept.
  */
-export function installCheckpoint(node: PaxosNode, from: Address, m: InstallCheckpoint, out: Effect[]): boolean {
+export function installCheckpoint(node: PaxosNode, from: Address, m: InstallCheckpoint, out: PaxosNodeEffect[]): boolean {
   const { checkpoint } = m;
   if (checkpoint.index <= node.appliedIndex) {
-    reportIgnored('InstallCheckpoint', 'stale', out);
+    reportIgnoredMessage('InstallCheckpoint', 'stale', out);
     out.push({ kind: 'send', to: from, message: { type: 'Installed', index: node.appliedIndex } });
     return false;
   }
@@ -247,7 +247,7 @@ export function installCheckpoint(node: PaxosNode, from: Address, m: InstallChec
   out.push({ kind: 'install', index: checkpoint.index, digest: checkpoint.digest, from, members: node.configurations.at(-1)!.members });
   out.push({ kind: 'busy', micros: checkpointCostMicros(node, checkpoint) });
   writeCheckpoint(node, checkpoint, out);
-  replyAfterInstall(node, out);
+  replyAfterCheckpointInstall(node, out);
   return true;
 }
 

@@ -4,7 +4,7 @@ import type { Ballot } from '../../common/ballot.ts';
 import type { Entry } from '../../common/entry.ts';
 import type { Message, MessageType } from './messages.ts';
 import type { DiskRecord } from './records.ts';
-import type { CommonNodeNote, HostEffect, NodeInputOf } from '../../common/effects.ts';
+import type { CommonNodeDecision, HostEffect, GenericNodeInput } from '../../common/effects.ts';
 import type { ReadMode } from '../../common/client-messages.ts';
 
 export type TimerName =
@@ -21,16 +21,16 @@ export type TimerName =
   | 'checkpoint-bound'
   | 'lease';
 
-export type NodeInput = NodeInputOf<Message, TimerName>;
+export type NodeInput = GenericNodeInput<Message, TimerName>;
 
 export type CandidacyReason = 'timeout' | 'retry' | 'request' | 'asked' | 'transfer' | 'elected';
 export type TransferRejectionReason = 'no-leader' | 'leads' | 'no-member' | 'witness' | 'membership' | 'too-slow';
 
-export type Effect = HostEffect<Message, DiskRecord, TimerName> | NodeNote;
+export type PaxosNodeEffect = HostEffect<Message, DiskRecord, TimerName> | PaxosDecision;
 
 /** Describes an in-memory state change of a node, for the event list, exports and invariant checks. */
-export type NodeNote =
-  | CommonNodeNote
+export type PaxosDecision =
+  | CommonNodeDecision
   | {
       readonly kind: 'recover';
       readonly replayed: number;
@@ -184,10 +184,10 @@ export type NodeNote =
       readonly why: 'stale' | 'repeated' | 'proposing' | 'not-leading' | 'damaged' | 'removed' | 'witness';
     };
 
-export type NodeNoteKind = NodeNote['kind'];
+export type PaxosDecisionKind = PaxosDecision['kind'];
 
-export type NoteOfKind<K extends NodeNoteKind> = Extract<NodeNote, { kind: K }>;
+export type PaxosDecisionOfKind<K extends PaxosDecisionKind> = Extract<PaxosDecision, { kind: K }>;
 
-export function reportIgnored(what: MessageType, why: NoteOfKind<'ignore'>['why'], out: Effect[]): void {
+export function reportIgnoredMessage(what: MessageType, why: PaxosDecisionOfKind<'ignore'>['why'], out: PaxosNodeEffect[]): void {
   out.push({ kind: 'ignore', what, why });
 }

@@ -1,13 +1,13 @@
 // Tests elections under partial connectivity (rules E5, E6) and leases that outlive their leader (rules Q3, Q4).
 import { describe, expect, it } from 'vitest';
-import type { Effect } from './effects.ts';
+import type { PaxosNodeEffect } from './effects.ts';
 import type { Message } from './messages.ts';
 import type { PaxosNode } from './node.ts';
-import { step } from './step.ts';
-import { makeBallot, fireTimer, makeTestLeader, notesOfKind, deliverMessage, sentMessages, startTestNode } from './testing.ts';
+import { stepPaxosNode } from './step.ts';
+import { makeBallot, fireTimer, makeTestLeader, decisionsOfKind, deliverMessage, sentMessages, startTestNode } from './testing.ts';
 
-const deliverAt = (node: PaxosNode, now: number, from: number, message: Message): Effect[] =>
-  step(node, { kind: 'message', from, message }, now);
+const deliverAt = (node: PaxosNode, now: number, from: number, message: Message): PaxosNodeEffect[] =>
+  stepPaxosNode(node, { kind: 'message', from, message }, now);
 const heartbeat = (round: number, node: number): Message => ({
   type: 'Heartbeat',
   ballot: makeBallot(round, node),
@@ -32,7 +32,7 @@ describe('a pre-vote', () => {
     expect([n1.role, n1.promised.round]).toEqual(['follower', 0]);
     deliverMessage(n1, 2, preVoteReply(false, makeBallot(7, 3)));
     expect(n1.role).toBe('follower');
-    expect(notesOfKind(deliverMessage(n1, 3, preVoteReply(true)), 'candidate')[0]!.ballot).toEqual(makeBallot(8, 1));
+    expect(decisionsOfKind(deliverMessage(n1, 3, preVoteReply(true)), 'candidate')[0]!.ballot).toEqual(makeBallot(8, 1));
   });
 
   it('[E5] is denied for T after hearing from a leader, and makes no promise', () => {
@@ -46,15 +46,16 @@ describe('a pre-vote', () => {
   });
 
   it('[E5] is skipped for a user-requested election, in Basic mode, or when disabled', () => {
-    const started = (out: Effect[]) => notesOfKind(out, 'candidate').length;
-    expect(started(step(startTestNode(1, { preVote: true }), { kind: 'campaign' }, 0))).toBe(1);
+    const started = (out: PaxosNodeEffect[]) => decisionsOfKind(out, 'candidate').length;
+    expect(started(stepPaxosNode(startTestNode(1, { preVote: true }), { kind: 'campaign' }, 0))).toBe(1);
     expect(started(fireTimer(startTestNode(1), 'election'))).toBe(1);
   });
 });
 
 it('[E6] a leader steps down after 2T without replies from a quorum', () => {
   const n1 = makeTestLeader({ checkQuorum: true });
-  const tick = (now: number) => notesOfKind(step(n1, { kind: 'timer', timer: 'heartbeat' }, now), 'step-down').map((n) => n.why);
+  const tick = (now: number) =>
+    decisionsOfKind(stepPaxosNode(n1, { kind: 'timer', timer: 'heartbeat' }, now), 'step-down').map((n) => n.why);
   expect(tick(400_000)).toEqual([]);
   deliverAt(n1, 400_000, 2, { type: 'HeartbeatAck', ballot: n1.ballot, sentAt: 0, round: 1, appliedIndex: 0, checkpointIndex: 0 });
   expect(tick(800_000)).toEqual([]);
@@ -69,15 +70,15 @@ describe('a lease', () => {
     deliverAt(n3, 0, 2, heartbeat(2, 2));
     expect(sentMessages(deliverAt(n3, 10_000, 1, heartbeat(1, 1)), 'Reject')[0]!.message.promised).toEqual(makeBallot(2, 2));
     const prepare = { type: 'Prepare', ballot: makeBallot(3, 1), firstSlot: 1 } as const;
-    expect(notesOfKind(deliverAt(n3, 20_000, 1, prepare), 'promise')).toEqual([]);
+    expect(decisionsOfKind(deliverAt(n3, 20_000, 1, prepare), 'promise')).toEqual([]);
   });
 
   it('[Q3] blocks all promises for one lease period after a restart, even if heartbeats arrive', () => {
     const n3 = startTestNode(3, leased);
-    step(n3, { kind: 'start', isNew: false }, 0);
+    stepPaxosNode(n3, { kind: 'start', isNew: false }, 0);
     deliverAt(n3, 10_000, 1, heartbeat(1, 1));
     const prepare = { type: 'Prepare', ballot: makeBallot(3, 1), firstSlot: 1 } as const;
-    expect(notesOfKind(deliverAt(n3, 99_999, 1, prepare), 'promise')).toEqual([]);
-    expect(notesOfKind(deliverAt(n3, 100_000, 1, prepare), 'promise')).toHaveLength(1);
+    expect(decisionsOfKind(deliverAt(n3, 99_999, 1, prepare), 'promise')).toEqual([]);
+    expect(decisionsOfKind(deliverAt(n3, 100_000, 1, prepare), 'promise')).toHaveLength(1);
   });
 });

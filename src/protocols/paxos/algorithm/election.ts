@@ -3,7 +3,7 @@
 import type { Address, Micros } from '../../../base/units.ts';
 import { replyToRemovedNode, trackHighestRound } from './acceptor.ts';
 import type { Ballot } from '../../common/ballot.ts';
-import { startCampaign, waitForLeaseExpiry } from './candidate.ts';
+import { startPhase1, waitForLeaseExpiry } from './candidate.ts';
 import { nodeBit, countMembersInMask } from '../../common/members.ts';
 import {
   activeConfigurations,
@@ -15,12 +15,12 @@ import {
   requiredVotes,
   newestConfiguration,
 } from './configuration.ts';
-import { type Effect, type CandidacyReason, type NodeInput, reportIgnored } from './effects.ts';
+import { type PaxosNodeEffect, type CandidacyReason, type NodeInput, reportIgnoredMessage } from './effects.ts';
 import { isBoundByLease } from './leases.ts';
 import type { PreVote, PreVoteReply } from './messages.ts';
 import type { PaxosNode } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
-import { redirectQueue } from './replies.ts';
+import { redirectQueuedRequests } from './replies.ts';
 import { backoffFactor, setElectionTimer } from './role.ts';
 
 /**
@@ -30,7 +30,7 @@ import { backoffFactor, setElectionTimer } from './role.ts';
 const MAX_PRE_VOTE_ATTEMPTS = 8;
 
 /** Rule E1: handles the election timeout. Rule E3: in lazy election mode the node only forgets the leader, unless requests are queued. */
-export function onElectionTimeout(node: PaxosNode, now: Micros, out: Effect[]): void {
+export function onElectionTimeout(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   if (node.role !== 'follower') return;
   if (!isMember(node)) {
     if (notifyNewMembers(node, out)) setElectionTimer(node, backoffFactor(node), out);
@@ -40,7 +40,7 @@ export function onElectionTimeout(node: PaxosNode, now: Micros, out: Effect[]): 
   // Rules W1, E8: a timeout starts no election on a witness or under ballot leader election.
   if (isWitness(node.settings, node.id) || node.ble !== null) {
     forgetLeader(node, out);
-    return redirectQueue(node, out);
+    return redirectQueuedRequests(node, out);
   }
   if (isBoundByLease(node, node.id, now)) return waitForLeaseExpiry(node, now, out);
   if (node.settings.election !== 'eager' && node.queue.length === 0) {
@@ -57,17 +57,17 @@ export function onCampaignRequest(
   node: PaxosNode,
   { round = 0, proposer }: Extract<NodeInput, { kind: 'campaign' }>,
   now: Micros,
-  out: Effect[],
+  out: PaxosNodeEffect[],
 ): void {
   const onlyProposes = proposer === true && !isMember(node) && !node.retired.includes(node.id) && node.removedBy === 0;
   if (node.role === 'leader' || !(mayLead(node) || onlyProposes)) return;
   node.roundSeen = Math.max(node.roundSeen, round - 1);
-  startCampaign(node, 'asked', now, out);
+  startPhase1(node, 'asked', now, out);
 }
 
 /** Rule E5: runs a pre-vote first, unless pre-vote is off or the mode is Basic Paxos, where every command runs Phase 1 (rule E4). */
-export function startElection(node: PaxosNode, why: CandidacyReason, now: Micros, out: Effect[]): void {
-  if (!node.settings.preVote || node.settings.election === 'basic') return startCampaign(node, why, now, out);
+export function startElection(node: PaxosNode, why: CandidacyReason, now: Micros, out: PaxosNodeEffect[]): void {
+  if (!node.settings.preVote || node.settings.election === 'basic') return startPhase1(node, why, now, out);
   if (isBoundByLease(node, node.id, now)) return waitForLeaseExpiry(node, now, out);
   forgetLeader(node, out);
   const ballot: Ballot = { round: node.roundSeen + 1, node: node.id };
@@ -79,7 +79,7 @@ export function startElection(node: PaxosNode, why: CandidacyReason, now: Micros
   campaignIfPreVoteWon(node, now, out);
 }
 
-function forgetLeader(node: PaxosNode, out: Effect[]): void {
+function forgetLeader(node: PaxosNode, out: PaxosNodeEffect[]): void {
   if (node.leader !== 0) out.push({ kind: 'lose-leader', leader: node.leader });
   node.leader = 0;
 }
@@ -89,7 +89,7 @@ function forgetLeader(node: PaxosNode, out: Effect[]): void {
  * the election timeout. Granting makes no promise and does not reset the election timer, so repeated pre-votes cannot suppress another
  * node's election.
  */
-export function onPreVote(node: PaxosNode, from: Address, m: PreVote, now: Micros, out: Effect[]): void {
+export function onPreVote(node: PaxosNode, from: Address, m: PreVote, now: Micros, out: PaxosNodeEffect[]): void {
   if (isRemoved(node, from)) return replyToRemovedNode(node, from, 'PreVote', out);
   const heardRecently = node.leader !== from && node.heardAt !== null && now - node.heardAt < node.settings.electionTimeoutMicros;
   const granted = node.role !== 'leader' && !heardRecently && !isBoundByLease(node, from, now);
@@ -98,10 +98,10 @@ export function onPreVote(node: PaxosNode, from: Address, m: PreVote, now: Micro
 }
 
 /** Rule E5: counts the latest reply from each node. The node becomes a candidate once it has a quorum of every active configuration. */
-export function onPreVoteReply(node: PaxosNode, from: Address, m: PreVoteReply, now: Micros, out: Effect[]): void {
+export function onPreVoteReply(node: PaxosNode, from: Address, m: PreVoteReply, now: Micros, out: PaxosNodeEffect[]): void {
   trackHighestRound(node, m.promised);
   const p = node.preVote;
-  if (p === null) return reportIgnored('PreVoteReply', 'stale', out);
+  if (p === null) return reportIgnoredMessage('PreVoteReply', 'stale', out);
   p.granted = m.granted ? p.granted | nodeBit(from) : p.granted & ~nodeBit(from);
   const next = activeConfigurations(node)[0]!;
   const count = countMembersInMask(next.members, p.granted);
@@ -110,15 +110,15 @@ export function onPreVoteReply(node: PaxosNode, from: Address, m: PreVoteReply, 
   campaignIfPreVoteWon(node, now, out);
 }
 
-function campaignIfPreVoteWon(node: PaxosNode, now: Micros, out: Effect[]): void {
-  if (node.preVote !== null && isQuorumOfAllConfigs(node, node.preVote.granted, 'both')) startCampaign(node, node.preVote.why, now, out);
+function campaignIfPreVoteWon(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
+  if (node.preVote !== null && isQuorumOfAllConfigs(node, node.preVote.granted, 'both')) startPhase1(node, node.preVote.why, now, out);
 }
 
 /**
  * Rules M6, A4: a removed node notifies the new members until one of them confirms, because the leader may fail before they learn of the change.
  * Returns whether to retry.
  */
-function notifyNewMembers(node: PaxosNode, out: Effect[]): boolean {
+function notifyNewMembers(node: PaxosNode, out: PaxosNodeEffect[]): boolean {
   const { slot, members } = newestConfiguration(node);
   if (!node.retired.includes(node.id) || members.includes(node.id) || node.removedBy >= slot) return false;
   node.attempts++;

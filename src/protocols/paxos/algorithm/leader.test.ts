@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { captureCheckpoint } from './checkpoint.ts';
-import type { Effect } from './effects.ts';
+import type { PaxosNodeEffect } from './effects.ts';
 import { NOOP } from '../../common/entry.ts';
 import type { PaxosNode } from './node.ts';
 import {
@@ -8,13 +8,13 @@ import {
   withDisabledRules,
   fireTimer,
   makeTestLeader,
-  notesOfKind,
+  decisionsOfKind,
   makePutEntry,
   makePutRequest,
   deliverMessage,
   sentMessages,
   startTestNode,
-  heldMessages,
+  messagesAwaitingSync,
 } from './testing.ts';
 
 const promise = (votes: [number, number, string][] = [], chosenUpTo = 0, round = 1) => ({
@@ -28,10 +28,10 @@ const promise = (votes: [number, number, string][] = [], chosenUpTo = 0, round =
 const accepted = (slot: number, round = 1) => ({ type: 'Accepted', ballot: makeBallot(round, 1), slot }) as const;
 
 /** Makes n1 a candidate with ballot 5.n1 in a five-node cluster and delivers the promises. */
-function elected(...promises: ReturnType<typeof promise>[]): { n1: PaxosNode; out: Effect[] } {
+function elected(...promises: ReturnType<typeof promise>[]): { n1: PaxosNode; out: PaxosNodeEffect[] } {
   const n1 = startTestNode(1, { members: [1, 2, 3, 4, 5] });
   n1.roundSeen = 4;
-  const own = heldMessages(fireTimer(n1, 'election'), 'Promise')[0]!.message;
+  const own = messagesAwaitingSync(fireTimer(n1, 'election'), 'Promise')[0]!.message;
   deliverMessage(n1, 1, own);
   const out = promises.map((p, i) => deliverMessage(n1, 2 + i, { ...p, ballot: makeBallot(5, 1) })).flat();
   return { n1, out };
@@ -40,17 +40,17 @@ function elected(...promises: ReturnType<typeof promise>[]): { n1: PaxosNode; ou
 describe('a leader', () => {
   it('[L1] needs promises from a quorum and counts each node once', () => {
     const n1 = startTestNode(1, { members: [1, 2, 3, 4, 5] });
-    const own = heldMessages(fireTimer(n1, 'election'), 'Promise')[0]!.message;
+    const own = messagesAwaitingSync(fireTimer(n1, 'election'), 'Promise')[0]!.message;
     deliverMessage(n1, 1, own);
     deliverMessage(n1, 2, promise());
     deliverMessage(n1, 2, promise());
     expect(n1.role).toBe('candidate');
-    expect(notesOfKind(deliverMessage(n1, 3, promise()), 'lead')[0]!.quorum).toEqual([1, 2, 3]);
+    expect(decisionsOfKind(deliverMessage(n1, 3, promise()), 'lead')[0]!.quorum).toEqual([1, 2, 3]);
   });
 
   it('[L1] leads without any promise if skip-phase-1 is set', () => {
     const n1 = startTestNode(1, withDisabledRules('skip-phase-1'));
-    expect(notesOfKind(fireTimer(n1, 'election'), 'lead')[0]!.quorum).toEqual([]);
+    expect(decisionsOfKind(fireTimer(n1, 'election'), 'lead')[0]!.quorum).toEqual([]);
   });
 
   it('[L2] learns already chosen slots instead of proposing them, and re-proposes them after a timeout', () => {
@@ -65,9 +65,9 @@ describe('a leader', () => {
       promise(),
     );
     expect(sentMessages(out, 'CatchUpRequest')).toEqual([{ to: 2, message: { type: 'CatchUpRequest', fromSlot: 1 } }]);
-    expect(notesOfKind(out, 'propose')).toEqual([]);
+    expect(decisionsOfKind(out, 'propose')).toEqual([]);
     const later = fireTimer(n1, 'learn');
-    expect(notesOfKind(later, 'propose').map((p) => [p.slot, p.why, p.entry])).toEqual([
+    expect(decisionsOfKind(later, 'propose').map((p) => [p.slot, p.why, p.entry])).toEqual([
       [1, 'adopted', makePutEntry('x', 'a')],
       [2, 'adopted', makePutEntry('x', 'b')],
     ]);
@@ -81,7 +81,7 @@ describe('a leader', () => {
       ]),
       promise([[1, 3, 'new']]),
     );
-    expect(notesOfKind(out, 'propose').map((p) => [p.slot, p.why, p.entry, p.reporters])).toEqual([
+    expect(decisionsOfKind(out, 'propose').map((p) => [p.slot, p.why, p.entry, p.reporters])).toEqual([
       [1, 'adopted', makePutEntry('x', 'new'), [3]],
       [2, 'filled', NOOP, undefined],
       [3, 'adopted', makePutEntry('x', 'c'), [2]],
@@ -95,14 +95,14 @@ describe('a leader', () => {
     expect(n1.queue).toHaveLength(1);
     deliverMessage(n1, 1, accepted(1));
     const out = deliverMessage(n1, 2, accepted(1));
-    expect(notesOfKind(out, 'propose').map((p) => p.slot)).toEqual([3]);
+    expect(decisionsOfKind(out, 'propose').map((p) => p.slot)).toEqual([3]);
   });
 
   it('[L5] proposes a repeated request only once', () => {
     const n1 = makeTestLeader();
     deliverMessage(n1, 101, makePutRequest('v'));
     const out = deliverMessage(n1, 101, makePutRequest('v'));
-    expect(notesOfKind(out, 'known')[0]!.why).toBe('in-flight');
+    expect(decisionsOfKind(out, 'known')[0]!.why).toBe('in-flight');
     expect(n1.leadership!.proposals.size).toBe(1);
   });
 
@@ -119,7 +119,7 @@ describe('a leader', () => {
     deliverMessage(n1, 101, makePutRequest('a', 101_000));
     deliverMessage(n1, 102, makePutRequest('b', 102_000));
     const out = deliverMessage(n1, 2, { type: 'Reject', refused: makeBallot(1, 1), promised: makeBallot(2, 3) });
-    expect(notesOfKind(out, 'step-down')[0]).toMatchObject({ was: 'leader', seen: makeBallot(2, 3) });
+    expect(decisionsOfKind(out, 'step-down')[0]).toMatchObject({ was: 'leader', seen: makeBallot(2, 3) });
     expect(sentMessages(out, 'Redirect').map((s) => s.to)).toEqual([102]);
     expect(sentMessages(out, 'Reply')).toEqual([]);
   });
@@ -131,42 +131,42 @@ describe('a leader', () => {
     const { message } = sentMessages(deliverMessage(n1, 101, makePutRequest('mine')), 'Accept')[0]!;
     expect(message.slot).toBe(2); // The leader is still learning slot 1.
     const out = deliverMessage(n1, 2, reply('theirs'));
-    expect(notesOfKind(out, 'step-down')).toHaveLength(1);
+    expect(decisionsOfKind(out, 'step-down')).toHaveLength(1);
     expect(sentMessages(fireTimer(n1, 'heartbeat'), 'Heartbeat')).toEqual([]);
     expect(n1.commitIndex).toBe(2);
   });
 
   it('[L7] [C6] steps down when a checkpoint covers slots not seen in Phase 1, and ignores one that covers its open proposals', () => {
     const checkpoint = { ...captureCheckpoint(startTestNode(2)), index: 2 };
-    const offered = (n1: PaxosNode): Effect[] => deliverMessage(n1, 2, { type: 'InstallCheckpoint', checkpoint });
+    const offered = (n1: PaxosNode): PaxosNodeEffect[] => deliverMessage(n1, 2, { type: 'InstallCheckpoint', checkpoint });
     const overtaken = makeTestLeader({}, [], 1);
-    expect(notesOfKind(offered(overtaken), 'step-down')).toHaveLength(1);
+    expect(decisionsOfKind(offered(overtaken), 'step-down')).toHaveLength(1);
     expect(overtaken.appliedIndex).toBe(2);
     const proposing = makeTestLeader({}, [{ slot: 2, ballot: makeBallot(0, 3), entry: makePutEntry('x', 'found') }], 1);
     expect(proposing.leadership!.proposals.has(2)).toBe(true);
-    expect(notesOfKind(offered(proposing), 'ignore')[0]!.why).toBe('proposing');
+    expect(decisionsOfKind(offered(proposing), 'ignore')[0]!.why).toBe('proposing');
     expect(proposing.appliedIndex).toBe(0);
   });
 
   it('[L2] [L7] steps down when its quorum reports no vote for a slot known to be chosen', () => {
     const n1 = makeTestLeader({}, [], 1);
-    expect(notesOfKind(fireTimer(n1, 'learn'), 'step-down')).toHaveLength(1);
+    expect(decisionsOfKind(fireTimer(n1, 'learn'), 'step-down')).toHaveLength(1);
   });
 
   it('[R1] chooses a slot with a quorum of votes in one ballot, counting each node once', () => {
     const n1 = makeTestLeader();
     deliverMessage(n1, 101, makePutRequest('v'));
-    expect(notesOfKind(deliverMessage(n1, 2, accepted(1)), 'chosen')).toEqual([]);
-    expect(notesOfKind(deliverMessage(n1, 2, accepted(1)), 'chosen')).toEqual([]);
-    expect(notesOfKind(deliverMessage(n1, 3, { type: 'Accepted', ballot: makeBallot(9, 9), slot: 1 }), 'chosen')).toEqual([]);
-    expect(notesOfKind(deliverMessage(n1, 3, accepted(1)), 'chosen')).toHaveLength(1);
+    expect(decisionsOfKind(deliverMessage(n1, 2, accepted(1)), 'chosen')).toEqual([]);
+    expect(decisionsOfKind(deliverMessage(n1, 2, accepted(1)), 'chosen')).toEqual([]);
+    expect(decisionsOfKind(deliverMessage(n1, 3, { type: 'Accepted', ballot: makeBallot(9, 9), slot: 1 }), 'chosen')).toEqual([]);
+    expect(decisionsOfKind(deliverMessage(n1, 3, accepted(1)), 'chosen')).toHaveLength(1);
   });
 
   it('[D3] sends Accept immediately and counts its own vote after the sync', () => {
     const n1 = makeTestLeader();
     const out = deliverMessage(n1, 101, makePutRequest('v'));
     expect(sentMessages(out, 'Accept').map((s) => s.to)).toEqual([2, 3]);
-    expect(heldMessages(out, 'Accepted').map((w) => w.to)).toEqual([1]);
+    expect(messagesAwaitingSync(out, 'Accepted').map((w) => w.to)).toEqual([1]);
     expect(n1.leadership!.proposals.get(1)!.votes).toBe(0);
   });
 

@@ -3,11 +3,11 @@ import { assert } from '../../../base/assert.ts';
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { writeThenSend, writeVote } from './acceptor.ts';
 import { compareBallots, NO_BALLOT, sameBallot } from '../../common/ballot.ts';
-import { startCampaign, campaignIfRequestsQueued } from './candidate.ts';
+import { startPhase1, campaignIfRequestsQueued } from './candidate.ts';
 import { recordMemberCheckpoint } from './checkpoint.ts';
 import { nodeBit, countMembersInMask, configurationForSlot, type Configuration } from '../../common/members.ts';
 import { isQuorum, isQuorumOfAllConfigs, activeMembers, requiredVotes, newestConfiguration } from './configuration.ts';
-import { type Effect, reportIgnored } from './effects.ts';
+import { type PaxosNodeEffect, reportIgnoredMessage } from './effects.ts';
 import { NOOP, type Entry } from '../../common/entry.ts';
 import { advanceCommitIndex, requestChosenEntries, markChosen } from './learner.ts';
 import { grantLease, leasesAllowCommit } from './leases.ts';
@@ -23,7 +23,7 @@ const MAX_LEARN_TRIES = 3;
 const EVERYONE = -1;
 
 /** Rules L1–L3: makes an elected candidate the leader. Its promises determine which slots to learn, re-propose or fill with no-ops. */
-export function becomeLeader(node: PaxosNode, now: Micros, out: Effect[]): void {
+export function becomeLeader(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   const promises = [...node.candidacy!.promises];
   node.role = 'leader';
   node.candidacy = null;
@@ -76,7 +76,7 @@ function makeLeadership(node: PaxosNode): LeaderState {
   };
 }
 
-function setLeaderTimers(node: PaxosNode, out: Effect[]): void {
+function setLeaderTimers(node: PaxosNode, out: PaxosNodeEffect[]): void {
   const { heartbeatMicros, resendMicros, election } = node.settings;
   if (election !== 'basic') out.push(fixedTimerEffect('heartbeat', heartbeatMicros));
   out.push(fixedTimerEffect('resend', resendMicros));
@@ -110,7 +110,7 @@ function trackUnappliedConfig(l: LeaderState, slot: Slot, entry: Entry): void {
 }
 
 /** Rule L2: requests entries that are chosen but unknown to this leader. They are re-proposed if learning times out. */
-export function learnChosenPrefix(node: PaxosNode, out: Effect[]): void {
+export function learnChosenPrefix(node: PaxosNode, out: PaxosNodeEffect[]): void {
   const { learnFrom, chosenUpTo } = node.leadership!;
   requestChosenEntries(node, learnFrom, chosenUpTo, out);
   out.push(fixedTimerEffect('learn', node.settings.electionTimeoutMicros));
@@ -120,18 +120,18 @@ export function learnChosenPrefix(node: PaxosNode, out: Effect[]): void {
  * Rule L2: handles a learning timeout. Slots not covered by a checkpoint are re-proposed. The rest are requested again, up to `MAX_LEARN_TRIES`,
  * before a new election starts.
  */
-export function onLearnTimeout(node: PaxosNode, now: Micros, out: Effect[]): void {
+export function onLearnTimeout(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
   if (l === null || node.commitIndex >= l.chosenUpTo) return;
   l.reproposes = true;
   if (node.commitIndex < l.checkpointed) {
-    if (++l.learnTries >= MAX_LEARN_TRIES) return startCampaign(node, 'retry', now, out);
+    if (++l.learnTries >= MAX_LEARN_TRIES) return startPhase1(node, 'retry', now, out);
     learnChosenPrefix(node, out);
   }
 }
 
 /** Rules L2, L3: re-proposes the entries that Phase 1 showed may be chosen, as far as `mayPropose` allows. */
-export function proposeRecovered(node: PaxosNode, l: LeaderState, out: Effect[]): void {
+export function proposeRecoveredEntries(node: PaxosNode, l: LeaderState, out: PaxosNodeEffect[]): void {
   if (l.reproposes) proposeChosen(node, l, out);
   while (node.leadership === l && l.nextSlot <= l.recoverTo && mayPropose(node, l, l.nextSlot)) proposeReported(node, l, l.nextSlot++, out);
 }
@@ -156,7 +156,7 @@ export function mayPropose(node: PaxosNode, l: LeaderState, slot: Slot): boolean
 
 // Rule L2: a quorum's promises report a vote for every chosen slot that no checkpoint covers. A missing vote means that a higher ballot has
 // since chosen the slot (rule L7).
-function proposeChosen(node: PaxosNode, l: LeaderState, out: Effect[]): void {
+function proposeChosen(node: PaxosNode, l: LeaderState, out: PaxosNodeEffect[]): void {
   for (let slot = Math.max(node.commitIndex, l.checkpointed) + 1; slot <= l.chosenUpTo && mayPropose(node, l, slot); slot++) {
     if (node.log.chosen(slot) !== undefined || l.proposals.has(slot)) continue;
     const r = l.reported.get(slot);
@@ -166,7 +166,7 @@ function proposeChosen(node: PaxosNode, l: LeaderState, out: Effect[]): void {
 }
 
 // Rule L3: re-proposes a possibly chosen entry under the leader's ballot, or a no-op if no vote was reported.
-function proposeReported(node: PaxosNode, l: LeaderState, slot: Slot, out: Effect[]): void {
+function proposeReported(node: PaxosNode, l: LeaderState, slot: Slot, out: PaxosNodeEffect[]): void {
   if (slot <= node.commitIndex || node.log.chosen(slot) !== undefined || l.proposals.has(slot)) return; // The slot was learned or proposed in the meantime.
   const r = l.reported.get(slot);
   if (r !== undefined && !node.settings.broken.has('own-value')) propose(node, slot, r.entry, 'adopted', out, r);
@@ -182,7 +182,7 @@ export function propose(
   slot: Slot,
   entry: Entry,
   why: 'new' | 'adopted' | 'filled',
-  out: Effect[],
+  out: PaxosNodeEffect[],
   reported?: HighestReportedVote,
 ): void {
   const l = node.leadership!;
@@ -199,11 +199,11 @@ export function propose(
 }
 
 /** Rule R1: counts a vote. A quorum of votes in this ballot chooses the slot. */
-export function onAccepted(node: PaxosNode, from: Address, m: Accepted, now: Micros, out: Effect[]): void {
+export function onAccepted(node: PaxosNode, from: Address, m: Accepted, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
-  if (l === null || !sameBallot(l.ballot, m.ballot)) return reportIgnored('Accepted', 'stale', out);
+  if (l === null || !sameBallot(l.ballot, m.ballot)) return reportIgnoredMessage('Accepted', 'stale', out);
   const p = l.proposals.get(m.slot);
-  if (p === undefined || (p.votes & nodeBit(from)) !== 0) return reportIgnored('Accepted', 'repeated', out);
+  if (p === undefined || (p.votes & nodeBit(from)) !== 0) return reportIgnoredMessage('Accepted', 'repeated', out);
   p.votes |= nodeBit(from);
   l.heard.set(from, now);
   const c = configurationForSlot(node, m.slot);
@@ -217,7 +217,7 @@ export function onAccepted(node: PaxosNode, from: Address, m: Accepted, now: Mic
 }
 
 /** Rules R1, Q4: marks a slot with a quorum of votes as chosen, unless a follower's lease blocks it. */
-function settleChosen(node: PaxosNode, slot: Slot, now: Micros, out: Effect[]): void {
+function settleChosen(node: PaxosNode, slot: Slot, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership!;
   const p = l.proposals.get(slot)!;
   if (!leasesAllowCommit(node, p, now, out)) return;
@@ -227,12 +227,12 @@ function settleChosen(node: PaxosNode, slot: Slot, now: Micros, out: Effect[]): 
 }
 
 /** Rule Q4: retries the slots that were waiting for the holder of an expired lease. */
-export function onLeaseTimer(node: PaxosNode, now: Micros, out: Effect[]): void {
+export function onLeaseTimer(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   for (const [slot, p] of [...(node.leadership?.proposals ?? [])]) if (p.chosen) settleChosen(node, slot, now, out);
 }
 
 /** Records the acknowledged round (rule Q2), its send time (rule Q3), the sender's applied index (rule M5) and its checkpoint (rule C4). */
-export function onHeartbeatAck(node: PaxosNode, from: Address, m: HeartbeatAck, now: Micros, out: Effect[]): void {
+export function onHeartbeatAck(node: PaxosNode, from: Address, m: HeartbeatAck, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
   if (l === null || !sameBallot(l.ballot, m.ballot)) return;
   l.heard.set(from, now);
@@ -258,7 +258,7 @@ export function isMembershipAcked(node: PaxosNode, l: LeaderState, c: Configurat
  * Rule E4: in Basic Paxos mode, the leader steps down once its command is chosen, so the next command runs both phases. The commit index is
  * announced only once, so all earlier slots must be known first.
  */
-export function stepDownIfBasicPaxosDone(node: PaxosNode, now: Micros, out: Effect[]): void {
+export function stepDownIfBasicPaxosDone(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
   if (l === null || node.settings.election !== 'basic' || !l.served || node.commitIndex < l.nextSlot - 1) return;
   // Rule M6: do not step down until the members of a new configuration have acknowledged it.
@@ -269,24 +269,24 @@ export function stepDownIfBasicPaxosDone(node: PaxosNode, now: Micros, out: Effe
   campaignIfRequestsQueued(node, now, out);
 }
 
-export function onHeartbeatTimer(node: PaxosNode, now: Micros, out: Effect[]): void {
+export function onHeartbeatTimer(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
   if (l === null) return;
-  if (node.settings.checkQuorum && !isQuorumOfAllConfigs(node, responsiveNodeBits(node, l, now), 'phase2'))
+  if (node.settings.checkQuorum && !isQuorumOfAllConfigs(node, responsiveNodesMask(node, l, now), 'phase2'))
     return stepDown(node, NO_BALLOT, 'no-quorum', out);
   sendHeartbeat(node, now, out);
   out.push(fixedTimerEffect('heartbeat', node.settings.heartbeatMicros));
 }
 
 /** Rule E6: returns a bitmask of the nodes that replied within two election timeouts, the longest that a follower waits for a leader. */
-export function responsiveNodeBits(node: PaxosNode, l: LeaderState, now: Micros): number {
+export function responsiveNodesMask(node: PaxosNode, l: LeaderState, now: Micros): number {
   let bits = nodeBit(node.id);
   for (const [n, at] of l.heard) if (now - at <= 2 * node.settings.electionTimeoutMicros) bits |= nodeBit(n);
   return bits;
 }
 
 /** Sends a heartbeat to all members and joining nodes (rule M5). The leader also grants the lease to itself (rule Q3). */
-export function sendHeartbeat(node: PaxosNode, now: Micros, out: Effect[]): void {
+export function sendHeartbeat(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership!;
   l.round++;
   const { ballot, round } = l;
@@ -298,7 +298,7 @@ export function sendHeartbeat(node: PaxosNode, now: Micros, out: Effect[]): void
 }
 
 /** Rule L6: resends proposals that have been open for a full interval to the members that have not voted. */
-export function resendAccepts(node: PaxosNode, now: Micros, out: Effect[]): void {
+export function resendAccepts(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   if (node.settings.election === 'basic' && node.leadership!.announces) sendHeartbeat(node, now, out); // Basic Paxos mode has no heartbeat timer.
   const slots: Slot[] = [];
   const to = new Set<NodeId>();
@@ -312,7 +312,7 @@ export function resendAccepts(node: PaxosNode, now: Micros, out: Effect[]): void
   out.push({ kind: 'resend', what: 'Accept', slots, to: [...to] });
 }
 
-function resendAccept(node: PaxosNode, slot: Slot, entry: Entry, votes: number, to: Set<NodeId>, out: Effect[]): void {
+function resendAccept(node: PaxosNode, slot: Slot, entry: Entry, votes: number, to: Set<NodeId>, out: PaxosNodeEffect[]): void {
   const { ballot } = node.leadership!;
   const message: Accept = { type: 'Accept', ballot, slot, entry, commitIndex: node.commitIndex };
   for (const m of configurationForSlot(node, slot).members) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Effect } from './effects.ts';
+import type { PaxosNodeEffect } from './effects.ts';
 import { StateMachine } from '../../common/state-machine.ts';
 import { recoverNode } from './recovery.ts';
 import type { Operation } from '../../common/entry.ts';
@@ -8,7 +8,7 @@ import {
   withDisabledRules,
   fireTimer,
   makeTestLeader,
-  notesOfKind,
+  decisionsOfKind,
   makePutEntry,
   makePutRequest,
   deliverMessage,
@@ -16,7 +16,7 @@ import {
   makeTestSettings,
   startTestNode,
 } from './testing.ts';
-import { step } from './step.ts';
+import { stepPaxosNode } from './step.ts';
 
 const accept = (round: number, slot: number, value: string, commitIndex = 0) =>
   ({ type: 'Accept', ballot: makeBallot(round, 1), slot, entry: makePutEntry('x', value, 101_000, slot), commitIndex }) as const;
@@ -29,14 +29,15 @@ describe('a learner', () => {
     deliverMessage(n2, 1, accept(1, 1, 'a'));
     deliverMessage(n2, 3, { ...accept(1, 2, 'old'), ballot: makeBallot(1, 3) });
     const out = deliverMessage(n2, 1, heartbeat(2, 2));
-    expect(notesOfKind(out, 'chosen')).toEqual([]); // Neither vote is in ballot 2.n1.
+    expect(decisionsOfKind(out, 'chosen')).toEqual([]); // Neither vote is in ballot 2.n1.
     expect(sentMessages(fireTimer(n2, 'catch-up'), 'CatchUpRequest')[0]!.message.fromSlot).toBe(1);
     const reply = { type: 'CatchUpReply', fromSlot: 1, entries: [makePutEntry('x', 'a'), makePutEntry('x', 'b')], commitIndex: 2 } as const;
-    expect(notesOfKind(deliverMessage(n2, 1, reply), 'chosen').map((c) => c.how)).toEqual(['catch-up', 'catch-up']);
+    expect(decisionsOfKind(deliverMessage(n2, 1, reply), 'chosen').map((c) => c.how)).toEqual(['catch-up', 'catch-up']);
   });
 
   it('[R2] [L6] backs off after each unanswered catch-up request and keeps that delay for the next entries', () => {
-    const wait = (out: readonly Effect[]): number[] => out.flatMap((e) => (e.kind === 'timer' && e.timer === 'catch-up' ? [e.min] : []));
+    const wait = (out: readonly PaxosNodeEffect[]): number[] =>
+      out.flatMap((e) => (e.kind === 'timer' && e.timer === 'catch-up' ? [e.min] : []));
     const n2 = startTestNode(2);
     deliverMessage(n2, 1, heartbeat(1, 3));
     expect([1, 2, 3].flatMap(() => wait(fireTimer(n2, 'catch-up')))).toEqual([60_000, 120_000, 240_000]);
@@ -51,7 +52,7 @@ describe('a learner', () => {
   it('[R2] with believe-commit-index treats any vote as chosen', () => {
     const n2 = startTestNode(2, withDisabledRules('believe-commit-index'));
     deliverMessage(n2, 1, accept(1, 1, 'a'));
-    expect(notesOfKind(deliverMessage(n2, 1, heartbeat(2, 1)), 'chosen')).toHaveLength(1);
+    expect(decisionsOfKind(deliverMessage(n2, 1, heartbeat(2, 1)), 'chosen')).toHaveLength(1);
   });
 
   it('[R3] applies in slot order, never past a gap', () => {
@@ -60,10 +61,10 @@ describe('a learner', () => {
     deliverMessage(n2, 1, heartbeat(1, 2));
     expect(n2.appliedIndex).toBe(0);
     const out = deliverMessage(n2, 1, accept(1, 1, 'a', 2));
-    expect(notesOfKind(out, 'apply').map((a) => a.slot)).toEqual([1, 2]);
+    expect(decisionsOfKind(out, 'apply').map((a) => a.slot)).toEqual([1, 2]);
     const careless = startTestNode(2, withDisabledRules('apply-past-gap'));
     deliverMessage(careless, 1, accept(1, 2, 'b'));
-    expect(notesOfKind(deliverMessage(careless, 1, heartbeat(1, 2)), 'apply').map((a) => a.slot)).toEqual([2]);
+    expect(decisionsOfKind(deliverMessage(careless, 1, heartbeat(1, 2)), 'apply').map((a) => a.slot)).toEqual([2]);
   });
 
   it('[R4] the node that received a request replies after applying it', () => {
@@ -79,7 +80,7 @@ describe('a learner', () => {
     deliverMessage(n1, 101, makePutRequest('v'));
     for (const from of [1, 2]) deliverMessage(n1, from, { type: 'Accepted', ballot: makeBallot(1, 1), slot: 1 });
     const out = deliverMessage(n1, 101, makePutRequest('v'));
-    expect(notesOfKind(out, 'known')[0]!.why).toBe('answered');
+    expect(decisionsOfKind(out, 'known')[0]!.why).toBe('answered');
     expect(sentMessages(out, 'Reply')).toHaveLength(1);
     expect(n1.leadership!.proposals.size).toBe(0);
   });
@@ -145,7 +146,7 @@ describe('recovery', () => {
   it('[D7] [D8] a node with a damaged or wiped disk never votes', () => {
     for (const damage of ['record 3 is damaged', null]) {
       const n2 = recoverNode(2, makeTestSettings(), [], damage);
-      step(n2, { kind: 'start', isNew: false }, 0);
+      stepPaxosNode(n2, { kind: 'start', isNew: false }, 0);
       const out = deliverMessage(n2, 1, { type: 'Prepare', ballot: makeBallot(1, 1), firstSlot: 1 });
       expect(out).toEqual([{ kind: 'ignore', what: 'Prepare', why: 'damaged' }]);
     }
@@ -158,5 +159,5 @@ it('[R2] a late Accept does not make a node forget a higher commit index', () =>
   const n2 = startTestNode(2, { election: 'basic' });
   deliverMessage(n2, 1, { type: 'Heartbeat', ballot: makeBallot(1, 1), commitIndex: 2, sentAt: 0, round: 1, checkpointAt: 0 });
   deliverMessage(n2, 1, { type: 'Accept', ballot: makeBallot(1, 1), slot: 2, entry: makePutEntry('x', '1'), commitIndex: 1 });
-  expect(notesOfKind(fireTimer(n2, 'catch-up'), 'ask')).toMatchObject([{ upTo: 2 }]);
+  expect(decisionsOfKind(fireTimer(n2, 'catch-up'), 'ask')).toMatchObject([{ upTo: 2 }]);
 });

@@ -4,7 +4,7 @@ import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { sameBallot, type Ballot } from '../../common/ballot.ts';
 import { installCheckpoint, offerCheckpoint } from './checkpoint.ts';
 import { isMember, activeReplicas } from './configuration.ts';
-import { type Effect, type NoteOfKind, reportIgnored } from './effects.ts';
+import { type PaxosNodeEffect, type PaxosDecisionOfKind, reportIgnoredMessage } from './effects.ts';
 import type { Entry } from '../../common/entry.ts';
 import type { CatchUpReply, CatchUpRequest, InstallCheckpoint } from './messages.ts';
 import type { PaxosNode } from './node.ts';
@@ -23,8 +23,8 @@ export function markChosen(
   slot: Slot,
   ballot: Ballot,
   entry: Entry,
-  how: NoteOfKind<'chosen'>['how'],
-  out: Effect[],
+  how: PaxosDecisionOfKind<'chosen'>['how'],
+  out: PaxosNodeEffect[],
 ): void {
   if (slot <= node.log.floor || node.log.chosen(slot) !== undefined) return;
   node.log.setChosen(slot, entry);
@@ -46,7 +46,7 @@ export function highestChosenSlot(node: PaxosNode): Slot {
 }
 
 /** Rule R2: handles a commit index from the leader of `ballot`. The node's votes in that ballot, up to `commitIndex`, are chosen. */
-export function learnCommitIndex(node: PaxosNode, commitIndex: Slot, ballot: Ballot, from: Address, out: Effect[]): void {
+export function learnCommitIndex(node: PaxosNode, commitIndex: Slot, ballot: Ballot, from: Address, out: PaxosNodeEffect[]): void {
   if (commitIndex <= node.commitIndex) return;
   const trustsAnyVote = node.settings.broken.has('believe-commit-index');
   const last = Math.min(commitIndex, node.commitIndex + MAX_LOOK_AHEAD);
@@ -60,7 +60,7 @@ export function learnCommitIndex(node: PaxosNode, commitIndex: Slot, ballot: Bal
 }
 
 // Delays the catch-up request, because an in-flight Accept often delivers the missing entry.
-function waitForEntries(node: PaxosNode, peer: NodeId, upTo: Slot, out: Effect[]): void {
+function waitForEntries(node: PaxosNode, peer: NodeId, upTo: Slot, out: PaxosNodeEffect[]): void {
   const alreadyWaiting = isBehind(node);
   // A late Accept has an older commit index. Keep the newer index, which Basic Paxos mode (rule E4) announces only once.
   if (alreadyWaiting && upTo < node.behind!.upTo) return;
@@ -75,7 +75,7 @@ const isBehind = (node: PaxosNode): boolean => node.behind !== null && node.behi
  * Requests the missing entries with exponential backoff. An earlier reply may still be in flight on a slow link, which frequent retries
  * would congest.
  */
-export function onCatchUpTimer(node: PaxosNode, out: Effect[]): void {
+export function onCatchUpTimer(node: PaxosNode, out: PaxosNodeEffect[]): void {
   const b = node.behind;
   if (b === null || b.upTo <= node.commitIndex) {
     node.behind = null;
@@ -87,7 +87,7 @@ export function onCatchUpTimer(node: PaxosNode, out: Effect[]): void {
 }
 
 /** Requests chosen entries and schedules a retry. While the node is behind, the retry keeps the current backoff delay. */
-export function requestChosenEntries(node: PaxosNode, peer: NodeId, upTo: Slot, out: Effect[]): void {
+export function requestChosenEntries(node: PaxosNode, peer: NodeId, upTo: Slot, out: PaxosNodeEffect[]): void {
   const fromSlot = node.commitIndex + 1;
   const { resendMicros } = node.settings;
   const wait = Math.max(resendMicros, isBehind(node) ? Math.min(node.behind!.wait, MAX_BACKOFF_INTERVALS * resendMicros) : 0);
@@ -100,7 +100,7 @@ export function requestChosenEntries(node: PaxosNode, peer: NodeId, upTo: Slot, 
 }
 
 /** Replies with chosen entries, which any node may share, or with the checkpoint if they are truncated. */
-export function onCatchUpRequest(node: PaxosNode, from: Address, m: CatchUpRequest, now: Micros, out: Effect[]): void {
+export function onCatchUpRequest(node: PaxosNode, from: Address, m: CatchUpRequest, now: Micros, out: PaxosNodeEffect[]): void {
   if (m.fromSlot <= node.log.floor && node.checkpoint !== null) return offerCheckpoint(node, from, now, out);
   const last = Math.min(node.commitIndex, m.fromSlot + MAX_CATCH_UP_ENTRIES - 1);
   const entries: Entry[] = [];
@@ -109,12 +109,12 @@ export function onCatchUpRequest(node: PaxosNode, from: Address, m: CatchUpReque
     if (entry === undefined) break;
     entries.push(entry);
   }
-  if (entries.length === 0) return reportIgnored('CatchUpRequest', 'stale', out);
+  if (entries.length === 0) return reportIgnoredMessage('CatchUpRequest', 'stale', out);
   out.push({ kind: 'send', to: from, message: { type: 'CatchUpReply', fromSlot: m.fromSlot, entries, commitIndex: node.commitIndex } });
 }
 
 /** Learned entries are written lazily, because they can be learned again after a crash. */
-export function onCatchUpReply(node: PaxosNode, from: Address, m: CatchUpReply, out: Effect[]): void {
+export function onCatchUpReply(node: PaxosNode, from: Address, m: CatchUpReply, out: PaxosNodeEffect[]): void {
   stepDownIfSuperseded(node, m.fromSlot + m.entries.length - 1, (slot) => m.entries[slot - m.fromSlot], out);
   const before = node.commitIndex;
   m.entries.forEach((entry, i) => {
@@ -125,7 +125,7 @@ export function onCatchUpReply(node: PaxosNode, from: Address, m: CatchUpReply, 
     markChosen(node, slot, node.leaderBallot, entry, 'catch-up', out);
   });
   advanceCommitIndex(node);
-  if (node.commitIndex === before) reportIgnored('CatchUpReply', 'repeated', out);
+  if (node.commitIndex === before) reportIgnoredMessage('CatchUpReply', 'repeated', out);
   else if (node.commitIndex < m.commitIndex) requestChosenEntries(node, from, m.commitIndex, out);
 }
 
@@ -134,11 +134,11 @@ const hasProposalUpTo = (node: PaxosNode, index: Slot): boolean =>
   node.leadership !== null && [...node.leadership.proposals.keys()].some((slot) => slot <= index);
 
 /** Rules C6, R5: installs the checkpoint and requests any later entries that are still missing. */
-export function onInstallCheckpoint(node: PaxosNode, from: Address, m: InstallCheckpoint, out: Effect[]): void {
+export function onInstallCheckpoint(node: PaxosNode, from: Address, m: InstallCheckpoint, out: PaxosNodeEffect[]): void {
   stepDownIfSuperseded(node, m.checkpoint.index, () => undefined, out);
   // Rules L2, R2: a leader with open proposals in these slots does not need the checkpoint, and could not tell from it whether its own entries
   // were chosen.
-  if (hasProposalUpTo(node, m.checkpoint.index)) return reportIgnored('InstallCheckpoint', 'proposing', out);
+  if (hasProposalUpTo(node, m.checkpoint.index)) return reportIgnoredMessage('InstallCheckpoint', 'proposing', out);
   const wasMember = isMember(node);
   if (!installCheckpoint(node, from, m, out)) return;
   // Rule M5: a node that has just become a member may start elections.

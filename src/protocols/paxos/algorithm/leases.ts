@@ -5,7 +5,7 @@ import type { Micros, NodeId } from '../../../base/units.ts';
 import { compareBallots, type Ballot } from '../../common/ballot.ts';
 import { nodeBit, type Configuration } from '../../common/members.ts';
 import { activeConfigurations, requiredVotes } from './configuration.ts';
-import type { Effect } from './effects.ts';
+import type { PaxosNodeEffect } from './effects.ts';
 import type { LeaderState, PaxosNode, Proposal } from './node.ts';
 import { fixedTimerEffect } from '../../common/effects.ts';
 
@@ -90,7 +90,7 @@ export function followerLeaseExpiry(node: PaxosNode, l: LeaderState, follower: N
  * Rule Q4: a slot may be marked chosen only when every follower that holds a lease has voted for it. A configuration entry waits for all leases
  * to expire, because new members could choose entries without the holders. If the slot is blocked, sets a timer for the earliest expiry.
  */
-export function leasesAllowCommit(node: PaxosNode, p: Proposal, now: Micros, out: Effect[]): boolean {
+export function leasesAllowCommit(node: PaxosNode, p: Proposal, now: Micros, out: PaxosNodeEffect[]): boolean {
   const votes = p.entry.type === 'configuration' ? 0 : p.votes;
   let next = 0;
   for (const [holder, until] of node.holders) {

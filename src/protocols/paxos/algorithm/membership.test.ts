@@ -1,15 +1,15 @@
 // Tests membership changes (rules M1–M7, A4) and batching (rules B1, B2) by driving a leader directly.
 import { describe, expect, it } from 'vitest';
 import type { MembershipPolicy } from '../../common/effects.ts';
-import type { Effect } from './effects.ts';
+import type { PaxosNodeEffect } from './effects.ts';
 import type { PaxosNode } from './node.ts';
-import { step } from './step.ts';
+import { stepPaxosNode } from './step.ts';
 import {
   makeBallot,
   withDisabledRules,
   fireTimer,
   makeTestLeader,
-  notesOfKind,
+  decisionsOfKind,
   makePutEntry,
   makePutRequest,
   deliverMessage,
@@ -17,26 +17,26 @@ import {
   startTestNode,
 } from './testing.ts';
 
-const reconfigure = (node: PaxosNode, members: readonly number[], policy: MembershipPolicy): Effect[] =>
-  step(node, { kind: 'reconfigure', members, policy }, 0);
-const vote = (node: PaxosNode, from: number, slot: number): Effect[] =>
+const reconfigure = (node: PaxosNode, members: readonly number[], policy: MembershipPolicy): PaxosNodeEffect[] =>
+  stepPaxosNode(node, { kind: 'reconfigure', members, policy }, 0);
+const vote = (node: PaxosNode, from: number, slot: number): PaxosNodeEffect[] =>
   deliverMessage(node, from, { type: 'Accepted', ballot: node.ballot, slot });
 /** Chooses the slot with votes from the leader and n2. */
-const choose = (node: PaxosNode, slot: number): Effect[] => [...vote(node, 1, slot), ...vote(node, 2, slot)];
-const ack = (node: PaxosNode, from: number, appliedIndex: number): Effect[] =>
+const choose = (node: PaxosNode, slot: number): PaxosNodeEffect[] => [...vote(node, 1, slot), ...vote(node, 2, slot)];
+const ack = (node: PaxosNode, from: number, appliedIndex: number): PaxosNodeEffect[] =>
   deliverMessage(node, from, { type: 'HeartbeatAck', ballot: node.ballot, sentAt: 0, round: 1, appliedIndex, checkpointIndex: 0 });
-const stages = (out: readonly Effect[]): string[] => notesOfKind(out, 'membership').map((n) => n.stage);
+const stages = (out: readonly PaxosNodeEffect[]): string[] => decisionsOfKind(out, 'membership').map((n) => n.stage);
 
 describe('a membership change', () => {
   it('[M1] [M3] goes through the log and, with α-window, takes effect α slots later', () => {
     const n1 = makeTestLeader({ alpha: 4, window: 4 });
-    expect(notesOfKind(reconfigure(n1, [1, 2], 'alpha-window'), 'propose')[0]!.entry).toEqual({
+    expect(decisionsOfKind(reconfigure(n1, [1, 2], 'alpha-window'), 'propose')[0]!.entry).toEqual({
       type: 'configuration',
       members: [1, 2],
       after: 4,
     });
     const out = choose(n1, 1);
-    expect(notesOfKind(out, 'configuration')).toEqual([{ kind: 'configuration', slot: 1, from: 5, members: [1, 2] }]);
+    expect(decisionsOfKind(out, 'configuration')).toEqual([{ kind: 'configuration', slot: 1, from: 5, members: [1, 2] }]);
   });
 
   it('[M2] with stop-the-world drains open proposals and blocks later proposals until it is applied', () => {
@@ -46,11 +46,11 @@ describe('a membership change', () => {
     deliverMessage(n1, 102, makePutRequest('b', 102_000));
     expect(n1.queue).toHaveLength(1);
     const drained = choose(n1, 1);
-    expect(notesOfKind(drained, 'propose').map((p) => p.entry.type)).toEqual(['configuration']);
+    expect(decisionsOfKind(drained, 'propose').map((p) => p.entry.type)).toEqual(['configuration']);
     expect(n1.queue).toHaveLength(1);
     const applied = choose(n1, 2);
     expect(stages(applied)).toContain('resumed');
-    expect(notesOfKind(applied, 'propose').map((p) => p.slot)).toEqual([3]);
+    expect(decisionsOfKind(applied, 'propose').map((p) => p.slot)).toEqual([3]);
   });
 
   it('[M4] proposes under the new members only with promises from a quorum of them', () => {
@@ -73,7 +73,7 @@ describe('a membership change', () => {
     });
     expect(stages(out)).toEqual(['promises', 'resumed']);
     // Rule L3: the entry reported by a new member is re-proposed before the client's command.
-    expect(notesOfKind(out, 'propose').map((p) => [p.slot, p.why])).toEqual([
+    expect(decisionsOfKind(out, 'propose').map((p) => [p.slot, p.why])).toEqual([
       [2, 'adopted'],
       [3, 'new'],
     ]);
@@ -127,10 +127,10 @@ describe('a membership change', () => {
     deliverMessage(n2, 1, { type: 'Heartbeat', ballot: makeBallot(1, 1), commitIndex: 1, sentAt: 0, round: 1, checkpointAt: 0 });
     const prepare = { type: 'Prepare', ballot: makeBallot(9, 3), firstSlot: 1 } as const;
     expect(sentMessages(deliverMessage(n2, 3, prepare), 'Members')[0]!.message).toEqual({ type: 'Members', slot: 1, members: [1, 2] });
-    expect(notesOfKind(deliverMessage(n2, 4, { ...prepare, ballot: makeBallot(9, 4) }), 'promise')).toHaveLength(1);
+    expect(decisionsOfKind(deliverMessage(n2, 4, { ...prepare, ballot: makeBallot(9, 4) }), 'promise')).toHaveLength(1);
     const n3 = startTestNode(3);
     expect(stages(deliverMessage(n3, 2, { type: 'Members', slot: 1, members: [1, 2] }))).toEqual(['removed']);
-    expect(notesOfKind(fireTimer(n3, 'election'), 'candidate')).toEqual([]);
+    expect(decisionsOfKind(fireTimer(n3, 'election'), 'candidate')).toEqual([]);
   });
 
   it('[A4] a member with an outdated configuration is sent the newer one and requests the missing entries', () => {
@@ -149,12 +149,12 @@ describe('a membership change', () => {
 describe('a batch', () => {
   it('[B1] is proposed when it is full or its timer expires', () => {
     const n1 = makeTestLeader({ batchSize: 2, batchMicros: 5_000 });
-    expect(notesOfKind(deliverMessage(n1, 101, makePutRequest('a')), 'propose')).toEqual([]);
-    expect(notesOfKind(deliverMessage(n1, 102, makePutRequest('b', 102_000)), 'propose')[0]!.entry).toMatchObject({
+    expect(decisionsOfKind(deliverMessage(n1, 101, makePutRequest('a')), 'propose')).toEqual([]);
+    expect(decisionsOfKind(deliverMessage(n1, 102, makePutRequest('b', 102_000)), 'propose')[0]!.entry).toMatchObject({
       commands: [{ session: 101_000 }, { session: 102_000 }],
     });
     deliverMessage(n1, 103, makePutRequest('c', 103_000));
-    expect(notesOfKind(fireTimer(n1, 'batch'), 'propose')).toHaveLength(1);
+    expect(decisionsOfKind(fireTimer(n1, 'batch'), 'propose')).toHaveLength(1);
   });
 
   it('[B2] produces a separate reply for each command', () => {

@@ -4,23 +4,29 @@ import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { nodeBit, configurationForSlot } from '../../common/members.ts';
 import { isMember, isQuorum, newestConfiguration } from './configuration.ts';
 import type { MembershipPolicy } from '../../common/effects.ts';
-import { type Effect, type NoteOfKind, reportIgnored } from './effects.ts';
+import { type PaxosNodeEffect, type PaxosDecisionOfKind, reportIgnoredMessage } from './effects.ts';
 import type { Entry } from '../../common/entry.ts';
-import { responsiveNodeBits, isMembershipAcked, learnChosenPrefix, mayPropose, mergePromise, propose, sendHeartbeat } from './leader.ts';
+import { responsiveNodesMask, isMembershipAcked, learnChosenPrefix, mayPropose, mergePromise, propose, sendHeartbeat } from './leader.ts';
 import { requestChosenEntries } from './learner.ts';
 import type { MembersMessage, Prepare, PromiseMessage } from './messages.ts';
 import type { LeaderState, MembershipChange, PaxosNode } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
-import { redirectQueue } from './replies.ts';
+import { redirectQueuedRequests } from './replies.ts';
 import { becomeFollower, resetElectionTimer } from './role.ts';
 import { reportPromiseCount } from './candidate.ts';
 
-const reportStage = (stage: NoteOfKind<'membership'>['stage'], members: readonly NodeId[], out: Effect[]): void => {
+const reportStage = (stage: PaxosDecisionOfKind<'membership'>['stage'], members: readonly NodeId[], out: PaxosNodeEffect[]): void => {
   out.push({ kind: 'membership', stage, members });
 };
 
 /** Rule M7: starts a membership change. Rejected unless this node is the leader and the previous change has taken effect. */
-export function onReconfigure(node: PaxosNode, members: readonly NodeId[], policy: MembershipPolicy, now: Micros, out: Effect[]): void {
+export function onReconfigure(
+  node: PaxosNode,
+  members: readonly NodeId[],
+  policy: MembershipPolicy,
+  now: Micros,
+  out: PaxosNodeEffect[],
+): void {
   const l = node.leadership;
   const open = l !== null && [...l.unapplied.keys()].some((slot) => slot > node.appliedIndex);
   const inProgress = l !== null && (l.change !== null || open || newestConfiguration(node).from > node.commitIndex + 1);
@@ -34,7 +40,7 @@ export function onReconfigure(node: PaxosNode, members: readonly NodeId[], polic
 }
 
 /** Rule M7: cancels a change that has not been proposed yet. */
-export function onCancelReconfigure(node: PaxosNode, out: Effect[]): void {
+export function onCancelReconfigure(node: PaxosNode, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
   if (l === null || l.change === null) return reportStage('not-cancelled', newestConfiguration(node).members, out);
   reportStage('cancelled', l.change.members, out);
@@ -43,7 +49,7 @@ export function onCancelReconfigure(node: PaxosNode, out: Effect[]): void {
 }
 
 /** Rules M2, M3, M5: proposes the change once the new members are ready. The stop-the-world policy also waits for open proposals. */
-export function advanceMembershipChange(node: PaxosNode, l: LeaderState, now: Micros, out: Effect[]): void {
+export function advanceMembershipChange(node: PaxosNode, l: LeaderState, now: Micros, out: PaxosNodeEffect[]): void {
   const { change } = l;
   if (change === null || !areNewMembersReady(node, l, change, now, out)) return;
   if (change.policy === 'stop-the-world' && !change.draining) {
@@ -60,12 +66,12 @@ export function advanceMembershipChange(node: PaxosNode, l: LeaderState, now: Mi
 
 // Rule M5: the new members must have caught up, and a quorum of the new configuration must be responsive. Otherwise the change would halt the
 // cluster.
-function areNewMembersReady(node: PaxosNode, l: LeaderState, change: MembershipChange, now: Micros, out: Effect[]): boolean {
+function areNewMembersReady(node: PaxosNode, l: LeaderState, change: MembershipChange, now: Micros, out: PaxosNodeEffect[]): boolean {
   if (!change.caughtUp && haveCaughtUp(node, l, change, now)) {
     change.caughtUp = true;
     if (l.learners.length > 0) reportStage('caught-up', l.learners, out);
   }
-  return change.caughtUp && isQuorum(node, change, responsiveNodeBits(node, l, now), 'both');
+  return change.caughtUp && isQuorum(node, change, responsiveNodesMask(node, l, now), 'both');
 }
 
 // Rule M5: a learner has caught up when it is within α slots of the commit index. Under load that target keeps moving, so catch-up proceeds in
@@ -82,7 +88,12 @@ function haveCaughtUp(node: PaxosNode, l: LeaderState, change: MembershipChange,
 }
 
 /** Rule M1: applies a configuration entry, which takes effect at `slot + entry.after`, and drops obsolete configurations. */
-export function applyConfiguration(node: PaxosNode, slot: Slot, entry: Extract<Entry, { type: 'configuration' }>, out: Effect[]): void {
+export function applyConfiguration(
+  node: PaxosNode,
+  slot: Slot,
+  entry: Extract<Entry, { type: 'configuration' }>,
+  out: PaxosNodeEffect[],
+): void {
   const from = slot + entry.after;
   const wasMember = isMember(node);
   const removedNodes = newestConfiguration(node).members.filter((m) => !entry.members.includes(m) && !node.retired.includes(m));
@@ -102,7 +113,7 @@ export function applyConfiguration(node: PaxosNode, slot: Slot, entry: Extract<E
 }
 
 // Rule M4: sends Prepare with the current ballot to the members of the newest configuration that have not promised it.
-function requestPromises(node: PaxosNode, l: LeaderState, out: Effect[]): void {
+function requestPromises(node: PaxosNode, l: LeaderState, out: PaxosNodeEffect[]): void {
   const c = newestConfiguration(node);
   if (isQuorum(node, c, l.promised, 'phase1')) {
     if (c.from === c.slot + 1) reportStage('resumed', c.members, out);
@@ -113,8 +124,8 @@ function requestPromises(node: PaxosNode, l: LeaderState, out: Effect[]): void {
 }
 
 /** Rule M4: merges a promise from a member of a new configuration. Its votes apply to slots that this leader has not proposed yet. */
-export function onLatePromise(node: PaxosNode, l: LeaderState, from: Address, m: PromiseMessage, out: Effect[]): void {
-  if ((l.promised & nodeBit(from)) !== 0) return reportIgnored('Promise', 'repeated', out);
+export function onLatePromise(node: PaxosNode, l: LeaderState, from: Address, m: PromiseMessage, out: PaxosNodeEffect[]): void {
+  if ((l.promised & nodeBit(from)) !== 0) return reportIgnoredMessage('Promise', 'repeated', out);
   const before = l.promised;
   const chosenBefore = l.chosenUpTo;
   mergePromise(node, l, from, m);
@@ -127,20 +138,20 @@ export function onLatePromise(node: PaxosNode, l: LeaderState, from: Address, m:
 }
 
 /** Rules L6, M4: resends Prepare until a quorum of the newest configuration has promised. */
-export function retryMissingPromises(node: PaxosNode, out: Effect[]): void {
+export function retryMissingPromises(node: PaxosNode, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
   if (l !== null && !isQuorum(node, newestConfiguration(node), l.promised, 'phase1')) requestPromises(node, l, out);
 }
 
 /** Rule M6: a removed leader steps down once the new configuration is in effect and a quorum of its members has applied it. */
-export function stepDownIfRemoved(node: PaxosNode, now: Micros, out: Effect[]): void {
+export function stepDownIfRemoved(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
   const c = configurationForSlot(node, node.commitIndex + 1);
   if (l === null || c.slot === 0 || isMember(node) || l.proposals.size > 0 || !isMembershipAcked(node, l, c)) return;
   sendHeartbeat(node, now, out);
   reportStage('handed-over', c.members, out);
   becomeFollower(node, out);
-  redirectQueue(node, out);
+  redirectQueuedRequests(node, out);
   resetElectionTimer(node, out);
 }
 
@@ -149,7 +160,7 @@ export function stepDownIfRemoved(node: PaxosNode, now: Micros, out: Effect[]): 
  * that it is a member would reject a candidate that needs its promise. A removed node stops announcing the change once a member confirms it
  * (rule M6).
  */
-export function onMembers(node: PaxosNode, from: Address, m: MembersMessage, out: Effect[]): void {
+export function onMembersMessage(node: PaxosNode, from: Address, m: MembersMessage, out: PaxosNodeEffect[]): void {
   const { slot, members } = newestConfiguration(node);
   const shouldConfirm = m.slot === slot && members.includes(node.id) && !members.includes(from);
   if (m.slot < slot || shouldConfirm) out.push({ kind: 'send', to: from, message: { type: 'Members', slot, members } });

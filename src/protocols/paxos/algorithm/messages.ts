@@ -20,7 +20,7 @@ export interface Prepare {
   readonly resigned?: Ballot;
 }
 /** Rule H2: tells the successor that the leader of `ballot` has stepped down and that it should start an election immediately. */
-export interface TakeOver {
+export interface TakeOverMessage {
   readonly type: 'TakeOver';
   readonly ballot: Ballot;
   readonly commitIndex: Slot;
@@ -120,7 +120,7 @@ interface InstalledMessage {
   readonly index: Slot;
 }
 /** Rule C4: tells every node to take a checkpoint once it has applied `index`. */
-export interface CheckpointAt {
+export interface CheckpointAtMessage {
   readonly type: 'CheckpointAt';
   readonly ballot: Ballot;
   readonly index: Slot;
@@ -130,7 +130,7 @@ interface CheckpointDone {
   readonly index: Slot;
 }
 /** Rule C4: allows the recipient to truncate its log through `index`. */
-export interface Truncate {
+export interface TruncateLogMessage {
   readonly type: 'Truncate';
   readonly ballot: Ballot;
   readonly index: Slot;
@@ -168,7 +168,7 @@ export type Message =
   | PreVoteReply
   | Probe
   | ProbeReply
-  | TakeOver
+  | TakeOverMessage
   | Prepare
   | PromiseMessage
   | Accept
@@ -180,9 +180,9 @@ export type Message =
   | CatchUpReply
   | InstallCheckpoint
   | InstalledMessage
-  | CheckpointAt
+  | CheckpointAtMessage
   | CheckpointDone
-  | Truncate
+  | TruncateLogMessage
   | CheckpointSaved
   | MembersMessage
   | LeaseRequest

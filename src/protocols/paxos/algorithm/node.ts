@@ -10,10 +10,10 @@ import type { SlotLog } from './log.ts';
 import type { ReadMode } from '../../common/client-messages.ts';
 import type { ProbeReply, PromiseMessage } from './messages.ts';
 import type { PaxosSettings } from './settings.ts';
-import type { PendingRequest, ReplyingNode } from '../../common/replies.ts';
+import type { PendingRequest, NodeWithWaitingClients } from '../../common/replies.ts';
 
 /** Mutable; do not share. Copy with `cloneNode`. */
-export interface PaxosNode extends ReplyingNode {
+export interface PaxosNode extends NodeWithWaitingClients {
   settings: PaxosSettings;
   /** Number of disk records read during crash recovery, reported in the `recover` trace event. */
   readonly replayed: number;

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { Effect } from './effects.ts';
+import type { PaxosNodeEffect } from './effects.ts';
 import type { ReadMode } from '../../common/client-messages.ts';
 import type { Message } from './messages.ts';
 import type { PaxosNode } from './node.ts';
-import { step } from './step.ts';
+import { stepPaxosNode } from './step.ts';
 import {
   makeBallot,
   withDisabledRules,
   makeTestLeader,
-  notesOfKind,
+  decisionsOfKind,
   makePutEntry,
   makePutRequest,
   deliverMessage,
@@ -23,11 +23,11 @@ const read = (mode: ReadMode, session = 105_000): Message => ({
   operation: { op: 'get', key: 'x' },
   mode,
 });
-const deliverAt = (node: PaxosNode, now: number, from: number, message: Message): Effect[] =>
-  step(node, { kind: 'message', from, message }, now);
-const ack = (node: PaxosNode, now: number, from: number, round: number, sentAt: number): Effect[] =>
+const deliverAt = (node: PaxosNode, now: number, from: number, message: Message): PaxosNodeEffect[] =>
+  stepPaxosNode(node, { kind: 'message', from, message }, now);
+const ack = (node: PaxosNode, now: number, from: number, round: number, sentAt: number): PaxosNodeEffect[] =>
   deliverAt(node, now, from, { type: 'HeartbeatAck', ballot: node.ballot, sentAt, round, appliedIndex: 0, checkpointIndex: 0 });
-const vote = (node: PaxosNode, from: number, slot: number, now = 0): Effect[] =>
+const vote = (node: PaxosNode, from: number, slot: number, now = 0): PaxosNodeEffect[] =>
   deliverAt(node, now, from, { type: 'Accepted', ballot: node.ballot, slot });
 
 /** Returns a leader that has applied x = a. */
@@ -41,7 +41,7 @@ function leaderWithX(change: Parameters<typeof makeTestLeader>[0] = {}): PaxosNo
 
 describe('a read', () => {
   it('[Q1] in log mode is proposed like any other command', () => {
-    expect(notesOfKind(deliverMessage(leaderWithX(), 105, read('log')), 'propose')).toHaveLength(1);
+    expect(decisionsOfKind(deliverMessage(leaderWithX(), 105, read('log')), 'propose')).toHaveLength(1);
   });
 
   it('[Q2] waits for acknowledgments of a heartbeat sent after it arrived', () => {
@@ -104,17 +104,17 @@ describe('a leader’s lease', () => {
     const n2 = startTestNode(2, leased);
     deliverAt(n2, 1_000, 1, { type: 'Heartbeat', ballot: makeBallot(1, 1), commitIndex: 0, sentAt: 0, round: 1, checkpointAt: 0 });
     const prepare = { type: 'Prepare', ballot: makeBallot(2, 3), firstSlot: 1 } as const;
-    expect(notesOfKind(deliverAt(n2, 110_999, 3, prepare), 'promise')).toEqual([]); // The granted lease expires at 1,000 + 1.1 × 100,000 µs, allowing for clock drift.
-    expect(notesOfKind(step(n2, { kind: 'timer', timer: 'election' }, 110_999), 'candidate')).toEqual([]);
-    expect(notesOfKind(deliverAt(n2, 111_000, 3, prepare), 'promise')).toHaveLength(1);
+    expect(decisionsOfKind(deliverAt(n2, 110_999, 3, prepare), 'promise')).toEqual([]); // The granted lease expires at 1,000 + 1.1 × 100,000 µs, allowing for clock drift.
+    expect(decisionsOfKind(stepPaxosNode(n2, { kind: 'timer', timer: 'election' }, 110_999), 'candidate')).toEqual([]);
+    expect(decisionsOfKind(deliverAt(n2, 111_000, 3, prepare), 'promise')).toHaveLength(1);
   });
 
   it('[Q3] blocks promises for a full period after a restart, even with no promise on disk', () => {
     const n2 = startTestNode(2, leased);
-    step(n2, { kind: 'start', isNew: false }, 0);
+    stepPaxosNode(n2, { kind: 'start', isNew: false }, 0);
     const prepare = { type: 'Prepare', ballot: makeBallot(2, 3), firstSlot: 1 } as const;
-    expect(notesOfKind(deliverAt(n2, 109_999, 3, prepare), 'promise')).toEqual([]);
-    expect(notesOfKind(deliverAt(n2, 110_000, 3, prepare), 'promise')).toHaveLength(1);
+    expect(decisionsOfKind(deliverAt(n2, 109_999, 3, prepare), 'promise')).toEqual([]);
+    expect(decisionsOfKind(deliverAt(n2, 110_000, 3, prepare), 'promise')).toHaveLength(1);
   });
 });
 
@@ -133,8 +133,8 @@ describe('a follower’s lease', () => {
     });
     deliverAt(n1, 10_000, 101, { ...makePutRequest('b', 101_000, 2) });
     vote(n1, 1, 2, 11_000);
-    expect(notesOfKind(vote(n1, 2, 2, 11_000), 'chosen')).toEqual([]); // A quorum has voted, but the follower that holds the lease has not.
-    expect(notesOfKind(vote(n1, 3, 2, 12_000), 'chosen')).toHaveLength(1);
+    expect(decisionsOfKind(vote(n1, 2, 2, 11_000), 'chosen')).toEqual([]); // A quorum has voted, but the follower that holds the lease has not.
+    expect(decisionsOfKind(vote(n1, 3, 2, 12_000), 'chosen')).toHaveLength(1);
   });
 
   it('[Q4] stops blocking the leader when it expires', () => {
@@ -144,7 +144,7 @@ describe('a follower’s lease', () => {
     deliverAt(n1, 10_000, 101, { ...makePutRequest('b', 101_000, 2) });
     vote(n1, 1, 2, 11_000);
     vote(n1, 2, 2, 11_000);
-    expect(notesOfKind(step(n1, { kind: 'timer', timer: 'lease' }, 30_000), 'chosen')).toHaveLength(1);
+    expect(decisionsOfKind(stepPaxosNode(n1, { kind: 'timer', timer: 'lease' }, 30_000), 'chosen')).toHaveLength(1);
   });
 
   it('[Q4] lets the follower serve a read once it has applied the slots that it voted for', () => {

@@ -3,7 +3,7 @@ import { assertNever } from '../../../base/assert.ts';
 import type { Address, Micros, Slot } from '../../../base/units.ts';
 import { NO_BALLOT, sameBallot, type Ballot } from '../../common/ballot.ts';
 import { nodeBit } from '../../common/members.ts';
-import { type Effect, reportIgnored } from './effects.ts';
+import { type PaxosNodeEffect, reportIgnoredMessage } from './effects.ts';
 import { isPhase1Complete, sendHeartbeat } from './leader.ts';
 import { highestChosenSlot } from './learner.ts';
 import { leaderLeaseExpiry, followerLeaseExpiry, subtractClockDrift } from './leases.ts';
@@ -17,7 +17,7 @@ import { isQuorumOfAllConfigs } from './configuration.ts';
 const MAX_PENDING_READS = 1000;
 
 /** Handles a read that bypasses the log. */
-export function onRead(node: PaxosNode, client: Address, m: ClientRequest, now: Micros, out: Effect[]): void {
+export function onRead(node: PaxosNode, client: Address, m: ClientRequest, now: Micros, out: PaxosNodeEffect[]): void {
   const { session, sequence, operation, mode } = m;
   switch (mode) {
     case 'log':
@@ -36,7 +36,7 @@ export function onRead(node: PaxosNode, client: Address, m: ClientRequest, now: 
 }
 
 // Rule Q2: records the current commit index, to be confirmed by a later heartbeat round. Rule Q3: a lease confirms it immediately.
-function onLeaderRead(node: PaxosNode, client: Address, m: ClientRequest, now: Micros, out: Effect[]): void {
+function onLeaderRead(node: PaxosNode, client: Address, m: ClientRequest, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
   if (l === null || l.reads.length >= MAX_PENDING_READS) return sendRedirect(node, client, m, out);
   const { session, sequence, operation, mode } = m;
@@ -51,7 +51,7 @@ function onLeaderRead(node: PaxosNode, client: Address, m: ClientRequest, now: M
 
 // Rule Q2: a read is confirmed when a quorum of every active configuration, counting the leader, acknowledges a heartbeat sent after the read
 // arrived.
-function confirmReads(node: PaxosNode, l: LeaderState, out: Effect[]): void {
+function confirmReads(node: PaxosNode, l: LeaderState, out: PaxosNodeEffect[]): void {
   for (const read of l.reads) {
     if (read.confirmed) continue;
     let bits = nodeBit(node.id);
@@ -64,13 +64,13 @@ function confirmReads(node: PaxosNode, l: LeaderState, out: Effect[]): void {
 }
 
 // Rule Q2: all pending reads share one heartbeat round. Reads that arrive during a round wait for the next.
-function startReadRound(node: PaxosNode, l: LeaderState, now: Micros, out: Effect[]): void {
+function startReadRound(node: PaxosNode, l: LeaderState, now: Micros, out: PaxosNodeEffect[]): void {
   const waiting = l.reads.filter((r) => !r.confirmed);
   if (waiting.length > 0 && waiting.every((r) => r.round > l.round)) sendHeartbeat(node, now, out);
 }
 
 /** Serves confirmed reads whose index has been applied. On a follower, that index covers every slot that it had voted for. */
-export function serveReadyReads(node: PaxosNode, now: Micros, out: Effect[]): void {
+export function serveReadyReads(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
   if (l !== null && l.reads.length > 0) {
     confirmReads(node, l, out);
@@ -88,7 +88,7 @@ export function serveReadyReads(node: PaxosNode, now: Micros, out: Effect[]): vo
 }
 
 // Rule Q4: a follower requests a lease if it has none, then waits until it has applied the slots that it voted for.
-function onFollowerRead(node: PaxosNode, read: FollowerRead, now: Micros, out: Effect[]): void {
+function onFollowerRead(node: PaxosNode, read: FollowerRead, now: Micros, out: PaxosNodeEffect[]): void {
   if (node.leader === 0 || node.settings.followerLeaseMicros === 0 || node.reads.length >= MAX_PENDING_READS)
     return sendRedirect(node, read.client, read, out);
   const { session, sequence } = read;
@@ -107,7 +107,7 @@ const holdsLease = (node: PaxosNode, now: Micros): boolean =>
   sameBallot(node.promised, node.leaderBallot);
 
 // Rule Q4: assigns a read index to the reads that were waiting for a lease.
-function admitFollowerReads(node: PaxosNode, now: Micros, out: Effect[]): void {
+function admitFollowerReads(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   if (!holdsLease(node, now)) return;
   const index = Math.max(lastVoteIn(node, node.followerLease.ballot), node.followerLease.upTo);
   for (const r of node.reads) {
@@ -127,7 +127,7 @@ function lastVoteIn(node: PaxosNode, ballot: Ballot): Slot {
 }
 
 // Replies to a read, including how far this node's applied index lags behind the latest slot that it knows of (rule Q5).
-function serveRead(node: PaxosNode, r: PendingRequest, mode: ReadMode, out: Effect[]): void {
+function serveRead(node: PaxosNode, r: PendingRequest, mode: ReadMode, out: PaxosNodeEffect[]): void {
   const { client, session, sequence, operation } = r;
   const behind = Math.max(0, (node.behind?.upTo ?? 0) - node.appliedIndex, node.log.last() - node.appliedIndex);
   const result = node.machine.peek(operation);
@@ -136,9 +136,9 @@ function serveRead(node: PaxosNode, r: PendingRequest, mode: ReadMode, out: Effe
 }
 
 /** Rule Q4: the leader grants or denies a follower's lease request. */
-export function onLeaseRequest(node: PaxosNode, from: Address, m: LeaseRequest, now: Micros, out: Effect[]): void {
+export function onLeaseRequest(node: PaxosNode, from: Address, m: LeaseRequest, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
-  if (l === null || !sameBallot(l.ballot, m.ballot)) return reportIgnored('LeaseRequest', 'not-leading', out);
+  if (l === null || !sameBallot(l.ballot, m.ballot)) return reportIgnoredMessage('LeaseRequest', 'not-leading', out);
   const until = isPhase1Complete(node, l) ? followerLeaseExpiry(node, l, from, now) : 0;
   if (until > 0) node.holders.set(from, until);
   out.push({ kind: 'lease', what: until > 0 ? 'granted' : 'refused', whose: 'follower', node: from, until });
@@ -148,17 +148,17 @@ export function onLeaseRequest(node: PaxosNode, from: Address, m: LeaseRequest, 
 }
 
 /** Rule Q4: measures the lease from the request's send time. If the lease is denied, waiting reads are redirected to the leader. */
-export function onLeaseGrant(node: PaxosNode, from: Address, m: LeaseGrant, now: Micros, out: Effect[]): void {
+export function onLeaseGrant(node: PaxosNode, from: Address, m: LeaseGrant, now: Micros, out: PaxosNodeEffect[]): void {
   const current = node.leader === from && sameBallot(node.leaderBallot, m.ballot);
   if (current && m.lastsMicros === 0) return redirectReads(node, out);
   const until = m.sentAt + subtractClockDrift(node, m.lastsMicros);
-  if (!current || until <= Math.max(now, node.followerLease.until)) return reportIgnored('LeaseGrant', 'stale', out);
+  if (!current || until <= Math.max(now, node.followerLease.until)) return reportIgnoredMessage('LeaseGrant', 'stale', out);
   node.followerLease = { until, upTo: m.upTo, ballot: m.ballot };
   out.push({ kind: 'lease', what: 'held', whose: 'follower', node: node.id, until });
   admitFollowerReads(node, now, out);
 }
 
-function redirectReads(node: PaxosNode, out: Effect[]): void {
+function redirectReads(node: PaxosNode, out: PaxosNodeEffect[]): void {
   for (const r of node.reads) if (r.index < 0) sendRedirect(node, r.client, r, out);
   node.reads = node.reads.filter((r) => r.index >= 0);
 }

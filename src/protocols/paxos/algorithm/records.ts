@@ -4,10 +4,10 @@ import type { Slot } from '../../../base/units.ts';
 import type { Ballot } from '../../common/ballot.ts';
 import type { Checkpoint } from './checkpoint.ts';
 import type { Entry } from '../../common/entry.ts';
-import type { IdentityRecord } from '../../common/node.ts';
+import type { DiskIdentityRecord } from '../../common/node.ts';
 
 export type DiskRecord =
-  | IdentityRecord
+  | DiskIdentityRecord
   /** The acceptor has promised `ballot`. */
   | { readonly type: 'promise'; readonly ballot: Ballot; readonly commitIndex: Slot }
   /** The acceptor has voted; this raises the promise to `ballot` as well. */

@@ -1,6 +1,6 @@
 // Replies and redirects for client requests that go through the log (rules R4, S2, L7).
-import type { AppliedResult } from '../../common/effects.ts';
-import type { Effect } from './effects.ts';
+import type { AppliedCommandOutcome } from '../../common/effects.ts';
+import type { PaxosNodeEffect } from './effects.ts';
 import type { PaxosNode } from './node.ts';
 import { sendReply, sendRedirect } from '../../common/replies.ts';
 
@@ -8,7 +8,7 @@ import { sendReply, sendRedirect } from '../../common/replies.ts';
  * Rule L7: redirects requests that were not proposed. Proposed requests have an unknown outcome, so they get a reply only if they are applied
  * here.
  */
-export function redirectQueue(node: PaxosNode, out: Effect[]): void {
+export function redirectQueuedRequests(node: PaxosNode, out: PaxosNodeEffect[]): void {
   if (node.settings.election === 'basic') return; // Rule E4: requests stay queued for the next ballot.
   for (const q of node.queue) {
     node.waiting.delete(q.session);
@@ -18,7 +18,7 @@ export function redirectQueue(node: PaxosNode, out: Effect[]): void {
 }
 
 /** Rule R4: the node that received a request replies after applying it. */
-export function replyAfterApply(node: PaxosNode, r: AppliedResult, out: Effect[]): void {
+export function replyAfterApply(node: PaxosNode, r: AppliedCommandOutcome, out: PaxosNodeEffect[]): void {
   node.leadership?.inFlight.delete(r.session);
   const w = node.waiting.get(r.session);
   if (w === undefined || w.sequence !== r.sequence) return;

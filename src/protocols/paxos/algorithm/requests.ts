@@ -2,7 +2,7 @@
 import type { Address, Micros } from '../../../base/units.ts';
 import { startElection } from './election.ts';
 import { isMember } from './configuration.ts';
-import type { Effect, NoteOfKind } from './effects.ts';
+import type { PaxosNodeEffect, PaxosDecisionOfKind } from './effects.ts';
 import type { Command } from '../../common/entry.ts';
 import { mayPropose, propose } from './leader.ts';
 import type { ClientRequest } from '../../common/client-messages.ts';
@@ -15,7 +15,7 @@ import { fixedTimerEffect } from '../../common/effects.ts';
 /** Maximum queued requests per node. Further requests are redirected. */
 const MAX_QUEUED_REQUESTS = 1000;
 
-export function onRequest(node: PaxosNode, client: Address, m: ClientRequest, now: Micros, out: Effect[]): void {
+export function onRequest(node: PaxosNode, client: Address, m: ClientRequest, now: Micros, out: PaxosNodeEffect[]): void {
   if (isWitness(node.settings, node.id)) return sendRedirect(node, client, m, out); // Rule W1: a witness serves no requests.
   if (m.operation.op === 'get' && bypassesLog(node, m)) return onRead(node, client, m, now, out);
   if (!node.settings.broken.has('no-dedup') && replyIfDuplicate(node, client, m, out)) return;
@@ -32,7 +32,7 @@ export function onRequest(node: PaxosNode, client: Address, m: ClientRequest, no
 }
 
 /** Reports why a new request is still queued, unless it started an election, which already explains the wait. */
-export function reportIfQueued(node: PaxosNode, { session, sequence }: ClientRequest, out: Effect[]): void {
+export function reportQueuedRequest(node: PaxosNode, { session, sequence }: ClientRequest, out: PaxosNodeEffect[]): void {
   if (out.some((e) => e.kind === 'candidate' || e.kind === 'pre-vote')) return;
   if (node.queue.some((q) => q.session === session && q.sequence === sequence))
     out.push({ kind: 'queue', session, sequence, why: queueReason(node), length: node.queue.length });
@@ -42,7 +42,7 @@ export function reportIfQueued(node: PaxosNode, { session, sequence }: ClientReq
 const bypassesLog = (node: PaxosNode, m: ClientRequest): boolean =>
   m.mode === 'stale' || (m.mode !== 'log' && node.settings.election !== 'basic' && !(node.role === 'follower' && startsPhase1(node)));
 
-function queueReason(node: PaxosNode): NoteOfKind<'queue'>['why'] {
+function queueReason(node: PaxosNode): PaxosDecisionOfKind<'queue'>['why'] {
   const l = node.leadership;
   if (l === null) return 'no-leader';
   if (l.nextSlot <= l.recoverTo || node.commitIndex < l.chosenUpTo) return 'learning';
@@ -76,7 +76,7 @@ const hasRoom = (node: PaxosNode, l: LeaderState): boolean =>
  * Rule L4: proposes queued requests in the next free slots within the window. Requests are batched (rule B1), except that Basic mode proposes only
  * one (rule E4).
  */
-export function proposeQueued(node: PaxosNode, l: LeaderState, out: Effect[]): void {
+export function proposeQueuedRequests(node: PaxosNode, l: LeaderState, out: PaxosNodeEffect[]): void {
   while (node.queue.length > 0 && hasRoom(node, l)) {
     if (node.settings.election === 'basic' && l.served) return;
     if (waitsForBatch(node, l, out)) return;
@@ -90,7 +90,7 @@ export function proposeQueued(node: PaxosNode, l: LeaderState, out: Effect[]): v
 }
 
 // Rule B1: a batch is proposed when it is full or its timer expires.
-function waitsForBatch(node: PaxosNode, l: LeaderState, out: Effect[]): boolean {
+function waitsForBatch(node: PaxosNode, l: LeaderState, out: PaxosNodeEffect[]): boolean {
   const { batchSize, batchMicros } = node.settings;
   if (node.queue.length >= batchSize || batchMicros === 0 || l.batchDue) {
     if (l.batchWaits) out.push({ kind: 'cancel', timer: 'batch' });
@@ -110,6 +110,6 @@ export function onBatchTimer(node: PaxosNode): void {
 }
 
 // Implements the `reply-early` rule switch, which violates D5: the client gets a reply before any other node has voted.
-function replyEarly(node: PaxosNode, q: PendingRequest, out: Effect[]): void {
+function replyEarly(node: PaxosNode, q: PendingRequest, out: PaxosNodeEffect[]): void {
   sendReply(node, q.client, { ...q, result: node.machine.peek(q.operation) }, out);
 }

@@ -1,22 +1,22 @@
 // Role transitions, leader tracking and election timers (rules E1, E2, L7).
 import type { Micros, NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots, NO_BALLOT, sameBallot, type Ballot } from '../../common/ballot.ts';
-import type { Effect, NoteOfKind } from './effects.ts';
+import type { PaxosNodeEffect, PaxosDecisionOfKind } from './effects.ts';
 import { sameEntry, type Entry } from '../../common/entry.ts';
 import type { PaxosNode } from './node.ts';
-import { redirectQueue } from './replies.ts';
+import { redirectQueuedRequests } from './replies.ts';
 
 /** Rule E2: maximum number of times that the backoff doubles. */
 const MAX_DOUBLINGS = 6;
 
 /** Rules E1, E3: restarts the timeout after which a follower suspects its leader. Basic Paxos mode has no failure detector. */
-export function resetElectionTimer(node: PaxosNode, out: Effect[]): void {
+export function resetElectionTimer(node: PaxosNode, out: PaxosNodeEffect[]): void {
   if (node.role !== 'follower' || node.settings.election === 'basic') return;
   setElectionTimer(node, 1, out);
 }
 
 /** Rule E1: the delay is drawn from [T, 2T), where T is the election timeout. Rule E2: `factor` widens the range. */
-export function setElectionTimer(node: PaxosNode, factor: number, out: Effect[]): void {
+export function setElectionTimer(node: PaxosNode, factor: number, out: PaxosNodeEffect[]): void {
   const T = node.settings.electionTimeoutMicros;
   out.push({ kind: 'timer', timer: 'election', min: T, max: T + T * factor - 1 });
 }
@@ -25,14 +25,14 @@ export function setElectionTimer(node: PaxosNode, factor: number, out: Effect[])
 export const backoffFactor = (node: PaxosNode): number => 1 << Math.min(node.attempts, MAX_DOUBLINGS);
 
 /** Rule E2: waits a random, increasing time before the next election. */
-export function backOff(node: PaxosNode, out: Effect[]): void {
+export function backOff(node: PaxosNode, out: PaxosNodeEffect[]): void {
   node.attempts++;
   out.push({ kind: 'back-off', attempts: node.attempts });
   setElectionTimer(node, backoffFactor(node), out);
 }
 
 /** Records contact from the leader of `ballot`. */
-export function onLeaderContact(node: PaxosNode, from: NodeId, ballot: Ballot, now: Micros, out: Effect[]): void {
+export function onLeaderContact(node: PaxosNode, from: NodeId, ballot: Ballot, now: Micros, out: PaxosNodeEffect[]): void {
   const late = compareBallots(ballot, node.leaderBallot) < 0;
   if (node.id === from || late) return; // Ignore a leader that a higher ballot has replaced.
   node.attempts = 0;
@@ -44,11 +44,11 @@ export function onLeaderContact(node: PaxosNode, from: NodeId, ballot: Ballot, n
     node.leaderBallot = ballot;
     out.push({ kind: 'follow', leader: from, ballot });
   }
-  if (node.queue.length > 0 && node.role === 'follower') redirectQueue(node, out);
+  if (node.queue.length > 0 && node.role === 'follower') redirectQueuedRequests(node, out);
   resetElectionTimer(node, out);
 }
 
-export function becomeFollower(node: PaxosNode, out: Effect[]): void {
+export function becomeFollower(node: PaxosNode, out: PaxosNodeEffect[]): void {
   node.role = 'follower';
   node.candidacy = null;
   node.leadership = null;
@@ -60,12 +60,12 @@ export function becomeFollower(node: PaxosNode, out: Effect[]): void {
  * Rules L7, E6: ends a leadership or candidacy. A candidate backs off (rule E2). A leader redirects queued requests and leaves proposed requests
  * unanswered.
  */
-export function stepDown(node: PaxosNode, seen: Ballot, why: NoteOfKind<'step-down'>['why'], out: Effect[]): void {
+export function stepDown(node: PaxosNode, seen: Ballot, why: PaxosDecisionOfKind<'step-down'>['why'], out: PaxosNodeEffect[]): void {
   const was = node.role === 'leader' ? 'leader' : 'candidate';
   out.push({ kind: 'step-down', ballot: node.ballot, seen, was, why });
   becomeFollower(node, out);
   if (was === 'candidate' || node.settings.election === 'basic') return backOff(node, out);
-  redirectQueue(node, out);
+  redirectQueuedRequests(node, out);
   resetElectionTimer(node, out);
 }
 
@@ -73,7 +73,12 @@ export function stepDown(node: PaxosNode, seen: Ballot, why: NoteOfKind<'step-do
  * Rule L7: steps down if a slot up to `upTo` was chosen with an entry that this leader neither proposed nor could expect from Phase 1.
  * Announcing a commit index past that slot would make followers treat the leader's own entry as chosen (rule R2).
  */
-export function stepDownIfSuperseded(node: PaxosNode, upTo: Slot, entryAt: (slot: Slot) => Entry | undefined, out: Effect[]): void {
+export function stepDownIfSuperseded(
+  node: PaxosNode,
+  upTo: Slot,
+  entryAt: (slot: Slot) => Entry | undefined,
+  out: PaxosNodeEffect[],
+): void {
   const l = node.leadership;
   if (l === null) return;
   for (let slot = node.commitIndex + 1; slot <= upTo; slot++) {

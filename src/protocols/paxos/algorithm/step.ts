@@ -1,5 +1,5 @@
-// The protocol as one deterministic function (SPEC.md). `step` mutates only the node that it is given and uses no clock, network, disk or
-// randomness. The caller executes the returned effects (core/sim/node-host.ts). Each input goes to its handler, and then `advanceNode`
+// The protocol as one deterministic function (SPEC.md). `stepPaxosNode` mutates only the node that it is given and uses no clock, network, disk or
+// randomness. The caller executes the returned effects (core/sim/node-host.ts). Each input goes to its handler, and then `runEnabledNodeActions`
 // makes any progress that became possible.
 import { assertNever } from '../../../base/assert.ts';
 import type { Address, Micros } from '../../../base/units.ts';
@@ -8,7 +8,7 @@ import { onProbe, onProbeTimer, startBallotElection } from './ballot-election.ts
 import { sameBallot } from '../../common/ballot.ts';
 import { onCandidacyTimeout, onPromise, onReject, resendPrepare } from './candidate.ts';
 import {
-  onCheckpointAt,
+  onCheckpointAtMessage,
   onCheckpointDeadline,
   onCheckpointDone,
   onCheckpointDue,
@@ -16,38 +16,44 @@ import {
   onCheckpointTimer,
   onTruncate,
 } from './checkpoint.ts';
-import { type Effect, type NodeInput, type TimerName, reportIgnored } from './effects.ts';
+import { type PaxosNodeEffect, type NodeInput, type TimerName, reportIgnoredMessage } from './effects.ts';
 import { onCampaignRequest, onElectionTimeout, onPreVote, onPreVoteReply } from './election.ts';
 import { onAccepted, onHeartbeatAck, onHeartbeatTimer, onLearnTimeout, onLeaseTimer, resendAccepts } from './leader.ts';
 import { advanceCommitIndex, onCatchUpReply, onCatchUpRequest, onCatchUpTimer, onInstallCheckpoint } from './learner.ts';
 import { blockPromisesOnRestart } from './leases.ts';
-import { retryMissingPromises, onCancelReconfigure, onLatePromise, onMembers, onReconfigure } from './membership.ts';
+import { retryMissingPromises, onCancelReconfigure, onLatePromise, onMembersMessage, onReconfigure } from './membership.ts';
 import type { Message, PromiseMessage } from './messages.ts';
 import type { PaxosNode } from './node.ts';
-import { advanceNode } from './advance-node.ts';
+import { runEnabledNodeActions } from './advance-node.ts';
 import { onLeaseGrant, onLeaseRequest } from './reads.ts';
-import { reportIfQueued, onBatchTimer, onRequest } from './requests.ts';
+import { reportQueuedRequest, onBatchTimer, onRequest } from './requests.ts';
 import { resetElectionTimer } from './role.ts';
-import { recordProbeReply, onTakeOver, onTransfer, probeIfPreferredLeader, transferToPreferredLeader } from './transfer.ts';
+import {
+  recordProbeReply,
+  onTakeOverMessage,
+  onTransferLeadership,
+  probeIfPreferredLeader,
+  transferToPreferredLeader,
+} from './transfer.ts';
 import { fixedTimerEffect } from '../../common/effects.ts';
 
 /** Handles one input and returns the effects in execution order. `now` is the node's local time. */
-export function step(node: PaxosNode, input: NodeInput, now: Micros): Effect[] {
-  const out: Effect[] = [];
+export function stepPaxosNode(node: PaxosNode, input: NodeInput, now: Micros): PaxosNodeEffect[] {
+  const out: PaxosNodeEffect[] = [];
   if (node.damage !== null && input.kind !== 'start') {
-    if (input.kind === 'message') reportIgnored(input.message.type, 'damaged', out);
+    if (input.kind === 'message') reportIgnoredMessage(input.message.type, 'damaged', out);
     return out;
   }
   handle(node, input, now, out);
   if (node.damage !== null) return out;
-  advanceNode(node, now, out);
+  runEnabledNodeActions(node, now, out);
   if (input.kind === 'message' && input.message.type === 'Heartbeat')
     acknowledgeHeartbeat(node, input.from, input.message, probeIfPreferredLeader(node, now, out), out);
-  if (input.kind === 'message' && input.message.type === 'Request') reportIfQueued(node, input.message, out);
+  if (input.kind === 'message' && input.message.type === 'Request') reportQueuedRequest(node, input.message, out);
   return out;
 }
 
-function handle(node: PaxosNode, input: NodeInput, now: Micros, out: Effect[]): void {
+function handle(node: PaxosNode, input: NodeInput, now: Micros, out: PaxosNodeEffect[]): void {
   switch (input.kind) {
     case 'start':
       return start(node, input.isNew, now, out);
@@ -58,7 +64,7 @@ function handle(node: PaxosNode, input: NodeInput, now: Micros, out: Effect[]): 
     case 'campaign':
       return onCampaignRequest(node, input, now, out);
     case 'transfer':
-      return onTransfer(node, input.to, now, out);
+      return onTransferLeadership(node, input.to, now, out);
     case 'reconfigure':
       return onReconfigure(node, input.members, input.policy, now, out);
     case 'cancel-reconfigure':
@@ -69,7 +75,7 @@ function handle(node: PaxosNode, input: NodeInput, now: Micros, out: Effect[]): 
 }
 
 // Rule D7: reports the recovery result before the known chosen entries are replayed through the state machine.
-function start(node: PaxosNode, isNew: boolean, now: Micros, out: Effect[]): void {
+function start(node: PaxosNode, isNew: boolean, now: Micros, out: PaxosNodeEffect[]): void {
   const { replayed, promised, damage } = node;
   out.push({ kind: 'recover', replayed, promised, applied: node.commitIndex, damage });
   if (damage !== null) return;
@@ -79,7 +85,7 @@ function start(node: PaxosNode, isNew: boolean, now: Micros, out: Effect[]): voi
   if (node.settings.election === 'ble') startBallotElection(node, out);
 }
 
-function onMessage(node: PaxosNode, from: Address, m: Message, now: Micros, out: Effect[]): void {
+function onMessage(node: PaxosNode, from: Address, m: Message, now: Micros, out: PaxosNodeEffect[]): void {
   switch (m.type) {
     case 'PreVote':
       return onPreVote(node, from, m, now, out);
@@ -91,7 +97,7 @@ function onMessage(node: PaxosNode, from: Address, m: Message, now: Micros, out:
       node.ble?.replies.set(from, m);
       return recordProbeReply(node, from);
     case 'TakeOver':
-      return onTakeOver(node, from, m, now, out);
+      return onTakeOverMessage(node, from, m, now, out);
     case 'Prepare':
       return onPrepare(node, from, m, now, out);
     case 'Promise':
@@ -118,7 +124,7 @@ function onMessage(node: PaxosNode, from: Address, m: Message, now: Micros, out:
       node.offers.delete(from);
       return;
     case 'CheckpointAt':
-      return onCheckpointAt(node, m);
+      return onCheckpointAtMessage(node, m);
     case 'CheckpointDone':
       return onCheckpointDone(node, from, m.index, out);
     case 'Truncate':
@@ -126,7 +132,7 @@ function onMessage(node: PaxosNode, from: Address, m: Message, now: Micros, out:
     case 'CheckpointSaved':
       return onCheckpointSaved(node, m.checkpoint, out);
     case 'Members':
-      return onMembers(node, from, m, out);
+      return onMembersMessage(node, from, m, out);
     case 'LeaseRequest':
       return onLeaseRequest(node, from, m, now, out);
     case 'LeaseGrant':
@@ -142,13 +148,13 @@ function onMessage(node: PaxosNode, from: Address, m: Message, now: Micros, out:
 }
 
 // Routes a promise to the candidate (rule L1), or to a leader that needs promises from a new configuration (rule M4).
-function onAnyPromise(node: PaxosNode, from: Address, m: PromiseMessage, out: Effect[]): void {
+function onAnyPromise(node: PaxosNode, from: Address, m: PromiseMessage, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
   if (l !== null && sameBallot(l.ballot, m.ballot)) onLatePromise(node, l, from, m, out);
   else onPromise(node, from, m, out);
 }
 
-function onTimer(node: PaxosNode, timer: TimerName, now: Micros, out: Effect[]): void {
+function onTimer(node: PaxosNode, timer: TimerName, now: Micros, out: PaxosNodeEffect[]): void {
   switch (timer) {
     case 'election':
       return onElectionTimeout(node, now, out);
@@ -180,7 +186,7 @@ function onTimer(node: PaxosNode, timer: TimerName, now: Micros, out: Effect[]):
 }
 
 // Rule L6: resends unanswered messages.
-function onResendTimer(node: PaxosNode, now: Micros, out: Effect[]): void {
+function onResendTimer(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   if (node.role === 'follower') return;
   out.push(fixedTimerEffect('resend', node.settings.resendMicros));
   if (node.role === 'candidate') return resendPrepare(node, out);

@@ -1,13 +1,13 @@
 // Test helpers for driving a node one input at a time and inspecting its effects.
 import type { PaxosRuleSwitch } from './switches.ts';
-import type { Effect, NodeNote, NodeNoteKind, TimerName } from './effects.ts';
+import type { PaxosNodeEffect, PaxosDecision, PaxosDecisionKind, TimerName } from './effects.ts';
 import type { Entry } from '../../common/entry.ts';
 import type { Message, MessageType } from './messages.ts';
 import type { PaxosNode } from './node.ts';
 import type { DiskRecord } from './records.ts';
 import { recoverNode } from './recovery.ts';
 import type { PaxosSettings } from './settings.ts';
-import { step } from './step.ts';
+import { stepPaxosNode } from './step.ts';
 
 export const makeTestSettings = (overrides: Partial<PaxosSettings> = {}): PaxosSettings => ({
   members: [1, 2, 3],
@@ -45,13 +45,13 @@ export const withDisabledRules = (...names: PaxosRuleSwitch[]): Partial<PaxosSet
 /** Starts a node from these disk records, or as a new node if there are none. */
 export function startTestNode(id: number, overrides: Partial<PaxosSettings> = {}, records: readonly DiskRecord[] = []): PaxosNode {
   const node = recoverNode(id, makeTestSettings(overrides), [{ type: 'identity', node: id, incarnation: 1 }, ...records], null);
-  step(node, { kind: 'start', isNew: records.length === 0 }, 0);
+  stepPaxosNode(node, { kind: 'start', isNew: records.length === 0 }, 0);
   return node;
 }
 
-export const deliverMessage = (node: PaxosNode, from: number, message: Message): Effect[] =>
-  step(node, { kind: 'message', from, message }, 0);
-export const fireTimer = (node: PaxosNode, timer: TimerName): Effect[] => step(node, { kind: 'timer', timer }, 0);
+export const deliverMessage = (node: PaxosNode, from: number, message: Message): PaxosNodeEffect[] =>
+  stepPaxosNode(node, { kind: 'message', from, message }, 0);
+export const fireTimer = (node: PaxosNode, timer: TimerName): PaxosNodeEffect[] => stepPaxosNode(node, { kind: 'timer', timer }, 0);
 
 export const makeBallot = (round: number, node: number): { readonly round: number; readonly node: number } => ({ round, node });
 export const makePutEntry = (key: string, value: string, session = 101_000, sequence = 1): Entry => ({
@@ -68,7 +68,7 @@ export const makePutRequest = (value: string, session = 101_000, sequence = 1): 
 
 /** Returns the messages of this type that are sent immediately. */
 export const sentMessages = <T extends MessageType>(
-  effects: readonly Effect[],
+  effects: readonly PaxosNodeEffect[],
   type: T,
 ): { to: number; message: Extract<Message, { type: T }> }[] =>
   effects.flatMap((e) =>
@@ -76,8 +76,8 @@ export const sentMessages = <T extends MessageType>(
   );
 
 /** Returns the messages of this type that wait for a sync, each with its record. */
-export const heldMessages = <T extends MessageType>(
-  effects: readonly Effect[],
+export const messagesAwaitingSync = <T extends MessageType>(
+  effects: readonly PaxosNodeEffect[],
   type: T,
 ): { record: DiskRecord | null; to: number; message: Extract<Message, { type: T }> }[] =>
   effects.flatMap((e) =>
@@ -88,8 +88,10 @@ export const heldMessages = <T extends MessageType>(
       : [],
   );
 
-export const notesOfKind = <K extends NodeNoteKind>(effects: readonly Effect[], kind: K): Extract<NodeNote, { kind: K }>[] =>
-  effects.flatMap((e) => (e.kind === kind ? [e as Extract<NodeNote, { kind: K }>] : []));
+export const decisionsOfKind = <K extends PaxosDecisionKind>(
+  effects: readonly PaxosNodeEffect[],
+  kind: K,
+): Extract<PaxosDecision, { kind: K }>[] => effects.flatMap((e) => (e.kind === kind ? [e as Extract<PaxosDecision, { kind: K }>] : []));
 
 /** Returns n1 as the leader of three nodes in ballot 1.n1, with promises from itself and n2. */
 export function makeTestLeader(
@@ -98,7 +100,7 @@ export function makeTestLeader(
   chosenUpTo = 0,
 ): PaxosNode {
   const n1 = startTestNode(1, overrides);
-  const own = heldMessages(fireTimer(n1, 'election'), 'Promise')[0]!.message;
+  const own = messagesAwaitingSync(fireTimer(n1, 'election'), 'Promise')[0]!.message;
   deliverMessage(n1, 1, own);
   deliverMessage(n1, 2, { type: 'Promise', ballot: makeBallot(1, 1), firstSlot: 1, votes, chosenUpTo, checkpointIndex: 0 });
   return n1;

@@ -2,7 +2,7 @@
 import type { NodeId, Slot } from '../../../base/units.ts';
 import { nodeBit, configurationForSlot } from '../../common/members.ts';
 import { isQuorum } from './configuration.ts';
-import type { Effect } from './effects.ts';
+import type { PaxosNodeEffect } from './effects.ts';
 import type { LeaderState, PaxosNode } from './node.ts';
 
 /** Every nth slot goes to all members, in case other nodes have become faster. */
@@ -19,7 +19,7 @@ export function acceptRecipients(node: PaxosNode, l: LeaderState, slot: Slot): r
 }
 
 /** Records `votes`, the slot's first quorum, as the fastest quorum if the Accept went to all members. */
-export function recordFastestQuorum(node: PaxosNode, l: LeaderState, slot: Slot, votes: number, out: Effect[]): void {
+export function recordFastestQuorum(node: PaxosNode, l: LeaderState, slot: Slot, votes: number, out: PaxosNodeEffect[]): void {
   if (votes === l.fastest || !shouldBroadcast(node, l, slot) || node.settings.election === 'basic') return;
   l.fastest = votes;
   out.push({ kind: 'thrifty', quorum: configurationForSlot(node, slot).members.filter((m) => (votes & nodeBit(m)) !== 0) });

@@ -1,23 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import type { Effect } from './effects.ts';
+import type { PaxosNodeEffect } from './effects.ts';
 import type { Message } from './messages.ts';
 import type { PaxosNode } from './node.ts';
-import { step } from './step.ts';
+import { stepPaxosNode } from './step.ts';
 import {
   makeBallot,
   makeTestLeader,
-  notesOfKind,
+  decisionsOfKind,
   makePutRequest,
   deliverMessage,
   sentMessages,
   startTestNode,
-  heldMessages,
+  messagesAwaitingSync,
 } from './testing.ts';
 
 const B = makeBallot(1, 1);
 const LEASES = { leaseMicros: 300_000, followerLeaseMicros: 100_000 };
-const requestTransfer = (node: PaxosNode, to: number): Effect[] => step(node, { kind: 'transfer', to }, 0);
-const tick = (node: PaxosNode, now: number): Effect[] => step(node, { kind: 'timer', timer: 'heartbeat' }, now);
+const requestTransfer = (node: PaxosNode, to: number): PaxosNodeEffect[] => stepPaxosNode(node, { kind: 'transfer', to }, 0);
+const tick = (node: PaxosNode, now: number): PaxosNodeEffect[] => stepPaxosNode(node, { kind: 'timer', timer: 'heartbeat' }, now);
 const ack = (round: number) => ({ type: 'HeartbeatAck', ballot: B, sentAt: 0, round, appliedIndex: 0, checkpointIndex: 0 }) as const;
 const heartbeat = (b = B): Message => ({ type: 'Heartbeat', ballot: b, commitIndex: 0, sentAt: 0, round: 1, checkpointAt: 0 });
 
@@ -26,9 +26,9 @@ describe('the leader', () => {
     const n1 = makeTestLeader();
     requestTransfer(n1, 3);
     deliverMessage(n1, 3, ack(1)); // Acknowledges a heartbeat sent before the transfer request.
-    expect(notesOfKind(deliverMessage(n1, 101, makePutRequest('1')), 'propose')).toHaveLength(1);
+    expect(decisionsOfKind(deliverMessage(n1, 101, makePutRequest('1')), 'propose')).toHaveLength(1);
     deliverMessage(n1, 3, ack(2));
-    expect(notesOfKind(deliverMessage(n1, 102, makePutRequest('2', 102_000)), 'queue')).toMatchObject([{ why: 'transfer' }]);
+    expect(decisionsOfKind(deliverMessage(n1, 102, makePutRequest('2', 102_000)), 'queue')).toMatchObject([{ why: 'transfer' }]);
     deliverMessage(n1, 1, { type: 'Accepted', ballot: B, slot: 1 });
     const last = deliverMessage(n1, 2, { type: 'Accepted', ballot: B, slot: 1 });
     expect(sentMessages(last, 'TakeOver')).toMatchObject([{ to: 3, message: { commitIndex: 1 } }]);
@@ -38,9 +38,9 @@ describe('the leader', () => {
 
   it('[H1] rejects a transfer to itself or a non-member, and abandons a transfer to an unresponsive node', () => {
     const n1 = makeTestLeader();
-    expect([1, 4].map((to) => notesOfKind(requestTransfer(n1, to), 'transfer')[0]!.why)).toEqual(['leads', 'no-member']);
+    expect([1, 4].map((to) => decisionsOfKind(requestTransfer(n1, to), 'transfer')[0]!.why)).toEqual(['leads', 'no-member']);
     requestTransfer(n1, 3);
-    expect(notesOfKind(tick(n1, 400_001), 'transfer')).toMatchObject([{ stage: 'given-up' }]);
+    expect(decisionsOfKind(tick(n1, 400_001), 'transfer')).toMatchObject([{ stage: 'given-up' }]);
     expect(n1.role).toBe('leader');
   });
 
@@ -59,8 +59,10 @@ describe('the leader', () => {
 
   it('[H3] starts a transfer when the preferred leader is ready', () => {
     const n1 = makeTestLeader({ preferredLeader: 3 });
-    expect(notesOfKind(deliverMessage(n1, 3, ack(1)), 'transfer')).toEqual([]);
-    expect(notesOfKind(deliverMessage(n1, 3, { ...ack(1), readyToLead: true }), 'transfer')).toMatchObject([{ stage: 'preferred', to: 3 }]);
+    expect(decisionsOfKind(deliverMessage(n1, 3, ack(1)), 'transfer')).toEqual([]);
+    expect(decisionsOfKind(deliverMessage(n1, 3, { ...ack(1), readyToLead: true }), 'transfer')).toMatchObject([
+      { stage: 'preferred', to: 3 },
+    ]);
   });
 });
 
@@ -69,16 +71,21 @@ describe('the other nodes', () => {
     const n3 = startTestNode(3, { ...LEASES, preVote: true });
     deliverMessage(n3, 1, heartbeat());
     const takeOver: Message = { type: 'TakeOver', ballot: B, commitIndex: 0 };
-    expect(heldMessages(deliverMessage(n3, 1, takeOver), 'Prepare')[0]!.message).toMatchObject({ ballot: makeBallot(2, 3), resigned: B });
-    expect(notesOfKind(deliverMessage(n3, 1, takeOver), 'candidate')).toEqual([]);
+    expect(messagesAwaitingSync(deliverMessage(n3, 1, takeOver), 'Prepare')[0]!.message).toMatchObject({
+      ballot: makeBallot(2, 3),
+      resigned: B,
+    });
+    expect(decisionsOfKind(deliverMessage(n3, 1, takeOver), 'candidate')).toEqual([]);
   });
 
   it('[H2] an acceptor releases a lease from the resigned ballot, but not from a later ballot', () => {
     const promises = [B, makeBallot(2, 1)].map((followed) => {
       const n2 = startTestNode(2, LEASES);
       deliverMessage(n2, 1, heartbeat(followed));
-      return heldMessages(deliverMessage(n2, 3, { type: 'Prepare', ballot: makeBallot(2, 3), firstSlot: 1, resigned: B }), 'Promise')
-        .length;
+      return messagesAwaitingSync(
+        deliverMessage(n2, 3, { type: 'Prepare', ballot: makeBallot(2, 3), firstSlot: 1, resigned: B }),
+        'Promise',
+      ).length;
     });
     expect(promises).toEqual([1, 0]);
   });

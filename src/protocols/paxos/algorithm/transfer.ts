@@ -4,29 +4,29 @@ import type { Address, Micros, NodeId } from '../../../base/units.ts';
 import { trackHighestRound } from './acceptor.ts';
 import { sendProbes } from './ballot-election.ts';
 import { compareBallots, NO_BALLOT } from '../../common/ballot.ts';
-import { startCampaign } from './candidate.ts';
+import { startPhase1 } from './candidate.ts';
 import { nodeBit } from '../../common/members.ts';
 import { activeConfigurations, isQuorumOfAllConfigs, mayLead } from './configuration.ts';
-import { type Effect, type TransferRejectionReason, reportIgnored } from './effects.ts';
+import { type PaxosNodeEffect, type TransferRejectionReason, reportIgnoredMessage } from './effects.ts';
 import { isPhase1Complete, sendHeartbeat } from './leader.ts';
 import { learnCommitIndex } from './learner.ts';
 import { releaseLease } from './leases.ts';
-import type { TakeOver } from './messages.ts';
+import type { TakeOverMessage } from './messages.ts';
 import type { LeaderState, PaxosNode, LeadershipTransfer } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
 import { sendRedirect } from '../../common/replies.ts';
-import { redirectQueue } from './replies.ts';
+import { redirectQueuedRequests } from './replies.ts';
 import { becomeFollower, resetElectionTimer } from './role.ts';
 
 /** Rule H1: handles an operator's transfer request. */
-export function onTransfer(node: PaxosNode, to: NodeId, now: Micros, out: Effect[]): void {
+export function onTransferLeadership(node: PaxosNode, to: NodeId, now: Micros, out: PaxosNodeEffect[]): void {
   const why = findTransferBlocker(node, to);
   if (why === null) beginTransfer(node, to, 'asked', now, out);
   else out.push({ kind: 'transfer', stage: 'refused', to, why });
 }
 
 /** Rule H3: the preferred leader probes its peers on every heartbeat. Returns whether a quorum has replied since the previous heartbeat. */
-export function probeIfPreferredLeader(node: PaxosNode, now: Micros, out: Effect[]): boolean {
+export function probeIfPreferredLeader(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): boolean {
   if (node.settings.preferredLeader !== node.id || node.settings.election === 'basic' || !mayLead(node)) return false;
   const ready = isQuorumOfAllConfigs(node, node.reached, 'both') && now >= node.barredUntil;
   node.reached = nodeBit(node.id);
@@ -40,7 +40,7 @@ export function recordProbeReply(node: PaxosNode, from: Address): void {
 }
 
 /** Rule H3: starts a transfer after the preferred leader reports that it is ready. */
-export function transferToPreferredLeader(node: PaxosNode, now: Micros, out: Effect[]): void {
+export function transferToPreferredLeader(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   const to = node.settings.preferredLeader;
   if (node.leadership?.transfer === null && findTransferBlocker(node, to) === null) beginTransfer(node, to, 'preferred', now, out);
 }
@@ -53,7 +53,7 @@ function findTransferBlocker(node: PaxosNode, to: NodeId): TransferRejectionReas
   return node.leadership.change === null ? null : 'membership';
 }
 
-function beginTransfer(node: PaxosNode, to: NodeId, stage: 'asked' | 'preferred', now: Micros, out: Effect[]): void {
+function beginTransfer(node: PaxosNode, to: NodeId, stage: 'asked' | 'preferred', now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership!;
   out.push({ kind: 'transfer', stage, to });
   sendHeartbeat(node, now, out);
@@ -62,7 +62,7 @@ function beginTransfer(node: PaxosNode, to: NodeId, stage: 'asked' | 'preferred'
 }
 
 /** Rule H1: waits for the successor to catch up and for open slots to drain, then steps down. Aborts after two election timeouts. */
-export function advanceTransfer(node: PaxosNode, l: LeaderState, t: LeadershipTransfer, now: Micros, out: Effect[]): void {
+export function advanceTransfer(node: PaxosNode, l: LeaderState, t: LeadershipTransfer, now: Micros, out: PaxosNodeEffect[]): void {
   if (now > t.leasesEnd + 2 * node.settings.electionTimeoutMicros || findTransferBlocker(node, t.to) !== null) {
     l.transfer = null;
     out.push({ kind: 'transfer', stage: 'given-up', to: t.to, why: findTransferBlocker(node, t.to) ?? 'too-slow' });
@@ -77,23 +77,23 @@ export function advanceTransfer(node: PaxosNode, l: LeaderState, t: LeadershipTr
 }
 
 // Rule H2: the leader steps down in the same step that sends TakeOver, so its lease has ended whenever the message arrives.
-function resign(node: PaxosNode, l: LeaderState, to: NodeId, out: Effect[]): void {
+function resign(node: PaxosNode, l: LeaderState, to: NodeId, out: PaxosNodeEffect[]): void {
   out.push({ kind: 'step-down', ballot: l.ballot, seen: NO_BALLOT, was: 'leader', why: 'transfer' });
   out.push({ kind: 'transfer', stage: 'sent', to });
   out.push({ kind: 'send', to, message: { type: 'TakeOver', ballot: l.ballot, commitIndex: node.commitIndex } });
   becomeFollower(node, out);
   node.leader = to; // Redirect clients to the successor.
-  redirectQueue(node, out);
+  redirectQueuedRequests(node, out);
   for (const read of l.reads) sendRedirect(node, read.client, read, out);
   resetElectionTimer(node, out);
 }
 
 /** Rule H2: the successor starts an election without a pre-vote, unless it has seen a higher ballot. */
-export function onTakeOver(node: PaxosNode, from: Address, m: TakeOver, now: Micros, out: Effect[]): void {
+export function onTakeOverMessage(node: PaxosNode, from: Address, m: TakeOverMessage, now: Micros, out: PaxosNodeEffect[]): void {
   const late = compareBallots(m.ballot, node.promised) < 0 || compareBallots(m.ballot, node.leaderBallot) < 0;
-  if (late || node.role !== 'follower' || !mayLead(node)) return reportIgnored('TakeOver', 'stale', out);
+  if (late || node.role !== 'follower' || !mayLead(node)) return reportIgnoredMessage('TakeOver', 'stale', out);
   trackHighestRound(node, m.ballot);
   learnCommitIndex(node, m.commitIndex, m.ballot, from, out);
   releaseLease(node, m.ballot);
-  startCampaign(node, 'transfer', now, out, m.ballot);
+  startPhase1(node, 'transfer', now, out, m.ballot);
 }

@@ -3,7 +3,7 @@
 import { ChunkedArray } from '../../../base/chunked-array.ts';
 import { formatDigest } from '../../../base/digest.ts';
 import type { NodeId, SessionId, Slot } from '../../../base/units.ts';
-import type { AppliedResult } from '../../common/effects.ts';
+import type { AppliedCommandOutcome } from '../../common/effects.ts';
 import type { ChosenEntryTracker } from './choice-tracker.ts';
 import type { ReadChecker } from '../../../core/checks/read-checker.ts';
 import { formatCommandId, formatEntry, type OperationResult, sameEntry } from '../../common/entry.ts';
@@ -13,7 +13,7 @@ import {
   type InvariantFinding,
   type InvariantCheckCounts,
 } from '../../../core/checks/findings.ts';
-import type { NoteOfKind } from '../algorithm/effects.ts';
+import type { PaxosDecisionOfKind } from '../algorithm/effects.ts';
 
 /** The result reported by the first node to apply a slot. Immutable. */
 interface FirstApplyReport {
@@ -76,7 +76,7 @@ export class ApplyChecker {
   /** Invariants I6, I8, I7: checks a node's report that it applied a slot. */
   onApply(
     node: NodeId,
-    note: NoteOfKind<'apply'>,
+    note: PaxosDecisionOfKind<'apply'>,
     choices: ChosenEntryTracker,
     reads: ReadChecker,
     tried: InvariantCheckCounts,
@@ -92,7 +92,7 @@ export class ApplyChecker {
   }
 
   /** Seeds the result of a chosen slot, for a run that starts from existing disks. */
-  assume(slot: Slot, digest: number, results: readonly AppliedResult[]): void {
+  assume(slot: Slot, digest: number, results: readonly AppliedCommandOutcome[]): void {
     for (const r of results) if (!r.repeated) this.effects.set(r.session, { sequence: r.sequence, slot, result: r.result });
     this.announced.set(slot, { digest, effects: countEffects(results), by: 0 });
   }
@@ -107,7 +107,7 @@ export class ApplyChecker {
 
   private checkOrder(
     node: NodeId,
-    note: NoteOfKind<'apply'>,
+    note: PaxosDecisionOfKind<'apply'>,
     choices: ChosenEntryTracker,
     tried: InvariantCheckCounts,
   ): InvariantFinding | null {
@@ -138,7 +138,7 @@ export class ApplyChecker {
     );
   }
 
-  private checkSlotResult(node: NodeId, note: NoteOfKind<'apply'>, tried: InvariantCheckCounts): InvariantFinding | null {
+  private checkSlotResult(node: NodeId, note: PaxosDecisionOfKind<'apply'>, tried: InvariantCheckCounts): InvariantFinding | null {
     const { slot, digest, results } = note;
     const first = this.announced.get(slot);
     if (first === undefined) {
@@ -156,7 +156,7 @@ export class ApplyChecker {
   private checkFirstApply(
     node: NodeId,
     slot: Slot,
-    results: readonly AppliedResult[],
+    results: readonly AppliedCommandOutcome[],
     tried: InvariantCheckCounts,
   ): InvariantFinding | null {
     for (const r of results) {
@@ -169,7 +169,7 @@ export class ApplyChecker {
     return null;
   }
 
-  private effectsDiffer(node: NodeId, slot: Slot, results: readonly AppliedResult[], first: FirstApplyReport): InvariantFinding {
+  private effectsDiffer(node: NodeId, slot: Slot, results: readonly AppliedCommandOutcome[], first: FirstApplyReport): InvariantFinding {
     const r = results.find((x) => !x.repeated && (this.effects.get(x.session)?.slot ?? slot) !== slot) ?? results[0];
     const name = r === undefined ? 'A command' : formatCommandId(r.session, r.sequence);
     return makeInvariantFinding(
@@ -183,7 +183,7 @@ export class ApplyChecker {
   }
 }
 
-function countEffects(results: readonly AppliedResult[]): number {
+function countEffects(results: readonly AppliedCommandOutcome[]): number {
   let n = 0;
   for (const r of results) if (!r.repeated) n++;
   return n;
@@ -201,7 +201,7 @@ function outOfOrderFinding(node: NodeId, slot: Slot, before: Slot): InvariantFin
   );
 }
 
-function wrongEffectFinding(node: NodeId, slot: Slot, r: AppliedResult, last: LastAppliedCommand | undefined): InvariantFinding {
+function wrongEffectFinding(node: NodeId, slot: Slot, r: AppliedCommandOutcome, last: LastAppliedCommand | undefined): InvariantFinding {
   const name = formatCommandId(r.session, r.sequence);
   if (last === undefined || r.sequence > last.sequence)
     return makeInvariantFinding(

@@ -6,7 +6,7 @@ import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { ChosenEntryTracker } from './choice-tracker.ts';
 import { makeInvariantFinding, type InvariantFinding, type InvariantCheckCounts } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
-import type { NoteOfKind } from '../algorithm/effects.ts';
+import type { PaxosDecisionOfKind } from '../algorithm/effects.ts';
 
 /** Returns the index of the newest readable checkpoint in the first `rows` rows of the node's disk, or 0 if there is none. */
 export function checkpointIndexOnDisk(n: SimNode<MultiPaxos>, rows: number): Slot {
@@ -28,7 +28,7 @@ export class CheckpointChecker {
   /** Invariants I12, I7: checks a written or installed checkpoint. `expectedDigest` is undefined if unknown. */
   onCheckpoint(
     node: NodeId,
-    note: NoteOfKind<'checkpoint' | 'install'>,
+    note: PaxosDecisionOfKind<'checkpoint' | 'install'>,
     choices: ChosenEntryTracker,
     expectedDigest: number | undefined,
     tried: InvariantCheckCounts,

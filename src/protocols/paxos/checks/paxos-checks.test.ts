@@ -1,14 +1,14 @@
 // Tests each invariant with synthetic events that simulations rarely produce. Violations by real nodes are tested in switches.test.ts.
 import { describe, expect, it } from 'vitest';
-import type { NodeNote } from '../algorithm/effects.ts';
+import type { PaxosDecision } from '../algorithm/effects.ts';
 import { NOOP, type Entry } from '../../common/entry.ts';
 import type { Message } from '../algorithm/messages.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
 import { makeBallot, makePutEntry } from '../algorithm/testing.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { EventRecord, EventTrigger, Violation, SimulatorNote } from '../../../core/sim/events.ts';
-import type { WorldInput } from '../../../core/sim/inputs.ts';
-import { runSeed } from '../../../core/search/run-seed.ts';
+import type { SimulationInput } from '../../../core/sim/inputs.ts';
+import { runFuzzSeed } from '../../../core/search/run-seed.ts';
 import { makePaxosWorld } from '../simulation/paxos-world.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { PAXOS_CHECK_TITLES } from './titles.ts';
@@ -24,7 +24,13 @@ class CheckHarness {
   /** Feeds one event to the checks and returns the violation, if any. */
   feed(
     actor: number,
-    what: { sent?: Message[]; written?: DiskRecord[]; notes?: NodeNote[]; worldNotes?: SimulatorNote<MultiPaxos>[]; input?: WorldInput },
+    what: {
+      sent?: Message[];
+      written?: DiskRecord[];
+      notes?: PaxosDecision[];
+      worldNotes?: SimulatorNote<MultiPaxos>[];
+      input?: SimulationInput;
+    },
   ): Violation | null {
     const number = this.number++;
     const happening: EventTrigger<MultiPaxos> = what.input
@@ -375,7 +381,7 @@ describe('the combined checks', () => {
   });
 
   it('report the same violation when cloned during a run', () => {
-    const { header, journal, violation } = runSeed(1, { switches: ['own-value'], maxEvents: 1500 });
+    const { header, journal, violation } = runFuzzSeed(1, { switches: ['own-value'], maxEvents: 1500 });
     const world = makePaxosWorld(header);
     let checks = new PaxosChecks(world);
     let next = 0;

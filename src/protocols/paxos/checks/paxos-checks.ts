@@ -1,7 +1,7 @@
 // Invariants I1–I13, always enabled and independent of the protocol code. They observe sent messages, writes, crashes, applied entries,
 // replies and disks, but never a node's internal state. Each event costs amortized O(1). The checks are cloned at keyframes.
 import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
-import type { NodeNote, NoteOfKind } from '../algorithm/effects.ts';
+import type { PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import type { Message } from '../algorithm/messages.ts';
 import type { EventRecord, Flight, Violation } from '../../../core/sim/events.ts';
 import { isConfiguredWitness, quorumSettings } from '../../../core/sim/quorums.ts';
@@ -11,9 +11,9 @@ import { ReplyChecker } from './reply-checker.ts';
 import { ApplyChecker } from './apply-checker.ts';
 import { CheckpointChecker, checkpointIndexOnDisk } from './checkpoint-checker.ts';
 import { ChosenEntryTracker, type ChosenEntry } from './choice-tracker.ts';
-import { seedChecksFromDisks } from './seed-from-disks.ts';
+import { initCheckersFromDisks } from './seed-from-disks.ts';
 import { MembershipTracker } from './membership-tracker.ts';
-import { PromiseChecker } from './promise-checker.ts';
+import { AcceptorPromiseChecker } from './promise-checker.ts';
 import { ReadChecker } from '../../../core/checks/read-checker.ts';
 import { emptyInvariantCounts } from './titles.ts';
 import {
@@ -27,7 +27,7 @@ import type { Ballot } from '../../common/ballot.ts';
 import { nodeBitmask } from '../../common/members.ts';
 
 /** The kinds of node decisions that at least one invariant check uses. */
-const CHECKED_NOTE_KINDS: ReadonlySet<NodeNote['kind']> = new Set([
+const CHECKED_NOTE_KINDS: ReadonlySet<PaxosDecision['kind']> = new Set([
   'apply',
   'recover',
   'lead',
@@ -42,7 +42,7 @@ const CHECKED_NOTE_KINDS: ReadonlySet<NodeNote['kind']> = new Set([
 export class PaxosChecks {
   private counts: InvariantCheckCounts = emptyInvariantCounts();
   private choices: ChosenEntryTracker;
-  private promises: PromiseChecker;
+  private promises: AcceptorPromiseChecker;
   private applied: ApplyChecker;
   private answers = new ReplyChecker();
   private reads = new ReadChecker();
@@ -57,9 +57,11 @@ export class PaxosChecks {
     const fresh = world.header.disks === undefined && world.events === 0;
     this.choices = new ChosenEntryTracker(new MembershipTracker(initialMembers(world.header.config.nodes), quorumSettings(world.config)));
     this.checkpoints = new CheckpointChecker(nodes.length);
-    this.promises = new PromiseChecker(nodes.length);
+    this.promises = new AcceptorPromiseChecker(nodes.length);
     this.applied = new ApplyChecker(nodes.length, fresh);
-    const initialViolation = fresh ? null : seedChecksFromDisks(world, this.choices, this.promises, this.applied, this.answers, this.reads);
+    const initialViolation = fresh
+      ? null
+      : initCheckersFromDisks(world, this.choices, this.promises, this.applied, this.answers, this.reads);
     if (world.events === 0) this.before = initialViolation;
   }
 
@@ -159,7 +161,7 @@ export class PaxosChecks {
     this.report(this.answers.onCrash(crashed, world.nodes, harmed, this.choices, event, this.counts));
   }
 
-  private onNote(node: NodeId, note: NodeNote, event: EventNumber, world: World<MultiPaxos>): void {
+  private onNote(node: NodeId, note: PaxosDecision, event: EventNumber, world: World<MultiPaxos>): void {
     switch (note.kind) {
       case 'apply':
         return this.applied.onApply(node, note, this.choices, this.reads, this.counts, this.found);
@@ -184,7 +186,7 @@ export class PaxosChecks {
     }
   }
 
-  private onCheckpoint(node: NodeId, note: NoteOfKind<'checkpoint' | 'install'>, world: World<MultiPaxos>): void {
+  private onCheckpoint(node: NodeId, note: PaxosDecisionOfKind<'checkpoint' | 'install'>, world: World<MultiPaxos>): void {
     const digest = isConfiguredWitness(world.config, node) ? undefined : this.applied.digestAt(note.index); // Rule W2: a witness stores no state.
     this.report(this.checkpoints.onCheckpoint(node, note, this.choices, digest, this.counts));
   }

@@ -47,15 +47,15 @@ const emptyCommitments = (): NodeCommitments => ({
 });
 
 /** Mutable; copy with `clone()`. */
-export class PromiseChecker {
+export class AcceptorPromiseChecker {
   private words: NodeCommitments[];
 
   constructor(nodes: number) {
     this.words = Array.from({ length: nodes + 1 }, emptyCommitments);
   }
 
-  clone(): PromiseChecker {
-    const copy = new PromiseChecker(0);
+  clone(): AcceptorPromiseChecker {
+    const copy = new AcceptorPromiseChecker(0);
     copy.words = this.words.map((w) => ({ ...w, votes: w.votes.clone() }));
     return copy;
   }

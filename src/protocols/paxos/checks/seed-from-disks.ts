@@ -1,7 +1,7 @@
 // Initializes the invariant checks for a run that starts from the disks of an earlier run. The disk records determine the votes, the chosen
 // entries and the resulting state. Node memory is never read.
 import type { Slot } from '../../../base/units.ts';
-import type { AppliedResult } from '../../common/effects.ts';
+import type { AppliedCommandOutcome } from '../../common/effects.ts';
 import type { Entry } from '../../common/entry.ts';
 import { compareBallots } from '../../common/ballot.ts';
 import type { Checkpoint } from '../algorithm/checkpoint.ts';
@@ -12,7 +12,7 @@ import type { World } from '../../../core/sim/world.ts';
 import type { ReplyChecker } from './reply-checker.ts';
 import type { ApplyChecker } from './apply-checker.ts';
 import type { ChosenEntry, ChosenEntryTracker } from './choice-tracker.ts';
-import type { PromiseChecker } from './promise-checker.ts';
+import type { AcceptorPromiseChecker } from './promise-checker.ts';
 import type { ReadChecker } from '../../../core/checks/read-checker.ts';
 import { emptyInvariantCounts } from './titles.ts';
 import type { InvariantFinding } from '../../../core/checks/findings.ts';
@@ -26,10 +26,10 @@ function* intactRecords({ rows }: SimNode<MultiPaxos>['disk']): Generator<MultiP
 const BEFORE_RUN = -1;
 
 /** Seeds the checks. Returns a finding if the votes on the disks already violate an invariant, which no correct run can cause. */
-export function seedChecksFromDisks(
+export function initCheckersFromDisks(
   { nodes, config }: World<MultiPaxos>,
   choices: ChosenEntryTracker,
-  promises: PromiseChecker,
+  promises: AcceptorPromiseChecker,
   applied: ApplyChecker,
   answers: ReplyChecker,
   reads: ReadChecker,
@@ -99,7 +99,7 @@ function replay(
 }
 
 // A synced vote counts, whether or not its message was sent.
-function seedVotes(n: SimNode<MultiPaxos>, choices: ChosenEntryTracker, promises: PromiseChecker): readonly InvariantFinding[] {
+function seedVotes(n: SimNode<MultiPaxos>, choices: ChosenEntryTracker, promises: AcceptorPromiseChecker): readonly InvariantFinding[] {
   const tried = emptyInvariantCounts();
   const findings: InvariantFinding[] = [];
   for (const record of intactRecords(n.disk)) {
@@ -129,7 +129,7 @@ function seedChosenMarks(n: SimNode<MultiPaxos>, choices: ChosenEntryTracker): v
     if (slot <= upTo || e.learned) choices.assume(slot, { ballot: e.ballot, entry: e.entry, event: BEFORE_RUN, voters: 1 << n.id });
 }
 
-function applyEntry(machine: StateMachine, entry: Entry): AppliedResult[] {
+function applyEntry(machine: StateMachine, entry: Entry): AppliedCommandOutcome[] {
   if (entry.type !== 'commands') return [];
   return entry.commands.map((c) => ({ session: c.session, sequence: c.sequence, ...machine.apply(c, true) }));
 }

@@ -3,9 +3,9 @@
 import { formatDigest } from '../../../base/digest.ts';
 import { isClient, formatAddress, type Address, type NodeId } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
-import type { NodeNote, NoteOfKind } from '../algorithm/effects.ts';
+import type { PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import type { EventRecord, SimulatorNote } from '../../../core/sim/events.ts';
-import type { DiskRow, WorldInput } from '../../../core/sim/inputs.ts';
+import type { DiskRow, SimulationInput } from '../../../core/sim/inputs.ts';
 import type { World } from '../../../core/sim/world.ts';
 import type { ExecutedEvent } from '../../../core/trace/exports/replay-events.ts';
 import { toExternalJson, inputToExternalJson } from './external-json.ts';
@@ -20,7 +20,7 @@ export interface EventLineData {
 const nameOrNull = (a: Address): string | null => (a === 0 ? null : formatAddress(a));
 
 /** Returns the event's export lines in order, excluding its trigger and messages. A crash from a full disk follows the writes. */
-export function eventLineDataOf({ record, world, violation }: ExecutedEvent<MultiPaxos>): readonly EventLineData[] {
+export function eventToExportLines({ record, world, violation }: ExecutedEvent<MultiPaxos>): readonly EventLineData[] {
   const full = new Set(record.worldNotes.flatMap((n) => (n.kind === 'disk-full' ? [n.node] : [])));
   const before = record.worldNotes.filter((n) => !('node' in n && full.has(n.node)));
   const after = record.worldNotes.filter((n) => 'node' in n && full.has(n.node));
@@ -85,7 +85,7 @@ function requestedReadMode(record: EventRecord<MultiPaxos>, session: number): st
 }
 
 /** Returns the export lines for a client timeout, based on the request that the client resends. */
-export function timeoutFacts(record: EventRecord<MultiPaxos>): readonly EventLineData[] {
+export function timeoutToExportLines(record: EventRecord<MultiPaxos>): readonly EventLineData[] {
   if (record.happening.kind !== 'client' || record.happening.what !== 'timeout') return [];
   return record.worldNotes.flatMap((n) =>
     n.kind === 'invoke' ? [clientFact('timeout', n, { mode: requestedReadMode(record, n.session) })] : [],
@@ -93,7 +93,7 @@ export function timeoutFacts(record: EventRecord<MultiPaxos>): readonly EventLin
 }
 
 /** Returns the export lines for an input and any disk fault that it causes. */
-export function inputFacts(input: WorldInput, record: EventRecord<MultiPaxos>): readonly EventLineData[] {
+export function inputToExportLines(input: SimulationInput, record: EventRecord<MultiPaxos>): readonly EventLineData[] {
   const refused = record.worldNotes.find((n) => n.kind === 'refused');
   const why = refused?.kind === 'refused' ? { refused: refused.why } : {};
   const facts: EventLineData[] = [{ kind: 'input', node: null, input: inputToExternalJson(input), ...why }];
@@ -103,14 +103,14 @@ export function inputFacts(input: WorldInput, record: EventRecord<MultiPaxos>): 
   return facts;
 }
 
-const DISK_FAULTS: Partial<Record<WorldInput['kind'], string>> = {
+const DISK_FAULTS: Partial<Record<SimulationInput['kind'], string>> = {
   'lose-disk': 'disk-lost',
   damage: 'record-damaged',
   'battery-failure': 'battery-failed',
 };
 
 // Converts a node's decision to export lines, omitting decisions that external tools do not need.
-function noteFact(n: NodeNote, by: NodeId, record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): readonly EventLineData[] {
+function noteFact(n: PaxosDecision, by: NodeId, record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): readonly EventLineData[] {
   const node = formatAddress(by);
   switch (n.kind) {
     case 'recover':
@@ -143,7 +143,7 @@ function noteFact(n: NodeNote, by: NodeId, record: EventRecord<MultiPaxos>, worl
   }
 }
 
-function restartFact(n: NoteOfKind<'recover'>, node: string, checkpoint: number): EventLineData {
+function restartFact(n: PaxosDecisionOfKind<'recover'>, node: string, checkpoint: number): EventLineData {
   const { replayed, applied, damage } = n;
   return { kind: 'restart', node, replayed, promised: formatBallot(n.promised), applied, checkpoint, damage };
 }

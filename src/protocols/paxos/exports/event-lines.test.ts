@@ -1,8 +1,8 @@
 // Checks the event-lines format against docs/reference/event-lines.md.
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../core/search/run-seed.ts';
+import { runFuzzSeed } from '../../../core/search/run-seed.ts';
 import { EventLinesWriter } from './event-lines.ts';
-import { executeLinearRun } from '../../../core/trace/exports/replay-events.ts';
+import { replayFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { writeExportLines } from '../../../core/trace/exports/writer.ts';
 
 /** Required fields of each kind, besides `event`, `step`, `at`, `node`, `kind` and `cause`. */
@@ -44,14 +44,14 @@ interface Line {
 }
 
 const linesOf = (seed: number): readonly Line[] => {
-  const run = runSeed(seed);
-  return [...writeExportLines(new EventLinesWriter(run.header), executeLinearRun(run))].map((l) => JSON.parse(l) as Line);
+  const run = runFuzzSeed(seed);
+  return [...writeExportLines(new EventLinesWriter(run.header), replayFlattenedRun(run))].map((l) => JSON.parse(l) as Line);
 };
 
 describe('event lines', () => {
   it('begin with a header', () => {
-    const run = runSeed(2);
-    const [header] = [...writeExportLines(new EventLinesWriter(run.header), executeLinearRun({ ...run, events: 0 }))];
+    const run = runFuzzSeed(2);
+    const [header] = [...writeExportLines(new EventLinesWriter(run.header), replayFlattenedRun({ ...run, events: 0 }))];
     expect(JSON.parse(header!)).toMatchObject({ format: 'synod-events', version: 1, seed: 2, configuration: run.header.config });
     expect(header).toContain('"members":["n1"');
   });

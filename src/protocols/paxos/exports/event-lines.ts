@@ -6,7 +6,7 @@ import type { EventTrigger, Flight } from '../../../core/sim/events.ts';
 import type { RunHeader } from '../../../core/sim/inputs.ts';
 import { hasFlexibleQuorums, isConfiguredWitness, configuredQuorumSize } from '../../../core/sim/quorums.ts';
 import { causingEventOf } from '../../../core/narration/cause.ts';
-import { eventLineDataOf, inputFacts, timeoutFacts, type EventLineData } from './event-facts.ts';
+import { eventToExportLines, inputToExportLines, timeoutToExportLines, type EventLineData } from './event-facts.ts';
 import type { ExecutedEvent } from '../../../core/trace/exports/replay-events.ts';
 import { toExternalJson } from './external-json.ts';
 import type { ExportWriter } from '../../../core/trace/exports/writer.ts';
@@ -70,7 +70,7 @@ class FactNumbering {
       const event = this.next++;
       lines.push({ event, step: record.number, at: record.at, node, kind, cause: lines.length === 0 ? cause : by, ...fields });
     };
-    const [head, ...more] = [...this.triggerFacts(executed), ...this.lostMessageFacts(executed), ...eventLineDataOf(executed)];
+    const [head, ...more] = [...this.triggerFacts(executed), ...this.lostMessageFacts(executed), ...eventToExportLines(executed)];
     if (head !== undefined) put(head, cause);
     for (const fact of more) put(fact, first);
     for (const flight of record.sent) this.launch(flight, record.happening, (fact) => put(fact, first));
@@ -99,9 +99,9 @@ class FactNumbering {
       case 'sync':
         return record.worldNotes.some((n) => n.kind === 'deferred') ? [] : [{ kind: 'sync', node: formatAddress(h.node), lsn: h.upTo }];
       case 'input':
-        return inputFacts(h.input, record);
+        return inputToExportLines(h.input, record);
       case 'client':
-        return timeoutFacts(record);
+        return timeoutToExportLines(record);
       default:
         return [];
     }

@@ -1,8 +1,8 @@
 // Validates ITF traces against Apalache ADR-015 and their declared types, and checks that the states satisfy Paxos invariants unless a rule
 // is disabled.
 import { describe, expect, it } from 'vitest';
-import { runSeed, SEARCH_DEFAULTS } from '../../../core/search/run-seed.ts';
-import { executeLinearRun, type LinearRun } from '../../../core/trace/exports/replay-events.ts';
+import { runFuzzSeed, DEFAULT_FUZZ_OPTIONS } from '../../../core/search/run-seed.ts';
+import { replayFlattenedRun, type FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { ItfTraceWriter } from './itf.ts';
 import { writeExportLines } from '../../../core/trace/exports/writer.ts';
 
@@ -14,8 +14,8 @@ interface Trace {
   readonly states: readonly State[];
 }
 
-const traceOf = (run: LinearRun): Trace =>
-  JSON.parse([...writeExportLines(new ItfTraceWriter(run.header), executeLinearRun(run))].join('\n')) as Trace;
+const traceOf = (run: FlattenedRun): Trace =>
+  JSON.parse([...writeExportLines(new ItfTraceWriter(run.header), replayFlattenedRun(run))].join('\n')) as Trace;
 
 // Throws directly, because calling `expect` for thousands of values would dominate the test time.
 function assertValue(holds: boolean, v: Value, what: string): void {
@@ -104,7 +104,7 @@ function unsafeChoices({ states }: Trace): string[] {
 describe('ITF', () => {
   it('conforms to ADR-015, and every state has all variables with their declared types', () => {
     for (const seed of [1, 8]) {
-      const trace = traceOf(runSeed(seed, { ...SEARCH_DEFAULTS, maxEvents: 1200 }));
+      const trace = traceOf(runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, maxEvents: 1200 }));
       expect(Object.keys(trace).sort()).toEqual(['#meta', 'states', 'vars']);
       expect(Object.keys(trace['#meta'].varTypes)).toEqual(trace.vars);
       expect(trace.states.length).toBeGreaterThan(50);
@@ -118,7 +118,7 @@ describe('ITF', () => {
 
   it('promises never decrease, and every chosen value has a quorum', () => {
     const steady = { nodes: 3, lossPpm: 20_000, seed: 5, diskKibPerSecond: 0, cardKibPerSecond: 0 };
-    const { header } = runSeed(2);
+    const { header } = runFuzzSeed(2);
     const trace = traceOf({ header: { config: { ...header.config, ...steady, switches: [] } }, journal: [], events: 1500 });
     expect(unsafeChoices(trace)).toEqual([]);
     expect(items(trace.states.at(-1)!['chosen']!).length).toBeGreaterThan(5);
@@ -132,14 +132,14 @@ describe('ITF', () => {
 
   it('exposes the effect of a disabled rule', () => {
     for (let seed = 1; seed < 40; seed++) {
-      const run = runSeed(seed, { switches: ['small-quorum'], maxEvents: 1500 });
+      const run = runFuzzSeed(seed, { switches: ['small-quorum'], maxEvents: 1500 });
       if (run.violation !== null && unsafeChoices(traceOf(run)).length > 0) return;
     }
     expect.unreachable('no run of a small quorum shows a value without a quorum');
   });
 
   it('stops at the size limit and marks the trace incomplete', () => {
-    const { header } = runSeed(1);
+    const { header } = runFuzzSeed(1);
     const trace = traceOf({ header: { config: { ...header.config, clients: 6, thinkMicros: 0 } }, journal: [], events: 60_000 });
     expect(trace['#meta']).toMatchObject({ complete: false, description: expect.stringContaining('at most') });
     expect(trace.states.length).toBeLessThanOrEqual(2_000);

@@ -2,14 +2,19 @@
 import { formatAddress } from '../../../base/units.ts';
 import { formatBallot, sameBallot } from '../../common/ballot.ts';
 import type { PromiseMessage } from '../algorithm/messages.ts';
-import { messageTypeTopicOf } from '../../../core/narration/describe-message.ts';
-import { firstCommandName, formatEntryPhrase, formatSlotRanges, type EventSentence } from '../../../core/narration/narration-helpers.ts';
-import type { NoteOfKind } from '../algorithm/effects.ts';
-import { type PaxosEventContext, type NotesOfKind, hasNote, actingNode, isActingNodeLeader } from './narration.ts';
+import { eventFilterForMessageType } from '../../../core/narration/describe-message.ts';
+import {
+  firstCommandName,
+  formatEntryPhrase,
+  formatSlotRanges,
+  type EventDescriptionPart,
+} from '../../../core/narration/narration-helpers.ts';
+import type { PaxosDecisionOfKind } from '../algorithm/effects.ts';
+import { type PaxosEventContext, type DecisionsOfKind, hasDecision, actingNode, isActingNodeLeader } from './narration.ts';
 
 /** Describes a promise (rules A1, A2, D2). A candidate's own promise is described with its candidacy. */
-export function describePromise([n]: NotesOfKind<'promise'>, c: PaxosEventContext): EventSentence | null {
-  if (hasNote(c, 'candidate')) return null;
+export function describePromise([n]: DecisionsOfKind<'promise'>, c: PaxosEventContext): EventDescriptionPart | null {
+  if (hasDecision(c, 'candidate')) return null;
   const ballot = formatBallot(n.ballot);
   const reported = findOutgoingPromise(c)?.votes ?? [];
   return {
@@ -38,9 +43,9 @@ function describeReportedVotes(count: number, votes: PromiseMessage['votes'], c:
 }
 
 /** Describes a vote (rules A3, D3). A leader's own vote is described with its proposal. */
-export function describeVote(notes: NotesOfKind<'vote'>, c: PaxosEventContext): EventSentence | null {
+export function describeVote(notes: DecisionsOfKind<'vote'>, c: PaxosEventContext): EventDescriptionPart | null {
   const n = notes[0];
-  if (hasNote(c, 'propose')) return null;
+  if (hasDecision(c, 'propose')) return null;
   const vote = `for ${formatEntryPhrase(n.entry)} in slot ${n.slot}, in ballot ${formatBallot(n.ballot)}`;
   return {
     weight: 60,
@@ -55,7 +60,7 @@ export function describeVote(notes: NotesOfKind<'vote'>, c: PaxosEventContext): 
 }
 
 /** Describes a rejection under A1, A3 or A5. It does not wait for a sync (rule D4). */
-export function describeRejection([n]: NotesOfKind<'refuse'>, c: PaxosEventContext): EventSentence {
+export function describeRejection([n]: DecisionsOfKind<'refuse'>, c: PaxosEventContext): EventDescriptionPart {
   const rule = n.what === 'Prepare' ? 'A1' : n.what === 'Accept' ? 'A3' : 'A5';
   const h = c.record.happening;
   const whose = h.kind === 'deliver' ? `${formatAddress(h.flight.from)}’s ${n.what}` : `the ${n.what}`;
@@ -65,13 +70,13 @@ export function describeRejection([n]: NotesOfKind<'refuse'>, c: PaxosEventConte
     text: (s) =>
       `${s.start} refuses ${whose}${where}: it has promised ${formatBallot(n.promised)}, and ${formatBallot(n.ballot)} is lower.`,
     rules: [rule, 'D4'],
-    topics: [messageTypeTopicOf(n.what)],
+    topics: [eventFilterForMessageType(n.what)],
     interest: 'notable',
     ...(n.slot === undefined ? {} : { slot: n.slot }),
   };
 }
 
-export function describeNewLeaderSeen([n]: NotesOfKind<'follow'>): EventSentence {
+export function describeNewLeaderSeen([n]: DecisionsOfKind<'follow'>): EventDescriptionPart {
   return {
     weight: 20,
     text: (s) => `${s.start} follows n${n.leader} from now on, the leader in ballot ${formatBallot(n.ballot)}.`,
@@ -81,7 +86,7 @@ export function describeNewLeaderSeen([n]: NotesOfKind<'follow'>): EventSentence
   };
 }
 
-export function describeIgnoredMessage([n]: NotesOfKind<'ignore'>, c: PaxosEventContext): EventSentence {
+export function describeIgnoredMessage([n]: DecisionsOfKind<'ignore'>, c: PaxosEventContext): EventDescriptionPart {
   const h = c.record.happening;
   const what =
     h.kind === 'deliver' ? `${h.flight.from === h.flight.to ? 'its own' : `${formatAddress(h.flight.from)}’s`} ${n.what}` : `the ${n.what}`;
@@ -90,12 +95,12 @@ export function describeIgnoredMessage([n]: NotesOfKind<'ignore'>, c: PaxosEvent
     weight: 30,
     text: (s) => `${s.start} ignores ${what}: ${ignoreReason(n, c)}.`,
     rules: damaged ? ['D7', 'D8'] : n.why === 'removed' ? ['A4'] : n.why === 'witness' ? ['W3'] : [],
-    topics: [messageTypeTopicOf(n.what)],
+    topics: [eventFilterForMessageType(n.what)],
     interest: 'routine',
   };
 }
 
-function ignoreReason(n: NoteOfKind<'ignore'>, c: PaxosEventContext): string {
+function ignoreReason(n: PaxosDecisionOfKind<'ignore'>, c: PaxosEventContext): string {
   switch (n.why) {
     case 'damaged':
       return 'its disk cannot be trusted, so it takes no part';

@@ -1,11 +1,11 @@
 // Describes checkpoint events: creation, sync, log truncation and transfer to a lagging node (rules C1–C6, D6, R5).
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { formatInteger, formatAddress } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
 import { usesCoordinatedCheckpoints } from '../algorithm/settings.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
-import { type NotesOfKind, type PaxosEventContext, hasNote, actingNode } from './narration.ts';
-import type { EventSentence } from '../../../core/narration/narration-helpers.ts';
+import { type DecisionsOfKind, type PaxosEventContext, hasDecision, actingNode } from './narration.ts';
+import type { EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
 
 const CHECKPOINT_DEFAULTS = { topics: ['checkpoint', 'disk'], interest: 'routine' } as const;
 
@@ -13,7 +13,7 @@ const CHECKPOINT_DEFAULTS = { topics: ['checkpoint', 'disk'], interest: 'routine
 const formatByteSize = (bytes: number): string =>
   bytes < 1024 ? `${bytes} bytes` : `${formatInteger(Math.round(bytes / 102.4) / 10)} KiB`;
 
-export function describeCheckpoint([n]: NotesOfKind<'checkpoint'>, c: PaxosEventContext): EventSentence | null {
+export function describeCheckpoint([n]: DecisionsOfKind<'checkpoint'>, c: PaxosEventContext): EventDescriptionPart | null {
   const coordinated = usesCoordinatedCheckpoints(c.world.config);
   switch (n.stage) {
     case 'begun':
@@ -41,7 +41,7 @@ export function describeCheckpoint([n]: NotesOfKind<'checkpoint'>, c: PaxosEvent
         rules: ['C2', 'D6'],
       };
     case 'saved':
-      if (hasNote(c, 'truncate')) return null;
+      if (hasDecision(c, 'truncate')) return null;
       return {
         ...CHECKPOINT_DEFAULTS,
         weight: 59,
@@ -57,9 +57,9 @@ const MODE_PHRASES = {
   idle: 'it has applied nothing for a while, or has waited for long enough',
 } as const;
 
-const waitsForSync = (c: PaxosEventContext): string => (hasNote(c, 'truncate') ? '' : ' Its log is not cut before that is synced.');
+const waitsForSync = (c: PaxosEventContext): string => (hasDecision(c, 'truncate') ? '' : ' Its log is not cut before that is synced.');
 
-export function describeCheckpointRequest([n]: NotesOfKind<'name-checkpoint'>): EventSentence {
+export function describeCheckpointRequest([n]: DecisionsOfKind<'name-checkpoint'>): EventDescriptionPart {
   return {
     ...CHECKPOINT_DEFAULTS,
     weight: 60,
@@ -70,14 +70,14 @@ export function describeCheckpointRequest([n]: NotesOfKind<'name-checkpoint'>): 
 }
 
 /** Describes a log truncation (rule D6), including the number of records removed. */
-export function describeTruncation([n]: NotesOfKind<'truncate'>, c: PaxosEventContext): EventSentence {
+export function describeTruncation([n]: DecisionsOfKind<'truncate'>, c: PaxosEventContext): EventDescriptionPart {
   const removed = c.record.worldNotes.reduce((sum, w) => sum + (w.kind === 'truncated' ? w.lsns.length : 0), 0);
   const early = c.record.notes.some((x) => (x.kind === 'checkpoint' && x.stage === 'written') || x.kind === 'install');
   const why = early ? 'its checkpoint there is not synced yet, and that rule is switched off' : truncationReason(c);
   return {
     ...CHECKPOINT_DEFAULTS,
     weight: early ? 63 : 61,
-    text: (s) => `${s.start} cuts its log up to slot ${n.index}: ${why}. ${plural(removed, 'record')} ${removed === 1 ? 'goes' : 'go'}.`,
+    text: (s) => `${s.start} cuts its log up to slot ${n.index}: ${why}. ${pluralize(removed, 'record')} ${removed === 1 ? 'goes' : 'go'}.`,
     rules: usesCoordinatedCheckpoints(c.world.config) ? ['D6', 'C4'] : ['D6', 'C3'],
     interest: 'notable',
   };
@@ -92,7 +92,7 @@ function truncationReason(c: PaxosEventContext): string {
   return 'a quorum has a checkpoint there, and the others were waited for long enough';
 }
 
-export function describeCheckpointOffer([n]: NotesOfKind<'offer'>): EventSentence {
+export function describeCheckpointOffer([n]: DecisionsOfKind<'offer'>): EventDescriptionPart {
   return {
     weight: 64,
     text: (s) =>
@@ -103,7 +103,7 @@ export function describeCheckpointOffer([n]: NotesOfKind<'offer'>): EventSentenc
   };
 }
 
-export function describeCheckpointInstall([n]: NotesOfKind<'install'>, c: PaxosEventContext): EventSentence {
+export function describeCheckpointInstall([n]: DecisionsOfKind<'install'>, c: PaxosEventContext): EventDescriptionPart {
   const promised = actingNode(c)?.promised;
   const promiseClause = promised === undefined || promised.round === 0 ? '' : `, and its promise ${formatBallot(promised)} stays`;
   return {

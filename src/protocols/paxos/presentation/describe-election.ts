@@ -1,22 +1,22 @@
 // Describes elections and a new leader's first proposals (rules E1–E9, D1, L1–L7).
-import { formatWordList, plural } from '../../../base/format.ts';
+import { formatWordList, pluralize } from '../../../base/format.ts';
 import { type Slot, formatAddress } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
 import { formatShortEntry } from '../../common/entry.ts';
-import { type NotesOfKind, ownVoteCounts, type PaxosEventContext, hasNote } from './narration.ts';
+import { type DecisionsOfKind, isOwnVoteCounted, type PaxosEventContext, hasDecision } from './narration.ts';
 import {
   firstCommandName,
   formatEntryPhrase,
   formatNodeNames,
   formatSlotRanges,
-  type EventSentence,
+  type EventDescriptionPart,
 } from '../../../core/narration/narration-helpers.ts';
 import { localTime } from '../../../core/sim/clock.ts';
-import type { NoteOfKind, CandidacyReason } from '../algorithm/effects.ts';
+import type { PaxosDecisionOfKind, CandidacyReason } from '../algorithm/effects.ts';
 
 /** Describes pre-vote requests and replies (rule E5). */
-export function describePreVote([n]: NotesOfKind<'pre-vote'>, c: PaxosEventContext): EventSentence | null {
-  if (hasNote(c, 'candidate')) return null; // The pre-vote succeeded, so the resulting candidacy is described instead.
+export function describePreVote([n]: DecisionsOfKind<'pre-vote'>, c: PaxosEventContext): EventDescriptionPart | null {
+  if (hasDecision(c, 'candidate')) return null; // The pre-vote succeeded, so the resulting candidacy is described instead.
   const base = { rules: ['E5'], topics: ['election', 'phase1'], interest: 'routine' } as const;
   const ballot = formatBallot(n.ballot);
   switch (n.stage) {
@@ -59,8 +59,8 @@ function preVoteDenialReason(c: PaxosEventContext): string {
 }
 
 /** Describes rounds of ballot leader election (rules E7, E8). */
-export function describeBallotElection(notes: NotesOfKind<'ble'>, c: PaxosEventContext): EventSentence[] | null {
-  if (hasNote(c, 'candidate')) return null; // The election that this starts gets its own sentence instead.
+export function describeBallotElection(notes: DecisionsOfKind<'ble'>, c: PaxosEventContext): EventDescriptionPart[] | null {
+  if (hasDecision(c, 'candidate')) return null; // The election that this starts gets its own sentence instead.
   return notes.map((n) => {
     const ballot = formatBallot(n.ballot);
     const [rule, phrase] = (
@@ -75,9 +75,9 @@ export function describeBallotElection(notes: NotesOfKind<'ble'>, c: PaxosEventC
   });
 }
 
-export function describeCandidacy([n]: NotesOfKind<'candidate'>, c: PaxosEventContext): EventSentence | null {
-  if (hasNote(c, 'lead')) return null; // The node leads immediately because Phase 1 is disabled.
-  const after = hasNote(c, 'chosen'); // Rule E4: one command has finished and the next election starts.
+export function describeCandidacy([n]: DecisionsOfKind<'candidate'>, c: PaxosEventContext): EventDescriptionPart | null {
+  if (hasDecision(c, 'lead')) return null; // The node leads immediately because Phase 1 is disabled.
+  const after = hasDecision(c, 'chosen'); // Rule E4: one command has finished and the next election starts.
   const rules = {
     timeout: ['E1'],
     retry: ['E2'],
@@ -110,8 +110,8 @@ function candidacyReason(why: CandidacyReason, c: PaxosEventContext): string {
   }[why];
 }
 
-export function describePromiseCounted([n]: NotesOfKind<'promised'>, c: PaxosEventContext): EventSentence | null {
-  if (hasNote(c, 'lead')) return null;
+export function describePromiseCounted([n]: DecisionsOfKind<'promised'>, c: PaxosEventContext): EventDescriptionPart | null {
+  if (hasDecision(c, 'lead')) return null;
   const own = n.by === c.record.actor;
   // Rule M4: a promise that arrives after the quorum is still recorded.
   const tally = n.count > n.needed ? 'it leads already, and keeps what is reported' : `${n.count} of the ${n.needed} that it needs`;
@@ -127,7 +127,7 @@ export function describePromiseCounted([n]: NotesOfKind<'promised'>, c: PaxosEve
   };
 }
 
-export function describeLeaderElected([n]: NotesOfKind<'lead'>): EventSentence {
+export function describeLeaderElected([n]: DecisionsOfKind<'lead'>): EventDescriptionPart {
   const ballot = formatBallot(n.ballot);
   return {
     weight: 80,
@@ -141,7 +141,7 @@ export function describeLeaderElected([n]: NotesOfKind<'lead'>): EventSentence {
   };
 }
 
-export function describeStepDown([n]: NotesOfKind<'step-down'>): EventSentence {
+export function describeStepDown([n]: DecisionsOfKind<'step-down'>): EventDescriptionPart {
   const leader = n.was === 'leader';
   const why = {
     'higher-ballot': `it has met the higher ballot ${formatBallot(n.seen)}`,
@@ -159,7 +159,7 @@ export function describeStepDown([n]: NotesOfKind<'step-down'>): EventSentence {
   };
 }
 
-export function describeBasicPaxosStepDown([n]: NotesOfKind<'abdicate'>): EventSentence {
+export function describeBasicPaxosStepDown([n]: DecisionsOfKind<'abdicate'>): EventDescriptionPart {
   return {
     weight: 10,
     text: (s) => `${s.start} gives up ${formatBallot(n.ballot)}: in Basic mode nobody stays leader.`,
@@ -169,7 +169,7 @@ export function describeBasicPaxosStepDown([n]: NotesOfKind<'abdicate'>): EventS
   };
 }
 
-export function describeLeaderLost([n]: NotesOfKind<'lose-leader'>, c: PaxosEventContext): EventSentence {
+export function describeLeaderLost([n]: DecisionsOfKind<'lose-leader'>, c: PaxosEventContext): EventDescriptionPart {
   const then = c.world.config.election === 'lazy' ? ' In this mode the next request starts an election.' : '';
   return {
     weight: 55,
@@ -180,8 +180,8 @@ export function describeLeaderLost([n]: NotesOfKind<'lose-leader'>, c: PaxosEven
   };
 }
 
-export function describeBackoff([n]: NotesOfKind<'back-off'>, c: PaxosEventContext): EventSentence {
-  const timedOut = !hasNote(c, 'step-down');
+export function describeBackoff([n]: DecisionsOfKind<'back-off'>, c: PaxosEventContext): EventDescriptionPart {
+  const timedOut = !hasDecision(c, 'step-down');
   const ble = c.world.config.election === 'ble';
   const noQuorum = timedOut ? ' found no quorum in time and' : '';
   return {
@@ -195,7 +195,7 @@ export function describeBackoff([n]: NotesOfKind<'back-off'>, c: PaxosEventConte
 }
 
 /** Rules L3, L4: returns one sentence each for no-op, adopted and new proposals. */
-export function describeProposals(notes: NotesOfKind<'propose'>, c: PaxosEventContext): EventSentence[] {
+export function describeProposals(notes: DecisionsOfKind<'propose'>, c: PaxosEventContext): EventDescriptionPart[] {
   const describers = { filled: describeNoopProposals, adopted: describeAdoptedProposals, new: describeNewProposals };
   return Object.entries(describers).flatMap(([why, describe]) => {
     const matching = notes.filter((n) => n.why === why);
@@ -203,7 +203,7 @@ export function describeProposals(notes: NotesOfKind<'propose'>, c: PaxosEventCo
   });
 }
 
-function describeNoopProposals(notes: readonly NoteOfKind<'propose'>[], c: PaxosEventContext): EventSentence {
+function describeNoopProposals(notes: readonly PaxosDecisionOfKind<'propose'>[], c: PaxosEventContext): EventDescriptionPart {
   const slots = notes.map((n) => n.slot);
   const ballot = formatBallot(notes[0]!.ballot);
   const own = c.world.config.switches.includes('own-value');
@@ -222,9 +222,9 @@ function describeNoopProposals(notes: readonly NoteOfKind<'propose'>[], c: Paxos
   };
 }
 
-function describeAdoptedProposals(notes: readonly NoteOfKind<'propose'>[], c: PaxosEventContext): EventSentence {
+function describeAdoptedProposals(notes: readonly PaxosDecisionOfKind<'propose'>[], c: PaxosEventContext): EventDescriptionPart {
   const first = notes[0]!;
-  const bySlot = (n: NoteOfKind<'propose'>): string => `${formatEntryPhrase(n.entry)} in slot ${n.slot}`;
+  const bySlot = (n: PaxosDecisionOfKind<'propose'>): string => `${formatEntryPhrase(n.entry)} in slot ${n.slot}`;
   const what = notes.length <= 3 ? formatWordList(notes.map(bySlot)) : `what was reported in ${formatSlotRanges(notes.map((n) => n.slot))}`;
   const learning = c.record.happening.kind === 'timer';
   return {
@@ -239,8 +239,8 @@ function describeAdoptedProposals(notes: readonly NoteOfKind<'propose'>[], c: Pa
 }
 
 // Example: "the highest ballot reported was 2.n1, by n2 and n4". If the slots differ, only the ballots are listed.
-function describeHighestBallot(notes: readonly NoteOfKind<'propose'>[]): string {
-  const of = (n: NoteOfKind<'propose'>): string => `${formatBallot(n.from!)}, by ${formatNodeNames(n.reporters!)}`;
+function describeHighestBallot(notes: readonly PaxosDecisionOfKind<'propose'>[]): string {
+  const of = (n: PaxosDecisionOfKind<'propose'>): string => `${formatBallot(n.from!)}, by ${formatNodeNames(n.reporters!)}`;
   const all = new Set(notes.map(of));
   if (all.size === 1) return `the highest ballot reported was ${of(notes[0]!)}`;
   const ballots = [...new Set(notes.map((n) => formatBallot(n.from!)))];
@@ -249,16 +249,16 @@ function describeHighestBallot(notes: readonly NoteOfKind<'propose'>[]): string 
     : `the highest ballots reported were ${formatWordList(ballots, 4)}`;
 }
 
-function describeNewProposals(notes: readonly NoteOfKind<'propose'>[], c: PaxosEventContext): EventSentence {
+function describeNewProposals(notes: readonly PaxosDecisionOfKind<'propose'>[], c: PaxosEventContext): EventDescriptionPart {
   const first = notes[0]!;
   const slots = notes.map((n) => n.slot);
   const what =
     notes.length <= 3
       ? formatWordList(notes.map((n) => `${formatShortEntry(n.entry)} in slot ${n.slot}`))
-      : `${plural(notes.length, 'command')} in ${formatSlotRanges(slots)}`;
-  const early = c.record.sent.some((f) => f.message.type === 'Reply') && !hasNote(c, 'apply');
+      : `${pluralize(notes.length, 'command')} in ${formatSlotRanges(slots)}`;
+  const early = c.record.sent.some((f) => f.message.type === 'Reply') && !hasDecision(c, 'apply');
   return {
-    weight: hasNote(c, 'chosen') ? 39 : 57,
+    weight: hasDecision(c, 'chosen') ? 39 : 57,
     text: (s) =>
       `${s.start} proposes ${what} under ${formatBallot(first.ballot)}: ${notes.length === 1 ? 'the next free slot' : 'the next free slots'}. ${describeOwnVote(slots, c)}` +
       (early ? ' The client is told “done” at once, before anyone else has voted: that rule is switched off.' : ''),
@@ -271,13 +271,13 @@ function describeNewProposals(notes: readonly NoteOfKind<'propose'>[], c: PaxosE
 }
 
 function describeOwnVote(slots: readonly Slot[], c: PaxosEventContext): string {
-  if (!slots.some((s) => ownVoteCounts(c, s))) return 'Its own vote counts for nothing: it is no member there.';
+  if (!slots.some((s) => isOwnVoteCounted(c, s))) return 'Its own vote counts for nothing: it is no member there.';
   return c.world.config.switches.includes('vote-before-sync')
     ? 'Its own vote counts before it is synced: that rule is switched off.'
     : 'Its own vote counts once it is synced.';
 }
 
-export const describeThriftyQuorum = ([n]: NotesOfKind<'thrifty'>): EventSentence => ({
+export const describeThriftyQuorum = ([n]: DecisionsOfKind<'thrifty'>): EventDescriptionPart => ({
   weight: 42,
   text: (s) => `${s.start} will ask only the fastest quorum to vote: ${formatNodeNames(n.quorum)}.`,
   rules: ['F4'],

@@ -1,9 +1,9 @@
 // Describes vote counting, chosen and applied slots, queued requests and recovery (rules R1–R4, S2, L4, L6, D7, D8).
-import { capitalize, formatExactDuration, formatWordList, plural } from '../../../base/format.ts';
+import { capitalize, formatExactDuration, formatWordList, pluralize } from '../../../base/format.ts';
 import { type Slot, formatAddress } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
 import { clientOfSession, formatCommandId, type CommandId } from '../../common/entry.ts';
-import { type NotesOfKind, ownVoteCounts, type PaxosEventContext, hasNote, actingNode } from './narration.ts';
+import { type DecisionsOfKind, isOwnVoteCounted, type PaxosEventContext, hasDecision, actingNode } from './narration.ts';
 import {
   formatClientPossessive,
   firstCommandName,
@@ -11,12 +11,12 @@ import {
   formatNodeNames,
   formatOrdinalWord,
   formatSlotRanges,
-  type ActorWordForms,
-  type EventSentence,
+  type SentenceSubjectForms,
+  type EventDescriptionPart,
 } from '../../../core/narration/narration-helpers.ts';
 
 /** Describes a counted vote (rules R1, D3). The vote that completes the quorum is described with the chosen slot. */
-export function describeVoteCounted([n]: NotesOfKind<'count'>, c: PaxosEventContext): EventSentence | null {
+export function describeVoteCounted([n]: DecisionsOfKind<'count'>, c: PaxosEventContext): EventDescriptionPart | null {
   if (c.record.notes.some((x) => x.kind === 'chosen' && x.slot === n.slot)) return null;
   const own = n.by === c.record.actor;
   const entry = actingNode(c)?.log.vote(n.slot)?.entry;
@@ -24,7 +24,7 @@ export function describeVoteCounted([n]: NotesOfKind<'count'>, c: PaxosEventCont
     weight: 50,
     text: (s) =>
       own
-        ? `${s.own} own vote in slot ${n.slot} is synced: ${ownVoteCounts(c, n.slot) ? 'it counts' : 'it counts for nothing, because it is no member there'}. ${n.count} of ${n.needed}.`
+        ? `${s.own} own vote in slot ${n.slot} is synced: ${isOwnVoteCounted(c, n.slot) ? 'it counts' : 'it counts for nothing, because it is no member there'}. ${n.count} of ${n.needed}.`
         : `${s.start} counts n${n.by}’s vote in slot ${n.slot}: ${n.count} of ${n.needed}.`,
     rules: own ? ['D3', 'R1'] : ['R1'],
     topics: ['phase2'],
@@ -34,9 +34,9 @@ export function describeVoteCounted([n]: NotesOfKind<'count'>, c: PaxosEventCont
   };
 }
 
-export function describeChosenSlots(notes: NotesOfKind<'chosen'>, c: PaxosEventContext): EventSentence[] {
+export function describeChosenSlots(notes: DecisionsOfKind<'chosen'>, c: PaxosEventContext): EventDescriptionPart[] {
   const n = notes[0];
-  const sentence: EventSentence = {
+  const sentence: EventDescriptionPart = {
     weight: n.how === 'commit-index' ? 56 : 65,
     text: (s) => chosenText(notes, c, s),
     rules: [n.how === 'quorum' ? 'R1' : 'R2'],
@@ -49,7 +49,7 @@ export function describeChosenSlots(notes: NotesOfKind<'chosen'>, c: PaxosEventC
   return gap === null ? [sentence] : [sentence, gap];
 }
 
-function chosenText(notes: NotesOfKind<'chosen'>, c: PaxosEventContext, s: ActorWordForms): string {
+function chosenText(notes: DecisionsOfKind<'chosen'>, c: PaxosEventContext, s: SentenceSubjectForms): string {
   const n = notes[0];
   const slots = notes.map((x) => x.slot);
   const what = notes.length === 1 ? `${formatEntryPhrase(n.entry)} is chosen in slot ${n.slot}` : `${formatSlotRanges(slots)} are chosen`;
@@ -72,7 +72,7 @@ function chosenText(notes: NotesOfKind<'chosen'>, c: PaxosEventContext, s: Actor
 }
 
 // Rule R3: describes a slot chosen above slots that this node does not know to be chosen.
-function describeGap(slot: Slot, c: PaxosEventContext): EventSentence | null {
+function describeGap(slot: Slot, c: PaxosEventContext): EventDescriptionPart | null {
   const node = actingNode(c);
   if (node === undefined || slot <= node.commitIndex) return null;
   const missing: Slot[] = [];
@@ -88,7 +88,7 @@ function describeGap(slot: Slot, c: PaxosEventContext): EventSentence | null {
   };
 }
 
-export function describeAppliedSlots(notes: NotesOfKind<'apply'>, c: PaxosEventContext): EventSentence {
+export function describeAppliedSlots(notes: DecisionsOfKind<'apply'>, c: PaxosEventContext): EventDescriptionPart {
   const n = notes[0];
   const slots = notes.map((x) => x.slot);
   const what = notes.length === 1 ? `${formatEntryPhrase(n.entry)} (slot ${n.slot})` : formatSlotRanges(slots);
@@ -114,10 +114,10 @@ function describeRepeats(repeats: readonly CommandId[]): string {
   return `${which} had taken effect before: the session table gives the old answer and nothing changes.`;
 }
 
-export function describeQueuedRequest([n]: NotesOfKind<'queue'>, c: PaxosEventContext): EventSentence {
+export function describeQueuedRequest([n]: DecisionsOfKind<'queue'>, c: PaxosEventContext): EventDescriptionPart {
   const command = formatCommandId(n.session, n.sequence);
   const why = {
-    window: `the window of ${plural(c.world.config.window, 'slot')} beyond the commit index is full`,
+    window: `the window of ${pluralize(c.world.config.window, 'slot')} beyond the commit index is full`,
     'no-leader': 'it does not lead yet',
     learning: 'it first learns which slots are chosen',
     batch: 'it collects commands for one entry',
@@ -134,7 +134,7 @@ export function describeQueuedRequest([n]: NotesOfKind<'queue'>, c: PaxosEventCo
   };
 }
 
-export function describeDuplicateRequest([n]: NotesOfKind<'known'>): EventSentence {
+export function describeDuplicateRequest([n]: DecisionsOfKind<'known'>): EventDescriptionPart {
   const command = formatCommandId(n.session, n.sequence);
   const own = formatClientPossessive(clientOfSession(n.session));
   return {
@@ -150,8 +150,8 @@ export function describeDuplicateRequest([n]: NotesOfKind<'known'>): EventSenten
   };
 }
 
-export function describeCatchUpRequest([n]: NotesOfKind<'ask'>, c: PaxosEventContext): EventSentence {
-  const leads = hasNote(c, 'lead');
+export function describeCatchUpRequest([n]: DecisionsOfKind<'ask'>, c: PaxosEventContext): EventDescriptionPart {
+  const leads = hasDecision(c, 'lead');
   return {
     weight: leads ? 72 : 46,
     text: (s) =>
@@ -163,7 +163,7 @@ export function describeCatchUpRequest([n]: NotesOfKind<'ask'>, c: PaxosEventCon
   };
 }
 
-export function describeResend([n]: NotesOfKind<'resend'>, c: PaxosEventContext): EventSentence {
+export function describeResend([n]: DecisionsOfKind<'resend'>, c: PaxosEventContext): EventDescriptionPart {
   const what = n.what === 'Prepare' ? 'its Prepare' : `its ${n.slots.length === 1 ? 'Accept' : 'Accepts'} for ${formatSlotRanges(n.slots)}`;
   const thrifty = n.what === 'Accept' && c.world.config.thrifty;
   const they = n.to.length === 1 ? 'which has' : 'which have';
@@ -181,7 +181,7 @@ export function describeResend([n]: NotesOfKind<'resend'>, c: PaxosEventContext)
   };
 }
 
-export function describeNodeRecovery(notes: NotesOfKind<'recover'>, c: PaxosEventContext): EventSentence | null {
+export function describeNodeRecovery(notes: DecisionsOfKind<'recover'>, c: PaxosEventContext): EventDescriptionPart | null {
   const n = notes[0];
   if (c.record.noteActors !== null) return describeClusterRecovery(notes, c);
   if (c.record.worldNotes.some((w) => w.kind === 'added')) return null; // A newly added node has nothing to recover.
@@ -192,7 +192,7 @@ export function describeNodeRecovery(notes: NotesOfKind<'recover'>, c: PaxosEven
     weight: 90,
     text: (s) =>
       n.damage === null
-        ? `${s.start} restarts from its disk: it replays ${plural(n.replayed, 'record')}${took === 0 ? '' : ` in ${formatExactDuration(took)}`}. ${promised}, ${known}.`
+        ? `${s.start} restarts from its disk: it replays ${pluralize(n.replayed, 'record')}${took === 0 ? '' : ` in ${formatExactDuration(took)}`}. ${promised}, ${known}.`
         : `${s.start} restarts but takes no part, since ${n.damage}. It does not vote under its old name.`,
     rules: n.damage === null ? ['D7'] : ['D7', 'D8'],
     topics: ['fault', 'disk'],
@@ -200,7 +200,7 @@ export function describeNodeRecovery(notes: NotesOfKind<'recover'>, c: PaxosEven
   };
 }
 
-function describeClusterRecovery(notes: NotesOfKind<'recover'>, c: PaxosEventContext): EventSentence {
+function describeClusterRecovery(notes: DecisionsOfKind<'recover'>, c: PaxosEventContext): EventDescriptionPart {
   const actors = c.record.notes.flatMap((x, i) => (x.kind === 'recover' ? [{ node: c.record.noteActors![i]!, damage: x.damage }] : []));
   const intact = actors.filter((a) => a.damage === null).map((a) => a.node);
   const damaged = actors.filter((a) => a.damage !== null).map((a) => a.node);
@@ -209,7 +209,7 @@ function describeClusterRecovery(notes: NotesOfKind<'recover'>, c: PaxosEventCon
     damaged.length === 0
       ? ''
       : ` ${formatNodeNames(damaged)} cannot trust ${damaged.length === 1 ? 'its disk' : 'their disks'} and ${damaged.length === 1 ? 'takes' : 'take'} no part.`;
-  const back = intact.length === 0 ? '' : `${formatNodeNames(intact)} replay ${plural(records, 'record')} in all.`;
+  const back = intact.length === 0 ? '' : `${formatNodeNames(intact)} replay ${pluralize(records, 'record')} in all.`;
   return {
     weight: 90,
     text: () => `${back}${out}`.trim(),

@@ -1,11 +1,11 @@
 // Describes the stages of a membership change (rules M1–M7, A4).
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
-import { type NotesOfKind, type PaxosEventContext, actingNode, isActingNodeLeader } from './narration.ts';
-import { formatNodeNames, type EventSentence } from '../../../core/narration/narration-helpers.ts';
-import type { NoteOfKind } from '../algorithm/effects.ts';
+import { type DecisionsOfKind, type PaxosEventContext, actingNode, isActingNodeLeader } from './narration.ts';
+import { formatNodeNames, type EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
+import type { PaxosDecisionOfKind } from '../algorithm/effects.ts';
 
 /** Describes an applied configuration entry (rule M1). Recovery may apply several, and only the last is described. */
-export function describeConfigApplied(notes: NotesOfKind<'configuration'>, c: PaxosEventContext): EventSentence {
+export function describeConfigApplied(notes: DecisionsOfKind<'configuration'>, c: PaxosEventContext): EventDescriptionPart {
   const n = notes[notes.length - 1]!;
   const soon = n.from === n.slot + 1;
   const first = c.record.notes.some((x) => x.kind === 'chosen' && x.how === 'quorum');
@@ -20,9 +20,9 @@ export function describeConfigApplied(notes: NotesOfKind<'configuration'>, c: Pa
   };
 }
 
-type MembershipNote = NoteOfKind<'membership'>;
+type MembershipNote = PaxosDecisionOfKind<'membership'>;
 
-export function describeMembershipStages(notes: NotesOfKind<'membership'>, c: PaxosEventContext): EventSentence[] {
+export function describeMembershipProgress(notes: DecisionsOfKind<'membership'>, c: PaxosEventContext): EventDescriptionPart[] {
   return notes.map((n) => {
     const { text, rules, weight = 62 } = STAGE_SENTENCES[n.stage](n, c);
     return { weight, text, rules, topics: ['membership'], interest: LANDMARKS.has(n.stage) ? 'landmark' : 'notable' };
@@ -34,7 +34,7 @@ const LANDMARKS: ReadonlySet<MembershipNote['stage']> = new Set<MembershipNote['
 /** Formats `n1 and n2 are` or `n1 is`. */
 const namesWithVerb = (members: readonly number[]): string => `${formatNodeNames(members)} ${members.length === 1 ? 'is' : 'are'}`;
 
-type StageSentence = Pick<EventSentence, 'text' | 'rules'> & { readonly weight?: number };
+type StageSentence = Pick<EventDescriptionPart, 'text' | 'rules'> & { readonly weight?: number };
 
 /** One sentence per step of a membership change. Most sort before the resulting proposal; `removed` sorts after its cause. */
 const STAGE_SENTENCES: Readonly<Record<MembershipNote['stage'], (n: MembershipNote, c: PaxosEventContext) => StageSentence>> = {
@@ -101,8 +101,8 @@ function describeLearners(c: PaxosEventContext): string {
   return `${formatNodeNames(learners)} ${learners.length === 1 ? 'catches' : 'catch'} up first, as ${learners.length === 1 ? 'a learner' : 'learners'}.`;
 }
 
-const proposalOf = (c: PaxosEventContext): NoteOfKind<'propose'> | undefined =>
-  c.record.notes.find((x): x is NoteOfKind<'propose'> => x.kind === 'propose' && x.entry.type === 'configuration');
+const proposalOf = (c: PaxosEventContext): PaxosDecisionOfKind<'propose'> | undefined =>
+  c.record.notes.find((x): x is PaxosDecisionOfKind<'propose'> => x.kind === 'propose' && x.entry.type === 'configuration');
 
 function describeEffectiveSlot(c: PaxosEventContext): string {
   const p = proposalOf(c);

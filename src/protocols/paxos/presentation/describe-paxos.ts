@@ -1,12 +1,12 @@
 // Describes Multi-Paxos events in English, including the decisions that nodes report in them.
-import { formatWordList, plural } from '../../../base/format.ts';
+import { formatWordList, pluralize } from '../../../base/format.ts';
 import { formatAddress, type Address } from '../../../base/units.ts';
 import type { Message, CatchUpRequest } from '../algorithm/messages.ts';
 import { formatBallot } from '../../common/ballot.ts';
 import type { EventRecord, Flight, EventTrigger } from '../../../core/sim/events.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
 import { describeNewLeaderSeen, describeIgnoredMessage, describePromise, describeRejection, describeVote } from './describe-acceptor.ts';
-import { type NotesOfKind, ownVoteCounts, type PaxosEventContext } from './narration.ts';
+import { type DecisionsOfKind, isOwnVoteCounted, type PaxosEventContext } from './narration.ts';
 import {
   describeBallotElection,
   describeBasicPaxosStepDown,
@@ -37,24 +37,27 @@ import {
   describeNodeRecovery,
   describeResend,
 } from './describe-learning.ts';
-import { describeConfigApplied, describeMembershipStages } from './describe-membership.ts';
-import { messageSlotAndCommand, messageTypeTopicOf } from '../../../core/narration/describe-message.ts';
+import { describeConfigApplied, describeMembershipProgress } from './describe-membership.ts';
+import { messageSlotAndCommand, eventFilterForMessageType } from '../../../core/narration/describe-message.ts';
 import { describeLeaseEvent, describeReads } from './describe-reads.ts';
 import { describeLeaderTransfer } from './describe-transfer.ts';
-import type { NodeNoteKind, TimerName } from '../algorithm/effects.ts';
+import type { PaxosDecisionKind, TimerName } from '../algorithm/effects.ts';
 import {
   formatNodeNames,
-  routineEventSentence,
+  makeRoutineDescription,
   formatSlotRanges,
   type ProtocolNarrator,
-  type EventSentence,
+  type EventDescriptionPart,
 } from '../../../core/narration/narration-helpers.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
-import type { EventTopic } from '../../../core/narration/described-event.ts';
+import type { EventFilterCategory } from '../../../core/narration/described-event.ts';
 
 /** One function per kind of node decision. Decisions of the same kind are described together. */
 const NOTE_DESCRIBERS: {
-  readonly [K in NodeNoteKind]: (notes: NotesOfKind<K>, c: PaxosEventContext) => EventSentence | readonly EventSentence[] | null;
+  readonly [K in PaxosDecisionKind]: (
+    notes: DecisionsOfKind<K>,
+    c: PaxosEventContext,
+  ) => EventDescriptionPart | readonly EventDescriptionPart[] | null;
 } = {
   recover: describeNodeRecovery,
   promise: describePromise,
@@ -82,7 +85,7 @@ const NOTE_DESCRIBERS: {
   offer: describeCheckpointOffer,
   install: describeCheckpointInstall,
   configuration: describeConfigApplied,
-  membership: describeMembershipStages,
+  membership: describeMembershipProgress,
   read: describeReads,
   lease: describeLeaseEvent,
   queue: describeQueuedRequest,
@@ -92,7 +95,7 @@ const NOTE_DESCRIBERS: {
   ignore: describeIgnoredMessage,
 };
 
-export const DESCRIBED_NOTE_KINDS = Object.keys(NOTE_DESCRIBERS) as readonly NodeNoteKind[];
+export const DESCRIBED_DECISION_KINDS = Object.keys(NOTE_DESCRIBERS) as readonly PaxosDecisionKind[];
 
 export const PAXOS_NARRATOR: ProtocolNarrator<MultiPaxos> = {
   timerCause: (timer) => TIMER_CAUSES[timer],
@@ -104,10 +107,10 @@ export const PAXOS_NARRATOR: ProtocolNarrator<MultiPaxos> = {
   rulesFor: (code) => [code],
 };
 
-const nodeSentence = (node: Address, topic: EventTopic, rules: readonly string[], phrase: string): EventSentence =>
-  routineEventSentence(`${formatAddress(node)} ${phrase}.`, [topic], rules);
+const nodeSentence = (node: Address, topic: EventFilterCategory, rules: readonly string[], phrase: string): EventDescriptionPart =>
+  makeRoutineDescription(`${formatAddress(node)} ${phrase}.`, [topic], rules);
 
-function describeDelivery({ from, to, message: m }: Flight<MultiPaxos>, c: PaxosEventContext): EventSentence {
+function describeDelivery({ from, to, message: m }: Flight<MultiPaxos>, c: PaxosEventContext): EventDescriptionPart {
   const peer = formatAddress(from);
   const { config } = c.world;
   switch (m.type) {
@@ -153,14 +156,14 @@ function describeDelivery({ from, to, message: m }: Flight<MultiPaxos>, c: Paxos
     case 'CatchUpRequest':
       return describeCatchUpReply(formatAddress(to), peer, m, c);
     default:
-      return nodeSentence(to, messageTypeTopicOf(m.type), [], `has ${peer}’s ${m.type}: it changes nothing`);
+      return nodeSentence(to, eventFilterForMessageType(m.type), [], `has ${peer}’s ${m.type}: it changes nothing`);
   }
 }
 
-function describeCatchUpReply(nodeName: string, peer: string, m: CatchUpRequest, { record }: PaxosEventContext): EventSentence {
+function describeCatchUpReply(nodeName: string, peer: string, m: CatchUpRequest, { record }: PaxosEventContext): EventDescriptionPart {
   const reply = record.sent.find((f) => f.message.type === 'CatchUpReply')?.message;
   const slots = reply?.type === 'CatchUpReply' ? reply.entries.map((_, i) => m.fromSlot + i) : [];
-  return routineEventSentence(
+  return makeRoutineDescription(
     `${nodeName} sends ${peer} the ${slots.length === 1 ? 'entry' : 'entries'} of ${formatSlotRanges(slots)}: what is known to be chosen may be copied freely.`,
     ['catch-up'],
     ['R2'],
@@ -169,7 +172,7 @@ function describeCatchUpReply(nodeName: string, peer: string, m: CatchUpRequest,
 }
 
 /** Describes the records that a sync made durable and the messages that it released (rules D2, D3). */
-function describeSync(h: Extract<EventTrigger<MultiPaxos>, { kind: 'sync' }>, c: PaxosEventContext): EventSentence {
+function describeSync(h: Extract<EventTrigger<MultiPaxos>, { kind: 'sync' }>, c: PaxosEventContext): EventDescriptionPart {
   const { record } = c;
   const releasedText = describeReleasedMessages(c);
   const types = new Set(record.sent.map((f) => f.message.type));
@@ -180,8 +183,8 @@ function describeSync(h: Extract<EventTrigger<MultiPaxos>, { kind: 'sync' }>, c:
     ...(types.has('CheckpointSaved') ? ['D6'] : []),
   ];
   const first = record.sent[0]?.message;
-  return routineEventSentence(
-    `${formatAddress(h.node)}’s sync is complete: ${plural(h.rows, 'record')} ${h.rows === 1 ? 'is' : 'are'} safe${describeSyncedCheckpoint(record)}.${releasedText}`,
+  return makeRoutineDescription(
+    `${formatAddress(h.node)}’s sync is complete: ${pluralize(h.rows, 'record')} ${h.rows === 1 ? 'is' : 'are'} safe${describeSyncedCheckpoint(record)}.${releasedText}`,
     ['disk'],
     rules,
     first === undefined ? {} : messageSlotAndCommand(first),
@@ -209,7 +212,7 @@ function describeReleasedMessages(c: PaxosEventContext): string {
 // Describes the node's own promise and votes, which count once they are synced.
 function describeOwnVotes(own: readonly Flight<MultiPaxos>[], c: PaxosEventContext): string {
   const of = (type: Message['type']): Flight<MultiPaxos>[] => own.filter((f) => f.message.type === type);
-  const votes = of('Accepted').filter(({ message: m }) => m.type === 'Accepted' && ownVoteCounts(c, m.slot));
+  const votes = of('Accepted').filter(({ message: m }) => m.type === 'Accepted' && isOwnVoteCounted(c, m.slot));
   const promise = of('Promise').length > 0 ? ' Its own promise can be counted now.' : '';
   if (votes.length === 0) return promise;
   return `${promise} Its own ${votes.length === 1 ? 'vote' : 'votes'}${formatSlotSuffix(votes)} can be counted now.`;
@@ -220,7 +223,7 @@ function formatSlotSuffix(flights: readonly Flight<MultiPaxos>[]): string {
   return slots.length === 0 ? '' : ` for ${formatSlotRanges([...new Set(slots)])}`;
 }
 
-function describeTimer(h: Extract<EventTrigger<MultiPaxos>, { kind: 'timer' }>, c: PaxosEventContext): EventSentence {
+function describeTimer(h: Extract<EventTrigger<MultiPaxos>, { kind: 'timer' }>, c: PaxosEventContext): EventDescriptionPart {
   const nodeName = formatAddress(h.node);
   const node = c.world.nodes[h.node - 1]?.node;
   switch (h.timer) {
@@ -252,10 +255,14 @@ function describeTimer(h: Extract<EventTrigger<MultiPaxos>, { kind: 'timer' }>, 
       return nodeSentence(h.node, 'checkpoint', ['C5'], 'takes no checkpoint: one is being written, or nothing was applied since the last');
     }
     case 'lease':
-      return routineEventSentence(`A lease that ${nodeName} had granted is over: no slot waits for its holder any more.`, ['read'], ['Q4']);
+      return makeRoutineDescription(
+        `A lease that ${nodeName} had granted is over: no slot waits for its holder any more.`,
+        ['read'],
+        ['Q4'],
+      );
     case 'election':
     case 'candidacy':
-      return routineEventSentence(
+      return makeRoutineDescription(
         `${nodeName}’s ${h.timer === 'election' ? 'election time-out' : 'time-out as a candidate'} ends without effect.`,
         ['election'],
         ['E1'],

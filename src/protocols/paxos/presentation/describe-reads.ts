@@ -1,18 +1,18 @@
 // Describes reads that bypass the log, and the leases that support them (rules Q2–Q5).
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { formatTime, formatAddress } from '../../../base/units.ts';
 import { clientOfSession, formatCommandId } from '../../common/entry.ts';
 import { leaderLeaseExpiry } from '../algorithm/leases.ts';
 import { localTime } from '../../../core/sim/clock.ts';
-import { type NotesOfKind, type PaxosEventContext, isActingNodeLeader } from './narration.ts';
-import { formatClientPossessive, type ActorWordForms, type EventSentence } from '../../../core/narration/narration-helpers.ts';
-import { readModeRuleOf } from '../../../core/narration/read-modes.ts';
-import type { NoteOfKind } from '../algorithm/effects.ts';
+import { type DecisionsOfKind, type PaxosEventContext, isActingNodeLeader } from './narration.ts';
+import { formatClientPossessive, type SentenceSubjectForms, type EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
+import { specRuleIdForReadMode } from '../../../core/narration/read-modes.ts';
+import type { PaxosDecisionOfKind } from '../algorithm/effects.ts';
 
-type ReadNote = NoteOfKind<'read'>;
+type ReadNote = PaxosDecisionOfKind<'read'>;
 
 /** Returns one sentence per step of a client read. A read confirmed and answered in the same event gets a single sentence. */
-export function describeReads(notes: NotesOfKind<'read'>, c: PaxosEventContext): EventSentence[] {
+export function describeReads(notes: DecisionsOfKind<'read'>, c: PaxosEventContext): EventDescriptionPart[] {
   const of = (stage: ReadNote['stage']): ReadNote[] => notes.filter((n) => n.stage === stage);
   const answered = of('answered');
   const atOnce = (n: ReadNote): boolean => answered.some((a) => a.session === n.session && a.sequence === n.sequence);
@@ -24,17 +24,17 @@ export function describeReads(notes: NotesOfKind<'read'>, c: PaxosEventContext):
   ];
 }
 
-type ReadDescriber = (n: ReadNote, s: ActorWordForms, c: PaxosEventContext, reads: string) => string;
+type ReadDescriber = (n: ReadNote, s: SentenceSubjectForms, c: PaxosEventContext, reads: string) => string;
 
-function stageSentences(notes: readonly ReadNote[], c: PaxosEventContext, weight: number, toText: ReadDescriber): EventSentence[] {
+function stageSentences(notes: readonly ReadNote[], c: PaxosEventContext, weight: number, toText: ReadDescriber): EventDescriptionPart[] {
   const n = notes[0];
   if (n === undefined) return [];
-  const reads = `${readName(n, c)}${notes.length === 1 ? '' : ` and ${plural(notes.length - 1, 'other read')}`}`;
+  const reads = `${readName(n, c)}${notes.length === 1 ? '' : ` and ${pluralize(notes.length - 1, 'other read')}`}`;
   return [
     {
       weight,
       text: (s) => toText(n, s, c, reads),
-      rules: [readModeRuleOf(n.mode)],
+      rules: [specRuleIdForReadMode(n.mode)],
       topics: ['client', 'read'],
       interest: n.by === 'nothing' ? 'notable' : 'routine',
       command: formatCommandId(n.session, n.sequence),
@@ -54,7 +54,7 @@ const describeReadRequested: ReadDescriber = (n, s, c, reads) =>
     ? `${s.start} holds no lease: it asks the leader for one before it answers ${reads}.`
     : `${s.start} remembers its commit index, ${n.index}, for ${reads}, and asks a quorum whether it still leads.`;
 
-function describeReadConfirmed(n: ReadNote, s: ActorWordForms, c: PaxosEventContext, reads: string, answers: boolean): string {
+function describeReadConfirmed(n: ReadNote, s: SentenceSubjectForms, c: PaxosEventContext, reads: string, answers: boolean): string {
   const then = answers ? `it answers ${reads}` : `it answers ${reads} once slot ${n.index} is applied`;
   if (n.by === 'nothing') return `${s.start} asks nobody whether it still leads, and ${then}: that rule is switched off.`;
   if (n.by === 'quorum') return `A quorum has acknowledged a heartbeat that ${s.inner} sent after ${reads} came: it led then, and ${then}.`;
@@ -75,12 +75,12 @@ function leaseExpiryOf(n: ReadNote, c: PaxosEventContext): number {
 
 const describeReadAnswered: ReadDescriber = (n, s, _c, reads) => {
   if (n.mode !== 'stale') return `${s.start} answers ${reads}: slot ${n.index} is applied.`;
-  const behind = n.behind === 0 ? 'it has heard of nothing later' : `it has heard of ${plural(n.behind, 'slot')} more`;
+  const behind = n.behind === 0 ? 'it has heard of nothing later' : `it has heard of ${pluralize(n.behind, 'slot')} more`;
   return `${s.start} answers ${reads} at once, from what it has applied, slot ${n.index}: ${behind}.`;
 };
 
 /** Describes a lease event (rules Q3, Q4). Times are on the acting node's local clock. */
-export function describeLeaseEvent([n]: NotesOfKind<'lease'>, c: PaxosEventContext): EventSentence {
+export function describeLeaseEvent([n]: DecisionsOfKind<'lease'>, c: PaxosEventContext): EventDescriptionPart {
   const until = `${formatTime(n.until)} on its clock`;
   const base = { topics: ['read'], rules: [n.whose === 'leader' ? 'Q3' : 'Q4'] } as const;
   if (n.what === 'held') return { ...base, weight: 63, text: (s) => `${s.start} holds a lease until ${until}.`, interest: 'routine' };
@@ -103,7 +103,7 @@ export function describeLeaseEvent([n]: NotesOfKind<'lease'>, c: PaxosEventConte
 }
 
 // Explains that a node bound by a lease rejects all candidates, including itself.
-function describeLeaseBlock(s: ActorWordForms, c: PaxosEventContext, n: NoteOfKind<'lease'>, until: string): string {
+function describeLeaseBlock(s: SentenceSubjectForms, c: PaxosEventContext, n: PaxosDecisionOfKind<'lease'>, until: string): string {
   const h = c.record.happening;
   const why =
     n.node === 0

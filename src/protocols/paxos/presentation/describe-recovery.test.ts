@@ -3,7 +3,7 @@ import { formatBallot } from '../../common/ballot.ts';
 import { diskRecords } from '../../../core/sim/disk.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
-import type { WorldInput } from '../../../core/sim/inputs.ts';
+import type { SimulationInput } from '../../../core/sim/inputs.ts';
 import { makePaxosWorld } from '../simulation/paxos-world.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { recoveredNodes, diskRowsAtRecovery, type RecoveryStep } from '../../../core/narration/recovery.ts';
@@ -12,7 +12,11 @@ import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { PAXOS_STATE_READER } from '../simulation/paxos-reader.ts';
 
 /** Runs `events` events, applies the inputs, and returns the recovery steps of each node that the last input restarted. */
-function recoveryStepsAfter(config: Partial<WorldConfig>, events: number, ...inputs: WorldInput[]): Map<number, readonly RecoveryStep[]> {
+function recoveryStepsAfter(
+  config: Partial<WorldConfig>,
+  events: number,
+  ...inputs: SimulationInput[]
+): Map<number, readonly RecoveryStep[]> {
   const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, ...config } });
   while (world.events < events) world.step();
   return applyAndDescribe(world, ...inputs).recoveries;
@@ -20,7 +24,7 @@ function recoveryStepsAfter(config: Partial<WorldConfig>, events: number, ...inp
 
 function applyAndDescribe(
   world: World<MultiPaxos>,
-  ...inputs: WorldInput[]
+  ...inputs: SimulationInput[]
 ): { record: EventRecord<MultiPaxos>; recoveries: Map<number, readonly RecoveryStep[]> } {
   let stepsByNode = new Map<number, readonly RecoveryStep[]>();
   let record: EventRecord<MultiPaxos> | null = null;
@@ -39,7 +43,7 @@ function applyAndDescribe(
 }
 
 const texts = (steps: readonly RecoveryStep[]): string[] => steps.map((s) => s.text);
-const restarted = (node: number): WorldInput[] => [
+const restarted = (node: number): SimulationInput[] => [
   { kind: 'crash', node },
   { kind: 'restart', node },
 ];

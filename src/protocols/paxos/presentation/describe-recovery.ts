@@ -1,7 +1,7 @@
 // Describes a Multi-Paxos node's recovery (rule D7): each disk record, then the reapplied slots, then the final state. It uses the engine's own
 // replay code (`protocols/paxos/algorithm/recovery.ts`) and the rows that the node actually read, so it cannot diverge from the real
 // recovery.
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { formatAddress, type Lsn, type Slot } from '../../../base/units.ts';
 import { compareBallots, formatBallot } from '../../common/ballot.ts';
 import { beginDiskReplay, replayRecord, type DiskReplayState } from '../algorithm/recovery.ts';
@@ -74,7 +74,7 @@ class RecoveryStepBuilder {
     const remainder =
       behind === 0
         ? 'though its mark is there: it may have been synced, and others may rely on it'
-        : `and ${plural(behind, 'record')} follow${behind === 1 ? 's' : ''} it: a crash never leaves that`;
+        : `and ${pluralize(behind, 'record')} follow${behind === 1 ? 's' : ''} it: a crash never leaves that`;
     this.addStep(
       'damage',
       `Record ${row.lsn} does not fit its checksum, ${remainder}. ${this.nodeName} cannot know what it promised.`,
@@ -162,7 +162,7 @@ class RecoveryStepBuilder {
         const { index, state } = r.checkpoint;
         const keys = state.items.filter(([, value]) => value !== null).length;
         const promise = raised === '' ? '' : ` The promise of ${raised} was written with it.`;
-        const holds = `${plural(keys, 'key')} and ${plural(state.sessions.length, 'session')}`;
+        const holds = `${pluralize(keys, 'key')} and ${pluralize(state.sessions.length, 'session')}`;
         return {
           kind: 'checkpoint',
           text: `the newest checkpoint is loaded: the state after slot ${index}, with ${holds}.${promise}`,

@@ -1,8 +1,8 @@
 // Describes the stages of a leadership transfer (rules H1–H3).
 import { formatAddress } from '../../../base/units.ts';
 import type { TransferRejectionReason } from '../algorithm/effects.ts';
-import type { NotesOfKind } from './narration.ts';
-import type { EventSentence } from '../../../core/narration/narration-helpers.ts';
+import type { DecisionsOfKind } from './narration.ts';
+import type { EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
 
 const rejectionReasons = (to: string): Readonly<Record<TransferRejectionReason, string>> => ({
   'no-leader': 'no node stays leader',
@@ -13,7 +13,7 @@ const rejectionReasons = (to: string): Readonly<Record<TransferRejectionReason, 
   'too-slow': `${to} has not caught up in time, or slots are still open`,
 });
 
-export const describeLeaderTransfer = (notes: NotesOfKind<'transfer'>): EventSentence[] =>
+export const describeLeaderTransfer = (notes: DecisionsOfKind<'transfer'>): EventDescriptionPart[] =>
   notes.map((n) => {
     const to = formatAddress(n.to);
     const why = n.why === undefined ? '' : rejectionReasons(to)[n.why];

@@ -1,14 +1,14 @@
 // Formats the decisions of Multi-Paxos nodes compactly for the golden files of scenario tests.
 import { formatAddress, type NodeId, type Slot } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
-import type { NodeNote, NoteOfKind } from '../algorithm/effects.ts';
+import type { PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import { formatCommandId, formatEntry } from '../../common/entry.ts';
-import { formatCommonNote } from '../../../core/scenario/format-common-note.ts';
+import { formatCommonDecision } from '../../../core/scenario/format-common-note.ts';
 
 const names = (nodes: readonly NodeId[]): string => nodes.map(formatAddress).join(' ');
 const slots = (list: readonly Slot[]): string => (list.length === 0 ? '' : ` ${list.join(' ')}`);
 
-export function formatPaxosNote(n: NodeNote): string {
+export function formatPaxosDecision(n: PaxosDecision): string {
   switch (n.kind) {
     case 'recover':
       if (n.damage !== null) return `takes no part: ${n.damage}`;
@@ -79,23 +79,23 @@ export function formatPaxosNote(n: NodeNote): string {
     case 'ignore':
       return `ignores it (${n.why})`;
     default:
-      return formatCommonNote(n);
+      return formatCommonDecision(n);
   }
 }
 
-const STEP_DOWN_REASONS: Partial<Record<NoteOfKind<'step-down'>['why'], string>> = {
+const STEP_DOWN_REASONS: Partial<Record<PaxosDecisionOfKind<'step-down'>['why'], string>> = {
   transfer: 'its successor is ready',
   overtaken: 'others have chosen',
   'no-quorum': 'no quorum answers',
 };
 
-function formatPreVote(n: NoteOfKind<'pre-vote'>): string {
+function formatPreVote(n: PaxosDecisionOfKind<'pre-vote'>): string {
   if (n.stage === 'asked') return `asks for pre-votes for ${formatBallot(n.ballot)} (${n.why})`;
   if (n.stage === 'counted') return `${n.count} of ${n.needed} pre-votes`;
   return n.stage === 'granted' ? `would promise ${formatBallot(n.ballot)}` : `would not promise ${formatBallot(n.ballot)}`;
 }
 
-const MEMBERSHIP_STAGE_LABELS: Readonly<Record<NoteOfKind<'membership'>['stage'], string>> = {
+const MEMBERSHIP_STAGE_LABELS: Readonly<Record<PaxosDecisionOfKind<'membership'>['stage'], string>> = {
   asked: 'is asked for',
   refused: 'refuses',
   cancelled: 'gives up',
@@ -109,13 +109,13 @@ const MEMBERSHIP_STAGE_LABELS: Readonly<Record<NoteOfKind<'membership'>['stage']
   'handed-over': 'hands over to',
 };
 
-function formatLease(n: NoteOfKind<'lease'>): string {
+function formatLease(n: PaxosDecisionOfKind<'lease'>): string {
   const until = `until ${(n.until / 1000).toFixed(3)} on its clock`;
   if (n.what === 'refused') return n.whose === 'leader' ? `is held back by a lease ${until}` : `refuses ${formatAddress(n.node)} a lease`;
   return n.what === 'granted' ? `grants ${formatAddress(n.node)} a lease, counted ${until}` : `holds a lease ${until}`;
 }
 
-function formatRead(n: NoteOfKind<'read'>): string {
+function formatRead(n: PaxosDecisionOfKind<'read'>): string {
   const read = `read ${formatCommandId(n.session, n.sequence)}`;
   if (n.stage === 'asked') return `${read} waits (${n.mode})`;
   if (n.stage === 'confirmed') return `${read} confirmed by ${n.by} at ${n.index}`;

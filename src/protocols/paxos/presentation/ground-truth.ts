@@ -21,7 +21,7 @@ export interface SlotGroundTruth {
 }
 
 /** Returns the value chosen in a slot, or null. `votes` has one item per node, in the world's order. */
-export function findGroundTruth(
+export function findChosenValueInSlot(
   world: World<MultiPaxos>,
   votes: readonly StoredVotes[],
   slot: Slot,

@@ -2,22 +2,22 @@
 import type { Slot } from '../../../base/units.ts';
 import type { NarrationContext } from '../../../core/narration/narration-helpers.ts';
 import { configurationForSlot } from '../../common/members.ts';
-import type { NodeNoteKind, NoteOfKind } from '../algorithm/effects.ts';
+import type { PaxosDecisionKind, PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import type { PaxosNode } from '../algorithm/node.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 export type PaxosEventContext = NarrationContext<MultiPaxos>;
 
-export type NotesOfKind<K extends NodeNoteKind> = readonly [NoteOfKind<K>, ...NoteOfKind<K>[]];
+export type DecisionsOfKind<K extends PaxosDecisionKind> = readonly [PaxosDecisionOfKind<K>, ...PaxosDecisionOfKind<K>[]];
 
-export const hasNote = (c: PaxosEventContext, kind: NodeNoteKind): boolean => c.record.notes.some((n) => n.kind === kind);
+export const hasDecision = (c: PaxosEventContext, kind: PaxosDecisionKind): boolean => c.record.notes.some((n) => n.kind === kind);
 
 export const actingNode = (c: PaxosEventContext): PaxosNode | undefined => c.world.nodes[c.record.actor - 1]?.node;
 
 export const isActingNodeLeader = (c: PaxosEventContext): boolean => actingNode(c)?.role === 'leader';
 
 /** True if the acting node is a member for the slot, so that its own vote counts (rules M1, R1). A removed leader is not (rule M6). */
-export function ownVoteCounts(c: PaxosEventContext, slot: Slot): boolean {
+export function isOwnVoteCounted(c: PaxosEventContext, slot: Slot): boolean {
   const node = actingNode(c);
   return node === undefined || configurationForSlot(node, slot).members.includes(node.id);
 }

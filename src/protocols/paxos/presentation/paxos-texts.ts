@@ -1,6 +1,6 @@
-import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 
-export const PAXOS_TEXTS: ProtocolTexts = {
+export const PAXOS_UI_STRINGS: ProtocolUiStrings = {
   title: 'Multi-Paxos',
   family: 'Paxos',
 

@@ -8,19 +8,19 @@ import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { makeLogCell, EMPTY_CELL, CHECKPOINTED_CELL, LOG_GAP_CELL } from '../../../core/view/log-cells.ts';
 import { nodeLastSlot, clusterLastSlot, findLeaderOrMostCaughtUp } from './paxos-extent.ts';
-import { projectNodeExtras } from './project-extras.ts';
+import { buildNodeStatusDetails } from './project-extras.ts';
 import { describePaxosSlot } from './slot-detail.ts';
 import { readRecoverableState, lastSlotOnDisk, readStoredVotes, type StoredVote, type StoredVotes } from './stored-votes.ts';
 import { collectConfigurations, membersAtSlot } from './members.ts';
 import type { ChosenValueLookup, ProtocolFrameBuilder } from '../../../core/view/protocol-view.ts';
-import { findGroundTruth } from './ground-truth.ts';
-import { describeNodeWait } from './wait-reasons.ts';
-import { toBallotFrame } from '../../../core/view/labels.ts';
+import { findChosenValueInSlot } from './ground-truth.ts';
+import { describeNodeWaitReason } from './wait-reasons.ts';
+import { toBallotViewModel } from '../../../core/view/labels.ts';
 import { type Slot, isClient } from '../../../base/units.ts';
 import { sameBallot } from '../../common/ballot.ts';
 import type { Reject } from '../algorithm/messages.ts';
 import type { Flight } from '../../../core/sim/events.ts';
-import type { LogCellFrame, NodeFrame, MessageShape } from '../../../core/view/frame.ts';
+import type { LogCellViewModel, NodeViewModel, MessageShape } from '../../../core/view/frame.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** Maximum number of log gaps listed in one UI update. */
@@ -28,11 +28,11 @@ const MAX_GAPS = 64;
 
 const votesIn = (n: SimNode<MultiPaxos>, slots: readonly Slot[]): StoredVotes => readStoredVotes(n, slots[0]!, slots.at(-1)!);
 
-export const PAXOS_VIEW: ProtocolFrameBuilder<MultiPaxos> = {
+export const PAXOS_FRAME_BUILDER: ProtocolFrameBuilder<MultiPaxos> = {
   card: (world, n) => ({
     ...(n.status === 'crashed' ? crashedNodeState(n) : runningNodeState(n)),
-    waitsFor: describeNodeWait(n, world),
-    ...projectNodeExtras(world, n),
+    waitsFor: describeNodeWaitReason(n, world),
+    ...buildNodeStatusDetails(world, n),
   }),
   extent(world) {
     const reference = findLeaderOrMostCaughtUp(world);
@@ -55,11 +55,14 @@ export const PAXOS_VIEW: ProtocolFrameBuilder<MultiPaxos> = {
   flightShape: (world, f) => (f.message.type === 'Reject' ? rejectedPhase(world, f, f.message) : null),
 };
 
-type NodeStateFields = Pick<NodeFrame, 'role' | 'ballot' | 'promised' | 'leader' | 'commitIndex' | 'appliedIndex' | 'promises' | 'timeout'>;
+type NodeStateFields = Pick<
+  NodeViewModel,
+  'role' | 'ballot' | 'promised' | 'leader' | 'commitIndex' | 'appliedIndex' | 'promises' | 'timeout'
+>;
 
 function crashedNodeState(n: SimNode<MultiPaxos>): NodeStateFields {
   const disk = readRecoverableState(n);
-  const promised = toBallotFrame(disk.promised);
+  const promised = toBallotViewModel(disk.promised);
   return {
     role: 'follower',
     ballot: promised,
@@ -80,8 +83,8 @@ function runningNodeState(n: SimNode<MultiPaxos>): NodeStateFields {
     timer !== undefined && node.role !== 'leader' && n.status === 'up' && mayLead(node) && (node.ble === null || node.role === 'candidate');
   return {
     role: node.role,
-    ballot: toBallotFrame(node.role === 'follower' ? node.promised : node.ballot),
-    promised: toBallotFrame(node.promised),
+    ballot: toBallotViewModel(node.role === 'follower' ? node.promised : node.ballot),
+    promised: toBallotViewModel(node.promised),
     leader: node.leader,
     commitIndex: node.commitIndex,
     appliedIndex: node.appliedIndex,
@@ -122,13 +125,18 @@ function findMissingSlots(world: World<MultiPaxos>): readonly Slot[] {
   return [...lacking].sort((a, b) => a - b);
 }
 
-function truthCell(world: World<MultiPaxos>, votes: readonly StoredVotes[], slot: Slot, checks: ChosenValueLookup | null): LogCellFrame {
-  const truth = findGroundTruth(world, votes, slot, checks);
+function truthCell(
+  world: World<MultiPaxos>,
+  votes: readonly StoredVotes[],
+  slot: Slot,
+  checks: ChosenValueLookup | null,
+): LogCellViewModel {
+  const truth = findChosenValueInSlot(world, votes, slot, checks);
   if (truth === null) return world.nodes.some((n) => slot <= n.node.log.floor) ? CHECKPOINTED_CELL : EMPTY_CELL;
-  return makeLogCell(truth.applied ? 'applied' : 'chosen', truth.entry, truth.ballot === null ? null : toBallotFrame(truth.ballot));
+  return makeLogCell(truth.applied ? 'applied' : 'chosen', truth.entry, truth.ballot === null ? null : toBallotViewModel(truth.ballot));
 }
 
-function rowOf(n: SimNode<MultiPaxos>, votes: StoredVotes, slots: readonly Slot[]): LogCellFrame[] {
+function rowOf(n: SimNode<MultiPaxos>, votes: StoredVotes, slots: readonly Slot[]): LogCellViewModel[] {
   if (n.status === 'crashed') {
     const { commitIndex } = readRecoverableState(n);
     return slots.map((slot) => crashedNodeCell(n, votes.get(slot)?.[0], slot, commitIndex));
@@ -144,14 +152,14 @@ const effectiveLastSlot = (n: SimNode<MultiPaxos>): Slot => (n.status === 'damag
 const gapsEnd = (n: SimNode<MultiPaxos>, lastSlot: Slot): Slot => Math.max(lastSlot - 1, n.node.behind?.upTo ?? 0);
 
 // A crashed node has only its disk. Its memory, including the state machine, is lost.
-function crashedNodeCell(n: SimNode<MultiPaxos>, vote: StoredVote | undefined, slot: Slot, commitIndex: Slot): LogCellFrame {
+function crashedNodeCell(n: SimNode<MultiPaxos>, vote: StoredVote | undefined, slot: Slot, commitIndex: Slot): LogCellViewModel {
   const learned = slot <= commitIndex ? n.node.log.chosen(slot) : undefined;
   if (learned !== undefined) return makeLogCell('chosen', learned, ballotFor(learned, vote));
-  if (vote !== undefined) return makeLogCell('voted', vote.entry, toBallotFrame(vote.ballot));
+  if (vote !== undefined) return makeLogCell('voted', vote.entry, toBallotViewModel(vote.ballot));
   return slot <= n.node.log.floor ? CHECKPOINTED_CELL : EMPTY_CELL;
 }
 
-function runningNodeCell(n: SimNode<MultiPaxos>, vote: StoredVote | undefined, slot: Slot, lastSlot: Slot): LogCellFrame {
+function runningNodeCell(n: SimNode<MultiPaxos>, vote: StoredVote | undefined, slot: Slot, lastSlot: Slot): LogCellViewModel {
   if (slot <= n.node.log.floor) return CHECKPOINTED_CELL;
   const chosen = n.node.log.chosen(slot);
   if (chosen !== undefined)
@@ -160,14 +168,14 @@ function runningNodeCell(n: SimNode<MultiPaxos>, vote: StoredVote | undefined, s
       chosen,
       ballotFor(chosen, vote),
     );
-  if (vote !== undefined) return makeLogCell(vote.synced ? 'voted' : 'written', vote.entry, toBallotFrame(vote.ballot));
+  if (vote !== undefined) return makeLogCell(vote.synced ? 'voted' : 'written', vote.entry, toBallotViewModel(vote.ballot));
   if (slot <= n.node.appliedIndex) return CHECKPOINTED_CELL; // Covered by an installed checkpoint but not yet truncated.
   return slot <= gapsEnd(n, lastSlot) ? LOG_GAP_CELL : EMPTY_CELL;
 }
 
 /** Returns the ballot of the node's own vote for this entry, or null if the node only learned the entry from others. */
-const ballotFor = (entry: Entry, vote: StoredVote | undefined): LogCellFrame['ballot'] =>
-  vote !== undefined && sameEntry(vote.entry, entry) ? toBallotFrame(vote.ballot) : null;
+const ballotFor = (entry: Entry, vote: StoredVote | undefined): LogCellViewModel['ballot'] =>
+  vote !== undefined && sameEntry(vote.entry, entry) ? toBallotViewModel(vote.ballot) : null;
 
 /** Number of recent slots searched for a vote in a given ballot. */
 const VOTE_SEARCH_SLOTS = 32;

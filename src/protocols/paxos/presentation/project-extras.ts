@@ -6,19 +6,19 @@ import { collectConfigurations, membersAtSlot } from './members.ts';
 import { localTime, localToGlobalDuration } from '../../../core/sim/clock.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
-import type { CheckpointFrame, LeaseFrame, NodeFrame } from '../../../core/view/frame.ts';
-import { describeReconfigWait } from './wait-reasons.ts';
+import type { CheckpointViewModel, LeaseViewModel, NodeViewModel } from '../../../core/view/frame.ts';
+import { describeReconfigWaitReason } from './wait-reasons.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
-type NodeExtras = Pick<NodeFrame, 'membership' | 'witness' | 'unaware' | 'change' | 'checkpoint' | 'logFloor' | 'leases'>;
+type NodeExtras = Pick<NodeViewModel, 'membership' | 'witness' | 'unaware' | 'change' | 'checkpoint' | 'logFloor' | 'leases'>;
 
-export function projectNodeExtras(world: World<MultiPaxos>, n: SimNode<MultiPaxos>): NodeExtras {
+export function buildNodeStatusDetails(world: World<MultiPaxos>, n: SimNode<MultiPaxos>): NodeExtras {
   const down = n.status === 'crashed';
   return {
     membership: membershipStatusOf(n.node),
     ...(isConfiguredWitness(world.config, n.id) ? { witness: true } : {}),
     ...(isUnawareOfRemoval(world, n) ? { unaware: true } : {}),
-    change: down || n.node.leadership === null ? '' : describeReconfigWait(n, n.node.leadership, world),
+    change: down || n.node.leadership === null ? '' : describeReconfigWaitReason(n, n.node.leadership, world),
     checkpoint: projectCheckpoint(n),
     logFloor: n.node.log.floor,
     leases: down ? [] : projectLeases(world, n),
@@ -34,7 +34,7 @@ function isUnawareOfRemoval(world: World<MultiPaxos>, n: SimNode<MultiPaxos>): b
   return !collectConfigurations(world).some((c) => c.from > next && c.members.includes(n.id));
 }
 
-function projectCheckpoint(n: SimNode<MultiPaxos>): CheckpointFrame {
+function projectCheckpoint(n: SimNode<MultiPaxos>): CheckpointViewModel {
   const { checkpoint, taking, installing } = n.node;
   const timer = n.timers.get('checkpoint');
   const down = n.status === 'crashed';
@@ -50,12 +50,12 @@ function projectCheckpoint(n: SimNode<MultiPaxos>): CheckpointFrame {
 }
 
 // Rules Q3, Q4: converts lease expiry from the node's clock to simulation time.
-function projectLeases(world: World<MultiPaxos>, n: SimNode<MultiPaxos>): LeaseFrame[] {
+function projectLeases(world: World<MultiPaxos>, n: SimNode<MultiPaxos>): LeaseViewModel[] {
   const { node } = n;
   if (node.settings.leaseMicros === 0) return [];
   const now = localTime(n.clock, world.now);
-  const leases: LeaseFrame[] = [];
-  const add = (what: LeaseFrame['what'], owner: number, until: number): void => {
+  const leases: LeaseViewModel[] = [];
+  const add = (what: LeaseViewModel['what'], owner: number, until: number): void => {
     if (until > now) leases.push({ what, node: owner, until: world.now + localToGlobalDuration(n.clock, until - now) });
   };
   if (node.leadership !== null) {

@@ -1,5 +1,5 @@
 // Describes one Multi-Paxos slot: the votes in each ballot, the chosen value, the reason for it, and which nodes know it.
-import { formatNodeList, plural } from '../../../base/format.ts';
+import { formatNodeList, pluralize } from '../../../base/format.ts';
 import type { NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots, formatBallot, type Vote } from '../../common/ballot.ts';
 import { formatEntry, sameEntry } from '../../common/entry.ts';
@@ -9,13 +9,13 @@ import type { SlotDetail } from '../../../core/view/frame.ts';
 import { collectConfigurations, membersAtSlot } from './members.ts';
 import { clusterLastSlot } from './paxos-extent.ts';
 import { readStoredVotes, type StoredVotes } from './stored-votes.ts';
-import { findGroundTruth, type SlotGroundTruth } from './ground-truth.ts';
+import { findChosenValueInSlot, type SlotGroundTruth } from './ground-truth.ts';
 import { entryCommandName } from '../../../core/view/labels.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 export function describePaxosSlot(world: World<MultiPaxos>, slot: Slot): SlotDetail {
   const votes = world.nodes.map((n) => readStoredVotes(n, slot, slot));
-  const truth = findGroundTruth(world, votes, slot);
+  const truth = findChosenValueInSlot(world, votes, slot);
   const ballots = votesByBallot(world, votes, slot);
   if (truth === null && ballots.length === 0) return { slot, lines: [describeEmptySlot(world, slot)] };
   const lines = [
@@ -78,7 +78,7 @@ function describeOutcome(world: World<MultiPaxos>, slot: Slot, truth: SlotGround
     return `In fact ${formatEntry(truth.entry)} is chosen${by}: a quorum of ${needed} has had its votes on disk.`;
   }
   const maxVotes = Math.max(0, ...ballots.map((b) => b.synced.length));
-  return `Nothing is chosen: at most ${plural(maxVotes, 'synced vote')} in one ballot, ${needed} needed.`;
+  return `Nothing is chosen: at most ${pluralize(maxVotes, 'synced vote')} in one ballot, ${needed} needed.`;
 }
 
 function voteLine(b: BallotVotes): string {

@@ -1,8 +1,8 @@
 // Describes in one sentence why a node is waiting, or returns '' if it is not. Only the most informative reason is given.
-import { formatNodeList, plural } from '../../../base/format.ts';
+import { formatNodeList, pluralize } from '../../../base/format.ts';
 import type { Message } from '../algorithm/messages.ts';
 import { formatBallot } from '../../common/ballot.ts';
-import { responsiveNodeBits } from '../algorithm/leader.ts';
+import { responsiveNodesMask } from '../algorithm/leader.ts';
 import type { LeaderState } from '../algorithm/node.ts';
 import { countMembersInMask, configurationForSlot, nodeBitmask } from '../../common/members.ts';
 import { activeConfigurations, isMember, isQuorum, requiredVotes, newestConfiguration } from '../algorithm/configuration.ts';
@@ -14,7 +14,7 @@ import type { World } from '../../../core/sim/world.ts';
 import { describeWhyNodeIsBlocked } from '../../../core/view/node-blocker.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
-export function describeNodeWait(n: SimNode<MultiPaxos>, world: World<MultiPaxos>): string {
+export function describeNodeWaitReason(n: SimNode<MultiPaxos>, world: World<MultiPaxos>): string {
   const stopped = describeWhyNodeIsBlocked(n, world);
   if (stopped !== null) return stopped;
   if (n.node.role === 'candidate') return describeCandidateWait(n);
@@ -38,7 +38,7 @@ function describeCandidateWait(n: SimNode<MultiPaxos>): string {
   if (isMember(n.node) && !c.promises.has(n.id)) return `Waits for the sync of its own promise of ${formatBallot(c.ballot)}.`;
   const bits = nodeBitmask(c.promises.keys());
   const missing = activeConfigurations(n.node).map((k) => requiredVotes(n.node, k, 'phase1') - countMembersInMask(k.members, bits));
-  return `Waits for ${plural(Math.max(1, ...missing), 'more promise')}.`;
+  return `Waits for ${pluralize(Math.max(1, ...missing), 'more promise')}.`;
 }
 
 // Rules L2, R1, L4: describes why a leader is waiting.
@@ -47,7 +47,7 @@ function describeLeaderWait(n: SimNode<MultiPaxos>, l: LeaderState, world: World
   const queued = n.node.queue.length;
   if (l.transfer !== null)
     return `Waits ${l.transfer.draining ? 'for its open slots' : 'until its successor has caught up and no follower holds a lease'}; then n${l.transfer.to} takes over (H1).`;
-  const change = describeReconfigWait(n, l, world);
+  const change = describeReconfigWaitReason(n, l, world);
   if (change !== '') return change;
   const open = Math.min(...l.proposals.keys());
   if (open === Infinity) return describeIdleLeaderWait(n, l);
@@ -56,19 +56,19 @@ function describeLeaderWait(n: SimNode<MultiPaxos>, l: LeaderState, world: World
     return `Slot ${open} is chosen; it waits for ${holdersMissing(n, p.votes)}, whose lease it has granted, to vote for it (Q4).`;
   const c = configurationForSlot(n.node, open);
   const missing = Math.max(1, requiredVotes(n.node, c, 'phase2') - countMembersInMask(c.members, p.votes));
-  const others = queued === 0 ? '' : `; ${plural(queued, 'request waits', 'requests wait')} for room in the window`;
-  return `Waits for ${plural(missing, 'more vote')} in slot ${open}${others}.`;
+  const others = queued === 0 ? '' : `; ${pluralize(queued, 'request waits', 'requests wait')} for room in the window`;
+  return `Waits for ${pluralize(missing, 'more vote')} in slot ${open}${others}.`;
 }
 
 /** Rules M2, M4, M5: describes why a requested or started membership change is waiting, or returns '' if there is none. */
-export function describeReconfigWait(n: SimNode<MultiPaxos>, l: LeaderState, world: World<MultiPaxos>): string {
+export function describeReconfigWaitReason(n: SimNode<MultiPaxos>, l: LeaderState, world: World<MultiPaxos>): string {
   const { node } = n;
   if (l.change !== null) {
     const members = formatNodeList(l.change.members);
     if (l.change.draining) return `Admits nothing until all open slots are chosen; then it proposes ${members} as members.`;
     if (!l.change.caughtUp && l.learners.length > 0)
       return `Waits until ${formatNodeList(l.learners)} has caught up; then it proposes ${members} as members.`;
-    return isQuorum(node, l.change, responsiveNodeBits(node, l, localTime(n.clock, world.now)), 'both')
+    return isQuorum(node, l.change, responsiveNodesMask(node, l, localTime(n.clock, world.now)), 'both')
       ? `Waits for room in the window; then it proposes ${members} as members.`
       : `Waits until a quorum of ${members} answers; then it proposes them as members.`;
   }
@@ -81,9 +81,9 @@ export function describeReconfigWait(n: SimNode<MultiPaxos>, l: LeaderState, wor
 function describeIdleLeaderWait(n: SimNode<MultiPaxos>, l: LeaderState): string {
   const queued = n.node.queue.length;
   if (queued > 0 && l.batchWaits) return `Collects a batch: ${queued} of ${n.node.settings.batchSize} commands so far.`;
-  if (queued > 0) return `Waits for room for ${plural(queued, 'request')}.`;
+  if (queued > 0) return `Waits for room for ${pluralize(queued, 'request')}.`;
   const reads = l.reads.filter((r) => !r.confirmed).length;
-  if (reads > 0) return `Waits for a quorum to confirm that it still leads, for ${plural(reads, 'read')}.`;
+  if (reads > 0) return `Waits for a quorum to confirm that it still leads, for ${pluralize(reads, 'read')}.`;
   const round = l.checkpointRound;
   return round === null ? describeCheckpointWait(n) : `Waits for checkpoints at slot ${round.index} from all members; then logs are cut.`;
 }
@@ -117,9 +117,9 @@ function describeFollowerWait(n: SimNode<MultiPaxos>, world: World<MultiPaxos>):
     const slots = node.behind.upTo === to ? `slot ${to}` : `slots ${to} to ${node.behind.upTo}`;
     return `Waits for what is chosen in ${slots}.`;
   }
-  if (node.reads.some((r) => r.index < 0)) return `Waits for a lease from n${node.leader}, for ${plural(node.reads.length, 'read')}.`;
+  if (node.reads.some((r) => r.index < 0)) return `Waits for a lease from n${node.leader}, for ${pluralize(node.reads.length, 'read')}.`;
   if (node.reads.length > 0)
-    return `Waits until it has applied slot ${Math.max(...node.reads.map((r) => r.index))}, for ${plural(node.reads.length, 'read')}.`;
+    return `Waits until it has applied slot ${Math.max(...node.reads.map((r) => r.index))}, for ${pluralize(node.reads.length, 'read')}.`;
   const checkpoint = describeCheckpointWait(n);
   if (checkpoint !== '') return checkpoint;
   if (node.leader !== 0) return '';

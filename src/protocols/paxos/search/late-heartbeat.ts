@@ -1,6 +1,6 @@
 // A multi-step fault that random faults do not produce: a former leader's heartbeat arrives after another node is elected.
 import type { Flight as FlightOf } from '../../../core/sim/events.ts';
-import type { WorldInput } from '../../../core/sim/inputs.ts';
+import type { SimulationInput } from '../../../core/sim/inputs.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 import type { SimNode as NodeOf } from '../../../core/sim/sim-node.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
@@ -14,7 +14,7 @@ const MAX_WAIT_EVENTS = 400;
 // A node misses an election but hears the new leader, so it has an old promise and a new lease. It then receives a delayed heartbeat from
 // the former leader, which campaigns again.
 export function* lateHeartbeatFaultScript(world: AnyWorld): FaultScript {
-  const until = function* (holds: () => boolean): Generator<readonly WorldInput[], boolean> {
+  const until = function* (holds: () => boolean): Generator<readonly SimulationInput[], boolean> {
     for (let i = 0; i < MAX_WAIT_EVENTS && !holds(); i++) yield [];
     return holds();
   };
@@ -24,7 +24,7 @@ export function* lateHeartbeatFaultScript(world: AnyWorld): FaultScript {
   if (first === undefined || others.length < 2) return;
   const [second, third] = others as [SimNode, SimNode];
   const all = world.nodes.map((n) => n.id);
-  const partitionOff = (n: SimNode): WorldInput => ({ kind: 'partition', groups: [[n.id], all.filter((id) => id !== n.id)] });
+  const partitionOff = (n: SimNode): SimulationInput => ({ kind: 'partition', groups: [[n.id], all.filter((id) => id !== n.id)] });
   const heartbeat = (): Flight | undefined =>
     world.flights().find((f) => f.message.type === 'Heartbeat' && f.from === first.id && f.to === third.id && f.fate === 'arrive');
   if (!(yield* until(() => heartbeat() !== undefined))) return;

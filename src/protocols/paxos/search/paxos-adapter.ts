@@ -3,10 +3,10 @@ import type { Message } from '../algorithm/messages.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
 import type { ExplorationBounds } from '../../../core/search/bounds.ts';
-import type { ExplorerProtocolAdapter } from '../../../core/search/protocol-adapter.ts';
+import type { ModelCheckerAdapter } from '../../../core/search/protocol-adapter.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
-export const PAXOS_EXPLORER_ADAPTER: ExplorerProtocolAdapter<MultiPaxos> = {
+export const PAXOS_EXPLORER_ADAPTER: ModelCheckerAdapter<MultiPaxos> = {
   explainUnexplorable,
   acksMatter,
   ackFields: ['acks'],

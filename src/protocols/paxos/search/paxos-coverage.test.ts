@@ -1,7 +1,7 @@
 // A few hundred seeds should reach nearly all coverage points. `npm run fuzz` runs all 20,000.
 import { describe, expect, it } from 'vitest';
 import { PaxosCoverage, PAXOS_COVERAGE_POINTS } from './paxos-coverage.ts';
-import { replayRun, runSeed } from '../../../core/search/run-seed.ts';
+import { replayRun, runFuzzSeed } from '../../../core/search/run-seed.ts';
 import { makePaxosWorld } from '../simulation/paxos-world.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 
@@ -26,7 +26,7 @@ describe('coverage points', () => {
   it('200 seeds reach nearly all coverage points and report no unknown ones', { tags: ['slow'] }, () => {
     const seen = new Set<string>();
     for (let seed = 1; seed <= 200; seed++) {
-      const outcome = runSeed(seed);
+      const outcome = runFuzzSeed(seed);
       for (const mark of Object.keys(outcome.coverage)) seen.add(mark);
       if (seed === 1) expect(replayRun(outcome.header, outcome.journal, outcome.events).digest).toBe(outcome.digest);
     }

@@ -1,6 +1,6 @@
 // Counts how often fuzzing reaches the protocol's corner cases (coverage points). Like the invariant checks, it reads only event records. A
 // count of zero means that fuzzing proves nothing about that case.
-import type { NodeNote, NodeNoteKind, NoteOfKind } from '../algorithm/effects.ts';
+import type { PaxosDecision, PaxosDecisionKind, PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import type { EventRecord, Flight, SimulatorNote } from '../../../core/sim/events.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
@@ -12,13 +12,16 @@ type CoveragePoint<T> = readonly [
 ];
 
 const always = (): boolean => true;
-const note = <K extends NodeNoteKind>(
+const note = <K extends PaxosDecisionKind>(
   kind: K,
-  ...marks: readonly CoveragePoint<NoteOfKind<K>>[]
-): readonly [NodeNoteKind, readonly CoveragePoint<NodeNote>[]] => [kind, marks as unknown as readonly CoveragePoint<NodeNote>[]];
+  ...marks: readonly CoveragePoint<PaxosDecisionOfKind<K>>[]
+): readonly [PaxosDecisionKind, readonly CoveragePoint<PaxosDecision>[]] => [
+  kind,
+  marks as unknown as readonly CoveragePoint<PaxosDecision>[],
+];
 
 /** Fuzzing coverage points, grouped by the kind of node decision that can trigger them. */
-const BY_NOTE: ReadonlyMap<NodeNoteKind, readonly CoveragePoint<NodeNote>[]> = new Map([
+const BY_NOTE: ReadonlyMap<PaxosDecisionKind, readonly CoveragePoint<PaxosDecision>[]> = new Map([
   note(
     'propose',
     ['L3: a new leader fills a gap with a no-op', (n) => n.why === 'filled'],

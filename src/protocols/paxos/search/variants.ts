@@ -3,7 +3,7 @@
 import { randomBelow, randomChance, makeRandomStream, pickRandom, type RandomStream } from '../../../base/prng.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
-import type { WorldInput } from '../../../core/sim/inputs.ts';
+import type { SimulationInput } from '../../../core/sim/inputs.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import { FaultInjector } from '../../../core/search/fault-injector.ts';
@@ -12,7 +12,7 @@ import { FaultInjector } from '../../../core/search/fault-injector.ts';
 export const usesPaxosVariants = ({ seed, switches }: WorldConfig): boolean => switches.length === 0 && seed > 100 && seed % 5 === 0;
 
 /** Picks the variant settings for a seed and injects its faults. Stateful; use one instance per run. */
-export class PaxosVariantInjector {
+export class PaxosVariantFuzzer {
   readonly config: Partial<WorldConfig>;
   private readonly chaos: FaultInjector;
   private readonly stream: RandomStream;
@@ -37,11 +37,11 @@ export class PaxosVariantInjector {
   }
 
   /** Returns the faults and operator actions to apply after an event. Usually empty. */
-  after(record: EventRecord<AnyProtocol>, world: AnyWorld): readonly WorldInput[] {
+  after(record: EventRecord<AnyProtocol>, world: AnyWorld): readonly SimulationInput[] {
     return [...this.chaos.after(record, world), ...this.operate(world)];
   }
 
-  private operate(world: AnyWorld): readonly WorldInput[] {
+  private operate(world: AnyWorld): readonly SimulationInput[] {
     const s = this.stream;
     if (!randomChance(s, this.operatorActionPpm)) return [];
     if (randomChance(s, 800_000)) return [{ kind: 'transfer', to: pickRandom(s, world.nodes).id }];

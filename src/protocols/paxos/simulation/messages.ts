@@ -1,21 +1,21 @@
-import { formatDuration, formatNodeList, formatMembers, plural } from '../../../base/format.ts';
+import { formatDuration, formatNodeList, formatMembers, pluralize } from '../../../base/format.ts';
 import { formatBallot, type Ballot } from '../../common/ballot.ts';
 import type { Checkpoint } from '../algorithm/checkpoint.ts';
 import { formatShortEntry, formatEntry } from '../../common/entry.ts';
 import type { Message, PromiseMessage } from '../algorithm/messages.ts';
 import type { ClientMessage } from '../../common/client-messages.ts';
 import {
-  formatSlotOrNothingYet,
+  formatSlotProgress,
   describeLogEntry,
   MAX_LISTED_ENTRIES,
-  formatOverflowSuffix,
+  formatAndMoreSuffix,
   type MessageFields,
   type MessageTable,
 } from '../../../core/sim/messages/spec.ts';
 
 const ballotField = (m: { readonly ballot: Ballot }): MessageFields[number] => ['Ballot', formatBallot(m.ballot)];
 
-export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
+export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage>> = {
   PreVote: {
     kind: 'phase1',
     answers: false,
@@ -60,7 +60,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     kind: 'phase1',
     answers: true,
     voteReport: (m) => m,
-    label: (m) => (m.votes.length === 0 ? 'Promise' : `Promise, ${plural(m.votes.length, 'vote')}`),
+    label: (m) => (m.votes.length === 0 ? 'Promise' : `Promise, ${pluralize(m.votes.length, 'vote')}`),
     name: (m) => `Promise of ${formatBallot(m.ballot)}`,
     line: (m) => {
       const votes = m.votes.map((v) => `${v.slot} ${formatBallot(v.ballot)} ${formatEntry(v.entry)}`).join(', ');
@@ -91,7 +91,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
       ballotField(m),
       ['Slot', String(m.slot)],
       ['Entry', describeLogEntry(m.entry)],
-      ['Chosen up to', formatSlotOrNothingYet(m.commitIndex)],
+      ['Chosen up to', formatSlotProgress(m.commitIndex)],
     ],
     slot: (m) => m.slot,
     entry: (m) => m.entry,
@@ -114,7 +114,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
       `Heartbeat ${formatBallot(m.ballot)} commit ${m.commitIndex}${m.checkpointAt === 0 ? '' : ` checkpoint at ${m.checkpointAt}`}`,
     fields: (m) => [
       ballotField(m),
-      ['Chosen up to', formatSlotOrNothingYet(m.commitIndex)],
+      ['Chosen up to', formatSlotProgress(m.commitIndex)],
       ['Round', String(m.round)],
       ...(m.checkpointAt === 0 ? [] : ([['Checkpoint at', `slot ${m.checkpointAt}`]] as const)),
     ],
@@ -124,7 +124,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     answers: true,
     label: () => 'Heartbeat heard',
     line: (m) => `HeartbeatAck ${formatBallot(m.ballot)}`,
-    fields: (m) => [ballotField(m), ['Applied up to', formatSlotOrNothingYet(m.appliedIndex)], ['Round', String(m.round)]],
+    fields: (m) => [ballotField(m), ['Applied up to', formatSlotProgress(m.appliedIndex)], ['Round', String(m.round)]],
   },
   Probe: {
     kind: 'heartbeat',
@@ -183,8 +183,8 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     line: (m) => `CatchUpReply from slot ${m.fromSlot} [${m.entries.map(formatEntry).join(', ')}]`,
     fields: (m) => [
       ['From slot', String(m.fromSlot)],
-      ['Entries', m.entries.slice(0, MAX_LISTED_ENTRIES).map(formatEntry).join(', ') + formatOverflowSuffix(m.entries.length)],
-      ['Chosen up to', formatSlotOrNothingYet(m.commitIndex)],
+      ['Entries', m.entries.slice(0, MAX_LISTED_ENTRIES).map(formatEntry).join(', ') + formatAndMoreSuffix(m.entries.length)],
+      ['Chosen up to', formatSlotProgress(m.commitIndex)],
     ],
     slot: (m) => m.fromSlot,
   },
@@ -193,7 +193,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     answers: false,
     label: (m) => `Checkpoint ${m.checkpoint.index}`,
     name: (m) => `checkpoint of slot ${m.checkpoint.index}`,
-    line: (m) => `InstallCheckpoint ${printCheckpoint(m.checkpoint)}`,
+    line: (m) => `InstallCheckpoint ${formatCheckpointSummary(m.checkpoint)}`,
     fields: (m) => checkpointFields(m.checkpoint),
     slot: (m) => m.checkpoint.index,
   },
@@ -258,11 +258,11 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
 
 function promiseFields(m: PromiseMessage): MessageFields {
   const votes = m.votes.slice(0, MAX_LISTED_ENTRIES).map((v) => `slot ${v.slot}: ${formatEntry(v.entry)} in ${formatBallot(v.ballot)}`);
-  const reported = m.votes.length === 0 ? `none at or above slot ${m.firstSlot}` : votes.join('; ') + formatOverflowSuffix(m.votes.length);
+  const reported = m.votes.length === 0 ? `none at or above slot ${m.firstSlot}` : votes.join('; ') + formatAndMoreSuffix(m.votes.length);
   return [
     ballotField(m),
     ['Votes reported', reported],
-    ['Chosen up to', formatSlotOrNothingYet(m.chosenUpTo)],
+    ['Chosen up to', formatSlotProgress(m.chosenUpTo)],
     ...(m.checkpointIndex === 0 ? [] : ([['Checkpoint', `slot ${m.checkpointIndex}; its log before that is gone`]] as const)),
   ];
 }
@@ -272,7 +272,7 @@ function checkpointFields(c: Checkpoint): MessageFields {
   const keys = c.state.items.filter(([, value]) => value !== null).length;
   return [
     ['Up to', `slot ${c.index}`],
-    ['Holds', `${plural(keys, 'key')} and ${plural(c.state.sessions.length, 'session')}`],
+    ['Holds', `${pluralize(keys, 'key')} and ${pluralize(c.state.sessions.length, 'session')}`],
     ['Members', formatNodeList(c.configurations.at(-1)!.members)],
     ['Size', `${c.bytes} bytes`],
     ['Digest', c.digest.toString(16)],
@@ -280,7 +280,7 @@ function checkpointFields(c: Checkpoint): MessageFields {
 }
 
 /** Formats a checkpoint as `50 (340 bytes)`, followed by the members if they differ from the initial ones. */
-export function printCheckpoint(c: Checkpoint): string {
+export function formatCheckpointSummary(c: Checkpoint): string {
   const members = c.configurations.map((k) => (k.slot === 0 ? '' : ` ${formatMembers(k.members)} from ${k.from}`)).join('');
   return `${c.index} (${c.bytes} bytes)${members}`;
 }

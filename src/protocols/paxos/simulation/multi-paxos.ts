@@ -3,20 +3,20 @@ import { addIntegerToDigest, type Digest } from '../../../base/digest.ts';
 import type { Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import type { Configuration } from '../../common/members.ts';
 import { newestConfiguration } from '../algorithm/configuration.ts';
-import type { Effect, NodeInput, NodeNote, TimerName } from '../algorithm/effects.ts';
+import type { PaxosNodeEffect, NodeInput, PaxosDecision, TimerName } from '../algorithm/effects.ts';
 import type { Message } from '../algorithm/messages.ts';
 import { cloneNode, type PaxosNode } from '../algorithm/node.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
 import { recoverNode } from '../algorithm/recovery.ts';
 import type { PaxosSettings } from '../algorithm/settings.ts';
-import { step } from '../algorithm/step.ts';
+import { stepPaxosNode } from '../algorithm/step.ts';
 import type { Protocol } from '../../../core/sim/protocol.ts';
 import { messageBytes, recordBytes } from './sizes.ts';
 
 export interface MultiPaxos {
   readonly node: PaxosNode;
   readonly message: Message;
-  readonly note: NodeNote;
+  readonly note: PaxosDecision;
   readonly record: DiskRecord;
   readonly timer: TimerName;
 }
@@ -35,8 +35,8 @@ export class MultiPaxosProtocol implements Protocol<MultiPaxos> {
     return recoverNode(id, settings, records, damage);
   }
 
-  step(node: PaxosNode, input: NodeInput, now: Micros): readonly Effect[] {
-    return step(node, input, now);
+  step(node: PaxosNode, input: NodeInput, now: Micros): readonly PaxosNodeEffect[] {
+    return stepPaxosNode(node, input, now);
   }
 
   clone(node: PaxosNode): PaxosNode {

@@ -5,7 +5,7 @@ import type { PaxosNode } from '../algorithm/node.ts';
 import type { MultiPaxos } from './multi-paxos.ts';
 import type { MembershipStatus, NodeStateReader } from '../../../core/sim/reader.ts';
 import { assertNever } from '../../../base/assert.ts';
-import type { NodeNote, NoteOfKind } from '../algorithm/effects.ts';
+import type { PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import { sameBallot, compareBallots, type Vote } from '../../common/ballot.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { syncedVotes } from '../../../core/sim/disk.ts';
@@ -68,7 +68,7 @@ function findChosen(world: World<MultiPaxos>, slot: Slot): Vote | null {
   return chosen.sort((a, b) => compareBallots(a.ballot, b.ballot))[0] ?? null;
 }
 
-function mapNote(n: NodeNote): NodeEventOrList {
+function mapNote(n: PaxosDecision): NodeEventOrList {
   switch (n.kind) {
     case 'vote':
     case 'count':
@@ -127,5 +127,5 @@ function mapNote(n: NodeNote): NodeEventOrList {
   }
 }
 
-const isReportedStage = (s: NoteOfKind<'membership'>['stage']): s is Extract<NodeEvent, { kind: 'membership' }>['stage'] =>
+const isReportedStage = (s: PaxosDecisionOfKind<'membership'>['stage']): s is Extract<NodeEvent, { kind: 'membership' }>['stage'] =>
   s === 'draining' || s === 'proposed' || s === 'resumed' || s === 'promises' || s === 'removed' || s === 'handed-over';

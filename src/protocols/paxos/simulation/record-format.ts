@@ -3,21 +3,21 @@ import { formatBallot, type Ballot } from '../../common/ballot.ts';
 import { formatEntry } from '../../common/entry.ts';
 import type { Checkpoint } from '../algorithm/checkpoint.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
-import { canonicalEntry, canonicalState, type DiskRecordFormat } from '../../../core/trace/record-format.ts';
+import { canonicalLogEntry, canonicalMachineState, type DiskRecordFormat } from '../../../core/trace/record-format.ts';
 import {
   bytesSchema,
   digestSchema,
-  entrySchema,
+  logEntrySchema,
   logIndexSchema,
   integerSchema,
   machineStateSchema,
-  membersSchema,
-  nodeSchema,
+  memberIdsSchema,
+  nodeIdSchema,
   ballotRoundSchema,
   RUN_DATA_LIMITS,
   slotSchema,
 } from '../../../core/trace/value-schemas.ts';
-import { printCheckpoint } from './messages.ts';
+import { formatCheckpointSummary } from './messages.ts';
 
 const ballot = v.strictObject({ round: ballotRoundSchema, node: integerSchema(0, RUN_DATA_LIMITS.nodes) });
 
@@ -27,19 +27,19 @@ const checkpoint = v.strictObject({
   state: machineStateSchema,
   digest: digestSchema,
   configurations: v.pipe(
-    v.array(v.strictObject({ from: slotSchema, slot: logIndexSchema, members: membersSchema })),
+    v.array(v.strictObject({ from: slotSchema, slot: logIndexSchema, members: memberIdsSchema })),
     v.minLength(1),
     v.maxLength(64),
   ),
-  retired: v.pipe(v.array(nodeSchema), v.maxLength(RUN_DATA_LIMITS.nodes)),
+  retired: v.pipe(v.array(nodeIdSchema), v.maxLength(RUN_DATA_LIMITS.nodes)),
   bytes: bytesSchema,
 });
 
 export const PAXOS_RECORD_FORMAT: DiskRecordFormat<DiskRecord> = {
   schemas: [
     v.strictObject({ type: v.literal('promise'), ballot, commitIndex: logIndexSchema }),
-    v.strictObject({ type: v.literal('vote'), ballot, slot: slotSchema, entry: entrySchema, commitIndex: logIndexSchema }),
-    v.strictObject({ type: v.literal('learned'), slot: slotSchema, entry: entrySchema, commitIndex: logIndexSchema }),
+    v.strictObject({ type: v.literal('vote'), ballot, slot: slotSchema, entry: logEntrySchema, commitIndex: logIndexSchema }),
+    v.strictObject({ type: v.literal('learned'), slot: slotSchema, entry: logEntrySchema, commitIndex: logIndexSchema }),
     v.strictObject({ type: v.literal('checkpoint'), checkpoint, ballot, commitIndex: logIndexSchema }),
   ],
   canonical(r) {
@@ -48,9 +48,9 @@ export const PAXOS_RECORD_FORMAT: DiskRecordFormat<DiskRecord> = {
       case 'promise':
         return { type: r.type, ballot: canonicalBallot(r.ballot), commitIndex };
       case 'vote':
-        return { type: r.type, ballot: canonicalBallot(r.ballot), slot: r.slot, entry: canonicalEntry(r.entry), commitIndex };
+        return { type: r.type, ballot: canonicalBallot(r.ballot), slot: r.slot, entry: canonicalLogEntry(r.entry), commitIndex };
       case 'learned':
-        return { type: r.type, slot: r.slot, entry: canonicalEntry(r.entry), commitIndex };
+        return { type: r.type, slot: r.slot, entry: canonicalLogEntry(r.entry), commitIndex };
       case 'checkpoint':
         return { type: r.type, checkpoint: canonicalCheckpoint(r.checkpoint), ballot: canonicalBallot(r.ballot), commitIndex };
     }
@@ -64,7 +64,7 @@ export const PAXOS_RECORD_FORMAT: DiskRecordFormat<DiskRecord> = {
       case 'learned':
         return `learned ${r.slot} ${formatEntry(r.entry)}`;
       case 'checkpoint':
-        return `checkpoint ${printCheckpoint(r.checkpoint)} ${formatBallot(r.ballot)}`;
+        return `checkpoint ${formatCheckpointSummary(r.checkpoint)} ${formatBallot(r.ballot)}`;
     }
   },
 };
@@ -74,7 +74,7 @@ const canonicalBallot = ({ round, node }: Ballot): Ballot => ({ round, node });
 function canonicalCheckpoint(c: Checkpoint): Checkpoint {
   return {
     index: c.index,
-    state: canonicalState(c.state),
+    state: canonicalMachineState(c.state),
     digest: c.digest,
     configurations: c.configurations.map(({ from, slot, members }) => ({ from, slot, members })),
     retired: c.retired,

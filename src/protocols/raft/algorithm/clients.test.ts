@@ -9,13 +9,13 @@ import {
   fireTimer,
   makeAppendAck,
   makeLogWithTerms,
-  notesOfKind,
+  decisionsOfKind,
   makeRaftRecords,
   deliverMessage,
   sentMessages,
   logTerms,
   startTestServer,
-  heldMessages,
+  messagesAwaitingSync,
   writtenRecords,
   type RaftSettingsOverrides,
 } from './testing.ts';
@@ -41,20 +41,20 @@ function leader(change: RaftSettingsOverrides = {}): RaftServer {
 function compacted(change: RaftSettingsOverrides = {}): RaftServer {
   const s = startTestServer(2, { checkpointEvery: 3, ...change }, makeRaftRecords(2, 1, 1, 1, 1, 1));
   deliverMessage(s, 1, makeAppendMessage(1, 4, 1, [], 3));
-  deliverMessage(s, 2, heldMessages(fireTimer(s, 'checkpoint'), 'SnapshotSaved')[0]!.message);
+  deliverMessage(s, 2, messagesAwaitingSync(fireTimer(s, 'checkpoint'), 'SnapshotSaved')[0]!.message);
   return s;
 }
 
 describe('a snapshot', () => {
   it('[RS1] replaces the log prefix once it is on disk, and is used for recovery', () => {
     const s = startTestServer(2, { checkpointEvery: 3 }, makeRaftRecords(2, 1, 1, 1, 1, 1));
-    expect(notesOfKind(deliverMessage(s, 1, makeAppendMessage(1, 4, 1, [], 3)), 'checkpoint')[0]).toMatchObject({
+    expect(decisionsOfKind(deliverMessage(s, 1, makeAppendMessage(1, 4, 1, [], 3)), 'checkpoint')[0]).toMatchObject({
       index: 3,
       stage: 'begun',
     });
     const out = fireTimer(s, 'checkpoint');
     expect(s.log.floor).toBe(0);
-    expect(notesOfKind(deliverMessage(s, 2, heldMessages(out, 'SnapshotSaved')[0]!.message), 'truncate')).toEqual([
+    expect(decisionsOfKind(deliverMessage(s, 2, messagesAwaitingSync(out, 'SnapshotSaved')[0]!.message), 'truncate')).toEqual([
       { kind: 'truncate', index: 3 },
     ]);
     expect([s.log.floor, logTerms(s)]).toEqual([3, [1]]);
@@ -77,7 +77,7 @@ describe('a snapshot', () => {
     const refused = { prevIndex: 4, hint: 1, hintTerm: 1 };
     const sent = sentMessages(deliverMessage(s, 3, { ...makeAppendAck(s, 0), refused } as RaftMessage), 'InstallSnapshot')[0]!.message;
     const fresh = startTestServer(3, {}, makeRaftRecords(3, 1, 1));
-    expect(heldMessages(deliverMessage(fresh, 2, sent), 'AppendReply')[0]!.message.match).toBe(3);
+    expect(messagesAwaitingSync(deliverMessage(fresh, 2, sent), 'AppendReply')[0]!.message.match).toBe(3);
     expect([fresh.appliedIndex, fresh.log.last(), fresh.machine.digest()]).toEqual([3, 3, s.machine.digest()]);
     const longer = startTestServer(3, {}, makeRaftRecords(3, 1, 1, 1, 1, 1));
     deliverMessage(longer, 2, sent);
@@ -99,7 +99,7 @@ describe('a request', () => {
   it('[RQ2] takes effect once and gets the same reply when retried', () => {
     const s = leader();
     deliverMessage(s, 102, request('put'));
-    expect(notesOfKind(deliverMessage(s, 102, request('put')), 'known')).toHaveLength(1);
+    expect(decisionsOfKind(deliverMessage(s, 102, request('put')), 'known')).toHaveLength(1);
     deliverMessage(s, 1, { type: 'Appended', term: 1, index: 2 });
     const first = sentMessages(deliverMessage(s, 3, makeAppendAck(s, 2)), 'Reply');
     expect(first).toHaveLength(1);
@@ -134,7 +134,7 @@ describe('a read that bypasses the log', () => {
     expect(sentMessages(deliverMessage(s, 102, request('get', 'leader-lease', 2), 90_000), 'Reply')).toEqual([]);
     const follower = startTestServer(2, { leaseMicros: 100_000, driftBoundPpm: 100_000 }, makeRaftRecords(2, 1, 1));
     const voteRequest: RaftMessage = { type: 'RequestVote', term: 5, pre: false, lastIndex: 9, lastTerm: 4 };
-    const votes = (now: number): boolean => notesOfKind(deliverMessage(follower, 3, voteRequest, now), 'ballot')[0]!.granted;
+    const votes = (now: number): boolean => decisionsOfKind(deliverMessage(follower, 3, voteRequest, now), 'ballot')[0]!.granted;
     expect(votes(109_999)).toBe(false);
     deliverMessage(follower, 1, makeAppendMessage(1, 0, 0), 150_000);
     expect([votes(259_999), votes(260_000)]).toEqual([false, true]);

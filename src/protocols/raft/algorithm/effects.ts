@@ -4,15 +4,15 @@ import type { Entry } from '../../common/entry.ts';
 import type { RaftConfiguration } from './configuration.ts';
 import type { RaftMessage, RaftMessageType } from './messages.ts';
 import type { RaftRecord } from './records.ts';
-import type { CommonNodeNote, HostEffect, NodeInputOf } from '../../common/effects.ts';
+import type { CommonNodeDecision, HostEffect, GenericNodeInput } from '../../common/effects.ts';
 
 export type RaftTimer = 'election' | 'heartbeat' | 'resend' | 'checkpoint';
 
-export type RaftInput = NodeInputOf<RaftMessage, RaftTimer>;
+export type RaftInput = GenericNodeInput<RaftMessage, RaftTimer>;
 
-export type RaftEffect = HostEffect<RaftMessage, RaftRecord, RaftTimer> | RaftNote;
+export type RaftEffect = HostEffect<RaftMessage, RaftRecord, RaftTimer> | RaftDecision;
 
-export type RaftMembershipStage =
+export type RaftMembershipChangeStatus =
   | 'asked'
   /** Rule RM4: another change or a transfer is in progress, or the membership would not change. */
   | 'refused'
@@ -31,8 +31,8 @@ export type RaftMembershipStage =
   | 'removed';
 
 /** Describes an in-memory state change of a server, for event lists and invariant checks. */
-export type RaftNote =
-  | CommonNodeNote
+export type RaftDecision =
+  | CommonNodeDecision
   | { readonly kind: 'restart'; readonly replayed: number; readonly term: number; readonly applied: Slot; readonly damage: string | null }
   /** Rule RE1: the server requested votes, or pre-votes if `pre` is set. */
   | { readonly kind: 'start-election'; readonly term: number; readonly pre: boolean; readonly why: 'timeout' | 'asked' | 'transfer' }
@@ -77,7 +77,7 @@ export type RaftNote =
   /** Rule RM1: the latest configuration in the log changed. `reverted` means that the previous configuration's entry was overwritten. */
   | ({ readonly kind: 'use-configuration'; readonly reverted: boolean } & RaftConfiguration)
   /** Rules RM2–RM8: progress of a membership change. */
-  | { readonly kind: 'change'; readonly stage: RaftMembershipStage; readonly members: readonly NodeId[] }
+  | { readonly kind: 'change'; readonly stage: RaftMembershipChangeStatus; readonly members: readonly NodeId[] }
   /**
    * Rules RT1–RT4: progress of a leadership transfer. `sent` means that TimeoutNow was sent. `refused` means that `to` is not another member or
    * the leader is busy.

@@ -5,13 +5,13 @@ import {
   runElection,
   fireTimer,
   makeAppendAck,
-  notesOfKind,
+  decisionsOfKind,
   makeRaftRecords,
   deliverMessage,
   sentMessages,
   TEST_ELECTION_TIMEOUT,
   startTestServer,
-  heldMessages,
+  messagesAwaitingSync,
   writtenRecords,
 } from './testing.ts';
 
@@ -29,7 +29,7 @@ describe('a candidate', () => {
     const out = fireTimer(s, 'election');
     expect(writtenRecords(out)).toEqual([{ type: 'term', term: 1, votedFor: 1 }]);
     expect(sentMessages(out, 'RequestVote')).toEqual([]);
-    expect(heldMessages(out, 'RequestVote').map((o) => o.to)).toEqual([2, 3]);
+    expect(messagesAwaitingSync(out, 'RequestVote').map((o) => o.to)).toEqual([2, 3]);
     expect(out).toContainEqual({ kind: 'timer', timer: 'election', min: TEST_ELECTION_TIMEOUT, max: 2 * TEST_ELECTION_TIMEOUT - 1 });
     fireTimer(s, 'election');
     expect(s.term).toBe(2);
@@ -54,18 +54,20 @@ describe('a voter', () => {
   it('[RE3] votes once per term and replies after the vote is synced', () => {
     const s = startTestServer(3);
     const out = deliverMessage(s, 1, voteRequest(1));
-    expect(heldMessages(out, 'Vote')).toEqual([{ to: 1, message: { type: 'Vote', term: 1, election: 1, pre: false, granted: true } }]);
+    expect(messagesAwaitingSync(out, 'Vote')).toEqual([
+      { to: 1, message: { type: 'Vote', term: 1, election: 1, pre: false, granted: true } },
+    ]);
     expect(writtenRecords(out).at(-1)).toEqual({ type: 'term', term: 1, votedFor: 1 });
-    expect(notesOfKind(deliverMessage(s, 2, voteRequest(1)), 'ballot')[0]).toMatchObject({ granted: false, why: 'voted' });
-    expect(notesOfKind(deliverMessage(s, 1, voteRequest(1)), 'ballot')[0]).toMatchObject({ granted: true });
-    expect(notesOfKind(deliverMessage(s, 2, voteRequest(2)), 'ballot')[0]).toMatchObject({ granted: true });
+    expect(decisionsOfKind(deliverMessage(s, 2, voteRequest(1)), 'ballot')[0]).toMatchObject({ granted: false, why: 'voted' });
+    expect(decisionsOfKind(deliverMessage(s, 1, voteRequest(1)), 'ballot')[0]).toMatchObject({ granted: true });
+    expect(decisionsOfKind(deliverMessage(s, 2, voteRequest(2)), 'ballot')[0]).toMatchObject({ granted: true });
     expect(sentMessages(deliverMessage(s, 1, voteRequest(1)), 'Vote')[0]!.message).toMatchObject({ granted: false, term: 2 });
   });
 
   it('[RE4] rejects a candidate whose log is behind its own', () => {
     const s = (): ReturnType<typeof startTestServer> => startTestServer(3, {}, makeRaftRecords(3, 2, 1, 1, 2));
     const why = (lastIndex: number, lastTerm: number): string =>
-      notesOfKind(deliverMessage(s(), 1, voteRequest(3, lastIndex, lastTerm)), 'ballot')[0]!.why;
+      decisionsOfKind(deliverMessage(s(), 1, voteRequest(3, lastIndex, lastTerm)), 'ballot')[0]!.why;
     expect([why(9, 1), why(2, 2), why(3, 2), why(1, 3)]).toEqual(['log-behind', 'log-behind', 'granted', 'granted']);
   });
 });
@@ -78,7 +80,7 @@ describe('disruptive elections', () => {
     expect(sentMessages(out, 'RequestVote')[0]!.message).toMatchObject({ pre: true, term: 1 });
     const voter = startTestServer(2, { preVote: true });
     deliverMessage(voter, 3, makeAppendMessage(0, 0, 0), 1000);
-    expect(notesOfKind(deliverMessage(voter, 1, voteRequest(1, 0, 0, true), TEST_ELECTION_TIMEOUT), 'ballot')[0]).toMatchObject({
+    expect(decisionsOfKind(deliverMessage(voter, 1, voteRequest(1, 0, 0, true), TEST_ELECTION_TIMEOUT), 'ballot')[0]).toMatchObject({
       granted: false,
       why: 'hears-leader',
     });
@@ -92,12 +94,12 @@ describe('disruptive elections', () => {
   it('[RE8] get no vote from the leader or its followers, and do not change their term', () => {
     const s = startTestServer(2, { checkQuorum: true });
     deliverMessage(s, 3, makeAppendMessage(1, 0, 0), 1000);
-    expect(notesOfKind(deliverMessage(s, 1, voteRequest(9), TEST_ELECTION_TIMEOUT), 'ballot')[0]!.why).toBe('hears-leader');
+    expect(decisionsOfKind(deliverMessage(s, 1, voteRequest(9), TEST_ELECTION_TIMEOUT), 'ballot')[0]!.why).toBe('hears-leader');
     expect(s.term).toBe(1);
-    expect(notesOfKind(deliverMessage(s, 1, voteRequest(9), 1000 + TEST_ELECTION_TIMEOUT), 'ballot')[0]!.why).toBe('granted');
+    expect(decisionsOfKind(deliverMessage(s, 1, voteRequest(9), 1000 + TEST_ELECTION_TIMEOUT), 'ballot')[0]!.why).toBe('granted');
     const leader = startTestServer(1, { checkQuorum: true });
     runElection(leader);
-    expect(notesOfKind(deliverMessage(leader, 3, voteRequest(9)), 'ballot')[0]!.why).toBe('hears-leader');
+    expect(decisionsOfKind(deliverMessage(leader, 3, voteRequest(9)), 'ballot')[0]!.why).toBe('hears-leader');
     expect(leader.role).toBe('leader');
   });
 });
@@ -116,7 +118,7 @@ describe('a leader', () => {
     deliverMessage(s, 2, makeAppendAck(s, 0), 10_000);
     fireTimer(s, 'heartbeat', TEST_ELECTION_TIMEOUT);
     expect(s.role).toBe('leader');
-    expect(notesOfKind(fireTimer(s, 'heartbeat', TEST_ELECTION_TIMEOUT + 10_000), 'resign')).toEqual([
+    expect(decisionsOfKind(fireTimer(s, 'heartbeat', TEST_ELECTION_TIMEOUT + 10_000), 'resign')).toEqual([
       { kind: 'resign', term: 1, why: 'no-quorum' },
     ]);
   });
@@ -130,7 +132,7 @@ describe('a disk', () => {
       { type: 'append', index: 2, term: 4, entry: { type: 'noop' } },
     ]);
     expect([s.term, s.votedFor, s.log.last(), s.log.termAt(2)]).toEqual([4, 3, 2, 4]);
-    expect(notesOfKind(deliverMessage(s, 1, voteRequest(4, 9, 9)), 'ballot')[0]!.why).toBe('voted');
+    expect(decisionsOfKind(deliverMessage(s, 1, voteRequest(4, 9, 9)), 'ballot')[0]!.why).toBe('voted');
   });
 
   it('[RP2] that is wiped or belongs to another server stops the server from participating', () => {

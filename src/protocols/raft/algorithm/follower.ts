@@ -3,7 +3,7 @@ import { assert } from '../../../base/assert.ts';
 import type { Address, Micros, NodeId } from '../../../base/units.ts';
 import type { RaftEffect } from './effects.ts';
 import { adoptTerm, becomeFollower, resetElectionTimer } from './election.ts';
-import type { AppendEntries, InstallSnapshot, LeaderEchoFields, AppendReply } from './messages.ts';
+import type { AppendEntries, InstallSnapshot, HeartbeatEchoFields, AppendReply } from './messages.ts';
 import { acknowledgeAppend, makeAppendReply } from './replies.ts';
 import type { RaftServer } from './server.ts';
 import { installSnapshot } from './snapshot.ts';
@@ -49,7 +49,7 @@ function onLeaderContact(s: RaftServer, from: Address, m: AppendEntries | Instal
   return true;
 }
 
-function sendAppendReply(s: RaftServer, to: Address, m: LeaderEchoFields, refused: AppendReply['refused'], out: RaftEffect[]): void {
+function sendAppendReply(s: RaftServer, to: Address, m: HeartbeatEchoFields, refused: AppendReply['refused'], out: RaftEffect[]): void {
   out.push({ kind: 'send', to, message: makeAppendReply(s, m, 0, refused) });
 }
 

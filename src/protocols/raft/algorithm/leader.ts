@@ -97,7 +97,7 @@ export function resendEntries(s: RaftServer, l: RaftLeaderState, now: Micros, ou
 }
 
 /** Rule RC1: records how far the leader's own log is synced. */
-export function onAppended(s: RaftServer, m: AppendSyncedMessage, out: RaftEffect[]): void {
+export function onLeaderAppendSynced(s: RaftServer, m: AppendSyncedMessage, out: RaftEffect[]): void {
   const l = s.leadership;
   if (l === null || m.term !== s.term) out.push({ kind: 'ignore', what: 'Appended', why: 'not-leading' });
   else l.synced = Math.max(l.synced, m.index);

@@ -2,18 +2,18 @@ import { describe, expect, it } from 'vitest';
 import { formatEntry } from '../../common/entry.ts';
 import type { RaftEffect } from './effects.ts';
 import type { RaftServer } from './server.ts';
-import { step } from './step.ts';
+import { stepRaftServer } from './step.ts';
 import {
   RaftTestCluster,
   runElection,
   makeAppendAck,
-  notesOfKind,
+  decisionsOfKind,
   deliverMessage,
   TEST_ELECTION_TIMEOUT,
   startTestServer,
 } from './testing.ts';
 
-const stages = (out: readonly RaftEffect[]): string[] => notesOfKind(out, 'change').map((n) => n.stage);
+const stages = (out: readonly RaftEffect[]): string[] => decisionsOfKind(out, 'change').map((n) => n.stage);
 const entries = (s: RaftServer): string[] => s.log.from(s.log.floor + 1, 99).map((e) => formatEntry(e.entry));
 
 describe('[RM1] a configuration', () => {
@@ -24,7 +24,7 @@ describe('[RM1] a configuration', () => {
     expect([c.at(1).commitIndex, c.at(1).log.configuration().members]).toEqual([1, [1, 2]]);
     expect(startTestServer(1, {}, c.disks[0]).log.configuration().members).toEqual([1, 2]);
     c.isolated = [];
-    expect(notesOfKind(c.fire(2, 'election'), 'use-configuration')).toMatchObject([{ members: [1, 2, 3], reverted: true }]);
+    expect(decisionsOfKind(c.fire(2, 'election'), 'use-configuration')).toMatchObject([{ members: [1, 2, 3], reverted: true }]);
     expect(startTestServer(1, {}, c.disks[0]).log.configuration().members).toEqual([1, 2, 3]);
   });
 
@@ -34,7 +34,7 @@ describe('[RM1] a configuration', () => {
     c.reconfigure([1, 2, 3, 4]);
     c.fire(1, 'checkpoint');
     c.isolated = [];
-    expect(notesOfKind(c.fire(1, 'resend', TEST_ELECTION_TIMEOUT), 'install')).toHaveLength(1);
+    expect(decisionsOfKind(c.fire(1, 'resend', TEST_ELECTION_TIMEOUT), 'install')).toHaveLength(1);
     for (const s of [c.at(1), c.at(3), startTestServer(3, {}, c.disks[2])])
       expect([entries(s), s.log.configuration().members]).toEqual([[], [1, 2, 3, 4]]);
   });
@@ -72,7 +72,7 @@ describe('a membership change', () => {
   it('[RM5] waits until the leader has committed an entry of its term', () => {
     const s = startTestServer(1);
     runElection(s);
-    step(s, { kind: 'reconfigure', members: [1, 2], policy: 'alpha-window' }, 0);
+    stepRaftServer(s, { kind: 'reconfigure', members: [1, 2], policy: 'alpha-window' }, 0);
     expect(entries(s)).toEqual(['∅']);
     for (const from of [2, 3]) deliverMessage(s, from, makeAppendAck(s, 1));
     expect(entries(s)).toEqual(['∅', '{n1 n2}']);
@@ -118,7 +118,7 @@ describe('a removed server', () => {
     c.reconfigure([2]);
     c.servers[0] = startTestServer(1, { members: [1, 2] }, c.disks[0]);
     c.isolated = [];
-    expect(notesOfKind(c.fire(1, 'election'), 'lead').map((n) => n.quorum)).toEqual([[2], [2]]);
+    expect(decisionsOfKind(c.fire(1, 'election'), 'lead').map((n) => n.quorum)).toEqual([[2], [2]]);
     expect(c.leaders()).toEqual([2]);
   });
 
@@ -133,6 +133,6 @@ describe('a removed server', () => {
 
   it('[RM8] is not confused with a server that a later leader added', () => {
     const out = deliverMessage(new RaftTestCluster(3).at(1), 4, { type: 'RequestVote', term: 3, pre: false, lastIndex: 3, lastTerm: 2 });
-    expect(notesOfKind(out, 'ballot')[0]!.granted).toBe(true);
+    expect(decisionsOfKind(out, 'ballot')[0]!.granted).toBe(true);
   });
 });

@@ -2,7 +2,7 @@
 // effect on a server as soon as it is in that server's log.
 import type { Micros, NodeId, Slot } from '../../../base/units.ts';
 import { isVoter, highestValueOnMajority, type RaftConfiguration } from './configuration.ts';
-import type { RaftMembershipStage, RaftEffect } from './effects.ts';
+import type { RaftMembershipChangeStatus, RaftEffect } from './effects.ts';
 import { resetElectionTimer } from './election.ts';
 import { appendAsLeader, sendToRemovedServer } from './leader.ts';
 import { isMembershipSettled, makeFollowerProgress, type RaftLeaderState, type RaftServer } from './server.ts';
@@ -10,7 +10,7 @@ import { isMembershipSettled, makeFollowerProgress, type RaftLeaderState, type R
 /** Rule RM6: a change is aborted after this many catch-up rounds, or when a new server is silent for this many election timeouts. */
 const MAX_CATCH_UP_ROUNDS = 10;
 
-function reportStage(stage: RaftMembershipStage, members: readonly NodeId[], out: RaftEffect[]): void {
+function reportStage(stage: RaftMembershipChangeStatus, members: readonly NodeId[], out: RaftEffect[]): void {
   out.push({ kind: 'change', stage, members });
 }
 

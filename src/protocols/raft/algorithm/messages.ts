@@ -33,14 +33,14 @@ export interface TimeoutNow {
   readonly term: number;
 }
 /** Fields that a follower echoes so that the leader can confirm its leadership. */
-export interface LeaderEchoFields {
+export interface HeartbeatEchoFields {
   readonly term: number;
   /** Rule RR1: the heartbeat round of the message. */
   readonly round: number;
   /** Rule RR2: send time on the leader's clock. */
   readonly sentAt: Micros;
 }
-export interface AppendEntries extends LeaderEchoFields {
+export interface AppendEntries extends HeartbeatEchoFields {
   readonly type: 'AppendEntries';
   readonly prevIndex: Slot;
   readonly prevTerm: number;
@@ -49,12 +49,12 @@ export interface AppendEntries extends LeaderEchoFields {
   readonly commitIndex: Slot;
 }
 /** Rule RS2: transfers a snapshot. `snapshot.bytes` determines the transmission time. */
-export interface InstallSnapshot extends LeaderEchoFields {
+export interface InstallSnapshot extends HeartbeatEchoFields {
   readonly type: 'InstallSnapshot';
   readonly snapshot: RaftSnapshot;
 }
 /** The reply to AppendEntries and InstallSnapshot. */
-export interface AppendReply extends LeaderEchoFields {
+export interface AppendReply extends HeartbeatEchoFields {
   readonly type: 'AppendReply';
   /** The follower's log matches the leader's and is synced through this index; 0 if the reply does not report a match. */
   readonly match: Slot;

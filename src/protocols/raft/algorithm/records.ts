@@ -2,10 +2,10 @@
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { RaftSnapshot } from './snapshot.ts';
 import type { RaftLogEntry } from './log.ts';
-import type { IdentityRecord } from '../../common/node.ts';
+import type { DiskIdentityRecord } from '../../common/node.ts';
 
 export type RaftRecord =
-  | IdentityRecord
+  | DiskIdentityRecord
   /** Rule RP1: the current term and the vote in that term (0 if none). */
   | { readonly type: 'term'; readonly term: number; readonly votedFor: NodeId }
   /** A log entry. It replaces any earlier entries at or after its index. */

@@ -10,14 +10,14 @@ import {
   fireTimer,
   makeAppendAck,
   makeLogWithTerms,
-  notesOfKind,
+  decisionsOfKind,
   makeRaftPutEntry,
   makeRaftRecords,
   deliverMessage,
   sentMessages,
   logTerms,
   startTestServer,
-  heldMessages,
+  messagesAwaitingSync,
   writtenRecords,
 } from './testing.ts';
 
@@ -34,7 +34,7 @@ function reconcile(leader: RaftServer, follower: RaftServer, first: readonly App
   let refused = 0;
   for (let messages = first; messages.length > 0;) {
     const out = messages.flatMap((m) => deliverMessage(follower, leader.id, m));
-    const answers = [...sentMessages(out, 'AppendReply'), ...heldMessages(out, 'AppendReply')].map((o) => o.message);
+    const answers = [...sentMessages(out, 'AppendReply'), ...messagesAwaitingSync(out, 'AppendReply')].map((o) => o.message);
     refused += answers.filter((a) => a.refused !== null).length;
     messages = answers
       .flatMap((a) => sentMessages(deliverMessage(leader, follower.id, a), 'AppendEntries'))
@@ -55,7 +55,7 @@ describe('the leader', () => {
       [2, 1, 1],
       [3, 1, 1],
     ]);
-    expect(notesOfKind(deliverMessage(s, 102, request('b', 1, 102_000)), 'queue')).toHaveLength(1);
+    expect(decisionsOfKind(deliverMessage(s, 102, request('b', 1, 102_000)), 'queue')).toHaveLength(1);
     expect(s.log.last()).toBe(2);
     deliverMessage(s, 2, makeAppendAck(s, 1));
     deliverMessage(s, 1, { type: 'Appended', term: 1, index: 1 });
@@ -89,19 +89,19 @@ describe('a follower', () => {
     deliverMessage(s, 1, makeAppendMessage(3, 0, 0, makeLogWithTerms(1)));
     expect(logTerms(s)).toEqual([1, 1, 2, 2]);
     const out = deliverMessage(s, 1, makeAppendMessage(3, 2, 1, [{ term: 3, entry: NOOP }]));
-    expect(notesOfKind(out, 'append')[0]).toMatchObject({ index: 3, removed: 2 });
+    expect(decisionsOfKind(out, 'append')[0]).toMatchObject({ index: 3, removed: 2 });
     expect(logTerms(s)).toEqual([1, 1, 3]);
   });
 
   it('[RP1] acknowledges entries after they are synced', () => {
     const out = deliverMessage(startTestServer(2), 1, makeAppendMessage(1, 0, 0, makeLogWithTerms(1)));
     expect(sentMessages(out, 'AppendReply')).toEqual([]);
-    expect(heldMessages(out, 'AppendReply')[0]!.message.match).toBe(1);
+    expect(messagesAwaitingSync(out, 'AppendReply')[0]!.message.match).toBe(1);
   });
 
   it('[RC3] applies committed entries only as far as its log matches the leader’s', () => {
     const s = startTestServer(2, {}, makeRaftRecords(2, 1, 1, 1, 1));
-    expect(notesOfKind(deliverMessage(s, 1, makeAppendMessage(2, 2, 1, [], 9)), 'apply').map((n) => n.slot)).toEqual([1, 2]);
+    expect(decisionsOfKind(deliverMessage(s, 1, makeAppendMessage(2, 2, 1, [], 9)), 'apply').map((n) => n.slot)).toEqual([1, 2]);
   });
 });
 
@@ -150,7 +150,7 @@ describe('[RC2] figure 8: an entry of an earlier term on a majority of servers',
   it('(c, d) is not committed, so S5 can still be elected and overwrite it', () => {
     const { s1, s2, s3 } = begin();
     expect([s1.term, s1.commitIndex]).toEqual([4, 0]);
-    for (const s of [s2, s3]) expect(notesOfKind(deliverMessage(s, 5, voteRequest), 'ballot')[0]!.granted).toBe(true);
+    for (const s of [s2, s3]) expect(decisionsOfKind(deliverMessage(s, 5, voteRequest), 'ballot')[0]!.granted).toBe(true);
     deliverMessage(s3, 5, makeAppendMessage(5, 1, 1, [{ term: 3, entry: NOOP }]));
     expect(logTerms(s3)).toEqual([1, 3]);
   });
@@ -160,7 +160,7 @@ describe('[RC2] figure 8: an entry of an earlier term on a majority of servers',
     for (const s of [s2, s3]) {
       deliverMessage(s, 1, makeAppendMessage(4, 2, 2, [{ term: 4, entry: NOOP }]));
       deliverMessage(s1, s.id, makeAppendAck(s1, 3));
-      expect(notesOfKind(deliverMessage(s, 5, voteRequest), 'ballot')[0]!.why).toBe('log-behind');
+      expect(decisionsOfKind(deliverMessage(s, 5, voteRequest), 'ballot')[0]!.why).toBe('log-behind');
     }
     expect(s1.commitIndex).toBe(3);
   });

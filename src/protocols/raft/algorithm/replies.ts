@@ -1,13 +1,13 @@
 // Replies to applied requests, and append acknowledgments to the leader.
 import type { Address, Slot } from '../../../base/units.ts';
-import type { AppliedResult } from '../../common/effects.ts';
+import type { AppliedCommandOutcome } from '../../common/effects.ts';
 import type { RaftEffect } from './effects.ts';
 import type { RaftServer } from './server.ts';
-import type { LeaderEchoFields, AppendReply } from './messages.ts';
+import type { HeartbeatEchoFields, AppendReply } from './messages.ts';
 import { sendReply } from '../../common/replies.ts';
 
 /** The server that received a request replies after applying it. */
-export function replyAfterApply(s: RaftServer, r: AppliedResult, out: RaftEffect[]): void {
+export function replyAfterApply(s: RaftServer, r: AppliedCommandOutcome, out: RaftEffect[]): void {
   s.leadership?.inFlight.delete(r.session);
   const w = s.waiting.get(r.session);
   if (w === undefined || w.sequence !== r.sequence) return;
@@ -16,10 +16,10 @@ export function replyAfterApply(s: RaftServer, r: AppliedResult, out: RaftEffect
 }
 
 /** Rule RP1: acknowledges that the log matches the leader's through `match`, once all writes are synced. */
-export function acknowledgeAppend(s: RaftServer, to: Address, m: LeaderEchoFields, match: Slot, out: RaftEffect[]): void {
+export function acknowledgeAppend(s: RaftServer, to: Address, m: HeartbeatEchoFields, match: Slot, out: RaftEffect[]): void {
   out.push({ kind: 'write', record: null, then: [{ to, message: makeAppendReply(s, m, match, null) }] });
 }
 
-export function makeAppendReply(s: RaftServer, m: LeaderEchoFields, match: Slot, refused: AppendReply['refused']): AppendReply {
+export function makeAppendReply(s: RaftServer, m: HeartbeatEchoFields, match: Slot, refused: AppendReply['refused']): AppendReply {
   return { type: 'AppendReply', term: s.term, round: m.round, sentAt: m.sentAt, match, refused };
 }

@@ -25,7 +25,7 @@ export function onRequest(s: RaftServer, client: Address, m: ClientRequest, now:
 }
 
 /** Reports a new request that is still queued. */
-export function reportIfQueued(s: RaftServer, { session, sequence }: ClientRequest, out: RaftEffect[]): void {
+export function reportQueuedRequest(s: RaftServer, { session, sequence }: ClientRequest, out: RaftEffect[]): void {
   const queue = s.leadership?.queue ?? [];
   if (queue.some((q) => q.session === session && q.sequence === sequence))
     out.push({ kind: 'queue', session, sequence, why: 'window', length: queue.length });

@@ -4,10 +4,10 @@ import { isVoter, highestValueOnMajority, votersOf } from './configuration.ts';
 import type { RaftLog } from './log.ts';
 import type { RaftSettings } from './settings.ts';
 import type { RaftSnapshot } from './snapshot.ts';
-import type { PendingRequest, ReplyingNode } from '../../common/replies.ts';
+import type { PendingRequest, NodeWithWaitingClients } from '../../common/replies.ts';
 
 /** Mutable; do not share. Copy with `cloneServer`. */
-export interface RaftServer extends ReplyingNode {
+export interface RaftServer extends NodeWithWaitingClients {
   settings: RaftSettings;
   /** Number of disk records read during recovery. */
   readonly replayed: number;

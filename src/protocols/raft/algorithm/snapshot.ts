@@ -5,7 +5,7 @@ import type { RaftConfiguration } from './configuration.ts';
 import type { RaftEffect } from './effects.ts';
 import type { InstallSnapshot, RaftOutgoingMessage } from './messages.ts';
 import type { RaftServer } from './server.ts';
-import { replyAfterInstall } from '../../common/replies.ts';
+import { replyAfterCheckpointInstall } from '../../common/replies.ts';
 import { acknowledgeAppend, makeAppendReply } from './replies.ts';
 import { fixedTimerEffect } from '../../common/effects.ts';
 import { checkpointCostMicros } from '../../common/node.ts';
@@ -82,5 +82,5 @@ export function installSnapshot(s: RaftServer, from: Address, m: InstallSnapshot
   out.push({ kind: 'install', index, digest, from: from as NodeId });
   out.push({ kind: 'busy', micros: checkpointCostMicros(s, snapshot) });
   writeSnapshot(s, snapshot, [{ to: from, message: makeAppendReply(s, m, index, null) }], out);
-  replyAfterInstall(s, out);
+  replyAfterCheckpointInstall(s, out);
 }

@@ -2,14 +2,14 @@
 // that became possible.
 import { assert, assertNever } from '../../../base/assert.ts';
 import type { Address, Micros } from '../../../base/units.ts';
-import { type AppliedResult, fixedTimerEffect } from '../../common/effects.ts';
+import { type AppliedCommandOutcome, fixedTimerEffect } from '../../common/effects.ts';
 import type { RaftEffect, RaftInput, RaftTimer } from './effects.ts';
 import { adoptTerm, sendVoteRequests, onRequestVote, onVote, resetElectionTimer, resignLeadership, startElection } from './election.ts';
 import { onAppendEntries, onInstallSnapshot } from './follower.ts';
 import {
   appendQueuedRequests,
   commitReplicatedEntries,
-  onAppended,
+  onLeaderAppendSynced,
   onAppendReply,
   resendEntries,
   sendEntries,
@@ -25,13 +25,13 @@ import {
 } from './membership.ts';
 import type { RaftMessage } from './messages.ts';
 import { replyAfterApply } from './replies.ts';
-import { serveReadyReads, reportIfQueued, onRequest } from './requests.ts';
+import { serveReadyReads, reportQueuedRequest, onRequest } from './requests.ts';
 import { highestValueOnQuorum, type RaftServer } from './server.ts';
 import { onSnapshotSaved, onSnapshotTimer, takeDueSnapshot } from './snapshot.ts';
-import { onTimeoutNow, onTransfer, onTransferTick, advanceRaftTransfer } from './transfer.ts';
+import { onTimeoutNow, onTransferLeadership, onTransferTick, advanceRaftTransfer } from './transfer.ts';
 
 /** Handles one input and returns the effects in execution order. `now` is the server's local time. */
-export function step(s: RaftServer, input: RaftInput, now: Micros): RaftEffect[] {
+export function stepRaftServer(s: RaftServer, input: RaftInput, now: Micros): RaftEffect[] {
   const out: RaftEffect[] = [];
   if (s.damage !== null && input.kind !== 'start') {
     if (input.kind === 'message') out.push({ kind: 'ignore', what: input.message.type, why: 'damaged' });
@@ -42,7 +42,7 @@ export function step(s: RaftServer, input: RaftInput, now: Micros): RaftEffect[]
   if (s.damage !== null) return out;
   advanceServer(s, now, out);
   reportConfigurationChange(s, configuration, out);
-  if (input.kind === 'message' && input.message.type === 'Request') reportIfQueued(s, input.message, out);
+  if (input.kind === 'message' && input.message.type === 'Request') reportQueuedRequest(s, input.message, out);
   return out;
 }
 
@@ -57,7 +57,7 @@ function handle(s: RaftServer, input: RaftInput, now: Micros, out: RaftEffect[])
     case 'campaign':
       return startElection(s, false, 'asked', now, out);
     case 'transfer':
-      return onTransfer(s, input.to, now, out);
+      return onTransferLeadership(s, input.to, now, out);
     case 'reconfigure':
       return onReconfigure(s, input.members, now, out);
     case 'cancel-reconfigure':
@@ -91,7 +91,7 @@ function onMessage(s: RaftServer, from: Address, m: RaftMessage, now: Micros, ou
       if (m.term > s.term) return adoptTerm(s, m.term, out);
       return onAppendReply(s, from, m, now, out);
     case 'Appended':
-      return onAppended(s, m, out);
+      return onLeaderAppendSynced(s, m, out);
     case 'SnapshotSaved':
       return onSnapshotSaved(s, m.snapshot, out);
     case 'Request':
@@ -158,7 +158,7 @@ function applyCommitted(s: RaftServer, now: Micros, out: RaftEffect[]): void {
     const logEntry = s.log.get(slot);
     assert(logEntry !== undefined, 'what is committed is in the log', { server: s.id, slot });
     const { entry } = logEntry;
-    const results: AppliedResult[] = [];
+    const results: AppliedCommandOutcome[] = [];
     if (entry.type === 'commands')
       for (const c of entry.commands) results.push({ session: c.session, sequence: c.sequence, ...s.machine.apply(c, true) });
     out.push({ kind: 'apply', slot, entry, digest: s.machine.digest(), results });

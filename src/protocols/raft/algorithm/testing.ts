@@ -1,13 +1,13 @@
 // Test helpers for driving a Raft server one input at a time and inspecting its effects.
 import type { Entry } from '../../common/entry.ts';
-import type { RaftEffect, RaftInput, RaftNote, RaftTimer } from './effects.ts';
+import type { RaftEffect, RaftInput, RaftDecision, RaftTimer } from './effects.ts';
 import type { RaftLogEntry } from './log.ts';
 import type { RaftMessage, RaftMessageType } from './messages.ts';
 import type { RaftRecord } from './records.ts';
 import { recoverServer } from './recovery.ts';
 import type { RaftServer } from './server.ts';
 import type { RaftSettings, RaftRuleSwitch } from './settings.ts';
-import { step } from './step.ts';
+import { stepRaftServer } from './step.ts';
 
 export interface RaftSettingsOverrides extends Partial<Omit<RaftSettings, 'broken'>> {
   readonly broken?: readonly RaftRuleSwitch[];
@@ -57,13 +57,13 @@ export function startTestServer(
   records: readonly RaftRecord[] = makeRaftRecords(id, 0),
 ): RaftServer {
   const server = recoverServer(id, settings(overrides), records, null);
-  step(server, { kind: 'start', isNew: records.length <= 2 }, 0);
+  stepRaftServer(server, { kind: 'start', isNew: records.length <= 2 }, 0);
   return server;
 }
 
 export const deliverMessage = (s: RaftServer, from: number, message: RaftMessage, now = 0): RaftEffect[] =>
-  step(s, { kind: 'message', from, message }, now);
-export const fireTimer = (s: RaftServer, timer: RaftTimer, now = 0): RaftEffect[] => step(s, { kind: 'timer', timer }, now);
+  stepRaftServer(s, { kind: 'message', from, message }, now);
+export const fireTimer = (s: RaftServer, timer: RaftTimer, now = 0): RaftEffect[] => stepRaftServer(s, { kind: 'timer', timer }, now);
 
 type MessageOfType<T extends RaftMessageType> = Extract<RaftMessage, { readonly type: T }>;
 
@@ -75,7 +75,7 @@ export const sentMessages = <T extends RaftMessageType>(
   effects.flatMap((e) => (e.kind === 'send' && e.message.type === type ? [{ to: e.to, message: e.message as MessageOfType<T> }] : []));
 
 /** Returns the messages of this type that wait for a sync. */
-export const heldMessages = <T extends RaftMessageType>(
+export const messagesAwaitingSync = <T extends RaftMessageType>(
   effects: readonly RaftEffect[],
   type: T,
 ): { to: number; message: MessageOfType<T> }[] =>
@@ -88,15 +88,15 @@ export const heldMessages = <T extends RaftMessageType>(
 export const writtenRecords = (effects: readonly RaftEffect[]): RaftRecord[] =>
   effects.flatMap((e) => (e.kind === 'write' && e.record !== null ? [e.record] : []));
 
-export const notesOfKind = <K extends RaftNote['kind']>(
+export const decisionsOfKind = <K extends RaftDecision['kind']>(
   effects: readonly RaftEffect[],
   kind: K,
-): Extract<RaftNote, { readonly kind: K }>[] =>
-  effects.flatMap((e) => (e.kind === kind ? [e as Extract<RaftNote, { readonly kind: K }>] : []));
+): Extract<RaftDecision, { readonly kind: K }>[] =>
+  effects.flatMap((e) => (e.kind === kind ? [e as Extract<RaftDecision, { readonly kind: K }>] : []));
 
 /** Runs an election with an instant sync and votes from `by`. Returns the effects of those votes. */
 export function runElection(s: RaftServer, by: readonly number[] = [2], now = 0): RaftEffect[] {
-  const own = heldMessages(fireTimer(s, 'election', now), 'Vote')[0]!.message;
+  const own = messagesAwaitingSync(fireTimer(s, 'election', now), 'Vote')[0]!.message;
   deliverMessage(s, s.id, own, now);
   return by.flatMap((from) => deliverMessage(s, from, { type: 'Vote', term: s.term, election: s.term, pre: false, granted: true }, now));
 }
@@ -156,7 +156,7 @@ export class RaftTestCluster {
     const all: RaftEffect[] = [];
     const queue: [number, RaftInput][] = [[id, input]];
     for (const [from, next] of queue) {
-      const effects = step(this.at(from), next, this.now);
+      const effects = stepRaftServer(this.at(from), next, this.now);
       all.push(...effects);
       this.disks[from - 1]!.push(...writtenRecords(effects));
       for (const { to, message } of effects.flatMap((e) => (e.kind === 'send' ? [e] : e.kind === 'write' ? e.then : []))) {

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { RaftEffect } from './effects.ts';
 import { raftLeaseExpiry } from './leases.ts';
-import { RaftTestCluster, notesOfKind, deliverMessage, TEST_ELECTION_TIMEOUT } from './testing.ts';
+import { RaftTestCluster, decisionsOfKind, deliverMessage, TEST_ELECTION_TIMEOUT } from './testing.ts';
 
-const stages = (out: readonly RaftEffect[]): string[] => notesOfKind(out, 'hand-over').map((n) => n.stage);
+const stages = (out: readonly RaftEffect[]): string[] => decisionsOfKind(out, 'hand-over').map((n) => n.stage);
 const transfer = (c: RaftTestCluster, to: number): string[] => stages(c.deliver(1, { kind: 'transfer', to }));
 
 function write(c: RaftTestCluster): void {
@@ -24,7 +24,7 @@ it('[RT2] pre-vote, the quorum check and leases do not delay the election, and a
   const c = new RaftTestCluster(3, { preVote: true, checkQuorum: true, leaseMicros: TEST_ELECTION_TIMEOUT });
   transfer(c, 3);
   expect(c.leaders()).toEqual([3]);
-  expect(notesOfKind(deliverMessage(c.at(2), 1, { type: 'TimeoutNow', term: 1 }), 'start-election')).toEqual([]);
+  expect(decisionsOfKind(deliverMessage(c.at(2), 1, { type: 'TimeoutNow', term: 1 }), 'start-election')).toEqual([]);
 });
 
 it('[RT1] [RT3] after a failed transfer, commands resume but the lease stays revoked', () => {

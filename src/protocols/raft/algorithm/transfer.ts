@@ -11,7 +11,7 @@ import { isMembershipSettled, otherVoters, type RaftLeaderState, type RaftServer
 const RETRY_TIMEOUTS = 10;
 
 /** Rule RT1: handles an operator's transfer request. */
-export function onTransfer(s: RaftServer, to: NodeId, now: Micros, out: RaftEffect[]): void {
+export function onTransferLeadership(s: RaftServer, to: NodeId, now: Micros, out: RaftEffect[]): void {
   const l = s.leadership;
   if (l !== null && mayTransfer(s, l, to)) beginTransfer(l, to, 'asked', now, out);
   else out.push({ kind: 'hand-over', stage: 'refused', to, why: 'asked' });

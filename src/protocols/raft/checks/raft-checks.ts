@@ -4,7 +4,7 @@
 import { ChunkedArray } from '../../../base/chunked-array.ts';
 import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
 import { formatEntry, sameEntry, type Entry } from '../../common/entry.ts';
-import type { RaftNote } from '../algorithm/effects.ts';
+import type { RaftDecision } from '../algorithm/effects.ts';
 import type { RaftLogEntry } from '../algorithm/log.ts';
 import type { RaftSnapshot } from '../algorithm/snapshot.ts';
 import type { EventRecord, Flight, Violation } from '../../../core/sim/events.ts';
@@ -165,7 +165,7 @@ export class RaftChecks {
     }
   }
 
-  private onNote(node: NodeId, note: RaftNote, event: EventNumber): void {
+  private onNote(node: NodeId, note: RaftDecision, event: EventNumber): void {
     const server = this.server(node);
     switch (note.kind) {
       case 'restart':
@@ -207,7 +207,7 @@ export class RaftChecks {
     for (let node = 1; node <= this.servers.length; node++) if (this.server(node).leads > inTerm) this.checkCompleteness(node);
   }
 
-  private onApply(node: NodeId, { slot, entry, digest, results }: Extract<RaftNote, { kind: 'apply' }>): void {
+  private onApply(node: NodeId, { slot, entry, digest, results }: Extract<RaftDecision, { kind: 'apply' }>): void {
     this.checkApplied(node, slot, entry, digest);
     if (slot >= this.applied.length && slot > this.base && entry.type === 'commands') this.reads.onEffect(slot, entry.commands, results);
     if (this.applied.get(slot) === undefined) this.applied.set(slot, { entry, digest, by: node });

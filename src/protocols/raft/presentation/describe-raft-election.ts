@@ -1,27 +1,32 @@
 // Describes Raft elections, leadership transfers and membership changes.
 import { formatMembers } from '../../../base/format.ts';
-import type { RaftNote } from '../algorithm/effects.ts';
+import type { RaftDecision } from '../algorithm/effects.ts';
 import type { Raft } from '../simulation/raft.ts';
-import { formatNodeNames, type NarrationContext, type EventSentence } from '../../../core/narration/narration-helpers.ts';
+import { formatNodeNames, type NarrationContext, type EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
 
 export type RaftEventContext = NarrationContext<Raft>;
-export type RaftNoteOf<K extends RaftNote['kind']> = Extract<RaftNote, { kind: K }>;
+export type RaftDecisionOfKind<K extends RaftDecision['kind']> = Extract<RaftDecision, { kind: K }>;
 
 /** Builds a sentence with the server as its subject, followed by `phrase`. */
-function electionSentence(weight: number, interest: EventSentence['interest'], rules: readonly string[], phrase: string): EventSentence {
+function electionSentence(
+  weight: number,
+  interest: EventDescriptionPart['interest'],
+  rules: readonly string[],
+  phrase: string,
+): EventDescriptionPart {
   return { weight, interest, rules, text: (s) => `${s.start} ${phrase}.`, topics: ['election', 'phase1'] };
 }
 
-export function describeRaftElectionStart({ term, pre, why }: RaftNoteOf<'start-election'>): EventSentence {
+export function describeRaftElectionStart({ term, pre, why }: RaftDecisionOfKind<'start-election'>): EventDescriptionPart {
   const because = { timeout: 'it has heard no leader in time', asked: 'it was asked to', transfer: 'the leader has told it to' }[why];
   if (pre) return electionSentence(70, 'notable', ['RE6'], `asks whether it would get the votes for term ${term}: ${because}`);
   return electionSentence(85, 'landmark', ['RE1', 'RP1'], `starts an election for term ${term} and votes for itself: ${because}`);
 }
 
 export function describeRaftVoteDecision(
-  { term, pre, candidate, why }: RaftNoteOf<'ballot'>,
+  { term, pre, candidate, why }: RaftDecisionOfKind<'ballot'>,
   { world, record }: RaftEventContext,
-): EventSentence {
+): EventDescriptionPart {
   const { log, votedFor, term: own } = world.node(record.actor).node;
   const [rule, because] = (
     {
@@ -39,9 +44,9 @@ export function describeRaftVoteDecision(
 }
 
 export function describeRaftVoteCounted(
-  { term, pre, by, count, needed }: RaftNoteOf<'voted'>,
+  { term, pre, by, count, needed }: RaftDecisionOfKind<'voted'>,
   { record }: RaftEventContext,
-): EventSentence {
+): EventDescriptionPart {
   const whose = by === record.actor ? 'its own' : `n${by}’s`;
   return electionSentence(
     55,
@@ -51,7 +56,7 @@ export function describeRaftVoteCounted(
   );
 }
 
-export const describeRaftLeaderElected = ({ term, quorum }: RaftNoteOf<'lead'>): EventSentence =>
+export const describeRaftLeaderElected = ({ term, quorum }: RaftDecisionOfKind<'lead'>): EventDescriptionPart =>
   electionSentence(90, 'landmark', ['RE5'], `leads term ${term}: ${formatNodeNames(quorum)} voted for it`);
 
 const STEP_DOWN_REASONS = {
@@ -60,13 +65,13 @@ const STEP_DOWN_REASONS = {
   removed: ['RM7', 'it is no member any more'],
 } as const;
 
-export const describeRaftStepDown = ({ term, why }: RaftNoteOf<'resign'>): EventSentence =>
+export const describeRaftStepDown = ({ term, why }: RaftDecisionOfKind<'resign'>): EventDescriptionPart =>
   electionSentence(88, 'landmark', [STEP_DOWN_REASONS[why][0]], `stops leading term ${term}: ${STEP_DOWN_REASONS[why][1]}`);
 
-export const describeRaftNewLeaderSeen = ({ leader, term }: RaftNoteOf<'hear'>): EventSentence =>
+export const describeRaftNewLeaderSeen = ({ leader, term }: RaftDecisionOfKind<'hear'>): EventDescriptionPart =>
   electionSentence(45, 'routine', ['RE1'], `follows n${leader}, the leader of term ${term}`);
 
-export function describeRaftTransfer({ stage, to, why }: RaftNoteOf<'hand-over'>): EventSentence {
+export function describeRaftTransfer({ stage, to, why }: RaftDecisionOfKind<'hand-over'>): EventDescriptionPart {
   const phrase = {
     begun: `begins to transfer the leadership to n${to}${why === 'preferred' ? ', the preferred leader' : ''}: new commands wait`,
     sent: `tells n${to} to start an election now: n${to} has the whole log`,
@@ -76,7 +81,7 @@ export function describeRaftTransfer({ stage, to, why }: RaftNoteOf<'hand-over'>
   return electionSentence(80, 'notable', [why === 'preferred' ? 'RT4' : 'RT1'], phrase);
 }
 
-const membershipSentence = (rule: string, phrase: string): EventSentence => ({
+const membershipSentence = (rule: string, phrase: string): EventDescriptionPart => ({
   weight: 75,
   interest: 'notable',
   rules: [rule],
@@ -84,7 +89,7 @@ const membershipSentence = (rule: string, phrase: string): EventSentence => ({
   text: (s) => `${s.start} ${phrase}.`,
 });
 
-export function describeRaftConfiguration({ members, old, reverted }: RaftNoteOf<'use-configuration'>): EventSentence {
+export function describeRaftConfiguration({ members, old, reverted }: RaftDecisionOfKind<'use-configuration'>): EventDescriptionPart {
   if (old !== null)
     return membershipSentence(
       'RM3',
@@ -94,7 +99,7 @@ export function describeRaftConfiguration({ members, old, reverted }: RaftNoteOf
   return membershipSentence('RM1', `takes ${formatNodeNames(members)} for the members: ${why}`);
 }
 
-export function describeRaftMemberChange({ stage, members }: RaftNoteOf<'change'>): EventSentence {
+export function describeRaftMemberChange({ stage, members }: RaftDecisionOfKind<'change'>): EventDescriptionPart {
   const to = formatNodeNames(members);
   const [rule, phrase] = (
     {

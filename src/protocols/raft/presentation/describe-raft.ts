@@ -1,10 +1,15 @@
 // Describes Raft events in English: log changes, snapshots, reads, and events without notes.
-import { formatWordList, plural } from '../../../base/format.ts';
+import { formatWordList, pluralize } from '../../../base/format.ts';
 import { formatCommandId, type CommandId } from '../../common/entry.ts';
 import type { Flight } from '../../../core/sim/events.ts';
 import type { Raft } from '../simulation/raft.ts';
-import type { EventTopic } from '../../../core/narration/described-event.ts';
-import { messageSlotAndCommand, formatMessageName, messageTopicOf, messageTypeTopicOf } from '../../../core/narration/describe-message.ts';
+import type { EventFilterCategory } from '../../../core/narration/described-event.ts';
+import {
+  messageSlotAndCommand,
+  formatMessageWithSender,
+  eventFilterForMessage,
+  eventFilterForMessageType,
+} from '../../../core/narration/describe-message.ts';
 import {
   describeRaftMemberChange,
   describeRaftLeaderElected,
@@ -16,36 +21,36 @@ import {
   describeRaftVoteCounted,
   describeRaftVoteDecision,
   type RaftEventContext,
-  type RaftNoteOf,
+  type RaftDecisionOfKind,
 } from './describe-raft-election.ts';
 import {
   firstCommandName,
   formatEntryPhrase,
   formatNodeNames,
-  routineEventSentence,
+  makeRoutineDescription,
   type ProtocolNarrator,
-  type EventSentence,
+  type EventDescriptionPart,
 } from '../../../core/narration/narration-helpers.ts';
-import type { RaftNote, RaftTimer } from '../algorithm/effects.ts';
+import type { RaftDecision, RaftTimer } from '../algorithm/effects.ts';
 
-type NoteDescriber<K extends RaftNote['kind']> = (
-  notes: readonly RaftNoteOf<K>[],
+type NoteDescriber<K extends RaftDecision['kind']> = (
+  notes: readonly RaftDecisionOfKind<K>[],
   c: RaftEventContext,
-) => EventSentence | readonly EventSentence[];
+) => EventDescriptionPart | readonly EventDescriptionPart[];
 
 const perNote =
-  <N>(toSentence: (n: N, c: RaftEventContext) => EventSentence) =>
-  (notes: readonly N[], c: RaftEventContext): readonly EventSentence[] =>
+  <N>(toSentence: (n: N, c: RaftEventContext) => EventDescriptionPart) =>
+  (notes: readonly N[], c: RaftEventContext): readonly EventDescriptionPart[] =>
     notes.map((n) => toSentence(n, c));
 
 /** Builds a sentence with the server as its subject, followed by `phrase`. */
 const serverSentence = (
   weight: number,
-  topic: EventTopic,
+  topic: EventFilterCategory,
   rules: readonly string[],
   phrase: string,
-  more: Partial<EventSentence> = {},
-): EventSentence => ({
+  more: Partial<EventDescriptionPart> = {},
+): EventDescriptionPart => ({
   weight,
   topics: [topic],
   rules,
@@ -56,9 +61,9 @@ const serverSentence = (
 
 const NOTABLE = { interest: 'notable' } as const;
 const LANDMARK = { interest: 'landmark' } as const;
-const entries = (n: number): string => plural(n, 'entry', 'entries');
+const entries = (n: number): string => pluralize(n, 'entry', 'entries');
 
-const NOTE_DESCRIBERS: { readonly [K in RaftNote['kind']]: NoteDescriber<K> } = {
+const NOTE_DESCRIBERS: { readonly [K in RaftDecision['kind']]: NoteDescriber<K> } = {
   restart: describeRestart,
   'start-election': perNote(describeRaftElectionStart),
   ballot: perNote(describeRaftVoteDecision),
@@ -113,7 +118,7 @@ const NOTE_DESCRIBERS: { readonly [K in RaftNote['kind']]: NoteDescriber<K> } = 
   ),
   install: perNote((n) => serverSentence(80, 'checkpoint', ['RS2'], `installs n${n.from}’s snapshot of index ${n.index}`, LANDMARK)),
   queue: perNote((n) =>
-    requestSentence(n, 'client', 'RL1', (id) => `cannot append ${id} yet: ${plural(n.length, 'request waits', 'requests wait')}`),
+    requestSentence(n, 'client', 'RL1', (id) => `cannot append ${id} yet: ${pluralize(n.length, 'request waits', 'requests wait')}`),
   ),
   known: perNote((n) =>
     requestSentence(
@@ -127,7 +132,7 @@ const NOTE_DESCRIBERS: { readonly [K in RaftNote['kind']]: NoteDescriber<K> } = 
   ignore: perNote((n) =>
     serverSentence(
       30,
-      messageTypeTopicOf(n.what),
+      eventFilterForMessageType(n.what),
       [n.why === 'damaged' ? 'RP2' : 'RE3'],
       `ignores the ${n.what}: ${IGNORE_REASONS[n.why]}`,
     ),
@@ -140,13 +145,13 @@ const IGNORE_REASONS = {
   'not-leading': 'it does not lead that term',
 } as const;
 
-function requestSentence(n: CommandId, topic: EventTopic, rule: string, phrase: (id: string) => string): EventSentence {
+function requestSentence(n: CommandId, topic: EventFilterCategory, rule: string, phrase: (id: string) => string): EventDescriptionPart {
   const command = formatCommandId(n.session, n.sequence);
   return serverSentence(52, topic, [rule], phrase(command), { command });
 }
 
-function describeRestart(notes: readonly RaftNoteOf<'restart'>[], { record }: RaftEventContext): readonly EventSentence[] {
-  if (record.noteActors !== null) return [routineEventSentence('Every server restarts from its disk.', ['fault', 'disk'], ['RP1'])];
+function describeRestart(notes: readonly RaftDecisionOfKind<'restart'>[], { record }: RaftEventContext): readonly EventDescriptionPart[] {
+  if (record.noteActors !== null) return [makeRoutineDescription('Every server restarts from its disk.', ['fault', 'disk'], ['RP1'])];
   if (record.worldNotes.some((n) => n.kind === 'added')) return [];
   return notes.map(({ damage, replayed, term }) =>
     damage === null
@@ -154,14 +159,14 @@ function describeRestart(notes: readonly RaftNoteOf<'restart'>[], { record }: Ra
           91,
           'fault',
           ['RP1'],
-          `restarts in term ${term} from ${plural(replayed, 'record')}, and must learn again how far the log is committed`,
+          `restarts in term ${term} from ${pluralize(replayed, 'record')}, and must learn again how far the log is committed`,
           LANDMARK,
         )
       : serverSentence(91, 'fault', ['RP2'], `takes no part: ${damage}`, LANDMARK),
   );
 }
 
-function describeAppend(notes: readonly RaftNoteOf<'append'>[]): readonly EventSentence[] {
+function describeAppend(notes: readonly RaftDecisionOfKind<'append'>[]): readonly EventDescriptionPart[] {
   const { index, term, entry, why, removed } = notes[0]!;
   const about = { slot: index, command: firstCommandName(entry) };
   const what =
@@ -177,7 +182,7 @@ function describeAppend(notes: readonly RaftNoteOf<'append'>[]): readonly EventS
   return [serverSentence(74, 'catch-up', ['RL3'], removal, NOTABLE), copied];
 }
 
-function describeApply(notes: readonly RaftNoteOf<'apply'>[]): EventSentence {
+function describeApply(notes: readonly RaftDecisionOfKind<'apply'>[]): EventDescriptionPart {
   const { slot, entry } = notes[0]!;
   const repeated = notes.some((n) => n.results.some((r) => r.repeated));
   const what = notes.length === 1 ? formatEntryPhrase(entry) : `the entries ${slot} to ${notes.at(-1)!.slot}`;
@@ -196,7 +201,7 @@ const CONFIRMATION_REASONS = {
   nothing: 'it asks nobody whether it still leads',
 } as const;
 
-function describeReadStage(n: RaftNoteOf<'read'>, { record }: RaftEventContext): EventSentence {
+function describeReadStage(n: RaftDecisionOfKind<'read'>, { record }: RaftEventContext): EventDescriptionPart {
   if (n.stage === 'asked')
     return requestSentence(
       n,
@@ -215,16 +220,16 @@ function describeReadStage(n: RaftNoteOf<'read'>, { record }: RaftEventContext):
   return requestSentence(n, 'read', stale ? 'RR3' : 'RR1', (id) => `answers the read ${id} from its state at index ${n.index}`);
 }
 
-function describeDelivery({ from, to, message: m }: Flight<Raft>, { world }: RaftEventContext): EventSentence {
+function describeDelivery({ from, to, message: m }: Flight<Raft>, { world }: RaftEventContext): EventDescriptionPart {
   const { term, commitIndex } = world.node(to).node;
-  const toSentence = (rule: string, phrase: string): EventSentence =>
-    serverSentence(20, messageTopicOf(m), [rule], phrase, messageSlotAndCommand(m));
-  const stored = (who: string, index: number): EventSentence =>
+  const toSentence = (rule: string, phrase: string): EventDescriptionPart =>
+    serverSentence(20, eventFilterForMessage(m), [rule], phrase, messageSlotAndCommand(m));
+  const stored = (who: string, index: number): EventDescriptionPart =>
     toSentence(
       'RC1',
       `knows that ${who} has the log up to index ${index}: it is ${index <= commitIndex ? 'committed already' : 'not committed yet'}`,
     );
-  const name = formatMessageName(m, from);
+  const name = formatMessageWithSender(m, from);
   if ((m.type === 'AppendEntries' || m.type === 'InstallSnapshot') && m.term < term)
     return toSentence('RE3', `refuses ${name}: it is in term ${term} already`);
   if (m.type === 'AppendEntries')
@@ -234,7 +239,7 @@ function describeDelivery({ from, to, message: m }: Flight<Raft>, { world }: Raf
   if (m.type === 'Appended') return stored('its own disk', m.index);
   if (m.type === 'AppendReply' && m.match > 0) return stored(`n${from}`, m.match);
   if (m.type === 'AppendReply' && m.refused === null) return toSentence('RE7', `has n${from}’s answer to its heartbeat`);
-  return serverSentence(20, messageTopicOf(m), [], `has ${name}`);
+  return serverSentence(20, eventFilterForMessage(m), [], `has ${name}`);
 }
 
 /** Maps the Multi-Paxos rule IDs cited by shared client and disk sentences to their Raft equivalents. */
@@ -263,8 +268,8 @@ export const RAFT_NARRATOR: ProtocolNarrator<Raft> = {
     const types = formatWordList([...new Set(leaving.map((f) => f.message.type))]);
     const releasedText =
       leaving.length === 0 ? '' : ` What waited for it leaves: ${types} to ${formatNodeNames([...new Set(leaving.map((f) => f.to))])}.`;
-    return routineEventSentence(
-      `n${node}’s sync is complete: ${plural(rows, 'record is', 'records are')} safe.${releasedText}`,
+    return makeRoutineDescription(
+      `n${node}’s sync is complete: ${pluralize(rows, 'record is', 'records are')} safe.${releasedText}`,
       ['disk'],
       ['RP1'],
     );
@@ -282,7 +287,7 @@ export const RAFT_NARRATOR: ProtocolNarrator<Raft> = {
       return serverSentence(20, 'phase1', ['RE2'], `asks ${formatNodeNames(record.sent.map((f) => f.to))} again for a vote`);
     return timer === 'resend'
       ? serverSentence(20, 'phase2', ['RL2'], 'has nothing to send again')
-      : routineEventSentence(`A timer of n${node} ends without effect.`, []);
+      : makeRoutineDescription(`A timer of n${node} ends without effect.`, []);
   },
   rulesFor: (code) => [SHARED_RULES[code] ?? code],
 };

@@ -1,16 +1,16 @@
 // Formats the decisions of Raft servers compactly for the golden files of scenario tests.
-import { formatMembers, plural } from '../../../base/format.ts';
+import { formatMembers, pluralize } from '../../../base/format.ts';
 import { formatCommandId, formatEntry } from '../../common/entry.ts';
-import type { RaftNote } from '../algorithm/effects.ts';
-import { formatCommonNote } from '../../../core/scenario/format-common-note.ts';
+import type { RaftDecision } from '../algorithm/effects.ts';
+import { formatCommonDecision } from '../../../core/scenario/format-common-note.ts';
 
 const vote = ({ pre }: { readonly pre: boolean }): string => (pre ? 'pre-vote' : 'vote');
 
-export function formatRaftNote(n: RaftNote): string {
+export function formatRaftDecision(n: RaftDecision): string {
   switch (n.kind) {
     case 'restart':
       return n.damage === null
-        ? `recovers ${plural(n.replayed, 'record')}: term ${n.term}, applied up to ${n.applied}`
+        ? `recovers ${pluralize(n.replayed, 'record')}: term ${n.term}, applied up to ${n.applied}`
         : `takes no part: ${n.damage}`;
     case 'start-election':
       return `asks for ${vote(n)}s in t${n.term} (${n.why})`;
@@ -51,6 +51,6 @@ export function formatRaftNote(n: RaftNote): string {
     case 'offer':
       return `sends snapshot ${n.index} to n${n.to}`;
     default:
-      return formatCommonNote(n);
+      return formatCommonDecision(n);
   }
 }

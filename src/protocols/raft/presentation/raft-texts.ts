@@ -1,6 +1,6 @@
-import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 
-export const RAFT_TEXTS: ProtocolTexts = {
+export const RAFT_UI_STRINGS: ProtocolUiStrings = {
   title: 'Raft',
   family: 'Raft',
 

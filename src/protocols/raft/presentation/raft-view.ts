@@ -1,7 +1,7 @@
 // Raft implementation of `ProtocolFrameBuilder` (protocol-view.ts): server cards, each server's log, and the ground truth. Colors identify terms.
 import type { Slot } from '../../../base/units.ts';
-import { formatNodeList, plural } from '../../../base/format.ts';
-import { termBallot } from '../../common/ballot.ts';
+import { formatNodeList, pluralize } from '../../../base/format.ts';
+import { raftTermToBallot } from '../../common/ballot.ts';
 import type { Configuration } from '../../common/members.ts';
 import { countVotes, votersOf } from '../algorithm/configuration.ts';
 import { recoverServer } from '../algorithm/recovery.ts';
@@ -14,14 +14,14 @@ import { RAFT_STATE_READER } from '../simulation/raft-reader.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { makeLogCell, EMPTY_CELL, CHECKPOINTED_CELL } from '../../../core/view/log-cells.ts';
-import type { BallotFrame, LogCellFrame, SlotDetail } from '../../../core/view/frame.ts';
+import type { BallotViewModel, LogCellViewModel, SlotDetail } from '../../../core/view/frame.ts';
 import type { ChosenValueLookup, ProtocolNodeFields, ProtocolFrameBuilder } from '../../../core/view/protocol-view.ts';
 import { describeWhyNodeIsBlocked } from '../../../core/view/node-blocker.ts';
-import { toBallotFrame } from '../../../core/view/labels.ts';
+import { toBallotViewModel } from '../../../core/view/labels.ts';
 
 type RaftNode = SimNode<Raft>;
 
-const termFrame = (term: number): BallotFrame | null => toBallotFrame(termBallot(term));
+const termFrame = (term: number): BallotViewModel | null => toBallotViewModel(raftTermToBallot(term));
 
 /** Caches the state that each crashed server would recover. A crashed server's disk changes only through user input. */
 const recoveryCache = new WeakMap<RaftServer, { readonly rows: number; readonly server: RaftServer }>();
@@ -46,7 +46,7 @@ function unsyncedFrom({ disk: { rows, durable } }: RaftNode): Slot {
   return from;
 }
 
-function row(n: RaftNode, slots: readonly Slot[]): readonly LogCellFrame[] {
+function row(n: RaftNode, slots: readonly Slot[]): readonly LogCellViewModel[] {
   const { log, appliedIndex } = serverOf(n);
   const unsynced = unsyncedFrom(n);
   return slots.map((index) => {
@@ -57,10 +57,11 @@ function row(n: RaftNode, slots: readonly Slot[]): readonly LogCellFrame[] {
 }
 
 // Prefer the invariant checker's record, which keeps committed entries that every server has forgotten.
-function truthAt(world: World<Raft>, index: Slot, checks: ChosenValueLookup | null): LogCellFrame {
+function truthAt(world: World<Raft>, index: Slot, checks: ChosenValueLookup | null): LogCellViewModel {
   const counted = checks?.chosen?.(index);
-  const known = counted === undefined ? findChosenByQuorum(world, index) : { entry: counted.entry, ballot: termBallot(counted.term ?? 0) };
-  if (known !== null) return makeLogCell('applied', known.entry, toBallotFrame(known.ballot));
+  const known =
+    counted === undefined ? findChosenByQuorum(world, index) : { entry: counted.entry, ballot: raftTermToBallot(counted.term ?? 0) };
+  if (known !== null) return makeLogCell('applied', known.entry, toBallotViewModel(known.ballot));
   return world.nodes.some((n) => index <= n.node.log.floor) ? CHECKPOINTED_CELL : EMPTY_CELL;
 }
 
@@ -127,7 +128,7 @@ function describeServerWait({ node: s, disk }: RaftNode): string {
   if (disk.held.some((h) => h.sends.length > 0)) return 'Waits for the sync of what it has written.';
   if (candidacy === null) return s.leader === 0 ? 'Waits for a leader.' : '';
   const { count, needed } = countVotes(s.log.configuration(), candidacy.votes);
-  return `Waits for ${plural(needed - count, candidacy.pre ? 'more pre-vote' : 'more vote')}.`;
+  return `Waits for ${pluralize(needed - count, candidacy.pre ? 'more pre-vote' : 'more vote')}.`;
 }
 
 function configurations(world: World<Raft>): readonly Configuration[] {
@@ -154,7 +155,7 @@ function indexDetail(world: World<Raft>, index: Slot, checks: ChosenValueLookup 
   return { slot: index, lines: [summary, ...[...holders].map(([description, nodes]) => `${description} ${formatNodeList(nodes)}.`)] };
 }
 
-export const RAFT_VIEW: ProtocolFrameBuilder<Raft> = {
+export const RAFT_FRAME_BUILDER: ProtocolFrameBuilder<Raft> = {
   card,
   // Rule RL3: a Raft log has no gaps.
   extent: (world) => ({

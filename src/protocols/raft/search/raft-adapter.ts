@@ -1,7 +1,7 @@
 import type { Raft } from '../simulation/raft.ts';
-import type { ExplorerProtocolAdapter } from '../../../core/search/protocol-adapter.ts';
+import type { ModelCheckerAdapter } from '../../../core/search/protocol-adapter.ts';
 
-export const RAFT_EXPLORER_ADAPTER: ExplorerProtocolAdapter<Raft> = {
+export const RAFT_EXPLORER_ADAPTER: ModelCheckerAdapter<Raft> = {
   // Acknowledgments matter for timers, leases, reads that bypass the log, and membership changes (rules RE7, RR1, RR2, RM6, RM7). The model
   // checker never starts a lease, read or membership change itself.
   acksMatter: ({ header, sessions, nodes }, bounds) =>

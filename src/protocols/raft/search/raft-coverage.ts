@@ -1,9 +1,11 @@
 // Raft corner cases (coverage points) that fuzzing should reach. See `paxos-coverage.ts`.
-import type { RaftNote } from '../algorithm/effects.ts';
+import type { RaftDecision } from '../algorithm/effects.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
 import type { Raft } from '../simulation/raft.ts';
 
-type CoveragePoints = { readonly [K in RaftNote['kind']]?: Readonly<Record<string, (n: Extract<RaftNote, { kind: K }>) => boolean>> };
+type CoveragePoints = {
+  readonly [K in RaftDecision['kind']]?: Readonly<Record<string, (n: Extract<RaftDecision, { kind: K }>) => boolean>>;
+};
 
 const BY_NOTE: CoveragePoints = {
   restart: { 'RP1: a server recovers records': (n) => n.replayed > 1, 'RP2: a damaged disk is refused': (n) => n.damage !== null },
@@ -53,7 +55,7 @@ export class RaftCoverage {
 
   observe({ notes }: EventRecord<Raft>): void {
     for (const n of notes) {
-      const marks = BY_NOTE[n.kind] as Readonly<Record<string, (n: RaftNote) => boolean>> | undefined;
+      const marks = BY_NOTE[n.kind] as Readonly<Record<string, (n: RaftDecision) => boolean>> | undefined;
       for (const mark in marks) if (marks[mark]!(n)) this.counts[mark] = (this.counts[mark] ?? 0) + 1;
     }
   }

@@ -3,7 +3,7 @@
 import { randomBelow, randomChance, makeRandomStream, pickRandom, type RandomStream } from '../../../base/prng.ts';
 import type { NodeId } from '../../../base/units.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
-import type { WorldInput } from '../../../core/sim/inputs.ts';
+import type { SimulationInput } from '../../../core/sim/inputs.ts';
 import type { AnyRuleSwitch } from '../../help.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import { latestMembersOf, type FaultScriptFactory } from '../../../core/search/fault-injector.ts';
@@ -12,7 +12,7 @@ import type { FaultScript } from '../../../core/search/fault-script.ts';
 
 const MAX_WAIT_EVENTS = 120;
 
-type Steps = Generator<readonly WorldInput[], boolean>;
+type Steps = Generator<readonly SimulationInput[], boolean>;
 
 function* until(holds: () => boolean): Steps {
   for (let i = 0; i < MAX_WAIT_EVENTS && !holds(); i++) yield [];
@@ -30,18 +30,18 @@ function leaderThenMembers(world: AnyWorld, s: RandomStream): readonly NodeId[] 
   return order;
 }
 
-function partitionOff(world: AnyWorld, group: readonly NodeId[]): WorldInput {
+function partitionOff(world: AnyWorld, group: readonly NodeId[]): SimulationInput {
   const rest = world.nodes.map((n) => n.id).filter((id) => !group.includes(id));
   return { kind: 'partition', groups: [group, rest].filter((g) => g.length > 0) };
 }
 
-const changeTo = (members: readonly NodeId[]): WorldInput => ({
+const changeTo = (members: readonly NodeId[]): SimulationInput => ({
   kind: 'reconfigure',
   members: [...members].sort((a, b) => a - b),
   policy: 'alpha-window',
 });
 
-const write = (to: NodeId): WorldInput => ({ kind: 'command', operation: { op: 'put', key: 'x', value: String(to) }, to });
+const write = (to: NodeId): SimulationInput => ({ kind: 'command', operation: { op: 'put', key: 'x', value: String(to) }, to });
 
 // A former leader must step down before it can campaign.
 function* elect(world: AnyWorld, node: NodeId): Steps {

@@ -4,11 +4,17 @@ import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
 import type { AnyRuleSwitch } from '../../help.ts';
 import { RAFT_VIOLATION_SEEDS } from '../../../core/search/known-seeds-testing.ts';
-import { replayRun, runSeed, runSeedOnBothProtocols, SEARCH_DEFAULTS, type SeedOutcome } from '../../../core/search/run-seed.ts';
+import {
+  replayRun,
+  runFuzzSeed,
+  runSeedOnBothProtocols,
+  DEFAULT_FUZZ_OPTIONS,
+  type FuzzSeedOutcome,
+} from '../../../core/search/run-seed.ts';
 import { shrinkFailingRun } from '../../../core/search/shrink.ts';
 
-const runRaftSeed = (seed: number, switches: readonly AnyRuleSwitch[] = []): SeedOutcome =>
-  runSeed(seed, { ...SEARCH_DEFAULTS, protocol: 'raft', switches });
+const runRaftSeed = (seed: number, switches: readonly AnyRuleSwitch[] = []): FuzzSeedOutcome =>
+  runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol: 'raft', switches });
 
 describe('Raft with all rules enabled', () => {
   for (const { seeds, label, tags } of seedRangesByTier({ quick: 30, slow: 100, soak: 300 }))
@@ -33,7 +39,7 @@ describe('Raft with one rule disabled', () => {
 
 describe('the same fault schedule on both protocols', () => {
   it('injects identical faults at identical times and finds no violation', { tags: ['slow'] }, () => {
-    const faults = (o: SeedOutcome): unknown[] =>
+    const faults = (o: FuzzSeedOutcome): unknown[] =>
       o.journal.filter((e) => ['crash', 'partition', 'reconfigure'].includes(e.input.kind)).map((e) => [e.at, e.input]);
     let count = 0;
     for (let seed = 1; seed <= 20; seed++) {

@@ -1,6 +1,6 @@
 import type { Slot } from '../../../base/units.ts';
 import { formatNodeList } from '../../../base/format.ts';
-import { termBallot } from '../../common/ballot.ts';
+import { raftTermToBallot } from '../../common/ballot.ts';
 import { formatShortEntry, formatEntry } from '../../common/entry.ts';
 import type { AppendEntries, RaftMessage } from '../algorithm/messages.ts';
 import type { RaftSnapshot } from '../algorithm/snapshot.ts';
@@ -8,7 +8,7 @@ import type { ClientMessage } from '../../common/client-messages.ts';
 import {
   describeLogEntry,
   MAX_LISTED_ENTRIES,
-  formatOverflowSuffix,
+  formatAndMoreSuffix,
   type MessageFields,
   type MessageTable,
 } from '../../../core/sim/messages/spec.ts';
@@ -24,7 +24,7 @@ function entriesField({ prevIndex, entries }: AppendEntries): string {
   const listed = entries
     .slice(0, MAX_LISTED_ENTRIES)
     .map((e, i) => `index ${prevIndex + 1 + i}, term ${e.term}: ${describeLogEntry(e.entry)}`);
-  return entries.length === 0 ? 'none: it is a heartbeat' : listed.join('; ') + formatOverflowSuffix(entries.length);
+  return entries.length === 0 ? 'none: it is a heartbeat' : listed.join('; ') + formatAndMoreSuffix(entries.length);
 }
 
 const snapshotFields = ({ snapshot }: { readonly snapshot: RaftSnapshot }): MessageFields => [
@@ -33,7 +33,7 @@ const snapshotFields = ({ snapshot }: { readonly snapshot: RaftSnapshot }): Mess
   ['Size', `${snapshot.bytes} bytes`],
 ];
 
-export const RAFT_MESSAGES: MessageTable<Exclude<RaftMessage, ClientMessage>> = {
+export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMessage>> = {
   RequestVote: {
     kind: 'phase1',
     answers: false,
@@ -57,7 +57,7 @@ export const RAFT_MESSAGES: MessageTable<Exclude<RaftMessage, ClientMessage>> = 
       ['Answer', m.granted ? 'yes' : 'no'],
       ['The voter’s term', String(m.term)],
     ],
-    ballot: (m) => termBallot(m.election),
+    ballot: (m) => raftTermToBallot(m.election),
   },
   TimeoutNow: {
     kind: 'phase1',

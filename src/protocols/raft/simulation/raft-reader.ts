@@ -1,6 +1,6 @@
-import { termBallot } from '../../common/ballot.ts';
+import { raftTermToBallot } from '../../common/ballot.ts';
 import { isVoter, votersOf } from '../algorithm/configuration.ts';
-import type { RaftNote } from '../algorithm/effects.ts';
+import type { RaftDecision } from '../algorithm/effects.ts';
 import { raftLeaseExpiry } from '../algorithm/leases.ts';
 import type { Raft } from './raft.ts';
 import type { NodeStateReader } from '../../../core/sim/reader.ts';
@@ -8,11 +8,11 @@ import { assertNever } from '../../../base/assert.ts';
 import { normalizeEventRecord, type NodeEvent, type NodeEventOrList } from '../../../core/sim/node-event.ts';
 
 export const RAFT_STATE_READER: NodeStateReader<Raft> = {
-  ballot: (s) => termBallot(s.term),
-  promised: (s) => termBallot(s.term),
+  ballot: (s) => raftTermToBallot(s.term),
+  promised: (s) => raftTermToBallot(s.term),
   vote(s, index) {
     const logged = s.log.get(index);
-    return logged && { ballot: termBallot(logged.term), entry: logged.entry };
+    return logged && { ballot: raftTermToBallot(logged.term), entry: logged.entry };
   },
   chosen: (s, index) => (index <= s.commitIndex ? s.log.get(index)?.entry : undefined),
   // (rule RC2) Replicas on disk do not prove that an entry is committed. An entry is committed once a leader has marked it committed, even if
@@ -21,7 +21,7 @@ export const RAFT_STATE_READER: NodeStateReader<Raft> = {
     const informed = world.nodes.find((n) => RAFT_STATE_READER.chosen(n.node, index) !== undefined);
     return informed === undefined ? null : RAFT_STATE_READER.vote(informed.node, index)!;
   },
-  voteIn: (r) => (r.type === 'append' ? { slot: r.index, ballot: termBallot(r.term), entry: r.entry } : null),
+  voteIn: (r) => (r.type === 'append' ? { slot: r.index, ballot: raftTermToBallot(r.term), entry: r.entry } : null),
   open: (s) => (s.leadership === null ? 0 : s.log.last() - s.commitIndex),
   queued: (s) => s.leadership?.queue.length ?? 0,
   members: (s) => votersOf(s.log.configuration()),
@@ -37,14 +37,14 @@ export const RAFT_STATE_READER: NodeStateReader<Raft> = {
   common: (record) => normalizeEventRecord(record, mapNote),
 };
 
-function mapNote(n: RaftNote, _index: number, notes: readonly RaftNote[]): NodeEventOrList {
+function mapNote(n: RaftDecision, _index: number, notes: readonly RaftDecision[]): NodeEventOrList {
   switch (n.kind) {
     case 'append': {
       const { index: slot, entry } = n;
       const vote = { kind: 'vote', slot } as const;
       if (n.why === 'copied') return vote;
       const why = n.why === 'first' ? 'filled' : 'new';
-      return [{ kind: 'propose', slot, ballot: termBallot(n.term), entry, why }, vote];
+      return [{ kind: 'propose', slot, ballot: raftTermToBallot(n.term), entry, why }, vote];
     }
     // Rule RC3: the log has no gaps, so an entry is applied in the same event in which the server learns that it is committed.
     case 'apply': {
@@ -64,15 +64,15 @@ function mapNote(n: RaftNote, _index: number, notes: readonly RaftNote[]): NodeE
     case 'offer':
       return n;
     case 'restart':
-      return { kind: 'recovered', ballot: termBallot(n.term) };
+      return { kind: 'recovered', ballot: raftTermToBallot(n.term) };
     case 'start-election':
-      return n.pre ? [] : { kind: 'campaigned', ballot: termBallot(n.term) };
+      return n.pre ? [] : { kind: 'campaigned', ballot: raftTermToBallot(n.term) };
     case 'ballot':
       return n.pre ? [] : n.granted ? { kind: 'supported' } : { kind: 'rejected', slot: null };
     case 'voted':
-      return n.pre ? [] : { kind: 'count', ballot: termBallot(n.term), slot: null };
+      return n.pre ? [] : { kind: 'count', ballot: raftTermToBallot(n.term), slot: null };
     case 'lead':
-      return { kind: 'elected', ballot: termBallot(n.term), quorum: n.quorum };
+      return { kind: 'elected', ballot: raftTermToBallot(n.term), quorum: n.quorum };
     case 'resign':
       return n.why === 'removed' ? { kind: 'membership', stage: 'handed-over' } : { kind: 'stepped-down', was: 'leader' };
     case 'hear':

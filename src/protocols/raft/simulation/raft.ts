@@ -1,20 +1,20 @@
 // Adapts the Raft implementation in `algorithm/` to the simulator's `Protocol` interface.
 import { addIntegerToDigest, type Digest } from '../../../base/digest.ts';
 import type { Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
-import type { RaftEffect, RaftInput, RaftNote, RaftTimer } from '../algorithm/effects.ts';
+import type { RaftEffect, RaftInput, RaftDecision, RaftTimer } from '../algorithm/effects.ts';
 import type { RaftMessage } from '../algorithm/messages.ts';
 import type { RaftRecord } from '../algorithm/records.ts';
 import { recoverServer } from '../algorithm/recovery.ts';
 import { cloneServer, type RaftServer } from '../algorithm/server.ts';
 import type { RaftSettings } from '../algorithm/settings.ts';
-import { step } from '../algorithm/step.ts';
+import { stepRaftServer } from '../algorithm/step.ts';
 import type { Protocol } from '../../../core/sim/protocol.ts';
 import { clientMessageBytes, ENVELOPE_BYTES, bytesWithEnvelope } from '../../../core/sim/sizes.ts';
 
 export interface Raft {
   readonly node: RaftServer;
   readonly message: RaftMessage;
-  readonly note: RaftNote;
+  readonly note: RaftDecision;
   readonly record: RaftRecord;
   readonly timer: RaftTimer;
 }
@@ -25,7 +25,7 @@ declare module '../../../core/sim/protocol.ts' {
   }
 }
 
-export class RaftRules implements Protocol<Raft> {
+export class RaftProtocol implements Protocol<Raft> {
   readonly name = 'raft';
 
   recover(id: NodeId, settings: RaftSettings, records: Iterable<RaftRecord>, damage: string | null): RaftServer {
@@ -33,7 +33,7 @@ export class RaftRules implements Protocol<Raft> {
   }
 
   step(server: RaftServer, input: RaftInput, now: Micros): readonly RaftEffect[] {
-    return step(server, input, now);
+    return stepRaftServer(server, input, now);
   }
 
   clone(server: RaftServer): RaftServer {
@@ -85,4 +85,4 @@ export class RaftRules implements Protocol<Raft> {
   }
 }
 
-export const RAFT = new RaftRules();
+export const RAFT = new RaftProtocol();

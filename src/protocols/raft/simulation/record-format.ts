@@ -3,15 +3,15 @@ import { formatAddress } from '../../../base/units.ts';
 import { formatEntry } from '../../common/entry.ts';
 import { findRaftLogGap, type RaftRecord } from '../algorithm/records.ts';
 import type { RaftSnapshot } from '../algorithm/snapshot.ts';
-import { canonicalEntry, canonicalState, type DiskRecordFormat } from '../../../core/trace/record-format.ts';
+import { canonicalLogEntry, canonicalMachineState, type DiskRecordFormat } from '../../../core/trace/record-format.ts';
 import {
   bytesSchema,
   digestSchema,
-  entrySchema,
+  logEntrySchema,
   logIndexSchema,
   integerSchema,
   machineStateSchema,
-  membersSchema,
+  memberIdsSchema,
   ballotRoundSchema,
   RUN_DATA_LIMITS,
   slotSchema,
@@ -22,7 +22,7 @@ const votedFor = integerSchema(0, RUN_DATA_LIMITS.nodes);
 const snapshot = v.strictObject({
   index: logIndexSchema,
   term,
-  configuration: v.strictObject({ index: logIndexSchema, members: membersSchema, old: v.nullable(membersSchema) }),
+  configuration: v.strictObject({ index: logIndexSchema, members: memberIdsSchema, old: v.nullable(memberIdsSchema) }),
   state: machineStateSchema,
   digest: digestSchema,
   bytes: bytesSchema,
@@ -31,7 +31,7 @@ const snapshot = v.strictObject({
 export const RAFT_RECORD_FORMAT: DiskRecordFormat<RaftRecord> = {
   schemas: [
     v.strictObject({ type: v.literal('term'), term, votedFor }),
-    v.strictObject({ type: v.literal('append'), index: slotSchema, term, entry: entrySchema }),
+    v.strictObject({ type: v.literal('append'), index: slotSchema, term, entry: logEntrySchema }),
     v.strictObject({ type: v.literal('snapshot'), snapshot, last: logIndexSchema, term, votedFor }),
   ],
   canonical(r) {
@@ -39,7 +39,7 @@ export const RAFT_RECORD_FORMAT: DiskRecordFormat<RaftRecord> = {
       case 'term':
         return { type: r.type, term: r.term, votedFor: r.votedFor };
       case 'append':
-        return { type: r.type, index: r.index, term: r.term, entry: canonicalEntry(r.entry) };
+        return { type: r.type, index: r.index, term: r.term, entry: canonicalLogEntry(r.entry) };
       case 'snapshot':
         return { type: r.type, snapshot: canonicalSnapshot(r.snapshot), last: r.last, term: r.term, votedFor: r.votedFor };
     }
@@ -61,5 +61,12 @@ export const RAFT_RECORD_FORMAT: DiskRecordFormat<RaftRecord> = {
 };
 
 function canonicalSnapshot({ index, term, configuration: c, state, digest, bytes }: RaftSnapshot): RaftSnapshot {
-  return { index, term, configuration: { index: c.index, members: c.members, old: c.old }, state: canonicalState(state), digest, bytes };
+  return {
+    index,
+    term,
+    configuration: { index: c.index, members: c.members, old: c.old },
+    state: canonicalMachineState(state),
+    digest,
+    bytes,
+  };
 }

@@ -3,26 +3,26 @@
 import type { NodeId, Slot } from '../../../base/units.ts';
 import { clientOfSession, type Entry } from '../../common/entry.ts';
 import type { ClientMessage } from '../../common/client-messages.ts';
-import type { CommonNodeNote, HostEffect, NodeInputOf } from '../../common/effects.ts';
-import type { CommonNodeState, IdentityRecord } from '../../common/node.ts';
+import type { CommonNodeDecision, HostEffect, GenericNodeInput } from '../../common/effects.ts';
+import type { CommonNodeState, DiskIdentityRecord } from '../../common/node.ts';
 import type { CommonSettings, DisabledRules } from '../../common/settings.ts';
 import { StateMachine } from '../../common/state-machine.ts';
 
 const PRIMARY: NodeId = 1;
 
-export type BackupMessage =
+export type PrimaryBackupMessage =
   /** Carries the entries that follow index `after`. */
   | { readonly type: 'Replicate'; readonly after: Slot; readonly entries: readonly Entry[]; readonly commitIndex: Slot }
   | { readonly type: 'Stored'; readonly index: Slot }
   | ClientMessage;
-export type BackupRecord = IdentityRecord | { readonly type: 'copy'; readonly index: Slot; readonly entry: Entry };
-export type BackupNote = Extract<CommonNodeNote, { kind: 'apply' }> | { readonly kind: 'copy'; readonly index: Slot };
-export type BackupTimer = 'replicate';
-export type BackupInput = NodeInputOf<BackupMessage, BackupTimer>;
-export type BackupEffect = HostEffect<BackupMessage, BackupRecord, BackupTimer> | BackupNote;
-export type BackupSettings = CommonSettings & { readonly broken: DisabledRules<string> };
+export type PrimaryBackupRecord = DiskIdentityRecord | { readonly type: 'copy'; readonly index: Slot; readonly entry: Entry };
+export type PrimaryBackupDecision = Extract<CommonNodeDecision, { kind: 'apply' }> | { readonly kind: 'copy'; readonly index: Slot };
+export type PrimaryBackupTimer = 'replicate';
+export type PrimaryBackupInput = GenericNodeInput<PrimaryBackupMessage, PrimaryBackupTimer>;
+export type PrimaryBackupEffect = HostEffect<PrimaryBackupMessage, PrimaryBackupRecord, PrimaryBackupTimer> | PrimaryBackupDecision;
+export type PrimaryBackupSettings = CommonSettings & { readonly broken: DisabledRules<string> };
 
-export class BackupLog {
+export class PrimaryBackupLog {
   readonly floor: Slot = 0;
   readonly entries: Entry[];
 
@@ -35,19 +35,19 @@ export class BackupLog {
   }
 }
 
-export interface BackupNode extends CommonNodeState {
-  settings: BackupSettings;
-  readonly log: BackupLog;
+export interface PrimaryBackupNode extends CommonNodeState {
+  settings: PrimaryBackupSettings;
+  readonly log: PrimaryBackupLog;
   /** At the primary: the last index that each node has synced, by node ID. */
   readonly stored: Record<NodeId, Slot>;
 }
 
-export const recoverBackupNode = (
+export const recoverPrimaryBackupNode = (
   id: NodeId,
-  settings: BackupSettings,
-  records: Iterable<BackupRecord>,
+  settings: PrimaryBackupSettings,
+  records: Iterable<PrimaryBackupRecord>,
   damage: string | null,
-): BackupNode => ({
+): PrimaryBackupNode => ({
   id,
   settings,
   damage,
@@ -57,11 +57,11 @@ export const recoverBackupNode = (
   appliedIndex: 0,
   machine: new StateMachine(),
   taking: null,
-  log: new BackupLog([...records].flatMap((r) => (r.type === 'copy' ? [r.entry] : []))),
+  log: new PrimaryBackupLog([...records].flatMap((r) => (r.type === 'copy' ? [r.entry] : []))),
   stored: {},
 });
 
-export function stepBackupNode(node: BackupNode, input: BackupInput): readonly BackupEffect[] {
+export function stepPrimaryBackupNode(node: PrimaryBackupNode, input: PrimaryBackupInput): readonly PrimaryBackupEffect[] {
   if (node.damage !== null) return [];
   if (input.kind === 'start') return [acknowledge(node), ...replicate(node)];
   if (input.kind === 'timer') return replicate(node);
@@ -87,7 +87,7 @@ export function stepBackupNode(node: BackupNode, input: BackupInput): readonly B
   }
 }
 
-function append(node: BackupNode, entry: Entry): readonly BackupEffect[] {
+function append(node: PrimaryBackupNode, entry: Entry): readonly PrimaryBackupEffect[] {
   const index = node.log.entries.push(entry);
   return [
     { kind: 'copy', index },
@@ -95,16 +95,16 @@ function append(node: BackupNode, entry: Entry): readonly BackupEffect[] {
   ];
 }
 
-const acknowledge = (node: BackupNode): BackupEffect => ({
+const acknowledge = (node: PrimaryBackupNode): PrimaryBackupEffect => ({
   kind: 'write',
   record: null,
   then: [{ to: PRIMARY, message: { type: 'Stored', index: node.log.last() } }],
 });
 
 // The primary sends only entries that it has synced, so a crash cannot leave a backup ahead of it.
-function replicate({ id, settings, log, stored, commitIndex }: BackupNode): readonly BackupEffect[] {
+function replicate({ id, settings, log, stored, commitIndex }: PrimaryBackupNode): readonly PrimaryBackupEffect[] {
   if (id !== PRIMARY) return [];
-  const send = (to: NodeId, after = stored[to] ?? 0): BackupEffect => ({
+  const send = (to: NodeId, after = stored[to] ?? 0): PrimaryBackupEffect => ({
     kind: 'send',
     to,
     message: { type: 'Replicate', after, entries: log.entries.slice(after, stored[PRIMARY] ?? 0), commitIndex },
@@ -113,8 +113,8 @@ function replicate({ id, settings, log, stored, commitIndex }: BackupNode): read
   return [...backups.map((to) => send(to)), { kind: 'timer', timer: 'replicate', min: settings.resendMicros, max: settings.resendMicros }];
 }
 
-function commit(node: BackupNode, upTo: Slot): readonly BackupEffect[] {
-  const effects: BackupEffect[] = [];
+function commit(node: PrimaryBackupNode, upTo: Slot): readonly PrimaryBackupEffect[] {
+  const effects: PrimaryBackupEffect[] = [];
   while (node.commitIndex < Math.min(upTo, node.log.last())) {
     const slot = ++node.commitIndex;
     node.appliedIndex = slot;

@@ -1,31 +1,32 @@
 import type { Slot } from '../../../base/units.ts';
-import { routineEventSentence } from '../../../core/narration/narration-helpers.ts';
+import { makeRoutineDescription } from '../../../core/narration/narration-helpers.ts';
 import type { ProtocolPresentation } from '../../../core/narration/protocol-presentation.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
-import type { LogCellFrame } from '../../../core/view/frame.ts';
-import { toBallotFrame } from '../../../core/view/labels.ts';
+import type { LogCellViewModel } from '../../../core/view/frame.ts';
+import { toBallotViewModel } from '../../../core/view/labels.ts';
 import { EMPTY_CELL, makeLogCell } from '../../../core/view/log-cells.ts';
 import { describeWhyNodeIsBlocked } from '../../../core/view/node-blocker.ts';
 import { formatEntry } from '../../common/entry.ts';
-import type { BackupNote } from './algorithm.ts';
+import type { PrimaryBackupDecision } from './algorithm.ts';
 import { PRIMARY_BACKUP_TERM, type PrimaryBackup } from './simulation.ts';
 
-const ballot = toBallotFrame(PRIMARY_BACKUP_TERM);
+const ballot = toBallotViewModel(PRIMARY_BACKUP_TERM);
 
-const formatNote = (n: BackupNote): string => (n.kind === 'copy' ? `stores index ${n.index}` : `applies ${formatEntry(n.entry)}`);
+const formatNote = (n: PrimaryBackupDecision): string =>
+  n.kind === 'copy' ? `stores index ${n.index}` : `applies ${formatEntry(n.entry)}`;
 
-const row = ({ node }: SimNode<PrimaryBackup>, slots: readonly Slot[]): readonly LogCellFrame[] =>
+const row = ({ node }: SimNode<PrimaryBackup>, slots: readonly Slot[]): readonly LogCellViewModel[] =>
   slots.map((slot) => {
     const entry = node.log.entries[slot - 1];
     return entry === undefined ? EMPTY_CELL : makeLogCell(slot <= node.appliedIndex ? 'applied' : 'voted', entry, ballot);
   });
 
-export const BACKUP_PRESENTATION: ProtocolPresentation<PrimaryBackup> = {
+export const PRIMARY_BACKUP_PRESENTATION: ProtocolPresentation<PrimaryBackup> = {
   narrator: {
-    notes: (notes, { record }) => notes.map((n) => routineEventSentence(`n${record.actor} ${formatNote(n)}.`, [])),
-    delivered: (f) => routineEventSentence(`n${f.to} receives ${f.message.type}.`, []),
-    sync: (h) => routineEventSentence(`n${h.node} syncs its disk.`, []),
-    timer: (h) => routineEventSentence(`n${h.node} contacts the backups.`, []),
+    notes: (notes, { record }) => notes.map((n) => makeRoutineDescription(`n${record.actor} ${formatNote(n)}.`, [])),
+    delivered: (f) => makeRoutineDescription(`n${f.to} receives ${f.message.type}.`, []),
+    sync: (h) => makeRoutineDescription(`n${h.node} syncs its disk.`, []),
+    timer: (h) => makeRoutineDescription(`n${h.node} contacts the backups.`, []),
     timerCause: () => 'its replication timer',
     rulesFor: () => [],
   },

@@ -17,16 +17,16 @@ Object.assign(PROTOCOL_HELP, {
   },
 });
 const { PROTOCOL_SIMULATIONS } = await import('../../simulation.ts');
-Object.assign(PROTOCOL_SIMULATIONS, { 'primary-backup': (await import('./simulation.ts')).BACKUP_SIMULATION });
+Object.assign(PROTOCOL_SIMULATIONS, { 'primary-backup': (await import('./simulation.ts')).PRIMARY_BACKUP_SIMULATION });
 const { PROTOCOL_PRESENTATIONS } = await import('../../presentation.ts');
-Object.assign(PROTOCOL_PRESENTATIONS, { 'primary-backup': (await import('./presentation.ts')).BACKUP_PRESENTATION });
+Object.assign(PROTOCOL_PRESENTATIONS, { 'primary-backup': (await import('./presentation.ts')).PRIMARY_BACKUP_PRESENTATION });
 
 const { makeWorld } = await import('../../../api/index.ts');
 const { Moment } = await import('../../../core/history/moment.ts');
-const { deserializeMoment, serializeMoment } = await import('../../../core/history/snapshot.ts');
+const { deserializeSimState, serializeSimState } = await import('../../../core/history/snapshot.ts');
 const { readTrace } = await import('../../../core/trace/trace-file.ts');
 const { renderFrameSvg } = await import('../../../core/view/drawing/frame-image.ts');
-const { projectFrame } = await import('../../../core/view/project-frame.ts');
+const { buildViewFrame } = await import('../../../core/view/project-frame.ts');
 const { decodeStoredRow, encodeStoredRow } = await import('../../../runtime/storage/row-codec.ts');
 
 const CLUSTER = 'cluster 3 protocol=primary-backup clients=0';
@@ -61,7 +61,7 @@ it('is saved and reopened with an equal digest', () => {
 
 it('has keyframes and disk rows that survive storage', () => {
   const { moment, journal } = saveAndReplay();
-  const restored = deserializeMoment(serializeMoment(moment));
+  const restored = deserializeSimState(serializeSimState(moment));
   for (let i = 0; i < 20; i++) for (const m of [moment, restored]) m.step(journal);
   expect(restored.world.digest()).toBe(moment.world.digest());
   const row = moment.world.node(2).disk.rows.get(1)!;
@@ -77,7 +77,7 @@ it('is narrated', () => {
 
 it('is drawn to SVG', () => {
   const { world, checks } = saveAndReplay().moment;
-  const frame = projectFrame(world, { firstSlot: null, slots: 8 }, checks, '');
+  const frame = buildViewFrame(world, { firstSlot: null, slots: 8 }, checks, '');
   expect(frame.checks.map((c) => c.title)).toEqual(['An applied entry is on every disk.']);
   const svg = renderFrameSvg(frame, { title: 'Backups', theme: 'light', log: true });
   for (const text of ['>n3<', 'x=1', 'y=2']) expect(svg).toContain(text);

@@ -12,31 +12,31 @@ import type { Protocol } from '../../../core/sim/protocol.ts';
 import type { NodeStateReader } from '../../../core/sim/reader.ts';
 import { ENVELOPE_BYTES } from '../../../core/sim/sizes.ts';
 import type { World } from '../../../core/sim/world.ts';
-import { canonicalEntry } from '../../../core/trace/record-format.ts';
-import { entrySchema, slotSchema } from '../../../core/trace/value-schemas.ts';
-import { termBallot, type Vote } from '../../common/ballot.ts';
+import { canonicalLogEntry } from '../../../core/trace/record-format.ts';
+import { logEntrySchema, slotSchema } from '../../../core/trace/value-schemas.ts';
+import { raftTermToBallot, type Vote } from '../../common/ballot.ts';
 import type { ClientMessage } from '../../common/client-messages.ts';
 import { formatEntry, type Entry } from '../../common/entry.ts';
 import {
-  BackupLog,
-  recoverBackupNode,
-  stepBackupNode,
-  type BackupEffect,
-  type BackupInput,
-  type BackupMessage,
-  type BackupNode,
-  type BackupNote,
-  type BackupRecord,
-  type BackupSettings,
-  type BackupTimer,
+  PrimaryBackupLog,
+  recoverPrimaryBackupNode,
+  stepPrimaryBackupNode,
+  type PrimaryBackupEffect,
+  type PrimaryBackupInput,
+  type PrimaryBackupMessage,
+  type PrimaryBackupNode,
+  type PrimaryBackupDecision,
+  type PrimaryBackupRecord,
+  type PrimaryBackupSettings,
+  type PrimaryBackupTimer,
 } from './algorithm.ts';
 
 export interface PrimaryBackup {
-  readonly node: BackupNode;
-  readonly message: BackupMessage;
-  readonly note: BackupNote;
-  readonly record: BackupRecord;
-  readonly timer: BackupTimer;
+  readonly node: PrimaryBackupNode;
+  readonly message: PrimaryBackupMessage;
+  readonly note: PrimaryBackupDecision;
+  readonly record: PrimaryBackupRecord;
+  readonly timer: PrimaryBackupTimer;
 }
 
 declare module '../../../core/sim/protocol.ts' {
@@ -46,27 +46,27 @@ declare module '../../../core/sim/protocol.ts' {
 }
 
 /** The primary never changes, so all entries belong to one term. */
-export const PRIMARY_BACKUP_TERM = termBallot(1);
+export const PRIMARY_BACKUP_TERM = raftTermToBallot(1);
 
 class BackupRules implements Protocol<PrimaryBackup> {
   readonly name = 'primary-backup';
 
-  recover(id: NodeId, settings: BackupSettings, records: Iterable<BackupRecord>, damage: string | null): BackupNode {
-    return recoverBackupNode(id, settings, records, damage);
+  recover(id: NodeId, settings: PrimaryBackupSettings, records: Iterable<PrimaryBackupRecord>, damage: string | null): PrimaryBackupNode {
+    return recoverPrimaryBackupNode(id, settings, records, damage);
   }
-  step(node: BackupNode, input: BackupInput): readonly BackupEffect[] {
-    return stepBackupNode(node, input);
+  step(node: PrimaryBackupNode, input: PrimaryBackupInput): readonly PrimaryBackupEffect[] {
+    return stepPrimaryBackupNode(node, input);
   }
-  clone(node: BackupNode): BackupNode {
-    return { ...node, machine: node.machine.clone(), log: new BackupLog([...node.log.entries]), stored: { ...node.stored } };
+  clone(node: PrimaryBackupNode): PrimaryBackupNode {
+    return { ...node, machine: node.machine.clone(), log: new PrimaryBackupLog([...node.log.entries]), stored: { ...node.stored } };
   }
-  reign(node: BackupNode): number {
+  reign(node: PrimaryBackupNode): number {
     return node.role === 'leader' ? PRIMARY_BACKUP_TERM.round : 0;
   }
-  membersBy(node: BackupNode): { readonly members: readonly NodeId[]; readonly slot: Slot } {
+  membersBy(node: PrimaryBackupNode): { readonly members: readonly NodeId[]; readonly slot: Slot } {
     return { members: node.settings.members, slot: 0 };
   }
-  mixNode(digest: Digest, node: BackupNode): void {
+  mixNode(digest: Digest, node: PrimaryBackupNode): void {
     addIntegerToDigest(digest, node.log.last());
     addIntegerToDigest(digest, node.machine.digest());
   }
@@ -85,7 +85,7 @@ class BackupRules implements Protocol<PrimaryBackup> {
   isCovered(): boolean {
     return false;
   }
-  sessionsIn(r: BackupRecord): readonly SessionId[] {
+  sessionsIn(r: PrimaryBackupRecord): readonly SessionId[] {
     return r.type === 'copy' && r.entry.type === 'commands' ? r.entry.commands.map((c) => c.session) : [];
   }
 }
@@ -151,7 +151,7 @@ class BackupChecks implements InvariantChecks {
   }
 }
 
-const MESSAGES: MessageTable<Exclude<BackupMessage, ClientMessage>> = {
+const MESSAGES: MessageTable<Exclude<PrimaryBackupMessage, ClientMessage>> = {
   Replicate: {
     kind: 'phase2',
     answers: false,
@@ -171,15 +171,15 @@ const MESSAGES: MessageTable<Exclude<BackupMessage, ClientMessage>> = {
   },
 };
 
-export const BACKUP_SIMULATION: ProtocolSimulation<PrimaryBackup> = {
+export const PRIMARY_BACKUP_SIMULATION: ProtocolSimulation<PrimaryBackup> = {
   rules: new BackupRules(),
   reader: BACKUP_READER,
   messages: MESSAGES,
   records: {
-    schemas: [v.strictObject({ type: v.literal('copy'), index: slotSchema, entry: entrySchema })],
-    canonical: ({ type, index, entry }) => ({ type, index, entry: canonicalEntry(entry) }),
+    schemas: [v.strictObject({ type: v.literal('copy'), index: slotSchema, entry: logEntrySchema })],
+    canonical: ({ type, index, entry }) => ({ type, index, entry: canonicalLogEntry(entry) }),
     print: (r) => `copy ${r.index} ${formatEntry(r.entry)}`,
   },
-  classes: { BackupChecks, BackupLog, BackupRules },
+  classes: { BackupChecks, BackupLog: PrimaryBackupLog, BackupRules },
   makeChecks: () => new BackupChecks(),
 };

@@ -1,6 +1,6 @@
 // Fixtures and assertions for the storage contract tests.
 import { pickAnnotations } from '../../../core/history/run-annotations.ts';
-import type { JournalEntry, DiskRow } from '../../../core/sim/inputs.ts';
+import type { InputJournalEntry, DiskRow } from '../../../core/sim/inputs.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { StorageCommit, RunDatabase, LoadedRun, StoredRun } from '../run-database.ts';
 import { openIndexedDb } from '../indexeddb.ts';
@@ -37,11 +37,11 @@ export interface StorageContractCase {
 
 const SAMPLE_SESSION_ID = '00000001-00000000000000aa';
 
-export const promiseRow = (lsn: number, round: number): DiskRow => ({
+export const makePromiseDiskRow = (lsn: number, round: number): DiskRow => ({
   lsn,
   record: { type: 'promise', ballot: { round, node: 1 }, commitIndex: 0 },
 });
-export const voteRow = (lsn: number, slot: number, value = `v${slot}`): DiskRow => ({
+export const makeVoteDiskRow = (lsn: number, slot: number, value = `v${slot}`): DiskRow => ({
   lsn,
   record: {
     type: 'vote',
@@ -51,7 +51,7 @@ export const voteRow = (lsn: number, slot: number, value = `v${slot}`): DiskRow 
     commitIndex: slot - 1,
   },
 });
-export const checkpointRow = (lsn: number, index: number): DiskRow => ({
+export const makeCheckpointDiskRow = (lsn: number, index: number): DiskRow => ({
   lsn,
   record: {
     type: 'checkpoint',
@@ -73,8 +73,8 @@ export const checkpointRow = (lsn: number, index: number): DiskRow => ({
     commitIndex: index,
   },
 });
-export const identityRow = (node: number): DiskRow => ({ lsn: 1, record: { type: 'identity', node, incarnation: 1 } });
-export const crashJournalEntry = (event: number): JournalEntry => ({ event, at: event * 10, input: { kind: 'crash', node: 1 } });
+export const makeIdentityDiskRow = (node: number): DiskRow => ({ lsn: 1, record: { type: 'identity', node, incarnation: 1 } });
+export const crashJournalEntry = (event: number): InputJournalEntry => ({ event, at: event * 10, input: { kind: 'crash', node: 1 } });
 
 /** Returns a small three-node run. */
 export function sampleRun(change: Partial<StoredRun> = {}): StoredRun {
@@ -88,13 +88,17 @@ export function sampleRun(change: Partial<StoredRun> = {}): StoredRun {
     branches: [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip: 20 }],
     journal: new Map([[0, [crashJournalEntry(7)]]]),
     cut: { branch: 0, event: 20, at: 200 },
-    disks: [[identityRow(1), promiseRow(2, 1)], [identityRow(2), promiseRow(2, 1), voteRow(3, 1)], [identityRow(3)]],
+    disks: [
+      [makeIdentityDiskRow(1), makePromiseDiskRow(2, 1)],
+      [makeIdentityDiskRow(2), makePromiseDiskRow(2, 1), makeVoteDiskRow(3, 1)],
+      [makeIdentityDiskRow(3)],
+    ],
     damage: [],
     ...change,
   };
 }
 
-export const makeCommit = (change: Partial<StorageCommit>): StorageCommit => ({
+export const makeStorageCommit = (change: Partial<StorageCommit>): StorageCommit => ({
   rows: [],
   journal: [],
   branches: [],
@@ -104,7 +108,7 @@ export const makeCommit = (change: Partial<StorageCommit>): StorageCommit => ({
 
 export const makeCommitCounts = (commits: number, changes = 0) => ({ commits, changes });
 
-export async function openWithRun(subject: StoreUnderTest, run = sampleRun()): Promise<RunDatabase> {
+export async function openSeededDatabase(subject: StoreUnderTest, run = sampleRun()): Promise<RunDatabase> {
   const durable = await subject.open();
   await durable.reset(run, makeCommitCounts(0));
   return durable;

@@ -1,13 +1,13 @@
 // Storage contract cases for run metadata: title, author, notes and bookmarks.
-import { pickAnnotations, titleOnlyAnnotations, type RunAnnotations } from '../../../core/history/run-annotations.ts';
+import { pickAnnotations, makeRunAnnotations, type RunAnnotations } from '../../../core/history/run-annotations.ts';
 import {
   makeCommitCounts,
-  openWithRun,
-  makeCommit,
+  openSeededDatabase,
+  makeStorageCommit,
   reopenAndLoad,
   assertJsonEqual,
   sampleRun,
-  voteRow,
+  makeVoteDiskRow,
   type StorageContractCase,
 } from './contract-fixtures.ts';
 import { encodeMetadataRecord, encodeCommitPointRecord } from '../store-layout.ts';
@@ -16,20 +16,20 @@ export const METADATA_CONTRACT_CASES: readonly StorageContractCase[] = [
   {
     name: 'what is written about the run changes with a commit, and stays through those that say nothing of it',
     run: async (subject) => {
-      const durable = await openWithRun(subject);
+      const durable = await openSeededDatabase(subject);
       const annotations: RunAnnotations = {
         title: 'Other',
         author: '',
         notes: 'n',
         bookmarks: [{ branch: 0, event: 3, title: 'b', text: '\t' }],
       };
-      await durable.commit(makeCommit({ about: annotations }), makeCommitCounts(1, 1));
-      await durable.commit(makeCommit({ rows: [{ node: 0, add: [voteRow(3, 1)], remove: [] }] }), makeCommitCounts(2, 1));
+      await durable.commit(makeStorageCommit({ about: annotations }), makeCommitCounts(1, 1));
+      await durable.commit(makeStorageCommit({ rows: [{ node: 0, add: [makeVoteDiskRow(3, 1)], remove: [] }] }), makeCommitCounts(2, 1));
       const first = await reopenAndLoad(subject);
       assertJsonEqual([pickAnnotations(first.run), first.aboutWhole], [annotations, true], 'what is written');
       const reopened = await subject.open();
       await reopened.load();
-      await reopened.commit(makeCommit({}), makeCommitCounts(3, 1));
+      await reopened.commit(makeStorageCommit({}), makeCommitCounts(3, 1));
       assertJsonEqual(pickAnnotations((await reopenAndLoad(subject)).run), annotations, 'what is written, later');
     },
   },
@@ -38,11 +38,11 @@ export const METADATA_CONTRACT_CASES: readonly StorageContractCase[] = [
     run: async (subject) => {
       const texts = [
         undefined,
-        encodeMetadataRecord({ ...titleOnlyAnnotations('Other') }),
+        encodeMetadataRecord({ ...makeRunAnnotations('Other') }),
         { ...encodeMetadataRecord(sampleRun()), sum: '00000000000000' },
       ];
       for (const text of texts) {
-        await openWithRun(subject);
+        await openSeededDatabase(subject);
         await subject.tamper('meta', 'about', text);
         const found = await reopenAndLoad(subject);
         assertJsonEqual([found.aboutWhole, found.journalWhole, found.run.damage.length], [false, true, 1], 'what is said of it');
@@ -53,7 +53,7 @@ export const METADATA_CONTRACT_CASES: readonly StorageContractCase[] = [
   {
     name: 'a run that was stored when there was only its title is found with it',
     run: async (subject) => {
-      await openWithRun(subject);
+      await openSeededDatabase(subject);
       const { cut, disks, journal } = sampleRun();
       const nodes = disks.map((d) => ({ count: d.length, last: d.at(-1)!.lsn }));
       await subject.tamper('meta', 'about', undefined);
@@ -65,7 +65,7 @@ export const METADATA_CONTRACT_CASES: readonly StorageContractCase[] = [
       const found = await reopenAndLoad(subject);
       assertJsonEqual(
         [pickAnnotations(found.run), found.aboutWhole, found.run.damage],
-        [titleOnlyAnnotations(sampleRun().title), true, []],
+        [makeRunAnnotations(sampleRun().title), true, []],
         'the run',
       );
     },

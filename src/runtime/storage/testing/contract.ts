@@ -5,18 +5,18 @@ import { METADATA_CONTRACT_CASES } from './contract-metadata.ts';
 import {
   type StorageContractCase,
   makeCommitCounts,
-  openWithRun,
-  checkpointRow,
-  makeCommit,
+  openSeededDatabase,
+  makeCheckpointDiskRow,
+  makeStorageCommit,
   crashJournalEntry,
-  identityRow,
+  makeIdentityDiskRow,
   reopenAndLoad,
-  promiseRow,
+  makePromiseDiskRow,
   assertRejects,
   assertJsonEqual,
   assertSameRun,
   sampleRun,
-  voteRow,
+  makeVoteDiskRow,
 } from './contract-fixtures.ts';
 import type { StoredRow } from '../run-database.ts';
 import { serializeDiskRow } from '../row-codec.ts';
@@ -29,7 +29,7 @@ export const STORAGE_CONTRACT_CASES: readonly StorageContractCase[] = [
   {
     name: 'a run that was begun is found as it was, to the last character',
     run: async (subject) => {
-      await openWithRun(subject);
+      await openSeededDatabase(subject);
       const found = await reopenAndLoad(subject);
       assertSameRun(found.run, sampleRun());
       assertJsonEqual([found.progress, found.journalWhole, found.damagedNodes], [makeCommitCounts(0), true, []], 'what is said of it');
@@ -38,20 +38,30 @@ export const STORAGE_CONTRACT_CASES: readonly StorageContractCase[] = [
   {
     name: 'commits add up, before and after it is opened again',
     run: async (subject) => {
-      const first = await openWithRun(subject);
+      const first = await openSeededDatabase(subject);
       await first.commit(
-        makeCommit({ rows: [{ node: 0, add: [voteRow(3, 1), voteRow(4, 2)], remove: [] }], cut: { branch: 0, event: 25, at: 250 } }),
+        makeStorageCommit({
+          rows: [{ node: 0, add: [makeVoteDiskRow(3, 1), makeVoteDiskRow(4, 2)], remove: [] }],
+          cut: { branch: 0, event: 25, at: 250 },
+        }),
         makeCommitCounts(1),
       );
       const second = await subject.open();
       await second.load();
       const journal = [{ branch: 0, entry: crashJournalEntry(30) }];
       await second.commit(
-        makeCommit({ rows: [{ node: 0, add: [voteRow(6, 3)], remove: [] }], journal, cut: { branch: 0, event: 31, at: 310 } }),
+        makeStorageCommit({
+          rows: [{ node: 0, add: [makeVoteDiskRow(6, 3)], remove: [] }],
+          journal,
+          cut: { branch: 0, event: 31, at: 310 },
+        }),
         makeCommitCounts(2, 1),
       );
       const found = await reopenAndLoad(subject);
-      const disks = [[identityRow(1), promiseRow(2, 1), voteRow(3, 1), voteRow(4, 2), voteRow(6, 3)], ...sampleRun().disks.slice(1)];
+      const disks = [
+        [makeIdentityDiskRow(1), makePromiseDiskRow(2, 1), makeVoteDiskRow(3, 1), makeVoteDiskRow(4, 2), makeVoteDiskRow(6, 3)],
+        ...sampleRun().disks.slice(1),
+      ];
       const branches = [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip: 31 }];
       assertSameRun(
         found.run,
@@ -68,21 +78,27 @@ export const STORAGE_CONTRACT_CASES: readonly StorageContractCase[] = [
   {
     name: 'a tail goes, single rows of it or all from an lsn on, and others take its place',
     run: async (subject) => {
-      const durable = await openWithRun(subject);
+      const durable = await openSeededDatabase(subject);
       await durable.commit(
-        makeCommit({
+        makeStorageCommit({
           rows: [
-            { node: 1, remove: [3], add: [voteRow(5, 2)] },
-            { node: 0, truncate: 2, remove: [], add: [promiseRow(9, 4)] },
+            { node: 1, remove: [3], add: [makeVoteDiskRow(5, 2)] },
+            { node: 0, truncate: 2, remove: [], add: [makePromiseDiskRow(9, 4)] },
           ],
         }),
         makeCommitCounts(1),
       );
-      await durable.commit(makeCommit({ rows: [{ node: 2, truncate: 1, remove: [], add: [] }] }), makeCommitCounts(2));
+      await durable.commit(makeStorageCommit({ rows: [{ node: 2, truncate: 1, remove: [], add: [] }] }), makeCommitCounts(2));
       const found = await reopenAndLoad(subject);
       assertSameRun(
         found.run,
-        sampleRun({ disks: [[identityRow(1), promiseRow(9, 4)], [identityRow(2), promiseRow(2, 1), voteRow(5, 2)], []] }),
+        sampleRun({
+          disks: [
+            [makeIdentityDiskRow(1), makePromiseDiskRow(9, 4)],
+            [makeIdentityDiskRow(2), makePromiseDiskRow(2, 1), makeVoteDiskRow(5, 2)],
+            [],
+          ],
+        }),
       );
       assertJsonEqual(found.damagedNodes, [], 'damaged nodes');
     },
@@ -90,15 +106,28 @@ export const STORAGE_CONTRACT_CASES: readonly StorageContractCase[] = [
   {
     name: 'a log that is cut at its head keeps what its checkpoint does not cover, and what is missing then is still noticed',
     run: async (subject) => {
-      const durable = await openWithRun(subject);
-      const rows = [promiseRow(2, 1), voteRow(3, 1), voteRow(4, 2), voteRow(5, 3), checkpointRow(6, 2), voteRow(7, 4)];
-      await durable.commit(makeCommit({ rows: [{ node: 0, remove: [], add: rows }], disks: 3 }), makeCommitCounts(1));
+      const durable = await openSeededDatabase(subject);
+      const rows = [
+        makePromiseDiskRow(2, 1),
+        makeVoteDiskRow(3, 1),
+        makeVoteDiskRow(4, 2),
+        makeVoteDiskRow(5, 3),
+        makeCheckpointDiskRow(6, 2),
+        makeVoteDiskRow(7, 4),
+      ];
+      await durable.commit(makeStorageCommit({ rows: [{ node: 0, remove: [], add: rows }], disks: 3 }), makeCommitCounts(1));
       // Rule D6: rows covered by the checkpoint are removed, so the first remaining row has a new predecessor.
       await durable.commit(
-        makeCommit({ rows: [{ node: 0, remove: [2, 3, 4], add: [voteRow(5, 3), voteRow(8, 5)] }], disks: 3 }),
+        makeStorageCommit({ rows: [{ node: 0, remove: [2, 3, 4], add: [makeVoteDiskRow(5, 3), makeVoteDiskRow(8, 5)] }], disks: 3 }),
         makeCommitCounts(2),
       );
-      const remaining = [identityRow(1), voteRow(5, 3), checkpointRow(6, 2), voteRow(7, 4), voteRow(8, 5)];
+      const remaining = [
+        makeIdentityDiskRow(1),
+        makeVoteDiskRow(5, 3),
+        makeCheckpointDiskRow(6, 2),
+        makeVoteDiskRow(7, 4),
+        makeVoteDiskRow(8, 5),
+      ];
       assertJsonEqual(durable.counts()[0], 5, 'rows of n1');
       assertJsonEqual((await durable.rows(0, 0, 9)).map((r) => [r.lsn, r.after]), [[1, 0], [5, 1], [6, 5], [7, 6], [8, 7]], 'rows as they lie'); // prettier-ignore
       const found = await reopenAndLoad(subject);
@@ -111,13 +140,16 @@ export const STORAGE_CONTRACT_CASES: readonly StorageContractCase[] = [
   {
     name: 'a disk comes, and goes again',
     run: async (subject) => {
-      const durable = await openWithRun(subject);
-      await durable.commit(makeCommit({ rows: [{ node: 3, remove: [], add: [identityRow(4)] }], disks: 5 }), makeCommitCounts(1));
+      const durable = await openSeededDatabase(subject);
+      await durable.commit(
+        makeStorageCommit({ rows: [{ node: 3, remove: [], add: [makeIdentityDiskRow(4)] }], disks: 5 }),
+        makeCommitCounts(1),
+      );
       const grown = await reopenAndLoad(subject);
-      assertSameRun(grown.run, sampleRun({ disks: [...sampleRun().disks, [identityRow(4)], []] }));
+      assertSameRun(grown.run, sampleRun({ disks: [...sampleRun().disks, [makeIdentityDiskRow(4)], []] }));
       const reopened = await subject.open();
       await reopened.load();
-      await reopened.commit(makeCommit({ rows: [{ node: 3, remove: [1], add: [] }], disks: 3 }), makeCommitCounts(2));
+      await reopened.commit(makeStorageCommit({ rows: [{ node: 3, remove: [1], add: [] }], disks: 3 }), makeCommitCounts(2));
       const found = await reopenAndLoad(subject);
       assertSameRun(found.run, sampleRun());
       assertJsonEqual(found.damagedNodes, [], 'damaged nodes');
@@ -126,25 +158,27 @@ export const STORAGE_CONTRACT_CASES: readonly StorageContractCase[] = [
   {
     name: 'a row can be replaced where it lies, and keeps its flaw',
     run: async (subject) => {
-      const durable = await openWithRun(subject);
-      const torn: DiskRow = { ...voteRow(4, 2), flaw: 'torn' };
-      const damaged: DiskRow = { ...promiseRow(2, 1), flaw: 'damaged' };
-      await durable.commit(makeCommit({ rows: [{ node: 1, remove: [], add: [damaged, torn] }] }), makeCommitCounts(1));
+      const durable = await openSeededDatabase(subject);
+      const torn: DiskRow = { ...makeVoteDiskRow(4, 2), flaw: 'torn' };
+      const damaged: DiskRow = { ...makePromiseDiskRow(2, 1), flaw: 'damaged' };
+      await durable.commit(makeStorageCommit({ rows: [{ node: 1, remove: [], add: [damaged, torn] }] }), makeCommitCounts(1));
       const found = await reopenAndLoad(subject);
       assertSameRun(
         found.run,
-        sampleRun({ disks: [sampleRun().disks[0]!, [identityRow(2), damaged, voteRow(3, 1), torn], sampleRun().disks[2]!] }),
+        sampleRun({
+          disks: [sampleRun().disks[0]!, [makeIdentityDiskRow(2), damaged, makeVoteDiskRow(3, 1), torn], sampleRun().disks[2]!],
+        }),
       );
     },
   },
   {
     name: 'branches come and go with their journals, and entries can be dropped',
     run: async (subject) => {
-      const durable = await openWithRun(subject);
+      const durable = await openSeededDatabase(subject);
       const main = sampleRun().branches[0]!;
       const other = { id: 1, name: 'other', parent: 0, forkEvent: 10, tip: 10 };
       await durable.commit(
-        makeCommit({
+        makeStorageCommit({
           branches: [main, other],
           journal: [
             { branch: 1, entry: crashJournalEntry(10) },
@@ -164,7 +198,11 @@ export const STORAGE_CONTRACT_CASES: readonly StorageContractCase[] = [
       const reopened = await subject.open();
       await reopened.load();
       await reopened.commit(
-        makeCommit({ branches: [main], dropJournal: [{ branch: 0, from: 20 }], journal: [{ branch: 0, entry: crashJournalEntry(21) }] }),
+        makeStorageCommit({
+          branches: [main],
+          dropJournal: [{ branch: 0, from: 20 }],
+          journal: [{ branch: 0, entry: crashJournalEntry(21) }],
+        }),
         makeCommitCounts(2, 2),
       );
       const found = await reopenAndLoad(subject);
@@ -175,13 +213,13 @@ export const STORAGE_CONTRACT_CASES: readonly StorageContractCase[] = [
   {
     name: 'a new run replaces all of the old one',
     run: async (subject) => {
-      const durable = await openWithRun(subject);
-      await durable.commit(makeCommit({ rows: [{ node: 0, add: [voteRow(3, 1)], remove: [] }] }), makeCommitCounts(5));
+      const durable = await openSeededDatabase(subject);
+      await durable.commit(makeStorageCommit({ rows: [{ node: 0, add: [makeVoteDiskRow(3, 1)], remove: [] }] }), makeCommitCounts(5));
       const next = sampleRun({
         session: '00000002-00000000000000bb',
         title: 'Next',
         journal: new Map([[0, []]]),
-        disks: [[identityRow(1)], [identityRow(2)], [identityRow(3)]],
+        disks: [[makeIdentityDiskRow(1)], [makeIdentityDiskRow(2)], [makeIdentityDiskRow(3)]],
       });
       await durable.reset(next, makeCommitCounts(0));
       assertSameRun((await reopenAndLoad(subject)).run, next);
@@ -191,9 +229,9 @@ export const STORAGE_CONTRACT_CASES: readonly StorageContractCase[] = [
   {
     name: 'rows are read as they lie, by the page, and counted',
     run: async (subject) => {
-      const durable = await openWithRun(subject);
-      const add = Array.from({ length: 10 }, (_, i) => voteRow(3 + 2 * i, i + 1));
-      await durable.commit(makeCommit({ rows: [{ node: 0, add, remove: [] }] }), makeCommitCounts(1));
+      const durable = await openSeededDatabase(subject);
+      const add = Array.from({ length: 10 }, (_, i) => makeVoteDiskRow(3 + 2 * i, i + 1));
+      await durable.commit(makeStorageCommit({ rows: [{ node: 0, add, remove: [] }] }), makeCommitCounts(1));
       assertJsonEqual(durable.counts(), [12, 3, 1], 'the counts');
       const page = await durable.rows(0, 4, 3);
       assertJsonEqual(
@@ -211,29 +249,29 @@ export const STORAGE_CONTRACT_CASES: readonly StorageContractCase[] = [
   {
     name: 'a commit that is out of order is refused and changes nothing',
     run: async (subject) => {
-      const durable = await openWithRun(subject);
-      const add = [voteRow(9, 1), voteRow(8, 2)];
+      const durable = await openSeededDatabase(subject);
+      const add = [makeVoteDiskRow(9, 1), makeVoteDiskRow(8, 2)];
       await assertRejects(
-        () => durable.commit(makeCommit({ rows: [{ node: 0, add, remove: [] }] }), makeCommitCounts(1)),
+        () => durable.commit(makeStorageCommit({ rows: [{ node: 0, add, remove: [] }] }), makeCommitCounts(1)),
         'AssertionFailure',
       );
       await assertRejects(
-        () => durable.commit(makeCommit({ rows: [{ node: 1, add: [], remove: [2] }] }), makeCommitCounts(1)),
+        () => durable.commit(makeStorageCommit({ rows: [{ node: 1, add: [], remove: [2] }] }), makeCommitCounts(1)),
         'AssertionFailure',
       );
       assertSameRun((await reopenAndLoad(subject)).run, sampleRun());
       const reopened = await subject.open();
       await reopened.load();
-      await reopened.commit(makeCommit({ rows: [{ node: 0, add: [voteRow(9, 1)], remove: [] }] }), makeCommitCounts(1));
+      await reopened.commit(makeStorageCommit({ rows: [{ node: 0, add: [makeVoteDiskRow(9, 1)], remove: [] }] }), makeCommitCounts(1));
       assertJsonEqual((await reopenAndLoad(subject)).damagedNodes, [], 'damaged nodes');
     },
   },
   {
     name: 'many rows are found again, whatever the pages',
     run: async (subject) => {
-      const durable = await openWithRun(subject);
-      const add = Array.from({ length: 12_000 }, (_, i) => promiseRow(3 + i, i));
-      await durable.commit(makeCommit({ rows: [{ node: 0, add, remove: [] }] }), makeCommitCounts(1));
+      const durable = await openSeededDatabase(subject);
+      const add = Array.from({ length: 12_000 }, (_, i) => makePromiseDiskRow(3 + i, i));
+      await durable.commit(makeStorageCommit({ rows: [{ node: 0, add, remove: [] }] }), makeCommitCounts(1));
       const found = await reopenAndLoad(subject);
       assertJsonEqual([found.run.disks.map((d) => d.length), found.damagedNodes], [[12_002, 3, 1], []], 'the disks');
     },
@@ -241,7 +279,7 @@ export const STORAGE_CONTRACT_CASES: readonly StorageContractCase[] = [
   {
     name: 'a row that was changed where it lies is damaged, and named',
     run: async (subject) => {
-      const durable = await openWithRun(subject);
+      const durable = await openSeededDatabase(subject);
       const row = (await durable.rows(1, 1, 1))[0]!;
       await subject.tamper('rows', [1, 2], { ...row, text: row.text.replace('"round":1', '"round":7') } satisfies StoredRow);
       const found = await reopenAndLoad(subject);
@@ -253,7 +291,7 @@ export const STORAGE_CONTRACT_CASES: readonly StorageContractCase[] = [
     name: 'a row that is missing is noticed: the first, one between, the last, all',
     run: async (subject) => {
       for (const gone of [[1], [2], [3], [1, 2, 3]]) {
-        await openWithRun(subject);
+        await openSeededDatabase(subject);
         for (const lsn of gone) await subject.tamper('rows', [1, lsn], undefined);
         const found = await reopenAndLoad(subject);
         assertJsonEqual(found.damagedNodes, [1], `damaged nodes without ${gone.join()}`);
@@ -264,7 +302,7 @@ export const STORAGE_CONTRACT_CASES: readonly StorageContractCase[] = [
   {
     name: 'a row that does not belong there is noticed',
     run: async (subject) => {
-      const durable = await openWithRun(subject);
+      const durable = await openSeededDatabase(subject);
       const row = (await durable.rows(1, 2, 1))[0]!;
       await subject.tamper('rows', [2, 3], { ...row, node: 2 } satisfies StoredRow);
       assertJsonEqual((await reopenAndLoad(subject)).damagedNodes, [2], 'damaged nodes');
@@ -273,7 +311,7 @@ export const STORAGE_CONTRACT_CASES: readonly StorageContractCase[] = [
   {
     name: 'a journal entry that is missing or changed is noticed',
     run: async (subject) => {
-      await openWithRun(subject);
+      await openSeededDatabase(subject);
       await subject.tamper('journal', [0, 0], undefined);
       const missing = await reopenAndLoad(subject);
       assertJsonEqual(
@@ -289,7 +327,7 @@ export const STORAGE_CONTRACT_CASES: readonly StorageContractCase[] = [
     name: 'a header or a cut that cannot be read is said to be so',
     run: async (subject) => {
       for (const key of ['header', 'cut', 'branches']) {
-        await openWithRun(subject);
+        await openSeededDatabase(subject);
         await subject.tamper('meta', key, { key, text: '{}', sum: '00000000000000' });
         const found = await (await subject.open()).load();
         if (found === null || !('unreadable' in found)) throw new Error(`a ${key} with a wrong checksum was read`);

@@ -1,9 +1,9 @@
 // In-memory replacements for the browser's run marker and keyframe table.
 import type { KeyframeKey, KeyframeTable, PersistedBranchSummary, PersistedKeyframe } from '../keyframe-table.ts';
-import type { RunMarker, RunMarkerData } from '../marker.ts';
+import type { RunPresenceMarker, RunPresenceData } from '../marker.ts';
 
-export function makeMemoryRunMarker(): RunMarker & { marked: RunMarkerData | null } {
-  const marker: RunMarker & { marked: RunMarkerData | null } = {
+export function makeFakePresenceMarker(): RunPresenceMarker & { marked: RunPresenceData | null } {
+  const marker: RunPresenceMarker & { marked: RunPresenceData | null } = {
     marked: null,
     read: () => Promise.resolve(marker.marked),
     write: async (marked) => {

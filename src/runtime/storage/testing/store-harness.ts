@@ -2,12 +2,12 @@
 // disk sync, journals inputs before applying them, and can restart from damaged storage.
 import { assert } from '../../../base/assert.ts';
 import type { EventNumber } from '../../../base/units.ts';
-import { titleOnlyAnnotations } from '../../../core/history/run-annotations.ts';
-import { fullJournalOf, type Run } from '../../../core/history/run.ts';
-import type { DiskRow, WorldInput, JournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
+import { makeRunAnnotations } from '../../../core/history/run-annotations.ts';
+import { collectBranchInputs, type Run } from '../../../core/history/run.ts';
+import type { DiskRow, SimulationInput, InputJournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
 import { makeAnyWorld, type AnyWorld } from '../../../core/sim/world.ts';
 import type { StorageCommit, DiskChange } from '../run-database.ts';
-import { type StoreContents, type OpenedStore, type OpenStoreOptions, type StoreReplayResult, type RunStore } from '../store.ts';
+import { type StoreRecoveryResult, type OpenedStore, type OpenStoreOptions, type StoreReplayResult, type RunStore } from '../store.ts';
 import { replayJournal } from '../../../core/history/replay-journal.ts';
 
 /** Returns each node's durable rows. */
@@ -15,7 +15,7 @@ export const durableRowsByNode = (world: AnyWorld): DiskRow[][] =>
   world.nodes.map((n) => Array.from({ length: n.disk.durable }, (_, i) => n.disk.rows.get(i)!));
 
 /** Replays the journal and returns the world after exactly `events` events. */
-export function replayWorld(header: RunHeader, journal: readonly JournalEntry[], events: EventNumber): AnyWorld {
+export function replayJournalToEvent(header: RunHeader, journal: readonly InputJournalEntry[], events: EventNumber): AnyWorld {
   const world = makeAnyWorld(header);
   for (const _ of replayJournal(
     world,
@@ -27,10 +27,10 @@ export function replayWorld(header: RunHeader, journal: readonly JournalEntry[],
 
 export class StoreHarness {
   readonly store: RunStore;
-  readonly found: StoreContents;
+  readonly found: StoreRecoveryResult;
   readonly header: RunHeader;
   world: AnyWorld;
-  readonly journal: JournalEntry[] = [];
+  readonly journal: InputJournalEntry[] = [];
   private stored: DiskRow[][] = [];
 
   private constructor(opened: OpenedStore, header: RunHeader, world: AnyWorld) {
@@ -55,9 +55,9 @@ export class StoreHarness {
     return lab;
   }
 
-  private static resume(opened: OpenedStore, header: RunHeader, run: Extract<StoreContents, { kind: 'run' }>['run']): StoreHarness {
-    const journal = fullJournalOf(run, run.cut.branch);
-    const lab = new StoreHarness(opened, header, replayWorld(header, journal, run.cut.event));
+  private static resume(opened: OpenedStore, header: RunHeader, run: Extract<StoreRecoveryResult, { kind: 'run' }>['run']): StoreHarness {
+    const journal = collectBranchInputs(run, run.cut.branch);
+    const lab = new StoreHarness(opened, header, replayJournalToEvent(header, journal, run.cut.event));
     lab.journal.push(...journal);
     lab.stored = run.disks.map((d) => [...d]);
     lab.applyPendingInputs();
@@ -67,7 +67,7 @@ export class StoreHarness {
   private async begin(): Promise<void> {
     const branches = [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip: 0 }];
     await this.store.begin({
-      ...titleOnlyAnnotations('Lab'),
+      ...makeRunAnnotations('Lab'),
       header: this.header,
       branches,
       journal: new Map([[0, []]]),
@@ -85,7 +85,7 @@ export class StoreHarness {
   }
 
   /** Commits an input and then applies it. */
-  async applyInput(input: WorldInput): Promise<void> {
+  async applyInput(input: SimulationInput): Promise<void> {
     const entry = { event: this.world.events, at: this.world.now, input };
     await this.store.commit({ rows: [], journal: [{ branch: 0, entry }], branches: [], cut: this.cut(0) });
     this.journal.push(entry);
@@ -117,7 +117,7 @@ export class StoreHarness {
   // Applies inputs that were journaled but had not yet taken effect.
   private applyPendingInputs(): void {
     const last = this.journal.at(-1);
-    if (last !== undefined && last.event >= this.world.events) this.world = replayWorld(this.header, this.journal, last.event + 1);
+    if (last !== undefined && last.event >= this.world.events) this.world = replayJournalToEvent(this.header, this.journal, last.event + 1);
   }
 }
 
@@ -137,7 +137,7 @@ function diffRows(node: number, from: readonly DiskRow[], to: readonly DiskRow[]
 
 /** Replays a run to an event, as the worker does. */
 export function replayStoredRun(run: Run, branch: number, event: EventNumber): Promise<StoreReplayResult> {
-  const world = replayWorld(run.header, fullJournalOf(run, branch), event);
+  const world = replayJournalToEvent(run.header, collectBranchInputs(run, branch), event);
   if (world.events < event) return Promise.resolve({ ok: false, why: `The run ends at event ${world.events}.` });
   return Promise.resolve({ ok: true, cut: { branch, event, at: world.now }, disks: durableRowsByNode(world) });
 }

@@ -1,7 +1,7 @@
 // Helpers that corrupt a stored run, for unit and end-to-end tests. Each function is self-contained so that it can be passed to
 // `page.evaluate`. The app must not be running, because its worker locks the files.
 
-export interface NodeRowsTarget {
+export interface StoredDiskLocator {
   readonly name: string;
   /** Zero-based node index. */
   readonly node: number;
@@ -22,7 +22,7 @@ export function deleteNodeRows({
   node,
   from = 0,
   only = 1e9,
-}: NodeRowsTarget & { readonly from?: number; readonly only?: number }): Promise<number> {
+}: StoredDiskLocator & { readonly from?: number; readonly only?: number }): Promise<number> {
   return new Promise((resolve, reject) => {
     const opening = indexedDB.open(name);
     opening.onerror = () => reject(new Error(String(opening.error)));
@@ -74,7 +74,7 @@ export function putRawRecord({
 }
 
 /** Changes one character in a node's `nth` row without updating its checksum. Returns the row's LSN. */
-export function corruptRow({ name, node, nth }: NodeRowsTarget & { readonly nth: number }): Promise<number> {
+export function corruptRow({ name, node, nth }: StoredDiskLocator & { readonly nth: number }): Promise<number> {
   return new Promise((resolve, reject) => {
     const opening = indexedDB.open(name);
     opening.onerror = () => reject(new Error(String(opening.error)));
@@ -124,6 +124,6 @@ export async function truncateBackupJournal({
 }
 
 /** Deletes the Cache API record that a run exists, as clearing the site's data would. */
-export async function deleteRunMarker({ name }: { readonly name: string }): Promise<boolean> {
+export async function deleteRunPresenceMarker({ name }: { readonly name: string }): Promise<boolean> {
   return caches.delete(`${name}-marker`);
 }

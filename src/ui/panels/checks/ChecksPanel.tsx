@@ -3,7 +3,7 @@ import { Check, CircleDashed, OctagonAlert } from 'lucide-react';
 import { seekToEvent, selectItem } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Violation } from '../../../core/sim/events.ts';
-import type { InvariantCheckFrame } from '../../../core/view/frame.ts';
+import type { InvariantCheckViewModel } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { formatInteger, formatAddress } from '../../../base/units.ts';
@@ -42,7 +42,7 @@ export function ChecksPanel() {
   );
 }
 
-function CheckRow({ check, broken }: { readonly check: InvariantCheckFrame; readonly broken: boolean }) {
+function CheckRow({ check, broken }: { readonly check: InvariantCheckViewModel; readonly broken: boolean }) {
   const state = broken ? 'broken' : check.tried === 0 ? 'untried' : 'holds';
   const Icon = { broken: OctagonAlert, untried: CircleDashed, holds: Check }[state];
   const statusText = {

@@ -4,18 +4,23 @@ import { useEffect, useRef } from 'react';
 import { Check, CircleDashed, OctagonAlert, ScanSearch, ZoomIn } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
 import { seekToEvent } from '../../state/actions.ts';
-import { currentBranchKey, runHistoryCheck, revealNonlinearizableWindow, useHistoryCheck } from '../../state/history-check.ts';
+import {
+  currentBranchKey,
+  runLinearizabilityCheck,
+  revealNonlinearizableWindow,
+  useLinearizabilityCheck,
+} from '../../state/history-check.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { LinearizabilityReport, NonlinearizableWindow } from '../../../runtime/host/protocol.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { Status } from '../../kit/Status.tsx';
 import { currentProtocolTexts } from '../../state/protocol-texts.ts';
-import { describeHistoryScope, formatHistoryResult, classifyHistoryReport } from './history-report.ts';
+import { describeCheckedOperations, formatHistoryResult, classifyHistoryReport } from './history-report.ts';
 import { HistoryWindowDiagram } from './HistoryWindowDiagram.tsx';
 
 export function HistoryCheck({ at }: { readonly at: number }) {
-  const { report, branchKey: of, errorMessage: refusal, busy } = useHistoryCheck();
+  const { report, branchKey: of, errorMessage: refusal, busy } = useLinearizabilityCheck();
   const currentKey = useRunState((s) => currentBranchKey(s.run));
   return (
     <Section title="The clients’ history" note="up to this moment">
@@ -24,7 +29,7 @@ export function HistoryCheck({ at }: { readonly at: number }) {
         Gong, Lowe).
       </p>
       <div className="kit-actions">
-        <Button size="sm" icon={ScanSearch} disabled={busy} onClick={() => void runHistoryCheck()}>
+        <Button size="sm" icon={ScanSearch} disabled={busy} onClick={() => void runLinearizabilityCheck()}>
           {busy ? 'Checking' : 'Check the whole history'}
         </Button>
       </div>
@@ -57,7 +62,7 @@ function HistoryCheckResult({ report, at }: { readonly report: LinearizabilityRe
         {formatHistoryResult(report)}
       </p>
       <p className="kit-sentence">
-        {describeHistoryScope(report, currentProtocolTexts())} {report.event !== at && 'The moment shown is another one now.'}
+        {describeCheckedOperations(report, currentProtocolTexts())} {report.event !== at && 'The moment shown is another one now.'}
       </p>
       {report.window !== null && <ViolationWindow window={report.window} />}
     </div>

@@ -3,19 +3,19 @@
 import { useRef } from 'react';
 import { formatTime } from '../../../base/units.ts';
 import { useRunState } from '../../state/run-state.ts';
-import type { MarkerKind } from '../../../core/view/marker-icons.ts';
-import type { NonlinearizableWindow, RunFrame } from '../../../runtime/host/protocol.ts';
-import { layoutMarkers, layoutLeaderSpans, describeMarkerGroup, type TimeToPixels } from '../timeline/layout.ts';
-import { MarkerIcon } from '../timeline/marker-icons.tsx';
+import type { TimelineMarkerKind } from '../../../core/view/marker-icons.ts';
+import type { NonlinearizableWindow, RunViewModel } from '../../../runtime/host/protocol.ts';
+import { layoutTimelineMarkers, layoutLeaderSpans, describeTimelineMarkers, type TimeToPixels } from '../timeline/layout.ts';
+import { TimelineMarkerIcon } from '../timeline/marker-icons.tsx';
 import { useElementMetrics } from '../../kit/use-width.ts';
 import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 import '../timeline/timeline.css';
 import { layoutOperationBars, formatOperationLabel, operationTimeRange, type OperationTimeRange } from './history-report.ts';
 
 /** Faults and repairs that are drawn as a vertical line across the operation bars. */
-const MARKERS_WITH_LINE: readonly MarkerKind[] = ['power-failure', 'crash', 'cut', 'healed'];
+const MARKERS_WITH_LINE: readonly TimelineMarkerKind[] = ['power-failure', 'crash', 'cut', 'healed'];
 /** Kinds of timeline event that may explain a non-linearizable response. */
-const RELEVANT_MARKERS: readonly MarkerKind[] = [...MARKERS_WITH_LINE, 'violation', 'restart', 'election', 'membership'];
+const RELEVANT_MARKERS: readonly TimelineMarkerKind[] = [...MARKERS_WITH_LINE, 'violation', 'restart', 'election', 'membership'];
 
 export function HistoryWindowDiagram({ window }: { readonly window: NonlinearizableWindow }) {
   const run = useRunState((s) => s.run);
@@ -37,7 +37,7 @@ export function HistoryWindowDiagram({ window }: { readonly window: Nonlineariza
 }
 
 interface RunContextProps {
-  readonly run: RunFrame;
+  readonly run: RunViewModel;
   readonly span: OperationTimeRange;
   readonly x: TimeToPixels;
   readonly width: number;
@@ -51,14 +51,14 @@ function RunContext({ run, span, x, width, scale }: RunContextProps) {
   return (
     <>
       <div className="window-marks">
-        {layoutMarkers(relevant, x, width, scale).map((group) => (
+        {layoutTimelineMarkers(relevant, x, width, scale).map((group) => (
           <span
             key={group.mark.event}
             className="window-mark"
             style={{ left: Math.max(7, Math.min(width - 7, group.x)) }}
-            title={describeMarkerGroup(group).join('; ')}
+            title={describeTimelineMarkers(group).join('; ')}
           >
-            <MarkerIcon kind={group.mark.kind} node={group.mark.actor} />
+            <TimelineMarkerIcon kind={group.mark.kind} node={group.mark.actor} />
             {group.marks.length > 1 && <span className="mark-count">{group.marks.length}</span>}
           </span>
         ))}
@@ -100,7 +100,7 @@ function OperationLanes({ window, span }: { readonly window: NonlinearizableWind
   );
 }
 
-function MarkerLines({ run, span, x }: { readonly run: RunFrame; readonly span: OperationTimeRange; readonly x: TimeToPixels }) {
+function MarkerLines({ run, span, x }: { readonly run: RunViewModel; readonly span: OperationTimeRange; readonly x: TimeToPixels }) {
   const now = useRunState((s) => s.frame?.at ?? null);
   const lines = run.marks.filter((m) => MARKERS_WITH_LINE.includes(m.kind) && isInRange(span, m.at));
   return (

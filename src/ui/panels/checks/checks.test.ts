@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { HistoryOperation, LinearizabilityReport } from '../../../runtime/host/protocol.ts';
-import { PAXOS_TEXTS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
+import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
 import {
   layoutOperationBars,
   formatOperationLabel,
-  describeHistoryScope,
+  describeCheckedOperations,
   formatHistoryResult,
   operationTimeRange,
 } from './history-report.ts';
@@ -42,8 +42,8 @@ describe('history check result', () => {
   });
 
   test('describes what was and was not checked', () => {
-    expect(describeHistoryScope(CLEAN_REPORT, PAXOS_TEXTS)).toBe('40 operations on 4 keys, up to event 1,200.');
-    const all = describeHistoryScope({ ...CLEAN_REPORT, unknown: 1, stale: 2, forgotten: 5, undecided: ['y'] }, PAXOS_TEXTS);
+    expect(describeCheckedOperations(CLEAN_REPORT, PAXOS_UI_STRINGS)).toBe('40 operations on 4 keys, up to event 1,200.');
+    const all = describeCheckedOperations({ ...CLEAN_REPORT, unknown: 1, stale: 2, forgotten: 5, undecided: ['y'] }, PAXOS_UI_STRINGS);
     expect(all).toContain('One has no answer');
     expect(all).toContain('2 were answered stale and not judged');
     expect(all).toContain('5 operations of long ago are not kept');

@@ -1,9 +1,9 @@
 // Formats the client history check result and lays out its operations as bars.
 import { maxOf, minOf } from '../../../base/arrays.ts';
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import type { HistoryOperation, LinearizabilityReport, NonlinearizableWindow } from '../../../runtime/host/protocol.ts';
 import { formatInteger, formatAddress, type Micros } from '../../../base/units.ts';
-import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 
 export function classifyHistoryReport({ window, undecided, operations }: LinearizabilityReport): keyof typeof VERDICTS {
   if (window !== null) return 'not';
@@ -21,22 +21,22 @@ const VERDICTS = {
 export const formatHistoryResult = (report: LinearizabilityReport): string => VERDICTS[classifyHistoryReport(report)];
 
 /** Describes which operations were checked and which were excluded. */
-export function describeHistoryScope(
+export function describeCheckedOperations(
   { operations, keys, unknown, stale, forgotten, undecided, event }: LinearizabilityReport,
-  t: ProtocolTexts,
+  t: ProtocolUiStrings,
 ): string {
   if (operations === 0) return `Up to event ${formatInteger(event)} no request has been sent.`;
-  const parts = [`${plural(operations, 'operation')} on ${plural(keys, 'key')}, up to event ${formatInteger(event)}.`];
+  const parts = [`${pluralize(operations, 'operation')} on ${pluralize(keys, 'key')}, up to event ${formatInteger(event)}.`];
   if (unknown > 0)
     parts.push(
       `${unknown === 1 ? 'One has' : `${formatInteger(unknown)} have`} no answer: ${unknown === 1 ? 'it' : 'each'} may have taken effect at any time since, or not at all.`,
     );
   if (stale > 0)
     parts.push(
-      `${plural(stale, 'was', 'were')} answered stale and not judged: a stale read promises a state of the past (${t.rules.staleRead}).`,
+      `${pluralize(stale, 'was', 'were')} answered stale and not judged: a stale read promises a state of the past (${t.rules.staleRead}).`,
     );
   if (forgotten > 0)
-    parts.push(`${plural(forgotten, 'operation')} of long ago ${forgotten === 1 ? 'is' : 'are'} not kept; judged is what came after.`);
+    parts.push(`${pluralize(forgotten, 'operation')} of long ago ${forgotten === 1 ? 'is' : 'are'} not kept; judged is what came after.`);
   if (undecided.length > 0) parts.push(`Too many at once on ${undecided.join(', ')} to be judged.`);
   return parts.join(' ');
 }

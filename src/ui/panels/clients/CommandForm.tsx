@@ -10,7 +10,7 @@ import { Button } from '../../kit/Button.tsx';
 import { Segmented, Select } from '../../kit/ChoiceControls.tsx';
 import { TextField } from '../../kit/Field.tsx';
 import { Section } from '../../kit/Panel.tsx';
-import { isFieldChoiceOffered, fieldChoiceLabel, describeFieldChoice } from '../controls/field-values.ts';
+import { isConfigOptionAvailable, fieldChoiceLabel, describeFieldChoice } from '../controls/field-values.ts';
 import {
   operationNeedsValue,
   parseCommandFields,
@@ -64,7 +64,7 @@ function ReadModeSelect({ mode, disabled, onChange }: ReadModeSelectProps) {
       label="How it is read"
       value={mode}
       disabled={disabled}
-      options={READ_MODES.filter((m) => isFieldChoiceOffered(m, mode, protocol)).map((m) => ({
+      options={READ_MODES.filter((m) => isConfigOptionAvailable(m, mode, protocol)).map((m) => ({
         value: m,
         label: fieldChoiceLabel('readMode', m),
         sentence: describeFieldChoice('readMode', m, protocol),

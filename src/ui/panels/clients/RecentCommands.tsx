@@ -59,7 +59,7 @@ function useAnswers(recent: readonly RecentCommand[]): Readonly<Record<string, s
       const filter = { text: id, topics: ['client' as const], actor: USER_CLIENT_ID, notableOnly: false };
       engine
         .request('find-events', { filter, before: null, limit: 1 })
-        .then(({ events }) => setAnswers((known) => ({ ...known, [id]: extractResponse(events[0]?.text ?? '') })))
+        .then(({ events }) => setAnswers((known) => ({ ...known, [id]: parseClientResponseText(events[0]?.text ?? '') })))
         .catch(() => requested.current.delete(id)); // The request is retried on the next simulation update.
     }
   }, [recent]);
@@ -67,7 +67,7 @@ function useAnswers(recent: readonly RecentCommand[]): Readonly<Record<string, s
 }
 
 /** Extracts the response from an event description such as `You have the answer to you#3 after 40 ms: x=4 is done, version 3.` */
-export function extractResponse(description: string): string {
+export function parseClientResponseText(description: string): string {
   const response = /the answer to \S+ after [^:]+: (.+?)\.(?: |$)/.exec(description);
   return (response?.[1] ?? '').replace(/, at least (\d+ slots?) ago$/, '; at least $1 behind');
 }

@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { describeEvent } from '../../../core/narration/describe.ts';
-import { projectFrame } from '../../../core/view/project-frame.ts';
+import { buildViewFrame } from '../../../core/view/project-frame.ts';
 import { parseCommandFields, validateKey, validateValue, validateCasVersion, describeMissingLease } from './command.ts';
 import { updateRecentCommands, MAX_RECENT_COMMANDS, type RecentCommand } from './command-history.ts';
-import { extractResponse, describeCommandStatus } from './RecentCommands.tsx';
+import { parseClientResponseText, describeCommandStatus } from './RecentCommands.tsx';
 
 describe('command form input', () => {
   test('parses into an operation', () => {
@@ -35,10 +35,10 @@ describe('recent commands', () => {
   test('go from waiting to answered, and are dropped after seeking back before them', () => {
     const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, clients: 0 } });
     for (let i = 0; i < 300; i++) world.step();
-    const early = projectFrame(world, { firstSlot: null, slots: 8 }, null, '');
+    const early = buildViewFrame(world, { firstSlot: null, slots: 8 }, null, '');
     let recent: readonly RecentCommand[] = [];
     const refresh = (): void => {
-      recent = updateRecentCommands(recent, projectFrame(world, { firstSlot: null, slots: 8 }, null, ''));
+      recent = updateRecentCommands(recent, buildViewFrame(world, { firstSlot: null, slots: 8 }, null, ''));
     };
     world.apply({ kind: 'command', operation: { op: 'put', key: 'x', value: '4' } }, world.now);
     refresh();
@@ -62,7 +62,7 @@ describe('recent commands', () => {
     const sentences: string[] = [];
     for (let i = 0; i < 400; i++) {
       const record = world.step();
-      if (record !== null) sentences.push(extractResponse(describeEvent(record, world).text));
+      if (record !== null) sentences.push(parseClientResponseText(describeEvent(record, world).text));
     }
     expect(sentences.filter((s) => s !== '')).toEqual(['x=4 is done, version 1']);
   });
@@ -72,12 +72,12 @@ describe('recent commands', () => {
     for (let i = 0; i < 300; i++) world.step();
     world.apply({ kind: 'command', operation: { op: 'get', key: 'x' }, to: 2, mode: 'stale' }, world.now);
     let answer = '';
-    for (let i = 0; i < 100 && answer === ''; i++) answer = extractResponse(describeEvent(world.step()!, world).text);
+    for (let i = 0; i < 100 && answer === ''; i++) answer = parseClientResponseText(describeEvent(world.step()!, world).text);
     expect(answer).toBe('x is absent, as far as that node knew');
-    const [read] = updateRecentCommands([], projectFrame(world, { firstSlot: null, slots: 8 }, null, ''));
+    const [read] = updateRecentCommands([], buildViewFrame(world, { firstSlot: null, slots: 8 }, null, ''));
     expect(read).toMatchObject({ operation: 'x?', state: 'answered', mode: 'stale', answer: '' });
     const old = 'You have the answer to you#3 after 20 ms: x is 4, version 1, at least 1 slot ago.';
-    expect(extractResponse(old)).toBe('x is 4, version 1; at least 1 slot behind');
+    expect(parseClientResponseText(old)).toBe('x is 4, version 1; at least 1 slot behind');
   });
 
   test('explains the fallback when the world has no leases', () => {
@@ -89,7 +89,7 @@ describe('recent commands', () => {
 
   test('returns the same array if nothing changed', () => {
     const world = makePaxosWorld({ config: DEFAULT_CONFIG });
-    const frame = projectFrame(world, { firstSlot: null, slots: 8 }, null, '');
+    const frame = buildViewFrame(world, { firstSlot: null, slots: 8 }, null, '');
     const recent: readonly RecentCommand[] = [];
     expect(updateRecentCommands(recent, frame)).toBe(recent);
   });

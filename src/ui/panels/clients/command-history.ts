@@ -2,7 +2,7 @@
 // are dropped.
 import { USER_CLIENT_ID, type Micros } from '../../../base/units.ts';
 import type { ReadMode } from '../../../protocols/common/client-messages.ts';
-import type { ClientFrame, Frame } from '../../../core/view/frame.ts';
+import type { ClientViewModel, Frame } from '../../../core/view/frame.ts';
 
 export interface RecentCommand {
   /** The session and sequence number, such as `you#3`. */
@@ -28,7 +28,7 @@ export function updateRecentCommands(recent: readonly RecentCommand[], frame: Pi
   return all.length === recent.length && all.every((r, i) => sameCommand(r, recent[i]!)) ? recent : all;
 }
 
-function commandOf(c: ClientFrame): RecentCommand {
+function commandOf(c: ClientViewModel): RecentCommand {
   // Skip stale reads, because only the event description says how old the returned value is.
   const answered = c.state === 'idle' && c.mode !== 'stale';
   return {
@@ -44,7 +44,7 @@ function commandOf(c: ClientFrame): RecentCommand {
 }
 
 /** Returns the response without its operation prefix. */
-function answerOf({ last, operation }: ClientFrame): string {
+function answerOf({ last, operation }: ClientViewModel): string {
   return last.startsWith(`${operation}: `) ? last.slice(operation.length + 2) : last;
 }
 

@@ -7,7 +7,7 @@ import { unsectionedFields } from './field-values.ts';
 import { LiveFields } from './LiveFields.tsx';
 import { MembershipControls } from './MembershipControls.tsx';
 import { NewWorldBar } from './NewWorldBar.tsx';
-import { DraftField, NEEDS_NEW_WORLD_NOTE, FieldSections } from './FieldSections.tsx';
+import { DraftConfigField, REQUIRES_NEW_RUN_HINT, FieldSections } from './FieldSections.tsx';
 
 /** The seed is last because it is meaningful only once the other settings are fixed. */
 const SIZE_AND_ELECTION: readonly ConfigFieldName[] = [...unsectionedFields('cluster', false).filter((name) => name !== 'seed'), 'seed'];
@@ -15,9 +15,9 @@ const SIZE_AND_ELECTION: readonly ConfigFieldName[] = [...unsectionedFields('clu
 export function ClusterControls() {
   return (
     <>
-      <Section title="Size and election" note={NEEDS_NEW_WORLD_NOTE}>
+      <Section title="Size and election" note={REQUIRES_NEW_RUN_HINT}>
         {SIZE_AND_ELECTION.map((name) => (
-          <DraftField key={name} name={name} />
+          <DraftConfigField key={name} name={name} />
         ))}
       </Section>
       <MembershipControls />

@@ -3,21 +3,21 @@ import { useRef, useState } from 'react';
 import { Hammer } from 'lucide-react';
 import {
   repliesBeforeSync,
-  BATTERY_CACHE_MICROS,
+  BATTERY_CACHE_SYNC_MICROS,
   DEFAULT_CONFIG,
   type WorldConfig,
   type ConfigFieldName,
 } from '../../../core/sim/config.ts';
 import { findDiskPresetId, DISK_PRESET_FIELDS, DISK_PRESETS, type DiskPreset } from '../../../core/sim/disk-presets.ts';
-import { sendInputs, setNodeSyncLatency } from '../../state/actions.ts';
+import { sendSimInputs, setNodeSyncLatency } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Segmented } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { Slider } from '../../kit/Slider.tsx';
 import { DiskFaults } from './DiskFaults.tsx';
-import { LiveField, useOptimisticValue } from './FieldControl.tsx';
+import { LiveConfigField, useOptimisticValue } from './FieldControl.tsx';
 import { formatFieldNumber, nodeSyncLatencies, unsectionedFields, sliderRangeFor } from './field-values.ts';
-import { APPLIES_IMMEDIATELY_NOTE, LiveFields } from './LiveFields.tsx';
+import { APPLIES_IMMEDIATELY_HINT, LiveFields } from './LiveFields.tsx';
 import { FieldSections } from './FieldSections.tsx';
 
 /** Fields shown first, next to the device presets. */
@@ -32,7 +32,7 @@ export function DiskControls() {
   const others = unsectionedFields('disks', true).filter((n) => !LATENCY_FIELDS.includes(n) && !SYNC_POLICY_FIELDS.includes(n));
   return (
     <>
-      <Section title="Sync latency" note={APPLIES_IMMEDIATELY_NOTE}>
+      <Section title="Sync latency" note={APPLIES_IMMEDIATELY_HINT}>
         <div className="controls-devices">
           <Segmented
             label="Device"
@@ -42,10 +42,10 @@ export function DiskControls() {
             onChange={choose}
           />
         </div>
-        <LiveField name="syncMicros" />
+        <LiveConfigField name="syncMicros" />
         <PerNodeLatency config={config} nodes={nodes} disabled={readOnly} />
         {others.map((name) => (
-          <LiveField key={name} name={name} />
+          <LiveConfigField key={name} name={name} />
         ))}
       </Section>
       <LiveFields title="Sync policy" fields={SYNC_POLICY_FIELDS}>
@@ -72,7 +72,7 @@ function useDevice(config: WorldConfig): readonly [string, (value: string) => vo
     const now = useRunState.getState().frame!.config;
     last.current = next;
     const changedFields = DISK_PRESET_FIELDS.filter((f) => now[f] !== next.settings[f] || before.settings[f] !== next.settings[f]);
-    await sendInputs(changedFields.map((field) => ({ kind: 'set', field, value: next.settings[field] })));
+    await sendSimInputs(changedFields.map((field) => ({ kind: 'set', field, value: next.settings[field] })));
   };
   return [shown, (value) => send(value, () => set(DISK_PRESETS.find((d) => d.value === value)!))];
 }
@@ -81,7 +81,7 @@ function DeviceName({ device: { label, settings } }: { readonly device: DiskPres
   return (
     <span className="controls-device">
       {label}
-      <small>{(settings.battery ? BATTERY_CACHE_MICROS : settings.syncMicros) / 1000} ms</small>
+      <small>{(settings.battery ? BATTERY_CACHE_SYNC_MICROS : settings.syncMicros) / 1000} ms</small>
     </span>
   );
 }
@@ -111,7 +111,7 @@ function PerNodeLatency({ config, nodes, disabled }: PerNodeLatencyProps) {
         onChange={(value) => {
           setExpanded(value === 'each');
           if (value === 'all')
-            void sendInputs(syncs.filter((s) => s.own).map(({ node }) => ({ kind: 'set-node-sync', node, micros: null })));
+            void sendSimInputs(syncs.filter((s) => s.own).map(({ node }) => ({ kind: 'set-node-sync', node, micros: null })));
         }}
       />
       {perNode && (

@@ -2,16 +2,25 @@
 import { formatDuration } from '../../../base/format.ts';
 import { useEffect, useState } from 'react';
 import { formatAddress, type NodeId } from '../../../base/units.ts';
-import { failDiskBattery, crashNode, damageRecord, fillDisk, freeDisk, loseDisk, restartNode, stallNode } from '../../state/actions.ts';
+import {
+  failDiskBattery,
+  crashNode,
+  corruptLogRecord,
+  fillDisk,
+  freeDiskSpace,
+  simulateDiskLoss,
+  restartNode,
+  stallNode,
+} from '../../state/actions.ts';
 import { engine } from '../../state/engine-client.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { crashAtNextWrite } from '../../state/run-until.ts';
-import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
+import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Segmented, Select } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { listDiskFaults, formatRecordLabel, type DiskFaultOption } from './disk-faults.ts';
-import { APPLIES_IMMEDIATELY_NOTE } from './LiveFields.tsx';
+import { APPLIES_IMMEDIATELY_HINT } from './LiveFields.tsx';
 
 export function DiskFaults() {
   const frame = useRunState((s) => s.frame);
@@ -23,7 +32,7 @@ function NodeDiskFaults({ frame, disabled }: { readonly frame: Frame; readonly d
   const [selected, setSelected] = useState<NodeId>(1);
   const node = frame.nodes.find((n) => n.id === selected) ?? frame.nodes[0]!;
   return (
-    <Section title="Faults of one disk" note={APPLIES_IMMEDIATELY_NOTE}>
+    <Section title="Faults of one disk" note={APPLIES_IMMEDIATELY_HINT}>
       <Segmented
         bare
         label="Whose disk"
@@ -57,13 +66,13 @@ const FAULT_HANDLERS: Readonly<Record<DiskFaultOption['act'], (node: NodeId) => 
   'crash-write': crashAtNextWrite,
   restart: restartNode,
   fill: fillDisk,
-  free: freeDisk,
+  free: freeDiskSpace,
   battery: failDiskBattery,
-  lose: loseDisk,
+  lose: simulateDiskLoss,
 };
 
 interface NodeProps {
-  readonly node: NodeFrame;
+  readonly node: NodeViewModel;
   readonly disabled: boolean;
 }
 
@@ -122,7 +131,7 @@ function DamageControl({ node, disabled }: NodeProps) {
           size="sm"
           variant="danger"
           disabled={disabled || !down || row === undefined}
-          onClick={() => row !== undefined && void damageRecord(node.id, row.lsn)}
+          onClick={() => row !== undefined && void corruptLogRecord(node.id, row.lsn)}
         >
           Damage it
         </Button>
@@ -137,7 +146,7 @@ interface RecordOption {
 }
 const NO_ROWS: readonly RecordOption[] = [];
 
-function useNewestRows({ id, disk }: NodeFrame, enabled: boolean): readonly RecordOption[] {
+function useNewestRows({ id, disk }: NodeViewModel, enabled: boolean): readonly RecordOption[] {
   const [rows, setRows] = useState<readonly RecordOption[]>(NO_ROWS);
   const { written } = disk;
   useEffect(() => {

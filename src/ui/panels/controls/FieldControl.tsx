@@ -1,4 +1,4 @@
-// Renders a config field as the control that its table entry specifies. `LiveField` also sends each change to the running world.
+// Renders a config field as the control that its table entry specifies. `LiveConfigField` also sends each change to the running world.
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { Dices, RotateCcw } from 'lucide-react';
 import { validateConfigField, DEFAULT_CONFIG, type ConfigFieldName } from '../../../core/sim/config.ts';
@@ -6,12 +6,12 @@ import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { setConfigField } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { IconButton } from '../../kit/Button.tsx';
-import { Segmented, Select, Switch } from '../../kit/ChoiceControls.tsx';
+import { Segmented, Select, ToggleSwitch } from '../../kit/ChoiceControls.tsx';
 import { NumberField, TextField } from '../../kit/Field.tsx';
 import { Slider } from '../../kit/Slider.tsx';
-import { settingLabel } from '../../../core/narration/describe-input.ts';
+import { configFieldLabel } from '../../../core/narration/describe-input.ts';
 import {
-  isFieldChoiceOffered,
+  isConfigOptionAvailable,
   describeSetting,
   fieldChoiceLabel,
   describeFieldChoice,
@@ -20,7 +20,7 @@ import {
   type FieldValue,
 } from './field-values.ts';
 import './controls.css';
-import { type ProtocolName, protocolTextsOf, DEFAULT_PROTOCOL, protocolUsesSetting } from '../../../protocols/catalog.ts';
+import { type ProtocolName, protocolUiTextsOf, DEFAULT_PROTOCOL, protocolUsesSetting } from '../../../protocols/catalog.ts';
 
 interface FieldControlProps {
   readonly name: ConfigFieldName;
@@ -40,11 +40,16 @@ export function FieldControl({ name, value, note, disabled = false, protocol: pr
 
   const spec = CONFIG_FIELDS[name];
   if (!protocolUsesSetting({ protocol }, name)) return null;
-  const shared = { label: settingLabel(name, protocolTextsOf({ protocol })), sentence: describeSetting(name, protocol), note, disabled };
-  if (spec.type === 'flag') return <Switch {...shared} checked={value === true} onChange={onCommit} />;
+  const shared = {
+    label: configFieldLabel(name, protocolUiTextsOf({ protocol })),
+    sentence: describeSetting(name, protocol),
+    note,
+    disabled,
+  };
+  if (spec.type === 'flag') return <ToggleSwitch {...shared} checked={value === true} onChange={onCommit} />;
   if (spec.type === 'choice') {
     const options = spec.choices
-      .filter((c) => isFieldChoiceOffered(c, String(value), protocol))
+      .filter((c) => isConfigOptionAvailable(c, String(value), protocol))
       .map((c) => ({ value: c, label: fieldChoiceLabel(name, c), sentence: describeFieldChoice(name, c, protocol) }));
     if (options.length > 3 && options.some((o) => o.label.length > MAX_SHORT_LABEL_LENGTH))
       return (
@@ -165,7 +170,7 @@ export function useOptimisticValue<T>(value: T): readonly [T, (chosen: T, send: 
 }
 
 /** A field that sends its change to the running world when the control is released. Hidden if the run's engine lacks the setting. */
-export function LiveField({ name }: { readonly name: ConfigFieldName }) {
+export function LiveConfigField({ name }: { readonly name: ConfigFieldName }) {
   const value = useRunState((s) => s.frame?.config[name]);
   const readOnly = useRunState((s) => s.run?.readOnly ?? false);
   const isKnown = useRunState((s) => s.frame?.unknownSettings?.includes(name) !== true);

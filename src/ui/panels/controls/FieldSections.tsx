@@ -3,24 +3,24 @@
 import { useState, type ReactNode } from 'react';
 import { ChevronRight } from 'lucide-react';
 import { DEFAULT_CONFIG, type WorldConfig, type ConfigFieldName } from '../../../core/sim/config.ts';
-import { REGIONS_SECTION } from '../../../core/sim/region-fields.ts';
+import { REGION_SETTINGS_HEADING } from '../../../core/sim/region-fields.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { capitalize } from '../../../base/format.ts';
-import { setDraftField, useWorldDraft } from './world-draft.ts';
-import { FieldControl, LiveField } from './FieldControl.tsx';
-import { formatFieldValue, sectionsInGroup, type FieldGroup } from './field-values.ts';
-import { APPLIES_IMMEDIATELY_NOTE } from './LiveFields.tsx';
-import { type ProtocolName, protocolTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
+import { setDraftField, useConfigDraft } from './world-draft.ts';
+import { FieldControl, LiveConfigField } from './FieldControl.tsx';
+import { formatFieldValue, configSectionsInGroup, type ConfigFieldGroup } from './field-values.ts';
+import { APPLIES_IMMEDIATELY_HINT } from './LiveFields.tsx';
+import { type ProtocolName, protocolUiTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
 
-export const NEEDS_NEW_WORLD_NOTE = 'changes begin a new world';
+export const REQUIRES_NEW_RUN_HINT = 'changes begin a new world';
 
 /** Renders the group's titled sections, except regions, which have their own editor. */
-export function FieldSections({ group, live }: { readonly group: FieldGroup; readonly live: boolean }) {
-  return sectionsInGroup(group, live)
-    .filter(({ part }) => part !== '' && part !== REGIONS_SECTION)
+export function FieldSections({ group, live }: { readonly group: ConfigFieldGroup; readonly live: boolean }) {
+  return configSectionsInGroup(group, live)
+    .filter(({ part }) => part !== '' && part !== REGION_SETTINGS_HEADING)
     .map(({ part, fields }) => (
-      <CollapsibleSection key={part} title={part} note={live ? APPLIES_IMMEDIATELY_NOTE : NEEDS_NEW_WORLD_NOTE} fields={fields}>
-        {fields.map((name) => (live ? <LiveField key={name} name={name} /> : <DraftField key={name} name={name} />))}
+      <CollapsibleSection key={part} title={part} note={live ? APPLIES_IMMEDIATELY_HINT : REQUIRES_NEW_RUN_HINT} fields={fields}>
+        {fields.map((name) => (live ? <LiveConfigField key={name} name={name} /> : <DraftConfigField key={name} name={name} />))}
       </CollapsibleSection>
     ));
 }
@@ -40,7 +40,7 @@ function CollapsibleSection({ title, note, fields, children }: CollapsibleSectio
     <details className="controls-fold" open={open} onToggle={(e) => setOpen(e.currentTarget.open)}>
       <summary>
         <ChevronRight className="kit-icon" aria-hidden />
-        <h3>{fields.includes('checkpointEvery') ? capitalize(protocolTextsOf(config).checkpoints) : title}</h3>
+        <h3>{fields.includes('checkpointEvery') ? capitalize(protocolUiTextsOf(config).checkpoints) : title}</h3>
         <span className="controls-fold-note">{open ? note : summarizeChangedFields(config, fields)}</span>
       </summary>
       {open && <div className="controls-fold-body">{children}</div>}
@@ -57,11 +57,11 @@ export function summarizeChangedFields(config: WorldConfig, fields: readonly Con
 }
 
 /** A config field whose changes take effect only when a new simulation starts. */
-export function DraftField({ name }: { readonly name: ConfigFieldName }) {
+export function DraftConfigField({ name }: { readonly name: ConfigFieldName }) {
   const running = useRunState((s) => s.frame?.config[name]) ?? DEFAULT_CONFIG[name];
   const readOnly = useRunState((s) => s.run?.readOnly ?? false);
-  const drafted = useWorldDraft((d) => d.fields[name]);
-  const protocol = useWorldDraft((d) => d.fields.protocol) as ProtocolName | undefined;
+  const drafted = useConfigDraft((d) => d.fields[name]);
+  const protocol = useConfigDraft((d) => d.fields.protocol) as ProtocolName | undefined;
   const value = drafted ?? running;
   return (
     <FieldControl

@@ -2,9 +2,9 @@
 import type { ReactNode } from 'react';
 import type { ConfigFieldName } from '../../../core/sim/config.ts';
 import { Section } from '../../kit/Panel.tsx';
-import { LiveField } from './FieldControl.tsx';
+import { LiveConfigField } from './FieldControl.tsx';
 
-export const APPLIES_IMMEDIATELY_NOTE = 'changes act at once';
+export const APPLIES_IMMEDIATELY_HINT = 'changes act at once';
 
 interface LiveFieldsProps {
   readonly title: string;
@@ -14,9 +14,9 @@ interface LiveFieldsProps {
 
 export function LiveFields({ title, fields, children }: LiveFieldsProps) {
   return (
-    <Section title={title} note={APPLIES_IMMEDIATELY_NOTE}>
+    <Section title={title} note={APPLIES_IMMEDIATELY_HINT}>
       {fields.map((name) => (
-        <LiveField key={name} name={name} />
+        <LiveConfigField key={name} name={name} />
       ))}
       {children}
     </Section>

@@ -11,8 +11,8 @@ import { Button } from '../../kit/Button.tsx';
 import { Segmented } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { Status } from '../../kit/Status.tsx';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
-import { APPLIES_IMMEDIATELY_NOTE } from './LiveFields.tsx';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { APPLIES_IMMEDIATELY_HINT } from './LiveFields.tsx';
 import {
   describePendingMemberChange,
   formatMemberList,
@@ -56,7 +56,7 @@ function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly d
   const toggle = (id: NodeId, on: boolean): void =>
     setEdited([...selected.filter((m) => m !== id), ...(on ? [id] : [])].sort((a, b) => a - b));
   return (
-    <Section title="Members" note={APPLIES_IMMEDIATELY_NOTE}>
+    <Section title="Members" note={APPLIES_IMMEDIATELY_HINT}>
       <ul className="controls-members" aria-label="Nodes, and which of them shall be members">
         {frame.nodes.map((n) => (
           <li key={n.id} data-node={n.id}>
@@ -131,7 +131,7 @@ interface LostMembersProps {
 
 /** Rule D8: offers to replace members that lost their disks. Without its promises and votes, a node must not vote under its old identity. */
 function LostMembers({ frame, policy, disabled }: LostMembersProps) {
-  const t = protocolTextsOf(frame.config);
+  const t = protocolUiTextsOf(frame.config);
   const changing = describePendingMemberChange(frame) !== '';
   const stuck = frame.leader === null || changing || frame.nodes.length >= MAX_NODES;
   return findMembersWithLostDisks(frame).map((id) => (

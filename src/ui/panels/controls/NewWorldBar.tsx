@@ -8,13 +8,13 @@ import { openNewCluster } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
-import { clearWorldDraft, describeDraftChanges, applyDraftToConfig, useWorldDraft, formatWorldTitle } from './world-draft.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { clearConfigDraft, describeDraftChanges, applyDraftToConfig, useConfigDraft, formatRunTitleFromConfig } from './world-draft.ts';
 
 export function NewWorldBar() {
   const running = useRunState((s) => s.frame?.config ?? null);
   const readOnly = useRunState((s) => s.run?.readOnly ?? false);
-  const draft = useWorldDraft();
+  const draft = useConfigDraft();
   const [confirming, setConfirming] = useState(false);
   const [error, setError] = useState('');
   if (running === null || readOnly) return null;
@@ -24,9 +24,9 @@ export function NewWorldBar() {
   const broken = isUnsafeConfig(config);
   const begin = async (): Promise<void> => {
     setConfirming(false);
-    const opened = await openNewCluster(formatWorldTitle(config), config);
+    const opened = await openNewCluster(formatRunTitleFromConfig(config), config);
     setError(opened.ok ? '' : opened.error);
-    if (opened.ok) clearWorldDraft();
+    if (opened.ok) clearConfigDraft();
   };
   return (
     <div className="kit-stack controls-new" data-broken={broken || undefined} role="region" aria-label="A new world">
@@ -40,7 +40,7 @@ export function NewWorldBar() {
         </p>
       )}
       <div className="controls-new-acts">
-        <Button size="sm" variant="quiet" onClick={clearWorldDraft}>
+        <Button size="sm" variant="quiet" onClick={clearConfigDraft}>
           Discard
         </Button>
         <Button
@@ -69,7 +69,7 @@ function ConfirmBrokenWorld({ open, config, onClose, onBegin }: ConfirmBrokenWor
     <Dialog
       open={open}
       onClose={onClose}
-      title={`Begin a world that is not ${protocolTextsOf(config).family}`}
+      title={`Begin a world that is not ${protocolUiTextsOf(config).family}`}
       text="With a rule off, the cluster can lose or change what it has acknowledged. The page marks the world as broken for as long as it runs, and the run stops at the first check that fails."
       actions={
         <>

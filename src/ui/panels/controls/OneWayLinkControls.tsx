@@ -2,14 +2,14 @@
 import { useState } from 'react';
 import { ArrowRight, Link2, Scissors } from 'lucide-react';
 import { formatAddress, type NodeId } from '../../../base/units.ts';
-import { sendInput } from '../../state/actions.ts';
+import { sendSimInput } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { ToolButton } from '../ToolButton.tsx';
 import { Select } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { groupCutLinks } from './cuts.ts';
-import { APPLIES_IMMEDIATELY_NOTE } from './LiveFields.tsx';
+import { APPLIES_IMMEDIATELY_HINT } from './LiveFields.tsx';
 
 export function OneWayLinkControls() {
   const frame = useRunState((s) => s.frame);
@@ -22,7 +22,7 @@ export function OneWayLinkControls() {
   const isCut = frame.cuts.some(([a, b]) => a === from && b === to);
   const { oneWay } = groupCutLinks(frame.cuts);
   return (
-    <Section title="One link, one way" note={APPLIES_IMMEDIATELY_NOTE}>
+    <Section title="One link, one way" note={APPLIES_IMMEDIATELY_HINT}>
       <div className="kit-row controls-link">
         <Select
           bare
@@ -45,7 +45,7 @@ export function OneWayLinkControls() {
           size="sm"
           icon={isCut ? Link2 : Scissors}
           disabled={readOnly}
-          onClick={() => void sendInput({ kind: isCut ? 'mend' : 'cut', from, to })}
+          onClick={() => void sendSimInput({ kind: isCut ? 'mend' : 'cut', from, to })}
         >
           {isCut ? 'Mend' : 'Cut'}
         </Button>
@@ -62,7 +62,7 @@ export function OneWayLinkControls() {
                 icon={Link2}
                 label={`Mend ${formatAddress(a)} to ${formatAddress(b)}`}
                 disabled={readOnly}
-                onClick={() => void sendInput({ kind: 'mend', from: a, to: b })}
+                onClick={() => void sendSimInput({ kind: 'mend', from: a, to: b })}
               />
             </li>
           ))}

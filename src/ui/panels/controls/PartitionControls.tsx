@@ -7,9 +7,9 @@ import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Section } from '../../kit/Panel.tsx';
-import { describeCutLinks, describeSideQuorum, findPartitionSides } from './cuts.ts';
+import { describeCutLinks, describePartitionQuorum, findPartitionSides } from './cuts.ts';
 import { currentMembers } from './membership.ts';
-import { APPLIES_IMMEDIATELY_NOTE } from './LiveFields.tsx';
+import { APPLIES_IMMEDIATELY_HINT } from './LiveFields.tsx';
 import { CommandButton } from '../../kit/CommandButton.tsx';
 import './controls.css';
 
@@ -30,7 +30,7 @@ function PartitionEditor({ frame, disabled }: { readonly frame: Frame; readonly 
   const move = (n: NodeId): void =>
     setSelected(secondSide.includes(n) ? secondSide.filter((o) => o !== n) : [...secondSide, n].sort((a, b) => a - b));
   return (
-    <Section title="Partition" note={APPLIES_IMMEDIATELY_NOTE}>
+    <Section title="Partition" note={APPLIES_IMMEDIATELY_HINT}>
       <p className="kit-sentence">
         Press a node to move it to the other side. Cut, no message passes between the sides; clients still reach every node.
       </p>
@@ -102,7 +102,9 @@ function Side({ title, nodes, frame, disabled, onMove }: SideProps) {
         {nodes.length === 0 && <span className="controls-side-empty">nobody</span>}
       </div>
       <p>
-        {nodes.length === 0 ? title : describeSideQuorum(nodes.filter((n) => members.includes(n)).length, members.length, frame.config)}
+        {nodes.length === 0
+          ? title
+          : describePartitionQuorum(nodes.filter((n) => members.includes(n)).length, members.length, frame.config)}
       </p>
     </div>
   );

@@ -2,13 +2,13 @@
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
 import { suggestLongerTimeouts } from '../../../core/sim/deployments.ts';
 import { hasRegions } from '../../../core/sim/regions.ts';
-import { sendInputs } from '../../state/actions.ts';
+import { sendSimInputs } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { applyRegionPreset } from '../regions/edits.ts';
 import { RegionEditor } from '../regions/RegionEditor.tsx';
-import { APPLIES_IMMEDIATELY_NOTE } from './LiveFields.tsx';
+import { APPLIES_IMMEDIATELY_HINT } from './LiveFields.tsx';
 import { CommandButton } from '../../kit/CommandButton.tsx';
 
 export function RegionControls() {
@@ -19,11 +19,11 @@ export function RegionControls() {
   if (!config || unknown) return null;
   const set = (change: Partial<WorldConfig>): void => {
     const fields = (Object.keys(change) as ConfigFieldName[]).filter((field) => change[field] !== config[field]);
-    void sendInputs(fields.map((field) => ({ kind: 'set', field, value: change[field]! })));
+    void sendSimInputs(fields.map((field) => ({ kind: 'set', field, value: change[field]! })));
   };
   const longer = hasRegions(config) ? suggestLongerTimeouts(config) : {};
   return (
-    <Section title="Regions" note={APPLIES_IMMEDIATELY_NOTE}>
+    <Section title="Regions" note={APPLIES_IMMEDIATELY_HINT}>
       <RegionEditor
         config={{ ...config, nodes }}
         disabled={readOnly}

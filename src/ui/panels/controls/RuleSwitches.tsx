@@ -4,27 +4,27 @@ import { describeRuleSwitch, ruleSwitchesOf } from '../../../core/sim/switches.t
 import { repliesBeforeSync } from '../../../core/sim/config.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
-import { Switch } from '../../kit/ChoiceControls.tsx';
+import { ToggleSwitch } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { protocolHelpOf } from '../../../protocols/help.ts';
-import { applyDraftToConfig, setDraftRuleSwitch, useWorldDraft } from './world-draft.ts';
-import { NEEDS_NEW_WORLD_NOTE } from './FieldSections.tsx';
+import { applyDraftToConfig, setDraftRuleSwitch, useConfigDraft } from './world-draft.ts';
+import { REQUIRES_NEW_RUN_HINT } from './FieldSections.tsx';
 import { formatRuleName } from './rule-labels.ts';
 import { listFeatureHooks } from '../../state/feature-registry.ts';
 
 export function RuleSwitches() {
   const config = useRunState((s) => s.frame?.config);
   const readOnly = useRunState((s) => s.run?.readOnly ?? false);
-  const draft = useWorldDraft();
+  const draft = useConfigDraft();
   if (config === undefined) return null;
   const running = config.switches;
   // Disabled rules apply to the next simulation, whose protocol may differ from the running one.
   const { protocol, switches: selected } = applyDraftToConfig(config, draft);
-  const { family } = protocolTextsOf({ protocol });
+  const { family } = protocolUiTextsOf({ protocol });
   const { realWorldBugs } = protocolHelpOf({ protocol });
   return (
-    <Section title="Break a rule" note={NEEDS_NEW_WORLD_NOTE}>
+    <Section title="Break a rule" note={REQUIRES_NEW_RUN_HINT}>
       <p className="controls-warning">
         <Hammer className="kit-icon" aria-hidden />
         Each of these takes away a rule that keeps {family} safe. The world that begins is not {family}; sooner or later a check says what
@@ -46,7 +46,7 @@ export function RuleSwitches() {
       )}
       <div className="kit-stack-loose controls-switches">
         {ruleSwitchesOf(protocol).map((name) => (
-          <Switch
+          <ToggleSwitch
             key={name}
             label={formatRuleName(name)}
             checked={selected.includes(name)}

@@ -4,16 +4,16 @@ import { findDiskPresetId, DISK_PRESETS } from '../../../core/sim/disk-presets.t
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { makeSliderScale } from '../../kit/Slider.tsx';
-import { groupCutLinks, describeCutLinks, describeSideQuorum, findPartitionSides } from './cuts.ts';
-import { describeDraftChanges, applyDraftToConfig, formatWorldTitle } from './world-draft.ts';
+import { groupCutLinks, describeCutLinks, describePartitionQuorum, findPartitionSides } from './cuts.ts';
+import { describeDraftChanges, applyDraftToConfig, formatRunTitleFromConfig } from './world-draft.ts';
 import {
   fieldChoiceLabel,
   describeFieldChoice,
-  fieldsInGroup,
+  configFieldsInGroup,
   formatFieldNumber,
   formatFieldValue,
   nodeSyncLatencies,
-  sectionsInGroup,
+  configSectionsInGroup,
   unsectionedFields,
   sliderRangeFor,
 } from './field-values.ts';
@@ -22,16 +22,16 @@ import { summarizeChangedFields } from './FieldSections.tsx';
 describe('fields', () => {
   test('every field belongs to exactly one group', () => {
     const groups = ['cluster', 'network', 'disks', 'clients'] as const;
-    const all = groups.flatMap((g) => [...fieldsInGroup(g, true), ...fieldsInGroup(g, false)]);
+    const all = groups.flatMap((g) => [...configFieldsInGroup(g, true), ...configFieldsInGroup(g, false)]);
     expect([...all].sort()).toEqual([...CONFIG_FIELD_NAMES].sort());
-    const nonLive = groups.flatMap((g) => fieldsInGroup(g, false));
+    const nonLive = groups.flatMap((g) => configFieldsInGroup(g, false));
     expect(nonLive).toEqual(CONFIG_FIELD_NAMES.filter((name) => !CONFIG_FIELDS[name].live));
     // Only the cluster drawer can start a new simulation, so all fields that need one must be there.
-    expect(fieldsInGroup('cluster', false)).toEqual(nonLive);
+    expect(configFieldsInGroup('cluster', false)).toEqual(nonLive);
   });
 
   test('each heading forms a section, and every field is in a section', () => {
-    expect(sectionsInGroup('cluster', true).map((p) => p.part)).toEqual([
+    expect(configSectionsInGroup('cluster', true).map((p) => p.part)).toEqual([
       '',
       'Links that fail in part',
       'Leader',
@@ -39,13 +39,13 @@ describe('fields', () => {
       'Checkpoints',
       'Processor',
     ]);
-    expect(sectionsInGroup('cluster', false).map((p) => p.part)).toEqual(['', 'Quorums', 'Leases and clocks']);
-    const fields = (live: boolean) => sectionsInGroup('cluster', live).flatMap((p) => p.fields);
-    expect([...fields(true)].sort()).toEqual([...fieldsInGroup('cluster', true)].sort());
+    expect(configSectionsInGroup('cluster', false).map((p) => p.part)).toEqual(['', 'Quorums', 'Leases and clocks']);
+    const fields = (live: boolean) => configSectionsInGroup('cluster', live).flatMap((p) => p.fields);
+    expect([...fields(true)].sort()).toEqual([...configFieldsInGroup('cluster', true)].sort());
     // Rarely used fields are in collapsed sections; common ones are not.
-    expect(sectionsInGroup('network', true).map((p) => p.part)).toEqual(['Bandwidth and order', '', 'Regions']);
-    expect(sectionsInGroup('disks', true).map((p) => p.part)).toEqual(['', 'Throughput and recovery', 'Jitter and stalls']);
-    expect(sectionsInGroup('clients', true).map((p) => p.part)).toEqual(['', 'Reads and keys']);
+    expect(configSectionsInGroup('network', true).map((p) => p.part)).toEqual(['Bandwidth and order', '', 'Regions']);
+    expect(configSectionsInGroup('disks', true).map((p) => p.part)).toEqual(['', 'Throughput and recovery', 'Jitter and stalls']);
+    expect(configSectionsInGroup('clients', true).map((p) => p.part)).toEqual(['', 'Reads and keys']);
     expect(unsectionedFields('network', true)).toEqual(['delayMicros', 'jitterMicros', 'lossPpm', 'duplicatePpm', 'byHand']);
   });
 
@@ -128,8 +128,8 @@ describe('the draft of a new world', () => {
   });
 
   test('derives the world title from the config', () => {
-    expect(formatWorldTitle({ ...running, nodes: 1, seed: 7 })).toBe('1 node, seed 7');
-    expect(formatWorldTitle({ ...running, switches: ['own-value'] })).toBe('Broken: own-value (5 nodes, seed 42)');
+    expect(formatRunTitleFromConfig({ ...running, nodes: 1, seed: 7 })).toBe('1 node, seed 7');
+    expect(formatRunTitleFromConfig({ ...running, switches: ['own-value'] })).toBe('Broken: own-value (5 nodes, seed 42)');
   });
 });
 
@@ -169,8 +169,8 @@ describe('cut links', () => {
   });
 
   test('reports whether a side has a quorum', () => {
-    expect(describeSideQuorum(3, 5, DEFAULT_CONFIG)).toBe('3 of 5: a quorum');
-    expect(describeSideQuorum(2, 5, { ...DEFAULT_CONFIG, quorum1: 4, quorum2: 2 })).toBe('2 of 5: a quorum in Phase 2 only');
-    expect(describeSideQuorum(2, 4, DEFAULT_CONFIG)).toBe('2 of 4: no quorum');
+    expect(describePartitionQuorum(3, 5, DEFAULT_CONFIG)).toBe('3 of 5: a quorum');
+    expect(describePartitionQuorum(2, 5, { ...DEFAULT_CONFIG, quorum1: 4, quorum2: 2 })).toBe('2 of 5: a quorum in Phase 2 only');
+    expect(describePartitionQuorum(2, 4, DEFAULT_CONFIG)).toBe('2 of 4: no quorum');
   });
 });

@@ -49,7 +49,7 @@ export function describeCutLinks(cuts: readonly CutLink[], nodes: readonly NodeI
 }
 
 /** Describes whether a partition side has a quorum, such as `3 of 5: a quorum`. */
-export function describeSideQuorum(side: number, all: number, config: WorldConfig): string {
+export function describePartitionQuorum(side: number, all: number, config: WorldConfig): string {
   const elects = side >= configuredQuorumSize(config, 'phase1', all);
   const chooses = side >= configuredQuorumSize(config, 'phase2', all);
   if (elects !== chooses) return `${side} of ${all}: a quorum in Phase ${elects ? 1 : 2} only`;

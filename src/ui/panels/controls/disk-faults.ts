@@ -1,7 +1,7 @@
 // Disk faults that take only a node as argument, with their descriptions and availability.
 import { formatAddress } from '../../../base/units.ts';
-import type { NodeFrame } from '../../../core/view/frame.ts';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
+import type { NodeViewModel } from '../../../core/view/frame.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 
 export interface DiskFaultOption {
   readonly act: 'crash' | 'crash-write' | 'restart' | 'fill' | 'free' | 'battery' | 'lose';
@@ -13,11 +13,11 @@ export interface DiskFaultOption {
   readonly look: 'plain' | 'danger' | 'primary';
 }
 
-export function listDiskFaults(n: NodeFrame): readonly DiskFaultOption[] {
+export function listDiskFaults(n: NodeViewModel): readonly DiskFaultOption[] {
   return [diskSpaceFault(n), batteryFault(n), powerFault(n), crashAtWriteFault(n), diskLossFault(n)];
 }
 
-function diskSpaceFault({ id, disk, status }: NodeFrame): DiskFaultOption {
+function diskSpaceFault({ id, disk, status }: NodeViewModel): DiskFaultOption {
   if (disk.full === true)
     return {
       act: 'free',
@@ -35,7 +35,7 @@ function diskSpaceFault({ id, disk, status }: NodeFrame): DiskFaultOption {
   };
 }
 
-function batteryFault({ disk }: NodeFrame): DiskFaultOption {
+function batteryFault({ disk }: NodeViewModel): DiskFaultOption {
   const disabledReason =
     disk.battery === undefined
       ? 'No disk here has a battery-backed cache.'
@@ -51,7 +51,7 @@ function batteryFault({ disk }: NodeFrame): DiskFaultOption {
   };
 }
 
-function powerFault({ status, disk }: NodeFrame): DiskFaultOption {
+function powerFault({ status, disk }: NodeViewModel): DiskFaultOption {
   if (status === 'crashed')
     return {
       act: 'restart',
@@ -71,7 +71,7 @@ function powerFault({ status, disk }: NodeFrame): DiskFaultOption {
   };
 }
 
-function crashAtWriteFault({ id, status }: NodeFrame): DiskFaultOption {
+function crashAtWriteFault({ id, status }: NodeViewModel): DiskFaultOption {
   return {
     act: 'crash-write',
     label: 'Crash at a write',
@@ -82,11 +82,11 @@ function crashAtWriteFault({ id, status }: NodeFrame): DiskFaultOption {
   };
 }
 
-function diskLossFault(n: NodeFrame): DiskFaultOption {
+function diskLossFault(n: NodeViewModel): DiskFaultOption {
   return {
     act: 'lose',
     label: 'Lose disk',
-    description: `It is replaced by an empty one. The node may not vote as before (${protocolTextsOf(n).rules.lostDisk}); it can rejoin under a new identity.`,
+    description: `It is replaced by an empty one. The node may not vote as before (${protocolUiTextsOf(n).rules.lostDisk}); it can rejoin under a new identity.`,
     disabledReason: n.status === 'crashed' ? '' : 'A disk can be lost while its node is crashed.',
     look: 'danger',
   };

@@ -6,29 +6,29 @@ import type { ConfigFieldSpec } from '../../../core/sim/field-spec.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { protocolHelpOf } from '../../../protocols/help.ts';
-import { type ProtocolName, protocolTextsOf, protocolNames, protocolUsesSetting } from '../../../protocols/catalog.ts';
+import { type ProtocolName, protocolUiTextsOf, protocolNames, protocolUsesSetting } from '../../../protocols/catalog.ts';
 
 export type FieldValue = number | string | boolean;
-export type FieldGroup = ConfigFieldSpec['group'];
+export type ConfigFieldGroup = ConfigFieldSpec['group'];
 
 const PPM_PER_PERCENT = 10_000;
 /** Minimum max/min ratio at which a slider becomes logarithmic. */
 const LOG_FROM_RATIO = 100;
 
 /** Returns a group's fields in table order: those that apply immediately if `live`, otherwise those that need a new world. */
-export function fieldsInGroup(group: FieldGroup, live: boolean): readonly ConfigFieldName[] {
+export function configFieldsInGroup(group: ConfigFieldGroup, live: boolean): readonly ConfigFieldName[] {
   return (Object.keys(CONFIG_FIELDS) as ConfigFieldName[]).filter(
     (name) => CONFIG_FIELDS[name].group === group && CONFIG_FIELDS[name].live === live,
   );
 }
 
 /** Splits a group's fields into sections by heading. Fields without a heading are under ''. */
-export function sectionsInGroup(
-  group: FieldGroup,
+export function configSectionsInGroup(
+  group: ConfigFieldGroup,
   live: boolean,
 ): readonly { readonly part: string; readonly fields: readonly ConfigFieldName[] }[] {
   const parts = new Map<string, ConfigFieldName[]>();
-  for (const name of fieldsInGroup(group, live)) {
+  for (const name of configFieldsInGroup(group, live)) {
     const part = CONFIG_FIELDS[name].part ?? '';
     parts.set(part, [...(parts.get(part) ?? []), name]);
   }
@@ -36,8 +36,8 @@ export function sectionsInGroup(
 }
 
 /** Returns the group's fields that have no section heading. */
-export const unsectionedFields = (group: FieldGroup, live: boolean): readonly ConfigFieldName[] =>
-  sectionsInGroup(group, live).find(({ part }) => part === '')?.fields ?? [];
+export const unsectionedFields = (group: ConfigFieldGroup, live: boolean): readonly ConfigFieldName[] =>
+  configSectionsInGroup(group, live).find(({ part }) => part === '')?.fields ?? [];
 
 /** Formats a numeric field in a readable unit, such as `1.5 ms`, `2.5 %` or `8`. */
 export function formatFieldNumber(name: ConfigFieldName, value: number): string {
@@ -52,7 +52,7 @@ export function formatFieldNumber(name: ConfigFieldName, value: number): string 
 
 export function formatFieldValue(name: ConfigFieldName, value: FieldValue): string {
   if (typeof value === 'number') return formatFieldNumber(name, value);
-  if (name === 'protocol') return protocolTextsOf({ protocol: value as ProtocolName }).title;
+  if (name === 'protocol') return protocolUiTextsOf({ protocol: value as ProtocolName }).title;
   if (typeof value === 'boolean') return value ? 'on' : 'off';
   const label = fieldChoiceLabel(name, value).toLowerCase();
   return label.replace(/,(?=\S)/g, ', ');
@@ -67,14 +67,14 @@ interface ChoiceText {
 const CHOICE_TEXTS: Partial<Record<ConfigFieldName, Readonly<Record<string, ChoiceText>>>> = {
   election: { ble: { label: 'BLE', description: 'Ballot leader election, as in Omni-Paxos.' } },
   protocol: Object.fromEntries(
-    protocolNames().map((protocol) => [protocol, { label: protocolTextsOf({ protocol }).title, description: '' }]),
+    protocolNames().map((protocol) => [protocol, { label: protocolUiTextsOf({ protocol }).title, description: '' }]),
   ),
   readMode: {
     log: { label: 'Through the log', description: (protocol) => protocolHelpOf({ protocol }).logRead },
     quorum: {
       label: 'Leader, asking a quorum',
       description: (protocol) =>
-        `No ${protocolTextsOf({ protocol }).entry}; one round trip in which a quorum confirms that it still leads.`,
+        `No ${protocolUiTextsOf({ protocol }).entry}; one round trip in which a quorum confirms that it still leads.`,
     },
     'leader-lease': { label: 'Leader’s lease', description: 'The leader answers alone while its lease lasts; otherwise it asks a quorum.' },
     'follower-lease': { label: 'Follower’s lease', description: 'A follower answers alone while the leader’s grant lasts.' },
@@ -86,11 +86,11 @@ const CHOICE_TEXTS: Partial<Record<ConfigFieldName, Readonly<Record<string, Choi
     early: {
       label: 'Early · unsafe',
       description: (protocol) =>
-        `Answers leave before the sync: a crash takes back what was said. Not ${protocolTextsOf({ protocol }).family}.`,
+        `Answers leave before the sync: a crash takes back what was said. Not ${protocolUiTextsOf({ protocol }).family}.`,
     },
     background: {
       label: 'Background · unsafe',
-      description: (protocol) => `Answers leave at once, syncs come now and then. Not ${protocolTextsOf({ protocol }).family}.`,
+      description: (protocol) => `Answers leave at once, syncs come now and then. Not ${protocolUiTextsOf({ protocol }).family}.`,
     },
   },
 };
@@ -103,7 +103,7 @@ export function describeFieldChoice(name: ConfigFieldName, choice: string, proto
 }
 
 /** Hides the follower-lease read mode if the protocol has no follower leases, unless it is the `current` choice. */
-export const isFieldChoiceOffered = (choice: string, current: string, protocol: ProtocolName): boolean =>
+export const isConfigOptionAvailable = (choice: string, current: string, protocol: ProtocolName): boolean =>
   choice === current || choice !== 'follower-lease' || protocolUsesSetting({ protocol }, 'followerLeaseMicros');
 
 export const describeSetting = (name: ConfigFieldName, protocol: ProtocolName): string =>

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import type { World } from '../../../core/sim/world.ts';
-import { projectFrame } from '../../../core/view/project-frame.ts';
+import { buildViewFrame } from '../../../core/view/project-frame.ts';
 import { listDiskFaults, formatRecordLabel } from './disk-faults.ts';
 import {
   describePendingMemberChange,
@@ -13,7 +13,7 @@ import {
 } from './membership.ts';
 import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const frameOf = (world: World<MultiPaxos>) => projectFrame(world, { firstSlot: null, slots: 8 }, null, '');
+const frameOf = (world: World<MultiPaxos>) => buildViewFrame(world, { firstSlot: null, slots: 8 }, null, '');
 const startWorld = (change = {}): World<MultiPaxos> => {
   const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, nodes: 3, ...change } });
   for (let i = 0; i < 600; i++) world.step();

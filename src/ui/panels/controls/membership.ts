@@ -1,7 +1,7 @@
 // Validates membership changes and describes each node's membership.
 import { formatAddress, type NodeId } from '../../../base/units.ts';
-import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
+import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 
 type MembershipFrame = Pick<Frame, 'nodes' | 'leader' | 'members' | 'log' | 'config'>;
 
@@ -20,12 +20,12 @@ export function validateMemberChange(selected: readonly NodeId[], frame: Members
   if (selected.length === current.length && selected.every((m) => current.includes(m))) return 'These are the members now.';
   if (frame.leader === null) return 'Nobody leads; a change of members is asked of the leader.';
   if (describePendingMemberChange(frame) !== '')
-    return `One change at a time: another is under way (${protocolTextsOf(frame.config).rules.oneChangeAtATime}).`;
+    return `One change at a time: another is under way (${protocolUiTextsOf(frame.config).rules.oneChangeAtATime}).`;
   return '';
 }
 
 /** Examples: `member, leads`, `learner: has applied 12 of 40 slots`, `removed`. */
-export function describeMember(n: NodeFrame, frame: MembershipFrame): string {
+export function describeMember(n: NodeViewModel, frame: MembershipFrame): string {
   if (n.status === 'damaged') return n.disk.full === true ? 'its disk is full: takes no part' : 'its disk cannot be trusted: takes no part';
   const down = n.status === 'up' ? '' : `, ${n.status}`;
   if (currentMembers(frame).includes(n.id)) return `member${n.id === frame.leader?.node ? ', leads' : ''}${down}`;
@@ -33,7 +33,7 @@ export function describeMember(n: NodeFrame, frame: MembershipFrame): string {
   if (n.membership === 'member')
     return n.unaware === true ? `removed, and has not heard of it${down}` : `a member as soon as its configuration governs${down}`;
   const { commitIndex } = frame.log;
-  return `learner: has applied ${Math.min(n.appliedIndex, commitIndex)} of ${commitIndex} ${protocolTextsOf(n).entries}${down}`;
+  return `learner: has applied ${Math.min(n.appliedIndex, commitIndex)} of ${commitIndex} ${protocolUiTextsOf(n).entries}${down}`;
 }
 
 /** Returns the members whose disks cannot be trusted, which must not vote again (rule D8). Full disks are excluded because they can be freed. */

@@ -6,33 +6,33 @@ import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 import { ALL_RULE_SWITCHES, ruleSwitchesOf } from '../../../core/sim/switches.ts';
 import { formatRuleName } from './rule-labels.ts';
 import { formatFieldValue, type FieldValue } from './field-values.ts';
-import { protocolTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
 
-export interface WorldDraft {
+export interface ConfigDraft {
   readonly fields: Partial<Record<ConfigFieldName, FieldValue>>;
   /** Null keeps the running world's rule switches. */
   readonly switches: readonly AnyRuleSwitch[] | null;
 }
 
-const EMPTY: WorldDraft = { fields: {}, switches: null };
+const EMPTY: ConfigDraft = { fields: {}, switches: null };
 
-export const useWorldDraft = create<WorldDraft>()(() => EMPTY);
+export const useConfigDraft = create<ConfigDraft>()(() => EMPTY);
 
-export const clearWorldDraft = (): void => useWorldDraft.setState(EMPTY, true);
+export const clearConfigDraft = (): void => useConfigDraft.setState(EMPTY, true);
 
 export function setDraftField(name: ConfigFieldName, value: FieldValue): void {
-  useWorldDraft.setState(({ fields }) => ({ fields: { ...fields, [name]: value } }));
+  useConfigDraft.setState(({ fields }) => ({ fields: { ...fields, [name]: value } }));
 }
 
 export function setDraftRuleSwitch(name: AnyRuleSwitch, on: boolean, running: readonly AnyRuleSwitch[]): void {
-  useWorldDraft.setState(({ switches }) => {
+  useConfigDraft.setState(({ switches }) => {
     const now = (switches ?? running).filter((s) => s !== name);
     return { switches: ALL_RULE_SWITCHES.filter((s) => now.includes(s) || (on && s === name)) };
   });
 }
 
 /** Returns the new world's config: the running config with the draft applied. */
-export function applyDraftToConfig(running: WorldConfig, { fields, switches }: WorldDraft): WorldConfig {
+export function applyDraftToConfig(running: WorldConfig, { fields, switches }: ConfigDraft): WorldConfig {
   const config: WorldConfig = { ...running, ...(fields as Partial<WorldConfig>) };
   return {
     ...config,
@@ -42,7 +42,7 @@ export function applyDraftToConfig(running: WorldConfig, { fields, switches }: W
 }
 
 /** Lists the differences between the draft and the running world as text. */
-export function describeDraftChanges(running: WorldConfig, draft: WorldDraft): readonly string[] {
+export function describeDraftChanges(running: WorldConfig, draft: ConfigDraft): readonly string[] {
   const changes: string[] = [];
   for (const [name, value] of Object.entries(draft.fields) as [ConfigFieldName, FieldValue][])
     if (value !== running[name]) changes.push(`${CONFIG_FIELDS[name].label.toLowerCase()} ${formatFieldValue(name, value)}`);
@@ -57,9 +57,9 @@ export function describeDraftChanges(running: WorldConfig, draft: WorldDraft): r
 const formatRules = (names: readonly AnyRuleSwitch[]): string =>
   `the rule${names.length === 1 ? '' : 's'} ${names.map((name) => `“${formatRuleName(name)}”`).join(', ')}`;
 
-export function formatWorldTitle(config: WorldConfig): string {
+export function formatRunTitleFromConfig(config: WorldConfig): string {
   const size = config.nodes === 1 ? '1 node' : `${config.nodes} nodes`;
   if (config.switches.length > 0) return `Broken: ${config.switches.join(', ')} (${size}, seed ${config.seed})`;
-  if (!protocolUsesSetting(config, 'election')) return `${protocolTextsOf(config).title}: ${size}, seed ${config.seed}`;
+  if (!protocolUsesSetting(config, 'election')) return `${protocolUiTextsOf(config).title}: ${size}, seed ${config.seed}`;
   return `${size}, seed ${config.seed}${config.election === 'eager' ? '' : `, ${config.election}`}`;
 }

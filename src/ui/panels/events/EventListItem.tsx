@@ -5,10 +5,10 @@ import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { formatInteger, formatTime } from '../../../base/units.ts';
 import { EventRow } from './EventRow.tsx';
-import { MAX_EMPTY_PAGES, type EventFeed, type LoadedEventRange } from './feed.ts';
+import { MAX_EMPTY_RESULT_PAGES, type EventFeed, type LoadedEventRange } from './feed.ts';
 import type { FollowPlayheadState } from './follow.ts';
 import type { EventListRow } from './rows.ts';
-import { describeMessageRole, type MessageLifecycleEvents } from './message-path.ts';
+import { describeRelationToMessage, type MessageLifecycleEvents } from './message-path.ts';
 
 export interface EventFeedProps {
   readonly range: LoadedEventRange;
@@ -37,7 +37,7 @@ export function EventListItem({ row, tabStop, range, feed, messagePath, onOpen }
         later={row.later}
         selected={selected}
         highlighted={highlighted}
-        messageRole={describeMessageRole(messagePath, row.item)}
+        messageRole={describeRelationToMessage(messagePath, row.item)}
         isTabStop={tabStop === row.item.event}
         query={query}
       />
@@ -80,7 +80,7 @@ function ListEnd({ range, feed }: EventFeedProps) {
       </div>
     );
   if (range.low <= 0) return <div className="events-end">The run begins here.</div>;
-  if (range.emptyPages < MAX_EMPTY_PAGES) return <div className="events-end">Loading earlier events</div>;
+  if (range.emptyPages < MAX_EMPTY_RESULT_PAGES) return <div className="events-end">Loading earlier events</div>;
   return (
     <div className="events-end">
       Searched back to event {formatInteger(range.low)}.

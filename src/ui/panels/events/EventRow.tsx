@@ -3,7 +3,7 @@ import { memo } from 'react';
 import { CornerDownLeft } from 'lucide-react';
 import { formatTime, isClient, formatAddress } from '../../../base/units.ts';
 import type { DescribedEvent } from '../../../core/narration/described-event.ts';
-import { splitAtMatches } from './rows.ts';
+import { splitTextForHighlight } from './rows.ts';
 
 interface EventRowProps {
   readonly item: DescribedEvent;
@@ -83,5 +83,5 @@ export const EventRow = memo(function EventRow(props: EventRowProps) {
 
 function HighlightedText({ text, query }: { readonly text: string; readonly query: string }) {
   if (query === '') return text;
-  return splitAtMatches(text, query).map((part, i) => (i % 2 === 1 ? <mark key={i}>{part}</mark> : part));
+  return splitTextForHighlight(text, query).map((part, i) => (i % 2 === 1 ? <mark key={i}>{part}</mark> : part));
 }

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { DescribedEvent } from '../../../core/narration/described-event.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';
-import { LOOKAHEAD_EVENTS, EventFeed, RELOAD_DISTANCE_EVENTS, MAX_LOADED_EVENTS, EVENT_PAGE_SIZE, type EventFeedTarget } from './feed.ts';
+import { LOOKAHEAD_EVENTS, EventFeed, MAX_EVENT_GAP_TO_FILL, MAX_LOADED_EVENTS, EVENT_PAGE_SIZE, type EventFeedQuery } from './feed.ts';
 
 const FILTER: EventFilter = { text: '', topics: [], actor: 0, notableOnly: false };
 
@@ -41,7 +41,7 @@ function makeRun(every: number, budget = 5000) {
 const settle = async (): Promise<void> => {
   for (let i = 0; i < 60; i++) await Promise.resolve();
 };
-const makeTarget = (part: Partial<EventFeedTarget>): EventFeedTarget => ({
+const makeTarget = (part: Partial<EventFeedQuery>): EventFeedQuery => ({
   key: 'a',
   filter: FILTER,
   tip: 1000,
@@ -100,9 +100,9 @@ describe('event feed', () => {
     const { feed } = makeRun(1);
     feed.setTarget(makeTarget({}));
     await settle();
-    feed.setTarget(makeTarget({ tip: 1000 + RELOAD_DISTANCE_EVENTS * 4, shown: 999 + RELOAD_DISTANCE_EVENTS * 4 }));
+    feed.setTarget(makeTarget({ tip: 1000 + MAX_EVENT_GAP_TO_FILL * 4, shown: 999 + MAX_EVENT_GAP_TO_FILL * 4 }));
     await settle();
-    expect(feed.stretch.high).toBe(1000 + RELOAD_DISTANCE_EVENTS * 4);
+    expect(feed.stretch.high).toBe(1000 + MAX_EVENT_GAP_TO_FILL * 4);
     expectComplete(feed, 1);
   });
 

@@ -21,7 +21,7 @@ export interface LoadedEventRange {
   readonly key: string;
 }
 
-export interface EventFeedTarget {
+export interface EventFeedQuery {
   readonly key: string;
   readonly filter: EventFilter;
   /** Total number of events in the branch. */
@@ -34,12 +34,12 @@ export interface EventFeedTarget {
 
 export const EVENT_PAGE_SIZE = 80;
 /** Beyond this distance in events, the feed reloads instead of extending its range. */
-export const RELOAD_DISTANCE_EVENTS = 3000;
+export const MAX_EVENT_GAP_TO_FILL = 3000;
 /** Number of events after the playhead that are also loaded. Must be less than a page, so that the first page includes the playhead. */
 export const LOOKAHEAD_EVENTS = 60;
 export const MAX_LOADED_EVENTS = 2400;
 /** Number of empty pages after which the user is asked whether to keep searching. */
-export const MAX_EMPTY_PAGES = 3;
+export const MAX_EMPTY_RESULT_PAGES = 3;
 const MAX_ROUNDS = 12;
 
 const EMPTY_RANGE: LoadedEventRange = { items: [], high: 0, low: 0, loading: 'none', error: '', emptyPages: 0, key: '' };
@@ -48,7 +48,7 @@ export class EventFeed {
   #find: EventPageFetcher;
   #range: LoadedEventRange = EMPTY_RANGE;
   #listeners = new Set<() => void>();
-  #target: EventFeedTarget | null = null;
+  #target: EventFeedQuery | null = null;
   #busy = false;
 
   constructor(find: EventPageFetcher) {
@@ -65,7 +65,7 @@ export class EventFeed {
   }
 
   /** Updates the loaded range for a new target. A newer target replaces a pending one. */
-  setTarget(target: EventFeedTarget): void {
+  setTarget(target: EventFeedQuery): void {
     this.#target = target;
     if (!this.#busy) void this.#run(() => this.#followAim());
   }
@@ -108,22 +108,22 @@ export class EventFeed {
   }
 
   async #followAim(): Promise<void> {
-    for (let done: EventFeedTarget | null = null; this.#target !== null && this.#target !== done;) {
+    for (let done: EventFeedQuery | null = null; this.#target !== null && this.#target !== done;) {
       done = this.#target;
       await this.#satisfy(done);
     }
   }
 
-  async #satisfy(target: EventFeedTarget): Promise<void> {
+  async #satisfy(target: EventFeedQuery): Promise<void> {
     const { key, high, low } = this.#range;
     const top = upperBoundFor(target);
     if (key !== target.key || target.tip < high) return this.#begin(target, top);
     if (!target.follows) return undefined;
-    if (target.shown < low || top - high > RELOAD_DISTANCE_EVENTS) return this.#begin(target, top);
+    if (target.shown < low || top - high > MAX_EVENT_GAP_TO_FILL) return this.#begin(target, top);
     return top > high ? this.#loadLater(target, top) : undefined;
   }
 
-  async #begin(target: EventFeedTarget, top: EventNumber): Promise<void> {
+  async #begin(target: EventFeedQuery, top: EventNumber): Promise<void> {
     this.#set({ loading: 'first', error: '' });
     const page = await this.#find(target.filter, top, EVENT_PAGE_SIZE);
     this.#set({ items: page.events, high: top, low: lowerBoundOf(page), key: target.key, emptyPages: page.events.length === 0 ? 1 : 0 });
@@ -141,7 +141,7 @@ export class EventFeed {
     this.#set({ items: retained, low: lowerBoundOf(page), high: retained.length < all.length ? retained[0]!.event + 1 : high, emptyPages });
   }
 
-  async #loadLater(target: EventFeedTarget, top: EventNumber): Promise<void> {
+  async #loadLater(target: EventFeedQuery, top: EventNumber): Promise<void> {
     const { items, high, low } = this.#range;
     this.#set({ loading: 'later', error: '' });
     const found: DescribedEvent[] = [];
@@ -164,6 +164,6 @@ export class EventFeed {
 }
 
 /** Returns the upper bound of the events to load: the end of the branch, or slightly past the playhead. */
-const upperBoundFor = ({ tip, shown }: EventFeedTarget): EventNumber => Math.max(0, Math.min(tip, shown + 1 + LOOKAHEAD_EVENTS));
+const upperBoundFor = ({ tip, shown }: EventFeedQuery): EventNumber => Math.max(0, Math.min(tip, shown + 1 + LOOKAHEAD_EVENTS));
 
 const lowerBoundOf = (page: EngineReplies['find-events']): EventNumber => (page.done ? 0 : page.searchedBackTo);

@@ -1,12 +1,12 @@
 // Topic labels and status text for the event filter.
-import type { EventTopic } from '../../../core/narration/described-event.ts';
+import type { EventFilterCategory } from '../../../core/narration/described-event.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';
 import { formatInteger, formatAddress } from '../../../base/units.ts';
-import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { capitalize } from '../../../base/format.ts';
 import type { LoadedEventRange } from './feed.ts';
 
-export const eventTopicLabels = (t: ProtocolTexts): readonly (readonly [EventTopic, string])[] => [
+export const eventTopicLabels = (t: ProtocolUiStrings): readonly (readonly [EventFilterCategory, string])[] => [
   ['election', 'Elections'],
   ['phase1', t.phase1],
   ['phase2', t.phase2],
@@ -42,7 +42,7 @@ export function describeMatchCount({ items, low, high }: Pick<LoadedEventRange, 
 }
 
 /** Describes the filter as a noun phrase, such as `notable events of n3`. */
-export function describeEventFilter(f: EventFilter, t: ProtocolTexts): string {
+export function describeEventFilter(f: EventFilter, t: ProtocolUiStrings): string {
   const parts: string[] = [];
   if (f.text.trim() !== '') parts.push(`with “${f.text.trim()}”`);
   if (f.topics.length > 0) parts.push(`about ${f.topics.map((topic) => labelOf(topic, t).toLowerCase()).join(' or ')}`);
@@ -50,4 +50,5 @@ export function describeEventFilter(f: EventFilter, t: ProtocolTexts): string {
   return `${f.notableOnly ? 'notable events' : 'events'}${parts.length === 0 ? '' : ` ${parts.join(', ')}`}`;
 }
 
-const labelOf = (topic: EventTopic, t: ProtocolTexts): string => eventTopicLabels(t).find(([id]) => id === topic)?.[1] ?? topic;
+const labelOf = (topic: EventFilterCategory, t: ProtocolUiStrings): string =>
+  eventTopicLabels(t).find(([id]) => id === topic)?.[1] ?? topic;

@@ -19,7 +19,7 @@ export function useSelectedMessageEvents(): MessageLifecycleEvents {
 }
 
 /** Describes an event's relation to the selected message, or returns '' if there is none. */
-export function describeMessageRole(
+export function describeRelationToMessage(
   { sentBy, endedBy, lost }: MessageLifecycleEvents,
   { event, cause }: Pick<DescribedEvent, 'event' | 'cause'>,
 ): string {

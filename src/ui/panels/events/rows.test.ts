@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { DescribedEvent } from '../../../core/narration/described-event.ts';
-import { PAXOS_TEXTS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
+import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
 import { eventFilterKey, DEFAULT_EVENT_FILTER, describeEventFilter, describeMatchCount } from './filter.ts';
-import { countLaterEvents, collapseEventRows, buildEventRows, eventRowKey, splitAtMatches } from './rows.ts';
-import { buildFeedTarget } from './use-feed.ts';
-import { describeMessageRole } from './message-path.ts';
+import { countLaterEvents, collapseEventRows, buildEventRows, eventRowKey, splitTextForHighlight } from './rows.ts';
+import { buildEventFeedQuery } from './use-feed.ts';
+import { describeRelationToMessage } from './message-path.ts';
 
 const item = (event: number): DescribedEvent => ({
   event,
@@ -64,17 +64,17 @@ describe('rows', () => {
 
   test("describes an event's relation to the selected message", () => {
     const messagePath = { sentBy: 10, endedBy: 20, lost: false };
-    expect(describeMessageRole(messagePath, item(10))).toBe('sends the selected message');
-    expect(describeMessageRole(messagePath, item(20))).toBe('the selected message arrives');
-    expect(describeMessageRole({ ...messagePath, lost: true }, item(20))).toBe('the selected message is lost');
-    expect(describeMessageRole(messagePath, { event: 30, cause: 20 })).toBe('comes of the selected message');
-    expect(describeMessageRole(messagePath, item(40))).toBe('');
-    expect(describeMessageRole({ sentBy: null, endedBy: null, lost: false }, item(40))).toBe('');
+    expect(describeRelationToMessage(messagePath, item(10))).toBe('sends the selected message');
+    expect(describeRelationToMessage(messagePath, item(20))).toBe('the selected message arrives');
+    expect(describeRelationToMessage({ ...messagePath, lost: true }, item(20))).toBe('the selected message is lost');
+    expect(describeRelationToMessage(messagePath, { event: 30, cause: 20 })).toBe('comes of the selected message');
+    expect(describeRelationToMessage(messagePath, item(40))).toBe('');
+    expect(describeRelationToMessage({ sentBy: null, endedBy: null, lost: false }, item(40))).toBe('');
   });
 
   test('matches search text case-insensitively', () => {
-    expect(splitAtMatches('n2 promises 3.n1: 3.n1 > 2.n3', '3.N1')).toEqual(['n2 promises ', '3.n1', ': ', '3.n1', ' > 2.n3']);
-    expect(splitAtMatches('nothing', ' ')).toEqual(['nothing']);
+    expect(splitTextForHighlight('n2 promises 3.n1: 3.n1 > 2.n3', '3.N1')).toEqual(['n2 promises ', '3.n1', ': ', '3.n1', ' > 2.n3']);
+    expect(splitTextForHighlight('nothing', ' ')).toEqual(['nothing']);
   });
 });
 
@@ -86,8 +86,8 @@ describe('filter descriptions', () => {
   });
 
   test('list the filter conditions', () => {
-    expect(describeEventFilter(DEFAULT_EVENT_FILTER, PAXOS_TEXTS)).toBe('notable events');
-    expect(describeEventFilter({ text: 'gap', topics: ['disk', 'chosen'], actor: 3, notableOnly: false }, PAXOS_TEXTS)).toBe(
+    expect(describeEventFilter(DEFAULT_EVENT_FILTER, PAXOS_UI_STRINGS)).toBe('notable events');
+    expect(describeEventFilter({ text: 'gap', topics: ['disk', 'chosen'], actor: 3, notableOnly: false }, PAXOS_UI_STRINGS)).toBe(
       'events with “gap”, about disks or chosen, of n3',
     );
     expect(eventFilterKey({ ...DEFAULT_EVENT_FILTER, topics: ['disk', 'chosen'] })).toBe(
@@ -97,5 +97,5 @@ describe('filter descriptions', () => {
 });
 
 test('has no feed target before the first frame', () => {
-  expect(buildFeedTarget({ frame: null, run: null, live: true, engine: 'ready' }, DEFAULT_EVENT_FILTER, true)).toBeNull();
+  expect(buildEventFeedQuery({ frame: null, run: null, live: true, engine: 'ready' }, DEFAULT_EVENT_FILTER, true)).toBeNull();
 });

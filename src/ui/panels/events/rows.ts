@@ -84,7 +84,7 @@ export function eventRowKey(row: EventListRow): number | string {
 }
 
 /** Splits `text` at case-insensitive matches of `query`. Parts at odd indexes are the matches. */
-export function splitAtMatches(text: string, query: string): readonly string[] {
+export function splitTextForHighlight(text: string, query: string): readonly string[] {
   const needle = query.trim().toLowerCase();
   if (needle === '') return [text];
   const parts: string[] = [];

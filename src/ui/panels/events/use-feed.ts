@@ -2,10 +2,10 @@
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { useUiState } from '../../state/ui-state.ts';
 import { engine } from '../../state/engine-client.ts';
-import { NO_ANIMATION_SPEED } from '../../state/frame-source.ts';
+import { ANIMATION_CUTOFF_SPEED } from '../../state/frame-source.ts';
 import { useRunState, type RunState } from '../../state/run-state.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';
-import { EventFeed, type EventFeedTarget, type LoadedEventRange } from './feed.ts';
+import { EventFeed, type EventFeedQuery, type LoadedEventRange } from './feed.ts';
 import { eventFilterKey } from './filter.ts';
 
 /** Refresh interval during playback. */
@@ -30,7 +30,7 @@ export function useEventFeed(follows: boolean): { readonly feed: EventFeed; read
     const send = (): void => {
       timing.timer = null;
       timing.last = performance.now();
-      const target = buildFeedTarget(useRunState.getState(), useUiState.getState().eventFilter, following.current);
+      const target = buildEventFeedQuery(useRunState.getState(), useUiState.getState().eventFilter, following.current);
       if (target !== null) feed.setTarget(target);
     };
     const schedule = (wait: number): void => {
@@ -43,7 +43,7 @@ export function useEventFeed(follows: boolean): { readonly feed: EventFeed; read
     const unsubscribeRun = useRunState.subscribe((now, before) => {
       if (now.frame === before.frame && now.run === before.run && now.engine === before.engine) return;
       if (before.playing && !now.playing) cancel();
-      const intervalMs = now.speed >= NO_ANIMATION_SPEED ? VERY_FAST_REFRESH_MS : REFRESH_MS;
+      const intervalMs = now.speed >= ANIMATION_CUTOFF_SPEED ? VERY_FAST_REFRESH_MS : REFRESH_MS;
       schedule(now.playing ? Math.max(0, intervalMs - (performance.now() - timing.last)) : 0);
     });
     const unsubscribeFilter = useUiState.subscribe((now, before) => {
@@ -59,18 +59,18 @@ export function useEventFeed(follows: boolean): { readonly feed: EventFeed; read
     };
   }, [feed]);
   useEffect(() => {
-    const target = buildFeedTarget(useRunState.getState(), useUiState.getState().eventFilter, follows);
+    const target = buildEventFeedQuery(useRunState.getState(), useUiState.getState().eventFilter, follows);
     if (target !== null && follows) feed.setTarget(target);
   }, [feed, follows]);
   return { feed, stretch: range };
 }
 
 /** Returns null until the engine is ready and has sent a frame. */
-export function buildFeedTarget(
+export function buildEventFeedQuery(
   { frame, run, engine: state }: Pick<RunState, 'frame' | 'run' | 'live' | 'engine'>,
   filter: EventFilter,
   follows: boolean,
-): EventFeedTarget | null {
+): EventFeedQuery | null {
   if (frame === null || state !== 'ready') return null;
   const branch = run?.branches.find((b) => b.current)?.id ?? 0;
   // `frame` is updated more often than `run`, so it may already be past the run's last reported event.

@@ -3,7 +3,7 @@ import { useEffect, type RefObject } from 'react';
 import { defaultRangeExtractor, useVirtualizer, type Virtualizer } from '@tanstack/react-virtual';
 import { useRunState } from '../../state/run-state.ts';
 import { useElementMetrics } from '../../kit/use-width.ts';
-import { MAX_EMPTY_PAGES, type EventFeed, type LoadedEventRange } from './feed.ts';
+import { MAX_EMPTY_RESULT_PAGES, type EventFeed, type LoadedEventRange } from './feed.ts';
 import { eventRowKey, type EventListRow } from './rows.ts';
 
 /** Row height estimates in rem, accurate enough that rows added during playback do not overlap before they are measured. */
@@ -84,7 +84,7 @@ export function useLoadMoreEvents(
   const lastSeen = virtual.range?.endIndex ?? 0;
   const firstSeen = virtual.range?.startIndex ?? 0;
   useEffect(() => {
-    const wantsEarlier = lastSeen >= count - LOAD_WITHIN_ROWS && loaded.emptyPages < MAX_EMPTY_PAGES && loaded.error === '';
+    const wantsEarlier = lastSeen >= count - LOAD_WITHIN_ROWS && loaded.emptyPages < MAX_EMPTY_RESULT_PAGES && loaded.error === '';
     if (wantsEarlier) feed.loadEarlierPage();
     if (!follows && firstSeen < LOAD_WITHIN_ROWS) feed.loadLaterPage();
   }, [count, feed, firstSeen, follows, lastSeen, loaded]);

@@ -1,6 +1,6 @@
 // Inspector view of a client: each session's pending request and last response.
-import { plural } from '../../../base/format.ts';
-import type { ClientFrame, Frame } from '../../../core/view/frame.ts';
+import { pluralize } from '../../../base/format.ts';
+import type { ClientViewModel, Frame } from '../../../core/view/frame.ts';
 import { describeClientFrame } from '../../../core/view/describe-stage.ts';
 import { formatAddress } from '../../../base/units.ts';
 import { Section } from '../../kit/Panel.tsx';
@@ -18,7 +18,7 @@ export function ClientDetails({ id, frame }: { readonly id: number; readonly fra
   );
 }
 
-function Session({ client: c, frame, first }: { readonly client: ClientFrame; readonly frame: Frame; readonly first: boolean }) {
+function Session({ client: c, frame, first }: { readonly client: ClientViewModel; readonly frame: Frame; readonly first: boolean }) {
   const facts: PropertyEntry[] = [
     ['Request', `number ${c.sequence}: ${c.operation === '' ? 'none yet' : c.operation}`],
     ['Asks', <NodeName key="n" id={c.to} />],
@@ -26,7 +26,7 @@ function Session({ client: c, frame, first }: { readonly client: ClientFrame; re
       ? []
       : ([['Attempt', `${c.attempt}${c.attempt === 1 ? '' : ', the same request under the same number'}`]] as const)),
     ['Last answer', c.last === '' ? 'none yet' : c.last],
-    ['Acknowledged', plural(c.acknowledged, 'command')],
+    ['Acknowledged', pluralize(c.acknowledged, 'command')],
   ];
   return (
     <Section title={first ? `${c.name}, ${STATE_LABELS[c.state]}` : `Session ${c.name}, ${STATE_LABELS[c.state]}`}>

@@ -1,9 +1,9 @@
 // Inspector view of a node's disk: synced rows, the sync in progress, messages waiting for it, and sync latency.
-import { formatDuration, plural } from '../../../base/format.ts';
+import { formatDuration, pluralize } from '../../../base/format.ts';
 import { setNodeSyncLatency } from '../../state/actions.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
-import type { NodeFrame } from '../../../core/view/frame.ts';
+import type { NodeViewModel } from '../../../core/view/frame.ts';
 import { ballotCssColor } from '../../../core/view/palette.ts';
 import { formatInteger, formatAddress } from '../../../base/units.ts';
 import { Section } from '../../kit/Panel.tsx';
@@ -15,7 +15,7 @@ import { getDiskActions } from '../stage/stage-actions.ts';
 const SYNC_RANGE = CONFIG_FIELDS.syncMicros.type === 'number' ? CONFIG_FIELDS.syncMicros : { min: 1, max: 5_000_000 };
 
 interface DiskDetailsProps {
-  readonly node: NodeFrame;
+  readonly node: NodeViewModel;
   readonly config: WorldConfig;
   readonly disabled: boolean;
 }
@@ -23,7 +23,7 @@ interface DiskDetailsProps {
 export function DiskDetails({ node, config, disabled }: DiskDetailsProps) {
   const { disk } = node;
   return (
-    <Section title="Its disk" note={`${plural(disk.written, 'record')}, ${formatInteger(disk.synced)} synced`}>
+    <Section title="Its disk" note={`${pluralize(disk.written, 'record')}, ${formatInteger(disk.synced)} synced`}>
       <PropertyList entries={diskFacts(node)} />
       {disk.heldCount > 0 && <HeldMessages node={node} />}
       <InspectorActions label={`Acts on the disk of n${node.id}`} actions={getDiskActions(node)} disabled={disabled} />
@@ -44,7 +44,7 @@ export function DiskDetails({ node, config, disabled }: DiskDetailsProps) {
   );
 }
 
-function diskFacts({ disk, status }: NodeFrame): PropertyEntry[] {
+function diskFacts({ disk, status }: NodeViewModel): PropertyEntry[] {
   const pending = disk.written - disk.synced;
   const faultFacts: PropertyEntry[] = [];
   if (disk.full === true) faultFacts.push(['Room', <b key="f">none: writes fail</b>]);
@@ -53,18 +53,18 @@ function diskFacts({ disk, status }: NodeFrame): PropertyEntry[] {
   if (status === 'crashed')
     return [
       ...faultFacts,
-      ['Lost in the crash', disk.lost === 0 ? 'nothing: all was synced' : `${plural(disk.lost, 'row')} written and not synced`],
+      ['Lost in the crash', disk.lost === 0 ? 'nothing: all was synced' : `${pluralize(disk.lost, 'row')} written and not synced`],
     ];
-  const facts: PropertyEntry[] = [...faultFacts, ['Not synced yet', pending === 0 ? 'nothing' : plural(pending, 'row')]];
+  const facts: PropertyEntry[] = [...faultFacts, ['Not synced yet', pending === 0 ? 'nothing' : pluralize(pending, 'row')]];
   if (disk.sync !== null)
     facts.push([
       'Sync under way',
-      `covers ${plural(disk.sync.covers - disk.synced, 'row')}, takes ${formatDuration(disk.sync.dueAt - disk.sync.began)}`,
+      `covers ${pluralize(disk.sync.covers - disk.synced, 'row')}, takes ${formatDuration(disk.sync.dueAt - disk.sync.began)}`,
     ]);
   return facts;
 }
 
-function HeldMessages({ node }: { readonly node: NodeFrame }) {
+function HeldMessages({ node }: { readonly node: NodeViewModel }) {
   const { held, heldCount } = node.disk;
   return (
     <div className="inspector-held">

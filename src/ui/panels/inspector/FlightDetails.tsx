@@ -6,14 +6,14 @@ import { seekToEvent } from '../../state/actions.ts';
 import { onPaint } from '../../state/frame-source.ts';
 import { useMessageDetails, type MessageDetails } from '../../state/message-details.ts';
 import { useRunState } from '../../state/run-state.ts';
-import type { MessageFrame, Frame } from '../../../core/view/frame.ts';
+import type { MessageViewModel, Frame } from '../../../core/view/frame.ts';
 import { messageProgress } from '../../../core/view/flight-motion.ts';
 import { messageShapeLabel, ballotCssColor } from '../../../core/view/palette.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { MessageShapeIcon } from '../stage/StageLegend.tsx';
 import { getMessageActions } from '../stage/stage-actions.ts';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { InspectorActions } from './InspectorActions.tsx';
 import { PropertyList, InspectorSummary, NodeName } from './PropertyList.tsx';
 
@@ -27,7 +27,7 @@ interface FlightDetailsProps {
 export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
   const past = useMessageDetails(id, sentBy);
   const found = frame.flights.find((f) => f.id === id);
-  const [lastSeen, setLastSeen] = useState<MessageFrame | null>(found ?? null);
+  const [lastSeen, setLastSeen] = useState<MessageViewModel | null>(found ?? null);
   if (found !== undefined && found !== lastSeen) setLastSeen(found);
   const readOnly = useRunState((s) => s.run?.readOnly === true);
   const f = found ?? past?.flight ?? lastSeen;
@@ -44,7 +44,7 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
         <p className="inspector-way">
           <EndpointName of={f.from} /> to <EndpointName of={f.to} />
           <span>
-            {messageShapeLabel(f.shape, protocolTextsOf(frame.config))}, {f.answer ? 'an answer' : 'a question'}
+            {messageShapeLabel(f.shape, protocolUiTextsOf(frame.config))}, {f.answer ? 'an answer' : 'a question'}
           </span>
         </p>
         {notInFlight ? <NotInFlightNote flight={f} at={frame.at} ended={past?.ended ?? null} /> : <FlightProgress flight={f} />}
@@ -71,7 +71,7 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
   );
 }
 
-const deliveryEntries = (f: MessageFrame, past: MessageDetails | null): readonly (readonly [string, string])[] =>
+const deliveryEntries = (f: MessageViewModel, past: MessageDetails | null): readonly (readonly [string, string])[] =>
   past === null || past.ended === null
     ? [
         ['Arrives', f.waits === undefined ? `${formatTime(f.arrivesAt)} ms, unless it is lost` : 'when it is delivered by hand'],
@@ -103,7 +103,7 @@ const EndpointName = ({ of: address }: { readonly of: number }) =>
   isClient(address) ? <b>{formatAddress(address)}</b> : <NodeName id={address} />;
 
 interface NotInFlightNoteProps {
-  readonly flight: MessageFrame;
+  readonly flight: MessageViewModel;
   readonly at: number;
   readonly ended: MessageDetails['ended'];
 }
@@ -119,7 +119,7 @@ function NotInFlightNote({ flight, at, ended }: NotInFlightNoteProps) {
 }
 
 /** Progress bar of an in-flight message, updated on each paint without a React render. */
-function FlightProgress({ flight }: { readonly flight: MessageFrame }) {
+function FlightProgress({ flight }: { readonly flight: MessageViewModel }) {
   const bar = useRef<HTMLSpanElement>(null);
   const left = useRef<HTMLSpanElement>(null);
   useLayoutEffect(

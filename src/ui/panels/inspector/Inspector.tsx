@@ -6,8 +6,8 @@ import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { Panel } from '../../kit/Panel.tsx';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
-import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { capitalize } from '../../../base/format.ts';
 import { ClientDetails } from './ClientDetails.tsx';
@@ -21,7 +21,7 @@ import './inspector.css';
 export function Inspector() {
   const selection = useUiState((c) => c.selection);
   const frame = useRunState((s) => s.frame);
-  const title = selection === null ? 'Selected' : titleOf(selection, protocolTextsOf(frame?.config));
+  const title = selection === null ? 'Selected' : titleOf(selection, protocolUiTextsOf(frame?.config));
   return (
     <Panel title={title} className="inspector">
       {selection === null || frame === null ? <NoSelection /> : <Details selection={selection} frame={frame} />}
@@ -29,7 +29,7 @@ export function Inspector() {
   );
 }
 
-function titleOf(s: SelectedItem, t: ProtocolTexts): string {
+function titleOf(s: SelectedItem, t: ProtocolUiStrings): string {
   switch (s.kind) {
     case 'node':
       return `Node n${s.node}`;

@@ -1,10 +1,10 @@
 // Row of action buttons for the selected item. Each tooltip shows the action's effect and shortcut.
 import { Button } from '../../kit/Button.tsx';
-import type { StageAction } from '../stage/stage-actions.ts';
+import type { ClusterAction } from '../stage/stage-actions.ts';
 
 interface InspectorActionsProps {
   readonly label: string;
-  readonly actions: readonly StageAction[];
+  readonly actions: readonly ClusterAction[];
   readonly disabled: boolean;
 }
 

@@ -1,7 +1,7 @@
 // Inspector view of a node: status, actions, protocol state, disk and stored log.
 import { capitalize } from '../../../base/format.ts';
 import { useRunState } from '../../state/run-state.ts';
-import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
+import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import { describeNodeStatus } from '../../../core/view/describe-stage.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { InspectorActions } from './InspectorActions.tsx';
@@ -9,8 +9,8 @@ import { DiskDetails } from './DiskDetails.tsx';
 import { BallotLabel, PropertyList, InspectorSummary, NodeName, type PropertyEntry } from './PropertyList.tsx';
 import { LastRecovery } from './LastRecovery.tsx';
 import { getNodeActions } from '../stage/stage-actions.ts';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
-import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { optionalNodeProperties } from './node-properties.ts';
 import { StoredLog } from './StoredLog.tsx';
 
@@ -45,8 +45,8 @@ export function NodeDetails({ id, frame }: { readonly id: number; readonly frame
   );
 }
 
-function protocolStateEntries(n: NodeFrame, frame: Frame): PropertyEntry[] {
-  const t = protocolTextsOf(n);
+function protocolStateEntries(n: NodeViewModel, frame: Frame): PropertyEntry[] {
+  const t = protocolUiTextsOf(n);
   const facts: PropertyEntry[] = [[capitalize(t.promised.status), <BallotLabel key="b" of={n.promised} none="nothing yet" />]];
   if (n.status !== 'crashed')
     facts.push([
@@ -64,7 +64,7 @@ function protocolStateEntries(n: NodeFrame, frame: Frame): PropertyEntry[] {
   return facts;
 }
 
-function describeSlotLag(slot: number, reference: number, t: ProtocolTexts): string {
+function describeSlotLag(slot: number, reference: number, t: ProtocolUiStrings): string {
   const at = slot === 0 ? 'nothing' : `${t.slot} ${slot}`;
   return slot < reference ? `${at}, ${reference - slot} behind` : at;
 }

@@ -1,6 +1,6 @@
 // Inspector building blocks: an aligned name/value list, colored ballot and node labels, and a summary line.
 import type { ReactNode } from 'react';
-import type { BallotFrame } from '../../../core/view/frame.ts';
+import type { BallotViewModel } from '../../../core/view/frame.ts';
 
 export type PropertyEntry = readonly [name: ReactNode, value: ReactNode];
 
@@ -19,7 +19,7 @@ export function PropertyList({ entries, short = false }: { readonly entries: rea
 }
 
 /** Shows a ballot in its owner's color. */
-export function BallotLabel({ of: ballot, none = 'none' }: { readonly of: BallotFrame | null; readonly none?: string }) {
+export function BallotLabel({ of: ballot, none = 'none' }: { readonly of: BallotViewModel | null; readonly none?: string }) {
   if (ballot === null) return <span className="inspector-none">{none}</span>;
   return (
     <b className="mono inspector-hue" data-node={ballot.node}>

@@ -8,7 +8,7 @@ import { Button } from '../../kit/Button.tsx';
 import { ToolButton } from '../ToolButton.tsx';
 import { Status } from '../../kit/Status.tsx';
 import { formatInteger, formatTime } from '../../../base/units.ts';
-import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { InspectorSummary } from './PropertyList.tsx';
 import { recoveryStepForKey, useRecoverySteps } from './use-recovery.ts';
@@ -142,7 +142,7 @@ function Steps({ steps, from, step, total, onStepChange }: StepsProps) {
   );
 }
 
-const stepKindLabels = (t: ProtocolTexts): Readonly<Record<RecoveryStep['kind'], string>> => ({
+const stepKindLabels = (t: ProtocolUiStrings): Readonly<Record<RecoveryStep['kind'], string>> => ({
   cut: 'cut off',
   damage: 'damage',
   identity: 'disk',

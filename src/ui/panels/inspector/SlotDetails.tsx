@@ -2,9 +2,9 @@
 // descriptions.
 import { selectItem } from '../../state/actions.ts';
 import { engine } from '../../state/engine-client.ts';
-import type { LogCellFrame, Frame } from '../../../core/view/frame.ts';
+import type { LogCellViewModel, Frame } from '../../../core/view/frame.ts';
 import { Section } from '../../kit/Panel.tsx';
-import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { BallotLabel, PropertyList, InspectorSummary, NodeName } from './PropertyList.tsx';
 import { useLatestReply } from './use-reply.ts';
@@ -43,7 +43,7 @@ export function SlotDetails({ slot, node, frame }: { readonly slot: number; read
   );
 }
 
-const cellSummaries = (t: ProtocolTexts): Readonly<Record<LogCellFrame['state'], string>> => ({
+const cellSummaries = (t: ProtocolUiStrings): Readonly<Record<LogCellViewModel['state'], string>> => ({
   empty: 'nothing',
   written: `${t.vote} written, not synced`,
   voted: `${t.vote} synced`,
@@ -53,7 +53,7 @@ const cellSummaries = (t: ProtocolTexts): Readonly<Record<LogCellFrame['state'],
   gap: `gap: nothing here, though it has heard of ${t.entries} above`,
 });
 
-function CellSummary({ cell }: { readonly cell: LogCellFrame }) {
+function CellSummary({ cell }: { readonly cell: LogCellViewModel }) {
   const t = useProtocolTexts();
   if (cell.state === 'empty' || cell.state === 'gap' || cell.state === 'folded')
     return <span className="inspector-none">{cellSummaries(t)[cell.state]}</span>;

@@ -7,7 +7,7 @@ import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 import { ToolButton } from '../ToolButton.tsx';
 import { formatInteger } from '../../../base/units.ts';
 import { Section } from '../../kit/Panel.tsx';
-import { formatStoredRow } from './format-stored-row.ts';
+import { formatStoredLogRow } from './format-stored-row.ts';
 import { useLatestReply } from './use-reply.ts';
 
 type StoredRows = EngineReplies['stored-rows']['rows'];
@@ -54,8 +54,8 @@ function Table({ rows, node }: { readonly rows: StoredRows; readonly node: numbe
         {rows.map((r) => (
           <tr key={r.lsn} data-synced={r.synced}>
             <td className="mono">{r.lsn}</td>
-            <td title={formatStoredRow(r.text) === r.text ? undefined : r.text}>
-              {formatStoredRow(r.text)}
+            <td title={formatStoredLogRow(r.text) === r.text ? undefined : r.text}>
+              {formatStoredLogRow(r.text)}
               {!r.synced && <span className="inspector-unsynced">written, not synced</span>}
             </td>
             <td className="mono">{r.sum}</td>

@@ -1,4 +1,4 @@
-import { formatNodeList, plural } from '../../../base/format.ts';
+import { formatNodeList, pluralize } from '../../../base/format.ts';
 
 /** The fields of a checkpoint row that the summary reads. */
 interface StoredCheckpoint {
@@ -15,7 +15,7 @@ interface StoredCheckpoint {
 const CHECKPOINT = /"type":"checkpoint"/;
 
 /** Summarizes a checkpoint row, which is too long to read raw, keeping any torn or damaged note. Other rows are returned unchanged. */
-export function formatStoredRow(text: string): string {
+export function formatStoredLogRow(text: string): string {
   if (!CHECKPOINT.test(text)) return text;
   const flaw = / (torn|damaged)$/.exec(text)?.[1];
   const row = parse(flaw === undefined ? text : text.slice(0, -flaw.length - 1));
@@ -35,5 +35,5 @@ function summarizeCheckpoint({ checkpoint: c, ballot }: StoredCheckpoint): strin
   const keys = c.state.items.filter(([, value]) => value !== null).length;
   const members = c.configurations.at(-1)?.members ?? [];
   const promise = ballot.round === 0 ? '' : `; promised ${ballot.round}.n${ballot.node}`;
-  return `Checkpoint at slot ${c.index}: ${plural(keys, 'key')}, ${plural(c.state.sessions.length, 'session')}, members ${formatNodeList(members)}, ${c.bytes} bytes${promise}.`;
+  return `Checkpoint at slot ${c.index}: ${pluralize(keys, 'key')}, ${pluralize(c.state.sessions.length, 'session')}, members ${formatNodeList(members)}, ${c.bytes} bytes${promise}.`;
 }

@@ -1,14 +1,14 @@
 // Optional inspector entries for a node: membership, checkpoint, leases, clock, processor and network card.
-import { capitalize, formatDuration, plural } from '../../../base/format.ts';
-import type { CheckpointFrame, Frame, LeaseFrame, NodeFrame } from '../../../core/view/frame.ts';
+import { capitalize, formatDuration, pluralize } from '../../../base/format.ts';
+import type { CheckpointViewModel, Frame, LeaseViewModel, NodeViewModel } from '../../../core/view/frame.ts';
 import { formatInteger, formatTime, formatAddress } from '../../../base/units.ts';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
-import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 
 type Entry = readonly [name: string, value: string];
 
-export function optionalNodeProperties(n: NodeFrame, frame: Frame): Entry[] {
-  const t = protocolTextsOf(n);
+export function optionalNodeProperties(n: NodeViewModel, frame: Frame): Entry[] {
+  const t = protocolUiTextsOf(n);
   return [
     ...membershipEntries(n, frame, t),
     ...(n.checkpoint === undefined ? [] : checkpointEntries(n, n.checkpoint, t)),
@@ -20,21 +20,21 @@ export function optionalNodeProperties(n: NodeFrame, frame: Frame): Entry[] {
 }
 
 // Rules M1, M5, A4: shown only if the membership has ever changed.
-function membershipEntries({ membership, unaware }: NodeFrame, { log, nodes }: Frame, t: ProtocolTexts): Entry[] {
+function membershipEntries({ membership, unaware }: NodeViewModel, { log, nodes }: Frame, t: ProtocolUiStrings): Entry[] {
   const changed = log.members !== undefined || nodes.some((n) => n.membership !== undefined && n.membership !== 'member');
   if (unaware === true) return [['Membership', 'removed; it has not heard of that, and takes itself for a member']];
   if (!changed || membership === undefined) return [];
   return [['Membership', membershipLabels(t)[membership]]];
 }
 
-const membershipLabels = (t: ProtocolTexts): Readonly<Record<NonNullable<NodeFrame['membership']>, string>> => ({
+const membershipLabels = (t: ProtocolUiStrings): Readonly<Record<NonNullable<NodeViewModel['membership']>, string>> => ({
   member: 'a member, by its own account',
   learner: `a learner: it is taught what is ${t.chosen}, and its vote does not count yet`,
   removed: 'no member any more: it takes no part in what comes after',
 });
 
 /** Describes a node's checkpoint state (rules C1, C5, D6). */
-function checkpointEntries(n: NodeFrame, c: CheckpointFrame, t: ProtocolTexts): Entry[] {
+function checkpointEntries(n: NodeViewModel, c: CheckpointViewModel, t: ProtocolUiStrings): Entry[] {
   const facts: Entry[] = [];
   if (c.index > 0) facts.push([capitalize(t.checkpoint), `${t.slot} ${c.index}, ${formatInteger(c.bytes)} bytes, on its disk`]);
   if (c.taking !== null) {
@@ -48,7 +48,7 @@ function checkpointEntries(n: NodeFrame, c: CheckpointFrame, t: ProtocolTexts): 
 }
 
 /** Describes a leader's or follower's lease (rules Q3, Q4). */
-function leaseEntry(l: LeaseFrame, at: number, t: ProtocolTexts): Entry {
+function leaseEntry(l: LeaseViewModel, at: number, t: ProtocolUiStrings): Entry {
   const until = `until ${formatTime(l.until)} ms, ${formatDuration(Math.max(0, l.until - at))} left`;
   switch (l.what) {
     case 'leader':
@@ -65,13 +65,13 @@ function leaseEntry(l: LeaseFrame, at: number, t: ProtocolTexts): Entry {
   }
 }
 
-function processorEntries({ processor, status }: NodeFrame, at: number): Entry[] {
+function processorEntries({ processor, status }: NodeViewModel, at: number): Entry[] {
   if (processor === undefined || status === 'crashed' || (processor.waiting === 0 && processor.busyUntil <= at)) return [];
   const busy = processor.busyUntil > at ? `busy for another ${formatDuration(processor.busyUntil - at)}` : 'free';
-  return [['Processor', processor.waiting === 0 ? busy : `${busy}; ${plural(processor.waiting, 'event waits', 'events wait')}`]];
+  return [['Processor', processor.waiting === 0 ? busy : `${busy}; ${pluralize(processor.waiting, 'event waits', 'events wait')}`]];
 }
 
-function networkCardEntries({ cardBusyUntil = 0, status }: NodeFrame, at: number): Entry[] {
+function networkCardEntries({ cardBusyUntil = 0, status }: NodeViewModel, at: number): Entry[] {
   return status === 'crashed' || cardBusyUntil <= at
     ? []
     : [['Network card', `has something to send for another ${formatDuration(cardBusyUntil - at)}`]];

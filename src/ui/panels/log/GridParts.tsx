@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react';
-import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
+import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import { configurationStartSlots, logRowRoleLabel } from '../../../core/view/describe-log.ts';
 
 interface SlotNumberRowProps {
@@ -36,7 +36,7 @@ export function SlotNumberRow({ frame, slots, selected, tabStopSlot: stop }: Slo
   );
 }
 
-export function LogRowLabel({ node, short }: { readonly node: NodeFrame; readonly short: boolean }) {
+export function LogRowLabel({ node, short }: { readonly node: NodeViewModel; readonly short: boolean }) {
   return (
     <div role="rowheader" aria-colindex={1} className="log-label" data-node={node.id}>
       <b>n{node.id}</b> <span>{logRowRoleLabel(node, short)}</span>
@@ -54,7 +54,7 @@ interface LogBandsProps {
 }
 
 /** Background of the log grid: marks the pipelining window, the commit index, membership changes and the selected slot. */
-export function LogBands({ frame, first, count, selected }: LogBandsProps) {
+export function LogGridBackground({ frame, first, count, selected }: LogBandsProps) {
   const { commitIndex, windowEnd } = frame.log;
   const from = Math.max(first, commitIndex + 1);
   const to = Math.min(first + count - 1, windowEnd);

@@ -1,12 +1,12 @@
 // A memoized cell of the log grid. The grid handles clicks and keys by event delegation.
 import { memo } from 'react';
 import type { Slot } from '../../../base/units.ts';
-import type { LogCellFrame } from '../../../core/view/frame.ts';
+import type { LogCellViewModel } from '../../../core/view/frame.ts';
 import { isConfigurationText, describeLogCell, describeGroundTruthCell, logCellLabel } from '../../../core/view/describe-log.ts';
-import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 
 interface LogCellProps {
-  readonly cell: LogCellFrame;
+  readonly cell: LogCellViewModel;
   readonly slot: Slot;
   readonly row: number;
   /** Node ID of the row, or null for the ground-truth ("In fact") row. */
@@ -18,7 +18,7 @@ interface LogCellProps {
   readonly selected: boolean;
   /** Whether the cell is the grid's tab stop. */
   readonly isTabStop: boolean;
-  readonly texts: ProtocolTexts;
+  readonly texts: ProtocolUiStrings;
 }
 
 /** Text longer than this uses a smaller font. */
@@ -65,6 +65,6 @@ function arePropsEqual(a: LogCellProps, b: LogCellProps): boolean {
 }
 
 /** Compares cells by value, since every frame has new objects. */
-export function areCellsEqual(a: LogCellFrame, b: LogCellFrame): boolean {
+export function areCellsEqual(a: LogCellViewModel, b: LogCellViewModel): boolean {
   return a.state === b.state && a.text === b.text && a.noop === b.noop && a.command === b.command && a.ballot?.text === b.ballot?.text;
 }

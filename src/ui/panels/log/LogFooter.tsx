@@ -6,16 +6,16 @@ import {
   cellStateLabel,
   configurationStartSlots,
   describeLogCell,
-  describeSlotMembers,
+  describeMembershipAtSlot,
   describeGroundTruthCell,
 } from '../../../core/view/describe-log.ts';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { capitalize } from '../../../base/format.ts';
 
 const LEGEND_STATES = ['written', 'voted', 'chosen', 'applied'] as const;
 
 export function LogFooter({ frame, place }: { readonly frame: Frame; readonly place: LogGridPosition | null }) {
-  const t = protocolTextsOf(frame.config);
+  const t = protocolUiTextsOf(frame.config);
   const description = place === null ? '' : describePosition(frame, place);
   return (
     <div className="log-foot">
@@ -48,8 +48,8 @@ const hasFolded = ({ log }: Frame): boolean => log.rows.some((r) => r.cells.some
 
 function describePosition(frame: Frame, place: LogGridPosition): string {
   const { row, slot } = place;
-  const t = protocolTextsOf(frame.config);
-  if (row === 0) return `${capitalize(t.slot)} ${slot}: ${describeSlot(frame, slot)}${describeSlotMembers(frame.log, slot, t)}`;
+  const t = protocolUiTextsOf(frame.config);
+  if (row === 0) return `${capitalize(t.slot)} ${slot}: ${describeSlot(frame, slot)}${describeMembershipAtSlot(frame.log, slot, t)}`;
   const cell = logCellAt(frame, place);
   const node = frame.nodes[row - 2];
   if (cell === undefined) return '';

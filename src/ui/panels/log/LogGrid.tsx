@@ -25,7 +25,7 @@ import { useGridSize, type GridSize } from './use-grid-size.ts';
 import { scrollLogTo, useSyncLogView } from './use-log-view.ts';
 import { useLogScrollGestures } from './use-log-scroll.ts';
 import { describeLogRow, describeGroundTruthCell, formatProposalWindow } from '../../../core/view/describe-log.ts';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import './log.css';
 
 export function LogGrid({ heading }: { readonly heading?: ReactNode }) {
@@ -76,7 +76,7 @@ function widestCellText(frame: Frame | null): string {
 }
 
 function LogActions({ frame, size }: { readonly frame: Frame; readonly size: GridSize }) {
-  const t = protocolTextsOf(frame.config);
+  const t = protocolUiTextsOf(frame.config);
   const follows = useUiState((c) => c.logFirst === null);
   const { log } = frame;
   const page = Math.max(1, size.columns - 2);
@@ -125,7 +125,7 @@ function GapChip({ frame, columns }: { readonly frame: Frame; readonly columns: 
     <Chip
       tone="bad"
       onClick={show}
-      aria-label={`${gapCountLabel} in the log: select ${protocolTextsOf(frame.config).slot} ${nextLogGapSlot(gaps, selected)}`}
+      aria-label={`${gapCountLabel} in the log: select ${protocolUiTextsOf(frame.config).slot} ${nextLogGapSlot(gaps, selected)}`}
     >
       {gapCountLabel}
     </Chip>
@@ -133,7 +133,7 @@ function GapChip({ frame, columns }: { readonly frame: Frame; readonly columns: 
 }
 
 function LogTextAlternative({ frame }: { readonly frame: Frame }) {
-  const t = protocolTextsOf(frame.config);
+  const t = protocolUiTextsOf(frame.config);
   const open = frame.log.truth.flatMap((c, i) => (c.state === 'chosen' ? [describeGroundTruthCell(c, frame.log.first + i, t)] : []));
   return (
     <div className="unseen">

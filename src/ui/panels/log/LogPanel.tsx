@@ -1,7 +1,7 @@
 // Shows either the log or the space-time diagram, as selected in the header. The choice is persisted, but a lesson that highlights the log
 // overrides it.
 import { useEffect, useRef, useState } from 'react';
-import { showSideView, useUiState, type UiState } from '../../state/ui-state.ts';
+import { showLogOrSpaceTimeView, useUiState, type UiState } from '../../state/ui-state.ts';
 import { PanelBoundary } from '../../kit/Boundaries.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
 import { Segmented } from '../../kit/Segmented.tsx';
@@ -16,7 +16,7 @@ export function LogPanel() {
   const heading = <ViewSwitch value={view} chosen={chosen} onChosen={setChosen} />;
   if (view === 'log') return <LogGrid heading={heading} />;
   return (
-    <PanelBoundary loading={<div className="kit-panel" aria-hidden />} onClose={() => showSideView('log')}>
+    <PanelBoundary loading={<div className="kit-panel" aria-hidden />} onClose={() => showLogOrSpaceTimeView('log')}>
       <SpaceTime heading={heading} />
     </PanelBoundary>
   );
@@ -55,7 +55,7 @@ function ViewSwitch({ value, chosen, onChosen }: ViewSwitchProps) {
           },
         ]}
         onChange={(next) => {
-          showSideView(next);
+          showLogOrSpaceTimeView(next);
           onChosen(true);
         }}
       />

@@ -3,12 +3,12 @@
 import { useRef, type KeyboardEvent } from 'react';
 import { setHoveredCommand, selectItem } from '../../state/actions.ts';
 import { useUiState } from '../../state/ui-state.ts';
-import type { LogCellFrame, Frame } from '../../../core/view/frame.ts';
+import type { LogCellViewModel, Frame } from '../../../core/view/frame.ts';
 import { findAmbiguousBallotSlots } from '../../../core/view/describe-log.ts';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { LogCell } from './LogCell.tsx';
 import { firstSlotToReveal, moveGridFocus, nodeOfLogRow, visibleSlotRange, type LogGridPosition } from './columns.ts';
-import { LogBands, SlotNumberRow, LogRowLabel } from './GridParts.tsx';
+import { LogGridBackground, SlotNumberRow, LogRowLabel } from './GridParts.tsx';
 import { useGridFocus } from './use-grid-focus.ts';
 import type { GridSize } from './use-grid-size.ts';
 import { scrollLogTo } from './use-log-view.ts';
@@ -36,11 +36,11 @@ export function SlotGrid({ frame, size, onActiveCellChange: onPlace }: SlotGridP
   const selectedSlot = selection?.kind === 'slot' ? selection.slot : null;
   const selectedNode = selection?.kind === 'slot' ? selection.node : null;
   const ambiguousSlots = findAmbiguousBallotSlots(log);
-  const rowOf = (cells: readonly LogCellFrame[], row: number, node: number | null) =>
+  const rowOf = (cells: readonly LogCellViewModel[], row: number, node: number | null) =>
     slots.map((slot, i) => (
       <LogCell
         key={slot}
-        texts={protocolTextsOf(frame.config)}
+        texts={protocolUiTextsOf(frame.config)}
         cell={cells[i + part.offset]!}
         slot={slot}
         row={row}
@@ -71,7 +71,7 @@ export function SlotGrid({ frame, size, onActiveCellChange: onPlace }: SlotGridP
     <div
       ref={grid}
       role="grid"
-      aria-label={`Log: ${protocolTextsOf(frame.config).entries} by nodes`}
+      aria-label={`Log: ${protocolUiTextsOf(frame.config).entries} by nodes`}
       aria-colcount={Math.max(log.last, first + part.count - 1) + 1}
       aria-rowcount={nodes.length + 2}
       className="log-grid"
@@ -102,7 +102,7 @@ export function SlotGrid({ frame, size, onActiveCellChange: onPlace }: SlotGridP
         setHoveredCommand('');
       }}
     >
-      <LogBands frame={frame} first={first} count={part.count} selected={selectedSlot} />
+      <LogGridBackground frame={frame} first={first} count={part.count} selected={selectedSlot} />
       <SlotNumberRow frame={frame} slots={slots} selected={selectedSlot} tabStopSlot={focus.place.row === 0 ? focus.place.slot : null} />
       <div role="row" className="log-row" data-truth="" aria-rowindex={2} style={{ gridRow: 2 }}>
         <div role="rowheader" aria-colindex={1} className="log-label">
@@ -126,6 +126,6 @@ function gridPositionOf(target: EventTarget): LogGridPosition | null {
 }
 
 /** The cell at a grid position. Undefined for the header row and for slots outside the frame. */
-export function logCellAt({ log }: Frame, { row, slot }: LogGridPosition): LogCellFrame | undefined {
+export function logCellAt({ log }: Frame, { row, slot }: LogGridPosition): LogCellViewModel | undefined {
   return row === 1 ? log.truth[slot - log.first] : log.rows[row - 2]?.cells[slot - log.first];
 }

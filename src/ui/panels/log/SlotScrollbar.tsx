@@ -1,10 +1,10 @@
 // Scrollbar for the visible slots. Not focusable, because the grid's keys and buttons do the same job.
 import { useRef, type PointerEvent } from 'react';
-import type { LogFrame } from '../../../core/view/frame.ts';
+import type { LogViewModel } from '../../../core/view/frame.ts';
 import { maxFirstSlot } from './columns.ts';
 import { scrollLogTo } from './use-log-view.ts';
 
-export function SlotScrollbar({ log, columns }: { readonly log: LogFrame; readonly columns: number }) {
+export function SlotScrollbar({ log, columns }: { readonly log: LogViewModel; readonly columns: number }) {
   const track = useRef<HTMLDivElement>(null);
   const grabbed = useRef<number | null>(null);
   const end = Math.max(log.last + 3, log.first + columns - 1, 1);

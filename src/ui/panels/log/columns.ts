@@ -1,6 +1,6 @@
 // Pure layout and focus arithmetic for the log grid. Widths are in px; slots are 1-based.
 import type { NodeId, Slot } from '../../../base/units.ts';
-import type { LogFrame } from '../../../core/view/frame.ts';
+import type { LogViewModel } from '../../../core/view/frame.ts';
 
 /** Caps the visible slots, since each is sent with every frame and more would be unreadable. */
 export const MAX_LOG_COLUMNS = 48;
@@ -80,11 +80,11 @@ export function nearestVisibleCell({ row, slot }: LogGridPosition, rows: number,
 }
 
 /** Slots that the leader lacks below a chosen slot, plus slots where any node has a gap, in ascending order. */
-export const listLogGapSlots = ({ gaps, lacking }: Pick<LogFrame, 'gaps' | 'lacking'>): readonly Slot[] =>
+export const listLogGapSlots = ({ gaps, lacking }: Pick<LogViewModel, 'gaps' | 'lacking'>): readonly Slot[] =>
   [...new Set([...gaps, ...lacking])].sort((a, b) => a - b);
 
 /** The first node that shows a gap at the slot, or null if no visible cell does. */
-export function findNodeWithGap({ rows, first }: Pick<LogFrame, 'rows' | 'first'>, slot: Slot): NodeId | null {
+export function findNodeWithGap({ rows, first }: Pick<LogViewModel, 'rows' | 'first'>, slot: Slot): NodeId | null {
   return rows.find((r) => r.cells[slot - first]?.state === 'gap')?.node ?? null;
 }
 

@@ -1,23 +1,23 @@
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
-import { projectFrame } from '../../../core/view/project-frame.ts';
-import type { LogCellFrame } from '../../../core/view/frame.ts';
+import { buildViewFrame } from '../../../core/view/project-frame.ts';
+import type { LogCellViewModel } from '../../../core/view/frame.ts';
 import { areCellsEqual } from './LogCell.tsx';
 import {
   configurationStartSlots,
   logRowRoleLabel,
   describeLogCell,
-  describeSlotMembers,
+  describeMembershipAtSlot,
   describeLogRow,
   describeGroundTruthCell,
   formatProposalWindow,
   abbreviateEntry,
   findAmbiguousBallotSlots,
 } from '../../../core/view/describe-log.ts';
-import { PAXOS_TEXTS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
+import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
 
-const cell = (part: Partial<LogCellFrame>): LogCellFrame => ({
+const cell = (part: Partial<LogCellViewModel>): LogCellViewModel => ({
   state: 'voted',
   ballot: { round: 3, node: 3, text: '3.n3' },
   text: 'x=4',
@@ -27,10 +27,10 @@ const cell = (part: Partial<LogCellFrame>): LogCellFrame => ({
 });
 
 test('flags an unchosen slot with votes in several ballots of the same node', () => {
-  const of = (round: number, node: number): LogCellFrame => cell({ ballot: { round, node, text: `${round}.n${node}` } });
-  const rowsOf = (...cells: readonly LogCellFrame[]) =>
+  const of = (round: number, node: number): LogCellViewModel => cell({ ballot: { round, node, text: `${round}.n${node}` } });
+  const rowsOf = (...cells: readonly LogCellViewModel[]) =>
     cells.map((c, i) => ({ node: i + 1, cells: [cell({ ballot: null, state: 'empty' }), c] }));
-  const found = (...cells: readonly LogCellFrame[]): readonly number[] => [
+  const found = (...cells: readonly LogCellViewModel[]): readonly number[] => [
     ...findAmbiguousBallotSlots({ first: 4, rows: rowsOf(...cells) }),
   ];
   expect(found(of(2, 1), of(1, 1), of(2, 1))).toEqual([5]);
@@ -40,19 +40,23 @@ test('flags an unchosen slot with votes in several ballots of the same node', ()
 
 describe('a cell', () => {
   test('describes its node, slot, state and ballot', () => {
-    expect(describeLogCell(cell({}), 13, 2, PAXOS_TEXTS)).toBe('n2, slot 13: voted for x=4 in ballot 3.n3; the vote is synced.');
-    expect(describeLogCell(cell({ state: 'written' }), 13, 2, PAXOS_TEXTS)).toContain('a crash may take it');
-    expect(describeLogCell(cell({ state: 'gap', ballot: null, text: '' }), 14, 4, PAXOS_TEXTS)).toContain('holds nothing here');
-    expect(describeLogCell(cell({ state: 'applied', noop: true, text: '∅' }), 14, 4, PAXOS_TEXTS)).toBe(
+    expect(describeLogCell(cell({}), 13, 2, PAXOS_UI_STRINGS)).toBe('n2, slot 13: voted for x=4 in ballot 3.n3; the vote is synced.');
+    expect(describeLogCell(cell({ state: 'written' }), 13, 2, PAXOS_UI_STRINGS)).toContain('a crash may take it');
+    expect(describeLogCell(cell({ state: 'gap', ballot: null, text: '' }), 14, 4, PAXOS_UI_STRINGS)).toContain('holds nothing here');
+    expect(describeLogCell(cell({ state: 'applied', noop: true, text: '∅' }), 14, 4, PAXOS_UI_STRINGS)).toBe(
       'n4, slot 14: has applied a no-op (∅), chosen in ballot 3.n3.',
     );
-    expect(describeGroundTruthCell(cell({ state: 'chosen' }), 13, PAXOS_TEXTS)).toBe('In fact, slot 13: x=4 is chosen in ballot 3.n3.');
+    expect(describeGroundTruthCell(cell({ state: 'chosen' }), 13, PAXOS_UI_STRINGS)).toBe(
+      'In fact, slot 13: x=4 is chosen in ballot 3.n3.',
+    );
   });
 
   test('abbreviates a configuration to its member count, and lists the members in the description', () => {
     expect(abbreviateEntry('{n1 n2 n3 n4 n6}')).toBe('{5 n}');
     expect(abbreviateEntry('{n1 n2 n3 n4 n5 n6 n7}')).toBe('{7 n}');
-    expect(describeLogCell(cell({ text: '{n1 n2 n4}' }), 13, 2, PAXOS_TEXTS)).toContain('voted for the configuration {n1 n2 n4} in ballot');
+    expect(describeLogCell(cell({ text: '{n1 n2 n4}' }), 13, 2, PAXOS_UI_STRINGS)).toContain(
+      'voted for the configuration {n1 n2 n4} in ballot',
+    );
   });
 
   test('names the members that govern its slot when membership changes', () => {
@@ -60,9 +64,9 @@ describe('a cell', () => {
       { from: 1, members: [1, 2, 3] },
       { from: 9, members: [1, 2, 4] },
     ];
-    expect(describeSlotMembers({ members }, 8, PAXOS_TEXTS)).toBe(' n1, n2 and n3 govern it.');
-    expect(describeSlotMembers({ members }, 9, PAXOS_TEXTS)).toBe(' n1, n2 and n4 govern it, from slot 9 on.');
-    expect(describeSlotMembers({}, 9, PAXOS_TEXTS)).toBe('');
+    expect(describeMembershipAtSlot({ members }, 8, PAXOS_UI_STRINGS)).toBe(' n1, n2 and n3 govern it.');
+    expect(describeMembershipAtSlot({ members }, 9, PAXOS_UI_STRINGS)).toBe(' n1, n2 and n4 govern it, from slot 9 on.');
+    expect(describeMembershipAtSlot({}, 9, PAXOS_UI_STRINGS)).toBe('');
     expect(configurationStartSlots({ members, first: 4, count: 8 })).toEqual([9]);
     expect(configurationStartSlots({ members, first: 10, count: 8 })).toEqual([]);
   });
@@ -88,7 +92,7 @@ describe('a cell', () => {
 describe('a frame of a simulated world', () => {
   const world = makePaxosWorld({ config: DEFAULT_CONFIG });
   for (let i = 0; i < 1500; i++) world.step();
-  const frame = projectFrame(world, { firstSlot: null, slots: 12 }, null, '');
+  const frame = buildViewFrame(world, { firstSlot: null, slots: 12 }, null, '');
 
   test('describes the applied index of each row', () => {
     for (const n of frame.nodes) expect(describeLogRow(n, frame.log)).toContain(`n${n.id} has applied up to slot ${n.appliedIndex}`);

@@ -12,7 +12,7 @@ import { formatInteger, formatTime, formatAddress } from '../../../base/units.ts
 import { Section } from '../../kit/Panel.tsx';
 import { currentMembers } from '../controls/membership.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
-import { describeReadCost, compareWithModel, describeThroughputLimits, type MetricComparison } from './model-comparison.ts';
+import { describeReadCost, compareWithPredictedMetrics, describeThroughputLimits, type MetricComparison } from './model-comparison.ts';
 import { CommandButton } from '../../kit/CommandButton.tsx';
 import { lazyComponent } from '../../kit/lazy-component.ts';
 import './numbers.css';
@@ -55,7 +55,7 @@ function NoMetrics() {
 }
 
 function ModelComparison({ frame }: { readonly frame: Frame }) {
-  const figures = compareWithModel(frame);
+  const figures = compareWithPredictedMetrics(frame);
   const recent = frame.counters.recent ?? null;
   if (figures === null || recent === null)
     return (

@@ -6,14 +6,14 @@ import { useLayoutEffect, useRef, type KeyboardEvent, type PointerEvent, type Re
 import { scaleLinear } from 'd3-scale';
 import { seekTime } from '../../state/actions.ts';
 import { onPaint } from '../../state/frame-source.ts';
-import type { LeaderSpan, TrendFrame } from '../../../runtime/host/protocol.ts';
+import type { LeaderSpan, TrendViewModel } from '../../../runtime/host/protocol.ts';
 import { makeYAxis, type ChartDimensions } from '../../kit/axis.ts';
 import { useElementMetrics } from '../../kit/use-width.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
-import { formatTrendBin, stepChartPath, TREND_CHARTS, trendValues, type TrendChartSpec } from './trend-rows.ts';
+import { formatTrendBin, stepChartPath, TREND_CHARTS, metricValuesPerBin, type TrendChartSpec } from './trend-rows.ts';
 
 interface TrendChartsProps {
-  readonly trend: TrendFrame;
+  readonly trend: TrendViewModel;
   readonly leaderSpans: readonly LeaderSpan[];
   /** The bin whose values are displayed. */
   readonly bin: number;
@@ -102,14 +102,14 @@ function LeaderSpans({ leaderSpans, at, x }: { readonly leaderSpans: readonly Le
 
 interface RowProps {
   readonly row: TrendChartSpec;
-  readonly trend: TrendFrame;
+  readonly trend: TrendViewModel;
   readonly bin: number;
   readonly x: TimeScale;
   readonly frame: ChartDimensions;
 }
 
 function Row({ row, trend, bin, x, frame }: RowProps) {
-  const lines = row.lines.map(({ of }) => trendValues(trend, of));
+  const lines = row.lines.map(({ of }) => metricValuesPerBin(trend, of));
   const { y, ticks } = makeYAxis(lines.flat(), frame);
   const top = ticks.at(-1) ?? 0;
   return (
@@ -159,7 +159,7 @@ function usePlayhead(box: RefObject<HTMLDivElement | null>, x: TimeScale, width:
   );
 }
 
-function onKey(event: KeyboardEvent, { bins, binMicros, at }: TrendFrame, bin: number): void {
+function onKey(event: KeyboardEvent, { bins, binMicros, at }: TrendViewModel, bin: number): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
   const to = { ArrowRight: bin + 1, ArrowUp: bin + 1, ArrowLeft: bin - 1, ArrowDown: bin - 1, Home: 0, End: bins.length }[event.key];
   if (to === undefined) return;

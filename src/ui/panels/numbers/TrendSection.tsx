@@ -5,7 +5,7 @@ import { useEffect, useState } from 'react';
 import { formatTime, formatAddress } from '../../../base/units.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { subscribeToMetricsTrend, useMetricsTrend } from '../../state/trend.ts';
-import type { LeaderSpan, TrendFrame } from '../../../runtime/host/protocol.ts';
+import type { LeaderSpan, TrendViewModel } from '../../../runtime/host/protocol.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { trendBinAt, lastLeaderInRange, formatTrendBin, TREND_CHARTS } from './trend-rows.ts';
 import { TrendCharts } from './TrendCharts.tsx';
@@ -33,7 +33,7 @@ export function TrendSection() {
   );
 }
 
-function Charts({ trend, leaderSpans }: { readonly trend: TrendFrame; readonly leaderSpans: readonly LeaderSpan[] }) {
+function Charts({ trend, leaderSpans }: { readonly trend: TrendViewModel; readonly leaderSpans: readonly LeaderSpan[] }) {
   const at = useRunState((s) => s.frame?.at ?? 0);
   const [hoveredBin, setHoveredBin] = useState<number | null>(null);
   const bin = hoveredBin ?? trendBinAt(trend, at);
@@ -50,7 +50,7 @@ function Charts({ trend, leaderSpans }: { readonly trend: TrendFrame; readonly l
   );
 }
 
-function TrendTable({ trend, leaderSpans }: { readonly trend: TrendFrame; readonly leaderSpans: readonly LeaderSpan[] }) {
+function TrendTable({ trend, leaderSpans }: { readonly trend: TrendViewModel; readonly leaderSpans: readonly LeaderSpan[] }) {
   const [open, setOpen] = useState(false);
   const leaderOfBin = (bin: number): string => {
     const leader = lastLeaderInRange(leaderSpans, bin * trend.binMicros, (bin + 1) * trend.binMicros);

@@ -4,10 +4,16 @@ import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import { updateRunCounters, makeRunCounters } from '../../../core/metrics/counters.ts';
 import { computeRecentMetrics } from '../../../core/metrics/recent-metrics.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
-import { projectFrame } from '../../../core/view/project-frame.ts';
-import { describeReadCost, compareWithModel, formatRate, toModelConfig, describeThroughputLimits } from './model-comparison.ts';
+import { buildViewFrame } from '../../../core/view/project-frame.ts';
+import {
+  describeReadCost,
+  compareWithPredictedMetrics,
+  formatRate,
+  toPredictionConfig,
+  describeThroughputLimits,
+} from './model-comparison.ts';
 import { PAXOS_STATE_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
-import { PAXOS_TEXTS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
+import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
 
 function measured(change: Partial<WorldConfig>, events: number) {
   const world = makePaxosWorld({
@@ -16,17 +22,17 @@ function measured(change: Partial<WorldConfig>, events: number) {
   const counters = makeRunCounters();
   for (let i = 0; i < events; i++) updateRunCounters(counters, PAXOS_STATE_READER.common(world.step()!));
   const recent = computeRecentMetrics(counters, world.now);
-  return projectFrame(world, { firstSlot: null, slots: 8 }, null, '', { counters: { recent } });
+  return buildViewFrame(world, { firstSlot: null, slots: 8 }, null, '', { counters: { recent } });
 }
 
 const model = (change: Partial<WorldConfig>, events = 8_000) => {
-  const { cost, speed } = compareWithModel(measured(change, events))!;
+  const { cost, speed } = compareWithPredictedMetrics(measured(change, events))!;
   return Object.fromEntries([...cost, ...speed].map((f) => [f.name, [Number.parseFloat(f.measured), Number.parseFloat(f.model)] as const]));
 };
 
 describe('measured metrics and the model', () => {
   test('has no metrics before the first reply', () => {
-    expect(compareWithModel(measured({}, 20))).toBeNull();
+    expect(compareWithPredictedMetrics(measured({}, 20))).toBeNull();
   });
 
   test.each([
@@ -45,8 +51,8 @@ describe('measured metrics and the model', () => {
   test('models the disk of the current leader', () => {
     const frame = measured({ nodeSyncMicros: [null, 9_000] }, 2_000);
     const led = { ...frame, leader: { node: 2, ballot: { round: 3, node: 2, text: '3.n2' } } };
-    expect(toModelConfig(led).nodeSyncMicros.slice(0, 2)).toEqual([9_000, null]);
-    expect(toModelConfig({ ...led, members: [1, 2, 4] }).nodes).toBe(3);
+    expect(toPredictionConfig(led).nodeSyncMicros.slice(0, 2)).toEqual([9_000, null]);
+    expect(toPredictionConfig({ ...led, members: [1, 2, 4] }).nodes).toBe(3);
   });
 
   test('a battery-backed cache removes the sync latency limit', () => {
@@ -60,15 +66,15 @@ describe('measured metrics and the model', () => {
 
   test('Basic mode handles one command at a time', () => {
     expect(describeThroughputLimits(measured({ election: 'basic' }, 20))).toContain('23.3 a second, and in Basic mode there are no more;');
-    const shown = compareWithModel(measured({ election: 'basic', clients: 16, thinkMicros: 0 }, 20_000))!;
+    const shown = compareWithPredictedMetrics(measured({ election: 'basic', clients: 16, thinkMicros: 0 }, 20_000))!;
     expect([...shown.cost.slice(0, 2), ...shown.speed].map((f) => f.model)).toEqual(['–', '–', '–', '–', '–']);
   });
 
   test('describes the cost of each read mode', () => {
-    expect(describeReadCost('log', 5, PAXOS_TEXTS)).toBe('takes a slot, and 8 messages');
-    expect(describeReadCost('quorum', 3, PAXOS_TEXTS)).toBe('takes 4 messages, once for all that wait');
+    expect(describeReadCost('log', 5, PAXOS_UI_STRINGS)).toBe('takes a slot, and 8 messages');
+    expect(describeReadCost('quorum', 3, PAXOS_UI_STRINGS)).toBe('takes 4 messages, once for all that wait');
     for (const mode of ['leader-lease', 'follower-lease', 'stale'] as const)
-      expect(describeReadCost(mode, 5, PAXOS_TEXTS)).toContain('no message');
+      expect(describeReadCost(mode, 5, PAXOS_UI_STRINGS)).toContain('no message');
   });
 
   test('formats rates to three significant digits', () => {

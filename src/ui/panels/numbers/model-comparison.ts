@@ -7,8 +7,8 @@ import type { ReadMode } from '../../../protocols/common/client-messages.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import { predictSteadyLoad, predictCapacity, findUnmodeledFeature } from '../../../core/metrics/performance-model.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
-import { protocolTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
+import { protocolUiTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
 
 export interface MetricComparison {
   readonly name: string;
@@ -27,7 +27,7 @@ const NONE = '–';
 export const formatRate = (n: number): string => (n >= 1000 ? formatInteger(Math.round(n)) : String(Number(n.toPrecision(n < 1 ? 2 : 3))));
 
 /** Returns null if too few commands have been answered since the last setting change. */
-export function compareWithModel(
+export function compareWithPredictedMetrics(
   frame: MetricsFrame,
 ): { readonly cost: readonly MetricComparison[]; readonly speed: readonly MetricComparison[] } | null {
   const recent = frame.counters.recent ?? null;
@@ -35,7 +35,7 @@ export function compareWithModel(
   const { config } = frame;
   const { before = null } = frame.counters;
   const model = modelOf(frame);
-  const t = protocolTextsOf(config);
+  const t = protocolUiTextsOf(config);
   const figure = (name: string, of: (f: RecentMetrics) => string, predicted: string): MetricComparison => ({
     name,
     measured: of(recent),
@@ -64,7 +64,7 @@ export function compareWithModel(
 const perCommand = ({ commands }: RecentMetrics, n: number): string => (commands === 0 ? NONE : formatRate(n / commands));
 
 /** The config as the model expects it: the current members only, with the leader's disk first. */
-export function toModelConfig({ config, members, leader }: MetricsFrame): WorldConfig {
+export function toPredictionConfig({ config, members, leader }: MetricsFrame): WorldConfig {
   const nodes = members ?? Array.from({ length: config.nodes }, (_, i) => i + 1);
   const order = leader === null ? nodes : [leader.node, ...nodes.filter((n) => n !== leader.node)];
   return { ...config, nodes: Math.max(1, nodes.length), nodeSyncMicros: order.map((n) => config.nodeSyncMicros[n - 1] ?? null) };
@@ -79,7 +79,7 @@ interface ModelPredictions {
 }
 
 function modelOf(frame: MetricsFrame): ModelPredictions {
-  const c = toModelConfig(frame);
+  const c = toPredictionConfig(frame);
   const { phase1, phase2, perSecond, latencyMicros } = predictSteadyLoad(c);
   const others = 2 * (c.nodes - 1);
   return {
@@ -98,7 +98,7 @@ function modelOf(frame: MetricsFrame): ModelPredictions {
 export function describeThroughputLimits(frame: MetricsFrame): string {
   const unknown = findUnmodeledFeature(frame.config);
   if (unknown !== null) return `The model does not know ${unknown}, so it gives no throughput and no latency here.`;
-  const { onePerSecond, fullPerSecond, leaderMessages } = predictCapacity(toModelConfig(frame));
+  const { onePerSecond, fullPerSecond, leaderMessages } = predictCapacity(toPredictionConfig(frame));
   const upperLimit =
     frame.config.election === 'basic' ? 'and in Basic mode there are no more' : `a full window ${formatRate(fullPerSecond)}`;
   return (
@@ -108,7 +108,7 @@ export function describeThroughputLimits(frame: MetricsFrame): string {
 }
 
 /** Rules Q1–Q5: describes the messages that a read in this mode needs between nodes. */
-export function describeReadCost(mode: ReadMode, members: number, t: ProtocolTexts): string {
+export function describeReadCost(mode: ReadMode, members: number, t: ProtocolUiStrings): string {
   const round = `${2 * (members - 1)} messages`;
   switch (mode) {
     case 'log':

@@ -1,10 +1,18 @@
 import { expect, test } from 'vitest';
-import type { TrendBin } from '../../../core/metrics/trend.ts';
-import { trendBinAt, lastLeaderInRange, formatTrendBin, stepChartPath, TREND_CHARTS, trendValues, type TimedTrend } from './trend-rows.ts';
+import type { MetricsTimeBucket } from '../../../core/metrics/trend.ts';
+import {
+  trendBinAt,
+  lastLeaderInRange,
+  formatTrendBin,
+  stepChartPath,
+  TREND_CHARTS,
+  metricValuesPerBin,
+  type TimestampedTrendSeries,
+} from './trend-rows.ts';
 
-const BIN: TrendBin = { answered: 4, p50Micros: 40_000, p99Micros: 45_000, queued: 2, phase1: 0, phase2: 32 };
-const EMPTY: TrendBin = { answered: 0, p50Micros: null, p99Micros: null, queued: 1, phase1: 8, phase2: 0 };
-const makeTrend = (at: number, ...bins: TrendBin[]): TimedTrend => ({ binMicros: 100_000, bins, at });
+const BIN: MetricsTimeBucket = { answered: 4, p50Micros: 40_000, p99Micros: 45_000, queued: 2, phase1: 0, phase2: 32 };
+const EMPTY: MetricsTimeBucket = { answered: 0, p50Micros: null, p99Micros: null, queued: 1, phase1: 8, phase2: 0 };
+const makeTrend = (at: number, ...bins: MetricsTimeBucket[]): TimestampedTrendSeries => ({ binMicros: 100_000, bins, at });
 const [rate, latency, queued, messages] = TREND_CHARTS as readonly [
   (typeof TREND_CHARTS)[0],
   (typeof TREND_CHARTS)[0],
@@ -14,8 +22,8 @@ const [rate, latency, queued, messages] = TREND_CHARTS as readonly [
 
 test('the last bin uses its elapsed time, and has no value when it has just begun', () => {
   const of = rate.lines[0]!.of;
-  expect(trendValues(makeTrend(250_000, BIN, EMPTY, BIN), of)).toEqual([40, 0, 80]);
-  expect(trendValues(makeTrend(210_000, BIN, EMPTY, BIN), of)).toEqual([40, 0, null]);
+  expect(metricValuesPerBin(makeTrend(250_000, BIN, EMPTY, BIN), of)).toEqual([40, 0, 80]);
+  expect(metricValuesPerBin(makeTrend(210_000, BIN, EMPTY, BIN), of)).toEqual([40, 0, null]);
 });
 
 test('formats the values of a bin', () => {

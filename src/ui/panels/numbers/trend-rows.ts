@@ -1,12 +1,12 @@
 // Definitions of the trend charts: the metrics that each plots, their step paths and their text form.
 import { formatDuration } from '../../../base/format.ts';
-import type { TrendBin, TrendSeries } from '../../../core/metrics/trend.ts';
+import type { MetricsTimeBucket, TrendSeries } from '../../../core/metrics/trend.ts';
 import type { LeaderSpan } from '../../../runtime/host/protocol.ts';
 import { formatInteger, type Micros } from '../../../base/units.ts';
 import { formatRate } from './model-comparison.ts';
 
-export type TimedTrend = TrendSeries & { readonly at: Micros };
-type BinMetric = (bin: TrendBin, spanMicros: Micros) => number | null;
+export type TimestampedTrendSeries = TrendSeries & { readonly at: Micros };
+type BinMetric = (bin: MetricsTimeBucket, spanMicros: Micros) => number | null;
 
 export interface TrendChartSpec {
   readonly id: 'rate' | 'latency' | 'queued' | 'messages';
@@ -19,7 +19,7 @@ export interface TrendChartSpec {
 /** Minimum elapsed fraction of the last bin before its values are shown. */
 const MIN_ELAPSED_FRACTION = 0.25;
 
-const perAnswer = (n: number, { answered }: TrendBin): number | null => (answered === 0 ? null : n / answered);
+const perAnswer = (n: number, { answered }: MetricsTimeBucket): number | null => (answered === 0 ? null : n / answered);
 
 export const TREND_CHARTS: readonly TrendChartSpec[] = [
   {
@@ -47,13 +47,13 @@ export const TREND_CHARTS: readonly TrendChartSpec[] = [
 ];
 
 /** Elapsed time within a bin, or null if the bin has only just begun. */
-function elapsedInBin({ binMicros, at }: TimedTrend, bin: number): Micros | null {
+function elapsedInBin({ binMicros, at }: TimestampedTrendSeries, bin: number): Micros | null {
   const span = Math.min(binMicros, at - bin * binMicros);
   return span < MIN_ELAPSED_FRACTION * binMicros ? null : span;
 }
 
 /** A metric's value for each bin, with null where there is no data. */
-export const trendValues = (trend: TimedTrend, of: BinMetric): readonly (number | null)[] =>
+export const metricValuesPerBin = (trend: TimestampedTrendSeries, of: BinMetric): readonly (number | null)[] =>
   trend.bins.map((bin, i) => {
     const span = elapsedInBin(trend, i);
     return span === null ? null : of(bin, span);
@@ -77,10 +77,10 @@ export function stepChartPath(values: readonly (number | null)[], x: (bin: numbe
 const round = (n: number): number => Math.round(n * 10) / 10;
 
 /** Formats a chart's values for one bin, such as `40 ms · 99 % 45 ms`. */
-export function formatTrendBin({ lines, format }: TrendChartSpec, trend: TimedTrend, bin: number): string {
+export function formatTrendBin({ lines, format }: TrendChartSpec, trend: TimestampedTrendSeries, bin: number): string {
   if (elapsedInBin(trend, bin) === null) return 'just begun';
   const parts = lines.flatMap(({ name, of }, i) => {
-    const y = trendValues(trend, of)[bin] ?? null;
+    const y = metricValuesPerBin(trend, of)[bin] ?? null;
     return y === null ? [] : [i === 0 ? format(y) : `${name} ${format(y)}`];
   });
   return parts.length === 0 ? 'no answer' : parts.join(' · ');

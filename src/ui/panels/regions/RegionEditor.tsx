@@ -5,7 +5,7 @@ import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { DEPLOYMENT_PRESETS } from '../../../core/sim/deployments.ts';
 import { hasRegions } from '../../../core/sim/regions.ts';
 import { Segmented, Select } from '../../kit/ChoiceControls.tsx';
-import { listPlaceableAddresses, moveToRegion } from './edits.ts';
+import { listNodeAndClientAddresses, moveToRegion } from './edits.ts';
 import { RegionMap } from './RegionMap.tsx';
 import { RegionTable, type RegionSettingsProps } from './RegionTable.tsx';
 import './regions.css';
@@ -40,7 +40,7 @@ export function RegionEditor({ required = false, onPreset, ...props }: RegionEdi
 
 function PlacementEditor(props: RegionSettingsProps) {
   const { config, disabled, onChange } = props;
-  const addresses = listPlaceableAddresses(config);
+  const addresses = listNodeAndClientAddresses(config);
   const [chosen, choose] = useState(1);
   const selectedAddress = addresses.includes(chosen) ? chosen : 1;
   return (

@@ -4,7 +4,7 @@ import { formatWordList } from '../../../base/format.ts';
 import { CLOUD_REGIONS, isCloudRegion, type CloudRegion } from '../../../core/sim/cloud-regions.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import { regionLabel, regionOfAddress, distinctRegionsOf } from '../../../core/sim/regions.ts';
-import { listPlaceableAddresses, unorderedPairs } from './edits.ts';
+import { listNodeAndClientAddresses, unorderedPairs } from './edits.ts';
 
 /** Region coordinates in degrees east and south, the coordinate system of the whole map. */
 const REGION_COORDINATES: Readonly<Record<CloudRegion, readonly [number, number]>> = {
@@ -38,7 +38,7 @@ interface RegionMapProps {
 }
 
 export function RegionMap({ config, selectedName, disabled, onSelectRegion }: RegionMapProps) {
-  const placed = listPlaceableAddresses(config);
+  const placed = listNodeAndClientAddresses(config);
   return (
     <div className="region-map" role="group" aria-label="Map of regions">
       <svg viewBox={Object.values(VIEW).join(' ')} aria-hidden>

@@ -7,7 +7,7 @@ import { parseRoundTrip, ROUND_TRIP_BOUNDS_MS } from '../../../core/sim/region-f
 import { regionLabel, regionOfAddress, distinctRegionsOf, roundTripBetween } from '../../../core/sim/regions.ts';
 import { Select } from '../../kit/ChoiceControls.tsx';
 import { TextField } from '../../kit/Field.tsx';
-import { listPlaceableAddresses, moveToRegion, unorderedPairs, setRegionRoundTrip } from './edits.ts';
+import { listNodeAndClientAddresses, moveToRegion, unorderedPairs, setRegionRoundTrip } from './edits.ts';
 
 export interface RegionSettingsProps {
   readonly config: WorldConfig;
@@ -24,7 +24,7 @@ export function RegionTable(props: RegionSettingsProps) {
   const options = [...offered].map((value) => ({ value, label: regionLabel(value) }));
   return (
     <div className="region-table">
-      {listPlaceableAddresses(config).map((address) => (
+      {listNodeAndClientAddresses(config).map((address) => (
         <Select
           key={address}
           label={`Region of ${formatAddress(address)}`}

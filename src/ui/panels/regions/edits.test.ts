@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 import { USER_CLIENT_ID } from '../../../base/units.ts';
 import { parseWorldConfig, DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import { regionOfAddress } from '../../../core/sim/regions.ts';
-import { listPlaceableAddresses, applyRegionPreset, moveToRegion, setRegionRoundTrip } from './edits.ts';
+import { listNodeAndClientAddresses, applyRegionPreset, moveToRegion, setRegionRoundTrip } from './edits.ts';
 
 const TWO: WorldConfig = { ...DEFAULT_CONFIG, nodes: 3, ...applyRegionPreset(DEFAULT_CONFIG, 'west-us,east-us') };
 const places = (config: WorldConfig): string =>
-  listPlaceableAddresses(config)
+  listNodeAndClientAddresses(config)
     .map((a) => regionOfAddress(config, a))
     .join(' ');
 

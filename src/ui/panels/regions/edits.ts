@@ -3,10 +3,10 @@ import { isClient, USER_CLIENT_ID, type Address } from '../../../base/units.ts';
 import { DEFAULT_CONFIG, initialMembers, type WorldConfig } from '../../../core/sim/config.ts';
 import { settingsForRegions, suggestLongerTimeouts } from '../../../core/sim/deployments.ts';
 import type { RoundTrip } from '../../../core/sim/region-fields.ts';
-import { connectsRegions, regionPlacementOf, regionOfAddress } from '../../../core/sim/regions.ts';
+import { isRoundTripBetween, regionPlacementOf, regionOfAddress } from '../../../core/sim/regions.ts';
 
 /** Addresses of all nodes, then all clients. With no simulated clients, the user's own client is listed. */
-export const listPlaceableAddresses = ({ nodes, clients }: WorldConfig): readonly Address[] => [
+export const listNodeAndClientAddresses = ({ nodes, clients }: WorldConfig): readonly Address[] => [
   ...initialMembers(nodes),
   ...(clients === 0 ? [USER_CLIENT_ID] : Array.from({ length: clients }, (_, i) => USER_CLIENT_ID + 1 + i)),
 ];
@@ -20,7 +20,7 @@ export function applyRegionPreset(config: WorldConfig, regions: string): Partial
 /** Moves one node or client to a region, leaving all others in place. */
 export function moveToRegion(config: WorldConfig, moved: Address, region: string): Partial<WorldConfig> {
   const list = (ofClients: boolean): string =>
-    listPlaceableAddresses(config)
+    listNodeAndClientAddresses(config)
       .filter((a) => isClient(a) === ofClients)
       .map((a) => (a === moved ? region : regionOfAddress(config, a)))
       .join(',');
@@ -29,7 +29,7 @@ export function moveToRegion(config: WorldConfig, moved: Address, region: string
 
 /** Overrides the round-trip time between two regions. A null `trip` restores the measured value. */
 export function setRegionRoundTrip(config: WorldConfig, a: string, b: string, trip: RoundTrip | null): Partial<WorldConfig> {
-  const trips = [...regionPlacementOf(config).roundTrips.filter((t) => !connectsRegions(t, a, b)), ...(trip === null ? [] : [trip])];
+  const trips = [...regionPlacementOf(config).roundTrips.filter((t) => !isRoundTripBetween(t, a, b)), ...(trip === null ? [] : [trip])];
   return { roundTrips: trips.map((t) => `${t.a}:${t.b}:${t.micros / 1000}ms`).join(',') || DEFAULT_CONFIG.roundTrips };
 }
 

@@ -3,11 +3,17 @@ import { useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent, type 
 import { Waypoints } from 'lucide-react';
 import { setHoveredCommand } from '../../state/actions.ts';
 import { requestRepaint } from '../../state/frame-source.ts';
-import { hitTestDiagram, type DiagramHit } from '../../../core/view/space-time/hit-test.ts';
+import { hitTestDiagram, type DiagramHitTestResult } from '../../../core/view/space-time/hit-test.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
-import { diagramKeyAction, toggleDiagramSelection, seekToDiagramHit } from './diagram-actions.ts';
+import { diagramKeyAction, toggleDiagramSelection, seekToDiagramItem } from './diagram-actions.ts';
 import type { DiagramController } from './diagram-controller.ts';
-import { commandOfDiagramHit, eventOfDiagramHit, isSameDiagramHit, describeDiagramHit, useEventDescription } from './describe-hit.ts';
+import {
+  diagramItemCommandId,
+  diagramItemEventNumber,
+  isSameDiagramItem,
+  describeDiagramItem,
+  useEventDescription,
+} from './describe-hit.ts';
 import { useDiagramPainter } from './use-diagram.ts';
 import { usePanZoom } from './use-pan-zoom.ts';
 import { fontSizeOf, observeSize } from '../../kit/observe-size.ts';
@@ -20,7 +26,7 @@ interface DiagramCanvasProps {
 }
 
 interface HoverState {
-  readonly hit: DiagramHit;
+  readonly hit: DiagramHitTestResult;
   readonly x: number;
   readonly y: number;
   /** The side of the pointer with more room. `room` is its width in px. */
@@ -82,7 +88,7 @@ export function DiagramCanvas({ diagram, error }: DiagramCanvasProps) {
 
 function HoverTooltip({ hover }: { readonly hover: HoverState }) {
   const { hit, x, y, side, room, above } = hover;
-  const sentence = useEventDescription(eventOfDiagramHit(hit), '');
+  const sentence = useEventDescription(diagramItemEventNumber(hit), '');
   if (hit.kind === 'node') return null;
   return (
     <div
@@ -92,23 +98,23 @@ function HoverTooltip({ hover }: { readonly hover: HoverState }) {
       data-above={above || undefined}
       aria-hidden
     >
-      {describeDiagramHit(hit, sentence)}
+      {describeDiagramItem(hit, sentence)}
     </div>
   );
 }
 
 /** Hovering highlights and shows a tooltip. A click selects; Shift+click or a double click seeks to the event. */
 function usePointer(box: RefObject<HTMLDivElement | null>, diagram: DiagramController, setHover: (hover: HoverState | null) => void) {
-  const last = useRef<DiagramHit | null>(null);
-  const at = (e: { clientX: number; clientY: number }): { x: number; y: number; hit: DiagramHit | null } => {
+  const last = useRef<DiagramHitTestResult | null>(null);
+  const at = (e: { clientX: number; clientY: number }): { x: number; y: number; hit: DiagramHitTestResult | null } => {
     const rect = box.current!.getBoundingClientRect();
     const [x, y] = [e.clientX - rect.left, e.clientY - rect.top];
     return { x, y, hit: diagram.scene === null ? null : hitTestDiagram(diagram.scene, x, y + diagram.scene.scrolled) };
   };
-  const point = (hit: DiagramHit | null, x: number, y: number): void => {
-    if (isSameDiagramHit(hit, last.current)) return;
+  const point = (hit: DiagramHitTestResult | null, x: number, y: number): void => {
+    if (isSameDiagramItem(hit, last.current)) return;
     last.current = hit;
-    setHoveredCommand(commandOfDiagramHit(hit));
+    setHoveredCommand(diagramItemCommandId(hit));
     const { width = 0, height = 0 } = box.current?.getBoundingClientRect() ?? {};
     const side = x > width / 2 ? 'left' : 'right';
     setHover(hit === null ? null : { hit, x, y, side, room: side === 'left' ? x : width - x, above: y > height / 2 });
@@ -124,7 +130,7 @@ function usePointer(box: RefObject<HTMLDivElement | null>, diagram: DiagramContr
     onPointerLeave: (): void => point(null, 0, 0),
     onClick: (e: { clientX: number; clientY: number; shiftKey: boolean; detail: number }): void => {
       const { hit } = at(e);
-      if (e.shiftKey || e.detail === 2) seekToDiagramHit(hit);
+      if (e.shiftKey || e.detail === 2) seekToDiagramItem(hit);
       else if (e.detail < 2) toggleDiagramSelection(hit);
     },
   };

@@ -2,22 +2,22 @@
 import { useUiState } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { describeCausalPast, describeTruncatedRange } from '../../../core/view/space-time/describe-diagram.ts';
-import { findSelectedDiagramHit } from './diagram-actions.ts';
-import type { DiagramHandles } from './use-diagram.ts';
-import { eventOfDiagramHit, describeDiagramHit, useEventDescription } from './describe-hit.ts';
+import { findSelectedDiagramItem } from './diagram-actions.ts';
+import type { UseDiagramResult } from './use-diagram.ts';
+import { diagramItemEventNumber, describeDiagramItem, useEventDescription } from './describe-hit.ts';
 import { Status } from '../../kit/Status.tsx';
-import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
 
-export function DiagramFooter({ diagram, feed }: DiagramHandles) {
+export function DiagramFooter({ diagram, feed }: UseDiagramResult) {
   const selection = useUiState((c) => c.selection);
   const run = useRunState((s) => `${s.run?.session ?? ''} ${s.run?.branches.find((b) => b.current)?.id ?? 0}`);
-  const hit = selection === null ? null : findSelectedDiagramHit(diagram);
-  const sentence = useEventDescription(eventOfDiagramHit(hit), run);
+  const hit = selection === null ? null : findSelectedDiagramItem(diagram);
+  const sentence = useEventDescription(diagramItemEventNumber(hit), run);
   const item = hit?.kind === 'node' ? null : hit;
   const highlight = item === null || feed.stretch === null ? null : diagram.highlightFor(item);
   const causes = highlight === null ? '' : describeCausalPast(highlight);
-  const description = item === null ? '' : `${describeDiagramHit(item, sentence)} ${causes}`.trim();
+  const description = item === null ? '' : `${describeDiagramItem(item, sentence)} ${causes}`.trim();
   const warning = diagram.fast ? TOO_FAST_WARNING : feed.stretch === null ? '' : describeTruncatedRange(feed.stretch);
   return (
     <div className="space-time-foot" data-says={description !== '' || undefined}>
@@ -31,7 +31,7 @@ export function DiagramFooter({ diagram, feed }: DiagramHandles) {
 
 const TOO_FAST_WARNING = 'Time passes faster than it can be followed: the newest stretch is drawn, a few times a second.';
 
-const legendItems = (t: ProtocolTexts): readonly (readonly [sign: string, means: string])[] => [
+const legendItems = (t: ProtocolUiStrings): readonly (readonly [sign: string, means: string])[] => [
   ['question', 'question'],
   ['answer', 'answer'],
   ['leads', 'leads'],

@@ -5,12 +5,12 @@ import { useRunState } from '../../state/run-state.ts';
 import { visibleTimeRange } from '../../../core/view/space-time/layout.ts';
 import { describeDiagramRange, type DiagramDescription } from '../../../core/view/space-time/describe-diagram.ts';
 import { currentProtocolTexts } from '../../state/protocol-texts.ts';
-import type { DiagramHandles } from './use-diagram.ts';
+import type { UseDiagramResult } from './use-diagram.ts';
 
 /** Debounce delay before the description is updated. */
 const DEBOUNCE_MS = 400;
 
-export function DiagramTextAlternative({ diagram, feed }: DiagramHandles) {
+export function DiagramTextAlternative({ diagram, feed }: UseDiagramResult) {
   const playing = useRunState((s) => s.playing);
   const event = useRunState((s) => (s.playing ? 0 : (s.frame?.event ?? 0)));
   const { heartbeats } = useUiState((c) => c.diagram);

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import type { EventNumber } from '../../../base/units.ts';
 import { engine } from '../../state/engine-client.ts';
-import type { DiagramHit } from '../../../core/view/space-time/hit-test.ts';
+import type { DiagramHitTestResult } from '../../../core/view/space-time/hit-test.ts';
 import { summarizeDiagramEvent, describeDiagramMessage } from '../../../core/view/space-time/describe-diagram.ts';
 import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 
@@ -31,16 +31,17 @@ export function useEventDescription(event: EventNumber | null, key: string): str
 }
 
 /** Describes a diagram item. An event gets a brief local description until `sentence` arrives. */
-export function describeDiagramHit(hit: DiagramHit, sentence: string): string {
+export function describeDiagramItem(hit: DiagramHitTestResult, sentence: string): string {
   if (hit.kind === 'flight') return describeDiagramMessage(hit.flight);
   if (hit.kind === 'node') return `n${hit.node}`;
   return sentence === '' ? summarizeDiagramEvent(hit.event, currentProtocolTexts()) : sentence;
 }
 
 /** The event number if the diagram item is an event, otherwise null. */
-export const eventOfDiagramHit = (hit: DiagramHit | null): EventNumber | null => (hit?.kind === 'event' ? hit.event.event : null);
+export const diagramItemEventNumber = (hit: DiagramHitTestResult | null): EventNumber | null =>
+  hit?.kind === 'event' ? hit.event.event : null;
 
-export function isSameDiagramHit(a: DiagramHit | null, b: DiagramHit | null): boolean {
+export function isSameDiagramItem(a: DiagramHitTestResult | null, b: DiagramHitTestResult | null): boolean {
   if (a === null || b === null) return a === b;
   if (a.kind === 'flight') return b.kind === 'flight' && a.flight.id === b.flight.id;
   if (a.kind === 'event') return b.kind === 'event' && a.event.event === b.event.event;
@@ -48,7 +49,7 @@ export function isSameDiagramHit(a: DiagramHit | null, b: DiagramHit | null): bo
 }
 
 /** The item's command ID, such as `c1#7`, or ''. */
-export function commandOfDiagramHit(hit: DiagramHit | null): string {
+export function diagramItemCommandId(hit: DiagramHitTestResult | null): string {
   if (hit?.kind === 'flight') return hit.flight.command;
   return hit?.kind === 'event' ? (hit.event.command ?? '') : '';
 }

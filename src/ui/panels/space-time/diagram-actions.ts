@@ -2,10 +2,15 @@
 // views.
 import { seekToEvent, selectWithoutTabSwitch } from '../../state/actions.ts';
 import { useUiState } from '../../state/ui-state.ts';
-import { latestFrame, virtualNow } from '../../state/frame-source.ts';
+import { latestSimFrame, virtualNow } from '../../state/frame-source.ts';
 import { visibleTimeRange } from '../../../core/view/space-time/layout.ts';
 import type { DiagramEvent, DiagramMessage } from '../../../core/view/space-time/model.ts';
-import { findEventOnAdjacentLane, findAdjacentEvent, navigableEvents, type DiagramHit } from '../../../core/view/space-time/hit-test.ts';
+import {
+  findEventOnAdjacentLane,
+  findAdjacentEvent,
+  navigableEvents,
+  type DiagramHitTestResult,
+} from '../../../core/view/space-time/hit-test.ts';
 import type { DiagramController } from './diagram-controller.ts';
 import { saveDiagramScale } from './use-pan-zoom.ts';
 import { listFeatureHooks } from '../../state/feature-registry.ts';
@@ -14,7 +19,7 @@ export const DIAGRAM_ZOOM_STEP = 1.6;
 const PAGE_PAN_FRACTION = 0.8;
 
 /** Selects the item, or deselects it if it is already selected and `keepSelected` is false. */
-export function toggleDiagramSelection(hit: DiagramHit | null, keepSelected = false): void {
+export function toggleDiagramSelection(hit: DiagramHitTestResult | null, keepSelected = false): void {
   const { selection: s } = useUiState.getState();
   if (hit === null) return selectWithoutTabSwitch(null);
   if (hit.kind === 'node') {
@@ -31,7 +36,7 @@ export function toggleDiagramSelection(hit: DiagramHit | null, keepSelected = fa
 }
 
 /** Seeks to just after the event, or to just after the message was sent. */
-export function seekToDiagramHit(hit: DiagramHit | null): void {
+export function seekToDiagramItem(hit: DiagramHitTestResult | null): void {
   if (hit === null || hit.kind === 'node') return;
   toggleDiagramSelection(hit, true);
   const event = hit.kind === 'event' ? hit.event.event : hit.flight.sentBy;
@@ -39,7 +44,7 @@ export function seekToDiagramHit(hit: DiagramHit | null): void {
 }
 
 /** The current selection as a diagram item, or null if the diagram does not contain it. */
-export function findSelectedDiagramHit(diagram: DiagramController): DiagramHit | null {
+export function findSelectedDiagramItem(diagram: DiagramController): DiagramHitTestResult | null {
   const { selection } = useUiState.getState();
   const scene = diagram.scene;
   if (selection === null || scene === null) return null;
@@ -61,7 +66,7 @@ export function diagramKeyAction(diagram: DiagramController, key: string, shift:
     ArrowDown: () => stepAcrossLanes(diagram, 1),
     PageDown: () => diagram.pan(PAGE_PAN_FRACTION),
     PageUp: () => diagram.pan(-PAGE_PAN_FRACTION),
-    Enter: () => seekToDiagramHit(findSelectedDiagramHit(diagram)),
+    Enter: () => seekToDiagramItem(findSelectedDiagramItem(diagram)),
     '+': () => zoomDiagram(diagram, DIAGRAM_ZOOM_STEP),
     '-': () => zoomDiagram(diagram, 1 / DIAGRAM_ZOOM_STEP),
     '0': () => resetDiagramView(diagram),
@@ -75,7 +80,7 @@ export function zoomDiagram(diagram: DiagramController, factor: number): void {
 }
 
 export function resetDiagramView(diagram: DiagramController): void {
-  const frame = latestFrame();
+  const frame = latestSimFrame();
   saveDiagramScale(null);
   if (frame !== null) diagram.reset(frame);
 }
@@ -90,7 +95,7 @@ const navigationStops = ({ scene }: DiagramController): readonly DiagramEvent[] 
 
 function stepInTime(diagram: DiagramController, by: 1 | -1): void {
   const { selection } = useUiState.getState();
-  const hit = findSelectedDiagramHit(diagram);
+  const hit = findSelectedDiagramItem(diagram);
   const event = hit?.kind === 'flight' ? endOf(hit.flight, by) : selection?.kind === 'event' ? selection.event : null;
   // If the selection is outside the loaded range, start from the playhead.
   const { first = 0, end = 0 } = diagram.scene?.data ?? {};
@@ -103,7 +108,7 @@ function stepInTime(diagram: DiagramController, by: 1 | -1): void {
 const endOf = (f: DiagramMessage, by: 1 | -1): number | null => (by === 1 ? f.endedBy : f.sentBy);
 
 function stepAcrossLanes(diagram: DiagramController, by: 1 | -1): void {
-  const hit = findSelectedDiagramHit(diagram);
+  const hit = findSelectedDiagramItem(diagram);
   const scene = diagram.scene;
   if (scene === null) return;
   if (hit?.kind !== 'event') return stepInTime(diagram, by);
@@ -111,7 +116,7 @@ function stepAcrossLanes(diagram: DiagramController, by: 1 | -1): void {
 }
 
 function selectCause(diagram: DiagramController): void {
-  const hit = findSelectedDiagramHit(diagram);
+  const hit = findSelectedDiagramItem(diagram);
   const cause = hit?.kind === 'flight' ? hit.flight.sentBy : hit?.kind === 'event' ? (hit.event.because[0] ?? null) : null;
   if (cause === null) return;
   const found = diagram.scene?.data.events.find((e) => e.event === cause);

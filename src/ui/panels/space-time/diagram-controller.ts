@@ -22,8 +22,8 @@ import {
   type DiagramViewport,
 } from '../../../core/view/space-time/layout.ts';
 import type { SpaceTimeData } from '../../../core/view/space-time/model.ts';
-import type { DiagramHit } from '../../../core/view/space-time/hit-test.ts';
-import { extendDiagramToFrame } from '../../../core/view/space-time/extend-to-frame.ts';
+import type { DiagramHitTestResult } from '../../../core/view/space-time/hit-test.ts';
+import { extendDiagramToPlayhead } from '../../../core/view/space-time/extend-to-frame.ts';
 import type { DiagramScene } from '../../../core/view/space-time/scene.ts';
 import { CanvasPen } from './canvas-pen.ts';
 import type { DiagramDataLoader } from './diagram-loader.ts';
@@ -75,7 +75,7 @@ export class DiagramController {
     layout: memoizeLast(layoutOf),
     labels: memoizeLast(labelsOf),
     lit: memoizeLast(computeHighlight),
-    present: memoizeLast(extendDiagramToFrame),
+    present: memoizeLast(extendDiagramToPlayhead),
   };
 
   constructor(feed: DiagramDataLoader, scale: number | null) {
@@ -92,7 +92,7 @@ export class DiagramController {
     return this.#view;
   }
 
-  highlightFor(hit: DiagramHit): DiagramHighlight | null {
+  highlightFor(hit: DiagramHitTestResult): DiagramHighlight | null {
     const chosen = {
       ...NO_SELECTION,
       ...(hit.kind === 'event' ? { event: hit.event.event } : hit.kind === 'flight' ? { flight: hit.flight.id } : {}),

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { SpaceTimeData } from '../../../core/view/space-time/model.ts';
-import { classifyFetchUrgency, DiagramDataLoader, type LoadedDiagramRange, type NeededDiagramRange } from './diagram-loader.ts';
+import { getDiagramFetchReason, DiagramDataLoader, type LoadedDiagramRange, type DiagramRangeRequest } from './diagram-loader.ts';
 
-const NEED: NeededDiagramRange = { key: 'a 1', from: 100_000, to: 200_000, about: 150_000, tip: 300, heartbeats: false, fast: false };
+const NEED: DiagramRangeRequest = { key: 'a 1', from: 100_000, to: 200_000, about: 150_000, tip: 300, heartbeats: false, fast: false };
 const EMPTY: Pick<SpaceTimeData, 'nodes' | 'clients' | 'flights' | 'events' | 'stretches' | 'syncs' | 'operations' | 'heartbeats'> = {
   nodes: [1],
   clients: [],
@@ -23,29 +23,29 @@ const loaded = (change: Partial<LoadedDiagramRange> = {}): LoadedDiagramRange =>
   leftOut: { earlier: false, later: false },
   ...change,
 });
-const REQUESTED: NeededDiagramRange = { ...NEED, from: 40_000, to: 260_000 };
+const REQUESTED: DiagramRangeRequest = { ...NEED, from: 40_000, to: 260_000 };
 
 describe('fetch urgency', () => {
   it('fetches immediately for another range or for missing heartbeats', () => {
-    expect(classifyFetchUrgency(NEED, null, null)).toBe('elsewhere');
-    expect(classifyFetchUrgency({ ...NEED, from: 10_000 }, REQUESTED, loaded())).toBe('elsewhere');
-    expect(classifyFetchUrgency({ ...NEED, heartbeats: true }, REQUESTED, loaded())).toBe('elsewhere');
+    expect(getDiagramFetchReason(NEED, null, null)).toBe('elsewhere');
+    expect(getDiagramFetchReason({ ...NEED, from: 10_000 }, REQUESTED, loaded())).toBe('elsewhere');
+    expect(getDiagramFetchReason({ ...NEED, heartbeats: true }, REQUESTED, loaded())).toBe('elsewhere');
   });
 
   it('does not fetch loaded data or data beyond the end of the run', () => {
-    expect(classifyFetchUrgency(NEED, REQUESTED, loaded())).toBe('not');
-    expect(classifyFetchUrgency({ ...NEED, to: 900_000 }, REQUESTED, loaded())).toBe('not');
+    expect(getDiagramFetchReason(NEED, REQUESTED, loaded())).toBe('not');
+    expect(getDiagramFetchReason({ ...NEED, to: 900_000 }, REQUESTED, loaded())).toBe('not');
   });
 
   it('fetches events that occurred since the last request', () => {
-    expect(classifyFetchUrgency({ ...NEED, tip: 310 }, REQUESTED, loaded())).toBe('on');
-    expect(classifyFetchUrgency({ ...NEED, fast: true }, REQUESTED, loaded())).toBe('on');
+    expect(getDiagramFetchReason({ ...NEED, tip: 310 }, REQUESTED, loaded())).toBe('on');
+    expect(getDiagramFetchReason({ ...NEED, fast: true }, REQUESTED, loaded())).toBe('on');
   });
 
   it('refetches truncated data only when the focus time moves outside it', () => {
     const cut = loaded({ to: 140_000, leftOut: { earlier: false, later: true } });
-    expect(classifyFetchUrgency({ ...NEED, tip: 310, about: 130_000 }, REQUESTED, cut)).toBe('not');
-    expect(classifyFetchUrgency({ ...NEED, about: 190_000 }, REQUESTED, cut)).toBe('elsewhere');
+    expect(getDiagramFetchReason({ ...NEED, tip: 310, about: 130_000 }, REQUESTED, cut)).toBe('not');
+    expect(getDiagramFetchReason({ ...NEED, about: 190_000 }, REQUESTED, cut)).toBe('elsewhere');
   });
 });
 

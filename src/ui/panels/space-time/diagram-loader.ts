@@ -7,7 +7,7 @@ export type LoadedDiagramRange = NonNullable<EngineReplies['space-time']>;
 type FetchDiagramRange = (want: { from: Micros; to: Micros; about: Micros; heartbeats: boolean }) => Promise<EngineReplies['space-time']>;
 
 /** The visible time range of a run, and the run's latest event. */
-export interface NeededDiagramRange {
+export interface DiagramRangeRequest {
   /** Identifies the session and branch. A change discards the loaded data. */
   readonly key: string;
   readonly from: Micros;
@@ -19,7 +19,7 @@ export interface NeededDiagramRange {
   readonly fast: boolean;
 }
 
-export interface DiagramLoaderHost {
+export interface DiagramLoaderDeps {
   readonly fetchRange: FetchDiagramRange;
   /** Wall-clock time, in ms. */
   readonly now: () => number;
@@ -45,10 +45,10 @@ const MARGIN = 0.6;
 const PREFETCH_THRESHOLD = 0.15;
 
 export class DiagramDataLoader {
-  #host: DiagramLoaderHost;
+  #host: DiagramLoaderDeps;
   #data: LoadedDiagramRange | null = null;
   #key = '';
-  #requestedRange: NeededDiagramRange | null = null;
+  #requestedRange: DiagramRangeRequest | null = null;
   #requestedAt = Number.NEGATIVE_INFINITY;
   #lastDurationMs = 0;
   #generation = 0;
@@ -56,7 +56,7 @@ export class DiagramDataLoader {
   #waits = false;
   #error = '';
 
-  constructor(host: DiagramLoaderHost) {
+  constructor(host: DiagramLoaderDeps) {
     this.#host = host;
   }
 
@@ -71,14 +71,14 @@ export class DiagramDataLoader {
   }
 
   /** Call on every paint. Sends a request if one is due. */
-  need(need: NeededDiagramRange): void {
+  need(need: DiagramRangeRequest): void {
     if (this.#key !== need.key) {
       this.#key = need.key;
       this.#data = null;
       this.#requestedRange = null;
       this.#error = '';
     }
-    const urgency = classifyFetchUrgency(need, this.#requestedRange, this.#data);
+    const urgency = getDiagramFetchReason(need, this.#requestedRange, this.#data);
     if (urgency === 'not') return;
     const interval =
       this.#error !== ''
@@ -101,7 +101,7 @@ export class DiagramDataLoader {
     }, millis);
   }
 
-  async #ask(need: NeededDiagramRange): Promise<void> {
+  async #ask(need: DiagramRangeRequest): Promise<void> {
     const room = (need.to - need.from) * MARGIN;
     const wide = { ...need, from: Math.max(0, Math.floor(need.from - room)), to: Math.max(0, Math.ceil(need.to + room)) };
     const requestId = ++this.#generation;
@@ -132,9 +132,9 @@ export class DiagramDataLoader {
  * Decides whether to fetch. `not`: no need. `on`: the run has advanced past the loaded data. `elsewhere`: the view includes a range that
  * was not requested.
  */
-export function classifyFetchUrgency(
-  need: NeededDiagramRange,
-  requested: NeededDiagramRange | null,
+export function getDiagramFetchReason(
+  need: DiagramRangeRequest,
+  requested: DiagramRangeRequest | null,
   stretch: LoadedDiagramRange | null,
 ): 'not' | 'on' | 'elsewhere' {
   if (requested === null || (need.heartbeats && !requested.heartbeats)) return 'elsewhere';

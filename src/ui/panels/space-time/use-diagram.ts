@@ -10,12 +10,12 @@ import type { DiagramSelection } from '../../../core/view/space-time/causes.ts';
 import { DiagramController, memoizeLast, type DiagramPlayback, type DiagramOptions } from './diagram-controller.ts';
 import { DiagramDataLoader } from './diagram-loader.ts';
 
-export interface DiagramHandles {
+export interface UseDiagramResult {
   readonly diagram: DiagramController;
   readonly feed: DiagramDataLoader;
 }
 
-function createDiagram(): DiagramHandles & { readonly changeCount: StoreApi<number> } {
+function createDiagram(): UseDiagramResult & { readonly changeCount: StoreApi<number> } {
   const changeCount = createStore(() => 0);
   const changed = (): void => changeCount.setState((count) => count + 1);
   const feed = new DiagramDataLoader({
@@ -33,7 +33,7 @@ function createDiagram(): DiagramHandles & { readonly changeCount: StoreApi<numb
 }
 
 /** Creates the diagram's controller and loader, and re-renders when state shown in text or buttons changes. */
-export function useDiagram(): DiagramHandles {
+export function useDiagram(): UseDiagramResult {
   const [handles] = useState(createDiagram);
   useStore(handles.changeCount);
   return handles;

@@ -1,20 +1,20 @@
 import { describeNodeFrame, summarizeNode } from '../../../core/view/describe-stage.ts';
-import type { NodeFrame } from '../../../core/view/frame.ts';
+import type { NodeViewModel } from '../../../core/view/frame.ts';
 import { drawNodeCard } from '../../../core/view/drawing/card-shapes.ts';
-import type { StageDrawContext } from '../../../core/view/drawing/stage-context.ts';
+import type { ClusterDrawContext } from '../../../core/view/drawing/stage-context.ts';
 import { SvgShapes } from '../../kit/SvgShapes.tsx';
-import { makeCardAnimationRefs, type StageScene } from './scene.ts';
+import { makeCardAnimationRefs, type ClusterRenderState } from './scene.ts';
 
 interface NodeCardProps {
-  readonly stage: StageDrawContext;
-  readonly node: NodeFrame;
+  readonly stage: ClusterDrawContext;
+  readonly node: NodeViewModel;
   readonly selected: boolean;
   readonly highlightedCommand: string;
   /** Dims the card while a message between other nodes is hovered or selected. */
   readonly dimmed: boolean;
   /** Keeps the accessible name stable during playback. */
   readonly brief: boolean;
-  readonly scene: StageScene;
+  readonly scene: ClusterRenderState;
 }
 
 export function NodeCard({ stage, node, selected, highlightedCommand, dimmed, brief, scene }: NodeCardProps) {

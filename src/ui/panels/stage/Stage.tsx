@@ -3,19 +3,19 @@
 import { useMemo, useRef } from 'react';
 import { Network } from 'lucide-react';
 import { useRunState } from '../../state/run-state.ts';
-import { latestFrame } from '../../state/frame-source.ts';
+import { latestSimFrame } from '../../state/frame-source.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { describeLeadership, describeStaleLeaders, describeStage } from '../../../core/view/describe-stage.ts';
+import { describeLeadership, describeStaleLeaders, describeClusterDiagram } from '../../../core/view/describe-stage.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { ContextMenu } from '../../kit/Menu.tsx';
 import { Panel } from '../../kit/Panel.tsx';
 import { explainMessageAggregation } from './flow-mode.ts';
 import { StageLegend } from './StageLegend.tsx';
-import { buildStageMenu, findStageTarget } from './stage-menu.ts';
+import { buildClusterContextMenu, findClusterClickTarget } from './stage-menu.ts';
 import { StageSvg } from './StageSvg.tsx';
 import { describeOpeningProgress } from '../start/describe-status.ts';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
-import { useStageSize } from './use-stage-size.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { useClusterDiagramSize } from './use-stage-size.ts';
 import './stage.css';
 import './flights.css';
 
@@ -45,7 +45,7 @@ function LeaderNote({ frame }: { readonly frame: Frame }) {
   if (frame.leader === null) return <Candidates frame={frame} />;
   return (
     <span>
-      n{frame.leader.node} leads {protocolTextsOf(frame.config).ballot}{' '}
+      n{frame.leader.node} leads {protocolUiTextsOf(frame.config).ballot}{' '}
       <b className="mono stage-note-ballot" data-node={frame.leader.ballot.node}>
         {frame.leader.ballot.text}
       </b>
@@ -83,10 +83,12 @@ function StagePlaceholder() {
 export function StageBody({ frame }: { readonly frame: Frame }) {
   const flows = useRunState((s) => explainMessageAggregation(frame, s.playing, s.speed) !== '');
   const ref = useRef<HTMLDivElement>(null);
-  const size = useStageSize(ref);
+  const size = useClusterDiagramSize(ref);
   return (
     <ContextMenu
-      itemsOf={(target) => buildStageMenu(findStageTarget(target), latestFrame(), useRunState.getState().run?.readOnly === true)}
+      itemsOf={(target) =>
+        buildClusterContextMenu(findClusterClickTarget(target), latestSimFrame(), useRunState.getState().run?.readOnly === true)
+      }
     >
       <div ref={ref} className="stage-body">
         {size !== null && size.width > 0 && size.height > 0 && <StageSvg frame={frame} size={size} flows={flows} />}
@@ -97,7 +99,7 @@ export function StageBody({ frame }: { readonly frame: Frame }) {
 }
 
 function StageTextAlternative({ frame }: { readonly frame: Frame }) {
-  const sentences = useMemo(() => describeStage(frame), [frame]);
+  const sentences = useMemo(() => describeClusterDiagram(frame), [frame]);
   return (
     <ul className="unseen" aria-label="The stage in sentences">
       {sentences.map((s, i) => (

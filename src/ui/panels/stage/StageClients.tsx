@@ -1,20 +1,20 @@
 import { describeClientFrame } from '../../../core/view/describe-stage.ts';
 import { isUnrelatedToHoveredMessage } from '../../../core/view/flight-layout.ts';
-import type { MessageFrame } from '../../../core/view/frame.ts';
+import type { MessageViewModel } from '../../../core/view/frame.ts';
 import { drawClientCard, drawClientOverflow, visibleClients } from '../../../core/view/drawing/client-shapes.ts';
-import type { StageDrawContext } from '../../../core/view/drawing/stage-context.ts';
+import type { ClusterDrawContext } from '../../../core/view/drawing/stage-context.ts';
 import { SvgShapes } from '../../kit/SvgShapes.tsx';
-import { makeCardAnimationRefs, type StageScene } from './scene.ts';
+import { makeCardAnimationRefs, type ClusterRenderState } from './scene.ts';
 
 interface StageClientsProps {
-  readonly stage: StageDrawContext;
+  readonly stage: ClusterDrawContext;
   readonly selected: number | null;
   readonly highlightedCommand: string;
   /** The hovered or selected message. */
-  readonly activeFlight: MessageFrame | null;
+  readonly activeFlight: MessageViewModel | null;
   /** Keeps accessible names stable during playback by omitting times. */
   readonly brief: boolean;
-  readonly scene: StageScene;
+  readonly scene: ClusterRenderState;
 }
 
 export function StageClients({ stage, selected, highlightedCommand, activeFlight, brief, scene }: StageClientsProps) {

@@ -3,38 +3,38 @@
 import { useLayoutEffect, useMemo, useState, type KeyboardEvent, type MouseEvent, type PointerEvent } from 'react';
 import { setHoveredCommand, selectItem } from '../../state/actions.ts';
 import { useUiState } from '../../state/ui-state.ts';
-import { frameSource, latestFrame, NO_ANIMATION_SPEED, type FrameSource } from '../../state/frame-source.ts';
+import { frameSource, latestSimFrame, ANIMATION_CUTOFF_SPEED, type FrameSource } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { isUnrelatedToHoveredMessage } from '../../../core/view/flight-layout.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { layoutStage, type StageSize } from '../../../core/view/stage-layout.ts';
+import { layoutCluster, type ClusterDiagramSize } from '../../../core/view/stage-layout.ts';
 import { describeLeadership } from '../../../core/view/describe-stage.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
-import { drawMessageFlows, drawNetworkLinks, drawPendingRequests } from '../../../core/view/drawing/link-shapes.ts';
+import { drawAggregatedMessages, drawNetworkLinks, drawPendingRequests } from '../../../core/view/drawing/link-shapes.ts';
 import type { ImageShape } from '../../../core/view/drawing/shapes.ts';
-import type { StageDrawContext } from '../../../core/view/drawing/stage-context.ts';
-import { drawHeldMessages, drawNodeTags } from '../../../core/view/drawing/tag-shapes.ts';
+import type { ClusterDrawContext } from '../../../core/view/drawing/stage-context.ts';
+import { drawMessagesAwaitingSync, drawNodeStatusTags } from '../../../core/view/drawing/tag-shapes.ts';
 import { SvgShapes } from '../../kit/SvgShapes.tsx';
 import { useReducedMotion } from '../../kit/reduced-motion.ts';
 import { StageClients } from './StageClients.tsx';
-import { paintStageCards } from './cards-painter.ts';
+import { animateNodeAndClientCards } from './cards-painter.ts';
 import { MessagePainter } from './message-painter.ts';
 import { NodeCard } from './NodeCard.tsx';
 import { groupClients } from '../../../core/view/stage-positions.ts';
-import { makeCardAnimationRefs, createStageScene, sceneLayerRef, type StageScene } from './scene.ts';
-import { findStageTarget } from './stage-menu.ts';
+import { makeCardAnimationRefs, createClusterRenderState, messageLayerRef, type ClusterRenderState } from './scene.ts';
+import { findClusterClickTarget } from './stage-menu.ts';
 import './cards.css';
 
 export interface StageSvgProps {
   readonly frame: Frame;
-  readonly size: StageSize;
+  readonly size: ClusterDiagramSize;
   readonly flows: boolean;
   /** Defaults to the page's own run, the only source that supports selection. */
   readonly source?: FrameSource;
 }
 
 export function StageSvg({ frame, size, flows, source = frameSource }: StageSvgProps) {
-  const [scene] = useState(() => createStageScene(source));
+  const [scene] = useState(() => createClusterRenderState(source));
   const isPageRun = source === frameSource;
   const brief = useRunState((s) => !isPageRun || s.playing);
   const selection = useUiState((c) => (isPageRun ? c.selection : null));
@@ -44,7 +44,7 @@ export function StageSvg({ frame, size, flows, source = frameSource }: StageSvgP
   const nodeIds = frame.nodes.map((n) => n.id).join();
   const clientIds = groups.map((g) => g.client).join();
   const layout = useMemo(
-    () => layoutStage(size, nodeIds.split(',').map(Number), clientIds === '' ? 0 : clientIds.split(',').length),
+    () => layoutCluster(size, nodeIds.split(',').map(Number), clientIds === '' ? 0 : clientIds.split(',').length),
     [size, nodeIds, clientIds],
   );
   const still = useReducedMotion();
@@ -62,8 +62,8 @@ export function StageSvg({ frame, size, flows, source = frameSource }: StageSvgP
     scene.source.invalidate();
   }, [scene, flows, still, unforeseen, selectedFlight, pointedFlight, highlightedCommand]);
   usePainters(scene, frame);
-  const stage: StageDrawContext = { frame, layout, clients: groups, t: frame.at, c: CSS_THEME_COLORS };
-  const flowShapes = flows ? drawMessageFlows(stage) : null;
+  const stage: ClusterDrawContext = { frame, layout, clients: groups, t: frame.at, c: CSS_THEME_COLORS };
+  const flowShapes = flows ? drawAggregatedMessages(stage) : null;
   return (
     <svg
       className="stage-picture"
@@ -84,7 +84,7 @@ export function StageSvg({ frame, size, flows, source = frameSource }: StageSvgP
         <SvgShapes shapes={drawPendingRequests(stage)} />
       </g>
       {flowShapes !== null && <FlowLayer shapes={flowShapes.lines} />}
-      <g ref={sceneLayerRef(scene, 'ways')} aria-hidden />
+      <g ref={messageLayerRef(scene, 'ways')} aria-hidden />
       <g role="group" aria-label="Nodes">
         {frame.nodes.map((n) => (
           <NodeCard
@@ -108,28 +108,31 @@ export function StageSvg({ frame, size, flows, source = frameSource }: StageSvgP
         scene={scene}
       />
       {flowShapes !== null && <FlowLayer shapes={flowShapes.counts} />}
-      <g ref={sceneLayerRef(scene, 'flights')} className="stage-flights" role="group" aria-label="Messages under way" />
+      <g ref={messageLayerRef(scene, 'flights')} className="stage-flights" role="group" aria-label="Messages under way" />
       {frame.nodes.map((n) => (
-        <CardDecoration key={n.id} node={n.id} shapes={drawHeldMessages(stage, n)} scene={scene} />
+        <CardDecoration key={n.id} node={n.id} shapes={drawMessagesAwaitingSync(stage, n)} scene={scene} />
       ))}
       {frame.nodes.map((n) => (
-        <CardDecoration key={n.id} node={n.id} shapes={drawNodeTags(stage, n)} scene={scene} />
+        <CardDecoration key={n.id} node={n.id} shapes={drawNodeStatusTags(stage, n)} scene={scene} />
       ))}
     </svg>
   );
 }
 
 /** Call after the layout effects that update `scene`, because the paint callbacks read it. */
-function usePainters(scene: StageScene, drawn: Frame): void {
+function usePainters(scene: ClusterRenderState, drawn: Frame): void {
   useLayoutEffect(() => {
     const flights = new MessagePainter();
     return scene.source.onPaint((frame, t) => flights.paint(frame, t, scene));
   }, [scene]);
   // At very high speed the progress bars on node cards would flicker, so update them only when the cards render.
-  const veryFast = useRunState((s) => scene.source === frameSource && s.playing && s.speed >= NO_ANIMATION_SPEED);
-  useLayoutEffect(() => (veryFast ? undefined : scene.source.onPaint((frame, t) => paintStageCards(frame, t, scene))), [scene, veryFast]);
+  const veryFast = useRunState((s) => scene.source === frameSource && s.playing && s.speed >= ANIMATION_CUTOFF_SPEED);
+  useLayoutEffect(
+    () => (veryFast ? undefined : scene.source.onPaint((frame, t) => animateNodeAndClientCards(frame, t, scene))),
+    [scene, veryFast],
+  );
   useLayoutEffect(() => {
-    if (veryFast) paintStageCards(drawn, drawn.at, scene);
+    if (veryFast) animateNodeAndClientCards(drawn, drawn.at, scene);
   });
 }
 
@@ -142,7 +145,7 @@ const FlowLayer = ({ shapes }: { readonly shapes: readonly ImageShape[] }) => (
 interface CardDecorationProps {
   readonly node: number;
   readonly shapes: readonly ImageShape[];
-  readonly scene: StageScene;
+  readonly scene: ClusterRenderState;
 }
 
 /** Shapes drawn outside a node's card. Clicking them selects the node. */
@@ -158,11 +161,11 @@ function CardDecoration({ node, shapes, scene }: CardDecorationProps) {
 // Delegated event handlers for the cluster diagram. The target is identified by the element's data attributes.
 const handlers = {
   onClick(e: MouseEvent) {
-    const target = findStageTarget(resolveEventTarget(e));
+    const target = findClusterClickTarget(resolveEventTarget(e));
     selectItem(target?.kind === 'link' ? null : target);
   },
   onKeyDown(e: KeyboardEvent) {
-    const target = findStageTarget(e.target);
+    const target = findClusterClickTarget(e.target);
     if (target === null || target.kind === 'link' || (e.key !== 'Enter' && e.key !== ' ')) return;
     e.preventDefault();
     e.stopPropagation();
@@ -182,7 +185,7 @@ function handlePointerMove(e: PointerEvent): void {
   const { clientX: x, clientY: y } = e;
   const stationary = x === pointer.x && y === pointer.y;
   Object.assign(pointer, { x, y });
-  const target = findStageTarget(resolveEventTarget(e));
+  const target = findClusterClickTarget(resolveEventTarget(e));
   const flight = target?.kind === 'flight' ? target.flight : null;
   if (stationary && flight !== null && flight !== useUiState.getState().hoverFlight) setHoveredCommand('');
   else setHoveredCommand(commandUnder(target), flight);
@@ -195,8 +198,8 @@ function resolveEventTarget({ target, clientX, clientY }: MouseEvent): EventTarg
 }
 
 /** The command of the hovered message or client, which all views then highlight. */
-function commandUnder(target: ReturnType<typeof findStageTarget>): string {
-  const frame = latestFrame();
+function commandUnder(target: ReturnType<typeof findClusterClickTarget>): string {
+  const frame = latestSimFrame();
   if (target === null || frame === null) return '';
   if (target.kind === 'flight') return frame.flights.find((f) => f.id === target.flight)?.command ?? '';
   if (target.kind !== 'client') return '';

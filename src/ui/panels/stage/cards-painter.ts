@@ -4,9 +4,9 @@ import { formatClientStatus } from '../../../core/view/describe-stage.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { checkpointProgress, syncProgress, timeoutRemaining, TIMEOUT_WARNING_FRACTION } from '../../../core/view/node-card.ts';
 import { findReadLease, formatLeaseTag } from '../../../core/view/tags.ts';
-import type { StageScene } from './scene.ts';
+import type { ClusterRenderState } from './scene.ts';
 
-export function paintStageCards(frame: Frame, t: number, { animated }: StageScene): void {
+export function animateNodeAndClientCards(frame: Frame, t: number, { animated }: ClusterRenderState): void {
   for (const n of frame.nodes) {
     setProgress(animated.sync.get(n.id), syncProgress(n, t));
     setProgress(animated.checkpoint.get(n.id), checkpointProgress(n, t));

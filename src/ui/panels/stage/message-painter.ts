@@ -6,17 +6,17 @@ import {
   routingAreaOf,
   labelObstacles,
   messageSizeUnit,
-  transferProgressRect,
+  checkpointTransferFillRect,
 } from '../../../core/view/flight-layout.ts';
 import { describeInFlightMessage } from '../../../core/view/describe-stage.ts';
-import type { MessageFrame, Frame } from '../../../core/view/frame.ts';
+import type { MessageViewModel, Frame } from '../../../core/view/frame.ts';
 import { pointOnPath, toSvgPathData, type BezierPath } from '../../../core/view/path-geometry.ts';
 import { messageProgress, snapMessageProgress, messageOpacity } from '../../../core/view/flight-motion.ts';
 import { ballotCssColor } from '../../../core/view/palette.ts';
 import { placeLabels, type MessageLabel } from '../../../core/view/label-placement.ts';
-import { findStageBox } from '../../../core/view/stage-positions.ts';
+import { findNodeOrClientBox } from '../../../core/view/stage-positions.ts';
 import { routeMessagePath } from '../../../core/view/flight-paths.ts';
-import type { StageScene } from './scene.ts';
+import type { ClusterRenderState } from './scene.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
 /** Radius of a message's hit area, in units of the small font size. */
@@ -25,7 +25,7 @@ const HIT_RADIUS = 1.25;
 type UnlabeledPoint = Pick<MessageLabel, 'x' | 'y' | 'unit'>;
 
 interface MessageElements {
-  readonly flight: MessageFrame;
+  readonly flight: MessageViewModel;
   readonly root: SVGGElement;
   readonly trail: SVGPathElement;
   readonly body: SVGGElement;
@@ -50,7 +50,7 @@ export class MessagePainter {
   /** Label layer, above all messages and paths so that nothing crosses the text. */
   #labels: SVGGElement | null = null;
 
-  paint(frame: Frame, t: number, scene: StageScene): void {
+  paint(frame: Frame, t: number, scene: ClusterRenderState): void {
     if (scene.flights === null || scene.ways === null || scene.layout === null) return;
     if (this.#layer !== scene.flights) this.#reset(scene.flights, scene.ways);
     const flights = scene.flows ? [] : frame.flights;
@@ -70,7 +70,7 @@ export class MessagePainter {
   }
 
   // Returns the cached elements of a message, or discards them if another run or branch has reused the message ID.
-  #itemOf(f: MessageFrame): MessageElements | undefined {
+  #itemOf(f: MessageViewModel): MessageElements | undefined {
     const item = this.#items.get(f.id);
     if (item === undefined || sameMessage(item.flight, f)) return item;
     this.#remove(item);
@@ -92,7 +92,7 @@ export class MessagePainter {
     this.#labels.setAttribute('aria-hidden', 'true');
   }
 
-  #make(f: MessageFrame, layer: SVGGElement, pathLayer: SVGGElement): MessageElements {
+  #make(f: MessageViewModel, layer: SVGGElement, pathLayer: SVGGElement): MessageElements {
     const root = appendSvgElement('g', 'stage-flight', layer);
     layer.insertBefore(root, this.#labels);
     const trail = appendSvgElement('path', 'stage-flight-way', pathLayer);
@@ -135,10 +135,10 @@ export class MessagePainter {
 
   /** Positions a message and returns its label, or null if it has no path. Heartbeats show their label only while hovered. */
   #place(
-    f: MessageFrame,
+    f: MessageViewModel,
     item: MessageElements,
     t: number,
-    scene: StageScene,
+    scene: ClusterRenderState,
     labels: MessageLabel[],
     unlabeled: UnlabeledPoint[],
   ): MessageLabel | null {
@@ -168,10 +168,10 @@ export class MessagePainter {
   }
 
   // Computes the path and everything else that depends only on the layout.
-  #trace(f: MessageFrame, item: MessageElements, scene: StageScene): void {
+  #trace(f: MessageViewModel, item: MessageElements, scene: ClusterRenderState): void {
     const layout = scene.layout!;
-    const from = findStageBox(layout, scene.clientIndex, f.from);
-    const to = findStageBox(layout, scene.clientIndex, f.to);
+    const from = findNodeOrClientBox(layout, scene.clientIndex, f.from);
+    const to = findNodeOrClientBox(layout, scene.clientIndex, f.to);
     item.version = scene.version;
     item.path = from === undefined || to === undefined ? null : routeMessagePath(f, from, to, routingAreaOf(layout));
     if (item.path === null) return;
@@ -185,7 +185,7 @@ export class MessagePainter {
     item.label.style.fontSize = `${unit}px`;
   }
 
-  #applyStyle(f: MessageFrame, item: MessageElements, scene: StageScene): void {
+  #applyStyle(f: MessageViewModel, item: MessageElements, scene: ClusterRenderState): void {
     const selected = scene.selectedFlight === f.id;
     const isHighlighted = scene.highlightedCommand !== '' && scene.highlightedCommand === f.command;
     const pointed = scene.pointedFlight === f.id;
@@ -212,11 +212,11 @@ export class MessagePainter {
   }
 }
 
-const sameMessage = (a: MessageFrame, b: MessageFrame): boolean =>
+const sameMessage = (a: MessageViewModel, b: MessageViewModel): boolean =>
   a === b || (a.sentAt === b.sentAt && a.from === b.from && a.to === b.to && a.type === b.type && a.label === b.label);
 
 function setTransferProgress(rect: SVGRectElement, unit: number, progress: number): void {
-  for (const [name, value] of Object.entries(transferProgressRect(unit, progress))) rect.setAttribute(name, value.toFixed(1));
+  for (const [name, value] of Object.entries(checkpointTransferFillRect(unit, progress))) rect.setAttribute(name, value.toFixed(1));
 }
 
 function appendSvgElement<K extends keyof SVGElementTagNameMap>(tag: K, className: string, parent: SVGElement): SVGElementTagNameMap[K] {

@@ -2,11 +2,11 @@
 // Simulation data comes from `FrameSource` instead.
 import type { AnimatedCardPart } from '../../../core/view/drawing/shapes.ts';
 import type { FrameSource } from '../../state/frame-source.ts';
-import type { StageLayout } from '../../../core/view/stage-layout.ts';
+import type { ClusterLayout } from '../../../core/view/stage-layout.ts';
 
-export interface StageScene {
+export interface ClusterRenderState {
   readonly source: FrameSource;
-  layout: StageLayout | null;
+  layout: ClusterLayout | null;
   /** Incremented on every layout change to invalidate cached paths. */
   version: number;
   /** Draw message counts per link instead of individual messages. */
@@ -28,7 +28,7 @@ export interface StageScene {
   ways: SVGGElement | null;
 }
 
-export const createStageScene = (source: FrameSource): StageScene => ({
+export const createClusterRenderState = (source: FrameSource): ClusterRenderState => ({
   source,
   layout: null,
   version: 0,
@@ -46,7 +46,7 @@ export const createStageScene = (source: FrameSource): StageScene => ({
 
 /** Creates the refs that register a card's animated elements. Each requests a repaint, so that a new element is painted even while paused. */
 export const makeCardAnimationRefs =
-  (scene: StageScene, key: number) =>
+  (scene: ClusterRenderState, key: number) =>
   (part: AnimatedCardPart) =>
   (element: SVGElement | null): void => {
     if (element === null) scene.animated[part].delete(key);
@@ -57,7 +57,7 @@ export const makeCardAnimationRefs =
   };
 
 /** Creates a ref callback for an SVG group that the message painter fills. */
-export function sceneLayerRef(scene: StageScene, layer: 'flights' | 'ways') {
+export function messageLayerRef(scene: ClusterRenderState, layer: 'flights' | 'ways') {
   return (element: SVGGElement | null): void => {
     scene[layer] = element;
   };

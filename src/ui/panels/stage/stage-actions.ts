@@ -3,12 +3,12 @@
 import { BatteryWarning, Crown, DatabaseZap, Eraser, HardDriveDownload, Play, Snail, Timer, type LucideIcon } from 'lucide-react';
 import * as actions from '../../state/actions.ts';
 import { canStartElection } from '../../../core/view/node-card.ts';
-import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
+import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
-import { getCommand, resolveCommandText } from '../../state/commands.ts';
+import { getCommand, resolveAppCommandText } from '../../state/commands.ts';
 import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 
-export interface StageAction {
+export interface ClusterAction {
   readonly label: string;
   readonly icon: LucideIcon | undefined;
   /** One sentence that says what the action does, or why it is disabled. */
@@ -19,51 +19,51 @@ export interface StageAction {
   readonly disabled?: boolean;
 }
 
-export function stageActionForCommand(command: CommandId, target?: number, look?: StageAction['look']): StageAction {
+export function clusterActionForCommand(command: CommandId, target?: number, look?: ClusterAction['look']): ClusterAction {
   const { label, icon, tooltip = label, run } = getCommand(command);
-  return { label, icon, description: resolveCommandText(tooltip, currentProtocolTexts()), keys: command, look, run: () => run(target) };
+  return { label, icon, description: resolveAppCommandText(tooltip, currentProtocolTexts()), keys: command, look, run: () => run(target) };
 }
 
-export const disableAction = (action: StageAction, reason: string): StageAction => ({ ...action, disabled: true, description: reason });
+export const disableAction = (action: ClusterAction, reason: string): ClusterAction => ({ ...action, disabled: true, description: reason });
 
 const STALL_MICROS = 100_000;
 
-const STATUS_LABELS: Readonly<Record<NodeFrame['status'], string>> = {
+const STATUS_LABELS: Readonly<Record<NodeViewModel['status'], string>> = {
   up: 'up',
   crashed: 'down',
   paused: 'paused',
   damaged: 'taking no part',
 };
 
-export function getNodeActions(node: NodeFrame, frame: Frame): readonly StageAction[] {
+export function getNodeActions(node: NodeViewModel, frame: Frame): readonly ClusterAction[] {
   const { id, status } = node;
   const up = status === 'up';
-  const sleep = stageActionForCommand('sleep', id);
+  const sleep = clusterActionForCommand('sleep', id);
   return [
-    status === 'crashed' ? stageActionForCommand('restart', id, 'primary') : stageActionForCommand('crash', id, 'danger'),
-    ...(up ? [stageActionForCommand('crashWrite', id, 'danger')] : []),
+    status === 'crashed' ? clusterActionForCommand('restart', id, 'primary') : clusterActionForCommand('crash', id, 'danger'),
+    ...(up ? [clusterActionForCommand('crashWrite', id, 'danger')] : []),
     ...(status === 'damaged' && node.disk.full === true ? [{ ...freeDisk(id), label: 'Free its disk' }] : []),
     status === 'paused' ? resume(id) : up ? sleep : disableAction(sleep, `n${id} is ${STATUS_LABELS[status]}.`),
-    stageActionForCommand('isolate', id),
-    ...(frame.cuts.length > 0 ? [stageActionForCommand('heal')] : []),
+    clusterActionForCommand('isolate', id),
+    ...(frame.cuts.length > 0 ? [clusterActionForCommand('heal')] : []),
     election(node),
     ...(canTakeOver(node, frame) ? [transfer(id)] : []),
   ];
 }
 
-const canTakeOver = (node: NodeFrame, { leader }: Frame): boolean =>
+const canTakeOver = (node: NodeViewModel, { leader }: Frame): boolean =>
   leader !== null && leader.node !== node.id && node.status === 'up' && canStartElection(node);
 
-const transfer = (to: number): StageAction => ({
+const transfer = (to: number): ClusterAction => ({
   label: 'Make it the leader',
   icon: Crown,
   description: 'Leadership transfer: the leader tells it to take over.',
-  run: () => actions.sendInput({ kind: 'transfer', to }),
+  run: () => actions.sendSimInput({ kind: 'transfer', to }),
 });
 
-function election(node: NodeFrame): StageAction {
+function election(node: NodeViewModel): ClusterAction {
   const { id, status, role } = node;
-  const action: StageAction = {
+  const action: ClusterAction = {
     label: 'Start an election',
     icon: Timer,
     description: 'Its election time-out fires now: it starts an election.',
@@ -74,7 +74,7 @@ function election(node: NodeFrame): StageAction {
   return canStartElection(node) ? action : disableAction(action, `n${id} is ${node.witness === true ? 'a witness' : 'not a member'}.`);
 }
 
-export function getDiskActions({ id, status, disk }: NodeFrame): readonly StageAction[] {
+export function getDiskActions({ id, status, disk }: NodeViewModel): readonly ClusterAction[] {
   const down = status === 'crashed';
   return [
     {
@@ -94,20 +94,20 @@ export function getDiskActions({ id, status, disk }: NodeFrame): readonly StageA
       description: down
         ? 'Every record is gone. Restarted, the node knows that it has forgotten (D8).'
         : 'Crash the node first: a disk is lost while it is down.',
-      run: () => actions.loseDisk(id),
+      run: () => actions.simulateDiskLoss(id),
     },
   ];
 }
 
-export const getMessageActions = (id: number, isHeld: boolean): readonly StageAction[] => [
-  stageActionForCommand('deliver', id),
-  ...(isHeld ? [] : [stageActionForCommand('hold', id)]),
-  stageActionForCommand('drop', id, 'danger'),
-  stageActionForCommand('delay', id),
-  stageActionForCommand('duplicate', id),
+export const getMessageActions = (id: number, isHeld: boolean): readonly ClusterAction[] => [
+  clusterActionForCommand('deliver', id),
+  ...(isHeld ? [] : [clusterActionForCommand('hold', id)]),
+  clusterActionForCommand('drop', id, 'danger'),
+  clusterActionForCommand('delay', id),
+  clusterActionForCommand('duplicate', id),
 ];
 
-const resume = (id: number): StageAction => ({
+const resume = (id: number): ClusterAction => ({
   label: 'Resume',
   icon: Play,
   keys: 'sleep',
@@ -115,22 +115,22 @@ const resume = (id: number): StageAction => ({
   run: () => actions.resumeNode(id),
 });
 
-const freeDisk = (id: number): StageAction => ({
+const freeDisk = (id: number): ClusterAction => ({
   label: 'Free it',
   icon: Eraser,
   look: 'primary',
   description: 'Writes succeed again; a node that had stopped comes back from what its disk holds.',
-  run: () => actions.freeDisk(id),
+  run: () => actions.freeDiskSpace(id),
 });
 
-const fillDisk = (id: number): StageAction => ({
+const fillDisk = (id: number): ClusterAction => ({
   label: 'Fill it',
   icon: HardDriveDownload,
   description: 'Its next write fails: the node stops and says so.',
   run: () => actions.fillDisk(id),
 });
 
-const failBattery = (id: number): StageAction => ({
+const failBattery = (id: number): ClusterAction => ({
   label: 'Battery fails',
   icon: BatteryWarning,
   look: 'danger',

@@ -1,19 +1,19 @@
 // Builds the cluster diagram's context menu for the item under the pointer or with focus.
 import { Plus, Unlink, Waypoints } from 'lucide-react';
-import { addNode, sendInput, sendInputs } from '../../state/actions.ts';
-import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
+import { addNode, sendSimInput, sendSimInputs } from '../../state/actions.ts';
+import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import { describeInFlightMessage, describeNodeStatus } from '../../../core/view/describe-stage.ts';
 import type { MenuItem } from '../../kit/menu.ts';
 import {
   getDiskActions,
   getMessageActions,
-  stageActionForCommand,
+  clusterActionForCommand,
   disableAction,
   getNodeActions,
-  type StageAction,
+  type ClusterAction,
 } from './stage-actions.ts';
 
-export type StageTarget =
+export type ClusterClickTarget =
   | { readonly kind: 'node'; readonly node: number }
   | { readonly kind: 'flight'; readonly flight: number }
   | { readonly kind: 'client'; readonly client: number }
@@ -21,7 +21,7 @@ export type StageTarget =
   | null;
 
 /** Finds the node, message, client or link that a DOM element belongs to. */
-export function findStageTarget(element: EventTarget | null): StageTarget {
+export function findClusterClickTarget(element: EventTarget | null): ClusterClickTarget {
   const found =
     element instanceof Element ? element.closest<SVGElement>('[data-card],[data-tag-of],[data-flight],[data-client],[data-link]') : null;
   if (found === null) return null;
@@ -35,7 +35,7 @@ export function findStageTarget(element: EventTarget | null): StageTarget {
   return client === undefined ? null : { kind: 'client', client: Number(client) };
 }
 
-export function buildStageMenu(target: StageTarget, frame: Frame | null, readOnly: boolean): readonly MenuItem[] {
+export function buildClusterContextMenu(target: ClusterClickTarget, frame: Frame | null, readOnly: boolean): readonly MenuItem[] {
   if (frame === null) return [];
   const items = itemsFor(target, frame);
   if (!readOnly) return items;
@@ -45,7 +45,7 @@ export function buildStageMenu(target: StageTarget, frame: Frame | null, readOnl
   ];
 }
 
-function itemsFor(target: StageTarget, frame: Frame): readonly MenuItem[] {
+function itemsFor(target: ClusterClickTarget, frame: Frame): readonly MenuItem[] {
   if (target?.kind === 'node') {
     const node = frame.nodes.find((n) => n.id === target.node);
     if (node !== undefined) return nodeItems(node, frame);
@@ -73,16 +73,16 @@ function linkItems(a: number, b: number, frame: Frame): readonly MenuItem[] {
   const cut = (from: number, to: number): boolean => frame.cuts.some(([x, y]) => x === from && y === to);
   const oneWay = (from: number, to: number): MenuItem =>
     cut(from, to)
-      ? { label: `Mend n${from} to n${to}`, icon: Waypoints, run: () => void sendInput({ kind: 'mend', from, to }) }
+      ? { label: `Mend n${from} to n${to}`, icon: Waypoints, run: () => void sendSimInput({ kind: 'mend', from, to }) }
       : {
           label: `Cut n${from} to n${to} ${cut(to, from) ? 'too' : 'only'}`,
           sentence: `n${to} no longer hears n${from}.`,
           icon: Unlink,
-          run: () => void sendInput({ kind: 'cut', from, to }),
+          run: () => void sendSimInput({ kind: 'cut', from, to }),
         };
   const fullyCut = cut(a, b) && cut(b, a);
   const both = (kind: 'cut' | 'mend'): Promise<void> =>
-    sendInputs([
+    sendSimInputs([
       { kind, from: a, to: b },
       { kind, from: b, to: a },
     ]);
@@ -98,7 +98,7 @@ function linkItems(a: number, b: number, frame: Frame): readonly MenuItem[] {
   ];
 }
 
-const toMenuItem = ({ label, description: says, icon, keys, look, disabled: off, run }: StageAction): MenuItem => ({
+const toMenuItem = ({ label, description: says, icon, keys, look, disabled: off, run }: ClusterAction): MenuItem => ({
   label,
   sentence: says,
   icon,
@@ -108,7 +108,7 @@ const toMenuItem = ({ label, description: says, icon, keys, look, disabled: off,
   run: () => void run(),
 });
 
-const nodeItems = (node: NodeFrame, frame: Frame): readonly MenuItem[] => [
+const nodeItems = (node: NodeViewModel, frame: Frame): readonly MenuItem[] => [
   { heading: `n${node.id}, ${describeNodeStatus(node)}` },
   ...getNodeActions(node, frame).map(toMenuItem),
   { heading: 'Its disk' },
@@ -116,14 +116,14 @@ const nodeItems = (node: NodeFrame, frame: Frame): readonly MenuItem[] => [
 ];
 
 function crashLeaderItem({ leader }: Frame): MenuItem {
-  const action = stageActionForCommand('crashLeader');
+  const action = clusterActionForCommand('crashLeader');
   return toMenuItem(
     leader === null ? disableAction(action, 'Nobody leads now.') : { ...action, label: `${action.label}, n${leader.node}`, look: 'danger' },
   );
 }
 
 const healItem = ({ cuts }: Frame): MenuItem =>
-  toMenuItem(cuts.length > 0 ? stageActionForCommand('heal') : disableAction(stageActionForCommand('heal'), 'No link is cut.'));
+  toMenuItem(cuts.length > 0 ? clusterActionForCommand('heal') : disableAction(clusterActionForCommand('heal'), 'No link is cut.'));
 
 function flightItems(id: number, frame: Frame): readonly MenuItem[] {
   const f = frame.flights.find((x) => x.id === id);

@@ -5,9 +5,9 @@ import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { THEME_COLORS } from '../../../core/view/drawing/image-themes.ts';
-import { drawStageShapes } from '../../../core/view/drawing/stage-shapes.ts';
+import { drawClusterShapes } from '../../../core/view/drawing/stage-shapes.ts';
 import { toSvg } from '../../../core/view/drawing/to-svg.ts';
-import { projectFrame } from '../../../core/view/project-frame.ts';
+import { buildViewFrame } from '../../../core/view/project-frame.ts';
 import { StageSvg } from './StageSvg.tsx';
 
 afterEach(cleanup);
@@ -17,7 +17,7 @@ function busyFrame(): Frame {
   const world = makePaxosWorld({ config: DEFAULT_CONFIG });
   for (;;) {
     world.step();
-    const frame = projectFrame(world, { firstSlot: null, slots: 8 }, null, '');
+    const frame = buildViewFrame(world, { firstSlot: null, slots: 8 }, null, '');
     if (frame.leader === null || !frame.nodes.some((n) => n.disk.heldCount > 0)) continue;
     const nodes = frame.nodes.map((n) => ({ ...n, region: 'Japan East' }));
     return { ...frame, nodes, flights: [], flightCount: 0 };
@@ -51,7 +51,7 @@ it.each([
   { width: 360, height: 300, text: 12 },
 ])('places every part at the same coordinates as an exported image of $width × $height', (size) => {
   const frame = busyFrame();
-  const shapes = drawStageShapes(frame, size, frame.at, THEME_COLORS.light);
+  const shapes = drawClusterShapes(frame, size, frame.at, THEME_COLORS.light);
   const file = new DOMParser().parseFromString(toSvg({ ...size, title: '', description: '', shapes }), 'image/svg+xml');
   const exported = partsOf(file.documentElement);
   const page = partsOf(render(<StageSvg frame={frame} size={size} flows={false} />).container);

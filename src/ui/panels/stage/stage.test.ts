@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
-import type { ClientFrame, Frame } from '../../../core/view/frame.ts';
-import { layoutStage } from '../../../core/view/stage-layout.ts';
-import { projectFrame } from '../../../core/view/project-frame.ts';
+import type { ClientViewModel, Frame } from '../../../core/view/frame.ts';
+import { layoutCluster } from '../../../core/view/stage-layout.ts';
+import { buildViewFrame } from '../../../core/view/project-frame.ts';
 import { explainMessageAggregation } from './flow-mode.ts';
 import { placeLabels, type MessageLabel } from '../../../core/view/label-placement.ts';
-import { findStageBox, clientBoxIndexes, groupClients } from '../../../core/view/stage-positions.ts';
-import { formatLeaseTag, fitNodeTags } from '../../../core/view/tags.ts';
+import { findNodeOrClientBox, clientBoxIndexes, groupClients } from '../../../core/view/stage-positions.ts';
+import { formatLeaseTag, fitNodeStatusTags } from '../../../core/view/tags.ts';
 
-const layout = layoutStage({ width: 690, height: 510, text: 12 }, [1, 2, 3, 4, 5], 2);
+const layout = layoutCluster({ width: 690, height: 510, text: 12 }, [1, 2, 3, 4, 5], 2);
 const label = (key: number, x: number, y: number, text = `Accept ${key}`): MessageLabel => ({ key, x, y, text, unit: 12 });
 const middle = layout.centre;
 
@@ -65,7 +65,7 @@ describe('labels', () => {
 });
 
 describe('clients', () => {
-  const client = (id: number, session: number, state: ClientFrame['state'], since: number): ClientFrame => ({
+  const client = (id: number, session: number, state: ClientViewModel['state'], since: number): ClientViewModel => ({
     id,
     session,
     name: `c${id - 100}`,
@@ -94,17 +94,17 @@ describe('clients', () => {
 
   it('map to the overflow box when they do not fit', () => {
     const groups = groupClients(Array.from({ length: 20 }, (_, i) => client(101 + i, (101 + i) * 1000, 'waiting', i)));
-    const crowded = layoutStage({ width: 690, height: 510, text: 12 }, [1, 2, 3], 20);
+    const crowded = layoutCluster({ width: 690, height: 510, text: 12 }, [1, 2, 3], 20);
     const places = clientBoxIndexes(groups);
-    expect(findStageBox(crowded, places, 120)).toBe(crowded.clients.at(-1));
-    expect(findStageBox(crowded, places, 101)).toBe(crowded.clients[0]);
-    expect(findStageBox(crowded, places, 2)).toBe(crowded.nodes.get(2));
-    expect(findStageBox(crowded, places, 150)).toBeUndefined();
+    expect(findNodeOrClientBox(crowded, places, 120)).toBe(crowded.clients.at(-1));
+    expect(findNodeOrClientBox(crowded, places, 101)).toBe(crowded.clients[0]);
+    expect(findNodeOrClientBox(crowded, places, 2)).toBe(crowded.nodes.get(2));
+    expect(findNodeOrClientBox(crowded, places, 150)).toBeUndefined();
   });
 });
 
 describe('flows', () => {
-  const frame = projectFrame(makePaxosWorld({ config: DEFAULT_CONFIG }), { firstSlot: null, slots: 8 }, null, '');
+  const frame = buildViewFrame(makePaxosWorld({ config: DEFAULT_CONFIG }), { firstSlot: null, slots: 8 }, null, '');
 
   it('replace individual messages during fast playback or when there are very many', () => {
     expect(explainMessageAggregation(frame, true, 0.05)).toBe('');
@@ -116,15 +116,15 @@ describe('flows', () => {
 });
 
 describe('tags on a card', () => {
-  const plain = projectFrame(makePaxosWorld({ config: DEFAULT_CONFIG }), { firstSlot: null, slots: 9 }, null, '').nodes[0]!;
-  const keys = (n: typeof plain, room = 40): string[] => fitNodeTags(n, 'full', room).map((t) => t.key);
+  const plain = buildViewFrame(makePaxosWorld({ config: DEFAULT_CONFIG }), { firstSlot: null, slots: 9 }, null, '').nodes[0]!;
+  const keys = (n: typeof plain, room = 40): string[] => fitNodeStatusTags(n, 'full', room).map((t) => t.key);
 
   it('appear only for conditions that apply', () => {
     expect(keys(plain)).toEqual([]);
     expect(keys({ ...plain, processor: { busyUntil: 0, waiting: 3 } })).toEqual(['wait']);
     expect(keys({ ...plain, membership: 'learner' })).toEqual([]); // The learner role appears in the card heading instead.
     expect(keys({ ...plain, change: 'Drains its window.', queued: 4 })).toEqual(['change', 'queue']);
-    expect(fitNodeTags({ ...plain, membership: 'learner' }, 'medium', 8).map((t) => t.text)).toEqual(['learner']);
+    expect(fitNodeStatusTags({ ...plain, membership: 'learner' }, 'medium', 8).map((t) => t.text)).toEqual(['learner']);
   });
 
   it('are shortened, then dropped by priority, when space is short', () => {
@@ -132,7 +132,7 @@ describe('tags on a card', () => {
     const busy = { ...plain, leases: [lease], disk: { ...plain.disk, battery: 'failed' as const } };
     expect(keys(busy)).toEqual(['battery', 'lease']);
     expect(keys(busy, 10)).toEqual(['battery', 'lease']);
-    expect(fitNodeTags(busy, 'full', 10).map((t) => t.text)).toEqual(['battery', 'lease']);
+    expect(fitNodeStatusTags(busy, 'full', 10).map((t) => t.text)).toEqual(['battery', 'lease']);
     expect(keys(busy, 6)).toEqual(['battery']);
     expect(formatLeaseTag(lease, 100_000)).toBe('lease 49 ms');
   });

@@ -1,11 +1,11 @@
 // Tracks an element's size and small font size in CSS pixels, which depend on the window, the panels and presenter mode. In presenter mode
 // and on touch screens, that font size is also the minimum.
 import { useLayoutEffect, useState, type RefObject } from 'react';
-import type { StageSize } from '../../../core/view/stage-layout.ts';
+import type { ClusterDiagramSize } from '../../../core/view/stage-layout.ts';
 import { fontSizeOf, observeSize } from '../../kit/observe-size.ts';
 
-export function useStageSize(ref: RefObject<HTMLElement | null>): StageSize | null {
-  const [size, setSize] = useState<StageSize | null>(null);
+export function useClusterDiagramSize(ref: RefObject<HTMLElement | null>): ClusterDiagramSize | null {
+  const [size, setSize] = useState<ClusterDiagramSize | null>(null);
   useLayoutEffect(() => {
     const element = ref.current;
     if (element === null) return;

@@ -8,9 +8,9 @@ import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { ToolButton } from '../ToolButton.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
-import { describeCurrentFrame, describeOpeningProgress } from './describe-status.ts';
+import { formatSimulationStatus, describeOpeningProgress } from './describe-status.ts';
 import { suggestNextAction, type SuggestedAction } from './suggest.ts';
-import { useActiveGuide } from '../../state/active-guide.ts';
+import { useInstructionPanel } from '../../state/active-guide.ts';
 import './start.css';
 
 /** Number of characters that reliably fit on two lines next to a suggestion. */
@@ -22,7 +22,7 @@ export function StatusStrip() {
   const engine = useRunState((s) => s.engine);
   const opening = useRunState((s) => s.opening);
   const fallback = engine === 'stopped' ? 'The engine is not running.' : 'The cluster is starting.';
-  const sentence = opening !== null ? describeOpeningProgress(opening) : frame === null ? fallback : describeCurrentFrame(frame, playing);
+  const sentence = opening !== null ? describeOpeningProgress(opening) : frame === null ? fallback : formatSimulationStatus(frame, playing);
   return (
     <div className="now" data-part="now">
       <Sentence key={sentence} text={sentence} />
@@ -52,7 +52,7 @@ function SuggestionHint() {
   const run = useRunState((s) => s.run);
   const live = useRunState((s) => s.live);
   // Lessons have their own suggestions, and assignments must be solved without any.
-  const guide = useActiveGuide();
+  const guide = useInstructionPanel();
   if (guide !== null || !hints || frame === null || run === null) return null;
   const suggestion = suggestNextAction(frame, run, live);
   if (suggestion === null) return null;
@@ -88,7 +88,7 @@ const NODE_ACTIONS = {
   crash: actions.crashNode,
   campaign: actions.requestElection,
   restart: actions.restartNode,
-  free: actions.freeDisk,
+  free: actions.freeDiskSpace,
   resume: actions.resumeNode,
   isolate: actions.isolateNode,
 } as const;

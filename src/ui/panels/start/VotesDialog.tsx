@@ -7,24 +7,30 @@ import { Dialog } from '../../kit/Dialog.tsx';
 import { Segmented } from '../../kit/Segmented.tsx';
 import { Status } from '../../kit/Status.tsx';
 import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
-import { EMPTY_VOTES_ROW, EXAMPLE_VOTES, validateVotesTable, votesToScenario, type VotesRow } from './votes-table.ts';
+import {
+  EMPTY_ACCEPTOR_ROW,
+  EXAMPLE_ACCEPTOR_ROWS,
+  validateAcceptorRows,
+  acceptorRowsToScenario,
+  type AcceptorStateRow,
+} from './votes-table.ts';
 import './votes.css';
 
 const SIZES = [3, 5, 7];
-const COLUMNS: readonly { readonly field: keyof VotesRow; readonly name: string; readonly example: string }[] = [
+const COLUMNS: readonly { readonly field: keyof AcceptorStateRow; readonly name: string; readonly example: string }[] = [
   { field: 'promised', name: 'Promised', example: '3.n1' },
   { field: 'ballot', name: 'Voted in', example: '3.n1' },
   { field: 'value', name: 'For', example: 'x' },
 ];
 
 export function VotesDialog({ onClose }: { readonly onClose: () => void }) {
-  const [rows, setRows] = useState<readonly VotesRow[]>(() => Array.from({ length: 5 }, () => EMPTY_VOTES_ROW));
+  const [rows, setRows] = useState<readonly AcceptorStateRow[]>(() => Array.from({ length: 5 }, () => EMPTY_ACCEPTOR_ROW));
   const isEmpty = rows.every((row) => Object.values(row).join('') === '');
-  const errorMessage = validateVotesTable(rows);
-  const setCell = (rowIndex: number, field: keyof VotesRow, text: string): void =>
+  const errorMessage = validateAcceptorRows(rows);
+  const setCell = (rowIndex: number, field: keyof AcceptorStateRow, text: string): void =>
     setRows(rows.map((row, i) => (i === rowIndex ? { ...row, [field]: text } : row)));
   const begin = async (): Promise<void> => {
-    const opened = await openAndPlayScenario('Votes from a table', votesToScenario(rows));
+    const opened = await openAndPlayScenario('Votes from a table', acceptorRowsToScenario(rows));
     if (!opened.ok) return;
     onClose();
     closeDrawerOnPhone();
@@ -37,7 +43,7 @@ export function VotesDialog({ onClose }: { readonly onClose: () => void }) {
       text="What each node has on its disk for slot 1. A ballot is a round and a node: 3.n1. Leave out what a node does not hold."
       actions={
         <>
-          <Button variant="quiet" onClick={() => setRows(EXAMPLE_VOTES)}>
+          <Button variant="quiet" onClick={() => setRows(EXAMPLE_ACCEPTOR_ROWS)}>
             Fill in an example
           </Button>
           <Button variant="primary" icon={Play} disabled={isEmpty || errorMessage !== ''} onClick={() => void begin()}>
@@ -50,7 +56,7 @@ export function VotesDialog({ onClose }: { readonly onClose: () => void }) {
         label="Nodes"
         value={String(rows.length)}
         options={SIZES.map((n) => ({ value: String(n), label: String(n) }))}
-        onChange={(n) => setRows(Array.from({ length: Number(n) }, (_, i) => rows[i] ?? EMPTY_VOTES_ROW))}
+        onChange={(n) => setRows(Array.from({ length: Number(n) }, (_, i) => rows[i] ?? EMPTY_ACCEPTOR_ROW))}
       />
       <table className="votes">
         <thead>

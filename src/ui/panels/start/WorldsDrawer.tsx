@@ -9,7 +9,7 @@ import { Button } from '../../kit/Button.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { TextField } from '../../kit/Field.tsx';
 import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
-import { searchBuiltInWorlds, groupBuiltInWorlds } from './find-worlds.ts';
+import { filterBuiltInScenarios, groupBuiltInScenarios } from './find-worlds.ts';
 import { lazyComponent } from '../../kit/lazy-component.ts';
 import './start.css';
 
@@ -19,7 +19,7 @@ export function WorldsDrawer() {
   const [search, setSearch] = useState('');
   const [votesDialogOpen, setVotesDialogOpen] = useState(false);
   const title = useRunState((s) => s.run?.title ?? '');
-  const found = searchBuiltInWorlds(BUILT_IN_SCENARIOS, search);
+  const found = filterBuiltInScenarios(BUILT_IN_SCENARIOS, search);
   return (
     <div className="worlds">
       <div className="worlds-head">
@@ -53,7 +53,7 @@ export function WorldsDrawer() {
           }
         />
       )}
-      {groupBuiltInWorlds(found).map(({ group, worlds }) => (
+      {groupBuiltInScenarios(found).map(({ group, worlds }) => (
         <section key={group} aria-label={group}>
           <h3 className="worlds-group">{group}</h3>
           <ul className="kit-stack">

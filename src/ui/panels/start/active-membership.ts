@@ -1,9 +1,9 @@
 // The current membership and its quorum. Quorums count members, not all nodes (rule M1).
 import { configuredQuorumSize } from '../../../core/sim/quorums.ts';
-import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
+import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 
 export interface ActiveMembership {
-  readonly members: readonly NodeFrame[];
+  readonly members: readonly NodeViewModel[];
   /** Members needed to choose an entry and, if there is no leader, to elect one (rule F2). */
   readonly quorum: number;
 }

@@ -2,13 +2,13 @@
 // is described instead.
 import { capitalize, formatNodeList } from '../../../base/format.ts';
 import { hasFlexibleQuorums } from '../../../core/sim/quorums.ts';
-import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
+import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import type { RunOpeningStatus } from '../../state/run-state.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { getActiveMembership } from './active-membership.ts';
-import { protocolTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
 
-export function describeCurrentFrame(frame: Frame, playing: boolean): string {
+export function formatSimulationStatus(frame: Frame, playing: boolean): string {
   if (playing) return describeClusterState(frame);
   const { violation } = frame;
   return violation?.event === frame.event - 1 ? `${violation.invariant} does not hold: ${violation.says}` : frame.sentence;
@@ -29,7 +29,7 @@ function describeClusterState(frame: Frame): string {
   const down = frame.nodes.filter((n) => n.status === 'crashed' || n.status === 'damaged');
   const { members, quorum } = getActiveMembership(frame);
   if (members.filter((n) => !down.includes(n)).length < quorum)
-    return `${describeDownNodes(down)} ${quorum} of ${members.length} are needed: nothing can be ${protocolTextsOf(frame.config).chosen}.`;
+    return `${describeDownNodes(down)} ${quorum} of ${members.length} are needed: nothing can be ${protocolUiTextsOf(frame.config).chosen}.`;
   const parts = [describeLeader(frame)];
   if (frame.log.gaps.length > 0) parts.push(describeGaps(frame));
   if (frame.cuts.length > 0) parts.push('Links are cut.');
@@ -39,7 +39,7 @@ function describeClusterState(frame: Frame): string {
 }
 
 function describeLeader(frame: Frame): string {
-  const t = protocolTextsOf(frame.config);
+  const t = protocolUiTextsOf(frame.config);
   const { leader, nodes } = frame;
   const candidate = nodes.find((n) => n.status === 'up' && n.role === 'candidate');
   if (leader !== null && (candidate === undefined || candidate.ballot === null || candidate.ballot.round <= leader.ballot.round))
@@ -57,7 +57,7 @@ function describeLeader(frame: Frame): string {
 }
 
 function describeGaps({ log, config }: Frame): string {
-  const t = protocolTextsOf(config);
+  const t = protocolUiTextsOf(config);
   const [first, second] = log.gaps;
   return second === undefined
     ? `${capitalize(t.slot)} ${first} is open below one that is ${t.chosen}.`
@@ -65,12 +65,12 @@ function describeGaps({ log, config }: Frame): string {
 }
 
 function describeWorkload({ log, clients, config }: Frame): string {
-  const t = protocolTextsOf(config);
+  const t = protocolUiTextsOf(config);
   const waiting = clients.filter((c) => c.state === 'waiting').length;
   if (waiting === 0 && log.last <= log.commitIndex) return 'It waits for a command.';
   return `Each command takes a ${hasFlexibleQuorums(config) ? `${t.phase2} quorum` : 'majority'} of synced ${t.votes}.`;
 }
 
-function describeDownNodes(down: readonly NodeFrame[]): string {
+function describeDownNodes(down: readonly NodeViewModel[]): string {
   return `${formatNodeList(down.map((n) => n.id))} ${down.length === 1 ? 'is' : 'are'} down.`;
 }

@@ -1,7 +1,7 @@
 import type { BuiltInScenario } from '../../../core/scenario/worlds.ts';
 
 /** Returns the built-in scenarios that contain every word of the query. An empty query matches all. */
-export function searchBuiltInWorlds(worlds: readonly BuiltInScenario[], search: string): readonly BuiltInScenario[] {
+export function filterBuiltInScenarios(worlds: readonly BuiltInScenario[], search: string): readonly BuiltInScenario[] {
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
   return worlds.filter((w) => {
     const text = [w.title, w.group, w.about, ...w.tries].join(' ').toLowerCase();
@@ -9,7 +9,7 @@ export function searchBuiltInWorlds(worlds: readonly BuiltInScenario[], search: 
   });
 }
 
-export function groupBuiltInWorlds(
+export function groupBuiltInScenarios(
   worlds: readonly BuiltInScenario[],
 ): readonly { readonly group: string; readonly worlds: readonly BuiltInScenario[] }[] {
   const groups = new Map<string, BuiltInScenario[]>();

@@ -1,15 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
-import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
-import type { RunFrame } from '../../../runtime/host/protocol.ts';
-import { searchBuiltInWorlds, groupBuiltInWorlds } from './find-worlds.ts';
-import { EMPTY_VOTES_ROW, EXAMPLE_VOTES, validateVotesTable, votesToScenario, type VotesRow } from './votes-table.ts';
-import { describeCurrentFrame } from './describe-status.ts';
+import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
+import type { RunViewModel } from '../../../runtime/host/protocol.ts';
+import { filterBuiltInScenarios, groupBuiltInScenarios } from './find-worlds.ts';
+import {
+  EMPTY_ACCEPTOR_ROW,
+  EXAMPLE_ACCEPTOR_ROWS,
+  validateAcceptorRows,
+  acceptorRowsToScenario,
+  type AcceptorStateRow,
+} from './votes-table.ts';
+import { formatSimulationStatus } from './describe-status.ts';
 import { suggestNextAction } from './suggest.ts';
 
 const ballot = (round: number, node: number) => ({ round, node, text: `${round}.n${node}` });
-const node = (id: number, overrides: Partial<NodeFrame> = {}): NodeFrame =>
-  ({ id, status: 'up', role: 'follower', ballot: ballot(1, 1), promises: null, disk: {}, ...overrides }) as NodeFrame;
+const node = (id: number, overrides: Partial<NodeViewModel> = {}): NodeViewModel =>
+  ({ id, status: 'up', role: 'follower', ballot: ballot(1, 1), promises: null, disk: {}, ...overrides }) as NodeViewModel;
 
 const frame = (overrides: Partial<Frame> = {}): Frame =>
   ({
@@ -25,13 +31,13 @@ const frame = (overrides: Partial<Frame> = {}): Frame =>
     sentence: 'n2 votes.',
     ...overrides,
   }) as Frame;
-const run = (marks: readonly string[] = [], overrides: Partial<RunFrame> = {}): RunFrame =>
-  ({ marks: marks.map((kind) => ({ kind })), readOnly: false, canUndo: false, ...overrides }) as unknown as RunFrame;
+const run = (marks: readonly string[] = [], overrides: Partial<RunViewModel> = {}): RunViewModel =>
+  ({ marks: marks.map((kind) => ({ kind })), readOnly: false, canUndo: false, ...overrides }) as unknown as RunViewModel;
 
 describe('the status description', () => {
   it('describes the event while paused, and the cluster state while playing', () => {
-    expect(describeCurrentFrame(frame(), false)).toBe('n2 votes.');
-    expect(describeCurrentFrame(frame(), true)).toBe('n1 leads in ballot 1.n1. Each command takes a majority of synced votes.');
+    expect(formatSimulationStatus(frame(), false)).toBe('n2 votes.');
+    expect(formatSimulationStatus(frame(), true)).toBe('n1 leads in ballot 1.n1. Each command takes a majority of synced votes.');
   });
   it('names the candidate and its promise count', () => {
     const nodes = [
@@ -41,29 +47,29 @@ describe('the status description', () => {
       node(4),
       node(5),
     ];
-    expect(describeCurrentFrame(frame({ leader: null, nodes }), true)).toBe('n2 asks for promises in ballot 2.n2: 2 of 3. n1 is down.');
+    expect(formatSimulationStatus(frame({ leader: null, nodes }), true)).toBe('n2 asks for promises in ballot 2.n2: 2 of 3. n1 is down.');
   });
   it('explains an election that only the user can start', () => {
     const lazyElection = { leader: null, config: { ...DEFAULT_CONFIG, election: 'lazy' as const, clients: 0 } };
-    expect(describeCurrentFrame(frame(lazyElection), true)).toBe('Nobody leads: a request will start an election.');
+    expect(formatSimulationStatus(frame(lazyElection), true)).toBe('Nobody leads: a request will start an election.');
     expect(suggestNextAction(frame(lazyElection), run(), true)?.act).toEqual({ kind: 'campaign', node: 1 });
   });
   it('reports that there is no majority', () => {
     const nodes = [node(1, { status: 'crashed' }), node(2, { status: 'crashed' }), node(3, { status: 'damaged' }), node(4), node(5)];
-    expect(describeCurrentFrame(frame({ leader: null, nodes }), true)).toBe(
+    expect(formatSimulationStatus(frame({ leader: null, nodes }), true)).toBe(
       'n1, n2 and n3 are down. 3 of 5 are needed: nothing can be chosen.',
     );
   });
   it('counts current members instead of all nodes', () => {
     const nodes = [node(1, { status: 'crashed' }), node(2, { status: 'crashed' }), node(3), node(4), node(5)];
     const members = [1, 2, 3];
-    expect(describeCurrentFrame(frame({ leader: null, nodes, members }), true)).toBe(
+    expect(formatSimulationStatus(frame({ leader: null, nodes, members }), true)).toBe(
       'n1 and n2 are down. 2 of 3 are needed: nothing can be chosen.',
     );
     expect(suggestNextAction(frame({ leader: null, nodes, members }), run(), true)?.act).toEqual({ kind: 'restart', node: 1 });
   });
   it('reports the position of a gap in the log', () => {
-    expect(describeCurrentFrame(frame({ log: { gaps: [14], last: 15, commitIndex: 13 } as never }), true)).toBe(
+    expect(formatSimulationStatus(frame({ log: { gaps: [14], last: 15, commitIndex: 13 } as never }), true)).toBe(
       'n1 leads in ballot 1.n1. Slot 14 is open below one that is chosen.',
     );
   });
@@ -95,9 +101,9 @@ describe('the suggestion', () => {
     expect(suggestNextAction(frame(), run(['crash', 'cut', 'input']), true)?.act).toEqual({ kind: 'command' });
   });
   it('recovers a node according to why it is down', () => {
-    const stopped = (overrides: Partial<NodeFrame>) =>
+    const stopped = (overrides: Partial<NodeViewModel>) =>
       frame({ nodes: [node(1, { role: 'leader' }), node(2), node(3, overrides), node(4), node(5)] });
-    const full = { status: 'damaged', disk: { full: true } as NodeFrame['disk'] } as const;
+    const full = { status: 'damaged', disk: { full: true } as NodeViewModel['disk'] } as const;
     expect(suggestNextAction(stopped(full), run(), true)).toMatchObject({ label: 'Free n3’s disk', act: { kind: 'free', node: 3 } });
     expect(suggestNextAction(stopped({ status: 'damaged' }), run(), true)).toMatchObject({ label: 'Replace n3', act: { kind: 'cluster' } });
     expect(suggestNextAction(stopped({ status: 'crashed' }), run(), true)?.act).toEqual({ kind: 'restart', node: 3 });
@@ -115,12 +121,12 @@ describe('the built-in worlds', () => {
   const world = (title: string, group: string) => ({ id: title, title, group, about: `About ${title}.`, tries: ['Crash n1.'], text: '' });
   const worlds = [world('A slow disk', 'Disks'), world('Duel', 'Leaders'), world('Torn', 'Disks')];
   it('match when any of their fields contain all search words', () => {
-    expect(searchBuiltInWorlds(worlds, '').length).toBe(3);
-    expect(searchBuiltInWorlds(worlds, 'disk CRASH').map((w) => w.title)).toEqual(['A slow disk', 'Torn']);
-    expect(searchBuiltInWorlds(worlds, 'nothing')).toEqual([]);
+    expect(filterBuiltInScenarios(worlds, '').length).toBe(3);
+    expect(filterBuiltInScenarios(worlds, 'disk CRASH').map((w) => w.title)).toEqual(['A slow disk', 'Torn']);
+    expect(filterBuiltInScenarios(worlds, 'nothing')).toEqual([]);
   });
   it('are grouped', () => {
-    expect(groupBuiltInWorlds(worlds).map((g) => [g.group, g.worlds.length])).toEqual([
+    expect(groupBuiltInScenarios(worlds).map((g) => [g.group, g.worlds.length])).toEqual([
       ['Disks', 2],
       ['Leaders', 1],
     ]);
@@ -129,7 +135,7 @@ describe('the built-in worlds', () => {
 
 describe('a table of votes', () => {
   it('becomes a scenario, treating a bare letter as a value', () => {
-    expect(votesToScenario(EXAMPLE_VOTES).split('\n').slice(3)).toEqual([
+    expect(acceptorRowsToScenario(EXAMPLE_ACCEPTOR_ROWS).split('\n').slice(3)).toEqual([
       'cluster 5 exact election=lazy',
       'holds n1 promised 3.n1, voted 1 3.n1 v=x',
       'holds n2 promised 4.n3',
@@ -137,12 +143,16 @@ describe('a table of votes', () => {
       'holds n4 promised 3.n1, voted 1 3.n1 v=x',
       'holds n5 promised 4.n3, voted 1 1.n5 v=x',
     ]);
-    expect(validateVotesTable(EXAMPLE_VOTES)).toBe('');
+    expect(validateAcceptorRows(EXAMPLE_ACCEPTOR_ROWS)).toBe('');
   });
   it('is rejected with the invalid node or the violated rule', () => {
-    const with1 = (row: Partial<VotesRow>): readonly VotesRow[] => [{ ...EMPTY_VOTES_ROW, ...row }, EMPTY_VOTES_ROW, EMPTY_VOTES_ROW];
-    expect(validateVotesTable(with1({ promised: '3' }))).toBe('n1: found “3”; expected a ballot, as 3.n2.');
-    expect(validateVotesTable(with1({ ballot: '1.n1', value: 'x' }))).toBe(
+    const with1 = (row: Partial<AcceptorStateRow>): readonly AcceptorStateRow[] => [
+      { ...EMPTY_ACCEPTOR_ROW, ...row },
+      EMPTY_ACCEPTOR_ROW,
+      EMPTY_ACCEPTOR_ROW,
+    ];
+    expect(validateAcceptorRows(with1({ promised: '3' }))).toBe('n1: found “3”; expected a ballot, as 3.n2.');
+    expect(validateAcceptorRows(with1({ ballot: '1.n1', value: 'x' }))).toBe(
       'No run of the protocol leads to this table: there are votes in 1.n1, and only n1 has promised it: no majority (L1).',
     );
   });

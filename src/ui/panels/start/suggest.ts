@@ -1,8 +1,8 @@
 // Suggests the user's next action, based on the cluster's state and the run's history. `StatusStrip` renders it as a button.
 import { formatAddress, type NodeId } from '../../../base/units.ts';
-import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
-import type { RunFrame } from '../../../runtime/host/protocol.ts';
-import { protocolTextsOf } from '../../../protocols/catalog.ts';
+import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
+import type { RunViewModel } from '../../../runtime/host/protocol.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { getActiveMembership } from './active-membership.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
 
@@ -19,7 +19,7 @@ export interface NextActionSuggestion {
   readonly keys?: CommandId;
 }
 
-type RunHistory = Pick<RunFrame, 'marks' | 'readOnly' | 'canUndo'>;
+type RunHistory = Pick<RunViewModel, 'marks' | 'readOnly' | 'canUndo'>;
 
 export function suggestNextAction(frame: Frame, run: RunHistory, live: boolean): NextActionSuggestion | null {
   if (run.readOnly) return null;
@@ -47,13 +47,13 @@ function suggestRepair(frame: Frame): NextActionSuggestion | null {
   // Rules E3, E4: lazy and basic elections never start on a timeout. Suggest the node that can outbid every promised ballot.
   const electable = members
     .filter((n) => n.status === 'up' && n.witness !== true)
-    .reduce<NodeFrame | undefined>((best, n) => (hasHigherBallot(n, best) ? n : best), undefined);
+    .reduce<NodeViewModel | undefined>((best, n) => (hasHigherBallot(n, best) ? n : best), undefined);
   const canElect = frame.leader === null && up >= quorum;
   if (canElect && ['lazy', 'basic'].includes(frame.config.election) && frame.config.clients === 0 && electable !== undefined)
     return {
       act: { kind: 'campaign', node: electable.id },
       label: `Start an election on n${electable.id}`,
-      says: protocolTextsOf(frame.config).electionHint,
+      says: protocolUiTextsOf(frame.config).electionHint,
     };
   if (canElect)
     return {
@@ -73,12 +73,12 @@ function suggestRepair(frame: Frame): NextActionSuggestion | null {
   return null;
 }
 
-const hasHigherBallot = ({ ballot: a }: NodeFrame, best: NodeFrame | undefined): boolean => {
+const hasHigherBallot = ({ ballot: a }: NodeViewModel, best: NodeViewModel | undefined): boolean => {
   const b = best?.ballot ?? null;
   return best === undefined || (a !== null && (b === null || a.round > b.round || (a.round === b.round && a.node > b.node)));
 };
 
-function suggestRecovery(node: NodeFrame): NextActionSuggestion {
+function suggestRecovery(node: NodeViewModel): NextActionSuggestion {
   const { id, status, disk } = node;
   if (disk.full === true)
     return {
@@ -90,7 +90,7 @@ function suggestRecovery(node: NodeFrame): NextActionSuggestion {
     return {
       act: { kind: 'cluster' },
       label: `Replace n${id}`,
-      says: `Its disk cannot be trusted (${protocolTextsOf(node).rules.lostDisk}): under Members another node takes its place.`,
+      says: `Its disk cannot be trusted (${protocolUiTextsOf(node).rules.lostDisk}): under Members another node takes its place.`,
     };
   return {
     act: { kind: 'restart', node: id },
@@ -101,7 +101,7 @@ function suggestRecovery(node: NodeFrame): NextActionSuggestion {
 
 /** For a healthy cluster, suggests the first action not yet tried in this run. */
 function suggestUntried(frame: Frame, run: RunHistory): NextActionSuggestion {
-  const t = protocolTextsOf(frame.config);
+  const t = protocolUiTextsOf(frame.config);
   const { leader } = frame;
   const seen = (kind: RunHistory['marks'][number]['kind']): boolean => run.marks.some((m) => m.kind === kind);
   if (leader !== null && !seen('crash'))

@@ -3,16 +3,16 @@ import type { Result } from '../../../base/result.ts';
 import { parseScenario } from '../../../core/scenario/parse-scenario.ts';
 
 /** One node's promise and vote, as typed by the user. */
-export interface VotesRow {
+export interface AcceptorStateRow {
   readonly promised: string;
   readonly ballot: string;
   readonly value: string;
 }
 
-export const EMPTY_VOTES_ROW: VotesRow = { promised: '', ballot: '', value: '' };
+export const EMPTY_ACCEPTOR_ROW: AcceptorStateRow = { promised: '', ballot: '', value: '' };
 
 /** An exam example: three of five nodes hold x, yet x is not chosen. */
-export const EXAMPLE_VOTES: readonly VotesRow[] = [
+export const EXAMPLE_ACCEPTOR_ROWS: readonly AcceptorStateRow[] = [
   { promised: '3.n1', ballot: '3.n1', value: 'x' },
   { promised: '4.n3', ballot: '', value: '' },
   { promised: '4.n3', ballot: '4.n3', value: 'y' },
@@ -27,7 +27,7 @@ const HEADER_LINES = [
 ];
 
 /** Builds a scenario with no automatic elections and no client load, so that the user drives everything. */
-export function votesToScenario(rows: readonly VotesRow[]): string {
+export function acceptorRowsToScenario(rows: readonly AcceptorStateRow[]): string {
   const held = rows.flatMap((row, i) => {
     const parts = [...(row.promised.trim() === '' ? [] : [`promised ${row.promised.trim()}`]), ...voteClauses(row)];
     return parts.length === 0 ? [] : [`holds n${i + 1} ${parts.join(', ')}`];
@@ -35,7 +35,7 @@ export function votesToScenario(rows: readonly VotesRow[]): string {
   return [...HEADER_LINES, `cluster ${rows.length} exact election=lazy`, ...held].join('\n');
 }
 
-function voteClauses({ ballot, value }: VotesRow): readonly string[] {
+function voteClauses({ ballot, value }: AcceptorStateRow): readonly string[] {
   const [b, v] = [ballot.trim(), value.trim()];
   if (b === '' && v === '') return [];
   // Textbook vote tables write a value as a bare letter, which stands for the value of a single variable.
@@ -43,8 +43,8 @@ function voteClauses({ ballot, value }: VotesRow): readonly string[] {
 }
 
 /** Returns an error message if no run can start from the table, otherwise ''. */
-export function validateVotesTable(rows: readonly VotesRow[]): string {
-  const text = votesToScenario(rows);
+export function validateAcceptorRows(rows: readonly AcceptorStateRow[]): string {
+  const text = acceptorRowsToScenario(rows);
   const read: Result<unknown> = parseScenario(text);
   if (read.ok) return '';
   const lines = text.split('\n');

@@ -1,14 +1,14 @@
 // Bookmarks on the timeline, each a line with a ribbon below. Hovering shows the title, and clicking seeks to it.
 import { formatTime } from '../../../base/units.ts';
 import { goToBookmark } from '../../state/go-to-bookmark.ts';
-import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';
+import type { BookmarkViewModel } from '../../../runtime/host/protocol.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
 import type { BookmarkFlagGroup } from './layout.ts';
 
 export const BookmarkFlags = ({ groups }: { readonly groups: readonly BookmarkFlagGroup[] }) =>
   groups.map(({ x, bookmarks }) => <Flag key={bookmarks[0]!.event} left={x} bookmarks={bookmarks} />);
 
-function Flag({ left, bookmarks }: { readonly left: number; readonly bookmarks: readonly BookmarkFrame[] }) {
+function Flag({ left, bookmarks }: { readonly left: number; readonly bookmarks: readonly BookmarkViewModel[] }) {
   const text = bookmarks.map((b) => `${formatTime(b.at)} ms · ${b.title}`).join('; ');
   return (
     <Tooltip text={text}>

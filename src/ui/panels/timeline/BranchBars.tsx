@@ -1,10 +1,10 @@
 // Draws each other branch as a bar below the track, from its fork point to its tip. Clicking switches to it. Branches without a lane appear
 // only in the branch tree.
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { useState } from 'react';
 import { CornerDownLeft, Ellipsis, GitCompareArrows, Pencil, Trash2 } from 'lucide-react';
 import { removeBranch, renameBranch, switchBranch } from '../../state/actions.ts';
-import type { BranchFrame } from '../../../runtime/host/protocol.ts';
+import type { BranchViewModel } from '../../../runtime/host/protocol.ts';
 import { Menu } from '../../kit/Menu.tsx';
 import type { MenuItem } from '../../kit/menu.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
@@ -34,7 +34,7 @@ export function BranchBars({ boxes, readOnly }: { readonly boxes: readonly Branc
 
 /** Describes where a branch forks and how many events it has. */
 const describeBranch = ({ branch, leaves }: BranchBarLayout): string =>
-  `“${branch.name}” leaves at ${formatTime(leaves)} ms and ends after ${plural(branch.tipEvent, 'event')}.`;
+  `“${branch.name}” leaves at ${formatTime(leaves)} ms and ends after ${pluralize(branch.tipEvent, 'event')}.`;
 
 function BranchBar({ box, readOnly }: { readonly box: BranchBarLayout; readonly readOnly: boolean }) {
   const { branch, x, width, lane } = box;
@@ -67,7 +67,7 @@ function BranchBar({ box, readOnly }: { readonly box: BranchBarLayout; readonly 
   );
 }
 
-function BranchMenu({ branch, onRename }: { readonly branch: BranchFrame; readonly onRename: () => void }) {
+function BranchMenu({ branch, onRename }: { readonly branch: BranchViewModel; readonly onRename: () => void }) {
   const items: readonly MenuItem[] = [
     { label: 'Return to it', icon: CornerDownLeft, run: () => void switchBranch(branch.id) },
     { label: 'Rename', icon: Pencil, run: onRename },

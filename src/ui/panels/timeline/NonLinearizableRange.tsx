@@ -1,6 +1,6 @@
 // Highlights the time range of a non-linearizable part of the client history, if one was found, and zooms to it on request.
 import { useEffect, useRef } from 'react';
-import { useHistoryCheck, nonlinearizableWindowFor } from '../../state/history-check.ts';
+import { useLinearizabilityCheck, nonlinearizableWindowFor } from '../../state/history-check.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { operationTimeRange } from '../checks/history-report.ts';
 import type { TimeToPixels } from './layout.ts';
@@ -14,7 +14,7 @@ interface NonLinearizableRangeProps {
 
 export function NonLinearizableRange({ x, width, zoom }: NonLinearizableRangeProps) {
   const run = useRunState((s) => s.run);
-  const checkState = useHistoryCheck();
+  const checkState = useLinearizabilityCheck();
   const window = nonlinearizableWindowFor(checkState, run);
   const shown = useRef(checkState.revealCount);
   const span = window === null ? null : operationTimeRange(window);

@@ -5,10 +5,17 @@ import { scaleLinear } from 'd3-scale';
 import { bookmarksOnBranchPath } from '../../state/bookmark-path.ts';
 import { virtualNow } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
-import type { RunFrame } from '../../../runtime/host/protocol.ts';
+import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { BookmarkFlags } from './BookmarkFlags.tsx';
 import { BranchBars } from './BranchBars.tsx';
-import { MAX_BRANCH_LANES, layoutBranches, layoutBookmarkFlags, layoutMarkers, layoutLeaderSpans, timelineEndTime } from './layout.ts';
+import {
+  MAX_BRANCH_LANES,
+  layoutBranches,
+  layoutBookmarkFlags,
+  layoutTimelineMarkers,
+  layoutLeaderSpans,
+  timelineEndTime,
+} from './layout.ts';
 import { NonLinearizableRange } from './NonLinearizableRange.tsx';
 import { TimelineMarkers } from './TimelineMarkers.tsx';
 import { TimelineTextAlternative } from './TimelineTextAlternative.tsx';
@@ -40,13 +47,13 @@ export function Timeline() {
 }
 
 /** Number of branch lanes to reserve. Depends only on the branch count, so that the page does not shift while the view moves. */
-const lanesOf = (run: RunFrame): number => Math.min(MAX_BRANCH_LANES, run.branches.filter((b) => !b.current).length);
+const lanesOf = (run: RunViewModel): number => Math.min(MAX_BRANCH_LANES, run.branches.filter((b) => !b.current).length);
 
 /** Width reserved for the "All branches" button at the right end of the lanes. */
 const ALL_BRANCHES_PX = 100;
 
 interface TimelineContentProps {
-  readonly run: RunFrame;
+  readonly run: RunViewModel;
   readonly width: number;
   readonly rem: number;
   readonly zoom: TimelineZoom;
@@ -65,7 +72,7 @@ function TimelineContent({ run, width, rem, zoom, headRef }: TimelineContentProp
   useEffect(() => {
     headRef.current = () => visiblePlayheadX(x, width);
   }, [headRef, x, width]);
-  const marks = useMemo(() => layoutMarkers(run.marks, x, width, scale), [run.marks, x, width, scale]);
+  const marks = useMemo(() => layoutTimelineMarkers(run.marks, x, width, scale), [run.marks, x, width, scale]);
   const texts = useProtocolTexts();
   const leaderSpans = useMemo(
     () => layoutLeaderSpans(run.leaderSpans, run.tipAt, x, width, texts),

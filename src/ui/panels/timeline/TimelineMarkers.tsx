@@ -2,8 +2,8 @@
 import { seekToEvent } from '../../state/actions.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
 import { formatInteger, formatTime } from '../../../base/units.ts';
-import { describeMarkerGroup, type TimelineMarkerGroup } from './layout.ts';
-import { MarkerIcon } from './marker-icons.tsx';
+import { describeTimelineMarkers, type TimelineMarkerGroup } from './layout.ts';
+import { TimelineMarkerIcon } from './marker-icons.tsx';
 
 export function TimelineMarkers({ groups, omitted }: { readonly groups: readonly TimelineMarkerGroup[]; readonly omitted: number }) {
   return (
@@ -18,7 +18,7 @@ export function TimelineMarkers({ groups, omitted }: { readonly groups: readonly
 
 function MarkButton({ group }: { readonly group: TimelineMarkerGroup }) {
   const { mark, marks, x } = group;
-  const text = `${formatTime(mark.at)} ms · ${describeMarkerGroup(group).join('; ')}`;
+  const text = `${formatTime(mark.at)} ms · ${describeTimelineMarkers(group).join('; ')}`;
   return (
     <Tooltip text={text}>
       {/* Not in the tab order: the track has keys for stepping between markers, and the text alternative lists them. */}
@@ -30,7 +30,7 @@ function MarkButton({ group }: { readonly group: TimelineMarkerGroup }) {
         aria-label={text}
         onClick={() => void seekToEvent(mark.event + 1)}
       >
-        <MarkerIcon kind={mark.kind} node={mark.actor} />
+        <TimelineMarkerIcon kind={mark.kind} node={mark.actor} />
         {marks.length > 1 && <span className="mark-count">+{marks.length - 1}</span>}
       </button>
     </Tooltip>

@@ -1,13 +1,13 @@
 import { formatTime } from '../../../base/units.ts';
 import { bookmarksOnBranchPath } from '../../state/bookmark-path.ts';
-import type { RunFrame } from '../../../runtime/host/protocol.ts';
-import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import type { RunViewModel } from '../../../runtime/host/protocol.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 
 /** Maximum leaders and markers listed for screen readers. */
 const MAX_LISTED = 20;
 
-export function TimelineTextAlternative({ run }: { readonly run: RunFrame }) {
+export function TimelineTextAlternative({ run }: { readonly run: RunViewModel }) {
   return (
     <div className="unseen">
       <h2>The run in words</h2>
@@ -24,13 +24,13 @@ export function TimelineTextAlternative({ run }: { readonly run: RunFrame }) {
   );
 }
 
-const describeBookmarks = (run: RunFrame): string =>
+const describeBookmarks = (run: RunViewModel): string =>
   bookmarksOnBranchPath(run)
     .map((b) => `Bookmark at ${formatTime(b.at)} ms: ${b.title}.`)
     .join(' ');
 
 /** Describes the most recent leadership periods, one sentence each. */
-export function describeLeaderSpans({ leaderSpans }: Pick<RunFrame, 'leaderSpans'>, t: ProtocolTexts): string {
+export function describeLeaderSpans({ leaderSpans }: Pick<RunViewModel, 'leaderSpans'>, t: ProtocolUiStrings): string {
   if (leaderSpans.length === 0) return 'Nobody has led so far.';
   const sentences = leaderSpans
     .slice(-MAX_LISTED)

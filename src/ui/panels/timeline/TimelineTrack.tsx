@@ -1,5 +1,5 @@
 // The timeline's track, colored by leader, with the playhead. Acts as a slider for keyboards and screen readers.
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { useLayoutEffect, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
 import type { ScaleLinear } from 'd3-scale';
 import { seekTime, stepPlayhead, stepBack, seekToBranchTip, seekToEvent } from '../../state/actions.ts';
@@ -80,7 +80,7 @@ function useSliderValues() {
     'aria-valuemin': 0,
     'aria-valuemax': last,
     'aria-valuenow': event,
-    'aria-valuetext': now === '' ? 'playing' : `${formatTime(at)} ms, ${formatInteger(event)} of ${plural(last, 'event')}`,
+    'aria-valuetext': now === '' ? 'playing' : `${formatTime(at)} ms, ${formatInteger(event)} of ${pluralize(last, 'event')}`,
   };
 }
 

@@ -1,9 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import type { TimelineMarker } from '../../../core/narration/described-event.ts';
-import type { BranchFrame, LeaderSpan } from '../../../runtime/host/protocol.ts';
+import type { BranchViewModel, LeaderSpan } from '../../../runtime/host/protocol.ts';
 import { formatTick } from '../../../core/view/ticks.ts';
-import { PAXOS_TEXTS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
-import { layoutBranches, layoutMarkers, layoutLeaderSpans, findDivergenceTime, describeMarkerGroup, timelineEndTime } from './layout.ts';
+import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
+import {
+  layoutBranches,
+  layoutTimelineMarkers,
+  layoutLeaderSpans,
+  findDivergenceTime,
+  describeTimelineMarkers,
+  timelineEndTime,
+} from './layout.ts';
 import { describeLeaderSpans } from './TimelineTextAlternative.tsx';
 
 /** 1 px per millisecond. */
@@ -23,7 +30,7 @@ describe('the end of the track', () => {
 describe('leader spans', () => {
   const leaderSpan = (from: number, to: number | null, node = 1): LeaderSpan => ({ from, to, node, ballot: `1.n${node}` });
   it('are placed at their times, with the last ending at the tip', () => {
-    const boxes = layoutLeaderSpans([leaderSpan(100_000, 400_000), leaderSpan(500_000, null, 3)], 620_000, x, WIDTH, PAXOS_TEXTS);
+    const boxes = layoutLeaderSpans([leaderSpan(100_000, 400_000), leaderSpan(500_000, null, 3)], 620_000, x, WIDTH, PAXOS_UI_STRINGS);
     expect(boxes.map((b) => [b.x, b.width, b.label])).toEqual([
       [100, 300, 'n1 leads 1.n1'],
       [500, 120, 'n3 leads 1.n3'],
@@ -35,14 +42,16 @@ describe('leader spans', () => {
       900_000,
       x,
       WIDTH,
-      PAXOS_TEXTS,
+      PAXOS_UI_STRINGS,
     ).map((b) => b.label);
     expect(labels).toEqual(['n1', '']);
   });
   it('are clipped to the view', () => {
     const zoomed = (at: number): number => at / 100 - 2000;
-    expect(layoutLeaderSpans([leaderSpan(100_000, 400_000)], 900_000, zoomed, WIDTH, PAXOS_TEXTS)).toMatchObject([{ x: 0, width: 1000 }]);
-    expect(layoutLeaderSpans([leaderSpan(0, 100_000)], 900_000, zoomed, WIDTH, PAXOS_TEXTS)).toEqual([]);
+    expect(layoutLeaderSpans([leaderSpan(100_000, 400_000)], 900_000, zoomed, WIDTH, PAXOS_UI_STRINGS)).toMatchObject([
+      { x: 0, width: 1000 },
+    ]);
+    expect(layoutLeaderSpans([leaderSpan(0, 100_000)], 900_000, zoomed, WIDTH, PAXOS_UI_STRINGS)).toEqual([]);
   });
 });
 
@@ -55,7 +64,7 @@ describe('markers', () => {
     text: `${kind} at ${at}.`,
   });
   it('merge when they overlap, showing the most important one', () => {
-    const groups = layoutMarkers([mark(100_000, 'lost'), mark(104_000, 'crash'), mark(200_000, 'election')], x, WIDTH);
+    const groups = layoutTimelineMarkers([mark(100_000, 'lost'), mark(104_000, 'crash'), mark(200_000, 'election')], x, WIDTH);
     expect(groups.map((g) => [g.x, g.mark.kind, g.marks.length])).toEqual([
       [104, 'crash', 2],
       [200, 'election', 1],
@@ -63,19 +72,19 @@ describe('markers', () => {
   });
   it('are limited to the number that fit the width', () => {
     const crowd = Array.from({ length: 20_000 }, (_, i) => mark(i * 50, 'lost'));
-    const groups = layoutMarkers(crowd, x, WIDTH);
+    const groups = layoutTimelineMarkers(crowd, x, WIDTH);
     expect(groups.length).toBeLessThanOrEqual(WIDTH / 17);
     expect(groups.reduce((sum, g) => sum + g.marks.length, 0)).toBe(20_000);
-    expect(describeMarkerGroup(groups[0]!)).toHaveLength(6);
-    expect(describeMarkerGroup(groups[0]!).at(-1)).toMatch(/^and \d+ more$/);
+    expect(describeTimelineMarkers(groups[0]!)).toHaveLength(6);
+    expect(describeTimelineMarkers(groups[0]!).at(-1)).toMatch(/^and \d+ more$/);
   });
   it('outside the view are not drawn', () => {
-    expect(layoutMarkers([mark(5_000_000, 'crash')], x, WIDTH)).toEqual([]);
+    expect(layoutTimelineMarkers([mark(5_000_000, 'crash')], x, WIDTH)).toEqual([]);
   });
 });
 
 describe('branches', () => {
-  const branch = (id: number, forkAt: number, tipAt: number, current = false): BranchFrame => ({
+  const branch = (id: number, forkAt: number, tipAt: number, current = false): BranchViewModel => ({
     id,
     name: `branch ${id}`,
     parent: id === 0 ? null : 0,
@@ -130,8 +139,8 @@ describe('timeline text', () => {
     expect(formatTick(1_250, 50)).toBe('1.250 ms');
   });
   it('describes the leaders', () => {
-    expect(describeLeaderSpans({ leaderSpans: [] }, PAXOS_TEXTS)).toBe('Nobody has led so far.');
-    expect(describeLeaderSpans({ leaderSpans: [{ from: 1000, to: null, node: 3, ballot: '1.n3' }] }, PAXOS_TEXTS)).toBe(
+    expect(describeLeaderSpans({ leaderSpans: [] }, PAXOS_UI_STRINGS)).toBe('Nobody has led so far.');
+    expect(describeLeaderSpans({ leaderSpans: [{ from: 1000, to: null, node: 3, ballot: '1.n3' }] }, PAXOS_UI_STRINGS)).toBe(
       'n3 led in ballot 1.n3 from 1.000 ms and still leads.',
     );
   });

@@ -1,9 +1,9 @@
 // Pure timeline layout: leader spans, non-overlapping markers and branch lanes.
 import type { Micros } from '../../../base/units.ts';
 import type { TimelineMarker } from '../../../core/narration/described-event.ts';
-import type { BookmarkFrame, BranchFrame, LeaderSpan } from '../../../runtime/host/protocol.ts';
-import { MARKER_KINDS } from '../../../core/view/marker-icons.ts';
-import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import type { BookmarkViewModel, BranchViewModel, LeaderSpan } from '../../../runtime/host/protocol.ts';
+import { TIMELINE_MARKER_KINDS } from '../../../core/view/marker-icons.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 
 export type TimeToPixels = (at: Micros) => number;
 
@@ -38,7 +38,7 @@ export function layoutLeaderSpans(
   tip: Micros,
   x: TimeToPixels,
   width: number,
-  t: ProtocolTexts,
+  t: ProtocolUiStrings,
 ): readonly LeaderSpanBox[] {
   const boxes: LeaderSpanBox[] = [];
   for (const { from, to, node, ballot } of leaderSpans) {
@@ -63,7 +63,12 @@ const MARK_GAP_PX = 17;
 const COUNTED_GAP_PX = 40;
 
 /** Positions markers, merging those that would overlap into one group. */
-export function layoutMarkers(marks: readonly TimelineMarker[], x: TimeToPixels, width: number, scale = 1): readonly TimelineMarkerGroup[] {
+export function layoutTimelineMarkers(
+  marks: readonly TimelineMarker[],
+  x: TimeToPixels,
+  width: number,
+  scale = 1,
+): readonly TimelineMarkerGroup[] {
   const groups: { x: number; mark: TimelineMarker; marks: TimelineMarker[] }[] = [];
   for (const mark of marks) {
     const at = x(mark.at);
@@ -80,23 +85,23 @@ export function layoutMarkers(marks: readonly TimelineMarker[], x: TimeToPixels,
   return groups;
 }
 
-const rank = (mark: TimelineMarker): number => MARKER_KINDS.indexOf(mark.kind);
+const rank = (mark: TimelineMarker): number => TIMELINE_MARKER_KINDS.indexOf(mark.kind);
 
 export interface BookmarkFlagGroup {
   readonly x: number;
-  readonly bookmarks: readonly BookmarkFrame[];
+  readonly bookmarks: readonly BookmarkViewModel[];
 }
 
 const FLAG_GAP_PX = 11;
 
 /** Positions bookmarks, merging those that would overlap into one group. */
 export function layoutBookmarkFlags(
-  bookmarks: readonly BookmarkFrame[],
+  bookmarks: readonly BookmarkViewModel[],
   x: TimeToPixels,
   width: number,
   scale = 1,
 ): readonly BookmarkFlagGroup[] {
-  const groups: { x: number; bookmarks: BookmarkFrame[] }[] = [];
+  const groups: { x: number; bookmarks: BookmarkViewModel[] }[] = [];
   for (const b of bookmarks) {
     const at = x(b.at);
     if (at < 0 || at > width) continue;
@@ -113,14 +118,14 @@ export const isTickCoveredByBookmark = (left: number, flags: readonly BookmarkFl
 const TICK_LABEL_PX = 52;
 
 /** The texts of a group's first few markers, plus a count of the rest. */
-export function describeMarkerGroup(group: TimelineMarkerGroup): readonly string[] {
+export function describeTimelineMarkers(group: TimelineMarkerGroup): readonly string[] {
   const MAX_SHOWN = 5;
   const texts = group.marks.slice(0, MAX_SHOWN).map((m) => m.text);
   return group.marks.length > MAX_SHOWN ? [...texts, `and ${group.marks.length - MAX_SHOWN} more`] : texts;
 }
 
 export interface BranchBarLayout {
-  readonly branch: BranchFrame;
+  readonly branch: BranchViewModel;
   readonly leaves: Micros;
   readonly x: number;
   readonly width: number;
@@ -134,7 +139,7 @@ const BRANCH_MIN_PX = 14;
 const BRANCH_GAP_PX = 12;
 
 /** The time at which a branch diverges from the current branch. */
-export function findDivergenceTime(branches: readonly BranchFrame[], branch: BranchFrame): Micros {
+export function findDivergenceTime(branches: readonly BranchViewModel[], branch: BranchViewModel): Micros {
   const current = branches.find((b) => b.current);
   if (current === undefined) return branch.forkAt;
   const theirs = ancestryOf(branches, branch);
@@ -146,7 +151,7 @@ export function findDivergenceTime(branches: readonly BranchFrame[], branch: Bra
 }
 
 /** A branch and its ancestors, root first. */
-function ancestryOf(branches: readonly BranchFrame[], branch: BranchFrame): readonly BranchFrame[] {
+function ancestryOf(branches: readonly BranchViewModel[], branch: BranchViewModel): readonly BranchViewModel[] {
   const line = [branch];
   while (line.length <= branches.length) {
     const parent = branches.find((b) => b.id === line[0]!.parent);
@@ -157,7 +162,12 @@ function ancestryOf(branches: readonly BranchFrame[], branch: BranchFrame): read
 }
 
 /** Assigns all branches except the current one to non-overlapping lanes. Each bar starts where it diverges from the current branch. */
-export function layoutBranches(branches: readonly BranchFrame[], x: TimeToPixels, width: number, scale = 1): readonly BranchBarLayout[] {
+export function layoutBranches(
+  branches: readonly BranchViewModel[],
+  x: TimeToPixels,
+  width: number,
+  scale = 1,
+): readonly BranchBarLayout[] {
   const laneEnds: number[] = [];
   const boxes: BranchBarLayout[] = [];
   const room = BRANCH_LABEL_PX * scale;

@@ -1,10 +1,13 @@
-import { MARKER_KINDS, MARKER_ICONS, type MarkerKind } from '../../../core/view/marker-icons.ts';
+import { TIMELINE_MARKER_KINDS, TIMELINE_MARKER_ICONS, type TimelineMarkerKind } from '../../../core/view/marker-icons.ts';
 import { nodeCssColor } from '../../../core/view/palette.ts';
 
-export const MARKER_DESCRIPTIONS: readonly (readonly [MarkerKind, string])[] = MARKER_KINDS.map((kind) => [kind, MARKER_ICONS[kind].words]);
+export const TIMELINE_MARKER_LABELS: readonly (readonly [TimelineMarkerKind, string])[] = TIMELINE_MARKER_KINDS.map((kind) => [
+  kind,
+  TIMELINE_MARKER_ICONS[kind].words,
+]);
 
-export function MarkerIcon({ kind, node }: { readonly kind: MarkerKind; readonly node: number }) {
-  const { d, filled, colour } = MARKER_ICONS[kind];
+export function TimelineMarkerIcon({ kind, node }: { readonly kind: TimelineMarkerKind; readonly node: number }) {
+  const { d, filled, colour } = TIMELINE_MARKER_ICONS[kind];
   const paint = colour !== null ? `var(--${colour})` : node >= 1 && node < 100 ? nodeCssColor(node) : 'var(--ink-2)';
   return (
     <svg className="mark-shape" viewBox="0 0 14 14" aria-hidden>

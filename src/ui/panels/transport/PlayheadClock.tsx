@@ -1,5 +1,5 @@
 // Shows the playhead's virtual time, updated by a painter, and its event number.
-import { plural } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { useLayoutEffect, useRef } from 'react';
 import { onPaint } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
@@ -16,7 +16,7 @@ export function PlayheadClock({ short }: { readonly short: boolean }) {
       {!short && (
         <span className="clock-event">
           {formatInteger(event)}
-          <span className="clock-of"> of {plural(tip, 'event')}</span>
+          <span className="clock-of"> of {pluralize(tip, 'event')}</span>
         </span>
       )}
     </div>

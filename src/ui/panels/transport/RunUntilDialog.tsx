@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { Goal, Play } from 'lucide-react';
 import { closeDialog } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { queryCondition, runUntilCondition } from '../../state/run-until.ts';
+import { checkConditionAtPlayhead, runUntilCondition } from '../../state/run-until.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { TextField } from '../../kit/Field.tsx';
@@ -24,7 +24,7 @@ export function RunUntilDialog() {
   const [errorMessage, setErrorMessage] = useState('');
   const start = async (watch: boolean): Promise<void> => {
     const condition = toRunUntilCondition(target, { next, slot, text });
-    const { refusal: reason } = await queryCondition(condition);
+    const { refusal: reason } = await checkConditionAtPlayhead(condition);
     setErrorMessage(reason);
     if (reason !== '') return;
     closeDialog();

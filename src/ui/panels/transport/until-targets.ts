@@ -1,9 +1,9 @@
 // Preset targets of the "Go on until" dialog, and their conditions in the scenario language.
 import type { Slot } from '../../../base/units.ts';
-import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { capitalize } from '../../../base/format.ts';
 
-export const runUntilTargets = (t: ProtocolTexts) =>
+export const runUntilTargets = (t: ProtocolUiStrings) =>
   [
     { name: 'leader', label: 'Another leader', says: `A node has its quorum of ${t.promises}, and leads.` },
     { name: 'next', label: `The next ${t.entry} is ${t.chosen}`, says: `The first that is not known to be ${t.chosen} now.` },

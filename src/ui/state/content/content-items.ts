@@ -1,7 +1,7 @@
 // User content other than runs, as items under keys such as `lesson/own-3`, and the rules that merge concurrent changes to an item.
 import * as v from 'valibot';
 import { sameJson } from '../../../base/json.ts';
-import { fingerprint } from '../../../base/fingerprint.ts';
+import { jsonChecksum } from '../../../base/fingerprint.ts';
 import { CountSchema, LessonPosition } from '../preferences.ts';
 
 /** Item schemas by kind. The kind is the part of a key before the first slash. */
@@ -30,7 +30,7 @@ const SCHEMAS = {
 export type ContentItemKind = keyof typeof SCHEMAS;
 export type ContentItem<Kind extends ContentItemKind> = v.InferOutput<(typeof SCHEMAS)[Kind]>;
 export type LessonProgress = ContentItem<'progress'>;
-export type RecallResults = Record<string, ContentItem<'recall'>>;
+export type RecallQuizResults = Record<string, ContentItem<'recall'>>;
 export type ContentItemMap = ReadonlyMap<string, unknown>;
 
 /** The UI state field that holds each kind of item. */
@@ -41,19 +41,19 @@ export const CONTENT_STATE_FIELDS = [
   ['practice', 'practised'],
 ] as const;
 
-export const itemKindOf = (key: string): string => key.slice(0, key.indexOf('/'));
-export const itemIdOf = (key: string): string => key.slice(key.indexOf('/') + 1);
+export const contentKindFromKey = (key: string): string => key.slice(0, key.indexOf('/'));
+export const contentIdFromKey = (key: string): string => key.slice(key.indexOf('/') + 1);
 
 export function isValidContentItem(key: string, value: unknown): boolean {
-  const kind = itemKindOf(key);
+  const kind = contentKindFromKey(key);
   const idPattern = kind === 'lesson' ? /^own-\w{1,40}$/ : /^(?!__proto__$)./;
-  return Object.hasOwn(SCHEMAS, kind) && idPattern.test(itemIdOf(key)) && v.is(SCHEMAS[kind as ContentItemKind], value);
+  return Object.hasOwn(SCHEMAS, kind) && idPattern.test(contentIdFromKey(key)) && v.is(SCHEMAS[kind as ContentItemKind], value);
 }
 
 export const contentItemsOfKind = <Kind extends ContentItemKind>(items: ContentItemMap, kind: Kind): [string, ContentItem<Kind>][] =>
   [...items]
-    .filter(([key, value]) => itemKindOf(key) === kind && isValidContentItem(key, value))
-    .map(([key, value]) => [itemIdOf(key), value as ContentItem<Kind>]);
+    .filter(([key, value]) => contentKindFromKey(key) === kind && isValidContentItem(key, value))
+    .map(([key, value]) => [contentIdFromKey(key), value as ContentItem<Kind>]);
 
 function itemAt<Kind extends ContentItemKind>(items: ContentItemMap, key: string): ContentItem<Kind> | null {
   return isValidContentItem(key, items.get(key)) ? (items.get(key) as ContentItem<Kind>) : null;
@@ -62,7 +62,7 @@ function itemAt<Kind extends ContentItemKind>(items: ContentItemMap, key: string
 /** Applies an edit by a tab that saw the value `before`. Another tab may have changed the item since. Null means "no item". */
 export function applyContentEdit(items: Map<string, unknown>, key: string, before: unknown, after: unknown): void {
   const current = itemAt(items, key);
-  const kind = itemKindOf(key);
+  const kind = contentKindFromKey(key);
   if (current === null || sameJson(current, before)) return void items.set(key, after);
   // Ignore the deletion, because the user has not seen the item's current version.
   if (after === null) return;
@@ -99,7 +99,7 @@ const mergeCounts = (...[current, before, after]: Versions<'practice'>): Content
 /** Merges an item from a backup or from an earlier release. Existing work wins, and importing the item again changes nothing. */
 export function applyContentImport(items: Map<string, unknown>, key: string, value: unknown): void {
   const current = itemAt(items, key);
-  const kind = itemKindOf(key);
+  const kind = contentKindFromKey(key);
   if (current === null) items.set(key, value);
   else if (kind === 'lesson') addLesson(items, key, value as ContentItem<'lesson'>, 'backup');
   else if (kind === 'progress') {
@@ -113,12 +113,12 @@ export function applyContentImport(items: Map<string, unknown>, key: string, val
 }
 
 /** Returns `key`, or a deterministically derived key if `key` already holds a lesson with different text. */
-export function keyForLesson(items: ContentItemMap, key: string, text: string): string {
+export function uniqueLessonKey(items: ContentItemMap, key: string, text: string): string {
   const current = itemAt<'lesson'>(items, key);
-  return current === null || current.text === text ? key : keyForLesson(items, `lesson/own-${fingerprint([key, text])}`, text);
+  return current === null || current.text === text ? key : uniqueLessonKey(items, `lesson/own-${jsonChecksum([key, text])}`, text);
 }
 
 function addLesson(items: Map<string, unknown>, key: string, lesson: ContentItem<'lesson'>, copy: ContentItem<'lesson'>['copy']): void {
-  const target = keyForLesson(items, key, lesson.text);
+  const target = uniqueLessonKey(items, key, lesson.text);
   if (itemAt(items, target) === null) items.set(target, { ...lesson, copy });
 }

@@ -8,15 +8,15 @@ const MAX_CHARACTERS = 1_500_000;
 
 const RowSchema = v.object({ key: v.string(), value: v.unknown(), revision: v.number() });
 /** A deleted item keeps a row with the value null, so that other tabs see the deletion. */
-export type ContentRow = v.InferOutput<typeof RowSchema>;
+export type UserContentRow = v.InferOutput<typeof RowSchema>;
 
-export const readContentMirror = (): readonly ContentRow[] =>
+export const readUserContentBackup = (): readonly UserContentRow[] =>
   listLocalKeys(PREFIX)
     .map(readLocalJson)
     .filter((row) => v.is(RowSchema, row));
 
 /** Copies to localStorage the rows that are newer than their backups. Returns whether all of them fit. */
-export function writeContentMirror(rows: readonly ContentRow[]): boolean {
+export function writeUserContentBackup(rows: readonly UserContentRow[]): boolean {
   if (rows.length === 0) return true;
   let used = listLocalKeys(PREFIX).reduce((sum, key) => sum + localItemLength(key), 0);
   let complete = true;

@@ -4,10 +4,10 @@
 // transaction that applies an edit also records its sequence number, so every edit takes effect exactly once.
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import * as v from 'valibot';
-import { fingerprint } from '../../../base/fingerprint.ts';
+import { jsonChecksum } from '../../../base/fingerprint.ts';
 import { applyContentEdit, applyContentImport, isValidContentItem, type ContentItemMap } from './content-items.ts';
-import { readLegacyItems } from './content-legacy.ts';
-import { readContentMirror, writeContentMirror, type ContentRow } from './content-mirror.ts';
+import { readLegacyUserContent } from './content-legacy.ts';
+import { readUserContentBackup, writeUserContentBackup, type UserContentRow } from './content-mirror.ts';
 import { listLocalKeys, readLocalJson, removeLocalItem, writeLocalJson } from '../local-storage.ts';
 
 const DATABASE = 'synod.content';
@@ -27,7 +27,7 @@ const ChangeSchema = v.object({
 type Change = v.InferOutput<typeof ChangeSchema>;
 
 interface Tables extends DBSchema {
-  items: { key: string; value: ContentRow; indexes: { revision: number } };
+  items: { key: string; value: UserContentRow; indexes: { revision: number } };
 }
 
 export interface ContentListener {
@@ -36,7 +36,7 @@ export interface ContentListener {
   readonly synced: (error: Error | null) => void;
 }
 
-export const randomId = (): string => fingerprint([...crypto.getRandomValues(new Uint32Array(4))]);
+export const randomId = (): string => jsonChecksum([...crypto.getRandomValues(new Uint32Array(4))]);
 
 export class ContentStore {
   /** The stored items with the pending changes applied. */
@@ -67,8 +67,8 @@ export class ContentStore {
 
   /** Loads the items, and migrates each item of an earlier release once. */
   load(): Promise<boolean> {
-    for (const [key, after] of readLegacyItems())
-      this.enqueue({ type: 'import', writer: `legacy-${fingerprint([key, after])}`, sequence: 1, key, before: null, after });
+    for (const [key, after] of readLegacyUserContent())
+      this.enqueue({ type: 'import', writer: `legacy-${jsonChecksum([key, after])}`, sequence: 1, key, before: null, after });
     return this.sync();
   }
 
@@ -127,9 +127,9 @@ export class ContentStore {
   }
 
   private async commit(db: IDBPDatabase<Tables>, batch: ReadonlyMap<string, Change>): Promise<void> {
-    const mirrored = this.mirrorChecked ? [] : readContentMirror();
+    const mirrored = this.mirrorChecked ? [] : readUserContentBackup();
     const tx = db.transaction('items', batch.size + mirrored.length === 0 ? 'readonly' : 'readwrite', { durability: 'strict' });
-    const exchange = async (): Promise<readonly ContentRow[]> => {
+    const exchange = async (): Promise<readonly UserContentRow[]> => {
       const read = await tx.store.index('revision').getAll(IDBKeyRange.lowerBound(this.revision, true));
       // The rows stay readable if the write fails, as it does on a full disk.
       this.remember(read);
@@ -149,12 +149,12 @@ export class ContentStore {
     this.remember(rows);
     this.mirrorChecked = true;
     // Back up the "already migrated" flags to localStorage only if the migrated items were backed up too.
-    if (writeContentMirror(rows.filter(({ key }) => !key.startsWith('applied/'))))
-      writeContentMirror(rows.filter(({ key }) => key.startsWith('applied/legacy-')));
+    if (writeUserContentBackup(rows.filter(({ key }) => !key.startsWith('applied/'))))
+      writeUserContentBackup(rows.filter(({ key }) => key.startsWith('applied/legacy-')));
   }
 
   /** `rows` are in order of revision. */
-  private remember(rows: readonly ContentRow[]): void {
+  private remember(rows: readonly UserContentRow[]): void {
     this.stored = new Map([...this.stored, ...rows.map(toEntry)]);
     this.revision = rows.at(-1)?.revision ?? this.revision;
   }
@@ -176,7 +176,7 @@ export class ContentStore {
   }
 }
 
-const toEntry = ({ key, value }: ContentRow): readonly [string, unknown] => [key, value];
+const toEntry = ({ key, value }: UserContentRow): readonly [string, unknown] => [key, value];
 
 const isChange = (found: unknown): found is Change =>
   v.is(ChangeSchema, found) && [found.before, found.after].every((value) => value === null || isValidContentItem(found.key, value));

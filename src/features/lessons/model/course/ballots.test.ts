@@ -4,19 +4,19 @@ import { compareBallots, formatBallot } from '../../../../protocols/common/ballo
 import { getCourseLesson } from '../index.ts';
 import {
   chosenEntryText,
-  inFlightOfType,
-  knowsChosen,
-  leadsBallot,
+  listInFlightMessages,
+  nodeKnowsSlotChosen,
+  isLeaderWithBallot,
   jsonEqual,
   hasEventText,
   nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 
 const ballots = getCourseLesson('ballots');
 
 /** Time in milliseconds of the first event whose description starts with `promise`. */
-const promisedAt = (at: RunAtStop, promise: string): number =>
+const promisedAt = (at: LessonStopState, promise: string): number =>
   at.records[at.eventTexts.findIndex((t) => t.startsWith(promise))]!.at / 1_000;
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
@@ -25,7 +25,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       hasEventText(at, /^You send t=2 to n1 \(you#1\)/) && hasEventText(at, /^You send t=3 to n3 \(you\/2#1\)/),
     'Both nodes want to fill slot 1, and both have just sent a Prepare.': ({ world: w }) =>
       w.nodes.every((n) => nodeVoteText(w, n.id, 1) === '') &&
-      jsonEqual(inFlightOfType(w, 'Prepare'), ['n1>n2', 'n1>n3', 'n3>n1', 'n3>n2']),
+      jsonEqual(listInFlightMessages(w, 'Prepare'), ['n1>n2', 'n1>n3', 'n3>n1', 'n3>n2']),
     'Each has a ballot of its own: 1.n1 is round 1 of n1, and 1.n3 is round 1 of n3.': ({ world: w }) =>
       formatBallot(w.node(1).node.ballot) === '1.n1' && formatBallot(w.node(3).node.ballot) === '1.n3',
     'So 1.n3 is higher than 1.n1, and 2.n1 is higher than both.': () =>
@@ -37,7 +37,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       promisedAt(at, 'n2 promises 1.n3') - promisedAt(at, 'n2 promises 1.n1') === 3,
     'n1 has met the higher ballot too, and has given up its own attempt.': (at) =>
       hasEventText(at, /^n1 gives up 1\.n1: it has met the higher/),
-    'The first promise of n2 is still on its way to n1.': ({ world: w }) => jsonEqual(inFlightOfType(w, 'Promise'), ['n2>n1']),
+    'The first promise of n2 is still on its way to n1.': ({ world: w }) => jsonEqual(listInFlightMessages(w, 'Promise'), ['n2>n1']),
     'It says: “I will refuse lower ballots than 1.n1.”': 'reasoning',
     'Suppose n1 had not met 1.n3 yet.': 'reasoning',
     'It gets the promise of n2, and proposes t=2 in 1.n1.': 'reasoning',
@@ -45,7 +45,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   early: {
     'n3 has promises from a majority, and proposes t=3.': (at) =>
-      leadsBallot(at.world, 3, '1.n3') && hasEventText(at, /^n3 leads 1\.n3: n1 and n3 promised it, a quorum\. It proposes t=3 in slot 1/),
+      isLeaderWithBallot(at.world, 3, '1.n3') &&
+      hasEventText(at, /^n3 leads 1\.n3: n1 and n3 promised it, a quorum\. It proposes t=3 in slot 1/),
     'n1 should wait now, and it would: after a failed attempt a node waits for a random time.': (at) =>
       hasEventText(at, /^n1 gives up 1\.n1: .*It waits a random time/),
     'n1 will ask again at once, with the ballot 2.n1.': 'reasoning',
@@ -75,7 +76,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   both: {
     'Slot 1 holds t=2, and slot 2 holds t=3, on every node.': ({ world: w }) =>
-      w.nodes.every((n) => knowsChosen(w, n.id, 2) && chosenEntryText(w, n.id, 1) === 't=2' && chosenEntryText(w, n.id, 2) === 't=3'),
+      w.nodes.every(
+        (n) => nodeKnowsSlotChosen(w, n.id, 2) && chosenEntryText(w, n.id, 1) === 't=2' && chosenEntryText(w, n.id, 2) === 't=3',
+      ),
     'n1 did not have to ask again before it proposed in slot 2: nobody had disturbed it.': (at) =>
       at.eventTexts.filter((t) => t.startsWith('n1 starts an election')).length === 2 &&
       hasEventText(at, /^n1 proposes t=3 in slot 2 under 2\.n1/),
@@ -87,7 +90,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 describe('Ballots and ties', () => {
   ballots.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findLessonClaimFailures(stop, runLessonToStop(ballots, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, simulateToLessonStop(ballots, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 });

@@ -6,30 +6,30 @@ import type { World } from '../../../../core/sim/world.ts';
 import { getCourseLesson } from '../index.ts';
 import {
   appliedIndexes,
-  metricsBeforeChange,
+  metricsBeforeConfigChange,
   chosenEntryText,
-  metricsAt,
-  inFlightOfType,
-  knowsChosen,
-  leadsBallot,
+  metricsAtLessonStop,
+  listInFlightMessages,
+  nodeKnowsSlotChosen,
+  isLeaderWithBallot,
   jsonEqual,
   syncedVoteTexts,
   roundTo3Digits,
   hasEventText,
   nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const batching = getCourseLesson('batching');
 
 const NODES = [1, 2, 3, 4, 5];
-const runs = new Map<string, RunAtStop>();
+const runs = new Map<string, LessonStopState>();
 /** Returns the run's state at a lesson stop, memoized. */
-function runAt(id: string): RunAtStop {
+function runAt(id: string): LessonStopState {
   const run =
     runs.get(id) ??
-    runLessonToStop(
+    simulateToLessonStop(
       batching,
       batching.stops.findIndex((s) => s.id === id),
     );
@@ -37,7 +37,7 @@ function runAt(id: string): RunAtStop {
   return run;
 }
 
-type Measured = ReturnType<typeof metricsAt>;
+type Measured = ReturnType<typeof metricsAtLessonStop>;
 const messagesPerCommand = (f: Measured): number => roundTo3Digits(f.phase2 / f.commands);
 const medianMs = (f: Measured): number => f.p50Micros / 1000;
 const perSecond = (f: Measured): number => roundTo3Digits(f.perSecond);
@@ -47,18 +47,24 @@ const batchSizeAt = (w: World<MultiPaxos>, slot: number): number => {
   return e.type === 'commands' ? e.commands.length : 0;
 };
 const BATCH_ENTRY = 'x=1 +2';
-const eventTimeMs = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at / 1000;
+const eventTimeMs = (at: LessonStopState, pattern: RegExp): number =>
+  at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at / 1000;
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   each: {
     'The leader n1 proposes each command at once, in a slot of its own.': ({ world: w }) =>
-      leadsBallot(w, 1, '1.n1') &&
+      isLeaderWithBallot(w, 1, '1.n1') &&
       w.config.batchSize === 1 &&
       Array.from({ length: 12 }, (_, i) => batchSizeAt(w, i + 1)).every((n) => n === 1),
     'Each answer comes after 24 ms, and each command costs 8 messages: four Accept, four Accepted.': (at) =>
-      messagesPerCommand(metricsAt(at)) === 8 &&
+      messagesPerCommand(metricsAtLessonStop(at)) === 8 &&
       jsonEqual(
-        [metricsAt(at).answers, medianMs(metricsAt(at)), metricsAt(at).p99Micros, predictCapacity(at.world.config).commitMicros],
+        [
+          metricsAtLessonStop(at).answers,
+          medianMs(metricsAtLessonStop(at)),
+          metricsAtLessonStop(at).p99Micros,
+          predictCapacity(at.world.config).commitMicros,
+        ],
         [12, 24, 24_000, 14_000],
       ),
     'From now on n1 collects commands into one entry: up to 16 of them, or those of 10 ms.': () =>
@@ -67,21 +73,32 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   alone: {
     '34 ms for each answer, where it was 24 ms, and still 8 messages for each command: each entry holds one.': (at) =>
       jsonEqual(
-        [medianMs(metricsAt(at)), metricsAt(at).p99Micros, medianMs(metricsBeforeChange(at)), messagesPerCommand(metricsAt(at))],
+        [
+          medianMs(metricsAtLessonStop(at)),
+          metricsAtLessonStop(at).p99Micros,
+          medianMs(metricsBeforeConfigChange(at)),
+          messagesPerCommand(metricsAtLessonStop(at)),
+        ],
         [34, 34_000, 24, 8],
       ),
   },
   shared: {
     '504 a second are answered, half of them within 34 ms as before.': (at) =>
-      jsonEqual([perSecond(metricsAt(at)), medianMs(metricsAt(at)), medianMs(metricsBeforeChange(at))], [504, 34, 34]),
+      jsonEqual(
+        [perSecond(metricsAtLessonStop(at)), medianMs(metricsAtLessonStop(at)), medianMs(metricsBeforeConfigChange(at))],
+        [504, 34, 34],
+      ),
     'A disk needs 4 ms to sync a record.': ({ world: w }) => w.config.syncMicros === 4_000,
     'A command costs 0.935 messages now.': (at) =>
-      jsonEqual([messagesPerCommand(metricsAt(at)), metricsAt(at).commands, metricsAt(at).phase2Rounds], [0.935, 124, 15]),
+      jsonEqual(
+        [messagesPerCommand(metricsAtLessonStop(at)), metricsAtLessonStop(at).commands, metricsAtLessonStop(at).phase2Rounds],
+        [0.935, 124, 15],
+      ),
   },
   off: {
     '240 a second, where it was 504 a second; half of the answers within 64 ms, where it was 34 ms.': (at) =>
       jsonEqual(
-        [metricsAt(at), metricsBeforeChange(at)].map((f) => [perSecond(f), medianMs(f)]),
+        [metricsAtLessonStop(at), metricsBeforeConfigChange(at)].map((f) => [perSecond(f), medianMs(f)]),
         [
           [240, 64],
           [504, 34],
@@ -97,7 +114,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'n1 crashes at this moment.': 'reasoning',
   },
   again: {
-    'n3 leads 2.n3.': ({ world: w }) => leadsBallot(w, 3, '2.n3'),
+    'n3 leads 2.n3.': ({ world: w }) => isLeaderWithBallot(w, 3, '2.n3'),
     'No promise reported a vote, so slot 1 was free.': (at) =>
       // All three commands were resent and chosen in slot 1 as one entry.
       hasEventText(at, /^n3 keeps you\/3#1 waiting: it collects commands for one entry/) &&
@@ -120,7 +137,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
         [1, 4],
       ) &&
       findChosenByQuorum(w, 1) === null &&
-      jsonEqual(inFlightOfType(w, 'Accepted'), ['n4>n1 1']),
+      jsonEqual(listInFlightMessages(w, 'Accepted'), ['n4>n1 1']),
     'n1 crashes now.': 'reasoning',
     'n3 will start an election, and lead with the promises of n2 and n4.': () =>
       hasEventText(runAt('fate'), /^n3 leads 2\.n3: n2, n3 and n4 promised it, a quorum/),
@@ -152,7 +169,7 @@ describe('Many commands in one entry', () => {
     const slots = Array.from({ length: world.node(1).node.commitIndex }, (_, i) => i + 1);
     expect(
       slots
-        .filter((slot) => knowsChosen(world, 1, slot) && chosenEntryText(world, 1, slot).endsWith(' +11'))
+        .filter((slot) => nodeKnowsSlotChosen(world, 1, slot) && chosenEntryText(world, 1, slot).endsWith(' +11'))
         .map((slot) => batchSizeAt(world, slot)),
     ).toContain(12);
   });

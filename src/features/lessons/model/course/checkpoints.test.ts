@@ -6,16 +6,16 @@ import type { World } from '../../../../core/sim/world.ts';
 import { getCourseLesson } from '../index.ts';
 import {
   appliedIndexes,
-  inFlightOfType,
-  knowsChosen,
-  leadsBallot,
+  listInFlightMessages,
+  nodeKnowsSlotChosen,
+  isLeaderWithBallot,
   jsonEqual,
   syncedVoteTexts,
   hasEventText,
   isNodeUp,
   nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const checkpoints = getCourseLesson('checkpoints');
@@ -35,7 +35,7 @@ function disk(w: World<MultiPaxos>, node: number): string[] {
 const pendingCheckpointIndex = (w: World<MultiPaxos>, node: number): number => w.node(node).node.taking?.index ?? 0;
 const floor = (w: World<MultiPaxos>, node: number): number => w.node(node).node.log.floor;
 const checkpoint = (w: World<MultiPaxos>, node: number): Checkpoint => w.node(node).node.checkpoint!;
-const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findLastIndex((t) => pattern.test(t))]!.at;
+const timeOf = (at: LessonStopState, pattern: RegExp): number => at.records[at.eventTexts.findLastIndex((t) => pattern.test(t))]!.at;
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
@@ -53,7 +53,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'It holds what n1 has applied, and nothing else.': ({ world: w }) =>
       w.node(1).node.taking!.digest === w.node(1).node.machine.digest() && w.node(1).node.taking!.state.items.length === 5,
     'n1 has not asked the others.': ({ world: w, records }) =>
-      records.flatMap((r) => r.sent).every((f) => f.message.type !== 'CheckpointAt') && [2, 3].every((n) => !knowsChosen(w, n, 5)),
+      records.flatMap((r) => r.sent).every((f) => f.message.type !== 'CheckpointAt') && [2, 3].every((n) => !nodeKnowsSlotChosen(w, n, 5)),
     'Writing it takes n1 a while.': ({ world: w }) => Math.round((w.node(1).timers.get('checkpoint')!.dueAt - w.now) / 1000) === 85,
     'When may it cut slots 1 to 5 off its log?': 'reasoning',
   },
@@ -79,9 +79,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       ['vote 1', 'vote 5', 'vote 6'].every((r) => disk(at.world, 2).includes(r)) &&
       jsonEqual(appliedIndexes(at.world, 2), [7]),
     'n3 lags: a failed link cost it slot 6.': ({ world: w }) =>
-      nodeVoteText(w, 3, 6) === '' && knowsChosen(w, 1, 6) && knowsChosen(w, 2, 6),
+      nodeVoteText(w, 3, 6) === '' && nodeKnowsSlotChosen(w, 1, 6) && nodeKnowsSlotChosen(w, 2, 6),
     'It knows that slot 7 is chosen, so it has a gap at slot 6.': ({ world: w }) =>
-      nodeVoteText(w, 3, 7) === '1.n1 g=7' && knowsChosen(w, 3, 7) && !knowsChosen(w, 3, 6),
+      nodeVoteText(w, 3, 7) === '1.n1 g=7' && nodeKnowsSlotChosen(w, 3, 7) && !nodeKnowsSlotChosen(w, 3, 6),
     'n3 is taking a checkpoint.': ({ world: w }) => pendingCheckpointIndex(w, 3) === 5,
     'It will end at slot 5, though n3 knows that slot 7 is chosen.': ({ world: w }) =>
       pendingCheckpointIndex(w, 3) === 5 && jsonEqual(appliedIndexes(w, 3), [5]),
@@ -96,7 +96,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   once: {
     'n1 came back from its checkpoint alone, and leads 2.n1.': (at) =>
-      leadsBallot(at.world, 1, '2.n1') && hasEventText(at, /^n1 starts an election with 2\.n1: .* voted for from slot 9 on/),
+      isLeaderWithBallot(at.world, 1, '2.n1') && hasEventText(at, /^n1 starts an election with 2\.n1: .* voted for from slot 9 on/),
     'n2 and n3 lacked slot 8, and were given its checkpoint.': (at) =>
       [2, 3].every(
         (n) =>
@@ -144,7 +144,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'After 400 ms the two were enough, a quorum, and n1 has cut its log.': (at) =>
       at.world.now - timeOf(at, /^n1 names slot 13/) === 400_000 &&
       at.eventTexts.at(-1)!.startsWith('n1 cuts its log up to slot 13: a quorum has a checkpoint there') &&
-      jsonEqual(inFlightOfType(at.world, 'Truncate'), ['n1>n2', 'n1>n3']),
+      jsonEqual(listInFlightMessages(at.world, 'Truncate'), ['n1>n2', 'n1>n3']),
     'Safety does not depend on it: n3 will be given the checkpoint.': 'reasoning',
   },
 };
@@ -152,12 +152,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 describe('What a checkpoint holds', () => {
   checkpoints.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findLessonClaimFailures(stop, runLessonToStop(checkpoints, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, simulateToLessonStop(checkpoints, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it('the checkpoint of slot 5 holds five versioned keys, two sessions and three members, and is written with the promise', () => {
-    const { world } = runLessonToStop(checkpoints, 2);
+    const { world } = simulateToLessonStop(checkpoints, 2);
     const { index, bytes, state, configurations } = checkpoint(world, 1);
     expect([index, bytes]).toEqual([5, 434]);
     expect(state.items).toEqual([
@@ -177,7 +177,7 @@ describe('What a checkpoint holds', () => {
   });
 
   it('all nodes have the same state at every slot, although they checkpoint independently', () => {
-    const { records } = runLessonToStop(checkpoints, checkpoints.stops.length - 1);
+    const { records } = simulateToLessonStop(checkpoints, checkpoints.stops.length - 1);
     const digests = new Map<number, Set<number>>();
     for (const note of records.flatMap((r) => r.notes))
       if (note.kind === 'apply' || note.kind === 'checkpoint') {
@@ -189,7 +189,7 @@ describe('What a checkpoint holds', () => {
   });
 
   it('every command takes effect once and is acknowledged', () => {
-    const { world } = runLessonToStop(checkpoints, checkpoints.stops.length - 1);
+    const { world } = simulateToLessonStop(checkpoints, checkpoints.stops.length - 1);
     const { machine } = world.node(1).node;
     expect(machine.contents().map(([, value, version]) => [Number(value), version])).toEqual(
       Array.from({ length: 13 }, (_, i) => [i + 1, 1]),

@@ -2,31 +2,31 @@
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import type { MessageType } from '../../../../protocols/paxos/algorithm/messages.ts';
-import { step } from '../../../../protocols/paxos/algorithm/step.ts';
+import { stepPaxosNode } from '../../../../protocols/paxos/algorithm/step.ts';
 import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import {
   everyNode,
   appliedIndexes,
   chosenEntryText,
-  inFlightOfType,
-  knowsChosen,
-  leadsBallot,
+  listInFlightMessages,
+  nodeKnowsSlotChosen,
+  isLeaderWithBallot,
   jsonEqual,
   syncedVoteTexts,
   hasEventText,
   isNodeUp,
   nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 
 const elections = getCourseLesson('elections');
 import { getCourseLesson } from '../index.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const promised = (w: World<MultiPaxos>, node: number): string => formatBallot(w.node(node).node.promised);
-const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at;
-const countSent = (at: RunAtStop, type: MessageType, from: number, since = 0): number =>
+const timeOf = (at: LessonStopState, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at;
+const countSent = (at: LessonStopState, type: MessageType, from: number, since = 0): number =>
   at.records.flatMap((r) => r.sent).filter((f) => f.message.type === type && f.from === from && f.to !== from && f.sentAt >= since).length;
 /** The nodes that have synced the given vote in the slot. */
 const votersIn = (w: World<MultiPaxos>, slot: number, text: string): number[] =>
@@ -39,7 +39,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       jsonEqual(votersIn(at.world, 2, '1.n1 x=2'), [1, 4, 5]) &&
       findChosenByQuorum(at.world, 2) !== null &&
       hasEventText(at, /: x=2 is done/),
-    'n2 and n3 know nothing of slot 2.': ({ world: w }) => [2, 3].every((n) => nodeVoteText(w, n, 2) === '' && !knowsChosen(w, n, 2)),
+    'n2 and n3 know nothing of slot 2.': ({ world: w }) =>
+      [2, 3].every((n) => nodeVoteText(w, n, 2) === '' && !nodeKnowsSlotChosen(w, n, 2)),
     'Each node draws its own time-out at random, from 200 to 400 ms.': ({ world: w }) =>
       w.config.electionTimeoutMicros === 200_000 && [2, 3, 4, 5].every((n) => isNodeUp(w, n) && w.node(n).node.role === 'follower'),
     'Suppose they all waited exactly 200 ms.': 'reasoning',
@@ -51,10 +52,10 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'Only 3.6 ms later n5’s was over.': (at) =>
       timeOf(at, /^n5 starts an election with 2\.n5: it has heard no leader/) - timeOf(at, /^n2 starts an election/) === 3_585,
     'n2’s Prepare had not arrived yet, so n5 starts an election with 2.n5.': ({ world: w }) =>
-      inFlightOfType(w, 'Prepare').includes('n2>n5') && promised(w, 5) === '2.n5',
+      listInFlightMessages(w, 'Prepare').includes('n2>n5') && promised(w, 5) === '2.n5',
     'n1 is down.': ({ world: w }) =>
       !isNodeUp(w, 1) &&
-      jsonEqual(inFlightOfType(w, 'Prepare').sort(), ['n2>n1', 'n2>n3', 'n2>n4', 'n2>n5', 'n5>n1', 'n5>n2', 'n5>n3', 'n5>n4']),
+      jsonEqual(listInFlightMessages(w, 'Prepare').sort(), ['n2>n1', 'n2>n3', 'n2>n4', 'n2>n5', 'n5>n1', 'n5>n2', 'n5>n3', 'n5>n4']),
     'n3 and n4 will get the Prepare of 2.n2 first, then that of 2.n5.': ({ world: w }) =>
       [3, 4].every((to) => {
         const [first, second] = w.flights().filter((f) => f.message.type === 'Prepare' && f.to === to);
@@ -70,7 +71,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'n2 met 2.n5, and promised it too.': (at) =>
       hasEventText(at, /^n2 gives up 2\.n2: it has met the higher ballot 2\.n5\. It promises 2\.n5/),
     'Three promises of 2.n5 are on their way to n5.': ({ world: w }) =>
-      jsonEqual(inFlightOfType(w, 'Promise').sort(), ['n2>n5', 'n3>n2', 'n3>n5', 'n4>n2', 'n4>n5']) && w.node(2).node.candidacy === null,
+      jsonEqual(listInFlightMessages(w, 'Promise').sort(), ['n2>n5', 'n3>n2', 'n3>n5', 'n4>n2', 'n4>n5']) &&
+      w.node(2).node.candidacy === null,
 
     'n2 now backs off: it waits for a random time, drawn from a longer range after each failure in a row.': ({ world: w }) =>
       w.node(2).node.attempts === 1 && w.config.electionTimeoutMicros === 200_000,
@@ -107,7 +109,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     },
   },
   quiet: {
-    'n5 leads 4.n5, and n2 follows it.': ({ world: w }) => leadsBallot(w, 5, '4.n5') && w.node(2).node.leader === 5,
+    'n5 leads 4.n5, and n2 follows it.': ({ world: w }) => isLeaderWithBallot(w, 5, '4.n5') && w.node(2).node.leader === 5,
     'A quorum has voted for x=2 in slot 2 again, as one had in 1.n1: every leader since had to propose it.': (at) =>
       at.eventTexts.at(-1)!.startsWith('n5 knows that x=2 is chosen in slot 2: n3’s vote in 4.n5 is the third, a quorum.') &&
       [2, 3, 5].every((n) => syncedVoteTexts(at.world, n, 2).includes('4.n5 x=2')) &&
@@ -156,12 +158,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 describe('Who may lead', () => {
   elections.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findLessonClaimFailures(stop, runLessonToStop(elections, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, simulateToLessonStop(elections, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it('sends no messages in lazy mode until a request arrives', () => {
-    const at = runLessonToStop(
+    const at = simulateToLessonStop(
       elections,
       elections.stops.findIndex((s) => s.id === 'lazy'),
     );
@@ -173,7 +175,7 @@ describe('Who may lead', () => {
   });
 
   it('widens the backoff range after each consecutive failure: up to 600 ms after one, 1,000 ms after two', () => {
-    const at = runLessonToStop(
+    const at = simulateToLessonStop(
       elections,
       elections.stops.findIndex((s) => s.id === 'higher'),
     );
@@ -181,8 +183,8 @@ describe('Who may lead', () => {
     const backoffRange = (failures: number): readonly number[] => {
       const { node } = at.world.clone().node(2);
       node.attempts = failures - 1;
-      step(node, { kind: 'campaign' }, at.world.now);
-      const timers = step(node, { kind: 'timer', timer: 'candidacy' }, at.world.now).filter(
+      stepPaxosNode(node, { kind: 'campaign' }, at.world.now);
+      const timers = stepPaxosNode(node, { kind: 'timer', timer: 'candidacy' }, at.world.now).filter(
         (e) => e.kind === 'timer' && e.timer === 'election',
       );
       return timers.flatMap((e) => (e.kind === 'timer' ? [e.min, e.max + 1] : []));

@@ -9,15 +9,15 @@ import {
   appliedIndexes,
   countVotesReceived,
   chosenEntryText,
-  inFlightOfType,
-  knowsChosen,
-  leadsBallot,
+  listInFlightMessages,
+  nodeKnowsSlotChosen,
+  isLeaderWithBallot,
   jsonEqual,
   syncedVoteTexts,
   hasEventText,
   nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const gaps = getCourseLesson('gaps');
@@ -28,12 +28,12 @@ const voters = (w: World<MultiPaxos>, slot: number, voteText: string): number[] 
 const promised = (w: World<MultiPaxos>, node: number): string => formatBallot(w.node(node).node.promised);
 
 /** Whether the node has ever proposed an entry in the slot. */
-const proposed = (at: RunAtStop, node: number, slot: number): boolean =>
+const proposed = (at: LessonStopState, node: number, slot: number): boolean =>
   at.records.some((r) => r.actor === node && r.notes.some((n) => n.kind === 'propose' && n.slot === slot));
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
-    'You have sent n1 five commands at once.': ({ world: w }) => leadsBallot(w, 1, '1.n1') && w.sessions.length === 5,
+    'You have sent n1 five commands at once.': ({ world: w }) => isLeaderWithBallot(w, 1, '1.n1') && w.sessions.length === 5,
     'It has proposed a=1, b=2 and c=3 in slots 1 to 3 without waiting for votes in between: pipelining.': ({ world: w }) =>
       jsonEqual(
         [1, 2, 3].map((s) => nodeVoteText(w, 1, s)),
@@ -43,7 +43,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       w.node(1).node.commitIndex === 0 && w.node(1).node.queue.length === 2 && nodeVoteText(w, 1, 4) === '' && w.config.window === 3,
 
     'All four Accept for slot 2 are lost, and of those for slot 3 the one to n5.': ({ world: w }) =>
-      jsonEqual(inFlightOfType(w, 'Accept').sort(), ['n1>n2 1', 'n1>n2 3', 'n1>n3 1', 'n1>n3 3', 'n1>n4 1', 'n1>n4 3', 'n1>n5 1']),
+      jsonEqual(listInFlightMessages(w, 'Accept').sort(), ['n1>n2 1', 'n1>n2 3', 'n1>n3 1', 'n1>n3 3', 'n1>n4 1', 'n1>n4 3', 'n1>n5 1']),
     'In which slots will an entry be chosen while slot 2 is still open?': 'reasoning',
   },
   above: {
@@ -51,7 +51,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       jsonEqual(
         [1, 3, 4].map((s) => chosenEntryText(w, 1, s)),
         ['a=1', 'c=3', 'd=4'],
-      ) && !knowsChosen(w, 1, 2),
+      ) && !nodeKnowsSlotChosen(w, 1, 2),
     'In slot 2 it has counted one vote, its own.': ({ world: w }) =>
       countVotesReceived(w, 1, 2) === 1 && jsonEqual(syncedVoteTexts(w, 1, 2), ['1.n1 b=2']),
     'So you have the answer to a=1, and those to c=3 and d=4 wait for slot 2.': ({ world: w }) =>
@@ -77,10 +77,10 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       nodeVoteText(w, 5, 3) === '' &&
       [1, 2, 4].every((s) => nodeVoteText(w, 5, s).startsWith('1.n1')) &&
       jsonEqual(appliedIndexes(w, 5), [2]) &&
-      knowsChosen(w, 5, 4) &&
-      !knowsChosen(w, 5, 3) &&
+      nodeKnowsSlotChosen(w, 5, 4) &&
+      !nodeKnowsSlotChosen(w, 5, 3) &&
       w.node(5).node.log.floor === 0,
-    'n1 needs no more votes in slot 3.': ({ world: w }) => knowsChosen(w, 1, 3) && !w.node(1).node.leadership!.proposals.has(3),
+    'n1 needs no more votes in slot 3.': ({ world: w }) => nodeKnowsSlotChosen(w, 1, 3) && !w.node(1).node.leadership!.proposals.has(3),
     'How will n5 get c=3?': 'reasoning',
   },
   copied: {
@@ -123,11 +123,11 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   filled: {
     'n3 leads 2.n3: n2, n3 and n4 have promised it.': (at) =>
-      leadsBallot(at.world, 3, '2.n3') && at.eventTexts.at(-1)!.startsWith('n3 leads 2.n3: n2, n3 and n4 promised it, a quorum.'),
+      isLeaderWithBallot(at.world, 3, '2.n3') && at.eventTexts.at(-1)!.startsWith('n3 leads 2.n3: n2, n3 and n4 promised it, a quorum.'),
     'It proposes a no-op in slot 6 and g=7 in slot 7.': ({ world: w }) =>
       nodeVoteText(w, 3, 6) === '2.n3 ∅' &&
       nodeVoteText(w, 3, 7) === '2.n3 g=7' &&
-      inFlightOfType(w, 'Accept').filter((f) => f.startsWith('n3')).length === 8,
+      listInFlightMessages(w, 'Accept').filter((f) => f.startsWith('n3')).length === 8,
     'n1 and n5 had voted for f=6, and n3 does not know it.': ({ world: w }) =>
       jsonEqual(voters(w, 6, '1.n1 f=6'), [1, 5]) && !w.node(3).node.leadership!.reported.has(6),
     'That does no harm: a third vote in 1.n1 can never come, for n2, n3 and n4 have promised not to vote there any more.': ({ world: w }) =>
@@ -138,7 +138,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'What must n5 propose there?': 'reasoning',
   },
   highest: {
-    'n5 leads 3.n5.': ({ world: w }) => leadsBallot(w, 5, '3.n5'),
+    'n5 leads 3.n5.': ({ world: w }) => isLeaderWithBallot(w, 5, '3.n5'),
     'In each slot it adopted the entry of the highest ballot reported, in slot 6 even against its own vote for f=6.': (at) =>
       jsonEqual(syncedVoteTexts(at.world, 4, 6), ['2.n3 ∅']) &&
       jsonEqual(syncedVoteTexts(at.world, 4, 7), ['2.n3 g=7']) &&
@@ -170,12 +170,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 describe('A gap in the log', () => {
   gaps.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findLessonClaimFailures(stop, runLessonToStop(gaps, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, simulateToLessonStop(gaps, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it('puts each command in the slot that the quiz feedback names', () => {
-    const at = runLessonToStop(gaps, gaps.stops.length - 1);
+    const at = simulateToLessonStop(gaps, gaps.stops.length - 1);
     const log = [1, 2, 3, 4, 5, 6, 7, 8].map((s) => chosenEntryText(at.world, 1, s));
     expect(log).toEqual(['a=1', 'b=2', 'c=3', 'd=4', 'e=5', '∅', 'g=7', 'f=6']);
     expect([1, 2, 3, 4, 5, 6, 7].every((s) => proposed(at, 1, s))).toBe(true);
@@ -183,7 +183,7 @@ describe('A gap in the log', () => {
   });
 
   it('n3 loses its own votes in the crash, so only n4 has votes in 2.n3', () => {
-    const { world } = runLessonToStop(gaps, 7);
+    const { world } = simulateToLessonStop(gaps, 7);
     expect([syncedVoteTexts(world, 3, 6), syncedVoteTexts(world, 3, 7)]).toEqual([[], []]);
   });
 });

@@ -9,24 +9,24 @@ import {
   appliedIndexes,
   countVotesReceived,
   chosenEntryText,
-  inFlightOfType,
-  knowsChosen,
-  leadsBallot,
+  listInFlightMessages,
+  nodeKnowsSlotChosen,
+  isLeaderWithBallot,
   jsonEqual,
   syncedVoteTexts,
   hasEventText,
   isNodeUp,
   nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type LessonClaimCheck } from '../testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonClaimCheck } from '../testing.ts';
 
 const leaderDies = getCourseLesson('leader-dies');
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
-    'n1 leads ballot 1.n1.': ({ world: w }) => leadsBallot(w, 1, '1.n1'),
+    'n1 leads ballot 1.n1.': ({ world: w }) => isLeaderWithBallot(w, 1, '1.n1'),
     'Slots 1 to 3 are chosen, and every node has applied them.': ({ world: w }) =>
-      everyNode(w, (n) => jsonEqual(appliedIndexes(w, n), [3]) && [1, 2, 3].every((s) => knowsChosen(w, n, s))),
+      everyNode(w, (n) => jsonEqual(appliedIndexes(w, n), [3]) && [1, 2, 3].every((s) => nodeKnowsSlotChosen(w, n, s))),
     'n1 proposes x=4 in slot 4, y=5 in slot 5 and z=6 in slot 6.': ({ world: w, records }) =>
       jsonEqual(
         [4, 5, 6].map((s) => nodeVoteText(w, 1, s)),
@@ -36,7 +36,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       world: w,
       records,
     }) =>
-      jsonEqual(inFlightOfType(w, 'Accept').sort(), ['n1>n2 4', 'n1>n4 4', 'n1>n4 6']) &&
+      jsonEqual(listInFlightMessages(w, 'Accept').sort(), ['n1>n2 4', 'n1>n4 4', 'n1>n4 6']) &&
       records.filter((r) => r.worldNotes.some((n) => n.kind === 'dropped')).length === 9,
     'n1 votes in all three slots as well.': ({ world: w }) => [4, 5, 6].every((s) => nodeVoteText(w, 1, s) !== ''),
   },
@@ -45,11 +45,11 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       [1, 2, 4].every((n) => jsonEqual(syncedVoteTexts(w, n, 4), ['1.n1 x=4'])),
     'So x=4 is chosen, for good: see the row In fact.': ({ world: w }) =>
       formatEntry(findChosenByQuorum(w, 4)!.entry) === 'x=4' &&
-      !everyNode(w, (n) => knowsChosen(w, n, 4)) &&
-      [1, 2, 3, 4, 5].every((n) => !knowsChosen(w, n, 4)),
+      !everyNode(w, (n) => nodeKnowsSlotChosen(w, n, 4)) &&
+      [1, 2, 3, 4, 5].every((n) => !nodeKnowsSlotChosen(w, n, 4)),
     'No node knows it yet: the Accepted of n2 and of n4 are on their way.': ({ world: w }) =>
       jsonEqual(
-        inFlightOfType(w, 'Accepted')
+        listInFlightMessages(w, 'Accepted')
           .filter((f) => f.endsWith(' 4'))
           .sort(),
         ['n2>n1 4', 'n4>n1 4'],
@@ -68,7 +68,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   crash: {
     'n1 is down, and the three Accepted on their way to it are lost.': ({ world: w }) =>
-      w.node(1).status === 'crashed' && inFlightOfType(w, 'Accepted').length === 0,
+      w.node(1).status === 'crashed' && listInFlightMessages(w, 'Accepted').length === 0,
     'Its memory is gone; its disk keeps its votes in slots 4 to 6, which were synced.': ({ world: w }) =>
       [4, 5, 6].every((s) => syncedVoteTexts(w, 1, s).length === 1),
     'You have no answer to x=4, y=5 and z=6: their outcome is unknown.': ({ world: w }) =>
@@ -87,7 +87,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'It has no vote in slots 4 to 6.': ({ world: w }) => [4, 5, 6].every((s) => nodeVoteText(w, 3, s) === ''),
     'Its Prepare waits until its own promise of 2.n3 is synced.': ({ world: w }) =>
       w.node(3).disk.sync !== null &&
-      inFlightOfType(w, 'Prepare').length === 0 &&
+      listInFlightMessages(w, 'Prepare').length === 0 &&
       w
         .node(3)
         .disk.held.flatMap((h) => h.sends)
@@ -131,7 +131,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   leads: {
     'n3 leads 2.n3: n2, n3 and n4 have promised it, a quorum.': (at) =>
-      leadsBallot(at.world, 3, '2.n3') && at.eventTexts.at(-1)!.startsWith('n3 leads 2.n3: n2, n3 and n4 promised it, a quorum.'),
+      isLeaderWithBallot(at.world, 3, '2.n3') && at.eventTexts.at(-1)!.startsWith('n3 leads 2.n3: n2, n3 and n4 promised it, a quorum.'),
     'In slots 4 and 6 it adopts the entry of the highest ballot reported, and proposes it in its own: x=4 and z=6.': (at) =>
       jsonEqual([...at.world.node(3).node.leadership!.reported.keys()].sort(), [4, 6]) &&
       jsonEqual([...at.world.node(3).node.leadership!.proposals.keys()], [4, 5, 6]) &&
@@ -152,9 +152,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   gap: {
     'The votes come in as the network brings them, and slot 5 has its quorum first: n3 knows that the no-op is chosen there, in 2.n3.': ({
       world: w,
-    }) => chosenEntryText(w, 3, 5) === '∅' && formatBallot(findChosenByQuorum(w, 5)!.ballot) === '2.n3' && !knowsChosen(w, 3, 6),
+    }) => chosenEntryText(w, 3, 5) === '∅' && formatBallot(findChosenByQuorum(w, 5)!.ballot) === '2.n3' && !nodeKnowsSlotChosen(w, 3, 6),
     'In slot 4 it has counted two votes, and does not know that yet.': ({ world: w }) =>
-      !knowsChosen(w, 3, 4) && countVotesReceived(w, 3, 4) === 2,
+      !nodeKnowsSlotChosen(w, 3, 4) && countVotesReceived(w, 3, 4) === 2,
     'So for n3 there is a gap at slot 4.': ({ world: w }) => jsonEqual(appliedIndexes(w, 3), [3]),
     'May n3 already apply slot 5?': 'reasoning',
   },
@@ -212,12 +212,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 describe('The leader dies', () => {
   leaderDies.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findLessonClaimFailures(stop, runLessonToStop(leaderDies, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, simulateToLessonStop(leaderDies, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it('ends with five equal logs in which each command took effect once', () => {
-    const { world } = runLessonToStop(leaderDies, leaderDies.stops.length - 1);
+    const { world } = simulateToLessonStop(leaderDies, leaderDies.stops.length - 1);
     const first = world.node(1).node;
     for (const { node } of world.nodes) {
       expect([node.appliedIndex, node.machine.digest()]).toEqual([7, first.machine.digest()]);
@@ -230,7 +230,7 @@ describe('The leader dies', () => {
   });
 
   it('n1 would have learned the outcome within 10 ms, as the quiz feedback says', () => {
-    const { world } = runLessonToStop(leaderDies, 1);
+    const { world } = simulateToLessonStop(leaderDies, 1);
     const remainingDelays = world
       .flights()
       .filter((f) => f.message.type === 'Accepted' && f.message.slot === 4)

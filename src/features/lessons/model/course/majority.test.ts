@@ -4,14 +4,14 @@ import { getCourseLesson } from '../index.ts';
 import {
   appliedIndexes,
   chosenEntryText,
-  knowsChosen,
-  leadsBallot,
+  nodeKnowsSlotChosen,
+  isLeaderWithBallot,
   jsonEqual,
   hasEventText,
   isNodeUp,
   nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type LessonClaimCheck } from '../testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonClaimCheck } from '../testing.ts';
 
 const majority = getCourseLesson('majority');
 
@@ -29,10 +29,10 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       nodeVoteText(at.world, 2, 1) === '1.n1 t=2' && hasEventText(at, /^You have the answer to you#1 .*t=2 is done/),
     'It did not wait for n3.': ({ world: w }) => !isNodeUp(w, 3) && nodeVoteText(w, 3, 1) === '',
     'Now n1 crashes, and n3 comes back.': 'reasoning',
-    'n3 has never heard of the price.': ({ world: w }) => !knowsChosen(w, 3, 1) && nodeVoteText(w, 3, 1) === '',
+    'n3 has never heard of the price.': ({ world: w }) => !nodeKnowsSlotChosen(w, 3, 1) && nodeVoteText(w, 3, 1) === '',
   },
   share: {
-    'n3 leads now.': ({ world: w }) => leadsBallot(w, 3, '2.n3'),
+    'n3 leads now.': ({ world: w }) => isLeaderWithBallot(w, 3, '2.n3'),
     'n1 is down, so n3 asked n2, and n2 told it of t=2.': (at) =>
       !isNodeUp(at.world, 1) &&
       hasEventText(at, /^n2 promises 2\.n3.*reports a vote in slot 1/) &&
@@ -44,7 +44,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   alone: {
     'n3 has voted for t=5 and asks the others again and again.': (at) =>
       nodeVoteText(at.world, 3, 2) === '2.n3 t=5' &&
-      !knowsChosen(at.world, 3, 2) &&
+      !nodeKnowsSlotChosen(at.world, 3, 2) &&
       hasEventText(at, /^n3 sends its Accept for slot 2 again to n1 and n2/),
     'But n3 cannot see that.': 'reasoning',
     'If it hears nothing from n1 and n2, they may be down, or only the cable may be broken.': 'reasoning',
@@ -67,12 +67,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 describe('What a majority is for', () => {
   majority.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findLessonClaimFailures(stop, runLessonToStop(majority, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, simulateToLessonStop(majority, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it('acknowledges conflicting prices to two clients when one vote is a quorum', () => {
-    const at = runLessonToStop(
+    const at = simulateToLessonStop(
       majority,
       majority.stops.findIndex((s) => s.id === 'cut'),
     );
@@ -80,9 +80,9 @@ describe('What a majority is for', () => {
   });
 
   it('the minority side learns the price after the partition heals', () => {
-    const { runner, world } = runLessonToStop(majority, majority.stops.length - 1);
+    const { runner, world } = simulateToLessonStop(majority, majority.stops.length - 1);
     expect(runner.input({ kind: 'heal' })).toBeNull();
-    while (!knowsChosen(world, 1, 1) && world.events < 1_000) runner.step();
+    while (!nodeKnowsSlotChosen(world, 1, 1) && world.events < 1_000) runner.step();
     expect(chosenEntryText(world, 1, 1)).toBe('t=5');
   });
 });

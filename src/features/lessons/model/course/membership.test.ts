@@ -8,30 +8,30 @@ import type { World } from '../../../../core/sim/world.ts';
 import { getCourseLesson } from '../index.ts';
 import {
   appliedIndexes,
-  countersAt,
+  countersAtLessonStop,
   chosenEntryText,
-  knowsChosen,
-  leadsBallot,
+  nodeKnowsSlotChosen,
+  isLeaderWithBallot,
   jsonEqual,
   syncedVoteTexts,
   hasEventText,
   nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const membership = getCourseLesson('membership');
 
-const indexOf = (at: RunAtStop, pattern: RegExp): number => at.eventTexts.findLastIndex((t) => pattern.test(t));
-const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[indexOf(at, pattern)]!.at;
-const answeredAfter = (at: RunAtStop, command: string): string =>
+const indexOf = (at: LessonStopState, pattern: RegExp): number => at.eventTexts.findLastIndex((t) => pattern.test(t));
+const timeOf = (at: LessonStopState, pattern: RegExp): number => at.records[indexOf(at, pattern)]!.at;
+const answeredAfter = (at: LessonStopState, command: string): string =>
   new RegExp(`after (\\S+) ms: ${command} is done`).exec(at.eventTexts[indexOf(at, new RegExp(`ms: ${command} is done`))] ?? '')?.[1] ?? '';
 const voters = (w: World<MultiPaxos>, slot: number, voteText: string): number[] =>
   w.nodes.map((n) => n.id).filter((n) => syncedVoteTexts(w, n, slot).includes(voteText));
 const members = (w: World<MultiPaxos>, node: number, slot: number): readonly number[] =>
   configurationForSlot(w.node(node).node, slot).members;
 /** The node's latest vote count for the slot and the number it needs, such as `2 of 3`. */
-const lastCount = (at: RunAtStop, node: number, slot: number): string =>
+const lastCount = (at: LessonStopState, node: number, slot: number): string =>
   at.records
     .filter((r) => r.actor === node)
     .flatMap((r) => r.notes)
@@ -60,7 +60,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'n4 has told n1 that it has applied slot 3.': ({ world: w }) => w.node(1).node.leadership!.acks.get(4)?.appliedIndex === 3,
     'From now on n1 takes no new command.': ({ world: w }) => w.node(1).node.leadership!.change!.draining,
     'f=6 is open in slot 6.': ({ world: w }) =>
-      nodeVoteText(w, 1, 6) === '1.n1 f=6' && !knowsChosen(w, 1, 6) && w.node(1).node.leadership!.proposals.size === 1,
+      nodeVoteText(w, 1, 6) === '1.n1 f=6' && !nodeKnowsSlotChosen(w, 1, 6) && w.node(1).node.leadership!.proposals.size === 1,
     'Until it is chosen, n1 proposes nothing else.': 'reasoning',
     'You send g=8 now.': 'reasoning',
     'An answer takes 41 ms here when nothing is in its way.': (at) =>
@@ -74,7 +74,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'These govern from slot 8 on.': (at) =>
       hasEventText(at, /From slot 8 on n1, n2, n3 and n4 are the members, right after/) && jsonEqual(members(at.world, 1, 8), [1, 2, 3, 4]),
     'n1 had taken no new command for 34 ms.': (at) =>
-      Math.round(countersAt(at).pauseMicros! / 1000) === 34 && Math.round(Number(answeredAfter(at, 'g=8'))) === 65, // The quiz feedback cites the same vote count.
+      Math.round(countersAtLessonStop(at).pauseMicros! / 1000) === 34 && Math.round(Number(answeredAfter(at, 'g=8'))) === 65, // The quiz feedback cites the same vote count.
     'In slot 8 three votes of four were needed: four members can lose one, as three can.': (at) => lastCount(at, 1, 8) === '3 of 3',
     'Now n1 will leave, by another policy.': ({ world: w }) => w.config.alpha === 4,
   },
@@ -89,7 +89,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'So none proposes in slot 13 before it knows slot 9, and with it who votes there.': ({ world: w }) =>
       jsonEqual(appliedIndexes(w, 1), [9]),
     'n1 still leads, and you send it k=13, which will go to slot 13.': ({ world: w }) =>
-      leadsBallot(w, 1, '1.n1') && nodeVoteText(w, 1, 13) === '',
+      isLeaderWithBallot(w, 1, '1.n1') && nodeVoteText(w, 1, 13) === '',
   },
   removed: {
     'n1 led until the new members governed, and then stepped down.': (at) =>
@@ -97,11 +97,11 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
         ['h=10', 'i=11', 'j=12', 'k=13'].map((c) => answeredAfter(at, c)), // Latency is unchanged.
         ['41', '42', '42', '41'],
       ) &&
-      countersAt(at).pauseMicros === 0 &&
+      countersAtLessonStop(at).pauseMicros === 0 &&
       hasEventText(at, /^n1 stops leading: it is no member any more, and a quorum of n2, n3 and n4 has applied that\.$/) &&
       membershipStatusOf(at.world.node(1).node) === 'removed',
     'Only the change of the leader cost time: for 330 ms nobody led, until n2 was elected.': (at) =>
-      Math.round((at.world.now - timeOf(at, /^n1 stops leading/)) / 1000) === 330 && leadsBallot(at.world, 2, '2.n2'),
+      Math.round((at.world.now - timeOf(at, /^n1 stops leading/)) / 1000) === 330 && isLeaderWithBallot(at.world, 2, '2.n2'),
     'Suppose n1, n2 and n3 are replaced by n3, n4 and n5, and for a while both memberships count.': 'reasoning',
   },
   two: {
@@ -158,12 +158,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 describe('Who counts', () => {
   membership.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findLessonClaimFailures(stop, runLessonToStop(membership, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, simulateToLessonStop(membership, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it("does not count n1's own vote in slot 13, as the quiz feedback says", () => {
-    const at = runLessonToStop(membership, 5);
+    const at = simulateToLessonStop(membership, 5);
     const voteCounts = at.records
       .flatMap((r) => r.notes)
       .flatMap((n) => (n.kind === 'count' && n.slot === 13 ? [`n${n.by} ${n.count} of ${n.needed}`] : []));
@@ -172,7 +172,7 @@ describe('Who counts', () => {
   });
 
   it('the new members alone choose b=3 in slot 3 before n2 leads', () => {
-    const { world } = runLessonToStop(membership, 6);
+    const { world } = simulateToLessonStop(membership, 6);
     expect([voters(world, 3, '1.n1 b=3'), findChosenByQuorum(world, 3) !== null]).toEqual([[1, 4, 5], true]);
   });
 });

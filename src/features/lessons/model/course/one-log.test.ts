@@ -6,12 +6,12 @@ import {
   everyNode,
   appliedIndexes,
   chosenEntryText,
-  inFlightOfType,
-  knowsChosen,
+  listInFlightMessages,
+  nodeKnowsSlotChosen,
   jsonEqual,
   hasEventText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type LessonClaimCheck } from '../testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const oneLog = getCourseLesson('one-log');
@@ -23,7 +23,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   copies: {
     'We call them nodes: n1, n2 and n3.': ({ world: w }) => w.nodes.length === 3,
     'You have just sent n1 a command: t=2, tea costs 2 from now on.': ({ world: w }) =>
-      jsonEqual(inFlightOfType(w, 'Request').length, 1) && jsonEqual(prices(w, 't'), [undefined, undefined, undefined]),
+      jsonEqual(listInFlightMessages(w, 'Request').length, 1) && jsonEqual(prices(w, 't'), [undefined, undefined, undefined]),
   },
   same: {
     'Two clients change the price at the same moment: one sends t=3, the other t=4.': 'reasoning',
@@ -43,7 +43,10 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     't=3 is in slot 1, and m=1 is in slot 2.': ({ world: w }) => chosenEntryText(w, 1, 1) === 't=3' && chosenEntryText(w, 1, 2) === 'm=1',
     'Again the message for slot 1 did not reach n3.': (at) => hasEventText(at, /^n1’s Accept \(1, 1\.n1, t=3\) to n3 is dropped/),
     'So n3 has slot 2, and slot 1 is empty there.': ({ world: w }) =>
-      knowsChosen(w, 3, 2) && !knowsChosen(w, 3, 1) && w.node(3).node.log.vote(1) === undefined && jsonEqual(appliedIndexes(w, 3), [0]),
+      nodeKnowsSlotChosen(w, 3, 2) &&
+      !nodeKnowsSlotChosen(w, 3, 1) &&
+      w.node(3).node.log.vote(1) === undefined &&
+      jsonEqual(appliedIndexes(w, 3), [0]),
     'What will n3 do now?': 'reasoning',
   },
   equal: {
@@ -56,16 +59,16 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 describe('Why copies need one log', () => {
   oneLog.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findLessonClaimFailures(stop, runLessonToStop(oneLog, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, simulateToLessonStop(oneLog, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it('ends with equal replicas', () => {
-    const { world } = runLessonToStop(oneLog, oneLog.stops.length - 1);
+    const { world } = simulateToLessonStop(oneLog, oneLog.stops.length - 1);
     expect([prices(world, 't'), prices(world, 'm')]).toEqual([
       ['3', '3', '3'],
       ['1', '1', '1'],
     ]);
-    expect(everyNode(world, (n) => knowsChosen(world, n, 2))).toBe(true);
+    expect(everyNode(world, (n) => nodeKnowsSlotChosen(world, n, 2))).toBe(true);
   });
 });

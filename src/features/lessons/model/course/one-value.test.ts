@@ -5,15 +5,15 @@ import { getCourseLesson } from '../index.ts';
 import {
   countVotesReceived,
   chosenEntryText,
-  inFlightOfType,
-  knowsChosen,
-  leadsBallot,
+  listInFlightMessages,
+  nodeKnowsSlotChosen,
+  isLeaderWithBallot,
   jsonEqual,
   hasEventText,
   isNodeUp,
   nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type LessonClaimCheck } from '../testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonClaimCheck } from '../testing.ts';
 
 const oneValue = getCourseLesson('one-value');
 
@@ -23,13 +23,13 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       w.nodes.length === 3 && w.nodes.every((n) => nodeVoteText(w, n.id, 1) === ''),
     'n1 begins as proposer.': ({ world: w }) => w.node(1).node.role === 'candidate',
     'Its attempt has a number: 1.n1, its ballot.': ({ world: w }) =>
-      jsonEqual(inFlightOfType(w, 'Prepare'), ['n1>n2', 'n1>n3']) && formatBallot(w.node(1).node.ballot) === '1.n1',
+      jsonEqual(listInFlightMessages(w, 'Prepare'), ['n1>n2', 'n1>n3']) && formatBallot(w.node(1).node.ballot) === '1.n1',
     'What will n2 answer?': 'reasoning',
   },
   promised: {
     'Two of three acceptors have promised ballot 1.n1: n1 itself and n2.': (at) =>
       hasEventText(at, /^n1 leads 1\.n1: n1 and n2 promised it/),
-    'That is a majority, so n1 may propose now.': ({ world: w }) => leadsBallot(w, 1, '1.n1'),
+    'That is a majority, so n1 may propose now.': ({ world: w }) => isLeaderWithBallot(w, 1, '1.n1'),
     'You send t=2 to n1.': 'reasoning',
     'May n1 propose it?': 'reasoning',
   },
@@ -38,28 +38,29 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'It asks for votes with an Accept: “Vote for t=2 in slot 1, in ballot 1.n1.”': ({ world: w }) =>
       w.flights().some(({ message: m }) => m.type === 'Accept' && m.slot === 1 && formatBallot(m.ballot) === '1.n1'),
     'The message to n3 has just been lost.': (at) => hasEventText(at, /^n1’s Accept \(1, 1\.n1, t=2\) to n3 is dropped/),
-    'The one to n2 is on its way.': ({ world: w }) => jsonEqual(inFlightOfType(w, 'Accept'), ['n1>n2 1']),
+    'The one to n2 is on its way.': ({ world: w }) => jsonEqual(listInFlightMessages(w, 'Accept'), ['n1>n2 1']),
     'When will t=2 be chosen?': 'reasoning',
     'n1 is an acceptor too, and votes itself.': ({ world: w }) => nodeVoteText(w, 1, 1) === '1.n1 t=2',
   },
   chosen: {
     'n1 and n2 have both voted for t=2.': ({ world: w }) => nodeVoteText(w, 1, 1) === '1.n1 t=2' && nodeVoteText(w, 2, 1) === '1.n1 t=2',
     'n1 does not know that n2 has voted.': ({ world: w }) =>
-      countVotesReceived(w, 1, 1) === 1 && w.nodes.every((n) => !knowsChosen(w, n.id, 1)),
-    'The answer of n2, Accepted, is still on its way.': ({ world: w }) => jsonEqual(inFlightOfType(w, 'Accepted'), ['n2>n1 1']),
+      countVotesReceived(w, 1, 1) === 1 && w.nodes.every((n) => !nodeKnowsSlotChosen(w, n.id, 1)),
+    'The answer of n2, Accepted, is still on its way.': ({ world: w }) => jsonEqual(listInFlightMessages(w, 'Accepted'), ['n2>n1 1']),
   },
   learned: {
     'n1 has counted two votes, and knows that t=2 is chosen.': (at) =>
       chosenEntryText(at.world, 1, 1) === 't=2' &&
       hasEventText(at, /^n1 knows that t=2 is chosen in slot 1: n2’s vote in 1\.n1 is the second/),
-    'n2 and n3 do not know it.': ({ world: w }) => !knowsChosen(w, 2, 1) && !knowsChosen(w, 3, 1),
+    'n2 and n3 do not know it.': ({ world: w }) => !nodeKnowsSlotChosen(w, 2, 1) && !nodeKnowsSlotChosen(w, 3, 1),
     'n1 would tell them next, but it is about to crash.': 'reasoning',
     'Is t=2 still chosen?': 'reasoning',
-    'n1 crashes now, before it can tell anybody.': ({ world: w }) => jsonEqual(inFlightOfType(w, 'Heartbeat'), []),
+    'n1 crashes now, before it can tell anybody.': ({ world: w }) => jsonEqual(listInFlightMessages(w, 'Heartbeat'), []),
   },
   other: {
     'Now n3 is the proposer.': ({ world: w }) => !isNodeUp(w, 1) && w.node(3).node.role === 'candidate',
-    'n3 has voted for nothing, and has never heard of t=2.': ({ world: w }) => nodeVoteText(w, 3, 1) === '' && !knowsChosen(w, 3, 1),
+    'n3 has voted for nothing, and has never heard of t=2.': ({ world: w }) =>
+      nodeVoteText(w, 3, 1) === '' && !nodeKnowsSlotChosen(w, 3, 1),
     'It asks with ballot 2.n3, which is higher than 1.n1.': ({ world: w }) => formatBallot(w.node(3).node.ballot) === '2.n3',
     'n2 promises, and reports its vote: t=2, in ballot 1.n1.': (at) =>
       hasEventText(at, /^n2 promises 2\.n3: .*It reports a vote in slot 1/) && nodeVoteText(at.world, 2, 1) === '1.n1 t=2',
@@ -82,7 +83,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 describe('One value, agreed on', () => {
   oneValue.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findLessonClaimFailures(stop, runLessonToStop(oneValue, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, simulateToLessonStop(oneValue, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 });

@@ -7,15 +7,15 @@ import { getCourseLesson } from '../index.ts';
 import {
   countVotesReceived,
   chosenEntryText,
-  inFlightOfType,
-  leadsBallot,
+  listInFlightMessages,
+  isLeaderWithBallot,
   jsonEqual,
   syncedVoteTexts,
   hasEventText,
   isNodeUp,
   nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type LessonClaimCheck } from '../testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const persistFirst = getCourseLesson('persist-first');
@@ -29,7 +29,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   open: {
     'Only a sync, which takes 8 ms here, makes it safe.': ({ world: w }) =>
       w.config.syncMicros === 8_000 && w.config.syncJitterPercent === 0,
-    'n3 leads 1.n3.': ({ world: w }) => leadsBallot(w, 3, '1.n3') && w.node(2).node.leader === 3,
+    'n3 leads 1.n3.': ({ world: w }) => isLeaderWithBallot(w, 3, '1.n3') && w.node(2).node.leader === 3,
     'Now n1 starts an election with the higher ballot 2.n1.': ({ world: w }) =>
       w.node(1).node.role === 'candidate' && promised(w, 1) === '2.n1',
     'Three messages wait at its disk until it is: two Prepare, and n1’s Promise to itself.': ({ world: w }) =>
@@ -37,7 +37,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   held: {
     'n1’s record is synced, and its Prepare has reached n2 and n3.': ({ world: w }) =>
-      unsynced(w, 1) === 0 && inFlightOfType(w, 'Prepare').length === 0,
+      unsynced(w, 1) === 0 && listInFlightMessages(w, 'Prepare').length === 0,
     'Both promise 2.n1, and n3 stops leading.': ({ world: w }) =>
       [2, 3].every((n) => promised(w, n) === '2.n1') && w.node(3).node.role === 'follower',
     'n2 crashes now, and the crash takes the record that is not synced.': ({ world: w }) => unsynced(w, 2) === 1,
@@ -58,11 +58,11 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   proposes: {
     'n1 leads 2.n1: n1 and n3 have promised it.': (at) =>
-      leadsBallot(at.world, 1, '2.n1') && hasEventText(at, /^n1 leads 2\.n1: n1 and n3 promised it/),
+      isLeaderWithBallot(at.world, 1, '2.n1') && hasEventText(at, /^n1 leads 2\.n1: n1 and n3 promised it/),
     'You have sent it x=1, and it proposes it in slot 1.': ({ world: w }) => nodeVoteText(w, 1, 1) === '2.n1 x=1',
     'The link from n1 to n2 is cut, so n3’s vote is needed.': ({ world: w }) => w.isCut(1, 2) && !w.isCut(2, 1),
     'n1’s Accept has left already, while its own vote in slot 1 is not yet synced.': ({ world: w }) =>
-      inFlightOfType(w, 'Accept').includes('n1>n3 1') && syncedVoteTexts(w, 1, 1).length === 0 && unsynced(w, 1) === 1,
+      listInFlightMessages(w, 'Accept').includes('n1>n3 1') && syncedVoteTexts(w, 1, 1).length === 0 && unsynced(w, 1) === 1,
     'Is it safe that n1’s Accept has left before its own vote is synced?': ({ world: w }) => unsynced(w, 1) === 1,
   },
   vote: {
@@ -105,12 +105,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 describe('Persist before you speak', () => {
   persistFirst.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findLessonClaimFailures(stop, runLessonToStop(persistFirst, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, simulateToLessonStop(persistFirst, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it('each crash loses exactly the unsynced record, without tearing it', () => {
-    const { records } = runLessonToStop(persistFirst, persistFirst.stops.length - 1);
+    const { records } = simulateToLessonStop(persistFirst, persistFirst.stops.length - 1);
     const crashes = records.flatMap((r) => r.worldNotes).filter((n) => n.kind === 'crashed');
     expect(crashes.map((c) => [c.node, c.lost.length, c.torn])).toEqual([
       [2, 1, false],
@@ -119,8 +119,8 @@ describe('Persist before you speak', () => {
   });
 
   it('both Prepares wait for the sync at the first stop', () => {
-    const { world } = runLessonToStop(persistFirst, 0);
-    expect([heldAt(world, 1).filter((t) => t === 'Prepare').length, unsynced(world, 1), inFlightOfType(world, 'Prepare')]).toEqual([
+    const { world } = simulateToLessonStop(persistFirst, 0);
+    expect([heldAt(world, 1).filter((t) => t === 'Prepare').length, unsynced(world, 1), listInFlightMessages(world, 'Prepare')]).toEqual([
       2,
       1,
       [],

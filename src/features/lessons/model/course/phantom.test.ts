@@ -7,31 +7,31 @@ import {
   everyNode,
   appliedIndexes,
   chosenEntryText,
-  inFlightOfType,
-  leadsBallot,
+  listInFlightMessages,
+  isLeaderWithBallot,
   jsonEqual,
   syncedVoteTexts,
   hasEventText,
   isNodeUp,
   nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const phantom = getCourseLesson('phantom');
 
-const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at;
+const timeOf = (at: LessonStopState, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at;
 const isN1Isolated = (w: World<MultiPaxos>): boolean => [2, 3, 4, 5].every((n) => w.isCut(1, n) && w.isCut(n, 1));
 const isFullyConnected = (w: World<MultiPaxos>): boolean => everyNode(w, (a) => everyNode(w, (b) => !w.isCut(a, b)));
 const noVotes = (w: World<MultiPaxos>, ...nodes: number[]): boolean =>
   nodes.every((n) => nodeVoteText(w, n, 1) === '' && syncedVoteTexts(w, n, 1).length === 0);
-const n2Leads = (at: RunAtStop): boolean =>
-  leadsBallot(at.world, 2, '2.n2') && at.eventTexts.includes('n2 leads 2.n2: n2, n3 and n4 promised it, a quorum.');
+const n2Leads = (at: LessonStopState): boolean =>
+  isLeaderWithBallot(at.world, 2, '2.n2') && at.eventTexts.includes('n2 leads 2.n2: n2, n3 and n4 promised it, a quorum.');
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
-    'n1 leads 1.n1.': ({ world: w }) => leadsBallot(w, 1, '1.n1') && [2, 3, 4, 5].every((n) => w.node(n).node.leader === 1),
-    'Your command x=7 is on its way to n1.': ({ world: w }) => jsonEqual(inFlightOfType(w, 'Request').length, 1) && isN1Isolated(w),
+    'n1 leads 1.n1.': ({ world: w }) => isLeaderWithBallot(w, 1, '1.n1') && [2, 3, 4, 5].every((n) => w.node(n).node.leader === 1),
+    'Your command x=7 is on its way to n1.': ({ world: w }) => jsonEqual(listInFlightMessages(w, 'Request').length, 1) && isN1Isolated(w),
     'When n1 answers “done”, on how many of the five disks will x=7 be safe?': 'reasoning',
   },
   stopped: {
@@ -39,7 +39,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       nodeVoteText(w, 1, 1) === '1.n1 x=7' &&
       records.at(-1)!.sent.some((f) => f.message.type === 'Reply') &&
       everyNode(w, (n) => syncedVoteTexts(w, n, 1).length === 0) &&
-      inFlightOfType(w, 'Accept').length === 4 &&
+      listInFlightMessages(w, 'Accept').length === 4 &&
       isN1Isolated(w) &&
       runner.violation?.invariant === 'I9' &&
       findChosenByQuorum(w, 1) === null,
@@ -121,13 +121,13 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 describe('The phantom write', () => {
   phantom.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findLessonClaimFailures(stop, runLessonToStop(phantom, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, simulateToLessonStop(phantom, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it('the two runs have the same events up to the proposal', () => {
     const [broken, correct] = [phantom.stops.findIndex((s) => s.id === 'open'), phantom.stops.findIndex((s) => s.id === 'right')].map((i) =>
-      runLessonToStop(phantom, i),
+      simulateToLessonStop(phantom, i),
     );
     expect(correct!.eventTexts.slice(0, broken!.eventTexts.length)).toEqual(broken!.eventTexts);
   });

@@ -5,8 +5,8 @@ import type { MessageType } from '../../../../protocols/paxos/algorithm/messages
 import type { EventRecord } from '../../../../core/sim/events.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { getCourseLesson } from '../index.ts';
-import { chosenEntryText, leadsBallot, jsonEqual, syncedVoteTexts, hasEventText, nodeVoteText } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
+import { chosenEntryText, isLeaderWithBallot, jsonEqual, syncedVoteTexts, hasEventText, nodeVoteText } from '../world-queries-testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const phaseOne = getCourseLesson('phase-one');
@@ -14,7 +14,7 @@ const phaseOne = getCourseLesson('phase-one');
 /** Counts the messages of one type that a node sent to other nodes. */
 const countSent = (records: readonly EventRecord<MultiPaxos>[], type: MessageType, from: number): number =>
   records.flatMap((r) => r.sent).filter((f) => f.message.type === type && f.from === from && f.to !== from).length;
-const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at;
+const timeOf = (at: LessonStopState, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at;
 const promised = (w: World<MultiPaxos>, node: number): string => formatBallot(w.node(node).node.promised);
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
@@ -35,7 +35,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   leads: {
     'n1 leads 1.n1: n1, n2 and n3 have promised it, a quorum.': (at) =>
-      leadsBallot(at.world, 1, '1.n1') && at.eventTexts.at(-1)!.startsWith('n1 leads 1.n1: n1, n2 and n3 promised it, a quorum.'),
+      isLeaderWithBallot(at.world, 1, '1.n1') && at.eventTexts.at(-1)!.startsWith('n1 leads 1.n1: n1, n2 and n3 promised it, a quorum.'),
     'The cost: four Prepare, four Promise, a round trip of 20 ms, and two syncs of 1 ms: n1’s before it asked, the others’ before they answered.':
       ({ world: w, records }) =>
         countSent(records, 'Prepare', 1) === 4 &&
@@ -70,11 +70,11 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   'two-leaders': {
     'n2 leads 2.n2: n2, n3 and n4 have promised it.': (at) =>
-      leadsBallot(at.world, 2, '2.n2') &&
+      isLeaderWithBallot(at.world, 2, '2.n2') &&
       hasEventText(at, /^n2 leads 2\.n2: n2, n3 and n4 promised it/) &&
       [2, 3, 4, 5].every((n) => promised(at.world, n) === '2.n2'),
     'n1 has heard nothing of it, and still believes that it leads 1.n1.': ({ world: w }) =>
-      leadsBallot(w, 1, '1.n1') && [2, 3, 4, 5].every((n) => w.isCut(1, n) && w.isCut(n, 1)),
+      isLeaderWithBallot(w, 1, '1.n1') && [2, 3, 4, 5].every((n) => w.isCut(1, n) && w.isCut(n, 1)),
     'As every new leader must, n2 ran Phase 1: once, for all slots from 2 on.': (at) =>
       countSent(at.records, 'Prepare', 2) === 4 && hasEventText(at, /^n2 starts an election with 2\.n2: .*voted for from slot 2 on/),
     'Votes were reported in slots 2, 3 and 4, so it proposes their entries again under its own ballot.': (at) =>
@@ -116,12 +116,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 describe('Why Phase 1 is paid once', () => {
   phaseOne.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findLessonClaimFailures(stop, runLessonToStop(phaseOne, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, simulateToLessonStop(phaseOne, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it('ends with five commands, two candidacies and two leaders', () => {
-    const { world, records } = runLessonToStop(phaseOne, phaseOne.stops.length - 1);
+    const { world, records } = simulateToLessonStop(phaseOne, phaseOne.stops.length - 1);
     const notes = records.flatMap((r) => r.notes);
     expect(world.sessions.reduce((sum, s) => sum + s.acknowledged, 0)).toBe(5);
     expect(notes.filter((n) => n.kind === 'candidate')).toHaveLength(2);

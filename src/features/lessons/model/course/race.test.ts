@@ -4,20 +4,20 @@ import { checkLinearizability } from '../../../../core/checks/linearizability/ch
 import { ClientHistory } from '../../../../core/checks/linearizability/client-history.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { getCourseLesson } from '../index.ts';
-import { everyNode, appliedIndexes, chosenEntryText, leadsBallot, jsonEqual, hasEventText } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
+import { everyNode, appliedIndexes, chosenEntryText, isLeaderWithBallot, jsonEqual, hasEventText } from '../world-queries-testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const race = getCourseLesson('race');
 
 const itemX = (w: World<MultiPaxos>, node: number) => w.node(node).node.machine.get('x');
 const hasX = (w: World<MultiPaxos>, node: number, value: string, version: number): boolean => jsonEqual(itemX(w, node), { value, version });
-const answered = (at: RunAtStop, request: string, resultText: string): boolean =>
+const answered = (at: LessonStopState, request: string, resultText: string): boolean =>
   at.eventTexts.some((t) => t.startsWith(`You have the answer to ${request} after`) && t.endsWith(`: ${resultText}.`));
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
-    'n1 leads three nodes, with ballot 1.n1.': ({ world: w }) => leadsBallot(w, 1, '1.n1') && w.nodes.length === 3,
+    'n1 leads three nodes, with ballot 1.n1.': ({ world: w }) => isLeaderWithBallot(w, 1, '1.n1') && w.nodes.length === 3,
     'The key x is 10, at version 1, written in slot 1.': ({ world: w }) =>
       everyNode(w, (n) => hasX(w, n, '10', 1) && chosenEntryText(w, n, 1) === 'x=10'),
   },
@@ -63,12 +63,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 describe('Two clients, one key', () => {
   race.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findLessonClaimFailures(stop, runLessonToStop(race, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, simulateToLessonStop(race, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it.each(['lost', 'both'])('has a linearizable history at "%s"', (id) => {
-    const at = runLessonToStop(
+    const at = simulateToLessonStop(
       race,
       race.stops.findIndex((s) => s.id === id),
     );

@@ -11,31 +11,31 @@ import { getCourseLesson } from '../index.ts';
 import {
   appliedIndexes,
   chosenEntryText,
-  metricsAt,
-  inFlightOfType,
-  knowsChosen,
-  leadsBallot,
+  metricsAtLessonStop,
+  listInFlightMessages,
+  nodeKnowsSlotChosen,
+  isLeaderWithBallot,
   jsonEqual,
   hasEventText,
   nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const reads = getCourseLesson('reads');
 
 type Answered = Extract<SimulatorNote<MultiPaxos>, { kind: 'answered' }>;
-const answersOf = ({ records }: RunAtStop): Answered[] =>
+const answersOf = ({ records }: LessonStopState): Answered[] =>
   records.flatMap((r) => r.worldNotes).filter((n): n is Answered => n.kind === 'answered');
 /** The last reply to a read in this mode. */
-const lastRead = (at: RunAtStop, mode: ReadMode): { readonly value: string; readonly millis: number; readonly behind: number } => {
+const lastRead = (at: LessonStopState, mode: ReadMode): { readonly value: string; readonly millis: number; readonly behind: number } => {
   const { result, afterMicros, behind } = answersOf(at).findLast((n) => n.operation.op === 'get' && n.mode === mode)!;
   return { value: result.value ?? '', millis: afterMicros / 1000, behind };
 };
-const since = ({ records }: RunAtStop, input: string): RunAtStop['records'] =>
+const since = ({ records }: LessonStopState, input: string): LessonStopState['records'] =>
   records.slice(records.findIndex((r) => r.happening.kind === 'input' && r.happening.input.kind === input));
 /** Counts the node-to-node messages of these types sent since the lesson issued its five read requests. */
-const countSent = (at: RunAtStop, ...types: string[]): number => {
+const countSent = (at: LessonStopState, ...types: string[]): number => {
   const first = at.records.findIndex(
     (r) => r.happening.kind === 'input' && r.happening.input.kind === 'command' && r.happening.input.mode === 'quorum',
   );
@@ -53,12 +53,13 @@ const leaseEnd = (w: World<MultiPaxos>, node: number): number => {
 };
 const boundUntil = (w: World<MultiPaxos>, node: number): number => Math.round(w.node(node).node.bound.until / 1000);
 const waiting = (w: World<MultiPaxos>, mode: ReadMode): number => w.sessions.filter((s) => s.state !== 'idle' && s.mode === mode).length;
-const eventTimeMs = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at / 1000;
+const eventTimeMs = (at: LessonStopState, pattern: RegExp): number =>
+  at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at / 1000;
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   five: {
     'n1 leads 1.n1 and holds a lease: nobody else can lead before it is over.': ({ world: w }) =>
-      leadsBallot(w, 1, '1.n1') && holdsLease(w, w.node(1)) && [2, 3, 4].every((n) => boundUntil(w, n) >= leaseEnd(w, 1)),
+      isLeaderWithBallot(w, 1, '1.n1') && holdsLease(w, w.node(1)) && [2, 3, 4].every((n) => boundUntil(w, n) >= leaseEnd(w, 1)),
     'It has granted n2 one as well.': ({ world: w }) =>
       jsonEqual(
         [2, 3, 4, 5].filter((n) => holdsLease(w, w.node(n))),
@@ -69,7 +70,11 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       chosenEntryText(w, 1, 4) === 'x=2' &&
       jsonEqual(appliedIndexes(w, 1), [4]) &&
       [2, 3, 4, 5].every(
-        (n) => nodeVoteText(w, n, 4) === '1.n1 x=2' && !knowsChosen(w, n, 4) && w.node(n).node.appliedIndex === 3 && valueOfX(w, n) === '1',
+        (n) =>
+          nodeVoteText(w, n, 4) === '1.n1 x=2' &&
+          !nodeKnowsSlotChosen(w, n, 4) &&
+          w.node(n).node.appliedIndex === 3 &&
+          valueOfX(w, n) === '1',
       ),
     'In return, n1 counts no slot as chosen before n2 has voted there.': 'reasoning',
     'Under its lease, n2 first applies all that it has voted for.': 'reasoning',
@@ -115,8 +120,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'n2 was bound until 533 ms: it counts from when it heard that heartbeat.': (at) =>
       hasEventText(at, /^n2 does not start an election: it has acknowledged n1’s heartbeat and waits until 533\.000/),
     'Then it started an election, and now it leads 2.n2.': (at) =>
-      eventTimeMs(at, /^n2 starts an election with 2\.n2/) === 533 && at.world.now === 555_000 && leadsBallot(at.world, 2, '2.n2'),
-    'n1 has heard nothing of this, and believes that it leads.': ({ world: w }) => leadsBallot(w, 1, '1.n1'),
+      eventTimeMs(at, /^n2 starts an election with 2\.n2/) === 533 && at.world.now === 555_000 && isLeaderWithBallot(at.world, 2, '2.n2'),
+    'n1 has heard nothing of this, and believes that it leads.': ({ world: w }) => isLeaderWithBallot(w, 1, '1.n1'),
   },
   three: {
     'x=3 is chosen in slot 6, in 2.n2, and you have been told so.': (at) =>
@@ -124,7 +129,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       nodeVoteText(at.world, 2, 6) === '2.n2 x=3' &&
       /: x=3 is done/.test(at.eventTexts.at(-1)!),
     'n1’s state machine still says that x is 2, and n1 still believes that it leads.': ({ world: w }) =>
-      valueOfX(w, 1) === '2' && leadsBallot(w, 1, '1.n1'),
+      valueOfX(w, 1) === '2' && isLeaderWithBallot(w, 1, '1.n1'),
     'You ask n1 for x: under its lease, by a quorum round, and stale.': 'reasoning',
   },
   silent: {
@@ -132,13 +137,14 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       !holdsLease(w, w.node(1)) &&
       waiting(w, 'leader-lease') === 1 &&
       waiting(w, 'quorum') === 2 &&
-      inFlightOfType(w, 'HeartbeatAck').every((f) => !f.endsWith('n1')),
+      listInFlightMessages(w, 'HeartbeatAck').every((f) => !f.endsWith('n1')),
     'All this relies on two clocks: n1’s says when its lease ends, and n2’s says how long n2 is bound.': 'reasoning',
     'What if n1’s runs slow?': 'reasoning',
   },
   'no-bound': {
-    'n3 led and was cut off.': ({ world: w }) => leadsBallot(w, 3, '1.n3') && [1, 2].every((n) => w.isCut(3, n)),
-    'Now n2 leads, and you have been told that x=2 is done.': (at) => leadsBallot(at.world, 2, '2.n2') && hasEventText(at, /: x=2 is done/),
+    'n3 led and was cut off.': ({ world: w }) => isLeaderWithBallot(w, 3, '1.n3') && [1, 2].every((n) => w.isCut(3, n)),
+    'Now n2 leads, and you have been told that x=2 is done.': (at) =>
+      isLeaderWithBallot(at.world, 2, '2.n2') && hasEventText(at, /: x=2 is done/),
     'n2 was bound for one second.': (at) => hasEventText(at, /^n2 does not start an election: .* until 1,100\.355 on its clock/),
     'n2’s clock runs fast: by this clock, that second is over.': (at) =>
       clock(at.world, 2) > at.world.now / 1000 &&
@@ -166,12 +172,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 describe('Five ways to read', () => {
   it.each(reads.stops.map((s, i) => [s.title, i] as const))('the statements at "%s" are true', (_title, i) => {
     const stop = reads.stops[i]!;
-    expect(findLessonClaimFailures(stop, runLessonToStop(reads, i), PROOFS[stop.id] ?? {})).toEqual([]);
+    expect(findLessonClaimFailures(stop, simulateToLessonStop(reads, i), PROOFS[stop.id] ?? {})).toEqual([]);
   });
 
   it('the measured latency of each read mode matches the lesson text', () => {
-    const at = runLessonToStop(reads, 1);
-    const shown = metricsAt(at).reads.map((r) => [r.mode, r.p50Micros / 1000, r.mode === 'stale' ? r.behind : 0]);
+    const at = simulateToLessonStop(reads, 1);
+    const shown = metricsAtLessonStop(at).reads.map((r) => [r.mode, r.p50Micros / 1000, r.mode === 'stale' ? r.behind : 0]);
     expect(shown.sort()).toEqual([
       ['follower-lease', 29, 0],
       ['leader-lease', 20, 0],
@@ -194,7 +200,7 @@ describe('Five ways to read', () => {
   });
 
   it("without clock drift, n1's lease has expired by the time n2 leads", () => {
-    const { world } = runLessonToStop(
+    const { world } = simulateToLessonStop(
       reads,
       reads.stops.findIndex((s) => s.id === 'leads'),
     );
@@ -204,7 +210,7 @@ describe('Five ways to read', () => {
   it('the unsafe and the safe run use the same clocks', () => {
     const [broken, correct] = ['no-bound', 'bounded'].map(
       (id) =>
-        runLessonToStop(
+        simulateToLessonStop(
           reads,
           reads.stops.findIndex((s) => s.id === id),
         ).world,

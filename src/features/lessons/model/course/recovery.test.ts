@@ -11,16 +11,16 @@ import {
   appliedIndexes,
   countVotesReceived,
   chosenEntryText,
-  inFlightOfType,
-  knowsChosen,
-  leadsBallot,
+  listInFlightMessages,
+  nodeKnowsSlotChosen,
+  isLeaderWithBallot,
   jsonEqual,
   syncedVoteTexts,
   hasEventText,
   isNodeUp,
   nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const recovery = getCourseLesson('recovery');
@@ -35,8 +35,8 @@ function disk(w: World<MultiPaxos>, node: number): string[] {
   });
 }
 const promised = (w: World<MultiPaxos>, node: number): string => formatBallot(w.node(node).node.promised);
-const eventOf = (at: RunAtStop, pattern: RegExp): number => at.eventTexts.findLastIndex((t) => pattern.test(t));
-const answered = (at: RunAtStop, command: string): boolean =>
+const eventOf = (at: LessonStopState, pattern: RegExp): number => at.eventTexts.findLastIndex((t) => pattern.test(t));
+const answered = (at: LessonStopState, command: string): boolean =>
   hasEventText(at, new RegExp(`^You have the answer to .*: ${command} is done`));
 const value = (w: World<MultiPaxos>, node: number, key: string): string =>
   w
@@ -46,7 +46,7 @@ const value = (w: World<MultiPaxos>, node: number, key: string): string =>
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
-    'n1 leads 1.n1.': ({ world: w }) => leadsBallot(w, 1, '1.n1') && [2, 3].every((n) => w.node(n).node.leader === 1),
+    'n1 leads 1.n1.': ({ world: w }) => isLeaderWithBallot(w, 1, '1.n1') && [2, 3].every((n) => w.node(n).node.leader === 1),
     'n3 has a slow disk.': ({ world: w }) => w.config.nodeSyncMicros[2] === 20_000 && w.config.syncMicros === 1_000,
     'A checkpoint of slots 1 to 3 and the votes in slots 4 and 5 are safe on it.': ({ world: w }) =>
       jsonEqual(disk(w, 3).slice(0, 4), ['identity', 'checkpoint 3', 'vote 4', 'vote 5']) && w.node(3).node.log.floor === 3,
@@ -67,8 +67,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'The one in slot 8 is not there at all.': ({ world: w }) => disk(w, 3).every((r) => !r.includes('vote 8')),
     'n1 and n2 did not wait.': ({ world: w }) => [1, 2].every((n) => isNodeUp(w, n)),
     'They are two of three, a quorum: slots 6 to 8 are chosen.': ({ world: w }) =>
-      [6, 7, 8].every((s) => knowsChosen(w, 1, s) && [1, 2].every((n) => syncedVoteTexts(w, n, s).length === 1)) &&
-      inFlightOfType(w, 'Reply').filter((f) => f.startsWith('n1')).length === 3,
+      [6, 7, 8].every((s) => nodeKnowsSlotChosen(w, 1, s) && [1, 2].every((n) => syncedVoteTexts(w, n, s).length === 1)) &&
+      listInFlightMessages(w, 'Reply').filter((f) => f.startsWith('n1')).length === 3,
     'n3 restarts, and reads its disk.': 'reasoning',
     'What must n3 do?': 'reasoning',
   },
@@ -91,7 +91,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
         record.commitIndex === 5
       );
     },
-    'Of slot 6 it knows only its own vote.': ({ world: w }) => nodeVoteText(w, 3, 6) === '1.n1 f=6' && !knowsChosen(w, 3, 6),
+    'Of slot 6 it knows only its own vote.': ({ world: w }) => nodeVoteText(w, 3, 6) === '1.n1 f=6' && !nodeKnowsSlotChosen(w, 3, 6),
     'n3 had voted in slots 7 and 8, and has forgotten it.': ({ world: w }) => nodeVoteText(w, 3, 7) === '' && nodeVoteText(w, 3, 8) === '',
   },
   caught: {
@@ -102,7 +102,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       at,
     ) => eventOf(at, /^n3 writes its vote for i=9 in slot 9, in ballot 1\.n1\./) < eventOf(at, /^n3 learns from n1 that slots 7 and 8/),
     'Its vote was needed, because the link from n1 to n2 is cut.': ({ world: w }) => w.isCut(1, 2),
-    'n2 has not heard of it.': ({ world: w }) => nodeVoteText(w, 2, 9) === '' && !knowsChosen(w, 2, 9),
+    'n2 has not heard of it.': ({ world: w }) => nodeVoteText(w, 2, 9) === '' && !nodeKnowsSlotChosen(w, 2, 9),
     'i=9 is chosen by n1 and n3, and you have your answer.': (at) =>
       jsonEqual(
         [1, 2, 3].filter((n) => syncedVoteTexts(at.world, n, 9).includes('1.n1 i=9')),
@@ -136,7 +136,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       answered(at, 'i=9'),
     'n1 has crashed.': ({ world: w }) => w.node(1).status === 'crashed',
     'n2 starts an election with 2.n2, and its Prepare is on its way to n3.': ({ world: w }) =>
-      w.node(2).node.role === 'candidate' && promised(w, 2) === '2.n2' && inFlightOfType(w, 'Prepare').includes('n2>n3'),
+      w.node(2).node.role === 'candidate' && promised(w, 2) === '2.n2' && listInFlightMessages(w, 'Prepare').includes('n2>n3'),
     'What will n3 answer about slot 9?': 'reasoning',
   },
   violated: {
@@ -182,20 +182,20 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 describe('Back from the disk', () => {
   recovery.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findLessonClaimFailures(stop, runLessonToStop(recovery, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, simulateToLessonStop(recovery, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it('the recovery steps match the text of the third stop', () => {
-    const before = runLessonToStop(recovery, 1).world;
-    const at = runLessonToStop(recovery, 2);
+    const before = simulateToLessonStop(recovery, 1).world;
+    const at = simulateToLessonStop(recovery, 2);
     const record = at.records.at(-1)!;
     const steps = describePaxosRecovery(diskRowsAtRecovery(before, record, 3), at.world.node(3), record);
     expect(steps.map((s) => s.kind)).toEqual(['cut', 'identity', 'checkpoint', 'vote', 'vote', 'vote', 'applied', 'applied', 'end']);
   });
 
   it('n1 had counted none of the votes that n3 lost', () => {
-    const { world } = runLessonToStop(recovery, 0);
+    const { world } = simulateToLessonStop(recovery, 0);
     expect([6, 7, 8].map((s) => countVotesReceived(world, 1, s))).toEqual([1, 1, 1]);
   });
 });

@@ -6,28 +6,28 @@ import type { World } from '../../../../core/sim/world.ts';
 import {
   appliedIndexes,
   chosenEntryText,
-  inFlightOfType,
-  leadsBallot,
+  listInFlightMessages,
+  isLeaderWithBallot,
   jsonEqual,
   syncedVoteTexts,
   hasEventText,
   isNodeUp,
   nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 
 const relatives = getCourseLesson('relatives');
 import { getCourseLesson } from '../index.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at;
+const timeOf = (at: LessonStopState, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at;
 const votersIn = (w: World<MultiPaxos>, slot: number, text: string): number[] =>
   w.nodes.map((n) => n.id).filter((n) => syncedVoteTexts(w, n, slot).includes(text));
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
     'n1 leads 1.n1 and has just proposed x=1 in slot 1: an Accept is under way to each of the four others.': ({ world: w }) =>
-      leadsBallot(w, 1, '1.n1') && inFlightOfType(w, 'Accept').length === 4 && nodeVoteText(w, 1, 1) === '1.n1 x=1',
+      isLeaderWithBallot(w, 1, '1.n1') && listInFlightMessages(w, 'Accept').length === 4 && nodeVoteText(w, 1, 1) === '1.n1 x=1',
     'After how many round trips will n1 know that x=1 is chosen?': 'reasoning',
   },
   gaps: {
@@ -46,7 +46,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   elected: {
     'n5 leads 2.n5 after one round trip.': (at) =>
-      leadsBallot(at.world, 5, '2.n5') &&
+      isLeaderWithBallot(at.world, 5, '2.n5') &&
       at.eventTexts.at(-1)!.startsWith('n5 leads 2.n5: n2, n3 and n5 promised it') &&
       at.world.now - timeOf(at, /^n5 starts an election/) === 22_000,
     'But a promise brings votes with it: here those of n2 and n3 for z=3 in slot 3.': (at) =>
@@ -80,7 +80,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 describe('Raft and other relatives', () => {
   relatives.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findLessonClaimFailures(stop, runLessonToStop(relatives, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, simulateToLessonStop(relatives, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 });

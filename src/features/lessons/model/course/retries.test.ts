@@ -7,15 +7,15 @@ import {
   everyNode,
   appliedIndexes,
   chosenEntryText,
-  inFlightOfType,
-  knowsChosen,
-  leadsBallot,
+  listInFlightMessages,
+  nodeKnowsSlotChosen,
+  isLeaderWithBallot,
   jsonEqual,
   syncedVoteTexts,
   hasEventText,
   nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const retries = getCourseLesson('retries');
@@ -24,18 +24,18 @@ const userSession = (w: World<MultiPaxos>) => w.sessions[0]!;
 const versions = (w: World<MultiPaxos>): unknown[] => w.nodes.map((n) => n.node.machine.get('x')?.version);
 const isN1Partitioned = (w: World<MultiPaxos>): boolean =>
   [2, 3].every((n) => w.isCut(1, n) && w.isCut(n, 1)) && !w.isCut(2, 3) && !w.isCut(3, 2);
-const countSent = (at: RunAtStop, type: string): number =>
+const countSent = (at: LessonStopState, type: string): number =>
   at.records.flatMap((r) => r.sent).filter((f) => f.message.type === type && f.from !== f.to).length;
-const switches = (at: RunAtStop): readonly string[] => at.runner.header.config.switches;
+const switches = (at: LessonStopState): readonly string[] => at.runner.header.config.switches;
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
     'You sent x=1 to n2.': (at) => hasEventText(at, /^You send x=1 to n2 \(you#1\)\.$/),
     'n2 does not lead.': ({ world: w }) => w.node(2).node.role === 'follower',
     'It proposed nothing and named n1, which leads 1.n1.': (at) =>
-      leadsBallot(at.world, 1, '1.n1') && countSent(at, 'Accept') === 0 && hasEventText(at, /^n2 does not lead and names n1/),
+      isLeaderWithBallot(at.world, 1, '1.n1') && countSent(at, 'Accept') === 0 && hasEventText(at, /^n2 does not lead and names n1/),
     'So the same request is on its way to n1, and it is you#1 still.': ({ world: w }) =>
-      jsonEqual(inFlightOfType(w, 'Request').length, 1) && userSession(w).sequence === 1 && userSession(w).to === 1,
+      jsonEqual(listInFlightMessages(w, 'Request').length, 1) && userSession(w).sequence === 1 && userSession(w).to === 1,
     'Why did n2 not propose x=1 itself?': 'reasoning',
   },
   unknown: {
@@ -45,28 +45,28 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       [1, 2].every((n) => jsonEqual(syncedVoteTexts(at.world, n, 1), ['1.n1 x=1'])) &&
       findChosenByQuorum(at.world, 1) !== null,
     'Nobody knows it yet, for n2’s Accepted is on its way to n1.': ({ world: w }) =>
-      jsonEqual(inFlightOfType(w, 'Accepted'), ['n2>n1 1']) && !everyNode(w, (n) => knowsChosen(w, n, 1)),
+      jsonEqual(listInFlightMessages(w, 'Accepted'), ['n2>n1 1']) && !everyNode(w, (n) => nodeKnowsSlotChosen(w, n, 1)),
     'Now the network splits: n1 on one side, n2 and n3 on the other.': 'reasoning',
     'You wait for 250 ms and hear nothing.': ({ world: w }) => w.config.clientTimeoutMicros === 250_000,
     'What do you know of x=1?': 'reasoning',
   },
   two: {
     'n3 leads 2.n3: n2 and n3 have promised it.': (at) =>
-      leadsBallot(at.world, 3, '2.n3') && hasEventText(at, /^n3 leads 2\.n3: n2 and n3 promised it/),
+      isLeaderWithBallot(at.world, 3, '2.n3') && hasEventText(at, /^n3 leads 2\.n3: n2 and n3 promised it/),
     'n2 reported its vote, so n3 proposes x=1 again in slot 1, under 2.n3.': (at) =>
       nodeVoteText(at.world, 3, 1) === '2.n3 x=1' &&
       at.eventTexts.at(-1)!.endsWith('It adopts x=1 in slot 1: the highest ballot reported was 1.n1, by n2.'),
 
     'n1 knows nothing of that, and still sends its Accept for slot 1, into cut links.': (at) =>
       isN1Partitioned(at.world) &&
-      leadsBallot(at.world, 1, '1.n1') &&
+      isLeaderWithBallot(at.world, 1, '1.n1') &&
       at.eventTexts.filter((t) => /^n1 sends its Accept for slot 1 again/.test(t)).length > 1,
   },
   again: {
     'You had no answer for 250 ms and sent you#1 again, to n3.': (at) =>
       hasEventText(at, /^You have no answer in time: whether x=1 took effect is unknown\. The same request, you#1, goes to n3\.$/),
     'It has not applied slot 1 yet, so it has proposed x=1 in slot 2.': ({ world: w }) =>
-      everyNode(w, (n) => !knowsChosen(w, n, 1)) && nodeVoteText(w, 3, 2) === '2.n3 x=1',
+      everyNode(w, (n) => !nodeKnowsSlotChosen(w, n, 1)) && nodeVoteText(w, 3, 2) === '2.n3 x=1',
     'Now one request is in slot 1 and in slot 2, both under 2.n3.': ({ world: w }) => nodeVoteText(w, 3, 1) === '2.n3 x=1',
     'How often will x=1 take effect?': 'reasoning',
   },
@@ -87,9 +87,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   broken: {
     'n3 leads 2.n3 and has proposed x=1 in slot 1.': (at) =>
-      leadsBallot(at.world, 3, '2.n3') && nodeVoteText(at.world, 3, 1) === '2.n3 x=1' && jsonEqual(switches(at), ['no-dedup']),
+      isLeaderWithBallot(at.world, 3, '2.n3') && nodeVoteText(at.world, 3, 1) === '2.n3 x=1' && jsonEqual(switches(at), ['no-dedup']),
     'Your you#1 is on its way to it for the second time, and will get slot 2.': ({ world: w }) =>
-      userSession(w).attempt === 2 && userSession(w).to === 3 && inFlightOfType(w, 'Request').length === 1,
+      userSession(w).attempt === 2 && userSession(w).to === 3 && listInFlightMessages(w, 'Request').length === 1,
     'What will happen when n3 applies slot 2?': 'reasoning',
   },
   twice: {
@@ -112,7 +112,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   forgotten: {
     'n2 has applied x=1 in slot 2: a second effect of you#1, and x is at version 2.': ({ world: w, runner }) =>
-      leadsBallot(w, 2, '2.n2') &&
+      isLeaderWithBallot(w, 2, '2.n2') &&
       chosenEntryText(w, 2, 2) === 'x=1' &&
       jsonEqual(versions(w)[1], 2) &&
       runner.violation?.invariant === 'I8',
@@ -122,13 +122,13 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 describe('Why clients ask again', () => {
   retries.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findLessonClaimFailures(stop, runLessonToStop(retries, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, simulateToLessonStop(retries, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it('the run without the session table has the same events up to the retry', () => {
     const [correct, broken] = ['again', 'broken'].map((id) =>
-      runLessonToStop(
+      simulateToLessonStop(
         retries,
         retries.stops.findIndex((s) => s.id === id),
       ),

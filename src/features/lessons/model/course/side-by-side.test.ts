@@ -3,14 +3,16 @@ import { describe, expect, it } from 'vitest';
 import { formatEntry } from '../../../../protocols/common/entry.ts';
 import { findCurrentLeader } from '../../../../core/scenario/ground-truth.ts';
 import { getCourseLesson } from '../index.ts';
-import { chosenEntryText, leadsBallot, hasEventText } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
+import { chosenEntryText, isLeaderWithBallot, hasEventText } from '../world-queries-testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 
 const lesson = getCourseLesson('side-by-side');
-const answered = (at: RunAtStop): boolean => hasEventText(at, /^You have the answer to you#1 after 41 ms: x=1 is done/);
+const answered = (at: LessonStopState): boolean => hasEventText(at, /^You have the answer to you#1 after 41 ms: x=1 is done/);
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
-  'paxos-command': { 'n1 leads, and your command x=1 was answered after 41 ms.': (at) => leadsBallot(at.world, 1, '1.n1') && answered(at) },
+  'paxos-command': {
+    'n1 leads, and your command x=1 was answered after 41 ms.': (at) => isLeaderWithBallot(at.world, 1, '1.n1') && answered(at),
+  },
   'raft-command': {
     'It also answered x=1 after 41 ms.': (at) => at.world.rules.name === 'raft' && answered(at),
     'Next, n5 misses a command.': 'reasoning',
@@ -26,14 +28,14 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   'paxos-elects': {
     'In Multi-Paxos n5 leads, and has got y=2 from the others.': ({ world: w }) =>
-      leadsBallot(w, 5, '2.n5') && chosenEntryText(w, 5, 2) === 'y=2',
+      isLeaderWithBallot(w, 5, '2.n5') && chosenEntryText(w, 5, 2) === 'y=2',
   },
 };
 
 describe('Raft and Paxos, side by side', () => {
   lesson.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findLessonClaimFailures(stop, runLessonToStop(lesson, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, simulateToLessonStop(lesson, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 });

@@ -6,26 +6,26 @@ import type { World } from '../../../../core/sim/world.ts';
 import { getCourseLesson } from '../index.ts';
 import {
   appliedIndexes,
-  inFlightOfType,
-  knowsChosen,
+  listInFlightMessages,
+  nodeKnowsSlotChosen,
   jsonEqual,
   syncedVoteTexts,
   hasEventText,
   isNodeUp,
   nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const slowFollower = getCourseLesson('slow-follower');
 
 const floor = (w: World<MultiPaxos>, node: number): number => w.node(node).node.log.floor;
 const durableCheckpoint = (w: World<MultiPaxos>, node: number): number => checkpointIndexOnDisk(w.node(node), w.node(node).disk.durable);
-const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findLastIndex((t) => pattern.test(t))]!.at;
+const timeOf = (at: LessonStopState, pattern: RegExp): number => at.records[at.eventTexts.findLastIndex((t) => pattern.test(t))]!.at;
 const digest = (w: World<MultiPaxos>, node: number): number => w.node(node).node.machine.digest();
 const millis = (micros: number): number => Math.round(micros / 1000);
 const OTHER_NODES = [1, 2, 3, 4];
-const sinceRestart = (at: RunAtStop): number => millis(at.world.now - timeOf(at, /^n5 restarts/));
+const sinceRestart = (at: LessonStopState): number => millis(at.world.now - timeOf(at, /^n5 restarts/));
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
@@ -35,7 +35,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       OTHER_NODES.every((n) => durableCheckpoint(w, n) === 150 && floor(w, n) === 150) &&
       records.flatMap((r) => r.sent).every((f) => f.message.type !== 'CheckpointAt'),
     'So no log has slots 101 to 150 any more.': ({ world: w }) =>
-      w.nodes.every((n) => [101, 125, 150].every((s) => !knowsChosen(w, n.id, s) && syncedVoteTexts(w, n.id, s).length === 0)),
+      w.nodes.every((n) => [101, 125, 150].every((s) => !nodeKnowsSlotChosen(w, n.id, s) && syncedVoteTexts(w, n.id, s).length === 0)),
     'n5 restarts, and you send a command, which gets slot 155.': ({ world: w }) => w.node(1).node.leadership!.nextSlot === 155,
     'May n5 vote there before it has slots 101 to 154?': 'reasoning',
   },
@@ -43,11 +43,11 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'n5 came back from its checkpoint of slot 100 and has voted in slot 155.': ({ world: w }) =>
       jsonEqual(appliedIndexes(w, 5), [100]) && nodeVoteText(w, 5, 155) === '1.n1 x=1',
     'The vote is synced, and its Accepted is on its way to n1.': ({ world: w }) =>
-      jsonEqual(syncedVoteTexts(w, 5, 155), ['1.n1 x=1']) && inFlightOfType(w, 'Accepted').includes('n5>n1 155'),
+      jsonEqual(syncedVoteTexts(w, 5, 155), ['1.n1 x=1']) && listInFlightMessages(w, 'Accepted').includes('n5>n1 155'),
     'It cannot apply slot 155, because it lacks slots 101 to 154.': ({ world: w }) =>
-      [101, 130, 154].every((s) => nodeVoteText(w, 5, s) === '' && !knowsChosen(w, 5, s)),
+      [101, 130, 154].every((s) => nodeVoteText(w, 5, s) === '' && !nodeKnowsSlotChosen(w, 5, s)),
     'n5 will ask n1 for all from slot 101 on.': 'reasoning',
-    'n1’s log begins at slot 151.': ({ world: w }) => floor(w, 1) === 150 && knowsChosen(w, 1, 151),
+    'n1’s log begins at slot 151.': ({ world: w }) => floor(w, 1) === 150 && nodeKnowsSlotChosen(w, 1, 151),
     'What will n1 send?': 'reasoning',
   },
   offer: {
@@ -68,7 +68,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
         jsonEqual(appliedIndexes(w, 5), [150]) &&
         record.type === 'checkpoint' &&
         record.checkpoint.index === 150 &&
-        inFlightOfType(w, 'Installed').length === 0 &&
+        listInFlightMessages(w, 'Installed').length === 0 &&
         w.node(5).disk.sync !== null
       );
     },
@@ -101,7 +101,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       at.world.config.checkpointWaitMicros === 1_000_000,
     'Nothing is cut meanwhile: on four disks the log begins at slot 101, though a checkpoint covers most of it.': ({ world: w }) =>
       OTHER_NODES.every(
-        (n) => floor(w, n) === 100 && knowsChosen(w, n, 101) && syncedVoteTexts(w, n, 101).length > 0 && durableCheckpoint(w, n) === 150,
+        (n) =>
+          floor(w, n) === 100 && nodeKnowsSlotChosen(w, n, 101) && syncedVoteTexts(w, n, 101).length > 0 && durableCheckpoint(w, n) === 150,
       ),
     'n5 comes back now.': 'reasoning',
     'Will n5 be up to date sooner?': 'reasoning',
@@ -115,8 +116,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 };
 
 // The runs have about 2,800 events, so they are memoized.
-const runCache: RunAtStop[] = [];
-const at = (stop: number): RunAtStop => (runCache[stop] ??= runLessonToStop(slowFollower, stop));
+const runCache: LessonStopState[] = [];
+const at = (stop: number): LessonStopState => (runCache[stop] ??= simulateToLessonStop(slowFollower, stop));
 
 describe('The slow follower and the cut log', () => {
   slowFollower.stops.forEach((stop, i) => {
@@ -133,7 +134,8 @@ describe('The slow follower and the cut log', () => {
   it('both runs reach the same state after 155 slots, and only the first sends a checkpoint', () => {
     const [first, second] = [at(4), at(6)];
     expect(digest(second.world, 5)).toBe(digest(first.world, 5));
-    const sent = (at: RunAtStop): number => at.records.flatMap((r) => r.sent).filter((f) => f.message.type === 'InstallCheckpoint').length;
+    const sent = (at: LessonStopState): number =>
+      at.records.flatMap((r) => r.sent).filter((f) => f.message.type === 'InstallCheckpoint').length;
     expect([sent(first), sent(second)]).toEqual([1, 0]);
     for (const { world } of [first, second]) expect(world.nodes.map((n) => n.node.appliedIndex)).toEqual([155, 155, 155, 155, 155]);
   });

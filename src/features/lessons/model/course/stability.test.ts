@@ -1,47 +1,47 @@
 // Checks every statement in the lesson "Why a stable leader" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
-import type { NodeNoteKind } from '../../../../protocols/paxos/algorithm/effects.ts';
+import type { PaxosDecisionKind } from '../../../../protocols/paxos/algorithm/effects.ts';
 import type { MessageType } from '../../../../protocols/paxos/algorithm/messages.ts';
 import {
-  metricsBeforeChange,
-  countersAt,
+  metricsBeforeConfigChange,
+  countersAtLessonStop,
   chosenEntryText,
-  metricsAt,
-  knowsChosen,
-  leadsBallot,
+  metricsAtLessonStop,
+  nodeKnowsSlotChosen,
+  isLeaderWithBallot,
   jsonEqual,
   roundTo3Digits,
   hasEventText,
   nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 
 const stability = getCourseLesson('stability');
 import { getCourseLesson } from '../index.ts';
 
-const stopAt = (id: string): RunAtStop =>
-  runLessonToStop(
+const stopAt = (id: string): LessonStopState =>
+  simulateToLessonStop(
     stability,
     stability.stops.findIndex((s) => s.id === id),
   );
-const notes = (at: RunAtStop, kind: NodeNoteKind, from = 0): number =>
+const notes = (at: LessonStopState, kind: PaxosDecisionKind, from = 0): number =>
   at.records.slice(from).reduce((sum, r) => sum + r.notes.filter((n) => n.kind === kind).length, 0);
-const lastSetIndex = (at: RunAtStop): number =>
+const lastSetIndex = (at: LessonStopState): number =>
   at.records.findLastIndex((r) => r.happening.kind === 'input' && r.happening.input.kind === 'set');
-const countSent = (at: RunAtStop, type: MessageType, from = 0): number =>
+const countSent = (at: LessonStopState, type: MessageType, from = 0): number =>
   at.records
     .slice(from)
     .flatMap((r) => r.sent)
     .filter((f) => f.message.type === type && f.from !== f.to).length;
 /** Messages and round trips per command for Phase 1 and Phase 2, as the Numbers panel shows them. */
-const costsPerCommand = (at: RunAtStop): number[] => {
-  const f = metricsAt(at);
+const costsPerCommand = (at: LessonStopState): number[] => {
+  const f = metricsAtLessonStop(at);
   return [f.phase1, f.phase2, f.phase1Rounds, f.phase2Rounds].map((n) => roundTo3Digits(n / f.commands));
 };
-const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at;
+const timeOf = (at: LessonStopState, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at;
 /** Time until the next message of this type from n1 reaches n3. */
-const dueFromN1 = (at: RunAtStop, type: MessageType): number =>
+const dueFromN1 = (at: LessonStopState, type: MessageType): number =>
   Math.min(
     ...at.world
       .flights()
@@ -51,52 +51,53 @@ const dueFromN1 = (at: RunAtStop, type: MessageType): number =>
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   calm: {
-    'n1 has led 1.n1 from the beginning.': (at) => leadsBallot(at.world, 1, '1.n1') && countersAt(at).elections === 1,
+    'n1 has led 1.n1 from the beginning.': (at) => isLeaderWithBallot(at.world, 1, '1.n1') && countersAtLessonStop(at).elections === 1,
     'A follower starts an election when it has heard nothing for a time drawn from 200 to 400 ms.': ({ world: w }) =>
       w.config.electionTimeoutMicros === 200_000,
     'A heartbeat comes every 50 ms, and takes 10 to 20 ms: so no follower starts one.': ({ world: w }) =>
       jsonEqual([w.config.heartbeatMicros, w.config.delayMicros, w.config.jitterMicros], [50_000, 15_000, 5_000]),
     'Since then: 8 messages a command, all of Phase 2, and 24.7 answers a second.': (at) =>
       jsonEqual(costsPerCommand(at), [0, 8, 0, 1]) &&
-      roundTo3Digits(metricsAt(at).perSecond) === 24.7 &&
-      countersAt(at).acknowledged === 60,
+      roundTo3Digits(metricsAtLessonStop(at).perSecond) === 24.7 &&
+      countersAtLessonStop(at).acknowledged === 60,
     'Now followers will wait for 38 to 76 ms only.': 'reasoning',
   },
   alarm: {
     'n3 had heard nothing for a whole time-out, and starts an election with 2.n3.': (at) =>
       /^n3 starts an election with 2\.n3: it has heard no leader for a whole time-out/.test(at.eventTexts.at(-1)!),
     'n1 is up, and leads; an Accept and a heartbeat of n1 reach n3 within the next millisecond.': (at) =>
-      leadsBallot(at.world, 1, '1.n1') && dueFromN1(at, 'Accept') < 1_000 && dueFromN1(at, 'Heartbeat') < 1_000,
+      isLeaderWithBallot(at.world, 1, '1.n1') && dueFromN1(at, 'Accept') < 1_000 && dueFromN1(at, 'Heartbeat') < 1_000,
     'n3 has got it wrong.': 'reasoning',
     'What becomes of n1?': 'reasoning',
   },
   deposed: {
     'n3 leads 2.n3.': (at) =>
-      leadsBallot(at.world, 3, '2.n3') && hasEventText(at, /^n1 stops leading 1\.n1: it has met the higher ballot 2\.n3/),
+      isLeaderWithBallot(at.world, 3, '2.n3') && hasEventText(at, /^n1 stops leading 1\.n1: it has met the higher ballot 2\.n3/),
     'n3 must first fetch the entry of slot 68, which is known to be chosen, and propose again what was reported in slot 69.': (at) =>
       /asks n4 for the chosen entries from slot 68 on.*It adopts \S+ in slot 69:/.test(at.eventTexts.at(-1)!) &&
-      !knowsChosen(at.world, 3, 68),
+      !nodeKnowsSlotChosen(at.world, 3, 68),
     'What n1 had under way was refused.': (at) => hasEventText(at, /^n3 refuses n1’s Accept in slot 69/),
     'And the time-outs are as short as before: soon a follower may believe that n3 is dead.': 'reasoning',
-    'Phase 1 costs 8 more each time, and the next 60 answers will see 46 elections.': () => metricsAt(stopAt('churn')).phase1Rounds === 46,
+    'Phase 1 costs 8 more each time, and the next 60 answers will see 46 elections.': () =>
+      metricsAtLessonStop(stopAt('churn')).phase1Rounds === 46,
     'With a stable leader a command cost 8 messages.': (at) =>
-      jsonEqual(costsPerCommand(runLessonToStop(stability, 0)), [0, 8, 0, 1]) && at.world.config.nodes === 5,
+      jsonEqual(costsPerCommand(simulateToLessonStop(stability, 0)), [0, 8, 0, 1]) && at.world.config.nodes === 5,
   },
   churn: {
     'Measured since the time-out was set: 6.24 messages of Phase 1 and 11.1 messages of Phase 2 a command.': (at) =>
       jsonEqual(costsPerCommand(at), [6.24, 11.1, 0.78, 1.05]),
     'Only 13 answers a second, where it was 24.7.': (at) =>
-      roundTo3Digits(metricsAt(at).perSecond) === 13 && roundTo3Digits(metricsBeforeChange(at).perSecond) === 24.7,
+      roundTo3Digits(metricsAtLessonStop(at).perSecond) === 13 && roundTo3Digits(metricsBeforeConfigChange(at).perSecond) === 24.7,
   },
   restored: {
     'n1, which happened to lead, has led 32.n1 ever since: no message of Phase 1, and 25.1 answers a second, nearly twice what it was before.':
       (at) =>
-        leadsBallot(at.world, 1, '32.n1') &&
+        isLeaderWithBallot(at.world, 1, '32.n1') &&
         notes(at, 'lead', lastSetIndex(at)) === 0 &&
         jsonEqual(costsPerCommand(at), [0, 7.93, 0, 1]) &&
-        roundTo3Digits(metricsAt(at).perSecond) === 25.1 &&
-        metricsAt(at).perSecond > 1.9 * metricsBeforeChange(at).perSecond &&
-        metricsAt(at).perSecond < 2 * metricsBeforeChange(at).perSecond &&
+        roundTo3Digits(metricsAtLessonStop(at).perSecond) === 25.1 &&
+        metricsAtLessonStop(at).perSecond > 1.9 * metricsBeforeConfigChange(at).perSecond &&
+        metricsAtLessonStop(at).perSecond < 2 * metricsBeforeConfigChange(at).perSecond &&
         countSent(at, 'Prepare', lastSetIndex(at)) === 0,
   },
   asleep: {
@@ -114,7 +115,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   awake: {
     'n1 proposed x=2 in slot 2 under 1.n1, with four Accept and no Prepare, and knew it to be chosen 21 ms later.': (at) =>
       nodeVoteText(at.world, 1, 2) === '1.n1 x=2' &&
-      knowsChosen(at.world, 1, 2) &&
+      nodeKnowsSlotChosen(at.world, 1, 2) &&
       jsonEqual([countSent(at, 'Prepare'), countSent(at, 'Accept')], [4, 8]) &&
       at.world.now - timeOf(at, /^n1 proposes x=2/) === 21_000,
 
@@ -123,9 +124,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   lease: {
     'n1 leads 1.n1 from the beginning, with 24.7 answers a second, as with the long time-out.': (at) =>
-      leadsBallot(at.world, 1, '1.n1') &&
+      isLeaderWithBallot(at.world, 1, '1.n1') &&
       jsonEqual(costsPerCommand(at), [0, 8, 0, 1]) &&
-      roundTo3Digits(metricsAt(at).perSecond) === 24.7 &&
+      roundTo3Digits(metricsAtLessonStop(at).perSecond) === 24.7 &&
       jsonEqual([at.world.config.electionTimeoutMicros, at.world.config.leaseMicros], [38_000, 150_000]) &&
       at.eventTexts.filter((t) => /^n[2-5] does not start an election: it has acknowledged n1’s heartbeat/.test(t)).length === 14,
     'The price: when n1 dies, nobody can lead before the lease is over.': 'reasoning',
@@ -136,13 +137,13 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 describe('Why a stable leader', () => {
   stability.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findLessonClaimFailures(stop, runLessonToStop(stability, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, simulateToLessonStop(stability, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it('the numbers in the quiz feedback and the derived figures are correct', () => {
     const at = stopAt('churn');
-    const f = metricsAt(at);
+    const f = metricsAtLessonStop(at);
     expect([f.phase1Rounds, f.commands]).toEqual([46, 59]);
     expect([roundTo3Digits((f.phase1 + f.phase2) / f.commands), roundTo3Digits((f.phase1Rounds + f.phase2Rounds) / f.commands)]).toEqual([
       17.4, 1.83,

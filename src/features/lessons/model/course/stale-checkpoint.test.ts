@@ -7,15 +7,15 @@ import { getCourseLesson } from '../index.ts';
 import {
   appliedIndexes,
   chosenEntryText,
-  inFlightOfType,
-  knowsChosen,
-  leadsBallot,
+  listInFlightMessages,
+  nodeKnowsSlotChosen,
+  isLeaderWithBallot,
   jsonEqual,
   syncedVoteTexts,
   hasEventText,
   nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type LessonClaimCheck } from '../testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const staleCheckpoint = getCourseLesson('stale-checkpoint');
@@ -38,10 +38,10 @@ const digest = (w: World<MultiPaxos>, node: number): number => w.node(node).node
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
     'n1 leads 1.n1.': ({ world: w }) =>
-      leadsBallot(w, 1, '1.n1') && nodeVoteText(w, 1, 1) === '1.n1 x=1' && nodeVoteText(w, 1, 2) === '1.n1 y=2',
+      isLeaderWithBallot(w, 1, '1.n1') && nodeVoteText(w, 1, 1) === '1.n1 x=1' && nodeVoteText(w, 1, 2) === '1.n1 y=2',
     'Slot 1 has three synced votes for x=1, and n1 is about to hear of them.': ({ world: w }) =>
       [1, 2, 3].every((n) => syncedVoteTexts(w, n, 1).length === 1) &&
-      jsonEqual(inFlightOfType(w, 'Accepted').sort(), ['n2>n1 1', 'n3>n1 1']),
+      jsonEqual(listInFlightMessages(w, 'Accepted').sort(), ['n2>n1 1', 'n3>n1 1']),
     'In slot 2 only n1 has voted, for y=2: both Accept were lost.': (at) =>
       at.eventTexts.filter((t) => /^n1’s Accept \(2, 1\.n1, y=2\) to n[23] is dropped/.test(t)).length === 2 &&
       jsonEqual(
@@ -52,7 +52,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'n2 becomes the leader and is sent z=3.': 'reasoning',
   },
   chosen: {
-    'n2 leads 2.n2.': ({ world: w }) => leadsBallot(w, 2, '2.n2'),
+    'n2 leads 2.n2.': ({ world: w }) => isLeaderWithBallot(w, 2, '2.n2'),
     'It adopted x=1 in slot 1 and proposed z=3 in slot 2.': (at) =>
       hasEventText(at, /^n2 leads 2\.n2: n2 and n3 promised it, a quorum\. It adopts x=1 in slot 1: .* It proposes z=3 in slot 2/),
     'Both are chosen, and n2 and n3 have applied them.': ({ world: w }) =>
@@ -107,7 +107,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   answered: {
     'Your read was chosen in slot 3 like any command, and n1 answered that y is 2.': (at) =>
-      leadsBallot(at.world, 1, '3.n1') &&
+      isLeaderWithBallot(at.world, 1, '3.n1') &&
       hasEventText(at, /^n1 knows that y\? is chosen in slot 3/) &&
       hasEventText(at, /^You have the answer to you#2 after \d+ ms: y=2, version 1\.$/),
     'No quorum ever voted for y=2.': ({ records }) =>
@@ -117,7 +117,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   right: {
     'Everything came as before, until n1 went on.': ({ eventTexts: now }) => {
-      const before = runLessonToStop(staleCheckpoint, 1).eventTexts;
+      const before = simulateToLessonStop(staleCheckpoint, 1).eventTexts;
       return jsonEqual(now.slice(0, before.length), before);
     },
     'It applied slot 1 and took its checkpoint: x=1, up to slot 1.': ({ world: w }) =>
@@ -130,7 +130,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'Its votes in slot 2 stayed: that for y=2, and a later one for z=3 in n2’s ballot.': ({ world: w }) =>
       jsonEqual(syncedVoteTexts(w, 1, 2), ['1.n1 y=2', '2.n2 z=3']),
     'By now n1 knows that z=3 is chosen there, and has applied it.': ({ world: w }) =>
-      knowsChosen(w, 1, 2) && state(w, 1) === 'x=1 z=3' && jsonEqual(appliedIndexes(w, 1), [2]),
+      nodeKnowsSlotChosen(w, 1, 2) && state(w, 1) === 'x=1 z=3' && jsonEqual(appliedIndexes(w, 1), [2]),
     'n1 crashes, restarts and is elected, and you read y.': 'reasoning',
   },
   end: {
@@ -138,7 +138,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       const found = at.records.flatMap((r) => r.notes.flatMap((n) => (n.kind === 'apply' && n.slot === 2 ? [n.digest] : [])));
       return (
         hasEventText(at, /^n1 restarts from its disk: .* It applies z=3 \(slot 2\)\./) &&
-        leadsBallot(at.world, 1, '3.n1') &&
+        isLeaderWithBallot(at.world, 1, '3.n1') &&
         hasEventText(at, /^You have the answer .*: y is absent\.$/) &&
         found.length === 4 && // n1 applies the slot twice: before and after its crash.
         new Set(found).size === 1
@@ -150,12 +150,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
 describe('The stale checkpoint', () => {
   staleCheckpoint.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(findLessonClaimFailures(stop, runLessonToStop(staleCheckpoint, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findLessonClaimFailures(stop, simulateToLessonStop(staleCheckpoint, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it('disables only rule C1, and only in the first run', () => {
-    const switches = staleCheckpoint.stops.map((_, i) => runLessonToStop(staleCheckpoint, i).world.config.switches);
+    const switches = staleCheckpoint.stops.map((_, i) => simulateToLessonStop(staleCheckpoint, i).world.config.switches);
     expect(switches.map((s) => s.join())).toEqual([...Array.from({ length: 6 }, () => 'checkpoint-past-chosen'), '', '']);
   });
 });

@@ -6,10 +6,10 @@ import { predictCapacity } from '../../../../core/metrics/performance-model.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { getCourseLesson } from '../index.ts';
 import {
-  metricsBeforeChange,
-  metricsAt,
-  inFlightOfType,
-  leadsBallot,
+  metricsBeforeConfigChange,
+  metricsAtLessonStop,
+  listInFlightMessages,
+  isLeaderWithBallot,
   jsonEqual,
   syncedVoteTexts,
   roundTo3Digits,
@@ -17,31 +17,31 @@ import {
   isNodeUp,
   nodeVoteText,
 } from '../world-queries-testing.ts';
-import { runLessonToStop, findLessonClaimFailures, type RunAtStop, type LessonClaimCheck } from '../testing.ts';
+import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const syncBottleneck = getCourseLesson('sync-bottleneck');
 
 const NODES = [1, 2, 3];
 
-const runs = new Map<string, RunAtStop>();
+const runs = new Map<string, LessonStopState>();
 /** Returns the run's state at a lesson stop, memoized. */
-function runAt(id: string): RunAtStop {
+function runAt(id: string): LessonStopState {
   const stop = syncBottleneck.stops.findIndex((s) => s.id === id);
-  const run = runs.get(id) ?? runLessonToStop(syncBottleneck, stop);
+  const run = runs.get(id) ?? simulateToLessonStop(syncBottleneck, stop);
   runs.set(id, run);
   return run;
 }
 
 const millis = (micros: number): number => roundTo3Digits(micros / 1000);
-const perSecond = (at: RunAtStop): number => roundTo3Digits(metricsAt(at).perSecond);
-const medianMs = (at: RunAtStop): number => millis(metricsAt(at).p50Micros);
+const perSecond = (at: LessonStopState): number => roundTo3Digits(metricsAtLessonStop(at).perSecond);
+const medianMs = (at: LessonStopState): number => millis(metricsAtLessonStop(at).p50Micros);
 
 const unsyncedCounts = (w: World<MultiPaxos>): number[] => w.nodes.map((n) => n.disk.rows.length - n.disk.durable);
 const held = (w: World<MultiPaxos>): number => w.nodes.flatMap((n) => n.disk.held.flatMap((h) => h.sends)).length;
 
 /** Maps each acknowledged command (`session#sequence`) to the slot in which it was chosen. */
-function answered({ records }: RunAtStop): Map<string, number> {
+function answered({ records }: LessonStopState): Map<string, number> {
   const slots = new Map<string, number>();
   const acknowledged = new Map<string, number>();
   for (const r of records) {
@@ -55,14 +55,15 @@ function answered({ records }: RunAtStop): Map<string, number> {
 }
 /** Number of disks that have a synced vote for the slot. */
 const disksWith = (w: World<MultiPaxos>, slot: number): number => NODES.filter((n) => syncedVoteTexts(w, n, slot).length > 0).length;
-const lostAcknowledgedSlots = (at: RunAtStop): number[] => [...answered(at).values()].filter((slot) => disksWith(at.world, slot) === 0);
-const answeredTo = (at: RunAtStop, slot: number): string => {
+const lostAcknowledgedSlots = (at: LessonStopState): number[] =>
+  [...answered(at).values()].filter((slot) => disksWith(at.world, slot) === 0);
+const answeredTo = (at: LessonStopState, slot: number): string => {
   const [id] = [...answered(at)].find(([, s]) => s === slot)!;
   const note = at.records.flatMap((r) => r.worldNotes).find((n) => n.kind === 'answered' && `${n.session}#${n.sequence}` === id)!;
   return note.kind === 'answered' ? formatAddress(note.client) : '';
 };
 /** For each node, the largest number of records covered by one sync within `withinMicros` of the last setting change. */
-function largestSyncs({ records, eventTexts: sentences }: RunAtStop, withinMicros: number): number[] {
+function largestSyncs({ records, eventTexts: sentences }: LessonStopState, withinMicros: number): number[] {
   const change = records.findLast((r) => r.happening.kind === 'input')!;
   const soon = sentences.filter((_, i) => records[i]!.number > change.number && records[i]!.at - change.at <= withinMicros);
   return NODES.map((n) => {
@@ -76,11 +77,11 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'A message takes 5 ms one way.': ({ world: w }) => w.config.delayMicros === 5_000 && w.config.jitterMicros === 0,
     'Each disk needs 8 ms for a sync, and syncs one record at a time.': ({ world: w }) =>
       w.config.syncMicros === 8_000 && w.config.syncJitterPercent === 0 && w.config.syncPolicy === 'each',
-    'The leader n1 may have one slot open: its window is 1.': ({ world: w }) => leadsBallot(w, 1, '1.n1') && w.config.window === 1,
+    'The leader n1 may have one slot open: its window is 1.': ({ world: w }) => isLeaderWithBallot(w, 1, '1.n1') && w.config.window === 1,
     'n1 has just proposed x=1 in slot 1.': ({ world: w, records }) =>
       nodeVoteText(w, 1, 1) === '1.n1 x=1' &&
       records.at(-1)!.notes.some((n) => n.kind === 'propose') &&
-      jsonEqual(inFlightOfType(w, 'Accept'), ['n1>n2 1', 'n1>n3 1']) &&
+      jsonEqual(listInFlightMessages(w, 'Accept'), ['n1>n2 1', 'n1>n3 1']) &&
       w.node(1).disk.sync !== null,
   },
   'one-by-one': {
@@ -92,14 +93,14 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       medianMs(at) === 144 && medianMs(at) === 8 * 18,
     'And the disks are not busy: of every 18 ms, each works for 8 ms.': (at) => {
       const syncs = at.eventTexts.filter((t) => t.startsWith('n2’s sync is complete')).length;
-      return Math.abs((syncs * 8) / (metricsAt(at).spanMicros / 1000) - 8 / 18) < 0.05;
+      return Math.abs((syncs * 8) / (metricsAtLessonStop(at).spanMicros / 1000) - 8 / 18) < 0.05;
     },
     'From now on n1 may have 64 slots open at once.': 'reasoning',
   },
   pipelined: {
     '125 a second, where it was 55.6 a second.': (at) =>
       perSecond(at) === 125 &&
-      roundTo3Digits(metricsBeforeChange(at).perSecond) === 55.6 &&
+      roundTo3Digits(metricsBeforeConfigChange(at).perSecond) === 55.6 &&
       predictCapacity(at.world.config).fullPerSecond === 125,
     'A command takes 64 ms, but eight are under way at a time, and 8 / 0.064 = 125.': (at) =>
       medianMs(at) === 64 && at.world.config.clients === 8 && 8 / 0.064 === 125,
@@ -169,7 +170,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   hardware: {
     'On SSDs, whose sync takes 1 ms, half of the answers came within 21 ms.': (at) =>
-      at.world.config.syncPolicy === 'each' && millis(metricsBeforeChange(at).p50Micros) === 21,
+      at.world.config.syncPolicy === 'each' && millis(metricsBeforeConfigChange(at).p50Micros) === 21,
     'On the disks of 8 ms, but behind a cache with a battery, half came within 20.1 ms, and a crash would take nothing.': (at) =>
       at.world.config.battery && at.world.config.syncMicros === 8_000 && medianMs(at) === 20.1,
     'But let the battery of n2 fail (Disks) and crash n2, and a check stops the run.': 'reasoning',
