@@ -8,7 +8,6 @@ import { parseComparisonFragment } from '../src/features/compare/model/compariso
 import { reportAsMarkdown } from '../src/features/compare/model/markdown.ts';
 import { drainGenerator } from '../src/core/history/searching.ts';
 
-/** Runs the comparison given by a topic name or link, and returns its report. */
 export function runComparisonReport(topicOrLink: string): Result<string> {
   const params = parseFragment(COMPARISON_TOPIC_IDS.some((t) => t === topicOrLink) ? `compare=${topicOrLink}` : topicOrLink);
   if (!params.has('compare'))

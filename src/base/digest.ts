@@ -18,7 +18,6 @@ export function addIntegerToDigest(d: Digest, value: number): void {
   d.high ^= d.high >>> 13;
 }
 
-/** Mixes a string and its length into the digest. */
 export function addTextToDigest(d: Digest, text: string): void {
   addIntegerToDigest(d, text.length);
   for (let i = 0; i < text.length; i++) addIntegerToDigest(d, text.charCodeAt(i));

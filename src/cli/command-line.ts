@@ -45,7 +45,6 @@ export interface CliOptions {
   readonly json: boolean;
   readonly progress: boolean;
   readonly port: number | null;
-  /** Whether to open the browser. */
   readonly browser: boolean;
   readonly can: string | null;
   /** Model checker limits for `synod explore`, keyed by option name. Contains only the options that were given. */

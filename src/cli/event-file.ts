@@ -176,5 +176,4 @@ function splitBallot(text: Ballot): { readonly number: number; readonly name: st
 
 export const higherBallot = (a: Ballot, b: Ballot): Ballot => (compareBallots(a, b) >= 0 ? a : b);
 
-/** Serializes an entry for equality comparison. */
 export const serializeEntry = (of: EventLogEntry): string => JSON.stringify(of);

@@ -28,10 +28,8 @@ export const protocolInfoOf = (source?: HasProtocolName): ProtocolInfo => PROTOC
 
 export const protocolUiTextsOf = (source?: HasProtocolName): ProtocolUiStrings => protocolInfoOf(source).texts;
 
-/** Returns the message types, across all protocols, that have the given role. */
 export const messageTypesWithRole = (role: MessageRole): readonly AnyMessageType[] =>
   Object.values(PROTOCOL_CATALOG).flatMap((info) => info.messageRoles[role] ?? []);
 
-/** Whether a setting has any effect in the protocol. */
 export const protocolUsesSetting = (source: HasProtocolName, name: ConfigFieldName): boolean =>
   protocolInfoOf(source).ownSettings.includes(name) || !Object.values(PROTOCOL_CATALOG).some((p) => p.ownSettings.includes(name));

@@ -91,7 +91,6 @@ export class PageDriver {
     return drawer;
   }
 
-  /** Scrolls an element to the top of its container. */
   async scrollToTop(target: Locator): Promise<void> {
     await target.evaluate((e) => e.scrollIntoView({ block: 'start' }));
   }
@@ -103,7 +102,6 @@ export class PageDriver {
     return dialog;
   }
 
-  /** Opens the export dialog and selects a format. */
   async exportDialog(format: string): Promise<Locator> {
     const dialog = await this.dialog('Shift+S');
     if (this.phone) {

@@ -32,7 +32,6 @@ export const encodeBallot = (b: Ballot): number => b.round * 128 + b.node;
 /** Formats an encoded ballot, such as `3.n2`. */
 export const formatEncodedBallot = (code: number): string => (code === 0 ? 'none' : `${Math.floor(code / 128)}.n${code % 128}`);
 
-/** Returns the node IDs in a bitmask, in ascending order. */
 export function nodesInBitmask(mask: number): NodeId[] {
   const nodes: NodeId[] = [];
   for (let n = 1; n < 31; n++) if ((mask & (1 << n)) !== 0) nodes.push(n);

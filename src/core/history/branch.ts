@@ -39,7 +39,6 @@ export interface Branch {
   digests: EventDigest[];
 }
 
-/** Returns the branch's inputs, excluding inherited ones. */
 export const uninheritedInputs = (b: Branch): readonly InputJournalEntry[] => b.journal.slice(b.inherited);
 
 /** True if the journal has scripted inputs at or after the tip that have not been applied yet. */

@@ -12,7 +12,6 @@ export interface TimelineObserver {
   onFork(child: Branch, parent: Branch): void;
   /** Called when a branch is restored from saved state, with the observer state saved for it. */
   onBranchRestored?(branch: Branch, seen: unknown): void;
-  /** Called when a branch is deleted. */
   onBranchDeleted(branch: Branch): void;
 }
 

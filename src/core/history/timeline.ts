@@ -218,7 +218,6 @@ export class Timeline {
     return ok({ entry, branch: this.current, forked });
   }
 
-  /** Number of user inputs on all branches. */
   get userInputCount(): number {
     return [...this.branches.all()].reduce((sum, b) => sum + this.userInputCountOf(b), 0);
   }
@@ -336,7 +335,6 @@ export class Timeline {
     this.options.observer?.onBranchRestored?.(branch, seen);
   }
 
-  /** Adds earlier persisted keyframes to a restored branch. */
   addPersistedKeyframes(branch: Branch, keyframes: readonly Keyframe[]): void {
     this.keyframes.addPersisted(branch, keyframes);
   }

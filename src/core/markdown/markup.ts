@@ -118,7 +118,6 @@ export const withoutLinks = (nodes: readonly MarkupNode[]): readonly MarkupNode[
     return node.tag === 'a' ? node.children : { ...node, children: withoutLinks(node.children) };
   });
 
-/** Inline Markdown as one line of plain text. */
 export const inlineToPlainText = (markdown: string): string => textOf(parseInlineMarkdown(markdown)).replaceAll('\n', ' ');
 
 /** Block Markdown as plain text, with a line for each paragraph, list item and table row. */

@@ -13,7 +13,6 @@ import {
 } from './protocol-stats.ts';
 import { addEventToTotals, type ClientReplyNote, type EventTotals, type EventTotalsObserver } from './totals.ts';
 
-/** Number of recent reply samples retained. */
 export const MAX_REPLY_SAMPLES = 256;
 /** Minimum number of reply samples needed for meaningful metrics. */
 export const MIN_REPLY_SAMPLES = 8;

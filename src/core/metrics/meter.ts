@@ -39,7 +39,6 @@ export class RunMetricsCollector implements EventTotalsObserver<EventTotals> {
     return latencyPercentiles(this.latencies);
   }
 
-  /** Returns the number of messages of this class per applied command. */
   perCommand(name: MessageMetricsCategory): number {
     return this.totals.commands === 0 ? 0 : this.messages[name] / this.totals.commands;
   }

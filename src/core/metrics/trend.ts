@@ -30,7 +30,6 @@ const INITIAL_BIN_MICROS: Micros = 5_000;
 const MIN_REPLIES_PER_BIN = 3;
 /** Merging sparse bins never reduces the number of bins below this value. */
 const MIN_BINS = 12;
-/** Maximum number of latency samples per bin. */
 const MAX_LATENCY_SAMPLES = 4096;
 
 type Bin = BinCounts & { latencies: Micros[] };
@@ -80,7 +79,6 @@ export class TrendCollector {
   }
 }
 
-/** Returns the longest request queue of any leader. */
 function leaderQueueLength(world: AnyWorld): number {
   let max = 0;
   for (const n of world.nodes)

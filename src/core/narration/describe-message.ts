@@ -19,6 +19,5 @@ export function messageSlotAndCommand(m: AnyMessage): Partial<EventDescriptionPa
 
 const topicOfKind = (kind: MessageKind): EventFilterCategory => (kind === 'lease' ? 'read' : kind);
 
-/** Returns the event-list filter topic of a message. */
 export const eventFilterForMessage = (m: AnyMessage): EventFilterCategory => topicOfKind(messageKindOf(m));
 export const eventFilterForMessageType = (type: AnyMessageType): EventFilterCategory => topicOfKind(messageSpecOf({ type }).kind);

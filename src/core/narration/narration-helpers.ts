@@ -23,7 +23,6 @@ export interface SentenceSubjectForms {
   readonly own: string;
 }
 
-/** One sentence of an event description, with its metadata. */
 export interface EventDescriptionPart {
   /** Sort priority within an event description; higher values come first. */
   readonly weight: number;

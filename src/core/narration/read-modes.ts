@@ -8,7 +8,6 @@ const READ_MODE_RULES: Readonly<Record<ReadMode, string>> = {
   stale: 'Q5',
 };
 
-/** Returns the ID of the specification rule that governs a read mode. */
 export const specRuleIdForReadMode = (mode: ReadMode): string => READ_MODE_RULES[mode];
 
 /** Display names of the read modes. Empty for reads through the log. */

@@ -13,7 +13,6 @@ export interface InitialVote {
   readonly operation: Operation | null;
 }
 
-/** The initial promise and votes of one acceptor. */
 export interface InitialAcceptorState {
   readonly node: NodeId;
   /** If null, the promise is the highest ballot that the acceptor has voted in. */

@@ -51,7 +51,6 @@ function describeExpected(found: string): string {
     : `a condition, perhaps “${near}”`;
 }
 
-/** Raft aliases for condition keywords. */
 const RAFT_ALIASES: ReadonlyMap<string, string> = new Map([
   ['committed', 'chosen'],
   ['stored', 'voted'],

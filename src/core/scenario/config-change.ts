@@ -29,7 +29,6 @@ export const canApplyWithoutRestart = (config: WorldConfig, change: ConfigChange
     return name !== 'switches' && CONFIG_FIELDS[name].live && (name !== 'window' || change.window! <= config.alpha);
   });
 
-/** Returns the inputs that apply the change to a running world. */
 export function configChangeToInputs(config: WorldConfig, change: ConfigChange): readonly SimulationInput[] {
   return changedConfigFields(config, change).flatMap((name): SimulationInput[] => {
     if (name === 'switches') return [];

@@ -189,5 +189,4 @@ export class ScenarioInterpreter {
   }
 }
 
-/** Prints the violated invariant and the two conflicting facts. */
 const printViolationLines = (v: Violation): string[] => [`violation of ${v.invariant}: ${v.says}`, `  ${v.facts[0]}`, `  ${v.facts[1]}`];

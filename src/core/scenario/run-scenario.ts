@@ -14,7 +14,6 @@ export interface ScenarioRun {
   readonly output: string;
   readonly header: RunHeader;
   readonly journal: readonly InputJournalEntry[];
-  /** Number of events executed. */
   readonly events: EventNumber;
   readonly violation: Violation | null;
   /** Error message with the line number if the scenario ended early, otherwise null. */

@@ -69,7 +69,6 @@ export class ScenarioRunner {
     return this.until(within, () => conditionHolds(condition, this.last, this.world, this.violation));
   }
 
-  /** Executes events until an event record satisfies the predicate. */
   runUntilRecord(predicate: (record: AnyEventRecord) => boolean): RunnerStopReason | null {
     return this.until(null, () => predicate(this.last!));
   }

@@ -49,7 +49,6 @@ export const BUILT_IN_SCENARIOS: readonly BuiltInScenario[] = [
 /** The scenario that opens when no run is stored. */
 export const DEFAULT_SCENARIO: BuiltInScenario = BUILT_IN_SCENARIOS.find((w) => w.id === 'leader-dies')!;
 
-/** Returns the source of the built-in scenario with this ID. */
 export function builtInScenarioText(id: string): Result<string> {
   const world = BUILT_IN_SCENARIOS.find((w) => w.id === id);
   return world === undefined

@@ -1,4 +1,3 @@
-// Network partitions for the random fault generator.
 import { randomBelow, randomChance, type RandomStream } from '../../base/prng.ts';
 import type { NodeId } from '../../base/units.ts';
 import type { SimulationInput } from '../sim/inputs.ts';

@@ -319,7 +319,6 @@ function sendToLeader(
   return leader;
 }
 
-/** Maximum number of sessions that the user may have open. */
 const MAX_USER_SESSIONS = 64;
 
 // Rule S1: each of the user's outstanding commands has its own session.

@@ -96,7 +96,6 @@ export function onOpenLoopArrival(world: AnyWorld, client: ClientId): void {
   scheduleOpenLoopArrival(world, client);
 }
 
-/** Schedules an open-loop client's next command. */
 export function scheduleOpenLoopArrival(world: AnyWorld, client: ClientId): void {
   const mean = Math.ceil(1_000_000 / world.config.openPerSecond);
   world.scheduleArrival(client, Math.max(1, Math.floor((mean * pickRandom(world.clientStream, ARRIVAL_GAP_QUANTILES)) / 979)));

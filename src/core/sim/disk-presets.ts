@@ -1,7 +1,6 @@
 // Disk presets for the settings UI and for performance measurements.
 import type { WorldConfig } from './config.ts';
 
-/** The configuration fields that define a disk type. */
 export type DiskPresetSettings = Pick<WorldConfig, 'syncMicros' | 'diskKibPerSecond' | 'battery'>;
 export const DISK_PRESET_FIELDS: readonly (keyof DiskPresetSettings)[] = ['syncMicros', 'diskKibPerSecond', 'battery'];
 

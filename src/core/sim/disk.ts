@@ -76,7 +76,6 @@ export function makeDisk<P extends AnyProtocol>(rows: readonly DiskRow<P>[]): Si
 
 export const cloneDisk = <P extends AnyProtocol>(d: SimDisk<P>): SimDisk<P> => ({ ...d, rows: d.rows.clone(), held: d.held.slice() });
 
-/** Appends a record to the write cache. */
 export function writeDiskRow<P extends AnyProtocol>(disk: SimDisk<P>, record: P['record'], lazy: boolean): DiskRow<P> {
   const row: DiskRow<P> = { lsn: disk.nextLsn++, record };
   disk.rows.push(row);

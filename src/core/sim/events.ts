@@ -18,7 +18,6 @@ export interface Flight<P extends AnyProtocol> {
   /** Time when the message would arrive. Later than `endsAt` if it is lost in transit. */
   readonly arrivesAt: Micros;
   readonly fate: 'arrive' | 'lost' | 'cut';
-  /** The event that sent the message. */
   readonly sentBy: EventNumber;
   /** ID of the original message, if this message is a duplicate. */
   readonly copyOf?: number;

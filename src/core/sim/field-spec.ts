@@ -42,7 +42,6 @@ export type ConfigFieldSpec = (NumberFieldSpec | ChoiceField | FlagField | TextF
   readonly part?: string;
 };
 
-/** The type of the field's value in a configuration. */
 export type FieldValueOf<Spec> = Spec extends { readonly type: 'flag' }
   ? boolean
   : Spec extends { readonly type: 'choice'; readonly choices: readonly (infer Choice)[] }

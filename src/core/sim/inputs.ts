@@ -62,7 +62,6 @@ export type SimulationInput =
   /** The user continues the run after an invariant violation (core/history/moment.ts). The cluster state does not change. */
   | { readonly kind: 'go-on' };
 
-/** An input that targets one in-flight message. */
 export type InFlightMessageAction = Extract<SimulationInput, { readonly flight: number }>;
 
 /** `input` takes effect as event number `event`, at virtual time `at`. */

@@ -51,6 +51,5 @@ export interface Protocol<P extends AnyProtocol> {
   checkpointIn(record: P['record']): Slot;
   /** True if a later checkpoint at `index` makes this record redundant (rule D6). */
   isCovered(record: P['record'], index: Slot): boolean;
-  /** Returns the client sessions that the record mentions. */
   sessionsIn(record: P['record']): readonly SessionId[];
 }

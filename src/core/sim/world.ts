@@ -311,7 +311,6 @@ export class World<P extends AnyProtocol> {
   }
 }
 
-/** A world of any protocol, for protocol-independent code. */
 export type AnyWorld = World<AnyProtocol>;
 
 /** Creates the initial world for a run header. `rules` must implement the protocol that the header names. */
@@ -321,5 +320,4 @@ export function makeWorldForProtocol<P extends AnyProtocol>(rules: Protocol<P>, 
   return world;
 }
 
-/** Creates the initial world for a run header. */
 export const makeAnyWorld = (header: RunHeader): AnyWorld => makeWorldForProtocol(protocolSimulationOf(header.config).rules, header);

@@ -33,7 +33,6 @@ const describeEntry = (cell: LogCellViewModel): string =>
 const describeBallot = ({ ballot }: LogCellViewModel, t: ProtocolUiStrings): string =>
   ballot === null ? '' : ` ${t.describeEntryBallot(ballot)}`;
 
-/** Names a cell state in legends. */
 export const cellStateLabel = (state: string, t: ProtocolUiStrings): string => (state === 'voted' || state === 'chosen' ? t[state] : state);
 
 /** Describes the membership in effect at the slot. Returns '' if the log shows no membership change. */
@@ -62,7 +61,6 @@ export function describeGroundTruthCell(cell: LogCellViewModel, slot: Slot, t: P
   return `In fact, ${t.slot} ${slot}: ${describeEntry(cell)} is ${t.chosen}${ballot}${applied}.`;
 }
 
-/** Describes a slot as one node sees it. */
 export function describeLogCell(cell: LogCellViewModel, slot: Slot, node: number, t: ProtocolUiStrings): string {
   const where = `${formatAddress(node)}, ${t.slot} ${slot}`;
   const ballot = describeBallot(cell, t);

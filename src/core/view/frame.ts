@@ -141,7 +141,6 @@ export interface MessageViewModel {
   readonly command: string;
   /** The slot that the message refers to, or 0. */
   readonly slot: Slot;
-  /** The event that sent the message. */
   readonly sentBy?: EventNumber;
 }
 

@@ -39,14 +39,12 @@ export const showsAppliedIndex = (n: NodeViewModel, tone: StatusTone, brief: boo
 export const canStartElection = ({ membership = 'member', witness }: Pick<NodeViewModel, 'membership' | 'witness'>): boolean =>
   membership === 'member' && witness !== true;
 
-/** Whether all links from this node to other nodes are cut. */
 export const isNodeIsolated = (n: NodeViewModel, nodes: number): boolean => nodes > 1 && n.cutTo.length === nodes - 1;
 
 /** The disk bar shows the tail of the log: up to this many synced rows, plus all unsynced rows. */
 const MAX_SYNCED_ROWS_SHOWN = 16;
 const MIN_BAR_ROWS = 20;
 
-/** Returns the segments of the disk bar as fractions of its width. */
 export function diskBarSegments({ synced, written, sync }: DiskViewModel): Readonly<Record<'solid' | 'written' | 'covered', number>> {
   const solid = Math.min(synced, MAX_SYNCED_ROWS_SHOWN);
   const rows = Math.max(MIN_BAR_ROWS, solid + written - synced);
@@ -57,7 +55,6 @@ export function diskBarSegments({ synced, written, sync }: DiskViewModel): Reado
 export const syncProgress = ({ disk: { sync } }: NodeViewModel, t: Micros): number =>
   sync === null ? 0 : elapsedFraction(sync.began, sync.dueAt, t);
 
-/** Returns the remaining fraction of the node's election timeout. */
 export const timeoutRemaining = ({ timeout }: NodeViewModel, t: Micros): number =>
   timeout === null ? 0 : 1 - elapsedFraction(timeout.setAt, timeout.dueAt, t);
 

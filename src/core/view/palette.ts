@@ -13,7 +13,6 @@ export const nodeCssColor = (node: NodeId): string => `var(--n${((node - 1) % NO
 export const ballotCssColor = (ballot: Pick<BallotViewModel, 'node'> | null): string =>
   ballot === null ? 'var(--ink-2)' : nodeCssColor(ballot.node);
 
-/** Legend label for each message shape. */
 export const messageShapeLabel = (shape: MessageShape, t: ProtocolUiStrings): string =>
   shape === 'phase1' || shape === 'phase2' ? t[shape] : capitalize(shape);
 

@@ -31,7 +31,6 @@ export function groupClients(clients: readonly ClientViewModel[]): ClientSession
 const waitsLonger = (a: ClientViewModel, b: ClientViewModel): boolean =>
   (a.state === 'idle') !== (b.state === 'idle') ? b.state === 'idle' : a.state !== 'idle' && a.since < b.since;
 
-/** Maps each client ID to the index of its box. */
 export const clientBoxIndexes = (groups: readonly ClientSessionGroup[]): Map<number, number> =>
   new Map(groups.map((g, i) => [g.client, i]));
 

@@ -1,4 +1,3 @@
-// The list of stored runs, and backups.
 import { FolderClock } from 'lucide-react';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';

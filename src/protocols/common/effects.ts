@@ -49,7 +49,6 @@ export const fixedTimerEffect = <Timer extends string>(timer: Timer, micros: Mic
   max: micros,
 });
 
-/** The outcome of one command in an applied slot. */
 export type AppliedCommandOutcome = CommandId & CommandOutcome;
 
 /** Trace events that report changes to a node's in-memory state: applied entries, checkpoints and client requests. */

@@ -25,7 +25,6 @@ export function nodeBitmask(nodes: Iterable<NodeId>): number {
   return bits;
 }
 
-/** Counts the members whose bit is set. */
 export function countMembersInMask(members: readonly NodeId[], bits: number): number {
   let n = 0;
   for (const m of members) if ((bits & nodeBit(m)) !== 0) n++;

@@ -79,7 +79,6 @@ export class StateMachine {
     return { items, sessions: sessions ? table : [] };
   }
 
-  /** Replaces the entire state with the dump. */
   load(dump: StateMachineDump): void {
     this.items.clear();
     this.sessions.clear();

@@ -28,7 +28,6 @@ export interface EngineHost {
 export interface EngineDeps {
   /** Opens the library of stored runs. `home` is the path of the page's folder. Storage always uses the current implementation. */
   readonly openLibrary: (home: string) => RunLibrary;
-  /** Posts a message to the page. */
   readonly post: (message: { readonly type: string }) => void;
   /** Real time in milliseconds. */
   readonly now: () => number;

@@ -44,7 +44,6 @@ export interface TimelineWithObserver {
   readonly watch: RunObserver;
 }
 
-/** Returns the options used for every timeline in the worker. */
 export const makeTimelineOptions = (runObserver: RunObserver): TimelineOptions => ({
   observer: runObserver,
   describeAction: describeInput,

@@ -160,7 +160,6 @@ export const commonRunStoreOptions = (context: HandlerContext): Omit<OpenStoreOp
   lost: () => context.deps.post({ type: 'taken' }),
 });
 
-/** Updates the open run's entry in the run list. */
 export async function updateRunListEntry({ run, library }: HandlerContext): Promise<void> {
   if (run === null || run.recorder.readOnly) return;
   const { timeline: t, recorder } = run;

@@ -150,7 +150,6 @@ export interface EngineReplies extends RunManagementReplies {
   };
   'switch-branch': null;
   'rename-branch': null;
-  /** Number of branches removed. */
   'remove-branch': { readonly removed: number };
   'restore-branches': null;
   'compare-branches': BranchComparison;
@@ -269,7 +268,6 @@ export interface ComparedBranch {
   readonly meanwhile: RunOutcomeSummary;
 }
 
-/** Summary of a run's state at one event. */
 export interface RunOutcomeSummary {
   readonly event: EventNumber;
   readonly at: Micros;

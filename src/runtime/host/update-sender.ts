@@ -17,7 +17,6 @@ const RUN_UPDATE_INTERVAL_MS = 200;
 const INITIAL_DESCRIPTION = 'Nothing has happened yet.';
 
 export class PageUpdateSender {
-  /** The slots shown in the log grid. */
   view: LogViewport = { firstSlot: null, slots: 16 };
   private readonly deps: EngineHostDeps;
   private readonly playhead: Playhead;
@@ -127,7 +126,6 @@ export class PageUpdateSender {
   }
 }
 
-/** Builds a frame of the timeline's displayed state. */
 export function buildDisplayedFrame(t: Timeline, view: LogViewport): Frame {
   const { shown } = t;
   const { world, record, violation } = shown;

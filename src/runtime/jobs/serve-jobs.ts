@@ -56,7 +56,6 @@ export function makeJobServer(loaders: JobLoaders, post: (reply: JobReply) => vo
   };
 }
 
-/** Serves jobs in the current worker. */
 export function serveJobs(loaders: JobLoaders): void {
   const receive = makeJobServer(loaders, (reply) => self.postMessage(reply), { now: () => performance.now(), sleep });
   self.onmessage = (event: MessageEvent<JobRequest>) => receive(event.data);

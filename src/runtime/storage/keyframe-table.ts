@@ -22,7 +22,6 @@ export interface PersistedBranchSummary {
   readonly text: string;
 }
 
-/** The changes written to the keyframe table in one transaction. */
 export interface KeyframeTableChange {
   readonly moments: readonly PersistedKeyframe[];
   readonly facts: readonly PersistedBranchSummary[];

@@ -17,7 +17,6 @@ export interface RunLibraryBackend {
   readonly engineOf: (id: string) => Promise<number | null>;
   /** Returns null if the store is empty. Throws if the run is damaged. */
   readonly read: (id: string) => Promise<RunWithoutDisks | null>;
-  /** Writes a run to a new store. */
   readonly write: (id: string, run: RunWithoutDisks) => Promise<void>;
   /** Whether a live tab has the run open for writing. */
   readonly isInUse: (id: string) => Promise<boolean>;

@@ -32,7 +32,6 @@ export interface RecoveryInputs {
   readonly marker: RunPresenceData | null;
 }
 
-/** The run to replay and the point to replay it to. */
 interface ReplayTarget {
   readonly session: string;
   readonly run: Run;
@@ -85,7 +84,6 @@ export function isDatabaseBehindBackup({ run, progress }: LoadedRun, found: Load
   return session === run.session ? progress.commits < recoverableCommits(found) : session > run.session;
 }
 
-/** Returns the number of commits that the backup journal can restore. */
 const recoverableCommits = ({ whole, acknowledged, copy }: LoadedBackupJournal): number =>
   whole ? acknowledged.commits : Math.min(acknowledged.commits, copy.progress.commits);
 

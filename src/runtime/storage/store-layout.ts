@@ -18,7 +18,6 @@ import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import type { StorageCommitPoint, RunLoadResult, StorageCommitCounts, StoredBranch, StoredRow, StoredRun } from './run-database.ts';
 import { decodeStoredRow, storageChecksum } from './row-codec.ts';
 
-/** A checksummed record in the meta table. */
 export interface StoredMetaRecord {
   readonly key: 'header' | 'branches' | 'about' | 'cut';
   readonly text: string;

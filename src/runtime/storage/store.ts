@@ -8,7 +8,6 @@ import type { KeyframeTable } from './keyframe-table.ts';
 import type { KeyframeStore } from './keyframe-store.ts';
 import type { RunStartOptions, Notice } from '../host/protocol.ts';
 
-/** Result of replaying a run to a given event. */
 export type StoreReplayResult =
   | {
       readonly ok: true;

@@ -31,7 +31,6 @@ export function openTraceOrScenario({ name, text, branch = null }: TraceOperatio
   return { title, course: { header, journal, events: startEvent }, file: null, digests: new Map() };
 }
 
-/** Parses a trace, throwing an error that names the file. */
 export function readTraceOrThrow({ name, text }: TraceOperationInput): TraceFile {
   const read = readTrace(text);
   if (!read.ok) throw new UserFacingError(`${name}: ${read.error}`);

@@ -13,7 +13,6 @@ import { UserFacingError } from '../host/rejected-error.ts';
 import { describeEventWithViolation } from '../host/describe-checked-event.ts';
 import { openTraceOrScenario } from './open-source.ts';
 
-/** Maximum log slots shown in an image. */
 const MAX_LOG_SLOTS = 16;
 const EVENTS_PER_REPORT = 500;
 const INITIAL_DESCRIPTION = 'Nothing has happened yet.';

@@ -1,4 +1,3 @@
-// Shared popup that renders the active tooltip.
 import { useEffect } from 'react';
 import { Tooltip as Radix } from 'radix-ui';
 import { KeyHint } from './KeyHint.tsx';

@@ -8,7 +8,6 @@ import type { AnyRuleSwitch } from '../../protocols/help.ts';
 
 /** A panel next to the cluster diagram that leads the user through a run, such as a lesson. */
 export interface InstructionPanelSpec {
-  /** Label of the guide's tab on phones. */
   readonly tabLabel: string;
   readonly Panel: ComponentType;
   /** A React hook. If several features have an instruction panel open, the last feature's panel is shown. */

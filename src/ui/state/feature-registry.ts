@@ -92,7 +92,6 @@ export function registerFeatures(features: readonly AnyFeature[]): void {
   });
 }
 
-/** Returns one hook of every feature that has it, in the order of the feature list. */
 export const listFeatureHooks = <Name extends keyof FeatureHooks>(name: Name): readonly NonNullable<FeatureHooks[Name]>[] =>
   featureRegistry.features.map((feature: FeatureHooks) => feature[name]).filter((hook) => hook !== undefined);
 

@@ -7,9 +7,7 @@ const FRAME_BUDGET_MS = 8;
 const SMOOTHING_FACTOR = 1 / 16;
 
 export interface PaintSchedulerDeps {
-  /** Runs the callback before the next paint. */
   beforePaint(run: () => void): void;
-  /** Runs the callback after the upcoming paint. */
   afterPaint(run: () => void): void;
   /** Real time in ms. */
   now(): number;

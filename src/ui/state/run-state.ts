@@ -3,7 +3,6 @@ import { create } from 'zustand';
 import type { Frame } from '../../core/view/frame.ts';
 import type { Notice, RunLoadProgress, RunViewModel } from '../../runtime/host/protocol.ts';
 
-/** Replay progress of a run that is being opened. */
 export interface RunOpeningStatus extends RunLoadProgress {
   /** Estimated time remaining, or null if not known yet. */
   readonly leftMillis: number | null;
@@ -65,7 +64,6 @@ export function dismissNotice(id: string): void {
   useRunState.setState((state) => ({ notices: state.notices.filter((n) => n.id !== id) }));
 }
 
-/** Reports an error that broke one part of the display. */
 export function reportDisplayError(error: unknown): void {
   console.error(error);
   showNotice({

@@ -20,7 +20,6 @@ export async function makeRunLink(page: string): Promise<ShareLinkResult> {
   return makeTraceLink(page, text, event);
 }
 
-/** Builds a link that opens the given trace at the given event. */
 export const makeTraceLink = (page: string, text: string, event: number): Promise<ShareLinkResult> =>
   makeCompressedLink(page, text, (trace) => formatFragment({ trace, event, ...useUrlParams.getState() }));
 

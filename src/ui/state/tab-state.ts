@@ -6,7 +6,6 @@ import type { RunViewModel, LastViewedPosition, RunStartOptions } from '../../ru
 /** Path of the folder that serves this page. Stored runs are scoped to it. */
 export const appBasePath = (): string => (typeof document === 'undefined' ? '/' : new URL('.', document.baseURI).pathname);
 
-/** Maximum number of closed-tab tokens to remember. */
 const MAX_CLOSED_TABS = 20;
 
 const TabRecord = v.object({

@@ -1,4 +1,3 @@
-// Screenshot states of every dialog and its variations.
 import { expect, type Locator } from '@playwright/test';
 import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
 import { createBranchedRun } from './branched-run.ts';

@@ -6,7 +6,6 @@ export type KeyState = { readonly value: string | undefined; readonly version: n
 
 export const ABSENT_KEY_STATE: KeyState = { value: undefined, version: 0 };
 
-/** Serializes a state for equality comparison. */
 export const serializeKeyState = (s: KeyState): string => (s === null ? '?' : `${s.version}${s.value === undefined ? '' : `=${s.value}`}`);
 
 /**

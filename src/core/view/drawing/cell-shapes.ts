@@ -33,7 +33,6 @@ export function drawLogStrip(
   return shapes;
 }
 
-/** Counts the leading cells that are covered by a checkpoint. */
 export function countCheckpointedCells(cells: readonly LogCellViewModel[]): number {
   const first = cells.findIndex((cell) => cell.state !== 'folded');
   return first < 0 ? cells.length : first;

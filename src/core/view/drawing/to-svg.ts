@@ -51,7 +51,6 @@ function clipped(inner: string, clip: GroupShape['clip']): string {
   return `<svg x="${x}" y="${y}" width="${w}" height="${h}" viewBox="${x} ${y} ${w} ${h}">\n${inner}\n</svg>`;
 }
 
-/** Returns the SVG path data of a shape. */
 export function shapePathData(shape: PathShape | RectShape): string {
   if (shape.kind === 'path') return shape.d;
   const { x, y, h, r } = shape;

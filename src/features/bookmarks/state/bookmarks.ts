@@ -14,7 +14,6 @@ import { goToBookmark, type BookmarkLocation } from '../../../ui/state/go-to-boo
 
 const MAX_TITLE_LENGTH = 120;
 
-/** The bookmark being edited in the dialog. */
 export const useEditedBookmark = create<{ readonly location: BookmarkLocation | null }>()(() => ({ location: null }));
 
 export async function goToAdjacentBookmark(direction: 1 | -1): Promise<void> {

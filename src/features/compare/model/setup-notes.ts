@@ -1,4 +1,3 @@
-// Report text that describes a comparison's setup.
 import { formatDuration, formatWordList } from '../../../base/format.ts';
 import { initialMembers, type WorldConfig } from '../../../core/sim/config.ts';
 import { hasRegions, regionLabel, regionOfAddress } from '../../../core/sim/regions.ts';

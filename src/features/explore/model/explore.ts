@@ -30,7 +30,6 @@ export interface ExplorationResult {
    */
   readonly end: 'every' | 'states' | 'violation' | 'asked';
   readonly states: number;
-  /** Number of actions tried. */
   readonly tried: number;
   /** The breadth-first search depth reached. */
   readonly depth: number;

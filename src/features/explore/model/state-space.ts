@@ -52,7 +52,6 @@ export class ExplorerStateSpace {
   readonly checkStates = new ValueInterner<InvariantCheckState>();
   readonly acts = new ValueInterner<ExplorerActionInfo>();
   readonly effects: InternedActionResult[] = [];
-  /** Number of nodes. */
   readonly size: number;
   private readonly skip: ReadonlySet<string>;
   private readonly mayCrash: boolean;

@@ -12,7 +12,6 @@ import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import type { ExplorationOptions } from '../model/exploration-link.ts';
 
-/** The point in the run at which an exploration starts. */
 export interface ExplorationStartPoint {
   readonly branch: number;
   readonly event: EventNumber;

@@ -12,7 +12,6 @@ interface ExportImageStyle {
   readonly log: boolean;
 }
 
-/** Exports the displayed state as an image. */
 export interface ImageExportJob extends ExportImageStyle {
   readonly kind: 'picture';
   readonly as: 'svg' | 'png';

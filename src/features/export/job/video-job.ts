@@ -15,7 +15,6 @@ import type { ExportedFile, VideoExportJob } from './export-types.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { makeCanvas, paintImage, type ExportCanvas } from './paint-shapes.ts';
 
-/** Encodes video frames in order. */
 export interface VideoFrameEncoder {
   /** Appends the current canvas contents, shown for `seconds`. */
   add(seconds: number): Promise<void>;

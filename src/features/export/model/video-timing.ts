@@ -87,7 +87,6 @@ export class CaptionScheduler {
     else if (this.next?.interest !== 'landmark' || caption.interest === 'landmark') this.next = caption;
   }
 
-  /** Returns the caption to show at the given video time. */
   at(seconds: number): VideoCaption | null {
     const { next, shown, routine } = this;
     const age = seconds - this.since;

@@ -1,4 +1,3 @@
-// Export options and preview for lecture slides and videos.
 import { useMemo } from 'react';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import { updateExportOptions, useExportState } from '../state/export-state.ts';

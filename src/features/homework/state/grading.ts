@@ -20,7 +20,6 @@ export interface GradingState {
   readonly stage: 'idle' | 'reading' | 'working' | 'done' | 'failed';
   /** Null until the worker has determined the assignment. */
   readonly assignment: GradingCriteria | null;
-  /** The assignment file that the teacher chose. */
   readonly teacherFile: SubmissionFile | null;
   /** The name of the file that defines the assignment; null if the submissions define it. */
   readonly assignmentFile: string | null;
@@ -73,7 +72,6 @@ export async function importSubmissionFiles(files: readonly File[]): Promise<voi
   if (added !== null) await addSubmissions(added);
 }
 
-/** Adds submission files and regrades all submissions. */
 export async function addSubmissions(added: readonly SubmissionFile[]): Promise<void> {
   const { findTeacherAssignmentFile } = await import('../submissions/dropped-files.ts');
   openDialog('grades');

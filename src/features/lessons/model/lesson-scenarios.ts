@@ -14,7 +14,6 @@ export type LessonStopTransition = Pick<LessonStop, 'acts' | 'until' | 'scenario
 
 const beginsRun = (lines: readonly SourceLine[]): boolean => lines.some((l) => /^\s*cluster\b/.test(l.text));
 
-/** Parses the scenario lines that lead to a lesson stop. */
 export function parseLessonStopTransition(lines: readonly SourceLine[], first: boolean): LessonStopTransition {
   const text = lines
     .map((l) => l.text.trimEnd())

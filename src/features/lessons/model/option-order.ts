@@ -11,7 +11,6 @@ export function optionDisplayOrder(lesson: Lesson, stop: number): readonly numbe
   return orderWith(question, `${lesson.id}/${id}`, rightOptionPosition(lesson.id, questionIndex, question.options.length));
 }
 
-/** Returns the display order of the options of one of a lesson's review questions. */
 export function reviewQuestionOptionOrder(lesson: Lesson, questionIndex: number): readonly number[] {
   const question = lesson.recall![questionIndex]!;
   const position = rightOptionPosition(`${lesson.id} recall`, questionIndex, question.options.length);

@@ -20,7 +20,6 @@ export interface LessonParseResult {
   readonly mistakes: readonly LessonDiagnostic[];
   /** Text that may not appear as intended. Warnings do not keep the lesson from running. */
   readonly warnings: readonly LessonDiagnostic[];
-  /** The line number of each lesson stop's heading. */
   readonly stopLines: readonly number[];
   /**
    * For each stop, the scenario that ends there. Its line numbers match the lesson text, so errors point to the line that the author sees.

@@ -21,7 +21,6 @@ export function firstLessonStopInRun(lesson: Lesson, stop: number): number {
 
 export const lastLessonStopInRun = (lesson: Lesson, stop: number): number => lastLessonStopPerRun(lesson).find((last) => last >= stop)!;
 
-/** Returns the index of the last lesson stop of each run. */
 export const lastLessonStopPerRun = (lesson: Lesson): readonly number[] =>
   lesson.stops.flatMap((_, i) => (i + 1 === lesson.stops.length || lesson.stops[i + 1]!.scenario !== undefined ? [i] : []));
 

@@ -1,4 +1,3 @@
-// Loads the lesson importer while an import is pending.
 import { NoticeBoundary } from '../../../ui/kit/Boundaries.tsx';
 import { lazyComponent } from '../../../ui/kit/lazy-component.ts';
 import { usePendingLesson } from '../state/user-lessons.ts';

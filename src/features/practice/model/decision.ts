@@ -53,7 +53,6 @@ export const applicableQuestions = (parts: readonly PracticeQuestion[], answers:
 export const isFullyAnswered = (parts: readonly PracticeQuestion[], answers: PracticeAnswers): boolean =>
   applicableQuestions(parts, answers).every((p) => (answers[p.id] ?? []).length > 0);
 
-/** Returns the answers that correspond to the given effects. */
 export function answersFromEffects(parts: readonly PracticeQuestion[], effects: readonly PaxosNodeEffect[]): PracticeAnswers {
   const answers: Record<string, readonly string[]> = {};
   for (const p of parts) if (applicableQuestions([p], answers).length > 0) answers[p.id] = p.decided(effects);

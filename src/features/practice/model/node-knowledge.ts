@@ -27,7 +27,6 @@ export interface NodeKnowledge {
   readonly promises: readonly { readonly from: string; readonly votes: string; readonly chosenUpTo: Slot }[] | null;
 }
 
-/** Number of preceding log slots to show for context. */
 const CONTEXT_SLOTS = 2;
 const MAX_SLOTS = 12;
 

@@ -1,4 +1,3 @@
-// Input, progress and result of the violation search job.
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { ProtocolName } from '../../../protocols/catalog.ts';
 import type { AnyRuleSwitch } from '../../../protocols/help.ts';
@@ -24,7 +23,6 @@ export interface RandomSearchProgress {
   readonly marks: readonly (readonly [mark: string, count: number])[];
 }
 
-/** The length of a counterexample and the size of its cluster. */
 export interface CounterexampleSize {
   /** Events up to and including the violation. */
   readonly events: number;

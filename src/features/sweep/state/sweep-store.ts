@@ -72,7 +72,6 @@ export const applySweepPreset = ({ field, busy, also }: SweepPreset): void => up
 
 export const highlightSweepValue = (looked: SettingValue | null): void => useSweepStore.setState({ highlighted: looked });
 
-/** Builds the sweep for a request and the run's settings. */
 export function buildSweep({ field, values, busy, also, warmUpMicros, spanMicros }: SweepRequest, run: WorldConfig): ParameterSweep {
   const base = { ...run, ...(busy ? SATURATING_WORKLOAD : {}), ...also };
   return { base, field, values: values ?? defaultSweepValues(field, base), warmUpMicros, spanMicros };

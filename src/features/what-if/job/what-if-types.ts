@@ -4,7 +4,6 @@ import type { TimelineMarker } from '../../../core/narration/described-event.ts'
 import type { Frame } from '../../../core/view/frame.ts';
 import type { LeaderSpan } from '../../../runtime/host/protocol.ts';
 
-/** Description of one action in a what-if script. */
 export interface ScriptActionDescription {
   readonly act: string;
   /** Describes the action's timing, such as "When a node leads, 20 ms later". */
@@ -14,7 +13,6 @@ export interface ScriptActionDescription {
   readonly at: Micros;
 }
 
-/** The outcome of an action in the alternative run. */
 export interface ReplayedActionOutcome {
   /** Null if the action did not occur. */
   readonly at: Micros | null;

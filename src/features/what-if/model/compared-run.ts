@@ -28,7 +28,6 @@ export class ComparedRun {
       yield* this.runWhile(shouldContinue);
   }
 
-  /** Executes the run up to the given event. */
   *upTo(event: EventNumber): Generator<EventNumber, void> {
     yield* this.runWhile(() => this.timeline.tipEvent < event);
   }

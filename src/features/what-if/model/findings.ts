@@ -8,7 +8,6 @@ import type { Violation } from '../../../core/sim/events.ts';
 import { findBottleneck, type ThroughputBottleneck } from '../../../core/metrics/performance-model.ts';
 import type { RunOutcomeTracker, WriteOutcome } from './run-outcome.ts';
 
-/** The results of one completed run. */
 export interface CompletedRunResult {
   readonly config: WorldConfig;
   readonly account: RunOutcomeTracker;

@@ -16,7 +16,6 @@ import { RunMetricsCollector } from '../../../core/metrics/meter.ts';
 import { nodeStateReaderOf } from '../../../core/sim/reader.ts';
 import type { NodeEvent } from '../../../core/sim/node-event.ts';
 
-/** A successful election. */
 export interface ElectionRecord {
   readonly event: EventNumber;
   readonly at: Micros;
@@ -31,7 +30,6 @@ export interface ChosenSlotRecord {
   readonly protocol: ProtocolName;
 }
 
-/** A client write and its outcome. */
 export interface WriteOutcome {
   readonly name: string;
   readonly operation: Operation;

@@ -73,9 +73,7 @@ export interface Accepted {
 }
 export interface Reject {
   readonly type: 'Reject';
-  /** The rejected ballot. */
   readonly refused: Ballot;
-  /** The acceptor's promised ballot. */
   readonly promised: Ballot;
 }
 export interface Heartbeat {

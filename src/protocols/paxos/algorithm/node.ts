@@ -22,7 +22,6 @@ export interface PaxosNode extends NodeWithWaitingClients {
   readonly log: SlotLog;
   /** The ballot in which this node leads or campaigns. */
   ballot: Ballot;
-  /** The ballot of the last known leader. */
   leaderBallot: Ballot;
   /** Rule E3: true for one election timeout after a promise, while the node waits for that candidate to become leader. */
   expecting: boolean;

@@ -89,7 +89,6 @@ export class PaxosChecks {
     return this.choices.get(slot);
   }
 
-  /** Returns the highest chosen slot. */
   lastChosen(): Slot {
     return this.choices.last();
   }

@@ -13,7 +13,6 @@ const isBallot = (o: object): o is Ballot => 'round' in o && 'node' in o && Obje
 /** Converts a message, disk record or entry to its external JSON form. */
 export const toExternalJson = (value: unknown): unknown => convert(value, '', ADDRESSES);
 
-/** Converts an input to its external JSON form. */
 export const inputToExternalJson = (value: unknown): unknown => convert(value, '', INPUT_ADDRESSES);
 
 function convert(value: unknown, field: string, addresses: ReadonlySet<string>): unknown {

@@ -33,7 +33,6 @@ export function describePaxosRecovery(
   return builder.steps;
 }
 
-/** Accumulates the steps of one recovery. */
 class RecoveryStepBuilder {
   readonly steps: RecoveryStep[] = [];
   private readonly replay: DiskReplayState = beginDiskReplay();

@@ -158,7 +158,6 @@ const BY_WORLD: readonly (readonly [mark: string, is: (n: SimulatorNote<MultiPax
   ['S2: a client sends a request again', (n) => n.kind === 'invoke' && n.attempt > 1],
 ];
 
-/** Names of all Multi-Paxos coverage points. */
 export const PAXOS_COVERAGE_POINTS: readonly string[] = [
   ...[...BY_NOTE.values()].flatMap((marks) => marks.map(([mark]) => mark)),
   ...BY_FLIGHT.map(([mark]) => mark),

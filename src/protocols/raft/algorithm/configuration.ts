@@ -25,6 +25,5 @@ export function countVotes({ members, old }: RaftConfiguration, bits: number): {
   return { count: countMembersInMask(side, bits), needed: majorityOf(side) };
 }
 
-/** Returns the highest value that a majority of the members has reached. */
 export const highestValueOnMajority = (members: readonly NodeId[], getValue: (member: NodeId) => number): number =>
   members.map(getValue).sort((a, b) => b - a)[majorityOf(members) - 1]!;

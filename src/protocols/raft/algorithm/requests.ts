@@ -24,7 +24,6 @@ export function onRequest(s: RaftServer, client: Address, m: ClientRequest, now:
   else l.queue.push({ client, session, sequence, operation });
 }
 
-/** Reports a new request that is still queued. */
 export function reportQueuedRequest(s: RaftServer, { session, sequence }: ClientRequest, out: RaftEffect[]): void {
   const queue = s.leadership?.queue ?? [];
   if (queue.some((q) => q.session === session && q.sequence === sequence))

@@ -1,4 +1,3 @@
-// Raft settings, and rule switches that each disable one Raft rule.
 import type { CommonSettings, DisabledRules } from '../../common/settings.ts';
 
 export interface RaftSettings extends CommonSettings {

@@ -50,7 +50,6 @@ interface ElectionResult {
   readonly highest: number;
 }
 
-/** The observed state of one server. */
 interface ObservedServer {
   log: ReconstructedLog;
   /** The term in which the server claims to lead, or 0 if it does not. */

@@ -1,4 +1,3 @@
-// Validates the command form and converts it to an operation.
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import type { Operation } from '../../../protocols/common/entry.ts';
 import type { ReadMode } from '../../../protocols/common/client-messages.ts';

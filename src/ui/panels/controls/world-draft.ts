@@ -31,7 +31,6 @@ export function setDraftRuleSwitch(name: AnyRuleSwitch, on: boolean, running: re
   });
 }
 
-/** Returns the new world's config: the running config with the draft applied. */
 export function applyDraftToConfig(running: WorldConfig, { fields, switches }: ConfigDraft): WorldConfig {
   const config: WorldConfig = { ...running, ...(fields as Partial<WorldConfig>) };
   return {

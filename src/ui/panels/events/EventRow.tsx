@@ -13,7 +13,6 @@ interface EventRowProps {
   readonly highlighted: boolean;
   /** The event's relation to the selected message, or ''. */
   readonly messageRole: string;
-  /** Whether this row is the list's tab stop. */
   readonly isTabStop: boolean;
   readonly query: string;
 }

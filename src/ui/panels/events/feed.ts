@@ -78,7 +78,6 @@ export class EventFeed {
     void this.#run(() => this.#begin(target, upperBoundFor({ ...target, shown: event })));
   }
 
-  /** Loads one page of earlier events. */
   loadEarlierPage(retry = false): void {
     const { low, loading } = this.#range;
     if (this.#busy || low === 0 || loading !== 'none') return;
@@ -86,7 +85,6 @@ export class EventFeed {
     void this.#run(() => this.#loadEarlier());
   }
 
-  /** Loads one page of later events. */
   loadLaterPage(): void {
     const target = this.#target;
     const { items, high, low } = this.#range;

@@ -1,4 +1,3 @@
-// Topic labels and status text for the event filter.
 import type { EventFilterCategory } from '../../../core/narration/described-event.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';
 import { formatInteger, formatAddress } from '../../../base/units.ts';
@@ -27,7 +26,6 @@ export const eventTopicLabels = (t: ProtocolUiStrings): readonly (readonly [Even
 
 export const DEFAULT_EVENT_FILTER: EventFilter = { text: '', topics: [], actor: 0, notableOnly: true };
 
-/** Whether the filter has a text, topic or actor condition. */
 export const isFilterActive = (f: EventFilter): boolean => f.text.trim() !== '' || f.topics.length > 0 || f.actor !== 0;
 
 export const eventFilterKey = (f: EventFilter): string =>

@@ -7,7 +7,6 @@ export interface FollowPlayheadState {
   readonly set: (follows: boolean) => void;
   /** Records wheel, scroll bar or key input, so that the next scroll counts as manual. */
   readonly markUserScroll: () => void;
-  /** Whether the user caused the latest scroll. */
   readonly wasUserScroll: () => boolean;
 }
 

@@ -1,4 +1,3 @@
-// Click and key handlers for event list rows.
 import type { KeyboardEvent, MouseEvent } from 'react';
 import { seekToEvent, selectItem, showRecovery } from '../../state/actions.ts';
 import { openRulesDialog } from '../../state/ui-state.ts';

@@ -12,7 +12,6 @@ import { eventFilterKey } from './filter.ts';
 const REFRESH_MS = 300;
 /** At very high speed each refresh replaces every row, so refresh less often to keep the rows readable. */
 const VERY_FAST_REFRESH_MS = 1000;
-/** Debounce delay for filter changes. */
 const FILTER_DEBOUNCE_MS = 120;
 
 export function useEventFeed(follows: boolean): { readonly feed: EventFeed; readonly stretch: LoadedEventRange } {

@@ -15,7 +15,6 @@ export function FloatingInspector() {
   );
 }
 
-/** Whether the selected item is in the right half of the window. */
 function isInRightHalf(selection: SelectedItem | null): boolean {
   const box = document.querySelector(`.stage-picture ${selectorFor(selection)}`)?.getBoundingClientRect();
   return box !== undefined && box.left + box.width / 2 > window.innerWidth / 2;

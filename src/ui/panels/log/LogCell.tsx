@@ -16,7 +16,6 @@ interface LogCellProps {
   /** Whether the cell holds the hovered command. */
   readonly highlighted: boolean;
   readonly selected: boolean;
-  /** Whether the cell is the grid's tab stop. */
   readonly isTabStop: boolean;
   readonly texts: ProtocolUiStrings;
 }

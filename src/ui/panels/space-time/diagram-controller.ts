@@ -43,7 +43,6 @@ export interface DiagramOptions {
   readonly reducedMotion: boolean;
 }
 
-/** The playback state that the diagram depends on. */
 export interface DiagramPlayback {
   readonly key: string;
   readonly playing: boolean;

@@ -37,7 +37,6 @@ const REFRESH_INTERVAL_MS = 180;
 const BACKOFF_FACTOR = 3;
 /** Minimum interval between requests when the view moves to unloaded data. */
 const MOVE_INTERVAL_MS = 50;
-/** Retry delay after an error. */
 const RETRY_DELAY_MS = 2000;
 /** Extra range loaded on each side, as a fraction of the visible range, so that panning has data to show. */
 const MARGIN = 0.6;

@@ -16,7 +16,6 @@ interface TimelineTrackProps {
   readonly x: Scale;
   readonly width: number;
   readonly leaderSpans: readonly LeaderSpanBox[];
-  /** X coordinate of the branch's tip. */
   readonly tipX: number;
   readonly zoom: TimelineZoom;
 }

@@ -138,7 +138,6 @@ const BRANCH_LABEL_PX = 150;
 const BRANCH_MIN_PX = 14;
 const BRANCH_GAP_PX = 12;
 
-/** The time at which a branch diverges from the current branch. */
 export function findDivergenceTime(branches: readonly BranchViewModel[], branch: BranchViewModel): Micros {
   const current = branches.find((b) => b.current);
   if (current === undefined) return branch.forkAt;
