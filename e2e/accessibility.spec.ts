@@ -16,7 +16,7 @@ const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-prac
 /** Runs axe in both themes. `part` is a selector that limits the check when the rest of the page was already checked. */
 async function expectNoViolations(lab: LabPage, part = 'html'): Promise<void> {
   const found = await violations(lab, part, TAGS);
-  // The dark theme changes only colors, so only axe's color rules run again.
+  // The dark theme changes only colors, so rerun only the color rules of the axe accessibility checker.
   await switchTheme(lab, 'dark');
   found.push(...(await violations(lab, part, COLOR_RULES)));
   await switchTheme(lab, 'light');

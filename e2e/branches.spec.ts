@@ -71,7 +71,7 @@ test('undo reverts the last action and the events after it', async ({ lab, page 
   await expect(lab.notice('Nothing to undo')).toBeVisible();
 });
 
-/** Creates two branches from one event: the leader crashes in one, and the other has no inputs. */
+/** Forks the run into two branches at one event: the leader crashes in the first, and the second has no user inputs. */
 async function makeTwoBranches(lab: LabPage): Promise<{ readonly fork: number; readonly first: number; readonly second: number }> {
   await lab.openWorld(HEALTHY_SCENARIO);
   const fork = (await lab.digest()).event;

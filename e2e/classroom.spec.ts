@@ -79,7 +79,7 @@ async function solveFully(lab: LabPage): Promise<void> {
   await lab.until('applied 9 everywhere');
 }
 
-/** Runs until the gap in the log is filled, without restarting n5. */
+/** Solves part of the exercise: runs until a no-op fills slot 8, but does not restart n5. */
 const solvePartly = (lab: LabPage): Promise<void> => lab.until('no-op 8');
 
 interface Grades {

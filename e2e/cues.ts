@@ -14,7 +14,7 @@ interface Cue {
   readonly title: string;
   readonly notes: string;
   readonly ask?: string;
-  /** The first answer is the correct one. */
+  /** Answer choices for the lecture step's question, with the correct choice first. */
   readonly answers?: readonly string[];
   readonly why?: string;
 }

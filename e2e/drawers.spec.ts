@@ -24,7 +24,7 @@ test('Disks: raising the sync latency slows commits in the running world', async
   const { event } = await lab.digest();
   await drawer.getByRole('radio', { name: /^Spinning/ }).click();
   await expect.poll(async () => (await lab.frame()).config.syncMicros).toBeGreaterThan(5_000);
-  expect((await lab.digest()).event).toBe(event + 2); // Two inputs: disk latency and disk throughput.
+  expect((await lab.digest()).event).toBe(event + 2); // Changing the disk type adds two events: one sets the latency and one sets the throughput.
   await page.keyboard.press('Escape');
   await lab.until('sent Request c1 -> any');
   await lab.until('arrival Reply any -> c1');

@@ -64,7 +64,7 @@ test('SIGKILL, with IndexedDB deleted from the profile before the second restart
     const acks = await playFor(browser.page, 2_000);
     await browser.kill();
     browser = await startKillableBrowser(CHROMIUM_OPTIONS.executablePath, profile);
-    // The run must survive whether or not SIGKILL destroyed the browser's database.
+    // The stored run must be recoverable whether or not SIGKILL destroyed the browser's IndexedDB database.
     await expectNothingLost(browser, baseURL!, acks, db);
     await browser.kill();
     expect(await deleteProfileIndexedDb(profile)).toBeGreaterThan(0);
@@ -125,7 +125,7 @@ interface StorageLoss {
   readonly name: string;
   readonly lose: (page: Page, name: string) => Promise<unknown>;
   readonly notice: string;
-  /** True if the run is unrecoverable and a new run starts. */
+  /** True if this storage loss makes the run unrecoverable, so that the app starts a new run. */
   readonly gone?: boolean;
 }
 
@@ -154,7 +154,7 @@ const STORAGE_LOSSES: readonly StorageLoss[] = [
   },
 ];
 
-// The unit tests cover each kind of loss, so the slow tier repeats only the first kind in a real browser.
+// Unit tests cover every kind of storage loss, so all but the first browser test run only in the soak suite.
 for (const [i, { name, lose, notice, gone }] of STORAGE_LOSSES.entries())
   test(`forced loss: ${name}`, { tag: i === 0 ? [] : ['@soak'] }, async ({ page, baseURL }) => {
     await page.goto(baseURL!);

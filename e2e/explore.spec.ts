@@ -1,4 +1,4 @@
-// With two candidates and two commands, either command can win. The explorer finds both histories, and each plays as its own branch.
+// With two candidates, either command can be chosen. The model checker finds both outcomes, and each plays as its own branch.
 import { expect, test } from './lab.ts';
 
 const DUEL = `

@@ -45,7 +45,7 @@ test('a run with a crash and a branch has the same digests after saving and reop
     .click();
   await expect.poll(async () => (await lab.digest()).event).toBe(first.event);
   expect((await lab.digest()).digest).toBe(first.digest);
-  // Saving again gives identical text.
+  // Saving the reopened run must produce an identical file.
   await page
     .getByRole('list', { name: 'Branches' })
     .getByRole('button', { name: /^Return to the branch/ })

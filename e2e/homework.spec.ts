@@ -137,7 +137,7 @@ async function gradeWithCli(assignment: string, zip: Uint8Array): Promise<Grades
 test('an assignment is made, solved by three students, and graded from a ZIP', { tag: '@soak' }, async ({ lab, page, browser }) => {
   await lab.openPaused();
   const { event } = await lab.digest();
-  await lab.until('no-op 8'); // Creates later events, which the assignment must not reveal.
+  await lab.until('no-op 8'); // Run past the assignment's starting point, to check that the assignment does not reveal later events.
   await page.evaluate((to) => window.synod.seek(to), event);
   await lab.waitForFrame();
   const runDrawer = await lab.openDrawer('This run');
@@ -175,7 +175,7 @@ test('an assignment is made, solved by three students, and graded from a ZIP', {
   await expect(row('Cem Kaya')).toContainText('Same answer as Ada Lovelace');
   await expect(row('Ben Müller')).not.toContainText('Same');
 
-  // Clicking a cell opens the run at the event that decided the goal.
+  // Clicking a cell of the grade table opens the student's run at the event where that goal was decided.
   await row('Ada Lovelace')
     .getByRole('button', { name: /no-op: reached/ })
     .click();

@@ -41,7 +41,7 @@ export class KeyboardPageDriver {
     await this.tabTo((await checked.count()) > 0 ? checked : group.getByRole('radio').first());
     const hasFocus = (): Promise<boolean> => target.evaluate((e) => e === document.activeElement);
     for (let n = 0; n < 12 && !(await hasFocus()); n++) await this.page.keyboard.press('ArrowRight');
-    // The arrow keys also select each option that they pass, and those selections may apply late, so retry.
+    // Arrow keys select every radio button that they pass, and a late update can override the target, so retry.
     await expect(async () => {
       if (!(await target.isChecked())) await this.page.keyboard.press('Space');
       await expect(target).toBeChecked({ timeout: 2_000 });

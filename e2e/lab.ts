@@ -32,7 +32,7 @@ export function watchErrors(page: Page): string[] {
 export const findPageText = (page: Page, ...text: Parameters<Page['getByText']>): Locator =>
   page.getByText(...text).and(page.locator(':not([data-testid=spoken], [data-testid=spoken] *)'));
 
-/** Overrides fields of the page's next worker request of the given type. Use it to remove a dependence on real time. */
+/** Overrides fields of the next `type` request to the engine worker, so that a test need not depend on wall-clock time. */
 export const overrideNextEngineRequest = (
   page: Page,
   type: EngineRequestMessage['type'],
@@ -72,7 +72,7 @@ export class LabPage {
     await this.ready();
   }
 
-  /** Opens the default world without playing it. The state is the same on every machine, and a paused page uses no CPU. */
+  /** Opens the default scenario paused. Its state is the same on every machine, and a paused page uses no CPU. */
   async openPaused(): Promise<void> {
     await this.openWithoutPlaying();
     await this.pause();
@@ -120,7 +120,7 @@ export class LabPage {
     await this.waitForFrame();
   }
 
-  /** Waits until the displayed frame matches the engine's current event. */
+  /** Waits until the page displays the engine's current event. */
   async waitForFrame(): Promise<void> {
     await expect.poll(() => this.page.evaluate(async () => (await window.synod.digest()).event === window.synod.frame()?.event)).toBe(true);
   }

@@ -1,4 +1,4 @@
-// A hidden tab or a busy machine may get no animation frames. The result of an action must be available without them.
+// Action results must not depend on `requestAnimationFrame`, which may not fire in a hidden tab or on a busy machine.
 import type { Page } from '@playwright/test';
 import { expect, test } from './lab.ts';
 

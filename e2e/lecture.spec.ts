@@ -157,7 +157,7 @@ test('single-screen mode, stable layout on hover, and reversing each kind of ste
       for (const name of panels) await lab.button(name).click();
       await expect(dimmed).toHaveCount(0);
       await waitForStablePage(page); // The cluster diagram expands into a closed panel's space a few animation frames later.
-      // The hovered message may gain a label, but existing elements must not move.
+      // Hovering over an in-flight message may add a label, but must not move the existing elements.
       const same = expect.arrayContaining(await positions());
       await page.locator('.stage-flight[data-kind="question"] .stage-flight-hit').last().hover();
       await expect(dimmed).toBeVisible();
@@ -230,7 +230,7 @@ test('a lesson with several runs can be presented as a lecture', { tag: '@soak' 
     await expect(caption).toHaveText('One of three is down');
   };
   await present();
-  // After a reload, the lecture must still continue into its remaining runs.
+  // After a reload, a lecture that spans several runs must still advance to the remaining runs.
   await lab.waitForFrame();
   await page.reload();
   await lab.ready();

@@ -24,7 +24,7 @@ test('a scenario and a lesson that need a legacy engine run on it, with a notice
   await lab.world('title New\ncluster 3');
   await expect(notice).toHaveCount(0);
 
-  // The lesson needs engine 3, although its first lesson stop would also run on the current engine.
+  // The whole lesson runs on engine version 3, although its first step would also run on the current version.
   await drop(lab, 'old.md', lessonForEngine3());
   await expect(notice).toContainText('Line 22');
   await page.getByRole('button', { name: 'Go on', exact: true }).click();
@@ -59,7 +59,7 @@ test('a link from an earlier release opens unchanged, works in every drawer, con
   // The expected values were recorded with the release that created the link.
   expect(await lab.digest()).toMatchObject({ digest: '19fdfb351c8b2b', event: 4050 });
   await lab.waitUntilPaused();
-  // State from a legacy engine lacks newer fields, but every drawer must still render. Any page error fails the test.
+  // State from an older engine version lacks newer fields, but every drawer must still render. Page errors fail the test.
   await lab.card(2).click();
   for (const name of ['Cluster', 'Network', 'Disks', 'Clients', 'Checks', 'Numbers', 'This run', 'My runs']) {
     await lab.openDrawer(name);

@@ -21,7 +21,7 @@ export async function waitForFirstLessonStop(lab: LabPage, lesson: Lesson): Prom
 export const shuffledOptionIndex = (lesson: Lesson, stop: number, option: number): number =>
   optionDisplayOrder(lesson, stop).indexOf(option);
 
-/** Answers the question of a lesson stop, checks the feedback, and advances to the next lesson stop or the end. */
+/** Answers the question of lesson step `i`, checks the feedback, and advances to the next step or the end of the lesson. */
 export async function answerLessonStop(player: Locator, lesson: Lesson, i: number, right: boolean): Promise<void> {
   const stop = lesson.stops[i]!;
   await expect(player.getByRole('heading', { name: inlineToPlainText(stop.title) })).toBeVisible();
@@ -35,7 +35,7 @@ export async function answerLessonStop(player: Locator, lesson: Lesson, i: numbe
   const position = shuffledOptionIndex(lesson, i, chosen);
   await expect(player.locator('.lesson-option').nth(position)).toBeEnabled();
   await player.page().keyboard.press(String(position + 1));
-  // For an `as-it-happens` question, playback comes before the feedback.
+  // Some questions show their feedback only after the simulation has played, so skip the playback if there is any.
   const skip = player.getByRole('button', { name: 'Skip ahead' });
   const reply = player.locator('.lesson-reply').filter({ hasText: inlineToPlainText(option.reply).slice(0, 60) });
   await expect(skip.or(reply).first()).toBeVisible();

@@ -1,5 +1,5 @@
-// Works through the first three lessons, "The leader dies" with detours, and "The phantom write", whose first run deliberately violates an
-// invariant.
+// Completes the first three lessons, "The leader dies" (with off-script actions), and "The phantom write", which violates an invariant on
+// purpose.
 import { getCourseLesson, LESSONS, inlineToPlainText, type Lesson, type LessonQuestion } from '../src/features/lessons/model/index.ts';
 import { simulateToLessonStop } from '../src/features/lessons/model/testing.ts';
 import { overrideNextEngineRequest, expect, test, findPageText, type LabPage } from './lab.ts';
@@ -10,7 +10,7 @@ const lesson = getCourseLesson('leader-dies');
 
 const phantom = getCourseLesson('phantom');
 
-/** This lesson waits for transient conditions: `candidacy` and `election`. */
+/** This lesson's steps wait for conditions that hold only briefly (`candidacy` and `election`). */
 const stability = getCourseLesson('stability');
 
 const FIRST_THREE = LESSONS.slice(0, 3);
@@ -51,7 +51,7 @@ async function answerReviewQuestions(player: Locator, ...expected: readonly (rea
   }
 }
 
-/** Answers the question, and slows playback enough that the next lesson stop is not reached during the test. */
+/** Answers the question, and slows playback enough that the next lesson step is not reached during the test. */
 async function answerAndPlaySlowly(option: Locator): Promise<void> {
   await overrideNextEngineRequest(option.page(), 'run-until', { speed: 0.0001 });
   await option.click();
@@ -97,7 +97,7 @@ test("acting at a stop leaves the lesson's run, and the student can return to it
   await expect(lab.card(1)).toHaveAttribute('data-status', 'up');
 });
 
-/** Asserts that the player shows the given lesson stop, and that the run is at the end of that stop's scenario. */
+/** Asserts that the lesson player shows the given lesson step, and that the run is at the end of that step's scenario. */
 async function expectAtStop(lab: LabPage, player: Locator, activeLesson: Lesson, stop: number): Promise<void> {
   await expect(player.getByRole('heading', { name: inlineToPlainText(activeLesson.stops[stop]!.title) })).toBeVisible();
   await expect.poll(async () => (await lab.digest()).event).toBe(simulateToLessonStop(activeLesson, stop).world.events);
@@ -132,7 +132,7 @@ test('a stop is found even after its transient condition has passed', async ({ l
   const player = await beginLesson(lab, stability);
   const startSlowPlayback = (): Promise<void> => answerAndPlaySlowly(player.locator('.lesson-option').first());
   await startSlowPlayback();
-  // The engine has reached the condition that the lesson waits for, but the page has not been notified yet.
+  // Click "Skip ahead" before the page learns that the engine has reached the next lesson step's condition.
   await page.evaluate((until) => {
     void window.synod.runUntil(until);
     [...document.querySelectorAll<HTMLElement>('.lesson-foot button')].find((b) => b.innerText === 'Skip ahead')!.click();

@@ -3,11 +3,11 @@ import { readFile } from 'node:fs/promises';
 import { invalidTraceFiles } from '../src/core/trace/hostile-testing.ts';
 import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
-/** Only every nth generated file is used. */
+/** Only one in this many generated malformed files is opened in the browser. */
 const SAMPLE_INTERVAL = 60;
 /** Larger files are slow to pass to the browser. The unit tests cover them. */
 const MAX_BYTES = 4_000_000;
-/** Matches variants that do open: partially, with only wording changed, or in another encoding. */
+/** Matches the names of modified trace files that the app accepts: partly readable, reworded or differently encoded. */
 const ACCEPTED_VARIANTS =
   /swapped|comes last|is a number as text|is a tag|hundred branches|parent is null|byte order mark|UTF-16|end with CR/;
 

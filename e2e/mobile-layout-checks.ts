@@ -17,7 +17,7 @@ function inspectLayout(): string[] {
   const MIN_FIELD_FONT_PX = 16;
   // The lesson panel must fit six lines of text.
   const MIN_LESSON_HEIGHT_PX = 132;
-  // Elements in data visualizations are exempt, because lists and buttons offer the same actions.
+  // Visualizations are exempt from the size checks, because lists and buttons offer the same actions.
   const EXEMPT_SELECTOR = '.stage-picture, .timeline, .log-grid, .events-rows, .space-time, .unseen, .shell-skips';
   // These elements scroll horizontally by design.
   const SCROLLS_HORIZONTALLY = '.events-topics, .grades-table';

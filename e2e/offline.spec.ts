@@ -49,7 +49,7 @@ test("if the site is taken down, the page opens with its run and offers the serv
   expect(await lab.digest()).toEqual(beforeReload);
   await expect(findPageText(page, 'It answered 404.').first()).toBeVisible();
 
-  // "See its answer" shows the server's own response, which is also how a user would reach a password prompt.
+  // This button shows the server's response instead of the cached app, which also lets a user reach a login prompt.
   site.intercept = (_request, response) =>
     Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>The course is over.</p>'));
   await page.getByRole('button', { name: 'See its answer' }).click();

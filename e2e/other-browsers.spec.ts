@@ -151,7 +151,7 @@ test('the storage contract holds', async ({ visit }, info) => {
   await visit.goTo(`http://127.0.0.1:${DEV_PORT}/e2e/storage-contract.html`);
   await pollIgnoringErrors(() => visit.evaluate(() => window.storageContract !== undefined)).toBe(true);
   const { cases } = await visit.evaluate(() => window.storageContract!);
-  // WebKit's driver opens private windows, which have IndexedDB but no file system, so the backup journal cases do not apply.
+  // WebKit's driver uses private windows, which have IndexedDB but no file system API, so skip the file-based backup cases.
   const applicable = info.project.name === 'webkit' ? cases.slice(0, STORAGE_CONTRACT_CASES.length) : cases;
   expect(applicable.filter((c) => c.error !== null)).toEqual([]);
 });

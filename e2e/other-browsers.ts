@@ -75,7 +75,7 @@ async function startFirefox(): Promise<SeleniumBrowser> {
   };
 }
 
-/** The fields of BiDi results that this file reads. */
+/** The fields of WebDriver BiDi command results that this file reads. */
 interface BidiResult {
   readonly sessionId?: string;
   readonly capabilities?: object;
@@ -85,7 +85,7 @@ interface BidiResult {
   readonly exceptionDetails?: { readonly text: string };
 }
 
-/** Translates the Selenium commands that the tests use into BiDi. Navigation does not wait for the page to load; callers must. */
+/** Translates the tests' Selenium commands to WebDriver BiDi. After navigation, callers must wait for the page to load. */
 async function executeOverBidi(
   command: Command,
   context: string,

@@ -1,4 +1,4 @@
-// The "Be the node" exercise from link to score, and the export of lesson questions for Moodle.
+// Tests the "Be the node" exercise, from opening its link to the final score, and the Moodle export of lesson questions.
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { expect, test, findPageText } from './lab.ts';

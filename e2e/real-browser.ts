@@ -34,7 +34,7 @@ export interface KillableBrowser {
   readonly page: Page;
   /** Sends SIGKILL to the process group and waits for the exit. Safe to call after the browser has exited. */
   kill(): Promise<void>;
-  /** Closes the browser gracefully. */
+  /** Closes the browser gracefully, unlike `kill`. */
   quit(): Promise<void>;
 }
 

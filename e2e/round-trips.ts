@@ -3,7 +3,7 @@ import { ROUND_TRIP_SCENARIOS, checkScenarioRoundTrip, checkSeededRunSaveLoad, t
 
 declare global {
   interface Window {
-    /** Set when all round trips have finished. */
+    /** Undefined until all save/load round trips have finished. */
     roundTrips?: readonly RoundTripResult[];
   }
 }

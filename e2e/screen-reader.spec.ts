@@ -35,14 +35,14 @@ async function takeStop(page: Page, user: KeyboardPageDriver, lesson: Lesson, i:
   const stop = page.getByRole('region', { name, exact: true });
   if (question !== null) await user.press(stop.getByRole('button', { name: correctAnswerOf(question), exact: true }));
   const reply = inlineToPlainText(question?.options.find((o) => o.right)?.reply ?? '');
-  // Feedback comes either immediately or at the next lesson stop, after playback.
+  // Feedback on an answer comes either immediately or after playback reaches the next lesson step.
   if (question?.answered === 'at-once') await expect(liveRegionOf(page)).toContainText(reply);
   const next = lesson.stops[i + 1];
   const destination =
     next === undefined
       ? page.getByRole('region', { name: 'End of the lesson' })
       : page.getByRole('heading', { name: inlineToPlainText(next.title), exact: true });
-  // Focus is on "Go on", and then on "Skip ahead" during playback.
+  // Focus moves from the "Go on" button to the "Skip ahead" button during playback, so Enter activates each in turn.
   await expect(async () => {
     if (await isFocused(page.getByRole('button', { name: /^(Go on|Finish|Skip ahead)$/ }))) await page.keyboard.press('Enter');
     await expect(destination).toBeFocused({ timeout: 700 });
@@ -68,7 +68,7 @@ test('announces the selected message, the result of an action, and leader change
   await page.keyboard.press('Space');
   await expect(lab.playButton()).toHaveAccessibleName('Pause');
   await page.keyboard.press('x');
-  // Both the crash and the new leader must be announced.
+  // Screen readers must announce both the crash and the new leader.
   await expect(liveRegion).toContainText(/Nobody leads\..*n1 crashes\./);
   await page.evaluate(() => window.synod.speed(1));
   await expect(liveRegion).toContainText(/n[23] leads ballot/);

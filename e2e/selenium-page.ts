@@ -136,7 +136,7 @@ export class SeleniumPage {
   /** Waits until the engine is paused at the given state and the page shows it. */
   async expectState(moment: { readonly digest: string; readonly event: number }): Promise<void> {
     await pollIgnoringErrors(() => this.digest()).toEqual(moment);
-    // Keyboard shortcuts act on the displayed frame, so wait for the page as well as the engine.
+    // Keyboard shortcuts act on the displayed simulation state, so wait for the page as well as the engine.
     const drawn = () => [window.synod.playing(), document.querySelector('.track')!.getAttribute('aria-valuenow')];
     await pollIgnoringErrors(() => this.evaluate(drawn)).toEqual([false, String(moment.event)]);
   }

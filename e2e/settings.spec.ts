@@ -1,8 +1,8 @@
-// Changes cluster settings by keyboard and checks their effects. Some settings need a new world; the rest apply to the running one.
+// Changes cluster settings by keyboard and checks the results. Some settings need a new simulation; the rest apply immediately.
 import { KeyboardPageDriver } from './keyboard-user.ts';
 import { HEALTHY_SCENARIO, expect, test, findPageText, type LabPage } from './lab.ts';
 
-/** Starts a new world from the draft settings. */
+/** Starts a new simulation with the settings that were edited but not yet applied. */
 async function startNewWorld(user: KeyboardPageDriver, lab: LabPage): Promise<void> {
   const offer = lab.page.getByRole('region', {
     name: 'A new world',
@@ -36,7 +36,7 @@ test('elections: Basic runs Phase 1 for every command, and Lazy waits for the fi
   await lab.waitForPlayAfter(() => startNewWorld(user, lab));
   await expect.poll(async () => (await lab.frame()).config.election).toBe('lazy');
   await lab.pause();
-  // The election may have started before the pause.
+  // Rewind to the start, because the election may have begun before playback was paused.
   await lab.page.evaluate(() => window.synod.seek(0));
   await lab.until('candidacy');
   expect((await lab.eventDescriptions()).join(' ')).toMatch(/request/i);

@@ -25,7 +25,7 @@ test('the diagram is opened, zoomed and navigated by keyboard, and all views sha
   await expect(row).toHaveCount(1);
   const event = Number(await row.getAttribute('data-event'));
   await expect.poll(async () => (await lab.digest()).event).toBe(event + 1);
-  // Retry, because the next message may be a heartbeat, which the diagram omits.
+  // Retry, because the next in-flight message may be a heartbeat, which the space-time diagram omits.
   await expect(async () => {
     await page.keyboard.press('.');
     await expect(page.locator('.stage-flight[data-selected]')).toHaveCount(1);

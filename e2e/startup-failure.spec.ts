@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { HEALTHY_SCENARIO, expect, test } from './lab.ts';
 
-/** Returns a toggle. While it is on, `start` messages to the engine are dropped. */
+/** Returns a function that turns blocking on or off. While blocked, `start` messages to the engine worker are dropped. */
 async function installStartBlocker(page: Page): Promise<(blocked: boolean) => Promise<void>> {
   await page.addInitScript(() => {
     const post = Worker.prototype.postMessage;

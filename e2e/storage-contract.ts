@@ -3,7 +3,7 @@ import type { StorageSuiteResult } from './storage-suite.ts';
 
 declare global {
   interface Window {
-    /** Set when all cases have run. */
+    /** Undefined until all storage test cases have run. */
     storageContract?: StorageSuiteResult;
   }
 }

@@ -42,7 +42,7 @@ function expect(actual: unknown, expected: unknown, label: string): void {
     throw new Error(`${label}: found ${JSON.stringify(actual)}, expected ${JSON.stringify(expected)}`);
 }
 
-/** Reopens the run and asserts that it has the same journal and digest, stored rows that match its disks, and the given notices. */
+/** Reopens the run. Asserts unchanged inputs and digest, a database that matches the simulated disks, and the given notices. */
 async function expectRecovered(name: string, before: StoreHarness, notices: readonly string[]): Promise<void> {
   const lab = await start(name);
   expect(

@@ -8,7 +8,7 @@ import { runNode, useTempFolder } from '../src/cli/testing.ts';
 
 const { folder, at } = useTempFolder();
 
-/** The options, or the text that the CLI prints instead. */
+/** Parses a command line. Returns the options, or the error or help text that the CLI prints instead of running. */
 function read(line: string): CliOptions | string {
   const result = parseCommandLine(line.split(' '), 'synod');
   return result.kind === 'do' ? result.options : result.kind === 'wrong' ? result.why : result.text;

@@ -58,7 +58,7 @@ async function play(page: Page, rounds: number): Promise<BenchMetric[]> {
   ];
 }
 
-/** Runs in the page. All results are per second of wall-clock time. */
+/** Runs in the browser through `page.evaluate`. All results are per second of wall-clock time. */
 async function samplePlayback(millis: number): Promise<Record<'speed' | 'events' | 'frames' | 'changed', number>> {
   const clock = document.querySelector('[data-testid="time"]')!;
   const [first, startedAt] = [window.synod.frame()!, performance.now()];

@@ -97,7 +97,7 @@ async function reopen(script: string, events: number, config: WorldConfig): Prom
   const startedAt = performance.now();
   const second = new Worker(script, { type: 'module' });
   const requestSecond = connectToWorker(second, { run: null });
-  // Report the old tab as closed, as a real tab would, so that the engine does not probe it.
+  // Report the previous tab as closed, as a real tab would, so that the engine does not check whether it is still open.
   await requestSecond('start', { ...start, left: [workerState.run!.token] });
   const millis = performance.now() - startedAt;
   const same = JSON.stringify(await requestSecond('digest')) === before;

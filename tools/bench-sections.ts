@@ -31,7 +31,7 @@ export interface BenchMetric {
   readonly name: string;
   readonly value: number;
   readonly unit: string;
-  /** The design target, if any. `holds` says whether it was met. */
+  /** The performance target for this measurement, if any. The `holds` field says whether the target was met. */
   readonly aim?: string;
   readonly holds?: boolean;
 }

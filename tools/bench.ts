@@ -100,7 +100,7 @@ function benchmarkScaling({ events }: Options): BenchMetric[] {
   ];
 }
 
-// Forces a collection, so that the heap size reflects only retained memory.
+// Forces garbage collection, so that the heap size reflects only retained memory.
 function collectGarbage(): void {
   setFlagsFromString('--expose-gc');
   const gc = runInNewContext('gc') as () => void;

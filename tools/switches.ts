@@ -42,7 +42,7 @@ interface Options {
 interface SwitchResult extends ProtocolSwitch {
   /** For each invariant, the number of searches in which it was violated first. */
   readonly caughtBy: Readonly<Record<string, number>>;
-  /** Seeds needed by each search, sorted. Null means that the search found no violation. */
+  /** Number of seeds that each search needed to find a violation, sorted. Null means that the search found none. */
   readonly seeds: readonly (number | null)[];
   readonly median: number | null;
   /** The smallest history after shrinking. */
@@ -95,7 +95,7 @@ function readOptions(args: readonly string[]): Options {
   return o;
 }
 
-// Runs in a child process, so that several switches can be measured in parallel.
+// Runs in a child process, so that several rule switches can be measured in parallel.
 function measureInChildProcess({ protocol, name }: ProtocolSwitch, searches: number): Promise<SwitchResult> {
   const child = fork(fileURLToPath(import.meta.url), ['--as-job', protocol, name, String(searches)], { execArgv: process.execArgv });
   return new Promise((resolve, reject) => {

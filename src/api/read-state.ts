@@ -1,4 +1,4 @@
-// Converts a running world to the public `State` type, using the same projections as the page.
+// Converts a running simulation to the public `State` type, using the same view models as the web app.
 import { formatAddress, type Slot } from '../base/units.ts';
 import type { ScenarioRunner } from '../core/scenario/runner.ts';
 import { printMessage } from '../core/sim/messages/table.ts';

@@ -11,7 +11,7 @@ export async function startAutoplay(navigated: boolean): Promise<void> {
   if (shouldPlay) await startPlayback(DEFAULT_PLAYBACK_SPEED);
   if (navigated) savePlayState(useRunState.getState().playing);
   useRunState.subscribe((now, before) => {
-    // Playback that stops because the engine was lost does not count as a pause.
+    // Do not save a paused state when playback stopped only because the engine worker became unavailable.
     if (now.playing !== before.playing && now.engine === 'ready' && before.engine === 'ready') savePlayState(now.playing);
   });
 }

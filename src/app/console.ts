@@ -11,7 +11,7 @@ import type { EngineReplies, RunViewModel } from '../runtime/host/protocol.ts';
 export interface BrowserConsoleApi {
   /** Whether startup is complete: a run is shown, the URL has been applied, and any autoplay has begun. */
   ready(): boolean;
-  /** Returns the digest and event at the playhead, and whether every simulated disk matches its stored rows. */
+  /** Returns the displayed event and its state digest, and whether every simulated disk matches its copy in browser storage. */
   digest(): Promise<EngineReplies['digest']>;
   frame(): Frame | null;
   run(): RunViewModel | null;

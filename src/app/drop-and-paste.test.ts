@@ -19,7 +19,7 @@ test('finds a link on its own, inside a sentence, or wrapped across lines', () =
     expect(classifyImportedText(text)).toEqual(link);
   expect(classifyImportedText(`${url.slice(0, 50)}\n${url.slice(50)}`)).toEqual(link);
   expect(classifyImportedText(`${PAGE}#trace=abc`)).toEqual(linkWith({ trace: 'abc' }));
-  // The payload is not validated until it is decompressed.
+  // A link's `trace` parameter is not validated until it is decompressed.
   expect(classifyImportedText(`${PAGE}#trace=%20!`)).toEqual(linkWith({ trace: ' !' }));
 });
 

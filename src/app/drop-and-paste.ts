@@ -46,7 +46,7 @@ export function classifyImportedText(text: string): ImportedText {
   if (looksLikeLesson(trimmed) || looksLikeVectorClockLog(trimmed)) return { kind: 'trace', text: trimmed };
   const plain = normalizeImportedText(trimmed).trim();
   if (plain.startsWith('{') || looksLikeScenario(plain)) return { kind: 'trace', text: plain };
-  // Links are checked after documents, because a lesson or a run's notes may contain a link.
+  // Look for links only after ruling out whole files, because a lesson or a run's notes may contain a link.
   const fragments = findUrlFragments(trimmed);
   const params = fragments.find(isSelfContainedLink);
   if (params !== undefined) return { kind: 'link', params };

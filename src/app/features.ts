@@ -22,7 +22,7 @@ import { PAGE_COMMANDS } from './commands/page-commands.ts';
 import { PLAYBACK_COMMANDS } from './commands/time-commands.ts';
 import { VIEW_COMMANDS } from './commands/view-commands.ts';
 
-/** Feature order sets the order of tabs and hooks, and breaks ties between entries with the same `before` value. */
+/** This order determines the order of the features' tabs and hooks, and of entries placed `before` the same entry. */
 const FEATURES = [
   shellManifest,
   lessonsManifest,

@@ -47,7 +47,7 @@ const PAXOS_TERMS = /\b(ballots?|slots?|promise[sd]?|Prepare|Accept(ed)?|chosen|
 
 /** Views that mention Paxos regardless of the open run's protocol. */
 const EXEMPT_VIEWS: readonly (DrawerName | DialogName)[] = [
-  // The Paxos course, and the built-in scenarios, each of which sets its own protocol.
+  // The course views teach Paxos, and each built-in scenario sets its own protocol.
   'lessons',
   'homework',
   'practice',
@@ -56,12 +56,12 @@ const EXEMPT_VIEWS: readonly (DrawerName | DialogName)[] = [
   // Views that compare Multi-Paxos with Raft.
   'compare',
   'raft',
-  // Shows a log imported from another program, not the run.
+  // This view shows a log imported from another program, independent of the open run.
   'other-log',
 ];
 
 const ALLOWED_TEXTS: readonly RegExp[] = [
-  // The protocol picker.
+  // The option label in the protocol picker.
   /^Multi-Paxos$/,
   // Links to the comparison of Multi-Paxos and Raft.
   /Paxos (or|and) Raft/,
@@ -98,7 +98,7 @@ function makeWorker(): WorkerLike {
   return worker;
 }
 
-/** happy-dom has no layout, and the stage and the log grid draw nothing without a size. */
+/** happy-dom has no layout, and the cluster diagram and the log grid draw nothing without a size. */
 function stubLayout(): void {
   window.innerWidth = 1920;
   window.innerHeight = 1080;

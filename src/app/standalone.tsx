@@ -39,7 +39,7 @@ async function startEngine(lecture: string | null = null): Promise<void> {
   notifyAtRecordingEnd();
   const navigated = await startRouter();
   warnOnUnsavedChanges();
-  // Do not autoplay when embedded, because the slide may not be visible yet.
+  // Do not autoplay when embedded in a presentation slide, because the slide may not be visible yet.
   if (event === null && !navigated && !useUiState.getState().embed) await startPlayback(DEFAULT_PLAYBACK_SPEED);
   markStartupComplete();
 }

@@ -29,7 +29,7 @@ function suspendTransitions(root: HTMLElement): void {
   requestAnimationFrame(() => requestAnimationFrame(() => delete root.dataset['turning']));
 }
 
-/** Matches the browser's toolbar color to the page header. */
+/** Sets the browser's toolbar color to the color of the page header. */
 function updateThemeColorMeta(root: HTMLElement): void {
   const color = getComputedStyle(root).getPropertyValue('--surface').trim();
   if (color === '') return;

@@ -124,7 +124,7 @@ class ExpectedContent {
 interface Step {
   readonly tab: Tab;
   readonly expected: ExpectedContent;
-  /** Returns a text that no other test step uses. */
+  /** A unique string for this test step. */
   readonly text: string;
   readonly pick: <T>(items: readonly T[]) => T | undefined;
   readonly closedRun: () => Promise<Parameters<Tab['deleteRunWithUndo']>[0] | undefined>;

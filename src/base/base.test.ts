@@ -52,7 +52,7 @@ describe('chunked array', () => {
         const frozen: { copy: ChunkedArray<number>; model: (number | undefined)[] }[] = [];
         for (const a of operations) {
           if (a.kind === 'set') {
-            if (a.index < floor) continue; // Discarded indices are never written again.
+            if (a.index < floor) continue; // Skip discarded indices, which callers never write again.
             real.set(a.index, a.value);
             while (model.length <= a.index) model.push(undefined);
             model[a.index] = a.value;

@@ -9,7 +9,7 @@ export class ChunkedArray<T> {
   /** Chunks starting at chunk number `first`. Earlier chunks are discarded and add nothing to the cost of cloning. */
   private chunks: (T | undefined)[][] = [];
   private first = 0;
-  /** Chunks with a lower chunk number may be shared with a clone, unless `own` lists them as already copied. */
+  /** Chunks numbered below this value may be shared with a clone, unless `own` lists them as already copied. */
   private sharedBelow = 0;
   private own = new Set<number>();
   private count = 0;
@@ -41,7 +41,7 @@ export class ChunkedArray<T> {
     if (length >= this.count) return;
     const chunkCount = (length + MASK) >> SHIFT;
     this.count = length;
-    if (length >> SHIFT < this.first) [this.first, this.chunks] = [length >> SHIFT, [[]]]; // The new end lies in a discarded chunk.
+    if (length >> SHIFT < this.first) [this.first, this.chunks] = [length >> SHIFT, [[]]]; // The new length falls within an already discarded chunk.
     this.chunks.length = chunkCount - this.first;
     if ((length & MASK) !== 0) this.writableChunk(chunkCount - 1).length = length & MASK;
     if (this.sharedBelow > chunkCount) this.sharedBelow = chunkCount;

@@ -121,5 +121,5 @@ export function deserializeGraph(text: string, classes: SerializableClasses): un
   return read(body);
 }
 
-/** Returns the sorted object shapes in a serialized graph. The shapes must not change while older texts have to stay readable. */
+/** Returns the shapes (class and field names) in a serialized graph, sorted. Changing a shape makes older texts unreadable. */
 export const listSerializedShapes = (text: string): readonly string[] => [...(JSON.parse(text) as [string[], unknown])[0]].sort();

@@ -9,7 +9,7 @@ const hyphenate = (text: string, separators: RegExp, maxLength: number): string 
 /** `Élan 2` becomes `elan-2`. Letters of other alphabets are dropped. */
 export const titleToUrlSlug = (title: string): string => hyphenate(stripAccents(title.toLowerCase()), /[^a-z0-9]+/g, 60);
 
-/** Returns the ID of a lesson or lesson stop that has no explicit ID. Letters of all alphabets are kept. */
+/** Derives an ID from the title of a lesson or lesson step that has no explicit ID. Letters of all alphabets are kept. */
 export const titleToLessonId = (title: string): string => hyphenate(stripAccents(title.toLowerCase()), /[^\p{L}\p{N}]+/gu, 50);
 
 /** Returns a portable file name without an extension. Accented letters are dropped. */

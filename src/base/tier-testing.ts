@@ -1,14 +1,14 @@
-// Splits a seeded test across the test tiers (docs/development/testing.md), so that every tier runs the same assertions on different seeds.
+// Divides a randomized test's seeds among the quick, slow and soak suites (docs/development/testing.md). Each runs the same assertions.
 
 export interface SeedRange {
   readonly seeds: readonly number[];
   /** For the test's title: `seeds 1 to 30`. */
   readonly label: string;
-  /** Vitest tags that assign the test to its tier (quick, slow or soak). */
+  /** Vitest tags that assign the test to the quick, slow or soak suite. */
   readonly tags: string[];
 }
 
-/** `lastSeeds` gives the last seed of each test tier. Seeds start at 1, and each tier continues after the previous tier. */
+/** `lastSeeds` gives the last seed of the quick, slow and soak suites. The seed ranges are consecutive and start at 1. */
 export function seedRangesByTier(lastSeeds: { readonly quick: number; readonly slow?: number; readonly soak?: number }): SeedRange[] {
   const ranges: SeedRange[] = [];
   for (const tier of ['quick', 'slow', 'soak'] as const) {

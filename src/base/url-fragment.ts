@@ -25,7 +25,7 @@ function decodeComponent(text: string): string {
     try {
       return decodeURIComponent(escapes);
     } catch {
-      // The bytes are not UTF-8.
+      // The percent-encoded bytes are not valid UTF-8.
       return '\ufffd';
     }
   });
@@ -44,13 +44,12 @@ export const encodeReadableUrlValue = (text: string): string =>
     .replace(/%2C|%3A|%3D/g, decodeURIComponent)
     .replaceAll('%20', '+');
 
-/** Replaces the fragment of `url`. */
 export const withFragment = (url: string, fragment: string): string => `${url.replace(/#.*/s, '')}#${fragment}`;
 
 /** Returns null unless the text is a plain decimal event number. */
 export const parseEventNumber = (text = ''): number | null => (/^\d{1,12}$/.test(text) ? Number(text) : null);
 
-/** Parses the fragments of all URLs in a pasted text, which may be a URL that an email client wrapped across lines, or a sentence. */
+/** Parses the fragment of every URL in pasted text. The text may be prose, or a single URL that an email client wrapped. */
 export function findUrlFragments(text: string): FragmentParams[] {
   const unwrapped = /^(https?|file):\/\/[^ \t]*$/.test(text) ? text.replace(/\s+/g, '') : text;
   const isSentence = /\s/.test(unwrapped);
@@ -59,7 +58,7 @@ export function findUrlFragments(text: string): FragmentParams[] {
   );
 }
 
-/** Returns the distinct `trace` values in plain text or HTML, including those in links that a mail scanner has percent-encoded. */
+/** Returns the distinct values of the `trace` URL parameter in text or HTML, even in links that a mail scanner percent-encoded. */
 export const findTraceUrlParams = (text: string): string[] => [
   ...new Set(Array.from(text.matchAll(/(?:[#&;]|%23)trace(?:=|%3D)([\w-]+)/gi), (match) => match[1]!)),
 ];

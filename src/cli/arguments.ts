@@ -10,7 +10,7 @@ export class UsageError extends Error {
 }
 
 export interface CommandSyntax<Name extends string> {
-  /** The command's name, for errors. */
+  /** The command name to show in error messages. */
   readonly command: string;
   /** Options without a value, such as `--json`. */
   readonly flags?: readonly Name[];
@@ -35,7 +35,7 @@ export interface ParsedArguments<Name extends string> {
 const escapeFile = (arg: string): string => (/^-[^-]/.test(arg) && arg !== '-o' && existsSync(arg) ? `\0${arg}` : arg);
 const unescapeFile = (arg: string): string => arg.replace('\0', '');
 
-/** @throws UsageError */
+/** @throws UsageError if the arguments do not match `syntax`. */
 export function parseArguments<const Name extends string>(args: readonly string[], syntax: CommandSyntax<Name>): ParsedArguments<Name> {
   const { command, flags = [], values = [], allowPositionals = false } = syntax;
   const known = [...flags, ...values];

@@ -33,7 +33,7 @@ export class AppliedLogChecker {
     if (line.kind === 'install' || line.kind === 'checkpoint') this.digest(line, line.index, line.digest);
   }
 
-  /** Whether the command may have taken effect. Always true for a system that logs no `apply` lines. */
+  /** Whether the command may have taken effect. Always true if the event log has no `apply` events. */
   mayHaveExecuted(session: number, sequence: number): boolean {
     return this.applied.size === 0 || this.hasApplied(session, sequence);
   }
@@ -81,7 +81,7 @@ export class AppliedLogChecker {
     this.members.set(line.slot, text);
   }
 
-  // Reads that bypass the log are never applied, so they are exempt.
+  // Checks that a command is applied before its reply is sent. Reads that bypass the log are never applied, so are exempt.
   private reply({ message: m, ...line }: EventLogLineOfKind<'send'>): void {
     if (m.type !== 'Reply' || m.mode !== 'log' || this.startsFromDisks || this.hasApplied(m.session, m.sequence)) return;
     this.report('answered-early', line, `Request ${m.sequence} of session ${m.session} is answered; nobody has applied it.`);

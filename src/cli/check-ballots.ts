@@ -36,7 +36,7 @@ export class BallotChecker {
   private readonly votes = new Map<number, Map<Ballot, Votes>>();
   private readonly chosen = new Map<number, string>();
   private readonly configurations: EventLogMembership[];
-  /** True if the run starts from existing disks. Earlier promises, and entries chosen by truncated votes, are then unknown. */
+  /** True if the nodes start with nonempty disks. Earlier promises, and entries chosen in truncated slots, are then unknown. */
   private readonly startsFromDisks: boolean;
   private readonly report: ViolationReporter;
   private readonly header: EventLogHeader;
@@ -64,7 +64,7 @@ export class BallotChecker {
     if (line !== null) this.count(slot, votes, line);
   }
 
-  /** Determines which entries the initial disks make chosen. Call after loading them and before the first line. */
+  /** Finds the entries already chosen by votes on the initial disks. Call after loading the disks and before the first event. */
   begin(): void {
     for (const slot of [...this.votes.keys()].sort((a, b) => a - b))
       for (const votes of this.votes.get(slot)!.values()) {
@@ -176,7 +176,7 @@ export class BallotChecker {
     return members;
   }
 
-  // Records the entry as chosen and returns true if the votes form a quorum.
+  // If the votes form a quorum, records the entry as chosen and returns true.
   private count(slot: number, { entry, who }: Votes, line: Pick<EventLogLine, 'event'>): boolean {
     if (!this.isQuorum('phase2', who, this.membersFor(slot))) return false;
     const text = serializeEntry(entry);

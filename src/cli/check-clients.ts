@@ -15,7 +15,7 @@ interface Call {
   firstSentReply: { readonly result: Result; readonly stale: boolean; readonly answered: number } | null;
 }
 
-/** Search budget per key, on top of one state per operation. A key that exceeds it is reported as undecided. */
+/** Maximum search states per key, in addition to one per operation. A key that needs more is reported as undecided. */
 const MAX_STATES = 400_000;
 
 export class LinearizabilityChecker {
@@ -63,7 +63,7 @@ export class LinearizabilityChecker {
     }
   }
 
-  // A reply still in flight at the end of the log counts from when it was sent. A reply that the client received takes precedence.
+  // Records the first reply sent. Its send event is used as the operation's end if the client never receives a reply.
   private sent({ message: m, event }: EventLogLineOfKind<'send'>): void {
     if (m.type !== 'Reply') return;
     const call = this.open.get(`${m.session}#${m.sequence}`);
@@ -89,7 +89,7 @@ function isLinearizable(calls: readonly Call[]): boolean | null {
     const key = `${state.base}:${state.ahead.join()}:${state.item.version}:${state.item.value ?? ''}:${state.item.value === undefined}`;
     if (seen.has(key)) continue;
     if (seen.add(key).size > MAX_STATES + calls.length) return null;
-    if (state.answered === answered) return true; // Unanswered calls need not be linearized.
+    if (state.answered === answered) return true; // Operations without a reply may never have taken effect, so the search can leave them out.
     const next = nextCalls(calls, state);
     for (const i of next.reverse()) {
       const after = linearizeCall(calls, state, i);

@@ -24,7 +24,7 @@ interface Disk {
 
 const emptyDisk = (): Disk => ({ pending: new Map(), synced: 0, promised: 'none', votes: new Set(), checkpoint: 0, highestSent: 'none' });
 
-/** Called when a record becomes durable. `line` is the event that caused it, or null for a record on an initial disk. */
+/** Called when a disk record becomes durable. `line` is the causing event, or null if the record existed before the run. */
 export type DurableRecordListener = (node: string, record: DiskRecord, line: EventLogLine | null) => void;
 
 export class DurabilityChecker {

@@ -43,7 +43,7 @@ describe('runs with all rules on', () => {
   });
 });
 
-/** Each random search starts at a seed known to cause the violation. Later seeds are needed only if the engine changes. */
+/** Each search starts at a seed known to violate the rule, and needs later seeds only if the engine's behavior changes. */
 const EXPECTED_VIOLATIONS: readonly (readonly [name: PaxosRuleSwitch, rule: string, firstSeed?: number])[] = [
   ['promise-before-sync', 'sent-before-sync'],
   ['vote-before-sync', 'sent-before-sync'],

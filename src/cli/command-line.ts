@@ -78,7 +78,7 @@ export function parseCommandLine(args: readonly string[], calledAs: CliInvocatio
 const version = (): string =>
   (JSON.parse(readFileSync(join(PACKAGE_ROOT, 'package.json'), 'utf8')) as { readonly version: string }).version;
 
-/** Boolean flags and the options that they set. */
+/** Maps each boolean command-line flag to the `CliOptions` fields that it sets. */
 const FLAGS: Readonly<Partial<Record<CliOptionName, Partial<CliOptions>>>> = {
   '--events': { events: true },
   '--json': { json: true },

@@ -1,4 +1,4 @@
-// Engine version 3 parses unknown words in a message pattern as entry content, so grading goals are rewritten or rejected first.
+// In a goal's message pattern, engine version 3 reads unknown words as log entry text, so such goals are rewritten or rejected.
 import { expect, it } from 'vitest';
 import { runCli } from './testing.ts';
 

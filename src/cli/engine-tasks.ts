@@ -3,7 +3,7 @@ import type { ChunkedTask } from '../runtime/engines/engine.ts';
 import { writeOutput } from './output.ts';
 import type { ProgressReporter } from './progress-reporter.ts';
 
-/** Runs a task that produces no text and returns its result. */
+/** Runs a generator-based task that produces no output text, reports its progress and returns its result. */
 export async function runEngineTask<T>(work: ChunkedTask<T>, reporter: ProgressReporter): Promise<T> {
   for (;;) {
     const next = work.next();

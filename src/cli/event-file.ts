@@ -68,7 +68,6 @@ const applied = v.object({ session: integer, sequence: integer, result, repeated
 /** Schema for a line that requires a `node`. */
 const nodeLine = <K extends string, F extends v.ObjectEntries>(kind: K, fields: F) =>
   v.object({ event: integer, kind: v.literal(kind), node: v.string(), ...fields });
-/** Schema for a line whose `node` is optional. */
 const lineWithOptionalNode = <K extends string, F extends v.ObjectEntries>(kind: K, fields: F) =>
   v.object({ event: integer, kind: v.literal(kind), node: v.optional(v.nullable(v.string()), null), ...fields });
 
@@ -153,7 +152,6 @@ const TYPE_LABELS: Readonly<Record<string, string>> = {
   Object: 'an object',
 };
 
-/** A rule violation: the rule's name, the event number and a message. */
 export interface RuleViolation {
   readonly rule: string;
   readonly event: number;

@@ -130,7 +130,7 @@ const toJsonReport = ({ bounds, condition }: PreparedExploration, { shown, ...re
   })),
 });
 
-// Builds a run in which each history found by the model checker is a branch that forks at `event`.
+// Builds a run with one branch, forking at `event`, for each event sequence that the model checker found.
 function toRunWithBranches(title: string, { header, journal }: FlattenedRun, event: number, { shown }: ExplorationResult): Run {
   const prefix = journal.filter((e) => e.event < event);
   const first = { id: 0, name: 'main', parent: null, forkEvent: 0, tip: event };

@@ -60,13 +60,13 @@ describe('a leader that receives a follower-lease read', () => {
   });
 });
 
-/** Truncates the run at its first violation, as a stored run would be. */
+/** Ends the run at its first invariant violation, where a run saved by the app would also end. */
 function truncateAtViolation(course: FlattenedRun): FlattenedRun {
   for (const { world, violation } of replayFlattenedRun(course)) if (violation !== null) return { ...course, events: world.events };
   throw new Error('No check has spoken.');
 }
 
-/** Converts a history invocation and its completion to the input of Synod's linearizability checker. */
+/** Converts a Jepsen invocation and its completion to an operation for Synod's linearizability checker. */
 const operationOf = (invocation: JepsenOperation, completion: JepsenOperation): ClientOperation => ({
   client: 0,
   session: invocation.process,

@@ -1,4 +1,4 @@
-// Grades the same files with the CLI and with the page's store and worker, all in this process.
+// Grades the same submissions with the CLI and with the web app's state store and worker, all in the test process.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';

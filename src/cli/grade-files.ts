@@ -43,7 +43,7 @@ export const makeRejectedSubmissionFile = (path: string, refusal: string): Submi
   inputIndex: -1,
 });
 
-/** A direct argument may also be a built-in scenario, a pipe, or a scenario without a `title` or `cluster` line. */
+/** A submission named on the command line may also be a built-in scenario, a pipe, or a scenario with no title or cluster. */
 function readNamed(file: SubmissionFile): SubmissionFile {
   if (file.text !== null) return file;
   try {

@@ -1,4 +1,4 @@
-// Validates a lesson file on the engine version that it needs. Falling back to a legacy engine is reported on stderr.
+// Validates a lesson file on the engine version that it needs. Reports on stderr when an older version is used.
 import { ok, errorResult, type Result } from '../base/result.ts';
 import { chooseEngine } from '../runtime/engines/choose-engine.ts';
 import { rewriteForLegacyEngine } from '../runtime/engines/legacy-scenario.ts';
@@ -19,7 +19,7 @@ import { printStderr } from './output.ts';
 
 export interface CheckedLesson {
   readonly mistakes: readonly LessonDiagnostic[];
-  /** The display state of each lesson step, computed on demand. Present only if the lesson runs on a legacy engine. */
+  /** The view data of each lesson step, computed on demand. Present only if the lesson runs on an older engine version. */
   readonly frames?: Generator<Frame>;
 }
 

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 
-/** Only an error exit within this time counts as a failed launch, because some launchers run until the browser closes. */
+/** Launching the browser fails only if the command exits with an error within this time. Some run until the browser closes. */
 const LAUNCH_TIMEOUT_MS = 10_000;
 
 export function openBrowser(url: string, onFailure: () => void): void {

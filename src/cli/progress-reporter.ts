@@ -17,12 +17,12 @@ export class InterruptedError extends Error {
 const formatSeconds = (micros: Micros): string => `${(micros / 1_000_000).toFixed(1)} s`;
 
 const YIELD_INTERVAL_MS = 50;
-const REDRAW_INTERVAL_MS = 200; // Used when stderr is a terminal.
-const UNITS_PER_LINE = 50_000; // Used when stderr is not a terminal.
+const REDRAW_INTERVAL_MS = 200; // Progress redraw interval when stderr is a terminal.
+const UNITS_PER_LINE = 50_000; // Progress line interval when stderr is not a terminal.
 
 interface ProgressOptions {
   readonly unit?: 'events' | 'states' | 'lines';
-  /** Set to false if the task may block without yielding, because signal handlers could not run then. */
+  /** Set to false for a task that may block the event loop, because a signal handler would then be unable to run. */
   readonly handleSignals?: boolean;
 }
 
@@ -48,7 +48,7 @@ export class ProgressReporter {
     if (handleSignals) process.on('SIGINT', this.onSignal).on('SIGTERM', this.onSignal);
   }
 
-  /** Reports the number of units done out of `total`. If the total is unknown, shows the virtual time instead. */
+  /** Reports how many events, states or lines are done. If `total` is unknown, shows the virtual time instead. */
   report(done: number, total: number | null, at: Micros | null = null, until: Micros | null = null): void {
     if (!process.stderr.isTTY) {
       if (!this.forceProgress || done - this.shown < UNITS_PER_LINE) return;

@@ -55,7 +55,7 @@ export async function runScenarioCommand({ files, seed, until, out, progress }: 
   return violation === null ? EXIT_CODES.done : EXIT_CODES.found;
 }
 
-/** Executes the scenario on the chosen engine to its last line, then continues to `until`. */
+/** Executes the whole scenario on the selected engine version, then continues to virtual time `until`. */
 export async function recordScenarioTrace(
   { engine, notice, runs }: EngineChoice,
   until: number | null,
@@ -85,7 +85,7 @@ export async function recordScenarioTrace(
       break;
     if (reporter.shouldYield()) await reporter.yieldToEventLoop();
   }
-  // `--until` can extend the run beyond the events that were checked when the engine version was selected.
+  // Check again for violations, because `--until` can run past the events that were checked when selecting the engine.
   if (notice !== null && isUnexpectedViolation(course, violation))
     throw new UserFacingError(
       `Engine ${engine} cannot be the fallback: it violates an invariant with all rules on. ${formatViolationLine(violation!)}`,
@@ -132,6 +132,6 @@ async function readWithEngine({ name, text }: TraceOperationInput): Promise<Resu
   if (!choice.ok) return ok({ ...read.value, engine: defaultEngine });
   const { engine, notice, runs } = choice.value;
   if (notice !== null) printStderr(sanitizeForTerminal(`${name}: ${notice}`));
-  // Defaults are not written, so the output has no setting that the engine does not know.
+  // Serialization omits default values, so the output contains no setting that the selected engine version lacks.
   return ok({ ...read.value, engine, config: { ...DEFAULT_CONFIG, ...runs[0]!.course.header.config } });
 }

@@ -11,7 +11,7 @@ describe('npm run synod', () => {
   it('runs a built-in scenario and verifies its trace', async () => {
     expect(await runCli(['run', 'world:leader-dies', '--until', '2s', '--out', at('a.synod')])).toMatchObject({ code: 0, out: '' });
     expect(await runCli(['verify', at('a.synod')])).toMatchObject({ code: 0, out: expect.stringContaining('equal, 1 branch') });
-    expect(readFileSync(at('a.synod'), 'utf8')).toMatch(/^\{[^\n]*"scripted":[1-9]/); // Marks inputs that undo must not revert.
+    expect(readFileSync(at('a.synod'), 'utf8')).toMatch(/^\{[^\n]*"scripted":[1-9]/); // `scripted` counts the scenario's inputs, which undo must keep.
     const other = await runCli(['run', 'world:calm', '--seed', '9']);
     expect([other.code, other.out]).toEqual([0, expect.stringContaining('"seed":9')]);
     expect((await runCli(['verify', '-'], other.out)).code).toBe(0);

@@ -63,7 +63,7 @@ export function runNode(args: readonly string[], input = ''): CliResult {
 
 export interface TempFolder {
   readonly folder: string;
-  /** The path of a file in the folder. */
+  /** Returns the path of a file in the temporary folder. */
   readonly at: (name: string) => string;
 }
 
@@ -76,9 +76,9 @@ export function useTempFolder(): TempFolder {
 }
 
 export interface CliFixture extends TempFolder {
-  /** Runs a command in a child process and waits for it to exit. */
+  /** Runs a `synod` command in a child process and waits for it to exit. */
   readonly synod: (args: readonly string[], input?: string) => CliResult;
-  /** Starts a command without waiting. */
+  /** Starts a `synod` command in a child process without waiting for it to exit. */
   readonly start: (args: readonly string[]) => ChildProcess;
 }
 

@@ -1,4 +1,4 @@
-// Registry of each protocol's support for the random search and the model checker. Only those tools load it.
+// Registry of each protocol's support for the randomized bug search and the model checker. Only those tools load it.
 import type { ProtocolVerificationHooks } from '../core/search/protocol-search.ts';
 import type { AnyProtocol } from '../core/sim/protocol.ts';
 import { DEFAULT_PROTOCOL, type ProtocolName, type HasProtocolName } from './catalog.ts';

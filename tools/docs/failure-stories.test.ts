@@ -1,4 +1,4 @@
-// Every scenario and lesson that the index of failure scenarios recommends must exist.
+// Every scenario and lesson recommended in the documentation's index of failure scenarios must exist.
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { BUILT_IN_SCENARIOS } from '../../src/core/scenario/worlds.ts';

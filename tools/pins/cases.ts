@@ -18,7 +18,7 @@ export interface CommandBaseline {
   readonly values?: readonly unknown[];
 }
 
-/** Each command starts with the name of its npm script. `@` stands for the test data folder. */
+/** Each command line starts with the name of its npm script. `@` in a path is replaced with the test data folder. */
 export const BASELINE_COMMANDS: Readonly<Record<string, BaselineStrictness>> = {
   'synod grade @/challenge.txt @/passed.synod --json': 'values',
   'synod grade @/challenge.txt @/passed.synod @/failed.synod @/tampered.synod @/raft.synod @/missing --json': 'values',

@@ -9,7 +9,7 @@ import { PHONE_SCREENS, type ScreenshotVariant } from './variants.ts';
 const MIN_PRESENTER_FONT_PX = 17.9;
 const AXE_RULES = ['color-contrast', 'scrollable-region-focusable', 'target-size', 'aria-hidden-focus', 'label', 'button-name'];
 
-/** Axe is slow, and its results hardly vary within a theme, so it runs only on these variants. */
+/** The axe accessibility checker is slow and hardly varies within a theme, so it runs only on these screen and theme variants. */
 const AXE_VARIANTS: readonly string[] = ['desk-light', 'desk-dark', 'phone-light'];
 
 /** Returns a message for each problem, naming the affected element. */
@@ -24,7 +24,7 @@ export async function checkPageLayout(page: Page, form: ScreenshotVariant): Prom
   ];
 }
 
-/** Runs in the page. */
+/** Runs in the browser, so it cannot use variables from this module. */
 function findTextProblems(minFontPx: number): string[] {
   interface TextBox {
     readonly element: Element;

@@ -145,7 +145,7 @@ function ReplaceRunPrompt() {
   return <NoticeBoundary>{pending && <LazyReplaceRunDialog />}</NoticeBoundary>;
 }
 
-/** Loads the menu and tooltip code after the first frame, or when the first menu opens. */
+/** Loads the menu and tooltip code once the simulation is first displayed, or when the first menu opens. */
 function Popups() {
   const menuOpen = useMenu((m) => m.open);
   const started = useRunState((s) => s.frame !== null);

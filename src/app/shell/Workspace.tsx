@@ -33,7 +33,7 @@ interface OpenPanels {
 }
 
 function useOpenPanels(mode: LayoutMode, guided: boolean): OpenPanels {
-  // The lesson editor, the lesson and the cluster view leave no room for other panels.
+  // Except on wide screens, the lesson editor, lesson panel and cluster diagram leave no room for other panels.
   const writing = useUiState((c) => c.drawer === 'writing') && mode !== 'wide';
   const closed = useUiState((c) => c.closed);
   const selected = useUiState((c) => c.selection !== null && c.selection.kind !== 'event');

@@ -1,4 +1,4 @@
-// Tests screen reader announcements with synthetic frames.
+// Tests screen reader announcements with synthetic view data.
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { useAnnouncements } from '../../ui/state/announcements.ts';
 import type { Frame } from '../../core/view/frame.ts';

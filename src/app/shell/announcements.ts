@@ -48,7 +48,7 @@ export function announceRunChange(now: AnnouncedRunState, before: AnnouncedRunSt
 const describeLeader = ({ leader, config }: Frame): string =>
   leader === null ? 'Nobody leads.' : `n${leader.node} leads ${protocolUiTextsOf(config).nameBallot(leader.ballot.text)}.`;
 
-/** Whether the current event's description already contains the text. */
+/** True if playback is paused and the displayed event's description already contains `phrase`. */
 function isInEventDescription(phrase: string): boolean {
   const { frame, playing } = latest.state!;
   return !playing && frame!.sentence.includes(phrase);
@@ -81,7 +81,7 @@ function eventAnnouncement(): string {
   const sentence = formatSimulationStatus(frame!, false);
   const bookmark = run === null || run.bookmarks.length === 0 ? undefined : bookmarkAt(run, frame!.event);
   if (bookmark === undefined) return sentence;
-  // Omit an assignment's `goal` and `by` lines from the announcement, because the assignment panel shows them as prose.
+  // An assignment's bookmark text has grading directives (`goal …`, `by …`). Omit them; the assignment panel explains them.
   return `Bookmark: ${bookmark.title}. ${bookmark.text.replace(/^(goal|by) .*$/gm, '').trim()} ${sentence}`;
 }
 
@@ -92,7 +92,7 @@ function markersAnnouncement(): string {
   return `${before > 0 ? `${before} other events, then: ` : ''}${marks.slice(-MAX_MARKERS_ANNOUNCED).map(describeMarker).join(' ')}`;
 }
 
-/** Unannounced timeline markers before the playhead. During a replay, the run also contains later markers. */
+/** Timeline markers not yet announced to screen readers. Excludes markers after the displayed event, which exist in a replay. */
 const pendingMarkers = ({ run, frame }: AnnouncedRunState): readonly TimelineMarker[] =>
   run?.marks.filter((m) => m.event > announced.mark && m.event < frame!.event && shouldAnnounce(m)) ?? [];
 
@@ -101,7 +101,7 @@ const shouldAnnounce = ({ kind, text }: TimelineMarker): boolean => kind !== 'el
 
 const USER_ACTION_KINDS: readonly TimelineMarker['kind'][] = ['input', 'cut', 'healed', 'restart', 'power-failure'];
 
-/** User actions are labeled as commands, such as "Restart n1", so they get a "Done:" prefix. */
+/** Timeline labels of user actions are imperative ("Restart n1"), so prefix "Done:" to announce them as completed. */
 const describeMarker = ({ kind, text }: TimelineMarker): string =>
   `${USER_ACTION_KINDS.includes(kind) ? 'Done: ' : ''}${text.replace(/\.$/, '')}.`;
 

@@ -33,19 +33,19 @@ interface ReadProgress {
   readonly ballot?: Ballot;
 }
 
-/** Versions retained per key. Replies older than these are not checked. */
+/** Maximum versions retained per key. A reply that shows an older version is not checked. */
 const MAX_VERSIONS = 128;
 
 /** An unanswered client request, with the oldest log slot that its reply may reflect. Immutable. */
 interface OutstandingRequest {
   readonly sequence: number;
   readonly key: string;
-  /** Slot of the key's newest state that any client had seen when the request was sent. */
+  /** Log slot of the newest version of the key that any client had seen when this request was sent. */
   readonly since: Slot;
   readonly sinceEvent: EventNumber;
 }
 
-/** A read that was confirmed under a lease that had already ended. Immutable. */
+/** A read that a leader confirmed using a lease that was no longer valid. Immutable. */
 interface ExpiredLeaseRead {
   readonly node: NodeId;
   readonly sequence: number;
@@ -58,7 +58,7 @@ interface LeadershipRecord {
   readonly over: { readonly ballot: Ballot; readonly event: EventNumber } | null;
 }
 
-/** Ballots remembered per node. No lease outlasts this many elections. */
+/** Maximum election wins remembered per node. No lease lasts through this many elections. */
 const MAX_REMEMBERED_BALLOTS = 4;
 
 /** Mutable; copy with `clone()`. */
@@ -67,7 +67,7 @@ export class ReadChecker {
   private asked = new Map<SessionId, OutstandingRequest>();
   private told = new Map<string, { readonly slot: Slot; readonly event: EventNumber }>();
   private outlived = new Map<SessionId, ExpiredLeaseRead>();
-  /** Each node's elections, newest last. */
+  /** The elections that each node has won, newest last. */
   private led = new Map<NodeId, readonly LeadershipRecord[]>();
 
   /** Records a slot's writes the first time that any node applies it. */
@@ -81,7 +81,7 @@ export class ReadChecker {
     });
   }
 
-  /** Seeds the key states from a checkpoint on the initial disks. */
+  /** Initializes each key's value and version from a checkpoint that was on disk before the run started. */
   assumeState(slot: Slot, items: readonly (readonly [string, string | null, number])[]): void {
     for (const [key, value, version] of items) {
       const list = this.versions.get(key) ?? [];
@@ -116,8 +116,8 @@ export class ReadChecker {
   }
 
   /**
-   * Records an election, which must end other nodes' existing leases in lower ballots. Leaders elected later are not affected, because
-   * after a membership change a new leader's ballot may be lower than one that the former members promised (rule M4).
+   * Records an election, which invalidates other nodes' existing leases in lower ballots. Leases of later leaders stay valid: after a
+   * membership change, a new leader's ballot may be lower than a ballot promised by former members (rule M4).
    */
   onLead(ballot: Ballot, event: EventNumber): void {
     for (const [node, all] of this.led)
@@ -130,8 +130,8 @@ export class ReadChecker {
   }
 
   /**
-   * Invariant I11: checks a lease read when it is confirmed, but reports a violation only when it is answered. A leader that first learns of a
-   * membership change never answers it (rules Q3, M4).
+   * Invariant I11: checks a lease read on confirmation, but reports a violation only on reply, because a leader that learns of a membership
+   * change in between never replies (rules Q3, M4).
    */
   onLeaseRead(node: NodeId, note: ReadProgress, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | null {
     if (note.stage === 'answered') {

@@ -1,4 +1,4 @@
-// For every rule switch, each listed invariant must detect the bug on its own.
+// Disables each protocol rule in turn. Every invariant listed for that rule must detect the resulting bug on its own.
 import { describe, expect, it } from 'vitest';
 import { PAXOS_RULE_SWITCH_NAMES, type PaxosRuleSwitch } from '../../protocols/paxos/algorithm/switches.ts';
 import { DEFAULT_CONFIG } from '../sim/config.ts';

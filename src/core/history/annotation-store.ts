@@ -69,7 +69,7 @@ export class AnnotationStore {
     at(this.placed, branch).set(event, { ...found, at: time });
   }
 
-  /** Returns the bookmarks whose event has not been reached. */
+  /** Returns the bookmarks whose event has not been executed yet. */
   unplaced(): readonly Bookmark[] {
     return allValues(this.pending);
   }
@@ -80,7 +80,7 @@ export class AnnotationStore {
     this.pending.delete(branch);
   }
 
-  /** After a restore, moves the text of unreachable bookmarks into the notes. Returns their count. */
+  /** Call after restoring a run. Moves bookmarks whose event was never executed into the run's notes, and returns their count. */
   settle(): number {
     const orphaned = allValues(this.pending).sort(compareBookmarks);
     this.notes = appendBookmarksToRunNotes(this.about(), orphaned).about.notes;

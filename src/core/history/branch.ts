@@ -16,7 +16,7 @@ export interface EngineAssertionHalt {
   readonly says: string;
 }
 
-/** A branch of a run: fork point, inputs, tip and keyframes. Mutable and owned by the timeline. */
+/** A branch of a run: its fork point, inputs, last event and state snapshots. Mutable and owned by `Timeline`. */
 export interface Branch {
   readonly id: number;
   name: string;
@@ -34,17 +34,17 @@ export interface Branch {
   halt: EngineAssertionHalt | null;
   /** True if an invariant check has failed on this branch. */
   violated: boolean;
-  /** Keyframes from the fork onward, in event order. Earlier keyframes belong to the parent. */
+  /** State snapshots from the fork onward, in event order. Earlier snapshots belong to the parent branch. */
   keyframes: Keyframe[];
   digests: EventDigest[];
 }
 
 export const uninheritedInputs = (b: Branch): readonly InputJournalEntry[] => b.journal.slice(b.inherited);
 
-/** True if the journal has scripted inputs at or after the tip that have not been applied yet. */
+/** True if the branch has scripted inputs that its execution has not reached yet. */
 export const hasPendingInputs = (b: Branch): boolean => (b.journal.at(-1)?.event ?? -1) >= b.tipEvent;
 
-/** Returns the inputs of the last applied action, or an empty list. One action can consist of several joined inputs. */
+/** Returns the inputs of the last applied user action, or an empty list. A user action can consist of several inputs. */
 export function inputsOfLastUserAction({ journal, tipEvent }: Branch): readonly InputJournalEntry[] {
   let end = journal.length;
   while (end > 0 && journal[end - 1]!.event >= tipEvent) end--;
@@ -53,7 +53,7 @@ export function inputsOfLastUserAction({ journal, tipEvent }: Branch): readonly 
   return journal.slice(from, end);
 }
 
-/** True for a fork with no inputs or events of its own. */
+/** True for a non-root branch with no inputs or events of its own. */
 export const isEmptyBranch = (b: Branch): boolean => b.parent !== null && b.journal.length === b.inherited && b.tipEvent === b.forkEvent;
 
 /** Converts a branch to the form used in storage and files. */
@@ -65,7 +65,7 @@ export const toStoredBranch = (b: Branch): RunBranch => ({
   tip: b.tipEvent,
 });
 
-/** Like `toStoredBranch`, but extends a halted branch by one event so that replaying it halts again. */
+/** Like `toStoredBranch`, but includes the event at which an engine assertion failed, so that a replay fails there too. */
 export const toReplayableBranch = (b: Branch): RunBranch => ({ ...toStoredBranch(b), tip: b.halt === null ? b.tipEvent : b.tipEvent + 1 });
 
 /** Initial number of events between recorded digests. The interval grows as the run gets longer. */
@@ -74,7 +74,7 @@ const MAX_DIGESTS = 4096;
 /** The trace format requires a digest at least every 10,000 events. */
 const MAX_DIGEST_DISTANCE = 8 * DIGEST_EVERY;
 
-/** Explains why a branch cannot advance from the state at its tip, or returns null if it can. */
+/** Returns the reason why a branch cannot advance past its latest state (`tip`), or null if it can advance. */
 export function explainBlockedBranch({ journal, halt }: Branch, tip: Moment): string | null {
   const { violation } = tip;
   if (violation !== null && tip.stops(journal))
@@ -83,8 +83,8 @@ export function explainBlockedBranch({ journal, halt }: Branch, tip: Moment): st
 }
 
 /**
- * Returns the reason to reject an input, or null. `tip` is null for an input in the past. A run stopped by a violation accepts only the
- * `go-on` input, which is rejected at any other time.
+ * Returns why an input is rejected, or null. `tip` is the latest state, or null for a past input. A run stopped by a violation accepts only
+ * `go-on` (continue), which is otherwise invalid.
  */
 export function findInputError({ kind }: SimulationInput, branch: Branch, tip: Moment | null): string | null {
   const violated = tip !== null && branch.halt === null && tip.stops(branch.journal);

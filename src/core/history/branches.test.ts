@@ -179,7 +179,7 @@ describe('branches', () => {
     advanceTimeline(t, 50);
     const [first, second, third, fourth] = [1, 2, 3, 4].map((id) => t.branches.get(id)!);
     expect(findDivergenceEvent(first!, second!)).toBe(100);
-    expect(findDivergenceEvent(second!, third!)).toBe(third!.tipEvent); // Both branches have the same action.
+    expect(findDivergenceEvent(second!, third!)).toBe(third!.tipEvent); // Both branches have the same inputs.
     expect(findDivergenceEvent(fourth!, second!)).toBe(120);
     expect(branchInputsFrom(fourth!, 101).map((e) => e.input)).toEqual([makeNodeCrashInput(2)]);
     expect(findDivergingInput(second!)).toMatchObject({ entry: { input: makeNodeCrashInput(1) }, without: false });

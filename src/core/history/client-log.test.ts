@@ -75,7 +75,7 @@ describe('client history check', () => {
         if (record !== null) history.observe(record);
       }
       const { window } = checkClientHistory(history, found.header);
-      if (window === null) continue; // The reply was lost.
+      if (window === null) continue; // The incorrect reply never reached the client.
       expect(window!.operations.length).toBeLessThan(6);
       expect(window!.says).toMatch(/is not linearizable: no order of/);
       return;

@@ -33,7 +33,7 @@ export function* checkTimelineLinearizable(t: Timeline): Generator<void, Checked
   return checkClientHistory(history, t.header);
 }
 
-/** Minimum number of operations to check when the full history is too long. */
+/** Minimum number of client operations to check for linearizability when the history is too long to check in full. */
 const MIN_CHECKED_OPERATIONS = MAX_HISTORY_OPERATIONS >> 1;
 
 /** Checks a client history for linearizability, taking the run's initial disks into account. */

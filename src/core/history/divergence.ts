@@ -7,18 +7,18 @@ import type { Branch } from './branch.ts';
 /** Returns the first event at which two branches may differ: an input that only one has, or the end of the shorter one. */
 export function findDivergenceEvent(a: Branch, b: Branch): EventNumber {
   let i = 0;
-  // Compares by value, since entries that are not inherited may still be equal.
+  // Compare by value, because two branches may have recorded identical inputs independently.
   while (i < Math.min(a.journal.length, b.journal.length) && sameJson(a.journal[i], b.journal[i])) i++;
   return Math.min(a.journal[i]?.event ?? Infinity, b.journal[i]?.event ?? Infinity, a.tipEvent, b.tipEvent);
 }
 
-/** Returns the branch's inputs from `event` up to its tip. */
+/** Returns the inputs that the branch has applied at or after `event`. */
 export const branchInputsFrom = (b: Branch, event: EventNumber): readonly InputJournalEntry[] =>
   b.journal.filter((e) => e.event >= event && e.event < b.tipEvent);
 
 /**
- * Returns the input that distinguishes a branch at its fork: its own, or the parent's input that it omits (`without`). Null if neither has
- * one.
+ * Returns the input at a branch's fork point: its own, or else the parent's, with `without` set to true. Null if neither has an input
+ * there.
  */
 export function findDivergingInput(b: Branch): { readonly entry: InputJournalEntry; readonly without: boolean } | null {
   if (b.parent === null) return null;

@@ -5,7 +5,7 @@ import type { EventNumber, Micros } from '../../base/units.ts';
 import type { Branch } from './branch.ts';
 import type { Moment } from './moment.ts';
 
-/** A million events with this many keyframes take about 140 MB. Replay costs about 1.6 µs per event. */
+/** This many state snapshots take about 140 MB in a run of a million events. Replay costs about 1.6 µs per event. */
 const MAX_KEYFRAMES = 1000;
 /**
  * Initial keyframe interval, in events. Copying adds about 50% to the execution time at 256 and about 17% at 1024, where a seek still takes
@@ -13,14 +13,14 @@ const MAX_KEYFRAMES = 1000;
  */
 const INITIAL_INTERVAL = 1024;
 
-/** Number of events between persisted keyframes. Replaying this many takes a fraction of a second. */
+/** Number of events between state snapshots saved to storage. Replaying this many takes a fraction of a second. */
 export const KEYFRAME_SAVE_INTERVAL = 65_536;
 
 /** A saved simulation state of a branch, used as a starting point for replay. */
 export interface Keyframe {
   readonly event: EventNumber;
   readonly at: Micros;
-  /** Returns the shared state. Clone it before stepping. */
+  /** Returns the simulation state, which all callers share. Clone the state before executing events on it. */
   readonly moment: () => Moment;
 }
 
@@ -43,14 +43,14 @@ export class KeyframeIndex {
     return this.distance;
   }
 
-  /** Adds a keyframe if one is due. Call after every event at a branch's tip. */
+  /** Adds a state snapshot if the snapshot interval has elapsed. Call after every event that extends a branch. */
   addIfDue(branch: Branch, moment: Moment, branches: Iterable<Branch>): void {
     if (moment.event % this.distance !== 0) return;
     branch.keyframes.push(keyframeOf(moment));
     if (++this.total > this.max) this.thin(branches);
   }
 
-  /** Inserts a missing keyframe during replay. A freshly opened run has only sparse keyframes. */
+  /** Adds a missing state snapshot during replay. A run that was just opened has only a few, widely spaced snapshots. */
   fill(branch: Branch, moment: Moment, branches: Iterable<Branch>): void {
     const { event } = moment;
     const { keyframes } = branch;
@@ -60,7 +60,7 @@ export class KeyframeIndex {
     if (++this.total > this.max) this.thin(branches);
   }
 
-  /** Adds keyframes loaded from storage. None may precede the event at which the branch forked. */
+  /** Adds state snapshots loaded from storage. None may precede the event at which the branch forked. */
   addPersisted(branch: Branch, persisted: readonly Keyframe[]): void {
     const existing = new Set(branch.keyframes.map((k) => k.event));
     const missing = persisted.filter((k) => !existing.has(k.event));
@@ -68,29 +68,29 @@ export class KeyframeIndex {
     branch.keyframes = [...branch.keyframes, ...missing].sort((a, b) => a.event - b.event);
   }
 
-  /** Adds the first keyframe of a new branch. */
+  /** Adds the first state snapshot of a new branch. */
   begin(branch: Branch, moment: Moment): void {
     branch.keyframes.push(keyframeOf(moment));
     this.total++;
   }
 
-  /** Drops the keyframes of a deleted branch. */
+  /** Drops the state snapshots of a deleted branch. */
   forget(branch: Branch): void {
     this.total -= branch.keyframes.length;
     branch.keyframes = [];
   }
 
-  /** The latest keyframe of the branch at or before the event. */
+  /** Returns the latest state snapshot at or before `event`, from the branch or its ancestors. */
   nearest(branch: Branch, event: EventNumber): Keyframe {
     for (let b = branch, upTo = event; ;) {
       const found = b.keyframes[lastAtOrBefore(b.keyframes, upTo)];
       if (found !== undefined) return found;
       upTo = Math.min(upTo, b.forkEvent);
-      b = b.parent!; // The root branch always has a keyframe at event 0.
+      b = b.parent!; // The loop ends, because the root branch has a snapshot at event 0.
     }
   }
 
-  /** The latest keyframe of the branch at or before a virtual time. */
+  /** Returns the latest state snapshot at or before virtual time `at`, from the branch or its ancestors. */
   nearestAt(branch: Branch, at: Micros): Keyframe {
     for (let b = branch, upTo = Infinity; ;) {
       const found = b.keyframes.findLast((k) => k.at <= at && k.event <= upTo);

@@ -7,8 +7,8 @@ import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { cloneCounters, updateRunCounters, makeRunCounters, type RunCounters } from '../metrics/counters.ts';
 
 /**
- * The simulation state after one event: the world, invariant checks, counters and journal position. Mutable; `clone()` returns an
- * independent copy that shares immutable data.
+ * The simulation state after one event: the cluster, invariant checks, counters and number of inputs applied. Mutable; `clone()` copies it,
+ * sharing only immutable data.
  */
 export class Moment {
   readonly world: AnyWorld;
@@ -55,7 +55,7 @@ export class Moment {
     return this.violation !== null && !this.wentOn && !(this.actsNext(journal) && journal[this.taken]!.input.kind === 'go-on');
   }
 
-  /** Returns the time of the next journal entry or scheduled event, or null if there is neither. */
+  /** Returns the virtual time of the next recorded input or scheduled event, or null if there is neither. */
   nextAt(journal: readonly InputJournalEntry[]): Micros | null {
     return this.actsNext(journal) ? journal[this.taken]!.at : this.world.nextAt();
   }
@@ -77,7 +77,7 @@ export class Moment {
     if (record === null) return null;
     this.record = record;
     updateRunCounters(this.counters, nodeStateReaderOf(world).common(record));
-    // The checks keep running after a violation, because they track which entries are actually chosen.
+    // The invariant checks keep running after a violation, because they also track which log entries are chosen.
     const found = this.checks.observe(record, world);
     this.violation ??= found;
     return record;

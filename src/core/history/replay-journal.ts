@@ -5,9 +5,8 @@ import type { AnyProtocol } from '../sim/protocol.ts';
 import type { World } from '../sim/world.ts';
 
 /**
- * Advances a new world until it has executed `events` events or nothing is scheduled, and applies each journal entry at its event number.
- * Use `Moment` instead for a replay that must be paused and cloned.
- * @throws AssertionFailure if the journal is inconsistent.
+ * Advances a new simulation until `events` events have run or nothing is scheduled, applying each recorded input at its event number. Use
+ * the `Moment` class for a replay that must be paused and cloned. @throws AssertionFailure if `journal` is inconsistent.
  */
 export function* replayJournal<P extends AnyProtocol>(
   world: World<P>,

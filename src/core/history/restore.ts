@@ -1,5 +1,5 @@
-// Rebuilds a timeline from run data by executing each branch from its fork to its tip. Work is chunked so that the worker can report
-// progress and stay responsive. Inputs beyond a tip stay in the journal and apply when reached.
+// Rebuilds a timeline from run data by replaying each branch from its fork to its last event. Works in chunks so that the worker can report
+// progress and stay responsive. Later inputs are kept and applied when reached.
 import { errorResult, ok, type Result } from '../../base/result.ts';
 import type { SavedBranchStates } from './saved-branch.ts';
 import type { DeletedBranches, Run, RunBranch } from './run.ts';
@@ -14,9 +14,8 @@ export interface RestoreProgress {
 const EVENTS_PER_YIELD = 1000;
 
 /**
- * Executes each branch to its tip, starting from its `saved` state if there is one. A branch that stops early (violation or halt) stays
- * there, and children that fork later are skipped. `shouldStop` is polled after each event to end the current branch early. Fails if the
- * branches do not form a tree.
+ * Replays each branch, from its `saved` state if any. If an invariant violation or engine error stops a branch early, children that fork
+ * later are skipped. `shouldStop` is polled after each event to end the current branch early. Fails if the branches do not form a tree.
  */
 export function* restoreTimeline(
   run: Run,
@@ -49,7 +48,7 @@ export function* restoreTimeline(
   return ok(t);
 }
 
-// Resolves the times of bookmarks that the replay skipped. Bookmarks with no matching event move to the notes.
+// Finds the virtual times of bookmarks that the replay skipped. Bookmarks with no matching event move to the run's notes.
 function placeBookmarks(t: Timeline): void {
   for (const { branch: id, event } of t.annotations.unplaced()) {
     const branch = t.branches.get(id);
@@ -98,7 +97,7 @@ function* execute(t: Timeline, tip: number, from: RestoreProgress, shouldStop: (
   return ok(done);
 }
 
-// Validates the time of the next input. An imported journal may be invalid, which must not be reported as an engine bug.
+// Validates the next input's time, so that an invalid time in an imported file is not reported as an engine bug.
 function findInputTimeError({ live, current }: Timeline): string | null {
   if (!live.actsNext(current.journal)) return null;
   const at = live.nextAt(current.journal)!;

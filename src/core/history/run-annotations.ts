@@ -76,7 +76,7 @@ export function formatBookmarkQuestion({ question }: Bookmark): string {
   return [question.ask, answers, question.why].filter(Boolean).join(' — ');
 }
 
-/** Appends orphaned bookmarks to the notes as paragraphs, so that their text is not lost. `left` counts those that did not fit. */
+/** Appends bookmarks whose event no longer exists to the run's notes, to keep their text. `left` counts those that did not fit. */
 export function appendBookmarksToRunNotes(
   about: RunAnnotations,
   orphaned: readonly Bookmark[],

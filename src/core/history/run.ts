@@ -7,11 +7,11 @@ import type { BookmarkWithTime } from './annotation-store.ts';
 
 export const FIRST_BRANCH_NAME = 'First run';
 
-/** A stored branch. Its full journal is its ancestors' inputs before `forkEvent`, followed by its own. */
+/** A stored branch. Its complete inputs are its ancestors' inputs before `forkEvent`, followed by its own. */
 export interface RunBranch {
   readonly id: number;
   readonly name: string;
-  /** The parent branch, or null for the root branch. */
+  /** ID of the parent branch, or null for the root branch. */
   readonly parent: number | null;
   readonly forkEvent: EventNumber;
   /** Number of events executed on the branch. */

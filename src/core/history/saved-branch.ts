@@ -4,7 +4,7 @@ import type { Branch, EventDigest, EngineAssertionHalt } from './branch.ts';
 import type { Keyframe } from './keyframes.ts';
 import type { Timeline } from './timeline.ts';
 
-/** Branch metadata saved with a persisted keyframe. */
+/** Branch metadata that is stored together with a snapshot of the simulation state. */
 export interface BranchMetadata {
   readonly event: EventNumber;
   readonly at: Micros;

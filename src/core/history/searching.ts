@@ -8,7 +8,7 @@ import type { EventPredicate } from './step-units.ts';
 
 const EVENTS_PER_YIELD = 1000;
 
-/** Replays `count` events of the current branch, starting at `from`. `visit` receives each record and the state after it. */
+/** Replays `count` events of the current branch, starting at `from`. `visit` receives each event and the state after it. */
 export function* replayEventRange(
   t: Timeline,
   from: EventNumber,
@@ -67,7 +67,7 @@ export function* findStepForwardTarget(t: Timeline, matches: EventPredicate, bou
       if (ahead.event % EVENTS_PER_YIELD === 0) yield;
     }
   } catch {
-    return ahead.event + 1; // Engine bug. Stepping there halts the run and reports the error.
+    return ahead.event + 1; // The engine threw. Seeking to this event halts the run and reports the error.
   }
   return ahead.stops(journal) ? ahead.event : null;
 }

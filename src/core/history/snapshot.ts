@@ -1,5 +1,5 @@
-// Serializes a `Moment` for storage, so that a long run need not be replayed from the start. Any change to the in-memory layout requires a
-// new version (`snapshot.test.ts` detects this). Snapshots of other versions are ignored.
+// Serializes a simulation state for storage, so that a long run need not be replayed from the start. Any change to the in-memory layout
+// requires a new version (`snapshot.test.ts` detects this). Other versions are ignored.
 import { ChunkedArray } from '../../base/chunked-array.ts';
 import { deserializeGraph, serializeGraph, type SerializableClasses } from '../../base/graph-serializer.ts';
 import { Heap } from '../../base/heap.ts';
@@ -18,8 +18,8 @@ export const SNAPSHOT_VERSION = 3;
 /** Snapshot layout version plus the number of settings. Settings are only ever added, so the count identifies the set. */
 export const SNAPSHOT_FORMAT_ID = `${SNAPSHOT_VERSION}.${CONFIG_FIELD_NAMES.length}`;
 
-// The classes reachable from a `Moment`. The keys are written into stored keyframes, so changing one needs a new `SNAPSHOT_VERSION`.
-// The cast is needed because the constructor of `Moment` is private.
+// The classes in a simulation state. The keys are written into stored snapshots, so changing a key needs a new `SNAPSHOT_VERSION`. The cast
+// is needed because `Moment` has a private constructor.
 const CLASSES: SerializableClasses = {
   Agenda: EventQueue,
   Chunked: ChunkedArray,

@@ -27,7 +27,7 @@ export function isPhaseStart(record: AnyEventRecord, world: AnyWorld): boolean {
   return reader.common(record).notes.some((n) => {
     if (n.kind === 'campaigned' || n.kind === 'elected') return true;
     if (n.kind !== 'propose') return false;
-    // A leader votes in slot order, so this is its ballot's first Accept if the previous slot's vote has another ballot.
+    // A leader votes in slot order, so this Accept is the first of its ballot if the previous slot has no vote in that ballot.
     const below = reader.vote(world.node(record.actor).node, n.slot - 1)?.ballot;
     return below === undefined || below.round !== n.ballot.round || below.node !== n.ballot.node;
   });

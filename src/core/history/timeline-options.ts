@@ -6,7 +6,7 @@ import type { Branch } from './branch.ts';
 import type { Moment } from './moment.ts';
 import type { Timeline } from './timeline.ts';
 
-/** Notified of every event that extends a branch, live or during a restore, and of every fork before its first event. */
+/** Notified of each event that extends a branch (also while a run is restored), and of each new branch before its first event. */
 export interface TimelineObserver {
   onEvent(branch: Branch, record: AnyEventRecord, moment: Moment): void;
   onFork(child: Branch, parent: Branch): void;

@@ -1,6 +1,6 @@
-// A run with its full history: the live state at the tip, the displayed state, branches and keyframes. An input at the tip extends the
-// branch, and an input in the past forks it. Every state is derived by replaying the journal. The timeline is synchronous and does no I/O:
-// the caller persists an input between `act` and `forward`.
+// A run with its full history: the latest state, the displayed state, branches and snapshots. An input at the latest event extends the
+// branch, and an input in the past forks it. Every state is derived by replaying the inputs. Synchronous and free of I/O: the caller
+// persists an input between `act` and `forward`.
 import { assert } from '../../base/assert.ts';
 import { errorResult, ok, type Result } from '../../base/result.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
@@ -116,12 +116,12 @@ export class Timeline {
     return moment;
   }
 
-  /** Returns the event number of the current branch's last keyframe before `event`, or 0. */
+  /** Returns the event number of the current branch's last state snapshot before `event`, or 0. */
   keyframeBefore(event: EventNumber): EventNumber {
     return event <= 0 ? 0 : this.keyframes.nearest(this.current, event - 1).event;
   }
 
-  /** Returns the latest matching keyframe up to the displayed state, or the first keyframe. Do not mutate it. */
+  /** Returns the latest matching state snapshot up to the displayed event, or else the first snapshot. Do not mutate the result. */
   latestWith(matches: (moment: Moment) => boolean): Moment {
     for (let event = this.shown.event; ; event--) {
       const found = this.keyframes.nearest(this.current, event);
@@ -180,7 +180,7 @@ export class Timeline {
     if (live.event % KEYFRAME_SAVE_INTERVAL === 0) this.options.persist?.(this);
   }
 
-  // The failed step left the state partly updated, so rebuild it up to the previous event.
+  // The failed event left the simulation state partly updated, so rebuild the state by replaying up to that event.
   private halt(event: EventNumber, error: unknown): void {
     this.current.halt = { event, says: error instanceof Error ? error.message : String(error) };
     this.live = this.replayFromKeyframe(this.current, event);
@@ -200,8 +200,8 @@ export class Timeline {
   }
 
   /**
-   * Records an input at the displayed event. `at` is clamped between the previous and next events. Forks if the branch has later events or
-   * pending scripted inputs. `joined` makes the input part of the previous user action.
+   * Records an input at the displayed event. Time `at` is clamped between the previous and next events. Forks if the branch has later
+   * events or pending scripted inputs. `joined` adds the input to the previous user action.
    */
   act(input: SimulationInput, at: Micros, joined = false): Result<JournaledAction> {
     const rejection = findInputError(input, this.current, this.atTip ? this.live : null);
@@ -227,7 +227,7 @@ export class Timeline {
     return b.journal.length - b.inherited - (b.parent === null ? this.scripted : 0);
   }
 
-  /** Returns the inputs that `undo` would revert: the last applied action, unless it was scripted. */
+  /** Returns the inputs of the last user action, which `undo` would revert. Empty if a scenario script supplied the action. */
   lastAction(): readonly InputJournalEntry[] {
     const action = inputsOfLastUserAction(this.current);
     const position = action[0] === undefined || this.scripted === 0 ? -1 : this.branches.first().journal.indexOf(action[0]);
@@ -235,8 +235,8 @@ export class Timeline {
   }
 
   /**
-   * Undoes the last action by returning to the parent branch if the action created a fork, or by forking without it otherwise. The branch
-   * with the action is preserved. Displays the point of the action.
+   * Undoes the last user action and displays the point where it occurred. Returns to the parent branch if the action created a fork, and
+   * otherwise forks without the action. The original branch is kept.
    */
   undo(): Result<readonly InputJournalEntry[]> {
     const action = this.lastAction();
@@ -315,7 +315,7 @@ export class Timeline {
     };
   }
 
-  /** Adds a stored branch and moves to its fork, for `restore.ts`. The parent must have reached the fork event. */
+  /** Adds a stored history branch and moves to its fork point, for `restore.ts`. The parent must have reached that event. */
   adopt(identity: Required<BranchIdAndName>, parent: Branch, fork: EventNumber, own: readonly InputJournalEntry[]): void {
     this.restoring = true;
     this.switchTo(parent.id);
@@ -339,7 +339,7 @@ export class Timeline {
     this.keyframes.addPersisted(branch, keyframes);
   }
 
-  /** Switches to the tip of a branch during a restore, without dropping or persisting the previous branch. */
+  /** Switches to the end of a history branch while restoring a run, without deleting or persisting the previous branch. */
   settleAt(id: number): void {
     if (this.branches.get(id) !== undefined) {
       this.restoring = true;
@@ -368,7 +368,7 @@ export class Timeline {
     this.keyframes.begin(child, moment);
   }
 
-  // Deletes the branch being left if it is empty, otherwise persists it.
+  // Deletes the outgoing history branch if it is empty, and otherwise persists it.
   private leave(): void {
     const left = this.current;
     left.end = this.live;

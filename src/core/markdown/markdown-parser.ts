@@ -14,7 +14,7 @@ const MAX_DEPTH = 24;
 const MAX_ELEMENTS = 50_000;
 
 export class MarkdownLimitError extends Error {
-  /** Index of the line in the parsed text. */
+  /** Index of the Markdown line that caused the error. */
   readonly index: number;
 
   constructor(index: number, message: string) {
@@ -27,7 +27,7 @@ const parser = new MarkdownIt({ html: false, linkify: true, maxNesting: MAX_DEPT
 // File names such as SPEC.md are not domains.
 parser.linkify.set({ fuzzyLink: false, fuzzyEmail: false });
 parser.normalizeLinkText = (url) => url;
-// markup.ts validates each URL and keeps the text of a rejected link.
+// Accept every URL here, because markup.ts validates URLs later and keeps the text of a rejected link.
 parser.validateLink = () => true;
 
 // markdown-it silently drops text that is nested too deeply. Report the limit instead.

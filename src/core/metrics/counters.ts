@@ -1,4 +1,4 @@
-// Cumulative run statistics, updated per event and stored in every keyframe. Recent replies are also sampled, so that the displayed metrics
+// Cumulative run statistics, updated per event and stored in each state snapshot. Recent client replies are also sampled, so that metrics
 // react quickly to setting changes.
 import type { Micros } from '../../base/units.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
@@ -42,14 +42,14 @@ export interface RunCounters extends EventTotals {
   pauseMicros: Micros | null;
   /** The most recent replies since the last setting change. */
   answers: ReplySample[];
-  /** Replies from before the last setting change, for comparison. `changedAt` is the time of that change. */
+  /** Client reply samples from before the last setting change, for comparison. `changedAt` is the time of that change. */
   before: readonly ReplySample[];
   changedAt: Micros;
   /** Statistics for comparing Multi-Paxos with Raft: the last leader change, log gaps and log repairs. */
   beside: ProtocolComparisonStats;
 }
 
-// A single literal makes `updateRunCounters` about 20% faster in V8 than spreading `makeEventTotals()`.
+// One object literal makes `updateRunCounters` about 20% faster in V8 than spreading the result of `makeEventTotals()`.
 export const makeRunCounters = (): RunCounters => ({
   messages: 0,
   phase1: 0,
@@ -87,7 +87,7 @@ export function updateRunCounters(c: RunCounters, record: NormalizedEventRecord)
   if (c.beside.candidacies.length > 0) c.beside = addVoteReportStats(c.beside, record);
   const reply = addEventToTotals(c, record, COUNTER_DETAILS);
   if (reply !== null) sampleReply(c, record.at, reply);
-  // Only external inputs have a null `cause`, so test that field first.
+  // Test `cause` first: it is null only for external inputs, so most events skip the other tests.
   if (record.cause === null && h.kind === 'input' && (h.input.kind === 'set' || h.input.kind === 'set-node-sync'))
     resetSamples(c, record.at);
 }

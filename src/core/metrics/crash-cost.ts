@@ -51,8 +51,8 @@ function collectCachedVotes(world: AnyWorld, n: AnySimNode, cached: Map<Slot, Ma
   return slots;
 }
 
-// Removes commands that are durable on this node. A running node's last vote in a slot is durable unless it is in the cache. In other
-// cases, the disk rows are read.
+// Removes the commands that are durable on this node. A running node's last vote in a slot is durable unless it is in the write cache.
+// Otherwise, reads the disk.
 function excludeDurable(
   read: NodeStateReader<AnyProtocol>,
   n: AnySimNode,

@@ -22,7 +22,7 @@ export function predictCapacity(c: WorldConfig): CapacityPrediction {
   const others = c.nodes - 1;
   const { phase } = decidingVote(c);
   if (c.election === 'basic') {
-    // Rules E4, D1: the candidate syncs its own promise before sending Prepares, and commands run one at a time.
+    // Basic Paxos (rules E4, D1): the candidate syncs its own promise before sending Prepares, and commands run one at a time.
     const commitMicros = Math.round(syncMicros(c, 0) + 2 * phase);
     const onePerSecond = 1_000_000 / commitMicros;
     return { commitMicros, onePerSecond, fullPerSecond: onePerSecond, leaderMessages: 4 * others + 2 };
@@ -65,7 +65,7 @@ export function findBottleneck(c: WorldConfig): ThroughputBottleneck | null {
 
 /** Predicted metrics under steady load. A field is null if the model makes no prediction. */
 export interface SteadyLoadPrediction {
-  /** Messages per logged command. `phase2` is null with batching, because it depends on how full the batches are. */
+  /** Phase 1 and Phase 2 messages per logged command. `phase2` is null with batching, since it depends on how full batches are. */
   readonly phase1: number | null;
   readonly phase2: number | null;
   readonly perSecond: number | null;
@@ -82,7 +82,7 @@ export function findUnmodeledFeature(c: WorldConfig): string | null {
   return c.quorum2 > 0 || (c.quorum1 > 0 && c.election === 'basic') ? 'flexible quorums' : null;
 }
 
-/** Models nodes, network, disks and queueing. Ignores crashes, elections and jitter. */
+/** Predicts steady-load performance from the nodes, network, disks and queueing. Ignores crashes, elections and jitter. */
 export function predictSteadyLoad(c: WorldConfig): SteadyLoadPrediction {
   if (findUnmodeledFeature(c) !== null) return NO_PREDICTION;
   const { commitMicros, fullPerSecond } = predictCapacity(c);
@@ -95,7 +95,7 @@ export function predictSteadyLoad(c: WorldConfig): SteadyLoadPrediction {
   const entries = Math.min(fullPerSecond, offeredLoadAt(idleLatency)) / (c.batchSize * 1_000_000);
   const loadedLatency = idleLatency + (c.election === 'basic' ? 0 : waitMicros(c, decidingVote(c).sync, entries));
   const perSecond = Math.min(fullPerSecond, offeredLoadAt(loadedLatency));
-  // Little's law: every client that is not thinking is waiting for a reply.
+  // Little's law for closed-loop clients: latency = clients / throughput - think time.
   const latencyMicros = closed && c.clients > 0 ? Math.round((c.clients * 1_000_000) / perSecond) - c.thinkMicros : null;
   const messagesPerPhase = 2 * (c.nodes - 1);
   if (causesRetries(c, perSecond, latencyMicros)) return NO_PREDICTION;
@@ -109,8 +109,8 @@ export function predictSteadyLoad(c: WorldConfig): SteadyLoadPrediction {
   };
 }
 
-// Whether latency is high enough to trigger retries, whose feedback the model cannot predict. In Basic mode, each node proposes a client's
-// retry, and a saturated network also carries every resent Accept (rule L6).
+// Whether latency is high enough to cause retries, whose extra load the model cannot predict. In Basic Paxos, each node proposes a client's
+// retry, and a saturated network also carries each resent Accept (rule L6).
 function causesRetries(c: WorldConfig, perSecond: number, latencyMicros: Micros | null): boolean {
   if (c.election === 'basic')
     return latencyMicros === null ? perSecond < c.clients * c.openPerSecond : latencyMicros > c.clientTimeoutMicros / 3;
@@ -136,7 +136,7 @@ function decidingVote(c: WorldConfig): { readonly phase: number; readonly sync: 
   return votes.sort((a, b) => a.phase - b.phase)[needed]!;
 }
 
-// A write made during a sync waits for the next: half a sync on average, scaled by disk utilization. `entries` is a rate per µs.
+// Mean wait of a write for the sync in progress: half a sync, scaled by disk utilization. `entries` is a rate per µs.
 const waitMicros = (c: WorldConfig, sync: number, entries: number): number =>
   c.syncPolicy === 'each' ? 0 : (sync / 2) * Math.min(1, entries * sync);
 

@@ -1,5 +1,4 @@
-// Statistics for the "Rules that differ" table, which compares Multi-Paxos with Raft. Values are immutable so that keyframes can share
-// them.
+// Statistics for the "Rules that differ" table, which compares Multi-Paxos with Raft. Immutable, so that state snapshots can share them.
 import type { Micros, NodeId, Slot } from '../../base/units.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
@@ -13,7 +12,7 @@ import { messageSpecOf } from '../sim/messages/table.ts';
 export interface LastElectionStats {
   readonly node: NodeId;
   readonly ballot: string;
-  /** Duration of the candidacy. */
+  /** Time from the start of the election until the candidate won. */
   readonly micros: Micros;
   /** Number of Prepare rounds: one, plus resends (rule L6). */
   readonly asked: number;
@@ -29,7 +28,7 @@ export interface LastElectionStats {
   readonly votes: number;
   readonly bytes: number;
   readonly learned: number;
-  /** Slots re-proposed and slots filled with a no-op (rule L3), and entries fetched (rule L2). */
+  /** `adopted`: slots re-proposed. `filled`: slots filled with a no-op (rule L3). `fetched`: entries fetched (rule L2). */
   readonly adopted: number;
   readonly filled: number;
   readonly fetched: number;
@@ -97,7 +96,7 @@ function addPromiseStats(b: ProtocolComparisonStats, to: NodeId, from: NodeId, m
   return { ...b, candidacies: b.candidacies.map((x) => (x === s ? updated : x)) };
 }
 
-/** Updates the statistics for a node event, if relevant. `phase1` is the Phase 1 message count including this event. */
+/** Updates the protocol comparison statistics for a node event. `phase1` is the Phase 1 message count including this event. */
 export function addNodeEventStats(
   b: ProtocolComparisonStats,
   n: NodeEvent,
@@ -180,7 +179,7 @@ function takeOver(
   };
 }
 
-// Applies §5.4.1 of the Raft paper to promises: compares the last vote's ballot, then its slot. A promise without votes uses `chosenUpTo`.
+// Raft's up-to-date check (paper §5.4.1) for promises: compares the last vote's ballot, then its slot, or `chosenUpTo` without votes.
 function isLater(a: VoteReport, b: VoteReport): boolean {
   const [x, y] = [a.votes.at(-1), b.votes.at(-1)];
   if (x === undefined || y === undefined) return (x?.slot ?? a.chosenUpTo) > (y?.slot ?? b.chosenUpTo);

@@ -1,5 +1,5 @@
-// Throughput and latency percentiles over a run's most recent replies, for comparison with the performance model. The sample is small, so
-// this is cheap enough to compute per frame.
+// Throughput and latency percentiles over a run's latest replies, for comparison with the performance model. The sample is small enough to
+// process on every UI update.
 import type { Micros } from '../../base/units.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import { MIN_REPLY_SAMPLES, type ReplySample } from './counters.ts';
@@ -9,7 +9,7 @@ interface ReadMetrics {
   readonly mode: ReadMode;
   readonly answers: number;
   readonly p50Micros: Micros;
-  /** Worst known staleness of a read, in log slots. */
+  /** Largest number of log slots by which a read is known to have been stale. */
   readonly behind: number;
 }
 

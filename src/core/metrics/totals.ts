@@ -5,7 +5,7 @@ import type { NodeEvent, NormalizedEventRecord } from '../sim/node-event.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { classifySentMessage, type MessageMetricsCategory } from './message-class.ts';
 
-/** Mutable counts over a sequence of events. Stored keyframes and legacy engine 3 depend on these field names. */
+/** Mutable counts over a sequence of events. Stored state snapshots and simulation engine version 3 rely on the field names. */
 export interface EventTotals {
   /** Messages sent over the network, including duplicates that the network creates. */
   messages: number;
@@ -21,9 +21,9 @@ export interface EventTotals {
   commands: number;
   /** The highest slot that any node has applied. */
   appliedUpTo: Slot;
-  /** Elections won. */
+  /** Number of elections won, as opposed to started. */
   elections: number;
-  /** Slots filled with a no-op. */
+  /** Number of log slots that a leader filled with a no-op. */
   noops: number;
 }
 
@@ -47,7 +47,7 @@ export type ClientReplyNote = Extract<SimulatorNote<AnyProtocol>, { kind: 'answe
 /** Callbacks invoked after each message or node event is counted, so that extra statistics need no second pass. */
 export interface EventTotalsObserver<T> {
   onMessage(totals: T, name: MessageMetricsCategory, message: AnyMessage): void;
-  /** For speed, not called for the per-slot events of every node: log append, vote counting, apply, and commit by index. */
+  /** For speed, skipped for node events that occur for every slot: log append, vote counting, apply, and commit by index. */
   onNodeEvent?(totals: T, event: NodeEvent, record: NormalizedEventRecord): void;
 }
 

@@ -56,7 +56,7 @@ export class TrendCollector {
     if (bin.latencies.length > MAX_LATENCY_SAMPLES) bin.latencies = halveSamples(bin.latencies);
   }
 
-  /** Returns the series for display, merging bins until they are few and full enough. */
+  /** Returns the time series for display. Merges time bins while there are too many, or while they average too few replies. */
   series(): TrendSeries {
     let { bins, width } = this;
     const answered = bins.reduce((sum, b) => sum + b.answered, 0);
@@ -73,7 +73,7 @@ export class TrendCollector {
       this.width *= 2;
     }
     const index = Math.floor(time / this.width);
-    // The queue length carries over into bins without events.
+    // The leader's queue length carries over into time bins without events.
     while (this.bins.length <= index) this.bins.push({ answered: 0, latencies: [], queued: this.queued, phase1: 0, phase2: 0 });
     return this.bins[index]!;
   }

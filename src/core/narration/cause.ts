@@ -1,4 +1,4 @@
-// Describes the cause of an event, such as "n1's Prepare at 402.730". Uses only the event's own record, since the world stores no past
+// Describes an event's cause, such as "n1's Prepare at 402.730". Uses only the event's own record, since the simulation stores no past
 // records.
 import { formatTime, type EventNumber } from '../../base/units.ts';
 import type { AnyEventRecord, AnyInFlightMessage } from '../sim/events.ts';

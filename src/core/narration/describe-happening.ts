@@ -1,4 +1,4 @@
-// Describes an event's trigger, such as a client message, a message loss or an input, if no other sentence does. Protocol-independent.
+// Protocol-independent fallback sentences for an event's trigger, such as a client message, a message loss or a user input.
 import { isClient, formatAddress } from '../../base/units.ts';
 import type { ClientRequest } from '../../protocols/common/client-messages.ts';
 import { formatCommandId } from '../../protocols/common/entry.ts';

@@ -89,8 +89,8 @@ const POLICIES = { 'stop-the-world': 'stop-the-world', 'alpha-window': 'α-windo
 const modeText = (mode: ReadMode | undefined): string => (mode === undefined || mode === 'log' ? '' : ` (${READ_MODE_LABELS[mode]})`);
 
 /**
- * Describes an applied input: "n1 is paused." Returns null for a crash, restart, command or candidacy, whose effects have their own
- * sentences.
+ * Describes an applied input: "n1 is paused." Returns null for a crash, restart, command or election, whose results are described
+ * separately.
  */
 export function describeInputEvent(input: SimulationInput, c: NarrationContext<AnyProtocol>): EventDescriptionPart | null {
   const text = inputEventText(input, c);

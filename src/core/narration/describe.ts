@@ -66,7 +66,7 @@ const NO_VISIBLE_EFFECT: EventDescriptionPart = {
   interest: 'routine',
 };
 
-// Joins the sentences. The actor becomes "it" if it was also the subject of the previous sentence.
+// Joins an event's sentences. The acting node's name becomes "it" if the node was also the previous sentence's subject.
 function joinSentences(parts: readonly EventDescriptionPart[], record: AnyEventRecord): string {
   const named = subjectFormsForAddress(record.actor);
   const allowsPronoun = record.actor !== 0 && !isClient(record.actor);

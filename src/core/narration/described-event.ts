@@ -5,14 +5,14 @@ export interface DescribedEvent {
   readonly event: EventNumber;
   readonly at: Micros;
   readonly actor: Address;
-  /** One sentence with its reason: "n2 promises 3.n1: 3.n1 > 2.n3." */
+  /** The event's description, including the reason: "n2 promises 3.n1: 3.n1 > 2.n3." */
   readonly text: string;
   /** IDs of the SPEC.md rules that the event illustrates: `['A1', 'D2']`. */
   readonly rules: readonly string[];
   /** Number of the causing event. `describeEventCause` is its short description ("n1's Prepare at 402.730"). */
   readonly cause: EventNumber | null;
   readonly causeText: string;
-  /** Importance to the user. Elections, crashes, gaps, chosen slots, violations and user actions rank above routine. */
+  /** The event's importance. Elections, crashes, log gaps, chosen slots, violations and user actions rank above `routine`. */
   readonly interest: 'routine' | 'notable' | 'landmark';
   /** Categories for filtering the event list. */
   readonly topics: readonly EventFilterCategory[];

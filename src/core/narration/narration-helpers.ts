@@ -72,7 +72,7 @@ function ranges(slots: readonly Slot[]): string {
 /** Formats an entry for use in a sentence: `x=4` or `a no-op`. */
 export const formatEntryPhrase = (entry: Entry): string => (entry.type === 'noop' ? 'a no-op' : formatShortEntry(entry));
 
-/** Returns the name of an entry's first command, or '' if it has none. */
+/** Returns the ID of a log entry's first command, such as `c1#7`, or '' if the entry has no commands. */
 export function firstCommandName(entry: Entry): string {
   if (entry.type !== 'commands') return '';
   const first = entry.commands[0]!;
@@ -91,7 +91,7 @@ export const makeRoutineDescription = (
 
 /** Describes the node events of one protocol. Client, disk, network and user events are described by shared code. */
 export interface ProtocolNarrator<P extends AnyProtocol> {
-  /** Describes all trace events of one kind that a node emitted in one simulation event. */
+  /** Describes all state changes of one kind that a node reported in one simulation event. */
   notes(notes: readonly P['note'][], c: NarrationContext<P>): EventDescriptionPart | readonly EventDescriptionPart[] | null;
   /** `delivered`, `sync` and `timer` provide fallback descriptions for events in which the node reported no state change. */
   delivered(flight: Flight<P>, c: NarrationContext<P>): EventDescriptionPart;
@@ -99,7 +99,7 @@ export interface ProtocolNarrator<P extends AnyProtocol> {
   timer(h: Extract<EventTrigger<P>, { kind: 'timer' }>, c: NarrationContext<P>): EventDescriptionPart;
   /** Names a timer as the cause of an event: "its election time-out". */
   timerCause(timer: P['timer']): string;
-  /** Returns a sentence about the messages that a node sent in the event in which its write failed, or ''. */
+  /** Describes the messages that a node sent in the same event as a failed disk write. Returns '' if there is nothing to say. */
   sentBeforeFailure?(c: NarrationContext<P>): string;
   /** Translates a Multi-Paxos specification rule ID into this protocol's equivalent rule IDs. */
   rulesFor(code: string): readonly string[];

@@ -13,7 +13,7 @@ import type { RecoveryStep } from './recovery.ts';
 export interface ProtocolPresentation<P extends AnyProtocol> {
   readonly narrator: ProtocolNarrator<P>;
   readonly view: ProtocolFrameBuilder<P>;
-  /** Formats a node's trace event compactly, for the golden files of scenario tests. */
+  /** Formats a state change reported by a node as compact text, for the golden files of scenario tests. */
   formatNote(note: P['note']): string;
   /** Explains a restart step by step, from the disk records before it (including torn ones) and the node's state after it. */
   describeRecovery(rows: readonly DiskRow<P>[], node: SimNode<P>, record: EventRecord<P>): readonly RecoveryStep[];

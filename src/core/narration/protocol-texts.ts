@@ -12,13 +12,13 @@ export interface ProtocolUiStrings {
 
   /** The protocol's word for a ballot. Raft: "term". */
   readonly ballot: string;
-  /** The word that precedes a slot number. Raft: "index". */
+  /** UI term that precedes a log position number, such as "index" in Raft. */
   readonly slot: string;
   /** UI phrase that precedes a log position number, such as "at index" in Raft. */
   readonly inSlot: string;
   /** UI phrase for an unspecified log position, such as "at an index" in Raft. */
   readonly inAnySlot: string;
-  /** The noun used when counting log positions. Raft: "entry". */
+  /** UI term used when counting log positions, such as "entry" in Raft. */
   readonly entry: string;
   readonly anEntry: string;
   readonly entries: string;
@@ -36,7 +36,7 @@ export interface ProtocolUiStrings {
   readonly votes: string;
   /** UI verb for a node having accepted a log entry, such as "stored" in Raft. */
   readonly voted: string;
-  /** Capitalized names of the two phases. Raft: "Election" and "Replication". */
+  /** Capitalized UI names of Paxos Phase 1 and Phase 2. Raft calls them "Election" and "Replication". */
   readonly phase1: string;
   readonly phase2: string;
   /** UI phrase that follows "messages sent", such as "for elections" for Phase 1 in Raft. */
@@ -49,9 +49,9 @@ export interface ProtocolUiStrings {
   readonly nameBallot: (label: string) => string;
   /** Formats the ballot suffix shown after a log entry, such as "(an entry of term 3)". */
   readonly describeEntryBallot: (ballot: BallotViewModel) => string;
-  /** Texts about a node's highest known ballot. The ballot is appended to all of them except `none` and `noneStatus`. */
+  /** UI labels for a node's promised ballot. Callers append the ballot to each label except `none` and `noneStatus`. */
   readonly promised: Readonly<Record<'label' | 'none' | 'status' | 'noneStatus' | 'condition' | 'restart', string>>;
-  /** Texts about a node's stored entry. The entry is appended to `noun` and `status`, and its ballot to `ballot`. */
+  /** UI labels for a node's stored log entry. Callers append the entry to `noun` and `status`, and its ballot to `ballot`. */
   readonly stored: Readonly<Record<'noun' | 'status' | 'ballot', string>>;
   /** Verb phrases that describe assignment goals. Each follows the name of a node. */
   readonly goals: {
@@ -72,7 +72,7 @@ export interface ProtocolUiStrings {
   readonly phaseChanges: string;
   /** Tooltip of a candidate's timeout bar. */
   readonly candidateTimeout: string;
-  /** Explains what a node does when it starts an election. */
+  /** UI hint that explains how a node starts an election. */
   readonly electionHint: string;
   /** Sentence fragments that explain what happens to a node when its disk is full or wiped. */
   readonly diskFull: string;
@@ -81,7 +81,7 @@ export interface ProtocolUiStrings {
 
 type Definitions = readonly (readonly [term: string, definition: string])[];
 
-/** Long texts, which only lazily loaded drawers and dialogs may import. Look them up with `protocolHelpOf`. */
+/** Long help texts, kept out of the initial bundle: only lazily loaded UI may import them. Look them up with `protocolHelpOf`. */
 export interface ProtocolHelp {
   /** Path of the specification, relative to `src/protocols`. */
   readonly specFile: string;
@@ -99,7 +99,7 @@ export interface ProtocolHelp {
   readonly cells: Definitions;
   /** Help text for the log grid row that shows which entries are actually chosen. Follows "The row “In fact” shows". */
   readonly inFact: string;
-  /** Replaces the default description of a timeline marker. Null hides a marker that the protocol lacks. */
+  /** Overrides for the descriptions of timeline markers. Null hides a marker kind that does not occur in this protocol. */
   readonly marks: Partial<Record<TimelineMarkerKind, string | null>>;
   readonly glossary: Definitions;
   /** Protocol-specific overrides for the descriptions of configuration fields. */
@@ -108,7 +108,7 @@ export interface ProtocolHelp {
   readonly logRead: string;
   /** Help text on why a node that lost its disk must not participate. Displayed after the node's name. */
   readonly lostDisk: string;
-  /** Warning about replying before a sync. Completes "Broken now by the sync policy:". */
+  /** Warning about replying before a disk sync. The UI displays it after the text "Broken now by the sync policy:". */
   readonly earlyReplies: string;
   /** Sentence fragment that explains the cost of frequent leader elections. */
   readonly churnCost: string;

@@ -19,9 +19,9 @@ export interface RecoveredState {
 }
 
 export interface RecoveryStep {
-  /** `cut` and `damage`: a record with a bad checksum. `covered`: a record superseded by the checkpoint. `applied`: a reapplied slot. */
+  /** Recovery step type. `cut`, `damage`: bad checksum. `covered`: record superseded by the checkpoint. `applied`: slot reapplied. */
   readonly kind: 'cut' | 'damage' | 'identity' | 'checkpoint' | 'promise' | 'vote' | 'learned' | 'covered' | 'applied' | 'end';
-  /** LSN of the record described, or 0. */
+  /** Log sequence number of the disk record that this recovery step describes, or 0 if there is none. */
   readonly lsn: Lsn;
   readonly text: string;
   readonly rules: readonly string[];
@@ -35,7 +35,7 @@ export function recoveredNodes(record: NormalizedEventRecord): readonly NodeId[]
   return record.notes.flatMap((n, i) => (n.kind === 'recovered' ? [record.noteActors?.[i] ?? record.actor] : []));
 }
 
-/** Returns the disk rows that a node read on restart. `before` is the world before the event `record`. */
+/** Returns the disk records that a node read on restart. `before` is the simulation state before the event `record`. */
 export function diskRowsAtRecovery<P extends AnyProtocol>(before: World<P>, record: AnyEventRecord, node: NodeId): readonly DiskRow<P>[] {
   const { rows } = before.node(node).disk;
   const crash = record.worldNotes.find((n) => n.kind === 'crashed' && n.node === node); // A power failure crashes and restarts a node in the same event.

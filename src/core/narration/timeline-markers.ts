@@ -19,7 +19,7 @@ import type { NodeEvent, NormalizedEventRecord } from '../sim/node-event.ts';
 
 type MarkerText = [kind: TimelineMarker['kind'], text: string];
 
-/** Returns an event's markers, at most one per kind. `world` is the state after the event. */
+/** Returns an event's timeline markers, at most one per kind. `world` is the simulation state after the event. */
 export function timelineMarkersOf(source: AnyEventRecord, world: AnyWorld): TimelineMarker[] {
   const record = nodeStateReaderOf(world).common(source);
   const { number: event, at, actor } = record;
@@ -49,7 +49,7 @@ function markersFromNotes(notes: readonly NodeEvent[], actor: number, t: Protoco
   return found;
 }
 
-// Every node applies the entry, but only the node that first saw it chosen creates a timeline marker.
+// Every node applies an entry, but only the node that counted the quorum for it creates a timeline marker.
 const isFirstToLearn = (notes: readonly NodeEvent[]): boolean => notes.some((n) => n.kind === 'chosen' && n.how === 'quorum');
 
 function markersFromWorldNotes(notes: readonly SimulatorNote<AnyProtocol>[]): MarkerText[] {
@@ -72,7 +72,7 @@ function markersFromTrigger(record: NormalizedEventRecord, refused: boolean, t: 
   return kind === null ? [] : [[kind, describeInput(h.input, t)]];
 }
 
-/** Maps each input kind to its timeline marker. Null if there is none, or if the resulting events create the marker. */
+/** Timeline marker for each input kind. Null if the input has no marker, or if the events that it causes create the marker. */
 const INPUT_MARKERS: Readonly<Record<SimulationInput['kind'], TimelineMarker['kind'] | null>> = {
   set: 'input',
   'set-node-sync': 'input',

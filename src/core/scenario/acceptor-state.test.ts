@@ -39,7 +39,7 @@ describe('initial acceptor state', () => {
   });
 
   it('may depend on a vote that was later overwritten', () => {
-    // n3 had voted for x=2 in 1.n2, and reported that when it promised 2.n3.
+    // In this state, n3 voted for x=2 in ballot 1.n2 and reported that vote when it promised ballot 2.n3.
     const lines = 'holds n1 promised 2.n3, voted 1 1.n1 x=1\nholds n2 promised 1.n2\nholds n3 voted 1 2.n3 x=2';
     expect(openResult(`cluster 3 exact\n${lines}`)).toBe('opens');
   });
@@ -91,7 +91,7 @@ describe('initial acceptor state', () => {
   });
 });
 
-/** Extracts the acceptor states from a world's disks. */
+/** Extracts each acceptor's promise and votes from the simulated disks. */
 function acceptorStatesOf(world: World<MultiPaxos>): InitialAcceptorState[] {
   return world.nodes.map(({ id, disk }) => {
     let promised: Ballot | null = null;
@@ -102,7 +102,7 @@ function acceptorStatesOf(world: World<MultiPaxos>): InitialAcceptorState[] {
       if (promised === null || compareBallots(record.ballot, promised) > 0) promised = record.ballot;
       if (record.type !== 'vote') continue;
       const { slot, ballot, entry } = record;
-      // Commands are identified by their sender, so give each command a distinct value.
+      // Commands differ by session and sequence number, so derive a distinct value from those fields.
       const command = entry.type === 'commands' ? entry.commands[0]! : null;
       const value = command === null ? '' : `${command.session}-${command.sequence}`;
       votes.set(slot, { slot, ballot, operation: command === null ? null : { op: 'put', key: 'x', value } });

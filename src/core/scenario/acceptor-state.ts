@@ -1,4 +1,4 @@
-// Parses a scenario's `holds` lines, which set each acceptor's initial promise and votes.
+// Parses the `holds` scenario directive, which sets an acceptor's initial promise and votes.
 import type { NodeId, Slot } from '../../base/units.ts';
 import { formatBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import { formatOperation, type Operation } from '../../protocols/common/entry.ts';
@@ -56,11 +56,11 @@ export function printAcceptorState({ node, promised, votes }: InitialAcceptorSta
   return `holds n${node} ${[...(promised === null ? [] : [`promised ${formatBallot(promised)}`]), ...voted].join(', ')}`;
 }
 
-/** Converts between a scenario's `holds` lines (initial acceptor states) and disk contents. */
+/** Converts between disk contents and initial acceptor states (the promises and votes that a scenario declares). */
 export interface AcceptorStateCodec {
-  /** Explains why the protocol cannot reach these states, or returns null if they may be reachable. */
+  /** Explains why the protocol cannot reach these acceptor states, or returns null if they may be reachable. */
   explainUnreachable(table: readonly InitialAcceptorState[], nodes: number, config: WorldConfig): string | null;
   toDisks(table: readonly InitialAcceptorState[], nodes: number): readonly (readonly DiskRow[])[];
-  /** Reads the initial acceptor states from disks. Returns null if a scenario's `holds` directives cannot express them. */
+  /** Reads each acceptor's initial promise and votes from its disk. Returns null if the scenario language cannot express them. */
   fromDisks(disks: readonly (readonly DiskRow[])[]): readonly InitialAcceptorState[] | null;
 }

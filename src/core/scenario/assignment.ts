@@ -13,7 +13,7 @@ export interface HomeworkAssignment {
   readonly by: Micros | null;
 }
 
-/** Parses a bookmark's text as an assignment. Returns null if it has no goals. */
+/** Parses a homework assignment that is stored as a bookmark's text. Returns null if the text has no goals. */
 export function parseAssignment(text: string): HomeworkAssignment | null {
   const question: string[] = [];
   const goals: string[] = [];

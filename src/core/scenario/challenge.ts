@@ -17,14 +17,14 @@ export interface ParsedChallenge extends HomeworkAssignment {
 export type ChallengeStartingPoint =
   | { readonly kind: 'world'; readonly id: string }
   | { readonly kind: 'file'; readonly name: string }
-  /** The starting point is embedded in the rest of the challenge file, as a scenario or a saved run. */
+  /** The assignment's starting state is embedded in the rest of the challenge file, as a scenario or a saved run. */
   | { readonly kind: 'below'; readonly text: string };
 
-/** Distinguishes a challenge from a scenario, since both may start with a `title` line. */
+/** Distinguishes a challenge (homework) file from a scenario, since both may start with a `title` line. */
 export const isChallengeFileText = (text: string): boolean =>
   /^[^\S\r\n]*from +\S/m.test(text) && /^[^\S\r\n]*goal +\S/m.test(text) && !/^\s*\{/.test(text);
 
-/** Parses a challenge. `name` identifies the text in error messages. */
+/** Parses a challenge (homework) file. `name` identifies the file in error messages. */
 export function parseChallenge(text: string, name: string): Result<ParsedChallenge> {
   const lines = text.split('\n');
   const question: string[] = [];

@@ -62,7 +62,7 @@ function normalizeKeyPart(word: string): string {
   return end < 0 ? normalizeWord(word) : `${normalizeWord(word.slice(0, end))}${word.slice(end)}`;
 }
 
-// Normalizes a trace or JSON scenario outside its strings. Blank lines are removed, because a trace records its line count.
+// Normalizes a trace file or JSON scenario, except in string literals. Drops blank lines, as a trace stores its line count.
 
 function normalizeJson(text: string): string {
   const json = text

@@ -86,7 +86,7 @@ function consumeSimpleCondition(words: TokenReader): ScenarioCondition {
       const slot = words.slot();
       const content = consumeContent(words);
       const where = words.takeIf('in', 'fact') ? null : consumeWhere(words);
-      // A condition with a value but no node is evaluated against the votes on the disks.
+      // A `chosen` condition that gives a value but no node is evaluated against the votes on all disks.
       const inFact = where === null || (where === 'somewhere' && content !== null);
       return inFact ? { kind: 'chosen-in-fact', slot, content } : { kind: 'chosen', slot, content, where };
     }
@@ -154,7 +154,7 @@ function consumeWhere(words: TokenReader): ConditionNodeSelector {
   return words.takeIf('on') ? words.node() : 'somewhere';
 }
 
-// Accepts `n1 50`, `50 on n1`, `50 everywhere` or `50`.
+// Parses a slot number and an optional node selector: `n1 50`, `50 on n1`, `50 everywhere` or `50`.
 function consumeNodeAndSlot(words: TokenReader): { readonly slot: Slot; readonly where: ConditionNodeSelector } {
   const node = words.nodeIf();
   const slot = words.slot();

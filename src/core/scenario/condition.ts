@@ -47,7 +47,7 @@ export type ScenarioCondition =
   | { readonly kind: 'applied'; readonly slot: Slot; readonly where: ConditionNodeSelector }
   | { readonly kind: 'no-op'; readonly slot: Slot }
   | { readonly kind: 'gap'; readonly slot: Slot | null; readonly where: ConditionNodeSelector }
-  /** A leader has at least this many open slots. */
+  /** A leader has proposed at least this many slots that it does not yet know to be chosen. */
   | { readonly kind: 'open'; readonly slots: number }
   | { readonly kind: 'in-flight'; readonly count: number; readonly pattern: MessagePattern }
   | { readonly kind: 'unsynced'; readonly node: NodeId | null }
@@ -61,9 +61,9 @@ export type ScenarioCondition =
   | { readonly kind: 'unknown-outcome'; readonly client: Address | null }
   /** The node's newest durable checkpoint is at this index or later. */
   | { readonly kind: 'checkpoint'; readonly slot: Slot; readonly where: ConditionNodeSelector }
-  /** The node's log is truncated up to this slot. */
+  /** The node's log prefix has been truncated up to this slot. */
   | { readonly kind: 'truncated'; readonly slot: Slot; readonly where: ConditionNodeSelector }
-  /** The node's newest configuration has exactly these members and governs its next slot. */
+  /** The node's newest membership configuration has exactly these members and is in effect for the node's next slot. */
   | { readonly kind: 'governs'; readonly members: readonly NodeId[]; readonly where: ConditionNodeSelector }
   /** The node's own view of its membership: member of an active configuration, learner, or removed. */
   | { readonly kind: 'membership'; readonly node: NodeId; readonly is: MembershipStatus }

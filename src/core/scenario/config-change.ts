@@ -10,7 +10,7 @@ import { ruleSwitchesOf } from '../sim/switches.ts';
 /** The configuration overrides of a what-if comparison run. */
 export type ConfigChange = Partial<WorldConfig>;
 
-/** Returns the alternative run's configuration. Raises α to the window size, because α would otherwise cap the window (rule M3). */
+/** Returns the what-if run's configuration. Raises `alpha` to at least `window`, since it would otherwise cap it (rule M3). */
 export function applyConfigChange(config: WorldConfig, change: ConfigChange): WorldConfig {
   const changed = { ...config, ...change };
   const switches = changed.switches.filter((name) => ruleSwitchesOf(changed.protocol).includes(name));
@@ -22,7 +22,7 @@ export function changedConfigFields(config: WorldConfig, change: ConfigChange): 
   return (Object.keys(change) as (keyof WorldConfig)[]).filter((name) => JSON.stringify(change[name]) !== JSON.stringify(config[name]));
 }
 
-/** Whether the change can be applied to a running world. If not, the alternative run must start from the beginning. */
+/** Whether the change can be applied to a running simulation. If not, the what-if run must start from the beginning. */
 export const canApplyWithoutRestart = (config: WorldConfig, change: ConfigChange): boolean =>
   changedConfigFields(config, change).every((name) => {
     if (name === 'nodeSyncMicros') return true;

@@ -51,7 +51,7 @@ const MAX_STEPS = 100_000;
 const MAX_SURVIVING_RECORDS = 1_000;
 export const MAX_INPUT_REPEATS = 1_000;
 
-/** Parses a complete line. Trailing words are an error. */
+/** Parses one complete scenario line into a directive. Trailing words are an error. */
 export function parseDirective(words: TokenReader, nodes: number): ScenarioDirective {
   const word = words.take('a directive');
   const read = Object.hasOwn(DIRECTIVE_PARSERS, word) ? DIRECTIVE_PARSERS[word] : undefined;
@@ -206,7 +206,7 @@ function takeCommand(words: TokenReader): ScenarioDirective {
 
 const READ_MODES: readonly ReadMode[] = ['log', 'quorum', 'leader-lease', 'follower-lease', 'stale'];
 
-// (rules M2, M3) The default reconfiguration policy is the α-window.
+// Without a `by` clause, the reconfiguration policy is `alpha-window` (rules M2, M3).
 function takeReconfigure(words: TokenReader): ScenarioDirective {
   const members = readDistinctNodes(words);
   if (!words.takeIf('by')) return input({ kind: 'reconfigure', members, policy: 'alpha-window' });

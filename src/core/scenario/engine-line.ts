@@ -8,8 +8,8 @@ const ENGINE_LINE = /^engine\s+(\S+)$/;
 export const parseEngineVersion = (word: string): number | null => (/^[1-9]\d{0,5}$/.test(word) ? Number(word) : null);
 
 /**
- * Returns the engine that the text names, or null. A malformed line counts as absent; the text's parser reports it.
- * In a challenge, the scenario after `from below` is a separate text and is not searched.
+ * Returns the engine version that the text declares, or null. A malformed declaration is left for the parser to report. Ignores a scenario
+ * embedded in a challenge file (after `from below`).
  */
 export function declaredEngineVersion(text: string): number | null {
   if (!looksLikeJsonObject(text)) return findEngineLine(text.split('\n'))?.version ?? null;
@@ -37,7 +37,7 @@ export function insertEngineDirective(text: string, version: number = ENGINE_VER
   return lines.toSpliced(index < 0 ? lines.length : index, 0, `engine ${version}`).join('\n');
 }
 
-/** Adds the `engine` line at the end of a scenario, so that error messages keep the line numbers of the user's file. */
+/** Appends the engine version directive to a scenario, so that error messages keep the line numbers of the user's file. */
 export const appendEngineDirective = (text: string, version: number): string =>
   looksLikeJsonObject(text) || declaredEngineVersion(text) !== null ? insertEngineDirective(text, version) : `${text}\n\nengine ${version}`;
 

@@ -1,5 +1,5 @@
-// The events between two inputs, and the scenario line that advances exactly to their end. Prefers a condition that first holds at the last
-// event, then a duration, then an event count.
+// Collects the events between two inputs and writes the scenario line that runs exactly those events. Prefers a stop condition, then a
+// duration, then an event count.
 import { formatAddress, type Micros } from '../../base/units.ts';
 import type { NormalizedEventRecord } from '../sim/node-event.ts';
 import type { AnyWorld } from '../sim/world.ts';
@@ -7,19 +7,19 @@ import { printCondition, type ScenarioCondition } from './condition.ts';
 import { matchesEventCondition, type EventCondition, type EventConditionName } from './occurrences.ts';
 import { printMicros } from './token-reader.ts';
 
-/** An interval with more events than this is written as a duration instead of a `run until` condition. */
+/** Above this number of events, the generated scenario line uses a duration instead of a `run until` condition. */
 const MAX_EVENTS_FOR_CONDITION = 20_000;
 
 export class EventsBetweenInputs {
   private readonly from: Micros;
   readonly records: NormalizedEventRecord[] = [];
 
-  /** `from` is the scenario time at which the interval begins. */
+  /** `from` is the virtual time at which the interval between two inputs begins. */
   constructor(from: Micros) {
     this.from = from;
   }
 
-  /** Returns the lines that execute all recorded events and reach time `at`. `world` is at that point, or one input later. */
+  /** Returns scenario lines that run all recorded events and reach time `at`. `world` is the state then, or one input later. */
   lines(at: Micros, world: AnyWorld): readonly string[] {
     const { records } = this;
     const last = records.at(-1);

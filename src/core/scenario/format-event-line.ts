@@ -1,5 +1,5 @@
-// Formats an event as one deterministic line of golden scenario output: time, actor, trigger, effects, writes and sends. See
-// core/narration/describe.ts for prose descriptions.
+// Formats an event as one deterministic line for golden files: time, actor, trigger, state changes, writes and sends. See
+// core/narration/describe.ts for prose.
 import { assertNever } from '../../base/assert.ts';
 import { isClient, formatAddress, type Address, type Micros, type NodeId } from '../../base/units.ts';
 import { formatOperation } from '../../protocols/common/entry.ts';
@@ -12,7 +12,7 @@ import { formatDiskRecord } from '../trace/record-table.ts';
 import { protocolPresentationOf } from '../../protocols/presentation.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
 
-/** Returns null if the trace level omits the event. */
+/** Formats an event as one line, or returns null if the verbosity `level` omits the event. */
 export function formatEventLine(record: AnyEventRecord, level: TraceLevel, protocol: ProtocolName): string | null {
   if (level === 'none' || (level === 'protocol' && isRoutine(record))) return null;
   const actor = record.actor === 0 ? 'world' : formatAddress(record.actor);

@@ -26,7 +26,7 @@ export class GoalTracker {
   /** True once later events cannot change the results. */
   finished = false;
 
-  /** `from` is the number of events before the task starts; goals that hold at that point count. `by` is the deadline in virtual time. */
+  /** `from` is the event count when the assignment starts; goals that already hold then count. `by` is the virtual-time deadline. */
   constructor(goals: readonly TrackedGoal[], from: EventNumber, by: Micros | null) {
     this.goals = goals;
     this.from = from;

@@ -1,5 +1,5 @@
-// Every file in testdata must reproduce its own contents, twice. `REWRITE=1` updates the files; commit a changed line only if SPEC.md
-// explains it.
+// Runs each scenario in testdata twice and compares the output with the file. `REWRITE=1` updates the files; SPEC.md must explain any
+// change.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { PAXOS_RULE_SWITCH_NAMES } from '../../protocols/paxos/algorithm/switches.ts';

@@ -23,8 +23,8 @@ export function inputToDirective(input: SimulationInput, world: AnyWorld): Actio
 }
 
 /**
- * Finds the shortest pattern whose oldest match is this message. Otherwise returns the most specific pattern and the message's zero-based
- * position among its matches.
+ * Finds the shortest message pattern whose oldest match is this message. Falls back to the most specific pattern and the message's
+ * zero-based index in its matches.
  */
 function findFlightPattern(
   flight: AnyInFlightMessage,

@@ -18,10 +18,10 @@ export class ScenarioStuckError extends Error {
   override readonly name = 'Stuck';
 }
 
-/** Maximum number of output lines per block. */
+/** Maximum number of output lines per scenario block (a group of consecutive non-empty lines). */
 const MAX_LINES = 2_000;
 
-/** How much a scenario prints: everything (for golden files), only the output of its `show` and `trace` lines, or nothing. */
+/** How much a scenario prints: everything (for golden files), only `show` and `trace` directive output, or nothing. */
 export type ScenarioVerbosity = 'everything' | 'asked' | 'nothing';
 
 type MessageDirective = Extract<ScenarioDirective, { kind: 'message' }>;
@@ -100,7 +100,7 @@ export class ScenarioInterpreter {
     }
   }
 
-  // Users often write `chosen` for an entry that the votes have chosen before any node knows it. Suggest `chosen in fact` in that case.
+  // Suggests the condition `chosen in fact` if the user wrote `chosen` for an entry that a quorum chose before any node learned of it.
   private hint(c: ScenarioCondition): string {
     if (c.kind !== 'chosen') return '';
     const inFact: ScenarioCondition = { kind: 'chosen-in-fact', slot: c.slot, content: c.content };
@@ -133,7 +133,7 @@ export class ScenarioInterpreter {
     throw new ScenarioStuckError(`No message “${printMessagePattern(d.pattern)}” was sent.`);
   }
 
-  // Throws if the runner stopped early. A violation is not an error: the scenario continues so that it can inspect the result.
+  // Throws if the scenario runner stopped early. An invariant violation is not an error, so the scenario can inspect the result.
   private checkStopReason(stop: RunnerStopReason | null, subject: string, within: number | null = null): void {
     if (stop === null || stop === 'violation') return;
     const time = `${printTimeInMillis(this.runner.clock)} ms`;

@@ -28,7 +28,7 @@ export interface MessagePattern {
   /** The last slot, if the pattern has a slot range. */
   readonly lastSlot?: Slot;
   readonly ballot: Ballot | null;
-  /** The printed entry or operation, such as `x=4` or `∅`. */
+  /** The log entry or operation to match, in printed form, such as `x=4` or `∅` (a no-op). */
   readonly content: string | null;
   readonly from: Address | null;
   readonly to: Address | null;
@@ -72,7 +72,7 @@ function hasField(type: MessagePattern['type'], name: keyof Fields): boolean {
   return name !== 'content' || type === 'Request' || messageSpecOf({ type }).entry !== undefined;
 }
 
-/** Reads one field, or the two fields of a range or a link. */
+/** Reads one field of a message pattern, or two fields for a slot range (`7..19`) or a sender and receiver (`n1 -> n3`). */
 function takeFields(words: TokenReader): Fields {
   if (words.takeIf('to')) return { to: takeEndpoint(words) };
   if (words.takeIf('from') || isArrow(words.peek(1))) {

@@ -1,9 +1,9 @@
-// Event conditions ("occurrences") hold only right after a matching event. Each is evaluated on a single event record.
+// Scenario conditions that hold only right after a matching event. Each is evaluated on a single event record.
 import type { Address, Slot } from '../../base/units.ts';
 import { matchesMessagePattern, type MessagePattern } from './message-pattern.ts';
 import type { NormalizedEventRecord, NodeEvent } from '../sim/node-event.ts';
 
-/** The arguments of each event condition: a node or client (`who`), a slot and a node (`slot`), or a message pattern. */
+/** Argument syntax of each event-based condition: a node or client (`who`), a slot and a node (`slot`), or a message pattern. */
 export const EVENT_CONDITION_ARGS = {
   election: 'who',
   candidacy: 'who',

@@ -17,7 +17,7 @@ export interface LoadedScenario {
   readonly journal: readonly InputJournalEntry[];
   /** Number of setup events, including inputs, to execute before the run is shown. */
   readonly startEvent: EventNumber;
-  /** Initial playhead time: at or after the last setup event, and never after the next event. */
+  /** Virtual time at which playback starts: at or after the scenario's last setup event, and never after the next event. */
   readonly startAt: Micros;
   /** The violation found while executing the scenario's setup, if any. The run then opens halted at the violation. */
   readonly violation: Violation | null;

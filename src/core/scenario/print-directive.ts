@@ -51,7 +51,7 @@ function printMessageDirective(d: Extract<ScenarioDirective, { kind: 'message' }
 export const formatOrdinal = (n: number): string =>
   `${n}${n % 100 > 10 && n % 100 < 14 ? 'th' : (['th', 'st', 'nd', 'rd'][n % 10] ?? 'th')}`;
 
-/** Prints a run's initial state as `cluster` and `holds` lines. */
+/** Prints a run's initial state as scenario directives: `cluster` for the configuration, and `holds` for promises and votes. */
 export function printRunHeader({ config, disks }: RunHeader): readonly string[] {
   const table = disks === undefined ? [] : protocolSimulationOf(config).acceptorTables?.fromDisks(disks);
   const held = table ?? throwUnexpectedToken('disks of an earlier run', 'a run that begins with empty disks, or with a table of votes');

@@ -10,7 +10,7 @@ import { readScenario } from './scenario-json.ts';
 import { ScenarioInterpreter, ScenarioStuckError } from './interpreter.ts';
 
 export interface ScenarioRun {
-  /** The source text, with the output below each block that has directives. */
+  /** The scenario source text, with the output of each block of directives inserted below that block. */
   readonly output: string;
   readonly header: RunHeader;
   readonly journal: readonly InputJournalEntry[];
@@ -20,7 +20,7 @@ export interface ScenarioRun {
   readonly stuck: string | null;
 }
 
-/** Fails only if the text does not parse. A scenario that ends early returns a run with `stuck` set. */
+/** Fails only if the text does not parse. If the scenario ends early, the result's `stuck` field holds the error message. */
 export function runScenario(text: string): Result<ScenarioRun> {
   const parsed = readScenario(text);
   return parsed.ok ? ok(run(parsed.value)) : parsed;
@@ -47,7 +47,7 @@ export const scenarioToRunHeader = ({ config, disks }: Scenario): RunHeader => (
 export const hasShowEventsDirective = ({ blocks }: Pick<Scenario, 'blocks'>): boolean =>
   blocks.some((b) => b.steps.some(({ directive: d }) => d.kind === 'show' && d.show === 'events'));
 
-/** Executes a block. Returns the error message if it ended early, otherwise null. */
+/** Executes one block of scenario directives. Returns the error message if the block ended early, otherwise null. */
 export function runScenarioBlock(script: ScenarioInterpreter, block: ScenarioBlock): string | null {
   for (const { where, directive } of block.steps)
     try {

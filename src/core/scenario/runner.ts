@@ -1,5 +1,5 @@
-// Drives a world for a scenario: executes events with invariant checks, applies inputs at the scenario's clock and records them in a
-// journal. Prints nothing; an optional listener receives every event record. Stops at a violation.
+// Runs the simulation for a scenario: executes events with invariant checks, applies inputs at the scenario's current time and journals
+// them. Prints nothing; an optional listener gets each event. Stops at a violation.
 import type { EventNumber, Micros } from '../../base/units.ts';
 import { makeInvariantChecks, type InvariantChecks } from '../checks/invariant-checks.ts';
 import type { Violation, AnyInFlightMessage, AnyEventRecord } from '../sim/events.ts';
@@ -8,7 +8,7 @@ import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { conditionHolds, type ScenarioCondition } from './condition.ts';
 import { matchesMessagePattern, type MessagePattern } from './message-pattern.ts';
 
-/** Default event limit for a whole scenario. `MAX_EVENTS_PER_WAIT` is the limit for a single wait. */
+/** Default event limit for a whole scenario. `MAX_EVENTS_PER_WAIT` limits a single waiting directive, such as `run until`. */
 const MAX_EVENTS = 1_000_000;
 export const MAX_EVENTS_PER_WAIT = 100_000;
 

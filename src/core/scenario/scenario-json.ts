@@ -64,7 +64,7 @@ export function readScenarioJson(text: string): Result<Scenario> {
 
 function assemble(json: ScenarioJson): Result<Scenario> {
   const lines: string[] = [];
-  /** The location of each generated line, for error messages. */
+  /** The position in the JSON source of each generated scenario line, for error messages. */
   const locations: string[] = [];
   const addLine = (line: string, location: string): void => {
     lines.push(line);

@@ -111,7 +111,7 @@ export function jsonStepToLine(value: unknown): string {
   return `# ${comment}`.trimEnd();
 }
 
-/** Converts a block to JSON steps, keeping comments in place. Metadata and the cluster are skipped because they have top-level fields. */
+/** Converts a block of scenario lines to JSON steps, keeping comments. Skips metadata and `cluster`, which are top-level JSON fields. */
 export function blockToJsonSteps({ source, steps }: ScenarioBlock): object[] {
   let next = 0;
   return source.flatMap((line): object[] => {

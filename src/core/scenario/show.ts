@@ -21,7 +21,7 @@ import { printTimeInMillis } from './format-event-line.ts';
 export const SHOW_DIRECTIVE_TARGETS = ['nodes', 'log', 'disks', 'flights', 'clients', 'state', 'clocks', 'events', 'checks'] as const;
 export type ShowDirectiveTarget = (typeof SHOW_DIRECTIVE_TARGETS)[number];
 
-/** Formats the `show` topics that depend only on the current state. The interpreter handles `events` and `checks`. */
+/** Formats the `show` directive's output for the current state. The interpreter handles `show events` and `show checks`. */
 export function formatWorldState(
   show: Exclude<ShowDirectiveTarget, 'events' | 'checks'>,
   world: AnyWorld,
@@ -78,7 +78,7 @@ function showNode(world: AnyWorld, n: AnySimNode): string {
   return `n${n.id} ${parts.join(', ')}`;
 }
 
-/** One row per slot: the entry chosen by the votes on disk, then a cell for each node. */
+/** Formats the log as a table with one row per slot: the entry that the votes on disk have chosen, then each node's entry. */
 function showLog(world: AnyWorld, nodes: readonly AnySimNode[]): string[] {
   const last = Math.max(0, ...world.nodes.map((n) => n.node.log.last()));
   const rows = [[protocolUiTextsOf(world.config).slot, 'in fact', ...nodes.map((n) => formatAddress(n.id))]];

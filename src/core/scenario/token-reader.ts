@@ -192,7 +192,7 @@ export function readPartsPerMillion(word: string): number | null {
 
 const EXPECTED_OPERATION = 'a command: x=4, x? (get), del x, x=4 if v2, x=4 if absent';
 
-/** Reads an operation: `x=4`, `x?` or `get x`, `del x`, `delete x` or `x×`, `x=4 if v2`, `x=4 if absent`. */
+/** Reads a put (`x=4`), get (`x?`, `get x`), delete (`del x`, `delete x`, `x×`) or compare-and-set (`x=4 if v2`, `if absent`). */
 export function readOperation(words: TokenReader): Operation {
   const first = words.take(EXPECTED_OPERATION);
   if (first === 'get') return { op: 'get', key: readKey(words.take('a key, as x')) };

@@ -23,12 +23,12 @@ export function violatingRunToScenario(found: ViolatingRun, title = `${found.vio
   const opened = loadAndSetUpScenario(written.value);
   if (!opened.ok) return opened;
   const { violation } = opened.value;
-  // I10 can be detected on the complete client history without stopping the run. The scenario then notes this in a comment.
+  // A linearizability violation (I10) may be found only after the run ends. The scenario then mentions it in a comment.
   const reproduces = violation === null ? found.violation.invariant === 'I10' : isSameViolation(violation, found.violation);
   return reproduces ? written : errorResult('The run, written as a scenario, does not end in the same violation.');
 }
 
-/** Returns the title for a shrunk run that the search found. */
+/** Returns the scenario title for a minimized failing run that the fuzzer found. */
 export function minimizedRunTitle({ header, violation }: ViolatingRun, seed: number): string {
   const { switches } = header.config;
   const where = switches.length === 0 ? '' : ` without a rule (${switches.join(', ')})`;
@@ -49,7 +49,7 @@ function write(found: ViolatingRun, title: string): string {
   return [`title ${title}`, `about ${violation.says}`, '', ...facts, ...headerLines, '', ...lines, ...last, ''].join('\n');
 }
 
-/** Transcribes the run up to its violation. `stopped` is true if an invariant check stops the run there. */
+/** Converts the run to scenario lines, up to its violation. `stopped` is true if an invariant check stops the run there. */
 function transcribe({ header, journal, violation }: ViolatingRun): { readonly lines: readonly string[]; readonly stopped: boolean } {
   const found: { first: Violation | null } = { first: null };
   const run = new ScenarioTranscriber(header, (record, world) => {

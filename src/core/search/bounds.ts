@@ -62,8 +62,8 @@ export function checkExplorationBounds(b: ExplorationBounds): Result<Exploration
 }
 
 const BITS_PER_FAULT = 4;
-/** Extracts one fault's count from the packed counters `used`. */
+/** Extracts the count of one fault kind from `used`, an integer that packs all fault counters into bit fields. */
 export const unpackFaultCount = (used: number, f: ModelCheckerFault): number =>
   (used >> (MODEL_CHECKER_FAULTS.indexOf(f) * BITS_PER_FAULT)) & MAX_FAULT_COUNT;
-/** The value to add to the packed counters to increment one fault's count. */
+/** The value that increments one fault kind's bit field when added to the packed fault counters. */
 export const packedFaultIncrement = (f: ModelCheckerFault): number => 1 << (MODEL_CHECKER_FAULTS.indexOf(f) * BITS_PER_FAULT);

@@ -17,7 +17,7 @@ import { nodeStateReaderOf } from '../sim/reader.ts';
 
 /** A protocol-specific multi-step fault. It may change the cluster membership. */
 export type FaultScriptFactory = (world: AnyWorld, s: RandomStream) => FaultScript;
-/** Probability, in parts per million, that a fault is a multi-step script, if the seed has any. */
+/** Probability, in parts per million, of injecting a multi-step fault, if any is enabled for this fuzzing seed. */
 const SCRIPT_PPM = 200_000;
 
 /** Fault kinds to favor when a rule is disabled, for bugs that uniformly random faults rarely expose. */

@@ -4,7 +4,7 @@ import type { PaxosRuleSwitch } from '../../protocols/paxos/algorithm/switches.t
 import type { RaftRuleSwitch } from '../../protocols/raft/algorithm/settings.ts';
 
 export interface ViolatingSeeds {
-  /** Two random seeds whose runs violate a safety invariant, regardless of which invariant. */
+  /** Two fuzzing seeds whose runs violate some safety invariant when the protocol rule is disabled. */
   readonly any: readonly [number, number];
   /** For each invariant that must detect the disabled rule, a seed that violates it when other invariants are ignored. */
   readonly byInvariant: Readonly<Record<string, number>>;

@@ -10,7 +10,7 @@ import type { FuzzSeedOutcome } from './run-seed.ts';
 
 /** Longest allowed gap between client replies, in election timeouts. */
 export const MAX_STALL_TIMEOUTS = 8;
-/** Observation period, in election timeouts. */
+/** How long the liveness check observes the cluster, in election timeouts. */
 const OBSERVED_TIMEOUTS = 40;
 
 const TOPOLOGIES = {
@@ -30,7 +30,7 @@ export interface LivenessCheckResult {
   readonly journal: readonly InputJournalEntry[];
 }
 
-/** Runs the liveness check for a seed. The outcome is `held` if the cluster made progress, otherwise `stuck`. */
+/** Runs the liveness check for a fuzzing seed. The outcome is `held` (passed) if the cluster made progress, otherwise `stuck`. */
 export function checkLivenessSeed(seed: number): FuzzSeedOutcome {
   const { shape, timeouts, world, journal } = runLivenessSeed(seed);
   const held = timeouts <= MAX_STALL_TIMEOUTS;

@@ -3,7 +3,7 @@ import type { NodeId } from '../../base/units.ts';
 import type { SimulationInput } from '../sim/inputs.ts';
 import type { AnyWorld } from '../sim/world.ts';
 
-// Returns the link cuts that leave each node connected only to its neighbors in the list.
+// Returns inputs that disconnect links so that each node is connected only to its neighbors in `nodes`.
 export const chainPartitionInputs = (nodes: readonly NodeId[]): readonly SimulationInput[] =>
   nodes.flatMap((from, i) => nodes.flatMap((to, j): SimulationInput[] => (Math.abs(i - j) > 1 ? [{ kind: 'cut', from, to }] : [])));
 

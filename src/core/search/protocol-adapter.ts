@@ -6,7 +6,7 @@ import type { ExplorationBounds, ModelCheckerFault } from './bounds.ts';
 import { bugSearchAdapterOf } from '../../protocols/search.ts';
 
 export interface ModelCheckerAdapter<P extends AnyProtocol = AnyProtocol> {
-  /** Returns the reason why the state cannot be explored, or null if it can. */
+  /** Returns the reason why the model checker cannot start from this state, or null if it can. */
   explainUnexplorable?(world: World<P>): string | null;
   /** Whether future behavior can depend on which nodes acknowledged a heartbeat, and when. */
   acksMatter(world: World<P>, bounds: ExplorationBounds): boolean;
@@ -16,11 +16,11 @@ export interface ModelCheckerAdapter<P extends AnyProtocol = AnyProtocol> {
   isSpent(node: SimNode<P>, message: P['message'], mayCrash: boolean, acksMatter: boolean): boolean;
   /** Whether the message is a heartbeat or a heartbeat reply. */
   keepsAlive(message: P['message']): boolean;
-  /** The number of log slots that elections themselves consume. */
+  /** The number of log slots that elections consume in addition to the slots for client commands. */
   slotsForElections?(world: World<P>, faults: Readonly<Record<ModelCheckerFault, number>>): number;
   /**
-   * Time does not advance in the model checker, so this hook makes the node behave as if enough time had passed. Called before every
-   * action, with the firing timer or null.
+   * Time does not advance in the model checker, so this makes the node act as if enough time had passed. Called before every action;
+   * `timer` is the firing timer or null.
    */
   age?(node: P['node'], timer: P['timer'] | null): void;
 }

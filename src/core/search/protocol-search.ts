@@ -5,7 +5,7 @@ import type { World } from '../sim/world.ts';
 import type { FaultInjector } from './fault-injector.ts';
 import type { ModelCheckerAdapter } from './protocol-adapter.ts';
 
-/** Counts the coverage points reached in one run. */
+/** Counts how often one fuzzing run reaches each coverage point (a named protocol situation). */
 export interface CoverageCounter<P extends AnyProtocol> {
   readonly counts: Readonly<Record<string, number>>;
   observe(record: EventRecord<P>, world: World<P>): void;

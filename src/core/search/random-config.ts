@@ -144,7 +144,7 @@ function randomFeatures(s: RandomStream, roundTrip: Micros, switches: readonly A
   };
 }
 
-// Picks disk, network and replay speeds. Usually negligible, but sometimes slow enough to delay votes, Accepts and elections.
+// Picks disk, network and log replay speeds: usually instant, but sometimes slow enough to delay votes, Accepts and elections.
 function randomSpeeds(s: RandomStream): Partial<WorldConfig> {
   return {
     diskKibPerSecond: pickRandom(s, [0, 0, 0, 0, 20, 200]),

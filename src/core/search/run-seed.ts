@@ -1,5 +1,5 @@
-// Runs one seed of the random search: a random world, a fault phase, then a recovery phase in which every request must be answered and the
-// replicas must converge (liveness). The outcome includes the journal, so any failure replays exactly.
+// Runs one fuzzing seed: a random cluster, a fault phase, then a recovery phase in which every request must be answered and the replicas
+// must converge (liveness). The outcome includes the input journal, so any failure replays exactly.
 import { AssertionFailure } from '../../base/assert.ts';
 import { makeRandomStream, randomBelow } from '../../base/prng.ts';
 import { ms, USER_CLIENT_ID } from '../../base/units.ts';
@@ -36,9 +36,7 @@ export interface FuzzOptions {
 
 export interface FuzzSeedOutcome {
   readonly seed: number;
-  /**
-   * `held`: nothing found. `violation`: an invariant failed. `stuck`: the cluster did not recover. `failed`: an engine assertion failed.
-   */
+  /** `held`: all checks passed. `violation`: an invariant failed. `stuck`: no recovery. `failed`: an engine assertion failed. */
   readonly kind: 'held' | 'violation' | 'stuck' | 'failed';
   readonly violation: Violation | null;
   /** Description of the failure, or empty if there is none. */
@@ -49,13 +47,13 @@ export interface FuzzSeedOutcome {
   readonly digest: number;
   readonly chosen: number;
   readonly tried: Readonly<Record<string, number>>;
-  /** Hit count for each coverage point reached. */
+  /** How often the run reached each coverage point (a named protocol situation). */
   readonly coverage: Readonly<Record<string, number>>;
 }
 
 export const DEFAULT_FUZZ_OPTIONS: FuzzOptions = { switches: [], maxEvents: 1500 };
 
-/** Limits for the recovery phase, far above the needs of a correct cluster. */
+/** Time and event limits for recovery after the faults are repaired, far above the needs of a correct cluster. */
 const MAX_RECOVERY_MICROS = ms(120_000);
 const MAX_RECOVERY_EVENTS = 60_000;
 const PROBES = 3;
@@ -109,7 +107,7 @@ class SeedRun {
     this.coverage = bugSearchAdapterOf(config).makeCoverageCounter();
   }
 
-  /** Runs the fault phase, the recovery phase and the final history check. */
+  /** Runs the fault phase, the recovery phase and the final linearizability check of the client history. */
   finish(runFaults: () => void): FuzzSeedOutcome {
     try {
       runFaults();

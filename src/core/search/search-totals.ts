@@ -2,7 +2,7 @@ import type { ProtocolName } from '../../protocols/catalog.ts';
 import type { FuzzSeedOutcome } from './run-seed.ts';
 import { bugSearchAdapterOf } from '../../protocols/search.ts';
 
-/** Running totals of a random search. Mutable. Totals from several processes can be merged. */
+/** Mutable running totals of a fuzzing session. Totals from several processes can be merged. */
 export interface FuzzTotals {
   seeds: number;
   events: number;
@@ -10,11 +10,11 @@ export interface FuzzTotals {
   inputs: number;
   chosen: number;
   tried: Record<string, number>;
-  /** Hit count for each coverage point. */
+  /** How often each coverage point (a named protocol situation) was reached, over all seeds. */
   coverage: Record<string, number>;
-  /** Number of failing seeds and the lowest one, keyed by invariant, `stuck` or `failed`. */
+  /** Count of failing seeds and the lowest such seed, keyed by invariant ID, or by the outcome kind (`stuck` or `failed`). */
   found: Record<string, { count: number; seed: number }>;
-  /** The outcome of the lowest failing seed. */
+  /** The outcome of the failing fuzzing seed with the lowest number, or null if no seed failed. */
   worst: FuzzSeedOutcome | null;
 }
 
@@ -29,7 +29,7 @@ export const emptyFuzzTotals = (): FuzzTotals => ({
   worst: null,
 });
 
-/** Adds a seed's outcome. `broken` means that a rule is disabled; such a cluster may get stuck, so only violations count as failures. */
+/** Adds a seed's outcome. `broken` means a protocol rule is disabled; the cluster may then stall, so only violations are failures. */
 export function addSeedOutcome(t: FuzzTotals, o: FuzzSeedOutcome, broken: boolean): void {
   const failed = o.kind === 'violation' || (o.kind !== 'held' && !broken);
   const found = failed ? { [o.violation?.invariant ?? o.kind]: { count: 1, seed: o.seed } } : {};
@@ -59,7 +59,7 @@ export function mergeFuzzTotals(totals: readonly FuzzTotals[]): FuzzTotals {
   return all;
 }
 
-/** Returns every coverage point with its hit count, rarest first. */
+/** Returns every coverage point (a protocol situation that the fuzzer should reach) with its hit count, rarest first. */
 export const coverageRarestFirst = (t: FuzzTotals, protocol: ProtocolName): readonly (readonly [mark: string, count: number])[] =>
   bugSearchAdapterOf({ protocol })
     .coveragePoints.map((mark) => [mark, t.coverage[mark] ?? 0] as const)

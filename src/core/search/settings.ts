@@ -1,4 +1,4 @@
-// Setting changes during a search: random changes in the fault phase, and a reset to healthy values for recovery.
+// Setting changes during a fuzzing run: random changes in the fault phase, and a reset to healthy values for recovery.
 import { randomBelow, pickRandom, type RandomStream } from '../../base/prng.ts';
 import { DEFAULT_CONFIG, type ConfigFieldName } from '../sim/config.ts';
 import type { SimulationInput } from '../sim/inputs.ts';

@@ -16,7 +16,7 @@ export interface FailingRun {
   readonly header: RunHeader;
   readonly journal: readonly InputJournalEntry[];
   readonly violation: Violation;
-  /** The invariant filter of the search that found the run. If set, only these invariants end the run. */
+  /** IDs of the invariants that the fuzzer was restricted to. If set, only violations of these invariants end the run. */
   readonly only?: readonly string[];
 }
 
@@ -29,7 +29,7 @@ export const shrinkFailingRun = (found: FailingRun, maxAttempts = MAX_ATTEMPTS):
   drainGenerator(shrinkIncrementally(found, maxAttempts));
 
 export interface ShrinkProgress {
-  /** Number of shrink attempts so far, out of a maximum of `most`. */
+  /** Number of attempts to minimize the run so far. `most` is the maximum number of attempts. */
   readonly attempts: number;
   readonly most: number;
   /** The smallest failing run so far. */
@@ -73,7 +73,7 @@ function* removeInputs(found: FailingRun, budget: Budget): Generator<ShrinkProgr
 
 type Change = (c: WorldConfig) => Partial<WorldConfig>;
 
-/** Configuration simplifications to try, entire features first. A no-op change does not count as a shrink attempt. */
+/** Configuration simplifications, in order; disabling whole features comes first. A no-op does not count as a shrink attempt. */
 const SIMPLIFICATIONS: readonly Change[] = [
   () => ({ lossPpm: 0, duplicatePpm: 0, jitterMicros: 0, syncJitterPercent: 0 }),
   () => ({ lossPpm: 0 }),
@@ -108,7 +108,7 @@ const SIMPLIFICATIONS: readonly Change[] = [
   })),
 ];
 
-// Tries each simplification. The violation may occur later than before, up to event `latest`.
+// Tries each configuration simplification. The violation may move to a later event, but not past event number `latest`.
 function* simplifyConfig(found: FailingRun, budget: Budget, latest: number): Generator<ShrinkProgress, FailingRun> {
   let best = found;
   for (const change of SIMPLIFICATIONS) {
@@ -125,7 +125,7 @@ function* simplifyConfig(found: FailingRun, budget: Budget, latest: number): Gen
 
 const sameValue = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-// True if resetting to the default would re-enable a feature that was already turned off.
+// True if resetting a setting to its default would re-enable a feature that is currently turned off.
 function wouldReenable(c: WorldConfig, patch: Partial<WorldConfig>): boolean {
   const names = Object.keys(patch) as (keyof WorldConfig)[];
   return names.length === 1 && names.every((name) => name in OFF_VALUES && c[name] === OFF_VALUES[name]);

@@ -27,7 +27,7 @@ export function applyWorldInput(world: AnyWorld, input: SimulationInput): Addres
   return rejection === null ? dispatchInput(world, input) : refuse(world, rejection, 'node' in input ? input.node : 0);
 }
 
-/** Records why the input has no effect, and returns `actor`. */
+/** Records why the input was rejected, and returns `actor`, the address that the event is attributed to. */
 function refuse(world: AnyWorld, why: string, actor: Address = 0): Address {
   world.note({ kind: 'refused', why });
   return actor;
@@ -273,7 +273,7 @@ function applyFlightInput(world: AnyWorld, input: InFlightMessageAction): Addres
   return flight.from;
 }
 
-/** Returns a copy of the in-flight message that arrives at `at`, even if the original was going to be lost. */
+/** Returns a copy of the in-flight message with arrival time `at`. The copy arrives even if the original would have been lost. */
 function withArrivalAt(flight: Flight<AnyProtocol>, at: Micros): Flight<AnyProtocol> {
   const { waits: _, ...rest } = flight;
   return { ...rest, fate: 'arrive', endsAt: at, arrivesAt: at };
@@ -287,7 +287,7 @@ function releaseHeldMessages(world: AnyWorld): void {
   }
 }
 
-// Delays a message and releases it if it is held. A message that already reached a just-resumed node is delayed from `now`.
+// Delays a message, releasing it if it was held for manual delivery. An overdue message is delayed from `now`.
 function delayFlight({ waits: _, ...flight }: Flight<AnyProtocol>, byMicros: Micros, now: Micros): Flight<AnyProtocol> {
   const endsAt = Math.max(flight.endsAt, now) + byMicros;
   return { ...flight, endsAt, arrivesAt: Math.max(flight.arrivesAt, now) + byMicros };
@@ -335,7 +335,7 @@ function sendUserCommand(world: AnyWorld, operation: Operation, to: NodeId | und
   return USER_CLIENT_ID;
 }
 
-// Returns the running node with the newest claim to leadership, or `fallback`. The protocol redirects a wrong guess.
+// Returns the running node that claims leadership with the highest ballot, or `fallback`. A wrong guess causes a redirect.
 function likelyLeader(world: AnyWorld, fallback: NodeId): NodeId {
   let best = fallback;
   let latest = 0;
@@ -348,7 +348,7 @@ function likelyLeader(world: AnyWorld, fallback: NodeId): NodeId {
   return best;
 }
 
-// Rule E10: validates the `round` and `proposer` options of a campaign input.
+// Rule E10: validates the `round` and `proposer` options of a `campaign` input, which starts an election.
 function validateCampaign(world: AnyWorld, input: SimulationInput): string | null {
   if (input.kind !== 'campaign' || (input.round === undefined && input.proposer === undefined)) return null;
   const seen = nodeStateReaderOf(world).highestRound?.(world.node(input.node).node);

@@ -9,7 +9,7 @@ import { ALL_RULE_SWITCHES, ruleSwitchesOf } from './switches.ts';
 
 export type { ConfigFieldName };
 
-/** A simulation's configuration: the scalar fields, plus two lists that are validated separately. */
+/** A simulation's configuration: the scalar fields, plus `nodeSyncMicros` and `switches`, which are validated separately. */
 export type WorldConfig = { readonly [Name in ConfigFieldName]: FieldValueOf<ConfigFieldTable[Name]> } & {
   /** Per-node overrides of `syncMicros`, indexed by node ID minus 1. Null means no override. */
   readonly nodeSyncMicros: readonly (Micros | null)[];

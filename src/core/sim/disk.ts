@@ -13,22 +13,22 @@ import type { NodeStateReader } from './reader.ts';
 
 /** A disk sync (fsync) in progress. */
 export interface DiskSync {
-  /** The sync makes the first `covers` rows durable. `upTo` is the LSN of the last of them. */
+  /** The sync makes the first `covers` disk records durable. `upTo` is the log sequence number of the last of them. */
   readonly covers: number;
   readonly upTo: Lsn;
   readonly began: Micros;
   readonly dueAt: Micros;
-  /** The event that started the sync. */
+  /** Number of the simulation event that started the disk sync. */
   readonly cause: EventNumber;
 }
 
-/** Messages that are sent once `afterRows` rows are durable. */
+/** Outgoing messages that are held until the first `afterRows` disk records are durable. */
 interface HeldMessages<P extends AnyProtocol> {
   readonly afterRows: number;
   readonly sends: readonly OutgoingMessage<P>[];
 }
 
-/** Mutable; do not share. Copy with `cloneDisk`. */
+/** A node's simulated disk. Mutable, so simulations must not share it; copy it with `cloneDisk`. */
 export interface SimDisk<P extends AnyProtocol> {
   /** All rows, durable rows first. A row's position is not its LSN. */
   readonly rows: ChunkedArray<DiskRow<P>>;
@@ -36,13 +36,12 @@ export interface SimDisk<P extends AnyProtocol> {
   nextLsn: Lsn;
   sync: DiskSync | null;
   held: HeldMessages<P>[];
-  /** True if a held message, or a row that was not written lazily, is waiting for a sync. */
+  /** True if a sync is needed, because an outgoing message or a record that was not written lazily is waiting for it. */
   wanted: boolean;
   /** Deadline of the pending group commit, or null if none is pending. */
   groupDueAt: Micros | null;
   /** Number of rows lost in the last crash, until the node restarts. */
   lost: number;
-  /** True if the disk accepts no more writes. */
   full: boolean;
   /** True if rows in the battery-backed cache can be lost in the next crash. */
   batteryFailed: boolean;
@@ -112,7 +111,7 @@ export function beginSync(disk: AnyDisk, config: WorldConfig, now: Micros, laten
   return sync;
 }
 
-/** Completes the sync. Returns the number of synced rows and the released messages. */
+/** Completes the disk sync. Returns the number of synced records and the messages that were waiting for them. */
 export function completeDiskSync<P extends AnyProtocol>(
   disk: SimDisk<P>,
 ): { readonly rows: number; readonly released: readonly OutgoingMessage<P>[] } {

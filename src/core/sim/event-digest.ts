@@ -7,7 +7,7 @@ import type { AnyProtocol } from './protocol.ts';
 export function mixEventIntoDigest(d: Digest, r: EventRecord<AnyProtocol>): void {
   const { kind } = r.happening;
   addIntegerToDigest(d, r.at);
-  // For speed, avoid the `KIND[kind]` lookup for the two most common event kinds.
+  // For speed, use direct property access instead of a dynamic lookup for the two most common event kinds.
   addIntegerToDigest(d, r.actor * 8 + (kind === 'deliver' ? KIND.deliver : kind === 'sync' ? KIND.sync : KIND[kind]));
   for (const f of r.sent) addIntegerToDigest(d, f.arrivesAt * 128 + f.to);
   for (const w of r.written) addIntegerToDigest(d, w.lsn);

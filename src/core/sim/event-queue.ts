@@ -50,7 +50,7 @@ export class EventQueue<P extends AnyProtocol> {
     return sequence;
   }
 
-  /** Holds a message outside the queue until `takeFlight` removes it. */
+  /** Holds an in-flight message outside the event queue, for manual delivery, until `takeFlight` removes it. */
   hold(flight: Flight<P>): void {
     this.waiting.set(flight.id, flight);
   }
@@ -75,7 +75,7 @@ export class EventQueue<P extends AnyProtocol> {
     return found?.what.kind === 'deliver' ? found.what.flight : undefined;
   }
 
-  /** Discards stale entries from the head of the queue, so that peeking never has to mutate state. */
+  /** Discards stale (canceled) entries from the head of the event queue, so that peeking never has to mutate state. */
   settle(world: World<P>): void {
     for (let s = this.queue.peek(); s !== undefined; s = this.queue.peek()) {
       const live = this.liveness(world, s);

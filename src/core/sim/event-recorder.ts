@@ -17,7 +17,7 @@ function appendLazily<T>(list: readonly T[], item: T): readonly T[] {
 
 export class EventRecorder<P extends AnyProtocol> {
   notes: readonly P['note'][] = EMPTY_LIST;
-  /** The node that emitted each entry of `notes`, or null if the node handling the event emitted all of them. */
+  /** The node that reported each state change in `notes`, or null if the node handling the event reported all of them. */
   noteActors: NodeId[] | null = null;
   worldNotes: readonly SimulatorNote<P>[] = EMPTY_LIST;
   sent: readonly Flight<P>[] = EMPTY_LIST;
@@ -41,7 +41,7 @@ export class EventRecorder<P extends AnyProtocol> {
     this.written = appendLazily(this.written, row);
   }
 
-  /** Starts tracking which node emits each protocol note. Needed for an input that affects several nodes. */
+  /** Starts tracking which node reports each state change. Needed for an input that affects several nodes. */
   trackNoteActors(): void {
     this.noteActors = [];
   }

@@ -13,7 +13,7 @@ export interface Flight<P extends AnyProtocol> {
   readonly to: Address;
   readonly message: P['message'];
   readonly sentAt: Micros;
-  /** Time when the message arrives or, depending on `fate`, is lost. */
+  /** Time when the message arrives, or when it is lost if `fate` is not `arrive`. */
   readonly endsAt: Micros;
   /** Time when the message would arrive. Later than `endsAt` if it is lost in transit. */
   readonly arrivesAt: Micros;
@@ -62,7 +62,7 @@ export type SimulatorNote<P extends AnyProtocol> =
   /** Recovery removed torn rows from the end of the log. */
   | { readonly kind: 'cut-tail'; readonly node: NodeId; readonly lsns: readonly Lsn[] }
   | { readonly kind: 'sync-begins'; readonly node: NodeId; readonly upTo: Lsn; readonly dueAt: Micros }
-  /** A paused node deferred the event. */
+  /** The node is paused, so the event is deferred until the node resumes. */
   | { readonly kind: 'deferred'; readonly node: NodeId }
   /** The node's processor is busy, so the message or timer is queued. */
   | { readonly kind: 'busy'; readonly node: NodeId; readonly waiting: number }
@@ -84,9 +84,9 @@ export interface EventRecord<P extends AnyProtocol> {
   /** The acting node or client, or 0 for the simulator. */
   readonly actor: Address;
   readonly happening: EventTrigger<P>;
-  /** State changes reported by the acting node, in order. In a power failure all nodes report; see `noteActors`. */
+  /** State changes reported by the acting node, in order. In a power failure, all nodes report changes; see `noteActors`. */
   readonly notes: readonly P['note'][];
-  /** The node that emitted each entry of `notes`, or null if `actor` emitted all of them. */
+  /** The node that reported each state change in `notes`, or null if `actor` reported all of them. */
   readonly noteActors: readonly NodeId[] | null;
   readonly worldNotes: readonly SimulatorNote<P>[];
   readonly sent: readonly Flight<P>[];
@@ -104,7 +104,7 @@ export interface Violation {
   readonly slot: number | null;
   /** A one-sentence summary of the violation. */
   readonly says: string;
-  /** The two conflicting facts, one sentence each. */
+  /** The two conflicting facts that demonstrate the invariant violation, one sentence each. */
   readonly facts: readonly [string, string];
 }
 

@@ -16,7 +16,7 @@ interface FlagField {
   readonly initial: boolean;
 }
 export const MAX_TEXT_FIELD_LENGTH = 4_000;
-/** A field whose value is a single word, without spaces. */
+/** A configuration field whose value is a single word, without spaces. */
 interface TextField {
   readonly type: 'text';
   readonly initial: string;
@@ -36,7 +36,7 @@ export type ConfigFieldSpec = (NumberFieldSpec | ChoiceField | FlagField | TextF
   readonly group: 'cluster' | 'network' | 'disks' | 'clients';
   /** Label for the value 0 if it has a special meaning. */
   readonly zero?: string;
-  /** The trace file version that added this field, and the value to assume in older runs if it is not the default. */
+  /** `version` is the trace file version that added this field. `before` is the value for older runs, if not the default. */
   readonly added?: { readonly version: number; readonly before?: number | string | boolean };
   /** Subheading within the settings group. Fields without a subheading come first. */
   readonly part?: string;

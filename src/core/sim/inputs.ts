@@ -59,7 +59,7 @@ export type SimulationInput =
   | { readonly kind: 'cancel-reconfigure' }
   /** All nodes lose their memory and unsynced writes, all in-flight messages are lost, and the nodes restart from their disks. */
   | { readonly kind: 'power-failure' }
-  /** The user continues the run after an invariant violation (core/history/moment.ts). The cluster state does not change. */
+  /** The user continues the run after an invariant violation. The cluster state does not change. */
   | { readonly kind: 'go-on' };
 
 export type InFlightMessageAction = Extract<SimulationInput, { readonly flight: number }>;
@@ -70,14 +70,14 @@ export interface InputJournalEntry {
   readonly at: Micros;
   readonly input: SimulationInput;
   /**
-   * Set if the same user action produced the previous entry, so that both are undone together. Persisted in the store but not in trace
+   * Set if the same user action produced the previous journal entry, so both are undone together. Kept in IndexedDB, but not in trace
    * files.
    */
   readonly joined?: true;
 }
 
 /**
- * A row on a node's disk. A `torn` row has a bad checksum and no completion mark (rule D7). A `damaged` row has a bad checksum but has the mark.
+ * A record on a node's disk. A `torn` record has a bad checksum and no write-completion mark (rule D7). A `damaged` record has the mark.
  */
 export interface DiskRow<P extends AnyProtocol = AnyProtocol> {
   readonly lsn: Lsn;

@@ -10,7 +10,7 @@ import { transferMicros } from './sizes.ts';
 
 /** Extra delay of the heavy-tailed distribution, in percent of the base delay. One message in sixteen takes ten times as long. */
 const HEAVY_PERCENT = [0, 0, 0, 0, 0, 0, 0, 0, 5, 10, 20, 40, 80, 150, 300, 900];
-/** Queues `bytes` on the link or card `key` and returns the time at which the last byte is sent. Updates `free`. */
+/** Queues `bytes` on the link or network card `key`. Returns the time when the last byte is sent, and stores it in `free`. */
 function reserveBandwidth(free: Map<number, number>, key: number, now: Micros, bytes: number, kibPerSecond: number): Micros {
   const done = Math.max(now, free.get(key) ?? 0) + transferMicros(bytes, kibPerSecond);
   free.set(key, done);
@@ -31,7 +31,7 @@ export class Network<P extends AnyProtocol> {
   private isolated = new Set<Address>();
   /** Latest arrival time per link, used to enforce FIFO order. */
   private latest = new Map<number, Micros>();
-  /** Time at which each bandwidth-limited link or card becomes idle, in fractional microseconds. */
+  /** Time at which each bandwidth-limited link or network card becomes idle, in fractional microseconds. */
   private linkFree = new Map<number, number>();
   private cardFree = new Map<Address, number>();
 
@@ -63,7 +63,7 @@ export class Network<P extends AnyProtocol> {
     for (const other of others) this.setBoth(node, other);
   }
 
-  /** Adds an address and cuts its links to isolated nodes. */
+  /** Adds a node or client to the network and disconnects it from the nodes that are currently isolated. */
   join(address: Address): void {
     for (const node of this.isolated) this.setBoth(node, address);
   }
@@ -73,7 +73,7 @@ export class Network<P extends AnyProtocol> {
     this.isolated.clear();
   }
 
-  /** Returns the in-flight message, or two if the network duplicates it. `now` is when the sender finishes processing it. */
+  /** Sends a message and returns it in flight, twice if the network duplicates it. `now` is when the sender's CPU is done. */
   send(config: WorldConfig, from: Address, to: Address, message: P['message'], now: Micros, sentBy: EventNumber): readonly Flight<P>[] {
     const departsAt = this.throughCard(config, from, message, now);
     const flight = this.launch(config, from, to, message, departsAt, sentBy);

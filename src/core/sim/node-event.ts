@@ -1,5 +1,5 @@
-// Protocol-independent node events. Each protocol maps its own notes (reports of state changes) to these events, which counters, scenario
-// conditions, timeline markers, diagrams and exports consume.
+// Protocol-independent node events. Each protocol maps its own state change reports to these events, which counters, scenario conditions,
+// timeline markers, diagrams and exports consume.
 import type { NodeId, Slot } from '../../base/units.ts';
 import type { Ballot } from '../../protocols/common/ballot.ts';
 import type { CommonNodeDecision } from '../../protocols/common/effects.ts';
@@ -31,7 +31,7 @@ export type NodeEvent =
   | { readonly kind: 'followed' }
   /** The node postponed its next election. */
   | { readonly kind: 'backed-off' }
-  /** The leader assigned a slot to a new entry, to an entry that `reporters` reported (`adopted`), or to a no-op (`filled`). */
+  /** The leader proposed a new entry, an entry recovered from the promises of `reporters` (`adopted`), or a no-op (`filled`). */
   | {
       readonly kind: 'propose';
       readonly slot: Slot;
@@ -66,7 +66,7 @@ export type NodeEvent =
 /** An event record whose protocol-specific trace events have been converted to `NodeEvent`s. */
 export type NormalizedEventRecord = Omit<AnyEventRecord, 'notes'> & { readonly notes: readonly NodeEvent[] };
 
-/** The result of converting one protocol-specific trace event. */
+/** The protocol-independent events that one protocol-specific trace event maps to. */
 export type NodeEventOrList = NodeEvent | readonly NodeEvent[];
 
 const isSingleEvent = (mapped: NodeEventOrList): mapped is NodeEvent => !Array.isArray(mapped);

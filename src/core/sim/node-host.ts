@@ -1,4 +1,4 @@
-// Hosts a pure protocol node: feeds it inputs and executes its effects (messages, writes, timers) on the simulated CPU, disk and clock.
+// Hosts a pure protocol node: feeds it inputs and performs its requested sends, writes and timers on the simulated CPU, disk and clock.
 import { randomBetween, randomChance } from '../../base/prng.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
@@ -27,7 +27,7 @@ type TimerName = AnyProtocol['timer'];
 /** Earliest time at which the node can act: now, or when it finishes replaying its log. */
 const actsAt = (n: SimNode, now: Micros): Micros => Math.max(now, n.readyAt);
 
-/** Passes one input to a node, executes the resulting effects and accounts for the CPU time. */
+/** Passes one input to a node, performs the sends, writes and timer changes that it requests, and accounts for the CPU time. */
 export function stepNodeAndRunEffects(world: AnyWorld, n: SimNode, input: NodeInput<AnyProtocol>): void {
   if (input.kind === 'message') n.busyUntil = Math.max(n.busyUntil, world.now) + world.config.receiveMicros;
   for (const effect of world.rules.step(n.node, input, localTime(n.clock, actsAt(n, world.now)))) {
@@ -80,7 +80,7 @@ function sendFrom(world: AnyWorld, n: SimNode, { to, message }: OutgoingMessage<
   world.send(n.id, to, message, Math.max(n.busyUntil, world.now));
 }
 
-// Stops a node after a failed write. Its memory is ahead of its disk, so no dependent effect may run.
+// Stops a node after a failed write. Its memory is ahead of its disk, so no action that depends on the write may run.
 function stopOnFullDisk(world: AnyWorld, n: SimNode): void {
   n.status = 'damaged';
   n.node = { ...n.node, damage: `its disk is full: ${protocolUiTextsOf(world.config).diskFull}` };
@@ -189,7 +189,7 @@ function scheduleWake(world: AnyWorld, n: SimNode): void {
   });
 }
 
-/** Handles the first event in the node's inbox and returns it. */
+/** Handles the oldest message or timer that is waiting for the node's CPU, and returns it as the event's trigger. */
 export function onNodeWake(world: AnyWorld, n: SimNode): EventTrigger<AnyProtocol> {
   const s = n.inbox.shift()!;
   const { what } = s;
@@ -219,7 +219,7 @@ export function rescheduleDeferredEvents(world: AnyWorld, n: SimNode, deferred: 
   }
 }
 
-// Links a timer to its new queue entry. A timer that had fired and was waiting for the CPU must be recreated.
+// Links a timer to its new event queue entry. Recreates the timer if it had already fired and was waiting for the CPU.
 function retag(world: AnyWorld, n: SimNode, timer: TimerName, tag: number, cause: EventNumber): void {
   const t = n.timers.get(timer);
   if (t !== undefined) t.tag = tag;

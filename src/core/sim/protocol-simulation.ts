@@ -18,6 +18,6 @@ export interface ProtocolSimulation<P extends AnyProtocol> {
   readonly classes: SerializableClasses;
   /** Creates the invariant checks. Called before the world's first event. */
   makeChecks(world: World<P>): InvariantChecks;
-  /** Present if a scenario can set the acceptors' initial state with `holds` lines. */
+  /** Present if a scenario can set the acceptors' initial promises and votes (with the `holds` directive). */
   readonly acceptorTables?: AcceptorStateCodec;
 }

@@ -8,9 +8,8 @@ import type { CommonSettings, DisabledRules } from '../../protocols/common/setti
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 
 /**
- * The node, message, note, record and timer types of each protocol. A protocol adds its own entry through module augmentation, so shared
- * code is type-checked against every protocol without importing any.
- * @public
+ * The node, message, trace event, disk record and timer types of each protocol. A protocol adds its entry by module augmentation, so shared
+ * code is type-checked against all protocols without imports. @public
  */
 export interface ProtocolTypes {
   /** Placeholder that keeps `ProtocolTypes` from being an empty interface. `never` adds nothing to the `AnyProtocol` union. */
@@ -45,7 +44,7 @@ export interface Protocol<P extends AnyProtocol> {
   mixNode(digest: Digest, node: P['node']): void;
   messageBytes(message: P['message']): number;
   recordBytes(record: P['record']): number;
-  /** True if the message tells a node that its own checkpoint is synced. Even unsafe sync policies hold it until the sync. */
+  /** True if the message tells a node that its own checkpoint is synced. Even unsafe sync policies delay it until the sync. */
   isOwnCheckpoint(message: P['message']): boolean;
   /** Returns the last slot covered by the checkpoint in this record, or 0 if it is not a checkpoint (rule D6). */
   checkpointIn(record: P['record']): Slot;

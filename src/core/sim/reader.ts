@@ -23,7 +23,7 @@ export interface NodeStateReader<P extends AnyProtocol> {
   vote(node: P['node'], slot: Slot): Vote | undefined;
   /** The entry that the node knows to be chosen in the slot. */
   chosen(node: P['node'], slot: Slot): Entry | undefined;
-  /** The entry that is in fact chosen in the slot, judged from all nodes and disks, or null. */
+  /** The entry that a quorum has chosen in the slot, determined from all nodes and disks, or null. */
   findChosen(world: World<P>, slot: Slot): Vote | null;
   /** The vote stored in a disk record, or null for other record types. */
   voteIn(record: P['record']): (Vote & { readonly slot: Slot }) | null;
@@ -38,7 +38,7 @@ export interface NodeStateReader<P extends AnyProtocol> {
   checkpoint(node: P['node']): { readonly index: Slot; readonly bytes: number } | null;
   /** Local time until which the node may answer reads without contacting other nodes. */
   leaseUntil(node: P['node'], now: Micros): Micros;
-  /** Maps the record's notes to protocol-independent events. */
+  /** Converts the protocol-specific state changes in an event record to protocol-independent node events. */
   common(record: EventRecord<P>): NormalizedEventRecord;
 }
 

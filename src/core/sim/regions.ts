@@ -12,7 +12,7 @@ const NONE = REGION_FIELDS.regions.initial;
 
 export const hasRegions = ({ regions = NONE }: LinkDelayConfig): boolean => regions !== NONE;
 
-/** The parsed region settings. */
+/** The regions of the nodes and clients, and the round-trip times between regions, parsed from the settings. */
 export interface RegionPlacement {
   readonly nodes: readonly string[];
   readonly clients: readonly string[];

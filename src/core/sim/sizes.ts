@@ -4,7 +4,7 @@ import type { ClientReply, ClientRequest } from '../../protocols/common/client-m
 
 /** Fixed overhead of a message or record: type, ballot, slot, commit index and checksum. */
 export const ENVELOPE_BYTES = 64;
-/** Size of a command with a short key and value, or of any other entry. */
+/** Size in bytes of a log entry: a command with a short key and value, or an entry that is not a command. */
 const ENTRY_BYTES = 64;
 /** Keys and values up to this length add no bytes, because the fixed sizes already account for them. */
 const SHORT_TEXT = 16;

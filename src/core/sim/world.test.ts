@@ -15,7 +15,7 @@ function run(w: World<MultiPaxos>, events: number): EventRecord<MultiPaxos>[] {
   return Array.from({ length: events }, () => w.step()!);
 }
 
-/** Steps until the predicate holds. Throws after `bound` events. */
+/** Steps the simulation until an event satisfies the predicate. Throws after `bound` events. */
 function until(w: World<MultiPaxos>, holds: (r: EventRecord<MultiPaxos>) => boolean, bound = 5000): EventRecord<MultiPaxos> {
   for (let i = 0; i < bound; i++) {
     const r = w.step()!;

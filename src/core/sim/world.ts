@@ -54,10 +54,10 @@ export class World<P extends AnyProtocol> {
   stallStream: RandomStream;
   /** The queue of scheduled events. */
   agenda = new EventQueue<P>();
-  /** Collects the effects of the event being executed. */
+  /** Records everything that the current event does, such as sending messages and writing to disk. */
   readonly recorder = new EventRecorder<P>();
   private running: Digest = makeDigest();
-  /** First session index of this run. Earlier runs on the same disks used the lower indexes. */
+  /** First client session index of this run. Earlier runs on the same disks used the lower indexes. */
   private readonly firstSession: number;
 
   constructor(rules: Protocol<P>, header: RunHeader<P>, firstSession = maxSessionsPerClient(rules, header.disks ?? [])) {

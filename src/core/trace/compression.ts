@@ -73,7 +73,7 @@ const BITS = 6;
 /** Returns the number of base64url characters needed for `bytes` bytes. */
 export const base64urlLength = (bytes: number): number => Math.ceil((bytes * 8) / BITS);
 
-/** Encodes without padding. */
+/** Encodes bytes as base64url without `=` padding. */
 export function toBase64url(bytes: Uint8Array): string {
   const digits: string[] = [];
   for (let at = 0; at < bytes.length; at += 3) {
@@ -84,7 +84,7 @@ export function toBase64url(bytes: Uint8Array): string {
   return digits.join('');
 }
 
-/** Returns null for invalid input. */
+/** Returns null if the text is not valid base64url. */
 export function fromBase64url(text: string): Uint8Array | null {
   if (text.length % 4 === 1) return null;
   const bytes = new Uint8Array((text.length * BITS) >> 3);

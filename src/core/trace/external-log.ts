@@ -73,7 +73,7 @@ export function parseVectorClockLog(text: string): Result<VectorClockLog> {
     known.set(host, clock);
     const advanced = [...clock].filter(([other, n]) => other !== host && n > (before?.get(other) ?? 0));
     const causes = advanced.flatMap(([other, n]) => indexByName.get(`${other} ${n}`) ?? []);
-    // Drop causes that are known transitively through another cause.
+    // Keep only direct causes: drop any event that happened before another cause in the list.
     const direct = causes.filter((c) => !causes.some((d) => d !== c && knows(inOrder[d]!, inOrder[c]!)));
     return { host, says, from: direct };
   });

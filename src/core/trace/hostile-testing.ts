@@ -161,7 +161,7 @@ function* scrambledFiles(good: string): Generator<InvalidTraceFile> {
   }
 }
 
-/** Yields files with valid lines that claim a long run, with missing or false digests. */
+/** Yields trace files whose lines are valid but declare a very long run, with missing or incorrect digests. */
 function* longRunFiles(lines: readonly string[]): Generator<InvalidTraceFile> {
   const header = parse(lines[0]!);
   const file = (name: string, config: Line, body: readonly object[]): InvalidTraceFile => {

@@ -29,7 +29,7 @@ export const titleSchema = text(ANNOTATION_LIMITS.title);
 
 const identitySchema = v.strictObject({ type: v.literal('identity'), node, incarnation: integer(0, RUN_DATA_LIMITS.round) });
 
-/** Accepts the disk records of every protocol, because a stored row does not name its protocol. */
+/** Accepts the disk records of every protocol, because a stored record does not name its protocol. */
 export const diskRecordSchema: v.GenericSchema<unknown, AnyProtocol['record']> = v.variant('type', [
   identitySchema,
   ...Object.values(PROTOCOL_SIMULATIONS).flatMap((s) => s.records.schemas),
@@ -87,7 +87,7 @@ export const journalEntrySchema: v.GenericSchema<unknown, InputJournalEntry> = v
   ...entryFields,
   joined: v.exactOptional(v.literal(true)),
 });
-/** A journal entry as written in a trace file, without the `joined` flag that groups inputs for undo. */
+/** A recorded simulation input as written in a trace file, without the `joined` flag that groups inputs for undo. */
 export const traceJournalEntrySchema: v.GenericSchema<unknown, InputJournalEntry> = v.strictObject(entryFields);
 
 export const branchSchema: v.GenericSchema<unknown, RunBranch> = v.strictObject({

@@ -336,7 +336,7 @@ export function runTestScript(script: ScriptedTestRun, onEvent: (record: EventRe
 
 const DIGEST_INTERVAL = 100;
 
-/** Executes a journal up to `tip` and returns periodic digests. */
+/** Replays the recorded inputs for `tip` events and returns periodic digests of the run. */
 export function computeReplayDigests(header: RunHeader, journal: readonly InputJournalEntry[], tip: number): TraceDigest[] {
   const world = makePaxosWorld(header);
   const at = new Map(journal.map((e) => [e.event, e]));

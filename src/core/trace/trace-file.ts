@@ -40,7 +40,7 @@ export function writeTrace(
   return lines.map((l) => `${escapeReplacementChar(JSON.stringify(l))}\n`).join('');
 }
 
-/** Returns the number of scripted inputs, capped at the length of the root branch's journal. */
+/** Returns the number of inputs that came from a scenario script, capped at the root branch's input count. */
 function scriptedInputCount({ header, branches, journal }: Run): number {
   const first = branches.find((b) => b.parent === null);
   return Math.min(header.scripted ?? 0, first === undefined ? 0 : (journal.get(first.id)?.length ?? 0));

@@ -268,7 +268,7 @@ export class TraceReader {
 
 const quoteJson = (value: unknown): string => quoteForError(JSON.stringify(value) ?? 'none');
 
-// Limits the number of events without a digest, because opening a file replays them.
+// Returns an error if too many consecutive events have no digest, because opening the file must replay them.
 function findDigestGap({ branch, digests }: PartialBranch, event: number): string | null {
   const from = digests.at(-1)?.event ?? branch.forkEvent;
   if (event - from <= MAX_UNVERIFIED_EVENTS) return null;

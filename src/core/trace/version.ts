@@ -18,7 +18,7 @@ export const MAX_EVENTS_BETWEEN_DIGESTS = 10_000;
  */
 export const MAX_UNVERIFIED_EVENTS = 100_000_000;
 
-/** The run digest after `event` events of a branch. */
+/** Hash of the first `event` events of a branch, used to verify a replay. */
 export interface TraceDigest {
   readonly event: EventNumber;
   readonly digest: number;

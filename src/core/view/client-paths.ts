@@ -26,8 +26,8 @@ export const isClientLink = (from: CenteredBox, to: CenteredBox, { clients }: Ro
   clients.includes(from) || clients.includes(to);
 
 /**
- * Routes a path from the midpoint of a side of the client card. Picks the least obstructed curve, then the curve closest to an arc that
- * bends by `share`.
+ * Routes a path from the middle of a client card's side. Prefers the least obstructed curve, then the closest to an arc of curvature
+ * `share`.
  */
 export function routeClientPath(from: CenteredBox, to: CenteredBox, share: number, ground: RoutingArea): BezierPath {
   const fromClient = ground.clients.includes(from);
@@ -65,11 +65,11 @@ const controlCandidates = (from: number, to: number, size: number, preferred: nu
   ].sort((a, b) => Math.abs(a - preferred) - Math.abs(b - preferred));
 
 interface ExitPoint extends Point {
-  /** Distance from this exit point to the node's card. */
+  /** Distance from this point on the client card's edge to the node's card. */
   readonly away: number;
 }
 
-/** Returns a client card's exit points, nearest to the node first. Each is centered on a side, at most halfway to a neighboring card. */
+/** Returns start points for a client's message path, nearest the node first. Each is mid-side, at most halfway to a neighboring card. */
 function exitPoints(client: CenteredBox, node: CenteredBox, gap: number, others: readonly CenteredBox[]): readonly ExitPoint[] {
   const sides = SIDES.map(([dx, dy]) => {
     const reach = (b: CenteredBox): number => (b.w * Math.abs(dx) + b.h * Math.abs(dy)) / 2;

@@ -52,7 +52,7 @@ export const configurationStartSlots = ({
 }: Pick<LogViewModel, 'members' | 'first' | 'count'>): readonly Slot[] =>
   members.slice(1).flatMap((m) => (m.from >= first && m.from < first + count ? [m.from] : []));
 
-/** Describes a slot's ground truth according to the votes on all disks. */
+/** Describes whether a slot is actually chosen according to the votes on all disks, regardless of what any node knows. */
 export function describeGroundTruthCell(cell: LogCellViewModel, slot: Slot, t: ProtocolUiStrings): string {
   if (cell.state === 'folded') return `In fact, ${t.slot} ${slot}: ${t.chosen}, and under a ${t.checkpoint}.`;
   if (cell.state === 'empty') return `In fact, ${t.slot} ${slot}: nothing is ${t.chosen} yet.`;
@@ -136,6 +136,5 @@ export function findAmbiguousBallotSlots({ first, rows }: Pick<LogViewModel, 'fi
   return ambiguous;
 }
 
-/** Returns the text shown in a cell of the log grid. */
 export const logCellLabel = (cell: LogCellViewModel): string =>
   cell.state === 'gap' ? 'none' : cell.noop ? '∅' : abbreviateEntry(cell.text);

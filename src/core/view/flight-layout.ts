@@ -14,7 +14,7 @@ const END_GAP = 0.95;
 /** Above this count, messages are too dense to tell apart and are drawn as one line per link direction. */
 export const MAX_INDIVIDUAL_MESSAGES = 60;
 
-/** Size unit for messages, in pixels: the small text height, slightly more on large cards. */
+/** Base size of message symbols in pixels: the small font size, slightly larger when the node cards are large. */
 export const messageSizeUnit = ({ unit, text }: Pick<ClusterLayout, 'unit' | 'text'>): number =>
   Math.max(10.5, Math.min(unit, Math.max(22, text)));
 
@@ -39,7 +39,7 @@ export const sortByArrival = <T extends Pick<MessageViewModel, 'id' | 'arrivesAt
 
 const ROUTING_AREA_CACHE = new WeakMap<ClusterLayout, RoutingArea>();
 
-/** Returns the routing area of a layout. Memoized per layout, because paths are cached per routing area. */
+/** Returns the bounds and obstacles for routing message paths. Memoized, because the result is the key of the path cache. */
 export function routingAreaOf(layout: ClusterLayout): RoutingArea {
   const area = ROUTING_AREA_CACHE.get(layout) ?? {
     width: layout.width,
@@ -59,7 +59,7 @@ export function brokenLinkIconPosition(from: CenteredBox, to: CenteredBox, oneWa
   return { x: from.x + (to.x - from.x) * at, y: from.y + (to.y - from.y) * at };
 }
 
-/** Offsets below a node card for messages awaiting a disk sync, in layout units. The larger clears paths to lower cards. */
+/** Offsets below a node card for messages awaiting a disk sync, times `layout.unit`. The larger avoids paths to lower cards. */
 const HELD_NEAR = 1.5;
 const HELD_FAR = 3.4;
 /** Offset that puts messages awaiting a disk sync on the node card's edge when another card is directly below. */
@@ -75,7 +75,7 @@ export function awaitingSyncOffset(box: CenteredBox, { nodes, unit }: ClusterLay
   return below.length > 0 && room ? HELD_FAR : HELD_NEAR;
 }
 
-/** Returns the areas that labels must avoid: held messages below cards, tags above cards, and bars on cut links. */
+/** Returns the areas that message labels must avoid: messages awaiting a disk sync, status tags and disconnected-link icons. */
 export function labelObstacles(frame: Frame, layout: ClusterLayout): Rect[] {
   return [...cardDecorationRects(frame, layout), ...barRects(frame, layout)];
 }

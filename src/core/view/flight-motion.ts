@@ -1,10 +1,10 @@
-// Message animation as pure functions of the frame and virtual time, so that scrubbing, stepping and playback agree.
+// Message animation as pure functions of the view data and virtual time, so that scrubbing, stepping and playback agree.
 import type { Micros } from '../../base/units.ts';
 import type { MessageViewModel } from './frame.ts';
 
 /** A lost message starts to fade at this fraction of the time until it is lost. */
 const FADE_FROM = 0.45;
-/** Spacing of messages queued on one link, and the rearmost queue position, as fractions of the path. */
+/** Spacing of messages awaiting delivery on one link, and the position of the last in line, as fractions of the path. */
 const QUEUE_STEP = 0.16;
 const QUEUE_END = 0.3;
 

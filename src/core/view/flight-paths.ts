@@ -16,12 +16,12 @@ import type { CenteredBox } from './stage-layout.ts';
 
 /** Curvature as a fraction of the path length. Each direction bends to its own left, so a request and its response do not overlap. */
 const BEND = { question: 0.13, answer: 0.2 } as const;
-/** Extra curvature per lane (parallel curve). Consecutive slots cycle through three lanes; heartbeats curve the least. */
+/** Curvature step between parallel message paths. Consecutive slots cycle through three paths; heartbeats curve the least. */
 const LANE_BEND = 0.055;
 const LANE_COUNT = 3;
 /**
- * Spacing between parallel message paths where they meet a card, so that simultaneous messages are distinct. In multiples of the gap
- * between path and card, capped at a fraction of the card height.
+ * Spacing of parallel message paths at a card, to keep simultaneous messages distinct. A multiple of the path-to-card distance, capped at a
+ * fraction of the card height.
  */
 const LANE_SPACING = 1.3;
 const MAX_LANE_SPACING_FRACTION = 0.16;

@@ -1,4 +1,4 @@
-// Tests the optional frame fields: checkpointed slots, checkpoints, members, leases, clocks, full disks and wait reasons.
+// Tests optional view data: checkpointed slots, checkpoints, members, leases, clocks, full disks and wait reasons.
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { EventRecord } from '../sim/events.ts';

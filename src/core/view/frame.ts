@@ -1,5 +1,5 @@
-// A frame is a small, plain-data view of the simulation after one event. The worker builds it; renderers and panels read it. A frame is
-// valid from `at` until `nextAt`. Rendering in that interval is a function of the frame and the virtual time.
+// `Frame` is the small, plain view data of the simulation after one event. The worker builds it; renderers and panels read it. It is valid
+// from `at` until `nextAt`, and rendering in that interval depends only on it and the virtual time.
 import type { Address, ClientId, EventNumber, Micros, NodeId, SessionId, Slot } from '../../base/units.ts';
 import type { RecentMetrics } from '../metrics/recent-metrics.ts';
 import type { ProtocolComparisonStats } from '../metrics/protocol-stats.ts';
@@ -25,7 +25,7 @@ export interface CheckpointViewModel {
   readonly bytes: number;
   /** The checkpoint in progress. `until` is the time serialization ends, or null while the checkpoint is being written. */
   readonly taking: { readonly index: Slot; readonly bytes: number; readonly setAt: Micros; readonly until: Micros | null } | null;
-  /** Sender of the checkpoint being installed, or 0. */
+  /** Node that sent the checkpoint being installed, or 0 if none is being installed. */
   readonly installingFrom: Address;
 }
 
@@ -46,15 +46,15 @@ export interface DiskViewModel {
   readonly full?: boolean;
   /** State of a battery-backed write cache. Cached writes are durable only while the battery works. */
   readonly battery?: 'works' | 'failed';
-  /** `synced` counts durable rows and `written` counts all rows. The difference is in the write cache. */
+  /** `synced` counts durable disk records and `written` counts all records. The difference is in the write cache. */
   readonly synced: number;
   readonly written: number;
-  /** The sync in progress. It covers the first `covers` rows and runs from `began` to `dueAt`. */
+  /** The disk sync in progress. It runs from `began` to `dueAt` and makes the first `covers` records durable. */
   readonly sync: { readonly covers: number; readonly began: Micros; readonly dueAt: Micros } | null;
-  /** Messages waiting for a sync, oldest first. At most 12 are listed; `heldCount` is the total. */
+  /** Outgoing messages waiting for a disk sync, oldest first. At most 12 are listed; `heldCount` is the total. */
   readonly held: readonly HeldMessageViewModel[];
   readonly heldCount: number;
-  /** Rows lost in the last crash. Reported until the node restarts. */
+  /** Number of disk records lost in the last crash. Reported until the node restarts. */
   readonly lost: number;
   readonly syncMicros: Micros;
 }
@@ -67,7 +67,7 @@ export interface HeldMessageViewModel {
 }
 
 export interface NodeViewModel {
-  /** Selects the terminology used to describe the node. Absent in frames from engine version 3. */
+  /** Selects the terminology used to describe the node. Absent in view data from engine version 3. */
   readonly protocol?: ProtocolName;
   readonly id: NodeId;
   /** Region name, such as `West US`. Absent in a world without regions. */
@@ -86,7 +86,7 @@ export interface NodeViewModel {
   readonly promises: { readonly from: readonly NodeId[]; readonly needed: number } | null;
   /** When the election or candidacy timer was set and when it will fire. */
   readonly timeout: { readonly setAt: Micros; readonly dueAt: Micros } | null;
-  /** Number of client requests waiting for room in the proposal window or for a leader. */
+  /** Number of client requests waiting for a leader, or because the leader has reached its limit of outstanding proposals. */
   readonly queued: number;
   /** One sentence that describes why the node is waiting, or empty if it is not. */
   readonly waitsFor: string;
@@ -108,7 +108,7 @@ export interface NodeViewModel {
   readonly cardBusyUntil?: Micros;
   /** Offset of the node's clock from global simulation time, such as `+1.2 ms`. Empty if clocks are exact. */
   readonly clock?: string;
-  /** Destinations of the cut links from this node. */
+  /** Nodes that this node cannot send to because the network link is disconnected. */
   readonly cutTo: readonly NodeId[];
 }
 
@@ -123,14 +123,14 @@ export interface MessageViewModel {
   readonly shape: MessageShape;
   /** True for a response. Requests are drawn hollow and dashed, responses filled and solid, and they curve to opposite sides. */
   readonly answer: boolean;
-  /** Determines the message's color. Null for client and catch-up messages. */
+  /** The ballot that determines the message's color. Null for client and catch-up messages. */
   readonly ballot: BallotViewModel | null;
   /** Short label, such as `Accept 14 ∅`, `Promise` or `x=4`. */
   readonly label: string;
   readonly sentAt: Micros;
   /** Scheduled arrival time, even for a lost message. Progress along the path at time t is (t - sentAt) / (arrivesAt - sentAt). */
   readonly arrivesAt: Micros;
-  /** Time at which the message is lost, if it is. The shape fades out until then. */
+  /** Time at which the message is lost; absent if it is not lost. The message symbol fades out until then. */
   readonly lostAt?: Micros;
   /** Set if the message is waiting at its receiver for delivery: the number of messages ahead of it on the same link. */
   readonly waits?: number;
@@ -139,7 +139,7 @@ export interface MessageViewModel {
   readonly fields: readonly (readonly [string, string])[];
   /** Related command, such as `c1#7`, or ''. Used to highlight a command in all panels. */
   readonly command: string;
-  /** The slot that the message refers to, or 0. */
+  /** The log slot that the message refers to, or 0 for none. */
   readonly slot: Slot;
   readonly sentBy?: EventNumber;
 }
@@ -196,12 +196,12 @@ export interface LogViewModel {
   readonly rows: readonly { readonly node: NodeId; readonly cells: readonly LogCellViewModel[] }[];
   /** Highest slot known to any node. */
   readonly last: Slot;
-  /** The leader's commit index (or the highest of any node) and the last slot of its proposal window. */
+  /** The leader's commit index (or the highest of any node), and the last slot in which the leader may propose. */
   readonly commitIndex: Slot;
   readonly windowEnd: Slot;
   /**
-   * Configurations and the slots at which they take effect; the first also covers earlier slots. Present only if membership changes in the
-   * visible slots or has changed.
+   * Cluster memberships and the slot at which each takes effect; the first also covers earlier slots. Absent if membership has never
+   * changed.
    */
   readonly members?: readonly { readonly from: Slot; readonly members: readonly NodeId[] }[];
   /** Log gaps: slots that the leader does not know to be chosen although it knows that a later slot is. */
@@ -257,7 +257,7 @@ export interface CountersViewModel {
 }
 
 export interface Frame {
-  /** Number of events executed. The frame shows the state just after event `event - 1`. */
+  /** Number of events executed. This view data shows the state just after event `event - 1`. */
   readonly event: EventNumber;
   /** Times of the last event and of the next event. `nextAt` is null if nothing is scheduled. */
   readonly at: Micros;
@@ -270,19 +270,19 @@ export interface Frame {
   readonly flights: readonly MessageViewModel[];
   /** Total number of in-flight messages. May exceed the length of `flights`, which is capped. */
   readonly flightCount: number;
-  /** Directed links that are cut. */
+  /** Disconnected network links, as directed [from, to] pairs. */
   readonly cuts: readonly (readonly [Address, Address])[];
   readonly log: LogViewModel;
   readonly strip?: LogStripFrame;
   readonly leader: { readonly node: NodeId; readonly ballot: BallotViewModel } | null;
   readonly checks: readonly InvariantCheckViewModel[];
   readonly violation: Violation | null;
-  /** The run continued past `violation`. */
+  /** True if the run continued after the invariant violation in `violation`. */
   readonly wentOn?: boolean;
   readonly counters: CountersViewModel;
   /** Members of the configuration for the next slot to be chosen (rule M1). */
   readonly members?: readonly NodeId[];
-  /** Cost of crashing and restarting all nodes at this point. */
+  /** The data that would be lost if all nodes crashed and restarted at this point. */
   readonly crashCost?: PowerFailureLoss;
   /** Description of the last executed event. */
   readonly sentence: string;

@@ -29,7 +29,7 @@ const MAX_LABELS = { full: 18, medium: 10, small: 6, least: 5 } as const;
 /** Mean character width, and the horizontal padding that keeps adjacent labels distinct, both relative to the text height. */
 const CHARACTER_WIDTH = 0.6;
 const LABEL_PADDING = 0.3;
-/** Candidate label offsets from the message: [horizontal in label widths, vertical in layout units]. */
+/** Candidate label offsets from the message: [horizontal in label widths, vertical in multiples of the label's `unit`]. */
 const CANDIDATE_OFFSETS = [
   [0, -1.25],
   [0, 2.05],
@@ -76,7 +76,7 @@ export function placeLabels(
   return [...placed.filter((p) => p.key !== hovered.key), { key: hovered.key, x, y, shown: true }];
 }
 
-// Orders the first occurrence of each text before all duplicates.
+// Sorts labels so that the first label with each text comes before all duplicates.
 function sortByPriority(labels: readonly MessageLabel[]): MessageLabel[] {
   const seenTexts = new Set<string>();
   const ranked = labels.map((label) => {

@@ -10,7 +10,7 @@ const TERM_COLOR_COUNT = 9;
 export const toBallotViewModel = (b: Ballot): BallotViewModel | null =>
   b.round === 0 ? null : { round: b.round, node: b.node || ((b.round - 1) % TERM_COLOR_COUNT) + 1, text: formatBallot(b) };
 
-/** Returns the name of the entry's command, or '' unless it has exactly one. */
+/** Returns the ID of the log entry's command, such as `c1#7`, or '' unless the entry has exactly one command. */
 export function entryCommandName(entry: Entry): string {
   const only = entry.type === 'commands' && entry.commands.length === 1 ? entry.commands[0]! : null;
   return only === null ? '' : formatCommandId(only.session, only.sequence);

@@ -16,7 +16,7 @@ export interface TimelineMarkerIconShape {
 
 const CIRCLE = 'M7 1.8 a5.200 5.200 0 1 0 .01 0 Z';
 
-/** Marker icons in a 14 x 14 box, in priority order. Where markers overlap, the first kind listed is shown. */
+/** Timeline marker icons in a 14 x 14 box, in priority order. Where markers overlap, the first kind listed is shown. */
 export const TIMELINE_MARKER_ICONS: Readonly<Record<TimelineMarkerKind, TimelineMarkerIconShape>> = {
   violation: {
     d: 'M7 1 A6 6 0 1 1 6.990 1 Z M5.500 2.800 V8 H8.500 V2.800 Z M5.500 9 V11.500 H8.500 V9 Z',

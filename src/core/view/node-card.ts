@@ -41,7 +41,7 @@ export const canStartElection = ({ membership = 'member', witness }: Pick<NodeVi
 
 export const isNodeIsolated = (n: NodeViewModel, nodes: number): boolean => nodes > 1 && n.cutTo.length === nodes - 1;
 
-/** The disk bar shows the tail of the log: up to this many synced rows, plus all unsynced rows. */
+/** The disk usage bar on a node card shows up to this many of the latest synced records, plus all unsynced records. */
 const MAX_SYNCED_ROWS_SHOWN = 16;
 const MIN_BAR_ROWS = 20;
 

@@ -21,7 +21,7 @@ export const vectorLength = (dx: number, dy: number): number => Math.sqrt(dx * d
 
 /** Gap between a message path's end and its node card, as a fraction of the space between two close cards. */
 const NEAR_GAP_FRACTION = 0.28;
-/** Number of points sampled along a path. Sampling with a stride finds obstructions sooner. */
+/** Number of points tested along a path. Visiting them `STRIDE` apart instead of in order finds obstructions sooner. */
 const SAMPLE_COUNT = 50;
 const STRIDE = 19;
 /** Penalty for a sampled path point that lies on a card. A point that is only too close to a card costs 1. */
@@ -54,7 +54,7 @@ const round = (n: number): number => Math.round(n * 10) / 10;
 export const toSvgPathData = (p: BezierPath): string =>
   `M${round(p.x0)} ${round(p.y0)}Q${round(p.cx)} ${round(p.cy)} ${round(p.x1)} ${round(p.y1)}`;
 
-/** Caches routed paths per area. Paths are drawn every frame but change only when the cards move. */
+/** Caches message paths per routing area. Paths are drawn on every animation frame but change only when the cards move. */
 const PATH_CACHE = new WeakMap<RoutingArea, Map<string, BezierPath>>();
 
 export function getCachedPath(area: RoutingArea, from: CenteredBox, to: CenteredBox, share: number, find: () => BezierPath): BezierPath {

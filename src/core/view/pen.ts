@@ -25,9 +25,9 @@ export interface DrawingPen {
   lines(points: readonly number[], style: PenLineStyle): void;
   /** `r` is the corner radius. */
   rect(x: number, y: number, w: number, h: number, r: number, style: PenFillStyle): void;
-  /** Draws an SVG path with its origin at (x, y). */
+  /** Draws the SVG path data `outline`, scaled by `scale`, with its origin at (x, y). */
   sign(outline: string, x: number, y: number, scale: number, style: PenFillStyle): void;
-  /** `y` is the baseline. */
+  /** `y` is the vertical position of the text baseline. */
   text(x: number, y: number, content: string, style: PenTextStyle): void;
   /** Calls `draw` with output clipped to the rectangle. */
   within(x: number, y: number, w: number, h: number, draw: () => void): void;

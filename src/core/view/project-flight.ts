@@ -11,7 +11,7 @@ import type { MessageViewModel, MessageShape, HeldMessageViewModel } from './fra
 import { toBallotViewModel, entryCommandName } from './labels.ts';
 import { frameBuilderOf } from './protocol-view.ts';
 
-/** Maximum number of messages listed in a frame. The rest are only counted. */
+/** Maximum number of in-flight messages listed in the view data. The rest are only counted. */
 export const MAX_MESSAGES_PER_FRAME = 240;
 
 export const toMessageFrame = (world: AnyWorld, f: AnyInFlightMessage): MessageViewModel => ({

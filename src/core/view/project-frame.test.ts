@@ -1,4 +1,4 @@
-// Tests frames of real worlds: the ground truth row against an independent oracle, crashed nodes, and size bounds.
+// Tests view data from real simulations: chosen slots against an independent oracle, crashed nodes, and size bounds.
 import { describe, expect, it } from 'vitest';
 import type { DiskRecord } from '../../protocols/paxos/algorithm/records.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';

@@ -1,5 +1,5 @@
-// Builds the frame that renderers and panels read. Runs up to 60 times per second on logs of any length, so its cost must be bounded by the
-// visible content. Never mutates the world.
+// Builds the view data for renderers and panels. Runs up to 60 times per second, so its cost must depend on visible content, not log
+// length. Never mutates the simulation.
 import { isClient, USER_CLIENT_ID, type NodeId } from '../../base/units.ts';
 import { formatOperation, formatSession } from '../../protocols/common/entry.ts';
 import type { SimClientSession } from '../sim/clients.ts';
@@ -16,12 +16,12 @@ import { protocolHelpOf } from '../../protocols/help.ts';
 
 export type { LogViewport } from './project-log.ts';
 
-/** The part of the invariant checker's state that frames need. The simulator's `Checks` satisfies it. */
+/** The part of the invariant checker's state that is needed to build view data. */
 export interface InvariantCheckerState extends ChosenValueLookup {
   readonly tried: Readonly<Record<string, number>>;
 }
 
-/** Run-level data that the world does not track, supplied by the caller. */
+/** Data about the run that is not part of the simulation state, supplied by the caller. */
 export interface ViolationAndCounters {
   readonly violation?: Violation | null;
   readonly counters?: Partial<CountersViewModel>;
@@ -67,7 +67,7 @@ function projectChecks(world: AnyWorld, checks: InvariantCheckerState): Invarian
   return Object.entries(checks.tried).map(([id, tried]) => ({ id, title: protocolHelpOf(world.config).checkTitles[id] ?? id, tried }));
 }
 
-// Lists busy client sessions and those of automatic clients. Adds an idle session for the user if none of theirs is busy.
+// Lists busy client sessions and all sessions of simulated clients. Adds an idle session for the user if none is busy.
 function projectClients(world: AnyWorld): ClientViewModel[] {
   const shown = world.sessions.filter(
     (s) => s.state !== 'idle' || (s.client !== USER_CLIENT_ID && s.client - USER_CLIENT_ID <= world.config.clients),

@@ -44,7 +44,7 @@ export function buildLogFrame(
   return { log, strip: { first: stripFirst, rows: rowsOf(world, slotsFrom(stripFirst, STRIP_SLOTS)) } };
 }
 
-// Rule M1: returns configurations only if membership has ever changed.
+// Rule M1: returns the cluster memberships for slots `first` to `last`, or nothing if membership has never changed.
 function membersShown(world: AnyWorld, first: Slot, last: Slot): Pick<LogViewModel, 'members'> {
   const all = frameBuilderOf(world).configurations(world);
   if (all.length === 1 && all[0]!.slot === 0) return {};

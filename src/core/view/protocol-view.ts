@@ -1,4 +1,4 @@
-// The protocol-specific parts of a frame: node cards, log rows and slot details. The rest of a frame is the same for all protocols.
+// The protocol-specific parts of the view data: node cards, log rows and slot details. All protocols share the rest.
 import type { NodeId, Slot } from '../../base/units.ts';
 import type { Configuration } from '../../protocols/common/members.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
@@ -19,14 +19,14 @@ export interface ProtocolFrameBuilder<P extends AnyProtocol> {
   card(world: World<P>, n: SimNode<P>): ProtocolNodeFields;
   /** Returns the last slot, the commit index and the missing slots. */
   extent(world: World<P>): Pick<LogViewModel, 'last' | 'commitIndex' | 'gaps' | 'lacking'>;
-  /** `row` returns one node's cells and `truth` the ground truth cells. `slots` must be consecutive. */
+  /** `row` returns one node's log cells; `truth` returns the cells implied by all disks. `slots` must be consecutive. */
   row(n: SimNode<P>, slots: readonly Slot[]): readonly LogCellViewModel[];
   truth(world: World<P>, slots: readonly Slot[], checks: ChosenValueLookup | null): readonly LogCellViewModel[];
   /** Returns configurations sorted by starting slot. The initial configuration has `slot` 0. */
   configurations(world: World<P>): readonly Configuration[];
   members(world: World<P>, next: Slot): readonly NodeId[];
   slot(world: World<P>, slot: Slot, checks: ChosenValueLookup | null): SlotDetail;
-  /** Returns the shape of a message whose type alone does not determine it, otherwise null. */
+  /** Returns the symbol shape for an in-flight message, or null if the message type alone determines the shape. */
   flightShape?(world: World<P>, flight: Flight<P>): MessageShape | null;
 }
 

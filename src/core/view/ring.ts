@@ -67,7 +67,7 @@ const DIRECTIONS: readonly (readonly RingDirection[])[] = [
   ],
 ];
 
-/** Rings with more nodes than this are stretched toward the corners, where there is room. */
+/** With more nodes than this, the circular layout is stretched toward the diagram's corners to use the free space. */
 const MAX_ROUND_RING_NODES = 5;
 const CORNER_STRETCH = 0.35;
 
@@ -90,7 +90,7 @@ export function nodePositionOnPerimeter(i: number, count: number, perSide: numbe
   const above = Math.ceil((count - 2 * sideCount) / 2);
   const below = count - 2 * sideCount - above;
   const along = (k: number, of: number): number => (of === 1 ? 0 : (2 * k) / (of - 1) - 1);
-  /** Spaces side nodes between the top and bottom rows, or down to the edge if there is no bottom row. */
+  /** Spaces the nodes on the left and right edges between the top and bottom rows, or to the bottom edge if that row is empty. */
   const down = (k: number): number => (2 * k) / (below === 0 ? sideCount : sideCount + 1) - 1;
   if (i < above) return [along(i, above), -1];
   if (i < above + sideCount) return [1, down(i - above + 1)];

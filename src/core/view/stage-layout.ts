@@ -1,5 +1,5 @@
-// Layout of the stage (the cluster view) for any size and aspect ratio: a ring of node cards with clients at the edge. Searches for the
-// largest cards that leave room for messages between them. Lengths are in drawing coordinates.
+// Layout of the cluster diagram for any size and aspect ratio: a ring of node cards with clients at the edge. Searches for the largest
+// cards that leave room for messages between them. Lengths are in drawing coordinates.
 import type { NodeId } from '../../base/units.ts';
 import { nodeDirectionOnRing, nodePositionOnPerimeter, type RingDirection } from './ring.ts';
 
@@ -22,9 +22,9 @@ export interface CenteredBox {
 export interface ClusterLayout {
   readonly width: number;
   readonly height: number;
-  /** Height of small text. */
+  /** The small font size, in drawing coordinates. */
   readonly text: number;
-  /** Layout unit: the small text height multiplied by the card scale. */
+  /** Base length for node card dimensions: the small font size multiplied by the card scale. */
   readonly unit: number;
   readonly detail: CardDetailLevel;
   readonly nodes: ReadonlyMap<NodeId, CenteredBox>;
@@ -39,7 +39,7 @@ export interface ClusterLayout {
 export interface ClusterDiagramSize {
   readonly width: number;
   readonly height: number;
-  /** Height of small text. */
+  /** The small font size, in drawing coordinates. */
   readonly text: number;
   /** Preferred minimum font size on cards. The layout drops card details before it uses a smaller font. */
   readonly least?: number;
@@ -51,7 +51,7 @@ interface CardFit {
   /** If set, nodes line the edges of the cluster diagram with this many on each side. Otherwise they form a ring. */
   readonly nodesPerSide?: number;
 }
-/** Client placement. `two` puts one client in each top corner; `one` uses only the top left corner. */
+/** Position of the clients in the cluster diagram. `two` uses both top corners; `one` uses only the top left corner. */
 type ClientPlacement = 'corners' | 'pairs' | 'left' | 'top' | 'two' | 'one';
 
 /** Node card width and height, and the minimum clearance between neighboring cards, in layout units. */
@@ -66,14 +66,14 @@ export const CLIENT_SIZES: Readonly<Record<ClientDetailLevel, { readonly w: numb
   chip: { w: 8.4, h: 2 },
 };
 const CLIENT_GAP = 0.7;
-/** Minimum clearance between a client and a card, so that messages between them are visible. */
+/** Minimum clearance between a client card and a node card, so that messages between them are visible. */
 const CLIENT_CLEARANCE: Readonly<Record<CardDetailLevel, number>> = { full: 1.9, medium: 1.2, small: 0.7, least: 0.4 };
 const MARGIN = 1;
 /** Space reserved below a card for messages awaiting a disk sync. */
 const HELD_MESSAGES_HEIGHT: Readonly<Record<CardDetailLevel, number>> = { full: 2.5, medium: 2.5, small: 2.5, least: 1.7 };
-/** Extra space between cards for each unit of card scale above 1. Room for messages takes priority over card size. */
+/** Extra space between node cards per 100% of card enlargement. Room for messages takes priority over card size. */
 const CLEARANCE_PER_SCALE = 10;
-/** Maximum aspect ratio of the ring, in either direction. */
+/** Maximum aspect ratio of the ring of node cards, whether wide or tall. */
 const MAX_ASPECT_RATIO = 2.1;
 
 /** Candidate node card sizes, from largest to smallest. */
@@ -158,7 +158,7 @@ function placeClients(
   });
 }
 
-// Returns the area left for the ring. Clients along the left or top edge reserve a strip; clients in corners do not.
+// Returns the area left for the ring of nodes. Clients on the left or top edge reserve a strip; clients in corners do not.
 function ringArea(
   size: ClusterDiagramSize,
   places: readonly CenteredBox[],
@@ -205,7 +205,7 @@ const centroidOf = (boxes: readonly CenteredBox[]): { x: number; y: number } => 
 function hasRoom(l: ClusterLayout, minClearance: number): boolean {
   const cards = [...l.nodes.values()];
   const heldHeight = HELD_MESSAGES_HEIGHT[l.detail] * l.unit;
-  // At detail level `least`, the messages shown below a node card must not overlap the next card.
+  // With the most compact node cards (`least`), the messages shown below a card must not overlap the next card.
   const collide = (a: CenteredBox, b: CenteredBox): boolean =>
     l.detail === 'least' && (boxesOverlap(a, b, 0, heldHeight) || boxesOverlap(b, a, 0, heldHeight));
   for (const c of cards) {

@@ -11,7 +11,7 @@ export interface NodeStatusTag {
   /** Width as a multiple of the font size. Fits the longest text that the tag can show. */
   readonly width: number;
   readonly tooltip: string;
-  /** True if the text is a countdown that is updated between frames. */
+  /** True if the text is a countdown that keeps updating between simulation events. */
   readonly moves?: boolean;
 }
 
@@ -22,7 +22,7 @@ export const STATUS_TAG_GAP = 0.35;
 /** Reserves a fixed width so that the countdown does not resize its tag. */
 const WIDEST_LEASE_TEXT = 'lease 888 ms';
 
-/** Returns the tags that fit in `room`, abbreviated if the full texts do not all fit. */
+/** Returns the node's status tags that fit in the width `room`, abbreviated if the full texts do not all fit. */
 export function fitNodeStatusTags(n: NodeViewModel, detail: CardDetailLevel, room: number): readonly NodeStatusTag[] {
   const hasRoleHeader = detail === 'full';
   const fullTags = allTags(n, hasRoleHeader, detail === 'small' || detail === 'least');

@@ -6,7 +6,7 @@ export interface TimeAxisTicks {
   readonly at: readonly Micros[];
 }
 
-/** Returns ticks between `from` and `to` at a round interval of at least `gap`. */
+/** Returns axis ticks between `from` and `to`. The interval is 1, 2 or 5 times a power of ten, and at least `gap`. */
 export function computeTimeTicks(from: Micros, to: Micros, gap: Micros): TimeAxisTicks {
   let every = 1;
   for (let decade = 1; every < gap; decade *= 10) every = [1, 2, 5, 10].map((n) => n * decade).find((n) => n >= gap) ?? every;

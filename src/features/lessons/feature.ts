@@ -1,4 +1,4 @@
-// Lessons on a running cluster, and the lesson editor.
+// Registers the interactive lessons and the lesson editor.
 import { GraduationCap } from 'lucide-react';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';

@@ -23,7 +23,7 @@ export type Entry =
   | { readonly type: 'noop' }
   | { readonly type: 'commands'; readonly commands: readonly Command[] }
   /**
-   * Rule M1: `members` take effect `after` slots later (M2: 1, M3: α). In Raft they take effect immediately, and `old` marks a joint
+   * Rule M1: `members` take effect `after` slots later (rule M2: 1, rule M3: α). In Raft they apply at once; `old` marks a joint
    * configuration (rule RM3).
    */
   | { readonly type: 'configuration'; readonly members: readonly NodeId[]; readonly after: number; readonly old?: readonly NodeId[] };

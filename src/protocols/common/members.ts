@@ -2,7 +2,7 @@
 import type { NodeId, Slot } from '../../base/units.ts';
 
 export interface Configuration {
-  /** The first slot that uses this configuration. */
+  /** The first log slot for which this cluster configuration is in effect. */
   readonly from: Slot;
   /** The slot that contains the configuration entry; 0 for the initial configuration. */
   readonly slot: Slot;

@@ -14,7 +14,7 @@ export interface QuorumSettings {
   readonly witnesses: number;
 }
 
-/** Rules F1, F3: configured sizes apply only while the cluster has its initial size. Any other size uses majorities. */
+/** Rules F1, F3: configured quorum sizes apply only while the cluster has its initial size. Otherwise a quorum is a majority. */
 export function quorumSize(s: QuorumSettings, members: number, phase: QuorumPhase): number {
   if (phase === 'both') return Math.max(quorumSize(s, members, 'phase1'), quorumSize(s, members, 'phase2'));
   const size = phase === 'phase1' ? s.quorum1 : s.quorum2;

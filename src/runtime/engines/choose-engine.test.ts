@@ -13,7 +13,6 @@ import { chooseEngine, isUnexpectedViolation } from './choose-engine.ts';
 import { loadEngine } from './load.ts';
 import { ENGINE_3_ONLY_SCENARIO, STALE_READ_SCENARIOS } from './testing.ts';
 
-/** Returns the chosen engine version or the error message. */
 async function engineOrError(...texts: string[]): Promise<number | string> {
   const choice = await chooseEngine(texts);
   return choice.ok ? choice.value.engine : choice.error;

@@ -1,4 +1,4 @@
-// Decides which engine runs a scenario text. This is the only place that knows the fallback policy (docs/reference/compatibility.md).
+// Picks the engine version for a scenario. Only this module decides when to use an older one (docs/reference/compatibility.md).
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import { declaredEngineVersion } from '../../core/scenario/engine-line.ts';
 import { executeScenario, type LinePrinter } from '../../core/scenario/open-scenario.ts';
@@ -31,9 +31,9 @@ export interface PreparedScenarioRun {
 }
 
 export interface ChooseEngineOptions {
-  /** Replaces the scenario's own seed. */
+  /** Overrides the random seed declared in the scenario. */
   readonly seed?: number | undefined;
-  /** Receives the output of `show` and `trace` lines on the current engine, even if that run does not finish. */
+  /** Receives the output of the scenario's `show` and `trace` commands on the current engine, even if that run fails. */
   readonly print?: LinePrinter;
 }
 
@@ -45,7 +45,7 @@ interface ParsedText {
 /** Legacy engines, newest first, which is the fallback order. */
 const LEGACY_ENGINES = FROZEN_ENGINE_VERSIONS.filter((version) => version < ENGINE_VERSION).reverse();
 
-/** Returns an error message if this version of Synod does not have the engine; otherwise null. */
+/** Returns an error message if this build does not include the engine version; otherwise null. */
 export function unknownEngineError(engine: number): string | null {
   const known = [...LEGACY_ENGINES.toReversed(), ENGINE_VERSION];
   if (known.includes(engine)) return null;
@@ -60,7 +60,7 @@ export async function chooseEngine(texts: readonly string[], options: ChooseEngi
   const unknown = named === undefined ? null : unknownEngineError(named);
   if (unknown !== null) return errorResult(unknown);
 
-  // The current parser checks every text, because legacy parsers accept some lines that they do not understand.
+  // Validate every scenario with the current parser, because older parsers accept some lines that they do not understand.
   const parsed: ParsedText[] = [];
   for (const text of texts) {
     const scenario = readScenario(text);
@@ -113,7 +113,7 @@ async function fallBack(parsed: readonly ParsedText[], options: ChooseEngineOpti
   return errorResult(error);
 }
 
-/** `notice` is null if the scenario declares its engine version. Rejects only if the engine cannot be loaded. */
+/** Runs the scenarios on an older engine. `notice` is null if they declare that version. Rejects only if loading it fails. */
 async function runOnLegacyEngine(
   engine: number,
   parsed: readonly ParsedText[],

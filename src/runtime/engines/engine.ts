@@ -1,8 +1,7 @@
 // The interface through which the worker, the exports and the CLI use every engine: the current engine (src/runtime/host/engine.ts) and the
-// frozen legacy engines (`engine-N.frozen.js`), which have exactly these exports.
-// Frozen files are never rebuilt, so this interface and all data that crosses it (the page protocol, frames, the store, event records) may
-// only be extended. Fields may be added where frozen engines ignore them, and their output may lack newer fields. Never rename, remove or
-// redefine a field.
+// bundles of earlier versions (`engine-N.frozen.js`), which have exactly these exports. The bundles are never rebuilt, so this interface
+// and all data that crosses it (worker messages, view data, storage, event records) may only be extended. Add fields only where old engines
+// ignore them; their output may lack newer fields. Never rename, remove or redefine a field.
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { AnyEventRecord, Violation } from '../../core/sim/events.ts';
 import type { AnyWorld } from '../../core/sim/world.ts';
@@ -26,7 +25,7 @@ export interface EngineHost {
 }
 
 export interface EngineDeps {
-  /** Opens the library of stored runs. `home` is the path of the page's folder. Storage always uses the current implementation. */
+  /** Opens the stored runs. `home` is the directory path of the page's URL. Storage always uses the current implementation. */
   readonly openLibrary: (home: string) => RunLibrary;
   readonly post: (message: { readonly type: string }) => void;
   /** Real time in milliseconds. */
@@ -56,7 +55,7 @@ export interface TraceOperations {
 
 /** The input of a trace operation: a trace, or a scenario whose initial run is used. */
 export interface TraceOperationInput {
-  /** Name used in error messages. */
+  /** Name of the trace or scenario, used in error messages. */
   readonly name: string;
   readonly text: string;
   /** Branch name or number as typed by the user, or a branch ID. Defaults to the current branch. */
@@ -65,7 +64,7 @@ export interface TraceOperationInput {
 
 export type ChunkedTask<T> = Generator<OutputChunk, T>;
 
-/** A chunk of output text, possibly empty, with progress in events. */
+/** A chunk of output text, possibly empty, with the number of events processed so far and the total. */
 export interface OutputChunk {
   readonly text: string;
   readonly done: EventNumber;
@@ -93,7 +92,7 @@ export interface TraceExportOptions {
 }
 
 export interface GradingChallenge {
-  /** Required starting state: a scenario, or a trace that ends there. Engine 3 supports only scenarios. */
+  /** The starting state that a submission must have: a scenario, or a trace that ends there. Engine 3 supports only scenarios. */
   readonly scenario: string;
   /** ID of the built-in scenario, or null. The scenario's text depends on the engine version. */
   readonly world: string | null;
@@ -103,12 +102,11 @@ export interface GradingChallenge {
 }
 
 export interface TraceGrade {
-  /** The author named in the trace. */
   readonly author: string;
   readonly verdict: 'passed' | 'failed' | 'refused';
-  /** Number of actions in the trace, excluding those of the starting scenario. */
+  /** Number of user actions in the submitted trace, excluding those of the starting scenario. */
   readonly acts: number;
-  /** When each goal was first reached. */
+  /** The event and time at which each of the challenge's goals was first reached; null if it was not reached. */
   readonly goals: readonly { readonly goal: string; readonly event: EventNumber | null; readonly at: Micros | null }[];
   readonly why: string;
 }

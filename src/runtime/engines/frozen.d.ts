@@ -1,2 +1,2 @@
-// Frozen engines are build artifacts without types. load.ts types their exports as `SimulatorEngine` (engine.ts).
+// Bundles of earlier engine versions have no types. load.ts types their exports as `SimulatorEngine` (engine.ts).
 declare module '*.frozen.js';

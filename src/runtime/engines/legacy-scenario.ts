@@ -1,4 +1,4 @@
-// Rewrites a scenario for the parser of a frozen engine. Line and step numbers are kept, so its errors point into the user's file.
+// Rewrites a scenario for an older engine's parser. Line and step numbers are kept, so errors point into the user's file.
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import { DEFAULT_CONFIG } from '../../core/sim/config.ts';
 import { parseCondition, printCondition, type ScenarioCondition } from '../../core/scenario/condition.ts';
@@ -19,11 +19,11 @@ export function rewriteForLegacyEngine(text: string, scenario: Scenario, seed?: 
   return (looksLikeJsonObject(text) ? rewriteJson : rewriteLines)(removeEngineDirective(text), directives, seed);
 }
 
-/** Frozen parsers read unknown words in a message pattern as a text filter, so they only get the canonical spelling. */
+/** Older parsers read unknown words in a message pattern as a text filter, so patterns are passed in canonical spelling. */
 const mayHavePattern = (d: ScenarioDirective | undefined): d is Extract<ScenarioDirective, { kind: 'message' | 'run-until' | 'expect' }> =>
   d?.kind === 'message' || d?.kind === 'run-until' || d?.kind === 'expect';
 
-/** Returns an error for the first pattern that engine 3 would misread in any spelling; otherwise null. */
+/** Returns an error for the first message pattern that engine version 3 would misread in any spelling; otherwise null. */
 export function findEngine3PatternError({ blocks }: Scenario): string | null {
   for (const { where, directive } of blocks.flatMap((block) => block.steps)) {
     if (!mayHavePattern(directive)) continue;
@@ -34,7 +34,7 @@ export function findEngine3PatternError({ blocks }: Scenario): string | null {
   return null;
 }
 
-/** Rewrites a condition in a form that engine 3 parses completely, or returns an error. */
+/** Rewrites a scenario condition in a form that engine version 3 parses completely, or returns an error. */
 export function rewriteConditionForEngine3(text: string): Result<string> {
   const condition = parseCondition(text);
   if (!condition.ok) return condition;
@@ -62,7 +62,7 @@ function rewriteLines(text: string, directives: ReadonlyMap<number, ScenarioDire
   if (seed === undefined) return lines.join('\n');
   const cluster = [...directives].find(([, directive]) => directive.kind === 'cluster')?.[0];
   if (cluster !== undefined) return lines.with(cluster, `${lines[cluster]!.replace(/\sseed=\S+/g, '')} seed=${seed}`).join('\n');
-  // Remove the `#` that replaced the `engine` line, so that adding the `cluster` line does not shift line numbers.
+  // Remove the `#` placeholder left by the scenario's `engine` directive, so that adding `cluster` keeps the line numbers.
   const placeholder = lines.indexOf('#');
   return [`cluster ${DEFAULT_CONFIG.nodes} seed=${seed}`, ...lines.filter((_, index) => index !== placeholder)].join('\n');
 }

@@ -2,7 +2,7 @@
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import type { SimulatorEngine } from './engine.ts';
 
-/** Loaders by version. `npm run freeze` builds the file; add its entry here by hand. */
+/** Loaders of earlier engine versions. `npm run freeze` builds each bundle; add its entry here by hand. */
 const FROZEN_LOADERS: Readonly<Record<number, () => Promise<SimulatorEngine>>> = {
   3: () => import('./engine-3.frozen.js'),
 };
@@ -11,7 +11,7 @@ export const FROZEN_ENGINE_VERSIONS: readonly number[] = Object.keys(FROZEN_LOAD
   .map(Number)
   .sort((a, b) => a - b);
 
-/** Loads a frozen engine. Rejects with a message for the user if its file cannot be read. */
+/** Loads the bundle of an earlier engine version. Rejects with a user-facing message if the file cannot be loaded. */
 export const loadEngine = (version: number): Promise<SimulatorEngine> =>
   FROZEN_LOADERS[version]!().catch((cause: unknown) => {
     throw new Error(`Engine ${version} could not be loaded. Check the network connection and try again.`, { cause });

@@ -1,4 +1,4 @@
-// Handlers that export the run up to the displayed event as an assignment and check a student's goals.
+// Handlers that export the run up to the displayed event as a homework assignment, and check which goals a student has met.
 import { parseCondition } from '../../core/scenario/condition.ts';
 import { GoalTracker, type TrackedGoal } from '../../core/scenario/goal-tracker.ts';
 import { truncateRun, truncatedRunDigests } from '../../core/trace/truncate-run.ts';

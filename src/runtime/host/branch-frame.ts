@@ -1,4 +1,4 @@
-// Summarizes a branch for the page: its fork point, its tip and the input that made it diverge.
+// Summarizes a timeline branch for the page: its fork point, its last event and the input that made it diverge.
 import type { Branch } from '../../core/history/branch.ts';
 import { findDivergingInput } from '../../core/history/divergence.ts';
 import type { Timeline } from '../../core/history/timeline.ts';

@@ -10,7 +10,10 @@ import { UserFacingError } from './rejected-error.ts';
 
 const PROGRESS_INTERVAL_MS = 150;
 
-/** Adds an externally computed history as a new branch, executes it up to `tip` and shows its fork point. Existing branches are unchanged. */
+/**
+ * Adds an externally computed history as a new branch, executes it up to event `tip` and shows its fork point. Other branches are
+ * unchanged.
+ */
 export const handleAddBranch: RequestHandler<'add-branch'> = (context, { branch, event, name, journal, tip }) =>
   queueMutation(context, async (run) => {
     assertRunWritable(run);
@@ -66,7 +69,7 @@ export const handleRestoreBranches: RequestHandler<'restore-branches'> = (contex
     return null;
   });
 
-/** Works on copies outside the queue, so the run can continue during the comparison. */
+/** Compares copies of the branches outside the task queue, so the run can continue during the comparison. */
 export const handleCompareBranches: RequestHandler<'compare-branches'> = async (context, { branches: [first, second] }) => {
   const generation = ++context.compareGeneration;
   const work = await queueQuery(context, ({ timeline }) => {

@@ -1,4 +1,4 @@
-// Replays the displayed branch on a cached copy, so each request executes only new events and the run can continue meanwhile.
+// Replays the displayed branch on a cached copy of the simulation, so each request executes only new events and playback continues.
 import type { EventNumber, Micros } from '../../base/units.ts';
 import { Moment } from '../../core/history/moment.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';

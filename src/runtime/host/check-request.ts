@@ -117,7 +117,7 @@ type FieldPaths<T> = T extends readonly (infer Item)[]
     : { [Key in keyof T & string]-?: Key | `${Key}.${FieldPaths<T[Key]>}` }[keyof T & string];
 type RequestFields<Request> = Request extends { readonly type: string } ? `${Request['type']}: ${FieldPaths<Request>}` : never;
 
-/** Valibot strips the fields that a schema omits, so the type checker requires a schema for every field of every request. */
+/** Valibot strips fields that a schema omits, so this type check fails if any request field is missing from the schema. */
 type UnvalidatedField = Exclude<RequestFields<EngineRequest>, RequestFields<v.InferOutput<typeof requestSchema>>>;
 requestSchema satisfies Record<UnvalidatedField, 'add this field to the schema'>;
 

@@ -48,7 +48,7 @@ describe('comparing branches', () => {
     const crashed = second.end.nodes.find((n) => n.status === 'crashed')!;
     expect(crashed.digest).toBe('');
     expect(first.end.nodes[0]!.digest).toMatch(/^[0-9a-f]{14}$/);
-    // Swapping the arguments only swaps the sides.
+    // Comparing the branches in the opposite order gives the same two results, swapped.
     const swapped = await compare(page, [ids[1], ids[0]]);
     expect(swapped.sides[1]).toEqual(first);
   });
@@ -71,7 +71,7 @@ describe('comparing branches', () => {
     const page = await HostTestPage.open(undefined, { fallback: { title: 'Calm', scenario: CALM } });
     await page.request('run-until', { condition: 'acknowledged 400', speed: null });
     await page.request('seek', { event: 100 });
-    // This setting has no effect until a client times out.
+    // Changing the client timeout has no effect until a client times out.
     const { forked: other } = await page.request('input', { input: { kind: 'set', field: 'clientTimeoutMicros', value: 900_000 } });
     await page.request('run-until', { condition: 'acknowledged 400', speed: null });
     await page.request('run-until', { condition: 'acknowledged 400', speed: null });

@@ -13,14 +13,14 @@ import { findFirstDifferingSlot, summarizeOutcome } from './outcome.ts';
 import type { ComparedBranch, BranchComparison } from './protocol.ts';
 import { describeEventWithViolation } from './describe-checked-event.ts';
 
-/** Number of events shown before the divergence, after it, and around the first differing event. */
+/** Number of events shown before the branches fork, after they fork, and around the first event that differs. */
 const EVENTS_BEFORE_FORK = 3;
 const EVENTS_AFTER_FORK = 4;
 const CONTEXT_EVENTS = 3;
 const MAX_ACTIONS_SHOWN = 5;
-/** Maximum events shown per side, excluding those around the first differing event. */
+/** Maximum events shown per branch, excluding those around the first event that differs. */
 const MAX_EVENTS_SHOWN = 12;
-/** Events replayed per side between yields. */
+/** Number of events replayed per branch before the comparison generator yields. */
 const EVENTS_PER_YIELD = 100;
 
 export interface CompareProgress {
@@ -121,10 +121,10 @@ function* findFirstDifference(
   }
 }
 
-// Compares only visible fields, because a user action shifts event and message numbers.
+// Compares only time, actor and text, because a user action shifts event and message numbers.
 const sameEvent = (a: DescribedEvent, b: DescribedEvent): boolean => a.at === b.at && a.actor === b.actor && a.text === b.text;
 
-// Advances to the next event that is not a user action, recording any actions passed.
+// Advances to the next event that is not a user action, recording the user actions that it skips.
 function nextSimulatedEvent(s: BranchCursor): DescribedEvent | null {
   for (;;) {
     if (s.moment.event >= s.tip) return null;
@@ -135,7 +135,7 @@ function nextSimulatedEvent(s: BranchCursor): DescribedEvent | null {
   }
 }
 
-// Records an event shared by both branches: permanently if near their divergence, otherwise in the `recent` buffer.
+// Records an event common to both branches: in `events` if it is near their fork, otherwise in the rolling `recent` buffer.
 function recordCommonEvent(s: BranchCursor, event: DescribedEvent, divergence: EventNumber): void {
   if (event.event < divergence + EVENTS_AFTER_FORK && s.events.length < EVENTS_AFTER_FORK) s.events.push(event);
   else s.recent = [...s.recent.slice(1 - CONTEXT_EVENTS), event];

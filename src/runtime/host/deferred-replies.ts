@@ -1,9 +1,9 @@
-// Engine 3's host sends a reply before the state update that it caused. The page needs the update first.
+// Engine version 3 replies to a request before sending the resulting UI update. The page needs the update first.
 import type { SimulatorEngine, EngineDeps, EngineHost } from '../engines/engine.ts';
 import { PLAYBACK_REQUESTS } from './host.ts';
 import type { EngineWorkerMessage, EngineRequestMessage } from './protocol.ts';
 
-/** Wraps a host so that each reply is held until the latest frame has been sent. */
+/** Wraps an engine host so that each reply is delayed until the latest UI update has been sent. */
 export function withDeferredReplies(engine: Pick<SimulatorEngine, 'makeHost'>, deps: EngineDeps): EngineHost {
   const pending = new Set<number>();
   const held = new Map<number, EngineWorkerMessage>();
@@ -12,7 +12,7 @@ export function withDeferredReplies(engine: Pick<SimulatorEngine, 'makeHost'>, d
     const { id } = message;
     if (pending.delete(id)) {
       held.set(id, message);
-      // A synthetic `painted` request makes the engine send its state update. The deferred reply then replaces that request's reply.
+      // A synthetic `painted` request makes the engine send its UI update. The delayed reply is then sent in place of its reply.
       queueMicrotask(() => host.receive({ type: 'painted', id }));
       return;
     }

@@ -21,7 +21,7 @@ export class PersistedDiskTracker {
     return this.stored;
   }
 
-  /** Call after all of the world's disks have been written to browser storage. */
+  /** Call after all simulated disks have been written to browser storage. */
   reset(world: AnyWorld): void {
     this.stored = durableDiskRows(world);
     this.invalidated.clear();
@@ -35,7 +35,7 @@ export class PersistedDiskTracker {
     else this.stored.forEach((_, i) => this.invalidated.add(i));
   }
 
-  /** Returns the changes that make the store match the world's durable rows, and treats them as applied. */
+  /** Returns the changes that make browser storage match the synced rows of the simulated disks, and treats them as applied. */
   sync(world: AnyWorld): DiskChange[] {
     const changes: DiskChange[] = [];
     for (let node = 0; node < Math.max(this.stored.length, world.nodes.length); node++) {
@@ -47,7 +47,7 @@ export class PersistedDiskTracker {
     return changes;
   }
 
-  // `disk` is undefined if the node exists only on another branch.
+  // `disk` is undefined if the node exists only on another timeline branch.
   private syncDisk(node: number, disk: SimDisk<AnyProtocol> | undefined): DiskChange | null {
     const mirrored = (this.stored[node] ??= []);
     const durable = disk?.durable ?? 0;
@@ -72,7 +72,7 @@ function isAppendOnly(mirrored: readonly DiskRow[], disk: SimDisk<AnyProtocol> |
   );
 }
 
-// Computes the rows to remove and to write. A row is written if it is new, has changed or has a different predecessor.
+// Computes the disk rows to delete and to write. A row is written if it is new, has changed or has a different predecessor.
 function diffRows(node: number, from: readonly DiskRow[], to: readonly DiskRow[]): DiskChange | null {
   const remove: Lsn[] = [];
   const add: DiskRow[] = [];

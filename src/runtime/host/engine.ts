@@ -1,4 +1,4 @@
-// The current implementation of the `SimulatorEngine` interface. `npm run freeze` bundles this file and its dependencies into a frozen engine.
+// The current implementation of `SimulatorEngine`. `npm run freeze` bundles it with its dependencies to preserve this version.
 import type { SimulatorEngine } from '../engines/engine.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { requestHandlers } from './handlers.ts';

@@ -3,7 +3,6 @@ import type { HandlerContext } from './host.ts';
 import { UserFacingError } from './rejected-error.ts';
 import type { LiveRun } from './live-run.ts';
 
-/** Returns the open run, or throws if there is none. */
 export function requireOpenRun(context: HandlerContext): LiveRun {
   if (context.run === null) throw new UserFacingError('No run is open yet.');
   return context.run;
@@ -25,7 +24,7 @@ export function queueMutation<T>(context: HandlerContext, task: (run: LiveRun) =
 export const queueQuery = <T>(context: HandlerContext, task: (run: LiveRun) => Promise<T> | T): Promise<T> =>
   context.queue.run(() => task(requireOpenRun(context)));
 
-/** Returns the result's value, or throws its error so that it becomes the reply. */
+/** Returns the result's value, or throws its error as a `UserFacingError`, which the page receives as the reply. */
 export function unwrapOrReject<T>(result: Result<T>): T {
   if (!result.ok) throw new UserFacingError(result.error);
   return result.value;

@@ -1,5 +1,5 @@
-// Wraps the run library for one engine host. During an engine switch, the new host starts with an unstored blank run and becomes active
-// once the requested run replaces it.
+// Wraps run storage for one engine host. When the engine version changes, the new host starts with an unsaved blank run and takes over once
+// the requested run replaces it.
 import { openInMemoryRunLibrary } from '../storage/ephemeral-library.ts';
 import type { RunLibrary } from '../storage/library.ts';
 import type { OpenedStore, RunStore } from '../storage/store.ts';
@@ -27,14 +27,13 @@ export class EngineHostRunLibrary {
         return opened;
       },
       open: async (runId, options) => this.trackStore(await library.open(runId, { ...options, engine: this.engine })),
-      // Every engine's host lists runs by calling `all`, so override it to return up-to-date entries.
+      // Every engine version lists stored runs by calling `all`, so override it to return up-to-date entries.
       all: () => library.reviewed(),
       note: (id, facts) => (id === this.blank ? this.onTakeover() : library.note(id, facts)),
       tidy: (id) => (id === this.blank ? Promise.resolve() : library.tidy(id)),
     });
   }
 
-  /** Closes all open stores. */
   async close(): Promise<void> {
     for (const store of this.open) await store.close();
   }
@@ -52,7 +51,6 @@ export class EngineHostRunLibrary {
   }
 }
 
-/** Returns a proxy of `target` with some members overridden. */
 function withOverrides<T extends object>(target: T, overrides: Partial<T>): T {
   return new Proxy(target, {
     get: (_, key) => {

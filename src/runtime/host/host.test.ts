@@ -97,7 +97,7 @@ describe('stepping and seeking', () => {
     for (let i = 0; i < 4; i++) {
       await page.request('step', { unit, direction: 1 });
       seen.push(await here());
-      // A fault-free run has no second election, so trigger one. Stepping to a key event does not stop at the user's input.
+      // A fault-free run has no second election, so trigger one. Stepping by `landmark` does not stop at the user's input.
       if (unit === 'phase' || unit === 'landmark') await page.request('input', { input: { kind: 'campaign', node: 1 + (i % 3) } });
     }
     expect(new Set(seen).size).toBe(4);
@@ -166,7 +166,7 @@ describe('stepping and seeking', () => {
     const { event: from } = await page.request('digest');
     const first = await page.request('run-until', { condition: 'choice', speed: null, from });
     const { digest } = await page.request('digest');
-    // Repeat the request from the same event, from a later one at playback speed, and from an earlier one.
+    // Repeat the `run-until` request from the same event, from a later event at playback speed, and from an earlier event.
     expect(await page.request('run-until', { condition: 'choice', speed: null, from })).toEqual(first);
     await page.request('run-until', { condition: 'applied 9 everywhere', speed: null });
     expect(await page.request('run-until', { condition: 'choice', speed: 1, from })).toEqual(first);

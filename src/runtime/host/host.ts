@@ -27,7 +27,7 @@ export interface HandlerContext {
   readonly playhead: Playhead;
   readonly sender: PageUpdateSender;
   readonly pump: PlaybackLoop;
-  /** Null until the first request. */
+  /** The stored runs. Null until the page's first request. */
   library: RunLibrary | null;
   run: LiveRun | null;
   readonly trend: BranchReplay<TrendCollector>;
@@ -65,7 +65,7 @@ const CANCELING_REQUESTS: readonly EngineRequest['type'][] = [
   'open-run',
 ];
 
-/** Requests that arrive continuously during playback. */
+/** Request types that the page sends continuously during playback. */
 export const PLAYBACK_REQUESTS: readonly EngineRequest['type'][] = ['painted', 'space-time'];
 
 export function makeHost(deps: EngineHostDeps): EngineHost {
@@ -119,7 +119,7 @@ async function respond(context: HandlerContext, id: number, message: unknown): P
   } catch (error) {
     post({ type: 'reply', id, ok: false, error: toErrorMessage(error) });
   }
-  // During fast playback, do not resend the whole run after each painted frame, or the page would redraw it every frame.
+  // During fast playback, do not resend the run's data after each repaint, or the page would redraw all of it every time.
   const { playing, speed } = context.playhead;
   context.sender.flush(!(painted && playing && speed > 1));
 }

@@ -1,9 +1,9 @@
-// Frozen engines use older field names. This is the only module that maps them to the current names.
+// Earlier engine versions use older field names. This is the only module that maps them to the current names.
 import { withV3ConfigDefaults } from '../../core/trace/upgrade.ts';
 import type { CountersViewModel, Frame } from '../../core/view/frame.ts';
 import type { EngineWorkerMessage } from './protocol.ts';
 
-/** Converts a message from a legacy engine's host to the current format. */
+/** Converts a worker message from an earlier engine version to the current format. */
 export function upgradeLegacyMessage(message: EngineWorkerMessage): EngineWorkerMessage {
   if (message.type === 'run') {
     const { reigns } = message.run as unknown as { readonly reigns?: typeof message.run.leaderSpans };
@@ -12,7 +12,7 @@ export function upgradeLegacyMessage(message: EngineWorkerMessage): EngineWorker
   return message.type === 'frame' ? { ...message, frame: upgradeLegacyFrame(message.frame) } : message;
 }
 
-/** Fills in settings that a legacy engine lacks with values that match its behavior. */
+/** Adds the settings that an earlier engine version lacks to its view data, with values that match that engine's behavior. */
 export function upgradeLegacyFrame(frame: Frame): Frame {
   const config = withV3ConfigDefaults(frame.config);
   const unknownSettings = Object.keys(config).filter((name) => !(name in frame.config));

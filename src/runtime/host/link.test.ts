@@ -6,7 +6,7 @@ import { base64urlLength, deflateText } from '../../core/trace/compression.ts';
 import { readTrace } from '../../core/trace/trace-file.ts';
 import { HostTestPage } from './testing.ts';
 
-/** Characters available for the trace when the rest of the URL is long. */
+/** Characters available for the encoded trace in a share link, even if the rest of the URL is long. */
 const MAX_TRACE_CHARS = 7_800;
 
 test('every built-in scenario fits in a link', { tags: ['slow'] }, async () => {

@@ -1,4 +1,4 @@
-// The open run: its timeline, timeline markers and storage recorder. Accessed only from the host's task queue.
+// The open run: its timeline, its timeline markers and its persistence. Accessed only from the engine host's task queue.
 import { errorResult, type Result } from '../../base/result.ts';
 import type { Micros } from '../../base/units.ts';
 import type { Branch } from '../../core/history/branch.ts';
@@ -105,7 +105,7 @@ export class LiveRun {
       const refused = world.apply(input, world.now).worldNotes.find((n) => n.kind === 'refused');
       return refused?.kind === 'refused' ? refused.why : null;
     } catch {
-      return null; // An exception is an engine bug. Accept the input so that the real run halts on it.
+      return null; // An exception here is an engine bug. Accept the input so that the actual run halts on the same exception.
     }
   }
 }

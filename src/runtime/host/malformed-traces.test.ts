@@ -1,14 +1,14 @@
-// Opens about a thousand hostile trace files. Each is either rejected with its location and cause, or opened as a valid run.
+// Opens about a thousand malformed trace files. Each is rejected with an error location and cause, or opens as a valid run.
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Moment } from '../../core/history/moment.ts';
 import { oversizedTraceFiles, malformedTraceFiles, type InvalidTraceFile } from '../../core/trace/hostile-testing.ts';
 import { HostTestPage } from './testing.ts';
 
-/** Limit on events executed per file: the events that one digest verifies, plus the events executed to reach them. */
+/** Limit on events executed per file: the events that one state digest verifies, plus the events executed to reach them. */
 const MAX_EVENTS = 45_000;
-/** These files have no digests, so all the events that they claim are executed. */
+/** These trace files have no state digests to verify, so all the events that they declare are executed. */
 const UNCONFIRMED = /^a (tip of 1000000|hundred branches)\b/;
-/** Files that are still valid: only text or an insignificant line order changed, or the branches are short enough to execute. */
+/** Modified traces that are still valid: only text or an irrelevant line order changed, or the branches are short enough to run. */
 const MAY_OPEN =
   /^(line \d+( and the one before are swapped| comes last|: (name|title|text|author|notes|parent) is )|scrambled|a hundred branches|a tip of \d+ and no digest)/;
 

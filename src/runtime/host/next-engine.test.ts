@@ -1,4 +1,4 @@
-// Simulates the next release, in which the current engine is also a legacy engine.
+// Simulates the next release, in which the current engine version has become an older, supported version.
 import { expect, it, vi } from 'vitest';
 import { makeWorld } from '../../api/index.ts';
 import type { SimulatorEngine } from '../engines/engine.ts';

@@ -25,7 +25,7 @@ const MAX_LINK_DIGESTS = 8;
 
 /** A newly created timeline, positioned at the first state to display. */
 export interface TimelineToOpen extends TimelineWithObserver {
-  /** Initial playhead time. */
+  /** Initial playback position in virtual time. */
   readonly at: number;
 }
 
@@ -66,7 +66,7 @@ export function timelineToTraceFile(timeline: Timeline): { readonly name: string
   return { name: `${titleToFileName(timeline.annotations.title)}.synod.json`, text: writeTrace(run, digests) };
 }
 
-/** Replays a trace as far as it can be verified. `note` explains any part that could not be. */
+/** Replays a trace as far as it can be verified. The returned `note` is a message about any part that could not be verified. */
 export async function timelineFromTrace(
   context: HandlerContext,
   name: string,
@@ -89,7 +89,7 @@ export const handleCreateLink: RequestHandler<'link'> = (context) =>
     return { text: writeTrace(run, digests), event: timeline.shown.event };
   });
 
-/** Opens a challenge at its start, with its question and goals in a bookmark. Throws an error naming the invalid line. */
+/** Opens a homework challenge at its start, with its question and goals in a bookmark. Errors name the invalid line. */
 async function timelineFromChallenge(context: HandlerContext, name: string, text: string): Promise<TimelineToOpen> {
   const { title, from, ...assignment } = unwrapOrReject(parseChallenge(text, name));
   if (from.kind === 'file')
@@ -131,8 +131,8 @@ async function timelineFromHeader(
 }
 
 /**
- * Makes the timeline the open run, in a new store. The previous run stays in the library. `opened` is an empty store to use instead of
- * creating one.
+ * Saves the timeline in a new store and makes it the open run. The previous run stays stored. `opened` is an existing empty store to use
+ * instead.
  */
 export async function storeAndActivateRun(
   context: HandlerContext,
@@ -168,7 +168,6 @@ export async function updateRunListEntry({ run, library }: HandlerContext): Prom
   await library?.note(recorder.id, { title, events: t.tipEvent, at: t.live.at, bytes: recorder.store.bytes(), touched });
 }
 
-/** Makes `run` the run that the page displays. */
 export function setActiveRun(context: HandlerContext, run: LiveRun, at: number): void {
   context.run = run;
   context.playhead.set(at);

@@ -1,4 +1,4 @@
-// Tests persistence: the commit barrier, resuming after a kill, power failure, store failures and multiple tabs.
+// Tests persistence: saving before the UI updates, resuming a killed tab, power failure, storage failures and multiple tabs.
 import { describe, expect, it } from 'vitest';
 import { makeRandomStream, randomBelow } from '../../base/prng.ts';
 import { seedRangesByTier } from '../../base/tier-testing.ts';
@@ -14,13 +14,13 @@ run 1ms
 `;
 const loaded = { fallback: { title: 'Loaded', scenario: LOADED } };
 
-/** Wraps a database so that commits are applied but never acknowledged. */
+/** Wraps a database so that storage transactions are applied but never acknowledged. */
 const neverAcknowledges = (d: RunDatabase): RunDatabase => ({
   ...d,
   commit: (c, p) => d.commit(c, p).then(() => new Promise(() => undefined)),
 });
 
-/** Wraps a database so that it hangs after `commits` commits. */
+/** Wraps a database so that it hangs after the given number of storage transactions. */
 const hangsAfter =
   (commits: number) =>
   (d: RunDatabase): RunDatabase => {
@@ -119,7 +119,7 @@ describe('resuming', () => {
         const third = await HostTestPage.open(device, loaded);
         expect((await third.request('digest')).disksMatchStore).toBe(true);
         expect(third.notices).toEqual([]);
-        // The run is deterministic, so playing on repeats every event and acknowledgement from before the kill.
+        // The run is deterministic, so resuming playback repeats every event and acknowledgment from before the tab was killed.
         await third.request('play', { speed: 50 });
         for (let i = 0; i < 100 && (third.run.tipEvent < tipEvent || acknowledged(third) < seen); i++) await third.advance(50);
         await third.request('pause');
@@ -136,7 +136,7 @@ describe('resuming', () => {
     const page = await HostTestPage.open(device, loaded);
     await page.request('step', { unit: 'commit', direction: 1 });
     const { event } = await page.request('digest');
-    // Simulate a kill after the commit is applied but before it is acknowledged.
+    // Kill the tab after the storage transaction is applied but before it is acknowledged.
     stalled = true;
     void page.request('input', { input: { kind: 'crash', node: 2 } });
     await page.advance(PAINT_WAIT_MS);

@@ -1,4 +1,4 @@
-// Finds the engine for a trace, scenario or challenge that the page opens, and translates the request for that engine's host.
+// Picks the engine version for a trace, scenario or challenge that the page opens, and adapts the request to that version.
 import { chooseEngine } from '../engines/choose-engine.ts';
 import { detectTraceEngine } from '../engines/trace-engine.ts';
 import { resolveEngineVersion } from '../engines/load.ts';
@@ -21,7 +21,7 @@ export interface OpenRunPlan {
   readonly request: EngineRequest;
   /** A message for the user if an older engine version was chosen as a fallback. */
   readonly notice?: Notice | null;
-  /** A challenge's question and goals, added after opening, because a frozen host may not read challenges. */
+  /** A challenge's question and goals, added after the run opens, because an earlier engine version may not read challenges. */
   readonly bookmark?: Bookmark;
 }
 
@@ -59,7 +59,7 @@ async function planChallenge(request: Extract<OpenScenarioOrTraceRequest, { type
   const challenge = unwrapOrReject(parseChallenge(text, name));
   const { title, from, engine: named } = challenge;
   const start = from.kind === 'below' ? from.text : BUILT_IN_SCENARIOS.find((w) => from.kind === 'world' && w.id === from.id)?.text;
-  // The challenge's starting scenario was not found. Forward the request so that the host reports the error.
+  // The challenge's starting scenario was not found. Forward the request so that the engine reports the error.
   if (start === undefined) return { engine: ENGINE_VERSION, request };
   const namedByStart = declaredEngineVersion(start);
   if (named !== null && namedByStart !== null && named !== namedByStart)

@@ -12,7 +12,7 @@ import type { EngineReplies, StepGranularity } from './protocol.ts';
 import { MAX_RUN_UNTIL_EVENTS, type PlaybackStopCondition } from './playback-loop.ts';
 import { EVENTS_PER_CLOCK_READ } from './serial-queue.ts';
 
-/** Maximum number of events that one step request scans for its target event. */
+/** Maximum number of events that one `step` request scans for its target event. */
 const MAX_STEP_EVENTS = 20_000;
 
 const STEP_PREDICATES: Readonly<Record<StepGranularity, EventPredicate>> = {
@@ -42,7 +42,7 @@ export const handlePlay: RequestHandler<'play'> = (context, { speed: at, toTip =
     return null;
   });
 
-/** Builds a stop condition with no event limit, for targets that are already recorded. */
+/** Builds a playback stop condition with no event limit, for a target that is already in the recorded history. */
 const stopWhen = (isTarget: (run: LiveRun) => boolean): PlaybackStopCondition => ({
   holds: (_record, run) => isTarget(run),
   done: () => undefined,
@@ -87,7 +87,7 @@ async function stepToNextTarget(context: HandlerContext, run: LiveRun, unit: Ste
   await advanceUntil(context, run, () => run.timeline.shown.event >= to, generation, MAX_STEP_EVENTS);
 }
 
-// Advances until `isTarget` holds, `bound` events have passed or a newer request cancels. Returns whether the target was reached.
+// Advances until `isTarget` is true, `bound` events have run or a newer request cancels. Returns true on reaching the target.
 async function advanceUntil(
   context: HandlerContext,
   run: LiveRun,
@@ -124,7 +124,7 @@ function seekBy(context: HandlerContext, go: (run: LiveRun) => void, at: number 
 export const handleCheckCondition: RequestHandler<'holds'> = (context, { condition: text }) =>
   queueQuery(context, (run) => ({ holds: holdsNow(parseRunCondition(run, text), run) }));
 
-/** Replies when the condition holds or the wait is interrupted. The queue stays free during playback. */
+/** Replies when the condition is met or playback is interrupted. The task queue is not blocked during playback. */
 export const handleRunUntil: RequestHandler<'run-until'> = async (context, { condition: text, speed: at, from }) => {
   const generation = context.cancelGeneration;
   const waiting = await queueMutation(context, async (run) => {
@@ -146,16 +146,16 @@ export const handleRunUntil: RequestHandler<'run-until'> = async (context, { con
   });
   context.sender.flush(true);
   const reply = await waiting.reply;
-  return context.queue.run(() => reply); // Reply after the playback loop's pending writes.
+  return context.queue.run(() => reply); // Reply only after the playback loop's pending writes to browser storage.
 };
 
-/** Checks the displayed state only. A condition on an event can only be met by a later event. */
+/** Checks the condition against the displayed state only. A condition that refers to an event needs a later event to match. */
 function holdsInState(condition: ScenarioCondition, { timeline }: LiveRun): boolean {
   const { world, violation } = timeline.shown;
   return conditionHolds(condition, null, world, violation);
 }
 
-// Replays the events after `from` and stops at the first one where the condition held. Returns whether there was one.
+// Replays the events after `from` and stops at the first event that meets the condition. Returns whether any event did.
 async function heldSince(
   context: HandlerContext,
   run: LiveRun,

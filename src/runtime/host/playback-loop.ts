@@ -1,23 +1,23 @@
-// The playback loop. Executes the events that the playhead has passed, in time slices of a few milliseconds, then sleeps until the next
-// event is due. The wall clock affects how many events a slice runs, never which ones (rule T5). If the speed cannot be sustained, the playhead
-// is held back. Playback also waits if storage lags too far behind.
+// The playback loop. Executes the events up to the playback position, in time slices of a few milliseconds, then sleeps until the next
+// event is due. The wall clock affects how many events a slice runs, never which ones (rule T5). Playback slows down if the speed cannot be
+// sustained, and waits if browser storage lags too far behind.
 import type { Micros } from '../../base/units.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
 import type { LiveRun } from './live-run.ts';
 import { EVENTS_PER_CLOCK_READ } from './serial-queue.ts';
 import type { HandlerContext, EngineHostDeps } from './host.ts';
 
-/** Maximum sleep. A speed change or an action wakes the loop earlier. */
+/** Maximum time that the playback loop sleeps. A speed change or a user action wakes it earlier. */
 const MAX_SLEEP_MS = 500;
 /** Interval between saves to browser storage when no UI update triggers one, such as in a hidden tab. */
 const COMMIT_INTERVAL_MS = 100;
 /** Playback waits for a save to browser storage that takes longer than this. */
 const MAX_COMMIT_LAG_MS = 300;
-/** Maximum lag, in real time, that playback tries to catch up on. */
+/** Maximum real time by which event execution may lag behind the playback position. */
 const MAX_LAG_MS = 500;
 export const MAX_RUN_UNTIL_EVENTS = 100_000;
 
-/** Stops playback when `holds` returns true. `done` is called exactly once, even if playback is interrupted. */
+/** A condition that stops playback when the `holds` callback returns true. `done` is called exactly once, even if interrupted. */
 export interface PlaybackStopCondition {
   readonly holds: (record: AnyEventRecord, run: LiveRun) => boolean;
   readonly done: (reached: boolean) => void;
@@ -40,7 +40,7 @@ export class PlaybackLoop {
     this.parts = parts;
   }
 
-  /** Starts playback from the displayed state. Call only from the queue. */
+  /** Starts playback from the displayed state. Call only from the engine host's task queue. */
   play(speed: number, until: PlaybackStopCondition | null = null): void {
     this.endUntil(false);
     this.until = until;
@@ -63,7 +63,7 @@ export class PlaybackLoop {
     this.nudge();
   }
 
-  /** Wakes the loop after a change that could make an event due earlier. */
+  /** Wakes the playback loop after a change that could make an event due earlier. */
   nudge(): void {
     this.wake();
   }
@@ -73,7 +73,7 @@ export class PlaybackLoop {
     if (playhead.playing) {
       playhead.pause();
       const next = this.parts.run()?.timeline.nextAt() ?? null;
-      if (next !== null) playhead.set(Math.min(playhead.at(), next)); // Do not leave the playhead past an unexecuted event.
+      if (next !== null) playhead.set(Math.min(playhead.at(), next)); // Do not leave the playback position past an unexecuted event.
       this.parts.sender.changed(true);
     }
     this.endUntil(reached);
@@ -126,7 +126,7 @@ export class PlaybackLoop {
     return behind || next === null ? 0 : Math.min(MAX_SLEEP_MS, playhead.millisTo(next));
   }
 
-  // Holds the playhead back so that the lag never exceeds `MAX_LAG_MS`.
+  // Moves the playback position back so that event execution never lags behind it by more than `MAX_LAG_MS`.
   private limitLag(executed: Micros, horizon: Micros): void {
     const { playhead } = this.parts;
     const maxLagMicros = MAX_LAG_MS * 1000 * playhead.speed;

@@ -1,5 +1,5 @@
-// The user's position in virtual time. It is either paused or advances with real time at `speed`. The playback loop executes the events
-// that it passes.
+// The playback position in virtual time. It is paused or advances with real time at `speed`. The playback loop executes the events up to
+// it.
 import type { Micros } from '../../base/units.ts';
 
 const MICROS_PER_MILLI = 1000;
@@ -8,7 +8,7 @@ export class Playhead {
   playing = false;
   speed = 1;
   private anchor: Micros = 0;
-  /** Real time in ms at which the playhead was at `anchor`. */
+  /** Real time in ms at which the playback position was at the virtual time `anchor`. */
   private anchoredAtMs = 0;
   private readonly now: () => number;
 
@@ -42,7 +42,7 @@ export class Playhead {
     this.speed = speed;
   }
 
-  /** Returns the real time in ms until the playhead reaches `at`. */
+  /** Returns the real time in ms until playback reaches the virtual time `at`. */
   millisTo(at: Micros): number {
     return Math.max(0, (at - this.at()) / MICROS_PER_MILLI / this.speed);
   }

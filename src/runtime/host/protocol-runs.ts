@@ -30,11 +30,11 @@ export interface RunManagementReplies {
   start: null;
   'open-scenario': null;
   'open-config': null;
-  /** `note` explains why the trace was only partly replayed or verified, or is null. */
+  /** `note` is a message explaining why the trace was only partly replayed or verified; otherwise null. */
   'open-trace': { readonly note: string | null };
   /** `says` is a message describing how the run differs after migration to the current engine. */
   'move-run': { readonly says: string };
-  /** `notice` is set if a fallback engine was chosen. `events` holds each scenario's event count. */
+  /** `notice` is a message for the user if an older engine version was chosen. `events` is each scenario's event count. */
   'choose-engine': { readonly engine: number; readonly notice: Notice | null; readonly events: readonly number[] };
   'stop-opening': null;
   runs: readonly StoredRunSummary[];
@@ -46,19 +46,19 @@ export interface RunManagementReplies {
 
 /** Specifies which run to open and how to coordinate with other tabs. */
 export interface RunStartOptions {
-  /** Path of the page's folder, which selects the set of stored runs. */
+  /** Directory path of the page's URL. Each path has its own set of stored runs. */
   readonly home?: string;
   /** ID of the stored run to open. Defaults to the most recently used. */
   readonly wanted?: string | null;
-  /** When the `wanted` run ID was recorded, in ms since the Unix epoch. The ID is ignored if another run was created later. */
+  /** When the `wanted` run ID was recorded, in ms since the Unix epoch. `wanted` is ignored if another run was created later. */
   readonly wantedAt?: number;
   /** Start a new run from the request's `fallback` scenario or trace instead of opening a stored run. */
   readonly fresh?: boolean;
-  /** Ownership tokens of tabs known to be closed, which need no liveness probe. */
+  /** Run ownership tokens of browser tabs known to be closed, so there is no need to check whether those tabs are alive. */
   readonly left?: readonly string[];
   /** Take over the run if another tab owns it. */
   readonly take?: boolean;
-  /** Open read-only without probing the owner, because another tab has just taken over the run and may not respond yet. */
+  /** Open read-only without checking that the owning tab is alive, because it has just taken over the run and may not respond yet. */
   readonly look?: boolean;
   /** The position displayed when the page was closed. The run resumes there. */
   readonly shown?: LastViewedPosition | null;
@@ -72,7 +72,7 @@ export interface LastViewedPosition {
 
 /** Summary of a stored run, available without opening it. The run list stores these fields. */
 export interface StoredRunSummary {
-  /** Name of the run's store. */
+  /** Name of the run's store in browser storage. */
   readonly id: string;
   readonly title: string;
   /** Times when the run was created and last opened, in ms since the Unix epoch. */

@@ -17,10 +17,10 @@ export type EngineRequest =
   | RunManagementRequest
   /** Exports the run as trace text. */
   | { readonly type: 'save' }
-  /** Exports a minimal trace and the displayed event, for a link. */
+  /** Exports a minimal trace and the number of the displayed event, for a share link. */
   | { readonly type: 'link' }
   /**
-   * Starts playback. `toTip`: if starting in the past, pause at the branch's last event. `until`: pause after this event count. `mayStand`:
+   * Starts playback. `toTip`: if starting in the past, pause at the branch's last event. `until`: pause at this event number. `mayStand`:
    * do not fail if the run cannot advance.
    */
   | {
@@ -32,11 +32,11 @@ export type EngineRequest =
     }
   | { readonly type: 'pause' }
   | { readonly type: 'speed'; readonly speed: number }
-  /** Moves to just after the next or previous event, message delivery, chosen slot, phase change or key event. */
+  /** Moves to just after the next or previous event, message delivery, chosen slot, phase change or notable event. */
   | { readonly type: 'step'; readonly unit: StepGranularity; readonly direction: 1 | -1 }
-  /** `at` positions the playhead between this event and the next. Defaults to the event's time. */
+  /** `at` is the playback position in virtual time, between this event and the next. Defaults to the event's time. */
   | { readonly type: 'seek'; readonly event: EventNumber; readonly at?: Micros }
-  /** Seeks to just after the last event at or before virtual time `at`, and puts the playhead at `at`. */
+  /** Seeks to just after the last event at or before virtual time `at`, and sets the playback position to `at`. */
   | { readonly type: 'seek-time'; readonly at: Micros }
   /**
    * Plays from the displayed state until the condition (see Conditions in src/core/scenario) holds. A null `speed` jumps there immediately.
@@ -47,7 +47,7 @@ export type EngineRequest =
   /** Checks whether the condition holds in the displayed state. */
   | { readonly type: 'holds'; readonly condition: string }
   /** Applies a user action at the displayed state. An action in the past forks a branch. */
-  /** `joined`: part of the same gesture as the previous input, so one undo reverts both. */
+  /** `joined` means that the input is part of the same user gesture as the previous input, so one undo reverts both. */
   | { readonly type: 'input'; readonly input: SimulationInput; readonly joined?: boolean }
   /** Sets which slots the log grid shows. A null `firstSlot` follows the end of the log. */
   | { readonly type: 'view'; readonly firstSlot: Slot | null; readonly slots: number }
@@ -74,10 +74,7 @@ export type EngineRequest =
   /** Compares two branches, reporting progress in `comparing` messages. A new request cancels a pending one. */
   | { readonly type: 'compare-branches'; readonly branches: readonly [number, number] }
   | { readonly type: 'stop-comparing' }
-  /**
-   * Adds an externally computed history as a branch that forks after `event` events. It is executed up to `tip` and displayed from the
-   * fork.
-   */
+  /** Adds an externally computed history as a branch that forks after `event`. It runs up to event `tip` and is shown from the fork. */
   | {
       readonly type: 'add-branch';
       readonly branch: number;
@@ -87,14 +84,13 @@ export type EngineRequest =
       readonly tip: EventNumber;
     }
   | { readonly type: 'undo' }
-  /** Sets the run's metadata. */
   | { readonly type: 'about'; readonly title: string; readonly author: string; readonly notes: string }
   /** Adds a bookmark, or replaces the text of the bookmark at that event. */
   | { readonly type: 'put-bookmark'; readonly bookmark: Bookmark }
   | { readonly type: 'remove-bookmark'; readonly branch: number; readonly event: EventNumber }
   /** Checks whether the client history up to the displayed event is linearizable (invariant I10). */
   | { readonly type: 'check-history' }
-  /** Returns the branch's metrics over time, up to its tip. */
+  /** Returns the current branch's metrics over time, up to its last event. */
   | { readonly type: 'trend' }
   /** Exports the run up to the displayed event as an assignment file, with the question and goals in a bookmark at that event. */
   | { readonly type: 'assignment'; readonly title: string; readonly text: string }
@@ -102,16 +98,16 @@ export type EngineRequest =
   | { readonly type: 'goals'; readonly goals: readonly string[]; readonly from: EventNumber; readonly by: Micros | null }
   /** Returns the digest of the displayed state, for tests and the console. */
   | { readonly type: 'digest' }
-  /** The page has painted the last frame and is ready for the next. */
+  /** The page has rendered the last UI update and is ready for the next. */
   | { readonly type: 'painted' };
 
 export type StepGranularity = 'event' | 'message' | 'commit' | 'phase' | 'landmark';
 
 export interface EventFilter {
   readonly text: string;
-  /** An empty list matches all topics. */
+  /** Event categories to include. An empty list matches all categories. */
   readonly topics: readonly EventFilterCategory[];
-  /** The node or client whose events match, or 0 for any. */
+  /** Include only the events of this node or client; 0 for any. */
   readonly actor: number;
   /** Whether to omit routine events. */
   readonly notableOnly: boolean;
@@ -124,7 +120,7 @@ export interface EngineReplies extends RunManagementReplies {
   play: null;
   pause: null;
   speed: null;
-  /** The position before the step, so that a seek can return to it. Legacy engines reply null. */
+  /** The timeline position before a `step` request, so that a seek can return to it. Earlier engine versions reply null. */
   step: { readonly event: EventNumber; readonly at: Micros } | null;
   seek: null;
   'seek-time': null;
@@ -145,7 +141,7 @@ export interface EngineReplies extends RunManagementReplies {
   'space-time': (SpaceTimeData & { readonly branch: number }) | null;
   'past-flight': {
     readonly flight: MessageViewModel;
-    /** Null if the message is still in flight. */
+    /** When the message was delivered or lost. Null if it is still in flight. */
     readonly ended: { readonly event: EventNumber; readonly at: Micros; readonly lost: boolean } | null;
   };
   'switch-branch': null;
@@ -172,7 +168,7 @@ export interface EngineReplies extends RunManagementReplies {
 
 /** Result of checking the client history for linearizability, key by key. */
 export interface LinearizabilityReport {
-  /** The report covers the run up to this event count. */
+  /** Number of the last event that the linearizability report covers. */
   readonly event: EventNumber;
   /** Total operations. `unknown` counts those without a reply, and `stale` those with a stale reply, which are not checked (rule Q5). */
   readonly operations: number;
@@ -259,7 +255,7 @@ export interface ComparedBranch {
   /** The first few user actions after the two branches diverge. `actCount` is the total. */
   readonly acts: readonly { readonly event: EventNumber; readonly at: Micros; readonly text: string }[];
   readonly actCount: number;
-  /** Selected events after the divergence. Events omitted between them are the same on both sides. */
+  /** A sample of the events after the two branches diverge. Events omitted between them are the same on both branches. */
   readonly events: readonly DescribedEvent[];
   /** The first event, other than a user action, that the other branch lacks. Null if there is none. */
   readonly differs: EventNumber | null;
@@ -350,7 +346,7 @@ export interface Notice {
 export type EngineWorkerMessage =
   | { readonly type: 'reply'; readonly id: number; readonly ok: true; readonly value: EngineReplies[keyof EngineReplies] }
   | { readonly type: 'reply'; readonly id: number; readonly ok: false; readonly error: string }
-  /** `shownAt` is the playhead's current virtual time. While `playing`, it advances at `speed` up to the frame's `nextAt`. */
+  /** View data for the page. `shownAt` is the playhead's virtual time; while `playing`, it advances at `speed` to `frame.nextAt`. */
   | {
       readonly type: 'frame';
       readonly frame: Frame;

@@ -132,7 +132,7 @@ async function disksMatch(world: AnyWorld, store: RunStore): Promise<boolean> {
     for (let from = 0; from < disk.durable; from += COMPARE_BATCH_ROWS) {
       const stored = await store.rows(id, from, COMPARE_BATCH_ROWS);
       for (const [i, row] of stored.entries()) {
-        if (from + i >= disk.durable) return false; // Extra stored rows mean that another tab is still writing.
+        if (from + i >= disk.durable) return false; // Rows stored beyond the simulated disk's rows mean that another tab is still writing.
         const expected = encodeStoredRow(id - 1, disk.rows.get(from + i - 1)?.lsn ?? 0, disk.rows.get(from + i)!);
         if (row.lsn !== expected.lsn || row.text !== expected.text || row.sum !== expected.sum) return false;
       }

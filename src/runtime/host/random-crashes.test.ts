@@ -28,7 +28,7 @@ class IndexedDevice extends FakeBrowserStorage {
   }
 }
 
-/** Simulates a crash after `commits` commits. The next commit never resolves, and is written only if `writesLast` is set. */
+/** Simulates a crash after `commits` storage transactions. The next never resolves, and is written only if `writesLast` is set. */
 function crashAtCommit(
   commits: number,
   writesLast: boolean,
@@ -49,7 +49,7 @@ function crashAtCommit(
   return { wrap, dead };
 }
 
-/** Executes a seed's random run against a store, until it ends or reaches `events` events. */
+/** Executes the random run generated from `seed` against a store, until the run ends or reaches `events` events. */
 async function live(
   device: FakeBrowserStorage,
   header: RunHeader,

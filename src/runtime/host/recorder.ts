@@ -23,12 +23,12 @@ export class RunPersister {
   private readonly notify: (notice: Notice) => void;
   private readonly mirror = new PersistedDiskTracker();
   private cut = NO_CUT;
-  /** Inputs not yet committed. */
+  /** Simulation inputs not yet written to storage. */
   private inputs: StorageCommit['journal'][number][] = [];
   private rowsChanged = false;
   private branchesChanged = false;
   private aboutChanged = false;
-  /** The commit in progress. */
+  /** The storage transaction in progress, or null. */
   private writing: Promise<void> | null = null;
 
   constructor(store: RunStore, notify: (notice: Notice) => void, id = '') {
@@ -64,7 +64,7 @@ export class RunPersister {
     }
   }
 
-  /** Called for every live event. Tracks whether rows became durable and which disks changed other than by appending. */
+  /** Called for each newly executed event. Tracks whether disk rows became durable and which disks changed other than by appends. */
   observe({ happening }: AnyEventRecord): void {
     if (happening.kind === 'sync') this.rowsChanged = true;
     if (happening.kind !== 'input') return;
@@ -113,14 +113,14 @@ export class RunPersister {
     if (!this.isSafe) await this.write(t);
   }
 
-  /** Like `commit`, but also moves the commit point to the branch tip, so that the run reopens exactly there. */
+  /** Like `commit`, but also records the branch tip as the stored position, so that the run reopens exactly there. */
   async commitAtTip(t: Timeline): Promise<void> {
     while (this.writing !== null) await this.writing;
     const { branch, event } = this.cut;
     if (!this.isSafe || (!this.readOnly && (branch !== t.current.id || event !== t.live.event))) await this.write(t);
   }
 
-  /** True while a commit is in progress. */
+  /** True while a storage transaction is in progress. */
   get busy(): boolean {
     return this.writing !== null;
   }
@@ -134,7 +134,7 @@ export class RunPersister {
     return this.writing;
   }
 
-  /** Collects all unstored changes up to the tip and marks them as stored. */
+  /** Collects all unstored changes up to the branch tip into a storage transaction, and marks them as stored. */
   private next(t: Timeline): StorageCommit {
     const branch = t.current.id;
     const { event, at, world } = t.live;
@@ -164,10 +164,10 @@ export class RunPersister {
     this.aboutChanged = false;
   }
 
-  // Reopens a lost connection once. On any other failure, the run continues in memory.
+  // Reopens a lost database connection once. On any other failure, the run continues in memory.
   private async retryWrite(t: Timeline, thrown: unknown): Promise<void> {
     const { reason } = toStorageFailure(thrown);
-    // Never resolve, so that nothing more is displayed or answered. The page restarts from the other tab's data.
+    // Another tab owns the run. Never resolve, so nothing more is shown or answered; the page restarts from that tab's data.
     if (reason === 'taken') return new Promise(() => this.store.lost());
     if (reason !== 'closed' && reason !== 'aborted') return this.fallBackToMemory(t, thrown);
     try {

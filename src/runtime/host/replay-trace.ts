@@ -96,7 +96,7 @@ class DigestVerifier {
   }
 }
 
-// Truncates the run to its verified events. Drops branches that fork after that point or become empty.
+// Truncates the run to the events verified by state digests. Drops branches that fork after that point or become empty.
 function truncateRun(run: Run, reached: ReadonlyMap<number, number>): Run {
   const retained = new Map<number, RunBranch>();
   for (const b of run.branches) {
@@ -149,8 +149,8 @@ function describeEarlyEnd(file: TraceFile, t: Timeline): string | null {
 }
 
 /**
- * Returns the run and digests to write to a trace: periodic digests, thinned toward `maxDigests` per branch, and one at each tip. A halted
- * branch is written one event longer so that it halts again on replay.
+ * Returns the run and state digests for a trace file: periodic digests, thinned toward `maxDigests` per branch, and one per tip. A branch
+ * halted by an engine bug gets one extra event, so replay halts too.
  */
 export function prepareTraceExport(
   t: Timeline,
@@ -163,7 +163,7 @@ export function prepareTraceExport(
   return { run: withBranches(run, branches), digests };
 }
 
-/** Replaces the run's branches, and cuts each journal at its branch's tip. */
+/** Replaces the run's branches, and truncates each branch's input journal at that branch's tip. */
 function withBranches(run: Run, branches: readonly RunBranch[]): Run {
   const journal = new Map(branches.map((b) => [b.id, (run.journal.get(b.id) ?? []).filter((e) => e.event < b.tip)]));
   return { ...run, branches, journal };

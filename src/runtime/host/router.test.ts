@@ -1,4 +1,4 @@
-// Tests runs of the latest frozen engine in a release whose current engine behaves differently.
+// Tests opening runs of the newest legacy engine version when the current engine behaves differently.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 import { FROZEN_ENGINE_VERSIONS } from '../engines/load.ts';
@@ -95,7 +95,7 @@ describe('a legacy engine run', () => {
     const warned = vi.spyOn(console, 'warn');
     expect(page.device.latest.moments.moments.size).toBe(1);
     expect(await (await openLater(page.device)).request('digest')).toEqual(digest);
-    // A replay from the start would persist the keyframe again.
+    // No keyframe write shows that the run reopened from its stored keyframe: a full replay would have written it again.
     expect([written.mock.calls.length, warned.mock.calls]).toEqual([0, []]);
     vi.restoreAllMocks();
   });

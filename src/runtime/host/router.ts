@@ -42,7 +42,7 @@ class EngineRouter {
   private home = '';
   /** Messages buffered while the router handles a request, such as switching to another engine version. */
   private bufferedMessages: unknown[] | null = null;
-  /** Latest log viewport and playback speed requests, resent when another engine host takes over. */
+  /** Latest log viewport and playback speed requests, resent when the router switches to another engine version. */
   private readonly viewRequests = new Map<'view' | 'speed', EngineRequest>();
 
   constructor(deps: EngineHostDeps) {
@@ -74,7 +74,7 @@ class EngineRouter {
       );
   }
 
-  /** Rewrites the condition in canonical syntax before forwarding it, because engine 3 could misread newer syntax. */
+  /** Rewrites a `run-until` or `holds` request's condition in canonical syntax, because engine 3 could misread newer syntax. */
   private forwardCondition(message: Extract<Message, { type: 'run-until' | 'holds' }>, connection: HostConnection): void {
     const checked = validateEngineRequest(message);
     const condition = checked.ok ? rewriteConditionForEngine3(message.condition) : checked;
@@ -143,7 +143,7 @@ class EngineRouter {
     return { engine: resolveEngineVersion(runEngine ?? ENGINE_VERSION), request };
   }
 
-  // If opening fails, the current host keeps its run.
+  // If the requested run fails to open, the current engine host keeps its run.
   private async routeRunRequest(
     message: Message,
     before: HostConnection,
@@ -159,7 +159,7 @@ class EngineRouter {
     await next.request({ type: 'start', fallback: BLANK, powerFailure: false, fresh: true, home: this.home });
     for (const viewRequest of this.viewRequests.values()) await next.request(viewRequest);
     next.shelf.onTakeover = async () => {
-      await before.request({ type: 'runs' }); // Makes the old host update its entry in the run list.
+      await before.request({ type: 'runs' }); // Makes the previous engine host update its run's entry in the list of stored runs.
       before.isActive = false;
       next.isActive = true;
       this.current = next;
@@ -169,7 +169,7 @@ class EngineRouter {
     if (this.current !== next) await next.shelf.close();
   }
 
-  /** Sends a translated request to a frozen host, and replies in the form that the page's original request expects. */
+  /** Sends a translated request to a legacy engine's host, and replies in the form that the page's original request expects. */
   private async executePlan(
     plan: OpenRunPlan,
     original: EngineRequest,
@@ -267,7 +267,7 @@ class HostConnection {
       onReply(message);
     } else if (this.isActive || message.type === 'opening')
       this.post(message.type === 'run' ? { ...message, engine: this.version } : message);
-    // An inactive host's frames are never painted, so acknowledge them here.
+    // The page never paints view data from an inactive engine host, so send the paint acknowledgment here.
     else if (message.type === 'frame') void this.request({ type: 'painted' });
   }
 }

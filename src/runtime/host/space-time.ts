@@ -48,7 +48,7 @@ function* collect(
   }
   const next = moment.nextAt(journal);
   const later = moment.event < tip && next !== null && next <= to;
-  // Nothing is known beyond the tip, so end the range there.
+  // Events after the branch tip have not been simulated yet, so end the time range there.
   const end = moment.event >= tip || later ? moment.at : to;
   return collector.finish(moment, end, about, { earlier, later });
 }

@@ -57,7 +57,7 @@ export async function openAndReplay<T extends OpenedStore>(
   return { opened, executed };
 }
 
-// Opens the run to use when none is stored. If its trace is invalid, notifies the user and opens its scenario.
+// Opens the fallback run, used when no run is stored. If its trace is invalid, notifies the user and opens its scenario.
 async function openFallback(context: HandlerContext, { title, scenario, trace }: FallbackRun): Promise<TimelineToOpen> {
   if (trace === undefined) return timelineFromScenario(context, title, scenario);
   const { name, text, event } = trace;
@@ -137,7 +137,7 @@ export function resumeStoredRun(
   void context.queue.run(() => opened.store.past.recall(timeline));
 }
 
-// Replays the events that were displayed after the stored commit point when the page was closed.
+// Replays the events that the page had already displayed, beyond the last stored position, when it was closed.
 function advanceToTime(run: LiveRun, at: number): void {
   const { timeline } = run;
   for (let n = 0; n < KEYFRAME_SAVE_INTERVAL && run.blockedReason() === null && timeline.nextAt()! <= at; n++) run.forward();

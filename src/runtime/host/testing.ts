@@ -14,7 +14,7 @@ import type { EngineWorkerMessage, EngineReplies, EngineRequest } from './protoc
 type Kind = EngineRequest['type'];
 type Body<K extends Kind> = Omit<Extract<EngineRequest, { type: K }>, 'type'>;
 
-/** Simulated time to paint one frame. */
+/** Simulated time that the fake page takes to paint one update. */
 const FRAME_MS = 16;
 /** Time to wait for a change to be painted. */
 export const PAINT_WAIT_MS = 2 * FRAME_MS + 1;
@@ -61,7 +61,7 @@ export class FakeBrowserStorage {
 
   platform(): StoragePlatform {
     return {
-      // The in-memory store reports `indexeddb` so that the same code paths run.
+      // The in-memory database reports its kind as `indexeddb`, so that tests run the same code paths as a browser.
       durable: () => Promise.resolve(this.wrap({ ...bound(makeMemoryDatabase(this.tables)), kind: 'indexeddb' })),
       files: () => Promise.resolve(this.files),
       marker: this.marker,
@@ -99,7 +99,7 @@ export class HostTestPage {
   private clock = 0;
   private nextId = 1;
   private dead = false;
-  /** Whether to acknowledge every frame, like a visible page. */
+  /** Whether to send a paint acknowledgment for every view update, as a visible page does. */
   paints = true;
   /** Milliseconds added on every clock read, to simulate a slow machine. */
   msPerClockRead = 0;
@@ -132,7 +132,6 @@ export class HostTestPage {
     return reply;
   }
 
-  /** Sends a raw message to the host. */
   send(message: unknown): void {
     this.host.receive(message);
   }

@@ -14,7 +14,7 @@ import type { NormalizedEventRecord, NodeEvent } from '../../core/sim/node-event
 const MAX_MARKS = 600;
 const MAX_LEADER_SPANS = 400;
 
-/** Marker kinds, most important first. */
+/** Timeline marker kinds, most important first. */
 const MARKER_PRIORITY: readonly TimelineMarker['kind'][] = [
   'violation',
   'power-failure',
@@ -89,7 +89,7 @@ export class TimelineMarkerCollector {
   }
 }
 
-/** Kinds of node event that add a timeline marker or end a leader span. */
+/** Kinds of node event that add a timeline marker or end a leadership period. */
 const MARKER_NOTE_KINDS: ReadonlySet<NodeEvent['kind']> = new Set([
   'elected',
   'stepped-down',
@@ -111,7 +111,7 @@ function violationMark({ number, at, actor }: AnyEventRecord, moment: Moment): T
   return { event: number, at, kind: 'violation', actor, text: `${invariant}: ${says}` };
 }
 
-// Drops the older half of the markers of the least important kind.
+// Drops the older half of the timeline markers of the least important kind.
 function dropMarkers(track: BranchTimelineMarkers): void {
   const kind = MARKER_PRIORITY.findLast((k) => track.marks.filter((m) => m.kind === k).length > 1) ?? 'lost';
   let toDrop = track.marks.filter((m) => m.kind === kind).length >> 1;
@@ -136,7 +136,7 @@ function updateLeaderSpans(track: BranchTimelineMarkers, record: NormalizedEvent
 const endsLeadership = (n: NodeEvent): boolean =>
   (n.kind === 'stepped-down' && n.was === 'leader') || n.kind === 'abdicated' || (n.kind === 'membership' && n.stage === 'handed-over');
 
-// Ends the open leader span if it belongs to `node`. Node 0 matches any leader.
+// Ends the current leadership period if `node` is its leader. Node 0 matches any leader.
 function endLeaderSpan(track: BranchTimelineMarkers, node: NodeId, event: EventNumber, at: Micros): void {
   const last = track.leaderSpans.at(-1);
   if (last === undefined || last.to !== null || (node !== 0 && last.node !== node)) return;

@@ -1,5 +1,5 @@
-// Pushes frames, run updates and notices to the page. During playback, the next frame is built only after the page has painted the last, so
-// a slow page gets fewer frames and never stale ones. A message is sent only after the state it describes is stored.
+// Pushes view data, run updates and notices to the page. During playback, view data is built only after the page paints the previous one,
+// so a slow page gets fewer updates, never stale ones. A message is sent only after the state it describes is stored.
 import type { Micros } from '../../base/units.ts';
 import { computeRecentMetrics } from '../../core/metrics/recent-metrics.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
@@ -25,7 +25,7 @@ export class PageUpdateSender {
   private unpainted = false;
   /** Set while outgoing messages wait for the state they describe to be stored. */
   private waiting: Promise<void> | null = null;
-  /** The `playing` value of the last frame sent. */
+  /** The `playing` value sent with the latest view data. */
   private sentPlaying = false;
   private runDue = false;
   private runSentAt = Number.NEGATIVE_INFINITY;
@@ -56,7 +56,7 @@ export class PageUpdateSender {
     this.deps.post({ type: 'opening', progress: null });
   }
 
-  /** Schedules a new frame and, if the argument is true, a run update. */
+  /** Schedules sending new view data and, if `full` is true, an update of the run-level state. */
   changed(full: boolean): void {
     this.frameDue = true;
     this.runDue ||= full;
@@ -67,10 +67,7 @@ export class PageUpdateSender {
     this.flush(false);
   }
 
-  /**
-   * Resolves once the current state has been sent, even if the page is not painting. Does not force extra frames during continuous
-   * playback.
-   */
+  /** Resolves once the current state has been sent, even if the page is not painting. Forces no extra view updates during playback. */
   async catchUp(): Promise<void> {
     const keepsPlaying = (): boolean => this.sentPlaying && this.playhead.playing;
     while (this.waiting !== null && !keepsPlaying()) await this.waiting;
@@ -79,7 +76,7 @@ export class PageUpdateSender {
     if (!keepsPlaying()) await this.waiting;
   }
 
-  /** Sends the pending messages that are ready. `now` bypasses the throttle on run updates. */
+  /** Sends the pending messages that are ready. `now` bypasses the throttle on updates of the run-level state. */
   flush(now: boolean): void {
     const { run } = this;
     if (now) this.runSentAt = Number.NEGATIVE_INFINITY;
@@ -102,7 +99,7 @@ export class PageUpdateSender {
       });
   }
 
-  // Captures the current state. The playhead position is read later, when each message is sent.
+  // Builds the pending messages from the current state. The playhead position is read later, when each message is sent.
   private due(run: LiveRun): (() => EngineWorkerMessage)[] {
     const messages: (() => EngineWorkerMessage)[] = [];
     const tick = this.deps.now();

@@ -1,5 +1,5 @@
-// File format of the backup journal: append-only lines with checksums. A file starts with a base snapshot of the run, followed by one line
-// per commit that changed the journal or metadata. A torn last line is discarded and cannot corrupt earlier lines.
+// File format of the backup journal: append-only lines with checksums. A file starts with a snapshot of the run, then has one line per
+// storage transaction that changed inputs or metadata. A torn last line is discarded and cannot corrupt earlier lines.
 import * as v from 'valibot';
 import { pickAnnotations, makeRunAnnotations, type RunAnnotations } from '../../core/history/run-annotations.ts';
 import type { InputJournalEntry } from '../../core/sim/inputs.ts';
@@ -28,7 +28,7 @@ export interface BackupJournalContents {
   cut: StorageCommitPoint;
 }
 
-/** One commit's changes to the journal, stored as one line. */
+/** The changes of one storage transaction, stored as one line of the backup journal. */
 export type BackupJournalChange = Pick<StorageCommit, 'journal' | 'branches' | 'cut' | 'about'> & {
   readonly drop: NonNullable<StorageCommit['dropJournal']>;
   readonly progress: StorageCommitCounts;
@@ -163,7 +163,7 @@ function readLine<T>(rawLine: string, position: string, schema: v.GenericSchema<
   return checked.ok ? checked.value : null;
 }
 
-/** Records the last acknowledged commit. Written to two file slots alternately, so that one copy is always intact. */
+/** Records the last acknowledged storage transaction. Written to two file slots alternately, so one copy is always intact. */
 export interface CommitRecord {
   readonly session: string;
   readonly progress: StorageCommitCounts;
@@ -179,7 +179,7 @@ export const COMMIT_RECORD_BYTES = 256;
 
 export const encodeCommitRecord = (record: CommitRecord): string => encodeLine('mark', record).padEnd(COMMIT_RECORD_BYTES - 1) + '\n';
 
-/** Returns the newest valid commit record, or null if no slot is valid. */
+/** Returns the newest valid record of an acknowledged storage transaction, or null if no file slot is valid. */
 export function readLatestCommitRecord(slots: readonly string[]): CommitRecord | null {
   let best: CommitRecord | null = null;
   for (const slot of slots) {

@@ -1,6 +1,6 @@
-// The backup journal: a copy of a run's header, journal, branches and metadata in files outside IndexedDB. Each change is appended and
-// flushed before it takes effect, and a separate file records the last acknowledged commit.
-// Two journal files alternate. A new base is complete before the old file is emptied, so a crash always leaves one intact copy.
+// The backup journal: a copy of a run's header, inputs, branches and metadata in files outside IndexedDB. Each change is appended and
+// flushed before it takes effect; a separate file records the last acknowledged storage transaction. Two files alternate. A new snapshot is
+// complete before the old file is emptied, so any crash leaves one intact copy.
 import { assert } from '../../base/assert.ts';
 import type { StorageCommit, StorageCommitPoint, StorageCommitCounts, StoredRun } from './run-database.ts';
 import type { SyncFileHandle, FileDirectory } from './files.ts';
@@ -21,11 +21,11 @@ import {
 
 export interface LoadedBackupJournal {
   readonly copy: BackupJournalContents;
-  /** Counts of the last commit known to have been acknowledged. */
+  /** Transaction counters as of the last storage transaction known to have been acknowledged. */
   readonly acknowledged: StorageCommitCounts;
-  /** Whether the journal contains every acknowledged change. */
+  /** Whether the backup journal contains the changes of every acknowledged storage transaction. */
   readonly whole: boolean;
-  /** The last acknowledged commit point if the journal is complete; otherwise the last point before any missing change. */
+  /** The last acknowledged position in the run if the backup journal is complete; otherwise the last before any missing change. */
   readonly cut: StorageCommitPoint;
   readonly damage: readonly string[];
 }
@@ -33,13 +33,13 @@ export interface LoadedBackupJournal {
 export interface BackupJournal {
   /** Contents of the files when they were opened. */
   readonly found: LoadedBackupJournal | null;
-  /** Replaces the contents with this run. */
+  /** Replaces the backup journal's contents with this run. */
   begin(run: StoredRun, progress: StorageCommitCounts): void;
-  /** Appends and flushes a change. Call before the change takes effect. */
+  /** Appends a change to the backup journal and flushes it. Call before the change takes effect. */
   append(commit: StorageCommit, progress: StorageCommitCounts): void;
-  /** Undoes the last `append` after its commit failed in the database. */
+  /** Undoes the last `append` after the corresponding database transaction failed. */
   retract(): void;
-  /** Records an acknowledged commit. The write survives a browser crash immediately but is flushed to disk only periodically. */
+  /** Records an acknowledged storage transaction. The record survives a browser crash at once, but is flushed only periodically. */
   mark(cut: StorageCommitPoint, progress: StorageCommitCounts): void;
   /** Empties and closes the files so that a stale backup is never used. Never throws. */
   abandon(): void;
@@ -51,7 +51,7 @@ export const BACKUP_JOURNAL_FILES = ['journal-a', 'journal-b'] as const;
 export const ALL_BACKUP_FILES = [...BACKUP_JOURNAL_FILES, 'mark'] as const;
 /** A file is compacted when it exceeds twice its base size plus this many bytes. */
 const COMPACTION_SLACK_BYTES = 1_000_000;
-/** Maximum number of commit records written between flushes. */
+/** Maximum number of storage transactions recorded as acknowledged between flushes to disk. */
 const COMMITS_PER_FLUSH = 256;
 
 interface BackupWriterState {
@@ -66,7 +66,7 @@ interface BackupWriterState {
   /** The backup's current contents, from which the next base snapshot is written. */
   copy: BackupJournalContents | null;
   unflushedMarks: number;
-  /** State before the last append, kept until that commit is acknowledged. */
+  /** Backup journal state before the last append, kept until that storage transaction is acknowledged. */
   before: { readonly size: number; readonly copy: BackupJournalContents } | null;
 }
 
@@ -120,7 +120,7 @@ function checkCompleteness(read: ParsedBackupFile, mark: CommitRecord | null): L
   const branchExists = own !== null && copy.branches.some((b) => b.id === own.cut.branch);
   const whole = damage === null && !missing;
   const cut = whole && branchExists ? own.cut : copy.cut;
-  // Without a commit record, only the commit before the last line is known to have been acknowledged.
+  // Without an acknowledgment record, only the storage transaction before the last line is known to have been acknowledged.
   const acknowledged = own?.progress ?? { ...copy.progress, commits: Math.max(0, copy.progress.commits - 1) };
   return { copy, acknowledged, whole, cut, damage: messages };
 }

@@ -1,4 +1,4 @@
-// Browser storage backends: named databases, files and markers. Runs are namespaced by the path that Synod is served from, so that two
+// Browser storage backends: databases, files and Cache API records. Runs are namespaced by the path that Synod is served from, so two
 // deployments on one host do not overwrite each other.
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import type { RunDatabase, StorageCommitCounts, StoredRun } from './run-database.ts';
@@ -80,7 +80,7 @@ function openList(name: string): RunList {
   };
 }
 
-// Finds run stores even if only one part survives: the database, the backup directory or the run marker.
+// Finds run stores even if only one part survives: the database, the backup journal directory or the Cache API record.
 async function storesNamed(prefix: string, home: string): Promise<readonly string[]> {
   const found = new Set<string>();
   const addName = (name: string | undefined, end = ''): void => {

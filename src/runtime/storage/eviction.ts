@@ -23,7 +23,7 @@ const setupOf = ({ header, branches, journal }: Pick<RunWithoutDisks, 'header' |
   branches.map(({ id, name }) => [name, journal.get(id) ?? []]),
 ];
 
-/** Memoized by scenario text, because a scenario's inputs are known only after running its script. */
+/** Each scenario's setup, memoized by scenario text because its inputs are known only after running its script. */
 const worldSetups = new Map<string, unknown>();
 
 function setupOfWorld(text: string): unknown {

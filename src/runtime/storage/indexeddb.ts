@@ -14,7 +14,7 @@ import {
 } from './store-index.ts';
 import { StoredRunAssembler, isNodeIndex, type StoredJournalEntry, type StoredMetaRecord } from './store-layout.ts';
 
-/** Record in the meta store that identifies the tab allowed to write. */
+/** Record in the `meta` object store that identifies the tab allowed to write. */
 interface OwnerRecord {
   readonly key: 'owner';
   readonly token: string;
@@ -107,7 +107,7 @@ async function connect(name: string): Promise<Connection> {
         fresh.createObjectStore('journal', { keyPath: ['branch', 'n'] });
         fresh.createObjectStore('rows', { keyPath: ['node', 'lsn'] });
       },
-      // Another tab is deleting or upgrading the database. Let it proceed; this tab's next commit fails.
+      // Another tab is deleting or upgrading the database. Let it proceed; this tab's next write fails.
       blocking: (_current, _wanted, event) => {
         closed = true;
         (event.target as IDBDatabase).close();
@@ -173,7 +173,7 @@ async function executePlan(db: Database, plan: TransactionPlan, fresh: boolean, 
   try {
     const open = (name: (typeof STORES)[number]): IDBObjectStore => unwrap(tx.objectStore(name)) as unknown as IDBObjectStore;
     const [meta, journal, rows] = [open('meta'), open('journal'), open('rows')];
-    // This read completes before the transaction can commit, so nothing is written if another tab owns the run.
+    // The owner record is read before the IndexedDB transaction can commit, so nothing is written if another tab owns the run.
     let taken = false;
     const owner = meta.get('owner');
     owner.onsuccess = () => {
@@ -192,7 +192,7 @@ async function executePlan(db: Database, plan: TransactionPlan, fresh: boolean, 
       throw taken ? makeStorageFailure('taken') : thrown;
     });
   } catch (thrown) {
-    // Abort so that no part of the commit is stored.
+    // Abort so that no part of the transaction is stored.
     if (thrown instanceof Error && thrown.name === 'DataCloneError') tx.abort();
     await Promise.allSettled([done]);
     throw thrown;

@@ -49,7 +49,7 @@ export class KeyframeStore {
     this.maxKeyframes = limit;
   }
 
-  /** Approximate size of the table. */
+  /** Approximate size of the persisted keyframes. */
   get bytes(): number {
     return (this.older.length + this.facts.size) * BYTES_PER_KEYFRAME;
   }
@@ -68,7 +68,7 @@ export class KeyframeStore {
     }
   }
 
-  /** Clears the table and starts persisting keyframes for a new session. */
+  /** Deletes all persisted keyframes and starts persisting them for the run with this session ID. */
   begin(session: string): void {
     this.resetState(session);
     if (this.mayWrite) this.table?.clear().catch((thrown: unknown) => this.logFailure(thrown));
@@ -114,7 +114,7 @@ export class KeyframeStore {
     }
   }
 
-  /** Persists a keyframe at a branch's tip, with the observer's state `observerState`. Resolves even if the write fails. */
+  /** Persists a keyframe (state snapshot) at a branch's tip, together with `observerState`. Resolves even if the write fails. */
   async keep(t: Timeline, branch: Branch, observerState: unknown): Promise<void> {
     const { id, journal, tipEvent } = branch;
     const before = this.facts.get(id)?.event;

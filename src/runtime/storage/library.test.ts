@@ -87,7 +87,7 @@ describe('legacy single-run store', () => {
     const lab = await StoreHarness.start(HEADER, (options) => openBrowserStore('synod', options));
     await lab.run(300);
     await lab.store.close();
-    await putRawRecord({ name: 'synod', table: 'meta', key: 'owner' }); // Legacy stores had no owner record.
+    await putRawRecord({ name: 'synod', table: 'meta', key: 'owner' }); // The legacy store format had no record of which tab owns the run.
   };
 
   it('opens intact and belongs to the first deployment that opens it', async () => {

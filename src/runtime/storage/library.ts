@@ -116,7 +116,7 @@ export class RunLibrary {
     });
   }
 
-  /** Like `all`, but entries that look evictable are first checked against their stored runs. A closed tab leaves its entry out of date. */
+  /** Like `all`, but entries that look evictable are first checked against their stored runs, since a closed tab leaves a stale entry. */
   async reviewed(): Promise<readonly StoredRunEntry[]> {
     const entries: StoredRunEntry[] = [];
     for (const entry of await this.all()) entries.push(await this.review(entry));
@@ -130,7 +130,7 @@ export class RunLibrary {
     if (surplus(await this.all()).length === 0) return;
     for (const entry of surplus(await this.reviewed()))
       await tryOrDefault(async () => {
-        // The run may change while other tabs are being probed, so read it again afterwards.
+        // The run may change while checking whether another tab has it open, so read it again afterwards.
         if (!(await this.isInUse(entry.id)) && looksEvictable(await this.review(entry))) await this.remove(entry.id);
       }, undefined);
   }

@@ -1,5 +1,5 @@
-// A small marker that records that a run was started, to distinguish a lost store from an unused store. It lives in the Cache API, which
-// the browser stores separately from IndexedDB and files, and holds only the session ID and title.
+// A small record that a run was started, used to distinguish a lost store from an unused store. It lives in the Cache API, which the
+// browser stores separately from IndexedDB and files, and holds only the session ID and title.
 import * as v from 'valibot';
 import { parseJsonWithSchema, titleSchema } from '../../core/trace/schema.ts';
 import { storageSessionIdSchema } from './store-layout.ts';

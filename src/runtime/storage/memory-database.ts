@@ -23,7 +23,7 @@ export interface MemoryTables {
 
 export const makeMemoryTables = (): MemoryTables => ({ meta: new Map(), journal: new Map(), rows: [], owner: '' });
 
-/** Tests pass existing `tables` to simulate reopening. `load` rebuilds the index from them. */
+/** Tests pass existing `tables` to simulate reopening the database. `load` rebuilds the in-memory row index from them. */
 export function makeMemoryDatabase(tables: MemoryTables = makeMemoryTables()): RunDatabase {
   const ledger = makeRunStoreIndex();
   let token = '';

@@ -1,5 +1,5 @@
-// Opens a run's store: claims ownership, reads the database, backup journal and run presence marker, and executes the recovery plan from
-// recover.ts. Damaged copies are rewritten, and every recovery step produces a notice.
+// Opens a run's store: claims ownership, reads the database, backup journal and Cache API record, and executes the recovery plan from
+// recover.ts. Damaged copies are rewritten, and every recovery step notifies the user.
 import type { RunDatabase, StoredRun } from './run-database.ts';
 import { toStorageFailure } from './failure.ts';
 import type { FileDirectory } from './files.ts';
@@ -26,7 +26,7 @@ import type { Notice } from '../host/protocol.ts';
 
 /** The storage backends of one run, provided by the browser or a test double. */
 export interface StoragePlatform {
-  /** @throws StorageFailure */
+  /** Opens the run's database. @throws StorageFailure */
   readonly durable: () => Promise<RunDatabase>;
   /** Returns null if no file system is available. May throw. */
   readonly files: () => Promise<FileDirectory | null>;
@@ -70,7 +70,7 @@ type RecoveryOutcome =
   | { readonly act: 'nothing'; readonly notices: readonly Notice[] }
   | (Extract<ReplayRecoveryDecision, { act: 'resume' }> & { readonly lostDisks: readonly number[] });
 
-// Tries recovery plans until one succeeds. Each fallback trusts less data, down to a restart from the disks or no run at all.
+// Tries recovery plans until one succeeds. Each fallback trusts less data, down to only the nodes' disks or no run at all.
 async function executeRecovery(first: RecoveryPlan, replay: StoreReplayFunction, backends: OpenedBackends): Promise<RecoveryOutcome> {
   const { past } = backends;
   let planned = first;
@@ -131,7 +131,7 @@ async function openPrimary(
   }
 }
 
-/** Tries to take ownership of the run. A live owner keeps it unless the user asked to take over. */
+/** Tries to make this tab the run's owner. Another tab that still responds keeps the run unless the user asked to take over. */
 async function claim(
   durable: RunDatabase,
   tabs: TabCoordinator,

@@ -1,4 +1,4 @@
-// An open run store. Writes inputs to the backup journal first, then commits to IndexedDB, then records the commit point. Inputs take
+// An open run store. Writes inputs to the backup journal, then to IndexedDB, then records the stored position in the run. Inputs take
 // effect only after that. open-store.ts handles data loss found at startup.
 import { assert } from '../../base/assert.ts';
 import type { NodeId } from '../../base/units.ts';
@@ -45,7 +45,7 @@ export function nextStorageSessionId(known: readonly (string | undefined)[]): st
 
 export class PersistentStore implements RunStore {
   private readonly parts: PersistentStoreDeps;
-  /** True while a commit is in progress. Callers must await each commit. */
+  /** True while a storage transaction is in progress. Callers must await each `commit` call. */
   private busy = false;
   private settled: Promise<void> = Promise.resolve();
 

@@ -1,4 +1,4 @@
-// Table tests that map the state of IndexedDB, the backup journal and the run marker to a recovery plan and its notices.
+// Table tests that map the state of IndexedDB, the backup journal and the Cache API record to a recovery plan and notices.
 import { describe, expect, it } from 'vitest';
 import { makeStorageCommit, crashJournalEntry, sampleRun } from './testing/contract-fixtures.ts';
 import type { LoadedRun, StoredRun } from './run-database.ts';

@@ -1,4 +1,4 @@
-// Pure recovery logic for the data found at startup in IndexedDB, the backup journal and the run marker. A plan chooses what to replay, and
+// Pure recovery logic for the data found at startup in IndexedDB, the backup journal and the Cache API. A plan chooses what to replay, and
 // the replay's result is then checked. An emptied disk is never treated as a new node (rule D8), and unrecoverable loss is always reported.
 import type { NodeId } from '../../base/units.ts';
 import { pickAnnotations, appendBookmarksToRunNotes } from '../../core/history/run-annotations.ts';
@@ -36,27 +36,27 @@ interface ReplayTarget {
   readonly session: string;
   readonly run: Run;
   readonly cut: StorageCommitPoint;
-  /** Commit counts to write to both IndexedDB and the backup journal. */
+  /** Storage transaction counters to write to both IndexedDB and the backup journal. */
   readonly progress: StorageCommitCounts;
 }
 
 export type RecoveryPlan =
   | { readonly act: 'nothing'; readonly notices: readonly Notice[] }
-  /** Replay and compare with the stored rows. Nodes in `damaged` are expected to differ. */
+  /** Replay the run and compare the resulting disks with the stored rows. Nodes in `damaged` are expected to differ. */
   | ({
       readonly act: 'compare';
       readonly rows: StoredRun['disks'];
       readonly damaged: readonly number[];
-      /** Rewrite IndexedDB even if the rows match. */
+      /** Rewrite IndexedDB even if the replayed disk rows match the stored rows. */
       readonly write: boolean;
       readonly notices: readonly Notice[];
     } & ReplayTarget)
-  /** Replay without stored rows to compare with. `otherwise` is the fallback if the replay fails. */
+  /** Replay the run when there are no stored disk rows to compare with. `otherwise` is the fallback plan if the replay fails. */
   | ({ readonly act: 'rebuild'; readonly notices: readonly Notice[]; readonly otherwise: RecoveryPlan } & ReplayTarget)
   /** The journal is lost but the rows remain, so each node restarts from its stored disk. */
   | { readonly act: 'restart'; readonly from: StoredRun; readonly damaged: readonly number[]; readonly notices: readonly Notice[] };
 
-/** Chooses between IndexedDB and the backup journal: the later session ID wins, then the higher acknowledged commit count. */
+/** Chooses between IndexedDB and the backup journal: the later session ID wins, then the most acknowledged transactions. */
 export function planRecovery(inputs: RecoveryInputs): RecoveryPlan {
   const { marker } = inputs;
   const chosen = choose(inputs);
@@ -104,7 +104,7 @@ function planFromPrimary(loaded: LoadedRun, second: BackupJournalState): Recover
     else if (sameSession && !found.whole) notices.push(STORAGE_NOTICES.backupDamaged(found.damage));
     return { act: 'compare', run: runOf(run), ...base, write: !aboutWhole, notices };
   }
-  // Combine the rows from IndexedDB with the journal from the backup.
+  // Combine the disk rows from IndexedDB with the inputs from the backup journal.
   if (
     sameSession &&
     found.whole &&

@@ -21,7 +21,7 @@ export function encodeStoredRow(node: number, after: Lsn, row: DiskRow): StoredR
   return { node, lsn: row.lsn, after, text, sum: storageChecksum(rowPosition(node, row.lsn, after), text) };
 }
 
-/** Placeholder that keeps an unreadable row's position in the log for D7. Its record has no effect on promises or votes. */
+/** Placeholder that keeps an unreadable disk row's position in the log (rule D7). It has no effect on promises or votes. */
 const makeUnreadableRow = (lsn: Lsn): DiskRow => ({
   lsn,
   record: { type: 'promise', ballot: NO_BALLOT, commitIndex: 0 },

@@ -21,7 +21,7 @@ const recordSchema = v.pipe(
     head: storedHeaderSchema,
     about: annotationsSchema,
     branches: branchesSchema,
-    /** One journal per branch, in the order of `branches`. */
+    /** One input journal per branch, in the order of `branches`. */
     journals: v.array(v.array(journalEntrySchema)),
     cut: commitPointSchema,
   }),
@@ -110,7 +110,7 @@ function missingVersion(run: RunWithoutDisks, existing: ReadonlyMap<string, RunW
   return missingVersion({ ...run, session: `00000001-00${content}`, title: fits ? run.title + COPY_SUFFIX : run.title }, existing);
 }
 
-/** Whether `stored` has every action, branch and annotation of `run`. */
+/** Whether `stored` already has every user action, branch and piece of metadata that `run` has. */
 function contains(stored: RunWithoutDisks, run: RunWithoutDisks): boolean {
   return (
     stored.title === run.title &&

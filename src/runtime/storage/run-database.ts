@@ -19,7 +19,7 @@ export interface StorageCommitPoint {
 
 /** A run loaded from storage. Its rows have passed schema, bounds and checksum validation. */
 export interface StoredRun extends RunAnnotations {
-  /** ID assigned when the run starts, shared by the database, the backup journal and the run marker. Later runs have higher IDs. */
+  /** ID assigned when the run starts, shared by the database, backup journal and Cache API record. Later runs have higher IDs. */
   readonly session: string;
   /** Engine version that executes the run. Defaults to the current engine. */
   readonly engine?: number;
@@ -32,13 +32,13 @@ export interface StoredRun extends RunAnnotations {
   readonly disks: readonly (readonly DiskRow[])[];
   /** One message for each damaged row or table. */
   readonly damage: readonly string[];
-  /** The run was restored without its disks. They are rebuilt when it is first opened. */
+  /** The run was imported without its nodes' disks. Replay rebuilds them when the run is first opened. */
   readonly needsReplay?: true;
 }
 
 /** Changes to one node's disk in a commit. Removals are applied before additions. */
 export interface DiskChange {
-  /** Node ID - 1. */
+  /** Zero-based node index (node ID - 1). */
   readonly node: number;
   /** Removes all rows with this LSN or higher. 1 removes every row. */
   readonly truncate?: Lsn;
@@ -55,16 +55,16 @@ export interface StorageCommit {
   readonly disks?: number;
   /** Removes journal entries at or after event `from` (an undo). Applied before `journal`. */
   readonly dropJournal?: readonly { readonly branch: number; readonly from: EventNumber }[];
-  /** Journal entries to append. */
+  /** Input journal entries to append. */
   readonly journal: readonly { readonly branch: number; readonly entry: InputJournalEntry }[];
-  /** The full branch list if any branch changed, and otherwise empty. Unlisted branches are deleted with their journals. */
+  /** All branches if any branch changed, otherwise empty. Branches missing from a nonempty list are deleted with their inputs. */
   readonly branches: readonly StoredBranch[];
   readonly cut: StorageCommitPoint;
   /** The run's metadata, if it changed. */
   readonly about?: RunAnnotations;
 }
 
-/** Counts a run's commits, and how many of them changed the journal, branches or metadata. */
+/** Counts a run's storage transactions, and how many of them changed the input journal, branches or metadata. */
 export interface StorageCommitCounts {
   readonly commits: number;
   readonly changes: number;
@@ -90,7 +90,7 @@ export interface RunDatabase {
   owner(): Promise<string>;
   /** Takes ownership. Later writes by other tabs fail, including tabs that were suspended. @throws StorageFailure */
   claim(token: string): Promise<void>;
-  /** With `rows: false`, disks may be omitted and no commit may follow. @throws StorageFailure */
+  /** Loads the run. With `rows: false`, disk rows may be omitted and `commit` must not be called after. @throws StorageFailure */
   load(options?: { readonly rows: boolean }): Promise<RunLoadResult>;
   /** Resolves once the commit is durable. @throws StorageFailure (quota exceeded, closed by another version, or aborted) */
   commit(commit: StorageCommit, progress: StorageCommitCounts): Promise<void>;

@@ -1,5 +1,5 @@
-// An in-memory index of a store: row LSNs per node and journal event numbers per branch. It lets a commit be planned as puts and deletes
-// without reading the store, and is updated only after the transaction completes.
+// An in-memory index of a store: row LSNs per node and input event numbers per branch. It lets a transaction be planned as puts and deletes
+// without reading the store, and is updated only after it completes.
 import { appendAll } from '../../base/arrays.ts';
 import { assert } from '../../base/assert.ts';
 import { pickAnnotations } from '../../core/history/run-annotations.ts';
@@ -42,7 +42,7 @@ export interface TransactionPlan {
   readonly rows: readonly StoredRow[];
   readonly journal: readonly StoredJournalEntry[];
   readonly meta: readonly StoredMetaRecord[];
-  /** Updates the index. Call after the transaction completes. */
+  /** Updates the store's in-memory index. Call after the transaction completes. */
   readonly settle: () => void;
 }
 
@@ -52,7 +52,7 @@ interface PlanDraft {
   readonly rows: StoredRow[];
   readonly journal: StoredJournalEntry[];
   readonly settle: (() => void)[];
-  /** Row and entry counts after the transaction. */
+  /** Numbers of disk rows and input journal entries after the transaction. */
   readonly nodes: { count: number; last: Lsn }[];
   readonly entries: Map<number, number>;
 }
@@ -83,7 +83,7 @@ export function planCommit(storeIndex: RunStoreIndex, commit: StorageCommit, pro
   return { ...draft, meta, settle: () => draft.settle.forEach((settle) => settle()) };
 }
 
-/** Plans writing a whole run. The caller must clear the store first. */
+/** Plans the transaction that writes a whole run. The caller must clear the store first. */
 export function planRunRewrite(storeIndex: RunStoreIndex, run: StoredRun, progress: StorageCommitCounts): TransactionPlan {
   const fresh = makeRunStoreIndex();
   const plan = planCommit(fresh, toFullCommit(run), progress);

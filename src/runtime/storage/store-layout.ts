@@ -1,5 +1,5 @@
-// Storage layout of a run: four records (header, branches, annotations, commit point), one row per journal entry and one row per disk
-// record. Each has a checksum, and counts stored with the commit point reveal missing rows.
+// Storage layout of a run: four records (header, branches, metadata, stored position), one row per input and one per disk record. Each has
+// a checksum, and counts kept with the stored position reveal missing rows.
 import * as v from 'valibot';
 import { pickAnnotations, makeRunAnnotations, type RunAnnotations } from '../../core/history/run-annotations.ts';
 import type { Result } from '../../base/result.ts';
@@ -277,6 +277,6 @@ function readEntry(entry: StoredJournalEntry): Result<InputJournalEntry> {
   return parseJsonWithSchema(journalEntrySchema, label, entry.text);
 }
 
-/** Advances the tip of the committed branch to at least the commit point. */
+/** Advances the tip of the branch that `cut` names to at least `cut.event`, the last stored position in the run. */
 export const extendBranchToCommitPoint = (branches: readonly StoredBranch[], cut: StorageCommitPoint): StoredBranch[] =>
   branches.map((b) => (b.id === cut.branch && b.tip < cut.event ? { ...b, tip: cut.event } : b));

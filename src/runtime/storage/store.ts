@@ -12,9 +12,9 @@ export type StoreReplayResult =
   | {
       readonly ok: true;
       readonly cut: StorageCommitPoint;
-      /** Each node's durable rows. */ readonly disks: readonly (readonly DiskRow[])[];
+      /** Each node's durable disk rows after the replay. */ readonly disks: readonly (readonly DiskRow[])[];
     }
-  | { readonly ok: false; /** Reason why the run could not be replayed that far. */ readonly why: string };
+  | { readonly ok: false; /** Reason why the run could not be replayed to the requested event. */ readonly why: string };
 
 /**
  * Replays `branch` up to `event` events, from the start or from a persisted keyframe. May be called more than once while the store opens.
@@ -23,17 +23,17 @@ export type StoreReplayResult =
 export type StoreReplayFunction = (run: Run, branch: number, event: EventNumber, past: KeyframeStore) => Promise<StoreReplayResult>;
 
 export type StoreRecoveryResult =
-  /** There is no run to resume. `notices` reports a run that was lost. */
+  /** There is no run to resume. If a stored run was lost, `notices` tells the user. */
   | { readonly kind: 'nothing'; readonly notices: readonly Notice[] }
   /**
-   * A run to resume. Replaying it to its commit point reproduced the stored disks. Journal entries at or after that point had not taken
-   * effect yet and must be applied next.
+   * A run to resume. Replaying it to its last stored position reproduced the stored disks. Inputs at or after that position have not taken
+   * effect and must be applied next.
    */
   | {
       readonly kind: 'run';
       readonly run: StoredRun;
       readonly notices: readonly Notice[];
-      /** Whether rows or the journal were rewritten from another source. */
+      /** Whether recovery rewrote the stored disk rows or input journal from another source. */
       readonly rebuilt: boolean;
       /** Nodes whose disks are permanently lost. Their `run.header.disks` entries are empty, so they never vote (rule D8). */
       readonly lostDisks: readonly NodeId[];
@@ -48,7 +48,7 @@ export interface RunStore {
   readonly why: string | null;
   /** True if another tab owns the run. `begin` and `commit` then fail. */
   readonly readOnly: boolean;
-  /** This tab's ownership token. */
+  /** Token that identifies this tab when it claims write access to the run. */
   readonly token: string;
   /** The run's persisted keyframes. */
   readonly past: KeyframeStore;
@@ -57,8 +57,8 @@ export interface RunStore {
   /** Replaces the store's contents with this run. Resolves to its session ID once it is durable. @throws StorageFailure */
   begin(run: NewStoredRun): Promise<string>;
   /**
-   * Writes inputs and branches to the backup journal, then everything to IndexedDB. Resolves once durable. Await each commit before
-   * starting the next. @throws StorageFailure
+   * Writes inputs and branches to the backup journal, then everything to IndexedDB. Resolves once durable. Await each call before making
+   * the next. @throws StorageFailure
    */
   commit(commit: StorageCommit): Promise<void>;
   /** Reconnects and rewrites the whole run after a failure. @throws StorageFailure */

@@ -1,12 +1,12 @@
 // Messaging between tabs about run ownership: checks whether the owner is alive and asks it to release the run. The lock itself is a token
 // in the run's store that every write checks, so it works on any server and against pages restored from the back/forward cache.
 
-/** A message between tabs. Each field holds an ownership token. */
+/** A message between tabs. Each field holds the token that identifies a tab as the owner of a run. */
 type TabMessage =
-  /** Liveness probe and its reply. */
+  /** `ask` checks whether the tab that owns the run is still open; `here` is its reply. */
   | { readonly ask: string }
   | { readonly here: string }
-  /** Request to release the run, and its acknowledgment. */
+  /** `take` asks the owning tab to release the run; `given` is its acknowledgment. */
   | { readonly take: string }
   | { readonly given: string };
 

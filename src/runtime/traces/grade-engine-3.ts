@@ -1,5 +1,5 @@
-// Adapts the grader of frozen engine 3, which has two faults that cannot be fixed in its file: it compares the start of a run as JSON text,
-// so key order matters, and it cannot start from a trace.
+// Adapts the grader of legacy engine 3, whose code cannot be changed and has two bugs: it compares the start of a run as JSON text, so key
+// order matters, and it cannot start from a trace.
 import { sortKeys } from '../../base/json.ts';
 import { rewriteConditionForEngine3, rewriteForLegacyEngine } from '../engines/legacy-scenario.ts';
 import { detectTraceEngine, isTraceText } from '../engines/trace-engine.ts';
@@ -39,7 +39,7 @@ function fromScenario(traces: TraceOperations, challenge: GradingChallenge): Tra
   return function* (source) {
     const result = yield* withStartComparison(grade(source), (value) => stringify(value, sortKeys));
     if (result.verdict !== 'refused' || challenge.world === null) return result;
-    // Engine version 3 bundles old built-in scenarios, but the page uses the current scenario text. Retry with that text.
+    // Engine 3 bundles outdated built-in scenarios, so retry grading with the current scenario text, which the page uses.
     try {
       const retried = yield* fromScenario(traces, { ...challenge, world: null })(source);
       return retried.verdict === 'refused' ? result : retried;
@@ -50,7 +50,7 @@ function fromScenario(traces: TraceOperations, challenge: GradingChallenge): Tra
   };
 }
 
-/** Checks the trace's starting state itself, then gives engine 3 a placeholder scenario that marks where goals begin to count. */
+/** Checks the trace's starting state here, then gives engine 3 a placeholder scenario that marks when goal checking starts. */
 function fromTrace(traces: TraceOperations, challenge: GradingChallenge): TraceGrader {
   const engine = detectTraceEngine(challenge.scenario);
   if (engine > 3) throw new UserFacingError(`The assignment starts from a run of engine ${engine}.`);

@@ -27,7 +27,7 @@ type ChallengeStart = Pick<LoadedScenario, 'header' | 'journal' | 'startEvent'>;
 /** Creates a grader for the current engine. Throws if it cannot read the challenge. */
 export function makeChallengeGrader({ scenario, world, goals, by }: GradingChallenge): TraceGrader {
   const from = readChallengeStartState(BUILT_IN_SCENARIOS.find((w) => w.id === world)?.text ?? scenario);
-  // Do not limit node IDs: a goal may name a node that is added later.
+  // Parse the assignment's goals without a limit on node IDs, because a goal may name a node that is added later.
   const read = goals.map((text) => ({ text, condition: unwrapChallengeResult(parseCondition(text)) }));
   return (source) => grade({ from, goals: read, by }, source);
 }

@@ -7,8 +7,8 @@ import { currentTraceOperations } from './current-traces.ts';
 import { makeLegacyExporter } from './write-legacy.ts';
 
 /**
- * Returns the trace operations of the engine that a source needs. A trace names its own engine. For a scenario, pass the `engine` that
- * `chooseEngine` returned.
+ * Returns the trace operations of the engine version that `text` needs. A trace names its engine; for a scenario, pass the `engine` from
+ * `chooseEngine`.
  */
 export async function loadTraceOperations({
   text,

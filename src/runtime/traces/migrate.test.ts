@@ -1,4 +1,4 @@
-// Migrates released runs from their frozen engine to the current one, then to the same engine again and to a simulated future engine.
+// Migrates traces from past releases to the current engine, then to the same engine again and to a simulated future engine.
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { TraceOperationInput, ChunkedTask } from '../engines/engine.ts';

@@ -13,9 +13,9 @@ import { readTraceOrThrow } from './open-source.ts';
 export interface MigrationResult {
   /** Text of the migrated trace. */
   readonly text: string;
-  /** The first event that differs in any branch, or null if the run is unchanged. */
+  /** The first event that differs after migration in any branch, or null if the run is unchanged. */
   readonly parts: EventNumber | null;
-  /** Summary of the differences, for the user. */
+  /** Summary for the user of how the migrated run differs from the original. */
   readonly says: string;
 }
 

@@ -13,7 +13,7 @@ import type { AnyProtocol } from '../../core/sim/protocol.ts';
 export interface OpenedTraceOrScenario {
   readonly title: string;
   readonly course: FlattenedRun;
-  /** Null if the source is a scenario. */
+  /** The parsed trace file, or null if a scenario was opened. */
   readonly file: TraceFile | null;
   /** The file's digests for this branch, by event number. */
   readonly digests: ReadonlyMap<number, number>;
@@ -59,17 +59,17 @@ function digestsOf({ run, digests }: TraceFile, branch: number): ReadonlyMap<num
   return all;
 }
 
-/** Returns whether the file has a digest for this event that differs from the world's. */
+/** Returns whether the trace file has a state digest for the current event that differs from the simulation's digest. */
 export function hasDigestMismatch(digests: ReadonlyMap<number, number>, world: AnyWorld): boolean {
   const digest = digests.get(world.events);
   return digest !== undefined && digest !== world.digest();
 }
 
-/** Executes a branch event by event. Throws if its journal is impossible. */
+/** Executes a branch event by event. Throws if its recorded inputs cannot be replayed. */
 export const executeBranchOrThrow = (course: FlattenedRun): Generator<ExecutedEvent<AnyProtocol>> =>
   wrapAssertionFailures(replayFlattenedRun(course));
 
-/** Yields `items`, converting an engine assertion failure, as caused by an impossible journal, to a user-facing error. */
+/** Yields `items`, converting an engine assertion failure (such as from invalid recorded inputs) to a user-facing error. */
 export function* wrapAssertionFailures<T>(items: Iterable<T>): Generator<T> {
   try {
     yield* items;

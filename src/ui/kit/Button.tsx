@@ -12,7 +12,7 @@ interface BaseButtonProps extends Omit<ComponentPropsWithRef<'button'>, 'type'> 
   /** Visual variant. 'primary' marks the main action, 'quiet' has no border, and 'danger' marks a destructive action. */
   readonly variant?: 'plain' | 'primary' | 'quiet' | 'danger';
   readonly size?: 'sm' | 'md' | 'lg';
-  /** State of a toggle button. */
+  /** Whether a toggle button is on. Undefined for an ordinary button. */
   readonly pressed?: boolean | undefined;
   /** Shows this command's keyboard shortcut. To run the command as well, use CommandButton. */
   readonly keys?: CommandId | undefined;

@@ -1,4 +1,4 @@
-// Buttons that take their label, icon, tooltip, key, availability and effect from a command. Props override the command's values.
+// Buttons that take their label, icon, tooltip, shortcut, availability and action from a command. Props override these values.
 import { getCommand, runCommand, resolveAppCommandText } from '../state/commands.ts';
 import type { CommandId } from '../state/feature-registry.ts';
 import { useRunState } from '../state/run-state.ts';

@@ -10,7 +10,7 @@ export interface DialogProps {
   readonly open: boolean;
   readonly onClose: () => void;
   readonly title: string;
-  /** Description of one or two sentences. */
+  /** Description of the dialog, in one or two sentences. */
   readonly text?: string | undefined;
   /** 'full' fills the available viewport. */
   readonly width?: 'narrow' | 'wide' | 'full';

@@ -7,7 +7,7 @@ import './notices.css';
 
 interface NoticeListProps {
   readonly notices: readonly PageNotice[];
-  /** Shows only the newest notice and, unless it is an error, dismisses it after its reading time. */
+  /** Shows only the newest notice and, unless it is an error, dismisses it after the estimated time needed to read it. */
   readonly transient?: boolean;
   readonly onDismiss: (id: string) => void;
 }

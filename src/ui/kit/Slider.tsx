@@ -16,7 +16,7 @@ export interface SliderProps {
   readonly unit?: string;
   /** Formats a value, for example as `5.0 ms`. */
   readonly format?: (value: number) => string;
-  /** With 'log', equal distances are equal ratios. If `min` is 0, the lowest position represents it. */
+  /** With 'log', moving the thumb a fixed distance multiplies the value by a fixed factor. A `min` of 0 is the lowest position. */
   readonly scale?: 'linear' | 'log';
   /** Enables a reset button when the value differs from this default. */
   readonly defaultValue?: number;

@@ -5,7 +5,7 @@ import { useMenu, type FocusableElement } from './menu.ts';
 /** The focused element followed by its focusable ancestors, innermost first. */
 export type FocusChain = readonly FocusableElement[];
 
-/** Focus chain of each dialog's opener, so that nested dialogs can fall back to it. */
+/** For each dialog, the element that opened it and its focusable ancestors. Nested dialogs fall back to these to restore focus. */
 const openedFrom = new WeakMap<Element, FocusChain>();
 
 /** Regions that screen readers announce by name. */
@@ -39,7 +39,7 @@ export function restoreFocus(chain: FocusChain): void {
   }
 }
 
-/** Grace period for components that manage focus themselves, such as dialogs. */
+/** Delay before restoring lost focus, so that components that manage focus themselves, such as dialogs, can act first. */
 const RESTORE_DELAY_MS = 40;
 
 /** Moves focus to the enclosing region when the focused element is removed or disabled. */

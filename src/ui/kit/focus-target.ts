@@ -54,7 +54,7 @@ function focusAndType(target: HTMLElement, text: string): void {
   target.dispatchEvent(new Event('input', { bubbles: true }));
 }
 
-/** Moves focus to the next page region (`data-part`), wrapping around. */
+/** Moves focus to the next page region (an element with a `data-part` attribute), wrapping around. */
 export function focusNextRegion(): void {
   const parts = [...document.querySelectorAll<HTMLElement>('[data-part]')].filter((p) => firstFocusableIn(p) !== undefined);
   const currentIndex = parts.findLastIndex((p) => p.contains(document.activeElement));

@@ -5,14 +5,14 @@ const focusRequest = { at: -Infinity };
 /** A focus request expires after this long. Opening a run normally takes much less. */
 const FOCUS_REQUEST_TIMEOUT_MS = 10_000;
 
-/** Call when the user starts or resumes a lesson, or opens another lesson stop. */
+/** Call when the user starts or resumes a lesson, or opens another lesson step. */
 export function requestLessonFocus(): void {
   focusRequest.at = performance.now();
 }
 
 /**
- * Focuses the element if nothing has focus, focus is already in the lesson, or a focus request is pending. A pending request never takes
- * focus from a text field or dialog.
+ * Focuses the element if nothing has focus, focus is in the lesson, or `requestLessonFocus` was just called. That call never takes focus
+ * from a text field or dialog.
  */
 export function focusLessonIfAllowed(element: HTMLElement | null): void {
   if (element === null) return;

@@ -12,11 +12,11 @@ export type LayoutMode = 'phone' | 'tablet' | 'desk' | 'wide';
 /** Phone layout. `upright`: stacked. `lying`: side by side. `low`: stacked and taller than the window, so the page scrolls. */
 export type PhoneLayout = 'upright' | 'lying' | 'low';
 
-/** Minimum width for two columns. */
+/** Minimum window width for the two-column landscape layout. */
 const MIN_LANDSCAPE_WIDTH_REM = 34;
 /** Minimum height that fits the cluster diagram, one panel and the toolbars without scrolling. */
 const MIN_PORTRAIT_HEIGHT_REM = 34;
-/** Minimum portrait width for two panels below the stage. */
+/** Minimum portrait width for two panels below the cluster diagram. */
 const MIN_TABLET_WIDTH_REM = 44;
 /** Minimum size that fits the log panel above the event list, plus the toolbars. */
 const MIN_DESKTOP_SIZE_REM = { width: 60, height: 34 };

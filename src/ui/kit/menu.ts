@@ -1,4 +1,4 @@
-// State of the single open menu. The popup (MenuPopup.tsx) loads after the first frame or on first use.
+// State of the single open menu. The popup (MenuPopup.tsx) loads after the initial render or on first use.
 import type { LucideIcon } from 'lucide-react';
 import { create } from 'zustand';
 import type { CommandId } from '../state/feature-registry.ts';
@@ -34,7 +34,7 @@ export interface MenuState {
 /** Includes SVG elements, because nodes in the cluster diagram are focusable. */
 export type FocusableElement = HTMLElement | SVGElement;
 
-/** `menu` keeps its value while the menu closes. */
+/** `menu` stays set after `open` becomes false, so that its contents remain available while the popup closes. */
 export const useMenu = create<{ readonly open: boolean; readonly menu: MenuState | null }>()(() => ({ open: false, menu: null }));
 
 export const openMenu = (menu: MenuState): void => useMenu.setState({ open: true, menu });

@@ -1,5 +1,5 @@
 // State of the single visible tooltip. It opens after a delay and stays while the pointer is on the trigger or the tooltip. The popup
-// (TooltipPopup.tsx) loads after the first frame.
+// (TooltipPopup.tsx) loads after startup.
 import { create } from 'zustand';
 import type { CommandId } from '../state/feature-registry.ts';
 

@@ -24,7 +24,7 @@ export function useAutosave<T>(typed: T, save: (typed: T) => void): () => void {
   }, [typed, flush]);
   useEffect(() => {
     window.addEventListener('pagehide', flush);
-    // Phones may close a hidden page without another event.
+    // Save when the page is hidden, because phones may then close it without firing another event.
     document.addEventListener('visibilitychange', flush);
     return () => {
       window.removeEventListener('pagehide', flush);

@@ -77,7 +77,7 @@ export async function stepPlayhead(unit: StepGranularity, direction: 1 | -1): Pr
   }
 }
 
-/** Reverts the last step, whatever its unit. If there is none, steps back one event. */
+/** Moves the playhead back to where it was before the last step of any kind. With no recorded step, moves back one event. */
 export async function stepBack(): Promise<void> {
   if (steps.waiting >= MAX_STEPS_WAITING) return;
   steps.waiting++;

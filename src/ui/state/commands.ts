@@ -18,7 +18,7 @@ export interface AppCommand {
   readonly shortcut?: Shortcut;
   /** Places this command before the named one in the shortcut list. Defaults to the end of its group. */
   readonly before?: CommandId;
-  /** Returns false to disable the command's buttons and menu items. The key stays active, so that `run` can explain the reason. */
+  /** Returns false to disable the command's buttons and menu items. Its shortcut still works, so that `run` can explain why. */
   readonly isEnabled?: (state: RunState) => boolean;
   /** `target` is the ID of the node, message or branch to act on, or the digit of a `1-9` key. */
   readonly run: (target?: number) => void | Promise<unknown>;

@@ -1,5 +1,5 @@
-// Connects the engine to the stores and the frame source, and reports engine state changes as notices. Frames go through `FrameSource` to
-// the painters and `useRunState`; run updates and notices go directly to `useRunState`.
+// Connects the engine to the stores and reports engine state changes as notices. View data goes through `FrameSource` to the paint
+// callbacks and `useRunState`; run updates and notices go directly to `useRunState`.
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { engine, type WorkerLike } from './engine-client.ts';
 import { frameSource, type ViewUpdateMessage } from './frame-source.ts';
@@ -12,12 +12,12 @@ import { dismissNotice, reportDisplayError, showNotice, useRunState } from './ru
 import { PlaybackSpeedMeter } from './playback-speed-meter.ts';
 import { listFeatureHooks } from './feature-registry.ts';
 
-/** Starts this window's render loop. `painted` is called when a `Frame` is on screen and the worker may send the next. */
+/** Starts this window's render loop. `painted` is called when a view update is on screen and the worker may send the next. */
 export function startRenderLoop(painted: () => void): void {
   frameSource.connect({
     schedule: makePaintScheduler(makeBrowserPaintDeps()),
     now: () => performance.now(),
-    // During playback, the speed comes from the frame. While paused, keep the speed selected locally.
+    // During playback, use the speed that the engine reports. While paused, keep the speed selected in the UI.
     publish: ({ frame, playing, speed, live }) => useRunState.setState({ frame, playing, live, ...(playing ? { speed } : {}) }),
     painted,
     onPaintError: reportDisplayError,
@@ -34,7 +34,7 @@ export function connectEngine(makeWorker: () => WorkerLike, fallback: FallbackRu
       resolve();
     });
   });
-  // A failed start is reported through the listener.
+  // A failed engine start is reported to `listener`, so the rejection can be ignored.
   engine
     .begin(makeWorker, listener, () => ({
       fallback,
@@ -45,7 +45,7 @@ export function connectEngine(makeWorker: () => WorkerLike, fallback: FallbackRu
   return started;
 }
 
-/** Time and event count of the first progress report, used to estimate the remaining time. */
+/** Time and event count of the first progress report while a run loads, used to estimate the remaining time. */
 const opening = { since: 0, from: 0 };
 
 function updateOpeningProgress(progress: RunLoadProgress | null): void {

@@ -7,7 +7,7 @@ type Body<K extends Kind> = Omit<Extract<EngineRequest, { type: K }>, 'type'>;
 type Rest<K extends Kind> = keyof Body<K> extends never ? [] : [body: Body<K>];
 type StartBody = Body<'start'>;
 
-/** The subset of `Worker` that the client uses. */
+/** The subset of `Worker` that the engine's RPC client uses. */
 export interface WorkerLike {
   postMessage(message: EngineRequestMessage): void;
   terminate(): void;
@@ -171,7 +171,7 @@ export class EngineClient {
     this.#discardWorker(`The engine stopped before it answered: ${why}.`);
     this.#ticksSinceCrash = 0;
     if (++this.#crashCount > MAX_CRASHES || this.#start === null) return this.#listener?.state('stopped', why);
-    // A failed start is already reported to the listener.
+    // `#spawn` already reports a failed worker start to the listener, so the rejection can be ignored.
     this.#spawn(this.#start(), 'lost', why).catch(() => undefined);
   }
 

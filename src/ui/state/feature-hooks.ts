@@ -10,7 +10,7 @@ import type { AnyRuleSwitch } from '../../protocols/help.ts';
 export interface InstructionPanelSpec {
   readonly tabLabel: string;
   readonly Panel: ComponentType;
-  /** A React hook. If several features have an instruction panel open, the last feature's panel is shown. */
+  /** React hook that returns whether this instruction panel is open. If several are open, the last feature's panel is shown. */
   readonly useIsOpen: () => boolean;
   /** Closes the panel. Offered to the user if the panel fails to render. */
   readonly close?: () => void;
@@ -26,11 +26,11 @@ export interface DroppedFiles {
 export interface FeatureHooks {
   /** Runs while the engine starts. The router handles the page's URL only after the returned promise resolves. */
   readonly start?: () => void | Promise<void>;
-  /** Routes that open a run themselves. A URL with such a parameter ignores its `trace`, `world` and `event`. */
+  /** URL parameters whose handlers open a run themselves. If one is present, `trace`, `world` and `event` are ignored. */
   readonly routesWithOwnRun?: readonly string[];
   readonly onEngineMessage?: EngineListener['onMessage'];
 
-  /** Importers are tried in this order: drop, file, text. Each returns false or null if the input is not meant for it. */
+  /** Tried in this order: `importDrop`, `importFile`, `importText`. Each returns false or null for input it does not handle. */
   readonly importDrop?: (dropped: DroppedFiles) => Promise<boolean>;
   readonly importFile?: (file: File) => Promise<OpenRunResult | null>;
   readonly importText?: (name: string, text: string) => Promise<OpenRunResult | null>;
@@ -38,10 +38,10 @@ export interface FeatureHooks {
   readonly guide?: InstructionPanelSpec;
   /** Rendered below the cluster diagram. */
   readonly StageHint?: ComponentType;
-  /** Rendered next to the open dialog. */
+  /** Rendered as a sibling of the open dialog. */
   readonly Overlay?: ComponentType;
 
-  /** Called by “Break a rule”, to search for an invariant violation caused by the given rule switch. */
+  /** Called when the user disables a protocol rule with “Break a rule”, to search for a resulting invariant violation. */
   readonly searchWithSwitch?: (protocol: ProtocolName, switchName: AnyRuleSwitch) => Promise<void>;
   /** Called by the space-time diagram's export button, with the visible time range. */
   readonly exportDiagram?: (span: { readonly from: Micros; readonly to: Micros } | null) => Promise<void>;

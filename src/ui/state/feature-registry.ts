@@ -6,7 +6,7 @@ import type { AppCommand } from './commands.ts';
 import type { FeatureHooks } from './feature-hooks.ts';
 
 export interface DrawerButtonSpec {
-  /** Defaults to the drawer's title. */
+  /** Text of the drawer's button. Defaults to the drawer's title. */
   readonly label?: string;
   readonly icon: LucideIcon;
   readonly tooltip: string;
@@ -25,9 +25,9 @@ interface DrawerSpec {
   readonly before?: DrawerName;
   /** Shows this drawer as a tab of another drawer. */
   readonly tabOf?: DrawerName;
-  /** Like `tabOf`, on phones only. */
+  /** On phones only, shows this drawer as a tab of the named drawer. */
   readonly phoneTabOf?: DrawerName;
-  /** Defaults to the drawer's title. */
+  /** Label used when the drawer is shown as a tab. Defaults to the drawer's title. */
   readonly tabLabel?: string;
 }
 

@@ -56,7 +56,7 @@ describe('FrameSource', () => {
     source.accept(message(1, 0, 2000, { playing: true, speed: 0.05 }));
     source.onPaint((_, t) => times.push(t));
     tick(0);
-    tick(20); // 20 ms at 1/20 speed is 1,000 microseconds.
+    tick(20); // 20 ms of real time at 1/20 speed is 1,000 microseconds of virtual time.
     tick(60);
     expect(times).toEqual([0, 0, 1000, 2000]);
     expect(page.queue).toEqual([]);

@@ -1,5 +1,5 @@
-// A single animation frame loop shared by all painters. It holds the latest frame and the playhead time, and runs only while something
-// moves or changes. It acknowledges painted frames to the worker and throttles updates to React.
+// One animation loop shared by all paint callbacks. It holds the latest view data and playhead time, and runs only while something changes.
+// It acknowledges painted view updates to the worker and throttles updates to React.
 import type { Micros } from '../../base/units.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import type { EngineWorkerMessage } from '../../runtime/host/protocol.ts';
@@ -26,7 +26,7 @@ export interface RenderLoopDeps {
 const publishIntervalMs = (speed: number): number => (speed >= ANIMATION_CUTOFF_SPEED ? 500 : speed > 1 ? 250 : 66);
 /** At or above this playback speed, consecutive view updates have nothing in common, so they are not animated. */
 export const ANIMATION_CUTOFF_SPEED = 20;
-/** A frame that is late by less than this much real time does not move the playhead backward. */
+/** A view update that is late by less than this much real time does not move the playhead backward. */
 const BACKWARD_TOLERANCE_MS = 120;
 const MICROS_PER_MILLI = 1000;
 
@@ -50,7 +50,7 @@ export class FrameSource {
     this.#wake();
   }
 
-  /** Receives a frame from the worker. */
+  /** Receives a view update from the engine worker. */
   accept(message: ViewUpdateMessage): void {
     const host = this.#host;
     if (host === null) return;
@@ -68,13 +68,13 @@ export class FrameSource {
     for (const listener of this.#frameListeners) listener(message);
   }
 
-  /** Subscribes to every incoming frame, even while the page is hidden. Returns an unsubscribe function. */
+  /** Subscribes to every view update from the worker, even while the page is hidden. Returns an unsubscribe function. */
   onFrame(listener: (message: ViewUpdateMessage) => void): () => void {
     this.#frameListeners.add(listener);
     return () => this.#frameListeners.delete(listener);
   }
 
-  /** Returns the latest frame message with the current playhead time. */
+  /** Returns the latest view update, with `shownAt` set to the current playhead time. */
   latestMessage(): ViewUpdateMessage | null {
     return this.#message === null ? null : { ...this.#message, shownAt: Math.floor(this.virtualNow()) };
   }
@@ -106,7 +106,7 @@ export class FrameSource {
     return m.frame.nextAt === null ? t : Math.min(t, m.frame.nextAt);
   }
 
-  /** Returns whether `next` is only a slightly late frame in continuous playback, which must not appear as a step back. */
+  /** Whether `next` is a slightly late view update during continuous playback, which must not move the playhead backward. */
   #continues(last: ViewUpdateMessage, next: ViewUpdateMessage, before: Micros): boolean {
     if (!last.playing || !next.playing || next.frame.event < last.frame.event) return false;
     const ahead = before - next.shownAt;
@@ -132,7 +132,7 @@ export class FrameSource {
     if (this.#dirty || this.#isAnimating(message, t) || this.#published !== message) this.#wake();
   }
 
-  /** Runs all painters and returns the virtual time painted. */
+  /** Runs all paint callbacks and returns the virtual time that they drew. */
   #paint(message: ViewUpdateMessage, host: RenderLoopDeps): Micros {
     this.#dirty = false;
     this.#publish(message, host);
@@ -141,7 +141,7 @@ export class FrameSource {
       try {
         paint(message.frame, t);
       } catch (error) {
-        // The worker waits for the frame to be acknowledged, so an escaping error would freeze every panel.
+        // The worker waits for each view update to be acknowledged, so an uncaught error here would freeze every panel.
         if (!this.#failedPainters.has(paint)) host.onPaintError(error);
         this.#failedPainters.add(paint);
       }
@@ -168,8 +168,8 @@ export class FrameSource {
 export const frameSource = new FrameSource();
 
 /**
- * Registers a painter with the shared `FrameSource` and returns an unsubscribe function. Call from a layout effect, so that nothing is
- * shown before it is painted.
+ * Registers a paint callback with the shared `FrameSource` and returns an unsubscribe function. Call from a layout effect, so that nothing
+ * appears unpainted.
  */
 export const onPaint = (painter: PaintCallback): (() => void) => frameSource.onPaint(painter);
 export const latestSimFrame = (): Frame | null => frameSource.latestFrame();

@@ -12,7 +12,7 @@ export interface HistoryCheckState {
   readonly branchKey: string;
   readonly errorMessage: string;
   readonly busy: boolean;
-  /** Incremented to make the timeline show the non-linearizable time range. */
+  /** Incremented to make the timeline zoom to the time range in which the client history is not linearizable. */
   readonly revealCount: number;
 }
 

@@ -19,7 +19,7 @@ export function useMessageDetails(flight: number | null, sentBy: EventNumber | n
     let isCurrent = true;
     engine.request('past-flight', { flight, sentBy }).then(
       (past) => isCurrent && setFound(past),
-      () => undefined, // If the request fails, fall back to the message data in the current `Frame`.
+      () => undefined, // If the request fails, fall back to the message's summary in the current view data.
     );
     return () => {
       isCurrent = false;

@@ -3,7 +3,7 @@
 
 /** Time budget per frame, including layout and paint: half of a frame at 60 Hz. */
 const FRAME_BUDGET_MS = 8;
-/** Weight of the newest sample in the moving average of frame cost, so that a single slow frame has no effect. */
+/** Weight of the newest sample in the moving average of paint time. It is small, so that one slow animation frame has no effect. */
 const SMOOTHING_FACTOR = 1 / 16;
 
 export interface PaintSchedulerDeps {

@@ -9,7 +9,7 @@ describe('position saved when the page is hidden', () => {
   it('is the playback time of a live, playing run, and null when paused or in the past', () => {
     useRunState.setState({ run, live: true, playing: true });
     expect(currentPlaybackPosition()).toMatchObject({ session: 's', branch: 2 });
-    // A paused run needs no saved time: its exact event is stored, while a time could match several events.
+    // A paused run needs no saved playback time: its exact event number is stored, whereas a time could match several events.
     useRunState.setState({ playing: false });
     expect(currentPlaybackPosition()).toBeNull();
     useRunState.setState({ playing: true, live: false });

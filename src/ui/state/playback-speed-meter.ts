@@ -1,11 +1,11 @@
 // Measures the achieved playback speed once per second from the engine's playhead, because a busy machine may not reach the selected speed.
 import type { ViewUpdateMessage } from './frame-source.ts';
 
-/** Shorter samples are too noisy. */
+/** Speed measurements over a shorter interval than this are too noisy. */
 const MIN_SAMPLE_MS = 1000;
-/** A longer sample means that the page or the engine was suspended. */
+/** A measurement interval longer than this means that the page or the engine was suspended. */
 const MAX_SAMPLE_MS = 4000;
-/** Fraction of the selected speed that counts as reaching it. */
+/** Playback counts as keeping up if it achieves at least this fraction of the selected speed. */
 const REACHED_FRACTION = 0.9;
 const MICROS_PER_MILLI = 1000;
 
@@ -15,7 +15,7 @@ export class PlaybackSpeedMeter {
   #from: { readonly sample: PlaybackSample; readonly now: number } | null = null;
   #speed: number | null = null;
 
-  /** Records a frame. Returns the achieved speed if it is below the selected speed, otherwise null. `now` is real time in ms. */
+  /** Records a view update at real time `now` (ms). Returns the achieved speed if it is below the selected speed, otherwise null. */
   record(sample: PlaybackSample, now: number): number | null {
     const from = this.#from;
     const isContinuous =

@@ -20,9 +20,9 @@ export type RunPosition = v.InferOutput<typeof RunPosition>;
 
 export const LessonPosition = v.object({
   stop: CountSchema,
-  /** Run position of the current lesson stop, or null if unknown. */
+  /** Position in the run of the current lesson step, or null if unknown. */
   place: v.nullable(RunPosition),
-  /** Position where playback toward the next lesson stop began, after the lesson's own actions. Null if no such playback is in progress. */
+  /** Position where playback toward the next lesson step began, after the lesson's scripted actions. Null if there is no such playback. */
   left: v.nullable(RunPosition),
 });
 export type LessonPosition = v.InferOutput<typeof LessonPosition>;
@@ -30,7 +30,7 @@ export type LessonPosition = v.InferOutput<typeof LessonPosition>;
 const PreferencesSchema = {
   theme: v.picklist(['system', 'light', 'dark']),
   presenter: v.boolean(),
-  /** app/features.ts checks that a drawer of this name exists. */
+  /** Name of the open drawer, or null. app/features.ts checks that a drawer of this name exists. */
   drawer: v.nullable(v.custom<DrawerName>((name) => typeof name === 'string')),
   /** Panels that the user has closed. */
   closed: v.array(v.picklist(['log', 'events', 'inspector'])),
@@ -50,7 +50,7 @@ const PreferencesSchema = {
   playOnStart: v.boolean(),
   /** ID of the active lesson, or ''. */
   lesson: v.pipe(v.string(), v.maxLength(60)),
-  /** Position of the active lesson in its run. */
+  /** How far the active lesson has progressed in its simulation run. */
   lessonAt: v.nullable(LessonPosition),
   /** ID of the lesson open in the editor, or ''. */
   writing: v.string(),

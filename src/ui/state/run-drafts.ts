@@ -12,7 +12,7 @@ import { useRunState } from './run-state.ts';
 type RunText = Omit<RunAnnotations, 'bookmarks'> | Bookmark;
 
 const Draft = v.object({
-  /** The engine validates the fields. */
+  /** Only checked to be an object here, because the engine validates the fields. */
   text: v.custom<RunText>((text) => typeof text === 'object' && text !== null),
   /** Fingerprints of the stored versions that this draft may overwrite. Any other version is newer than the draft. */
   replaces: v.array(v.string()),

@@ -35,7 +35,7 @@ export interface RunState {
   readonly why: string;
 }
 
-/** Slow enough to follow a message by eye. */
+/** Slow enough that the user can follow a message across the cluster diagram. */
 export const DEFAULT_PLAYBACK_SPEED = 0.05;
 
 /** The oldest notice is dropped beyond this limit. */

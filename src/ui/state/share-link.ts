@@ -23,7 +23,7 @@ export async function makeRunLink(page: string): Promise<ShareLinkResult> {
 export const makeTraceLink = (page: string, text: string, event: number): Promise<ShareLinkResult> =>
   makeCompressedLink(page, text, (trace) => formatFragment({ trace, event, ...useUrlParams.getState() }));
 
-/** Builds a link that contains `text`. `page` is the URL of the app, and `fragment` places the packed text in a fragment. */
+/** Builds a link that contains `text`. `page` is the app's URL, and `fragment` builds the URL fragment from the compressed text. */
 export async function makeCompressedLink(page: string, text: string, fragment: (packed: string) => string): Promise<ShareLinkResult> {
   const bytes = await runInTimeSlices(deflateText(text));
   const length = withFragment(page, fragment('')).length + base64urlLength(bytes.length);

@@ -13,7 +13,7 @@ export type ShortcutKey = `${'' | 'Shift+' | 'Control+'}${Letter | NamedKey | '1
 
 export interface Shortcut {
   readonly key: ShortcutKey;
-  /** Heading in the shortcut list. */
+  /** Heading under which the keyboard shortcut list shows this shortcut. */
   readonly group: 'Time' | 'Acts' | 'Looking' | 'Page';
   /** Text in the shortcut list. Defaults to the command's label. */
   readonly description?: AppCommandText;
@@ -21,7 +21,7 @@ export interface Shortcut {
   readonly repeats?: true;
   /** Set if the command shows something that embed mode hides. */
   readonly exitsEmbed?: true;
-  /** Whether the key works in the audience view. Defaults to true, except in the Page group and with `exitsEmbed`. */
+  /** Whether the key works in a lecture's audience view. Defaults to true, unless `group` is 'Page' or `exitsEmbed` is set. */
   readonly inAudienceView?: boolean;
 }
 

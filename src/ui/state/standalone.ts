@@ -32,7 +32,7 @@ function readStandalonePage(): StandalonePageData | null {
 function sourceOf(root: HTMLElement): string {
   const copy = root.cloneNode(true) as HTMLElement;
   for (const unpacked of copy.querySelectorAll('[data-unpacked]')) unpacked.remove();
-  // The parser moves trailing whitespace into the body, where it would accumulate with each export.
+  // The HTML parser moves trailing whitespace into the body, where it would accumulate with each export.
   return `<!doctype html>\n${copy.outerHTML.replace(/\s*<\/body>\s*<\/html>$/, '\n</body>\n</html>')}\n`;
 }
 

@@ -45,7 +45,7 @@ export function clearStepHistory(): void {
   stepHistory.length = 0;
 }
 
-/** Seeks to the position before the last step. Returns false if the history is empty. */
+/** Seeks to the playhead position before the last step. Returns false if no step is recorded. */
 export async function undoLastStep(): Promise<boolean> {
   const to = stepHistory.pop();
   if (to === undefined) return false;

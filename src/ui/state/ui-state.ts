@@ -12,7 +12,7 @@ import type { DialogName, DrawerName } from './feature-registry.ts';
 /** The item selected in all views. It is identified by ID, so it stays selected while stepping. */
 export type SelectedItem =
   | { readonly kind: 'node'; readonly node: NodeId }
-  /** `sentBy` locates the message once it is no longer in flight. */
+  /** An individual message. `sentBy` is the event that sent it, used to find it after it is delivered or lost. */
   | { readonly kind: 'flight'; readonly flight: number; readonly sentBy?: EventNumber }
   | { readonly kind: 'slot'; readonly slot: Slot; readonly node: NodeId | null }
   | { readonly kind: 'event'; readonly event: EventNumber }
@@ -24,9 +24,9 @@ export type SelectedItem =
 export type PanelName = 'log' | 'events' | 'inspector';
 export const PANELS: readonly PanelName[] = ['log', 'events', 'inspector'];
 
-/** The tab below the cluster diagram on a phone. Without an active lesson, `lesson` shows the log. */
+/** The tab below the cluster diagram on a phone. If no lesson is active, the 'lesson' tab shows the log. */
 export type PhoneTab = 'lesson' | 'log' | 'space-time' | 'events' | 'inspector';
-/** The view above a lesson on a phone. */
+/** The panel shown above the lesson text on a phone. 'stage' is the cluster diagram. */
 export type PhoneView = 'stage' | 'log' | 'space-time' | 'events';
 
 /** A highlighted panel, and the nodes, slots or clients highlighted in it. Empty lists highlight the whole panel. */
@@ -38,7 +38,7 @@ export interface ActiveHighlight {
 }
 
 export interface UiState extends StoredPreferences {
-  /** These four fields are user content. content.ts loads them and saves their changes. */
+  /** The next four fields are persisted as user content. content.ts loads them and saves their changes. */
   lessons: Record<string, ContentItem<'progress'>>;
   lessonRuns: Record<string, ContentItem<'position'>>;
   recalled: Record<string, ContentItem<'recall'>>;
@@ -46,7 +46,7 @@ export interface UiState extends StoredPreferences {
   selection: SelectedItem | null;
   /** The hovered command, such as `c1#7`, whose path is highlighted in all views. '' if none. */
   hoverCommand: string;
-  /** The message under the pointer. */
+  /** ID of the in-flight message under the pointer, or null. */
   hoverFlight: number | null;
   eventFilter: EventFilter;
   /** First visible slot of the log grid, or null to follow the end of the log. */
@@ -60,7 +60,7 @@ export interface UiState extends StoredPreferences {
   /** `desk`: presenter view, with speaker notes. `hall`: audience view. `projector`: audience view controlled by another window. */
   lecture: 'off' | 'desk' | 'hall' | 'projector';
   dialog: DialogName | null;
-  /** Session ID of the run whose assignment sheet was closed, or ''. */
+  /** Session ID of the run whose assignment panel the user closed, or ''. */
   hiddenSheet: string;
   /** Codes of the specification rules shown in the `rules` dialog. */
   rules: readonly string[];
@@ -132,7 +132,7 @@ export function showLogOrSpaceTimeView(beside: UiState['beside']): void {
   selectPhoneView(beside);
 }
 
-/** On a phone, shows the view above the lesson, or in its own tab if there is no lesson. */
+/** On a phone, shows the given panel above the lesson text, or in its own tab if no lesson is open. */
 export function selectPhoneView(view: PhoneView): void {
   useUiState.setState((c) => {
     c.phoneView = view;

@@ -21,7 +21,7 @@ export function checkLinearizability(history: ClientHistory): LinearizabilityRes
   return checkOperationsLinearizable(history.operations(), history.forgotten > 0 ? null : ABSENT_KEY_STATE);
 }
 
-/** Checks these operations, excluding stale reads. `initial` is the starting state of every key. */
+/** Checks `operations` for linearizability, excluding stale reads. `initial` is the starting state of every key. */
 export function checkOperationsLinearizable(
   operations: readonly ClientOperation[],
   initial: KeyState = ABSENT_KEY_STATE,

@@ -59,8 +59,7 @@ function findEarliestBadReply(operations: readonly ClientOperation[], initial: K
   return answered[low]!;
 }
 
-// Finds the latest event from which the history is non-linearizable for any prior state, or null if the contradiction needs the initial
-// state.
+// Finds the latest start event such that the remaining history is non-linearizable from any state. Null if there is no such event.
 function findLatestStart(operations: readonly ClientOperation[]): number | null {
   const events = operations.map((o) => o.answered ?? o.invoked).sort((a, b) => a - b);
   if (!isNonLinearizable(operations, null)) return null;
@@ -74,8 +73,8 @@ function findLatestStart(operations: readonly ClientOperation[]): number | null 
   return events[low]!;
 }
 
-// Removes operations that change nothing, one at a time, as long as the rest stays non-linearizable. A write with an unknown outcome is
-// kept if a read returned its value.
+// Removes operations that leave the key unchanged, one at a time, while the history stays non-linearizable. Keeps an unanswered write if a
+// read returned its value.
 function dropIrrelevantOperations(operations: readonly ClientOperation[], initial: KeyState, last: ClientOperation): ClientOperation[] {
   let remaining = [...operations];
   for (const o of operations) {

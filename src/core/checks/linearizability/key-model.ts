@@ -32,7 +32,7 @@ export function applyToKeyState(state: KeyState, o: Operation, result: Operation
   }
 }
 
-// Infers the state from the result when the previous state is unknown.
+// Infers a key's state from an operation's result when the key's previous state is unknown.
 function inferKeyState(o: Operation, result: OperationResult | null): KeyState | undefined {
   if (result === null) return null;
   if (o.op === 'get') return result.version === 0 ? null : { value: result.value, version: result.version };

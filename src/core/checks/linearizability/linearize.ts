@@ -7,7 +7,7 @@ import type { ClientOperation } from './client-history.ts';
 
 /** A call or return in a doubly linked list, from which an operation's pair can be removed and restored. */
 interface CallOrReturn {
-  /** Index of the operation. */
+  /** Index into the search's `operations` array. */
   readonly op: number;
   /** For a call, the matching return; null for a return. */
   readonly answer: CallOrReturn | null;
@@ -24,7 +24,7 @@ export interface LinearizationResult {
 /** Default search limit, which takes a second or two to reach. */
 const MAX_SEARCH_STEPS = 4_000_000;
 
-/** Requires operations on one key. An operation without a reply may have taken effect at any time after its call, or never. */
+/** All operations must be on the same key. An unanswered operation may take effect at any time after its call, or never. */
 export function linearize(operations: readonly ClientOperation[], initial: KeyState, limit = MAX_SEARCH_STEPS): LinearizationResult {
   return new LinearizationSearch(operations, initial).run(limit);
 }
@@ -56,7 +56,7 @@ class LinearizationSearch {
         mark = this.place(mark) ? this.head.after : mark.after;
         continue;
       }
-      if (this.operations[mark.op]!.answered === null) break; // Only operations with unknown outcomes remain, and they need not have happened.
+      if (this.operations[mark.op]!.answered === null) break; // Only unanswered operations remain, and they may never have taken effect.
       const last = this.backtrack();
       if (last === null) return { linearizable: false, gaveUp: false };
       mark = last.after;
@@ -64,7 +64,7 @@ class LinearizationSearch {
     return { linearizable: true, gaveUp: false };
   }
 
-  // Links the calls and returns in event order, with missing returns at the end.
+  // Builds a linked list of calls and returns in event order. The returns of unanswered operations go last.
   private buildEventList(): void {
     const marks: { readonly at: number; readonly mark: CallOrReturn }[] = [];
     this.operations.forEach((o, op) => {
@@ -82,7 +82,7 @@ class LinearizationSearch {
     }
   }
 
-  // Linearizes the operation next if its result is valid and the resulting operation set and key state are unexplored.
+  // Appends the operation to the linearization, unless its result is invalid or the resulting search state was already visited.
   private place(mark: CallOrReturn): boolean {
     const o = this.operations[mark.op]!;
     const next = applyToKeyState(this.state, o.operation, o.result);

@@ -1,5 +1,5 @@
 export const FAILURE_CASE_SCENARIOS = {
-  // (rule D5) The safe counterpart of the `phantom` scenario: no reply is sent early, and the retried command runs exactly once.
+  // Rule D5: unlike in the `phantom` scenario, the client gets no early reply, and its retried command runs exactly once.
   'phantom-right': `
 title Phantom write, by the rules
 group Failure stories
@@ -47,7 +47,7 @@ restart n5
 expect up n5 and truncated 24 on n1
 `,
 
-  // The same request reaches two leaders with different ballots. Ballot order and the session table resolve the conflict.
+  // The same request reaches two leaders with different ballots. Ballot order and request deduplication resolve the conflict.
   'retried-request': `
 title The retried request
 group Failure stories

@@ -1,5 +1,5 @@
 export const LEADER_SCENARIOS = {
-  // The default scenario. The leader has crashed with three open slots: one will be chosen without any live node knowing, one is lost, and
+  // The default scenario. The leader crashed with three uncommitted slots: one will be chosen with no live node knowing, one is lost, and
   // one is partly replicated.
   'leader-dies': `
 title The leader dies with three slots open
@@ -102,7 +102,7 @@ run until sent Request
 expect no leader and in flight 1 Request
 `,
 
-  // (rule E4) Runs Basic Paxos for each slot, to show what Multi-Paxos saves.
+  // Rule E4: runs Basic Paxos for each slot, to show the messages and round trips that Multi-Paxos saves.
   basic: `
 title Basic Paxos: every command pays both phases
 group Leaders

@@ -39,7 +39,7 @@ const CHUNK_CHARACTERS = 32_768;
 
 type WriterFactory<E extends ExportEvent> = (header: RunHeader, every: Micros, from: EventNumber) => ExportWriter<E>;
 
-/** Writers that need only event records, and so work with every engine version. */
+/** Export writers that need only event records, not simulation state, and so work with every engine version. */
 const RECORD_WRITERS = {
   shiviz: () => new ShivizLogWriter(),
   chrome: () => new ChromeTraceWriter(),

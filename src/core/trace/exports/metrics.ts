@@ -12,7 +12,7 @@ const emptyRow = (from: Micros, previous?: EventTotals) => ({
   from,
   totals: makeEventTotals(previous?.appliedUpTo),
   events: 0,
-  /** Messages that an input rescheduled: delayed, duplicated, held or delivered manually. */
+  /** Messages that a simulation input rescheduled: delayed, duplicated, held back or delivered manually. */
   relaunched: 0,
   delivered: 0,
   lost: 0,

@@ -1,4 +1,4 @@
-// Replays a run for export, one event at a time with checks enabled. The world yielded with each event is live and changes at the next
+// Replays a run for export, one event at a time with invariant checks. The simulation state yielded with an event changes at the next
 // event.
 import type { EventNumber } from '../../../base/units.ts';
 import type { Run } from '../../history/run.ts';
@@ -17,7 +17,7 @@ export interface ExportEvent {
   readonly getDescription: () => DescribedEvent;
 }
 
-/** An event from the current engine, with the world state after it. */
+/** An event from the current engine version, with the simulation state after the event. */
 export interface ExecutedEvent<P extends AnyProtocol> extends ExportEvent {
   readonly record: EventRecord<P>;
   readonly world: World<P>;

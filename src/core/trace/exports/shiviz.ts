@@ -23,9 +23,9 @@ export class ShivizLogWriter implements ExportWriter {
     const { actor, happening: h } = record;
     const logged = actor !== 0 && shouldLog(record);
     const clock = logged ? this.tick(record) : undefined;
-    // A message sent by an unlogged event carries its sender's previous clock.
+    // If the sending event is omitted from the ShiViz log, the message carries the sender's previous vector clock.
     for (const f of record.sent) this.sent.set(f.id, this.sent.get(f.copyOf ?? f.id) ?? clock ?? this.clocks.get(f.from) ?? new Map());
-    // A paused or busy node will receive the message again, so its clock is kept.
+    // A paused or busy node will receive the message again, so the message's vector clock is kept.
     if ((h.kind === 'deliver' || h.kind === 'lose') && !isEventDeferred(record)) this.sent.delete(h.flight.id);
     if (clock === undefined) return [];
     const printed = JSON.stringify(Object.fromEntries([...clock].map(([host, n]) => [formatAddress(host), n])));

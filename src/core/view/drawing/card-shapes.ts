@@ -19,8 +19,8 @@ import { makeGroupShape, pathShape, progressBarShape, rectShape, textShape, type
 import type { ClusterDrawContext } from './stage-context.ts';
 
 /**
- * Card measurements for each detail level, in layout units. A `cellHeight` of 0 omits the log cells and the status line. The "paused" bar
- * covers the card's last line, so that the log and disk stay visible.
+ * Node card dimensions per detail level, in multiples of `layout.unit`. A `cellHeight` of 0 omits the log cells and status line. The
+ * "paused" bar covers the last line, so the log and disk stay visible.
  */
 const CARD_DIMENSIONS = {
   full: {
@@ -111,8 +111,8 @@ export function drawNodeCard(stage: ClusterDrawContext, node: NodeViewModel, hig
   ];
 }
 
-// Every node card has a halo that carries the selection and focus rings. If two nodes claim leadership, only the node with the higher
-// ballot has a filled halo.
+// Every node card has an outer border that shows selection and focus. If two nodes claim leadership, it is filled only for the node with
+// the higher ballot.
 function drawBackground(card: Card): ImageShape[] {
   const { w, h, unit, color, leads, stale } = card;
   const [r, halo] = [unit * 0.95, unit * 0.45];
@@ -175,7 +175,7 @@ function drawDiskBar({ node, unit, m, t, c }: Card, width: number): ImageShape[]
   const { solid, written, covered } = diskBarSegments(node.disk);
   const h = m.diskHeight * unit;
   const r = h / 2;
-  // Start the unsynced segment of the disk bar under the rounded end of the synced segment.
+  // In the disk usage bar, start the unsynced segment under the rounded end of the synced segment.
   const x = width * solid - r;
   const shapes: ImageShape[] = [rectShape(0, 0, width, h, r, { fill: c.cell })];
   if (written > 0)

@@ -5,10 +5,10 @@ import { mixColors, nodeColor, type ThemeColors } from './colors.ts';
 import { lineShape, rectShape, textShape, type ShapeStyle, type ImageShape } from './shapes.ts';
 
 const GAP_SHARE = 0.14;
-/** Positions of the lines drawn across a checkpointed slot range, as fractions of its height. */
+/** Vertical positions of the lines that mark a log cell as covered by a checkpoint, as fractions of the cell height. */
 const FOLD_LINE_POSITIONS = [0.36, 0.64] as const;
 
-/** Draws a card's strip of slots around the commit index. Checkpointed slots merge. Cells with the command `highlight` are outlined. */
+/** Draws a node card's log cells around the commit index, merging checkpointed slots and outlining the command `highlight`. */
 export function drawLogStrip(
   cells: readonly LogCellViewModel[],
   width: number,

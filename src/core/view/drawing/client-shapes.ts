@@ -1,4 +1,4 @@
-// Draws the clients beside the cluster, with their commands and status. The last box counts clients that do not fit.
+// Draws the clients beside the cluster, with their commands and status. Clients that do not fit are shown as a count.
 import { abbreviateEntry } from '../describe-log.ts';
 import { formatClientStatus } from '../describe-stage.ts';
 import { CLIENT_SIZES, type CenteredBox } from '../stage-layout.ts';
@@ -11,7 +11,7 @@ const PADDING = 0.85;
 const CHARACTER_WIDTH = 0.57;
 const BOLD_CHARACTER_WIDTH = 0.6;
 const WORD_GAP = 0.45;
-/** The operation is omitted if fewer characters than this fit. */
+/** A client card omits the operation text if fewer characters than this fit. */
 const MIN_OPERATION_CHARACTERS = 4;
 
 /** Returns the clients that have their own box. Their indexes match `layout.clients`. */
@@ -61,7 +61,7 @@ function truncateOperation(text: string, room: number): string {
   return short.length <= room ? short : `${text.slice(0, room - 1).trimEnd()}…`;
 }
 
-/** Draws the box that counts the clients that do not fit. Returns no shapes if all clients fit. */
+/** Draws a box with the number of clients that do not fit in the cluster diagram. Returns no shapes if all fit. */
 export function drawClientOverflow(stage: ClusterDrawContext): ImageShape[] {
   const { clients, layout, c } = stage;
   if (layout.hiddenClients === 0) return [];

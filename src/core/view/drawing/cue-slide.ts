@@ -21,7 +21,7 @@ export interface LectureSlideOptions {
   readonly theme: ImageTheme;
   readonly width: number;
   readonly height: number;
-  /** Virtual time to draw, between two events. Defaults to the time of the frame's event. */
+  /** Virtual time to draw, between the current event and the next. Defaults to the time of the current event. */
   readonly t?: Micros;
 }
 

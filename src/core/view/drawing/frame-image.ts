@@ -1,5 +1,5 @@
-// Draws a frame as an image for slides and print: title, time, stage, optional log grid, event description and legend. Pure, so the output
-// is the same in the page, a worker and the CLI.
+// Draws a simulation state as an image: title, time, cluster diagram, optional log grid, event description and legend. Pure, so the page,
+// workers and the CLI produce the same output.
 import { pluralize } from '../../../base/format.ts';
 import { formatTime, type Micros } from '../../../base/units.ts';
 import type { Frame } from '../frame.ts';
@@ -21,7 +21,7 @@ export interface FrameImageOptions {
   readonly log: boolean;
   readonly width?: number;
   readonly height?: number;
-  /** Virtual time to draw, between two events. Defaults to the time of the frame's event. */
+  /** Virtual time to draw, between the current event and the next. Defaults to the time of the current event. */
   readonly t?: Micros;
   /** If the log does not fit, show its first slots instead of its last slots. */
   readonly logFromStart?: boolean;
@@ -123,7 +123,7 @@ function logPanel(frame: Frame, options: FrameImageOptions, width: number, heigh
 
 const CAPTION_LINES = 2;
 
-/** Draws the event description above the legend. The height is fixed so that the layout is stable across frames. */
+/** Draws the event description above the legend. The height is fixed so that the layout is the same for every event. */
 function drawFooter(frame: Frame, options: FrameImageOptions, width: number, size: number, c: ThemeColors): ShapesWithHeight {
   const caption = size * 1.25;
   const lines = wrapToWidth(frame.sentence, caption, width, CAPTION_LINES);

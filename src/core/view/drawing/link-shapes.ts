@@ -36,7 +36,7 @@ export function drawNetworkLinks(stage: ClusterDrawContext): NetworkLinkShapes[]
   });
 }
 
-/** Draws a bar across the link. A one-way cut also has an arrow in the blocked direction. */
+/** Draws a bar across a disconnected link. If only one direction is blocked, adds an arrow in that direction. */
 function drawCutBar({ layout, c }: ClusterDrawContext, from: CenteredBox, to: CenteredBox, oneWay: boolean): ImageShape[] {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const scale = (messageSizeUnit(layout) * 0.85) / Math.max(1, Math.sqrt(dx * dx + dy * dy));

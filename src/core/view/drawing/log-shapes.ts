@@ -71,7 +71,6 @@ export function drawLogGrid(frame: Frame, size: LogGridSize, fromStart: boolean,
 const labelWidth = (n: NodeViewModel, size: number): number =>
   estimateTextWidth(`n${n.id} ${logRowRoleLabel(n, false)}`, size) + size * 0.3;
 
-/** Returns the left edge of a slot's column. */
 const xOf = ({ frame, label, column, offset }: Grid, slot: number): number => label + (slot - frame.log.first - offset) * column;
 
 const isShown = ({ frame, offset, count }: Grid, slot: number): boolean =>

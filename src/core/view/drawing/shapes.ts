@@ -2,7 +2,7 @@
 // `paintImage` draws it on a canvas. Coordinates are relative to the enclosing group.
 import type { CenteredBox } from '../stage-layout.ts';
 
-/** A part of a node or client card that the page animates between frames. Exported images show it at a fixed time. */
+/** A part of a node or client card that the page animates between events. Exported images show it at a fixed time. */
 export type AnimatedCardPart = 'sync' | 'timeout' | 'checkpoint' | 'lease' | 'clientStatus';
 
 export interface ShapeStyle {
@@ -33,7 +33,7 @@ export interface RectShape extends ShapeStyle {
   readonly h: number;
   /** Corner radius. */
   readonly r: number;
-  /** Fraction of the width that is drawn. Defaults to 1. */
+  /** Fraction of the rectangle's width that is drawn, for progress bars. Defaults to 1. */
   readonly progress?: number;
   readonly animated?: AnimatedCardPart;
 }
@@ -91,7 +91,6 @@ export function textShape(x: number, y: number, text: string, size: number, fill
 export const lineShape = (x0: number, y0: number, x1: number, y1: number, style: ShapeStyle): PathShape =>
   pathShape(`M${roundCoordinate(x0)} ${roundCoordinate(y0)}L${roundCoordinate(x1)} ${roundCoordinate(y1)}`, style);
 
-/** Creates a rectangle with corner radius `r`. */
 export function rectShape(x: number, y: number, w: number, h: number, r: number, style: ShapeStyle): RectShape {
   return { kind: 'rect', x, y, w, h, r, ...style };
 }
@@ -100,7 +99,7 @@ export function rectShape(x: number, y: number, w: number, h: number, r: number,
 export const progressBarShape = (animated: AnimatedCardPart, progress: number, bar: RectShape): GroupShape =>
   makeGroupShape(bar.x, bar.y, [{ ...bar, x: 0, y: 0, animated, progress }]);
 
-/** Places shapes at the top left corner of a box. */
+/** Creates a group whose origin is the top left corner of `box`. */
 export const makeGroupShapeAtBox = (box: CenteredBox, shapes: readonly ImageShape[], description: string): GroupShape =>
   makeGroupShape(box.x - box.w / 2, box.y - box.h / 2, shapes, { description });
 

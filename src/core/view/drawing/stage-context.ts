@@ -9,7 +9,7 @@ export interface ClusterDrawContext {
   readonly frame: Frame;
   readonly layout: ClusterLayout;
   readonly clients: readonly ClientSessionGroup[];
-  /** Virtual time for progress bars and countdowns. */
+  /** Virtual time at which progress bars and countdowns are drawn. */
   readonly t: Micros;
   readonly c: ThemeColors;
 }

@@ -25,7 +25,7 @@ const TAGS_LEFT = 0.6;
 export function drawNodeStatusTags(stage: ClusterDrawContext, node: NodeViewModel): ImageShape[] {
   const { nodes, unit, text, detail } = stage.layout;
   const box = nodes.get(node.id)!;
-  // Tags use the small text size, slightly more on large cards and less on small cards.
+  // Status tags use the small font size, scaled up slightly on large node cards and down on small cards.
   const size = Math.max(Math.min(unit, text), unit * 0.82, 10);
   let x = box.x - box.w / 2 + TAGS_LEFT * size;
   return fitNodeStatusTags(node, detail, box.w / size - 2 * TAGS_LEFT).map((tag) => {

@@ -7,7 +7,7 @@ export interface CausalPast {
   readonly flights: ReadonlySet<number>;
   /** Intervals between a cause and its effect on the same node or client, such as a timer wait or a disk sync. */
   readonly waits: readonly { readonly from: DiagramEvent; readonly to: DiagramEvent }[];
-  /** Causes that precede the time range. */
+  /** Causing events that occurred before the start of the diagram's time range. */
   readonly earlier: readonly EventNumber[];
 }
 

@@ -5,7 +5,7 @@ import type { AnyEventRecord } from '../../sim/events.ts';
 import type { AnyWorld } from '../../sim/world.ts';
 import type { DiagramDiskSync } from './model.ts';
 
-/** A disk row that is not yet synced, and the number of outgoing messages that wait for its sync. */
+/** A disk record that is not yet synced, and the number of outgoing messages that wait for its sync. */
 interface UnsyncedRow {
   readonly lsn: number;
   readonly at: Micros;
@@ -29,7 +29,7 @@ export class DiskSyncCollector {
 
   add(record: AnyEventRecord): void {
     const { number, at, actor, happening: h, written, held, worldNotes } = record;
-    // A power failure's event record does not say which node wrote each row, so those syncs have no write interval.
+    // A power failure event does not say which node wrote each disk record, so those syncs have no write interval.
     const actorDisk = this.disks.get(actor);
     if (actorDisk !== undefined && (written.length > 0 || held > 0)) recordWrites(actorDisk, record);
     if (h.kind === 'sync' && h.rows > 0) this.end(h.node, at, number, 'synced');
@@ -40,7 +40,7 @@ export class DiskSyncCollector {
     }
   }
 
-  /** Returns all intervals. Those still in progress are cut off at `to`, the end of the range. */
+  /** Returns all disk sync intervals. Syncs still in progress are truncated at `to`, the end of the time range. */
   finish(to: Micros): DiagramDiskSync[] {
     const open: DiagramDiskSync[] = [];
     for (const [node, { sync, waiting }] of this.disks) {
@@ -95,7 +95,7 @@ function recordWrites(disk: DiskState, { written, held, at, number: by }: AnyEve
   else if (disk.sync !== null) disk.sync = { ...disk.sync, held: disk.sync.held + held };
 }
 
-// Write times before the range are unknown, so unsynced rows are treated as written at its start.
+// Write times before the diagram's time range are unknown, so unsynced records are treated as written at its start.
 function initialDiskState(world: AnyWorld, id: NodeId): DiskState {
   const { disk } = world.node(id);
   const covers = disk.sync?.covers ?? disk.durable;

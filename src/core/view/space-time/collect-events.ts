@@ -1,5 +1,5 @@
-// Collects the events of a time range for the diagram, with their actors, effects and causes. When a quorum chooses a slot or elects a
-// leader, every counted response is a cause, not only the last.
+// Collects a time range's events for the space-time diagram, with their causes. When a quorum chooses a slot or elects a leader, every
+// counted response is a cause, not only the last.
 import type { EventNumber } from '../../../base/units.ts';
 import type { Ballot } from '../../../protocols/common/ballot.ts';
 import type { Moment } from '../../history/moment.ts';

@@ -82,7 +82,7 @@ export class SpaceTimeCollector {
   }
 }
 
-/** Truncates the range to at most `maxFlights` messages around `focusTime`. */
+/** Narrows the diagram's time range so that it contains at most `maxFlights` messages around `focusTime`. */
 export function truncateDiagramData(s: SpaceTimeData, focusTime: Micros, maxFlights: number): SpaceTimeData {
   const { flights } = s;
   if (flights.length <= maxFlights) return s;
@@ -144,7 +144,7 @@ export class MessageCollector {
     for (const f of sent) this.sent(f, world);
   }
 
-  /** Returns the messages in send order. `effectiveEvents` are the events that had a visible effect. */
+  /** Returns the messages in send order. If heartbeats are hidden, keeps only those that ended at one of `effectiveEvents`. */
   finish(effectiveEvents: ReadonlySet<EventNumber>): DiagramMessage[] {
     const shouldKeep = (f: DiagramMessage): boolean =>
       this.heartbeats || f.shape !== 'heartbeat' || (f.endedBy !== null && effectiveEvents.has(f.endedBy));

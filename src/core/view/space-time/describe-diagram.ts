@@ -79,7 +79,6 @@ export interface DiagramDescription {
   readonly syncs: readonly string[];
 }
 
-/** Describes the diagram between `from` and `to`. */
 export function describeDiagramRange(
   s: SpaceTimeData,
   from: Micros,

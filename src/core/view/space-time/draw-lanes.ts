@@ -62,14 +62,14 @@ function drawNodeSpan(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxi
   if (leads) drawBallotLabel(pen, scene, lane, left, right, s);
 }
 
-/** Draws vertical bars across the band of a paused node. */
+/** Draws vertical stripes on a node's lane for the interval in which the node is paused. */
 function drawPausedBars(pen: DrawingPen, { layout, colors }: DiagramScene, lane: DiagramLane, left: number, right: number): void {
   const points: number[] = [];
   for (let x = left + 3; x < right - 1; x += 7) points.push(x, lane.y - layout.band, x, lane.y + layout.band);
   pen.lines(points, { stroke: colors.ink3, width: 1.6 });
 }
 
-/** Draws the ballot, such as `3.n3`, to the right of the election marker. */
+/** Draws the leader's ballot, such as `3.n3`, to the right of the icon for its election. */
 function drawBallotLabel(pen: DrawingPen, scene: DiagramScene, lane: DiagramLane, left: number, right: number, s: NodeStateSpan): void {
   const { layout, colors, highlight } = scene;
   const size = layout.unit;
@@ -86,7 +86,7 @@ function drawBallotLabel(pen: DrawingPen, scene: DiagramScene, lane: DiagramLane
   });
 }
 
-/** Draws a disk sync: outlined before it starts, solid while it runs, crossed out if lost. Also shows the held message count. */
+/** Draws a disk sync: outlined while pending, solid while running, crossed out if lost, with the number of waiting messages. */
 function drawSync(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, s: DiagramDiskSync): void {
   const { layout, colors, highlight } = scene;
   const isHighlighted = [s.writtenBy, s.beganBy, s.endedBy].every((e) => e === null || highlight.events.has(e)) && s.endedBy !== null;
@@ -194,7 +194,7 @@ function drawTick(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, e
   });
 }
 
-/** Highlights the lane segments from a cause to its effect on the same actor. */
+/** Highlights the lane segments between two causally related events on the same node or client. */
 export function drawCausalLaneSegments(pen: DrawingPen, { highlight, layout, colors }: DiagramScene, axis: DiagramTimeAxis): void {
   const points = highlight.waits.flatMap(({ from, to }) => {
     const lane = layout.laneOf.get(from.actor);
@@ -203,7 +203,7 @@ export function drawCausalLaneSegments(pen: DrawingPen, { highlight, layout, col
   if (points.length > 0) pen.lines(points, { stroke: colors.ink, width: Math.max(2, layout.unit * 0.2) });
 }
 
-/** Draws the slots that a node learned as a log cell above its lane: tinted if chosen, solid if applied. */
+/** Draws a log cell above a node's lane for the slots that the node learned: tinted if chosen, solid if applied. */
 function drawLearned(
   pen: DrawingPen,
   scene: DiagramScene,

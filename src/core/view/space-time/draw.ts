@@ -1,5 +1,5 @@
-// Draws the space-time diagram, back to front: lanes, messages, an overlay that dims the future, past events, labels, the axis and lane
-// names. The output depends only on the scene.
+// Draws the space-time diagram, back to front: lanes, messages, an overlay that dims the future, past events, labels, axis and lane names.
+// The output depends only on the arguments.
 import { TIMELINE_MARKER_ICONS } from '../marker-icons.ts';
 import { messageShapePath } from '../palette.ts';
 import { vectorLength, type Point } from '../path-geometry.ts';
@@ -59,7 +59,7 @@ function drawFutureOverlay(pen: DrawingPen, { layout, colors, now }: DiagramScen
   if (x > layout.gutter && x < layout.width) pen.lines([x, layout.axis, x, layout.height], { stroke: colors.ink, width: 1.6 });
 }
 
-/** Shades the parts of the view that were truncated from the collected range. */
+/** Shades the time ranges whose data was dropped because the diagram had too many messages. */
 function drawTruncatedAreas(pen: DrawingPen, { layout, colors, data }: DiagramScene, axis: DiagramTimeAxis): void {
   const beyond: readonly (readonly [number, number])[] = [
     [layout.gutter, data.leftOut.earlier ? axis.x(data.from) : layout.gutter],
@@ -165,7 +165,7 @@ function lineStyleOf({ colors, highlight, layout }: DiagramScene, f: DiagramMess
   };
 }
 
-/** Draws icons for the messages already sent at the playhead if `sent` is true, otherwise for future messages. */
+/** Draws message icons: for messages sent by the current playback time if `sent` is true, otherwise for later messages. */
 function drawFlightIcons(pen: DrawingPen, scene: DiagramScene, visibleFlights: readonly VisibleFlight[], sent: boolean): void {
   const flightCount = visibleFlights.filter(({ flight }) => flight.shape !== 'heartbeat').length;
   const r = scene.layout.unit * (flightCount <= MAX_LABELED_FLIGHTS ? 0.4 : 0.27);
@@ -253,7 +253,7 @@ const countLabeledFlights = ({ data }: DiagramScene, { from, to }: DiagramTimeAx
 
 interface FlightLabelBox extends LabelBox {
   readonly flight: DiagramMessage;
-  /** Whether the label was shifted to avoid the playhead. */
+  /** Whether the label was shifted so that it does not overlap the playhead line. */
   readonly moved: boolean;
 }
 

@@ -1,5 +1,5 @@
-// During playback the diagram data lags behind the current frame. This module fills the gap from the frame's in-flight messages, syncs and
-// node states. It assumes that a message missing from the frame has arrived.
+// During playback the space-time diagram lags behind the current view data, so this module extends it with the latest messages, disk syncs
+// and node states. A message no longer in flight is assumed delivered.
 import type { MessageViewModel, Frame, NodeViewModel } from '../frame.ts';
 import type { DiagramMessage, DiagramDiskSync, SpaceTimeData, NodeStateSpan } from './model.ts';
 
@@ -24,7 +24,7 @@ export function extendDiagramToPlayhead(s: SpaceTimeData, frame: Frame): SpaceTi
   };
 }
 
-// Ends a message that is no longer in flight. If its outcome is guessed wrong, the next diagram update corrects it.
+// Ends a message that is no longer in flight by guessing its outcome. The next diagram update corrects a wrong guess.
 const finishFlight = (f: DiagramMessage, frame: Frame): DiagramMessage =>
   f.endsAt > frame.at ? { ...f, endsAt: frame.at, end: 'dropped' } : { ...f, end: f.endsAt < f.arrivesAt ? 'lost' : 'arrived' };
 

@@ -13,7 +13,7 @@ export type DiagramHitTestResult =
 
 /** Hit radius, as a multiple of the small font size. */
 const HIT_RADIUS = 0.75;
-/** Distance bonus that favors an event over a message line passing nearby. */
+/** In hit testing, an event wins over a nearby message line even if the event is this much farther from the pointer. */
 const EVENT_BONUS = 0.35;
 
 export function hitTestDiagram(scene: DiagramScene, x: number, y: number): DiagramHitTestResult | null {
@@ -74,7 +74,7 @@ function distanceTo({ x0, y0, x1, y1 }: MessageSegment, x: number, y: number): n
   return vectorLength(x0 + dx * share - x, y0 + dy * share - y);
 }
 
-/** A hit on a sync selects the event that ended it, or else the event that started it. */
+/** Clicking a disk sync selects the event that ended it, or else the event that started it. */
 function syncAt(scene: DiagramScene, x: number, y: number): DiagramHitTestResult | null {
   const { layout, data } = scene;
   const axis = makeTimeAxis(scene);

@@ -8,14 +8,14 @@ import type { Point } from '../path-geometry.ts';
 
 export interface DiagramLabel {
   readonly flight: DiagramMessage;
-  /** `x` is in pixels from time 0, and `y` is the baseline. */
+  /** Label position: `x` is in pixels from virtual time 0, and `y` is the text baseline. */
   readonly x: number;
   readonly y: number;
 }
 
 /** Line height as a multiple of the font size. */
 const LINE_HEIGHT = 1.15;
-/** Lines shorter than this many pixels get no label. */
+/** Message lines shorter than this many pixels get no label. */
 const MIN_LABELED_LENGTH = 14;
 
 /** Returns the label for the start of an election: `x` is relative to the event and `y` is the baseline above the lane. */
@@ -61,7 +61,7 @@ export function placeDiagramLabels(
   return placed;
 }
 
-/** Returns candidate positions between the lanes that the line crosses, or the line's midpoint if it crosses none. */
+/** Returns candidate label positions between the lanes that a message line crosses, or its midpoint if it crosses none. */
 function candidatePositions(f: DiagramMessage, segment: MessageSegment, { lanes }: DiagramLayout): Point[] {
   const [top, bottom] = segment.y0 < segment.y1 ? [segment.y0, segment.y1] : [segment.y1, segment.y0];
   const between = lanes.flatMap((lane, i) => {
@@ -76,7 +76,7 @@ function candidatePositions(f: DiagramMessage, segment: MessageSegment, { lanes 
     y,
   });
   if (between.length === 0) between.push((segment.y0 + segment.y1) / 2);
-  // Prefer the receiver's end for a response and the sender's end for a request.
+  // Prefer a label position near the receiver for a response, and near the sender for a request.
   return (f.answer ? between.reverse() : between).map(at);
 }
 

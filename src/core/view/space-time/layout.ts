@@ -5,7 +5,7 @@ import type { WorldConfig } from '../../sim/config.ts';
 import { maxLinkDelay, type LinkDelayConfig } from '../../sim/regions.ts';
 import type { DiagramMessage, SpaceTimeData } from './model.ts';
 
-/** Zoom and pan. `scale` is in pixels per millisecond; `x` is the position of time 0 in pixels right of the gutter. */
+/** Zoom and pan. `scale` is in pixels per millisecond; `x` is the offset of time 0 from the lane name column, in pixels. */
 export interface DiagramViewport {
   readonly scale: number;
   readonly x: number;
@@ -17,18 +17,18 @@ export interface DiagramLane {
   readonly node: NodeId | null;
   readonly top: number;
   readonly height: number;
-  /** Center of the lane's band, where messages start and end. */
+  /** Vertical center of the lane's colored bar, where message lines start and end. */
   readonly y: number;
 }
 
 export interface DiagramLayout {
   readonly width: number;
   readonly height: number;
-  /** Height of small text. */
+  /** The small font size in pixels. Other diagram dimensions are multiples of it. */
   readonly unit: number;
   /** Width of the column of lane names. */
   readonly gutter: number;
-  /** Height of the axis above the lanes. */
+  /** Height of the time axis above the lanes. */
   readonly axis: number;
   readonly lanes: readonly DiagramLane[];
   readonly laneOf: ReadonlyMap<Address, DiagramLane>;
@@ -130,7 +130,7 @@ const bandOffset = ({ band, unit }: DiagramLayout, lane: DiagramLane, down: bool
 export const MIN_DIAGRAM_SCALE = 0.02;
 export const MAX_DIAGRAM_SCALE = 4000;
 
-/** Playhead positions as fractions of the width: during playback, after recentering, after a page turn, and the limits near each edge. */
+/** Playhead positions as fractions of the width: during playback, after recentering, after scrolling a page, and the edge margins. */
 const PLAYING_POSITION = 0.72;
 const RECENTER_POSITION = 0.6;
 const PAGE_TURN_POSITION = 0.15;
@@ -167,7 +167,7 @@ const at = (layout: DiagramLayout, view: DiagramViewport, t: Micros, share: numb
   x: (layout.width - layout.gutter) * share - (t / 1000) * view.scale,
 });
 
-/** Pans the view to keep the playhead visible. `paged` advances by pages instead of scrolling smoothly. */
+/** Pans the view to keep the playhead visible. If `paged`, the view jumps a page at a time instead of scrolling smoothly. */
 export function followPlayhead(layout: DiagramLayout, view: DiagramViewport, t: Micros, playing: boolean, paged: boolean): DiagramViewport {
   const share = (timeToX(layout, view, t) - layout.gutter) / Math.max(1, layout.width - layout.gutter);
   if (share < EDGE) return at(layout, view, t, RECENTER_POSITION);

@@ -3,7 +3,7 @@ import type { Address, ClientId, EventNumber, Micros, NodeId, Slot } from '../..
 import type { TimelineMarker } from '../../narration/described-event.ts';
 import type { BallotViewModel, MessageViewModel, NodeStatus, NodeRole } from '../frame.ts';
 
-/** The messages, events, node states, syncs and client operations between `from` and `to`. */
+/** The messages, events, node states, disk syncs and client operations between times `from` and `to`. */
 export interface SpaceTimeData {
   readonly from: Micros;
   readonly to: Micros;
@@ -48,7 +48,7 @@ export interface DiagramEvent {
   readonly because: readonly EventNumber[];
   /** ID of the message that arrived or was lost. */
   readonly flight?: number;
-  /** Set for a heartbeat or timer event that had no effect. */
+  /** Set for a heartbeat or timer event that changed nothing. */
   readonly faint?: true;
   readonly learned?: readonly LearnedSlot[];
   readonly marks?: readonly Pick<TimelineMarker, 'kind' | 'text'>[];
@@ -84,12 +84,12 @@ export interface NodeStateSpan {
 export interface DiagramDiskSync {
   readonly node: NodeId;
   readonly writtenAt: Micros;
-  /** Start of the sync, or null if the written rows are still waiting for it. */
+  /** Start time of the disk sync, or null if the records are written but the sync has not started. */
   readonly began: Micros | null;
   readonly endsAt: Micros;
   readonly end: 'synced' | 'lost' | 'under way';
   readonly rows: number;
-  /** Number of messages held until the sync completed. */
+  /** Number of outgoing messages that waited for the disk sync to complete. */
   readonly held: number;
   readonly writtenBy: EventNumber | null;
   readonly beganBy: EventNumber | null;

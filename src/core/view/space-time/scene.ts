@@ -24,7 +24,7 @@ export interface DiagramScene {
 /** Opacity of everything that is not highlighted while a highlight is active. */
 export const DIMMED_ALPHA = 0.28;
 
-/** Maps time to x for one drawing pass. */
+/** Maps virtual time to an x coordinate while the space-time diagram is drawn. */
 export interface DiagramTimeAxis {
   readonly x: (at: Micros) => number;
   /** The visible time range, with a small margin on each side. */

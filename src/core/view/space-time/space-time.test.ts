@@ -66,7 +66,7 @@ describe('collection', () => {
   it('is deterministic and includes idle heartbeats only on request', () => {
     expect(collect()).toEqual(run);
     const heartbeats = (s: SpaceTimeData) => s.flights.filter((f) => f.shape === 'heartbeat');
-    // Heartbeats with an effect are kept, such as those that tell a follower about a chosen slot.
+    // Heartbeats that change state are kept, such as those that tell a follower about a chosen slot.
     for (const f of heartbeats(run)) expect(run.events.find((e) => e.event === f.endedBy)!.faint).toBeUndefined();
     expect(heartbeats(collect(true)).length).toBeGreaterThan(heartbeats(run).length);
   });

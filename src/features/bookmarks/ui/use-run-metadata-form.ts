@@ -26,7 +26,7 @@ export function useRunMetadataForm(run: RunViewModel): RunMetadataForm {
   return {
     values: { title: run.title, author: run.author, notes: run.notes, ...typed },
     change: (fields) => {
-      // Save the first keystroke immediately, because an annotated run is protected from eviction from storage.
+      // Save on the first keystroke: a run that the user has annotated is never evicted from storage.
       if (isClean) void save(fields);
       setTyped((before) => ({ ...before, ...fields }));
     },

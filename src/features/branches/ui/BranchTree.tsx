@@ -100,7 +100,7 @@ function BranchLabel({ row: { branch } }: { readonly row: BranchTreeRow }) {
   );
 }
 
-/** Focuses the selected row one frame after mounting, once the dialog has set its own initial focus. */
+/** Focuses the selected row one animation frame after mounting, once the dialog has set its own initial focus. */
 function useInitialFocus(): RefObject<HTMLDivElement | null> {
   const tree = useRef<HTMLDivElement>(null);
   useEffect(() => {

@@ -15,7 +15,7 @@ const branch = (id: number, parent: number | null, forkAt: number, tipAt: number
   ...{ forkEvent: forkAt / 1000, tipEvent: tipAt / 1000 },
 });
 
-/** Branches 2 and 3 fork from 1 (3 later), and 4 forks from 2. */
+/** Branches 2 and 3 fork from branch 1, in that order. Branch 4 forks from branch 2. */
 const BRANCHES = [
   branch(1, null, 0, 100_000),
   branch(2, 1, 20_000, 50_000),

@@ -12,7 +12,7 @@ const comparisonSchema = v.object({
   seeds: v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_COMPARISON_SEEDS)),
 });
 
-/** Measures the protocols on one topic. The progress is the number of finished runs. */
+/** Runs one protocol comparison. Progress is reported as the number of finished simulation runs. */
 export async function compareProtocols(request: ProtocolComparison, context: JobContext<number>): Promise<ComparisonReport> {
   const comparison = unwrapOrReject(validateWithSchema(comparisonSchema, 'The comparison', request));
   let finishedRuns = 0;

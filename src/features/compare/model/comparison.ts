@@ -12,7 +12,7 @@ export const MAX_COMPARISON_SEEDS = 100;
 export interface ProtocolComparison {
   readonly topic: ComparisonTopicId;
   readonly cluster: WorldConfig;
-  /** Each case runs with seeds 1 through this number. */
+  /** Each compared configuration is simulated with seeds 1 through this number. */
   readonly seeds: number;
 }
 

@@ -15,7 +15,7 @@ export interface SteadyStateMeasurement {
   readonly othersPerSecond: number;
   /** Time from proposing an entry to applying it, on the leader. */
   readonly commitMicros: Micros;
-  /** The commit time, in round trips to the nearest majority. */
+  /** Commit latency, as a multiple of the leader's round-trip time to its nearest majority. */
   readonly roundTrips: number;
   /** Request-to-reply latency per region, in the order of `clientRegionsOf`. */
   readonly latencyMicros: readonly Micros[];

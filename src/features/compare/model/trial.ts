@@ -31,7 +31,7 @@ export class MeasurementTrial {
     this.lines = [printClusterDirective(config)];
   }
 
-  /** Runs for the given number of election timeouts. */
+  /** Runs the simulation for a duration of `timeouts` times the election timeout. */
   run(timeouts: number, onEvent?: (record: AnyEventRecord) => void): void {
     const { world } = this;
     const span = Math.round(timeouts * world.config.electionTimeoutMicros);

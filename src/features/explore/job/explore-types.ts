@@ -16,7 +16,7 @@ export interface ExplorationRequest {
 /** An outcome that the model checker reached, and a shortest sequence of actions that leads to it. */
 export interface ExploredPath {
   readonly kind: 'chosen' | 'violation' | 'condition';
-  /** If the outcome is `chosen`: the log slot, with its entry in `text`. Otherwise 0, with any violation message in `text`. */
+  /** For a `chosen` outcome, the log slot (`text` describes its entry). Otherwise 0 (`text` holds any violation message). */
   readonly slot: Slot;
   readonly text: string;
   /** ID of the violated invariant, such as `I4`, or '' if there is none. */

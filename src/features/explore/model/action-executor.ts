@@ -45,7 +45,7 @@ export class ExplorerActionExecutor {
   readonly world: AnyWorld;
   private readonly event: EventNumber;
   private readonly start: Micros;
-  /** The duration of one `wait` action. */
+  /** The virtual time that passes in one `wait` action of the model checker. */
   private readonly step: Micros;
 
   constructor(start: AnyWorld) {
@@ -75,7 +75,7 @@ export class ExplorerActionExecutor {
     if (seen.length === 0) recordEvent(world.step());
     // Messages that a node sent to itself and that waited for the disk sync are delivered before any other event.
     while (hasPendingSelfMessage(world)) recordEvent(world.step());
-    modelCheckerAdapterFor(world).age?.(n.node, null); // Normalize so that equivalent states compare equal.
+    modelCheckerAdapterFor(world).age?.(n.node, null); // Clear the node's timing state so that equivalent states compare equal.
     return { after: clearNodeTiming(n), sent: sentMessages(seen), seen };
   }
 

@@ -19,7 +19,7 @@ export interface ExplorerFinding {
     | { readonly kind: 'violation'; readonly violation: Violation }
     | { readonly kind: 'condition' };
   readonly acts: readonly ExplorerAction[];
-  /** The result of replaying this finding's actions in the simulator, as a continuation of the run. */
+  /** The result of replaying the model checker's actions for this outcome in the simulator, continuing the run. */
   readonly replayed: ReproducedFinding;
 }
 
@@ -85,7 +85,7 @@ class Explorer {
   private readonly bounds: ExplorationBounds;
   private readonly question: ReachabilityQuery | null;
   private readonly reductions: StateSpaceReductions;
-  /** Indexed by state: the parent state, the action and the action result through which the search first reached it. */
+  /** Indexed by state: the parent state, action and action result on the first path that reached the state. */
   private readonly from: number[] = [-1];
   private readonly by: number[] = [-1];
   private readonly effectBy: number[] = [-1];
@@ -131,7 +131,7 @@ class Explorer {
     return { end, states: this.table.size, tried: this.tried, depth, shown: this.shown.slice(), unconfirmed: this.unconfirmed() };
   }
 
-  /** Expands the next state. Returns false if no state remains or the exploration has ended. */
+  /** Visits the successors of the next queued state. Returns false if no state remains or the exploration has ended. */
   next(): boolean {
     if (this.at >= this.table.size || this.end !== 'every') return false;
     const { row, table } = this;
@@ -152,7 +152,7 @@ class Explorer {
     return false;
   }
 
-  // Returns the labels of the actions enabled in a state, in ascending order.
+  // Returns the integer labels that identify the actions enabled in a state, in ascending order.
   private enabledActions(row: Int32Array): number[] {
     const { space, bounds } = this;
     const used = row[space.size + 3]!;
@@ -191,7 +191,7 @@ class Explorer {
     after[part] = state;
     after[IN_FLIGHT_COLUMN] = space.inFlightAfter(row[IN_FLIGHT_COLUMN]!, act.kind === 'deliver' && act.again ? -1 : takes, effect);
     after[CHECK_STATE_COLUMN] = space.applyChecks(row[CHECK_STATE_COLUMN]!, effect, after);
-    // The action only consumed a message. That is equivalent to delivering it late, so it leads to no new behavior.
+    // The action only consumed a message, which is equivalent to delivering the message late and adds no new behavior.
     if (takes >= 0 && state === row[part] && sent.length === 0 && after[CHECK_STATE_COLUMN] === row[CHECK_STATE_COLUMN]) return;
     if (this.reductions.spent) {
       after[IN_FLIGHT_COLUMN] = space.withoutSpent(after[IN_FLIGHT_COLUMN], part, state, waits);
@@ -252,8 +252,8 @@ class Explorer {
     question.answered = this.confirmFinding({ kind: 'condition' }, label);
   }
 
-  // Confirms a finding by replay. Returns true if it needs no further attempts. `label` is the last action, or -1 if the finding holds in
-  // the initial state.
+  // Replays an outcome in the simulator. Returns true if no retry is needed. `label` identifies the last action, or is -1 for the initial
+  // state.
   private confirmFinding(outcome: ExplorerFinding['what'], label: number): boolean {
     const key =
       outcome.kind === 'chosen' ? `${outcome.slot} ${outcome.entry}` : outcome.kind === 'violation' ? outcome.violation.invariant : '';

@@ -7,7 +7,7 @@ import type { ExplorerStateSpace } from './state-space.ts';
 /** Evaluates a scenario condition, such as "can n3 still become leader?", on every explored state. Use one instance per exploration. */
 export class ReachabilityQuery {
   answered = false;
-  /** If the condition refers to events, their order matters. If it refers to in-flight messages, no message may be pruned. */
+  /** If the condition refers to events, event order matters. If it refers to in-flight messages, no message may be pruned. */
   readonly aboutEvents: boolean;
   readonly aboutMessages: boolean;
   readonly condition: ScenarioCondition;

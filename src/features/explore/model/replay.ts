@@ -16,7 +16,7 @@ import { halfLeaseMicros, hasPendingSelfMessage, makeExplorerCommand } from './a
 type Outcome = ExplorerFinding['what'];
 
 export interface ReproducedFinding {
-  /** The inputs to apply from the starting state onward. */
+  /** The simulator inputs that reproduce the outcome from the model checker's starting state. */
   readonly journal: readonly InputJournalEntry[];
   /** The run's event count after the replay, and the time of the last event. */
   readonly events: EventNumber;
@@ -61,7 +61,7 @@ export function reproduceExplorerFinding(
   return null;
 }
 
-/** Ignored when matching messages, because timestamps and heartbeat numbers differ once time advances. */
+/** Fields ignored when comparing messages, because timestamps and heartbeat numbers differ once time advances. */
 const TIME_DEPENDENT_FIELDS: ReadonlySet<string> = new Set(['sentAt', 'round']);
 const messageKey = ({ from, to, message }: ExplorerMessage): string => {
   const { ballot, ...rest } = message as { readonly ballot?: unknown };
@@ -87,7 +87,7 @@ class PathReplayer {
   private steps = 0;
   /** The replay's current virtual time, which may be later than its last event. */
   private now: Micros;
-  /** Index of the next action. */
+  /** Index of the next model checker action to replay. */
   private next = 0;
 
   constructor(world: AnyWorld, checks: InvariantChecks, actions: readonly ExplorerAction[], pace: ReplayPace) {
@@ -236,7 +236,7 @@ class PathReplayer {
     return true;
   }
 
-  // Stalls the disk until about the time of its planned sync.
+  // Delays the node's pending disk sync until about the time of the matching `sync` action in the replayed path.
   private stallDisk(node: NodeId, until: Micros): void {
     const { sync } = this.world.node(node).disk;
     const actions = this.acts.slice(this.next + 1);

@@ -18,9 +18,7 @@ export interface ExplorationSetup {
   readonly journal: readonly InputJournalEntry[];
   /** The number of events to replay before exploring. */
   readonly event: EventNumber;
-  /**
-   * If `slots` is null, it defaults to the last used slot or the first unchosen slot, whichever is higher. Raft adds one slot per election.
-   */
+  /** A null `slots` bound means the higher of the last used slot and the first unchosen slot. Raft adds one slot per election. */
   readonly bounds: Omit<ExplorationBounds, 'slots'> & { readonly slots: Slot | null };
   /** An optional condition to search for, in the scenario language. */
   readonly condition: string | null;

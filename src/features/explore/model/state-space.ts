@@ -17,7 +17,7 @@ import { IntTupleHashSet } from './state-table.ts';
 
 export interface ExplorerActionInfo {
   readonly act: ExplorerAction;
-  /** The component that the action affects: a zero-based node index, the index after the last node for the clients, or -1 for all. */
+  /** The part of the state that the action affects: a zero-based node index, the node count for the clients, or -1 for all. */
   readonly part: number;
   /** The ID of the in-flight message that the action consumes, or -1. */
   readonly takes: number;
@@ -32,7 +32,7 @@ export interface InternedActionResult {
   readonly isCrash: boolean;
 }
 
-/** The state of the invariant checks, their violation if any, and the entry chosen in each slot that was initially open. */
+/** The invariant checker's state, its violation if any, and the entry chosen in each initially undecided slot. */
 export interface InvariantCheckState {
   readonly checks: InvariantChecks;
   readonly violation: Violation | null;
@@ -64,7 +64,7 @@ export class ExplorerStateSpace {
   constructor(world: AnyWorld, checks: InvariantChecks, bounds: ExplorationBounds) {
     this.executor = new ExplorerActionExecutor(world);
     this.size = world.nodes.length;
-    // If no timer may fire, it does not matter which timers are set.
+    // If the exploration bounds allow no timer to fire, ignore timers when comparing states.
     const protocol = modelCheckerAdapterFor(world);
     this.acksMatter = protocol.acksMatter(world, bounds);
     this.skip = new Set([...IGNORED_FIELDS, ...(bounds.timers > 0 ? [] : ['timers']), ...(this.acksMatter ? [] : protocol.ackFields)]);
@@ -75,12 +75,12 @@ export class ExplorerStateSpace {
     this.openTo = bounds.slots;
   }
 
-  /** A row has one column per node, then the clients, the in-flight messages, the check state and the fault counters. */
+  /** Integers per encoded state: one per node, plus the clients, in-flight messages, invariant checker and fault counters. */
   get width(): number {
     return this.size + 4;
   }
 
-  /** Returns the row of the initial state. */
+  /** Encodes the initial cluster state as a row of integers. */
   start(world: AnyWorld, checks: InvariantChecks): Int32Array {
     const flights = world.flights().filter((f) => f.fate === 'arrive');
     const arrived = world.nodes.flatMap((n) => n.inbox.flatMap((s) => (s.what.kind === 'deliver' ? [s.what.flight] : [])));
@@ -129,7 +129,7 @@ export class ExplorerStateSpace {
     return this.internInFlightSet([...list, ...this.effects[effect]!.sent]);
   });
 
-  /** Removes the in-flight replies that can no longer affect the given component. */
+  /** Removes the in-flight replies that can no longer affect the node (or the clients) identified by `part`. */
   withoutSpent(air: number, part: number, state: number, waits: number): number {
     return this.withoutSpentMemo.get(air, part, state, waits);
   }
@@ -142,7 +142,7 @@ export class ExplorerStateSpace {
 
   private isSpent(letter: number, part: number, state: number, waits: number): boolean {
     const { message } = this.messages.at(letter);
-    // `isSpent` applies only to nodes. A reply that a client ignores stays obsolete: request numbers never decrease (rule S1).
+    // Only nodes need the `isSpent` check: a client ignores an old reply forever, as request numbers never decrease (rule S1).
     if (
       part < this.size &&
       !modelCheckerAdapterFor(this.executor.world).isSpent(this.nodes.at(state), message, this.mayCrash, this.acksMatter)
@@ -166,7 +166,7 @@ export class ExplorerStateSpace {
     if (n.status === 'up' && n.node.role !== 'leader') labels.push(this.label({ kind: 'campaign', node }, part, -1, 'candidacies'));
     for (let keeps = 0; keeps <= n.disk.rows.length - n.disk.durable; keeps++)
       labels.push(this.label({ kind: 'crash', node, keeps }, part, -1, 'crashes'));
-    // The election timer is modeled by the `campaign` action instead.
+    // Skip the election timer, which the model checker represents with the `campaign` action.
     for (const timer of n.timers.keys())
       if (timer !== 'election') labels.push(this.label({ kind: 'timer', node, timer }, part, -1, 'timers'));
     return labels;
@@ -220,7 +220,7 @@ export class ExplorerStateSpace {
     return this.internCheckState(next, found);
   });
 
-  /** Whether the node's log extends past the slot bound. */
+  /** Whether the node's log extends past the last slot that the model checker explores. */
   isBeyond(node: number): boolean {
     return (this.beyond[node] ??= this.nodes.at(node).node.log.last() > this.openTo);
   }
@@ -258,7 +258,7 @@ export class ExplorerStateSpace {
   }
 }
 
-/** Returns the first slot that is not chosen, whether or not any node knows it. */
+/** Returns the first slot without a chosen entry. An entry counts as chosen even if no node has learned that. */
 export function firstUnchosenSlot(world: AnyWorld, checks: InvariantChecks): Slot {
   let slot = 1 + world.nodes.reduce((max, n) => Math.max(max, n.node.commitIndex), 0);
   while (checks.chosen(slot) !== undefined) slot++;

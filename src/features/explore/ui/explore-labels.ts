@@ -6,7 +6,7 @@ import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 
 type EndReason = ExplorationReport['end'];
 
-/** Status text for screen readers. It changes only when the stage changes. */
+/** Status text for screen readers. It changes only when the exploration enters another phase. */
 export function describeExplorationStatus({ stage, frame, stopping }: ExplorationState): string {
   if (stopping) return 'Stopping.';
   if (stage === 'going') return 'Getting the run.';

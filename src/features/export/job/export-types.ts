@@ -15,7 +15,7 @@ interface ExportImageStyle {
 export interface ImageExportJob extends ExportImageStyle {
   readonly kind: 'picture';
   readonly as: 'svg' | 'png';
-  /** PNG only: pixels per drawing unit. */
+  /** PNG only: output pixels per unit of the drawing's coordinate system. */
   readonly scale: number;
   readonly frame: Frame;
   /** The user has scrolled the log grid, so show its first slots instead of its last. */
@@ -45,7 +45,7 @@ export interface MessageSlidesJob extends ExportImageStyle {
   readonly messages: 'arrive' | 'all';
 }
 
-/** Exports one slide per lecture cue, plus one per answer to a question, as a PDF or a ZIP of images. */
+/** Exports one slide per lecture step, plus one per answer to a question, as a PDF or a ZIP of images. */
 export interface LectureSlidesJob {
   readonly kind: 'cues';
   readonly as: 'pdf' | 'svg' | 'png';

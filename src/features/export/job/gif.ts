@@ -66,7 +66,7 @@ export const makeGifEncoder: VideoEncoderFactory = (canvas, job): Promise<VideoF
   });
 };
 
-/** Returns the frame with unchanged pixels made transparent, or null if nothing changed. */
+/** Returns the GIF frame with its unchanged pixels made transparent, or null if no pixel changed. */
 function diffFrames(last: Uint8Array, now: Uint8Array): Uint8Array | null {
   const index = new Uint8Array(now.length);
   let any = false;

@@ -10,7 +10,7 @@ import { rasterizeImage, encodeImage } from './image-job.ts';
 import { ZipWriter } from './zip-file.ts';
 
 const SIZE = { width: 1280, height: 720 } as const;
-/** Pixels per drawing unit; high enough for projectors and print. */
+/** Scale factor for rasterized slides, high enough for projectors and print. */
 const SCALE = 2;
 
 /** Collects slides into a PDF or ZIP file. */

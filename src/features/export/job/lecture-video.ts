@@ -1,4 +1,4 @@
-// Renders a lecture as a video that pauses at each cue for reading time. A question is shown, then its answer, and then the run continues.
+// Renders a lecture as a video that pauses at each step for reading. A question and then its answer are shown before the run continues.
 import { pluralize } from '../../../base/format.ts';
 import { formatInteger } from '../../../base/units.ts';
 import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';

@@ -25,7 +25,7 @@ export const makeVideoEncoder: VideoEncoderFactory = async (canvas, job): Promis
   const codec = CODECS[as].find((_, i) => supported[i] === true);
   if (codec === undefined) throw new UserFacingError(UNSUPPORTED_MESSAGES[as]);
   const target = new BufferTarget();
-  // Put the index first so that the file can play while downloading.
+  // Put the MP4 metadata before the video data so that the file can play while downloading.
   const format = as === 'mp4' ? new Mp4OutputFormat({ fastStart: 'in-memory' }) : new WebMOutputFormat();
   const output = new Output({ format, target });
   const source = new CanvasSource(canvas, { codec, bitrate, keyFrameInterval: KEYFRAME_SECONDS, latencyMode: 'quality' });
@@ -34,7 +34,7 @@ export const makeVideoEncoder: VideoEncoderFactory = async (canvas, job): Promis
   let at = 0;
   return {
     async add(seconds) {
-      // Repeat a long frame, because players stop at the start of the last frame.
+      // Repeat the video frame for its whole duration, because players stop as soon as the last frame starts.
       for (let left = Math.round(seconds * job.fps); left > 0; left--) {
         await source.add(at / job.fps, 1 / job.fps);
         at++;

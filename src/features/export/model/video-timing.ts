@@ -37,7 +37,7 @@ export const MAX_VIDEO_FRAMES: Readonly<Record<VideoFormat, number>> = { mp4: 90
 /** Maximum number of images in a ZIP export, per format. */
 export const MAX_SLIDE_IMAGES = { svg: 1000, png: 300 } as const;
 
-/** A pause in the video that displays a lecture cue for `seconds`. */
+/** A pause in the video that displays a lecture step for `seconds`. */
 export interface LectureFreezeFrame {
   readonly shown: LectureSlideContent;
   readonly seconds: number;
@@ -50,7 +50,7 @@ const CHARACTERS_PER_SECOND = 16;
 const readingSeconds = (...texts: readonly string[]): number =>
   Math.round(Math.min(MAX_READING_SECONDS, MIN_READING_SECONDS + texts.join(' ').length / CHARACTERS_PER_SECOND));
 
-/** Returns the freeze frames for a lecture cue: its title and question, followed by the answer if there is a question. */
+/** Returns the still video frames for a lecture step: its title and question, then the answer if there is a question. */
 export function makeLectureFreezeFrames({ title, question }: Pick<Bookmark, 'title' | 'question'>): readonly LectureFreezeFrame[] {
   const shown = { sentence: title, question: question ?? null, revealed: false };
   if (question === undefined) return [{ shown, seconds: readingSeconds(title) }];
@@ -68,7 +68,7 @@ export interface VideoCaption {
   readonly interest: 'routine' | 'notable' | 'landmark';
 }
 
-/** Minimum display time of a caption. A major event replaces it immediately; a routine event waits for `STALE_SECONDS`. */
+/** Minimum display time of a caption. Major events override it; routine events replace a caption after `STALE_SECONDS`. */
 const MIN_CAPTION_SECONDS = 1.6;
 const STALE_SECONDS = 3;
 

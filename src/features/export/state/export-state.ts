@@ -24,13 +24,13 @@ export interface ExportDialogOptions {
   /** Whether a video covers the lecture steps (if there are any) or an event range. */
   readonly filmFrom: 'cues' | 'events';
   readonly scale: 1 | 2 | 3;
-  /** Null uses the page's theme. */
+  /** If null, the export uses the page's theme. */
   readonly theme: 'light' | 'dark' | null;
   readonly log: boolean;
   /** Time range of the space-time diagram. Null means a few round trips around the displayed time. */
   readonly span: { readonly from: Micros; readonly to: Micros } | null;
   readonly messages: 'arrive' | 'all';
-  /** Null uses the page's playback speed. */
+  /** If null, the video uses the page's playback speed. */
   readonly speed: number | null;
   readonly fps: Readonly<Record<VideoFormat, number>>;
   readonly width: Readonly<Record<VideoFormat, number>>;

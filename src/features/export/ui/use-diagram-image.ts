@@ -24,7 +24,7 @@ export function useDiagramImage({ ask, frame, t, theme, title }: DiagramImageOpt
     let stale = false;
     const load = async (): Promise<void> => {
       const query = { from: Math.max(0, Math.floor(from)), to: Math.max(0, Math.ceil(to)), about: Math.round(t), heartbeats };
-      // Retry on null, which means that a request from the page's diagram superseded this one.
+      // Retry on a null reply, which means that the on-screen space-time diagram sent a newer request.
       for (let found = null; found === null && !stale;) {
         found = await engine.request('space-time', query);
         if (found !== null && !stale) setSpaceTime(found);

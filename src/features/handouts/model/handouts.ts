@@ -12,8 +12,7 @@ export interface HandoutFormat {
   readonly type: string;
   readonly extension: string;
   /**
-   * Yields the file in chunks, one per lesson stop, because simulating a stop can be slow. Pass `frames` to use an engine other than the
-   * current engine.
+   * Yields the file in chunks, one per lesson step, because simulation can be slow. Pass `frames` to simulate on another engine version.
    */
   readonly make: (lessons: readonly Lesson[], frames?: typeof generateLessonSnapshots) => Generator<string>;
 }

@@ -20,7 +20,7 @@ export function* generateMoodleXml(lessons: readonly Lesson[], frames = generate
   yield '</quiz>\n';
 }
 
-/** Starts a category for the questions that follow. Moodle escapes a slash in a name by doubling it. */
+/** Starts a Moodle category for the questions that follow. Moodle escapes a slash in a name by doubling it. */
 function renderCategory({ title, intro }: Lesson): string {
   return `<question type="category">
 <category>${text(`$course$/top/Synod/${title.replaceAll('/', '//')}`)}</category>
@@ -49,7 +49,7 @@ function renderStopQuestion(lesson: Lesson, stop: LessonStop, frame: Frame, allo
   });
 }
 
-/** Renders a recall question, which has no cluster image. */
+/** Renders a review question, which has no image of the cluster. */
 const renderRecallQuestion = (lesson: Lesson, question: LessonQuestion, number: number, allocateId: MoodleIdAllocator): string =>
   renderQuestion({
     id: allocateId(`${lesson.id}-recall-${number}`),

@@ -9,7 +9,7 @@ import { buildViewFrame } from '../../../core/view/project-frame.ts';
 /** Number of log slots that fit in a handout image. */
 const VISIBLE_SLOTS = 16;
 
-/** Runs the lesson and yields the cluster state at each lesson stop, in order. */
+/** Runs the lesson and yields the cluster's view data at each lesson step, in order. */
 export function* generateLessonSnapshots(lesson: Lesson): Generator<Frame> {
   let first = 0;
   for (const last of lastLessonStopPerRun(lesson)) {

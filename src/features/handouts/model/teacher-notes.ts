@@ -1,4 +1,4 @@
-// Teacher notes for a lesson: aim, duration, things to show at each stop, and common student mistakes.
+// Teacher notes for a lesson: aim, duration, things to show at each lesson step, and common student mistakes.
 import type { Lesson, LessonStop, LessonQuestion } from '../../lessons/model/lesson.ts';
 import { estimateLessonMinutes } from '../../lessons/model/duration.ts';
 import { COURSE_QUESTIONS } from '../../lessons/model/questions.ts';

@@ -2,7 +2,7 @@ import type { HandoutFormat } from '../model/handouts.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
 
 /**
- * Builds a handout in chunks, yielding to keep the page responsive. `onProgress` receives the number of completed stops. Returns null if
+ * Builds a handout in chunks to keep the page responsive. `onProgress` receives the number of completed lesson steps. Returns null if
  * aborted.
  */
 export async function makeHandout(

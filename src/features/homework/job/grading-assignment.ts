@@ -27,7 +27,7 @@ export async function chooseAssignment({ assignment: given, handIns }: GradingRe
   const load = (text: string): Promise<GradableAssignment> => loadAssignment('The assignment', text, readSibling);
   if (given !== null) return { assignment: await load(given), assignmentIds, sourceId: null };
 
-  // A separate assignment file may be the teacher's or a student's, so the copies embedded in the submissions take precedence.
+  // A standalone assignment file may come from a student, so prefer the assignment embedded in the submissions.
   const candidates = unowned.filter(({ text, inArchive }) => inArchive !== true && (isChallengeFileText(text) || isUntouched(text)));
   const candidate = candidates.length === 1 ? candidates[0] : undefined;
   const majority = findMajorityAssignment(handIns.filter(({ text }) => !isChallengeFileText(text)));

@@ -41,7 +41,7 @@ function summarizeSubmission(file: TraceFile, assignment: GradableAssignment): t
   const { run } = file;
   const own = findAssignmentInTrace(file);
   const { journal, events } = toFlattenedRun(run);
-  // Skip the scripted inputs, which are not the student's actions.
+  // Skip the inputs from the run's initial scenario, which are not the student's actions.
   const actions = journal.slice(run.header.scripted ?? 0);
   return {
     protocol: run.header.config.protocol,

@@ -52,7 +52,7 @@ const INITIAL_STATE: GradingState = {
 
 export const useGrading = create<GradingState>()(() => INITIAL_STATE);
 
-/** Counts the calls of `clearSubmissions`, which also discards files that are still being read. */
+/** Incremented by `clearSubmissions`, so that file reads still in progress can be discarded. */
 let clearCount = 0;
 
 /** Reads submission files. Returns null if the teacher cleared the grade table meanwhile or the reader module failed to load. */
@@ -76,7 +76,7 @@ export async function addSubmissions(added: readonly SubmissionFile[]): Promise<
   const { findTeacherAssignmentFile } = await import('../submissions/dropped-files.ts');
   openDialog('grades');
   const found = findTeacherAssignmentFile(added);
-  // Once the teacher has chosen an assignment, an unmodified copy of it is more likely a student's submission.
+  // If the teacher has already chosen an assignment, treat an unmodified copy of it as a student's submission.
   add(added, found?.kind === 'trace' && useGrading.getState().teacherFile !== null ? undefined : found);
 }
 

@@ -1,4 +1,4 @@
-// Treats dropped files as submissions. This module is loaded for every drop, so it loads the grading code only when needed.
+// Handles dropped files as student submissions. Loaded for every file drop, so it imports the grading code lazily.
 import type { DroppedFiles } from '../../../ui/state/feature-hooks.ts';
 import { EXPECTED_INPUT_HINT, showImportError } from '../../../ui/state/import-error.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';

@@ -55,5 +55,5 @@ export function findTeacherAssignmentFile(files: readonly SubmissionFile[]): Sub
   return trace.ok && isUnstartedHomework(trace.value) ? file : undefined;
 }
 
-/** Matches a trace bookmark whose text has a `goal` line. */
+/** Matches a bookmark in a trace file whose text defines an assignment goal (a line that starts with `goal`). */
 const HAS_GOALS = /"type":"bookmark"[^\n]*(\\n|"text":")goal +\S/;

@@ -16,7 +16,7 @@ export interface SubmissionInputFile {
   /** File path, including folders. */
   readonly path: string;
   readonly source: ByteSource;
-  /** How many leading folders of `path` lie above the file or folder that the teacher selected. */
+  /** Number of leading folders in `path` that are ancestors of the file or folder selected for upload. */
   readonly parentFolders?: number;
 }
 

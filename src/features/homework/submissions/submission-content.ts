@@ -11,7 +11,7 @@ import { detectEncoding, cleanImportedText, decodeTextFile } from '../../../ui/s
 export interface SubmissionContent {
   /** `embedded` is a trace found in a text or link submission. `system` files are added by an operating system or a platform. */
   readonly kind: 'trace' | 'embedded' | 'scenario' | 'challenge' | 'answers' | 'system' | 'unusable';
-  /** Null for system and unusable files. */
+  /** The file's text. Null if `kind` is `system` or `unusable`. */
   readonly text: string | null;
   /** The reason that the file cannot be graded, or '' for a run. */
   readonly refusal: string;

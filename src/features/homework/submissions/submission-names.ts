@@ -2,7 +2,7 @@
 
 export interface ParsedSubmissionName {
   readonly name: string;
-  /** The platform's ID for the student or group. Moodle's default group has none. */
+  /** The learning platform's ID for the student or group. Moodle's default group has no ID. */
   readonly id: string;
   readonly late: boolean;
   /** Distinguishes students, even if an underscore in a Blackboard user name makes `id` ambiguous. */
@@ -24,9 +24,9 @@ const DISTINCTIVE_PATTERNS: readonly RegExp[] = [
 
 // Canvas (lib/content_zipper.rb): the student, then `_text.html`, `_link.html` or `_<file ID>_<file name>`.
 const CANVAS_PATTERNS: readonly RegExp[] = [
-  // `LATE_anon_x9YzQ_67890_run.synod.json`
+  // Anonymous submission, such as `LATE_anon_x9YzQ_67890_run.synod.json`.
   /^(?<late>LATE_)?(?<name>anon_(?<id>[A-Za-z\d]+))_(?:\d+_.|(?:text|link)\.html$)/,
-  // `lovelaceada_LATE_12345_67890_run.synod.json`
+  // Named submission, such as `lovelaceada_LATE_12345_67890_run.synod.json`.
   /^(?<name>.+?)(?<late>_LATE|_late)?_(?<id>\d+)_(?:\d+_.|(?:text|link)\.html$)/,
 ];
 
@@ -53,5 +53,5 @@ export function withFullBlackboardUserName(parsed: ParsedSubmissionName, titles:
   return end === undefined ? parsed : { ...parsed, name: parsed.key.slice(end + 1), id: parsed.key.slice(end + 1) };
 }
 
-/** Ordinary names such as `cs_451_2026_fall.zip` match too, so the caller must check the context. */
+/** Ordinary names such as `cs_451_2026_fall.zip` also match the Canvas LMS pattern, so the caller must check the context. */
 export const parseCanvasLmsFileName = (fileName: string): ParsedSubmissionName | null => parse(CANVAS_PATTERNS, fileName);

@@ -4,7 +4,7 @@ import { parseCanvasLmsFileName, parseLmsFileName, withFullBlackboardUserName, t
 
 export interface SubmissionPathSegment {
   readonly name: string;
-  /** `parent` is an ancestor of the file or folder that the teacher selected for upload. */
+  /** The kind `parent` marks a folder that contains the file or folder that the teacher selected for upload. */
   readonly kind: 'parent' | 'folder' | 'archive' | 'file';
 }
 
@@ -20,7 +20,7 @@ export interface SubmissionOwner {
   readonly student: string;
   /** The student's ID on the learning platform, or ''. */
   readonly studentId: string;
-  /** Equal for the files of one student, and '' for a file without an owner. */
+  /** Identifies the student who submitted the file; '' if the student is unknown. */
   readonly studentKey: string;
   readonly late: boolean;
 }
@@ -31,7 +31,7 @@ interface TreeNode extends SubmissionPathSegment {
   readonly path: string;
   readonly children: Map<string, TreeNode>;
   readonly files: SubmissionFileLocation[];
-  /** Several students have a folder of this name, such as `part1`. */
+  /** True if several students have a folder with this name, such as `part1`. */
   hasSharedName?: boolean;
 }
 
@@ -39,7 +39,7 @@ interface TreeNode extends SubmissionPathSegment {
 const GENERIC_NAME =
   /^(?!submission_\d{3})(late|on.?time|(re)?submissions?|hand.?ins?|homework|hw|assignment|section|class|tutorial|seminar|lab|src|code|docs?|reports?|runs?|files|images|screenshots|solutions?)([ _-]*\d+|[ _-]+[a-z])?$/i;
 
-/** Returns the owner of each file, in the order of `files`. */
+/** Returns the student who submitted each file, in the order of `files`. */
 export function findSubmissionOwners(files: readonly SubmissionFileLocation[]): readonly SubmissionOwner[] {
   const owners = new Map<SubmissionFileLocation, SubmissionOwner>();
   const visit = (folder: TreeNode, isSelection: boolean): void => {
@@ -135,7 +135,7 @@ const ownerFrom = ({ name, id, key, late }: ParsedSubmissionName, scope = ''): S
 
 function platformOwner(node: TreeNode, { blackboardTitles }: FolderContext): SubmissionOwner | null {
   const parsed = parseLmsFileName(node.name);
-  // A course folder such as `451 - Distributed Systems - 2026-03-01` has the form of a Brightspace name.
+  // Exclude course folders such as `451 - Distributed Systems - 2026-03-01`, which look like Brightspace submission names.
   const isCourse = /^\d+ - /.test(node.name) && (node.kind === 'parent' || containsClass(node));
   return parsed === null || isCourse ? null : ownerFrom(withFullBlackboardUserName(parsed, blackboardTitles));
 }
@@ -172,7 +172,7 @@ const displayName = ({ name }: TreeNode): string => name.replace(/\.zip$/i, '').
 const mayNameStudent = (node: TreeNode): boolean =>
   (node.kind === 'folder' || node.kind === 'archive') && node.hasSharedName !== true && !GENERIC_NAME.test(displayName(node));
 
-/** Canvas LMS renames files, never folders. Generic names such as `hw_1_2026_ada.json` match its pattern only by chance. */
+/** Canvas LMS renames only files, never folders. Generic names such as `hw_1_2026_ada.json` are rejected as chance matches. */
 function canvasNameOf({ kind, name }: TreeNode): ParsedSubmissionName | null {
   const parsed = kind === 'file' || kind === 'archive' ? parseCanvasLmsFileName(name) : null;
   return parsed === null || GENERIC_NAME.test(parsed.name) ? null : parsed;
@@ -183,7 +183,7 @@ function isCanvasDownload(node: TreeNode): boolean {
   return new Set(names.map(({ id }) => id)).size > 1;
 }
 
-/** Photos such as `IMG_20260301_1200_a.jpg` also match the Canvas pattern, so require a matching file that contains a run. */
+/** Photos such as `IMG_20260301_1200_a.jpg` also look like Canvas LMS names, so require a match that contains a run. */
 const hasCanvasRun = (node: TreeNode): boolean =>
   entriesOf(node).some((entry) => canvasNameOf(entry) !== null && entry.files.some(({ author }) => author !== null));
 

@@ -15,7 +15,7 @@ export interface SubmissionRoster {
 
 export const fileNameOf = (path: string): string => path.split(/[/\\]/).at(-1)!;
 
-/** Priority of each file kind, lowest first. Only a student's highest-priority files get rows in the grade table. */
+/** Rank of each file kind; lower is better. Only a student's best-ranked files get rows in the grade table. */
 const RANK: Readonly<Record<SubmissionFile['kind'], number>> = {
   trace: 0,
   embedded: 1,

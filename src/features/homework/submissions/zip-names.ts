@@ -10,7 +10,7 @@ const DOS_CODE_PAGES: Readonly<Record<string, string>> = {
     'ÇüéâäàåçêëèïîıÄÅÉæÆôöòûùİÖÜø£ØŞşáíóúñÑĞğ¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ºªÊËÈ\ufffdÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµ\ufffd×ÚÛÙìÿ¯´\u00ad±\ufffd¾¶§÷¸°¨·¹³²■\u00a0',
 };
 
-/** Latin letters, at least one of them ASCII, and no accented capital after a lowercase letter. */
+/** Matches a word of Latin letters with at least one ASCII letter and no accented capital after a lowercase letter. */
 const LATIN_WORD = /^(?=.*[A-Za-z])(?!.*\p{Ll}(?![A-Z])\p{Lu})[A-Za-zÀ-ÖØ-öø-ž]+$/u;
 const CYRILLIC_WORD = /^([А-ЯЁЄЇ]?[а-яёєї]+|[А-ЯЁЄЇ]+)$/u;
 const CHINESE_WORD = /^\p{sc=Han}+$/u;

@@ -52,7 +52,7 @@ export function AssignmentPanel() {
         />
       </header>
       <SubmissionNavBar />
-      {/* Keyed by session, so that text typed for one run is never saved to another. */}
+      {/* The key resets the form when another run is opened, so that text typed for one run is never saved to another. */}
       <AssignmentForm key={run.session} run={run} bookmark={bookmark} assignment={assignment} />
     </section>
   );

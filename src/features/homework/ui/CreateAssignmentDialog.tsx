@@ -22,7 +22,7 @@ import { describeGoal } from './describe-goal.ts';
 import { GoalPicker } from './GoalPicker.tsx';
 import './homework.css';
 
-/** Limited because the question and goals are stored in a bookmark's text. */
+/** The question and goals are stored in a bookmark's text, which has a length limit. */
 const MAX_QUESTION_LENGTH = 1_500;
 
 export function CreateAssignmentDialog() {

@@ -12,7 +12,7 @@ import { buildGradeRows, type GradeRow } from './grade-rows.ts';
 interface GradesFooterProps {
   readonly grading: GradingState;
   readonly rows: readonly GradeRow[];
-  /** True if the lesson answers view is active. */
+  /** True if the grading dialog is showing the students' lesson answers. */
   readonly lessons: boolean;
 }
 

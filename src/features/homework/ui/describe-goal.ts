@@ -9,7 +9,7 @@ export function describeGoal(goal: string, t: ProtocolUiStrings): string {
   return parsed.ok ? describeCondition(parsed.value, t) : goal;
 }
 
-/** Describes the goals in the terminology of the protocol that the submissions use. */
+/** Describes the assignment's goals in the terms of the submissions' protocol (Multi-Paxos or Raft). */
 export function describeGradingGoals(goals: readonly string[], rows: readonly GradeRow[]): readonly string[] {
   const gradedRow = rows.find((r) => r.graded !== null && r.graded.grade.verdict !== 'refused');
   return goals.map((goal) => describeGoal(goal, protocolUiTextsOf(gradedRow?.graded ?? undefined)));

@@ -71,7 +71,7 @@ export function buildGradeRows(
 const COLLATOR = new Intl.Collator(undefined, { numeric: true });
 
 interface NamedSubmission {
-  /** The student's key, or the file's ID if the student is unknown. */
+  /** Identifies the submitter: `studentKey`, or the file's ID if the student is unknown. */
   readonly owner: string | number;
   readonly name: string;
   readonly graded: GradedSubmission | null;
@@ -91,7 +91,7 @@ function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): ReadonlyMa
   return groups;
 }
 
-/** Returns a lookup of the students whose submissions have the same key as a given submission. */
+/** Groups submissions by `keyOf` and returns a function that lists the students in a given submission's group. */
 function studentsBy(all: readonly NamedSubmission[], keyOf: (graded: GradedSubmission) => string): (file: NamedSubmission) => Students {
   const lookup = new Map<NamedSubmission, Students>();
   for (const group of groupBy(all, ({ graded }) => (graded === null ? '' : keyOf(graded))).values()) {

@@ -7,7 +7,7 @@ import { showNotice } from '../../../ui/state/run-state.ts';
 
 export const useExternalLog = create<{ readonly name: string; readonly log: VectorClockLog | null }>()(() => ({ name: '', log: null }));
 
-/** Returns null if the text is not an external log. */
+/** Returns null if the text does not look like a vector clock log from another program. */
 export function showExternalLog(name: string, text: string): OpenRunResult | null {
   if (!looksLikeVectorClockLog(text)) return null;
   const log = parseVectorClockLog(text);

@@ -13,8 +13,8 @@ export const findCurrentLectureStep = (run: Run, event: EventNumber): BookmarkVi
   bookmarksOnBranchPath(run).findLast((b) => b.event <= event);
 
 /**
- * Returns the next lecture step. If the lecturer has forked to a branch with no further steps, continues with those on `planned`, the
- * branch that the lecture follows.
+ * Returns the next lecture step. If the lecturer has forked a branch with no further steps, falls back to `planned`, the branch that the
+ * lecture was following.
  */
 export function findNextLectureStep(run: Run, event: EventNumber, planned: number | null): BookmarkViewModel | undefined {
   const next = bookmarksOnBranchPath(run).find((b) => b.event > event);

@@ -1,5 +1,5 @@
-// Lecture mode. One key press reveals the pending answer or shows the next cue, and another restores the previous view exactly. Loaded when
-// a lecture starts.
+// Lecture mode. One key reveals the pending answer or shows the next step, and another restores the previous view exactly. Loaded when a
+// lecture starts.
 import { create } from 'zustand';
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { BookmarkViewModel } from '../../../runtime/host/protocol.ts';
@@ -21,7 +21,7 @@ import { frameSource, latestSimFrame, virtualNow } from '../../../ui/state/frame
 import { closeProjector, connectProjector, markProjectorOpening } from './projector.ts';
 import { dismissNotice, showNotice, useRunState, reportDisplayError } from '../../../ui/state/run-state.ts';
 
-/** Snapshot of the view before a forward step, used to go back. */
+/** Snapshot of the view before the lecture advances, restored when the lecturer goes back. */
 interface LectureSnapshot extends Pick<UiState, 'selection' | 'logFirst'>, Pick<LectureState, 'revealed' | 'cueBranch' | 'continuation'> {
   readonly run: string;
   readonly branch: number;
@@ -37,7 +37,7 @@ export interface LectureState {
   /** Keys of the lecture steps whose answers have been revealed. */
   readonly revealed: readonly string[];
   readonly history: readonly LectureSnapshot[];
-  /** The lesson stop that starts the presented lesson's next simulation run, or null. */
+  /** The lesson step that starts the presented lesson's next simulation run, or null. */
   readonly continuation: LessonResumePoint | null;
   /** True while another run of the lesson is being opened. */
   readonly opening: boolean;
@@ -85,18 +85,18 @@ function firstCue(): BookmarkViewModel | undefined {
   return run === null ? undefined : findNextLectureStep(run, -1, null);
 }
 
-/** Opens one run of a lesson as a lecture, with one step per lesson stop, and goes to the first step. */
+/** Opens one simulation run of a lesson as a lecture, with one lecture step per lesson step, and shows the first step. */
 const presentLessonRun = (lesson: LessonResumePoint, left: readonly LectureSnapshot[] = []): Promise<void> =>
   withAudienceHidden(async () => {
     const given = await (await import('./lesson-lecture.ts')).openLessonAsLecture(lesson);
     if (given === null) return;
     useLecture.setState({ continuation: given.further, revealed: [], history: left });
-    // The run opens at its last event. Jump to the first lecture step without adding to the back history.
+    // The run opens at its last event, so jump to the first lecture step without adding to the navigation history.
     const first = firstCue();
     if (first !== undefined) await goToBookmark(first);
   });
 
-/** Hides the cluster from the audience while a run opens. A run opens at its end, which would reveal the answers. */
+/** Hides the cluster diagram from the audience while a run opens at its last event, which would reveal the answers. */
 async function withAudienceHidden(open: () => Promise<void>): Promise<void> {
   useLecture.setState({ opening: true });
   await open().finally(() => useLecture.setState({ opening: false }));
@@ -159,7 +159,7 @@ function initLecture(): void {
   void restoreContinuation();
 }
 
-/** If the open run belongs to a lesson presented earlier, restores the lesson stop at which the lecture continues. */
+/** If the open run belongs to a lesson presented earlier, restores the lesson step at which the lecture continues. */
 async function restoreContinuation(): Promise<void> {
   const { run } = useRunState.getState();
   if (run === null || run.bookmarks.length === 0 || useLecture.getState().opening) return;
@@ -169,7 +169,7 @@ async function restoreContinuation(): Promise<void> {
 }
 
 const stepQueue = { last: Promise.resolve(), waiting: 0 };
-/** Maximum queued navigation steps. Further key presses are dropped. */
+/** Maximum number of queued lecture navigation commands. Further key presses are dropped. */
 const MAX_QUEUED_STEPS = 3;
 
 /** Serializes navigation steps, so that each starts after the previous one has finished or failed. */
@@ -214,7 +214,7 @@ export const revealLectureAnswer = (): Promise<void> =>
     if (due !== undefined) revealNow(due);
   });
 
-/** Undoes the last forward step, or goes to the previous cue if the history is empty. */
+/** Undoes the last forward navigation, or goes to the previous lecture step if the navigation history is empty. */
 export const stepLectureBack = (): Promise<void> =>
   enqueueStep(async () => {
     dismissNotice('key');
@@ -229,7 +229,7 @@ export const stepLectureBack = (): Promise<void> =>
     }
     const { continuation: after } = view;
     if (after === null || after === further) return restoreSnapshot(view, left.slice(0, -1));
-    // The snapshot was taken in the lesson's previous run, so reopen that run first.
+    // The view to restore belongs to the lesson's previous simulation run, so reopen that run first.
     await withAudienceHidden(async () => {
       const { reopenPreviousLessonRun } = await import('./lesson-lecture.ts');
       if (await reopenPreviousLessonRun(after, view.run)) await restoreSnapshot(view, left.slice(0, -1));

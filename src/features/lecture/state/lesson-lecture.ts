@@ -1,4 +1,4 @@
-// Presents the open lesson as a lecture: each run is played to its last lesson stop, and each stop becomes a cue. Loaded on demand.
+// Presents the open lesson as a lecture: each run is executed in full, and lesson steps become lecture steps. Loaded on demand.
 import { lessonToLectureSteps, withQuestionInSpeakerNotes } from '../../lessons/model/lesson-to-cues.ts';
 import { LESSONS } from '../../lessons/model/index.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
@@ -13,7 +13,7 @@ import { useUserLessons } from '../../lessons/state/user-lessons.ts';
 import { parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 
-/** The lesson stop at which a presented lesson continues in a new run. */
+/** The lesson step at which a presented lesson continues in a new simulation run. */
 export interface LessonResumePoint {
   readonly lesson: Lesson;
   readonly stop: number;
@@ -25,7 +25,7 @@ export function getActiveLessonStop(): LessonResumePoint | null {
   return lesson === null ? null : { lesson, stop: Math.min(lessonAt?.stop ?? lessons[id]?.stop ?? 0, lesson.stops.length - 1) };
 }
 
-/** After a page reload, finds where a presented lesson continues by matching the run's title and cues to a lesson and its stops. */
+/** After a page reload, finds where a presented lesson continues by matching the run's title and bookmarks to a lesson's steps. */
 export function findLessonResumePoint({ title, bookmarks }: RunViewModel): LessonResumePoint | null {
   const own = useUserLessons.getState().lessons.flatMap(({ id }) => parseUserLesson(id)?.lesson ?? []);
   const lesson = [...LESSONS, ...own].find((l) => l.title === title);
@@ -37,7 +37,7 @@ export function findLessonResumePoint({ title, bookmarks }: RunViewModel): Lesso
 const continuationAfter = (lesson: Lesson, last: number): LessonResumePoint | null =>
   last + 1 < lesson.stops.length ? { lesson, stop: last + 1 } : null;
 
-/** Opens the lesson stop's run and adds its lecture steps. Returns where the lesson's next run starts, or null on failure. */
+/** Opens the run that contains the lesson step as a lecture. Returns where the lesson's next run starts, or null on failure. */
 export async function openLessonAsLecture(from: LessonResumePoint): Promise<{ readonly further: LessonResumePoint | null } | null> {
   const { lesson, stop } = from;
   const last = lastLessonStopInRun(lesson, stop);

@@ -19,7 +19,7 @@ export function startPresenting(where: 'two' | 'one'): void {
 
 /** Toggles full screen for the current window. Some phone browsers lack the Fullscreen API. */
 export async function toggleFullScreen(): Promise<void> {
-  // The request is rejected if the user gesture happened in another window.
+  // The browser rejects the full-screen request if the user gesture happened in another window.
   if (document.fullscreenElement === null) await document.documentElement.requestFullscreen?.().catch(() => undefined);
   else await document.exitFullscreen();
 }

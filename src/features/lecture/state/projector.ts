@@ -1,5 +1,5 @@
-// Presenter side of the connection to the projector window, so that one engine serves both. Sends frames, the audience view and the
-// selection. Receives key presses, because a presentation remote targets whichever window has focus.
+// Presenter side of the connection to the projector window, so that one engine serves both. Sends view data, audience content and the
+// selection. Receives key presses, because a presentation remote targets the focused window.
 import { create } from 'zustand';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { useUiState, type UiState } from '../../../ui/state/ui-state.ts';
@@ -65,7 +65,7 @@ export function connectProjector(to: Window, view: () => AudienceContent, onView
   ];
   const onMessage = ({ data, source }: MessageEvent<FromProjectorMessage>): void => {
     if (source !== to || typeof data !== 'object') return;
-    // A hidden presenter window does not paint, so forward the projector's frame acknowledgment to keep the engine running.
+    // The engine waits for render acknowledgments, which a hidden window cannot send, so forward the projector window's.
     if ('painted' in data && document.visibilityState === 'hidden') engine.request('painted').catch(() => undefined);
     if ('key' in data) document.body.dispatchEvent(new KeyboardEvent('keydown', { ...data.key, bubbles: true, cancelable: true }));
   };

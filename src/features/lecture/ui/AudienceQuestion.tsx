@@ -1,4 +1,4 @@
-// Shows a cue's question to the audience in large type, and its answer once revealed.
+// Shows a lecture step's question to the audience in large type, and its answer once revealed.
 import { Check } from 'lucide-react';
 import type { BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import { answerOptionLetter } from '../../../core/view/labels.ts';

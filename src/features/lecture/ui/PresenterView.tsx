@@ -160,7 +160,7 @@ function CurrentCue({ cue, atCue, answered, readOnly }: CurrentCueProps) {
 
 interface NextCueProps {
   readonly next: BookmarkViewModel | undefined;
-  /** The lesson stop that follows this run's last lecture step. */
+  /** The lesson step that follows this run's last lecture step. */
   readonly lesson: LectureState['continuation'];
   readonly hasCues: boolean;
 }

@@ -1,5 +1,5 @@
-// Plays each lesson through the worker, with and without real-time pacing. The state at each lesson stop must match the end of its scenario
-// exactly, so that advancing to a stop and returning to it give the same run.
+// Plays each lesson through the worker, with and without real-time pacing. The state at each lesson step must match the end of its scenario
+// exactly, so that advancing to a step and returning to it give the same run.
 import { describe, expect, it } from 'vitest';
 import { LESSONS, lastLessonStopPerRun, scenarioUpToLessonStop, type Lesson, type LessonStop } from '../model/index.ts';
 import { HostTestPage } from '../../../runtime/host/testing.ts';

@@ -4,10 +4,10 @@ import { blocksToPlainText } from '../../../core/markdown/markup.ts';
 /** Reading speed of a careful non-native reader. */
 const WORDS_PER_MINUTE = 130;
 
-/** Time to look at the cluster and choose an option. */
+/** Time that a student needs per lesson step to look at the cluster diagram and choose an answer. */
 const MINUTES_PER_STOP = 0.5;
 
-/** Estimates a lesson's duration from its text, rounded to minutes. Only the right option's feedback is counted. */
+/** Estimates a lesson's duration in whole minutes from its text. Feedback for wrong answers is not counted. */
 export const estimateLessonMinutes = ({ stops }: Lesson): number =>
   Math.round(stops.reduce((words, stop) => words + countWords(stop), 0) / WORDS_PER_MINUTE + stops.length * MINUTES_PER_STOP);
 

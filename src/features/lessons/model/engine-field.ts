@@ -5,7 +5,7 @@ import { DiagnosticCollector } from './diagnostics.ts';
 import { readLessonBlocks, type LessonBlock } from './lesson-blocks.ts';
 import { MAX_LESSON_LENGTH } from './parse-lesson.ts';
 
-/** Returns the text unchanged if it already has the field, has no lesson stop yet, or would exceed the length limit. */
+/** Returns the text unchanged if it already has an `Engine` field, has no lesson step, or would exceed `MAX_LESSON_LENGTH`. */
 export function withEngineVersionField(text: string, engine: number = ENGINE_VERSION): string {
   const newline = /\r\n?|\n/.exec(text)?.[0] ?? '\n';
   const field = `- Engine: ${engine}${newline}`;

@@ -6,7 +6,7 @@ const INLINE_MARKS = /[\\`*[\]~{]|[<&](?! )|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])
 export const escapeInlineMarkdown = (text: string): string =>
   text.replace(/\S+ ?/g, (word) => {
     const escaped = word.replace(INLINE_MARKS, '\\$&');
-    // Backslashes are literal inside a bare URL, so such a word must not be recognized as a URL.
+    // Backslash escapes do not work inside a bare URL, so keep Markdown from detecting an escaped word as a URL.
     return escaped === word ? word : escaped.replaceAll('://', '\\://');
   });
 

@@ -3,7 +3,7 @@ import type { DiagnosticCollector } from './diagnostics.ts';
 import type { SourceLine } from './lesson-lines.ts';
 
 export interface FrontMatter {
-  /** Number of lines up to and including the closing delimiter; 0 without front matter. */
+  /** Number of front matter lines, including the closing delimiter; 0 if there is no front matter. */
   readonly length: number;
   /** Top-level values as text. Keys are lowercase, with spaces in place of `-` and `_`. */
   readonly values: ReadonlyMap<string, SourceLine>;
@@ -11,7 +11,7 @@ export interface FrontMatter {
 
 const normalizeKey = (key: string): string => key.toLowerCase().replace(/[-_]/g, ' ').replace(/["']/g, '').trimEnd();
 
-/** Returns only the given keys. Other keys belong to other tools. */
+/** Returns only the front matter keys listed in `keys`. Other keys are left to other Markdown tools. */
 export function readFrontMatter(lines: readonly string[], keys: readonly string[], diagnostics: DiagnosticCollector): FrontMatter {
   const values = new Map<string, SourceLine>();
   const start = lines.findIndex((line) => line.trim() !== '');
@@ -29,7 +29,7 @@ export function readFrontMatter(lines: readonly string[], keys: readonly string[
     if (value === '') continue;
     const index = yaml.findIndex((text) => normalizeKey(text.split(':')[0]!) === key);
     const line = firstLine + Math.max(0, index);
-    // Aliases can repeat a long value many times, so duplicates are dropped.
+    // YAML aliases can repeat a long value many times, so duplicates are dropped.
     const items = [...new Set<unknown>([value].flat())];
     if (items.some((item) => typeof item !== 'string'))
       diagnostics.error(line, `Found nested values under “${key}”; expected text or a list.`);

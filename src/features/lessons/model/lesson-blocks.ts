@@ -32,7 +32,7 @@ export type LessonBlock = SourceLine &
     | { readonly kind: 'question'; readonly type: QuestionKind }
     | { readonly kind: 'option'; readonly right: boolean }
     | { readonly kind: 'field'; readonly field: LessonField }
-    /** `example` is a code block that contains scenario lines but is only shown. */
+    /** An `example` is a code block with scenario lines that is displayed rather than executed. */
     | { readonly kind: 'scenario' | 'reply' | 'prose' | 'subheading' | 'example' }
   );
 
@@ -91,7 +91,7 @@ function blockSource(node: MarkdownTokenNode, lines: Lines): string {
   return joined === null || joined.includes('\n') ? joinLines(linesOf(node, lines)).trimEnd() : joined;
 }
 
-/** Whether the node is a checkbox list with quoted feedback under an item, which is valid only under a question. */
+/** Whether the Markdown node is a checkbox list with quoted feedback under an item, which is valid only under a question. */
 const hasReplies = (list: MarkdownTokenNode | undefined): boolean =>
   isList(list) &&
   list!.children.some((item) => parseOptionItem(itemText(item)) !== null && item.children[1]?.token.type === 'blockquote_open');
@@ -103,7 +103,7 @@ class Classifier {
   private definitionCharacters = 0;
   private section: LessonSection = 'header';
   private question: 'none' | 'heading' | 'options' = 'none';
-  /** True if the lesson uses `#` headings. An underlined (setext) heading then does not start a lesson stop. */
+  /** True if the lesson uses `#` headings. An underlined (setext) heading then does not start a lesson step. */
   private usesHashHeadings = false;
 
   constructor(diagnostics: DiagnosticCollector) {
@@ -185,7 +185,7 @@ class Classifier {
     this.blocks.push({ kind: 'reply', line: lines[0]!.line, text: this.fragment(blocks.join('\n\n')) });
   }
 
-  /** Markdown merges adjacent lists, so one list can hold both prose and fields. */
+  /** Markdown merges adjacent lists, so one list can hold both prose and lesson fields such as `- Speed: …`. */
   private addList(list: MarkdownTokenNode, lines: Lines): void {
     const hasGoal = list.children.some((item) => parseLessonField(itemText(item))?.field === 'goal');
     const classified = list.children.map((item) => this.classifyItem(item, lines[item.token.map![0]]!.line, hasGoal));
@@ -214,7 +214,7 @@ class Classifier {
     });
   }
 
-  /** Returns null for an ordinary list item. */
+  /** Returns null for a list item that is plain prose. */
   private classifyItem(item: MarkdownTokenNode, line: number, hasGoal: boolean): LessonBlock | null {
     const text = itemText(item);
     const option = this.question === 'none' ? null : parseOptionItem(text);
@@ -228,7 +228,7 @@ class Classifier {
     return { kind: 'field', line, field, text: isTaskText || field === 'look at' ? this.fragment(found.text) : literalValue(found.text) };
   }
 
-  /** A misspelled field or a misplaced option is a valid list item, so it would otherwise go unnoticed. */
+  /** A misspelled lesson field or a misplaced answer option is valid Markdown, so it would go unnoticed without a warning. */
   private warnAboutItem(text: string, line: number, nextToFields: boolean): void {
     const value = /^\p{L}[\p{L}\d ]{0,30}:(?!\/)(.*)$/u.exec(text)?.[1];
     if (this.question === 'none' && parseOptionItem(text)?.right === true)

@@ -26,7 +26,7 @@ export interface ParsedLessonField {
 
 const FIELD_PATTERN = new RegExp(`^(${Object.keys(LESSON_FIELD_LABELS).join('|')})(\\s*:|\\s)\\s*`, 'i');
 
-/** Returns null for an ordinary list item. */
+/** Returns null if the list item is not a lesson field such as `Speed: 10 ms a second`. */
 export function parseLessonField(item: string): ParsedLessonField | null {
   const match = FIELD_PATTERN.exec(item);
   if (match === null || !item.includes(':')) return null;
@@ -38,10 +38,10 @@ export function parseLessonField(item: string): ParsedLessonField | null {
   return { field, exact, text: item.slice(match[0].length) };
 }
 
-/** Shortens a text to one line, for quoting in a message. */
+/** Shortens a text to one line, for quoting in an error or warning. */
 export const truncateForDiagnostic = (text: string): string => (text.length > 60 ? `${text.slice(0, 60)}…` : text).replaceAll('\n', ' ');
 
-/** Parses a `Look at` value such as `log n2 n3 slot 2: no vote on n2, n3`. Returns an error message if it is invalid. */
+/** Parses a lesson's `Look at` field, such as `log n2 n3 slot 2: no vote on n2, n3`. Returns an error message if invalid. */
 export function parseHighlightField(text: string): LessonHighlight | string {
   const colon = text.indexOf(':');
   const label = text.slice(colon + 1).trim();

@@ -17,7 +17,7 @@ export function splitHeading(heading: string): { readonly text: string; readonly
 
 export type QuestionKind = 'predict' | 'question' | 'recall';
 
-/** Parses `Predict: Is x chosen?`. The keyword may be in bold. */
+/** Parses a question heading such as `Predict: Is x chosen?`. The keyword before the colon may be in bold. */
 export function parseQuestionHeading(heading: string): { readonly type: QuestionKind; readonly text: string } | null {
   const match = /^([*_]{0,2})(predict|question|recall)(?:\s*:\1|\1\s*:)\s*(.*)$/is.exec(heading);
   return match === null ? null : { type: match[2]!.toLowerCase() as QuestionKind, text: match[3]! };

@@ -1,5 +1,5 @@
-// Parses a lesson's scenario blocks. A block with a `cluster` line starts a new run; any other block continues from the previous stop. A
-// block of inputs with at most one final `run until` becomes `acts` and `until`; anything more complex is kept verbatim as `script`.
+// Parses a lesson's scenario blocks. A block with a `cluster` line starts a new run; any other block continues from the previous lesson
+// step. Inputs with at most one final `run until` line become `acts` and `until`; other blocks are kept verbatim in `script`.
 import { capitalize } from '../../../base/format.ts';
 import { normalizeImportedText } from '../../../core/scenario/clean-text.ts';
 import { parseDirective, type ScenarioDirective } from '../../../core/scenario/directive.ts';
@@ -52,7 +52,7 @@ export function isScenarioCode(lines: readonly string[]): boolean {
 const toLessonActions = (d: ScenarioDirective): LessonAction[] =>
   d.kind === 'input' && !('flight' in d.input) ? Array.from({ length: d.times ?? 1 }, () => d.input as LessonAction) : [];
 
-/** For each lesson stop, returns all scenario lines from the start of its run up to that stop. */
+/** For each lesson step, returns all scenario lines from the start of its simulation run up to that step. */
 export const scenarioLinesByLessonStop = (stops: readonly (readonly SourceLine[])[]): readonly (readonly SourceLine[])[] =>
   stops.map((_, stop) => {
     const first = stops.findLastIndex((s, i) => i <= stop && beginsRun(s));
@@ -89,7 +89,7 @@ export function findScenarioErrors(text: string, maxCount: number): LessonDiagno
     if (read.ok) break;
     const mistake = errorToDiagnostic(read.error);
     found.push(mistake);
-    // Stop at an error that applies to the whole scenario or was already reported.
+    // Stop collecting at an error that applies to the whole scenario or was already reported.
     if (mistake.line === 1 || lines[mistake.line - 1] === '') break;
     lines[mistake.line - 1] = '';
   }

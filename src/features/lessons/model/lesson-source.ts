@@ -15,9 +15,9 @@ export const prepareLessonSource = (lines: readonly string[], start: number, dia
   normalize(new Scanner(lines, diagnostics).scan(start));
 
 const FENCE = /^([\s>]*(?:(?:[-*+]|\d+[.)])\s+)?)(`{3,}(?=[^`]*$)|~{3,})(.*)$/;
-/** A comment that starts in the middle of a line cannot extend past one of these lines. */
+/** Matches a heading, code fence or answer option. A comment that starts mid-line cannot extend past such a line. */
 const STRUCTURE = /^\s*(#{1,6}\s|```|~~~|[-*+•–—]\s+\[)/;
-/** A code span cannot extend past one of these lines. */
+/** Matches a line that ends a Markdown paragraph. An inline code span cannot extend past such a line. */
 const PARAGRAPH_BREAK = /^[\s>]*($|#{1,6}\s|```|~~~|[-*+•–—]\s|\d+[.)]\s|\||<!--)/;
 
 interface Position {
@@ -48,7 +48,7 @@ class Scanner {
     return this.output;
   }
 
-  /** The first matching line from `start` on, or the number of lines. */
+  /** Returns the index of the first matching line at or after `start`, or the line count if no line matches. */
   private findLine(start: number, matches: (text: string) => boolean): number {
     let index = start;
     while (index < this.lines.length && !matches(this.lines[index]!)) index++;
@@ -133,7 +133,7 @@ class Scanner {
           start.index + 1,
           `This comment is not closed before the next comment starts, so everything up to line ${index + 1} is hidden. Close it with “-->”.`,
         );
-      // A comment that ends its line may contain arrows, as in `n1 --> n2`.
+      // If the line ends with `-->`, close the HTML comment there, so that its text may contain arrows such as `n1 --> n2`.
       if (!text.includes('<!--', close) && text.trimEnd().endsWith('-->')) close = text.lastIndexOf('-->');
       return { index, column: this.lines[index]!.length - text.length + close + 3 };
     }
@@ -152,7 +152,7 @@ const isQuote = (text: string): boolean => /^\s*>/.test(text);
 export const indentOf = (text: string): number => text.length - text.trimStart().length;
 export const outdent = (text: string, width: number): string => text.slice(Math.min(width, indentOf(text)));
 
-/** Moves headings, fields, options and replies to the left margin, and gives them standard bullets. */
+/** Removes the indentation of headings, lesson fields, answer options and feedback, and standardizes their bullets. */
 function normalize(lines: readonly ScannedLine[]): readonly SourceLine[] {
   const margin = indentOf(lines.find(({ text }) => text.trim() !== '')?.text ?? '');
   let inQuestion = false;
@@ -173,7 +173,7 @@ function normalize(lines: readonly ScannedLine[]): readonly SourceLine[] {
       inProseList = true;
       return text.replace(/^(\s*)•/, '$1-');
     }
-    // A footnote or a line such as `[n1]: crashed` would disappear as a link definition.
+    // Escape a footnote or a line such as `[n1]: crashed`, which Markdown would hide as a link definition.
     if (/^\[(\^[^\]]+\]:|[^\]]+\]:\s*[\p{L}\p{N}=-]+[.!?]?\s*$)/u.test(text)) return `\\${text}`;
     const aligned = inQuestion && isQuote(text) ? trimmed : text;
     return isWrappedNumber(lines, index) ? aligned.replace('1', '1\\') : aligned;
@@ -185,7 +185,7 @@ function normalize(lines: readonly ScannedLine[]): readonly SourceLine[] {
 const MIN_WRAPPED_LINE = 60;
 const LIST_LOOKAROUND = 6;
 
-/** Detects a sentence that was wrapped just before “1.”, as in “slot / 1. Then”, which CommonMark would read as a list. */
+/** Detects a wrapped sentence whose next line starts with “1.”, which CommonMark would read as a numbered list. */
 function isWrappedNumber(lines: readonly SourceLine[], index: number): boolean {
   if (!/^[\s>]*1[.)]\s/.test(lines[index]!.text)) return false;
   const previous = lines[index - 1]?.text.trimEnd() ?? '';

@@ -1,4 +1,4 @@
-// Every course lesson must convert to lecture cues within the bookmark limits.
+// Every built-in lesson must convert to lecture steps that fit the bookmark size limits (`ANNOTATION_LIMITS`).
 import { describe, expect, it } from 'vitest';
 import { ANNOTATION_LIMITS } from '../../../core/history/run-annotations.ts';
 import { lessonToLectureSteps } from './lesson-to-cues.ts';

@@ -1,5 +1,5 @@
-// Converts a lesson to a lecture with one cue per lesson stop. The stop's title is shown to the class, its text becomes the presenter
-// notes, and its question becomes the cue's question.
+// Converts each lesson step to a lecture step. The title is shown to the class, the text becomes the speaker notes, and the question
+// becomes the lecture step's question.
 import { ANNOTATION_LIMITS, type Bookmark, type BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import type { Lesson } from './lesson.ts';
 import { blocksToPlainText, inlineToPlainText } from '../../../core/markdown/markup.ts';
@@ -10,15 +10,15 @@ import { visitLessonStops } from './visit-stops.ts';
 
 export interface LessonLectureSteps {
   readonly cues: readonly Cue[];
-  /** Index of the last lesson stop in this run. The following stop starts another run. */
+  /** Index of the last lesson step in this simulation run. The following step starts another run. */
   readonly last: number;
 }
 
 type Cue = Omit<Bookmark, 'branch'>;
 
 /**
- * Returns the lecture cues of the run that contains the lesson stop. `eventsAtStops` gives each stop's event number; if omitted, the lesson
- * is simulated on the current engine.
+ * Returns the lecture steps of the run containing lesson step `stop`. `eventsAtStops` gives each step's event number; if omitted, the
+ * current engine simulates the lesson.
  */
 export function lessonToLectureSteps(lesson: Lesson, stop: number, eventsAtStops?: readonly number[]): LessonLectureSteps {
   const first = firstLessonStopInRun(lesson, stop);
@@ -29,7 +29,7 @@ export function lessonToLectureSteps(lesson: Lesson, stop: number, eventsAtStops
   for (const event of events) {
     const cue = cueAt(lesson, at++, event);
     const before = cues.at(-1);
-    // An event can have only one lecture step, so further lesson stops at that event go into the presenter notes.
+    // An event can have only one lecture step, so further lesson steps at that event go into the speaker notes.
     if (before?.event === cue.event) cues[cues.length - 1] = withNotes(before, cue);
     else cues.push(cue);
   }

@@ -1,5 +1,5 @@
-// The parsed form of a lesson (docs/reference/lessons.md). A lesson divides one or more runs into stops. Each stop has the actions and the
-// condition that lead to it, text to read, things to look at, and an optional question and task. Conditions and scenario lines use the
+// The parsed form of a lesson (docs/reference/lessons.md). A lesson divides one or more runs into steps, called stops. Each has the actions
+// and condition that lead to it, text, panels to highlight, and an optional question and task. Conditions and scenario lines use the
 // scenario language (src/core/scenario).
 import type { ClientId, NodeId, Slot } from '../../../base/units.ts';
 import type { InFlightMessageAction, SimulationInput } from '../../../core/sim/inputs.ts';
@@ -14,7 +14,7 @@ export interface Lesson {
   readonly title: string;
   /** The Markdown blocks under the title, which say what the lesson teaches. */
   readonly intro: readonly string[];
-  /** The intro as one line of plain text. */
+  /** The lesson's introduction as one line of plain text. */
   readonly about: string;
   /** The engine version that runs the lesson's scenarios, if the lesson names one. */
   readonly engine?: number;
@@ -38,21 +38,21 @@ export interface LessonStop {
   readonly id: string;
   readonly title: string;
   /**
-   * The transition from the previous stop: apply `acts` immediately, then play until the condition `until` holds (if it is not null). Both
-   * are empty for a stop that starts a run.
+   * Transition from the previous lesson step: apply `acts` immediately, then play until the condition `until` holds (if not null). Both are
+   * empty for a step that starts a run.
    */
   readonly acts: readonly LessonAction[];
   readonly until: string | null;
   /**
-   * Starts a new run with this scenario; later stops continue from it. This lets a lesson show the same situation with and without a rule.
-   * With `break=…`, the run stops at the violation (`until: 'violation I9'`), and the `go-on` action continues past it.
+   * Starts a new run with this scenario; later lesson steps continue from it, so a lesson can show a situation with and without a rule. If
+   * `break=…` disables a rule, the run halts at the violation (`until: 'violation I9'`) until a `go-on` action.
    */
   readonly scenario?: string;
-  /** Scenario lines that lead here from the previous lesson stop. Used instead of `acts` and `until` when those are insufficient. */
+  /** Scenario lines that lead here from the previous lesson step, for transitions that `acts` and `until` cannot express. */
   readonly script?: string;
-  /** Overrides the lesson's playback speed for the transition to this lesson stop. */
+  /** Overrides the lesson's playback speed for the transition to this lesson step. */
   readonly pace?: number;
-  /** Markdown blocks, as is answer feedback. Questions, options, tasks and labels are inline Markdown (markup.ts). */
+  /** This text and answer feedback are block Markdown. Questions, options, tasks and labels are inline Markdown (markup.ts). */
   readonly prose: readonly string[];
   readonly look: readonly LessonHighlight[];
   readonly question: LessonQuestion | null;
@@ -74,10 +74,7 @@ export const LESSON_PANELS = [
   'roles',
 ] as const;
 
-/**
- * A panel to look at, and the items to highlight in it. `roles` is a table in the lesson that shows who proposes, votes and learns in a
- * slot.
- */
+/** A UI panel and the items to highlight in it. The `roles` panel is a table in the lesson of who proposes, votes and learns in a slot. */
 export interface LessonHighlight {
   readonly panel: (typeof LESSON_PANELS)[number];
   readonly nodes?: readonly NodeId[];
@@ -90,8 +87,8 @@ export interface LessonHighlight {
 export interface LessonQuestion {
   readonly ask: string;
   /**
-   * When the feedback is shown. `as-it-happens`: above the next stop's text, after the lesson has played on. `at-once`: as soon as the
-   * student answers.
+   * When answer feedback is shown. `as-it-happens`: above the next lesson step's text, after playback. `at-once`: as soon as the student
+   * answers.
    */
   readonly answered: 'as-it-happens' | 'at-once';
   /** Options are shuffled for display (option-order.ts), so their text must not refer to another option's position. */

@@ -1,4 +1,4 @@
-// Checks that every lesson is well formed, that its stops are reachable, and that playing from stop to stop matches its scenario.
+// Checks that every lesson is well formed, that its steps are reachable, and that playing it step by step matches its scenario.
 import { describe, expect, it } from 'vitest';
 import { conditionHolds, parseCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import type { ScenarioRunner } from '../../../core/scenario/runner.ts';
@@ -54,7 +54,7 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: 
     }
   });
 
-  // The run's state at each lesson stop, memoized.
+  // The simulation state at each lesson step, memoized.
   const runAtStop = (
     (cache) =>
     (i: number): LessonStopState =>
@@ -80,10 +80,10 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: 
     });
   });
 
-  // Must run last because it mutates the memoized runs. Stop i is still unmodified when stop i - 1 is advanced and compared with it.
+  // Must run last because it mutates the memoized runs. Lesson step i is still unmodified when step i - 1 is advanced to it.
   it('playing from stop to stop matches the scenario', () => {
     lesson.stops.forEach((stop, i) => {
-      // Skip lesson stops that start a run or are reached by a script, because the player executes those as a whole.
+      // Skip lesson steps that start a run or have a `script`, because the lesson player executes their scenario as a whole.
       if (i === 0 || stop.scenario !== undefined || stop.script !== undefined) return;
       const { runner, world } = runAtStop(i - 1);
       playToStop(runner, stop);

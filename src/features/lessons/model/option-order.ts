@@ -1,4 +1,4 @@
-// Shuffles a question's options deterministically, so that an option's position gives no hint. Within a lesson, the right option appears in
+// Shuffles a question's options deterministically, so that their positions give no hint. Within a lesson, the correct option appears in
 // each position equally often.
 import { randomBelow, makeRandomStream } from '../../../base/prng.ts';
 import type { Lesson, LessonQuestion } from './lesson.ts';
@@ -24,7 +24,7 @@ function orderWith({ options }: LessonQuestion, name: string, position: number):
   return order;
 }
 
-/** Cycles through all positions in random order, and reshuffles for each cycle. */
+/** Picks the correct option's position. Successive questions cycle through all positions, reshuffled for each cycle. */
 const rightOptionPosition = (lesson: string, questionIndex: number, positionCount: number): number =>
   shuffled(positionCount, `${lesson} ${Math.floor(questionIndex / positionCount)}`)[questionIndex % positionCount]!;
 

@@ -55,7 +55,7 @@ run until leader
   > That is all of them.
 `;
 
-/** Returns the errors of the small lesson after an edit, as `line: message`. */
+/** Replaces text in the `SMALL` lesson fixture and returns the parse errors as `line: message`. */
 const errorsAfterEdit = (from: string | RegExp, to: string): string[] => {
   const text = SMALL.replace(from, to);
   expect(text).not.toBe(SMALL);

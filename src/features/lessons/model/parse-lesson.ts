@@ -14,20 +14,18 @@ import { lastLessonStopPerRun } from './stop-scenario.ts';
 export type { LessonDiagnostic };
 
 export interface LessonParseResult {
-  /** Null if the text has no lesson stop to show. */
+  /** Null if the text defines no lesson step. */
   readonly lesson: Lesson | null;
   /** Errors, sorted by line. */
   readonly mistakes: readonly LessonDiagnostic[];
-  /** Text that may not appear as intended. Warnings do not keep the lesson from running. */
+  /** Warnings about text that may not render as intended. They do not prevent the lesson from running. */
   readonly warnings: readonly LessonDiagnostic[];
   readonly stopLines: readonly number[];
-  /**
-   * For each stop, the scenario that ends there. Its line numbers match the lesson text, so errors point to the line that the author sees.
-   */
+  /** For each lesson step, the scenario that ends there. Its line numbers match the lesson text, so errors point to the author's line. */
   readonly scenarios: readonly string[];
 }
 
-/** Longer texts are rejected without parsing. */
+/** Longer lesson texts are rejected without parsing. */
 export const MAX_LESSON_LENGTH = 200_000;
 const MAX_STOPS = 100;
 const MAX_OPTIONS = 9;
@@ -42,7 +40,6 @@ export function parseLesson(text: string): LessonParseResult {
   return new LessonParser().read(text);
 }
 
-/** A question that is being parsed. Options are added line by line. */
 interface QuestionDraft {
   readonly line: number;
   readonly kind: QuestionKind;
@@ -69,7 +66,7 @@ class LessonParser {
   private head: SectionDraft | null = null;
   private readonly stops: SectionDraft[] = [];
   private readonly recalls: QuestionDraft[] = [];
-  /** The section that subsequent blocks belong to. */
+  /** The lesson section that subsequent Markdown blocks belong to. */
   private part: SectionDraft | null = null;
   private questionDraft: QuestionDraft | null = null;
 
@@ -110,7 +107,7 @@ class LessonParser {
       );
       this.questionDraft = null;
     }
-    // Text between a question and its options belongs to the lesson stop, except for review questions, which are shown alone.
+    // Text between a question and its options goes to the lesson step's prose, except for review questions, which stand alone.
     if (this.questionDraft !== null && (kind === 'option' || this.questionDraft.options.length > 0 || this.questionDraft.kind === 'recall'))
       return this.takeAnswer(block, this.questionDraft);
     if (kind === 'example') this.part.exampleLine ??= line;
@@ -154,7 +151,7 @@ class LessonParser {
     this.part.questionDraft = draft;
   }
 
-  // A question is followed by its options, and each option by its feedback.
+  // Adds an answer option, or the feedback that follows an option, to the question being parsed.
   private takeAnswer(block: LessonBlock, draft: QuestionDraft): void {
     const { kind, line, text } = block;
     const last = draft.options.at(-1);

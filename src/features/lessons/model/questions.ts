@@ -2,7 +2,7 @@
 import type { Lesson } from './lesson.ts';
 
 export interface CourseQuestion {
-  /** The ID used in `teaches`, such as `Q3`. */
+  /** The ID, such as `Q3`, by which a lesson's `teaches` field refers to this question. */
   readonly id: string;
   readonly ask: string;
 }

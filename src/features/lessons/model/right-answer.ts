@@ -2,7 +2,7 @@
 import { escapeMarkdownBlockStart } from './escape-markdown.ts';
 import type { LessonQuestion } from './lesson.ts';
 
-/** Matches one word followed by a period or exclamation mark, optionally in bold or italics. */
+/** Matches the one-word verdict that starts answer feedback, such as "Right.", optionally in bold or italics. */
 const VERDICT = /^([*_]{0,3})\p{L}+(?:[.!]\1|\1[.!]) */u;
 
 export function rightAnswerOf({ options }: LessonQuestion): { readonly text: string; readonly reason: string } {

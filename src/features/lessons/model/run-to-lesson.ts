@@ -1,5 +1,5 @@
-// Exports a run with bookmarks as lesson text. Each bookmark becomes a stop with the bookmark's text and question, and the inputs between
-// bookmarks become the scenario lines between stops.
+// Exports a run with bookmarks as lesson text. Each bookmark becomes a lesson step with the same text and question, and the inputs between
+// bookmarks become scenario lines.
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import type { Bookmark, BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import type { Micros } from '../../../base/units.ts';
@@ -95,7 +95,7 @@ function stopOf({ title, text, question }: Bookmark, last: boolean): LessonStop 
   };
 }
 
-/** The next lesson stop, if any, reveals the answer. Returns null unless there are several options and exactly one is right. */
+/** The next lesson step, if any, reveals the answer. Returns null unless there are several options and exactly one is correct. */
 function toLessonQuestion({ ask, answers, why }: BookmarkQuestion, last: boolean): LessonQuestion | null {
   if (answers.length < 2 || answers.filter((a) => a.right).length !== 1) return null;
   const options = answers.map(({ text, right }) => ({ text: inline(text), right, reply: right ? `Right. ${inline(why)}`.trim() : '' }));

@@ -1,5 +1,4 @@
-// Converts a lesson to scenario text. Opening that text replays the lesson's run up to a stop, regardless of what the student did in
-// between.
+// Converts a lesson to scenario text that replays the lesson's run up to a given lesson step, regardless of the student's own actions.
 import { insertEngineDirective } from '../../../core/scenario/engine-line.ts';
 import { printDirective } from '../../../core/scenario/print-directive.ts';
 import type { Lesson, LessonStop } from './lesson.ts';
@@ -13,7 +12,7 @@ export function scenarioUpToLessonStop(lesson: Lesson, stop: number): string {
   return lesson.engine === undefined ? text : insertEngineDirective(text, lesson.engine);
 }
 
-/** Returns the index of the first lesson stop in the same run as `stop`. */
+/** Returns the index of the first lesson step that shares a simulation run with step `stop`. */
 export function firstLessonStopInRun(lesson: Lesson, stop: number): number {
   const first = lesson.stops.findLastIndex((s, i) => i <= stop && s.scenario !== undefined);
   return Math.max(0, first);

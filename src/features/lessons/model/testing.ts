@@ -14,17 +14,16 @@ import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos
 export interface LessonStopState {
   /** Typed for Multi-Paxos, which most lessons use. `runner.world` is the same object, typed for any protocol. */
   readonly world: World<MultiPaxos>;
-  /** The runner, which also holds the results of the invariant checks. */
   readonly runner: ScenarioRunner;
   readonly records: readonly EventRecord<MultiPaxos>[];
-  /** The event list's description of each event. */
+  /** Each event's description, as shown in the event list panel. */
   readonly eventTexts: readonly string[];
 }
 
-/** Verifies a sentence of a lesson against the run. `reasoning` marks an uncheckable hypothetical, explanation or question. */
+/** Verifies a lesson sentence against the run. The value 'reasoning' exempts a hypothetical, an explanation or a question. */
 export type LessonClaimCheck = ((at: LessonStopState) => boolean) | 'reasoning';
 
-/** Opens the lesson's scenario up to the stop, as the page does, and replays the resulting run. */
+/** Opens the lesson's scenario up to the given lesson step, as the page does, and replays the resulting run. */
 export function simulateToLessonStop(lesson: Lesson, stop: number): LessonStopState {
   const opened = loadAndSetUpScenario(scenarioUpToLessonStop(lesson, stop));
   if (!opened.ok) throw new Error(opened.error);
@@ -49,7 +48,7 @@ export function simulateToLessonStop(lesson: Lesson, stop: number): LessonStopSt
 /** Matches quantities such as `125 a second` or `54 records`. */
 const QUANTITY_PATTERN = /\d (a second|answers|commands|messages|records|slots|syncs|votes)\b/;
 
-/** Returns the sentences in a stop's prose and question that make checkable claims about the run. */
+/** Returns the sentences in a lesson step's text and question that make checkable claims about the run. */
 function extractClaims(stop: LessonStop): string[] {
   const texts = [...stop.prose, ...(stop.question === null ? [] : [stop.question.ask])].map(inlineToPlainText);
   return texts
@@ -57,7 +56,7 @@ function extractClaims(stop: LessonStop): string[] {
     .filter((s) => /\bn\d\b|[Ss]lots?( from)? \d|\d\.n\d|\b[a-z]=\d|\d ms\b/.test(s) || QUANTITY_PATTERN.test(s));
 }
 
-/** Lists the problems in a lesson stop's text: claims without a check, checks without a claim, and false claims. */
+/** Lists the problems in a lesson step's text: factual claims with no test, tests with no matching claim, and false claims. */
 export function findLessonClaimFailures(
   stop: LessonStop,
   at: LessonStopState,

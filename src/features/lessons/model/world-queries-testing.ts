@@ -51,5 +51,5 @@ export const metricsBeforeConfigChange = (at: LessonStopState): RecentMetrics =>
   const c = countersAtLessonStop(at);
   return computeRecentMetrics({ answers: c.before }, c.changedAt)!;
 };
-/** Rounds to three significant digits, as the page does. */
+/** Matches the precision of the numbers that the UI displays. */
 export const roundTo3Digits = (n: number): number => Number(n.toPrecision(3));

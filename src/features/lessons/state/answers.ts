@@ -4,7 +4,6 @@ import * as v from 'valibot';
 import { errorResult, ok, type Result } from '../../../base/result.ts';
 
 const text = (max: number) => v.pipe(v.string(), v.maxLength(max));
-/** A name, with whitespace and control characters normalized. */
 const name = v.pipe(
   text(200),
   v.transform((t) => t.replace(/[\p{Cc}\s]+/gu, ' ').trim()),
@@ -45,7 +44,7 @@ export interface QuestionTally {
   readonly lesson: string;
   readonly question: string;
   readonly students: number;
-  /** Wrong options first, then by the number of students who chose each. */
+  /** Sorted with wrong options first, then by the number of students who chose each option. */
   readonly options: readonly { readonly text: string; readonly right: boolean; readonly chosenBy: readonly string[] }[];
 }
 

@@ -59,7 +59,7 @@ export function planLessonImport(name: string, text: string): LessonImportPlan {
   if (same !== undefined) return { action: 'open', stored: same };
   const stored = versions.find((lesson) => lesson.id === useUiState.getState().writing) ?? versions.at(-1);
   if (stored === undefined || name === UNTITLED_LESSON_NAME) return { action: 'add' };
-  // Names are shortened titles, so two different lessons can share a name.
+  // Compare the headings too: a lesson's name is its shortened title, so two different lessons can share a name.
   return { action: stored.imported === true && headingOf(stored.text) === headingOf(text) ? 'replace' : 'ask', stored };
 }
 

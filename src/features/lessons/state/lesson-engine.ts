@@ -1,4 +1,4 @@
-// Selects a single engine version for all stops of a user's lesson. Falling back per stop could change the engine in the middle of a run.
+// Selects one engine version for all steps of a user's lesson. Selecting per step could change the engine in the middle of a run.
 import type { Lesson } from '../model/lesson.ts';
 import { lastLessonStopPerRun } from '../model/stop-scenario.ts';
 import { declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
@@ -17,7 +17,7 @@ const CURRENT_ENGINE_CHOICE: EngineChoice = { engine: ENGINE_VERSION, notice: nu
 /** Cached engine choices. Each edit creates a new `Lesson` object, so an entry is never stale. */
 const choices = new WeakMap<Lesson, EngineChoice>();
 
-/** If no engine version can complete the lesson, selects the current one, so that lesson stops before the error still open. */
+/** If no engine version can complete the lesson, selects the current version so that the steps before the error still work. */
 export async function selectLessonEngine(id: string): Promise<EngineChoice> {
   const lesson = parseUserLesson(id)?.lesson ?? null;
   if (lesson === null) return CURRENT_ENGINE_CHOICE;

@@ -1,9 +1,7 @@
-// Lesson player: tracks the current stop and drives the engine, which owns the run. `advanceLesson` does one of three things:
-// - returns to the stop, applies the next stop's inputs, and runs until its condition at the lesson's pace;
-// - opens the next stop directly, if that stop starts its own run;
-// - for a scripted transition, executes the whole script, rewinds, and plays it.
-// The condition is evaluated from the start of the transition, not from the playhead, so a skipped, resumed or repeated transition ends at
-// the same event. If the student changes the run at a stop, the run is recreated from the lesson text.
+// Lesson player: tracks the current lesson step and drives the engine, which owns the run. `advanceLesson` either applies the next step's
+// inputs and plays until its condition holds, opens the next step directly if it starts a new run, or executes the step's script, rewinds
+// and plays it. The condition is evaluated from the start of the transition, not from the playhead, so a skipped, resumed or repeated
+// transition ends at the same event. If the student changes the run at a step, the run is recreated from the lesson text.
 import { create } from 'zustand';
 import { FIRST_BRANCH_NAME } from '../../../core/history/run.ts';
 import type { Lesson } from '../model/lesson.ts';
@@ -23,7 +21,7 @@ import { requestLessonFocus } from '../../../ui/kit/guide-focus.ts';
 import { EMPTY_LESSON_PROGRESS, withLessonAnswer, withLessonStopReached } from './progress.ts';
 
 export interface LessonState extends LessonPosition {
-  /** `opening`: creating the run. `there`: at a lesson stop. `running`: playing to the next. `strayed`: interrupted on the way. */
+  /** `opening`: creating the run. `there`: at a lesson step. `running`: playing to the next step. `strayed`: interrupted. */
   readonly phase: 'opening' | 'there' | 'running' | 'strayed';
 }
 
@@ -35,13 +33,13 @@ useLesson.subscribe(({ stop, phase, place, left }) => {
   const { run } = useRunState.getState();
   useUiState.setState((c) => {
     c.lessonAt = { stop, place, left };
-    // Also store the position per lesson, so that it is kept when the user opens other runs.
+    // Also store the current lesson step and run per lesson, so that they are kept when the user opens other runs.
     if (c.lesson !== '' && phase !== 'opening' && place !== null && run?.session === place.session)
       c.lessonRuns[c.lesson] = { run: run.id, at: { stop, place, left } };
   });
 });
 
-// This module may load before the user's lessons and progress do.
+// This module may load before the user's lessons and progress, so restore the lesson state when they arrive.
 useUserLessons.subscribe((now, before) => {
   if (now.loaded && !before.loaded && useUiState.getState().lesson !== '') useLesson.setState(restoreLessonState());
 });
@@ -62,8 +60,8 @@ function lessonProgressOf(id: string): LessonProgress {
 }
 
 /**
- * `number` identifies the latest transition, so that superseded transitions can abort. `skips`: jump instead of playing. `speed`: the
- * user's playback speed, restored after the lesson. `scenario`: the scenario of the last stop reached.
+ * `number` identifies the latest transition between lesson steps, so older ones can abort. `skips`: jump instead of playing. `speed`: the
+ * user's playback speed, restored after the lesson. `scenario`: that of the last step reached.
  */
 const transition = { number: 0, skips: false, speed: 0, scenario: '' };
 
@@ -75,7 +73,7 @@ useUiState.subscribe((now, before) => {
   transition.speed = 0;
 });
 
-/** Scenario text of the most recently reached lesson stop. Later edits to the lesson do not change it. */
+/** Scenario text of the most recently reached lesson step. Later edits to the lesson do not change it. */
 export const lastLessonStopScenario = (): string => transition.scenario;
 
 /** Opens the lesson at a stop, executing its run up to that stop without animation. */
@@ -101,13 +99,13 @@ export async function tryOpenLessonStop(lesson: Lesson, stop: number): Promise<O
   return opened;
 }
 
-/** Opens the lesson's run, executed up to a stop. Replaces the lesson's previous run unless the user has changed that run. */
+/** Opens the lesson's run, executed up to a lesson step. Replaces the lesson's previous run unless the user has changed it. */
 async function makeRun(lesson: Lesson, stop: number): Promise<OpenRunResult> {
   const { run } = useRunState.getState();
   const own = useUiState.getState().lesson === lesson.id && run?.title === lesson.title && !run.readOnly;
   const disposable = own && !hasUserChanges(run);
   const opened = await openLessonRun(lesson, stop, !own);
-  // Delete the previous run, or each lesson stop would add an entry to the list of stored runs.
+  // Delete the previous run, or each lesson step would add an entry to the list of stored runs.
   if (opened.ok && disposable) engine.request('remove-run', { run: run.id }).catch(() => undefined);
   return opened;
 }
@@ -155,7 +153,7 @@ export async function advanceLesson(lesson: Lesson): Promise<void> {
   if (phase === 'opening' || phase === 'running') return; // ignore a double click
   const next = lesson.stops[stop + 1];
   if (next === undefined) return saveProgress(lesson, { ...lessonProgressOf(lesson.id), done: true });
-  // Engine version 3 lacks the `event` condition, which is needed to replay a script.
+  // Engine version 3 lacks the scenario language's `event` condition, which is needed to replay a lesson step's script.
   const cannotReplay = next.script !== undefined && useRunState.getState().earlierEngine === 3;
   if (next.scenario !== undefined || cannotReplay) return void (await openLessonStop(lesson, stop + 1));
   transition.skips = false;
@@ -169,11 +167,11 @@ export async function skipToNextLessonStop(lesson: Lesson): Promise<void> {
   const { stop, left } = useLesson.getState();
   if (lesson.stops[stop + 1]?.script !== undefined) return void (await openLessonStop(lesson, stop + 1));
   transition.skips = true;
-  // `left` (the start position) is null while the lesson's inputs are being applied; skipping then takes effect afterward.
+  // `left`, the transition's start position, is null while the lesson's inputs are applied; the skip then takes effect later.
   if (left !== null) await playToNextStop(lesson, left);
 }
 
-// Applies the lesson's inputs at the current stop. Returns the start of the transition, or null on failure or cancellation.
+// Applies inputs at the current lesson step. Returns the position where playback starts, or null on failure or cancellation.
 async function applyStopInputs(lesson: Lesson, acts: Lesson['stops'][number]['acts']): Promise<RunPosition | null> {
   useLesson.setState({ phase: 'running' });
   if (!(await returnToLessonStop(lesson))) return null;
@@ -188,7 +186,7 @@ async function applyStopInputs(lesson: Lesson, acts: Lesson['stops'][number]['ac
   return left;
 }
 
-// Executes the next lesson stop's scenario script to find its last event, then rewinds and plays up to that event.
+// Executes the next lesson step's scenario script to find its last event, then rewinds and plays up to that event.
 async function replayScript(lesson: Lesson): Promise<void> {
   if (!(await returnToLessonStop(lesson))) return;
   const { stop, place } = useLesson.getState();
@@ -217,12 +215,12 @@ async function playToNextStop(lesson: Lesson, left: RunPosition, to?: string): P
       ? { reached: true, event: from }
       : await requestOrShowError(ADVANCE_ERROR_TITLE, () => engine.request('run-until', { condition: until, speed, from }));
   if (number !== transition.number) return;
-  // If the user changed the run, the next lesson stop's text would no longer match the run.
+  // If the user changed the run, the next lesson step's text would no longer match the run.
   if (reply?.reached === true && !hasRunChangedSince(left)) arriveAtStop(lesson, stop + 1, { ...left, event: reply.event });
   else useLesson.setState({ phase: 'strayed' });
 }
 
-/** Seeks to the current lesson stop. Recreates the run if it was changed or has left the stop. */
+/** Seeks to the current lesson step. Recreates the run if the user changed it or a transition to the next step has started. */
 export async function returnToLessonStop(lesson: Lesson): Promise<boolean> {
   const { stop, place, left } = useLesson.getState();
   if (place === null || left !== null || hasRunChangedSince(place)) return openLessonStop(lesson, stop);
@@ -242,7 +240,7 @@ export function answerLessonQuestion(lesson: Lesson, option: number): void {
   if (lesson.stops[stop]?.question?.answered === 'as-it-happens') void advanceLesson(lesson);
 }
 
-/** Restarts the lesson from the first stop and clears its answers. */
+/** Restarts the lesson from its first step and clears the student's answers. */
 export async function restartLesson(lesson: Lesson): Promise<void> {
   if (!(await openLessonStop(lesson, 0))) return;
   const before = lessonProgressOf(lesson.id);
@@ -263,7 +261,7 @@ function arriveAtStop(lesson: Lesson, stop: number, place: RunPosition | null, s
   saveProgress(lesson, withLessonStopReached(lesson, lessonProgressOf(lesson.id), stop));
 }
 
-/** Asks the engine for the current position, since the displayed frame may be stale. Null if the engine has crashed. */
+/** Asks the engine for the position in the run, since the displayed view data may be stale. Null if the engine has crashed. */
 async function fetchRunPosition(): Promise<RunPosition | null> {
   const shown = await engine.request('digest').catch(() => null);
   const run = currentRunIdentity();

@@ -26,7 +26,7 @@ export function findPredictionFeedback(lesson: Lesson, progress: LessonProgress,
 export const isAwaitingAnswer = (lesson: Lesson, progress: LessonProgress, stop: number): boolean =>
   (lesson.stops[stop]?.question ?? null) !== null && answerAtLessonStop(lesson, progress, stop) === null;
 
-/** Counts the correct answers (`right`) among all answers given (`of`). */
+/** Returns the number of correct answers as `right` and the number of answered questions as `of`. */
 export function scoreLesson(lesson: Lesson, progress: LessonProgress): { readonly right: number; readonly of: number } {
   const answers = lesson.stops.map((_, i) => answerAtLessonStop(lesson, progress, i)).filter((a) => a !== null);
   return { right: answers.filter((a) => a.option.right).length, of: answers.length };
@@ -36,13 +36,12 @@ export function withLessonAnswer(progress: LessonProgress, stop: number, option:
   return { ...progress, answers: { ...progress.answers, [String(stop)]: option } };
 }
 
-/** Records that a lesson stop was reached. Progress never moves backward, and a completed lesson stays completed. */
+/** Records that a lesson step was reached. Progress never moves backward, and a completed lesson stays completed. */
 export function withLessonStopReached(lesson: Lesson, progress: LessonProgress, stop: number): LessonProgress {
   const last = lesson.stops.length - 1;
   return { ...progress, stop: Math.min(last, Math.max(progress.stop, stop)) };
 }
 
-/** Returns `not begun`, `stop 4 of 9` or `done`. */
 export function formatLessonProgress(lesson: Lesson, progress: LessonProgress | undefined): string {
   if (progress === undefined) return 'not begun';
   if (progress.done) return 'done';

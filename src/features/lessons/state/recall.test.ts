@@ -6,7 +6,7 @@ import { selectReviewQuestions, findMissedReviewQuestions, withReviewAnswer, typ
 
 const MAX_CARDS = 2;
 
-/** Completes the lessons in order. `answer` decides whether each recall question is answered correctly. */
+/** Completes the lessons in order. `answer` decides whether each review question is answered correctly. */
 function completeLessons(lessons: readonly Lesson[], answer: (card: ReviewQuestionCard) => boolean) {
   const done: Record<string, LessonProgress> = {};
   let recalled: RecallQuizResults = {};

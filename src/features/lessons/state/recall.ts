@@ -5,7 +5,7 @@ import type { LessonProgress, RecallQuizResults } from '../../../ui/state/conten
 import { EMPTY_LESSON_PROGRESS, scoreLesson } from './progress.ts';
 
 export interface ReviewQuestionCard {
-  /** Storage key of the answer, such as `phantom/0`. */
+  /** Storage key of the student's answer: the lesson ID and question index, such as `phantom/0`. */
   readonly key: string;
   readonly lesson: Lesson;
   readonly question: LessonQuestion;
@@ -69,7 +69,6 @@ function findPrerequisites(all: readonly Lesson[], lesson: Lesson): ReadonlyMap<
   return found;
 }
 
-/** Questions whose most recent answer was wrong. */
 export const findMissedReviewQuestions = (all: readonly Lesson[], recalled: RecallQuizResults): readonly ReviewQuestionCard[] =>
   all.flatMap(cardsOf).filter(({ key }) => recalled[key]?.right === false);
 

@@ -21,7 +21,6 @@ export type QueuedLessonImport =
   | { readonly kind: 'text'; readonly name: string; readonly text: string; readonly linked?: true }
   | { readonly kind: 'course'; readonly id: string };
 
-/** Holds a lesson import that has not been processed yet. */
 export const usePendingLesson = create<{ readonly lesson: QueuedLessonImport | null }>()(() => ({ lesson: null }));
 
 export const queueLessonImport = (lesson: QueuedLessonImport): void => usePendingLesson.setState({ lesson });

@@ -1,4 +1,4 @@
-// Buttons that highlight the panels that a lesson stop refers to, on hover, focus or click. The first is active initially.
+// Buttons that highlight the panels that a lesson step refers to, on hover, focus or click. The first is active initially.
 import { useEffect } from 'react';
 import { Eye } from 'lucide-react';
 import type { LessonHighlight } from '../model/lesson.ts';
@@ -7,7 +7,7 @@ import { openProtocolWhatIf } from '../../what-if/state/side-by-side.ts';
 import { useLesson } from '../state/player.ts';
 import { InlineMarkdown } from './LessonProse.tsx';
 
-/** Maps a lesson's panel names to `data-part` values. */
+/** Maps the panel names used in lessons to the `data-part` attribute of the corresponding DOM element. */
 const PART_BY_PANEL: Readonly<Record<LessonHighlight['panel'], string>> = {
   stage: 'stage',
   clients: 'stage',
@@ -29,7 +29,7 @@ export function HighlightButtons({ targets }: { readonly targets: readonly Lesso
     setHighlight(targets[0] ?? null);
     return () => setHighlight(null);
   }, [targets]);
-  // Phones show one panel above the text: the first highlighted panel, or the cluster during playback.
+  // Phones show one panel above the lesson text: the first highlighted panel, or the cluster diagram during playback.
   useEffect(() => {
     const panel = targets[0]?.panel;
     selectPhoneView(!running && (panel === 'log' || panel === 'events') ? panel : 'stage');
@@ -63,7 +63,7 @@ function setHighlight(target: LessonHighlight | null): void {
   useUiState.setState({ lit: { panel: PART_BY_PANEL[panel], nodes, slots, clients } });
 }
 
-/** Opens the target's panel, drawer or dialog. On phones, shows it above the text. */
+/** Opens the panel, drawer or dialog that the lesson highlights. On phones, shows it above the lesson text. */
 function revealTarget(target: LessonHighlight): void {
   setHighlight(target);
   if (target.panel === 'raft') openDialog('raft');

@@ -56,12 +56,12 @@ function EmptyEditor() {
   );
 }
 
-/** Returns the line of the current stop if this lesson is open, so that opening the editor does not change the stop. */
+/** Returns the source line of the current lesson step if this lesson is open, so that opening the editor keeps that step. */
 function currentStopLine(id: string): number {
   return useUiState.getState().lesson === id ? (parseUserLesson(id)!.stopLines[useLesson.getState().stop] ?? 1) : 1;
 }
 
-/** Debounce delay for the preview, after typing or moving the cursor to another lesson stop. */
+/** Debounce delay for the preview, after typing or moving the cursor to another lesson step. */
 const PREVIEW_DEBOUNCE_MS = 700;
 
 /** Text that is not saved yet, with the stored version from which the user started typing. */
@@ -74,7 +74,7 @@ function LessonEditor({ stored }: { readonly stored: UserLesson }) {
   const { id } = stored;
   const [draft, setDraft] = useState<Draft | null>(null);
   const [line, setLine] = useState(() => currentStopLine(id));
-  // Without a draft, the editor follows the stored text, which a dropped file or another tab may change.
+  // Without unsaved edits, the editor shows the stored text, which a dropped file or another tab may change.
   const { text } = draft ?? stored;
   const setText = (typed: string): void => setDraft((before) => ({ base: before?.base ?? stored, text: typed }));
   const saveNow = useAutosave(draft, (unsaved) => {
@@ -139,7 +139,7 @@ function useLivePreview(id: string, parsed: LessonParseResult, stop: number): Le
   useEffect(() => {
     if (!readable || phone) return undefined;
     const show = (): void => {
-      // Wait if a run is still opening, because it may be from an older text.
+      // Wait if the preview is still opening a run, because that run may come from an older version of the lesson text.
       if (isLessonOpening(id)) timer = setTimeout(show, PREVIEW_DEBOUNCE_MS);
       else if (!isLessonStopPreviewed(id, stop))
         void previewLessonStop(id, stop).then((mistake) => setRunResult({ of: scenario, mistake }));

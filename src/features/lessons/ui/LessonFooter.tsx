@@ -76,7 +76,7 @@ export function LessonFooter({ lesson }: { readonly lesson: Lesson }) {
   );
 }
 
-/** Delays a change to true. The frame and the lesson position update separately, so brief mismatches are ignored. */
+/** Turns true only after a delay. The view data and the lesson position update separately, so brief mismatches are ignored. */
 function useDelayedFlag(now: boolean): boolean {
   const [settled, setSettled] = useState(false);
   useEffect(() => {

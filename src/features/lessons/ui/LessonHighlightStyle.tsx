@@ -1,5 +1,5 @@
-// Highlights a lesson's targets with a generated style sheet, which survives panel re-renders. Selectors use existing attributes:
-// `data-part`, `data-card`, `data-client`, `data-slot` and a drawer's `aria-label`.
+// Highlights elements for a lesson with a generated style sheet, which survives re-renders. Selectors use existing attributes: `data-part`,
+// `data-card`, `data-client`, `data-slot` and a drawer's `aria-label`.
 import { useUiState, type ActiveHighlight } from '../../../ui/state/ui-state.ts';
 
 export function LessonHighlightStyle() {
@@ -23,7 +23,7 @@ export function buildHighlightCss({ panel, nodes, slots, clients }: ActiveHighli
     ...clients.map((c) => `[data-client='${c}']:not(:focus-visible) .stage-client-ground { ${ring} stroke-width: 3; }`),
   ];
   if (rules.length > 0) return rules.map((r) => `${part} ${r}`).join('\n');
-  // Draw the outline inside the panel and above its content, because the column's edge would clip an outer one.
+  // Draw the highlight outline inside the panel and above its content, because the layout column would clip an outer outline.
   const radius = panel === 'checks' ? 'pill' : '3';
   const frame = `content: ''; position: absolute; inset: 0; z-index: 1; border: 2px solid var(--ink); border-radius: var(--radius-${radius});`;
   return `${part} { position: relative; }\n${part}::after { ${frame} pointer-events: none; }`;

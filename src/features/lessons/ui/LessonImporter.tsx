@@ -33,7 +33,7 @@ export function LessonImporter(): ReactNode {
     const resolveConflict: ResolveConflict = (source, title) =>
       new Promise<ConflictChoice>((answer) => setQuestion({ source, title, answer })).finally(() => setQuestion(null));
     const done = (): void => usePendingLesson.setState((now) => (now.lesson === lesson ? { lesson: null } : now));
-    // `importLesson` renders synchronously, which React does not allow inside an effect.
+    // Defer `importLesson` with a timer: it renders synchronously, which React does not allow inside `useEffect`.
     const timer = setTimeout(() => void importLesson(lesson, resolveConflict).finally(done));
     return () => clearTimeout(timer);
   }, [lesson, loaded]);

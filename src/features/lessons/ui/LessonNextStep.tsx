@@ -4,10 +4,10 @@ import { useLayoutEffect, useRef, type ReactNode, type RefObject } from 'react';
 import { create } from 'zustand';
 import { observeSize } from '../../../ui/kit/observe-size.ts';
 
-/** Maximum fraction of the body's height that the sticky container may take. */
+/** Maximum height of the sticky container, as a fraction of the height of the lesson panel's scrollable body. */
 const MAX_STICKY_FRACTION = 0.62;
 
-/** Text may be covered by this much before the overflow hint appears. */
+/** Pixels of lesson text that may be hidden before the overflow hint appears. */
 const TOLERANCE_PX = 4;
 
 export const useNextStepOffscreen = create<{ readonly offscreen: boolean }>()(() => ({ offscreen: false }));
@@ -28,7 +28,7 @@ export function LessonNextStep({ scrollKey, children }: { readonly scrollKey: st
   );
 }
 
-/** Scrolls to the next step, aligning its top if it is taller than the viewport. */
+/** Scrolls to the container below the lesson text, aligning its top if it is taller than the visible area. */
 export function scrollToNextStep(): void {
   const next = document.querySelector<HTMLElement>('.lesson-next');
   if (next === null) return;
@@ -38,7 +38,7 @@ export function scrollToNextStep(): void {
   next.querySelector('h3')?.focus({ preventScroll: true });
 }
 
-/** Scrolls fully to the end, so that no text stays in the fade-out area. */
+/** Scrolls the lesson panel all the way down, so that no text remains under the fade-out gradient. */
 function scrollToEnd(next: HTMLElement): void {
   updateLayout(next);
   const body = next.parentElement!;

@@ -1,4 +1,4 @@
-// Lesson panel next to the running cluster. The user may act on the cluster at any lesson stop, and can undo those actions.
+// Lesson panel next to the running cluster. The user may act on the cluster at any lesson step, and can undo those actions.
 import { useEffect, useRef } from 'react';
 import { GraduationCap, X } from 'lucide-react';
 import type { Lesson } from '../model/lesson.ts';
@@ -24,7 +24,7 @@ import './lesson.css';
 
 export function LessonPlayer() {
   const id = useUiState((c) => c.lesson);
-  // Subscribe to the text, because a user's lesson can be edited while it is shown.
+  // Re-render when the lesson text changes, because a user's lesson can be edited while it is shown.
   useUserLessons((own) => own.lessons.find((l) => l.id === id)?.text);
   const loaded = useUserLessons((own) => own.loaded);
   if (!loaded) return null;
@@ -70,7 +70,7 @@ function Player({ lesson }: { readonly lesson: Lesson }) {
           onClick={leaveLesson}
         />
       </header>
-      {/* Keyed by lesson stop, to reset the scroll position. */}
+      {/* Keyed by lesson step, to reset the scroll position. */}
       <div key={stop} className="lesson-body" tabIndex={-1}>
         {phase === 'opening' ? (
           <p className="lesson-note">The run of the lesson is being made.</p>
@@ -91,7 +91,7 @@ function StopContent({ lesson, stop }: { readonly lesson: Lesson; readonly stop:
   const givenAnswer = answerAtLessonStop(lesson, progress, stop);
   const ended = progress.done && stop === lesson.stops.length - 1;
   const heading = useRef<HTMLHeadingElement>(null);
-  // Focus the heading at each new lesson stop so that screen readers announce it.
+  // Focus the heading at each new lesson step so that screen readers announce it.
   useEffect(() => focusLessonIfAllowed(heading.current), [stop]);
   const prediction = question !== null && <StopPrediction lesson={lesson} stop={stop} />;
   const replied = givenAnswer !== null && question?.answered === 'at-once';
@@ -117,7 +117,7 @@ function StopContent({ lesson, stop }: { readonly lesson: Lesson; readonly stop:
   );
 }
 
-/** The lesson stop's question, with its feedback if the question gives feedback immediately. */
+/** Shows a lesson step's prediction question, with its feedback if the question gives feedback immediately. */
 function StopPrediction({ lesson, stop }: { readonly lesson: Lesson; readonly stop: number }) {
   const progress = useUiState((c) => c.lessons[lesson.id]) ?? EMPTY_LESSON_PROGRESS;
   const moving = useLesson((l) => l.phase !== 'there');

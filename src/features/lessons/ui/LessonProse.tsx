@@ -14,7 +14,7 @@ export function LessonProse({ paragraphs }: { readonly paragraphs: readonly stri
   );
 }
 
-/** Block Markdown. The parent needs the class `lesson-markdown`. */
+/** Renders block-level Markdown. The parent element must have the CSS class `lesson-markdown`. */
 export const BlockMarkdown = memo(function BlockMarkdown({ source }: { readonly source: string }) {
   return <Markup nodes={parseBlockMarkdown(source)} emphasis="dfn" />;
 });

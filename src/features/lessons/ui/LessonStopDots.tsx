@@ -1,4 +1,4 @@
-// Progress dots for a lesson's stops. Stops that were reached are clickable.
+// Progress dots for a lesson's steps. Steps that the student has reached are clickable.
 import type { Lesson } from '../model/lesson.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { Tooltip } from '../../../ui/kit/Tooltip.tsx';

@@ -23,7 +23,7 @@ export function LessonTaskLine({ task }: { readonly task: LessonTask }) {
   );
 }
 
-/** Returns true once the goal has held at any point since mounting. */
+/** Returns true if the lesson task's goal condition has been met at any time since the component mounted. */
 function useGoalAchieved(goal: string): boolean {
   const [held, setHeld] = useState(false);
   useEffect(() => {
@@ -31,7 +31,7 @@ function useGoalAchieved(goal: string): boolean {
     const check = makeThrottle(() => {
       engine.request('holds', { condition: goal }).then(
         (reply) => reply.holds && setHeld(true),
-        // On failure, retry at the next change.
+        // Ignore a failed goal check; the next change of the run state triggers another check.
         () => undefined,
       );
     }, CHECK_INTERVAL_MS);

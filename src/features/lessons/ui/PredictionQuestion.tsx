@@ -79,7 +79,7 @@ function useNumberKeys(choose: ((position: number) => unknown) | null): void {
       if (dialog !== null || choose(Number(event.key) - 1) === false) return;
       event.preventDefault();
     };
-    // Capture, to run before the global shortcuts.
+    // Listen in the capture phase, so that this handler runs before the global keyboard shortcuts.
     window.addEventListener('keydown', onKey, true);
     return () => window.removeEventListener('keydown', onKey, true);
   }, [choose]);

@@ -24,7 +24,7 @@ export function RulesReenabledNotice({ lesson, stop }: { readonly lesson: Lesson
   );
 }
 
-/** Shows the invariant violation at this lesson stop, with the two facts that conflict. */
+/** Shows the invariant violation at the current lesson step, with the two facts that conflict. */
 export function LessonViolationNotice() {
   const violation = useRunState((s) => (s.frame?.wentOn === true ? null : (s.frame?.violation ?? null)));
   const shown = violation !== null;

@@ -18,7 +18,7 @@ import {
   type PracticeDecisionPoint,
 } from './situation.ts';
 
-/** Questions with more slots than this are omitted. */
+/** Exercise questions that involve more log slots than this are omitted. */
 const MAX_SLOTS = 7;
 /** Number of extra slots offered as choices, below the first slot that the Prepare requests. */
 const SLOTS_BELOW = 2;
@@ -58,7 +58,7 @@ export const ACCEPT_QUESTIONS: PracticeQuestionSet = {
   },
 };
 
-/** Handling a heartbeat (rules A5, R2). Asked only if the node has something to learn or must reject the heartbeat. */
+/** Questions about a heartbeat (rules A5, R2). Asked only if the node learns of chosen slots or must reject the heartbeat. */
 export const HEARTBEAT_QUESTIONS: PracticeQuestionSet = {
   id: 'heartbeat',
   parts: (s) => {
@@ -107,7 +107,7 @@ function writeQuestion(s: PracticeDecisionPoint, records: Readonly<Partial<Recor
     choices,
     decided: (effects) => [firstDiskRecordWritten(effects)?.type ?? 'nothing'],
     rule: (_, move) => durabilityRule(move['answer']),
-    // Rewriting what the disk already holds is allowed, but a rejection must not write a promise (rule D4).
+    // A redundant disk write is an acceptable answer, but a rejection must not write a promise (rule D4).
     allows: ([chosen], move) =>
       move['answer']?.includes('Reject') !== true &&
       recoveredState(s.node, records[chosen as 'promise' | 'vote'] ?? null) ===

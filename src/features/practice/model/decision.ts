@@ -1,5 +1,5 @@
-// The questions of an exercise step and their grading. Questions have no answer key: each lists its choices, derives the correct answer
-// from the engine's effects, and names the rule that a wrong choice violates.
+// Questions of an exercise step. There is no answer key: each question lists its choices, derives the correct answer from the simulated
+// node's outputs, and names the rule that a wrong choice violates.
 import type { PaxosNodeEffect } from '../../../protocols/paxos/algorithm/effects.ts';
 import { simulateNodeStep, type PracticeDecisionPoint } from './situation.ts';
 
@@ -14,7 +14,7 @@ export interface PracticeQuestion {
   readonly choices: readonly PracticeChoice[];
   /** Allows selecting several choices. `NONE_OF_THESE_CHOICE` stands for an empty selection. */
   readonly multiple?: true;
-  /** The question is asked only if the question `part` was answered with `choice`. */
+  /** If set, this question is asked only if the earlier question with ID `part` was answered with `choice`. */
   readonly after?: { readonly part: string; readonly choice: string };
   /** Derives the correct answer from the node's outputs in the simulation, such as messages and disk writes. */
   readonly decided: (effects: readonly PaxosNodeEffect[]) => readonly string[];
@@ -37,7 +37,7 @@ export type PracticeAnswers = Readonly<Record<string, readonly string[]>>;
 /** The exercise questions for one kind of event, such as receiving a Prepare. */
 export interface PracticeQuestionSet {
   readonly id: string;
-  /** Returns the questions, or null if the situation is of another kind. Uses only the node's state, not the engine's result. */
+  /** Returns the questions, or null for another kind of event. Uses only the node's state and input, not the simulated outcome. */
   readonly parts: (s: PracticeDecisionPoint) => readonly PracticeQuestion[] | null;
 }
 
@@ -46,7 +46,7 @@ export interface PracticeMistake {
   readonly rule: string;
 }
 
-/** Returns the questions that apply, given the answers so far. */
+/** Omits follow-up questions whose prerequisite answer was not chosen. */
 export const applicableQuestions = (parts: readonly PracticeQuestion[], answers: PracticeAnswers): readonly PracticeQuestion[] =>
   parts.filter(({ after }) => after === undefined || (answers[after.part] ?? []).includes(after.choice));
 

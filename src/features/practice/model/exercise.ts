@@ -18,13 +18,13 @@ import type { PracticeDecisionPoint } from './situation.ts';
 import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 
 export interface PracticeLevel {
-  /** The ID used in URLs. */
+  /** Identifies the difficulty level in URLs. */
   readonly id: string;
   readonly title: string;
   readonly about: string;
   readonly nodes: number;
   readonly decisions: readonly PracticeQuestionSet[];
-  /** IDs of the questions that this level omits. */
+  /** IDs of the questions that are not asked at this difficulty level. */
   readonly without: readonly string[];
 }
 
@@ -70,9 +70,9 @@ export interface ExerciseStep {
   readonly situation: PracticeDecisionPoint;
   readonly decision: string;
   readonly parts: readonly PracticeQuestion[];
-  /** A description of what the engine did and why. */
+  /** Explains what the simulated node did in this exercise step, and why. */
   readonly told: string;
-  /** Descriptions of the node's events since the previous step. */
+  /** Descriptions of the events that the node handled since the previous exercise step. */
   readonly since: readonly string[];
 }
 
@@ -88,7 +88,7 @@ export interface PracticeExercise {
 export const MAX_EXERCISE_SEED = 999_999;
 const MAX_STEPS = 8;
 const MIN_STEPS = 6;
-/** Maximum number of random runs to try for an exercise with enough steps. */
+/** Maximum number of random runs to generate while looking for a run that yields enough exercise steps. */
 const MAX_ATTEMPTS = 50;
 const SEED_STRIDE = 1_000_003;
 
@@ -115,7 +115,7 @@ function exerciseFromRun(level: PracticeLevel, seed: number, runSeed: number): P
 }
 
 interface DecisionPoint extends Omit<ExerciseStep, 'since'> {
-  /** A category based on the correct answer. Used to balance the answers in an exercise. */
+  /** Category of the correct answer. An exercise picks its steps evenly across categories. */
   readonly kind: string;
   /** Number of questions that are asked if every answer is correct. */
   readonly questionCount: number;

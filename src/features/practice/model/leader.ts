@@ -71,7 +71,7 @@ export const CLIENT_REQUEST_QUESTIONS: PracticeQuestionSet = {
           if (chosen === 'answer') return 'D5';
           return l.proposals.has(Number(chosen)) ? 'L5' : 'L4';
         },
-        // (rule S2) A command takes effect once however often it is proposed, so treating a pending duplicate as new is also allowed.
+        // Rule S2: a command takes effect only once even if proposed twice, so the student may also treat a pending duplicate as new.
         allows: ([chosen]) => {
           if (m.sequence <= last) return chosen === 'answer';
           const hasRoom = l.nextSlot <= s.node.commitIndex + s.node.settings.window;

@@ -13,7 +13,7 @@ export interface LocalSlotState {
   readonly entry: string;
   readonly ballot: string;
   readonly synced: boolean;
-  /** The entry that the node knows to be chosen, or empty. */
+  /** The entry that the node knows to be chosen in this slot, or '' if it knows of none. */
   readonly chosen: string;
   readonly applied: boolean;
   /** (rule R1) The nodes whose votes for the proposal have arrived, or null if the node has no open proposal in this slot. */

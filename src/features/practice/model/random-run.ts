@@ -18,7 +18,7 @@ function configOf(seed: number, nodes: number): WorldConfig {
     ...DEFAULT_CONFIG,
     seed,
     nodes,
-    // Disable optional features. Without pre-vote, elections start immediately, so ballots conflict.
+    // Disable optional protocol features. Without pre-vote, elections start immediately, which produces competing ballots.
     preVote: false,
     checkQuorum: false,
     checkpointEvery: 0,
@@ -39,7 +39,7 @@ function configOf(seed: number, nodes: number): WorldConfig {
   };
 }
 
-/** Executes the run, passing every event to `listen`, and returns it as scenario text. */
+/** Executes a random practice run, passing every event to `listen`, and returns the run as scenario text. */
 export function generatePracticeRun(title: string, seed: number, nodes: number, listen: EventRecordListener): string {
   const generator = new RunGenerator(title, configOf(seed, nodes), listen);
   generator.runFor(ms(220)); // Long enough for the first election.
@@ -79,7 +79,7 @@ class RunGenerator {
     if (randomChance(s, 500_000)) this.healAll();
   }
 
-  /** Varies the leader's links so that each slot's Accepts reach different nodes, or none. */
+  /** Changes which of the leader's network links work, so that each slot's Accept messages reach different nodes, or none. */
   private scatterVotes(leader: NodeId): void {
     const s = this.stream;
     const others = this.runner.world.nodes.map((n) => n.id).filter((n) => n !== leader);

@@ -1,4 +1,4 @@
-// Counts a student's first attempts per rule, to recommend what to practice.
+// Counts a student's right and wrong first attempts per protocol rule, to recommend which rules to practice.
 import { applicableQuestions, type PracticeMistake, type PracticeAnswers, type PracticeQuestion } from './decision.ts';
 
 interface RuleScore {

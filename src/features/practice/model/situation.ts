@@ -13,14 +13,14 @@ export interface PracticeDecisionPoint {
   readonly at: Micros;
   /** The node's state just before the event. Never mutated. */
   readonly node: PaxosNode;
-  /** Records that are written but not yet synced. */
+  /** Disk records that the node has written but not yet synced. */
   readonly unsynced: readonly DiskRecord[];
   /** (rule D7) The highest ballot in the synced records, which is the promise that would survive a crash. */
   readonly syncedPromise: Ballot;
   readonly input: NodeInput;
 }
 
-/** Runs the engine on a copy of the node and returns its effects. Tests can disable protocol rules with `broken`. */
+/** Runs a copy of the node on its input and returns its outputs. Tests can disable protocol rules with `broken`. */
 export function simulateNodeStep(
   { node, input, at }: PracticeDecisionPoint,
   broken: readonly PaxosRuleSwitch[] = [],
@@ -51,7 +51,7 @@ export const messagesToSend = (effects: readonly PaxosNodeEffect[]): readonly Me
     return e.kind === 'write' ? e.then.map(({ to, message }) => ({ to, message, waitsForSync: true })) : [];
   });
 
-/** Returns the first record that the effects write, ignoring lazy writes. */
+/** Returns the first disk record in a node's outputs, ignoring writes marked `lazy`, whose sync may be deferred. */
 export function firstDiskRecordWritten(effects: readonly PaxosNodeEffect[]): DiskRecord | null {
   for (const e of effects) if (e.kind === 'write' && e.record !== null && e.lazy !== true) return e.record;
   return null;

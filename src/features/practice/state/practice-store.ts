@@ -28,17 +28,17 @@ import { showNotice } from '../../../ui/state/run-state.ts';
 export interface PracticeState {
   /** Null if no exercise has been started. */
   readonly exercise: PracticeExercise | null;
-  /** Index of the current step. Equals the step count once the exercise is finished. */
+  /** Index of the current exercise step. Equals the number of steps once the exercise is finished. */
   readonly at: number;
   readonly move: PracticeAnswers;
   /** `choosing`: answering. `wrong`: an answer breaks a protocol rule. `right`: all are valid. `shown`: the solution was revealed. */
   readonly stage: 'choosing' | 'wrong' | 'right' | 'shown';
   readonly fault: PracticeMistake | null;
   readonly tried: boolean;
-  /** For each attempted step, whether the first attempt was correct. */
+  /** For each exercise step that the student attempted, whether the first attempt was correct. */
   readonly firstTries: readonly boolean[];
   readonly tallies: ScoresByRule;
-  /** True while walking through the solution, with no questions asked. */
+  /** True while the exercise shows its solution step by step instead of asking questions. */
   readonly showingSolution: boolean;
 }
 
@@ -53,7 +53,7 @@ export function startExercise(level: PracticeLevel, seed: number): void {
   usePracticeStore.setState({ exercise: makeExercise(level, seed), ...INITIAL_EXERCISE_STATE });
 }
 
-/** Opens the exercise in a URL such as `#practise=leader&seed=7`. Returns false, because the open run is not affected. */
+/** Opens the exercise named by a URL fragment such as `#practise=leader&seed=7`. Returns false, since no run is opened. */
 export function openExerciseLink(levelId: string, params: FragmentParams): boolean {
   const seed = Math.min(MAX_EXERCISE_SEED, Math.max(1, Number(params.get('seed')) || 1));
   startExercise(PRACTICE_LEVELS.find((l) => l.id === levelId) ?? PRACTICE_LEVELS[0]!, seed);

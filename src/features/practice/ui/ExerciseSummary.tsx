@@ -66,7 +66,7 @@ function ShareLink({ exercise }: { readonly exercise: PracticeExercise }) {
       await navigator.clipboard.writeText(url);
       setCopied(true);
     } catch {
-      // Permission denied or no HTTPS. The URL is displayed and can be copied manually.
+      // Clipboard access was denied or requires HTTPS. The URL is displayed and can be copied manually.
     }
   };
   return (

@@ -1,4 +1,4 @@
-// One question of an exercise step, with its choices.
+// Form field for one multiple-choice question of an exercise step.
 import type { PracticeQuestion } from '../model/decision.ts';
 import { selectExerciseChoice } from '../state/practice-store.ts';
 

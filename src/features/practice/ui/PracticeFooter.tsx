@@ -1,4 +1,4 @@
-// Buttons of an exercise step: check the move, show the answer, view the cluster, continue.
+// Buttons of an exercise step: check the student's answers, show the correct answer, view the cluster, continue.
 import { ArrowRight, Eye, Network } from 'lucide-react';
 import { isFullyAnswered } from '../model/decision.ts';
 import type { ExerciseStep } from '../model/exercise.ts';

@@ -76,7 +76,7 @@ function fileOf(stored: RescuedRun, digests: ReadonlyMap<number, readonly TraceD
   return { name: `${titleToFileName(stored.title)}.synod.json`, text: writeTrace(traceOf(stored), digests, stored.engine) };
 }
 
-/** Drops the inputs from event `cut.event` onward, because they had not taken effect. */
+/** Drops each branch's inputs from its end onward, because they had not taken effect. `cut` sets where the current branch ends. */
 function traceOf({ header, branches, journal, cut, ...about }: RescuedRun): Run {
   const tips = branches.map((b) => (b.id === cut.branch ? { ...b, tip: cut.event } : b));
   const own = new Map(tips.map(({ id, tip }) => [id, (journal.get(id) ?? []).filter((e) => e.event < tip)]));

@@ -7,7 +7,7 @@ import { exportRuns, importRuns, type ExportedRuns, type ImportedRuns } from '..
 import { recoverRunAsTrace, type RecoveredTraceFile } from './rescue-run.ts';
 
 interface StorageRequest {
-  /** Path of the page's folder, which selects the set of stored runs. */
+  /** URL path of the app's directory. Each path has its own set of stored runs. */
   readonly home: string;
 }
 

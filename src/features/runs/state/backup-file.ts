@@ -20,11 +20,11 @@ export interface BackupFileContents {
 }
 
 export interface ParsedBackup extends BackupFileContents {
-  /** How many entries were skipped because they are damaged. */
+  /** Number of entries in the backup file that were skipped because they are damaged. */
   readonly damaged: number;
 }
 
-/** The file is pure ASCII, so it survives a change of encoding. */
+/** Writes the backup file as pure ASCII, so that a change of text encoding cannot corrupt it. */
 export function writeBackup({ runs, items, preferences }: BackupFileContents): Blob {
   const entries = (values: readonly unknown[]): string[] =>
     values.map((data, i) => `${i === 0 ? '' : ','}\n${asciiJson({ sum: jsonChecksum(data), data })}`);
@@ -40,7 +40,7 @@ async function decode(file: Blob): Promise<string> {
   return new TextDecoder(detectEncoding(bytes)).decode(bytes);
 }
 
-/** Reads only both ends of the file. The format's name is at the end if a tool has reordered the keys. */
+/** Looks for the format name only at the start and end of the file. It may be at the end if a tool reordered the JSON keys. */
 export async function isBackupFile(file: Blob): Promise<boolean> {
   const ends = await decode(new Blob([file.slice(0, SNIFF_BYTES), file.slice(-SNIFF_BYTES)]));
   return /^\s*\{[^]*"format"\s*:\s*"synod-backup"/.test(ends);

@@ -35,7 +35,7 @@ async function whileBusy<T>(title: string, task: () => Promise<T>): Promise<T> {
 
 export const backUpEverything = (): Promise<void> =>
   whileBusy('Backing up', async () => {
-    // Wait for pending writes: the engine replies only after it has stored the results of all earlier requests.
+    // Flush pending storage writes: the engine replies only after it has stored the results of all earlier requests.
     await engine.request('digest').catch(() => null);
     const [exported, synced] = await Promise.all([exportStoredRuns(null), lessonContentStore.load()]);
     const runs = exported.records;

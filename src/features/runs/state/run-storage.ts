@@ -5,7 +5,7 @@ import { errorMessageOf } from '../../../ui/state/actions.ts';
 import { standalonePageData } from '../../../ui/state/standalone.ts';
 import { appBasePath } from '../../../ui/state/tab-state.ts';
 
-/** A null `run` selects all runs. */
+/** Exports the stored run with ID `run`, or all stored runs if `run` is null. */
 export const exportStoredRuns = (run: string | null): Promise<JobResult<'exportRuns'>> =>
   runJob('exportRuns', { home: appBasePath(), run }).catch((error: unknown) => ({
     records: [],
@@ -18,6 +18,6 @@ export const importStoredRuns = (records: readonly unknown[]): Promise<JobResult
     problems: [describeStorageJobError(error)],
   }));
 
-/** Storage jobs always fail in a standalone page, because its worker does not include them. */
+/** An exported standalone page cannot store runs: its worker omits the storage jobs, so they always fail. */
 export const describeStorageJobError = (error: unknown): string =>
   standalonePageData === null ? errorMessageOf(error) : 'A stand-alone page does not store runs.';

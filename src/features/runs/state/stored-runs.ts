@@ -9,7 +9,7 @@ import { exportStoredRuns, importStoredRuns } from './run-storage.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
 
 interface StoredRunsState {
-  /** Null until the first fetch. */
+  /** Null until the list of stored runs has been loaded for the first time. */
   readonly runs: readonly StoredRunSummary[] | null;
   /** Time of the last fetch, in ms since the Unix epoch. */
   readonly fetchedAt: number;

@@ -31,7 +31,7 @@ export function RunsDrawer() {
   useEffect(() => {
     if (ready && !busy) void refreshStoredRuns();
   }, [ready, busy, open?.id, open?.title]);
-  // The open run's live state is newer than its entry in the stored list.
+  // For the open run, use the live title and length, which are newer than the stored values.
   const runs = (storedRuns ?? []).map((r) => (r.id === open?.id ? { ...r, title: open.title, events: open.tipEvent, at: open.tipAt } : r));
   const found = filterRunsByTitle(runs, search);
   return (

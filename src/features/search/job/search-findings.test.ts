@@ -1,4 +1,4 @@
-// Tests search findings that are exported as traces instead of scenarios.
+// Tests the violation search's results that are exported as trace files instead of scenario scripts.
 import { describe, expect, it } from 'vitest';
 import { runFuzzSeed, DEFAULT_FUZZ_OPTIONS, type FuzzSeedOutcome } from '../../../core/search/run-seed.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';

@@ -1,5 +1,5 @@
-// Describes a search finding for the page and converts it to an openable form: a scenario of the minimized history or, if that cannot be
-// written, a trace of the original run.
+// Summarizes a failing seed for the UI and converts it to a form that the simulator can open: a scenario of the minimized run or, as a
+// fallback, a trace of the original run.
 import { capitalize } from '../../../base/format.ts';
 import type { Run } from '../../../core/history/run.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';

@@ -24,7 +24,7 @@ export interface RandomSearchProgress {
 }
 
 export interface CounterexampleSize {
-  /** Events up to and including the violation. */
+  /** Number of simulation events up to and including the invariant violation. */
   readonly events: number;
   readonly inputs: number;
   readonly nodes: number;
@@ -47,7 +47,7 @@ export interface FailingSeedSummary {
   readonly size: CounterexampleSize;
 }
 
-/** A finding in a form that the page can open: a scenario or, if none can be written, a trace. */
+/** A failing run in a form that the simulator can open: a scenario script or, as a fallback, a trace. */
 export interface ReplayableRun {
   readonly title: string;
   readonly scenario: string | null;
@@ -56,7 +56,7 @@ export interface ReplayableRun {
   readonly whyNot: string;
   /** Virtual time of the violation, where the scenario ends. Null for a trace, which opens at its end. */
   readonly at: Micros | null;
-  /** True if playback halts at the finding. False for a stuck run, or if only the full client history shows the problem (invariant I10). */
+  /** True if playback halts at the failure. False for a stuck run, or if only the full client history shows the problem (invariant I10). */
   readonly stops: boolean;
 }
 

@@ -6,7 +6,7 @@ import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
 import type { RandomSearchResult, RandomSearchUpdate } from './search-types.ts';
 import { searchForViolation } from './search.ts';
 
-/** Requests a stop at the first update of type `stopAt`. */
+/** Runs a search, and asks it to stop at the first progress update of type `stopAt`. */
 async function runSearch(switchName: AnyRuleSwitch | null, first: number, last: number, stopAt?: RandomSearchUpdate['type']) {
   const { context, progress: updates } = makeTestJobContext<RandomSearchUpdate>(({ type }) => type === stopAt);
   return { result: await searchForViolation({ protocol: 'multi-paxos', switchName, first, last }, context), updates };

@@ -5,7 +5,7 @@ import type { JobContext } from '../../../runtime/jobs/job.ts';
 import { summarizeFailingSeed, counterexampleSizeOf, toReplayableCounterexample } from './search-findings.ts';
 import type { RandomSearchProgress, RandomSearchResult, RandomSearchUpdate, ViolationSearchRequest } from './search-types.ts';
 
-/** Runs the seeds in order until one has a finding, then shrinks the finding. If stopped, returns the counts or smallest history so far. */
+/** Runs the seeds in order until a run fails, then minimizes that run. If stopped, returns the counts or the smallest run so far. */
 export async function searchForViolation(
   { protocol, switchName, first, last }: ViolationSearchRequest,
   context: JobContext<RandomSearchUpdate>,

@@ -118,7 +118,7 @@ function notifyIfDrawerClosed({ found, small }: RandomSearchResult): void {
   });
 }
 
-/** Real seconds of playback before the violation, at the selected speed. */
+/** Counterexample playback starts this many wall-clock seconds before the violation, at the selected speed. */
 const LEAD_IN_SECONDS = 3;
 const MICROS_PER_SECOND = 1_000_000;
 

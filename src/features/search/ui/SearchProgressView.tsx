@@ -13,7 +13,7 @@ import {
   formatOccurrences,
 } from './describe-search.ts';
 
-/** Number of least-reached coverage points to list. */
+/** Maximum number of rarely reached protocol corner cases to list. */
 const MAX_RARE_CASES = 12;
 
 export function SearchProgressView({ search, progress }: { readonly search: RandomSearchState; readonly progress: RandomSearchProgress }) {
@@ -21,7 +21,7 @@ export function SearchProgressView({ search, progress }: { readonly search: Rand
   const t = protocolUiTextsOf(activeRequest!);
   const total = activeRequest!.last - activeRequest!.first + 1;
   const top = useRef<HTMLDivElement>(null);
-  // Scroll into view, since the form above can fill a small drawer.
+  // Scroll the search progress into view, because the form above it can fill a small drawer.
   useEffect(() => {
     if (stage === 'seeds') top.current?.scrollIntoView({ block: 'nearest' });
   }, [stage]);
@@ -72,7 +72,7 @@ function Bar({ label, value, of }: { readonly label: string; readonly value: num
   );
 }
 
-/** Shows which protocol corner cases the search reached. The search proves nothing about the other cases. */
+/** Shows which protocol corner cases the search reached. The search proves nothing about cases that it did not reach. */
 function CoverageDetails({ progress }: { readonly progress: RandomSearchProgress }) {
   const { reached, seldom } = summarizeFuzzCoverage(progress, MAX_RARE_CASES);
   return (

@@ -39,7 +39,7 @@ export function formatEventsPerSecond({ events, millis }: RandomSearchProgress):
   return millis < 200 ? '' : `${formatInteger(Math.round((events * 1000) / millis / 100) * 100)} a second`;
 }
 
-/** Counts the coverage points reached and lists up to `limit` of the rarest, unreached ones first. */
+/** Counts the protocol corner cases that the search reached and lists up to `limit` of the rarest, unreached cases first. */
 export function summarizeFuzzCoverage(
   { marks }: RandomSearchProgress,
   limit: number,

@@ -21,7 +21,7 @@ export type SweepUpdate =
 
 const integerWithin = ({ min, max }: { readonly min: number; readonly max: number }) =>
   v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
-/** The request is validated because it can come from a URL. */
+/** Sweep requests are validated because they can come from a URL. */
 const sweepSchema = v.object({
   base: simConfigSchema,
   field: v.picklist(SWEEPABLE_FIELDS),

@@ -1,5 +1,5 @@
-// The parts that links to sweeps, comparisons and explorations have in common. Such a link contains only the parameters and the engine
-// version, so opening the link repeats the measurement.
+// Shared code for links to parameter sweeps, comparisons and explorations. A link contains only the parameters and the engine version, so
+// opening the link recomputes the results.
 import { encodeReadableUrlValue, formatFragment, type FragmentParams, type UrlFragmentInput } from '../../../base/url-fragment.ts';
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import { parseWorldConfig, DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
@@ -12,7 +12,7 @@ export const formatMeasurementUrlHash = (values: UrlFragmentInput): string =>
 export const invalidUrlParamError = <T>(params: FragmentParams, name: string, expected: string): Result<T> =>
   errorResult(`The link has ${name}=${(params.get(name) ?? '').slice(0, 40)}; expected ${expected}.`);
 
-/** Instructions for an exported file, which cannot know the URL at which Synod is served. */
+/** Tells the reader of an exported file how to repeat the measurement. Gives only the URL fragment, as the app's URL is unknown. */
 export const describeHowToRemeasure = (fragment: string): string =>
   `To measure it again, add this to the address of Synod: \`#${fragment}\``;
 

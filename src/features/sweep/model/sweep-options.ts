@@ -77,7 +77,7 @@ export const SATURATING_WORKLOAD: Partial<WorldConfig> = { clients: 16, thinkMic
 export interface SweepPreset {
   readonly id: 'churn' | 'sync' | 'window' | 'nodes' | 'group';
   readonly title: string;
-  /** Short subtitle. */
+  /** Subtitle of the sweep preset. */
   readonly asks: (t: ProtocolUiStrings) => string;
   /** One-sentence description of the expected result. */
   readonly says: (t: ProtocolUiStrings, help: ProtocolHelp) => string;

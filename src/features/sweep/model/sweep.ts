@@ -26,7 +26,7 @@ export interface SweepPoint {
   readonly warmUpMicros: Micros;
   /** Measured duration. Shorter than requested if the event limit was reached. */
   readonly spanMicros: Micros;
-  /** Event count including the warm-up. Opening this point as a run gives the same count and digest. */
+  /** Event count including the warm-up. Opening this data point in the simulator gives the same event count and state digest. */
   readonly events: number;
   readonly digest: number;
   readonly answered: number;

@@ -5,7 +5,7 @@ import { showNotice } from '../../../ui/state/run-state.ts';
 import { copyShareLink } from '../../../ui/state/share.ts';
 import { engineMismatchWarning } from '../model/measurement-link.ts';
 
-/** Copies a link that repeats a measurement. If the page has no shareable URL, `save` is the fallback. */
+/** Copies a link that repeats a sweep, comparison or exploration. If the page has no shareable URL, `save` is the fallback. */
 export const copyMeasurementLink = (fragment: string, save: () => void): Promise<void> =>
   copyShareLink((page) => Promise.resolve({ ok: true, url: withFragment(page, fragment) }), {
     what: 'measurement',
@@ -13,7 +13,7 @@ export const copyMeasurementLink = (fragment: string, save: () => void): Promise
     save: { label: 'Save the figures as a file', run: save },
   });
 
-/** Makes a route handler that parses a measurement's parameters and starts the measurement. */
+/** Creates a URL handler that parses the parameters of a sweep, comparison or exploration and passes them to `start`. */
 export const makeMeasurementLinkHandler =
   <T>(parse: (params: FragmentParams) => Result<T>, start: (request: T) => void) =>
   (_value: string, params: FragmentParams): boolean => {

@@ -14,7 +14,7 @@ import { runJob } from '../../../runtime/jobs/run-job.ts';
 /** Sweep options, applied on top of the open run's settings. */
 export interface SweepRequest {
   readonly field: ConfigFieldName;
-  /** Values to measure. Null selects the defaults, which may depend on the run's settings. */
+  /** Values of the swept setting. Null selects the defaults, which may depend on the run's settings. */
   readonly values: readonly SettingValue[] | null;
   /** Whether to replace the run's clients with a workload that keeps the cluster busy. */
   readonly busy: boolean;
@@ -120,7 +120,6 @@ function fail(error: string): void {
   notifyIfDialogClosed('error', 'The sweep failed', error);
 }
 
-/** Shows a notice unless the sweep dialog is open. */
 function notifyIfDialogClosed(tone: 'info' | 'error', title: string, text: string): void {
   if (useUiState.getState().dialog === 'measure') return;
   showNotice({ id: 'measured', tone, title, text, action: { label: 'Show', run: () => openDialog('measure') } });

@@ -58,7 +58,7 @@ function MeasureDialogContent({ run }: { readonly run: WorldConfig }) {
   const results = useRef<HTMLDivElement>(null);
   const start = (): void => {
     startSweep(buildSweep(useSweepStore.getState().request, run));
-    // In the single-column layout, the results are below the form.
+    // On narrow screens the results are below the form, so scroll them into view.
     if (matchMedia('(max-width: 60rem)').matches) results.current?.scrollIntoView({ block: 'start' });
   };
   const question = (q: SweepPreset): void => {

@@ -21,7 +21,7 @@ interface MeasureFormProps {
   readonly sweep: ParameterSweep;
   readonly busy: boolean;
   readonly onQuestion: (question: SweepPreset) => void;
-  /** Reports whether the text in the values field is valid. */
+  /** Called with whether the text entered as the list of sweep values is valid. */
   readonly onValidityChange: (valid: boolean) => void;
 }
 

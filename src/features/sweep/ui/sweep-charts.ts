@@ -78,7 +78,7 @@ export function buildSweepCharts({ sweep, points }: SweepResult, before: SweepRe
   }));
 }
 
-/** Two phases, each with a request to and a reply from every other node. */
+/** Messages per command in Basic Paxos: two phases, each with a request to and a reply from every other node. */
 const basicMessages = (nodes: number): number => 4 * (nodes - 1);
 const nodesAt = ({ base, field }: SweepResult['sweep'], value: SettingValue): number =>
   field === 'nodes' ? (value as number) : base.nodes;

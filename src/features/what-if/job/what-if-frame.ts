@@ -9,7 +9,7 @@ import type { ScriptActionDescription, ReplayedActionOutcome, WhatIfTimelineData
 export const describeScriptActions = (script: WhatIfScript): readonly ScriptActionDescription[] =>
   script.map((s) => ({ act: describeStepAction(s), says: describeStepTrigger(s), when: printTriggerCondition(s), at: s.at }));
 
-/** Builds the frame for a what-if comparison. Both runs are identical up to event `from`. */
+/** Builds the view data for a what-if comparison. Both runs are identical up to event `from`. */
 export function toWhatIfViewModel(
   answer: WhatIfResult,
   from: number,

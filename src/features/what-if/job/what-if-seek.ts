@@ -1,4 +1,4 @@
-// Positions both what-if runs at the same virtual time.
+// Seeks both runs of a what-if comparison to the same virtual time and builds their view data.
 import type { Micros } from '../../../base/units.ts';
 import type { Timeline } from '../../../core/history/timeline.ts';
 import type { Frame } from '../../../core/view/frame.ts';
@@ -8,7 +8,7 @@ import type { ComparisonFrames, ComparisonFramesRequest } from './what-if-types.
 
 /** The comparison needs only a few log slots, because it shows node cards but no log grid. */
 const VIEW = { firstSlot: null, slots: 8 };
-/** A seek within this much virtual time steps through events. A longer seek restores a keyframe. */
+/** A forward seek of at most this much virtual time steps through events. Any other seek restores a state snapshot. */
 const NEAR_MICROS = 100_000;
 
 export function buildComparisonFrames({ sides, until }: WhatIfResult, request: ComparisonFramesRequest): ComparisonFrames {

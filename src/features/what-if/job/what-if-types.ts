@@ -14,7 +14,7 @@ export interface ScriptActionDescription {
 }
 
 export interface ReplayedActionOutcome {
-  /** Null if the action did not occur. */
+  /** Virtual time of the action in the alternative run, or null if the action did not occur. */
   readonly at: Micros | null;
   /** Why the action did not occur. Empty if it occurred, or if an earlier action prevented it. */
   readonly not: string;
@@ -38,7 +38,6 @@ export interface WhatIfViewModel {
 }
 
 export interface WhatIfProgress {
-  /** Progress text shown to the user. */
   readonly says: string;
   readonly events: EventNumber;
 }

@@ -68,7 +68,7 @@ export async function loadWhatIfScript(
   return describeScriptActions(derivedScript);
 }
 
-/** `specText` holds the changes in URL syntax (see `parseComparisonSpec`). */
+/** `specText` describes the comparison in the syntax of the `what-if` URL parameter (see `parseComparisonSpec`). */
 export async function compareWhatIfRuns(specText: string, context: JobContext<WhatIfProgress>): Promise<WhatIfViewModel> {
   const { course, story } = requireScript();
   const spec = unwrapOrReject(parseComparisonSpec(specText));

@@ -1,4 +1,4 @@
-// Converts a script action to the equivalent inputs in another world.
+// Converts an action of a what-if script to the equivalent simulation inputs for the alternative run.
 import { isClient, type NodeId } from '../../../base/units.ts';
 import type { ActionDirective } from '../../../core/scenario/input-to-directive.ts';
 import { matchesMessagePattern, printMessagePattern } from '../../../core/scenario/message-pattern.ts';
@@ -12,7 +12,7 @@ export function findMissingNode(action: ActionDirective, { nodes }: AnyWorld): N
   return named.find((n) => n !== null && n !== undefined && !isClient(n) && n > nodes.length) ?? 0;
 }
 
-/** Whether the action targets a link or a message. Such an action is skipped if its node is missing. */
+/** Whether the action targets a link or a message. A replay skips such an action if its node is not in the cluster. */
 export const isNetworkAction = (action: ActionDirective): boolean =>
   action.kind === 'message' || action.input.kind === 'cut' || action.input.kind === 'mend';
 

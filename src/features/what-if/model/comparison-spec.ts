@@ -9,7 +9,7 @@ export interface WhatIfComparisonSpec {
   readonly change: ConfigChange;
   /** The event from which the changed settings apply. 0 means from the start. */
   readonly from: EventNumber;
-  /** The number of events of the run to compare, or null for all. */
+  /** Number of events of the original run to include in the comparison, or null for all events. */
   readonly to: EventNumber | null;
   /** Edited trigger conditions, keyed by the action's zero-based index in the script. */
   readonly whens: ReadonlyMap<number, ScenarioCondition>;
@@ -17,7 +17,7 @@ export interface WhatIfComparisonSpec {
 
 const MAX_TEXT_LENGTH = 4_000;
 
-/** Conditions are passed as the user typed them, so `parseComparisonSpec` may reject the result. */
+/** Trigger conditions are printed as the user typed them, so `parseComparisonSpec` may reject the result. */
 export function printComparisonSpec(
   change: ConfigChange,
   from: EventNumber | null,

@@ -1,6 +1,6 @@
-// Derives a what-if script by replaying a run's journal. For each action, it finds a condition that held at the action and had not held
-// earlier since the previous action. Each interval is executed twice: once to get the state at the action, and once to find when the
-// candidate conditions became true.
+// Derives a what-if script by replaying a run's recorded inputs. For each action, finds a trigger: a condition that became true once since
+// the previous action and still holds. Each interval runs twice: to get the state at the action, then to find when the candidate conditions
+// became true.
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import { Moment } from '../../../core/history/moment.ts';
 import { conditionHolds, type ScenarioCondition } from '../../../core/scenario/condition.ts';
@@ -15,7 +15,7 @@ import type { WhatIfStep, WhatIfScript } from './what-if-script.ts';
 
 /** Longer runs would take too long to process (over about ten seconds). */
 export const MAX_WHAT_IF_EVENTS = 600_000;
-/** A "has a leader" or "has no leader" trigger is preferred only if it became true within this many round trips. */
+/** A "has a leader" or "has no leader" trigger is preferred only if it became true at most this many round trips earlier. */
 const RECENT_ROUND_TRIPS = 10;
 const EVENTS_PER_YIELD = 500;
 
@@ -56,7 +56,7 @@ export function* deriveWhatIfScript({ header, journal, events }: FlattenedRun): 
   return script;
 }
 
-/** Conditions that could trigger the action, best first: each alone, each activity plus the client reply count, then that count. */
+/** Candidate triggers, best first: single conditions, protocol activity plus the client reply count, then that count alone. */
 function candidatesOf(action: ActionDirective, { world }: Moment): readonly ScenarioCondition[] {
   const { activity: underWay, leadership: led } = findTriggerCandidates(action, world);
   const progress = replyCountCondition(world);
@@ -88,7 +88,7 @@ function* findTrigger(
   journal: readonly InputJournalEntry[],
 ): Generator<EventNumber, Trigger> {
   const moment = start.clone();
-  /** Number of events so far at the action's timestamp. */
+  /** Number of events executed so far at the same virtual time as the action. */
   let instant = 0;
   let remaining = candidates
     .map((when) => ({ when, is: conditionHolds(when, null, moment.world, moment.violation), since: from, instant: 0 }))

@@ -23,7 +23,7 @@ export function describeSlotAndEndpoints({ type, slot, from, to }: MessagePatter
   ].join('');
 }
 
-/** Describes the kinds of condition that are derived from a run. Other conditions, written by the user, are quoted. */
+/** Describes an automatically derived trigger condition in English. Other kinds of condition, written by the user, are quoted. */
 function describeTriggerCondition(c: ScenarioCondition): string {
   switch (c.kind) {
     case 'in-flight': {

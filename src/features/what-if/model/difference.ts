@@ -5,7 +5,7 @@ import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import type { RunOutcomeTracker, ChosenSlotRecord } from './run-outcome.ts';
 
 export interface RunDifference {
-  /** `what` if the outcomes differ, `when` if only the timing differs. */
+  /** 'what' means that the two runs differ in outcome; 'when' means that they differ only in timing. */
   readonly in: 'what' | 'when';
   /** The time of the difference in each run, or null if the event does not occur in that run. */
   readonly at: readonly [Micros | null, Micros | null];
@@ -13,7 +13,7 @@ export interface RunDifference {
   readonly says: readonly [string, string];
 }
 
-/** Returns the first difference, ordered by the earlier of its two times, or null. */
+/** Returns the earliest difference between two runs, using the earlier of its times in the two runs. Null if there is none. */
 export function firstRunDifference(a: RunOutcomeTracker, b: RunOutcomeTracker): RunDifference | null {
   const differences = [...checkDifferences(a, b), ...leaderDifferences(a, b), ...slotDifferences(a, b)];
   const earliest = (kind: RunDifference['in']): RunDifference | null =>

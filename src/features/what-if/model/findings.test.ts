@@ -1,4 +1,4 @@
-// Compares random pairs of runs and verifies each finding independently, by replaying both journals in a plain world and counting events or
+// Compares random pairs of runs and verifies each reported difference independently, by replaying both runs' inputs and counting events or
 // reading the disks.
 import { describe, expect, it } from 'vitest';
 import { makeRandomStream, pickRandom } from '../../../base/prng.ts';
@@ -145,7 +145,7 @@ describe('comparing two runs', () => {
         expect(describeWhatIfFinding(clause, answer.story), `seed ${seed}`).toMatch(/^[A-Z].*\.$/s);
       }
     }
-    // Make sure that each kind of finding was exercised.
+    // Check that the random runs produced every kind of comparison result at least once.
     for (const kind of ['ends', 'violation', 'fate', 'elections', 'silence', 'pace', 'messages'] as const)
       expect(findingCounts.get(kind) ?? 0, kind).toBeGreaterThan(0);
   });

@@ -22,9 +22,9 @@ export type WhatIfFinding =
   | { readonly kind: 'ends'; readonly step: number; readonly why: string }
   /** The number of actions skipped because their target does not exist in the other protocol's run. */
   | { readonly kind: 'skipped'; readonly acts: number }
-  /** For runs of different protocols: a summary of each, even if they are equal. */
+  /** Reported when the runs use different protocols: a summary of each run, even if the summaries are equal. */
   | { readonly kind: 'protocols'; readonly found: RunPair<ProtocolRunSummary> }
-  /** A check fails in only one run, or different checks fail in the two runs. */
+  /** An invariant is violated in only one run, or the two runs violate different invariants. */
   | { readonly kind: 'violation'; readonly found: RunPair<Violation | null> }
   | { readonly kind: 'fate'; readonly found: RunPair<WriteOutcome> }
   /** Number of leaders elected. */
@@ -59,7 +59,7 @@ export type RunPair<T> = readonly [T, T];
 
 /** Minimum number of replies needed to compare throughput. */
 const MIN_REPLIES = 10;
-/** Values that differ by less than this ratio are not reported. */
+/** A metric is reported only if its values in the two runs differ by at least this factor. */
 const SIGNIFICANT_RATIO = 1.15;
 
 export function compareRunResults(
@@ -76,7 +76,7 @@ export function compareRunResults(
   if (a.config.protocol !== b.config.protocol) return [{ kind: 'protocols', found: [summaryOf(a), summaryOf(b)] }, ...findings, ...fate];
   const rest = a.stopped || b.stopped ? [] : [...metricFindings(a, b)];
   const faster = rest.filter((c) => c.kind === 'pace' && Math.max(...c.found) >= 2 * Math.min(...c.found));
-  // A twofold throughput difference outranks a report about a client write whose outcome is the same in both runs.
+  // Report a twofold throughput difference before a client write whose outcome is the same in both runs.
   const leading = fates !== null && haveSameOutcome(fates) ? [...faster, ...fate] : [...fate, ...faster];
   return [...findings, ...leading, ...rest.filter((c) => !faster.includes(c))];
 }
@@ -103,8 +103,8 @@ function* metricFindings(a: CompletedRunResult, b: CompletedRunResult): Generato
 const differs = ([a, b]: RunPair<number>): boolean => Math.max(a, b) > SIGNIFICANT_RATIO * Math.min(a, b);
 
 /**
- * Returns the most significant write: one with different outcomes (preferring the user's own), or one that a new leader proposed again.
- * Null if there is none.
+ * Picks the client write to report: a write whose outcomes differ (the user's own first), or that a new leader proposed again. Null if
+ * there is none.
  */
 function mostSignificantWrite(a: RunOutcomeTracker, b: RunOutcomeTracker): RunPair<WriteOutcome> | null {
   let best: { readonly fates: RunPair<WriteOutcome>; readonly weight: number } | null = null;
@@ -117,7 +117,7 @@ function mostSignificantWrite(a: RunOutcomeTracker, b: RunOutcomeTracker): RunPa
   return best?.fates ?? null;
 }
 
-// An acknowledged write that was lost ranks highest. A simulated client's write that is merely undecided in one run is ignored.
+// Ranks a write; acknowledged but lost ranks highest. Ignores a simulated client's write that is merely undecided in one run.
 function significanceOf(x: WriteOutcome, y: WriteOutcome): number {
   const broken = [x, y].filter((f) => f.end === 'lost' && f.answeredAt !== null).length;
   const decided = x.end !== 'open' && y.end !== 'open';

@@ -7,8 +7,8 @@ import { messageSlotOf } from '../../../core/sim/messages/table.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 
 /**
- * Returns the merged action for the entries from `index` onward and the number of entries it covers, or null if they cannot be merged.
- * `world` is the state before the first entry.
+ * Merges the recorded inputs from `index` onward into one action. Returns the action and the number of inputs merged, or null. `world` is
+ * the state before the first input.
  */
 export function mergeMessageFaultInputs(
   entries: readonly InputJournalEntry[],

@@ -7,7 +7,7 @@ import type { WhatIfStep } from './what-if-script.ts';
 
 const EQUIVALENT_MESSAGE_TYPES = MESSAGE_ROLES.map(messageTypesWithRole);
 
-/** A pattern for any slot. Heartbeats have no slot, so they do not match. */
+/** A message pattern that matches every slot. Heartbeats have no slot, so they do not match. */
 const ANY_SLOT = { slot: 1, lastSlot: Number.MAX_SAFE_INTEGER };
 
 function counterpart({ type, slot, from, to, content }: MessagePattern): MessagePattern {

@@ -13,7 +13,7 @@ import type { WhatIfStep } from './what-if-script.ts';
 
 /** An action that was performed in the alternative run. */
 interface PerformedAction {
-  /** The action's index in the script. */
+  /** Index of the action in the what-if script. */
   readonly step: number;
   readonly event: EventNumber;
   readonly at: Micros;
@@ -29,7 +29,7 @@ export interface ScriptReplayResult {
   readonly header: RunHeader;
   readonly journal: readonly InputJournalEntry[];
   readonly done: readonly PerformedAction[];
-  /** Actions that had no target in the alternative run. */
+  /** Actions that were skipped because their target, such as a node or a message, does not exist in the alternative run. */
   readonly skipped: readonly UnperformedAction[];
   /** The action at which the replay had to stop, or null if the script completed. */
   readonly ends: UnperformedAction | null;
@@ -40,13 +40,13 @@ export interface ReplayForkPoint {
   readonly moment: Moment;
   readonly journal: readonly InputJournalEntry[];
   readonly at: Micros;
-  /** The inputs that apply the configuration change at the fork point. */
+  /** Simulation inputs that apply the changed settings at the point where the replay diverges from the original run. */
   readonly inputs: readonly SimulationInput[];
 }
 
 const EVENTS_PER_YIELD = 500;
 const MAX_WAIT_EVENTS = 300_000;
-/** A replayed action times out after this multiple of its original wait, but not before `MIN_WAIT_MICROS`. */
+/** The replay waits for a trigger for this multiple of the wait in the original run, and at least `MIN_WAIT_MICROS`. */
 const TIMEOUT_FACTOR = 10;
 const MIN_WAIT_MICROS: Micros = 5_000_000;
 
@@ -92,7 +92,7 @@ class ScriptReplayer {
     this.reached = highestLogSlot(moment.world);
   }
 
-  /** Waits for the step's trigger, then performs its action. */
+  /** Waits until the script step's trigger condition holds, then performs the step's action. */
   *runStep(step: WhatIfStep): Generator<EventNumber, Outcome> {
     if (step.act.kind === 'input' && step.act.input.kind === 'go-on') return yield* this.continuePastViolation(step);
     if (step.sameTime === true) return yield* this.atSameTime(step);
@@ -152,7 +152,7 @@ class ScriptReplayer {
     return rejection?.kind === 'refused' ? rejection.why : null;
   }
 
-  /** Maps the original run's leader to the current leader. Keeps the mapping if either run has no leader. */
+  /** Maps the original run's leader to the replay's current leader. The node mapping is unchanged if either run has no leader. */
   private roleMappingFor(leader: NodeId): NodeRoleMapping {
     const currentLeader = findCurrentLeader(this.moment.world)?.id ?? 0;
     return leader === 0 || currentLeader === 0 ? this.roleMapping : swapNodeMapping(this.roleMapping, leader, currentLeader);
@@ -190,7 +190,7 @@ class ScriptReplayer {
     return null;
   }
 
-  /** Advances time by `step.after`, then runs `step.then` more events at that instant. Stops before the trigger becomes false. */
+  /** Advances time by `step.after`, then runs `step.then` more events at that time. Stops before the trigger turns false. */
   private *waitForDelay(step: WhatIfStep): Generator<EventNumber, void> {
     const from = { moment: this.moment.clone(), at: this.at };
     const end = this.at + step.after;

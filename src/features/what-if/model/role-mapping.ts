@@ -11,7 +11,7 @@ const NODE_FIELDS: readonly string[] = ['node', 'to', 'from', 'who', 'where', 'm
 
 export const mappedNodeId = (mapping: NodeRoleMapping, node: NodeId): NodeId => mapping.get(node) ?? node;
 
-/** Returns the input, pattern or condition with node IDs mapped and message slots offset by `shift`. */
+/** Copies an input, message pattern or condition, translating node IDs with `mapping` and adding `shift` to message slots. */
 export const applyRoleMapping = <T>(data: T, mapping: NodeRoleMapping, shift = 0): T =>
   mapping.size === 0 && shift === 0 ? data : (rename(data, mapping, shift, false) as T);
 
@@ -35,7 +35,7 @@ export function withSubstituteNode(mapping: NodeRoleMapping, missing: NodeId, by
   return new Map(mapping).set(node, by);
 }
 
-/** Maps `node` to `by`, swapping with the node that was mapped to `by`. */
+/** Returns a mapping in which `node` maps to `by`. The node that mapped to `by` gets the previous target of `node`. */
 export function swapNodeMapping(mapping: NodeRoleMapping, node: NodeId, by: NodeId): NodeRoleMapping {
   const before = mappedNodeId(mapping, node);
   if (before === by) return mapping;

@@ -44,7 +44,7 @@ export interface WriteOutcome {
   end: 'kept' | 'lost' | 'open';
 }
 
-/** Only the most recent writes are tracked. */
+/** Only this many of the most recent client writes are tracked. */
 const MAX_TRACKED_WRITES = 50_000;
 
 /** Accumulates the results of one run, event by event. Mutable; do not share. */
@@ -57,7 +57,7 @@ export class RunOutcomeTracker {
   silence: Micros = 0;
   violatedAt: Micros | null = null;
   private readonly waiting = new Set<SessionId>();
-  /** Start of the current period without replies, or null if no client is waiting. */
+  /** Time since which clients have been waiting without any reply, or null if no client is waiting. */
   private quietSince: Micros | null = null;
   private readonly open = new Map<Slot, Set<string>>();
 
@@ -113,7 +113,7 @@ export class RunOutcomeTracker {
     }
   }
 
-  // Called after votes are sent, because they may complete a quorum.
+  // Resolves the writes proposed in slots that are now chosen. Called after votes are sent, because they may complete a quorum.
   private resolveOpenSlots({ number: event, at }: AnyEventRecord, { checks, world }: Moment): void {
     for (const [slot, proposed] of this.open) {
       const entry = checks.chosen(slot)?.entry;

@@ -12,7 +12,7 @@ import type { AnyWorld } from '../../../core/sim/world.ts';
 
 export interface TriggerCandidates {
   readonly activity: readonly ScenarioCondition[];
-  /** Whether the cluster has a leader, or null if that is irrelevant. */
+  /** A "has a leader" or "has no leader" condition, or null if leadership is irrelevant to the action. */
   readonly leadership: ScenarioCondition | null;
 }
 
@@ -29,7 +29,7 @@ const ACTIVITY_INDEPENDENT_INPUTS: readonly SimulationInput['kind'][] = [
   'reconfigure',
 ];
 
-/** `world` is the state just before the action. */
+/** `world` is the simulation state just before the action. */
 export function findTriggerCandidates(action: ActionDirective, world: AnyWorld): TriggerCandidates {
   if (action.kind === 'message') return { activity: [inFlight(action.pattern)], leadership: null };
   if (action.input.kind === 'go-on') return { activity: [{ kind: 'violation', invariant: null }], leadership: null };

@@ -1,4 +1,4 @@
-// Replaying a script with unchanged settings must reproduce the original journal exactly.
+// Replaying a what-if script with unchanged settings must reproduce the original run's recorded inputs exactly.
 import { describe, expect, it } from 'vitest';
 import { drainGenerator } from '../../../core/history/searching.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';

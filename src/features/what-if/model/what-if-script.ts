@@ -11,22 +11,22 @@ import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { describeSlotAndEndpoints } from './describe-trigger.ts';
 
 export interface WhatIfStep {
-  /** The trigger condition, or null if the step only waits for time to pass. */
+  /** The condition that triggers the action, or null if the action only waits for time to pass. */
   readonly when: ScenarioCondition | null;
   /** Delay between the trigger condition becoming true and the action. Ends early if the condition stops holding. */
   readonly after: Micros;
-  /** Number of events at the same instant that precede the action. */
+  /** Number of events that precede the action at the same virtual time. */
   readonly then: number;
   readonly act: ActionDirective;
   /** The action's event number and time in the original run, and the time since the previous action. */
   readonly event: EventNumber;
   readonly at: Micros;
   readonly waited: Micros;
-  /** The highest log slot on any node after the previous action. A replay offsets this step's slot numbers relative to it. */
+  /** The highest log slot on any node after the previous action. A replay shifts this action's slot numbers relative to that slot. */
   readonly slot: Slot;
   /** Set if the user wrote the trigger condition. Its slot numbers are then used as written, without an offset. */
   readonly own?: true;
-  /** Perform the action at `at`, or as soon afterward as its condition holds. Skip the action if that is not possible. */
+  /** If set, the action runs at time `at`, or as soon afterward as its condition holds. It is skipped if that is not possible. */
   readonly sameTime?: true;
   /** The leader (0 if none) and the cluster size at the time of the action. */
   readonly leader: NodeId;
@@ -52,5 +52,5 @@ export function describeStepAction({ act, leader }: Pick<WhatIfStep, 'act' | 'le
   return `${capitalize(act.act)} ${which} ${act.pattern.type}${describeSlotAndEndpoints(act.pattern)}${by}`;
 }
 
-/** Prints the trigger in the scenario language, for the user to edit. Returns an empty string if the step has none. */
+/** Prints an action's trigger condition in the scenario language, for the user to edit. Returns '' if there is no condition. */
 export const printTriggerCondition = ({ when }: Pick<WhatIfStep, 'when'>): string => (when === null ? '' : printCondition(when));

@@ -43,7 +43,7 @@ export interface WhatIfResult {
   readonly retold: ScriptReplayResult;
   /** The original run and the alternative run. */
   readonly sides: RunPair<ComparedRun>;
-  /** The virtual time up to which both runs are executed. */
+  /** Virtual time up to which both the original and the alternative run are executed. */
   readonly until: Micros;
   readonly difference: RunDifference | null;
   readonly verdict: readonly WhatIfFinding[];
@@ -98,7 +98,7 @@ function* withProgress<T>(part: WhatIfPhaseProgress['part'], work: Generator<Eve
   }
 }
 
-// A comparison that forks mid-run can only change settings that a running world accepts.
+// A comparison that starts mid-run can only change settings that do not require restarting the simulation.
 function forkPointAt(moment: Moment, { journal }: FlattenedRun, change: ConfigChange): ReplayForkPoint | string {
   const { config } = moment.world;
   if (!canApplyWithoutRestart(config, change)) return 'A running cluster does not take this change; expected it from the beginning on.';
@@ -112,7 +112,7 @@ const resultOf = ({ timeline, account }: ComparedRun): CompletedRunResult => ({
   stopped: timeline.stopped() !== null,
 });
 
-/** The comparison continues after the last action, long enough for an election and the client replies that follow. */
+/** Returns an end time that leaves room, after the last action, for an election and the client replies that follow. */
 function comparisonEndTime({ timeline }: ComparedRun, { done, header }: ScriptReplayResult, script: WhatIfScript): Micros {
   const last = Math.max(script.at(-1)?.at ?? 0, done.at(-1)?.at ?? 0);
   const settleMicros = Math.max(settleTimeOf(timeline.live.world.config), settleTimeOf(header.config));

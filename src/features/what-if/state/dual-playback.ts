@@ -1,5 +1,5 @@
-// Plays two runs with a shared playhead and a frame source each. Frames are requested from a provider one at a time, and during playback
-// only when either run reaches an event. Independent of protocol and worker.
+// Plays two runs with a shared playhead. Their view data is fetched with one request at a time, and during playback only when either run
+// reaches an event. Independent of the protocol and of the worker.
 import { create } from 'zustand';
 import type { Micros } from '../../../base/units.ts';
 import type { Frame } from '../../../core/view/frame.ts';
@@ -9,9 +9,9 @@ import { makeBrowserPaintDeps, makePaintScheduler } from '../../../ui/state/pace
 import type { ComparisonFrames, ComparisonFramesRequest } from '../job/what-if-types.ts';
 
 interface DualPlaybackState {
-  /** Both runs' frames for React components, which update less often than the animation. Null until loaded. */
+  /** View data of both runs for React components, which update less often than the animation. Null until loaded. */
   readonly frames: readonly [Frame | null, Frame | null];
-  /** Virtual time of `frames`. */
+  /** Virtual time that the view data in `frames` shows. */
   readonly at: Micros;
   readonly playing: boolean;
   readonly speed: number;
@@ -25,7 +25,7 @@ export const dualFrameSources: readonly [FrameSource, FrameSource] = [new FrameS
 
 const MICROS_PER_MILLI = 1000;
 
-/** Playhead position `at`. During playback, `since` is the real time in ms at which the playhead was there. */
+/** `at` is the playhead's virtual time. During playback, `since` is the wall-clock time in ms when the playhead was at `at`. */
 const playhead = { at: 0, since: 0 };
 
 interface FrameProvider {
@@ -117,7 +117,7 @@ export function setDualPlaybackSpeed(speed: number): void {
   paint();
 }
 
-/** Keeps one frame request in flight. Of the requests made meanwhile, only the newest is queued. */
+/** Keeps at most one request for view data in flight. Of the requests made meanwhile, only the newest is queued. */
 function requestFrames(q: ComparisonFramesRequest): void {
   if (provider.waits) provider.next = q;
   else if (provider.ask !== null) {

@@ -4,7 +4,7 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 import { setUrlParam } from '../../../ui/state/url-params.ts';
 import { DEFAULT_PROTOCOL, protocolNames } from '../../../protocols/catalog.ts';
 
-/** Opens the comparison in a `what-if` URL parameter. model/comparison-spec.ts defines its syntax. */
+/** Opens the comparison that a `what-if` URL parameter describes. model/comparison-spec.ts defines the syntax. */
 export function openWhatIfLink(spec: string): boolean {
   if (spec === '') return false;
   setUrlParam('what-if', spec);

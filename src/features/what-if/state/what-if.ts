@@ -49,7 +49,7 @@ const INITIAL_STATE: WhatIfState = {
 export const useWhatIf = create<WhatIfState>()(() => INITIAL_STATE);
 
 const slot = new LatestJobController();
-/** Holds the loaded run and the latest comparison while the dialog is open. */
+/** This worker holds the loaded run and the latest comparison while the what-if dialog is open. */
 let worker: JobWorker | null = null;
 
 /** Pauses the run and extracts its script of actions. Also starts the comparison if the URL specifies one. */
@@ -126,7 +126,7 @@ export const exportWhatIf = (format: 'trace' | 'scenario'): void =>
     (text) => showNotice({ id: 'what-if', tone: 'error', title: 'It could not be written', text }),
   );
 
-/** Shows the comparison at the first difference, or at the page's playhead if the runs do not differ. */
+/** Opens the comparison at the first difference, or at the main view's playback position if the runs do not differ. */
 function showComparison(frame: WhatIfViewModel): void {
   const { frame: shown, speed } = useRunState.getState();
   useWhatIf.setState({ frame, stage: 'ready', progress: null });

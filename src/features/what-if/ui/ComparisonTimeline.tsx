@@ -1,4 +1,4 @@
-// Timeline for two runs: stacked tracks with leaders, markers and the first difference, and one playhead that controls both.
+// Timeline for two runs: stacked tracks with leaders, event markers and the first difference, and one shared playhead.
 import { useEffect, useLayoutEffect, useRef, type PointerEvent } from 'react';
 import { Flag, Pause, Play, SkipBack, StepBack, StepForward } from 'lucide-react';
 import { formatTime, type Micros } from '../../../base/units.ts';
@@ -162,7 +162,7 @@ function Tracks({ sides, until, difference, texts }: ComparisonTimelineProps) {
 interface LaneProps {
   readonly side: WhatIfTimelineData;
   readonly texts: ProtocolUiStrings;
-  /** Time of the first difference in this run. */
+  /** Time in this run at which it first differs from the other run. */
   readonly differsAt: Micros | null;
   readonly x: TimeToPixels;
   readonly width: number;

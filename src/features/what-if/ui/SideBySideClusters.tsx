@@ -1,4 +1,4 @@
-// Shows two clusters side by side, or one at a time on phones, each painted from its own frames at a shared time. Protocol-independent.
+// Shows two cluster diagrams side by side, or one at a time on phones, at the same virtual time. Protocol-independent.
 import { useRef, useState } from 'react';
 import { dualFrameSources, useDualPlayback } from '../state/dual-playback.ts';
 import type { Frame } from '../../../core/view/frame.ts';

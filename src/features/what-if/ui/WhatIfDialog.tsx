@@ -27,7 +27,7 @@ const DIALOG_TEXT = 'The same story with another setting. What was done here is 
 
 export function WhatIfDialog() {
   const legacyEngine = useRunState((s) => s.earlierEngine);
-  // The replay uses the current engine, so a legacy run must be migrated first.
+  // The replay uses the current engine, so a run recorded with an older engine version must be migrated first.
   if (legacyEngine !== null)
     return (
       <Dialog open onClose={dismissWhatIfDialog} title="What if…" text={DIALOG_TEXT}>

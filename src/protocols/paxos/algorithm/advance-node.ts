@@ -26,7 +26,7 @@ export function runEnabledNodeActions(node: PaxosNode, now: Micros, out: PaxosNo
   } while (isElected(node));
 }
 
-// Priority order: Phase 1 recovery (rules L2, L3), then a transfer (rule H1) or membership change (M), then commands (rule L4).
+// Priority order: Phase 1 recovery (rules L2, L3), a leadership transfer (rule H1) or membership change, commands (rule L4).
 function advanceLeader(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
   if (l === null) return;

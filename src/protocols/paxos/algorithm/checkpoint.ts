@@ -59,7 +59,7 @@ function takeWitnessCheckpoint(node: PaxosNode, out: PaxosNodeEffect[]): void {
 
 const activeWitnesses = (node: PaxosNode): readonly NodeId[] => activeMembers(node).filter((m) => isWitness(node.settings, m));
 
-// Implements the `checkpoint-past-chosen` rule switch: applies voted entries as if they were chosen.
+// Deliberate bug, enabled by the `checkpoint-past-chosen` switch: applies voted entries as if they were chosen.
 function applyUnchosenVotes(node: PaxosNode, machine: PaxosNode['machine']): Slot {
   let slot = node.appliedIndex;
   for (let vote = node.log.vote(slot + 1); vote !== undefined; vote = node.log.vote(slot + 1)) {
@@ -192,7 +192,7 @@ export function recordMemberCheckpoint(node: PaxosNode, from: Address, index: Sl
   if (members.every((m) => (round.done & nodeBit(m)) !== 0)) endRound(node, out);
 }
 
-/** Rule C4: after the deadline, a quorum is enough to truncate. Without a quorum, the leader keeps waiting. */
+/** Rule C4: after the checkpoint deadline, reports from a quorum suffice to truncate the log. With fewer, the leader waits. */
 export function onCheckpointDeadline(node: PaxosNode, out: PaxosNodeEffect[]): void {
   const round = node.leadership?.checkpointRound;
   if (round === undefined || round === null) return onCheckpointDue(node, out);

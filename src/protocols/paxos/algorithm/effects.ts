@@ -78,7 +78,7 @@ export type PaxosDecision =
   | { readonly kind: 'ble'; readonly stage: 'connected' | 'disconnected' | 'raised' | 'elected'; readonly ballot: Ballot }
   /** Rule F4: the leader sends further Accepts only to `quorum`. */
   | { readonly kind: 'thrifty'; readonly quorum: readonly NodeId[] }
-  /** Rules H1–H3: progress of a leadership transfer. At stage `sent`, the leader has stepped down. */
+  /** Rules H1–H3: progress of a leadership transfer. When `stage` is 'sent', the leader has stepped down. */
   | {
       readonly kind: 'transfer';
       readonly stage: 'asked' | 'preferred' | 'refused' | 'draining' | 'sent' | 'given-up';
@@ -154,7 +154,7 @@ export type PaxosDecision =
       readonly session: SessionId;
       readonly sequence: number;
       readonly mode: ReadMode;
-      /** Read status: `asked` (awaiting quorum or lease), `confirmed` (via `by`), or `answered` (at applied `index`, lag `behind`). */
+      /** Read status: waiting for a quorum or lease, confirmed by the method in `by`, or answered at `index` with a lag of `behind`. */
       readonly stage: 'asked' | 'confirmed' | 'answered';
       readonly by?: 'quorum' | 'lease' | 'nothing';
       /** The ballot in which the read was confirmed. */

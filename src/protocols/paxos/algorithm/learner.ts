@@ -93,7 +93,7 @@ export function requestChosenEntries(node: PaxosNode, peer: NodeId, upTo: Slot, 
   const wait = Math.max(resendMicros, isBehind(node) ? Math.min(node.behind!.wait, MAX_BACKOFF_INTERVALS * resendMicros) : 0);
   node.behind = { upTo, peer, wait };
   out.push({ kind: 'ask', from: peer, fromSlot, upTo });
-  // Rule W3: a witness may have truncated these slots and has no state to send instead.
+  // Rule W3: if the peer is a witness, also ask the replicas. A witness may have truncated these slots and stores no state.
   const peers = isWitness(node.settings, peer) ? [peer, ...activeReplicas(node).filter((m) => m !== node.id)] : [peer];
   for (const to of peers) out.push({ kind: 'send', to, message: { type: 'CatchUpRequest', fromSlot } });
   out.push({ kind: 'timer', timer: 'catch-up', min: wait, max: wait + (wait >> 1) });

@@ -39,7 +39,7 @@ export class SlotLog {
     return Math.max(this.votes.length - 1, this.floor);
   }
 
-  /** The highest slot with a vote or a chosen entry, or `floor` if that is higher. */
+  /** The highest slot with a vote or a chosen entry, or the last truncated slot (`floor`) if that is higher. */
   last(): Slot {
     return Math.max(this.votes.length - 1, this.chosenEntries.length - 1, this.floor);
   }

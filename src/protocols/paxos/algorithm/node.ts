@@ -156,7 +156,7 @@ export interface LeadershipTransfer {
 
 export interface LeaderState {
   readonly ballot: Ballot;
-  /** The next slot to propose. Always above the slots that the leader must learn. */
+  /** The next slot to propose. Always above the already chosen slots that the leader must learn from a peer. */
   nextSlot: Slot;
   /** Proposals not yet known to be chosen. */
   readonly proposals: Map<Slot, Proposal>;

@@ -49,7 +49,7 @@ describe('a read', () => {
     const out = deliverMessage(n1, 105, read('quorum'));
     const { round } = sentMessages(out, 'Heartbeat')[0]!.message;
     expect(sentMessages(out, 'Reply')).toEqual([]);
-    expect(sentMessages(ack(n1, 0, 2, round - 1, 0), 'Reply')).toEqual([]); // This heartbeat predates the read.
+    expect(sentMessages(ack(n1, 0, 2, round - 1, 0), 'Reply')).toEqual([]); // This heartbeat was sent before the read arrived, so it cannot confirm the read.
     const answer = sentMessages(ack(n1, 0, 2, round, 0), 'Reply')[0]!.message;
     expect(answer).toMatchObject({ result: { version: 1, value: 'a' }, appliedIndex: 1, mode: 'quorum' });
   });
@@ -125,7 +125,7 @@ describe('a follower’s lease', () => {
     const n1 = leaderWithX(leased);
     ack(n1, 0, 2, 1, 0);
     const leaseRequest = { type: 'LeaseRequest', ballot: n1.ballot, sentAt: 7 } as const;
-    expect(sentMessages(deliverAt(n1, 80_001, 3, leaseRequest), 'LeaseGrant')[0]!.message).toMatchObject({ lastsMicros: 0 }); // The leader's lease would expire first.
+    expect(sentMessages(deliverAt(n1, 80_001, 3, leaseRequest), 'LeaseGrant')[0]!.message).toMatchObject({ lastsMicros: 0 }); // The leader's own lease would expire before the requested follower lease.
     expect(sentMessages(deliverAt(n1, 10_000, 3, leaseRequest), 'LeaseGrant')[0]!.message).toMatchObject({
       sentAt: 7,
       lastsMicros: 20_000,
@@ -166,6 +166,6 @@ describe('a follower’s lease', () => {
       checkpointAt: 0,
     });
     expect(sentMessages(out, 'Reply')[0]!.message).toMatchObject({ result: { value: '2' }, mode: 'follower-lease' });
-    expect(sentMessages(deliverAt(n3, 25_000, 106, read('follower-lease', 106_000)), 'LeaseRequest')).toHaveLength(1); // The lease expired at 5,000 + 20,000.
+    expect(sentMessages(deliverAt(n3, 25_000, 106, read('follower-lease', 106_000)), 'LeaseRequest')).toHaveLength(1); // The follower's lease expired at 5,000 + 20,000 µs.
   });
 });

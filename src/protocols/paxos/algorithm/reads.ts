@@ -69,7 +69,7 @@ function startReadRound(node: PaxosNode, l: LeaderState, now: Micros, out: Paxos
   if (waiting.length > 0 && waiting.every((r) => r.round > l.round)) sendHeartbeat(node, now, out);
 }
 
-/** Serves confirmed reads whose index has been applied. On a follower, that index covers every slot that it had voted for. */
+/** Serves confirmed reads whose read index has been applied. A follower's read index covers every slot it had voted for. */
 export function serveReadyReads(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
   if (l !== null && l.reads.length > 0) {

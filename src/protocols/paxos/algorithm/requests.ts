@@ -58,8 +58,8 @@ function startsPhase1(node: PaxosNode): boolean {
   return election === 'basic' || (election === 'lazy' && node.leader === 0);
 }
 
-// Rules E2, E3: a request starts no election during backoff or, in lazy mode, while a promised candidate may still take over. The election
-// timeout handles the queue later.
+// Rules E2, E3: a request starts no election during backoff or, in lazy mode, while a candidate that this node promised may still win. The
+// election timeout acts later.
 const delaysElection = (node: PaxosNode): boolean =>
   node.attempts > 0 || node.preVote !== null || (node.expecting && node.settings.election === 'lazy');
 

@@ -5,7 +5,7 @@ import { isQuorum } from './configuration.ts';
 import type { PaxosNodeEffect } from './effects.ts';
 import type { LeaderState, PaxosNode } from './node.ts';
 
-/** Every nth slot goes to all members, in case other nodes have become faster. */
+/** Every nth slot's Accept goes to all members instead of the fastest quorum, in case other nodes have become faster. */
 const BROADCAST_INTERVAL_SLOTS = 32;
 
 const shouldBroadcast = (node: PaxosNode, l: LeaderState, slot: Slot): boolean =>

@@ -67,7 +67,7 @@ export class ApplyChecker {
     this.announced.forget(Math.min(index, this.announced.length));
   }
 
-  /** Seeds the checker from a checkpoint, for a run that starts from existing disks. */
+  /** Initializes the checker from a checkpoint, for a run that starts from existing disks. */
   assumeCheckpoint(index: Slot, digest: number, sessions: readonly (readonly [SessionId, number, OperationResult])[]): void {
     for (const [session, sequence, result] of sessions) this.effects.set(session, { sequence, slot: index, result });
     this.announced.set(index, { digest, effects: 0, by: 0 });
@@ -91,7 +91,7 @@ export class ApplyChecker {
     if (slotFinding !== null) out.push(slotFinding);
   }
 
-  /** Seeds the result of a chosen slot, for a run that starts from existing disks. */
+  /** Records the expected result of applying a chosen slot, for a run that starts from existing disks. */
   assume(slot: Slot, digest: number, results: readonly AppliedCommandOutcome[]): void {
     for (const r of results) if (!r.repeated) this.effects.set(r.session, { sequence: r.sequence, slot, result: r.result });
     this.announced.set(slot, { digest, effects: countEffects(results), by: 0 });

@@ -33,7 +33,7 @@ interface Tally extends Proposal {
 /** Mutable; copy with `clone()`. */
 export class ChosenEntryTracker {
   private chosen = new ChunkedArray<ChosenEntry>();
-  /** Tallies for slots that are not chosen yet or have proposals from several ballots. */
+  /** Vote counts for slots that are not chosen yet or have proposals from several ballots. */
   private open = new Map<Slot, Tally[]>();
   private members: MembershipTracker;
   /** Slots through this index are checkpointed on every node and have been discarded. */

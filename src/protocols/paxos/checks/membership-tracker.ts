@@ -38,7 +38,6 @@ export class MembershipTracker {
     return n >= quorumSize(this.sizes, members.length, phase);
   }
 
-  /** Whether the membership has ever changed. */
   changed(): boolean {
     return this.list.length > 1;
   }

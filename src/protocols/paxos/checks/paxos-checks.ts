@@ -1,5 +1,5 @@
 // Invariants I1–I13, always enabled and independent of the protocol code. They observe sent messages, writes, crashes, applied entries,
-// replies and disks, but never a node's internal state. Each event costs amortized O(1). The checks are cloned at keyframes.
+// replies and disks, never a node's internal state. Amortized O(1) per event. Cloned with each saved simulation state.
 import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
 import type { PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import type { Message } from '../algorithm/messages.ts';
@@ -38,7 +38,7 @@ const CHECKED_NOTE_KINDS: ReadonlySet<PaxosDecision['kind']> = new Set([
   'truncate',
 ] as const);
 
-/** All Multi-Paxos checks for one run. Create them before the world's first event. Mutable; clone them whenever the world is cloned. */
+/** All Multi-Paxos invariant checks for one run. Create before the first event. Mutable; clone with the simulation state. */
 export class PaxosChecks {
   private counts: InvariantCheckCounts = emptyInvariantCounts();
   private choices: ChosenEntryTracker;

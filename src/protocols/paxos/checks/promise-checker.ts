@@ -114,7 +114,7 @@ export class AcceptorPromiseChecker {
     return this.words[node]!.harmedAt !== null;
   }
 
-  /** Seeds a promised or used ballot from a row of the initial disks. */
+  /** Records a ballot that the node promised or used before the run, as found on its initial disk. */
   seed(node: NodeId, ballot: Ballot, what: Commitment): void {
     const w = this.words[node]!;
     if (compareBallots(ballot, w.ballot) > 0) Object.assign(w, { ballot, what });

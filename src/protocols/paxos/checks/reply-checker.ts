@@ -20,7 +20,7 @@ import {
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { nodeBitmask } from '../../common/members.ts';
 
-/** A session's last chosen command. Immutable. */
+/** A client session's last chosen command. Immutable. */
 interface ChosenCommand {
   readonly sequence: number;
   readonly slot: Slot;
@@ -36,7 +36,7 @@ export class ReplyChecker {
   private chosen = new Map<SessionId, ChosenCommand>();
   private answered = new Map<SessionId, SentReply>();
 
-  /** Records the commands of a chosen slot, which may then be answered. */
+  /** Records the commands of a chosen slot. From then on, nodes may reply to the clients that sent them. */
   onChosen(entry: Entry, slot: Slot): void {
     if (entry.type !== 'commands') return;
     for (const { session, sequence } of entry.commands) {
@@ -45,7 +45,7 @@ export class ReplyChecker {
     }
   }
 
-  /** Invariants I9, I8: checks a reply as it is sent. */
+  /** Invariants I9, I8: checks a reply to a client when it is sent. */
   onReply(node: NodeId, m: ClientReply, event: EventNumber, applied: ApplyChecker, tried: InvariantCheckCounts): InvariantFinding | null {
     tried.I9!++;
     const c = this.chosen.get(m.session);

@@ -25,7 +25,7 @@ function* intactRecords({ rows }: SimNode<MultiPaxos>['disk']): Generator<MultiP
 /** Event number for anything that happened before the run. */
 const BEFORE_RUN = -1;
 
-/** Seeds the checks. Returns a finding if the votes on the disks already violate an invariant, which no correct run can cause. */
+/** Initializes the checks. Returns a violation if the votes on disk already break an invariant, which no correct run causes. */
 export function initCheckersFromDisks(
   { nodes, config }: World<MultiPaxos>,
   choices: ChosenEntryTracker,
@@ -50,7 +50,7 @@ const checkpointsOf = (nodes: readonly SimNode<MultiPaxos>[]): Checkpoint[] =>
 const checkpointsOn = (n: SimNode<MultiPaxos>): Checkpoint[] =>
   [...intactRecords(n.disk)].flatMap((r) => (r.type === 'checkpoint' ? [r.checkpoint] : []));
 
-// Every slot under the newest checkpoint is chosen. If a log still has such a slot, the highest-ballot vote holds the chosen entry.
+// Every slot covered by the newest checkpoint is chosen. If a log still has such a slot, its highest-ballot vote is the entry.
 function seedCovered(nodes: readonly SimNode<MultiPaxos>[], index: Slot, choices: ChosenEntryTracker): void {
   const best = new Map<Slot, ChosenEntry>();
   for (const n of nodes)

@@ -19,7 +19,7 @@ export interface EventLineData {
 
 const nameOrNull = (a: Address): string | null => (a === 0 ? null : formatAddress(a));
 
-/** Returns the event's export lines in order, excluding its trigger and messages. A crash from a full disk follows the writes. */
+/** Returns the event's JSON Lines records in order, except its trigger and messages. A disk-full crash follows the writes. */
 export function eventToExportLines({ record, world, violation }: ExecutedEvent<MultiPaxos>): readonly EventLineData[] {
   const full = new Set(record.worldNotes.flatMap((n) => (n.kind === 'disk-full' ? [n.node] : [])));
   const before = record.worldNotes.filter((n) => !('node' in n && full.has(n.node)));
@@ -38,7 +38,7 @@ function violationFact(v: NonNullable<ExecutedEvent<MultiPaxos>['violation']>): 
   return { kind: 'violation', node: null, invariant, nodes: v.nodes.map(formatAddress), slot, says, facts };
 }
 
-// A power failure has no acting node, so the writer is found by searching the disks for the row.
+// A power failure event belongs to no single node, so the writer is found by searching the disks for the record.
 function writeFact(row: DiskRow, record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): EventLineData {
   const writer =
     record.actor > 0 && !isClient(record.actor) ? record.actor : (world.nodes.find((n) => containsRow(row, n.disk.rows))?.id ?? 0);
@@ -50,7 +50,7 @@ function containsRow(row: DiskRow, rows: { readonly length: number; get(i: numbe
   return false;
 }
 
-/** Converts the simulator's report about a node, disk or client to export lines. */
+/** Converts the simulator's report about a node, disk or client to records of the JSON Lines export. */
 function worldFact(n: SimulatorNote<MultiPaxos>, record: EventRecord<MultiPaxos>): readonly EventLineData[] {
   switch (n.kind) {
     case 'invoke':
@@ -84,7 +84,7 @@ function requestedReadMode(record: EventRecord<MultiPaxos>, session: number): st
   return 'log';
 }
 
-/** Returns the export lines for a client timeout, based on the request that the client resends. */
+/** Returns the JSON Lines records for a client timeout, based on the request that the client resends. */
 export function timeoutToExportLines(record: EventRecord<MultiPaxos>): readonly EventLineData[] {
   if (record.happening.kind !== 'client' || record.happening.what !== 'timeout') return [];
   return record.worldNotes.flatMap((n) =>
@@ -109,7 +109,7 @@ const DISK_FAULTS: Partial<Record<SimulationInput['kind'], string>> = {
   'battery-failure': 'battery-failed',
 };
 
-// Converts a node's decision to export lines, omitting decisions that external tools do not need.
+// Converts a state change that a node reported to JSON Lines records, omitting changes that external tools do not need.
 function noteFact(n: PaxosDecision, by: NodeId, record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): readonly EventLineData[] {
   const node = formatAddress(by);
   switch (n.kind) {

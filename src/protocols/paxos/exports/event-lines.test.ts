@@ -5,7 +5,7 @@ import { EventLinesWriter } from './event-lines.ts';
 import { replayFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { writeExportLines } from '../../../core/trace/exports/writer.ts';
 
-/** Required fields of each kind, besides `event`, `step`, `at`, `node`, `kind` and `cause`. */
+/** Required fields of each kind of exported line, besides `event`, `step`, `at`, `node`, `kind` and `cause`. */
 const FIELDS: Readonly<Record<string, readonly string[]>> = {
   send: ['id', 'from', 'to', 'message'],
   deliver: ['id'],

@@ -53,9 +53,9 @@ function headerLine({ config, disks }: RunHeader): object {
 /** Numbers the exported lines and links each to its cause. Stateful; use one instance per run. */
 class FactNumbering {
   private next = 1;
-  /** For each engine event, the number of its first line, or of its cause's line if it produced none. */
+  /** For each simulation event, the number of its first exported line, or of its cause's line if it exported none. */
   private readonly lineOf: (number | null)[] = [];
-  /** In-flight messages by ID: the line that sent them and the original ID if they are duplicates. */
+  /** In-flight messages by ID: the exported line that records the send and, for a duplicate, the original message's ID. */
   private readonly open = new Map<number, { readonly line: number; readonly id: number; readonly own: boolean }>();
   /** IDs of the messages waiting at each paused or busy node. */
   private readonly waiting = new Map<number, Set<number>>();
@@ -120,7 +120,7 @@ class FactNumbering {
     return [{ kind: 'deliver', node: formatAddress(to), ...this.close(id) }];
   }
 
-  // Reports messages as dropped if the user dropped them, their recipient crashed while they waited, or power failed.
+  // Reports a message as dropped if the user dropped it, its recipient crashed while it was queued, or power failed.
   private lostMessageFacts({ record, world }: ExecutedEvent<MultiPaxos>): readonly EventLineData[] {
     const facts: EventLineData[] = [];
     const power = record.happening.kind === 'input' && record.happening.input.kind === 'power-failure';

@@ -23,7 +23,7 @@ import {
 import type { ExportWriter } from '../../../core/trace/exports/writer.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
-/** Each state contains all votes so far, so the size grows quadratically. The trace ends at either limit. */
+/** Each state contains all votes so far, so size grows quadratically. The export stops at the state or character limit. */
 const MAX_STATES = 2_000;
 const MAX_CHARACTERS = 8_000_000;
 

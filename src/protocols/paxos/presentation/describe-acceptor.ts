@@ -137,7 +137,7 @@ function staleBallot(c: PaxosEventContext): string {
   return ballot === null ? 'an attempt that is over' : `${formatBallot(ballot)}, an attempt that is over`;
 }
 
-// Describes whether the reply waits for a sync or was sent immediately, because all is synced or the rule is disabled.
+// Describes whether the reply waits for a disk sync or was sent at once (nothing to sync, or the sync rule is disabled).
 function describeSyncWait(c: PaxosEventContext, type: 'Promise' | 'Accepted'): string {
   if (c.record.held > 0) return ` Its ${type} waits for the sync.`;
   if (!c.record.sent.some((f) => f.message.type === type)) return '';

@@ -60,7 +60,7 @@ function preVoteDenialReason(c: PaxosEventContext): string {
 
 /** Describes rounds of ballot leader election (rules E7, E8). */
 export function describeBallotElection(notes: DecisionsOfKind<'ble'>, c: PaxosEventContext): EventDescriptionPart[] | null {
-  if (hasDecision(c, 'candidate')) return null; // The election that this starts gets its own sentence instead.
+  if (hasDecision(c, 'candidate')) return null; // The resulting election is described in its own sentence instead.
   return notes.map((n) => {
     const ballot = formatBallot(n.ballot);
     const [rule, phrase] = (
@@ -77,7 +77,7 @@ export function describeBallotElection(notes: DecisionsOfKind<'ble'>, c: PaxosEv
 
 export function describeCandidacy([n]: DecisionsOfKind<'candidate'>, c: PaxosEventContext): EventDescriptionPart | null {
   if (hasDecision(c, 'lead')) return null; // The node leads immediately because Phase 1 is disabled.
-  const after = hasDecision(c, 'chosen'); // Rule E4: one command has finished and the next election starts.
+  const after = hasDecision(c, 'chosen'); // Rule E4: in Basic Paxos mode, the next election starts after each command is chosen.
   const rules = {
     timeout: ['E1'],
     retry: ['E2'],

@@ -36,7 +36,7 @@ const namesWithVerb = (members: readonly number[]): string => `${formatNodeNames
 
 type StageSentence = Pick<EventDescriptionPart, 'text' | 'rules'> & { readonly weight?: number };
 
-/** One sentence per step of a membership change. Most sort before the resulting proposal; `removed` sorts after its cause. */
+/** One sentence per step of a membership change. Most appear before the resulting proposal; `removed` follows its cause. */
 const STAGE_SENTENCES: Readonly<Record<MembershipNote['stage'], (n: MembershipNote, c: PaxosEventContext) => StageSentence>> = {
   asked: (n, c) => ({
     text: (s) => `${s.start} is asked to make ${formatNodeNames(n.members)} the members. ${describeLearners(c)}`,

@@ -1,4 +1,4 @@
-// Describes Multi-Paxos events in English, including the decisions that nodes report in them.
+// Describes Multi-Paxos events in English, including the state changes that nodes report.
 import { formatWordList, pluralize } from '../../../base/format.ts';
 import { formatAddress, type Address } from '../../../base/units.ts';
 import type { Message, CatchUpRequest } from '../algorithm/messages.ts';
@@ -52,7 +52,7 @@ import {
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import type { EventFilterCategory } from '../../../core/narration/described-event.ts';
 
-/** One function per kind of node decision. Decisions of the same kind are described together. */
+/** One function per kind of state change that a node reports. Changes of the same kind are described together. */
 const NOTE_DESCRIBERS: {
   readonly [K in PaxosDecisionKind]: (
     notes: DecisionsOfKind<K>,

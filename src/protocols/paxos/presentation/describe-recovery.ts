@@ -60,7 +60,7 @@ class RecoveryStepBuilder {
     return rows.slice(0, end);
   }
 
-  /** Describes the identity record, the newest checkpoint, and then the other records in order. */
+  /** Describes the disk's node identity record, the newest checkpoint, and then the other records in order. */
   records(rows: readonly DiskRow<MultiPaxos>[]): void {
     const newest = newestCheckpoint(rows);
     const first = rows.filter((r) => r.record.type === 'identity');

@@ -1,5 +1,5 @@
-// Computes the ground truth row ("In fact"): the slots chosen by durable votes, regardless of which nodes know or are down. A slot is
-// chosen once a quorum has durable votes for it in one ballot; later votes do not undo that.
+// Computes the log grid's "In fact" row: the slots chosen by durable votes, even if no running node knows it. A slot is chosen once a
+// quorum has durable votes for it in one ballot; later votes do not undo that.
 import type { Slot } from '../../../base/units.ts';
 import { compareBallots, sameBallot, type Ballot, type Vote } from '../../common/ballot.ts';
 import { sameEntry, type Entry } from '../../common/entry.ts';
@@ -41,7 +41,7 @@ export function findChosenValueInSlot(
   return inferFromLearned(world, tally, slot);
 }
 
-// The invariant checker counts a vote when its Accepted is sent. The vote is then durable only if nodes sync before replying.
+// The invariant checker counts a vote when its Accepted is sent, which implies durability only if nodes sync before replying.
 const syncsFirst = (c: WorldConfig): boolean => !repliesBeforeSync(c) && !c.switches.includes('vote-before-sync');
 
 interface Tally extends Vote {

@@ -1,4 +1,4 @@
-// Queries about the event being described, shared by the Multi-Paxos describers.
+// Queries about a simulation event, shared by the functions that describe Multi-Paxos events in English.
 import type { Slot } from '../../../base/units.ts';
 import type { NarrationContext } from '../../../core/narration/narration-helpers.ts';
 import { configurationForSlot } from '../../common/members.ts';

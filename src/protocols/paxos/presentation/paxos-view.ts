@@ -145,7 +145,7 @@ function rowOf(n: SimNode<MultiPaxos>, votes: StoredVotes, slots: readonly Slot[
   return slots.map((slot) => runningNodeCell(n, votes.get(slot)?.[0], slot, lastSlot));
 }
 
-// A node with a damaged disk has stopped, so slots that it heard of but could not write are not shown as log gaps.
+// A node with a damaged disk has stopped, so slots that it knew of but could not write are not shown as log gaps.
 const effectiveLastSlot = (n: SimNode<MultiPaxos>): Slot => (n.status === 'damaged' ? lastSlotOnDisk(n) : nodeLastSlot(n));
 
 /** Returns the last slot at which a missing entry counts as a gap. */
@@ -169,7 +169,7 @@ function runningNodeCell(n: SimNode<MultiPaxos>, vote: StoredVote | undefined, s
       ballotFor(chosen, vote),
     );
   if (vote !== undefined) return makeLogCell(vote.synced ? 'voted' : 'written', vote.entry, toBallotViewModel(vote.ballot));
-  if (slot <= n.node.appliedIndex) return CHECKPOINTED_CELL; // Covered by an installed checkpoint but not yet truncated.
+  if (slot <= n.node.appliedIndex) return CHECKPOINTED_CELL; // The slot is covered by an installed checkpoint, but the log is not truncated yet.
   return slot <= gapsEnd(n, lastSlot) ? LOG_GAP_CELL : EMPTY_CELL;
 }
 

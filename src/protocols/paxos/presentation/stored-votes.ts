@@ -7,7 +7,7 @@ import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** Number of rows scanned from the end of the disk. */
 const LOOK_BACK = 768;
-/** All unsynced rows are scanned, up to this limit. */
+/** Maximum number of unsynced disk records scanned for votes. */
 const MAX_UNSYNCED = 16_384;
 /** Maximum disk rows scanned to find a record with a ballot. Records of learned entries have no ballot. */
 const STATE_LOOK_BACK = 512;
@@ -43,7 +43,7 @@ export function readStoredVotes(n: SimNode<MultiPaxos>, first: Slot, last: Slot)
   return found;
 }
 
-// The in-memory log has each slot's last vote. If a crash lost rows, only slots up to the disk's commit index are certain to have survived.
+// The in-memory log has each slot's last vote. If a crash lost disk records, only slots up to the disk's commit index certainly survived.
 function addOlder(n: SimNode<MultiPaxos>, first: Slot, last: Slot, found: Map<Slot, StoredVote[]>): void {
   const lastReliable = n.status === 'crashed' && n.disk.lost > 0 ? readRecoverableState(n).commitIndex : last;
   for (let slot = first; slot <= Math.min(last, lastReliable); slot++) {

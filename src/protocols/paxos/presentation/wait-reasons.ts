@@ -24,7 +24,7 @@ export function describeNodeWaitReason(n: SimNode<MultiPaxos>, world: World<Mult
   return describeFollowerWait(n, world);
 }
 
-// Rules D1, D2, D3: names the record that must be synced before a held message is sent.
+// Rules D1, D2, D3: names the disk record that must be synced before the message can be sent.
 function describeHeldRecord(m: Message): string {
   if (m.type === 'Accepted') return `its vote in slot ${m.slot}`;
   if (m.type === 'Promise' || m.type === 'Prepare') return `its promise of ${formatBallot(m.ballot)}`;

@@ -11,8 +11,8 @@ type Flight = FlightOf<AnyProtocol>;
 
 const MAX_WAIT_EVENTS = 400;
 
-// A node misses an election but hears the new leader, so it has an old promise and a new lease. It then receives a delayed heartbeat from
-// the former leader, which campaigns again.
+// A node misses an election but hears from the new leader, so it has an old promise and a new lease. It then gets a delayed heartbeat from
+// the old leader, which campaigns again.
 export function* lateHeartbeatFaultScript(world: AnyWorld): FaultScript {
   const until = function* (holds: () => boolean): Generator<readonly SimulationInput[], boolean> {
     for (let i = 0; i < MAX_WAIT_EVENTS && !holds(); i++) yield [];

@@ -14,7 +14,7 @@ export const PAXOS_EXPLORER_ADAPTER: ModelCheckerAdapter<MultiPaxos> = {
   keepsAlive: (m) => m.type === 'Heartbeat' || m.type === 'HeartbeatAck',
 };
 
-/** Returns the ballot that the message replies to, or null if it is not such a reply. */
+/** Returns the ballot that a Promise, Accepted, HeartbeatAck or Reject answers. Returns null for other messages. */
 function repliedBallot(m: Message): Ballot | null {
   if (m.type === 'Promise' || m.type === 'Accepted' || m.type === 'HeartbeatAck') return m.ballot;
   return m.type === 'Reject' ? m.refused : null;

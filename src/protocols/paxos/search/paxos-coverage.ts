@@ -164,7 +164,7 @@ export const PAXOS_COVERAGE_POINTS: readonly string[] = [
   ...BY_WORLD.map(([mark]) => mark),
 ];
 
-/** Counts the Multi-Paxos coverage points reached in one run. */
+/** Counts the Multi-Paxos corner cases that one fuzz run reaches. */
 export class PaxosCoverage {
   readonly counts: Record<string, number> = {};
 

@@ -1,4 +1,4 @@
-// Converts a scenario's initial acceptor states (`holds` lines) to disks and back, and explains why a state is unreachable.
+// Converts the initial promises and votes declared in a scenario to disks and back, and explains why a state is unreachable.
 import { sameJson } from '../../../base/json.ts';
 import { USER_CLIENT_ID, type Slot } from '../../../base/units.ts';
 import { formatNodeList } from '../../../base/format.ts';
@@ -37,7 +37,7 @@ export function acceptorStatesToDisks(table: readonly InitialAcceptorState[], no
   });
 }
 
-/** The inverse of `acceptorStatesToDisks`. Returns null if the disks contain more than `holds` lines can express. */
+/** The inverse of `acceptorStatesToDisks`. Returns null if a scenario's initial acceptor states cannot express the disks. */
 export function disksToAcceptorStates(disks: readonly (readonly DiskRow[])[]): readonly InitialAcceptorState[] | null {
   const table = disks.flatMap((rows, i): InitialAcceptorState[] => {
     const votes: InitialVote[] = [];
@@ -137,8 +137,8 @@ class SlotTable {
     return this.promises.flatMap((p, i) => (p !== null && compareBallots(p, ballot) >= 0 ? [i] : []));
   }
 
-  // (rule L3) Whether `value` could be proposed in `ballot`. Only latest votes are listed, so the leader may have seen a since overwritten vote
-  // for `value` from an intermediate ballot.
+  // Rule L3: whether `value` could be proposed in `ballot`. Only latest votes are known, so the leader may have seen a vote for `value`
+  // from an intermediate ballot, overwritten later.
   private canPropose(ballot: Ballot, value: string): boolean {
     const promised = this.promisedTo(ballot);
     return this.quorums.some((quorum) => {
@@ -163,7 +163,7 @@ class SlotTable {
     return this.votes.every((v) => v === null || !sameBallot(v.ballot, ballot) || v.value === value);
   }
 
-  // Ballots of one node with no listed vote between them are equivalent, so one representative is enough.
+  // Ballots of one node are equivalent if no declared vote has a ballot between them, so checking one of them is enough.
   private between(low: Ballot, high: Ballot): readonly Ballot[] {
     const found: Ballot[] = [];
     const rounds = new Set([

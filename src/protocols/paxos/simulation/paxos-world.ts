@@ -1,4 +1,4 @@
-// Typed access to Multi-Paxos worlds, for code that reads Paxos state.
+// Typed access to a Multi-Paxos simulation, for code that reads Paxos-specific state.
 import { assert } from '../../../base/assert.ts';
 import type { RunHeader } from '../../../core/sim/inputs.ts';
 import { makeAnyWorld, type AnyWorld, type World } from '../../../core/sim/world.ts';

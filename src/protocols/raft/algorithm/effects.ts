@@ -1,4 +1,4 @@
-// The inputs of a Raft server and the effects that it returns. The caller executes the effects.
+// The inputs of a Raft server and the side effects that it requests, such as sends and disk writes. The caller executes them.
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { Entry } from '../../common/entry.ts';
 import type { RaftConfiguration } from './configuration.ts';

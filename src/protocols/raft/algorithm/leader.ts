@@ -57,7 +57,7 @@ const makeAppendEntries = (
   return { type: 'AppendEntries', term: s.term, round: l.round, sentAt, prevIndex, prevTerm, entries, commitIndex: s.commitIndex };
 };
 
-// Rule RS2: used when the follower's next entry has been truncated.
+// Rule RS2: sends the snapshot to a follower whose next entry was already compacted out of the leader's log.
 function sendSnapshot(s: RaftServer, l: RaftLeaderState, to: NodeId, f: FollowerProgress, now: Micros, out: RaftEffect[]): void {
   const snapshot = s.snapshot!;
   out.push({ kind: 'offer', to, index: snapshot.index, bytes: snapshot.bytes });

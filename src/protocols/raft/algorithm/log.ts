@@ -20,7 +20,6 @@ export class RaftLog {
   /** The cluster configuration at the snapshot's last index (`floor`), followed by those in later log entries. */
   private configurations: readonly RaftConfiguration[];
 
-  /** `members` is the initial membership. */
   constructor(members: readonly NodeId[]) {
     this.configurations = [{ index: 0, members, old: null }];
   }

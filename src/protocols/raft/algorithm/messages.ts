@@ -24,7 +24,7 @@ export interface VoteReply {
   readonly election: number;
   readonly pre: boolean;
   readonly granted: boolean;
-  /** Rule RM8: set by the leader if the candidate is not a member as of this committed index. */
+  /** Rule RM8: set by the leader if the candidate is not a member of the configuration committed at `index`. */
   readonly removed?: { readonly index: Slot; readonly members: readonly NodeId[] };
 }
 /** Rule RT1: the leader tells a follower to start an election immediately. */

@@ -1,4 +1,4 @@
-// Replies to applied requests, and append acknowledgments to the leader.
+// Sends replies to clients whose requests were applied, and AppendEntries acknowledgments to the leader.
 import type { Address, Slot } from '../../../base/units.ts';
 import type { AppliedCommandOutcome } from '../../common/effects.ts';
 import type { RaftEffect } from './effects.ts';

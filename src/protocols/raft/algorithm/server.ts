@@ -26,7 +26,7 @@ export interface RaftServer extends NodeWithWaitingClients {
   /** The election in progress. `votes` is a bitmask of supporters. During a pre-vote, the server is still a follower (rule RE6). */
   candidacy: { readonly term: number; readonly pre: boolean; readonly why: 'timeout' | 'asked' | 'transfer'; votes: number } | null;
   leadership: RaftLeaderState | null;
-  /** `snapshot` is the newest synced or installed snapshot. `taking` is being serialized or written. */
+  /** `snapshot` is the newest synced or installed snapshot. `taking` is a snapshot that is still being serialized or written. */
   snapshot: RaftSnapshot | null;
   taking: RaftSnapshot | null;
 }

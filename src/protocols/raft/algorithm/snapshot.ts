@@ -10,7 +10,7 @@ import { acknowledgeAppend, makeAppendReply } from './replies.ts';
 import { fixedTimerEffect } from '../../common/effects.ts';
 import { checkpointCostMicros } from '../../common/node.ts';
 
-/** Immutable; shared by disk, memory and messages. */
+/** Immutable, because the disk, the server's memory and messages share the same object. */
 export interface RaftSnapshot {
   /** Index and term of the last entry that the snapshot covers. */
   readonly index: Slot;

@@ -46,7 +46,7 @@ export function advanceRaftTransfer(s: RaftServer, l: RaftLeaderState, now: Micr
   l.transfer = { ...l.transfer, sent: true };
   l.leaseGivenUp = !s.settings.broken.has('lease-after-transfer');
   out.push({ kind: 'hand-over', stage: 'sent', to, why });
-  if (why === 'removed') sendHeartbeats(s, l, now, out); // The final heartbeats announce that the change is committed.
+  if (why === 'removed') sendHeartbeats(s, l, now, out); // A removed leader's final heartbeats announce that the membership change is committed.
   out.push({ kind: 'send', to, message: { type: 'TimeoutNow', term: s.term } });
   if (why === 'removed') resignLeadership(s, 'removed', out);
 }

@@ -43,7 +43,7 @@ interface FirstApplyReport {
   readonly by: NodeId;
 }
 
-/** An election result, with the highest term that had a leader at that point. */
+/** The winner of a term's election, and the highest term that had elected a leader by then. */
 interface ElectionResult {
   readonly term: number;
   readonly node: NodeId;
@@ -61,7 +61,7 @@ interface ObservedServer {
 
 const describeEntry = ({ term, entry }: RaftLogEntry): string => `${formatEntry(entry)} of term ${term}`;
 
-/** All Raft checks for one run. Create them before the world's first event. Mutable; clone them whenever the world is cloned. */
+/** All Raft invariant checks for one run. Create before the first event. Mutable; clone with the simulation state. */
 export class RaftChecks {
   private counts: InvariantCheckCounts = { R1: 0, R2: 0, R3: 0, R4: 0, R5: 0, I10: 0 };
   private servers: ObservedServer[];
@@ -156,7 +156,7 @@ export class RaftChecks {
     for (const { record: r } of written) {
       const { log, leads } = this.server(actor);
       if (r.type === 'append') {
-        // One message can depose a leader and replace its entries.
+        // Skip the append-only check if the leader stepped down in this event: one message can depose it and replace its entries.
         if (leads > 0 && !notes.some((n) => n.kind === 'resign')) this.checkAppendOnly(actor, r.index, r);
         this.checkMatching(actor, r.index, r);
       }

@@ -1,4 +1,4 @@
-// Describes Raft events in English: log changes, snapshots, reads, and events without notes.
+// Describes Raft events in English: log changes, snapshots, reads, and events in which a server reports no state change.
 import { formatWordList, pluralize } from '../../../base/format.ts';
 import { formatCommandId, type CommandId } from '../../common/entry.ts';
 import type { Flight } from '../../../core/sim/events.ts';

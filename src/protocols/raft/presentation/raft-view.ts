@@ -1,4 +1,5 @@
-// Raft implementation of `ProtocolFrameBuilder` (protocol-view.ts): server cards, each server's log, and the ground truth. Colors identify terms.
+// Builds Raft view data (`ProtocolFrameBuilder`): server cards, each server's log, and the entries actually committed. Colors identify
+// terms.
 import type { Slot } from '../../../base/units.ts';
 import { formatNodeList, pluralize } from '../../../base/format.ts';
 import { raftTermToBallot } from '../../common/ballot.ts';
@@ -39,7 +40,7 @@ function serverOf({ id, status, node, disk }: RaftNode): RaftServer {
 const referenceServer = (world: World<Raft>): RaftServer =>
   findCurrentLeader(world)?.node ?? world.nodes.map(serverOf).reduce((a, b) => (b.commitIndex > a.commitIndex ? b : a));
 
-/** Returns the first index whose entry is only in the write cache. */
+/** Returns the first log index whose entry is written but not yet synced, or Infinity if there is none. */
 function unsyncedFrom({ disk: { rows, durable } }: RaftNode): Slot {
   let from = Infinity;
   for (let i = durable; i < rows.length; i++) from = Math.min(from, RAFT_STATE_READER.voteIn(rows.get(i)!.record)?.slot ?? Infinity);
@@ -56,7 +57,7 @@ function row(n: RaftNode, slots: readonly Slot[]): readonly LogCellViewModel[] {
   });
 }
 
-// Prefer the invariant checker's record, which keeps committed entries that every server has forgotten.
+// Prefer the invariant checker's data, which keeps committed entries that no server has in its log anymore.
 function truthAt(world: World<Raft>, index: Slot, checks: ChosenValueLookup | null): LogCellViewModel {
   const counted = checks?.chosen?.(index);
   const known =

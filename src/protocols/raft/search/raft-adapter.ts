@@ -28,7 +28,7 @@ export const RAFT_EXPLORER_ADAPTER: ModelCheckerAdapter<Raft> = {
   age(server, timer) {
     // (rules RE6, RE8, RM8) Assume that the leader was last heard long ago. With leases, the model checker advances time instead.
     if (server.settings.leaseMicros === 0) server.heardAt = null;
-    // (rule RL2) Treat every unacknowledged entry as overdue.
+    // Rule RL2: treat every unacknowledged entry as due for a resend.
     if (timer === 'resend') for (const f of server.leadership?.followers.values() ?? []) f.sentAt = -Infinity;
   },
 };

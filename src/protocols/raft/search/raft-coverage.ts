@@ -49,7 +49,7 @@ const BY_NOTE: CoveragePoints = {
 
 export const RAFT_COVERAGE_POINTS: readonly string[] = Object.values(BY_NOTE).flatMap((marks) => Object.keys(marks));
 
-/** Counts the Raft coverage points reached in one run. */
+/** Counts the Raft corner cases that one fuzz run reaches. */
 export class RaftCoverage {
   readonly counts: Record<string, number> = {};
 

@@ -55,7 +55,7 @@ function* untilCommitted(world: AnyWorld, id: NodeId): Steps {
   return yield* until(() => world.node(id).node.commitIndex >= last);
 }
 
-// RC2, figure 8 of the Raft paper: two leaders each append an unreplicated entry, then lead again in the same order.
+// Rule RC2, Figure 8 of the Raft paper: two leaders each append an unreplicated entry, then lead again in the same order.
 function* alternateLeaders(world: AnyWorld, s: RandomStream): FaultScript {
   const [a, b] = leaderThenMembers(world, s);
   if (a === undefined || b === undefined) return;
@@ -125,7 +125,7 @@ function* transfer(world: AnyWorld, s: RandomStream): FaultScript {
   yield [{ kind: 'transfer', to: pickRandom(s, world.nodes).id }];
 }
 
-/** Settings under which any node that is told to campaign can win. */
+/** Settings under which any node that is told to start an election can win it. */
 const EASY_ELECTION_CONFIG: Partial<WorldConfig> = {
   ...LOW_LATENCY_CONFIG,
   clients: 0,
@@ -138,7 +138,7 @@ const EASY_ELECTION_CONFIG: Partial<WorldConfig> = {
   clientTimeoutMicros: 1_000_000,
 };
 
-/** The fault scripts for a seed, and the settings that they require. */
+/** The scripted fault sequences for one fuzzing seed, and the settings that they require. */
 export interface FaultScriptSet {
   readonly scripts: readonly FaultScriptFactory[];
   readonly config: Partial<WorldConfig>;

@@ -101,7 +101,7 @@ const acknowledge = (node: PrimaryBackupNode): PrimaryBackupEffect => ({
   then: [{ to: PRIMARY, message: { type: 'Stored', index: node.log.last() } }],
 });
 
-// The primary sends only entries that it has synced, so a crash cannot leave a backup ahead of it.
+// The primary sends only entries that it has synced, so after a crash no backup replica is ahead of the primary.
 function replicate({ id, settings, log, stored, commitIndex }: PrimaryBackupNode): readonly PrimaryBackupEffect[] {
   if (id !== PRIMARY) return [];
   const send = (to: NodeId, after = stored[to] ?? 0): PrimaryBackupEffect => ({

@@ -1,4 +1,4 @@
-// Proves the protocol boundary: a third protocol works once it is added to the registries, without any change to shared code.
+// Tests that a third protocol works once it is added to the protocol registries, without any change to shared code.
 import { afterAll, expect, it, vi } from 'vitest';
 
 // Test files share their modules, so this file extends a private copy of the registries.

@@ -113,7 +113,7 @@ const BACKUP_READER: NodeStateReader<PrimaryBackup> = {
     ),
 };
 
-/** P1: an entry is applied only after every node has synced it. */
+/** Invariant P1: an entry is applied only after every node has synced it. */
 class BackupChecks implements InvariantChecks {
   tried = { P1: 0 };
   private committed: { readonly entry: Entry; readonly event: number }[] = [];

@@ -1,4 +1,4 @@
-// In-memory replacements for the browser's run marker and keyframe table.
+// In-memory replacements for the browser's keyframe table and for the Cache API record that a run exists.
 import type { KeyframeKey, KeyframeTable, PersistedBranchSummary, PersistedKeyframe } from '../keyframe-table.ts';
 import type { RunPresenceMarker, RunPresenceData } from '../marker.ts';
 

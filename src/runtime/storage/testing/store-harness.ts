@@ -1,5 +1,5 @@
-// Test harness that drives a store like the worker does, without playback, frames or branching. Runs a real simulation, commits before each
-// disk sync, journals inputs before applying them, and can restart from damaged storage.
+// Test harness that drives a store like the worker does, without playback, views or branching. Runs a real simulation, stores rows before
+// each disk sync and inputs before applying them, and can restart from damaged storage.
 import { assert } from '../../../base/assert.ts';
 import type { EventNumber } from '../../../base/units.ts';
 import { makeRunAnnotations } from '../../../core/history/run-annotations.ts';
@@ -10,11 +10,10 @@ import type { StorageCommit, DiskChange } from '../run-database.ts';
 import { type StoreRecoveryResult, type OpenedStore, type OpenStoreOptions, type StoreReplayResult, type RunStore } from '../store.ts';
 import { replayJournal } from '../../../core/history/replay-journal.ts';
 
-/** Returns each node's durable rows. */
 export const durableRowsByNode = (world: AnyWorld): DiskRow[][] =>
   world.nodes.map((n) => Array.from({ length: n.disk.durable }, (_, i) => n.disk.rows.get(i)!));
 
-/** Replays the journal and returns the world after exactly `events` events. */
+/** Replays the input journal and returns the simulation state after exactly `events` events. */
 export function replayJournalToEvent(header: RunHeader, journal: readonly InputJournalEntry[], events: EventNumber): AnyWorld {
   const world = makeAnyWorld(header);
   for (const _ of replayJournal(
@@ -84,7 +83,7 @@ export class StoreHarness {
     }
   }
 
-  /** Commits an input and then applies it. */
+  /** Writes an input to storage and then applies it to the simulation. */
   async applyInput(input: SimulationInput): Promise<void> {
     const entry = { event: this.world.events, at: this.world.now, input };
     await this.store.commit({ rows: [], journal: [{ branch: 0, entry }], branches: [], cut: this.cut(0) });
@@ -92,7 +91,7 @@ export class StoreHarness {
     this.world.apply(input, entry.at);
   }
 
-  /** Builds the storage commit for the rows that the next simultaneous disk syncs will make durable. */
+  /** Builds the storage transaction for the rows that the next simultaneous disk syncs will make durable. */
   nextCommit(): StorageCommit {
     const ahead = this.world.clone();
     const at = ahead.nextAt();

@@ -31,7 +31,7 @@ export function ChecksPanel() {
           They stand outside the protocol: they see messages, disks and replies, never what a node believes of itself. The run stops at the
           event that breaks one.
         </p>
-        {/* A tab stop, so that the drawer can be scrolled by keyboard. */}
+        {/* Focusable, so that the drawer can be scrolled by keyboard. */}
         <ul className="checks" aria-label="Checks" tabIndex={0}>
           {checks.map((c) => (
             <CheckRow key={c.id} check={c} broken={violation?.invariant === c.id} />

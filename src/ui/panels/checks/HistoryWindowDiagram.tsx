@@ -12,7 +12,7 @@ import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 import '../timeline/timeline.css';
 import { layoutOperationBars, formatOperationLabel, operationTimeRange, type OperationTimeRange } from './history-report.ts';
 
-/** Faults and repairs that are drawn as a vertical line across the operation bars. */
+/** Faults and repairs that the client history diagram draws as a vertical line across the operations. */
 const MARKERS_WITH_LINE: readonly TimelineMarkerKind[] = ['power-failure', 'crash', 'cut', 'healed'];
 /** Kinds of timeline event that may explain a non-linearizable response. */
 const RELEVANT_MARKERS: readonly TimelineMarkerKind[] = [...MARKERS_WITH_LINE, 'violation', 'restart', 'election', 'membership'];

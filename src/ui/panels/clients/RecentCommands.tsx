@@ -48,7 +48,7 @@ function useRecent(): readonly RecentCommand[] {
   return tracked.recent;
 }
 
-/** Fetches responses from the event log when the frame does not include them. Keyed by command ID. */
+/** Fetches responses from the event log when the current view data does not include them. Keyed by command ID. */
 function useAnswers(recent: readonly RecentCommand[]): Readonly<Record<string, string>> {
   const [answers, setAnswers] = useState<Readonly<Record<string, string>>>({});
   const requested = useRef(new Set<string>());
@@ -60,7 +60,7 @@ function useAnswers(recent: readonly RecentCommand[]): Readonly<Record<string, s
       engine
         .request('find-events', { filter, before: null, limit: 1 })
         .then(({ events }) => setAnswers((known) => ({ ...known, [id]: parseClientResponseText(events[0]?.text ?? '') })))
-        .catch(() => requested.current.delete(id)); // The request is retried on the next simulation update.
+        .catch(() => requested.current.delete(id)); // A failed lookup of the response is retried on the next simulation update.
     }
   }, [recent]);
   return answers;

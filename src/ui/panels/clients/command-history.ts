@@ -1,5 +1,5 @@
-// Accumulates the user's recent commands from frames, which hold only the last command of each session. Commands later than the playhead
-// are dropped.
+// Accumulates the user's recent commands from view data, which holds only each session's last command. Commands later than the playhead are
+// dropped.
 import { USER_CLIENT_ID, type Micros } from '../../../base/units.ts';
 import type { ReadMode } from '../../../protocols/common/client-messages.ts';
 import type { ClientViewModel, Frame } from '../../../core/view/frame.ts';
@@ -20,7 +20,7 @@ export interface RecentCommand {
 
 export const MAX_RECENT_COMMANDS = 8;
 
-/** Merges the frame's commands into `recent`, newest first. */
+/** Merges the user's commands from the current view data into `recent`, newest first. */
 export function updateRecentCommands(recent: readonly RecentCommand[], frame: Pick<Frame, 'clients' | 'at'>): readonly RecentCommand[] {
   const now = frame.clients.filter((c) => c.id === USER_CLIENT_ID && c.operation !== '').map(commandOf);
   const before = recent.filter((r) => r.since < frame.at && !now.some((n) => n.id === r.id)).map((r) => settle(r, frame));
@@ -29,7 +29,7 @@ export function updateRecentCommands(recent: readonly RecentCommand[], frame: Pi
 }
 
 function commandOf(c: ClientViewModel): RecentCommand {
-  // Skip stale reads, because only the event description says how old the returned value is.
+  // A stale read's response is taken from the event description instead, because only that says how old the value is.
   const answered = c.state === 'idle' && c.mode !== 'stale';
   return {
     id: `${c.name}#${c.sequence}`,

@@ -154,7 +154,7 @@ function useNewestRows({ id, disk }: NodeViewModel, enabled: boolean): readonly 
     if (enabled)
       engine.request('stored-rows', { node: id, from: Math.max(0, written - MAX_RECORD_OPTIONS), count: MAX_RECORD_OPTIONS }).then(
         (found) => isCurrent && setRows(found.rows),
-        () => isCurrent && setRows(NO_ROWS), // If loading fails, no disk record can be selected and the button stays disabled.
+        () => isCurrent && setRows(NO_ROWS), // If the disk's records fail to load, none can be selected and the button that corrupts a record stays disabled.
       );
     return () => {
       isCurrent = false;

@@ -1,4 +1,4 @@
-// Renders a config field as the control that its table entry specifies. `LiveConfigField` also sends each change to the running world.
+// Renders a config field as the control that `CONFIG_FIELDS` specifies. `LiveConfigField` also sends each change to the simulation.
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { Dices, RotateCcw } from 'lucide-react';
 import { validateConfigField, DEFAULT_CONFIG, type ConfigFieldName } from '../../../core/sim/config.ts';
@@ -27,7 +27,7 @@ interface FieldControlProps {
   readonly value: FieldValue;
   readonly note?: string | undefined;
   readonly disabled?: boolean;
-  /** Protocol of the world being configured; defaults to the running one. Fields that the protocol ignores are hidden. */
+  /** Protocol of the simulation being configured; defaults to the running one. Fields that the protocol ignores are hidden. */
   readonly protocol?: ProtocolName | undefined;
   readonly onCommit: (value: FieldValue) => void;
 }
@@ -138,11 +138,11 @@ function SeedField({ value, max, onCommit, disabled, ...rest }: SeedFieldProps) 
 
 /** Debounce delay, so that holding a key on a slider sends only one input. */
 const DEBOUNCE_MS = 220;
-/** How long a sent value stays displayed while waiting for the frame to reflect it. */
+/** How long a sent value stays displayed while waiting for the worker's view data to reflect it. */
 const OPTIMISTIC_HOLD_MS = 600;
 
 /**
- * Debounces a control's changes and shows the new value optimistically, so that the control does not jump back before the world updates.
+ * Debounces a control's changes and shows the new value optimistically, so the control does not jump back before the simulation updates.
  */
 export function useOptimisticValue<T>(value: T): readonly [T, (chosen: T, send: () => Promise<unknown>) => void] {
   const [pending, setPending] = useState<{ readonly value: T; readonly sent: boolean } | null>(null);
@@ -169,7 +169,7 @@ export function useOptimisticValue<T>(value: T): readonly [T, (chosen: T, send: 
   return [pending === null ? value : pending.value, choose];
 }
 
-/** A field that sends its change to the running world when the control is released. Hidden if the run's engine lacks the setting. */
+/** A field that sends its change to the running simulation when the control is released. Hidden if the engine lacks the setting. */
 export function LiveConfigField({ name }: { readonly name: ConfigFieldName }) {
   const value = useRunState((s) => s.frame?.config[name]);
   const readOnly = useRunState((s) => s.run?.readOnly ?? false);

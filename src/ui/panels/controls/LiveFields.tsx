@@ -1,4 +1,4 @@
-// A section of fields that apply to the running world immediately.
+// A section of config fields that apply to the running simulation immediately.
 import type { ReactNode } from 'react';
 import type { ConfigFieldName } from '../../../core/sim/config.ts';
 import { Section } from '../../kit/Panel.tsx';

@@ -23,7 +23,7 @@ import {
 } from './membership.ts';
 import { protocolHelpOf } from '../../../protocols/help.ts';
 
-/** Limited because votes are counted in a bit mask (core/sim/apply-input.ts). */
+/** The cluster size is limited because votes are counted in a bit mask (core/sim/apply-input.ts). */
 const MAX_NODES = 15;
 
 const POLICIES: readonly { readonly value: MembershipPolicy; readonly label: string; readonly says: string }[] = [

@@ -1,4 +1,4 @@
-// Drawer footer that lists pending settings and starts a new world with them. A world with a disabled rule needs confirmation.
+// Drawer footer that lists pending settings and starts a new simulation with them. Disabled safety rules need confirmation.
 import { useState } from 'react';
 import { Hammer, Play } from 'lucide-react';
 import { repliesBeforeSync, isUnsafeConfig, type WorldConfig } from '../../../core/sim/config.ts';

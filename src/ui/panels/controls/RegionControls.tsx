@@ -1,4 +1,4 @@
-// Region settings of the running world. Hidden if the run's engine does not support regions.
+// Geographic region settings of the running simulation. Hidden if the run's engine does not support regions.
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
 import { suggestLongerTimeouts } from '../../../core/sim/deployments.ts';
 import { hasRegions } from '../../../core/sim/regions.ts';

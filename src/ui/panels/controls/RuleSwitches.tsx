@@ -1,4 +1,4 @@
-// Switches that disable safety rules, to demonstrate their purpose. They apply only to a new world, which is then labeled as broken.
+// Switches that disable safety rules, to show their purpose. They apply only to a new simulation, which is labeled as broken.
 import { Hammer, Search } from 'lucide-react';
 import { describeRuleSwitch, ruleSwitchesOf } from '../../../core/sim/switches.ts';
 import { repliesBeforeSync } from '../../../core/sim/config.ts';

@@ -26,7 +26,7 @@ describe('fields', () => {
     expect([...all].sort()).toEqual([...CONFIG_FIELD_NAMES].sort());
     const nonLive = groups.flatMap((g) => configFieldsInGroup(g, false));
     expect(nonLive).toEqual(CONFIG_FIELD_NAMES.filter((name) => !CONFIG_FIELDS[name].live));
-    // Only the cluster drawer can start a new simulation, so all fields that need one must be there.
+    // Only the cluster drawer can start a new simulation, so it must contain every field that cannot change mid-run.
     expect(configFieldsInGroup('cluster', false)).toEqual(nonLive);
   });
 

@@ -5,7 +5,7 @@ import { configuredQuorumSize } from '../../../core/sim/quorums.ts';
 
 export type CutLink = readonly [Address, Address];
 
-/** Cut links between nodes, grouped by whether both directions or only one is cut. */
+/** Disconnected network links, grouped by whether both directions or only one is disconnected. */
 export interface GroupedCutLinks {
   readonly both: readonly CutLink[];
   readonly oneWay: readonly CutLink[];
@@ -34,7 +34,7 @@ export function findPartitionSides(cuts: readonly CutLink[], nodes: readonly Nod
   return sides.length > 1 && clean ? sides : null;
 }
 
-/** Describes the current cuts in one sentence, or returns '' if there are none. */
+/** Describes the disconnected network links in one sentence, or returns '' if there are none. */
 export function describeCutLinks(cuts: readonly CutLink[], nodes: readonly NodeId[]): string {
   const sides = findPartitionSides(cuts, nodes);
   if (sides !== null) return `The network is split: ${sides.map((s) => s.map(formatAddress).join(' ')).join(' | ')}.`;

@@ -6,7 +6,7 @@ import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 export interface DiskFaultOption {
   readonly act: 'crash' | 'crash-write' | 'restart' | 'fill' | 'free' | 'battery' | 'lose';
   readonly label: string;
-  /** One-sentence description of the effect. */
+  /** One-sentence description of what the disk fault does. */
   readonly description: string;
   /** Reason that the fault is unavailable, or ''. */
   readonly disabledReason: string;

@@ -15,7 +15,7 @@ const PPM_PER_PERCENT = 10_000;
 /** Minimum max/min ratio at which a slider becomes logarithmic. */
 const LOG_FROM_RATIO = 100;
 
-/** Returns a group's fields in table order: those that apply immediately if `live`, otherwise those that need a new world. */
+/** Returns a group's fields in `CONFIG_FIELDS` order: those that can change mid-run if `live`, otherwise those that cannot. */
 export function configFieldsInGroup(group: ConfigFieldGroup, live: boolean): readonly ConfigFieldName[] {
   return (Object.keys(CONFIG_FIELDS) as ConfigFieldName[]).filter(
     (name) => CONFIG_FIELDS[name].group === group && CONFIG_FIELDS[name].live === live,

@@ -1,4 +1,4 @@
-// Pending settings that apply only to a new world. They survive opening and closing drawers.
+// Pending settings that apply only to a new simulation. They survive opening and closing drawers.
 import { create } from 'zustand';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
@@ -10,7 +10,7 @@ import { protocolUiTextsOf, protocolUsesSetting } from '../../../protocols/catal
 
 export interface ConfigDraft {
   readonly fields: Partial<Record<ConfigFieldName, FieldValue>>;
-  /** Null keeps the running world's rule switches. */
+  /** Switches that disable safety rules. Null keeps those of the running simulation. */
   readonly switches: readonly AnyRuleSwitch[] | null;
 }
 
@@ -40,7 +40,7 @@ export function applyDraftToConfig(running: WorldConfig, { fields, switches }: C
   };
 }
 
-/** Lists the differences between the draft and the running world as text. */
+/** Lists the differences between the draft config and the running simulation's config as text. */
 export function describeDraftChanges(running: WorldConfig, draft: ConfigDraft): readonly string[] {
   const changes: string[] = [];
   for (const [name, value] of Object.entries(draft.fields) as [ConfigFieldName, FieldValue][])

@@ -75,7 +75,7 @@ function HiddenSelectionNote({ range, scrollTarget }: { readonly range: LoadedEv
   const filter = useUiState((c) => c.eventFilter);
   const selected = useSelectedEvent();
   const shown = useRunState((s) => (s.frame?.event ?? 0) - 1);
-  // The event at the playhead has its own row.
+  // The event at the playhead needs no "hidden by the filter" message, because it has its own row.
   if (selected === null || selected === shown || !isHiddenByFilter(range, selected)) return null;
   const revealSelected = (): void => {
     setEventFilter({ ...DEFAULT_EVENT_FILTER, notableOnly: false });

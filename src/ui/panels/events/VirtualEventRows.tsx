@@ -111,7 +111,7 @@ function useRows(range: LoadedEventRange, open: ReadonlySet<number>): EventListR
   }, [range, shown, live, showPlayhead, selected, open]);
 }
 
-/** Whether the list is scrolled to the top of a live run, with the newest events loaded. */
+/** Whether the list is scrolled to the top, the playhead is at the end of the run, and the newest events are loaded. */
 function isAtNewest(box: HTMLElement, range: LoadedEventRange): boolean {
   const { run, frame, live } = useRunState.getState();
   return box.scrollTop < 4 && live && range.high >= Math.max(run?.tipEvent ?? 0, frame?.event ?? 0) - 1;

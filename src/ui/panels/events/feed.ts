@@ -10,7 +10,7 @@ export interface LoadedEventRange {
   readonly items: readonly DescribedEvent[];
   /** Exclusive upper bound of the loaded range. */
   readonly high: EventNumber;
-  /** Inclusive lower bound. All matches down to this event are loaded. */
+  /** Inclusive lower bound of the loaded range. All events that match the filter are loaded down to this event. */
   readonly low: EventNumber;
   readonly loading: 'none' | 'first' | 'earlier' | 'later';
   /** Error message of the last page request, or ''. */
@@ -38,7 +38,7 @@ export const MAX_EVENT_GAP_TO_FILL = 3000;
 /** Number of events after the playhead that are also loaded. Must be less than a page, so that the first page includes the playhead. */
 export const LOOKAHEAD_EVENTS = 60;
 export const MAX_LOADED_EVENTS = 2400;
-/** Number of empty pages after which the user is asked whether to keep searching. */
+/** Number of consecutive result pages without a match after which the user is asked whether to keep searching. */
 export const MAX_EMPTY_RESULT_PAGES = 3;
 const MAX_ROUNDS = 12;
 

@@ -34,7 +34,7 @@ export function buildEventRows(
   const rows: EventListRow[] = items.map((item, i) => ({ type: 'event', item, later: i < split, shown: listed && i === split }));
   if (needsPlayheadRow) rows.splice(split, 0, { type: 'moment' });
   rows.push({ type: 'end' });
-  // During playback the tip may be ahead of the loaded range, but it still belongs at the top.
+  // During playback the newest event may be ahead of the loaded range, but the playhead row still belongs at the top.
   return { rows, playheadIndex: inside || (live && shown >= high) ? split : -1 };
 }
 

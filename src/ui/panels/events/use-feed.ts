@@ -72,7 +72,7 @@ export function buildEventFeedQuery(
 ): EventFeedQuery | null {
   if (frame === null || state !== 'ready') return null;
   const branch = run?.branches.find((b) => b.current)?.id ?? 0;
-  // `frame` is updated more often than `run`, so it may already be past the run's last reported event.
+  // The view data (`frame`) is updated more often than `run`, so it may already be past the run's last reported event.
   const tip = Math.max(run?.tipEvent ?? 0, frame.event);
   return { key: `${run?.session ?? ''} ${branch} ${eventFilterKey(filter)}`, filter, tip, shown: frame.event - 1, follows };
 }

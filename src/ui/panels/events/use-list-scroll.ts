@@ -10,7 +10,7 @@ import { eventRowKey, type EventListRow } from './rows.ts';
 const PAD_REM = 0.78;
 const LINE_REM = 1.14;
 const FOOTER_REM = 1.13;
-/** Combined width of the time, actor and padding; average character width. */
+/** `GUTTER_REM` is the combined width of a row's time, actor and padding. `CHARACTER_REM` is the average character width. */
 const GUTTER_REM = 8.2;
 const CHARACTER_REM = 0.41;
 const DEFAULT_WIDTH_REM = 31;

@@ -10,7 +10,7 @@ import { capitalize } from '../../../base/format.ts';
 
 const NO_MARKERS: readonly TimelineMarker[] = [];
 
-/** Returns the marker of the node's last restart or power failure before `event`. */
+/** Returns the timeline marker of the node's last restart or power failure before `event`. */
 export const findLastRecovery = (marks: readonly TimelineMarker[], node: number, event: number): TimelineMarker | undefined =>
   marks.findLast((m) => m.event < event && (m.kind === 'power-failure' || (m.kind === 'restart' && m.actor === node)));
 

@@ -66,7 +66,7 @@ function Stepper({ step, total, onStepChange }: StepperProps) {
   );
 }
 
-/** Shows the state recovered up to the current step, in a fixed layout. */
+/** Shows the state that the node has recovered from disk up to the selected recovery step, in a fixed layout. */
 function RecoveredSoFar({ recovered }: { readonly recovered: RecoveredState | null }) {
   const t = useProtocolTexts();
   const slot = (n: number | undefined): string => (n === undefined || n === 0 ? 'none' : `${t.slot} ${formatInteger(n)}`);

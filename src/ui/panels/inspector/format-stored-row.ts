@@ -14,7 +14,7 @@ interface StoredCheckpoint {
 
 const CHECKPOINT = /"type":"checkpoint"/;
 
-/** Summarizes a checkpoint row, which is too long to read raw, keeping any torn or damaged note. Other rows are returned unchanged. */
+/** Summarizes a stored checkpoint row, which is too long to read, keeping any "torn" or "damaged" suffix. Other rows are unchanged. */
 export function formatStoredLogRow(text: string): string {
   if (!CHECKPOINT.test(text)) return text;
   const flaw = / (torn|damaged)$/.exec(text)?.[1];
@@ -27,7 +27,7 @@ function parse(text: string): StoredCheckpoint | null {
     const row = JSON.parse(text) as StoredCheckpoint;
     return row.type === 'checkpoint' ? row : null;
   } catch {
-    return null; // The row is corrupt, so it is shown raw.
+    return null; // The stored row cannot be parsed, so its text is shown unchanged.
   }
 }
 

@@ -19,7 +19,7 @@ export function optionalNodeProperties(n: NodeViewModel, frame: Frame): Entry[] 
   ];
 }
 
-// Rules M1, M5, A4: shown only if the membership has ever changed.
+// Rules M1, M5, A4: the inspector shows a node's membership only if the cluster's membership has ever changed.
 function membershipEntries({ membership, unaware }: NodeViewModel, { log, nodes }: Frame, t: ProtocolUiStrings): Entry[] {
   const changed = log.members !== undefined || nodes.some((n) => n.membership !== undefined && n.membership !== 'member');
   if (unaware === true) return [['Membership', 'removed; it has not heard of that, and takes itself for a member']];

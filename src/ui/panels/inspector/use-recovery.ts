@@ -12,7 +12,7 @@ export interface RecoveryPageState {
   readonly error: string;
 }
 
-/** Loads the page that contains `step`. The previous page is kept until the new one arrives. */
+/** Loads the page of recovery steps that contains `step`. The previous page is kept until the new page arrives. */
 export function useRecoverySteps(node: number, event: number, step: number): RecoveryPageState {
   const branch = useRunState((s) => s.run?.branches.find((b) => b.current)?.id ?? 0);
   const from = Math.floor(step / RECOVERY_PAGE_SIZE) * RECOVERY_PAGE_SIZE;
@@ -23,7 +23,7 @@ export function useRecoverySteps(node: number, event: number, step: number): Rec
   return { page: error === '' ? reply : null, error };
 }
 
-/** Returns the step that a navigation key moves to, or null for other keys. */
+/** Returns the index of the recovery step that a navigation key selects, or null for other keys. */
 export function recoveryStepForKey(key: string, step: number, total: number): number | null {
   const moves: Readonly<Record<string, number>> = {
     ArrowDown: step + 1,

@@ -6,7 +6,7 @@ interface SlotNumberRowProps {
   readonly frame: Frame;
   readonly slots: readonly number[];
   readonly selected: number | null;
-  /** Slot whose header is the tab stop, or null. */
+  /** Slot whose column header receives focus when the user tabs into the grid, or null. */
   readonly tabStopSlot: number | null;
 }
 

@@ -20,7 +20,7 @@ interface LogCellProps {
   readonly texts: ProtocolUiStrings;
 }
 
-/** Text longer than this uses a smaller font. */
+/** Cell text with more characters than this uses a smaller font. */
 const MAX_FULL_SIZE_CHARS = 4;
 
 export const LogCell = memo(function LogCell(props: LogCellProps) {
@@ -63,7 +63,7 @@ function arePropsEqual(a: LogCellProps, b: LogCellProps): boolean {
   );
 }
 
-/** Compares cells by value, since every frame has new objects. */
+/** Compares cells by value, because every view update from the worker contains new objects. */
 export function areCellsEqual(a: LogCellViewModel, b: LogCellViewModel): boolean {
   return a.state === b.state && a.text === b.text && a.noop === b.noop && a.command === b.command && a.ballot?.text === b.ballot?.text;
 }

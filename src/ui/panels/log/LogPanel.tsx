@@ -24,7 +24,7 @@ export function LogPanel() {
 
 interface ViewSwitchProps {
   readonly value: UiState['beside'];
-  /** Whether the user has just switched views with this control. */
+  /** Whether the user has just used this control to switch between the log and the space-time diagram. */
   readonly chosen: boolean;
   readonly onChosen: (chosen: boolean) => void;
 }

@@ -125,7 +125,7 @@ function gridPositionOf(target: EventTarget): LogGridPosition | null {
   return cell === null ? null : { row: Number(cell.dataset['row']), slot: Number(cell.dataset['slot']) };
 }
 
-/** The cell at a grid position. Undefined for the header row and for slots outside the frame. */
+/** The cell at a grid position. Undefined for the header row and for slots that the view data does not include. */
 export function logCellAt({ log }: Frame, { row, slot }: LogGridPosition): LogCellViewModel | undefined {
   return row === 1 ? log.truth[slot - log.first] : log.rows[row - 2]?.cells[slot - log.first];
 }

@@ -2,7 +2,7 @@
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { LogViewModel } from '../../../core/view/frame.ts';
 
-/** Caps the visible slots, since each is sent with every frame and more would be unreadable. */
+/** Caps the visible slots, because the worker sends each of them in every view update, and more would be unreadable. */
 export const MAX_LOG_COLUMNS = 48;
 export const MIN_LOG_COLUMNS = 4;
 /** Number of empty slots shown after the last known slot. */
@@ -30,7 +30,7 @@ export function firstSlotToReveal(slot: Slot, first: Slot, columns: number): Slo
   return Math.max(1, slot - Math.floor(columns / 3));
 }
 
-/** Trims a frame's slots to the available columns: keeps the last slots if the grid follows the log's end, else the first. */
+/** Picks the loaded slots that fit the columns: the last slots if the grid follows the end of the log, otherwise the first. */
 export function visibleSlotRange(count: number, columns: number, follows: boolean): { readonly offset: number; readonly count: number } {
   const shown = Math.min(count, columns);
   return { offset: follows ? count - shown : 0, count: shown };
@@ -83,15 +83,15 @@ export function nearestVisibleCell({ row, slot }: LogGridPosition, rows: number,
 export const listLogGapSlots = ({ gaps, lacking }: Pick<LogViewModel, 'gaps' | 'lacking'>): readonly Slot[] =>
   [...new Set([...gaps, ...lacking])].sort((a, b) => a - b);
 
-/** The first node that shows a gap at the slot, or null if no visible cell does. */
+/** The first node whose log is shown as missing the entry at `slot`, or null if there is none in the visible cells. */
 export function findNodeWithGap({ rows, first }: Pick<LogViewModel, 'rows' | 'first'>, slot: Slot): NodeId | null {
   return rows.find((r) => r.cells[slot - first]?.state === 'gap')?.node ?? null;
 }
 
-/** The gap after the selected slot, wrapping around. `gaps` must be ascending and non-empty. */
+/** The next slot with a missing log entry after `selected`, wrapping around. `gaps` must be ascending and non-empty. */
 export function nextLogGapSlot(gaps: readonly Slot[], selected: Slot | null): Slot {
   return gaps.find((g) => selected !== null && g > selected) ?? gaps[0]!;
 }
 
-/** The node of a grid row. Null for the slot number and ground-truth rows. */
+/** The node of a grid row. Null for the header row and for the row that shows the cluster-wide state of each slot. */
 export const nodeOfLogRow = (row: number, nodes: readonly NodeId[]): NodeId | null => nodes[row - 2] ?? null;

@@ -22,7 +22,7 @@ export function useGridFocus(grid: { readonly current: HTMLElement | null }, row
     if (!movePending.current && document.activeElement !== document.body) return;
     const cell = root.querySelector<HTMLElement>(`[data-row="${place.row}"][data-slot="${place.slot}"]`);
     if (cell !== document.activeElement) cell?.focus({ preventScroll: true });
-    // The move stays pending until the target slot has scrolled into view.
+    // The focus move stays pending until the target slot has scrolled into view.
     if (place.slot === target.slot) movePending.current = false;
   });
   return {

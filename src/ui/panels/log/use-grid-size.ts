@@ -16,7 +16,7 @@ type Probe = RefObject<HTMLElement | null>;
 
 const NARROW_BELOW_REM = 27;
 
-/** `box` is the available area. `label` and `cell` are probes as wide as the widest label and cell. */
+/** `box` is the available area. `label` and `cell` are measuring elements as wide as the widest row label and cell. */
 export function useGridSize(box: Probe, label: Probe, cell: Probe): GridSize {
   const [size, setSize] = useState<GridSize>({ columns: 0, label: 0, narrow: false });
   useLayoutEffect(() => {

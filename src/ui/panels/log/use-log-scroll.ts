@@ -7,7 +7,7 @@ import { scrollLogTo } from './use-log-view.ts';
 const PIXELS_PER_SLOT = 36;
 const PIXELS_PER_LINE = 20;
 
-/** Scrolls the visible slots by wheel or touch drag. Vertical wheel motion counts only if the rows themselves do not scroll. */
+/** Scrolls the log horizontally by wheel or touch drag. Vertical wheel motion also does, unless the rows scroll vertically. */
 export function useLogScrollGestures(box: RefObject<HTMLDivElement | null>, columns: number): void {
   useEffect(() => {
     const element = box.current?.parentElement ?? null;

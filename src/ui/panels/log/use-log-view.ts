@@ -1,4 +1,4 @@
-// Sends the visible slot range to the worker whenever it changes or the worker restarts. The next frame contains those slots.
+// Sends the visible slot range to the worker when the range changes or the worker restarts, for use in the next view update.
 import { useEffect } from 'react';
 import { useUiState } from '../../state/ui-state.ts';
 import { engine } from '../../state/engine-client.ts';

@@ -111,7 +111,7 @@ function Table({ caption, figures }: { readonly caption: string; readonly figure
   );
 }
 
-/** Rules Q1–Q5: the cost of each read mode, and the known staleness of its replies. */
+/** Rules Q1–Q5: shows the cost of each read mode, and how stale its replies are known to have been. */
 function Reads({ reads, members }: { readonly reads: RecentMetrics['reads']; readonly members: number }) {
   const t = useProtocolTexts();
   return (

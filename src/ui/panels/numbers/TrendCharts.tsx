@@ -15,7 +15,7 @@ import { formatTrendBin, stepChartPath, TREND_CHARTS, metricValuesPerBin, type T
 interface TrendChartsProps {
   readonly trend: TrendViewModel;
   readonly leaderSpans: readonly LeaderSpan[];
-  /** The bin whose values are displayed. */
+  /** Index of the time bin whose values are displayed. */
   readonly bin: number;
   readonly onHoverBin: (bin: number | null) => void;
 }
@@ -81,7 +81,7 @@ export function TrendCharts({ trend, leaderSpans, bin, onHoverBin }: TrendCharts
   );
 }
 
-/** Leadership periods, in the usual node colors. */
+/** Draws each leadership period in the color of the node that was the leader. */
 function LeaderSpans({ leaderSpans, at, x }: { readonly leaderSpans: readonly LeaderSpan[]; readonly at: number; readonly x: TimeScale }) {
   const t = useProtocolTexts();
   return (

@@ -15,7 +15,7 @@ export interface MetricComparison {
   readonly measured: string;
   /** Value measured before the last setting change, or '' if there is none. */
   readonly before: string;
-  /** '–' if the model has no prediction. */
+  /** The analytical model's prediction, or '–' if there is none. */
   readonly model: string;
 }
 
@@ -63,7 +63,7 @@ export function compareWithPredictedMetrics(
 
 const perCommand = ({ commands }: RecentMetrics, n: number): string => (commands === 0 ? NONE : formatRate(n / commands));
 
-/** The config as the model expects it: the current members only, with the leader's disk first. */
+/** Builds the config for the analytical performance model: only the current members, with the leader's disk listed first. */
 export function toPredictionConfig({ config, members, leader }: MetricsFrame): WorldConfig {
   const nodes = members ?? Array.from({ length: config.nodes }, (_, i) => i + 1);
   const order = leader === null ? nodes : [leader.node, ...nodes.filter((n) => n !== leader.node)];

@@ -11,12 +11,12 @@ type BinMetric = (bin: MetricsTimeBucket, spanMicros: Micros) => number | null;
 export interface TrendChartSpec {
   readonly id: 'rate' | 'latency' | 'queued' | 'messages';
   readonly title: string;
-  /** The chart's lines, main line first. `name` is set only if there are several. */
+  /** The chart's lines, main line first. `name` is set only if the chart has several lines. */
   readonly lines: readonly { readonly name: string; readonly of: BinMetric }[];
   readonly format: (y: number) => string;
 }
 
-/** Minimum elapsed fraction of the last bin before its values are shown. */
+/** Fraction of the last time bin that must have elapsed before the bin's values are shown. */
 const MIN_ELAPSED_FRACTION = 0.25;
 
 const perAnswer = (n: number, { answered }: MetricsTimeBucket): number | null => (answered === 0 ? null : n / answered);
@@ -46,7 +46,7 @@ export const TREND_CHARTS: readonly TrendChartSpec[] = [
   },
 ];
 
-/** Elapsed time within a bin, or null if the bin has only just begun. */
+/** Virtual time elapsed within a time bin, or null if it is less than `MIN_ELAPSED_FRACTION` of the bin. */
 function elapsedInBin({ binMicros, at }: TimestampedTrendSeries, bin: number): Micros | null {
   const span = Math.min(binMicros, at - bin * binMicros);
   return span < MIN_ELAPSED_FRACTION * binMicros ? null : span;

@@ -31,7 +31,7 @@ const MAX_NAMES_SHOWN = 2;
 
 interface RegionMapProps {
   readonly config: WorldConfig;
-  /** Name of the node or client that a click moves, such as `n2`. */
+  /** Name of the selected node or client, such as `n2`. Clicking a region moves it there. */
   readonly selectedName: string;
   readonly disabled: boolean;
   readonly onSelectRegion: (region: CloudRegion) => void;

@@ -27,7 +27,7 @@ export function moveToRegion(config: WorldConfig, moved: Address, region: string
   return { clientRegions: list(true), regions: list(false) };
 }
 
-/** Overrides the round-trip time between two regions. A null `trip` restores the measured value. */
+/** Overrides the round-trip time between two regions. A null `trip` restores the built-in, measured round-trip time. */
 export function setRegionRoundTrip(config: WorldConfig, a: string, b: string, trip: RoundTrip | null): Partial<WorldConfig> {
   const trips = [...regionPlacementOf(config).roundTrips.filter((t) => !isRoundTripBetween(t, a, b)), ...(trip === null ? [] : [trip])];
   return { roundTrips: trips.map((t) => `${t.a}:${t.b}:${t.micros / 1000}ms`).join(',') || DEFAULT_CONFIG.roundTrips };

@@ -29,7 +29,7 @@ interface HoverState {
   readonly hit: DiagramHitTestResult;
   readonly x: number;
   readonly y: number;
-  /** The side of the pointer with more room. `room` is its width in px. */
+  /** The side of the pointer with more space for the tooltip. `room` is the width of that space in px. */
   readonly side: 'left' | 'right';
   readonly room: number;
   readonly above: boolean;

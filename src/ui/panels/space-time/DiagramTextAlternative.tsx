@@ -7,7 +7,6 @@ import { describeDiagramRange, type DiagramDescription } from '../../../core/vie
 import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 import type { UseDiagramResult } from './use-diagram.ts';
 
-/** Debounce delay before the description is updated. */
 const DEBOUNCE_MS = 400;
 
 export function DiagramTextAlternative({ diagram, feed }: UseDiagramResult) {

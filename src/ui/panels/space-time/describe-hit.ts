@@ -6,7 +6,7 @@ import type { DiagramHitTestResult } from '../../../core/view/space-time/hit-tes
 import { summarizeDiagramEvent, describeDiagramMessage } from '../../../core/view/space-time/describe-diagram.ts';
 import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 
-/** Debounce delay, so that a passing pointer sends no requests. */
+/** Debounce delay, so that moving the pointer across events does not request a description for each of them. */
 const DEBOUNCE_MS = 70;
 
 /** Fetches an event's description, returning '' until it arrives. `key` identifies the run. */
@@ -30,7 +30,7 @@ export function useEventDescription(event: EventNumber | null, key: string): str
   return found.of === requestKey ? found.text : '';
 }
 
-/** Describes a diagram item. An event gets a brief local description until `sentence` arrives. */
+/** Describes a message, node or event. `sentence` is the engine's description of the event; if it is '', a summary is used. */
 export function describeDiagramItem(hit: DiagramHitTestResult, sentence: string): string {
   if (hit.kind === 'flight') return describeDiagramMessage(hit.flight);
   if (hit.kind === 'node') return `n${hit.node}`;

@@ -97,14 +97,14 @@ function stepInTime(diagram: DiagramController, by: 1 | -1): void {
   const { selection } = useUiState.getState();
   const hit = findSelectedDiagramItem(diagram);
   const event = hit?.kind === 'flight' ? endOf(hit.flight, by) : selection?.kind === 'event' ? selection.event : null;
-  // If the selection is outside the loaded range, start from the playhead.
+  // If the selected event is outside the loaded range, search for the adjacent event from the playhead.
   const { first = 0, end = 0 } = diagram.scene?.data ?? {};
   const known = event !== null && event >= first && event < end;
   const from = !known ? null : hit?.kind === 'flight' ? event - by : event;
   selectAndReveal(diagram, findAdjacentEvent(navigationStops(diagram), from, virtualNow(), by));
 }
 
-/** Stepping forward from a message goes to the event that ended it; stepping back goes to the event that sent it. */
+/** Stepping forward from a message goes to its delivery or loss; stepping back goes to the event that sent it. */
 const endOf = (f: DiagramMessage, by: 1 | -1): number | null => (by === 1 ? f.endedBy : f.sentBy);
 
 function stepAcrossLanes(diagram: DiagramController, by: 1 | -1): void {

@@ -39,7 +39,7 @@ export interface DiagramOptions {
   readonly chosen: DiagramSelection;
   readonly heartbeats: boolean;
   readonly unfolded: boolean;
-  /** Scroll page by page instead of smoothly. */
+  /** If true, the diagram scrolls page by page instead of smoothly. */
   readonly reducedMotion: boolean;
 }
 
@@ -167,7 +167,7 @@ export class DiagramController {
     this.#move(view);
   }
 
-  /** Builds the scene for time `t`. Returns null if there is nothing to draw yet. */
+  /** Builds the data needed to draw the diagram at virtual time `t`. Returns null if there is nothing to draw yet. */
   prepare(frame: Frame, t: Micros, options: DiagramOptions, playback: DiagramPlayback, colors: ThemeColors): DiagramScene | null {
     const size = this.#size;
     if (size === null || size.width <= 0) return null;
@@ -185,7 +185,7 @@ export class DiagramController {
     this.#need(layout, t, options, playback);
     const now = this.fast && loaded !== null ? Math.min(t, loaded.to) : t;
     const { chosen: selection, heartbeats } = options;
-    // Expensive results are recomputed when new data arrives, not on every frame.
+    // Highlights and labels are expensive to compute, so they are memoized instead of recomputed on every animation frame.
     const highlight = this.#memo.lit(loaded ?? data, selection);
     const labels = this.#memo.labels(loaded ?? data, layout, view.scale, highlight);
     this.#scene = { data, layout, view, highlight, selection, labels, colors, now, scrolled: this.#scrolled, heartbeats };
@@ -225,7 +225,7 @@ export class DiagramController {
 
   #need(layout: DiagramLayout, t: Micros, options: DiagramOptions, playback: DiagramPlayback): void {
     const { from, to } = visibleTimeRange(layout, this.#view!);
-    // When playback outruns drawing, request the range that has just passed.
+    // When playback is too fast to draw continuously, request the time range that ends near the playhead.
     const shift = this.fast ? t - from - (to - from) * 0.9 : 0;
     const { key, tip } = playback;
     this.#feed.need({ key, from: from + shift, to: to + shift, about: t, tip, heartbeats: options.heartbeats, fast: this.fast });
@@ -238,7 +238,7 @@ export class DiagramController {
   }
 }
 
-// Takes the IDs as strings, so that memoization holds across frames with the same nodes.
+// Takes the ID lists as strings, so that the memoized layout is reused across view updates with the same nodes.
 const layoutOf = (nodes: string, clients: string, size: DiagramSize, unfolded: boolean): DiagramLayout =>
   layoutDiagram({ nodes: numbers(nodes), clients: numbers(clients) }, { ...size, unfolded });
 

@@ -23,7 +23,6 @@ export interface DiagramLoaderDeps {
   readonly fetchRange: FetchDiagramRange;
   /** Wall-clock time, in ms. */
   readonly now: () => number;
-  /** Schedules a callback after a delay in ms. */
   readonly schedule: (callback: () => void, millis: number) => void;
   /** Called when a request succeeds or fails, or a throttle delay ends. */
   readonly onChange: () => void;
@@ -40,7 +39,7 @@ const MOVE_INTERVAL_MS = 50;
 const RETRY_DELAY_MS = 2000;
 /** Extra range loaded on each side, as a fraction of the visible range, so that panning has data to show. */
 const MARGIN = 0.6;
-/** Prefetch when the remaining margin falls below this fraction of the visible range. */
+/** Prefetch when the data loaded beyond the edge of the view is less than this fraction of the visible time range. */
 const PREFETCH_THRESHOLD = 0.15;
 
 export class DiagramDataLoader {
@@ -59,7 +58,7 @@ export class DiagramDataLoader {
     this.#host = host;
   }
 
-  /** Loaded data of the run that the diagram last requested, or null if none has arrived. */
+  /** The loaded time range of the most recently requested run, or null if no data has arrived. */
   get stretch(): LoadedDiagramRange | null {
     return this.#data;
   }
@@ -69,7 +68,7 @@ export class DiagramDataLoader {
     return this.#error;
   }
 
-  /** Call on every paint. Sends a request if one is due. */
+  /** Call on every paint with the time range that the diagram needs. Requests data from the engine if a fetch is due. */
   need(need: DiagramRangeRequest): void {
     if (this.#key !== need.key) {
       this.#key = need.key;
@@ -87,7 +86,7 @@ export class DiagramDataLoader {
           : Math.max(REFRESH_INTERVAL_MS, BACKOFF_FACTOR * this.#lastDurationMs);
     const wait = this.#requestedAt + interval - this.#host.now();
     if (wait > 0) return this.#wait(wait);
-    // A refresh waits for the pending response, but a request for another range supersedes it.
+    // While a request is pending, send another only if the view has moved to a different time range.
     if (!this.#busy || urgency === 'elsewhere') void this.#ask(need);
   }
 

@@ -12,7 +12,7 @@ interface NodeCardProps {
   readonly highlightedCommand: string;
   /** Dims the card while a message between other nodes is hovered or selected. */
   readonly dimmed: boolean;
-  /** Keeps the accessible name stable during playback. */
+  /** Uses a short accessible name that stays stable during playback. */
   readonly brief: boolean;
   readonly scene: ClusterRenderState;
 }

@@ -1,5 +1,5 @@
-// The stage draws the cluster as a ring of nodes with the messages between them. Its header names the leader, and a text alternative serves
-// screen readers.
+// Cluster diagram: a ring of nodes with the messages between them. Its header names the leader, and a text alternative serves screen
+// readers.
 import { useMemo, useRef } from 'react';
 import { Network } from 'lucide-react';
 import { useRunState } from '../../state/run-state.ts';
@@ -54,7 +54,7 @@ function LeaderNote({ frame }: { readonly frame: Frame }) {
   );
 }
 
-/** A candidate's ballot is shown in its owner's color, like a leader's. */
+/** Describes the leadership state, showing a candidate's ballot in the color of the node that owns the ballot. */
 function Candidates({ frame }: { readonly frame: Frame }) {
   const sentence = describeLeadership(frame);
   const ballot = frame.nodes.find((n) => n.role === 'candidate' && n.ballot !== null && sentence.includes(n.ballot.text))?.ballot;

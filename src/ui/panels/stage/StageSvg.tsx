@@ -1,5 +1,5 @@
-// One panel-sized SVG with links, messages, node cards and clients. React renders the same shapes as exported images and adds
-// interaction; painters animate the rest.
+// SVG of the cluster diagram: links, messages, nodes and clients. React renders the same shapes as image exports, plus interaction; paint
+// callbacks animate them.
 import { useLayoutEffect, useMemo, useState, type KeyboardEvent, type MouseEvent, type PointerEvent } from 'react';
 import { setHoveredCommand, selectItem } from '../../state/actions.ts';
 import { useUiState } from '../../state/ui-state.ts';
@@ -29,7 +29,7 @@ export interface StageSvgProps {
   readonly frame: Frame;
   readonly size: ClusterDiagramSize;
   readonly flows: boolean;
-  /** Defaults to the page's own run, the only source that supports selection. */
+  /** Source of the view data. Defaults to the page's open run, the only source whose items the user can select. */
   readonly source?: FrameSource;
 }
 
@@ -197,7 +197,7 @@ function resolveEventTarget({ target, clientX, clientY }: MouseEvent): EventTarg
   return document.elementsFromPoint(clientX, clientY).find((e) => e.closest('[data-flight]') !== null) ?? target;
 }
 
-/** The command of the hovered message or client, which all views then highlight. */
+/** Returns the client command of the hovered message or client, so that all views can highlight it. */
 function commandUnder(target: ReturnType<typeof findClusterClickTarget>): string {
   const frame = latestSimFrame();
   if (target === null || frame === null) return '';

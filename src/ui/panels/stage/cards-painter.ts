@@ -1,5 +1,5 @@
-// Animates the node and client cards between frames: sync progress, election timeout, checkpoint progress, remaining lease time and client
-// wait time.
+// Animates node and client cards between view updates: sync and checkpoint progress, election timeout, remaining lease and client wait
+// time.
 import { formatClientStatus } from '../../../core/view/describe-stage.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { checkpointProgress, syncProgress, timeoutRemaining, TIMEOUT_WARNING_FRACTION } from '../../../core/view/node-card.ts';

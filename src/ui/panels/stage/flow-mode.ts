@@ -3,7 +3,7 @@ import { maxLinkDelay } from '../../../core/sim/regions.ts';
 import { MAX_INDIVIDUAL_MESSAGES } from '../../../core/view/flight-layout.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 
-/** Shortest wall-clock time across a link at which a viewer can follow a message. */
+/** A message that crosses a link in less wall-clock time than this is too fast to follow by eye. */
 const MIN_CROSSING_MS = 60;
 
 /** Explains why the cluster diagram shows message counts per link, or returns '' if it shows individual messages. */

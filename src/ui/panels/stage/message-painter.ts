@@ -1,5 +1,5 @@
-// Animates in-flight messages by creating, moving and removing elements in an SVG group that React does not manage. Each message keeps one
-// element; its position and opacity depend only on the frame and virtual time. Labels are placed last, so that they avoid each other.
+// Animates in-flight messages by creating, moving and removing elements in an SVG group outside React. Each message keeps one element,
+// whose position and opacity depend only on the view data and virtual time. Labels are placed last, so that they avoid each other.
 import {
   messageSymbolPath,
   isCheckpointTransfer,

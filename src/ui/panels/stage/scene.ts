@@ -7,7 +7,7 @@ import type { ClusterLayout } from '../../../core/view/stage-layout.ts';
 export interface ClusterRenderState {
   readonly source: FrameSource;
   layout: ClusterLayout | null;
-  /** Incremented on every layout change to invalidate cached paths. */
+  /** Incremented on every layout change to invalidate the cached message paths. */
   version: number;
   /** Draw message counts per link instead of individual messages. */
   flows: boolean;
@@ -19,12 +19,12 @@ export interface ClusterRenderState {
   highlightedCommand: string;
   /** Do not reveal in advance that a message will be lost. */
   unforeseen: boolean;
-  /** Maps each displayed client to the index of its box. */
+  /** Maps each displayed client's ID to the index of its box in the cluster diagram. */
   clientIndex: ReadonlyMap<number, number>;
   /** Animated elements, by node ID or client session. */
   readonly animated: Readonly<Record<AnimatedCardPart, Map<number, SVGElement>>>;
   flights: SVGGElement | null;
-  /** Layer for message paths. It is below the cards, so that a path never crosses their text. */
+  /** SVG layer for the paths that messages travel along. It is below the node cards, so that no path crosses their text. */
   ways: SVGGElement | null;
 }
 
@@ -56,7 +56,7 @@ export const makeCardAnimationRefs =
     }
   };
 
-/** Creates a ref callback for an SVG group that the message painter fills. */
+/** Creates a ref callback for an SVG group whose children are managed by `MessagePainter`. */
 export function messageLayerRef(scene: ClusterRenderState, layer: 'flights' | 'ways') {
   return (element: SVGGElement | null): void => {
     scene[layer] = element;

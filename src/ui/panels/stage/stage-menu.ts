@@ -68,7 +68,7 @@ const clusterItems = (frame: Frame): readonly MenuItem[] => [
   },
 ];
 
-// Menu items for a link, with the two-way cut first. After a one-way cut, a live leader may be suspected of failure.
+// Menu items for a network link, with cutting both directions first. Cutting one direction can make a live leader seem down.
 function linkItems(a: number, b: number, frame: Frame): readonly MenuItem[] {
   const cut = (from: number, to: number): boolean => frame.cuts.some(([x, y]) => x === from && y === to);
   const oneWay = (from: number, to: number): MenuItem =>

@@ -12,7 +12,7 @@ import { StageSvg } from './StageSvg.tsx';
 
 afterEach(cleanup);
 
-/** Returns a `Frame` with a leader, status tags and held messages. Omits in-flight messages, which are drawn outside React. */
+/** Returns view data with a leader, node status tags and held messages. Omits in-flight messages, which React does not draw. */
 function busyFrame(): Frame {
   const world = makePaxosWorld({ config: DEFAULT_CONFIG });
   for (;;) {
@@ -39,7 +39,7 @@ function partsOf(svg: Element): (string | number)[][] {
     const [x, y] = [numberOf(e, 'x'), numberOf(e, 'y')];
     if (e.tagName === 'text') return [[e.textContent, ...absolutePosition(e, x, y), numberOf(e, 'font-size')]];
     if ((e.getAttribute('fill') ?? 'none') === 'none' && !e.hasAttribute('stroke')) return [];
-    // The export writes a rectangle as a path that starts after its top left corner arc.
+    // The SVG export writes a rounded rectangle as a path that starts where its top left corner arc ends.
     const radius = Math.min(numberOf(e, 'rx'), numberOf(e, 'width') / 2, numberOf(e, 'height') / 2);
     const [, startX = x + radius, startY = y] = /^M(\S+) ([-\d.]+)/.exec(e.getAttribute('d') ?? '') ?? [];
     return [['outline', ...absolutePosition(e, Number(startX), Number(startY))]];

@@ -122,7 +122,7 @@ describe('tags on a card', () => {
   it('appear only for conditions that apply', () => {
     expect(keys(plain)).toEqual([]);
     expect(keys({ ...plain, processor: { busyUntil: 0, waiting: 3 } })).toEqual(['wait']);
-    expect(keys({ ...plain, membership: 'learner' })).toEqual([]); // The learner role appears in the card heading instead.
+    expect(keys({ ...plain, membership: 'learner' })).toEqual([]); // The learner role appears in the node card's heading instead of in a status tag.
     expect(keys({ ...plain, change: 'Drains its window.', queued: 4 })).toEqual(['change', 'queue']);
     expect(fitNodeStatusTags({ ...plain, membership: 'learner' }, 'medium', 8).map((t) => t.text)).toEqual(['learner']);
   });

@@ -13,7 +13,7 @@ import { suggestNextAction, type SuggestedAction } from './suggest.ts';
 import { useInstructionPanel } from '../../state/active-guide.ts';
 import './start.css';
 
-/** Number of characters that reliably fit on two lines next to a suggestion. */
+/** Number of characters of status text that reliably fit on two lines next to the suggested action. */
 const MAX_TWO_LINE_CHARS = 115;
 
 export function StatusStrip() {

@@ -4,7 +4,7 @@ import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 
 export interface ActiveMembership {
   readonly members: readonly NodeViewModel[];
-  /** Members needed to choose an entry and, if there is no leader, to elect one (rule F2). */
+  /** Number of members needed to choose a log entry and, if there is no leader, to elect a leader (rule F2). */
   readonly quorum: number;
 }
 

@@ -1,5 +1,5 @@
-// Describes the current frame. While paused, this is the last event. Events pass too fast to read during playback, so the cluster's state
-// is described instead.
+// Builds the status bar text. While paused, it describes the last event. During playback, events pass too fast to read, so it describes the
+// cluster's state.
 import { capitalize, formatNodeList } from '../../../base/format.ts';
 import { hasFlexibleQuorums } from '../../../core/sim/quorums.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';

@@ -44,7 +44,7 @@ function suggestRepair(frame: Frame): NextActionSuggestion | null {
       label: `Deliver ${waiting.label}`,
       says: `It waits at ${formatAddress(waiting.to)}. Messages go in when you say so, in any order.`,
     };
-  // Rules E3, E4: lazy and basic elections never start on a timeout. Suggest the node that can outbid every promised ballot.
+  // Rules E3, E4: lazy and basic election modes never start on a timeout. Suggest a node that can exceed all promised ballots.
   const electable = members
     .filter((n) => n.status === 'up' && n.witness !== true)
     .reduce<NodeViewModel | undefined>((best, n) => (hasHigherBallot(n, best) ? n : best), undefined);
@@ -99,7 +99,7 @@ function suggestRecovery(node: NodeViewModel): NextActionSuggestion {
   };
 }
 
-/** For a healthy cluster, suggests the first action not yet tried in this run. */
+/** For a healthy cluster, suggests the first action that the user has not yet tried in this run. */
 function suggestUntried(frame: Frame, run: RunHistory): NextActionSuggestion {
   const t = protocolUiTextsOf(frame.config);
   const { leader } = frame;

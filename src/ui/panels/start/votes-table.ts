@@ -38,7 +38,7 @@ export function acceptorRowsToScenario(rows: readonly AcceptorStateRow[]): strin
 function voteClauses({ ballot, value }: AcceptorStateRow): readonly string[] {
   const [b, v] = [ballot.trim(), value.trim()];
   if (b === '' && v === '') return [];
-  // Textbook vote tables write a value as a bare letter, which stands for the value of a single variable.
+  // Textbooks write a voted value as a bare letter. Convert such a value to a command that assigns it to the variable `v`.
   return [`voted 1 ${b} ${v === '' || v === 'no-op' || v.includes('=') ? v : `v=${v}`}`];
 }
 

@@ -1,5 +1,5 @@
-// Timeline of a run: leaders, event markers, the playhead and branches. Dragging or keys scrub, and the wheel zooms. React renders the
-// static parts, limited to what the width can show; a painter moves the playhead.
+// Timeline of a run: leaders, event markers, the playhead and branches. Dragging or keys seek, and the wheel zooms. React renders the
+// static parts that fit the width; a paint callback moves the playhead.
 import { useEffect, useMemo, useRef } from 'react';
 import { scaleLinear } from 'd3-scale';
 import { bookmarksOnBranchPath } from '../../state/bookmark-path.ts';
@@ -49,7 +49,7 @@ export function Timeline() {
 /** Number of branch lanes to reserve. Depends only on the branch count, so that the page does not shift while the view moves. */
 const lanesOf = (run: RunViewModel): number => Math.min(MAX_BRANCH_LANES, run.branches.filter((b) => !b.current).length);
 
-/** Width reserved for the "All branches" button at the right end of the lanes. */
+/** Width reserved for the "All branches" button to the right of the timeline's branch lanes. */
 const ALL_BRANCHES_PX = 100;
 
 interface TimelineContentProps {
@@ -64,7 +64,7 @@ interface TimelineContentProps {
 function TimelineContent({ run, width, rem, zoom, headRef }: TimelineContentProps) {
   const scale = rem / 16;
   const last = run.branches.reduce((latest, b) => Math.max(latest, b.tipAt), run.tipAt);
-  // In a live run, extend the timeline to the next scheduled event, or to the playhead if no event is scheduled.
+  // If the playhead is at the branch's end, extend the timeline to the next scheduled event, or to the playhead if there is none.
   const end = useRunState((s) => timelineEndTime(Math.max(last, s.live ? (s.frame?.nextAt ?? virtualNow()) : 0)));
   const fullScale = useMemo(() => scaleLinear([0, end], [0, width]), [end, width]);
   const x = useMemo(() => zoom.transform.rescaleX(fullScale), [zoom.transform, fullScale]);

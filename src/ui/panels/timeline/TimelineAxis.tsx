@@ -4,11 +4,11 @@ import { formatTick } from '../../../core/view/ticks.ts';
 import { isTickCoveredByBookmark, type BookmarkFlagGroup } from './layout.ts';
 import { useTimelineBrush } from './use-brush.ts';
 
-/** Target spacing of the time labels below the track. */
+/** Target spacing of the time labels below the timeline. */
 const TICK_SPACING_PX = 110;
 /** A label closer than this to the right edge would be clipped. */
 const LABEL_ROOM_PX = 56;
-/** Extra room for the zoom buttons in a zoomed view. */
+/** Extra width reserved for the zoom buttons while the timeline is zoomed in. */
 const BUTTONS_PX = 76;
 
 interface TimelineAxisProps {

@@ -1,4 +1,4 @@
-// Event markers above the track. Hovering describes the event, and clicking seeks to it.
+// Icons above the timeline that mark notable events. Hovering describes the event, and clicking seeks to it.
 import { seekToEvent } from '../../state/actions.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
 import { formatInteger, formatTime } from '../../../base/units.ts';
@@ -21,7 +21,7 @@ function MarkButton({ group }: { readonly group: TimelineMarkerGroup }) {
   const text = `${formatTime(mark.at)} ms · ${describeTimelineMarkers(group).join('; ')}`;
   return (
     <Tooltip text={text}>
-      {/* Not in the tab order: the track has keys for stepping between markers, and the text alternative lists them. */}
+      {/* Not in the tab order: the timeline has keys for stepping between event markers, and its text alternative lists them. */}
       <button
         type="button"
         className="mark"

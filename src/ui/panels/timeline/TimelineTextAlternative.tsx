@@ -4,7 +4,7 @@ import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 
-/** Maximum leaders and markers listed for screen readers. */
+/** Maximum number of leadership periods, and of timeline markers, listed for screen readers. */
 const MAX_LISTED = 20;
 
 export function TimelineTextAlternative({ run }: { readonly run: RunViewModel }) {

@@ -1,4 +1,4 @@
-// The timeline's track, colored by leader, with the playhead. Acts as a slider for keyboards and screen readers.
+// The timeline's main bar, colored by leader, with the playhead. Acts as a slider for keyboards and screen readers.
 import { pluralize } from '../../../base/format.ts';
 import { useLayoutEffect, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
 import type { ScaleLinear } from 'd3-scale';
@@ -40,7 +40,7 @@ export function TimelineTrack({ x, width, leaderSpans, tipX, zoom }: TimelineTra
       {...scrub}
       onKeyDown={(event) => onKey(event, zoom, x, width)}
     >
-      {/* The painter sets the width of this element and of the ongoing leader span, since they grow with the playhead. */}
+      {/* `usePlayhead` sets the width of this element and of the current leader's bar, because both grow as the playhead advances. */}
       <div className="track-ground" />
       {leaderSpans.map((r) => (
         <div
@@ -104,14 +104,14 @@ function usePlayhead(slider: DivRef, x: Scale, width: number, end: number): void
 
 type PaintedProperty = 'transform' | 'visibility' | 'width' | 'right';
 
-// Skips unchanged values to avoid a reflow.
+// Sets inline styles on a part of the timeline, skipping unchanged values to avoid a reflow.
 function paint(track: HTMLElement, part: string, style: Partial<Record<PaintedProperty, string>>): void {
   const of = track.querySelector<HTMLElement>(part)?.style;
   if (of === undefined) return;
   for (const [name, value] of Object.entries(style) as [PaintedProperty, string][]) if (of[name] !== value) of[name] = value;
 }
 
-/** Clicking or dragging seeks to the pointer, and the latest position wins. Hovering shows the time. */
+/** Clicking or dragging seeks to the time under the pointer; a newer seek supersedes older seeks. Hovering shows the time. */
 function useScrub(slider: DivRef, hoverLabel: DivRef, x: Scale, tipX: number) {
   const pointerX = (event: PointerEvent): number => event.clientX - (slider.current?.getBoundingClientRect().left ?? 0);
   const seekToPointer = (event: PointerEvent): void => {
@@ -157,7 +157,7 @@ export function visiblePlayheadX(x: Scale, width: number): number | undefined {
   return head >= 0 && head <= width ? head : undefined;
 }
 
-/** Zooms around the playhead if it is visible. */
+/** Returns the zoom action for a key, if any. Zooming is centered on the playhead if the playhead is visible. */
 function zoomActionFor(key: string, zoom: TimelineZoom, x: Scale, width: number): (() => void) | undefined {
   const center = visiblePlayheadX(x, width);
   if (key === '+' || key === '=') return () => zoom.by(TIMELINE_ZOOM_STEP, center);

@@ -13,7 +13,7 @@ import {
 } from './layout.ts';
 import { describeLeaderSpans } from './TimelineTextAlternative.tsx';
 
-/** 1 px per millisecond. */
+/** Time scale of 1 px per millisecond. `at` is in microseconds. */
 const x = (at: number): number => at / 1000;
 const WIDTH = 1000;
 

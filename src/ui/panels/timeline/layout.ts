@@ -1,4 +1,4 @@
-// Pure timeline layout: leader spans, non-overlapping markers and branch lanes.
+// Pure layout functions for the timeline: leadership periods, non-overlapping event markers and branch lanes.
 import type { Micros } from '../../../base/units.ts';
 import type { TimelineMarker } from '../../../core/narration/described-event.ts';
 import type { BookmarkViewModel, BranchViewModel, LeaderSpan } from '../../../runtime/host/protocol.ts';
@@ -7,7 +7,7 @@ import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.t
 
 export type TimeToPixels = (at: Micros) => number;
 
-/** The track's end is rounded up to one of these steps, so that the scale does not creep during playback. */
+/** The timeline's end is rounded up to one of these values times a power of ten, so that playback rarely changes the scale. */
 const NICE_STEPS = [1, 1.25, 1.6, 2, 2.5, 3.2, 4, 5, 6.4, 8, 10] as const;
 const MIN_TRACK_MICROS: Micros = 500_000;
 
@@ -24,7 +24,7 @@ export interface LeaderSpanBox {
   readonly x: number;
   readonly width: number;
   readonly node: number;
-  /** '' if no label fits. */
+  /** Text drawn on the leadership period's bar, or '' if no label fits. */
   readonly label: string;
   readonly title: string;
 }
@@ -54,7 +54,7 @@ export function layoutLeaderSpans(
 
 export interface TimelineMarkerGroup {
   readonly x: number;
-  /** The most important marker, which represents the group. */
+  /** The most important timeline marker, which represents its group of overlapping markers. */
   readonly mark: TimelineMarker;
   readonly marks: readonly TimelineMarker[];
 }
@@ -62,7 +62,7 @@ export interface TimelineMarkerGroup {
 const MARK_GAP_PX = 17;
 const COUNTED_GAP_PX = 40;
 
-/** Positions markers, merging those that would overlap into one group. */
+/** Positions the timeline's event markers, merging those that would overlap into one group. */
 export function layoutTimelineMarkers(
   marks: readonly TimelineMarker[],
   x: TimeToPixels,
@@ -112,12 +112,12 @@ export function layoutBookmarkFlags(
   return groups;
 }
 
-/** Whether a bookmark flag overlaps the time label at `left`. */
+/** Whether a bookmark icon overlaps the time label at x coordinate `left`. */
 export const isTickCoveredByBookmark = (left: number, flags: readonly BookmarkFlagGroup[], scale: number): boolean =>
   flags.some((f) => f.x > left - 3 * scale && f.x < left + TICK_LABEL_PX * scale);
 const TICK_LABEL_PX = 52;
 
-/** The texts of a group's first few markers, plus a count of the rest. */
+/** Returns the descriptions of the first few timeline markers in a group, plus a count of the rest. */
 export function describeTimelineMarkers(group: TimelineMarkerGroup): readonly string[] {
   const MAX_SHOWN = 5;
   const texts = group.marks.slice(0, MAX_SHOWN).map((m) => m.text);
@@ -144,7 +144,7 @@ export function findDivergenceTime(branches: readonly BranchViewModel[], branch:
   const theirs = ancestryOf(branches, branch);
   const ours = ancestryOf(branches, current);
   const common = theirs.findLastIndex((b, i) => b.id === ours[i]?.id);
-  // Take each side's fork from the last common ancestor. If one branch is that ancestor, only the other has a fork.
+  // Find where each of the two branches leaves their last common ancestor. A branch that is itself the ancestor has no such fork.
   const forks = [theirs[common + 1], ours[common + 1]].filter((b) => b !== undefined).map((b) => b.forkAt);
   return forks.length === 0 ? branch.forkAt : Math.min(...forks);
 }

@@ -3,7 +3,7 @@ import { useEffect, useRef, type RefObject } from 'react';
 import { brushX } from 'd3-brush';
 import { select } from 'd3-selection';
 
-/** A shorter drag counts as a click. */
+/** A drag shorter than this counts as a click. */
 const MIN_DRAG_PX = 6;
 
 /** Calls `to(left, right)` with the selected range in pixels. d3 owns the element's children. */

@@ -1,4 +1,4 @@
-// Shows the playhead's virtual time, updated by a painter, and its event number.
+// Shows the playhead's event number and its virtual time, which a paint callback updates outside React.
 import { pluralize } from '../../../base/format.ts';
 import { useLayoutEffect, useRef } from 'react';
 import { onPaint } from '../../state/frame-source.ts';
@@ -33,6 +33,6 @@ function VirtualTime() {
       }),
     [],
   );
-  // Only the painter writes this element's text, never React.
+  // Only the paint callback writes this element's text, never React.
   return <span ref={ref} data-testid="time" />;
 }

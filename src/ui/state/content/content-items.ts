@@ -12,7 +12,7 @@ const SCHEMAS = {
     text: v.string(),
     /** The text came from a file or link and has not been edited since. */
     imported: v.optional(v.boolean()),
-    /** Set on a duplicate of a lesson: whether it came from an edit conflict, a backup or a file. */
+    /** Set on a duplicate of a lesson: whether it came from an edit conflict, a restored user data backup or an imported file. */
     copy: v.optional(v.picklist(['conflict', 'backup', 'file'])),
     /** Milliseconds since 1970. Orders the list of lessons. */
     created: v.optional(v.number()),
@@ -23,7 +23,7 @@ const SCHEMAS = {
   position: v.object({ run: v.string(), at: LessonPosition }),
   /** Keyed by quiz question ID, such as `phantom/0`: the latest answer's correctness and sequence number. */
   recall: v.object({ right: v.boolean(), at: CountSchema }),
-  /** Keyed by rule: the results of first attempts in exercises. */
+  /** Keyed by rule: the numbers of right and wrong first attempts in exercises. */
   practice: v.object({ right: CountSchema, wrong: CountSchema }),
 };
 
@@ -64,7 +64,7 @@ export function applyContentEdit(items: Map<string, unknown>, key: string, befor
   const current = itemAt(items, key);
   const kind = contentKindFromKey(key);
   if (current === null || sameJson(current, before)) return void items.set(key, after);
-  // Ignore the deletion, because the user has not seen the item's current version.
+  // Ignore the deletion, because another tab has changed the item since this tab read it.
   if (after === null) return;
   if (kind === 'progress') items.set(key, mergeProgress(...([current, before ?? NO_PROGRESS, after] as Versions<'progress'>)));
   else if (kind === 'practice') items.set(key, mergeCounts(...([current, before ?? NO_ATTEMPTS, after] as Versions<'practice'>)));

@@ -15,7 +15,7 @@ export const readUserContentBackup = (): readonly UserContentRow[] =>
     .map(readLocalJson)
     .filter((row) => v.is(RowSchema, row));
 
-/** Copies to localStorage the rows that are newer than their backups. Returns whether all of them fit. */
+/** Copies user content rows to localStorage if they are newer than the copies there. Returns whether all of them fit. */
 export function writeUserContentBackup(rows: readonly UserContentRow[]): boolean {
   if (rows.length === 0) return true;
   let used = listLocalKeys(PREFIX).reduce((sum, key) => sum + localItemLength(key), 0);

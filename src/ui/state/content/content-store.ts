@@ -18,7 +18,7 @@ const TIMEOUT_MS = 5_000;
 const ChangeSchema = v.object({
   type: v.picklist(['edit', 'import']),
   writer: v.string(),
-  /** Increases with each change by the same writer. Based on the clock, so it also orders changes by different writers. */
+  /** Increases with each change by the same tab. Based on the clock, so it also orders changes by different tabs. */
   sequence: v.number(),
   key: v.string(),
   before: v.unknown(),
@@ -65,7 +65,7 @@ export class ContentStore {
     return this.unlogged.size > 0;
   }
 
-  /** Loads the items, and migrates each item of an earlier release once. */
+  /** Loads the user content, and migrates each item stored by an earlier release exactly once. */
   load(): Promise<boolean> {
     for (const [key, after] of readLegacyUserContent())
       this.enqueue({ type: 'import', writer: `legacy-${jsonChecksum([key, after])}`, sequence: 1, key, before: null, after });
@@ -153,7 +153,7 @@ export class ContentStore {
       writeUserContentBackup(rows.filter(({ key }) => key.startsWith('applied/legacy-')));
   }
 
-  /** `rows` are in order of revision. */
+  /** `rows` must be sorted by ascending revision. */
   private remember(rows: readonly UserContentRow[]): void {
     this.stored = new Map([...this.stored, ...rows.map(toEntry)]);
     this.revision = rows.at(-1)?.revision ?? this.revision;

@@ -47,7 +47,7 @@ drop all Accepted
 run 20ms
 expect no leader and synced 2 x=4 on n2
 `,
-  // Starts like `one-vote-saved`, but the entry is lost. Both outcomes are legal, so the client cannot assume either.
+  // Same start as the `one-vote-saved` assignment, but the entry is lost. A client must expect either outcome.
   'one-vote-lost': `
 title One vote is left: another command wins
 about The same moment as in “save the command”. Now have another command chosen in its slot.

@@ -16,7 +16,7 @@ import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-pa
 
 const oneLog = getCourseLesson('one-log');
 
-/** The key's value on each node. */
+/** Returns the value of `key` in each node's state machine. */
 const prices = (w: World<MultiPaxos>, key: string): unknown[] => w.nodes.map(({ node }) => node.machine.get(key)?.value);
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {

@@ -27,7 +27,7 @@ const reads = getCourseLesson('reads');
 type Answered = Extract<SimulatorNote<MultiPaxos>, { kind: 'answered' }>;
 const answersOf = ({ records }: LessonStopState): Answered[] =>
   records.flatMap((r) => r.worldNotes).filter((n): n is Answered => n.kind === 'answered');
-/** The last reply to a read in this mode. */
+/** Returns the reply to the most recent read that used the given read mode. */
 const lastRead = (at: LessonStopState, mode: ReadMode): { readonly value: string; readonly millis: number; readonly behind: number } => {
   const { result, afterMicros, behind } = answersOf(at).findLast((n) => n.operation.op === 'get' && n.mode === mode)!;
   return { value: result.value ?? '', millis: afterMicros / 1000, behind };
