@@ -5,7 +5,7 @@ import { isSelfContainedLink, navigate } from './router.ts';
 
 const { openCourseLessonLink, seek } = vi.hoisted(() => ({ openCourseLessonLink: vi.fn(() => true), seek: vi.fn() }));
 vi.mock('../features/lessons/state/lesson-links.ts', () => ({ openCourseLessonLink }));
-vi.mock('../ui/state/actions.ts', async (original) => ({ ...(await original()), seek }));
+vi.mock('../ui/state/actions.ts', async (original) => ({ ...(await original()), seekToEvent: seek }));
 
 test.each(['#world=x&event=12#lesson=gaps', '#world=x&event=12&now#lesson=gaps', '#world=x&event=12&lesson=gaps'])(
   '%s opens the lesson and ignores the position',

@@ -10,7 +10,7 @@ const RUN = { id: 'first', acts: 2, title: 'Homework', author: '', notes: '', bo
 const showRun = (change: object): void => useRunState.setState({ run: { ...RUN, ...change } as unknown as RunViewModel });
 
 vi.mock('../../../ui/state/run-files.ts', () => ({ openTraceFile: () => Promise.resolve({ ok: true }) }));
-vi.mock('../../../ui/state/actions.ts', () => ({ seek: vi.fn() }));
+vi.mock('../../../ui/state/actions.ts', () => ({ seekToEvent: vi.fn() }));
 
 it.each([
   [{}, true],
