@@ -1,4 +1,5 @@
-// Handles dropped and pasted content. Opens a run, a lesson or a link, reports unusable input, and ignores unrelated text. Loaded on demand.
+// Handles dropped and pasted content. Opens a run, a lesson or a link, reports unusable input, and ignores unrelated text. Loaded on
+// demand.
 import { findUrlFragments, type FragmentParams } from '../base/url-fragment.ts';
 import { looksLikeLesson, looksLikeScenario } from '../core/scenario/detect-format.ts';
 import { normalizeImportedText } from '../core/scenario/clean-text.ts';

@@ -1,5 +1,6 @@
 // Opens the content that a URL fragment names, at page load, on `hashchange` and for a pasted link. The router itself opens the run:
-// `trace` contains a whole run, `world` names a stored run, and `event` is the position. Every other parameter belongs to a feature's route.
+// `trace` contains a whole run, `world` names a stored run, and `event` is the position. Every other parameter belongs to a feature's
+// route.
 import { titleToUrlSlug } from '../base/slug.ts';
 import { formatInteger } from '../base/units.ts';
 import { parseEventNumber, parseFragment, type FragmentParams } from '../base/url-fragment.ts';

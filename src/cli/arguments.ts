@@ -31,7 +31,8 @@ export interface ParsedArguments<Name extends string> {
   readonly positionals: readonly string[];
 }
 
-// An existing file such as `-old.synod` is not a group of short options. A leading NUL, which no real argument contains, hides its dash from parseArgs.
+// An existing file such as `-old.synod` is not a group of short options. A leading NUL, which no real argument contains, hides its dash
+// from parseArgs.
 const escapeFile = (arg: string): string => (/^-[^-]/.test(arg) && arg !== '-o' && existsSync(arg) ? `\0${arg}` : arg);
 const unescapeFile = (arg: string): string => arg.replace('\0', '');
 

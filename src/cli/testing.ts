@@ -14,7 +14,9 @@ export interface CliResult {
   readonly err: string;
 }
 
-/** Runs a command in the test's process, with `input` as standard input. Calls must not overlap, because the standard streams are global. */
+/**
+ * Runs a command in the test's process, with `input` as standard input. Calls must not overlap, because the standard streams are global.
+ */
 export const runCli = async (args: readonly string[], input = ''): Promise<CliResult> =>
   rejectFallback(await runCliWithLegacyFallback(args, input));
 

@@ -1,4 +1,5 @@
-// Captures files dropped anywhere on the page, and text or links pasted outside a text field. app/drop-and-paste.ts classifies and opens them.
+// Captures files dropped anywhere on the page, and text or links pasted outside a text field. app/drop-and-paste.ts classifies and opens
+// them.
 import { useEffect, useState } from 'react';
 import { FolderOpen } from 'lucide-react';
 import type { DropOrPasteContent } from '../drop-and-paste.ts';

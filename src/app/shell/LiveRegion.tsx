@@ -1,4 +1,5 @@
-// The page's only ARIA live region. Screen readers announce what ui/state/announcements.ts adds, and recent announcements can be reread here.
+// The page's only ARIA live region. Screen readers announce what ui/state/announcements.ts adds, and recent announcements can be reread
+// here.
 import { useEffect } from 'react';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import { useRunState } from '../../ui/state/run-state.ts';

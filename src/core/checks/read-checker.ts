@@ -1,6 +1,6 @@
-// Checks reads using only requests, replies and applied commands. Invariant I10: a reply shows a state that the log produced, and is no older than
-// any state returned before the request was sent. (The full linearizability check is in `linearizability/` and runs on demand.) I11: no
-// read is confirmed under a lease after another node has been elected with a higher ballot.
+// Checks reads using only requests, replies and applied commands. Invariant I10: a reply shows a state that the log produced, and is no
+// older than any state returned before the request was sent. (The full linearizability check is in `linearizability/` and runs on demand.)
+// I11: no read is confirmed under a lease after another node has been elected with a higher ballot.
 import type { EventNumber, NodeId, SessionId, Slot } from '../../base/units.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import type { AppliedCommandOutcome } from '../../protocols/common/effects.ts';

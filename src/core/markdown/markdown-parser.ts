@@ -1,4 +1,5 @@
-// markdown-it, configured for lessons: CommonMark with GFM tables, strikethrough and bare URLs. Raw HTML is not recognized, so it stays text.
+// markdown-it, configured for lessons: CommonMark with GFM tables, strikethrough and bare URLs. Raw HTML is not recognized, so it stays
+// text.
 import MarkdownIt, { type Env, type StateInline, type Token } from 'markdown-it';
 
 export type LinkDefinitions = NonNullable<Env['references']>;

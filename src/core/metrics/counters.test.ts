@@ -1,4 +1,5 @@
-// `RunMetricsCollector`, `RunCounters` and `TrendCollector` must agree. A Reject counts in the phase of the message it rejects, and each command counts once.
+// `RunMetricsCollector`, `RunCounters` and `TrendCollector` must agree. A Reject counts in the phase of the message it rejects, and each
+// command counts once.
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import { RunMetricsCollector } from './meter.ts';

@@ -35,8 +35,8 @@ export interface ReplySample {
 /** Cumulative statistics of a run. Mutable; copy with `cloneCounters`. */
 export interface RunCounters extends EventTotals {
   /**
-   * Time at which the leader stopped admitting requests for a reconfiguration (rule M2), or null. `pauseMicros` is the length of the last such
-   * pause.
+   * Time at which the leader stopped admitting requests for a reconfiguration (rule M2), or null. `pauseMicros` is the length of the last
+   * such pause.
    */
   drainingSince: Micros | null;
   pauseMicros: Micros | null;

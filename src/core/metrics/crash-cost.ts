@@ -34,8 +34,8 @@ export function estimatePowerFailureLoss(world: AnyWorld): PowerFailureLoss {
   return cost;
 }
 
-// Rule D3: adds the commands of the node's unsynced votes to `cached` and returns their slots. Rule D6: truncated slots are skipped, because a
-// durable checkpoint covers them.
+// Rule D3: adds the commands of the node's unsynced votes to `cached` and returns their slots. Rule D6: truncated slots are skipped,
+// because a durable checkpoint covers them.
 function collectCachedVotes(world: AnyWorld, n: AnySimNode, cached: Map<Slot, Map<string, Command>>): ReadonlySet<Slot> {
   const { rows, durable } = n.disk;
   const slots = new Set<Slot>();

@@ -52,8 +52,8 @@ export interface EventTotalsObserver<T> {
 }
 
 /**
- * Adds an event to `totals`. Returns the reply that a client received in this event, if any; an event delivers at most one. This function runs
- * for every event and must not allocate.
+ * Adds an event to `totals`. Returns the reply that a client received in this event, if any; an event delivers at most one. This function
+ * runs for every event and must not allocate.
  */
 export function addEventToTotals<T extends EventTotals>(
   totals: T,

@@ -4,8 +4,8 @@ import type { ClientHistory } from '../checks/linearizability/client-history.ts'
 import type { AnyWorld } from '../sim/world.ts';
 
 /**
- * Checks the complete client history of a finished run for linearizability (invariant I10). Returns a violation at the last reply that no ordering
- * explains, or null.
+ * Checks the complete client history of a finished run for linearizability (invariant I10). Returns a violation at the last reply that no
+ * ordering explains, or null.
  */
 export function findHistoryViolation(history: ClientHistory, world: AnyWorld): Violation | null {
   const { window: part } = checkLinearizability(history);

@@ -34,9 +34,9 @@ describe('with all rules enabled', () => {
 });
 
 describe('regression seeds', () => {
-  // Rules M6, A4: regression seeds in which nodes are unaware of their membership. 65096: a disk stall on a paused node with an overdue sync.
-  // 109496: a read confirmed under a lease but never answered. 71588: the new members' leader has a lower ballot than the former members
-  // promised. 77046: a removed node's promise is still needed, but it does not know the new member.
+  // Rules M6, A4: regression seeds in which nodes are unaware of their membership. 65096: a disk stall on a paused node with an overdue
+  // sync. 109496: a read confirmed under a lease but never answered. 71588: the new members' leader has a lower ballot than the former
+  // members promised. 77046: a removed node's promise is still needed, but it does not know the new member.
   it('satisfy all invariants', () => {
     for (const seed of [10329, 17489, 19277, 62179, 65096, 71588, 77046, 109496])
       expect(runFuzzSeed(seed).kind, `seed ${seed}`).toBe('held');

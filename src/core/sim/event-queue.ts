@@ -1,5 +1,5 @@
-// The simulator's totally ordered event queue (rule T3), with lazy cancellation. A reset timer, a sync interrupted by a crash, or an answered
-// client leaves a stale entry, which is dropped when it reaches the head.
+// The simulator's totally ordered event queue (rule T3), with lazy cancellation. A reset timer, a sync interrupted by a crash, or an
+// answered client leaves a stale entry, which is dropped when it reaches the head.
 import { Heap } from '../../base/heap.ts';
 import type { ClientId, EventNumber, Micros, NodeId } from '../../base/units.ts';
 import type { SimClientSession } from './clients.ts';

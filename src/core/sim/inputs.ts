@@ -1,4 +1,5 @@
-// External inputs to a world. Each input is journaled before it takes effect (rule T6), so the header and the journal fully determine a run.
+// External inputs to a world. Each input is journaled before it takes effect (rule T6), so the header and the journal fully determine a
+// run.
 import type { EventNumber, Lsn, Micros, NodeId } from '../../base/units.ts';
 import type { MembershipPolicy } from '../../protocols/common/effects.ts';
 import type { Operation } from '../../protocols/common/entry.ts';
@@ -40,7 +41,9 @@ export type SimulationInput =
   | { readonly kind: 'deliver'; readonly flight: number }
   /** The user sends a command to node `to`, or to the likely leader. */
   | { readonly kind: 'command'; readonly operation: Operation; readonly to?: NodeId; readonly mode?: ReadMode }
-  /** Fires the node's election timeout immediately. Rule E10: `round` sets the ballot's round, and `proposer` lets a non-acceptor campaign. */
+  /**
+   * Fires the node's election timeout immediately. Rule E10: `round` sets the ballot's round, and `proposer` lets a non-acceptor campaign.
+   */
   | { readonly kind: 'campaign'; readonly node: NodeId; readonly round?: number; readonly proposer?: true }
   /** An operator requests a leadership transfer to this node (rule H1). */
   | { readonly kind: 'transfer'; readonly to: NodeId }

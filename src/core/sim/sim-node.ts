@@ -74,8 +74,8 @@ export function cloneSimNode<P extends AnyProtocol>(rules: Protocol<P>, n: SimNo
 }
 
 /**
- * Starts a node from its disk contents only (rule D7). Recovery is reported immediately, but the node is not ready until the replay time has
- * passed.
+ * Starts a node from its disk contents only (rule D7). Recovery is reported immediately, but the node is not ready until the replay time
+ * has passed.
  */
 export function bootNode(world: AnyWorld, n: SimNode<AnyProtocol>, isNew = false): void {
   const lsns = removeTornTail(n.disk);

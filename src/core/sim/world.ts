@@ -1,7 +1,7 @@
-// The discrete-event simulator: nodes, disks, network and clients. `step()` pops the earliest event in a total order (rule T3), passes it to a
-// pure node step and executes the effects. All randomness comes from named streams of one seed (rule T1), time is integer microseconds (rule T2), and
-// inputs come from outside (rule T6). A header and its inputs therefore produce the same run on every machine. It does not use the UI, files or
-// the wall clock.
+// The discrete-event simulator: nodes, disks, network and clients. `step()` pops the earliest event in a total order (rule T3), passes it
+// to a pure node step and executes the effects. All randomness comes from named streams of one seed (rule T1), time is integer microseconds
+// (rule T2), and inputs come from outside (rule T6). A header and its inputs therefore produce the same run on every machine. It does not
+// use the UI, files or the wall clock.
 import { assert, assertNever, AssertionFailure } from '../../base/assert.ts';
 import { cloneDigest, digestValue, makeDigest, type Digest } from '../../base/digest.ts';
 import { randomBetween, cloneRandomStream, makeRandomStream, type RandomStream } from '../../base/prng.ts';

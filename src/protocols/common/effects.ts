@@ -73,7 +73,10 @@ export type CommonNodeDecision =
   | { readonly kind: 'truncate'; readonly index: Slot }
   /** Rule R5: the node sent its checkpoint to a peer that needs a truncated slot. */
   | { readonly kind: 'offer'; readonly to: NodeId; readonly index: Slot; readonly bytes: number }
-  /** A request was queued until the window has room (rule L4), this node leads, a batch fills (rule B1), or a membership change completes (rule M2). */
+  /**
+   * A request was queued until the window has room (rule L4), this node leads, a batch fills (rule B1), or a membership change completes
+   * (rule M2).
+   */
   | {
       readonly kind: 'queue';
       readonly session: SessionId;

@@ -192,7 +192,9 @@ function restartInstead(planned: Extract<RecoveryPlan, { act: 'compare' }>, why:
   return { act: 'instead', plan: { act: 'restart', from, damaged: planned.damaged, notices: [...planned.notices, why] } };
 }
 
-/** Builds a new run in which each node recovers from its stored disk. A damaged disk is emptied so that its node never votes (rules D7, D8). */
+/**
+ * Builds a new run in which each node recovers from its stored disk. A damaged disk is emptied so that its node never votes (rules D7, D8).
+ */
 export function restartFromDisks(planned: Extract<RecoveryPlan, { act: 'restart' }>): {
   readonly run: Omit<StoredRun, 'session' | 'disks'>;
   readonly lostDisks: readonly NodeId[];

@@ -1,5 +1,5 @@
-// Sends typed notes and bookmarks to the engine. A closing tab stops its engine at once, so each text stays in localStorage until the engine
-// confirms it, and is sent again when the run is next opened.
+// Sends typed notes and bookmarks to the engine. A closing tab stops its engine at once, so each text stays in localStorage until the
+// engine confirms it, and is sent again when the run is next opened.
 import * as v from 'valibot';
 import { sameJson } from '../../base/json.ts';
 import { jsonChecksum } from '../../base/fingerprint.ts';

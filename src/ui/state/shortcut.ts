@@ -45,5 +45,7 @@ export const formatShortcutKey = (key: ShortcutKey): string =>
 export const toAriaKeyShortcuts = (key: ShortcutKey): string =>
   key.endsWith('1-9') ? [...'123456789'].map((digit) => key.replace('1-9', digit)).join(' ') : key;
 
-/** Whether a key is a single character, with or without Shift. Speech input can trigger these by accident, so `letterKeys` can disable them. */
+/**
+ * Whether a key is a single character, with or without Shift. Speech input can trigger these by accident, so `letterKeys` can disable them.
+ */
 export const isCharacterKey = (key: ShortcutKey): boolean => /^(Shift\+)?(.|1-9)$/.test(key);

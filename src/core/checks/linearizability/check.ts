@@ -1,5 +1,5 @@
-// Invariant I10: checks that the client history is linearizable. Keys are independent, so each is checked separately (locality, Herlihy and Wing
-// 1990).
+// Invariant I10: checks that the client history is linearizable. Keys are independent, so each is checked separately (locality, Herlihy and
+// Wing 1990).
 import { shrinkCounterexample, type NonLinearizableWindow } from './counterexample.ts';
 import { linearize } from './linearize.ts';
 import { ABSENT_KEY_STATE, type KeyState } from './key-model.ts';

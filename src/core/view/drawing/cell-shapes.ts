@@ -1,5 +1,5 @@
-// Draws the small log cells on node cards, and styles the cells of the exported log grid. The border and fill show the slot's state, and the
-// color shows the ballot's owner.
+// Draws the small log cells on node cards, and styles the cells of the exported log grid. The border and fill show the slot's state, and
+// the color shows the ballot's owner.
 import type { LogCellViewModel, LogCellState } from '../frame.ts';
 import { mixColors, nodeColor, type ThemeColors } from './colors.ts';
 import { lineShape, rectShape, textShape, type ShapeStyle, type ImageShape } from './shapes.ts';

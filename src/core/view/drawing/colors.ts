@@ -53,8 +53,8 @@ export const ballotColor = (c: ThemeColors, ballot: Pick<BallotViewModel, 'node'
   ballot === null ? c.ink2 : nodeColor(c, ballot.node);
 
 /**
- * Blends two hex colors or two CSS variables. `share` (0 to 1) is the weight of the first. Channels are rounded to integers, so that exported
- * images are identical on all platforms.
+ * Blends two hex colors or two CSS variables. `share` (0 to 1) is the weight of the first. Channels are rounded to integers, so that
+ * exported images are identical on all platforms.
  */
 export function mixColors(first: string, share: number, second: string): string {
   if (first.startsWith('var(')) return `color-mix(in oklab, ${first} ${Math.round(share * 100)}%, ${second})`;

@@ -1,4 +1,5 @@
-// Writes a line of plain text as Markdown that renders as the same text. Does not import the parser, so workers can write lessons without it.
+// Writes a line of plain text as Markdown that renders as the same text. Does not import the parser, so workers can write lessons without
+// it.
 
 /** Markdown ignores an underscore inside a word, and `&` or `<` before a space, so those are left unescaped for readability. */
 const INLINE_MARKS = /[\\`*[\]~{]|[<&](?! )|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])|(?<!\S)#|(?<=%)%/gu;

@@ -1,4 +1,5 @@
-// Imports a lesson from a file, a link or the clipboard and starts it. A lesson with mistakes opens in the editor. Asks before replacing edits.
+// Imports a lesson from a file, a link or the clipboard and starts it. A lesson with mistakes opens in the editor. Asks before replacing
+// edits.
 import { useEffect, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { pluralize } from '../../../base/format.ts';

@@ -67,7 +67,8 @@ export function buildPromiseMessage(node: PaxosNode, m: Prepare): PromiseMessage
 }
 
 /**
- * Rules A3, D3: votes unless the node has promised a higher ballot. A duplicate Accept is acknowledged again once the existing vote is synced.
+ * Rules A3, D3: votes unless the node has promised a higher ballot. A duplicate Accept is acknowledged again once the existing vote is
+ * synced.
  */
 export function onAccept(node: PaxosNode, from: Address, m: Accept, now: Micros, out: PaxosNodeEffect[]): void {
   trackHighestRound(node, m.ballot);
@@ -98,8 +99,8 @@ export function writeVote(node: PaxosNode, m: Accept): DiskRecord {
   return record;
 }
 
-// Rule A5: a quorum promised the ballot of any leader that this node has followed. Leaders with lower ballots are therefore obsolete, even if
-// this node did not promise that ballot.
+// Rule A5: a quorum promised the ballot of any leader that this node has followed. Leaders with lower ballots are therefore obsolete, even
+// if this node did not promise that ballot.
 const highestKnownBallot = ({ promised, leaderBallot, settings }: PaxosNode): Ballot =>
   compareBallots(leaderBallot, promised) > 0 && !settings.broken.has('follow-old-leader') ? leaderBallot : promised;
 

@@ -1,5 +1,5 @@
-// Ballot leader election from Omni-Paxos (rules E7–E9). In each round, every node probes which peers it can reach. Among the nodes that reach a
-// quorum, the node with the highest ballot runs Phase 1. This only decides who tries to lead; safety does not depend on it.
+// Ballot leader election from Omni-Paxos (rules E7–E9). In each round, every node probes which peers it can reach. Among the nodes that
+// reach a quorum, the node with the highest ballot runs Phase 1. This only decides who tries to lead; safety does not depend on it.
 import type { Address, Micros, NodeId } from '../../../base/units.ts';
 import { replyToRemovedNode } from './acceptor.ts';
 import { compareBallots, higherBallot, NO_BALLOT, type Ballot } from '../../common/ballot.ts';
@@ -32,7 +32,9 @@ export function sendProbes(node: PaxosNode, out: PaxosNodeEffect[]): void {
   for (const to of activeMembers(node)) if (to !== node.id) out.push({ kind: 'send', to, message: { type: 'Probe' } });
 }
 
-/** Rule E7: replies with this node's own ballot, never the leader's. In other election modes, the reply only shows reachability (rule H3). */
+/**
+ * Rule E7: replies with this node's own ballot, never the leader's. In other election modes, the reply only shows reachability (rule H3).
+ */
 export function onProbe(node: PaxosNode, from: Address, out: PaxosNodeEffect[]): void {
   if (isRemoved(node, from)) return replyToRemovedNode(node, from, 'Probe', out);
   out.push({ kind: 'send', to: from, message: makeProbeReply(node, from) });

@@ -1,5 +1,5 @@
-// Checkpoints (rules C1–C6, D6, R5) are taken at an applied index, either independently or at an index set by the leader. The log is truncated
-// only after the checkpoint is synced. A node whose next slot has been truncated receives the checkpoint instead.
+// Checkpoints (rules C1–C6, D6, R5) are taken at an applied index, either independently or at an index set by the leader. The log is
+// truncated only after the checkpoint is synced. A node whose next slot has been truncated receives the checkpoint instead.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots } from '../../common/ballot.ts';
 import { nodeBit, nodeBitmask, configurationForSlot, type Configuration } from '../../common/members.ts';
@@ -49,8 +49,8 @@ function withoutState(checkpoint: Checkpoint): Checkpoint {
   return { ...checkpoint, state, digest: empty.digest(), bytes: checkpointBytes(state) };
 }
 
-// Rule W2: a witness truncates its log only up to an index that every replica has checkpointed. It knows the members at that index only if no
-// configuration was applied later.
+// Rule W2: a witness truncates its log only up to an index that every replica has checkpointed. It knows the members at that index only if
+// no configuration was applied later.
 function takeWitnessCheckpoint(node: PaxosNode, out: PaxosNodeEffect[]): void {
   const index = Math.min(...activeReplicas(node).map((m) => node.replicaCheckpoints[m] ?? 0));
   if (index <= (node.checkpoint?.index ?? 0) || index > node.appliedIndex || index < newestConfiguration(node).slot) return;
@@ -182,7 +182,8 @@ export function onCheckpointDone(node: PaxosNode, from: Address, index: Slot, ou
 }
 
 /**
- * Rule C4: records a member's checkpoint, reported by CheckpointDone or HeartbeatAck. Truncates the log as soon as all members have reported.
+ * Rule C4: records a member's checkpoint, reported by CheckpointDone or HeartbeatAck. Truncates the log as soon as all members have
+ * reported.
  */
 export function recordMemberCheckpoint(node: PaxosNode, from: Address, index: Slot, out: PaxosNodeEffect[]): void {
   const round = node.leadership?.checkpointRound;

@@ -94,8 +94,8 @@ export type PaxosDecision =
   /** A follower learned of a new leader. */
   | { readonly kind: 'follow'; readonly leader: NodeId; readonly ballot: Ballot }
   /**
-   * Rules L3, L4: the leader proposed an entry. `adopted` is the entry that `reporters` reported with the highest ballot (`from`). `filled` means
-   * that no vote was reported.
+   * Rules L3, L4: the leader proposed an entry. `adopted` is the entry that `reporters` reported with the highest ballot (`from`). `filled`
+   * means that no vote was reported.
    */
   | {
       readonly kind: 'propose';
@@ -163,8 +163,8 @@ export type PaxosDecision =
       readonly behind: number;
     }
   /**
-   * Rules Q3, Q4: a lease event. `granted`: this node granted a lease that expires at `until`. `held`: this node may serve reads until then.
-   * `refused`: the lease blocked a Prepare. Times are on the node's local clock.
+   * Rules Q3, Q4: a lease event. `granted`: this node granted a lease that expires at `until`. `held`: this node may serve reads until
+   * then. `refused`: the lease blocked a Prepare. Times are on the node's local clock.
    */
   | {
       readonly kind: 'lease';

@@ -1,5 +1,5 @@
-// Election triggers (rules E1–E6): the leader is silent for a timeout, or a request is queued with no known leader. Before raising its ballot, a
-// node runs a pre-vote, so that a partitioned or unneeded node cannot depose a working leader.
+// Election triggers (rules E1–E6): the leader is silent for a timeout, or a request is queued with no known leader. Before raising its
+// ballot, a node runs a pre-vote, so that a partitioned or unneeded node cannot depose a working leader.
 import type { Address, Micros } from '../../../base/units.ts';
 import { replyToRemovedNode, trackHighestRound } from './acceptor.ts';
 import type { Ballot } from '../../common/ballot.ts';
@@ -24,8 +24,8 @@ import { redirectQueuedRequests } from './replies.ts';
 import { backoffFactor, setElectionTimer } from './role.ts';
 
 /**
- * Rule E5: pre-vote replies are discarded after this many attempts. Until then, late replies count, because the timeout may be shorter than the
- * network delay.
+ * Rule E5: pre-vote replies are discarded after this many attempts. Until then, late replies count, because the timeout may be shorter than
+ * the network delay.
  */
 const MAX_PRE_VOTE_ATTEMPTS = 8;
 
@@ -85,9 +85,9 @@ function forgetLeader(node: PaxosNode, out: PaxosNodeEffect[]): void {
 }
 
 /**
- * Rule E5: grants the pre-vote unless this node leads, has granted a lease (rule Q3), or has heard from another leader or promised a ballot within
- * the election timeout. Granting makes no promise and does not reset the election timer, so repeated pre-votes cannot suppress another
- * node's election.
+ * Rule E5: grants the pre-vote unless this node leads, has granted a lease (rule Q3), or has heard from another leader or promised a ballot
+ * within the election timeout. Granting makes no promise and does not reset the election timer, so repeated pre-votes cannot suppress
+ * another node's election.
  */
 export function onPreVote(node: PaxosNode, from: Address, m: PreVote, now: Micros, out: PaxosNodeEffect[]): void {
   if (isRemoved(node, from)) return replyToRemovedNode(node, from, 'PreVote', out);
@@ -115,8 +115,8 @@ function campaignIfPreVoteWon(node: PaxosNode, now: Micros, out: PaxosNodeEffect
 }
 
 /**
- * Rules M6, A4: a removed node notifies the new members until one of them confirms, because the leader may fail before they learn of the change.
- * Returns whether to retry.
+ * Rules M6, A4: a removed node notifies the new members until one of them confirms, because the leader may fail before they learn of the
+ * change. Returns whether to retry.
  */
 function notifyNewMembers(node: PaxosNode, out: PaxosNodeEffect[]): boolean {
   const { slot, members } = newestConfiguration(node);

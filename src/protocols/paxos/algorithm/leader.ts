@@ -82,7 +82,9 @@ function setLeaderTimers(node: PaxosNode, out: PaxosNodeEffect[]): void {
   out.push(fixedTimerEffect('resend', resendMicros));
 }
 
-/** Rules L2, L3, M4: merges one promise into the leader's state: the chosen and checkpointed indices, and the highest-ballot vote per slot. */
+/**
+ * Rules L2, L3, M4: merges one promise into the leader's state: the chosen and checkpointed indices, and the highest-ballot vote per slot.
+ */
 export function mergePromise(node: PaxosNode, l: LeaderState, by: NodeId, promise: PromiseMessage): void {
   l.promised |= nodeBit(by);
   const chosen = Math.max(promise.chosenUpTo, promise.checkpointIndex);
@@ -117,8 +119,8 @@ export function learnChosenPrefix(node: PaxosNode, out: PaxosNodeEffect[]): void
 }
 
 /**
- * Rule L2: handles a learning timeout. Slots not covered by a checkpoint are re-proposed. The rest are requested again, up to `MAX_LEARN_TRIES`,
- * before a new election starts.
+ * Rule L2: handles a learning timeout. Slots not covered by a checkpoint are re-proposed. The rest are requested again, up to
+ * `MAX_LEARN_TRIES`, before a new election starts.
  */
 export function onLearnTimeout(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
@@ -137,8 +139,8 @@ export function proposeRecoveredEntries(node: PaxosNode, l: LeaderState, out: Pa
 }
 
 /**
- * Rules Q2, Q3: whether every slot found in Phase 1 is known to be chosen, and a quorum of the next slot's configuration has promised (rule M4).
- * Otherwise, entries unknown to this leader may have been chosen.
+ * Rules Q2, Q3: whether every slot found in Phase 1 is known to be chosen, and a quorum of the next slot's configuration has promised (rule
+ * M4). Otherwise, entries unknown to this leader may have been chosen.
  */
 export const isPhase1Complete = (node: PaxosNode, l: LeaderState): boolean =>
   node.commitIndex >= l.recoverTo && isQuorum(node, configurationForSlot(node, node.commitIndex + 1), l.promised, 'phase1');
@@ -174,8 +176,8 @@ function proposeReported(node: PaxosNode, l: LeaderState, slot: Slot, out: Paxos
 }
 
 /**
- * Rule L5: proposes at most one entry per (ballot, slot). Rule D3: Accepts are sent while the leader's own vote is syncing, and that vote counts only
- * after the sync.
+ * Rule L5: proposes at most one entry per (ballot, slot). Rule D3: Accepts are sent while the leader's own vote is syncing, and that vote
+ * counts only after the sync.
  */
 export function propose(
   node: PaxosNode,

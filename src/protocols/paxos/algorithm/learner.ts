@@ -1,5 +1,5 @@
-// The learner role: discovers chosen entries from votes, the leader's commit index and peers (rules R1, R2, R5). It never affects which entries
-// are chosen.
+// The learner role: discovers chosen entries from votes, the leader's commit index and peers (rules R1, R2, R5). It never affects which
+// entries are chosen.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { sameBallot, type Ballot } from '../../common/ballot.ts';
 import { installCheckpoint, offerCheckpoint } from './checkpoint.ts';
@@ -136,8 +136,8 @@ const hasProposalUpTo = (node: PaxosNode, index: Slot): boolean =>
 /** Rules C6, R5: installs the checkpoint and requests any later entries that are still missing. */
 export function onInstallCheckpoint(node: PaxosNode, from: Address, m: InstallCheckpoint, out: PaxosNodeEffect[]): void {
   stepDownIfSuperseded(node, m.checkpoint.index, () => undefined, out);
-  // Rules L2, R2: a leader with open proposals in these slots does not need the checkpoint, and could not tell from it whether its own entries
-  // were chosen.
+  // Rules L2, R2: a leader with open proposals in these slots does not need the checkpoint, and could not tell from it whether its own
+  // entries were chosen.
   if (hasProposalUpTo(node, m.checkpoint.index)) return reportIgnoredMessage('InstallCheckpoint', 'proposing', out);
   const wasMember = isMember(node);
   if (!installCheckpoint(node, from, m, out)) return;

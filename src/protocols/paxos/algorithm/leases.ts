@@ -28,8 +28,8 @@ export const blockingLease = (node: PaxosNode, now: Micros): PaxosNode['bound'] 
   now < node.barredUntil ? { to: 0, until: node.barredUntil } : node.bound;
 
 /**
- * Rule Q3: grants a lease when the node acknowledges or sends a heartbeat. Replacing an unexpired grant to another leader is safe: this leader
- * has the higher ballot (rule A5), and its election completes only when no lower lease remains.
+ * Rule Q3: grants a lease when the node acknowledges or sends a heartbeat. Replacing an unexpired grant to another leader is safe: this
+ * leader has the higher ballot (rule A5), and its election completes only when no lower lease remains.
  */
 export function grantLease(node: PaxosNode, leader: NodeId, now: Micros): void {
   const { leaseMicros } = node.settings;
@@ -42,8 +42,8 @@ export function releaseLease(node: PaxosNode, resigned: Ballot): void {
 }
 
 /**
- * Rule Q3: blocks promises for a full lease period after a restart. The disk does not show whether a lease was granted, because a node grants
- * one by acknowledging a heartbeat, even if it has promised nothing (rule A5).
+ * Rule Q3: blocks promises for a full lease period after a restart. The disk does not show whether a lease was granted, because a node
+ * grants one by acknowledging a heartbeat, even if it has promised nothing (rule A5).
  */
 export function blockPromisesOnRestart(node: PaxosNode, now: Micros): void {
   const { leaseMicros } = node.settings;
@@ -70,8 +70,8 @@ function quorumSentAt(node: PaxosNode, l: LeaderState, c: Configuration, now: Mi
 // Follower leases granted by the leader
 
 /**
- * Rule Q4: returns the expiry of a follower lease granted at `now`, or 0 if none may be granted. The leader's own lease must outlast it, the
- * follower must be in every active configuration, and no membership change may be pending. No slot may already be waiting for the
+ * Rule Q4: returns the expiry of a follower lease granted at `now`, or 0 if none may be granted. The leader's own lease must outlast it,
+ * the follower must be in every active configuration, and no membership change may be pending. No slot may already be waiting for the
  * follower's vote, or it could wait forever.
  */
 export function followerLeaseExpiry(node: PaxosNode, l: LeaderState, follower: NodeId, now: Micros): Micros {
@@ -87,8 +87,9 @@ export function followerLeaseExpiry(node: PaxosNode, l: LeaderState, follower: N
 }
 
 /**
- * Rule Q4: a slot may be marked chosen only when every follower that holds a lease has voted for it. A configuration entry waits for all leases
- * to expire, because new members could choose entries without the holders. If the slot is blocked, sets a timer for the earliest expiry.
+ * Rule Q4: a slot may be marked chosen only when every follower that holds a lease has voted for it. A configuration entry waits for all
+ * leases to expire, because new members could choose entries without the holders. If the slot is blocked, sets a timer for the earliest
+ * expiry.
  */
 export function leasesAllowCommit(node: PaxosNode, p: Proposal, now: Micros, out: PaxosNodeEffect[]): boolean {
   const votes = p.entry.type === 'configuration' ? 0 : p.votes;

@@ -1,5 +1,5 @@
-// Membership changes go through the log (rules M1–M7, A4). The leader proposes a requested change once the new members have caught up. The change
-// takes effect when it is applied and a quorum of the new members has promised the leader's ballot.
+// Membership changes go through the log (rules M1–M7, A4). The leader proposes a requested change once the new members have caught up. The
+// change takes effect when it is applied and a quorum of the new members has promised the leader's ballot.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { nodeBit, configurationForSlot } from '../../common/members.ts';
 import { isMember, isQuorum, newestConfiguration } from './configuration.ts';
@@ -64,8 +64,8 @@ export function advanceMembershipChange(node: PaxosNode, l: LeaderState, now: Mi
   propose(node, l.nextSlot++, { type: 'configuration', members: change.members, after }, 'new', out);
 }
 
-// Rule M5: the new members must have caught up, and a quorum of the new configuration must be responsive. Otherwise the change would halt the
-// cluster.
+// Rule M5: the new members must have caught up, and a quorum of the new configuration must be responsive. Otherwise the change would halt
+// the cluster.
 function areNewMembersReady(node: PaxosNode, l: LeaderState, change: MembershipChange, now: Micros, out: PaxosNodeEffect[]): boolean {
   if (!change.caughtUp && haveCaughtUp(node, l, change, now)) {
     change.caughtUp = true;
@@ -74,9 +74,9 @@ function areNewMembersReady(node: PaxosNode, l: LeaderState, change: MembershipC
   return change.caughtUp && isQuorum(node, change, responsiveNodesMask(node, l, now), 'both');
 }
 
-// Rule M5: a learner has caught up when it is within α slots of the commit index. Under load that target keeps moving, so catch-up proceeds in
-// rounds, each aiming at the commit index at its start. A round shorter than the election timeout also counts as caught up. A learner that
-// has not replied or has applied nothing has not started.
+// Rule M5: a learner has caught up when it is within α slots of the commit index. Under load that target keeps moving, so catch-up proceeds
+// in rounds, each aiming at the commit index at its start. A round shorter than the election timeout also counts as caught up. A learner
+// that has not replied or has applied nothing has not started.
 function haveCaughtUp(node: PaxosNode, l: LeaderState, change: MembershipChange, now: Micros): boolean {
   const applied = Math.min(Infinity, ...l.learners.map((m) => l.acks.get(m)?.appliedIndex ?? -1));
   if (applied >= Math.max(Math.min(1, node.commitIndex), node.commitIndex - node.settings.alpha)) return true;
@@ -156,9 +156,9 @@ export function stepDownIfRemoved(node: PaxosNode, now: Micros, out: PaxosNodeEf
 }
 
 /**
- * Rule A4: handles another node's view of the membership. A sender with an older configuration is sent the newer one, because a node unaware
- * that it is a member would reject a candidate that needs its promise. A removed node stops announcing the change once a member confirms it
- * (rule M6).
+ * Rule A4: handles another node's view of the membership. A sender with an older configuration is sent the newer one, because a node
+ * unaware that it is a member would reject a candidate that needs its promise. A removed node stops announcing the change once a member
+ * confirms it (rule M6).
  */
 export function onMembersMessage(node: PaxosNode, from: Address, m: MembersMessage, out: PaxosNodeEffect[]): void {
   const { slot, members } = newestConfiguration(node);

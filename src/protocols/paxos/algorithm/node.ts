@@ -60,7 +60,8 @@ export interface PaxosNode extends NodeWithWaitingClients {
   taking: Checkpoint | null;
   installing: { readonly from: Address; readonly index: Slot } | null;
   /**
-   * `checkpointAt` is the index announced by the leader (rule C4). `checkpointPutOff` is true while an idle-time checkpoint is deferred (rule C5).
+   * `checkpointAt` is the index announced by the leader (rule C4). `checkpointPutOff` is true while an idle-time checkpoint is deferred
+   * (rule C5).
    */
   checkpointAt: Slot;
   checkpointPutOff: boolean;
@@ -160,7 +161,9 @@ export interface LeaderState {
   nextSlot: Slot;
   /** Proposals not yet known to be chosen. */
   readonly proposals: Map<Slot, Proposal>;
-  /** Rule L2: the quorum reported all slots through this index as chosen. They are learned from `learnFrom`, or re-proposed after a timeout. */
+  /**
+   * Rule L2: the quorum reported all slots through this index as chosen. They are learned from `learnFrom`, or re-proposed after a timeout.
+   */
   chosenUpTo: Slot;
   learnFrom: NodeId;
   /** Rule L2: the highest checkpoint index reported. Slots through this index are learned, never proposed. */
@@ -196,7 +199,10 @@ export interface LeaderState {
   readonly unapplied: Map<Slot, Slot>;
   /** Rule E6: local time of the last reply from each node. */
   readonly heard: Map<NodeId, Micros>;
-  /** Each node's last acknowledged heartbeat: its round, its send time on the leader's clock (rule Q3), and the node's applied index (rule M5). */
+  /**
+   * Each node's last acknowledged heartbeat: its round, its send time on the leader's clock (rule Q3), and the node's applied index (rule
+   * M5).
+   */
   readonly acks: Map<NodeId, { readonly round: number; readonly sentAt: Micros; readonly appliedIndex: Slot }>;
   reads: LeaderRead[];
 }

@@ -49,8 +49,8 @@ function onLeaderRead(node: PaxosNode, client: Address, m: ClientRequest, now: M
   out.push({ kind: 'read', session, sequence, mode, index: read.index, behind: 0, ...stageFields });
 }
 
-// Rule Q2: a read is confirmed when a quorum of every active configuration, counting the leader, acknowledges a heartbeat sent after the read
-// arrived.
+// Rule Q2: a read is confirmed when a quorum of every active configuration, counting the leader, acknowledges a heartbeat sent after the
+// read arrived.
 function confirmReads(node: PaxosNode, l: LeaderState, out: PaxosNodeEffect[]): void {
   for (const read of l.reads) {
     if (read.confirmed) continue;

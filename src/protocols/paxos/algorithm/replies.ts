@@ -5,8 +5,8 @@ import type { PaxosNode } from './node.ts';
 import { sendReply, sendRedirect } from '../../common/replies.ts';
 
 /**
- * Rule L7: redirects requests that were not proposed. Proposed requests have an unknown outcome, so they get a reply only if they are applied
- * here.
+ * Rule L7: redirects requests that were not proposed. Proposed requests have an unknown outcome, so they get a reply only if they are
+ * applied here.
  */
 export function redirectQueuedRequests(node: PaxosNode, out: PaxosNodeEffect[]): void {
   if (node.settings.election === 'basic') return; // Rule E4: requests stay queued for the next ballot.

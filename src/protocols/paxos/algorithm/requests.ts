@@ -73,8 +73,8 @@ const hasRoom = (node: PaxosNode, l: LeaderState): boolean =>
   mayPropose(node, l, l.nextSlot);
 
 /**
- * Rule L4: proposes queued requests in the next free slots within the window. Requests are batched (rule B1), except that Basic mode proposes only
- * one (rule E4).
+ * Rule L4: proposes queued requests in the next free slots within the window. Requests are batched (rule B1), except that Basic mode
+ * proposes only one (rule E4).
  */
 export function proposeQueuedRequests(node: PaxosNode, l: LeaderState, out: PaxosNodeEffect[]): void {
   while (node.queue.length > 0 && hasRoom(node, l)) {

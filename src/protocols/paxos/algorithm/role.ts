@@ -57,8 +57,8 @@ export function becomeFollower(node: PaxosNode, out: PaxosNodeEffect[]): void {
 }
 
 /**
- * Rules L7, E6: ends a leadership or candidacy. A candidate backs off (rule E2). A leader redirects queued requests and leaves proposed requests
- * unanswered.
+ * Rules L7, E6: ends a leadership or candidacy. A candidate backs off (rule E2). A leader redirects queued requests and leaves proposed
+ * requests unanswered.
  */
 export function stepDown(node: PaxosNode, seen: Ballot, why: PaxosDecisionOfKind<'step-down'>['why'], out: PaxosNodeEffect[]): void {
   const was = node.role === 'leader' ? 'leader' : 'candidate';

@@ -1,4 +1,5 @@
-// A thrifty leader (rule F4) sends each Accept only to the quorum that voted fastest. Other members learn the entry after it is chosen (rule R2).
+// A thrifty leader (rule F4) sends each Accept only to the quorum that voted fastest. Other members learn the entry after it is chosen
+// (rule R2).
 import type { NodeId, Slot } from '../../../base/units.ts';
 import { nodeBit, configurationForSlot } from '../../common/members.ts';
 import { isQuorum } from './configuration.ts';

@@ -1,5 +1,5 @@
-// Leadership transfer (rules H1–H3): the leader steps down and tells a successor to start an election immediately. The successor runs Phase 1
-// like any candidate.
+// Leadership transfer (rules H1–H3): the leader steps down and tells a successor to start an election immediately. The successor runs Phase
+// 1 like any candidate.
 import type { Address, Micros, NodeId } from '../../../base/units.ts';
 import { trackHighestRound } from './acceptor.ts';
 import { sendProbes } from './ballot-election.ts';

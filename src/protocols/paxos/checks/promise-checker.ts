@@ -122,7 +122,8 @@ export class AcceptorPromiseChecker {
   }
 
   /**
-   * Invariant I4: compares the node's sent promises and votes with its disk at a crash or restart. Linear in the log size, like the restart itself.
+   * Invariant I4: compares the node's sent promises and votes with its disk at a crash or restart. Linear in the log size, like the restart
+   * itself.
    */
   onCrash(node: NodeId, disk: SimDisk<MultiPaxos>, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | null {
     const w = this.words[node]!;

@@ -57,7 +57,9 @@ export class ReplyChecker {
     return e.sequence > m.sequence || sameResult(e.result, m.result) ? null : wrongResultFinding(node, m, event, e.slot, e.result);
   }
 
-  /** Invariant I9: after a crash, each session's last answered command must still be on a quorum of disks. Lost or damaged disks are exempt. */
+  /**
+   * Invariant I9: after a crash, each session's last answered command must still be on a quorum of disks. Lost or damaged disks are exempt.
+   */
   onCrash(
     crashed: SimNode<MultiPaxos>,
     nodes: readonly SimNode<MultiPaxos>[],

@@ -1,5 +1,5 @@
-// Describes a Multi-Paxos node's recovery (rule D7): each disk record, then the reapplied slots, then the final state. It uses the engine's own
-// replay code (`protocols/paxos/algorithm/recovery.ts`) and the rows that the node actually read, so it cannot diverge from the real
+// Describes a Multi-Paxos node's recovery (rule D7): each disk record, then the reapplied slots, then the final state. It uses the engine's
+// own replay code (`protocols/paxos/algorithm/recovery.ts`) and the rows that the node actually read, so it cannot diverge from the real
 // recovery.
 import { pluralize } from '../../../base/format.ts';
 import { formatAddress, type Lsn, type Slot } from '../../../base/units.ts';

@@ -1,5 +1,5 @@
-// Cluster membership per slot, combined from all nodes (rule M1). Configurations that every node has discarded are not needed, because their
-// slots are already chosen.
+// Cluster membership per slot, combined from all nodes (rule M1). Configurations that every node has discarded are not needed, because
+// their slots are already chosen.
 import type { NodeId, Slot } from '../../../base/units.ts';
 import { configurationForSlot, type Configuration } from '../../common/members.ts';
 import type { World } from '../../../core/sim/world.ts';

@@ -1,5 +1,5 @@
-// Multi-Paxos implementation of `ProtocolFrameBuilder` (protocol-view.ts): node cards, each node's log, and the ground truth. Cost is proportional
-// to the visible slots, not to the log length.
+// Multi-Paxos implementation of `ProtocolFrameBuilder` (protocol-view.ts): node cards, each node's log, and the ground truth. Cost is
+// proportional to the visible slots, not to the log length.
 import { configurationForSlot } from '../../common/members.ts';
 import { mayLead, requiredVotes } from '../algorithm/configuration.ts';
 import { sameEntry, type Entry } from '../../common/entry.ts';

@@ -25,8 +25,8 @@ export function buildNodeStatusDetails(world: World<MultiPaxos>, n: SimNode<Mult
   };
 }
 
-// Rules M3, A4: whether the node believes it is a member but is in neither the current configuration nor a later one. A new node can learn its
-// configuration before that takes effect.
+// Rules M3, A4: whether the node believes it is a member but is in neither the current configuration nor a later one. A new node can learn
+// its configuration before that takes effect.
 function isUnawareOfRemoval(world: World<MultiPaxos>, n: SimNode<MultiPaxos>): boolean {
   if (membershipStatusOf(n.node) !== 'member') return false;
   const next = Math.max(...world.nodes.map((x) => x.node.commitIndex)) + 1;

@@ -22,8 +22,8 @@ function repliedBallot(m: Message): Ballot | null {
 
 /**
  * Whether a reply that has no effect on the node now can never have one later. This requires that the node never uses the ballot again,
- * even after a crash: each new ballot exceeds every round that the node has seen or, after a crash, every round on its disk (rules D1, E1). In
- * the node's current ballot, a promise or vote counts only once (rules L1, L5, R1).
+ * even after a crash: each new ballot exceeds every round that the node has seen or, after a crash, every round on its disk (rules D1, E1).
+ * In the node's current ballot, a promise or vote counts only once (rules L1, L5, R1).
  */
 function isSpent(n: SimNode<MultiPaxos>, m: Message, mayCrash: boolean, acksMatter: boolean): boolean {
   const ballot = repliedBallot(m);

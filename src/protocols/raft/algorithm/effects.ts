@@ -19,8 +19,8 @@ export type RaftMembershipChangeStatus =
   /** Rule RM6: the new servers have caught up. */
   | 'caught-up'
   /**
-   * Rule RM6: `cancelled` on request, `not-cancelled` if no change was pending, and `aborted` if a new server is too slow or the leader steps
-   * down.
+   * Rule RM6: `cancelled` on request, `not-cancelled` if no change was pending, and `aborted` if a new server is too slow or the leader
+   * steps down.
    */
   | 'cancelled'
   | 'not-cancelled'
@@ -79,8 +79,8 @@ export type RaftDecision =
   /** Rules RM2–RM8: progress of a membership change. */
   | { readonly kind: 'change'; readonly stage: RaftMembershipChangeStatus; readonly members: readonly NodeId[] }
   /**
-   * Rules RT1–RT4: progress of a leadership transfer. `sent` means that TimeoutNow was sent. `refused` means that `to` is not another member or
-   * the leader is busy.
+   * Rules RT1–RT4: progress of a leadership transfer. `sent` means that TimeoutNow was sent. `refused` means that `to` is not another
+   * member or the leader is busy.
    */
   | {
       readonly kind: 'hand-over';

@@ -185,7 +185,10 @@ export function adoptTerm(s: RaftServer, term: number, out: RaftEffect[]): void 
   out.push({ kind: 'write', record: termRecord(s), then: [] });
 }
 
-/** Rules RE3, RE7: steps down and redirects requests that are not in the log. Appended requests may or may not be committed by a later leader. */
+/**
+ * Rules RE3, RE7: steps down and redirects requests that are not in the log. Appended requests may or may not be committed by a later
+ * leader.
+ */
 export function resignLeadership(s: RaftServer, why: Extract<RaftEffect, { kind: 'resign' }>['why'], out: RaftEffect[]): void {
   const { queue, reads, change } = s.leadership!;
   if (change !== null) out.push({ kind: 'change', stage: 'aborted', members: change.members });

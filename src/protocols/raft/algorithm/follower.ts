@@ -53,7 +53,8 @@ function sendAppendReply(s: RaftServer, to: Address, m: HeartbeatEchoFields, ref
   out.push({ kind: 'send', to, message: makeAppendReply(s, m, 0, refused) });
 }
 
-// Rule RL4: the hint is the last index at which the logs may agree. An entry with a term above `prevTerm` cannot match the leader's log there.
+// Rule RL4: the hint is the last index at which the logs may agree. An entry with a term above `prevTerm` cannot match the leader's log
+// there.
 function rejectEntries(s: RaftServer, from: Address, m: AppendEntries, out: RaftEffect[]): void {
   const hint = s.log.lastUpToTerm(m.prevTerm, m.prevIndex);
   out.push({ kind: 'mismatch', prevIndex: m.prevIndex, hint });

@@ -69,8 +69,8 @@ export function advanceRaftMembership(s: RaftServer, l: RaftLeaderState, now: Mi
 const hasCommittedOwnTerm = (s: RaftServer): boolean =>
   s.log.termAt(s.commitIndex) === s.term || s.settings.broken.has('change-before-commit');
 
-// Rule RM6: a round ends when the new servers have every entry that existed at its start. After a short round, few entries remain, so they count
-// as caught up.
+// Rule RM6: a round ends when the new servers have every entry that existed at its start. After a short round, few entries remain, so they
+// count as caught up.
 function catchUp(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
   if (l.change === null || l.change.round === null) return;
   const { members, round } = l.change;

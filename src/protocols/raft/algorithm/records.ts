@@ -11,8 +11,8 @@ export type RaftRecord =
   /** A log entry. It replaces any earlier entries at or after its index. */
   | ({ readonly type: 'append'; readonly index: Slot } & RaftLogEntry)
   /**
-   * Rule RS1: replaces all entries through the snapshot's index, and discards previously written entries after `last`. Includes the term and
-   * vote, because it outlives their records.
+   * Rule RS1: replaces all entries through the snapshot's index, and discards previously written entries after `last`. Includes the term
+   * and vote, because it outlives their records.
    */
   | { readonly type: 'snapshot'; readonly snapshot: RaftSnapshot; readonly last: Slot; readonly term: number; readonly votedFor: NodeId };
 

@@ -1,5 +1,5 @@
-// Rebuilds a server's term, vote, snapshot and log by replaying its disk records (rule RP1). A server whose disk is damaged or lost does not
-// participate (rule RP2).
+// Rebuilds a server's term, vote, snapshot and log by replaying its disk records (rule RP1). A server whose disk is damaged or lost does
+// not participate (rule RP2).
 import type { NodeId, Slot } from '../../../base/units.ts';
 import { StateMachine } from '../../common/state-machine.ts';
 import { RaftLog, type RaftLogEntry } from './log.ts';

@@ -1,4 +1,5 @@
-// Client requests, which the leader deduplicates and answers after applying them (rules RQ1, RQ2), and reads that bypass the log (rules RR1–RR3).
+// Client requests, which the leader deduplicates and answers after applying them (rules RQ1, RQ2), and reads that bypass the log (rules
+// RR1–RR3).
 import type { Address, Micros } from '../../../base/units.ts';
 import type { ClientRequest } from '../../common/client-messages.ts';
 import type { RaftEffect } from './effects.ts';
@@ -55,7 +56,9 @@ function onRead(
   out.push({ kind: 'read', session, sequence, index, ...stageFields });
 }
 
-/** Rule RR1: pending reads share one heartbeat round. A read is served once a majority has acknowledged its round and its index is applied. */
+/**
+ * Rule RR1: pending reads share one heartbeat round. A read is served once a majority has acknowledged its round and its index is applied.
+ */
 export function serveReadyReads(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
   if (l.reads.length === 0) return;
   confirmReads(s, l, out);

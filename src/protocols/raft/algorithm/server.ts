@@ -84,8 +84,8 @@ export interface FollowerProgress {
   /** Rule RL4: true if entries were resent after a rejection and are still unacknowledged, so further rejections are redundant. */
   repaired: boolean;
   /**
-   * Rule RL2: `silent` is true after a timeout until the follower replies, and limits it to one message at a time. `held` is true while that
-   * message is in flight.
+   * Rule RL2: `silent` is true after a timeout until the follower replies, and limits it to one message at a time. `held` is true while
+   * that message is in flight.
    */
   silent: boolean;
   held: boolean;

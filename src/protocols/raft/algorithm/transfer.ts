@@ -34,7 +34,10 @@ function beginTransfer(l: RaftLeaderState, to: NodeId, why: RaftLeadershipTransf
   out.push({ kind: 'hand-over', stage: 'begun', to, why });
 }
 
-/** Rule RT1: sends TimeoutNow once the whole log is committed and the target has it. Rule RM7: a removed leader picks the most up-to-date member. */
+/**
+ * Rule RT1: sends TimeoutNow once the whole log is committed and the target has it. Rule RM7: a removed leader picks the most up-to-date
+ * member.
+ */
 export function advanceRaftTransfer(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
   if (l.transfer === null && isMembershipSettled(s, l) && !isVoter(s.log.configuration(), s.id)) {
     const best = otherVoters(s).reduce((a, b) => (l.followers.get(b)!.match > l.followers.get(a)!.match ? b : a));

@@ -265,7 +265,8 @@ export class RaftChecks {
       );
   }
 
-  // Invariant R4: Leader Completeness. Scans backward, because by R3 a log that has a committed entry has all earlier entries. R5 checks snapshots.
+  // Invariant R4: Leader Completeness. Scans backward, because by R3 a log that has a committed entry has all earlier entries. R5 checks
+  // snapshots.
   private checkCompleteness(node: NodeId): void {
     this.counts.R4!++;
     const { log, leads } = this.server(node);

@@ -12,7 +12,8 @@ export const RAFT_EXPLORER_ADAPTER: ModelCheckerAdapter<Raft> = {
 
   ackFields: ['round', 'sentAt', 'ackedAt', 'heardAt'],
 
-  // A persisted term never decreases (rules RP1, RE3). Within a term, a vote counts once and a follower's `match` never decreases (rules RE5, RC1).
+  // A persisted term never decreases (rules RP1, RE3). Within a term, a vote counts once and a follower's `match` never decreases (rules
+  // RE5, RC1).
   isSpent({ status, disk, node }, m, mayCrash, acksMatter) {
     if (status !== 'up' || (mayCrash && disk.durable < disk.rows.length)) return false;
     if (m.type === 'Vote') return m.election <= node.term && m.removed === undefined;

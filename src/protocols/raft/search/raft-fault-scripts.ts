@@ -71,8 +71,8 @@ function* alternateLeaders(world: AnyWorld, s: RandomStream): FaultScript {
   yield* elect(world, b);
 }
 
-// Rules RM3, RM4: a leader in a minority partition shrinks the cluster to that minority, at once or one server at a time. The majority elects
-// another leader.
+// Rules RM3, RM4: a leader in a minority partition shrinks the cluster to that minority, at once or one server at a time. The majority
+// elects another leader.
 function* shrinkToMinority(world: AnyWorld, s: RandomStream): FaultScript {
   const all = leaderThenMembers(world, s);
   if (all.length < 3) return;

@@ -15,8 +15,8 @@ export const RAFT_STATE_READER: NodeStateReader<Raft> = {
     return logged && { ballot: raftTermToBallot(logged.term), entry: logged.entry };
   },
   chosen: (s, index) => (index <= s.commitIndex ? s.log.get(index)?.entry : undefined),
-  // (rule RC2) Replicas on disk do not prove that an entry is committed. An entry is committed once a leader has marked it committed, even if
-  // that leader is down.
+  // (rule RC2) Replicas on disk do not prove that an entry is committed. An entry is committed once a leader has marked it committed, even
+  // if that leader is down.
   findChosen(world, index) {
     const informed = world.nodes.find((n) => RAFT_STATE_READER.chosen(n.node, index) !== undefined);
     return informed === undefined ? null : RAFT_STATE_READER.vote(informed.node, index)!;

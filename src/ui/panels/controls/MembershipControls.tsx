@@ -129,7 +129,9 @@ interface LostMembersProps {
   readonly disabled: boolean;
 }
 
-/** Rule D8: offers to replace members that lost their disks. Without its promises and votes, a node must not vote under its old identity. */
+/**
+ * Rule D8: offers to replace members that lost their disks. Without its promises and votes, a node must not vote under its old identity.
+ */
 function LostMembers({ frame, policy, disabled }: LostMembersProps) {
   const t = protocolUiTextsOf(frame.config);
   const changing = describePendingMemberChange(frame) !== '';

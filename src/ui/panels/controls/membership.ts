@@ -36,7 +36,10 @@ export function describeMember(n: NodeViewModel, frame: MembershipFrame): string
   return `learner: has applied ${Math.min(n.appliedIndex, commitIndex)} of ${commitIndex} ${protocolUiTextsOf(n).entries}${down}`;
 }
 
-/** Returns the members whose disks cannot be trusted, which must not vote again (rule D8). Full disks are excluded because they can be freed. */
+/**
+ * Returns the members whose disks cannot be trusted, which must not vote again (rule D8). Full disks are excluded because they can be
+ * freed.
+ */
 export const findMembersWithLostDisks = (frame: MembershipFrame): readonly NodeId[] =>
   frame.nodes.filter((n) => n.status === 'damaged' && n.disk.full !== true && currentMembers(frame).includes(n.id)).map((n) => n.id);
 

@@ -44,7 +44,9 @@ export const createClusterRenderState = (source: FrameSource): ClusterRenderStat
   ways: null,
 });
 
-/** Creates the refs that register a card's animated elements. Each requests a repaint, so that a new element is painted even while paused. */
+/**
+ * Creates the refs that register a card's animated elements. Each requests a repaint, so that a new element is painted even while paused.
+ */
 export const makeCardAnimationRefs =
   (scene: ClusterRenderState, key: number) =>
   (part: AnimatedCardPart) =>

@@ -1,4 +1,5 @@
-// Reads the user content that earlier releases kept in localStorage. It is left in place, because a cached copy of such a release may still use it.
+// Reads the user content that earlier releases kept in localStorage. It is left in place, because a cached copy of such a release may still
+// use it.
 import { CONTENT_STATE_FIELDS, isValidContentItem } from './content-items.ts';
 import { PREFERENCES_KEY, LEGACY_LESSONS_KEY } from '../preferences.ts';
 import { toRecordOrEmpty, readPersistedStoreState } from '../local-storage.ts';
