@@ -8,7 +8,7 @@ import { tryParse, printMicros, throwUnexpectedToken } from './token-reader.ts';
 import { ruleSwitchesOf } from '../sim/switches.ts';
 
 /** The configuration overrides of a what-if comparison run. */
-export type ConfigChange = Partial<WorldConfig>;
+export type ConfigChange = Partial<Omit<WorldConfig, 'engine'>>;
 
 /** Returns the what-if run's configuration. Raises `alpha` to at least `window`, since it would otherwise cap it (rule M3). */
 export function applyConfigChange(config: WorldConfig, change: ConfigChange): WorldConfig {
@@ -18,8 +18,8 @@ export function applyConfigChange(config: WorldConfig, change: ConfigChange): Wo
 }
 
 /** Returns the fields whose values differ from `config`. */
-export function changedConfigFields(config: WorldConfig, change: ConfigChange): readonly (keyof WorldConfig)[] {
-  return (Object.keys(change) as (keyof WorldConfig)[]).filter((name) => JSON.stringify(change[name]) !== JSON.stringify(config[name]));
+export function changedConfigFields(config: WorldConfig, change: ConfigChange): readonly (keyof ConfigChange)[] {
+  return (Object.keys(change) as (keyof ConfigChange)[]).filter((name) => JSON.stringify(change[name]) !== JSON.stringify(config[name]));
 }
 
 /** Whether the change can be applied to a running simulation. If not, the what-if run must start from the beginning. */

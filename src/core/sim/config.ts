@@ -6,11 +6,14 @@ import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, type ConfigFieldName, type ConfigFie
 import { describeUnsafeQuorums } from './quorums.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import { ALL_RULE_SWITCHES, ruleSwitchesOf } from './switches.ts';
+import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../trace/version.ts';
 
 export type { ConfigFieldName };
 
-/** A simulation's configuration: the scalar fields, plus `nodeSyncMicros` and `switches`, which are validated separately. */
+/** A simulation's configuration: the scalar fields, plus `engine`, `nodeSyncMicros` and `switches`, which are validated separately. */
 export type WorldConfig = { readonly [Name in ConfigFieldName]: FieldValueOf<ConfigFieldTable[Name]> } & {
+  /** The engine version whose rules decide the run's events. */
+  readonly engine: number;
   /** Per-node overrides of `syncMicros`, indexed by node ID minus 1. Null means no override. */
   readonly nodeSyncMicros: readonly (Micros | null)[];
   readonly switches: readonly AnyRuleSwitch[];
@@ -19,6 +22,7 @@ export type WorldConfig = { readonly [Name in ConfigFieldName]: FieldValueOf<Con
 /** Defaults chosen so that a run is easy to follow. */
 export const DEFAULT_CONFIG = {
   ...Object.fromEntries(CONFIG_FIELD_NAMES.map((name) => [name, CONFIG_FIELDS[name].initial])),
+  engine: ENGINE_VERSION,
   nodeSyncMicros: [],
   switches: [],
 } as unknown as WorldConfig;
@@ -75,6 +79,10 @@ export function validateConfigConsistency(config: WorldConfig): Result<WorldConf
 
 function validateProperty(name: string, value: unknown): Result<unknown> {
   if (name === 'nodeSyncMicros') return checkNodeSync(value);
+  if (name === 'engine')
+    return BUILT_IN_ENGINES.includes(value as number)
+      ? ok(value)
+      : errorResult(`engine is ${quoteValue(value)}; expected ${BUILT_IN_ENGINES.join(' or ')}.`);
   if (name === 'switches') return checkSwitches(value);
   if (!Object.hasOwn(CONFIG_FIELDS, name))
     return errorResult(

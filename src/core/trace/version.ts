@@ -5,7 +5,9 @@ export const TRACE_FORMAT = 'synod-trace';
 /** Version of the trace file syntax. The reader supports all earlier versions. */
 export const TRACE_FILE_VERSION = 4;
 /** Version of the simulator's behavior. Increment it when a golden digest changes, since older traces then replay differently. */
-export const ENGINE_VERSION = 4;
+export const ENGINE_VERSION = 5;
+/** The engine versions that this source can run. `WorldConfig.engine` selects the version. Earlier engines are frozen bundles. */
+export const BUILT_IN_ENGINES: readonly number[] = [4, ENGINE_VERSION];
 
 /** The trace file version written by each legacy engine. */
 export const FILE_VERSION_BY_ENGINE: Readonly<Record<number, number>> = { 3: 3 };

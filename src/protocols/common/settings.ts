@@ -6,6 +6,8 @@ export type DisabledRules<Name> = Pick<ReadonlySet<Name>, 'has' | 'size'>;
 
 /** All nodes share one settings object, which is replaced when a setting changes. */
 export interface CommonSettings {
+  /** The run's engine version. A run of an earlier engine keeps that engine's faults, so that it replays unchanged. */
+  readonly engine: number;
   /** Rules M1, RM1: the initial members, in order. Later configurations come from the log. */
   readonly members: readonly NodeId[];
   /** Rules E1, RE1: the base election timeout T. A follower's timeout is drawn from [T, 2T). */

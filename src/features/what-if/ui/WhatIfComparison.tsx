@@ -2,7 +2,7 @@
 import { formatTime } from '../../../base/units.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { WhatIfViewModel } from '../job/what-if-types.ts';
-import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
+import type { ConfigFieldName } from '../../../core/sim/config.ts';
 import { useWhatIf } from '../state/what-if.ts';
 import type { ConfigChange } from '../../../core/scenario/config-change.ts';
 import { formatFieldValue } from '../../../ui/panels/controls/field-values.ts';
@@ -46,7 +46,7 @@ export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfView
 
 /** Formats a change, as in `sync latency 20 ms, window 1`. */
 function describeChange(change: ConfigChange, t: ProtocolUiStrings): string {
-  return (Object.entries(change) as [keyof WorldConfig, unknown][])
+  return (Object.entries(change) as [keyof ConfigChange, unknown][])
     .map(([name, value]) => {
       if (name === 'switches')
         return change.switches!.length === 0 ? 'every rule holds' : `without “${change.switches!.map(formatRuleName).join('”, “')}”`;

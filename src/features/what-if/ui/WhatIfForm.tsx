@@ -120,7 +120,7 @@ function StartTimeSelect({ change, run, busy }: { readonly change: ConfigChange;
   const event = useRunState((s) => s.frame?.event ?? 0);
   const at = useRunState((s) => s.frame?.at ?? 0);
   const live = canApplyWithoutRestart(run, change);
-  const blockingField = (Object.keys(change) as (keyof WorldConfig)[]).find(
+  const blockingField = (Object.keys(change) as (keyof ConfigChange)[]).find(
     (name) => !canApplyWithoutRestart(run, { [name]: change[name] }),
   );
   return (
@@ -138,7 +138,7 @@ function StartTimeSelect({ change, run, busy }: { readonly change: ConfigChange;
   );
 }
 
-function labelOfBlockingField(name: keyof WorldConfig | undefined): string {
+function labelOfBlockingField(name: keyof ConfigChange | undefined): string {
   if (name === undefined || name === 'nodeSyncMicros') return '';
   return name === 'switches' ? 'A rule' : `“${CONFIG_FIELDS[name].label}”`;
 }
