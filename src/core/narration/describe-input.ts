@@ -7,7 +7,8 @@ import { type ConfigFieldName } from '../sim/config.ts';
 import { CONFIG_FIELDS } from '../sim/fields.ts';
 import type { InFlightMessageAction, SimulationInput } from '../sim/inputs.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
-import { isConfiguredWitness } from '../sim/quorums.ts';
+import { nodeStateReaderOf } from '../sim/reader.ts';
+import type { AnyWorld } from '../sim/world.ts';
 import type { EventFilterCategory } from './described-event.ts';
 import { READ_MODE_LABELS } from './read-modes.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
@@ -75,6 +76,8 @@ export function describeInput(input: SimulationInput, t: ProtocolUiStrings): str
       return `Transfer the leadership to n${input.to}`;
     case 'campaign':
       return `Start an election on n${input.node}`;
+    case 'election-timer':
+      return `Fire n${input.node}’s election timer`;
     case 'power-failure':
       return 'Cut the power';
     case 'go-on':
@@ -132,6 +135,7 @@ const TOPICS: Readonly<Record<SimulationInput['kind'], EventFilterCategory>> = {
   deliver: 'network',
   command: 'client',
   campaign: 'election',
+  'election-timer': 'election',
   transfer: 'election',
   stall: 'disk',
   'fill-disk': 'disk',
@@ -162,7 +166,9 @@ function inputEventText(input: SimulationInput, c: NarrationContext<AnyProtocol>
     case 'cancel-reconfigure':
       return null;
     case 'campaign':
-      return c.record.notes.length > 0 ? null : `n${input.node} ${noElectionReason(input.node, c)}: it starts no election.`;
+      return c.record.notes.length > 0 ? null : describeNoElection(input.node, c.world);
+    case 'election-timer':
+      return `n${input.node}’s election timer fires early.${c.record.notes.length > 0 ? '' : ` ${describeNoElection(input.node, c.world)}`}`;
     case 'stall':
       return `n${input.node}’s disk stalls: its next sync to complete takes ${formatExactDuration(input.micros)} longer.`;
     case 'fill-disk':
@@ -203,8 +209,10 @@ function inputEventText(input: SimulationInput, c: NarrationContext<AnyProtocol>
   }
 }
 
-const noElectionReason = (node: NodeId, { world }: NarrationContext<AnyProtocol>): string =>
-  world.node(node).node.role === 'leader' ? 'leads already' : isConfiguredWitness(world.config, node) ? 'is a witness' : 'is no member';
+function describeNoElection(node: NodeId, world: AnyWorld): string {
+  const reason = nodeStateReaderOf(world).explainNoElection?.(world.node(node).node);
+  return `n${node} starts no election${reason === undefined ? '' : `: ${reason}`}.`;
+}
 
 function describeFlightInput(input: Exclude<InFlightMessageAction, { kind: 'drop' }>, c: NarrationContext<AnyProtocol>): string {
   const flight = c.record.sent.at(-1);

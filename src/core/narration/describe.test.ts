@@ -99,7 +99,7 @@ describe('event descriptions', () => {
     const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, nodes: 3 } });
     world.apply({ kind: 'add-node' }, 0);
     const record = world.apply(makeNodeActionInput('campaign', 4), 0);
-    expect(describeEvent(record, world).text).toBe('n4 is no member: it starts no election.');
+    expect(describeEvent(record, world).text).toBe('n4 starts no election: it is not a member.');
   });
 
   it('stay short when a leader takes over many slots', () => {

@@ -93,6 +93,7 @@ const INPUT_MARKERS: Readonly<Record<SimulationInput['kind'], TimelineMarker['ki
   deliver: null,
   command: 'input',
   campaign: 'input',
+  'election-timer': 'input',
   transfer: 'input',
   stall: 'input',
   'fill-disk': 'input',

@@ -75,9 +75,11 @@ function takeTimes(words: TokenReader): number {
 
 type DirectiveParser = (words: TokenReader, nodes: number) => ScenarioDirective;
 
+type NodeOnlyInputKind = Exclude<Extract<SimulationInput, { node: NodeId }>['kind'], 'set-node-sync' | 'damage' | 'stall'>;
+
 const input = (i: SimulationInput): ScenarioDirective => ({ kind: 'input', input: i });
 const nodeInputParser =
-  (kind: 'restart' | 'pause' | 'resume' | 'lose-disk' | 'isolate' | 'fill-disk' | 'free-disk' | 'battery-failure'): DirectiveParser =>
+  (kind: NodeOnlyInputKind): DirectiveParser =>
   (words) =>
     input({ kind, node: words.node() });
 const twoWordParser =
@@ -105,6 +107,7 @@ const DIRECTIVE_PARSERS: Readonly<Record<string, DirectiveParser>> = {
   pause: nodeInputParser('pause'),
   resume: nodeInputParser('resume'),
   timeout: takeTimeout,
+  'election-timer': nodeInputParser('election-timer'),
   transfer: (words) => {
     words.takeIf('to');
     return input({ kind: 'transfer', to: words.node() });

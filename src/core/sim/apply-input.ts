@@ -11,7 +11,7 @@ import { crashDisk, makeDisk } from './disk.ts';
 import { EVENT_TIE_BREAK_ORDER } from './event-queue.ts';
 import type { Flight } from './events.ts';
 import type { InFlightMessageAction, SimulationInput } from './inputs.ts';
-import { stepNodeAndRunEffects, rescheduleDeferredEvents, stallSync } from './node-host.ts';
+import { fireTimerEarly, stepNodeAndRunEffects, rescheduleDeferredEvents, stallSync } from './node-host.ts';
 import type { AnyProtocol } from './protocol.ts';
 import { bootNode, makeSimNode, nodeSettingsOf, type SimNode } from './sim-node.ts';
 import type { AnyWorld } from './world.ts';
@@ -90,6 +90,7 @@ function validateInput(world: AnyWorld, input: SimulationInput): string | null {
       return requireCrashed(world, input.node);
     case 'pause':
     case 'campaign':
+    case 'election-timer':
       return world.node(input.node).status === 'up'
         ? validateCampaign(world, input)
         : `n${input.node} is ${world.node(input.node).status}; expected it to be up.`;
@@ -174,6 +175,9 @@ function applyNodeInput(world: AnyWorld, input: SingleNodeInput, n: SimNode<AnyP
     case 'campaign':
       stepNodeAndRunEffects(world, n, input);
       break;
+    case 'election-timer':
+      fireElectionTimer(world, n);
+      break;
     case 'stall':
       stallSync(world, n, input.micros);
       break;
@@ -191,6 +195,15 @@ function applyNodeInput(world: AnyWorld, input: SingleNodeInput, n: SimNode<AnyP
       assertNever(input);
   }
   return n.id;
+}
+
+function fireElectionTimer(world: AnyWorld, n: SimNode<AnyProtocol>): void {
+  const reader = nodeStateReaderOf(world);
+  const timer = reader.electionTimer?.(n.node);
+  if (timer !== undefined && n.timers.has(timer)) return fireTimerEarly(world, n, timer);
+  const hasFired = n.inbox.some(({ what }) => what.kind === 'timer' && what.timer === timer);
+  const reason = hasFired ? 'it has already fired, and waits for the processor' : reader.explainNoElection?.(n.node);
+  refuse(world, `n${n.id}’s election timer is not running${reason === undefined ? '' : `: ${reason}`}.`);
 }
 
 function crash(world: AnyWorld, n: SimNode<AnyProtocol>, survivingRows: number | null): void {

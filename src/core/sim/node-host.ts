@@ -167,6 +167,12 @@ export function onNodeTimer(world: AnyWorld, n: SimNode, timer: TimerName, s: Sc
   if (!queueIfBusy(world, n, s)) stepNodeAndRunEffects(world, n, { kind: 'timer', timer });
 }
 
+/** Fires a running timer before it is due. Its entry in the event queue becomes stale. */
+export function fireTimerEarly(world: AnyWorld, n: SimNode, timer: TimerName): void {
+  n.timers.delete(timer);
+  stepNodeAndRunEffects(world, n, { kind: 'timer', timer });
+}
+
 /** Handles an arriving message, or queues it if the node is busy or paused. */
 export function onMessageArrived(world: AnyWorld, n: SimNode, s: Scheduled): void {
   if (s.what.kind !== 'deliver' || deferIfPaused(world, n, s) || queueIfBusy(world, n, s)) return;

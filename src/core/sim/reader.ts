@@ -19,6 +19,10 @@ export interface NodeStateReader<P extends AnyProtocol> {
   promised(node: P['node']): Ballot;
   /** The highest ballot round that the node has seen. Defined only if a `campaign` input may specify the round. */
   highestRound?(node: P['node']): number;
+  /** The timer that limits how long the node waits for a leader or, as a candidate, for a quorum. */
+  electionTimer?(node: P['node']): P['timer'];
+  /** Explains why the node has just ignored a forced election or its election timer, as a clause: "it is a witness". */
+  explainNoElection?(node: P['node']): string;
   /** The node's vote in the slot, whether or not it is chosen. */
   vote(node: P['node'], slot: Slot): Vote | undefined;
   /** The entry that the node knows to be chosen in the slot. */

@@ -12,6 +12,7 @@ import { syncedVotes } from '../../../core/sim/disk.ts';
 import { configuredQuorumSize } from '../../../core/sim/quorums.ts';
 import type { Slot } from '../../../base/units.ts';
 import { normalizeEventRecord, type NodeEvent, type NodeEventOrList } from '../../../core/sim/node-event.ts';
+import { isWitness } from '../../common/quorums.ts';
 
 /** Returns the node's membership status according to its own state (rules M5, A4). */
 export function membershipStatusOf(node: PaxosNode): MembershipStatus {
@@ -23,6 +24,8 @@ export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
   ballot: (node) => (node.role === 'follower' ? node.promised : node.ballot),
   promised: (node) => node.promised,
   highestRound: (node) => node.roundSeen,
+  electionTimer: (node) => (node.role === 'candidate' ? 'candidacy' : 'election'),
+  explainNoElection,
   vote: (node, slot) => node.log.vote(slot),
   chosen: (node, slot) => node.log.chosen(slot),
   findChosen,
@@ -39,6 +42,15 @@ export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
   },
   common: (record) => normalizeEventRecord(record, mapNote),
 };
+
+// Rules A4, W1, E8, E3, E4. A node that is bound by a lease reports that itself (rule Q3).
+function explainNoElection(node: PaxosNode): string {
+  if (node.role === 'leader') return 'it is already the leader';
+  if (!isMember(node)) return 'it is not a member';
+  if (isWitness(node.settings, node.id)) return 'it is a witness';
+  if (node.ble !== null) return 'in ballot leader election, only a probe round starts an election';
+  return `in ${node.settings.election} mode, only a client request starts an election`;
+}
 
 /** Returns the members that govern the slot, according to the node with the highest applied index. */
 function actualMembersAt(world: World<MultiPaxos>, slot: Slot): readonly number[] {

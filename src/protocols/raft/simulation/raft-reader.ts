@@ -6,10 +6,17 @@ import type { Raft } from './raft.ts';
 import type { NodeStateReader } from '../../../core/sim/reader.ts';
 import { assertNever } from '../../../base/assert.ts';
 import { normalizeEventRecord, type NodeEvent, type NodeEventOrList } from '../../../core/sim/node-event.ts';
+import { mayCampaign } from '../algorithm/server.ts';
 
 export const RAFT_STATE_READER: NodeStateReader<Raft> = {
   ballot: (s) => raftTermToBallot(s.term),
   promised: (s) => raftTermToBallot(s.term),
+  electionTimer: () => 'election',
+  // Rules RM8, RR2.
+  explainNoElection(s) {
+    if (s.role === 'leader') return 'it is already the leader';
+    return mayCampaign(s) ? 'a lease that it may have granted has not expired' : 'it is not a member';
+  },
   vote(s, index) {
     const logged = s.log.get(index);
     return logged && { ballot: raftTermToBallot(logged.term), entry: logged.entry };

@@ -1,6 +1,6 @@
 // Actions on a node, its disk or a message, for the inspector's buttons and the cluster diagram's context menu. An action that does not
 // apply is omitted, or disabled with a reason.
-import { BatteryWarning, Crown, DatabaseZap, Eraser, HardDriveDownload, Play, Snail, Timer, type LucideIcon } from 'lucide-react';
+import { BatteryWarning, Crown, DatabaseZap, Eraser, HardDriveDownload, Play, Snail, Timer, Vote, type LucideIcon } from 'lucide-react';
 import * as actions from '../../state/actions.ts';
 import { canStartElection } from '../../../core/view/node-card.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
@@ -47,6 +47,7 @@ export function getNodeActions(node: NodeViewModel, frame: Frame): readonly Clus
     clusterActionForCommand('isolate', id),
     ...(frame.cuts.length > 0 ? [clusterActionForCommand('heal')] : []),
     election(node),
+    electionTimer(node),
     ...(canTakeOver(node, frame) ? [transfer(id)] : []),
   ];
 }
@@ -61,16 +62,26 @@ const transfer = (to: number): ClusterAction => ({
   run: () => actions.sendSimInput({ kind: 'transfer', to }),
 });
 
-function election(node: NodeViewModel): ClusterAction {
-  const { id, status, role } = node;
-  const action: ClusterAction = {
+const election = (node: NodeViewModel): ClusterAction =>
+  disableUnlessElectable(node, {
     label: 'Start an election',
+    icon: Vote,
+    description: 'Forces an election, without a pre-vote.',
+    run: () => actions.requestElection(node.id),
+  });
+
+const electionTimer = (node: NodeViewModel): ClusterAction =>
+  disableUnlessElectable(node, {
+    label: 'Fire its election timer',
     icon: Timer,
-    description: 'Its election time-out fires now: it starts an election.',
-    run: () => actions.requestElection(id),
-  };
+    description: 'The node times out now, with a pre-vote if that is on.',
+    run: () => actions.sendSimInput({ kind: 'election-timer', node: node.id }),
+  });
+
+function disableUnlessElectable(node: NodeViewModel, action: ClusterAction): ClusterAction {
+  const { id, status, role } = node;
   if (status !== 'up') return disableAction(action, `n${id} is ${STATUS_LABELS[status]}.`);
-  if (role === 'leader') return disableAction(action, 'It leads already.');
+  if (role === 'leader') return disableAction(action, `n${id} is already the leader.`);
   return canStartElection(node) ? action : disableAction(action, `n${id} is ${node.witness === true ? 'a witness' : 'not a member'}.`);
 }
 
