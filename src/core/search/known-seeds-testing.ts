@@ -11,6 +11,9 @@ export interface ViolatingSeeds {
 }
 
 export const PAXOS_VIOLATION_SEEDS: Readonly<Record<PaxosRuleSwitch, ViolatingSeeds>> = {
+  'adopt-stale-stop': { any: [0, 0], byInvariant: {} },
+  'keep-read-confirmed': { any: [0, 0], byInvariant: {} },
+  'overwrite-lease': { any: [0, 0], byInvariant: {} },
   'promise-before-sync': { any: [5, 12], byInvariant: { I3: 5, I4: 15 } },
   'vote-before-sync': { any: [1, 4], byInvariant: { I3: 4, I4: 1, I1: 8, I9: 8 } },
   'own-value': { any: [1, 4], byInvariant: { I5: 1, I1: 1 } },

@@ -1,6 +1,6 @@
 // A ballot identifies a period of leadership: an immutable (round, node) pair, ordered by round and then by node. In Paxos each ballot
 // has an owner and is displayed as `3.n2`. In a protocol with terms, the ballot has no owner and is displayed as `t3`.
-import type { NodeId } from '../../base/units.ts';
+import type { NodeId, Slot } from '../../base/units.ts';
 import type { Entry } from './entry.ts';
 
 export interface Ballot {
@@ -28,4 +28,6 @@ export const formatBallot = (b: Ballot): string => (b.round === 0 ? 'none' : b.n
 export interface Vote {
   readonly ballot: Ballot;
   readonly entry: Entry;
+  /** Rule M8: the slot of the configuration under which the entry was proposed. Absent for the initial members, in Raft and in engine 4. */
+  readonly configuration?: Slot;
 }

@@ -3,6 +3,7 @@
 import type { Address, Micros, NodeId, SessionId, Slot } from '../../base/units.ts';
 import type { Entry, CommandId } from './entry.ts';
 import type { CommandOutcome } from './state-machine.ts';
+import type { KnownFaultNote } from './known-faults.ts';
 
 export type MembershipPolicy = 'stop-the-world' | 'alpha-window';
 
@@ -53,6 +54,7 @@ export type AppliedCommandOutcome = CommandId & CommandOutcome;
 
 /** Trace events that report changes to a node's in-memory state: applied entries, checkpoints and client requests. */
 export type CommonNodeDecision =
+  | KnownFaultNote
   /** Rule R3: the node applied a slot. `digest` covers the resulting state and sessions. */
   | {
       readonly kind: 'apply';

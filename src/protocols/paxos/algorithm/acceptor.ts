@@ -1,14 +1,15 @@
 // Acceptor rules: promises, votes, and the records that must be synced before replying (rules A1–A5, D2–D4).
 import type { Address, Micros, Slot } from '../../../base/units.ts';
 import { compareBallots, sameBallot, type Ballot } from '../../common/ballot.ts';
-import { isRemoved, newestConfiguration } from './configuration.ts';
-import type { PaxosNodeEffect } from './effects.ts';
+import { isRemoved, newestConfiguration, withConfiguration } from './configuration.ts';
+import { reportIgnoredMessage, type PaxosNodeEffect } from './effects.ts';
 import { learnCommitIndex } from './learner.ts';
 import { grantLease, isBoundByLease, blockingLease, releaseLease } from './leases.ts';
 import type { Accept, Heartbeat, Message, Prepare, PromiseMessage, ReportedVote } from './messages.ts';
 import type { PaxosNode } from './node.ts';
 import type { DiskRecord } from './records.ts';
 import { onLeaderContact, resetElectionTimer, stepDown } from './role.ts';
+import { keepsKnownFault } from '../../common/known-faults.ts';
 
 /** Tracks the highest round seen, so that the next candidacy starts above it (rule E1). */
 export function trackHighestRound(node: PaxosNode, ballot: Ballot): void {
@@ -28,6 +29,7 @@ export function onPrepare(node: PaxosNode, from: Address, m: Prepare, now: Micro
   trackHighestRound(node, m.ballot);
   const order = compareBallots(m.ballot, node.promised);
   if (order < 0) return sendReject(node, from, 'Prepare', m.ballot, out);
+  if (now < node.displacedLease.until) keepsKnownFault(node, 'overwrite-lease', out);
   const promise = buildPromiseMessage(node, m);
   out.push({ kind: 'promise', ballot: m.ballot, previous: node.promised, votes: promise.votes.length });
   if (order > 0) {
@@ -54,7 +56,7 @@ export function buildPromiseMessage(node: PaxosNode, m: Prepare): PromiseMessage
   const votes: ReportedVote[] = [];
   for (let slot = Math.max(m.firstSlot, node.log.floor + 1); slot <= node.log.lastVote(); slot++) {
     const vote = node.log.vote(slot);
-    if (vote !== undefined) votes.push({ slot, ballot: vote.ballot, entry: vote.entry });
+    if (vote !== undefined) votes.push(withConfiguration({ slot, ballot: vote.ballot, entry: vote.entry }, vote.configuration));
   }
   return {
     type: 'Promise',
@@ -74,10 +76,12 @@ export function onAccept(node: PaxosNode, from: Address, m: Accept, now: Micros,
   trackHighestRound(node, m.ballot);
   const order = compareBallots(m.ballot, node.promised);
   if (order < 0 && !node.settings.broken.has('ignore-promise')) return sendReject(node, from, 'Accept', m.ballot, out, m.slot);
+  const before = node.log.vote(m.slot);
+  // Rule M8: a vote under newer members is never replaced by a proposal to their predecessors, whatever its ballot.
+  if ((before?.configuration ?? 0) > (m.configuration ?? 0)) return reportIgnoredMessage('Accept', 'old-members', out);
   if (order > 0) raisePromise(node, m.ballot, out);
   if (order >= 0) onLeaderContact(node, from, m.ballot, now, out);
   if (m.slot <= node.log.floor) return acceptCheckpointedSlot(node, from, m, order > 0, out);
-  const before = node.log.vote(m.slot);
   const again = before !== undefined && sameBallot(before.ballot, m.ballot);
   out.push({ kind: 'vote', slot: m.slot, ballot: m.ballot, entry: m.entry, again });
   const record = again ? null : writeVote(node, m);
@@ -94,7 +98,10 @@ function acceptCheckpointedSlot(node: PaxosNode, from: Address, m: Accept, raise
 
 /** Adds the vote to the in-memory log and returns the record that must be synced before the vote is acknowledged. */
 export function writeVote(node: PaxosNode, m: Accept): DiskRecord {
-  const record = { type: 'vote', ballot: m.ballot, slot: m.slot, entry: m.entry, commitIndex: node.commitIndex } as const;
+  const record = withConfiguration(
+    { type: 'vote', ballot: m.ballot, slot: m.slot, entry: m.entry, commitIndex: node.commitIndex } as const,
+    m.configuration,
+  );
   node.log.setVote(m.slot, record);
   return record;
 }

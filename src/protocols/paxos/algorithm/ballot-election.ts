@@ -19,7 +19,14 @@ const firstBallot = (node: NodeId): Ballot => ({ round: 1, node });
 
 /** The election state is not persisted, so a restarted node begins with its lowest ballot. */
 export function startBallotElection(node: PaxosNode, out: PaxosNodeEffect[]): void {
-  node.ble = { ballot: firstBallot(node.id), elected: NO_BALLOT, connected: nodeBit(node.id), leaderless: 0, replies: new Map() };
+  node.ble = {
+    ballot: firstBallot(node.id),
+    elected: NO_BALLOT,
+    connected: nodeBit(node.id),
+    leaderless: 0,
+    restRounds: 0,
+    replies: new Map(),
+  };
   startRound(node, out);
 }
 
@@ -45,7 +52,7 @@ function makeProbeReply(node: PaxosNode, requester: Address): ProbeReply {
   return {
     type: 'ProbeReply',
     ballot: node.ble === null ? NO_BALLOT : higherBallot(node.ble.ballot, node.ballot),
-    connected: isConnected(node.id) && mayLead(node),
+    connected: isConnected(node.id) && mayLead(node) && node.ble?.restRounds === 0,
     hasLeader: node.leader !== requester && isConnected(node.leader),
   };
 }
@@ -64,7 +71,8 @@ export function onProbeTimer(node: PaxosNode, now: Micros, out: PaxosNodeEffect[
   ble.ballot = higherBallot(ble.ballot, node.ballot);
   if (isQuorumConnected !== wasQuorumConnected && mayLead(node))
     out.push({ kind: 'ble', stage: isQuorumConnected ? 'connected' : 'disconnected', ballot: ble.ballot });
-  if (isQuorumConnected && mayLead(node)) elect(node, ble, now, out);
+  if (ble.restRounds > 0) ble.restRounds--;
+  else if (isQuorumConnected && mayLead(node)) elect(node, ble, now, out);
   ble.replies.clear();
   startRound(node, out);
 }

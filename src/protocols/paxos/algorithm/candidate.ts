@@ -11,6 +11,7 @@ import type { Message, OutgoingMessage, Prepare, PromiseMessage, Reject } from '
 import type { PaxosNode } from './node.ts';
 import { backOff, becomeFollower, backoffFactor, stepDown } from './role.ts';
 import { fixedTimerEffect } from '../../common/effects.ts';
+import { keepsKnownFault } from '../../common/known-faults.ts';
 
 /** Rule Q3: postpones the election until the lease that this node granted to another leader expires. */
 export function waitForLeaseExpiry(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
@@ -118,6 +119,8 @@ export function onCandidacyTimeout(node: PaxosNode, out: PaxosNodeEffect[]): voi
   if (node.role !== 'candidate') return;
   becomeFollower(node, out);
   backOff(node, out);
+  // Rule E9: probes do not show a stalled disk, so the other nodes would keep electing this node.
+  if (node.ble !== null && !keepsKnownFault(node, 'reelect-stuck-candidate', out)) node.ble.restRounds = 2 * backoffFactor(node);
 }
 
 /** Rule E4: starts a new ballot if requests are queued while there is no leader. */

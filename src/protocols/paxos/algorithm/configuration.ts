@@ -1,8 +1,11 @@
 // Cluster membership (rules M1–M7). Configurations are immutable, are chosen through the log, and each take effect from a given slot.
-import type { NodeId } from '../../../base/units.ts';
+import type { NodeId, Slot } from '../../../base/units.ts';
 import type { PaxosNode } from './node.ts';
 import { isWitness, quorumSize, type QuorumPhase } from '../../common/quorums.ts';
 import { configurationForSlot, countMembersInMask, type Configuration } from '../../common/members.ts';
+import { compareBallots, type Vote } from '../../common/ballot.ts';
+import type { PaxosSettings } from './settings.ts';
+import { usesEngine4 } from '../../common/known-faults.ts';
 
 /** Returns the configurations for the next unchosen slot and all later slots. A leader needs a quorum of each (rule L1). */
 export function activeConfigurations(node: PaxosNode): readonly Configuration[] {
@@ -50,3 +53,19 @@ export const activeReplicas = (node: PaxosNode): readonly NodeId[] => activeMemb
 
 /** Rule A4: whether the node is a former member that is in no active configuration. An unknown new node does not count as removed. */
 export const isRemoved = (node: PaxosNode, id: NodeId): boolean => node.retired.includes(id) && !isActiveMember(node, id);
+
+/** Whether this node was a member and is not in the newest configuration, which may not be in effect yet. */
+export const isLeaving = (node: PaxosNode): boolean =>
+  node.retired.includes(node.id) && !newestConfiguration(node).members.includes(node.id);
+
+/** Rule M8: adds the slot of a configuration to a vote, unless the configuration is the initial one. */
+export const withConfiguration = <V extends Vote>(vote: V, configuration: Slot = 0): V =>
+  configuration === 0 ? vote : { ...vote, configuration };
+
+/** Rule M8: orders the votes of one slot by configuration, and then by ballot. */
+export const compareVotes = (a: Vote, b: Vote): number =>
+  (a.configuration ?? 0) - (b.configuration ?? 0) || compareBallots(a.ballot, b.ballot);
+
+/** Rule M8: whether the vote was proposed under members that were replaced before its slot. Such a vote chooses nothing. */
+export const isVoteOfOldMembers = (vote: Vote, slot: Slot, c: Configuration, settings: Pick<PaxosSettings, 'engine'>): boolean =>
+  (vote.configuration ?? 0) < c.slot && c.from <= slot && !usesEngine4({ settings });

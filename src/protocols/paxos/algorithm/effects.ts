@@ -24,7 +24,7 @@ export type TimerName =
 export type NodeInput = GenericNodeInput<Message, TimerName>;
 
 export type CandidacyReason = 'timeout' | 'retry' | 'request' | 'asked' | 'transfer' | 'elected';
-export type TransferRejectionReason = 'no-leader' | 'leads' | 'no-member' | 'witness' | 'membership' | 'too-slow';
+export type TransferRejectionReason = 'no-leader' | 'leads' | 'no-member' | 'witness' | 'membership' | 'no-quorum' | 'too-slow';
 
 export type PaxosNodeEffect = HostEffect<Message, DiskRecord, TimerName> | PaxosDecision;
 
@@ -95,7 +95,7 @@ export type PaxosDecision =
   | { readonly kind: 'follow'; readonly leader: NodeId; readonly ballot: Ballot }
   /**
    * Rules L3, L4: the leader proposed an entry. `adopted` is the entry that `reporters` reported with the highest ballot (`from`). `filled`
-   * means that no vote was reported.
+   * means that no vote was reported, or that the stop-the-world entry reported in ballot `from` was discarded (rule M2).
    */
   | {
       readonly kind: 'propose';
@@ -181,7 +181,7 @@ export type PaxosDecision =
   | {
       readonly kind: 'ignore';
       readonly what: MessageType;
-      readonly why: 'stale' | 'repeated' | 'proposing' | 'not-leading' | 'damaged' | 'removed' | 'witness';
+      readonly why: 'stale' | 'repeated' | 'proposing' | 'not-leading' | 'damaged' | 'removed' | 'witness' | 'old-members';
     };
 
 export type PaxosDecisionKind = PaxosDecision['kind'];

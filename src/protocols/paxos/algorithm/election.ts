@@ -5,16 +5,7 @@ import { replyToRemovedNode, trackHighestRound } from './acceptor.ts';
 import type { Ballot } from '../../common/ballot.ts';
 import { startPhase1, waitForLeaseExpiry } from './candidate.ts';
 import { nodeBit, countMembersInMask } from '../../common/members.ts';
-import {
-  activeConfigurations,
-  isMember,
-  isQuorumOfAllConfigs,
-  isRemoved,
-  mayLead,
-  activeMembers,
-  requiredVotes,
-  newestConfiguration,
-} from './configuration.ts';
+import { activeConfigurations, isMember, isQuorumOfAllConfigs, isRemoved, mayLead, activeMembers, requiredVotes } from './configuration.ts';
 import { type PaxosNodeEffect, type CandidacyReason, type NodeInput, reportIgnoredMessage } from './effects.ts';
 import { isBoundByLease } from './leases.ts';
 import type { PreVote, PreVoteReply } from './messages.ts';
@@ -22,6 +13,7 @@ import type { PaxosNode } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
 import { redirectQueuedRequests } from './replies.ts';
 import { backoffFactor, setElectionTimer } from './role.ts';
+import { announceMembers, forgetUnlearnedRemoval } from './announce-members.ts';
 
 /**
  * Rule E5: pre-vote replies are discarded after this many attempts. Until then, late replies count, because the timeout may be shorter than
@@ -32,10 +24,8 @@ const MAX_PRE_VOTE_ATTEMPTS = 8;
 /** Rule E1: handles the election timeout. Rule E3: in lazy election mode the node only forgets the leader, unless requests are queued. */
 export function onElectionTimeout(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   if (node.role !== 'follower') return;
-  if (!isMember(node)) {
-    if (notifyNewMembers(node, out)) setElectionTimer(node, backoffFactor(node), out);
-    return;
-  }
+  forgetUnlearnedRemoval(node);
+  if (!isMember(node)) return announceMembers(node, out);
   node.expecting = false;
   // Rules W1, E8: a timeout starts no election on a witness or under ballot leader election.
   if (isWitness(node.settings, node.id) || node.ble !== null) {
@@ -112,16 +102,4 @@ export function onPreVoteReply(node: PaxosNode, from: Address, m: PreVoteReply, 
 
 function campaignIfPreVoteWon(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   if (node.preVote !== null && isQuorumOfAllConfigs(node, node.preVote.granted, 'both')) startPhase1(node, node.preVote.why, now, out);
-}
-
-/**
- * Rules M6, A4: a removed node notifies the new members until one of them confirms, because the leader may fail before they learn of the
- * change. Returns whether to retry.
- */
-function notifyNewMembers(node: PaxosNode, out: PaxosNodeEffect[]): boolean {
-  const { slot, members } = newestConfiguration(node);
-  if (!node.retired.includes(node.id) || members.includes(node.id) || node.removedBy >= slot) return false;
-  node.attempts++;
-  for (const to of members) out.push({ kind: 'send', to, message: { type: 'Members', slot, members } });
-  return true;
 }

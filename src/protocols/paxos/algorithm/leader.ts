@@ -6,17 +6,28 @@ import { compareBallots, NO_BALLOT, sameBallot } from '../../common/ballot.ts';
 import { startPhase1, campaignIfRequestsQueued } from './candidate.ts';
 import { recordMemberCheckpoint } from './checkpoint.ts';
 import { nodeBit, countMembersInMask, configurationForSlot, type Configuration } from '../../common/members.ts';
-import { isQuorum, isQuorumOfAllConfigs, activeMembers, requiredVotes, newestConfiguration } from './configuration.ts';
+import {
+  activeConfigurations,
+  compareVotes,
+  withConfiguration,
+  isQuorum,
+  isQuorumOfAllConfigs,
+  activeMembers,
+  requiredVotes,
+  newestConfiguration,
+} from './configuration.ts';
 import { type PaxosNodeEffect, reportIgnoredMessage } from './effects.ts';
 import { NOOP, type Entry } from '../../common/entry.ts';
 import { advanceCommitIndex, requestChosenEntries, markChosen } from './learner.ts';
 import { grantLease, leasesAllowCommit } from './leases.ts';
 import type { Accept, Accepted, Heartbeat, HeartbeatAck, PromiseMessage } from './messages.ts';
-import type { LeaderState, PaxosNode, HighestReportedVote } from './node.ts';
+import type { LeaderState, PaxosNode, HighestReportedVote, Proposal } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
-import { becomeFollower, stepDown } from './role.ts';
+import { becomeFollower, resetElectionTimer, stepDown } from './role.ts';
 import { recordFastestQuorum, acceptRecipients } from './thrifty.ts';
 import { fixedTimerEffect } from '../../common/effects.ts';
+import { keepsKnownFault, usesEngine4 } from '../../common/known-faults.ts';
+import { NO_TAKEOVER_BACKOFF, responsiveMicros } from '../../common/timeouts.ts';
 
 /** Rule L2: a leader that cannot learn the chosen entries starts a new election after this many timeouts. */
 const MAX_LEARN_TRIES = 3;
@@ -28,6 +39,7 @@ export function becomeLeader(node: PaxosNode, now: Micros, out: PaxosNodeEffect[
   node.role = 'leader';
   node.candidacy = null;
   node.attempts = 0;
+  node.takeover = NO_TAKEOVER_BACKOFF;
   node.leader = node.id;
   node.leaderBallot = node.ballot;
   if (node.settings.broken.has('forget-lease-holders')) node.holders.clear();
@@ -71,6 +83,7 @@ function makeLeadership(node: PaxosNode): LeaderState {
     learners: [],
     unapplied: new Map(),
     acks: new Map(),
+    recentVotes: new Map(),
     heard: new Map(),
     reads: [],
   };
@@ -95,16 +108,20 @@ export function mergePromise(node: PaxosNode, l: LeaderState, by: NodeId, promis
   l.checkpointed = Math.max(l.checkpointed, promise.checkpointIndex);
   l.recoverTo = Math.max(l.recoverTo, l.chosenUpTo);
   for (const v of promise.votes) {
-    if (v.slot < l.nextSlot) continue; // This slot was already proposed in this ballot.
+    if (v.slot < l.nextSlot && !awaitsLearning(node, l, v.slot)) continue; // This slot was already proposed in this ballot.
     const known = l.reported.get(v.slot);
-    const order = known === undefined ? 1 : compareBallots(v.ballot, known.ballot);
-    if (order > 0) l.reported.set(v.slot, { ballot: v.ballot, entry: v.entry, by: [by] });
+    const order = known === undefined ? 1 : compareVotes(v, known);
+    if (order > 0) l.reported.set(v.slot, withConfiguration({ ballot: v.ballot, entry: v.entry, by: [by] }, v.configuration));
     else if (order === 0) l.reported.set(v.slot, { ...known!, by: [...known!.by, by] });
     l.recoverTo = Math.max(l.recoverTo, v.slot);
     // Rule M2: the membership of later slots is unknown until a configuration entry is applied.
     if (order > 0 && v.slot > node.commitIndex) trackUnappliedConfig(l, v.slot, node.log.chosen(v.slot) ?? v.entry);
   }
 }
+
+// Rule L2: whether the leader skipped the slot because it is chosen, and has neither learned nor re-proposed its entry yet.
+const awaitsLearning = (node: PaxosNode, l: LeaderState, slot: Slot): boolean =>
+  slot > node.commitIndex && node.log.chosen(slot) === undefined && !l.proposals.has(slot) && !usesEngine4(node);
 
 function trackUnappliedConfig(l: LeaderState, slot: Slot, entry: Entry): void {
   if (entry.type === 'configuration') l.unapplied.set(slot, slot + entry.after);
@@ -139,21 +156,28 @@ export function proposeRecoveredEntries(node: PaxosNode, l: LeaderState, out: Pa
 }
 
 /**
- * Rules Q2, Q3: whether every slot found in Phase 1 is known to be chosen, and a quorum of the next slot's configuration has promised (rule
+ * Rules Q2–Q4: whether every slot found in Phase 1 is known to be chosen, and a quorum of every active configuration has promised (rule
  * M4). Otherwise, entries unknown to this leader may have been chosen.
  */
 export const isPhase1Complete = (node: PaxosNode, l: LeaderState): boolean =>
-  node.commitIndex >= l.recoverTo && isQuorum(node, configurationForSlot(node, node.commitIndex + 1), l.promised, 'phase1');
+  node.commitIndex >= l.recoverTo && hasPromisesThrough(node, l, usesEngine4(node) ? node.commitIndex + 1 : Infinity);
+
+// Rule M4: whether a quorum has promised in each configuration that governs an unchosen slot up to `slot`.
+function hasPromisesThrough(node: PaxosNode, l: LeaderState, slot: Slot): boolean {
+  if (usesEngine4(node)) return isQuorum(node, configurationForSlot(node, slot), l.promised, 'phase1');
+  for (const c of activeConfigurations(node)) if (c.from <= slot && !isQuorum(node, c, l.promised, 'phase1')) return false;
+  return true;
+}
 
 /**
- * Rules L1, L4, M2–M4: a slot may be proposed if it is within α of the commit index, its configuration is known, and a quorum of that
- * configuration has promised.
+ * Rules L1, L4, M2–M4: a slot may be proposed if it is within α of the commit index, its configuration is known, and Phase 1 has
+ * covered every unchosen slot up to it.
  */
 export function mayPropose(node: PaxosNode, l: LeaderState, slot: Slot): boolean {
   if (slot > node.commitIndex + node.settings.alpha || node.commitIndex < l.checkpointed) return false;
   if (node.settings.broken.has('two-memberships')) return true;
   for (const [at, from] of l.unapplied) if (at > node.appliedIndex && slot >= from) return false;
-  return isQuorum(node, configurationForSlot(node, slot), l.promised, 'phase1');
+  return hasPromisesThrough(node, l, slot);
 }
 
 // Rule L2: a quorum's promises report a vote for every chosen slot that no checkpoint covers. A missing vote means that a higher ballot has
@@ -162,7 +186,7 @@ function proposeChosen(node: PaxosNode, l: LeaderState, out: PaxosNodeEffect[]):
   for (let slot = Math.max(node.commitIndex, l.checkpointed) + 1; slot <= l.chosenUpTo && mayPropose(node, l, slot); slot++) {
     if (node.log.chosen(slot) !== undefined || l.proposals.has(slot)) continue;
     const r = l.reported.get(slot);
-    if (r === undefined) return stepDown(node, NO_BALLOT, 'overtaken', out);
+    if (r === undefined || isStaleStop(node, l, slot, r, out)) return stepDown(node, NO_BALLOT, 'overtaken', out);
     propose(node, slot, r.entry, 'adopted', out, r);
   }
 }
@@ -171,8 +195,19 @@ function proposeChosen(node: PaxosNode, l: LeaderState, out: PaxosNodeEffect[]):
 function proposeReported(node: PaxosNode, l: LeaderState, slot: Slot, out: PaxosNodeEffect[]): void {
   if (slot <= node.commitIndex || node.log.chosen(slot) !== undefined || l.proposals.has(slot)) return; // The slot was learned or proposed in the meantime.
   const r = l.reported.get(slot);
-  if (r !== undefined && !node.settings.broken.has('own-value')) propose(node, slot, r.entry, 'adopted', out, r);
-  else propose(node, slot, NOOP, 'filled', out);
+  if (r === undefined || node.settings.broken.has('own-value')) propose(node, slot, NOOP, 'filled', out);
+  else if (isStaleStop(node, l, slot, r, out)) propose(node, slot, NOOP, 'filled', out, r);
+  else propose(node, slot, r.entry, 'adopted', out, r);
+}
+
+// Rule M2: whether the reported entry is a stop-the-world change, and a higher ballot has since used a later slot under the old members.
+// That ballot's leader had found that the change was not chosen, and the later slot may be chosen by now.
+function isStaleStop(node: PaxosNode, l: LeaderState, slot: Slot, stop: HighestReportedVote, out: PaxosNodeEffect[]): boolean {
+  if (stop.entry.type !== 'configuration' || stop.entry.after !== 1 || node.settings.broken.has('adopt-stale-stop')) return false;
+  const isOverruled = [...l.reported].some(
+    ([later, vote]) => later > slot && (vote.configuration ?? 0) < slot && compareBallots(vote.ballot, stop.ballot) > 0,
+  );
+  return isOverruled && !keepsKnownFault(node, 'adopt-stale-stop', out);
 }
 
 /**
@@ -190,20 +225,26 @@ export function propose(
   const l = node.leadership!;
   const { ballot } = l;
   assert(!l.proposals.has(slot), 'L5: a leader proposes once in a slot', { slot, ballot });
-  l.proposals.set(slot, { entry, votes: 0, chosen: false, ticks: 0 });
+  const configuration = configurationForSlot(node, slot).slot;
+  const proposal: Proposal = { entry, votes: 0, chosen: false, configuration, resends: 0, skipIntervals: 1 };
+  l.proposals.set(slot, proposal);
   trackUnappliedConfig(l, slot, entry);
   const from = reported ? { from: reported.ballot, reporters: reported.by } : {};
   out.push({ kind: 'propose', slot, ballot, entry, why, ...from });
-  const accept: Accept = { type: 'Accept', ballot, slot, entry, commitIndex: node.commitIndex };
+  const accept = makeAccept(node, l, slot, proposal);
   for (const to of acceptRecipients(node, l, slot)) if (to !== node.id) out.push({ kind: 'send', to, message: accept });
   out.push({ kind: 'vote', slot, ballot, entry, again: false });
   writeThenSend(node, writeVote(node, accept), node.id, { type: 'Accepted', ballot, slot }, 'vote-before-sync', out);
 }
 
+export const makeAccept = (node: PaxosNode, { ballot }: LeaderState, slot: Slot, { entry, configuration }: Proposal): Accept =>
+  withConfiguration<Accept>({ type: 'Accept', ballot, slot, entry, commitIndex: node.commitIndex }, usesEngine4(node) ? 0 : configuration);
+
 /** Rule R1: counts a vote. A quorum of votes in this ballot chooses the slot. */
 export function onAccepted(node: PaxosNode, from: Address, m: Accepted, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
   if (l === null || !sameBallot(l.ballot, m.ballot)) return reportIgnoredMessage('Accepted', 'stale', out);
+  l.recentVotes.set(from, m.slot);
   const p = l.proposals.get(m.slot);
   if (p === undefined || (p.votes & nodeBit(from)) !== 0) return reportIgnoredMessage('Accepted', 'repeated', out);
   p.votes |= nodeBit(from);
@@ -237,6 +278,7 @@ export function onLeaseTimer(node: PaxosNode, now: Micros, out: PaxosNodeEffect[
 export function onHeartbeatAck(node: PaxosNode, from: Address, m: HeartbeatAck, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
   if (l === null || !sameBallot(l.ballot, m.ballot)) return;
+  if (now - (l.heard.get(from) ?? now) > node.settings.electionTimeoutMicros) endResendBackoff(l);
   l.heard.set(from, now);
   const known = l.acks.get(from);
   l.acks.set(from, {
@@ -268,6 +310,7 @@ export function stepDownIfBasicPaxosDone(node: PaxosNode, now: Micros, out: Paxo
   sendHeartbeat(node, now, out);
   out.push({ kind: 'abdicate', ballot: node.ballot });
   becomeFollower(node, out);
+  resetElectionTimer(node, out);
   campaignIfRequestsQueued(node, now, out);
 }
 
@@ -280,10 +323,17 @@ export function onHeartbeatTimer(node: PaxosNode, now: Micros, out: PaxosNodeEff
   out.push(fixedTimerEffect('heartbeat', node.settings.heartbeatMicros));
 }
 
-/** Rule E6: returns a bitmask of the nodes that replied within two election timeouts, the longest that a follower waits for a leader. */
+/** Rule E6: returns a bitmask of the nodes that replied recently. */
 export function responsiveNodesMask(node: PaxosNode, l: LeaderState, now: Micros): number {
   let bits = nodeBit(node.id);
-  for (const [n, at] of l.heard) if (now - at <= 2 * node.settings.electionTimeoutMicros) bits |= nodeBit(n);
+  for (const [n, at] of l.heard) if (now - at <= responsiveMicros(node.settings)) bits |= nodeBit(n);
+  return bits;
+}
+
+/** Rules Q2, H1: returns a bitmask of the leader and the nodes that have acknowledged this heartbeat round or a later one. */
+export function acknowledgedRoundMask(node: PaxosNode, l: LeaderState, round: number): number {
+  let bits = nodeBit(node.id);
+  for (const [n, ack] of l.acks) if (ack.round >= round) bits |= nodeBit(n);
   return bits;
 }
 
@@ -299,27 +349,7 @@ export function sendHeartbeat(node: PaxosNode, now: Micros, out: PaxosNodeEffect
   grantLease(node, node.id, now);
 }
 
-/** Rule L6: resends proposals that have been open for a full interval to the members that have not voted. */
-export function resendAccepts(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
-  if (node.settings.election === 'basic' && node.leadership!.announces) sendHeartbeat(node, now, out); // Basic Paxos mode has no heartbeat timer.
-  const slots: Slot[] = [];
-  const to = new Set<NodeId>();
-  for (const [slot, p] of node.leadership!.proposals) {
-    if (p.ticks++ === 0) continue;
-    slots.push(slot);
-    resendAccept(node, slot, p.entry, p.votes, to, out);
-  }
-  if (slots.length === 0) return;
-  node.leadership!.fastest = 0; // Rule F4: a member of the quorum to which Accepts are restricted (thrifty mode) is not responding.
-  out.push({ kind: 'resend', what: 'Accept', slots, to: [...to] });
-}
-
-function resendAccept(node: PaxosNode, slot: Slot, entry: Entry, votes: number, to: Set<NodeId>, out: PaxosNodeEffect[]): void {
-  const { ballot } = node.leadership!;
-  const message: Accept = { type: 'Accept', ballot, slot, entry, commitIndex: node.commitIndex };
-  for (const m of configurationForSlot(node, slot).members) {
-    if (m === node.id || (votes & nodeBit(m)) !== 0) continue;
-    to.add(m);
-    out.push({ kind: 'send', to: m, message });
-  }
+// Rule L6: a node that was silent has returned, so it gets the open proposals at the next resend interval.
+function endResendBackoff(l: LeaderState): void {
+  for (const p of l.proposals.values()) if (p.resends > 0) p.skipIntervals = 0;
 }

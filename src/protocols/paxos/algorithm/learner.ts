@@ -3,13 +3,15 @@
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { sameBallot, type Ballot } from '../../common/ballot.ts';
 import { installCheckpoint, offerCheckpoint } from './checkpoint.ts';
-import { isMember, activeReplicas } from './configuration.ts';
+import { isMember, activeReplicas, newestConfiguration } from './configuration.ts';
 import { type PaxosNodeEffect, type PaxosDecisionOfKind, reportIgnoredMessage } from './effects.ts';
 import type { Entry } from '../../common/entry.ts';
 import type { CatchUpReply, CatchUpRequest, InstallCheckpoint } from './messages.ts';
 import type { PaxosNode } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
-import { resetElectionTimer, stepDownIfSuperseded } from './role.ts';
+import { stepDownIfSuperseded } from './role.ts';
+import { onConfigurationLearned } from './membership.ts';
+import { usesEngine4 } from '../../common/known-faults.ts';
 
 /** Rule R2: maximum number of slots beyond its commit index that a follower scans at once. */
 const MAX_LOOK_AHEAD = 128;
@@ -123,6 +125,7 @@ export function onCatchUpReply(node: PaxosNode, from: Address, m: CatchUpReply, 
     const record = { type: 'learned', slot, entry, commitIndex: node.commitIndex } as const;
     out.push({ kind: 'write', record, then: [], lazy: true });
     markChosen(node, slot, node.leaderBallot, entry, 'catch-up', out);
+    if (!usesEngine4(node)) node.leadership?.proposals.delete(slot); // The members of this slot may be gone, and would never vote.
   });
   advanceCommitIndex(node);
   if (node.commitIndex === before) reportIgnoredMessage('CatchUpReply', 'repeated', out);
@@ -140,9 +143,9 @@ export function onInstallCheckpoint(node: PaxosNode, from: Address, m: InstallCh
   // entries were chosen.
   if (hasProposalUpTo(node, m.checkpoint.index)) return reportIgnoredMessage('InstallCheckpoint', 'proposing', out);
   const wasMember = isMember(node);
+  const before = newestConfiguration(node);
   if (!installCheckpoint(node, from, m, out)) return;
-  // Rule M5: a node that has just become a member may start elections.
-  if (!wasMember && isMember(node)) resetElectionTimer(node, out);
+  if (newestConfiguration(node).slot !== before.slot) onConfigurationLearned(node, wasMember, out);
   advanceCommitIndex(node);
   if (node.behind !== null && node.behind.upTo > node.commitIndex) requestChosenEntries(node, from, node.behind.upTo, out);
 }

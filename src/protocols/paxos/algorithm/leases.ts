@@ -6,8 +6,9 @@ import { compareBallots, type Ballot } from '../../common/ballot.ts';
 import { nodeBit, type Configuration } from '../../common/members.ts';
 import { activeConfigurations, requiredVotes } from './configuration.ts';
 import type { PaxosNodeEffect } from './effects.ts';
-import type { LeaderState, PaxosNode, Proposal } from './node.ts';
+import type { LeaderState, LeaseGranted, PaxosNode, Proposal } from './node.ts';
 import { fixedTimerEffect } from '../../common/effects.ts';
+import { usesEngine4 } from '../../common/known-faults.ts';
 
 const MILLION = 1_000_000;
 const driftBoundPpm = (node: PaxosNode): number => (node.settings.broken.has('no-drift-bound') ? 0 : node.settings.driftBoundPpm);
@@ -19,26 +20,36 @@ export const subtractClockDrift = (node: PaxosNode, micros: Micros): Micros =>
 
 // Leases granted by an acceptor
 
+export const NO_LEASE: LeaseGranted = { to: 0, until: 0 };
+
+const isBoundByDisplacedLease = (node: PaxosNode, now: Micros): boolean =>
+  now < node.displacedLease.until && !usesEngine4(node) && !node.settings.broken.has('overwrite-lease');
+
 /** Rule Q3: whether a granted lease requires the node to reject this candidate, which may be the node itself. */
 export const isBoundByLease = (node: PaxosNode, candidate: NodeId, now: Micros): boolean =>
-  now < node.barredUntil || (now < node.bound.until && node.bound.to !== candidate);
+  now < node.barredUntil || isBoundByDisplacedLease(node, now) || (now < node.bound.until && node.bound.to !== candidate);
 
 /** Rule Q3: returns the lease that blocks promises, with its expiry on the local clock. `to` is 0 for a lease forgotten in a restart. */
-export const blockingLease = (node: PaxosNode, now: Micros): PaxosNode['bound'] =>
-  now < node.barredUntil ? { to: 0, until: node.barredUntil } : node.bound;
+export function blockingLease(node: PaxosNode, now: Micros): LeaseGranted {
+  if (now < node.barredUntil) return { to: 0, until: node.barredUntil };
+  return isBoundByDisplacedLease(node, now) ? node.displacedLease : node.bound;
+}
 
 /**
- * Rule Q3: grants a lease when the node acknowledges or sends a heartbeat. Replacing an unexpired grant to another leader is safe: this
- * leader has the higher ballot (rule A5), and its election completes only when no lower lease remains.
+ * Rule Q3: grants a lease when the node acknowledges or sends a heartbeat. An unexpired lease to another leader stays valid: former
+ * members can elect a leader while the current members are still bound by their leases.
  */
 export function grantLease(node: PaxosNode, leader: NodeId, now: Micros): void {
   const { leaseMicros } = node.settings;
-  if (leaseMicros > 0) node.bound = { to: leader, until: now + addClockDrift(node, leaseMicros) };
+  if (leaseMicros === 0) return;
+  if (node.bound.to !== leader && node.bound.until > node.displacedLease.until) node.displacedLease = node.bound;
+  node.bound = { to: leader, until: now + addClockDrift(node, leaseMicros) };
 }
 
-/** Rule H2: releases a lease granted in ballot `resigned` or lower, because that leader has stepped down. */
+/** Rule H2: releases a lease granted to the owner of ballot `resigned`, who has stepped down, unless that node has led again since. */
 export function releaseLease(node: PaxosNode, resigned: Ballot): void {
-  if (compareBallots(node.leaderBallot, resigned) <= 0) node.bound = { to: 0, until: 0 };
+  if (compareBallots(node.leaderBallot, resigned) > 0) return;
+  if (node.bound.to === resigned.node || usesEngine4(node)) node.bound = NO_LEASE;
 }
 
 /**

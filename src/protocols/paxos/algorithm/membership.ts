@@ -2,18 +2,19 @@
 // change takes effect when it is applied and a quorum of the new members has promised the leader's ballot.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { nodeBit, configurationForSlot } from '../../common/members.ts';
-import { isMember, isQuorum, newestConfiguration } from './configuration.ts';
+import { activeConfigurations, isLeaving, isMember, isQuorum, newestConfiguration } from './configuration.ts';
 import type { MembershipPolicy } from '../../common/effects.ts';
 import { type PaxosNodeEffect, type PaxosDecisionOfKind, reportIgnoredMessage } from './effects.ts';
 import type { Entry } from '../../common/entry.ts';
 import { responsiveNodesMask, isMembershipAcked, learnChosenPrefix, mayPropose, mergePromise, propose, sendHeartbeat } from './leader.ts';
-import { requestChosenEntries } from './learner.ts';
-import type { MembersMessage, Prepare, PromiseMessage } from './messages.ts';
+import type { Prepare, PromiseMessage } from './messages.ts';
 import type { LeaderState, MembershipChange, PaxosNode } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
 import { redirectQueuedRequests } from './replies.ts';
-import { becomeFollower, resetElectionTimer } from './role.ts';
+import { becomeFollower, resetElectionTimer, stepDown } from './role.ts';
 import { reportPromiseCount } from './candidate.ts';
+import { NO_BALLOT } from '../../common/ballot.ts';
+import { keepsKnownFault, usesEngine4 } from '../../common/known-faults.ts';
 
 const reportStage = (stage: PaxosDecisionOfKind<'membership'>['stage'], members: readonly NodeId[], out: PaxosNodeEffect[]): void => {
   out.push({ kind: 'membership', stage, members });
@@ -28,8 +29,7 @@ export function onReconfigure(
   out: PaxosNodeEffect[],
 ): void {
   const l = node.leadership;
-  const open = l !== null && [...l.unapplied.keys()].some((slot) => slot > node.appliedIndex);
-  const inProgress = l !== null && (l.change !== null || open || newestConfiguration(node).from > node.commitIndex + 1);
+  const inProgress = l !== null && (l.change !== null || hasPendingConfiguration(node, l));
   const nobodyCanLead = members.every((m) => isWitness(node.settings, m));
   if (l === null || nobodyCanLead || (inProgress && !node.settings.broken.has('two-memberships')))
     return reportStage('refused', members, out);
@@ -38,6 +38,10 @@ export function onReconfigure(
   reportStage('asked', members, out);
   if (l.learners.length > 0) sendHeartbeat(node, now, out);
 }
+
+// Rule M7: whether a configuration is proposed or chosen, but not in effect yet.
+const hasPendingConfiguration = (node: PaxosNode, l: LeaderState): boolean =>
+  [...l.unapplied.keys()].some((slot) => slot > node.appliedIndex) || newestConfiguration(node).from > node.commitIndex + 1;
 
 /** Rule M7: cancels a change that has not been proposed yet. */
 export function onCancelReconfigure(node: PaxosNode, out: PaxosNodeEffect[]): void {
@@ -51,7 +55,11 @@ export function onCancelReconfigure(node: PaxosNode, out: PaxosNodeEffect[]): vo
 /** Rules M2, M3, M5: proposes the change once the new members are ready. The stop-the-world policy also waits for open proposals. */
 export function advanceMembershipChange(node: PaxosNode, l: LeaderState, now: Micros, out: PaxosNodeEffect[]): void {
   const { change } = l;
-  if (change === null || !areNewMembersReady(node, l, change, now, out)) return;
+  if (change === null) return;
+  // Rule M7: a late promise (rule M4) can reveal an earlier leader's change after this one was requested.
+  if (hasPendingConfiguration(node, l) && !node.settings.broken.has('two-memberships') && !usesEngine4(node))
+    return onCancelReconfigure(node, out);
+  if (!areNewMembersReady(node, l, change, now, out)) return;
   if (change.policy === 'stop-the-world' && !change.draining) {
     change.draining = true;
     reportStage('draining', change.members, out);
@@ -103,24 +111,42 @@ export function applyConfiguration(
   if (removedNodes.length > 0) node.retired = [...node.retired, ...removedNodes];
   out.push({ kind: 'configuration', slot, from, members: entry.members });
   if (!entry.members.includes(node.id) && removedNodes.includes(node.id)) reportStage('removed', entry.members, out);
-  if (!wasMember && isMember(node)) resetElectionTimer(node, out); // Rule M5: a former learner may start elections.
+  onConfigurationLearned(node, wasMember, out);
   const l = node.leadership;
   if (l === null) return;
   l.unapplied.delete(slot);
   l.announces = true;
   l.learners = [];
-  requestPromises(node, l, out);
+  const c = newestConfiguration(node);
+  if (c.from === c.slot + 1 && isQuorum(node, c, l.promised, 'phase1')) reportStage('resumed', c.members, out);
+  requestMissingPromises(node, out);
 }
 
-// Rule M4: sends Prepare with the current ballot to the members of the newest configuration that have not promised it.
-function requestPromises(node: PaxosNode, l: LeaderState, out: PaxosNodeEffect[]): void {
-  const c = newestConfiguration(node);
-  if (isQuorum(node, c, l.promised, 'phase1')) {
-    if (c.from === c.slot + 1) reportStage('resumed', c.members, out);
-    return;
-  }
+/** Updates everything that depended on the previous members, after the node applied a configuration or installed one in a checkpoint. */
+export function onConfigurationLearned(node: PaxosNode, wasMember: boolean, out: PaxosNodeEffect[]): void {
+  node.informedMembers = 0;
+  // Rule M5: a former learner may start elections. Rule M6: a removed node announces the new members.
+  if ((!wasMember && isMember(node)) || (isLeaving(node) && !usesEngine4(node))) resetElectionTimer(node, out);
+  const l = node.leadership;
+  if (l === null) return;
+  // Rule Q2: the confirmation of a waiting read counted only the previous members.
+  for (const read of l.reads)
+    if (read.confirmed && !node.settings.broken.has('keep-read-confirmed'))
+      read.confirmed = keepsKnownFault(node, 'keep-read-confirmed', out);
+  // Rule M8: this leader did not know of the change when it proposed, so a higher ballot has chosen the change.
+  const { from, slot } = newestConfiguration(node);
+  const proposedToOldMembers = [...l.proposals].some(([open, p]) => open >= from && p.configuration < slot);
+  if (proposedToOldMembers && !node.settings.broken.has('two-memberships') && !keepsKnownFault(node, 'keep-old-proposals', out))
+    stepDown(node, NO_BALLOT, 'overtaken', out);
+}
+
+/** Rules M4, L6: sends Prepare with the leader's ballot to the members of each active configuration that lacks a quorum of promises. */
+export function requestMissingPromises(node: PaxosNode, out: PaxosNodeEffect[]): void {
+  const l = node.leadership!;
+  const configurations = usesEngine4(node) ? [newestConfiguration(node)] : activeConfigurations(node);
+  const members = new Set(configurations.flatMap((c) => (isQuorum(node, c, l.promised, 'phase1') ? [] : c.members)));
   const message: Prepare = { type: 'Prepare', ballot: l.ballot, firstSlot: node.commitIndex + 1 };
-  for (const to of c.members) if (to !== node.id && (l.promised & nodeBit(to)) === 0) out.push({ kind: 'send', to, message });
+  for (const to of members) if (to !== node.id && (l.promised & nodeBit(to)) === 0) out.push({ kind: 'send', to, message });
 }
 
 /** Rule M4: merges a promise from a member of a new configuration. Its votes apply to slots that this leader has not proposed yet. */
@@ -137,12 +163,6 @@ export function onLatePromise(node: PaxosNode, l: LeaderState, from: Address, m:
   if (c.from === c.slot + 1) reportStage('resumed', c.members, out);
 }
 
-/** Rules L6, M4: resends Prepare until a quorum of the newest configuration has promised. */
-export function retryMissingPromises(node: PaxosNode, out: PaxosNodeEffect[]): void {
-  const l = node.leadership;
-  if (l !== null && !isQuorum(node, newestConfiguration(node), l.promised, 'phase1')) requestPromises(node, l, out);
-}
-
 /** Rule M6: a removed leader steps down once the new configuration is in effect and a quorum of its members has applied it. */
 export function stepDownIfRemoved(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
@@ -153,24 +173,4 @@ export function stepDownIfRemoved(node: PaxosNode, now: Micros, out: PaxosNodeEf
   becomeFollower(node, out);
   redirectQueuedRequests(node, out);
   resetElectionTimer(node, out);
-}
-
-/**
- * Rule A4: handles another node's view of the membership. A sender with an older configuration is sent the newer one, because a node
- * unaware that it is a member would reject a candidate that needs its promise. A removed node stops announcing the change once a member
- * confirms it (rule M6).
- */
-export function onMembersMessage(node: PaxosNode, from: Address, m: MembersMessage, out: PaxosNodeEffect[]): void {
-  const { slot, members } = newestConfiguration(node);
-  const shouldConfirm = m.slot === slot && members.includes(node.id) && !members.includes(from);
-  if (m.slot < slot || shouldConfirm) out.push({ kind: 'send', to: from, message: { type: 'Members', slot, members } });
-  if (m.slot < slot || m.slot <= node.removedBy) return;
-  // Catch up even if removed: while the old configuration is active, this node's promise is needed, so it must know the valid candidates.
-  if (m.slot > node.commitIndex) requestChosenEntries(node, from, m.slot, out);
-  if (m.members.includes(node.id)) return;
-  if (m.slot === slot && !members.includes(from)) return; // The sender may have been removed too.
-  if (isWitness(node.settings, from)) return; // Rule M6: a witness cannot lead, so its confirmation of the membership change is not enough.
-  node.removedBy = m.slot;
-  reportStage('removed', m.members, out);
-  if (node.role !== 'follower') becomeFollower(node, out);
 }

@@ -59,11 +59,9 @@ export interface PromiseMessage {
   readonly chosenUpTo: Slot;
   readonly checkpointIndex: Slot;
 }
-export interface Accept {
+export interface Accept extends Vote {
   readonly type: 'Accept';
-  readonly ballot: Ballot;
   readonly slot: Slot;
-  readonly entry: Entry;
   readonly commitIndex: Slot;
 }
 export interface Accepted {
@@ -143,6 +141,8 @@ export interface MembersMessage {
   readonly type: 'Members';
   readonly slot: Slot;
   readonly members: readonly NodeId[];
+  /** Rule M6: set if the sender is a member and has this configuration on disk. */
+  readonly confirms?: true;
 }
 /** Rule Q4: requests a follower lease. `sentAt` is on the follower's clock. */
 export interface LeaseRequest {

@@ -11,9 +11,11 @@ import type { ReadMode } from '../../common/client-messages.ts';
 import type { ProbeReply, PromiseMessage } from './messages.ts';
 import type { PaxosSettings } from './settings.ts';
 import type { PendingRequest, NodeWithWaitingClients } from '../../common/replies.ts';
+import type { NodeWithKnownFaults } from '../../common/known-faults.ts';
+import type { TakeoverBackoff } from '../../common/timeouts.ts';
 
 /** Mutable; do not share. Copy with `cloneNode`. */
-export interface PaxosNode extends NodeWithWaitingClients {
+export interface PaxosNode extends NodeWithWaitingClients, NodeWithKnownFaults {
   settings: PaxosSettings;
   /** Number of disk records read during crash recovery, reported in the `recover` trace event. */
   readonly replayed: number;
@@ -33,6 +35,8 @@ export interface PaxosNode extends NodeWithWaitingClients {
   ble: BallotElection | null;
   /** Rule H3: bitmask of the nodes that answered the preferred leader's probes since the last heartbeat. */
   reached: number;
+  /** Rule H3: delays this node's next takeover as the preferred leader, unless the last one succeeded. */
+  takeover: TakeoverBackoff;
   /** The highest round seen in any ballot (rule E1). */
   roundSeen: number;
   /** Number of consecutive failed candidacies (rule E2). */
@@ -52,6 +56,8 @@ export interface PaxosNode extends NodeWithWaitingClients {
   retired: readonly NodeId[];
   /** Rule A4: slot of the configuration that removed this node, as reported by a peer; 0 if none. */
   removedBy: Slot;
+  /** Rule M6: on a removed node, a bitmask of the members that have confirmed the newest configuration. */
+  informedMembers: number;
   /**
    * `checkpoint` is the newest durable checkpoint, `taking` is being serialized or written, and `installing` records the sender of a
    * received checkpoint.
@@ -70,7 +76,9 @@ export interface PaxosNode extends NodeWithWaitingClients {
   /** Rule R5: the last checkpoint sent to each peer, and its send time. */
   readonly offers: Map<Address, { readonly index: Slot; readonly at: Micros }>;
   /** Rule Q3: the lease that this acceptor granted to a leader, with its expiry on the local clock. */
-  bound: { readonly to: NodeId; readonly until: Micros };
+  bound: LeaseGranted;
+  /** Rule Q3: the longest lease that was still valid when a lease to another leader replaced it in `bound`. */
+  displacedLease: LeaseGranted;
   /** Rule Q3: the node makes no promises until this time, because it forgot its lease grants in a restart. */
   barredUntil: Micros;
   /** Rule Q4: local expiry time of each follower lease that this node granted. Kept if the node steps down and leads again. */
@@ -79,6 +87,11 @@ export interface PaxosNode extends NodeWithWaitingClients {
   followerLease: { readonly until: Micros; readonly upTo: Slot; readonly ballot: Ballot };
   /** Rules Q4, Q5: reads waiting for this node to apply a slot. */
   reads: FollowerRead[];
+}
+
+export interface LeaseGranted {
+  readonly to: NodeId;
+  readonly until: Micros;
 }
 
 /** Rule Q4: a read at a follower under a lease; answered once `index` is applied. */
@@ -105,6 +118,8 @@ export interface BallotElection {
   connected: number;
   /** Consecutive rounds in which neither this node nor a neighbor had a leader. */
   leaderless: number;
+  /** Rule E9: the remaining rounds in which this node stays out of the election, after its Phase 1 timed out. */
+  restRounds: number;
   /** Probe replies received in the current round. */
   readonly replies: Map<NodeId, ProbeReply>;
 }
@@ -123,8 +138,11 @@ export interface Proposal {
   votes: number;
   /** Rule Q4: true if a quorum has voted but a follower's lease still blocks the commit. */
   chosen: boolean;
-  /** Number of resend intervals for which the proposal has been open. */
-  ticks: number;
+  /** Rule M8: the slot of the configuration under which the entry was proposed. */
+  readonly configuration: Slot;
+  /** Rule L6: the number of times that the Accept was due to be resent, and the resend intervals to skip before the next time. */
+  resends: number;
+  skipIntervals: number;
 }
 
 /** The highest-ballot vote that the leader's quorum reported for a slot. */
@@ -197,6 +215,8 @@ export interface LeaderState {
   learners: readonly NodeId[];
   /** Rules M1, M2: configurations proposed or reported but not applied. Maps each entry's slot to the slot where it takes effect. */
   readonly unapplied: Map<Slot, Slot>;
+  /** Rule L6: the slot of each node's last Accepted in the current resend interval. */
+  readonly recentVotes: Map<NodeId, Slot>;
   /** Rule E6: local time of the last reply from each node. */
   readonly heard: Map<NodeId, Micros>;
   /**
@@ -236,6 +256,7 @@ function cloneLeadership(l: LeaderState): LeaderState {
     change: l.change && { ...l.change },
     unapplied: new Map(l.unapplied),
     acks: new Map(l.acks),
+    recentVotes: new Map(l.recentVotes),
     heard: new Map(l.heard),
     reads: l.reads.map((r) => ({ ...r })),
   };

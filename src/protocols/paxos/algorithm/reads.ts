@@ -2,9 +2,8 @@
 import { assertNever } from '../../../base/assert.ts';
 import type { Address, Micros, Slot } from '../../../base/units.ts';
 import { NO_BALLOT, sameBallot, type Ballot } from '../../common/ballot.ts';
-import { nodeBit } from '../../common/members.ts';
 import { type PaxosNodeEffect, reportIgnoredMessage } from './effects.ts';
-import { isPhase1Complete, sendHeartbeat } from './leader.ts';
+import { acknowledgedRoundMask, isPhase1Complete, sendHeartbeat } from './leader.ts';
 import { highestChosenSlot } from './learner.ts';
 import { leaderLeaseExpiry, followerLeaseExpiry, subtractClockDrift } from './leases.ts';
 import type { ReadMode, ClientRequest } from '../../common/client-messages.ts';
@@ -53,10 +52,7 @@ function onLeaderRead(node: PaxosNode, client: Address, m: ClientRequest, now: M
 // read arrived.
 function confirmReads(node: PaxosNode, l: LeaderState, out: PaxosNodeEffect[]): void {
   for (const read of l.reads) {
-    if (read.confirmed) continue;
-    let bits = nodeBit(node.id);
-    for (const [n, ack] of l.acks) if (ack.round >= read.round) bits |= nodeBit(n);
-    if (!isQuorumOfAllConfigs(node, bits, 'phase2')) continue;
+    if (read.confirmed || !isQuorumOfAllConfigs(node, acknowledgedRoundMask(node, l, read.round), 'phase2')) continue;
     read.confirmed = true;
     const { session, sequence, mode, index } = read;
     out.push({ kind: 'read', session, sequence, mode, stage: 'confirmed', by: 'quorum', ballot: l.ballot, index, behind: 0 });

@@ -7,6 +7,8 @@ import { StateMachine } from '../../common/state-machine.ts';
 import type { PaxosNode } from './node.ts';
 import type { DiskRecord } from './records.ts';
 import type { PaxosSettings } from './settings.ts';
+import { NO_TAKEOVER_BACKOFF } from '../../common/timeouts.ts';
+import { NO_LEASE } from './leases.ts';
 
 /** Builds a restarted node from its records. `damage` is the reason why the disk cannot be trusted, or null. */
 export function recoverNode(id: NodeId, settings: PaxosSettings, records: Iterable<DiskRecord>, damage: string | null): PaxosNode {
@@ -27,6 +29,7 @@ export function recoverNode(id: NodeId, settings: PaxosSettings, records: Iterab
     preVote: null,
     ble: null,
     reached: 0,
+    takeover: NO_TAKEOVER_BACKOFF,
     roundSeen: recovered.promised.round,
     commitIndex: recovered.commitIndex,
     appliedIndex: 0,
@@ -40,6 +43,7 @@ export function recoverNode(id: NodeId, settings: PaxosSettings, records: Iterab
     configurations: [{ from: 1, slot: 0, members: settings.members }],
     retired: [],
     removedBy: 0,
+    informedMembers: 0,
     checkpoint: recovered.checkpoint,
     taking: null,
     installing: null,
@@ -47,11 +51,13 @@ export function recoverNode(id: NodeId, settings: PaxosSettings, records: Iterab
     checkpointPutOff: false,
     replicaCheckpoints: {},
     offers: new Map(),
-    bound: { to: 0, until: 0 },
+    bound: NO_LEASE,
+    displacedLease: NO_LEASE,
     barredUntil: 0,
     holders: new Map(),
     followerLease: { until: 0, upTo: 0, ballot: NO_BALLOT },
     reads: [],
+    knownFaults: [],
   };
   if (recovered.checkpoint !== null) restoreCheckpoint(node, recovered.checkpoint);
   return node;

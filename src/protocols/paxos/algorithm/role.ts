@@ -5,13 +5,18 @@ import type { PaxosNodeEffect, PaxosDecisionOfKind } from './effects.ts';
 import { sameEntry, type Entry } from '../../common/entry.ts';
 import type { PaxosNode } from './node.ts';
 import { redirectQueuedRequests } from './replies.ts';
+import { isLeaving } from './configuration.ts';
+import { usesEngine4 } from '../../common/known-faults.ts';
 
 /** Rule E2: maximum number of times that the backoff doubles. */
 const MAX_DOUBLINGS = 6;
 
-/** Rules E1, E3: restarts the timeout after which a follower suspects its leader. Basic Paxos mode has no failure detector. */
+/**
+ * Rules E1, E3: restarts the timeout after which a follower suspects its leader. Basic Paxos mode has no failure detector, but a removed
+ * node needs the timer to announce the new members (rule M6).
+ */
 export function resetElectionTimer(node: PaxosNode, out: PaxosNodeEffect[]): void {
-  if (node.role !== 'follower' || node.settings.election === 'basic') return;
+  if (node.role !== 'follower' || (node.settings.election === 'basic' && (!isLeaving(node) || usesEngine4(node)))) return;
   setElectionTimer(node, 1, out);
 }
 

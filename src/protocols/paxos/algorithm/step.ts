@@ -18,10 +18,10 @@ import {
 } from './checkpoint.ts';
 import { type PaxosNodeEffect, type NodeInput, type TimerName, reportIgnoredMessage } from './effects.ts';
 import { onCampaignRequest, onElectionTimeout, onPreVote, onPreVoteReply } from './election.ts';
-import { onAccepted, onHeartbeatAck, onHeartbeatTimer, onLearnTimeout, onLeaseTimer, resendAccepts } from './leader.ts';
+import { onAccepted, onHeartbeatAck, onHeartbeatTimer, onLearnTimeout, onLeaseTimer } from './leader.ts';
 import { advanceCommitIndex, onCatchUpReply, onCatchUpRequest, onCatchUpTimer, onInstallCheckpoint } from './learner.ts';
 import { blockPromisesOnRestart } from './leases.ts';
-import { retryMissingPromises, onCancelReconfigure, onLatePromise, onMembersMessage, onReconfigure } from './membership.ts';
+import { requestMissingPromises, onCancelReconfigure, onLatePromise, onReconfigure } from './membership.ts';
 import type { Message, PromiseMessage } from './messages.ts';
 import type { PaxosNode } from './node.ts';
 import { runEnabledNodeActions } from './advance-node.ts';
@@ -36,6 +36,8 @@ import {
   transferToPreferredLeader,
 } from './transfer.ts';
 import { fixedTimerEffect } from '../../common/effects.ts';
+import { resendAccepts } from './resend.ts';
+import { onMembersMessage } from './announce-members.ts';
 
 /** Handles one input and returns the effects in execution order. `now` is the node's local time. */
 export function stepPaxosNode(node: PaxosNode, input: NodeInput, now: Micros): PaxosNodeEffect[] {
@@ -190,6 +192,6 @@ function onResendTimer(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): vo
   if (node.role === 'follower') return;
   out.push(fixedTimerEffect('resend', node.settings.resendMicros));
   if (node.role === 'candidate') return resendPrepare(node, out);
-  retryMissingPromises(node, out);
-  resendAccepts(node, now, out);
+  requestMissingPromises(node, out);
+  resendAccepts(node, node.leadership!, now, out);
 }

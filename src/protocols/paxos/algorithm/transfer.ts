@@ -8,7 +8,7 @@ import { startPhase1 } from './candidate.ts';
 import { nodeBit } from '../../common/members.ts';
 import { activeConfigurations, isQuorumOfAllConfigs, mayLead } from './configuration.ts';
 import { type PaxosNodeEffect, type TransferRejectionReason, reportIgnoredMessage } from './effects.ts';
-import { isPhase1Complete, sendHeartbeat } from './leader.ts';
+import { acknowledgedRoundMask, isPhase1Complete, responsiveNodesMask, sendHeartbeat } from './leader.ts';
 import { learnCommitIndex } from './learner.ts';
 import { releaseLease } from './leases.ts';
 import type { TakeOverMessage } from './messages.ts';
@@ -17,21 +17,23 @@ import { isWitness } from '../../common/quorums.ts';
 import { sendRedirect } from '../../common/replies.ts';
 import { redirectQueuedRequests } from './replies.ts';
 import { becomeFollower, resetElectionTimer } from './role.ts';
+import { keepsKnownFault, usesEngine4 } from '../../common/known-faults.ts';
+import { addFailedTakeover } from '../../common/timeouts.ts';
 
 /** Rule H1: handles an operator's transfer request. */
 export function onTransferLeadership(node: PaxosNode, to: NodeId, now: Micros, out: PaxosNodeEffect[]): void {
-  const why = findTransferBlocker(node, to);
+  const why = findTransferBlocker(node, to, now, out);
   if (why === null) beginTransfer(node, to, 'asked', now, out);
   else out.push({ kind: 'transfer', stage: 'refused', to, why });
 }
 
-/** Rule H3: the preferred leader probes its peers on every heartbeat. Returns whether a quorum has replied since the previous heartbeat. */
+/** Rule H3: the preferred leader probes its peers on every heartbeat. Returns whether it is ready to take over. */
 export function probeIfPreferredLeader(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): boolean {
   if (node.settings.preferredLeader !== node.id || node.settings.election === 'basic' || !mayLead(node)) return false;
   const ready = isQuorumOfAllConfigs(node, node.reached, 'both') && now >= node.barredUntil;
   node.reached = nodeBit(node.id);
   sendProbes(node, out);
-  return ready;
+  return ready && (now >= node.takeover.retryAt || keepsKnownFault(node, 'retry-takeover', out));
 }
 
 /** Rule H3: records a probe reply, but only while this node is probing as the preferred leader. */
@@ -42,15 +44,19 @@ export function recordProbeReply(node: PaxosNode, from: Address): void {
 /** Rule H3: starts a transfer after the preferred leader reports that it is ready. */
 export function transferToPreferredLeader(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   const to = node.settings.preferredLeader;
-  if (node.leadership?.transfer === null && findTransferBlocker(node, to) === null) beginTransfer(node, to, 'preferred', now, out);
+  if (node.leadership?.transfer === null && findTransferBlocker(node, to, now, out) === null)
+    beginTransfer(node, to, 'preferred', now, out);
 }
 
-function findTransferBlocker(node: PaxosNode, to: NodeId): TransferRejectionReason | null {
+function findTransferBlocker(node: PaxosNode, to: NodeId, now: Micros, out: PaxosNodeEffect[]): TransferRejectionReason | null {
   if (node.leadership === null || node.settings.election === 'basic') return 'no-leader';
   if (to === node.id) return 'leads';
   if (isWitness(node.settings, to)) return 'witness';
   if (!activeConfigurations(node).every((c) => c.members.includes(to))) return 'no-member';
-  return node.leadership.change === null ? null : 'membership';
+  if (node.leadership.change !== null) return 'membership';
+  // Rule F2: a leader can keep working with fewer nodes than an election needs.
+  const canElect = isQuorumOfAllConfigs(node, responsiveNodesMask(node, node.leadership, now), 'both');
+  return canElect || keepsKnownFault(node, 'transfer-without-quorum', out) ? null : 'no-quorum';
 }
 
 function beginTransfer(node: PaxosNode, to: NodeId, stage: 'asked' | 'preferred', now: Micros, out: PaxosNodeEffect[]): void {
@@ -61,15 +67,17 @@ function beginTransfer(node: PaxosNode, to: NodeId, stage: 'asked' | 'preferred'
   l.transfer = { to, round: l.round, goal: node.commitIndex, leasesEnd, draining: false };
 }
 
-/** Rule H1: waits for the successor to catch up and for open slots to drain, then steps down. Aborts after two election timeouts. */
+/** Rule H1: steps down once a quorum has answered, the successor has caught up and no slot is open. Aborts after two timeouts. */
 export function advanceTransfer(node: PaxosNode, l: LeaderState, t: LeadershipTransfer, now: Micros, out: PaxosNodeEffect[]): void {
-  if (now > t.leasesEnd + 2 * node.settings.electionTimeoutMicros || findTransferBlocker(node, t.to) !== null) {
+  const blocker = findTransferBlocker(node, t.to, now, out);
+  if (now > t.leasesEnd + 2 * node.settings.electionTimeoutMicros || blocker !== null) {
     l.transfer = null;
-    out.push({ kind: 'transfer', stage: 'given-up', to: t.to, why: findTransferBlocker(node, t.to) ?? 'too-slow' });
+    out.push({ kind: 'transfer', stage: 'given-up', to: t.to, why: blocker ?? 'too-slow' });
     return;
   }
   const ack = l.acks.get(t.to);
   if (ack === undefined || ack.round < t.round || ack.appliedIndex < t.goal || now < t.leasesEnd) return;
+  if (!isQuorumOfAllConfigs(node, acknowledgedRoundMask(node, l, t.round), 'both') && !usesEngine4(node)) return;
   if (l.proposals.size === 0 && isPhase1Complete(node, l)) return resign(node, l, t.to, out);
   if (t.draining) return;
   l.transfer = { ...t, draining: true };
@@ -95,5 +103,7 @@ export function onTakeOverMessage(node: PaxosNode, from: Address, m: TakeOverMes
   trackHighestRound(node, m.ballot);
   learnCommitIndex(node, m.commitIndex, m.ballot, from, out);
   releaseLease(node, m.ballot);
+  // Rule H3: the attempt counts as failed until this node leads.
+  if (node.settings.preferredLeader === node.id) node.takeover = addFailedTakeover(node.takeover, node.settings, now);
   startPhase1(node, 'transfer', now, out, m.ballot);
 }

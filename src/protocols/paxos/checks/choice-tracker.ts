@@ -85,16 +85,10 @@ export class ChosenEntryTracker {
   }
 
   /** Invariants I2, I5: checks an entry that node `by` proposed or wrote a vote for. */
-  onProposal(
-    by: NodeId,
-    ballot: Ballot,
-    slot: Slot,
-    entry: Entry,
-    event: EventNumber,
-    tried: InvariantCheckCounts,
-  ): InvariantFinding | null {
+  onProposal(by: NodeId, vote: Vote & { readonly slot: Slot }, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | null {
+    const { ballot, slot, entry } = vote;
     tried.I2!++;
-    if (slot <= this.floor) return null;
+    if (slot <= this.floor || this.members.isObsolete(slot, vote)) return null;
     const c = this.chosen.get(slot);
     if (c !== undefined) {
       tried.I5!++;
@@ -102,10 +96,10 @@ export class ChosenEntryTracker {
       const order = compareBallots(ballot, c.ballot);
       if (order >= 0 && sameEntry(c.entry, entry)) return null;
       if (order === 0) return twoEntriesFinding(slot, { ...c, by: c.ballot.node }, by, entry, event);
-      const conflict = this.recordProposal(by, ballot, slot, entry, event); // The agreement check (invariant I1) may still need to count this proposal's votes.
+      const conflict = this.recordProposal(by, slot, vote, event); // The agreement check (invariant I1) may still need to count this proposal's votes.
       return order > 0 ? conflictingProposalFinding(slot, c, { by, ballot, entry, event }) : conflict;
     }
-    return this.recordProposal(by, ballot, slot, entry, event);
+    return this.recordProposal(by, slot, vote, event);
   }
 
   /** Invariant I1: counts an `Accepted` sent by node `by`. Returns the chosen entry if this vote completes the first quorum. */
@@ -117,7 +111,7 @@ export class ChosenEntryTracker {
     const tally = this.tally(slot, ballot);
     if (tally === undefined) return null; // A higher ballot re-proposed the chosen entry.
     tally.voters |= 1 << by;
-    if (!this.members.isQuorum(slot, tally.voters)) return null;
+    if (!this.members.isQuorum(slot, tally.voters) || this.members.isObsolete(slot, tally)) return null;
     if (c === undefined) return this.choose(slot, tally, event, tried);
     return sameEntry(c.entry, tally.entry) ? null : twoChosenFinding(slot, c, tally, event);
   }
@@ -156,12 +150,12 @@ export class ChosenEntryTracker {
     return undefined;
   }
 
-  private recordProposal(by: NodeId, ballot: Ballot, slot: Slot, entry: Entry, event: EventNumber): InvariantFinding | null {
+  private recordProposal(by: NodeId, slot: Slot, { ballot, entry, configuration = 0 }: Vote, event: EventNumber): InvariantFinding | null {
     const known = this.tally(slot, ballot);
     if (known !== undefined)
       return known.entry === entry || sameEntry(known.entry, entry) ? null : twoEntriesFinding(slot, known, by, entry, event);
     const tallies = this.open.get(slot);
-    const tally = { ballot, entry, by, event, voters: 0 };
+    const tally = { ballot, entry, configuration, by, event, voters: 0 };
     if (tallies === undefined) this.open.set(slot, [tally]);
     else tallies.push(tally);
     return null;
@@ -175,7 +169,7 @@ export class ChosenEntryTracker {
     if (tallies.length === 1) this.open.delete(slot);
     for (const other of tallies) {
       tried.I5!++;
-      if (compareBallots(other.ballot, t.ballot) > 0 && !sameEntry(other.entry, t.entry))
+      if (compareBallots(other.ballot, t.ballot) > 0 && !sameEntry(other.entry, t.entry) && !this.members.isObsolete(slot, other))
         return conflictingProposalFinding(slot, choice, other);
     }
     return choice;

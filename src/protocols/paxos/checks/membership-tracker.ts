@@ -3,14 +3,18 @@ import type { NodeId, Slot } from '../../../base/units.ts';
 import type { Entry } from '../../common/entry.ts';
 import { quorumSize, type QuorumPhase, type QuorumSettings } from '../../common/quorums.ts';
 import type { Configuration } from '../../common/members.ts';
+import type { Vote } from '../../common/ballot.ts';
+import { isVoteOfOldMembers } from '../algorithm/configuration.ts';
 
 /** Mutable; copy with `clone()`. */
 export class MembershipTracker {
   private list: readonly Configuration[];
   private readonly sizes: QuorumSettings;
+  private readonly engine: number;
 
-  constructor(members: readonly NodeId[], sizes: QuorumSettings) {
+  constructor(members: readonly NodeId[], sizes: QuorumSettings, engine: number) {
     this.sizes = sizes;
+    this.engine = engine;
     this.list = [{ slot: 0, from: 1, members }];
   }
 
@@ -26,9 +30,12 @@ export class MembershipTracker {
   }
 
   membersForSlot(slot: Slot): readonly NodeId[] {
-    let i = this.list.length - 1;
-    while (i > 0 && this.list[i]!.from > slot) i--;
-    return this.list[i]!.members;
+    return this.configurationAt(slot).members;
+  }
+
+  /** Rule M8: whether the vote was proposed under members that were replaced before its slot. */
+  isObsolete(slot: Slot, vote: Vote): boolean {
+    return this.changed() && isVoteOfOldMembers(vote, slot, this.configurationAt(slot), { engine: this.engine });
   }
 
   isQuorum(slot: Slot, voters: number, phase: QuorumPhase = 'phase2'): boolean {
@@ -43,8 +50,14 @@ export class MembershipTracker {
   }
 
   clone(): MembershipTracker {
-    const copy = new MembershipTracker([], this.sizes);
+    const copy = new MembershipTracker([], this.sizes, this.engine);
     copy.list = this.list;
     return copy;
+  }
+
+  private configurationAt(slot: Slot): Configuration {
+    let i = this.list.length - 1;
+    while (i > 0 && this.list[i]!.from > slot) i--;
+    return this.list[i]!;
   }
 }

@@ -55,7 +55,9 @@ export class PaxosChecks {
   constructor(world: World<MultiPaxos>) {
     const { nodes } = world;
     const fresh = world.header.disks === undefined && world.events === 0;
-    this.choices = new ChosenEntryTracker(new MembershipTracker(initialMembers(world.header.config.nodes), quorumSettings(world.config)));
+    this.choices = new ChosenEntryTracker(
+      new MembershipTracker(initialMembers(world.header.config.nodes), quorumSettings(world.config), world.config.engine),
+    );
     this.checkpoints = new CheckpointChecker(nodes.length);
     this.promises = new AcceptorPromiseChecker(nodes.length);
     this.applied = new ApplyChecker(nodes.length, fresh);
@@ -118,7 +120,7 @@ export class PaxosChecks {
     if (record.happening.kind === 'input') this.onInput(record, world);
     for (let i = 0; i < written.length; i++) {
       const r = written[i]!.record;
-      if (r.type === 'vote') this.report(this.choices.onProposal(actor, r.ballot, r.slot, r.entry, number, this.counts));
+      if (r.type === 'vote') this.report(this.choices.onProposal(actor, r, number, this.counts));
     }
     for (let i = 0; i < notes.length; i++) {
       const note = notes[i]!;
@@ -233,7 +235,7 @@ export class PaxosChecks {
         return this.promises.onPromise(from, m.ballot, event, this.counts);
       case 'Accept':
         this.report(this.promises.onOwnBallot(from, m.ballot, event, this.counts));
-        return this.choices.onProposal(from, m.ballot, m.slot, m.entry, event, this.counts);
+        return this.choices.onProposal(from, m, event, this.counts);
       case 'Accepted':
         this.report(this.promises.onVote(from, m.ballot, m.slot, event, this.counts));
         return this.onVote(from, m.ballot, m.slot, event);

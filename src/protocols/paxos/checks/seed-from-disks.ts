@@ -106,7 +106,7 @@ function seedVotes(n: SimNode<MultiPaxos>, choices: ChosenEntryTracker, promises
     if (record.type === 'identity' || record.type === 'learned') continue;
     promises.seed(n.id, record.ballot, record.type === 'vote' ? 'vote' : 'promise');
     if (record.type !== 'vote') continue;
-    const proposed = choices.onProposal(n.id, record.ballot, record.slot, record.entry, BEFORE_RUN, tried);
+    const proposed = choices.onProposal(n.id, record, BEFORE_RUN, tried);
     if (proposed?.invariant === 'I2') findings.push(proposed);
     choices.onVote(n.id, record.ballot, record.slot, BEFORE_RUN, tried);
     promises.onVote(n.id, record.ballot, record.slot, BEFORE_RUN, tried);

@@ -94,7 +94,7 @@ export function describeIgnoredMessage([n]: DecisionsOfKind<'ignore'>, c: PaxosE
   return {
     weight: 30,
     text: (s) => `${s.start} ignores ${what}: ${ignoreReason(n, c)}.`,
-    rules: damaged ? ['D7', 'D8'] : n.why === 'removed' ? ['A4'] : n.why === 'witness' ? ['W3'] : [],
+    rules: damaged ? ['D7', 'D8'] : n.why === 'removed' ? ['A4'] : n.why === 'witness' ? ['W3'] : n.why === 'old-members' ? ['M8'] : [],
     topics: [eventFilterForMessageType(n.what)],
     interest: 'routine',
   };
@@ -102,6 +102,8 @@ export function describeIgnoredMessage([n]: DecisionsOfKind<'ignore'>, c: PaxosE
 
 function ignoreReason(n: PaxosDecisionOfKind<'ignore'>, c: PaxosEventContext): string {
   switch (n.why) {
+    case 'old-members':
+      return 'the slot belongs to newer members, under whom it has already voted';
     case 'damaged':
       return 'its disk cannot be trusted, so it takes no part';
     case 'witness':

@@ -196,11 +196,29 @@ export function describeBackoff([n]: DecisionsOfKind<'back-off'>, c: PaxosEventC
 
 /** Rules L3, L4: returns one sentence each for no-op, adopted and new proposals. */
 export function describeProposals(notes: DecisionsOfKind<'propose'>, c: PaxosEventContext): EventDescriptionPart[] {
-  const describers = { filled: describeNoopProposals, adopted: describeAdoptedProposals, new: describeNewProposals };
+  const describers = {
+    filled: describeNoopProposals,
+    discarded: describeDiscardedChanges,
+    adopted: describeAdoptedProposals,
+    new: describeNewProposals,
+  };
   return Object.entries(describers).flatMap(([why, describe]) => {
-    const matching = notes.filter((n) => n.why === why);
+    const matching = notes.filter((n) => (n.why === 'filled' && n.from !== undefined ? 'discarded' : n.why) === why);
     return matching.length === 0 ? [] : [describe(matching, c)];
   });
+}
+
+function describeDiscardedChanges(notes: readonly PaxosDecisionOfKind<'propose'>[]): EventDescriptionPart {
+  const slots = notes.map((n) => n.slot);
+  return {
+    weight: 90,
+    text: (s) =>
+      `${s.start} proposes a no-op in ${formatSlotRanges(slots)} instead of the reported stop-the-world change. A higher ballot has since used later slots under the old members, so that change was never chosen.`,
+    rules: ['M2', 'L3'],
+    topics: ['membership'],
+    interest: 'landmark',
+    slot: slots[0]!,
+  };
 }
 
 function describeNoopProposals(notes: readonly PaxosDecisionOfKind<'propose'>[], c: PaxosEventContext): EventDescriptionPart {

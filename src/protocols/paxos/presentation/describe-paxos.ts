@@ -91,6 +91,7 @@ const NOTE_DESCRIBERS: {
   lease: describeLeaseEvent,
   queue: describeQueuedRequest,
   known: describeDuplicateRequest,
+  'known-fault': () => null,
   ask: describeCatchUpRequest,
   resend: describeResend,
   ignore: describeIgnoredMessage,
@@ -146,7 +147,8 @@ function describeDelivery({ from, to, message: m }: Flight<MultiPaxos>, c: Paxos
         `cuts nothing: its log is cut already, or it has no checkpoint of slot ${m.index}`,
       );
     case 'Members': {
-      const knowsNewer = c.record.sent.some((f) => f.message.type === 'Members');
+      if (m.confirms === true) return nodeSentence(to, 'membership', ['M6'], `learns that ${peer} has stored the new members`);
+      const knowsNewer = c.record.sent.some((f) => f.message.type === 'Members' && f.message.slot > m.slot);
       return nodeSentence(
         to,
         'membership',

@@ -10,7 +10,8 @@ const rejectionReasons = (to: string): Readonly<Record<TransferRejectionReason, 
   'no-member': `${to} is not a member, or is about to be removed`,
   witness: `${to} is a witness, and has no state`,
   membership: 'a change of members is under way',
-  'too-slow': `${to} has not caught up in time, or slots are still open`,
+  'no-quorum': `too few nodes respond to elect ${to}`,
+  'too-slow': `${to} did not catch up in time, too few nodes answered, or slots are still open`,
 });
 
 export const describeLeaderTransfer = (notes: DecisionsOfKind<'transfer'>): EventDescriptionPart[] =>

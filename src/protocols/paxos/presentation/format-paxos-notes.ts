@@ -62,7 +62,7 @@ export function formatPaxosDecision(n: PaxosDecision): string {
         n.why === 'new'
           ? ''
           : n.why === 'filled'
-            ? ' (nobody reported a vote)'
+            ? ` (${n.from === undefined ? 'nobody reported a vote' : `discards the change from ${formatBallot(n.from)}`})`
             : ` (from ${formatBallot(n.from!)}, by ${names(n.reporters!)})`;
       return `proposes ${n.slot} ${formatEntry(n.entry)}${why}`;
     }

@@ -7,10 +7,11 @@ import { repliesBeforeSync, isUnsafeConfig, type WorldConfig } from '../../../co
 import { configuredQuorumSize } from '../../../core/sim/quorums.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
-import { membersAtSlot } from './members.ts';
+import { configurationAtSlot } from './members.ts';
 import type { StoredVotes } from './stored-votes.ts';
 import type { ChosenValueLookup } from '../../../core/view/protocol-view.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
+import { isVoteOfOldMembers } from '../algorithm/configuration.ts';
 
 export interface SlotGroundTruth {
   readonly entry: Entry;
@@ -27,11 +28,12 @@ export function findChosenValueInSlot(
   slot: Slot,
   counted: ChosenValueLookup | null = null,
 ): SlotGroundTruth | null {
-  const members = membersAtSlot(world, slot);
+  const configuration = configurationAtSlot(world, slot);
+  const { members } = configuration;
   const tally = tallyOf(
     votes.filter((_, i) => members.includes(world.nodes[i]!.id)),
     slot,
-  );
+  ).filter((t) => !isVoteOfOldMembers(t, slot, configuration, world.config));
   const needed = configuredQuorumSize(world.config, 'phase2', members.length);
   const quorums = tally.filter((t) => t.count >= needed);
   const first = quorums.reduce<Tally | null>((low, t) => (low === null || compareBallots(t.ballot, low.ballot) < 0 ? t : low), null);
@@ -54,7 +56,7 @@ function tallyOf(votes: readonly StoredVotes[], slot: Slot): Tally[] {
     for (const v of node.get(slot) ?? []) {
       if (!v.synced) continue;
       const same = tally.find((t) => sameBallot(t.ballot, v.ballot) && sameEntry(t.entry, v.entry));
-      if (same === undefined) tally.push({ ballot: v.ballot, entry: v.entry, count: 1 });
+      if (same === undefined) tally.push({ ...v, count: 1 });
       else same.count++;
     }
   }

@@ -36,6 +36,12 @@ export const PAXOS_REAL_WORLD_BUGS: Readonly<Record<PaxosRuleSwitch, string>> = 
     'etcd and Consul, in early 2014: a leader answered reads from its own state, and did not check that it still was the leader (Jepsen, 2014).',
   'two-memberships':
     'Raft’s change of a single server, as first published: one leader began a change, the next leader began another, and their quorums could have no node in common (Ongaro, raft-dev, 2015).',
+  'adopt-stale-stop':
+    'Synod had this bug up to engine 4. Stoppable Paxos (Lamport, Malkhi and Zhou, 2008) describes the rule that prevents it.',
+  'keep-read-confirmed':
+    'Synod had this bug up to engine 4. Any system can have it if it stores the result of a quorum check and the members then change.',
+  'overwrite-lease':
+    'Synod had this bug up to engine 4. It assumed that a new leader proves that older leases have expired, but former members can elect a leader too.',
   'apply-past-gap':
     'Any system can have this bug if it applies an entry as soon as it hears that the entry is chosen. Tests without lost messages do not find it.',
   'no-dedup':

@@ -1,5 +1,5 @@
-import { configurationForSlot } from '../../common/members.ts';
-import { isMember } from '../algorithm/configuration.ts';
+import { configurationForSlot, type Configuration } from '../../common/members.ts';
+import { isMember, isVoteOfOldMembers } from '../algorithm/configuration.ts';
 import { leaderLeaseExpiry } from '../algorithm/leases.ts';
 import type { PaxosNode } from '../algorithm/node.ts';
 import type { MultiPaxos } from './multi-paxos.ts';
@@ -52,11 +52,11 @@ function explainNoElection(node: PaxosNode): string {
   return `in ${node.settings.election} mode, only a client request starts an election`;
 }
 
-/** Returns the members that govern the slot, according to the node with the highest applied index. */
-function actualMembersAt(world: World<MultiPaxos>, slot: Slot): readonly number[] {
+/** Returns the configuration that governs the slot, according to the node with the highest applied index. */
+function actualConfigurationAt(world: World<MultiPaxos>, slot: Slot): Configuration {
   let best = world.nodes[0]!.node;
   for (const { node } of world.nodes) if (node.appliedIndex > best.appliedIndex) best = node;
-  return configurationForSlot(best, slot).members;
+  return configurationForSlot(best, slot);
 }
 
 /**
@@ -64,14 +64,17 @@ function actualMembersAt(world: World<MultiPaxos>, slot: Slot): readonly number[
  * are not counted here, although the invariant checks remember them.
  */
 function findChosen(world: World<MultiPaxos>, slot: Slot): Vote | null {
-  const members = actualMembersAt(world, slot);
+  const configuration = actualConfigurationAt(world, slot);
+  const { members } = configuration;
   const voters = world.nodes.filter((n) => members.includes(n.id));
   const quorum = configuredQuorumSize(world.config, 'phase2', members.length);
   // Fast path: a vote is in memory before it is on disk, so skip the disk scan if too few nodes have one in memory.
   if (voters.filter((n) => n.node.log.vote(slot) !== undefined).length < quorum) return null;
   const tally = new Map<string, Vote & { readonly count: number }>();
   for (const n of voters)
-    for (const { ballot, entry } of syncedVotes(n.disk, slot, PAXOS_STATE_READER)) {
+    for (const vote of syncedVotes(n.disk, slot, PAXOS_STATE_READER)) {
+      if (isVoteOfOldMembers(vote, slot, configuration, world.config)) continue;
+      const { ballot, entry } = vote;
       const key = `${ballot.round}.${ballot.node}`;
       const known = tally.get(key) ?? { ballot, entry, count: 0 };
       tally.set(key, { ...known, count: known.count + 1 });
@@ -90,6 +93,7 @@ function mapNote(n: PaxosDecision): NodeEventOrList {
     case 'ignore':
     case 'queue':
     case 'known':
+    case 'known-fault':
     case 'read':
     case 'checkpoint':
     case 'truncate':

@@ -18,6 +18,7 @@ import {
   slotSchema,
 } from '../../../core/trace/value-schemas.ts';
 import { formatCheckpointSummary } from './messages.ts';
+import { withConfiguration } from '../algorithm/configuration.ts';
 
 const ballot = v.strictObject({ round: ballotRoundSchema, node: integerSchema(0, RUN_DATA_LIMITS.nodes) });
 
@@ -38,7 +39,14 @@ const checkpoint = v.strictObject({
 export const PAXOS_RECORD_FORMAT: DiskRecordFormat<DiskRecord> = {
   schemas: [
     v.strictObject({ type: v.literal('promise'), ballot, commitIndex: logIndexSchema }),
-    v.strictObject({ type: v.literal('vote'), ballot, slot: slotSchema, entry: logEntrySchema, commitIndex: logIndexSchema }),
+    v.strictObject({
+      type: v.literal('vote'),
+      ballot,
+      slot: slotSchema,
+      entry: logEntrySchema,
+      commitIndex: logIndexSchema,
+      configuration: v.exactOptional(slotSchema),
+    }),
     v.strictObject({ type: v.literal('learned'), slot: slotSchema, entry: logEntrySchema, commitIndex: logIndexSchema }),
     v.strictObject({ type: v.literal('checkpoint'), checkpoint, ballot, commitIndex: logIndexSchema }),
   ],
@@ -48,7 +56,10 @@ export const PAXOS_RECORD_FORMAT: DiskRecordFormat<DiskRecord> = {
       case 'promise':
         return { type: r.type, ballot: canonicalBallot(r.ballot), commitIndex };
       case 'vote':
-        return { type: r.type, ballot: canonicalBallot(r.ballot), slot: r.slot, entry: canonicalLogEntry(r.entry), commitIndex };
+        return withConfiguration(
+          { type: r.type, ballot: canonicalBallot(r.ballot), slot: r.slot, entry: canonicalLogEntry(r.entry), commitIndex },
+          r.configuration,
+        );
       case 'learned':
         return { type: r.type, slot: r.slot, entry: canonicalLogEntry(r.entry), commitIndex };
       case 'checkpoint':

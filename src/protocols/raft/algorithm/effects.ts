@@ -30,6 +30,9 @@ export type RaftMembershipChangeStatus =
   /** Rule RM8: this server learned that it was removed. */
   | 'removed';
 
+/** Rules RM4, RT1: the reason why a server refuses a membership change or a leadership transfer. */
+export type RaftRefusalReason = 'not-leader' | 'transfer' | 'membership' | 'same-members' | 'no-members' | 'leads' | 'not-member';
+
 /** Describes an in-memory state change of a server, for event lists and invariant checks. */
 export type RaftDecision =
   | CommonNodeDecision
@@ -77,16 +80,21 @@ export type RaftDecision =
   /** Rule RM1: the latest configuration in the log changed. `reverted` means that the previous configuration's entry was overwritten. */
   | ({ readonly kind: 'use-configuration'; readonly reverted: boolean } & RaftConfiguration)
   /** Rules RM2–RM8: progress of a membership change. */
-  | { readonly kind: 'change'; readonly stage: RaftMembershipChangeStatus; readonly members: readonly NodeId[] }
+  | {
+      readonly kind: 'change';
+      readonly stage: RaftMembershipChangeStatus;
+      readonly members: readonly NodeId[];
+      readonly refusal?: RaftRefusalReason;
+    }
   /**
-   * Rules RT1–RT4: progress of a leadership transfer. `sent` means that TimeoutNow was sent. `refused` means that `to` is not another
-   * member or the leader is busy.
+   * Rules RT1–RT4: progress of a leadership transfer. `sent` means that TimeoutNow was sent.
    */
   | {
       readonly kind: 'hand-over';
       readonly stage: 'begun' | 'sent' | 'timed-out' | 'refused';
       readonly to: NodeId;
       readonly why: 'asked' | 'preferred' | 'removed';
+      readonly refusal?: RaftRefusalReason;
     }
   /** Rules RR1–RR3: progress of a read that bypasses the log. */
   | {
@@ -100,5 +108,5 @@ export type RaftDecision =
   | {
       readonly kind: 'ignore';
       readonly what: RaftMessageType;
-      readonly why: 'stale' | 'damaged' | 'not-leading';
+      readonly why: 'stale' | 'damaged' | 'not-leading' | 'backing-off';
     };

@@ -10,6 +10,7 @@ import type { RequestVote, VoteReply } from './messages.ts';
 import { isMembershipSettled, makeFollowerProgress, mayCampaign, otherVoters, type RaftServer } from './server.ts';
 import { fixedTimerEffect } from '../../common/effects.ts';
 import { sendRedirect } from '../../common/replies.ts';
+import { NO_TAKEOVER_BACKOFF } from '../../common/timeouts.ts';
 
 type ElectionReason = NonNullable<RaftServer['candidacy']>['why'];
 
@@ -154,6 +155,7 @@ function becomeLeader(s: RaftServer, votes: number, now: Micros, out: RaftEffect
   s.role = 'leader';
   s.leader = s.id;
   s.candidacy = null;
+  s.takeover = NO_TAKEOVER_BACKOFF;
   s.leadership = {
     first: next,
     synced: 0,
@@ -165,7 +167,7 @@ function becomeLeader(s: RaftServer, votes: number, now: Micros, out: RaftEffect
     change: null,
     transfer: null,
     leaseGivenUp: false,
-    preferAfter: now + s.settings.electionTimeoutMicros,
+    transferBackoff: { failures: 0, retryAt: now + s.settings.electionTimeoutMicros },
   };
   const { heartbeatMicros, resendMicros } = s.settings;
   out.push({ kind: 'lead', term: s.term, quorum: votersOf(s.log.configuration()).filter((m) => (votes & nodeBit(m)) !== 0) });

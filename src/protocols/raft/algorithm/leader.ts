@@ -6,6 +6,8 @@ import type { RaftEffect } from './effects.ts';
 import type { AppendEntries, AppendReply, AppendSyncedMessage } from './messages.ts';
 import { highestValueOnQuorum, type FollowerProgress, type RaftLeaderState, type RaftServer } from './server.ts';
 import { fixedTimerEffect } from '../../common/effects.ts';
+import { keepsKnownFault, usesEngine4 } from '../../common/known-faults.ts';
+import { resendBackoffIntervals } from '../../common/timeouts.ts';
 
 export const MAX_ENTRIES_PER_MESSAGE = 64;
 /** Rule RS2: number of resend intervals for which a sent snapshot is assumed to be in flight. */
@@ -72,7 +74,7 @@ export function sendHeartbeats(s: RaftServer, l: RaftLeaderState, now: Micros, o
   l.round++;
   for (const [to, f] of l.followers)
     out.push({ kind: 'send', to, message: makeAppendEntries(s, l, s.log.termAt(f.match) === undefined ? s.log.floor : f.match, [], now) });
-  out.push(fixedTimerEffect('heartbeat', s.settings.heartbeatMicros));
+  if (usesEngine4(s)) out.push(fixedTimerEffect('heartbeat', s.settings.heartbeatMicros));
 }
 
 /** Rule RM8: sends a removed server its unconfirmed entries and the commit index, as a final message. */
@@ -81,12 +83,16 @@ export function sendToRemovedServer(s: RaftServer, l: RaftLeaderState, to: NodeI
   out.push({ kind: 'send', to, message: makeAppendEntries(s, l, prevIndex, s.log.from(prevIndex + 1, MAX_ENTRIES_PER_MESSAGE), now) });
 }
 
-/** Rule RL2: resends entries that were not acknowledged in time. */
+/** Rule RL2: resends entries that were not acknowledged in time, with backoff. */
 export function resendEntries(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
   const { resendMicros } = s.settings;
   for (const [to, f] of l.followers) {
-    const timeoutMicros = f.installing ? SNAPSHOT_TICKS * resendMicros : resendMicros;
-    if (f.match >= s.log.last() || now - f.sentAt < timeoutMicros) continue;
+    if (f.match >= s.log.last()) continue;
+    const timeoutMicros = resendMicros * (f.installing ? SNAPSHOT_TICKS : 1) * (usesEngine4(s) ? 1 : resendBackoffIntervals(f.resends));
+    // New entries keep `sentAt` recent, and their rejections are ignored during a repair, so a repair has its own timeout.
+    const isRepairLost = f.repaired && now - f.repairedAt >= timeoutMicros;
+    if (now - f.sentAt < timeoutMicros && (!isRepairLost || keepsKnownFault(s, 'lose-repair', out))) continue;
+    f.resends++;
     out.push({ kind: 'resend', to, from: f.from });
     f.next = f.from;
     f.repaired = false;
@@ -110,13 +116,15 @@ export function onAppendReply(s: RaftServer, from: Address, m: AppendReply, now:
     out.push({ kind: 'ignore', what: 'AppendReply', why: 'stale' });
     return;
   }
+  if (now - f.heardAt > s.settings.electionTimeoutMicros) f.resends = 0; // Rule RL2: a follower that has returned ends the backoff.
   f.heardAt = now;
   f.silent = f.held = false;
   f.round = Math.max(f.round, m.round);
   f.ackedAt = Math.max(f.ackedAt, m.sentAt);
-  if (m.refused !== null) return backtrackFollower(s, from, f, m.refused, out);
+  if (m.refused !== null) return backtrackFollower(s, from, f, m.refused, now, out);
   if (m.match <= f.match) return;
   f.match = m.match;
+  f.resends = 0;
   f.from = m.match + 1;
   f.next = Math.max(f.next, f.from);
   f.repaired = false;
@@ -129,6 +137,7 @@ function backtrackFollower(
   to: NodeId,
   f: FollowerProgress,
   { prevIndex, hint, hintTerm }: NonNullable<AppendReply['refused']>,
+  now: Micros,
   out: RaftEffect[],
 ): void {
   const last = s.log.lastUpToTerm(hintTerm, hint);
@@ -142,6 +151,7 @@ function backtrackFollower(
   out.push({ kind: 'back-up', to, next });
   f.next = f.from = next;
   f.repaired = true;
+  f.repairedAt = now;
 }
 
 /** Rules RC1, RC2: commits the highest entry synced on a majority, and all earlier entries, if it is from the current term. */

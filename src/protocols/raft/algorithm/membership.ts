@@ -2,7 +2,7 @@
 // effect on a server as soon as it is in that server's log.
 import type { Micros, NodeId, Slot } from '../../../base/units.ts';
 import { isVoter, highestValueOnMajority, type RaftConfiguration } from './configuration.ts';
-import type { RaftMembershipChangeStatus, RaftEffect } from './effects.ts';
+import type { RaftMembershipChangeStatus, RaftEffect, RaftRefusalReason } from './effects.ts';
 import { resetElectionTimer } from './election.ts';
 import { appendAsLeader, sendToRemovedServer } from './leader.ts';
 import { isMembershipSettled, makeFollowerProgress, type RaftLeaderState, type RaftServer } from './server.ts';
@@ -22,17 +22,21 @@ const newServers = (s: RaftServer, members: readonly NodeId[]): readonly NodeId[
 /** Starts a membership change, one at a time (rule RM4). New servers first catch up without voting (rule RM6). */
 export function onReconfigure(s: RaftServer, members: readonly NodeId[], now: Micros, out: RaftEffect[]): void {
   const l = s.leadership;
-  if (l === null || isBusy(s, l) || members.length === 0 || countDifferences(members, s.log.configuration().members) === 0)
-    return reportStage('refused', members, out);
+  const refusal = l === null ? 'not-leader' : findChangeBlocker(s, l, members);
+  if (refusal !== null) out.push({ kind: 'change', stage: 'refused', members, refusal });
+  if (l === null || refusal !== null) return;
   const added = newServers(s, members);
   for (const m of added) l.followers.set(m, makeFollowerProgress(s.log.last(), now));
   l.change = { members, round: added.length === 0 ? null : { number: 1, goal: s.log.last(), since: now } };
   reportStage('asked', members, out);
 }
 
-function isBusy(s: RaftServer, l: RaftLeaderState): boolean {
+function findChangeBlocker(s: RaftServer, l: RaftLeaderState, members: readonly NodeId[]): RaftRefusalReason | null {
+  if (l.transfer !== null) return 'transfer';
   const mayOverlap = s.settings.broken.has('overlapping-changes') && l.change === null && s.log.configuration().old === null;
-  return l.transfer !== null || !(isMembershipSettled(s, l) || mayOverlap);
+  if (!isMembershipSettled(s, l) && !mayOverlap) return 'membership';
+  if (members.length === 0) return 'no-members';
+  return countDifferences(members, s.log.configuration().members) === 0 ? 'same-members' : null;
 }
 
 /** Rule RM6: cancels a change that is not in the log yet. */

@@ -31,6 +31,8 @@ export interface VoteReply {
 export interface TimeoutNow {
   readonly type: 'TimeoutNow';
   readonly term: number;
+  /** Rule RT4: set if the leader started the transfer because the recipient is the preferred leader. */
+  readonly preferred?: true;
 }
 /** Fields that a follower echoes so that the leader can confirm its leadership. */
 export interface HeartbeatEchoFields {

@@ -7,6 +7,7 @@ import type { RaftRecord } from './records.ts';
 import type { RaftServer } from './server.ts';
 import type { RaftSettings } from './settings.ts';
 import type { RaftSnapshot } from './snapshot.ts';
+import { NO_TAKEOVER_BACKOFF } from '../../common/timeouts.ts';
 
 /** State accumulated while replaying disk records. */
 interface RaftReplayState {
@@ -58,12 +59,14 @@ export function recoverServer(id: NodeId, settings: RaftSettings, records: Itera
     removedAt: null,
     candidacy: null,
     leadership: null,
+    takeover: NO_TAKEOVER_BACKOFF,
     commitIndex: index,
     appliedIndex: index,
     machine,
     waiting: new Map(),
     snapshot,
     taking: null,
+    knownFaults: [],
   };
 }
 

@@ -7,6 +7,8 @@ import { sendHeartbeats } from './leader.ts';
 import { raftLeaseExpiry } from './leases.ts';
 import { highestValueOnQuorum, type RaftLeaderState, type PendingRaftRead, type RaftServer } from './server.ts';
 import { type PendingRequest, sendReply, sendRedirect, replyIfDuplicate } from '../../common/replies.ts';
+import { keepsKnownFault } from '../../common/known-faults.ts';
+import { isTransferOverdue } from './transfer.ts';
 
 /** Maximum queued requests, and maximum pending reads, on a leader. Further requests are redirected. */
 const MAX_WAITING = 1000;
@@ -64,6 +66,7 @@ export function serveReadyReads(s: RaftServer, l: RaftLeaderState, now: Micros, 
   confirmReads(s, l, out);
   const open = l.reads.filter((r) => !r.confirmed);
   if (open.length > 0 && open.every((r) => r.round > l.round)) {
+    if (isTransferOverdue(s, l, now - s.settings.heartbeatMicros)) keepsKnownFault(s, 'starve-heartbeat-timer', out);
     sendHeartbeats(s, l, now, out);
     confirmReads(s, l, out); // In a single-server cluster, the leader alone is a majority.
   }

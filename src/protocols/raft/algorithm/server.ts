@@ -5,9 +5,11 @@ import type { RaftLog } from './log.ts';
 import type { RaftSettings } from './settings.ts';
 import type { RaftSnapshot } from './snapshot.ts';
 import type { PendingRequest, NodeWithWaitingClients } from '../../common/replies.ts';
+import type { NodeWithKnownFaults } from '../../common/known-faults.ts';
+import type { TakeoverBackoff } from '../../common/timeouts.ts';
 
 /** Mutable; do not share. Copy with `cloneServer`. */
-export interface RaftServer extends NodeWithWaitingClients {
+export interface RaftServer extends NodeWithWaitingClients, NodeWithKnownFaults {
   settings: RaftSettings;
   /** Number of disk records read during recovery. */
   readonly replayed: number;
@@ -26,6 +28,8 @@ export interface RaftServer extends NodeWithWaitingClients {
   /** The election in progress. `votes` is a bitmask of supporters. During a pre-vote, the server is still a follower (rule RE6). */
   candidacy: { readonly term: number; readonly pre: boolean; readonly why: 'timeout' | 'asked' | 'transfer'; votes: number } | null;
   leadership: RaftLeaderState | null;
+  /** Rule RT4: delays this server's next takeover as the preferred leader, unless the last one succeeded. */
+  takeover: TakeoverBackoff;
   /** `snapshot` is the newest synced or installed snapshot. `taking` is a snapshot that is still being serialized or written. */
   snapshot: RaftSnapshot | null;
   taking: RaftSnapshot | null;
@@ -52,8 +56,8 @@ export interface RaftLeaderState {
   transfer: RaftLeadershipTransfer | null;
   /** Rule RT3: true once the leader has sent TimeoutNow in this term. */
   leaseGivenUp: boolean;
-  /** Rule RT4: earliest time for a transfer to the preferred leader. */
-  preferAfter: Micros;
+  /** Rule RT4: delays the next transfer to the preferred leader. */
+  transferBackoff: TakeoverBackoff;
 }
 
 /** Rule RM6: a requested change that is not in the log yet. Immutable. */
@@ -83,6 +87,10 @@ export interface FollowerProgress {
   sentAt: Micros;
   /** Rule RL4: true if entries were resent after a rejection and are still unacknowledged, so further rejections are redundant. */
   repaired: boolean;
+  /** Time of that repair. */
+  repairedAt: Micros;
+  /** Rule RL2: resends since the follower last acknowledged an entry. */
+  resends: number;
   /**
    * Rule RL2: `silent` is true after a timeout until the follower replies, and limits it to one message at a time. `held` is true while
    * that message is in flight.
@@ -112,6 +120,8 @@ export const makeFollowerProgress = (next: Slot, now: Micros): FollowerProgress 
   match: 0,
   sentAt: now,
   repaired: false,
+  repairedAt: now,
+  resends: 0,
   silent: false,
   held: false,
   installing: false,

@@ -29,6 +29,8 @@ import { serveReadyReads, reportQueuedRequest, onRequest } from './requests.ts';
 import { highestValueOnQuorum, type RaftServer } from './server.ts';
 import { onSnapshotSaved, onSnapshotTimer, takeDueSnapshot } from './snapshot.ts';
 import { onTimeoutNow, onTransferLeadership, onTransferTick, advanceRaftTransfer } from './transfer.ts';
+import { keepsKnownFault, usesEngine4 } from '../../common/known-faults.ts';
+import { responsiveMicros } from '../../common/timeouts.ts';
 
 /** Handles one input and returns the effects in execution order. `now` is the server's local time. */
 export function stepRaftServer(s: RaftServer, input: RaftInput, now: Micros): RaftEffect[] {
@@ -119,13 +121,18 @@ function onTimer(s: RaftServer, timer: RaftTimer, now: Micros, out: RaftEffect[]
   }
 }
 
-// Rule RE7: a leader steps down after a timeout without replies from a majority.
+// Rule RE7: a leader steps down after two election timeouts without replies from a majority.
 function onHeartbeatTimer(s: RaftServer, now: Micros, out: RaftEffect[]): void {
   const l = s.leadership;
   if (l === null) return;
   const heardAt = highestValueOnQuorum(s, (m) => (m === s.id ? now : l.followers.get(m)!.heardAt));
-  if (s.settings.checkQuorum && now - heardAt >= s.settings.electionTimeoutMicros) return resignLeadership(s, 'no-quorum', out);
+  const isQuorumLost = usesEngine4(s) ? now - heardAt >= s.settings.electionTimeoutMicros : now - heardAt > responsiveMicros(s.settings);
+  if (s.settings.checkQuorum && isQuorumLost) {
+    if (s.commitIndex < l.first) keepsKnownFault(s, 'short-check-quorum', out);
+    return resignLeadership(s, 'no-quorum', out);
+  }
   sendHeartbeats(s, l, now, out);
+  if (!usesEngine4(s)) out.push(fixedTimerEffect('heartbeat', s.settings.heartbeatMicros));
   onTransferTick(s, l, now, out);
 }
 

@@ -1,29 +1,35 @@
 // Leadership transfer (rules RT1–RT4): on request, to the preferred leader, or from a removed leader (rule RM7).
 import type { Micros, NodeId } from '../../../base/units.ts';
 import { isVoter } from './configuration.ts';
-import type { RaftEffect } from './effects.ts';
+import type { RaftEffect, RaftRefusalReason } from './effects.ts';
 import { resignLeadership, startElection } from './election.ts';
 import { MAX_ENTRIES_PER_MESSAGE, sendHeartbeats } from './leader.ts';
 import type { TimeoutNow } from './messages.ts';
 import { isMembershipSettled, otherVoters, type RaftLeaderState, type RaftServer, type RaftLeadershipTransfer } from './server.ts';
-
-/** Rule RT4: election timeouts to wait after a failed transfer. Each attempt can stall clients for one timeout. */
-const RETRY_TIMEOUTS = 10;
+import { keepsKnownFault, usesEngine4 } from '../../common/known-faults.ts';
+import { addFailedTakeover, NO_TAKEOVER_BACKOFF } from '../../common/timeouts.ts';
 
 /** Rule RT1: handles an operator's transfer request. */
 export function onTransferLeadership(s: RaftServer, to: NodeId, now: Micros, out: RaftEffect[]): void {
   const l = s.leadership;
-  if (l !== null && mayTransfer(s, l, to)) beginTransfer(l, to, 'asked', now, out);
-  else out.push({ kind: 'hand-over', stage: 'refused', to, why: 'asked' });
+  const refusal = l === null ? 'not-leader' : findTransferBlocker(s, l, to);
+  if (refusal !== null) out.push({ kind: 'hand-over', stage: 'refused', to, why: 'asked', refusal });
+  else if (l !== null) beginTransfer(l, to, 'asked', now, out);
 }
 
-const mayTransfer = (s: RaftServer, l: RaftLeaderState, to: NodeId): boolean =>
-  l.transfer === null && isMembershipSettled(s, l) && otherVoters(s).includes(to);
+// Rule RT1: a change that is already in the log does not block a transfer to one of its members, because the transfer waits for the
+// whole log to be committed.
+function findTransferBlocker(s: RaftServer, l: RaftLeaderState, to: NodeId): RaftRefusalReason | null {
+  if (to === s.id) return 'leads';
+  if (l.transfer !== null) return 'transfer';
+  if (l.change !== null || (usesEngine4(s) && !isMembershipSettled(s, l))) return 'membership';
+  return s.log.configuration().members.includes(to) ? null : 'not-member';
+}
 
 // Rule RT4: transfers only to a responsive, nearly caught-up server, because clients wait during a transfer.
 function transferToPreferred(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
   const { preferredLeader: to, electionTimeoutMicros } = s.settings;
-  if (to === 0 || now < l.preferAfter || !mayTransfer(s, l, to)) return;
+  if (to === 0 || now < l.transferBackoff.retryAt || !isMembershipSettled(s, l) || findTransferBlocker(s, l, to) !== null) return;
   const { heardAt, match } = l.followers.get(to)!;
   if (now - heardAt < electionTimeoutMicros && match >= Math.max(l.first, s.commitIndex - MAX_ENTRIES_PER_MESSAGE))
     beginTransfer(l, to, 'preferred', now, out);
@@ -49,25 +55,35 @@ export function advanceRaftTransfer(s: RaftServer, l: RaftLeaderState, now: Micr
   l.transfer = { ...l.transfer, sent: true };
   l.leaseGivenUp = !s.settings.broken.has('lease-after-transfer');
   out.push({ kind: 'hand-over', stage: 'sent', to, why });
-  if (why === 'removed') sendHeartbeats(s, l, now, out); // A removed leader's final heartbeats announce that the membership change is committed.
-  out.push({ kind: 'send', to, message: { type: 'TimeoutNow', term: s.term } });
-  if (why === 'removed') resignLeadership(s, 'removed', out);
+  const isRemoved = !isVoter(s.log.configuration(), s.id);
+  if (isRemoved) sendHeartbeats(s, l, now, out); // A removed leader's final heartbeats announce that the membership change is committed.
+  out.push({ kind: 'send', to, message: { type: 'TimeoutNow', term: s.term, ...(why === 'preferred' && { preferred: true }) } });
+  if (isRemoved) resignLeadership(s, 'removed', out);
 }
 
-/** Runs on every heartbeat. Rule RT1: aborts a transfer after one election timeout. */
+/** Rule RT1: whether a transfer has lasted one election timeout. */
+export const isTransferOverdue = (s: RaftServer, { transfer }: RaftLeaderState, now: Micros): boolean =>
+  transfer !== null && now - transfer.since >= s.settings.electionTimeoutMicros;
+
+/** Runs on every heartbeat timer. Starts a transfer to the preferred leader (rule RT4), or aborts an overdue transfer (rule RT1). */
 export function onTransferTick(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
-  const T = s.settings.electionTimeoutMicros;
   if (l.transfer === null) return transferToPreferred(s, l, now, out);
-  const { to, why, since } = l.transfer;
-  if (now - since < T) return;
+  if (!isTransferOverdue(s, l, now)) return;
+  const { to, why } = l.transfer;
   l.transfer = null;
-  l.preferAfter = now + RETRY_TIMEOUTS * T;
+  l.transferBackoff = addFailedTakeover(why === 'preferred' && !usesEngine4(s) ? l.transferBackoff : NO_TAKEOVER_BACKOFF, s.settings, now);
   out.push({ kind: 'hand-over', stage: 'timed-out', to, why });
   if (why === 'removed') resignLeadership(s, 'removed', out);
 }
 
 /** Rule RT2: starts an election immediately, without a pre-vote. */
 export function onTimeoutNow(s: RaftServer, m: TimeoutNow, now: Micros, out: RaftEffect[]): void {
-  if (m.term === s.term) startElection(s, false, 'transfer', now, out);
-  else out.push({ kind: 'ignore', what: 'TimeoutNow', why: 'stale' });
+  if (m.term !== s.term) out.push({ kind: 'ignore', what: 'TimeoutNow', why: 'stale' });
+  else if (m.preferred === true && now < s.takeover.retryAt && !keepsKnownFault(s, 'retry-takeover', out))
+    out.push({ kind: 'ignore', what: 'TimeoutNow', why: 'backing-off' });
+  else {
+    // Rule RT4: the attempt counts as failed until this server leads.
+    if (m.preferred === true) s.takeover = addFailedTakeover(s.takeover, s.settings, now);
+    startElection(s, false, 'transfer', now, out);
+  }
 }

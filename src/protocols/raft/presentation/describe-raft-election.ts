@@ -3,6 +3,7 @@ import { formatMembers } from '../../../base/format.ts';
 import type { RaftDecision } from '../algorithm/effects.ts';
 import type { Raft } from '../simulation/raft.ts';
 import { formatNodeNames, type NarrationContext, type EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
+import type { RaftRefusalReason } from '../algorithm/effects.ts';
 
 export type RaftEventContext = NarrationContext<Raft>;
 export type RaftDecisionOfKind<K extends RaftDecision['kind']> = Extract<RaftDecision, { kind: K }>;
@@ -71,12 +72,24 @@ export const describeRaftStepDown = ({ term, why }: RaftDecisionOfKind<'resign'>
 export const describeRaftNewLeaderSeen = ({ leader, term }: RaftDecisionOfKind<'hear'>): EventDescriptionPart =>
   electionSentence(45, 'routine', ['RE1'], `follows n${leader}, the leader of term ${term}`);
 
-export function describeRaftTransfer({ stage, to, why }: RaftDecisionOfKind<'hand-over'>): EventDescriptionPart {
+const REFUSAL_REASONS: Readonly<Record<RaftRefusalReason, string>> = {
+  'not-leader': 'only the leader can do that',
+  transfer: 'a leadership transfer is in progress',
+  membership: 'a membership change is in progress',
+  'same-members': 'they are the members already',
+  'no-members': 'a cluster needs at least one member',
+  leads: 'that server is the leader already',
+  'not-member': 'that server is not a member, or is being removed',
+};
+
+const refusalSuffix = (refusal: RaftRefusalReason | undefined): string => (refusal === undefined ? '' : `: ${REFUSAL_REASONS[refusal]}`);
+
+export function describeRaftTransfer({ stage, to, why, refusal }: RaftDecisionOfKind<'hand-over'>): EventDescriptionPart {
   const phrase = {
     begun: `begins to transfer the leadership to n${to}${why === 'preferred' ? ', the preferred leader' : ''}: new commands wait`,
     sent: `tells n${to} to start an election now: n${to} has the whole log`,
     'timed-out': `gives up the transfer to n${to}: it took longer than a time-out`,
-    refused: `cannot transfer the leadership to n${to} now`,
+    refused: `refuses to transfer the leadership to n${to}${refusalSuffix(refusal)}`,
   }[stage];
   return electionSentence(80, 'notable', [why === 'preferred' ? 'RT4' : 'RT1'], phrase);
 }
@@ -99,12 +112,12 @@ export function describeRaftConfiguration({ members, old, reverted }: RaftDecisi
   return membershipSentence('RM1', `takes ${formatNodeNames(members)} for the members: ${why}`);
 }
 
-export function describeRaftMemberChange({ stage, members }: RaftDecisionOfKind<'change'>): EventDescriptionPart {
+export function describeRaftMemberChange({ stage, members, refusal }: RaftDecisionOfKind<'change'>): EventDescriptionPart {
   const to = formatNodeNames(members);
   const [rule, phrase] = (
     {
       asked: ['RM6', `is asked to make ${to} the members`],
-      refused: ['RM4', `refuses to change the members to ${to}: they are the members already, or another change is under way`],
+      refused: ['RM4', `refuses to change the members to ${to}${refusalSuffix(refusal)}`],
       'caught-up': ['RM6', `can change the members to ${to}: no new server is behind`],
       cancelled: ['RM6', `cancels the change of members to ${to}`],
       'not-cancelled': ['RM6', 'cancels nothing: no change of members waits'],

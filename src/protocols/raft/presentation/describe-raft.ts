@@ -127,11 +127,12 @@ const NOTE_DESCRIBERS: { readonly [K in RaftDecision['kind']]: NoteDescriber<K> 
     ),
   ),
   read: perNote(describeReadStage),
+  'known-fault': () => [],
   ignore: perNote((n) =>
     serverSentence(
       30,
       eventFilterForMessageType(n.what),
-      [n.why === 'damaged' ? 'RP2' : 'RE3'],
+      [n.why === 'damaged' ? 'RP2' : n.why === 'backing-off' ? 'RT4' : 'RE3'],
       `ignores the ${n.what}: ${IGNORE_REASONS[n.why]}`,
     ),
   ),
@@ -141,6 +142,7 @@ const IGNORE_REASONS = {
   stale: 'it comes too late',
   damaged: 'the server takes no part',
   'not-leading': 'it does not lead that term',
+  'backing-off': 'its last takeover failed, so it waits before the next',
 } as const;
 
 function requestSentence(n: CommandId, topic: EventFilterCategory, rule: string, phrase: (id: string) => string): EventDescriptionPart {

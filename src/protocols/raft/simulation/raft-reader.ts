@@ -65,6 +65,7 @@ function mapNote(n: RaftDecision, _index: number, notes: readonly RaftDecision[]
     case 'ignore':
     case 'queue':
     case 'known':
+    case 'known-fault':
     case 'read':
     case 'checkpoint':
     case 'truncate':
