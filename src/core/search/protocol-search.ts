@@ -4,6 +4,7 @@ import type { AnyProtocol } from '../sim/protocol.ts';
 import type { World } from '../sim/world.ts';
 import type { FaultInjector } from './fault-injector.ts';
 import type { ModelCheckerAdapter } from './protocol-adapter.ts';
+import type { LivenessGuarantees } from './liveness/types.ts';
 
 /** Counts how often one fuzzing run reaches each coverage point (a named protocol situation). */
 export interface CoverageCounter<P extends AnyProtocol> {
@@ -23,5 +24,6 @@ export interface ProtocolVerificationHooks<P extends AnyProtocol> {
   makeCoverageCounter(): CoverageCounter<P>;
   /** Plans the faults for one fuzzing seed, given that seed's random configuration. */
   planSeed(config: WorldConfig): SeedPlan;
+  readonly liveness: LivenessGuarantees<P>;
   readonly explorer: ModelCheckerAdapter<P>;
 }

@@ -5,6 +5,7 @@ import { lateHeartbeatFaultScript } from './search/late-heartbeat.ts';
 import { PAXOS_EXPLORER_ADAPTER } from './search/paxos-adapter.ts';
 import { usesPaxosVariants, PaxosVariantFuzzer } from './search/variants.ts';
 import type { MultiPaxos } from './simulation/multi-paxos.ts';
+import { PAXOS_LIVENESS } from './search/paxos-liveness.ts';
 
 export const PAXOS_BUG_SEARCH_ADAPTER: ProtocolVerificationHooks<MultiPaxos> = {
   coveragePoints: PAXOS_COVERAGE_POINTS,
@@ -16,5 +17,6 @@ export const PAXOS_BUG_SEARCH_ADAPTER: ProtocolVerificationHooks<MultiPaxos> = {
     const variants = new PaxosVariantFuzzer(config);
     return { config: variants.config, faults: variants };
   },
+  liveness: PAXOS_LIVENESS,
   explorer: PAXOS_EXPLORER_ADAPTER,
 };

@@ -4,6 +4,7 @@ import { RAFT_EXPLORER_ADAPTER } from './search/raft-adapter.ts';
 import { RAFT_COVERAGE_POINTS, RaftCoverage } from './search/raft-coverage.ts';
 import { pickRaftFaultScripts } from './search/raft-fault-scripts.ts';
 import type { Raft } from './simulation/raft.ts';
+import { RAFT_LIVENESS } from './search/raft-liveness.ts';
 
 export const RAFT_BUG_SEARCH_ADAPTER: ProtocolVerificationHooks<Raft> = {
   coveragePoints: RAFT_COVERAGE_POINTS,
@@ -12,5 +13,6 @@ export const RAFT_BUG_SEARCH_ADAPTER: ProtocolVerificationHooks<Raft> = {
     const { config, scripts } = pickRaftFaultScripts(seed, switches);
     return { config, faults: new FaultInjector(seed, { switches, scripts }) };
   },
+  liveness: RAFT_LIVENESS,
   explorer: RAFT_EXPLORER_ADAPTER,
 };

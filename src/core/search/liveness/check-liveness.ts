@@ -1,0 +1,188 @@
+// The liveness check, modeled on the liveness mode of TigerBeetle's simulator. After a fault phase, only a core of nodes is repaired. The
+// other nodes keep or get permanent faults, and the cluster must make progress under load, also after each further disturbance.
+import { makeRandomStream, pickRandom, randomBelow, randomBetween, randomChance, type RandomStream } from '../../../base/prng.ts';
+import { formatAddress, type NodeId } from '../../../base/units.ts';
+import { bugSearchAdapterOf } from '../../../protocols/search.ts';
+import type { SimulationInput } from '../../sim/inputs.ts';
+import { configuredQuorumSize } from '../../sim/quorums.ts';
+import type { AnyWorld } from '../../sim/world.ts';
+import {
+  existingCutInputs,
+  hubCutInputs,
+  permanentFaultInputs,
+  repairInputs,
+  stableSettingInputs,
+  TIMEOUT_MICROS,
+  type FaultClass,
+} from './environment.ts';
+import {
+  isMembershipKnown,
+  isViableCore,
+  newestConfiguration,
+  possibleConfigurations,
+  repairableNodes,
+  replicasOf,
+  shrinkCore,
+} from './healthy-core.ts';
+import { awaitConvergence, awaitProgress, runFor, workingLeader } from './progress.ts';
+import type { LivenessGuarantees, LivenessRun } from './types.ts';
+
+/** Deadline after a repair, in election timeouts. At the maximum backoff, a failed candidacy and the next wait take up to 193 (rule E2). */
+const RECOVERY_TIMEOUTS = 200;
+/** Deadline after a disturbance of a working cluster, in election timeouts. */
+const DISTURBANCE_TIMEOUTS = 50;
+/** Length of the required window, in election timeouts. Every election timer and quorum check fires within the shorter window. */
+const WINDOW_TIMEOUTS = { normal: 3, thorough: 6 } as const;
+/** The window if the preferred leader is faulty. It exceeds the first retry delay of 10T, so the delay must grow (rules H3, RT4). */
+const PREFERRED_WINDOW_TIMEOUTS = 14;
+const THOROUGH_DISTURBANCES = 4;
+const MAX_NODES = 9;
+
+/** Continues a run after its fault phase. Returns a description of the stall, or null if the cluster made progress or has no quorum left. */
+export function checkLiveness(run: LivenessRun, thorough = false): string | null {
+  return new LivenessCheck(run, thorough).findStall();
+}
+
+class LivenessCheck {
+  private readonly run: LivenessRun;
+  private readonly world: AnyWorld;
+  private readonly thorough: boolean;
+  private readonly stream: RandomStream;
+  private readonly guarantees: LivenessGuarantees;
+  private readonly faults: FaultClass;
+  private core: readonly NodeId[];
+  /** The configurations of which the core must contain a quorum. */
+  private configurations: readonly (readonly NodeId[])[];
+
+  constructor(run: LivenessRun, thorough: boolean) {
+    const { world } = run;
+    this.run = run;
+    this.world = world;
+    this.thorough = thorough;
+    this.stream = makeRandomStream(world.config.seed, `liveness ${world.events}`);
+    this.guarantees = bugSearchAdapterOf(world.config).liveness;
+    this.faults = this.guarantees.requiredLinks(world.config) !== 'all' && randomChance(this.stream, 600_000) ? 'links' : 'disks';
+    this.core = repairableNodes(world);
+    this.configurations = possibleConfigurations(run);
+  }
+
+  findStall(): string | null {
+    const { stream: s } = this;
+    if (!isViableCore(this.world, this.core, this.configurations)) return null;
+    let stall = this.repairCore();
+    const disturbances = [this.failNodes, this.failNodes, this.transferLeadership, this.loseMessages, this.changeMembers];
+    for (let left = this.thorough ? THOROUGH_DISTURBANCES : randomBelow(s, 2); left > 0; left--)
+      stall ??= pickRandom(s, disturbances).call(this);
+    // These disturbances come last, because they leave a core that cannot survive another.
+    if (this.thorough || randomChance(s, 250_000)) stall ??= this.faults === 'links' ? this.keepOnlyHub() : this.keepOnlyWriteQuorum();
+    return stall ?? this.repairAndDrain();
+  }
+
+  private repairCore(): string | null {
+    const { world, stream: s } = this;
+    const outside = randomChance(s, 500_000) ? this.removeFromCore() : [];
+    const cuts = this.faults === 'links' ? existingCutInputs(world, this.core) : [];
+    this.apply([...stableSettingInputs(world, s), ...repairInputs(world, this.core), ...cuts]);
+    this.addFaults(outside, this.faults);
+    return this.requireProgress('the repair', RECOVERY_TIMEOUTS);
+  }
+
+  private failNodes(): string | null {
+    const failed = this.removeFromCore();
+    if (failed.length === 0) return null;
+    this.addFaults(failed, this.faults);
+    return this.requireProgress(`the failure of ${formatNodes(failed)}`);
+  }
+
+  private transferLeadership(): string | null {
+    const to = pickRandom(this.stream, newestConfiguration(this.world).members);
+    this.apply([{ kind: 'transfer', to }]);
+    return this.requireProgress(`a transfer to n${to}`);
+  }
+
+  private loseMessages(): string | null {
+    const { stream: s } = this;
+    this.apply([{ kind: 'set', field: 'lossPpm', value: pickRandom(s, [100_000, 300_000, 600_000]) }]);
+    runFor(this.run, randomBetween(s, TIMEOUT_MICROS / 2, 2 * TIMEOUT_MICROS));
+    this.apply([{ kind: 'set', field: 'lossPpm', value: 0 }]);
+    return this.requireProgress('a brief message loss');
+  }
+
+  private changeMembers(): string | null {
+    const { world, stream: s } = this;
+    if (world.nodes.length < MAX_NODES && randomChance(s, 500_000)) {
+      this.apply([{ kind: 'add-node' }]);
+      this.core = [...this.core, world.nodes.length];
+    }
+    const members = this.core.filter(() => randomChance(s, 700_000));
+    if (replicasOf(world, members).length === 0) return null;
+    this.configurations = [...this.configurations, members];
+    this.apply([{ kind: 'reconfigure', members, policy: pickRandom(s, ['stop-the-world', 'alpha-window'] as const) }]);
+    return this.requireProgress(`a change of the members to ${formatNodes(members)}`);
+  }
+
+  private keepOnlyHub(): string | null {
+    const { world, configurations } = this;
+    if (this.guarantees.requiredLinks(world.config) !== 'hub' || configurations.length > 1) return null;
+    const hub = pickRandom(
+      this.stream,
+      replicasOf(world, configurations[0]!).filter((id) => this.core.includes(id)),
+    );
+    this.apply(hubCutInputs(world, hub, this.stream));
+    return this.requireProgress(`cutting links other than those of n${hub}`);
+  }
+
+  // Rule F1: a leader needs only a Phase 2 quorum. If that quorum is too small to elect a leader, a transfer must not depose the leader.
+  private keepOnlyWriteQuorum(): string | null {
+    const { world, configurations } = this;
+    const leader = workingLeader(world)?.id ?? 0;
+    const size = configurations[0]!.length;
+    const isSmaller = configuredQuorumSize(world.config, 'phase2', size) < configuredQuorumSize(world.config, 'phase1', size);
+    const mayResign = ![0, leader].includes(world.config.preferredLeader) || !this.guarantees.hasStableLeader(world.config);
+    if (!isSmaller || mayResign || configurations.length > 1 || !this.core.includes(leader)) return null;
+    const isViable = (core: readonly NodeId[]): boolean => core.includes(leader) && isViableCore(world, core, configurations, 'phase2');
+    this.core = shrinkCore(this.core, Infinity, isViable, this.stream);
+    const failed = world.nodes.map((n) => n.id).filter((id) => !this.core.includes(id));
+    this.addFaults(failed, 'down');
+    return this.requireProgress(`the failure of ${formatNodes(failed)}`) ?? this.transferLeadership();
+  }
+
+  private repairAndDrain(): string | null {
+    this.core = repairableNodes(this.world);
+    this.apply(repairInputs(this.world, this.core));
+    return this.describeStall(awaitConvergence(this.run, this.core, RECOVERY_TIMEOUTS), 'the end of the load');
+  }
+
+  /** Removes one node or as many as possible from the core, and returns the removed nodes. */
+  private removeFromCore(): readonly NodeId[] {
+    const before = this.core;
+    const count = pickRandom(this.stream, [1, Infinity, Infinity]);
+    this.core = shrinkCore(before, count, (core) => isViableCore(this.world, core, this.configurations), this.stream);
+    return before.filter((id) => !this.core.includes(id));
+  }
+
+  private addFaults(nodes: readonly NodeId[], faults: FaultClass): void {
+    for (const node of nodes) this.apply(permanentFaultInputs(this.world, node, faults, this.stream));
+  }
+
+  private requireProgress(cause: string, timeouts = DISTURBANCE_TIMEOUTS): string | null {
+    const { world, core } = this;
+    const { preferredLeader } = world.config;
+    const usualWindow = WINDOW_TIMEOUTS[this.thorough ? 'thorough' : 'normal'];
+    const window = preferredLeader === 0 || core.includes(preferredLeader) ? usualWindow : PREFERRED_WINDOW_TIMEOUTS;
+    // Without a stable leader, competing candidates can reach the maximum backoff at any time.
+    const problem = awaitProgress(this.run, core, this.guarantees.hasStableLeader(world.config) ? timeouts : RECOVERY_TIMEOUTS, window);
+    if (isMembershipKnown(world, core)) this.configurations = [newestConfiguration(world).members];
+    return this.describeStall(problem, cause);
+  }
+
+  private describeStall(problem: string | null, cause: string): string | null {
+    return problem === null ? null : `${problem} since ${cause} (healthy nodes: ${formatNodes(this.core)})`;
+  }
+
+  private apply(inputs: readonly SimulationInput[]): void {
+    for (const input of inputs) this.run.apply(input);
+  }
+}
+
+const formatNodes = (nodes: readonly NodeId[]): string => nodes.map(formatAddress).join(' ');

@@ -1,0 +1,188 @@
+// Runs a cluster until it has shown progress, or until a deadline. docs/development/random-search.md explains the conditions and bounds.
+import { formatAddress, USER_CLIENT_ID, type Micros, type NodeId, type Slot } from '../../../base/units.ts';
+import { formatBallot } from '../../../protocols/common/ballot.ts';
+import { formatOperation } from '../../../protocols/common/entry.ts';
+import { bugSearchAdapterOf } from '../../../protocols/search.ts';
+import { nodeStateReaderOf } from '../../sim/reader.ts';
+import type { AnySimNode } from '../../sim/sim-node.ts';
+import type { AnyWorld } from '../../sim/world.ts';
+import { TIMEOUT_MICROS } from './environment.ts';
+import { newestConfiguration, replicasOf } from './healthy-core.ts';
+import type { LivenessRun } from './types.ts';
+
+/** Conditions are evaluated at this interval, which is much cheaper than after every event. */
+const POLL_MICROS: Micros = TIMEOUT_MICROS / 4;
+/** A follower has caught up if it has applied everything that was committed this many polls (2T) ago. */
+const MAX_LAG_POLLS = 8;
+/** Ends a wait in which the number of messages grows without bound. */
+const MAX_WAIT_EVENTS = 400_000;
+
+/** Returns the running leader with the highest commit index. A deposed leader may not know of its successor, but commits nothing. */
+export function workingLeader(world: AnyWorld): AnySimNode | undefined {
+  const leaders = world.nodes.filter((n) => n.status === 'up' && n.node.role === 'leader');
+  return leaders.sort((a, b) => b.node.commitIndex - a.node.commitIndex)[0];
+}
+
+/**
+ * Runs until `findProblem` returns null. Returns the last problem if the deadline passes first. The deadline is `timeouts` election timeouts
+ * after the delays that earlier faults left behind.
+ */
+function waitUntilSolved(run: LivenessRun, core: readonly NodeId[], timeouts: number, findProblem: () => string | null): string | null {
+  const { world } = run;
+  const { leaseMicros, followerLeaseMicros } = world.config;
+  const start = world.now;
+  // A restart, a deposed leader and a failed takeover can each delay an election by one lease, which clock drift can double.
+  const deadline = leftoverDelaysEnd(world, core) + timeouts * TIMEOUT_MICROS + 6 * (leaseMicros + followerLeaseMicros);
+  const lastEvent = world.events + MAX_WAIT_EVENTS;
+  for (let problem = findProblem(); problem !== null; problem = findProblem()) {
+    if (world.now > deadline || world.events > lastEvent || (!runFor(run, POLL_MICROS) && findProblem() !== null))
+      return `${problem} after ${Math.floor((world.now - start) / TIMEOUT_MICROS)} election timeouts`;
+  }
+  return null;
+}
+
+/** Runs for at least `micros`. Returns false if the run ends first. */
+export function runFor(run: LivenessRun, micros: Micros): boolean {
+  const until = run.world.now + micros;
+  while (run.world.now < until) if (run.step() === null) return false;
+  return true;
+}
+
+// Returns the time at which the pending timers, syncs and messages of the core end. They may stem from slower settings or a long backoff.
+function leftoverDelaysEnd(world: AnyWorld, core: readonly NodeId[]): Micros {
+  let end = world.now;
+  for (const { timers, disk, busyUntil } of core.map((id) => world.node(id))) {
+    end = Math.max(end, busyUntil, (disk.sync?.dueAt ?? world.now) + disk.stall);
+    for (const { dueAt } of timers.values()) end = Math.max(end, dueAt);
+  }
+  return world.flights().reduce((latest, f) => Math.max(latest, f.endsAt), end);
+}
+
+/**
+ * Waits for a window of `windowTimeouts` without elections, lagging followers, transfers or membership changes, in which a write and all
+ * earlier requests are answered. Returns the obstacle if no such window ends in time, otherwise null.
+ */
+export function awaitProgress(run: LivenessRun, core: readonly NodeId[], timeouts: number, windowTimeouts: number): string | null {
+  const monitor = new ProgressMonitor(run, core, windowTimeouts * TIMEOUT_MICROS);
+  return waitUntilSolved(run, core, timeouts + windowTimeouts, () => monitor.poll());
+}
+
+class ProgressMonitor {
+  private readonly run: LivenessRun;
+  private readonly core: readonly NodeId[];
+  private readonly windowMicros: Micros;
+  private windowStart: Micros;
+  /** The reason why the previous window ended. */
+  private interruption = 'the cluster makes no progress';
+  /** Send time of the last test write, or -1. */
+  private writeSentAt: Micros = -1;
+  /** The leader and the core's ballots at the last poll. Any election that affects the core changes this text. */
+  private ballots = '';
+  private elections = 0;
+  /** The highest commit index at each recent poll, oldest first. */
+  private readonly commitIndexes: Slot[] = [];
+
+  constructor(run: LivenessRun, core: readonly NodeId[], windowMicros: Micros) {
+    this.run = run;
+    this.core = core;
+    this.windowMicros = windowMicros;
+    this.windowStart = run.world.now;
+  }
+
+  /** Returns the reason why the window is not complete, or null. */
+  poll(): string | null {
+    const { world } = this.run;
+    const leader = workingLeader(world);
+    this.commitIndexes.push(highestCommitIndex(world));
+    if (this.commitIndexes.length > MAX_LAG_POLLS + 1) this.commitIndexes.shift();
+    const followers = this.connectedReplicas(leader);
+    const interruption =
+      this.findElection(leader) ??
+      this.findOpenOperation(leader === undefined ? followers : [leader, ...followers]) ??
+      findLaggingReplica(followers, this.commitIndexes[0]!);
+    if (interruption !== null) {
+      this.interruption = interruption;
+      this.windowStart = world.now;
+    }
+    // The test write also starts elections in lazy mode, and fills the slots before a new configuration takes effect (rules E3, M3).
+    if (this.writeSentAt < this.windowStart && world.sessions.every((s) => s.client !== USER_CLIENT_ID || s.state === 'idle')) {
+      this.writeSentAt = world.now;
+      sendTestWrite(this.run, leader?.id ?? this.core[world.events % this.core.length]!);
+    }
+    if (world.now - this.windowStart < this.windowMicros) return this.interruption;
+    return findUnansweredRequest(world, Math.max(this.windowStart, this.writeSentAt));
+  }
+
+  private connectedReplicas(leader: AnySimNode | undefined): readonly AnySimNode[] {
+    const { world } = this.run;
+    const isConnected = (id: NodeId): boolean => leader === undefined || !(world.isCut(id, leader.id) || world.isCut(leader.id, id));
+    return memberReplicas(world, this.core).filter((n) => isConnected(n.id));
+  }
+
+  private findElection(leader: AnySimNode | undefined): string | null {
+    const { world } = this.run;
+    if (!bugSearchAdapterOf(world.config).liveness.hasStableLeader(world.config)) return null;
+    if (leader === undefined) return 'there is no leader';
+    const { members } = newestConfiguration(world);
+    const nodes = [leader, ...this.core.filter((id) => members.includes(id)).map((id) => world.node(id))];
+    const ballots = nodes.map((n) => `${n.id} ${formatBallot(nodeStateReaderOf(world).promised(n.node))}`).join();
+    const previous = this.ballots;
+    this.ballots = ballots;
+    if (previous === ballots || previous === '') return null;
+    return `elections continue (${++this.elections} so far)`;
+  }
+
+  private findOpenOperation(nodes: readonly AnySimNode[]): string | null {
+    const { liveness } = bugSearchAdapterOf(this.run.world.config);
+    for (const { id, node } of nodes) {
+      const operation = liveness.openOperation(node);
+      if (operation === null) continue;
+      if (operation.kind === 'transfer') return `the leadership transfer from n${id} to n${operation.to} has not ended`;
+      // Rule M5: a change may wait for a faulty new member until an operator cancels it.
+      if (operation.kind === 'requested' && !operation.members.every((m) => this.core.includes(m)))
+        this.run.apply({ kind: 'cancel-reconfigure' });
+      return `the membership change on n${id} has not ended`;
+    }
+    return null;
+  }
+}
+
+/**
+ * Stops the load and waits until all requests are answered and the replicas in the core are equal. Under load, later messages make up for a
+ * lost commit index, so only an idle cluster shows whether the last entry reaches every replica.
+ */
+export function awaitConvergence(run: LivenessRun, core: readonly NodeId[], timeouts: number): string | null {
+  const { world } = run;
+  run.apply({ kind: 'set', field: 'clients', value: 0 });
+  const unanswered = waitUntilSolved(run, core, timeouts, () => findUnansweredRequest(world, Infinity));
+  if (unanswered !== null) return unanswered;
+  sendTestWrite(run, core[world.events % core.length]!);
+  return waitUntilSolved(
+    run,
+    core,
+    timeouts,
+    () => findUnansweredRequest(world, Infinity) ?? findLaggingReplica(memberReplicas(world, core), highestCommitIndex(world)),
+  );
+}
+
+const sendTestWrite = (run: LivenessRun, to: NodeId): void =>
+  run.apply({ kind: 'command', operation: { op: 'put', key: 'z', value: String(run.journal.length) }, to });
+
+const highestCommitIndex = (world: AnyWorld): Slot => Math.max(...world.nodes.map((n) => n.node.commitIndex));
+
+const memberReplicas = (world: AnyWorld, core: readonly NodeId[]): readonly AnySimNode[] =>
+  replicasOf(world, newestConfiguration(world).members)
+    .filter((id) => core.includes(id))
+    .map((id) => world.node(id));
+
+function findLaggingReplica(replicas: readonly AnySimNode[], committed: Slot): string | null {
+  const lagging = replicas.find((n) => n.node.appliedIndex < committed);
+  return lagging === undefined ? null : `n${lagging.id} has applied only ${lagging.node.appliedIndex} of ${committed} committed entries`;
+}
+
+function findUnansweredRequest(world: AnyWorld, sentBy: Micros): string | null {
+  const session = world.sessions.find((s) => s.operation !== null && s.since <= sentBy);
+  return session === undefined
+    ? null
+    : `the request ${formatOperation(session.operation!)} of ${formatAddress(session.client)} has no reply`;
+}

@@ -1,0 +1,21 @@
+// The conditions of the section "Liveness" in SPEC.md.
+import type { LivenessGuarantees } from '../../../core/search/liveness/types.ts';
+import { activeConfigurations } from '../algorithm/configuration.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
+
+export const PAXOS_LIVENESS: LivenessGuarantees<MultiPaxos> = {
+  hasStableLeader: ({ election }) => election !== 'basic',
+
+  requiredLinks({ election, preVote, checkQuorum, leaseMicros }) {
+    if (election === 'ble') return checkQuorum || leaseMicros === 0 ? 'hub' : 'all';
+    return election !== 'basic' && preVote && checkQuorum ? 'hub' : 'all';
+  },
+
+  openOperation(node) {
+    const { transfer, change, unapplied } = node.leadership ?? {};
+    if (transfer) return { kind: 'transfer', to: transfer.to };
+    if (change) return { kind: 'requested', members: change.members };
+    const isUnapplied = [...(unapplied?.keys() ?? [])].some((slot) => slot > node.appliedIndex);
+    return isUnapplied || activeConfigurations(node).length > 1 ? { kind: 'proposed' } : null;
+  },
+};

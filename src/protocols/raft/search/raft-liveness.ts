@@ -1,0 +1,19 @@
+// The conditions of the section "Liveness" in SPEC.md.
+import type { LivenessGuarantees } from '../../../core/search/liveness/types.ts';
+import { isMembershipSettled } from '../algorithm/server.ts';
+import type { Raft } from '../simulation/raft.ts';
+
+export const RAFT_LIVENESS: LivenessGuarantees<Raft> = {
+  hasStableLeader: () => true,
+
+  // Rule RE4: a single hub is not enough, because its log may be behind.
+  requiredLinks: ({ preVote, checkQuorum }) => (preVote && checkQuorum ? 'quorum' : 'all'),
+
+  openOperation(server) {
+    const { leadership } = server;
+    if (leadership === null) return null;
+    if (leadership.transfer !== null) return { kind: 'transfer', to: leadership.transfer.to };
+    if (leadership.change !== null) return { kind: 'requested', members: leadership.change.members };
+    return isMembershipSettled(server, leadership) ? null : { kind: 'proposed' };
+  },
+};
