@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { chooseEngine, isUnexpectedViolation } from '../src/runtime/engines/choose-engine.ts';
+import { chooseEngine } from '../src/runtime/engines/choose-engine.ts';
 import { detectTraceEngine } from '../src/runtime/engines/trace-engine.ts';
 import type { TraceOperationInput, TraceOperations } from '../src/runtime/engines/engine.ts';
 import { resolveEngineVersion, FROZEN_ENGINE_VERSIONS, loadEngine } from '../src/runtime/engines/load.ts';
@@ -16,6 +16,7 @@ import { importWithMockNextEngine } from '../src/runtime/host/future-engine-test
 import { loadTraceOperations } from '../src/runtime/traces/load-trace-ops.ts';
 import { generateCorpusFiles } from './corpus.ts';
 import { runCliWithLegacyFallback } from '../src/cli/testing.ts';
+import { isUnexpectedViolation } from '../src/core/checks/unexpected-violation.ts';
 
 const FOLDER = new URL('released/', import.meta.url);
 

@@ -16,7 +16,7 @@ import type { ExplorationResult, ExplorerFinding } from '../features/explore/mod
 import { prepareExploration, type PreparedExploration } from '../features/explore/model/start-exploration.ts';
 import { describeExplorerAction } from '../features/explore/model/describe-action.ts';
 import type { FlattenedRun } from '../core/trace/exports/replay-events.ts';
-import { ENGINE_VERSION, writeTrace } from '../core/trace/trace-file.ts';
+import { writeTrace } from '../core/trace/trace-file.ts';
 import { unwrapOrReject } from '../runtime/host/handler-context.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { openTraceOrScenario, type OpenedTraceOrScenario } from '../runtime/traces/open-source.ts';
@@ -27,9 +27,10 @@ import { MODEL_CHECK_LIMIT_OPTIONS, type ModelCheckLimitOption } from './help.ts
 import { printStdout, writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { readTraceAndEngineVersion } from './files.ts';
+import { isFrozenEngine } from '../core/trace/version.ts';
 
 export async function runExploreSubcommand(o: CliOptions): Promise<ExitCode> {
-  const { title, course } = await openOnCurrentEngine(o.files[0]!);
+  const { title, course } = await openOnBuiltInEngine(o.files[0]!);
   const event = o.event ?? course.events;
   if (event > course.events) throw new UserFacingError(`--event is ${event}; expected at most ${course.events}, where the scenario ends.`);
   const work = async (reporter: ProgressReporter) => {
@@ -44,17 +45,13 @@ export async function runExploreSubcommand(o: CliOptions): Promise<ExitCode> {
   return result.end === 'violation' ? EXIT_CODES.found : EXIT_CODES.done;
 }
 
-async function openOnCurrentEngine(name: string): Promise<OpenedTraceOrScenario> {
+async function openOnBuiltInEngine(name: string): Promise<OpenedTraceOrScenario> {
   const source = await readTraceAndEngineVersion(name);
   const { engine } = source;
-  if (engine < ENGINE_VERSION && !isTraceText(source.text))
-    throw new UserFacingError(
-      `${name} needs engine ${engine}, but the model checker supports only engine ${ENGINE_VERSION}. Save it as a trace with \`synod run\`, then convert the trace with \`synod move\`.`,
-    );
-  if (engine < ENGINE_VERSION)
-    throw new UserFacingError(
-      `${name} is a run of engine ${engine}; expected one of today’s engine, ${ENGINE_VERSION}. \`synod move\` moves it.`,
-    );
+  if (isFrozenEngine(engine)) {
+    const advice = isTraceText(source.text) ? 'Convert it with' : 'Save it as a trace with `synod run`, then convert the trace with';
+    throw new UserFacingError(`${name} needs engine ${engine}, which the model checker does not support. ${advice} \`synod move\`.`);
+  }
   return openTraceOrScenario(source);
 }
 

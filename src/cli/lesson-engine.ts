@@ -1,7 +1,6 @@
 // Validates a lesson file on the engine version that it needs. Reports on stderr when an older version is used.
 import { ok, errorResult, type Result } from '../base/result.ts';
-import { chooseEngine } from '../runtime/engines/choose-engine.ts';
-import { rewriteForLegacyEngine } from '../runtime/engines/legacy-scenario.ts';
+import { chooseEngine, scenarioTextForEngine } from '../runtime/engines/choose-engine.ts';
 import type { TraceOperations, RunCursor } from '../runtime/engines/engine.ts';
 import { checkLesson } from '../features/lessons/model/check-lesson.ts';
 import { errorToDiagnostic } from '../features/lessons/model/lesson-scenarios.ts';
@@ -34,21 +33,24 @@ export async function validateLessonOnAnyEngine(name: string, read: LessonParseR
   if (engine === ENGINE_VERSION) return { mistakes };
   if (notice !== null) printStderr(sanitizeForTerminal(`${name}: ${notice}`));
   const traces = await loadTraceOperations({ text: '', engine });
-  return { mistakes: checkLesson(read, (text) => openOn(traces, text)), frames: finalFrames(traces, scenarios) };
+  const open = (text: string): Result<RunCursor> => openOn(traces, engine, text);
+  return { mistakes: checkLesson(read, open), frames: finalFrames(open, scenarios) };
 }
 
-function openOn(traces: TraceOperations, text: string): Result<RunCursor> {
+function openOn(traces: TraceOperations, engine: number, text: string): Result<RunCursor> {
   try {
-    return ok(traces.walk({ name: 'The lesson', text: rewriteForLegacyEngine(text, unwrapOrReject(parseScenario(text))) }));
+    return ok(
+      traces.walk({ name: 'The lesson', text: scenarioTextForEngine(engine, { text, scenario: unwrapOrReject(parseScenario(text)) }) }),
+    );
   } catch (error) {
     if (!isUserFacingError(error)) throw error;
     return errorResult(error.message);
   }
 }
 
-function* finalFrames(traces: TraceOperations, scenarios: readonly string[]): Generator<Frame> {
+function* finalFrames(open: (text: string) => Result<RunCursor>, scenarios: readonly string[]): Generator<Frame> {
   for (const text of scenarios) {
-    const walker = unwrapOrReject(openOn(traces, text));
+    const walker = unwrapOrReject(open(text));
     walker.to(walker.end, () => undefined);
     yield walker.frame();
   }

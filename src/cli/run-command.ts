@@ -1,7 +1,7 @@
 // `synod run` executes a scenario and writes its trace. `synod scenario` converts a scenario between text and JSON.
 import { formatDigest } from '../base/digest.ts';
 import { ok, errorResult, type Result } from '../base/result.ts';
-import { chooseEngine, unknownEngineError, isUnexpectedViolation, type EngineChoice } from '../runtime/engines/choose-engine.ts';
+import { chooseEngine, unknownEngineError, type EngineChoice } from '../runtime/engines/choose-engine.ts';
 import type { TraceOperationInput, RunCursor } from '../runtime/engines/engine.ts';
 import { loadEngine } from '../runtime/engines/load.ts';
 import { makeRunAnnotations } from '../core/history/run-annotations.ts';
@@ -20,6 +20,8 @@ import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { readTraceSource, engineForScenario } from './files.ts';
 import { printStderr, writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
+import { isUnexpectedViolation } from '../core/checks/unexpected-violation.ts';
+import { isFrozenEngine } from '../core/trace/version.ts';
 
 /** Number of events between digests in a trace. */
 const DIGEST_INTERVAL = 500;
@@ -48,7 +50,7 @@ export async function runScenarioCommand({ files, seed, until, out, progress }: 
     await writeOutput(out, [traced.trace], reporter);
     return traced;
   });
-  if (choice.engine === ENGINE_VERSION) printed.forEach(printStderr);
+  printed.forEach(printStderr);
   printStderr(`${title}: ${last?.event ?? 0} events, digest ${last === undefined ? 'none' : formatDigest(last.digest)}`);
   if (violation !== null) printStderr(formatViolationLine(violation));
   return violation === null ? EXIT_CODES.done : EXIT_CODES.found;
@@ -62,10 +64,9 @@ export async function recordScenarioTrace(
 ): Promise<ScenarioTrace> {
   const { title, text, course } = runs[0]!;
   const { header, journal } = course;
-  const steps: Iterable<Step> =
-    engine === ENGINE_VERSION
-      ? executeBranchOrThrow({ header, journal, events: Infinity })
-      : wrapAssertionFailures(stepsOf((await loadEngine(engine)).traces.walk({ name: title, text })));
+  const steps: Iterable<Step> = isFrozenEngine(engine)
+    ? wrapAssertionFailures(stepsOf((await loadEngine(engine)).traces.walk({ name: title, text })))
+    : executeBranchOrThrow({ header, journal, events: Infinity });
   const digests: TraceDigest[] = [];
   let violation: Violation | null = null;
   let world: Step['world'] | null = null;

@@ -4,7 +4,7 @@ import type { Violation, AnyEventRecord } from '../sim/events.ts';
 import type { SimulationInput, RunHeader } from '../sim/inputs.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { describeEvent } from '../narration/describe.ts';
-import { ENGINE_VERSION } from '../trace/version.ts';
+import { BUILT_IN_ENGINES } from '../trace/version.ts';
 import { conditionHolds, printCondition, type ScenarioCondition } from './condition.ts';
 import type { ScenarioDirective, TraceLevel } from './directive.ts';
 import { matchesMessagePattern, printMessagePattern } from './message-pattern.ts';
@@ -62,8 +62,7 @@ export class ScenarioInterpreter {
   do(d: ScenarioDirective): void {
     switch (d.kind) {
       case 'head':
-        if (d.name !== 'engine' || Number(d.text) === ENGINE_VERSION) return;
-        throw new ScenarioStuckError(`found engine ${d.text}; only engine ${ENGINE_VERSION} is available here.`);
+        return d.name === 'engine' ? this.checkEngine(Number(d.text)) : undefined;
       case 'holds':
         return;
       case 'cluster':
@@ -98,6 +97,16 @@ export class ScenarioInterpreter {
       default:
         return assertNever(d);
     }
+  }
+
+  private checkEngine(named: number): void {
+    const { engine } = this.runner.header.config;
+    if (named === engine) return;
+    throw new ScenarioStuckError(
+      BUILT_IN_ENGINES.includes(named)
+        ? `found engine ${named}; the run has already started on engine ${engine}.`
+        : `found engine ${named}; only engines ${BUILT_IN_ENGINES.join(' and ')} are available here.`,
+    );
   }
 
   // Suggests the condition `chosen in fact` if the user wrote `chosen` for an entry that a quorum chose before any node learned of it.

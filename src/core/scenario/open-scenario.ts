@@ -27,8 +27,8 @@ export interface LoadedScenario {
 export type LinePrinter = (line: string) => void;
 
 /**
- * Runs a text or JSON scenario on the current engine, with no fallback. Fails with the line number if the text is invalid, names another
- * engine, waits for a condition that never holds, or has an input that cannot take effect. `seed` overrides the scenario's seed.
+ * Runs a text or JSON scenario on the engine that it names, with no fallback. Fails with the line number if the text is invalid, names a
+ * frozen engine, waits for a condition that never holds, or has an input that cannot take effect. `seed` overrides the scenario's seed.
  */
 export function loadAndSetUpScenario(text: string, seed?: number, print?: LinePrinter): Result<LoadedScenario> {
   const read = readScenario(text);

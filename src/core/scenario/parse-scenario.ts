@@ -7,6 +7,7 @@ import { isDirective, parseDirective, type ScenarioDirective } from './directive
 import { tryParse, TokenReader } from './token-reader.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { BUILT_IN_ENGINES } from '../trace/version.ts';
 
 interface ScenarioStep {
   /** Source location for error messages: `Line 7`, or `Step 3` in JSON. */
@@ -154,13 +155,14 @@ function readInitialDisks({ steps, nodes }: ParserState): Result<Pick<Scenario, 
 
 function assemble(blocks: readonly ScenarioBlock[], steps: readonly ScenarioStep[]): Scenario {
   const metadata = (name: string): string[] => steps.flatMap(({ directive: d }) => (d.kind === 'head' && d.name === name ? [d.text] : []));
+  const engine = metadata('engine').map(Number)[0] ?? null;
   return {
     title: metadata('title').join(' '),
-    engine: metadata('engine').map(Number)[0] ?? null,
+    engine,
     about: metadata('about').join(' '),
     group: metadata('group').join(' '),
     tries: metadata('try'),
-    config: configOf(steps),
+    config: engine !== null && BUILT_IN_ENGINES.includes(engine) ? { ...configOf(steps), engine } : configOf(steps),
     blocks,
   };
 }

@@ -2,9 +2,9 @@
 // converts it to scenario lines and parses those, so both forms share the same limits, errors and behavior.
 import * as v from 'valibot';
 import { ok, errorResult, type Result } from '../../base/result.ts';
-import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
+import { DEFAULT_CONFIG, toStoredConfig, type StoredConfig } from '../sim/config.ts';
 import { sanitizeForTerminal } from '../trace/sanitize-terminal.ts';
-import { validateWithSchema, simConfigSchema, titleSchema } from '../trace/schema.ts';
+import { validateWithSchema, storedConfigSchema, titleSchema } from '../trace/schema.ts';
 import { findDuplicateKey } from './duplicate-key.ts';
 import { looksLikeJsonObject } from './engine-line.ts';
 import { parseScenario, type ScenarioBlock, type Scenario } from './parse-scenario.ts';
@@ -35,7 +35,7 @@ const schema = v.strictObject({
   about: v.exactOptional(singleLineSchema(2_000)),
   group: v.exactOptional(singleLineSchema(200)),
   try: v.exactOptional(v.pipe(v.array(singleLineSchema(2_000)), v.maxLength(50))),
-  cluster: v.exactOptional(simConfigSchema),
+  cluster: v.exactOptional(storedConfigSchema),
   steps: v.pipe(v.array(v.unknown()), v.maxLength(MAX_STEPS)),
 });
 type ScenarioJson = v.InferOutput<typeof schema>;
@@ -76,7 +76,7 @@ function assemble(json: ScenarioJson): Result<Scenario> {
   const { nodes, nodeSyncMicros } = json.cluster ?? DEFAULT_CONFIG;
   if (nodeSyncMicros.slice(nodes).some((micros) => micros !== null))
     return errorResult(`The cluster: found nodeSyncMicros for ${nodeSyncMicros.length} nodes; expected at most ${nodes}.`);
-  if (json.cluster !== undefined) addLine(printClusterDirective(json.cluster), 'The cluster');
+  if (json.cluster !== undefined) addLine(printClusterDirective({ ...DEFAULT_CONFIG, ...json.cluster }), 'The cluster');
   for (const [i, step] of json.steps.entries()) {
     const location = `Step ${i + 1}`;
     const line = tryParse(location, () => jsonStepToLine(step));
@@ -104,17 +104,17 @@ export function writeScenarioJson(s: Scenario): string {
     ...(s.group === '' ? {} : { group: s.group }),
     ...(s.about === '' ? {} : { about: s.about }),
     ...(s.tries.length === 0 ? {} : { try: s.tries }),
-    ...(hasCluster ? { cluster: nonDefaultFields(s.config) } : {}),
+    ...(hasCluster ? { cluster: nonDefaultFields(toStoredConfig(s.config)) } : {}),
     steps: s.blocks.flatMap(blockToJsonSteps),
   };
   const listed = steps.map((step) => `    ${JSON.stringify(step)}`).join(',\n');
   return `${JSON.stringify(head, null, 2).slice(0, -2)},\n  "steps": [${listed === '' ? '' : `\n${listed}\n  `}]\n}\n`;
 }
 
-const nonDefaultFields = (config: WorldConfig): object => ({
+const nonDefaultFields = (config: StoredConfig): object => ({
   nodes: config.nodes,
   ...Object.fromEntries(
-    Object.entries(config).filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(DEFAULT_CONFIG[name as keyof WorldConfig])),
+    Object.entries(config).filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(DEFAULT_CONFIG[name as keyof StoredConfig])),
   ),
 });
 

@@ -18,7 +18,7 @@ export interface ViolatingRun {
 
 /** Returns the scenario text, after running it to verify that it reproduces the violation. */
 export function violatingRunToScenario(found: ViolatingRun, title = `${found.violation.invariant} is violated`): Result<string> {
-  const written = tryParse('The run', () => insertEngineDirective(write(found, title)));
+  const written = tryParse('The run', () => insertEngineDirective(write(found, title), found.header.config.engine));
   if (!written.ok) return written;
   const opened = loadAndSetUpScenario(written.value);
   if (!opened.ok) return opened;

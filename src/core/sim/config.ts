@@ -19,6 +19,11 @@ export type WorldConfig = { readonly [Name in ConfigFieldName]: FieldValueOf<Con
   readonly switches: readonly AnyRuleSwitch[];
 };
 
+/** A configuration in a file or in browser storage. These formats record the engine version beside the configuration. */
+export type StoredConfig = Omit<WorldConfig, 'engine'>;
+
+export const toStoredConfig = ({ engine: _engine, ...stored }: WorldConfig): StoredConfig => stored;
+
 /** Defaults chosen so that a run is easy to follow. */
 export const DEFAULT_CONFIG = {
   ...Object.fromEntries(CONFIG_FIELD_NAMES.map((name) => [name, CONFIG_FIELDS[name].initial])),

@@ -1,7 +1,7 @@
-import { ENGINE_VERSION, type TraceFile } from './version.ts';
+import { BUILT_IN_ENGINES, ENGINE_VERSION, type TraceFile } from './version.ts';
 
-/**
- * Returns a sentence, with a leading space, to append to a replay error if another engine version saved the trace. Otherwise returns ''.
- */
-export const describeEngineMismatch = ({ engine }: TraceFile): string =>
-  engine === ENGINE_VERSION ? '' : ` It was saved by version ${engine} of the engine; this is version ${ENGINE_VERSION}.`;
+/** Returns a sentence, with a leading space, to append to a replay error if this source lacks the trace's engine. Otherwise returns ''. */
+export function describeEngineMismatch({ run }: TraceFile): string {
+  const { engine } = run.header.config;
+  return BUILT_IN_ENGINES.includes(engine) ? '' : ` It was saved by version ${engine} of the engine; this is version ${ENGINE_VERSION}.`;
+}

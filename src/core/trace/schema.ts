@@ -5,7 +5,7 @@ import { errorResult, ok, type Result } from '../../base/result.ts';
 import { ANNOTATION_LIMITS } from '../history/run-annotations.ts';
 import type { RunBranch } from '../history/run.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
-import { parseWorldConfig, type WorldConfig } from '../sim/config.ts';
+import { parseWorldConfig, toStoredConfig, type StoredConfig, type WorldConfig } from '../sim/config.ts';
 import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
 import type { DiskRow, SimulationInput, InputJournalEntry, RunHeader } from '../sim/inputs.ts';
 import { MAX_TEXT_FIELD_LENGTH } from '../sim/field-spec.ts';
@@ -22,6 +22,7 @@ import {
   boundedStringSchema as text,
 } from './value-schemas.ts';
 import { PROTOCOL_SIMULATIONS } from '../../protocols/simulation.ts';
+import { isJsonObject } from './read-lines.ts';
 
 const lsn = integer(1, RUN_DATA_LIMITS.lsn);
 
@@ -127,28 +128,35 @@ export const annotationsSchema = v.strictObject({
   bookmarks: boundedArray(bookmarkSchema, ANNOTATION_LIMITS.bookmarks),
 });
 
-/** Validates a configuration with `parseWorldConfig` and passes its error message through. */
-const makeConfigSchema = (fillsDefaults: boolean): v.GenericSchema<unknown, WorldConfig> =>
+/** Validates a configuration with `parseWorldConfig` and passes its error message through. `toOutput` also gets the unparsed value. */
+const makeConfigSchema = <T>(toOutput: (parsed: WorldConfig, found: unknown) => T, allowsEngine: boolean): v.GenericSchema<unknown, T> =>
   v.pipe(
     v.unknown(),
+    v.check(
+      (found) => allowsEngine || !isJsonObject(found) || !Object.hasOwn(found, 'engine'),
+      'The configuration has a field "engine"; expected it beside the configuration',
+    ),
     v.rawTransform(({ dataset, addIssue, NEVER }) => {
       const checked = parseWorldConfig(dataset.value);
-      if (checked.ok) return fillsDefaults ? checked.value : (dataset.value as WorldConfig);
+      if (checked.ok) return toOutput(checked.value, dataset.value);
       addIssue({ message: checked.error });
       return NEVER;
     }),
   );
-export const simConfigSchema = makeConfigSchema(true);
+export const simConfigSchema = makeConfigSchema((config) => config, true);
+export const storedConfigSchema = makeConfigSchema(toStoredConfig, false);
 
-const headerWith = (config: v.GenericSchema<unknown, WorldConfig>): v.GenericSchema<unknown, RunHeader> =>
+export type StoredRunHeader = Omit<RunHeader, 'config'> & { readonly config: StoredConfig };
+
+const headerWith = (config: v.GenericSchema<unknown, StoredConfig>): v.GenericSchema<unknown, StoredRunHeader> =>
   v.strictObject({
     config,
     disks: v.exactOptional(boundedArray(boundedArray(diskRowSchema, RUN_DATA_LIMITS.rowsOfDisk), RUN_DATA_LIMITS.nodes)),
     scripted: v.exactOptional(integer(0, RUN_DATA_LIMITS.inputs)),
   });
-export const runHeaderSchema = headerWith(simConfigSchema);
-/** Header schema for legacy engines. Missing configuration fields get no defaults, because those engines do not know them. */
-export const legacyRunHeaderSchema = headerWith(makeConfigSchema(false));
+export const runHeaderSchema = headerWith(storedConfigSchema);
+/** Header schema for frozen engines. Missing configuration fields get no defaults, because those engines do not know them. */
+export const legacyRunHeaderSchema = headerWith(makeConfigSchema((_, found) => found as StoredConfig, false));
 
 const MAX_QUOTE_LENGTH = 120;
 

@@ -7,7 +7,8 @@ import type { Run } from '../history/run.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { DiskRow, SimulationInput, InputJournalEntry } from '../sim/inputs.ts';
 import { computeReplayDigests, SCRIPTED_TEST_RUNS, runTestScript, makePutCommandInput, makeTwoBranchRun, SAMPLE_TRACE } from './testing.ts';
-import { ENGINE_VERSION, TRACE_FILE_VERSION, readTrace, writeTrace, type TraceFile } from './trace-file.ts';
+import { TRACE_FILE_VERSION, readTrace, writeTrace, type TraceFile } from './trace-file.ts';
+import { BUILT_IN_ENGINES } from './version.ts';
 
 const parseOrThrow = (text: string): TraceFile => {
   const read = readTrace(text);
@@ -120,10 +121,10 @@ describe('a trace file', () => {
       if (process.env['REWRITE'] === '1' && version === TRACE_FILE_VERSION && !existsSync(path)) writeFileSync(path, TEXT); // Existing fixtures are never overwritten.
       const text = readFileSync(path, 'utf8');
       expect(JSON.parse(text.slice(0, text.indexOf('\n')))).toMatchObject({ version });
-      const { run, digests, engine } = parseOrThrow(text);
+      const { run, digests } = parseOrThrow(text);
       expect([run.title, run.branches.length, run.header.config.seed]).toEqual(['A run', 2, 11]);
       expect(run.header.config.preVote).toBe(version > 3);
-      if (engine === ENGINE_VERSION)
+      if (BUILT_IN_ENGINES.includes(run.header.config.engine))
         expect(computeReplayDigests(run.header, run.journal.get(0)!, run.branches[0]!.tip)).toEqual(digests.get(0));
     },
   );

@@ -5,27 +5,25 @@ import { formatDigest } from '../../base/digest.ts';
 import type { Result } from '../../base/result.ts';
 import { pickBookmarkFields } from '../history/run-annotations.ts';
 import type { Run } from '../history/run.ts';
-import { parseJsonLines } from './read-lines.ts';
+import { toStoredConfig } from '../sim/config.ts';
+import { parseJsonLines, type JsonObject } from './read-lines.ts';
 import { TraceReader } from './trace-reader.ts';
-import { ENGINE_VERSION, FILE_VERSION_BY_ENGINE, TRACE_FILE_VERSION, TRACE_FORMAT, type TraceDigest, type TraceFile } from './version.ts';
+import { upgradeTraceLine } from './upgrade.ts';
+import { FILE_VERSION_BY_ENGINE, TRACE_FILE_VERSION, TRACE_FORMAT, type TraceDigest, type TraceFile } from './version.ts';
 
 export { ENGINE_VERSION, TRACE_FILE_VERSION, type TraceDigest, type TraceFile } from './version.ts';
 
 /**
- * Serializes a run. The end line holds the line count, so that readers detect missing lines. `engine` is the version that executed the run.
+ * Serializes a run. The end line holds the line count, so that readers detect missing lines. Pass `engine` for a run of a frozen engine,
+ * whose configuration does not name it.
  */
-export function writeTrace(
-  run: Run,
-  digests: ReadonlyMap<number, readonly TraceDigest[]>,
-  engine = ENGINE_VERSION,
-  version = FILE_VERSION_BY_ENGINE[engine] ?? TRACE_FILE_VERSION,
-): string {
+export function writeTrace(run: Run, digests: ReadonlyMap<number, readonly TraceDigest[]>, engine = run.header.config.engine): string {
   const { disks } = run.header;
-  const { seed, ...config } = run.header.config;
+  const { seed, ...config } = toStoredConfig(run.header.config);
   const { title, author, notes } = run;
   const scripted = scriptedInputCount(run);
   const annotations = { title, author, notes, ...(scripted === 0 ? {} : { scripted }) };
-  const lines: object[] = [{ format: TRACE_FORMAT, version, engine, ...annotations, seed, config }];
+  const lines: JsonObject[] = [{ format: TRACE_FORMAT, version: TRACE_FILE_VERSION, engine, ...annotations, seed, config }];
   disks?.forEach((rows, i) => {
     lines.push({ type: 'disk', node: i + 1 });
     for (const row of rows) lines.push({ type: 'row', ...row });
@@ -37,7 +35,14 @@ export function writeTrace(
     for (const { event, digest } of digests.get(id) ?? []) lines.push({ type: 'digest', branch: id, event, digest: formatDigest(digest) });
   }
   lines.push({ type: 'end', current: run.current, lines: lines.length });
+  lines[0] = { ...lines[0], version: fileVersionFor(engine, lines) };
   return lines.map((l) => `${escapeReplacementChar(JSON.stringify(l))}\n`).join('');
+}
+
+/** A run of an earlier engine keeps that release's file version unless it uses newer syntax, so that the release can still read it. */
+function fileVersionFor(engine: number, lines: readonly JsonObject[]): number {
+  const released = FILE_VERSION_BY_ENGINE[engine];
+  return released !== undefined && lines.every((line, i) => upgradeTraceLine(released, line, i + 1).ok) ? released : TRACE_FILE_VERSION;
 }
 
 /** Returns the number of inputs that came from a scenario script, capped at the root branch's input count. */

@@ -4,7 +4,7 @@ import { ok, type Result } from '../../base/result.ts';
 import type { WorldConfig } from '../sim/config.ts';
 import { isJsonObject, type JsonObject } from './read-lines.ts';
 import { eventNumberSchema as count, nodeIdSchema } from './value-schemas.ts';
-import { authorSchema, bookmarkSchema, validateWithSchema, simConfigSchema, runNotesSchema, titleSchema } from './schema.ts';
+import { authorSchema, bookmarkSchema, validateWithSchema, storedConfigSchema, runNotesSchema, titleSchema } from './schema.ts';
 import { TRACE_FORMAT } from './version.ts';
 
 export const traceHeaderLineSchema = v.strictObject({
@@ -28,16 +28,16 @@ export const traceDigestLineSchema = v.strictObject({
 });
 export const traceEndLineSchema = v.strictObject({ type: v.literal('end'), current: count, lines: count });
 
-export interface TraceHeader extends Omit<v.InferOutput<typeof traceHeaderLineSchema>, 'config' | 'seed'> {
+export interface TraceHeader extends Omit<v.InferOutput<typeof traceHeaderLineSchema>, 'config' | 'seed' | 'engine'> {
   readonly config: WorldConfig;
 }
 
-/** Validates the header line and moves the seed into the configuration, where the engine expects it. */
+/** Validates the header line and moves the seed and the engine version into the configuration. */
 export function parseTraceHeader(line: JsonObject, location: string): Result<TraceHeader> {
   const header = validateWithSchema(traceHeaderLineSchema, location, line);
   if (!header.ok) return header;
-  const { seed, config: found, ...rest } = header.value;
+  const { seed, engine, config: found, ...rest } = header.value;
   const config = isJsonObject(found) ? { ...found, seed: Object.hasOwn(found, 'seed') ? 'a second time' : seed } : found;
-  const checked = validateWithSchema(v.object({ config: simConfigSchema }), location, { config });
-  return checked.ok ? ok({ ...rest, config: checked.value.config }) : checked;
+  const checked = validateWithSchema(v.object({ config: storedConfigSchema }), location, { config });
+  return checked.ok ? ok({ ...rest, config: { ...checked.value.config, engine } }) : checked;
 }

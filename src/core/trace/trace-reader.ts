@@ -75,7 +75,7 @@ export class TraceReader {
     if (this.header === null) return errorResult('The file is empty; expected a trace of Synod.');
     if (this.current === null)
       return errorResult(`The file ends after line ${lines}, without its end line: the rest is missing. Expected a line of type end.`);
-    const { title, author, notes, config, engine, scripted } = this.header;
+    const { title, author, notes, config, scripted } = this.header;
     const { rules, records } = protocolSimulationOf(config);
     for (const [i, rows] of this.disks.entries()) {
       const error = records.findDiskError?.(rows.map((row) => row.record)) ?? null;
@@ -102,7 +102,7 @@ export class TraceReader {
       journal: new Map(open.map((b) => [b.branch.id, b.journal])),
       current: this.current,
     };
-    return ok({ run, engine, digests: new Map(open.filter((b) => b.digests.length > 0).map((b) => [b.branch.id, b.digests])) });
+    return ok({ run, digests: new Map(open.filter((b) => b.digests.length > 0).map((b) => [b.branch.id, b.digests])) });
   }
 
   private readHeader(line: JsonObject, where: string): Result<null> {
@@ -119,7 +119,7 @@ export class TraceReader {
     if (!currentLine.ok) return currentLine;
     const header = parseTraceHeader(currentLine.value, where);
     if (!header.ok) return header;
-    const { engine } = header.value;
+    const { engine } = header.value.config;
     if (engine > ENGINE_VERSION)
       return errorResult(`${where}: found a run of engine ${engine}; expected at most ${ENGINE_VERSION}. A newer Synod made this run.`);
     this.version = version;

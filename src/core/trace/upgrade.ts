@@ -1,7 +1,7 @@
 // Upgrades older trace files line by line, one version at a time. Each step rejects features that its source version did not have. All
 // other validation is left to the current reader.
 import { ok, errorResult, type Result } from '../../base/result.ts';
-import type { WorldConfig } from '../sim/config.ts';
+import type { StoredConfig, WorldConfig } from '../sim/config.ts';
 import { CONFIG_FIELDS } from '../sim/fields.ts';
 import { isJsonObject, type JsonObject } from './read-lines.ts';
 
@@ -9,7 +9,7 @@ import { isJsonObject, type JsonObject } from './read-lines.ts';
 type UpgradeStep = (line: JsonObject, number: number) => Result<JsonObject>;
 
 /** `STEPS[0]` upgrades version 1 to version 2, and so on. */
-const STEPS: readonly UpgradeStep[] = [toVersion2, toVersion3, toVersion4];
+const STEPS: readonly UpgradeStep[] = [toVersion2, toVersion3, toVersion4, toVersion5];
 
 /** Upgrades a line to the current version. Requires `1 <= version <= TRACE_FILE_VERSION`. */
 export function upgradeTraceLine(version: number, line: JsonObject, number: number): Result<JsonObject> {
@@ -55,8 +55,8 @@ const V3_SETTING_DEFAULTS: JsonObject = Object.fromEntries(
   Object.entries(CONFIG_FIELDS).flatMap(([name, { added, initial }]) => (added?.version === 4 ? [[name, added.before ?? initial]] : [])),
 );
 
-/** Fills in the settings that engine version 3 lacked, with values that match that version's behavior. */
-export const withV3ConfigDefaults = (config: WorldConfig): WorldConfig => ({ ...V3_SETTING_DEFAULTS, ...config });
+/** Fills in the fields that engine version 3 lacked, with values that match that version's behavior. */
+export const withV3ConfigDefaults = (config: StoredConfig): WorldConfig => ({ engine: 3, ...V3_SETTING_DEFAULTS, ...config });
 
 function toVersion4(line: JsonObject, number: number): Result<JsonObject> {
   const { config, input } = line;
@@ -76,4 +76,21 @@ function toVersion4(line: JsonObject, number: number): Result<JsonObject> {
   return newerField === undefined
     ? ok({ ...line, version: 4, config: { ...config, ...V3_SETTING_DEFAULTS } })
     : errorResult(`Line 1: found a field “${newerField}” of the configuration; expected none of that name in version 3.`);
+}
+
+const V5_RULE_SWITCHES = ['adopt-stale-stop', 'keep-read-confirmed', 'overwrite-lease'];
+
+// Version 5 adds the input that fires an election timer, three rule switches, and the configuration of a Multi-Paxos vote.
+function toVersion5(line: JsonObject, number: number): Result<JsonObject> {
+  const added = findVersion5Syntax(line);
+  if (added !== null) return errorResult(`Line ${number}: found ${added}, which version 4 does not have.`);
+  return ok(number === 1 ? { ...line, version: 5 } : line);
+}
+
+function findVersion5Syntax({ config, input, record }: JsonObject): string | null {
+  if (isJsonObject(input) && input['kind'] === 'election-timer') return 'an input “election-timer”';
+  if (isJsonObject(record) && record['type'] === 'vote' && Object.hasOwn(record, 'configuration')) return 'a field “configuration”';
+  const switches = isJsonObject(config) ? config['switches'] : null;
+  const name = V5_RULE_SWITCHES.find((added) => Array.isArray(switches) && switches.includes(added));
+  return name === undefined ? null : `the rule switch “${name}”`;
 }

@@ -9,9 +9,10 @@ import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
 import { DEFAULT_CONFIG } from '../../core/sim/config.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import { chooseEngine, isUnexpectedViolation } from './choose-engine.ts';
+import { chooseEngine } from './choose-engine.ts';
 import { loadEngine } from './load.ts';
 import { ENGINE_3_ONLY_SCENARIO, STALE_READ_SCENARIOS } from './testing.ts';
+import { isUnexpectedViolation } from '../../core/checks/unexpected-violation.ts';
 
 async function engineOrError(...texts: string[]): Promise<number | string> {
   const choice = await chooseEngine(texts);

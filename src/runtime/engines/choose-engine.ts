@@ -1,19 +1,16 @@
-// Picks the engine version for a scenario. Only this module decides when to use an older one (docs/reference/compatibility.md).
+// Picks the engine version for a scenario. docs/reference/compatibility.md has the rules for falling back to an earlier engine.
 import { ok, errorResult, type Result } from '../../base/result.ts';
-import { declaredEngineVersion } from '../../core/scenario/engine-line.ts';
+import { appendEngineDirective, declaredEngineVersion } from '../../core/scenario/engine-line.ts';
 import { executeScenario, type LinePrinter } from '../../core/scenario/open-scenario.ts';
 import type { Scenario } from '../../core/scenario/parse-scenario.ts';
 import { readScenario } from '../../core/scenario/scenario-json.ts';
-import { isUnsafeConfig } from '../../core/sim/config.ts';
 import type { Violation } from '../../core/sim/events.ts';
-import { checkLinearizability } from '../../core/checks/linearizability/check.ts';
-import { ClientHistory } from '../../core/checks/linearizability/client-history.ts';
-import type { FlattenedRun } from '../../core/trace/exports/replay-events.ts';
-import { withV3ConfigDefaults } from '../../core/trace/upgrade.ts';
-import { ENGINE_VERSION } from '../../core/trace/version.ts';
+import { hasUnexpectedViolation, isUnexpectedViolation, type CheckedEvent } from '../../core/checks/unexpected-violation.ts';
+import { replayFlattenedRun, type FlattenedRun } from '../../core/trace/exports/replay-events.ts';
+import { ENGINE_VERSION, isFrozenEngine } from '../../core/trace/version.ts';
 import { rewriteForLegacyEngine, findEngine3PatternError } from './legacy-scenario.ts';
 import type { RunCursor } from './engine.ts';
-import { FROZEN_ENGINE_VERSIONS, loadEngine } from './load.ts';
+import { AVAILABLE_ENGINES, loadEngine } from './load.ts';
 
 export interface EngineChoice {
   readonly engine: number;
@@ -33,7 +30,7 @@ export interface PreparedScenarioRun {
 export interface ChooseEngineOptions {
   /** Overrides the random seed declared in the scenario. */
   readonly seed?: number | undefined;
-  /** Receives the output of the scenario's `show` and `trace` commands on the current engine, even if that run fails. */
+  /** Receives the output of the scenario's `show` and `trace` commands, even if the run fails. Frozen engines print nothing. */
   readonly print?: LinePrinter;
 }
 
@@ -42,15 +39,15 @@ interface ParsedText {
   readonly scenario: Scenario;
 }
 
-/** Legacy engines, newest first, which is the fallback order. */
-const LEGACY_ENGINES = FROZEN_ENGINE_VERSIONS.filter((version) => version < ENGINE_VERSION).reverse();
+/** Earlier engines, newest first, which is the fallback order. */
+const EARLIER_ENGINES = AVAILABLE_ENGINES.filter((version) => version < ENGINE_VERSION).reverse();
 
 /** Returns an error message if this build does not include the engine version; otherwise null. */
 export function unknownEngineError(engine: number): string | null {
-  const known = [...LEGACY_ENGINES.toReversed(), ENGINE_VERSION];
-  if (known.includes(engine)) return null;
+  if (AVAILABLE_ENGINES.includes(engine)) return null;
+  const known = `${AVAILABLE_ENGINES.slice(0, -1).join(', ')} or ${ENGINE_VERSION}`;
   const advice = engine > ENGINE_VERSION ? 'Update Synod, or remove' : 'Remove';
-  return `Engine ${engine} is unknown; expected ${known.join(' or ')}. ${advice} the engine line to use the current engine.`;
+  return `Engine ${engine} is unknown; expected ${known}. ${advice} the engine line to use the current engine.`;
 }
 
 /** Runs the scenario texts and returns an engine version on which all of them finish. A lesson has one text per run. */
@@ -67,54 +64,73 @@ export async function chooseEngine(texts: readonly string[], options: ChooseEngi
     if (!scenario.ok) return scenario;
     parsed.push({ text, scenario: scenario.value });
   }
-  if (named !== undefined && named !== ENGINE_VERSION) return runOnLegacyEngine(named, parsed, options, null);
+  if (named !== undefined && isFrozenEngine(named)) return runOnFrozenEngine(named, parsed, options, null);
 
-  const current = parsed.map(({ scenario }) => executeScenario(scenario, options.seed, options.print));
-  const error = current.find(({ stuck }) => stuck !== null)?.stuck ?? null;
-  if (error === null) {
-    const runs = current.map(({ opened: { title, header, journal, startEvent } }, i) => ({
-      title,
-      text: texts[i]!,
-      course: { header, journal, events: startEvent },
-    }));
-    return ok({ engine: ENGINE_VERSION, notice: null, runs });
-  }
-  const violation = current.find(({ opened }) => isUnexpectedViolation(opened, opened.violation))?.opened.violation;
-  if (violation)
-    return errorResult(`${error} Event ${violation.event} violates ${violation.invariant} with all rules on: ${violation.says}`);
-  return named === undefined ? fallBack(parsed, options, error) : errorResult(error);
+  const engine = named ?? ENGINE_VERSION;
+  const first = runOnBuiltInEngine(engine, parsed, options);
+  const fallback =
+    first.error !== null && first.violation === null && named === undefined ? await fallBack(parsed, options, first.error) : null;
+  if (fallback?.ok === true) return fallback;
+  for (const line of first.printed) options.print?.(line);
+  if (first.error === null) return ok({ engine, notice: null, runs: first.runs });
+  const { error, violation } = first;
+  if (violation === null) return fallback ?? errorResult(error);
+  return errorResult(`${error} Event ${violation.event} violates ${violation.invariant} with all rules on: ${violation.says}`);
 }
 
-/**
- * Whether the run has a violation that no rule switch, unsafe setting or disk battery failure explains. Falling back to an older engine
- * must neither hide nor cause such a violation.
- */
-export function isUnexpectedViolation(run: Pick<FlattenedRun, 'header' | 'journal'>, violation: Pick<Violation, 'event'> | null): boolean {
-  if (violation === null) return false;
-  let config = withV3ConfigDefaults(run.header.config);
-  for (const { event, input } of run.journal) {
-    if (isUnsafeConfig(config) || event > violation.event) break;
-    if (input.kind === 'battery-failure' && config.battery) return false;
-    if (input.kind === 'set') config = { ...config, [input.field]: input.value };
-  }
-  return !isUnsafeConfig(config);
+/** Returns the text that makes `engine` run the scenario. `seed` applies only to a frozen engine, which takes no other options. */
+export function scenarioTextForEngine(engine: number, { text, scenario }: ParsedText, seed?: number): string {
+  if (isFrozenEngine(engine)) return rewriteForLegacyEngine(text, scenario, seed);
+  return engine === ENGINE_VERSION ? text : appendEngineDirective(text, engine);
+}
+
+interface BuiltInEngineAttempt {
+  readonly runs: readonly PreparedScenarioRun[];
+  readonly printed: readonly string[];
+  /** Why a scenario ended early, or null if all of them finished. */
+  readonly error: string | null;
+  /** The first invariant violation with all rules on, or null. */
+  readonly violation: Violation | null;
+}
+
+function runOnBuiltInEngine(engine: number, parsed: readonly ParsedText[], { seed, print }: ChooseEngineOptions): BuiltInEngineAttempt {
+  const printed: string[] = [];
+  const collect = print && ((line: string) => void printed.push(line));
+  const executed = parsed.map(({ scenario }) => executeScenario({ ...scenario, config: { ...scenario.config, engine } }, seed, collect));
+  return {
+    runs: executed.map(({ opened: { title, header, journal, startEvent } }, i) => ({
+      title,
+      text: scenarioTextForEngine(engine, parsed[i]!),
+      course: { header, journal, events: startEvent },
+    })),
+    printed,
+    error: executed.find(({ stuck }) => stuck !== null)?.stuck ?? null,
+    violation: executed.find(({ opened }) => isUnexpectedViolation(opened, opened.violation))?.opened.violation ?? null,
+  };
 }
 
 async function fallBack(parsed: readonly ParsedText[], options: ChooseEngineOptions, error: string): Promise<Result<EngineChoice>> {
-  for (const engine of LEGACY_ENGINES) {
+  for (const engine of EARLIER_ENGINES) {
     const notice = `Running on engine ${engine}, an earlier version of the simulator, because the scenario names no engine and cannot finish on engine ${ENGINE_VERSION}. ${error}`;
-    try {
-      const choice = await runOnLegacyEngine(engine, parsed, options, notice);
-      if (choice.ok) return choice;
-    } catch (loadError) {
-      return errorResult(`${error} ${messageOf(loadError)}`);
+    if (isFrozenEngine(engine)) {
+      try {
+        const choice = await runOnFrozenEngine(engine, parsed, options, notice);
+        if (choice.ok) return choice;
+      } catch (loadError) {
+        return errorResult(`${error} ${messageOf(loadError)}`);
+      }
+    } else {
+      const { runs, printed, error: stuck } = runOnBuiltInEngine(engine, parsed, options);
+      if (stuck !== null || runs.some(({ course }) => hasUnexpectedViolation(course, replayFlattenedRun(course)))) continue;
+      for (const line of printed) options.print?.(line);
+      return ok({ engine, notice, runs });
     }
   }
   return errorResult(error);
 }
 
-/** Runs the scenarios on an older engine. `notice` is null if they declare that version. Rejects only if loading it fails. */
-async function runOnLegacyEngine(
+/** Runs the scenarios on a frozen engine. `notice` is null if they declare that version. Rejects only if loading it fails. */
+async function runOnFrozenEngine(
   engine: number,
   parsed: readonly ParsedText[],
   { seed }: ChooseEngineOptions,
@@ -125,7 +141,7 @@ async function runOnLegacyEngine(
   for (const item of parsed) {
     const unsupported = engine === 3 ? findEngine3PatternError(item.scenario) : null;
     if (unsupported !== null) return errorResult(unsupported);
-    const text = rewriteForLegacyEngine(item.text, item.scenario, seed);
+    const text = scenarioTextForEngine(engine, item, seed);
     try {
       const walker = traces.walk({ name: '', text });
       if (notice !== null && !isSafeOnFallbackEngine(walker)) return errorResult(`The run on engine ${engine} violates an invariant.`);
@@ -139,12 +155,10 @@ async function runOnLegacyEngine(
 }
 
 /** Executes the run to its end. Returns false if it violates an invariant although no safety rule is disabled. */
-export function isSafeOnFallbackEngine(walker: RunCursor): boolean {
-  const history = new ClientHistory();
-  while (walker.event < walker.end) history.observe(walker.on()!);
-  // Linearizability is checked over the whole history, not at each event.
-  const violation = walker.moment.violation ?? (checkLinearizability(history).window === null ? null : { event: walker.end });
-  return !isUnexpectedViolation(walker.course, violation);
+export const isSafeOnFallbackEngine = (walker: RunCursor): boolean => !hasUnexpectedViolation(walker.course, eventsOf(walker));
+
+function* eventsOf(walker: RunCursor): Generator<CheckedEvent> {
+  while (walker.event < walker.end) yield { record: walker.on()!, violation: walker.moment.violation };
 }
 
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));

@@ -48,8 +48,8 @@ export interface TraceOperations {
   readonly show: (source: TraceOperationInput, options: { readonly events: boolean }) => ChunkedTask<ShowTraceResult>;
   /** Exports the run in another tool's format. */
   readonly write: (source: TraceOperationInput, options: TraceExportOptions) => ChunkedTask<void>;
-  /** Returns a function that grades traces against this challenge. */
-  readonly grader: (challenge: GradingChallenge) => (source: TraceOperationInput) => ChunkedTask<TraceGrade>;
+  /** Returns a function that grades traces of `engine` against this challenge. A frozen engine ignores `engine`. */
+  readonly grader: (challenge: GradingChallenge, engine?: number) => (source: TraceOperationInput) => ChunkedTask<TraceGrade>;
   /** Returns a cursor at the start of the run, for rendering. */
   readonly walk: (source: TraceOperationInput) => RunCursor;
 }

@@ -1,5 +1,5 @@
 // Loads frozen engines (bundled builds of earlier simulator versions) on demand and selects the engine for a run.
-import { ENGINE_VERSION } from '../../core/trace/version.ts';
+import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../../core/trace/version.ts';
 import type { SimulatorEngine } from './engine.ts';
 
 /** Loaders of earlier engine versions. `npm run freeze` builds each bundle; add its entry here by hand. */
@@ -10,6 +10,9 @@ const FROZEN_LOADERS: Readonly<Record<number, () => Promise<SimulatorEngine>>> =
 export const FROZEN_ENGINE_VERSIONS: readonly number[] = Object.keys(FROZEN_LOADERS)
   .map(Number)
   .sort((a, b) => a - b);
+
+/** Every engine that this build can run, oldest first. */
+export const AVAILABLE_ENGINES: readonly number[] = [...new Set([...FROZEN_ENGINE_VERSIONS, ...BUILT_IN_ENGINES])];
 
 /** Loads the bundle of an earlier engine version. Rejects with a user-facing message if the file cannot be loaded. */
 export const loadEngine = (version: number): Promise<SimulatorEngine> =>
@@ -22,4 +25,4 @@ export const loadEngine = (version: number): Promise<SimulatorEngine> =>
  * engine, which reports the mismatch.
  */
 export const resolveEngineVersion = (recordedVersion: number): number =>
-  FROZEN_ENGINE_VERSIONS.find((v) => v >= recordedVersion && v < ENGINE_VERSION) ?? ENGINE_VERSION;
+  AVAILABLE_ENGINES.find((v) => v >= recordedVersion) ?? ENGINE_VERSION;

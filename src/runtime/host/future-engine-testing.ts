@@ -8,7 +8,8 @@ export async function importWithMockNextEngine<T>(load: () => Promise<T>): Promi
   vi.resetModules();
   vi.doMock('../../core/trace/version.ts', async (original) => {
     const actual = await original<typeof version>();
-    return { ...actual, ENGINE_VERSION: actual.ENGINE_VERSION + 1 };
+    const next = actual.ENGINE_VERSION + 1;
+    return { ...actual, ENGINE_VERSION: next, BUILT_IN_ENGINES: [next], isFrozenEngine: (engine: number) => engine < next };
   });
   // Offset the seed so that random choices differ.
   vi.doMock('../../base/prng.ts', async (original) => {

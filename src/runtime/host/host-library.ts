@@ -2,31 +2,32 @@
 // the requested run replaces it.
 import { openInMemoryRunLibrary } from '../storage/ephemeral-library.ts';
 import type { RunLibrary } from '../storage/library.ts';
-import type { OpenedStore, RunStore } from '../storage/store.ts';
+import type { OpenedStore, OpenStoreOptions, RunStore } from '../storage/store.ts';
+import { isFrozenEngine } from '../../core/trace/version.ts';
 
 export class EngineHostRunLibrary {
   /** Called when the requested run replaces the initial placeholder run, before it is displayed. */
   onTakeover: () => Promise<void> = () => Promise.resolve();
-  private readonly engine: number;
+  private readonly frozenEngine: Pick<OpenStoreOptions, 'frozenEngine'>;
   private startsBlank: boolean;
   private blank: string | null = null;
   private readonly open = new Set<RunStore>();
 
   constructor(engine: number, startsBlank: boolean) {
-    this.engine = engine;
+    this.frozenEngine = isFrozenEngine(engine) ? { frozenEngine: engine } : {};
     this.startsBlank = startsBlank;
   }
 
   libraryOf(library: RunLibrary): RunLibrary {
     return withOverrides(library, {
       create: async (options) => {
-        if (!this.startsBlank) return this.trackStore(await library.create({ ...options, engine: this.engine }));
+        if (!this.startsBlank) return this.trackStore(await library.create({ ...options, ...this.frozenEngine }));
         this.startsBlank = false;
         const opened = await openInMemoryRunLibrary().create(options);
         this.blank = opened.id;
         return opened;
       },
-      open: async (runId, options) => this.trackStore(await library.open(runId, { ...options, engine: this.engine })),
+      open: async (runId, options) => this.trackStore(await library.open(runId, { ...options, ...this.frozenEngine })),
       // Every engine version lists stored runs by calling `all`, so override it to return up-to-date entries.
       all: () => library.reviewed(),
       note: (id, facts) => (id === this.blank ? this.onTakeover() : library.note(id, facts)),

@@ -15,7 +15,7 @@ it('the fallback tries the newest legacy engine first', async () => {
     [ENGINE_VERSION]: { traces: currentTraceOperations },
   };
   vi.doMock('../engines/load.ts', () => ({
-    FROZEN_ENGINE_VERSIONS: [3, ENGINE_VERSION],
+    AVAILABLE_ENGINES: [3, ENGINE_VERSION, ENGINE_VERSION + 1],
     loadEngine: async (version: number) => engines[version],
   }));
   const later = await importWithMockNextEngine(() => import('../engines/choose-engine.ts')).finally(() =>

@@ -49,7 +49,7 @@ it.each([
 ])('opens a challenge that %s, with its goals at the start', async (_, start) => {
   const page = await openPage();
   await page.request('open-trace', { name: 'challenge.txt', text: `title Cut\ngoal leader n2\n${start}` });
-  const { engine, run } = unwrapOrReject(readTrace((await page.request('save')).text));
+  const { run } = unwrapOrReject(readTrace((await page.request('save')).text));
   const bookmark = run.bookmarks.find((b) => b.title === 'Cut')!;
-  expect([engine, bookmark.event, parseAssignment(bookmark.text)?.goals]).toEqual([3, page.run.tipEvent, ['leader n2']]);
+  expect([run.header.config.engine, bookmark.event, parseAssignment(bookmark.text)?.goals]).toEqual([3, page.run.tipEvent, ['leader n2']]);
 });

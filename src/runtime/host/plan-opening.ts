@@ -8,7 +8,7 @@ import { isChallengeFileText, parseChallenge } from '../../core/scenario/challen
 import { appendEngineDirective, declaredEngineVersion } from '../../core/scenario/engine-line.ts';
 import { isScenarioFile } from '../../core/scenario/detect-format.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
-import { ENGINE_VERSION } from '../../core/trace/version.ts';
+import { ENGINE_VERSION, isFrozenEngine } from '../../core/trace/version.ts';
 import { unwrapOrReject } from './handler-context.ts';
 import type { Notice, EngineReplies, EngineRequest } from './protocol.ts';
 import { UserFacingError } from './rejected-error.ts';
@@ -67,7 +67,7 @@ async function planChallenge(request: Extract<OpenScenarioOrTraceRequest, { type
   if (isScenarioFile(start))
     return planScenario(request, title, named === null ? start : appendEngineDirective(start, named), printAssignment(challenge));
   const engine = resolveEngineVersion(detectTraceEngine(start));
-  if (engine === ENGINE_VERSION) return { engine, request };
+  if (!isFrozenEngine(engine)) return { engine, request };
   const trace = openTraceOrScenario({ name, text: start });
   const bookmark = bookmarkOf(trace.file!.run.current, trace.course.events, title || trace.title, printAssignment(challenge));
   return { engine, request: { ...request, text: start }, bookmark };

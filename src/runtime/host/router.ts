@@ -4,7 +4,7 @@ import type { SimulatorEngine, EngineHost, ChunkedTask } from '../engines/engine
 import { rewriteConditionForEngine3 } from '../engines/legacy-scenario.ts';
 import { detectTraceEngine } from '../engines/trace-engine.ts';
 import { resolveEngineVersion, loadEngine } from '../engines/load.ts';
-import { ENGINE_VERSION } from '../../core/trace/version.ts';
+import { ENGINE_VERSION, isFrozenEngine } from '../../core/trace/version.ts';
 import { validateEngineRequest } from './check-request.ts';
 import { upgradeLegacyMessage } from './legacy-messages.ts';
 import { unwrapOrReject } from './handler-context.ts';
@@ -15,6 +15,7 @@ import { chooseEngineForPage, chooseEngineForOpenRequest, type OpenRunPlan } fro
 import type { EngineWorkerMessage, EngineReplies, EngineRequest, EngineRequestMessage as Message } from './protocol.ts';
 import { EngineHostRunLibrary } from './host-library.ts';
 import { migrateTrace, type MigrationResult } from '../traces/migrate.ts';
+import { loadTraceOperations } from '../traces/load-trace-ops.ts';
 
 type Start = Extract<EngineRequest, { type: 'start' }>;
 type Reply = Extract<EngineWorkerMessage, { type: 'reply' }>;
@@ -59,8 +60,8 @@ class EngineRouter {
     if (!isMessage(message)) current?.host.receive(message);
     else if (current === null) this.bufferDuring(message, this.start(message));
     else if (message.type === 'choose-engine') this.bufferDuring(message, this.choose(message));
-    else if (message.type === 'move-run' && current.version !== ENGINE_VERSION)
-      this.bufferDuring(message, this.migrate(message, current, current.version));
+    else if (message.type === 'move-run' && current.runEngine !== ENGINE_VERSION)
+      this.bufferDuring(message, this.migrate(message, current));
     else if (OPEN_REQUESTS.includes(message.type) || 'run' in message) this.bufferDuring(message, this.routeRunRequest(message, current));
     else if (current.version === ENGINE_VERSION) current.host.receive(message);
     else if (current.version === 3 && (message.type === 'run-until' || message.type === 'holds')) this.forwardCondition(message, current);
@@ -109,7 +110,7 @@ class EngineRouter {
     this.home = home;
     const runId = await this.runToResume(start);
     const runEngine = (fresh ? null : await this.storedRunEngine(runId)) ?? detectTraceEngine(fallback?.trace?.text ?? '');
-    this.current = await this.connect(resolveEngineVersion(runEngine), false);
+    this.current = await this.connect(hostVersionFor(runEngine), false);
     this.current.isActive = true;
     this.current.host.receive(message.type === 'start' ? { ...message, wanted: runId } : message);
   }
@@ -140,20 +141,18 @@ class EngineRouter {
       return chooseEngineForOpenRequest(request);
     }
     const runEngine = 'run' in request ? await this.storedRunEngine(request.run) : null;
-    return { engine: resolveEngineVersion(runEngine ?? ENGINE_VERSION), request };
+    return { engine: runEngine ?? ENGINE_VERSION, request };
   }
 
   // If the requested run fails to open, the current engine host keeps its run.
-  private async routeRunRequest(
-    message: Message,
-    before: HostConnection,
-    onReply = (reply: Reply): void => this.deps.post(reply),
-  ): Promise<void> {
+  private async routeRunRequest(message: Message, before: HostConnection, onReply?: (reply: Reply) => void): Promise<void> {
     const plan = await this.plan(message);
-    const { engine: version } = plan;
-    const replyToPage = (reply: Reply): void => onReply({ ...reply, id: message.id });
+    const version = hostVersionFor(plan.engine);
+    const replyToPage = (reply: Reply): void => (onReply ?? this.deps.post)({ ...reply, id: message.id });
     if (version === before.version)
-      return plan.request === message ? before.host.receive(message) : this.executePlan(plan, message, before, replyToPage);
+      return plan.request === message && onReply === undefined
+        ? before.host.receive(message)
+        : this.executePlan(plan, message, before, replyToPage);
     if (OPEN_REQUESTS.includes(message.type)) await before.request({ type: 'pause' });
     const next = await this.connect(version, true);
     await next.request({ type: 'start', fallback: BLANK, powerFailure: false, fresh: true, home: this.home });
@@ -169,7 +168,7 @@ class EngineRouter {
     if (this.current !== next) await next.shelf.close();
   }
 
-  /** Sends a translated request to a legacy engine's host, and replies in the form that the page's original request expects. */
+  /** Sends the planned request to a host, and replies in the form that the page's original request expects. */
   private async executePlan(
     plan: OpenRunPlan,
     original: EngineRequest,
@@ -185,11 +184,10 @@ class EngineRouter {
   }
 
   // Migrates the open run to the current engine as a new run. The original stays stored.
-  private async migrate({ id }: Message, before: HostConnection, version: number): Promise<void> {
+  private async migrate({ id }: Message, before: HostConnection): Promise<void> {
     await before.request({ type: 'pause' });
     const { name, text } = valueOf<EngineReplies['save']>(await before.request({ type: 'save' }));
-    const { traces } = await loadEngine(version);
-    const migrated = await this.runWithProgress(migrateTrace({ name, text }, traces));
+    const migrated = await this.runWithProgress(migrateTrace({ name, text }, await loadTraceOperations({ text })));
     await this.routeRunRequest({ type: 'open-trace', name, text: migrated.text, id }, before, (reply) =>
       this.deps.post(reply.ok ? { ...reply, value: { says: migrated.says } } : reply),
     );
@@ -213,6 +211,12 @@ class EngineRouter {
   }
 }
 
+/** Each frozen engine has its own host. The current host runs all built-in engines. */
+function hostVersionFor(recordedEngine: number): number {
+  const engine = resolveEngineVersion(recordedEngine);
+  return isFrozenEngine(engine) ? engine : ENGINE_VERSION;
+}
+
 async function loadFrozenHostFactory(version: number): Promise<HostFactory> {
   const engine = await loadEngine(version);
   return { requests: engine.requests, makeHost: (deps) => withDeferredReplies(engine, deps) };
@@ -224,6 +228,8 @@ class HostConnection {
   readonly host: EngineHost;
   readonly shelf: EngineHostRunLibrary;
   isActive = false;
+  /** Engine version of the open run. */
+  runEngine: number;
   private readonly hosting: HostFactory;
   private readonly post: (message: EngineWorkerMessage) => void;
   /** Callbacks for the router's own requests, keyed by negative IDs that the page never uses. */
@@ -233,6 +239,7 @@ class HostConnection {
   constructor(version: number, hosting: HostFactory, deps: EngineHostDeps, shelf: EngineHostRunLibrary) {
     this.shelf = shelf;
     this.version = version;
+    this.runEngine = version;
     this.hosting = hosting;
     this.post = deps.post;
     // A legacy engine's host uses an older message protocol, which is a subset of the current one.
@@ -261,12 +268,13 @@ class HostConnection {
 
   private onHostMessage(posted: EngineWorkerMessage): void {
     const message = this.version === ENGINE_VERSION ? posted : upgradeLegacyMessage(posted);
+    if (message.type === 'run') this.runEngine = message.engine ?? this.version;
     const onReply = message.type === 'reply' ? this.pendingRequests.get(message.id) : undefined;
     if (onReply !== undefined && message.type === 'reply') {
       this.pendingRequests.delete(message.id);
       onReply(message);
     } else if (this.isActive || message.type === 'opening')
-      this.post(message.type === 'run' ? { ...message, engine: this.version } : message);
+      this.post(message.type === 'run' ? { ...message, engine: this.runEngine } : message);
     // The page never paints view data from an inactive engine host, so send the paint acknowledgment here.
     else if (message.type === 'frame') void this.request({ type: 'painted' });
   }

@@ -132,7 +132,7 @@ export class PageUpdateSender {
       this.runDue = false;
       this.runSentAt = tick;
       const full = runFrame(run);
-      messages.push(() => ({ type: 'run', run: { ...full, storage: run.recorder.state() } }));
+      messages.push(() => ({ type: 'run', run: { ...full, storage: run.recorder.state() }, engine: run.timeline.header.config.engine }));
     }
     if (!this.frameDue || this.unpainted) return messages;
     this.frameDue = false;

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { makeStorageCommit, crashJournalEntry, sampleRun } from './testing/contract-fixtures.ts';
 import { makeMemoryFiles, type SyncFileHandle, type FileDirectory, type MemoryFiles } from './files.ts';
 import { openBackupJournal, type BackupJournal, type LoadedBackupJournal } from './backup-journal.ts';
+import { toRunHeader } from './store-layout.ts';
 
 const at = (commits: number, changes: number) => ({ commits, changes });
 const cutAt = (event: number) => ({ branch: 0, event, at: event * 10 });
@@ -45,7 +46,7 @@ describe('backup journal', () => {
     const f = await found(files);
     expect(events(f)).toEqual([7, 20, 30]);
     expect([f.whole, f.cut, f.acknowledged, f.copy.head.title]).toEqual([true, cutAt(36), at(4, 2), sampleRun().title]);
-    expect(f.copy.head.header).toEqual(sampleRun().header);
+    expect(toRunHeader(f.copy.head)).toEqual(sampleRun().header);
   });
 
   it('stores branches, drops entries and retracts a change', async () => {

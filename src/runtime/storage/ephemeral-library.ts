@@ -2,7 +2,6 @@
 import { makeStorageFailure } from './failure.ts';
 import { PersistentStore } from './persistent-store.ts';
 import { makeMemoryDatabase } from './memory-database.ts';
-import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { RunLibrary, makeMemoryRunList } from './library.ts';
 import { makeRandomToken, NOOP_TAB_COORDINATOR } from './tab-ownership.ts';
 import { KeyframeStore } from './keyframe-store.ts';
@@ -23,11 +22,11 @@ export const openInMemoryRunLibrary = (): RunLibrary =>
     now: () => 0,
   });
 
-function openInMemory({ notice = () => undefined, engine = ENGINE_VERSION }: OpenStoreOptions): Promise<OpenedStore> {
+function openInMemory({ notice = () => undefined, frozenEngine }: OpenStoreOptions): Promise<OpenedStore> {
   const store = new PersistentStore({
     durable: makeMemoryDatabase(),
     why: 'A stand-alone page keeps nothing; save the run as a file to keep it.',
-    engine,
+    frozenEngine,
     token: 'alone',
     tabs: NOOP_TAB_COORDINATOR,
     lost: () => undefined,

@@ -20,7 +20,6 @@ import {
   type ReplayRecoveryDecision,
 } from './recover.ts';
 import { openBackupJournal, type BackupJournal } from './backup-journal.ts';
-import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import type { StoreRecoveryResult, OpenedStore, OpenStoreOptions, StoreReplayFunction } from './store.ts';
 import type { Notice } from '../host/protocol.ts';
 
@@ -205,7 +204,7 @@ const sessionsOf = ({ first, secondState, marked }: OpenedBackends): readonly (s
 function partsOf(
   platform: StoragePlatform,
   backends: OpenedBackends,
-  { notice = () => undefined, lost = () => undefined, engine = ENGINE_VERSION }: OpenStoreOptions,
+  { notice = () => undefined, lost = () => undefined, frozenEngine }: OpenStoreOptions,
 ): PersistentStoreDeps {
   const { durable, token, why, second, first } = backends;
   const newest = sessionsOf(backends).reduce<string>((best, s) => (s !== undefined && s > best ? s : best), '');
@@ -213,7 +212,7 @@ function partsOf(
     durable,
     why,
     token,
-    engine,
+    frozenEngine,
     second,
     marker: platform.marker,
     past: backends.past,

@@ -28,8 +28,8 @@ export interface PersistentStoreDeps {
   /** Called when another tab takes over the run. */
   readonly lost: () => void;
   readonly notice: (notice: Notice) => void;
-  /** Version of the engine that executes the run. */
-  readonly engine: number;
+  /** See `OpenStoreOptions.frozenEngine`. */
+  readonly frozenEngine: number | undefined;
   session: string;
   progress: StorageCommitCounts;
 }
@@ -162,7 +162,7 @@ export class PersistentStore implements RunStore {
 
   /** Writes the backup journal for a run that is already in IndexedDB. Used while opening. */
   writeBackup(run: StoredRun): Promise<void> {
-    this.withBackup((second) => second.begin(run, this.parts.progress));
+    this.withBackup((second) => second.begin(this.withEngine(run), this.parts.progress));
     return this.mark(run);
   }
 
@@ -172,12 +172,16 @@ export class PersistentStore implements RunStore {
   }
 
   private async writeEntireRun(found: StoredRun, progress: StorageCommitCounts): Promise<void> {
-    const run = { ...found, engine: this.parts.engine };
+    const run = this.withEngine(found);
     if (run.session !== this.parts.session) this.parts.past.begin(run.session);
     await this.parts.durable.reset(run, progress);
     this.parts.session = run.session;
     this.parts.progress = progress;
     await this.writeBackup(run);
+  }
+
+  private withEngine(run: StoredRun): StoredRun {
+    return { ...run, engine: this.parts.frozenEngine ?? run.header.config.engine };
   }
 
   // The run presence marker only helps detect data loss, so a failure to write it is ignored.

@@ -9,7 +9,7 @@ import type { RunPresenceData } from './marker.ts';
 import { STORAGE_NOTICES } from './notices.ts';
 import { serializeDiskRow } from './row-codec.ts';
 import type { LoadedBackupJournal } from './backup-journal.ts';
-import { extendBranchToCommitPoint } from './store-layout.ts';
+import { extendBranchToCommitPoint, toRunHeader } from './store-layout.ts';
 import type { Notice } from '../host/protocol.ts';
 import type { StoreReplayResult } from './store.ts';
 
@@ -250,7 +250,7 @@ const runOf = (r: StoredRun): Run => ({
 function runFromBackup({ copy }: LoadedBackupJournal, cut: StorageCommitPoint): Run {
   return {
     ...copy.about,
-    header: copy.head.header,
+    header: toRunHeader(copy.head),
     branches: extendBranchToCommitPoint(copy.branches, cut),
     journal: copy.journal,
     current: cut.branch,

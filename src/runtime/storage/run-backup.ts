@@ -7,7 +7,7 @@ import { annotationsSchema, validateWithSchema, journalEntrySchema } from '../..
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import type { RunLibrary, StoredRunEntry } from './library.ts';
 import type { RunWithoutDisks } from './run-content.ts';
-import { branchesSchema, commitPointSchema, toStoredHeader, storedHeaderSchema } from './store-layout.ts';
+import { branchesSchema, commitPointSchema, toRunHeader, toStoredHeader, storedHeaderSchema } from './store-layout.ts';
 
 const MAX_DATE = 8.64e15;
 const amount = v.pipe(v.number(), v.minValue(0), v.maxValue(MAX_DATE));
@@ -133,8 +133,9 @@ function toRecord({ id, begun, used, bytes }: StoredRunEntry, run: RunWithoutDis
   return { id, begun, used, bytes, head: toStoredHeader(run), about: annotations, branches: [...run.branches], journals, cut: run.cut };
 }
 
-function toContent({ head: { session, engine, header }, about, branches, journals, cut }: RunRecord): RunWithoutDisks {
-  return { session, engine, header, ...about, branches, journal: new Map(branches.map((b, i) => [b.id, journals[i]!])), cut };
+function toContent({ head, about, branches, journals, cut }: RunRecord): RunWithoutDisks {
+  const journal = new Map(branches.map((b, i) => [b.id, journals[i]!]));
+  return { session: head.session, engine: head.engine, header: toRunHeader(head), ...about, branches, journal, cut };
 }
 
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));

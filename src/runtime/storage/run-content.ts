@@ -4,7 +4,7 @@ import type { RunDatabase, StoredRun } from './run-database.ts';
 import type { FileDirectory } from './files.ts';
 import { isDatabaseBehindBackup } from './recover.ts';
 import { openBackupJournal } from './backup-journal.ts';
-import { extendBranchToCommitPoint } from './store-layout.ts';
+import { extendBranchToCommitPoint, toRunHeader } from './store-layout.ts';
 
 /** Everything that defines a run. The nodes' disks can be rebuilt from it by replay. */
 export type RunWithoutDisks = Omit<StoredRun, 'disks' | 'damage' | 'needsReplay'>;
@@ -29,7 +29,7 @@ export async function readRunWithoutDisks(durable: RunDatabase | null, files: Fi
     return loaded.run;
   if (backup?.whole !== true) throw new Error('The stored run is damaged.');
   const { copy, cut } = backup;
-  const { session, engine, header } = copy.head;
+  const { session, engine } = copy.head;
   const branches = extendBranchToCommitPoint(copy.branches, cut);
-  return { session, engine, header, ...pickAnnotations(copy.about), branches, journal: copy.journal, cut };
+  return { session, engine, header: toRunHeader(copy.head), ...pickAnnotations(copy.about), branches, journal: copy.journal, cut };
 }

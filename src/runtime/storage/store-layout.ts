@@ -13,10 +13,12 @@ import {
   runHeaderSchema,
   journalEntrySchema,
   titleSchema,
+  type StoredRunHeader,
 } from '../../core/trace/schema.ts';
-import { ENGINE_VERSION } from '../../core/trace/version.ts';
+import { isFrozenEngine } from '../../core/trace/version.ts';
 import type { StorageCommitPoint, RunLoadResult, StorageCommitCounts, StoredBranch, StoredRow, StoredRun } from './run-database.ts';
 import { decodeStoredRow, storageChecksum } from './row-codec.ts';
+import { toStoredConfig } from '../../core/sim/config.ts';
 
 export interface StoredMetaRecord {
   readonly key: 'header' | 'branches' | 'about' | 'cut';
@@ -56,7 +58,7 @@ export interface StoredHeader {
   readonly session: string;
   /** The run's title when it was created. */
   readonly title: string;
-  readonly header: RunHeader;
+  readonly header: StoredRunHeader;
   /** See `StoredRun.needsReplay`. */
   readonly needsReplay?: true;
 }
@@ -71,7 +73,7 @@ const makeHeaderSchema = (header: typeof runHeaderSchema): v.GenericSchema<unkno
   });
 const [currentEngineSchema, legacyEngineSchema] = [makeHeaderSchema(runHeaderSchema), makeHeaderSchema(legacyRunHeaderSchema)];
 const isLegacyHeader = (found: unknown): boolean =>
-  typeof found === 'object' && found !== null && 'engine' in found && Number(found.engine) < ENGINE_VERSION;
+  typeof found === 'object' && found !== null && 'engine' in found && isFrozenEngine(Number(found.engine));
 export const storedHeaderSchema: v.GenericSchema<unknown, StoredHeader> = v.lazy((found) =>
   isLegacyHeader(found) ? legacyEngineSchema : currentEngineSchema,
 );
@@ -101,11 +103,16 @@ const encodeMetaRecord = (key: StoredMetaRecord['key'], value: unknown): StoredM
 
 export const toStoredHeader = (run: Pick<StoredRun, 'session' | 'title' | 'header' | 'engine'>): StoredHeader => ({
   layout: LAYOUT_VERSION,
-  engine: run.engine ?? ENGINE_VERSION,
+  engine: run.engine ?? run.header.config.engine,
   session: run.session,
   title: run.title,
-  header: run.header,
+  header: { ...run.header, config: toStoredConfig(run.header.config) },
 });
+
+/** Puts the engine version back into the configuration. A frozen engine does not know that field and would write it into its traces. */
+export const toRunHeader = ({ engine, header }: StoredHeader): RunHeader =>
+  isFrozenEngine(engine) ? (header as RunHeader) : { ...header, config: { ...header.config, engine } };
+
 export const encodeHeaderRecord = (run: StoredRun): StoredMetaRecord =>
   encodeMetaRecord('header', { ...toStoredHeader(run), needsReplay: run.needsReplay });
 export const encodeMetadataRecord = (annotations: RunAnnotations): StoredMetaRecord =>
@@ -184,7 +191,7 @@ export class StoredRunAssembler {
       session,
       engine: header.value.engine,
       ...annotations,
-      header: header.value.header,
+      header: toRunHeader(header.value),
       branches: extendBranchToCommitPoint(branches.value, cut.value.cut),
       journal,
       cut: cut.value.cut,

@@ -84,8 +84,8 @@ export interface OpenStoreOptions extends Pick<RunStartOptions, 'left' | 'take' 
   readonly replay: StoreReplayFunction;
   /** Called when writing the backup journal fails. The run continues with IndexedDB only. */
   readonly notice?: (notice: Notice) => void;
-  /** Engine version that executes the run. Defaults to the current engine. */
-  readonly engine?: number;
+  /** Set if a frozen engine executes the run, because its configuration does not name the engine. */
+  readonly frozenEngine?: number;
   /**
    * Creates the keyframe store. The run's engine supplies it because keyframes contain that engine's state. If omitted, no keyframes are
    * persisted.

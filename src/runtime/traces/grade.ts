@@ -4,7 +4,7 @@ import { sameJson } from '../../base/json.ts';
 import { isTraceText } from '../engines/trace-engine.ts';
 import type { GradingChallenge, TraceGrade, TraceOperationInput, ChunkedTask } from '../engines/engine.ts';
 import { parseCondition } from '../../core/scenario/condition.ts';
-import { removeEngineDirective } from '../../core/scenario/engine-line.ts';
+import { appendEngineDirective, removeEngineDirective } from '../../core/scenario/engine-line.ts';
 import { GoalTracker, type TrackedGoal } from '../../core/scenario/goal-tracker.ts';
 import { loadAndSetUpScenario, type LoadedScenario } from '../../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
@@ -14,6 +14,8 @@ import { isUserFacingError, UserFacingError } from '../host/rejected-error.ts';
 import { hasDigestMismatch, executeBranchOrThrow, openTraceOrScenario, type OpenedTraceOrScenario } from './open-source.ts';
 import type { Result } from '../../base/result.ts';
 import type { ExportChunk } from '../../core/trace/exports/exports.ts';
+import { toStoredConfig } from '../../core/sim/config.ts';
+import { ENGINE_VERSION } from '../../core/trace/version.ts';
 
 interface ParsedChallenge {
   readonly from: ChallengeStart;
@@ -25,17 +27,17 @@ export type TraceGrader = (source: TraceOperationInput) => ChunkedTask<TraceGrad
 
 type ChallengeStart = Pick<LoadedScenario, 'header' | 'journal' | 'startEvent'>;
 
-/** Creates a grader for the current engine. Throws if it cannot read the challenge. */
-export function makeChallengeGrader({ scenario, world, goals, by }: GradingChallenge): TraceGrader {
-  const from = readChallengeStartState(BUILT_IN_SCENARIOS.find((w) => w.id === world)?.text ?? scenario);
+/** Creates a grader for submissions of a built-in engine. Throws if it cannot read the challenge. */
+export function makeChallengeGrader({ scenario, world, goals, by }: GradingChallenge, engine?: number): TraceGrader {
+  const from = readChallengeStartState(BUILT_IN_SCENARIOS.find((w) => w.id === world)?.text ?? scenario, engine);
   // Parse the assignment's goals without a limit on node IDs, because a goal may name a node that is added later.
   const read = goals.map((text) => ({ text, condition: unwrapChallengeResult(parseCondition(text)) }));
   return (source) => grade({ from, goals: read, by }, source);
 }
 
-/** Returns the state in which students start: the end of the given scenario or trace. */
-export function readChallengeStartState(text: string): ChallengeStart {
-  if (!isTraceText(text)) return unwrapChallengeResult(loadAndSetUpScenario(removeEngineDirective(text)));
+/** Returns the state in which students start: the end of the given trace, or of the scenario when it runs on `engine`. */
+export function readChallengeStartState(text: string, engine: number = ENGINE_VERSION): ChallengeStart {
+  if (!isTraceText(text)) return unwrapChallengeResult(loadAndSetUpScenario(appendEngineDirective(removeEngineDirective(text), engine)));
   const { course } = openTraceOrScenario({ name: 'The assignment', text });
   return { header: course.header, journal: course.journal, startEvent: course.events };
 }
@@ -68,9 +70,9 @@ export function describeGoalResults(goals: TraceGrade['goals']): string {
   return missed.length === 0 ? 'Every goal is reached.' : `Not reached: ${missed.join('; ')}.`;
 }
 
-// Returns why the run's configuration or initial inputs differ from the challenge's, or null if they match.
+// Returns why the run's configuration or initial inputs differ from the challenge's, or null if they match. The engines may differ.
 export function checkChallengeStartState({ header, journal, events }: FlattenedRun, from: ChallengeStart): string | null {
-  if (!sameJson([header.config, header.disks], [from.header.config, from.header.disks]))
+  if (!sameJson([toStoredConfig(header.config), header.disks], [toStoredConfig(from.header.config), from.header.disks]))
     return 'It starts from another configuration than the challenge’s scenario.';
   const before = journal.filter((e) => e.event < from.startEvent);
   if (events < from.startEvent || !sameJson(before, from.journal))

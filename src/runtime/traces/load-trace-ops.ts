@@ -1,7 +1,7 @@
 import type { TraceOperationInput, TraceOperations, RunCursor, ChunkedTask, TraceExportOptions } from '../engines/engine.ts';
 import { detectTraceEngine } from '../engines/trace-engine.ts';
 import { resolveEngineVersion, loadEngine } from '../engines/load.ts';
-import { ENGINE_VERSION } from '../../core/trace/version.ts';
+import { isFrozenEngine } from '../../core/trace/version.ts';
 import { upgradeLegacyFrame } from '../host/legacy-messages.ts';
 import { currentTraceOperations } from './current-traces.ts';
 import type { ExportEvent } from '../../core/trace/exports/replay-events.ts';
@@ -42,7 +42,7 @@ export async function loadTraceOperations({
   engine = detectTraceEngine(text),
 }: Pick<TraceOperationInput, 'text'> & { readonly engine?: number }): Promise<TraceOperations> {
   const version = resolveEngineVersion(engine);
-  if (version === ENGINE_VERSION) return currentTraceOperations;
+  if (!isFrozenEngine(version)) return currentTraceOperations;
   const { traces: legacy } = await loadEngine(version);
   return { ...legacy, write: makeLegacyExporter(legacy), walk: (source) => withUpgradedFrames(legacy.walk(source)) };
 }

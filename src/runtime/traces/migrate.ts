@@ -1,4 +1,4 @@
-// Migrates a run from a legacy engine by executing its inputs on both engines in lockstep. While the runs agree, each input keeps its event
+// Migrates a run from an earlier engine by executing its inputs on both engines in lockstep. While the runs agree, each input keeps its event
 // number. After they diverge, it keeps its virtual time.
 import type { EventNumber } from '../../base/units.ts';
 import type { TraceOperationInput, TraceOperations, RunCursor, ChunkedTask } from '../engines/engine.ts';
@@ -23,7 +23,8 @@ const EVENTS_PER_DIGEST = 500;
 
 /** Migrates a trace to the current engine. `from` is the engine that recorded it. */
 export function* migrateTrace(source: TraceOperationInput, from: TraceOperations): ChunkedTask<MigrationResult> {
-  const { run } = readTraceOrThrow(source);
+  const { run: original } = readTraceOrThrow(source);
+  const run = { ...original, header: { ...original.header, config: { ...original.header.config, engine: ENGINE_VERSION } } };
   const total = run.branches.reduce((sum, b) => sum + b.tip - b.forkEvent, 0);
   const migrated = new Map<number, BranchMigration>();
   let before = 0;

@@ -1,17 +1,13 @@
 // Exports a run in one of the text formats in src/core/trace/exports.
 import type { TraceOperationInput, ChunkedTask, TraceExportOptions } from '../engines/engine.ts';
 import { unsupportedExportError } from '../../core/trace/exports/formats.ts';
-import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { exportFlattenedRun, findExportFormat } from '../../core/trace/exports/exports.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
 import { openTraceOrScenario, wrapAssertionFailures } from './open-source.ts';
 
 export function* writeRunExport(source: TraceOperationInput, { format, to = Infinity, ...options }: TraceExportOptions): ChunkedTask<void> {
   const known = findExportFormat(format);
-  if (known === undefined)
-    throw new UserFacingError(
-      `${source.name} is a run of engine ${ENGINE_VERSION}, which does not write ${format}. Move the run to today’s engine.`,
-    );
+  if (known === undefined) throw new UserFacingError(`${source.name} cannot be exported: the format ${format} is unknown.`);
   const { course } = openTraceOrScenario(source);
   const why = unsupportedExportError(known.id, course.header.config);
   if (why !== null) throw new UserFacingError(why);

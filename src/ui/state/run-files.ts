@@ -8,6 +8,7 @@ import { downloadText } from './download.ts';
 import { confirmReplaceRun, markRunSaved } from './confirm-replace.ts';
 import { dismissNotice, showNotice, useRunState } from './run-state.ts';
 import { listFeatureHooks } from './feature-registry.ts';
+import { ENGINE_VERSION } from '../../core/trace/version.ts';
 
 export { downloadText, downloadFile } from './download.ts';
 
@@ -90,10 +91,10 @@ export async function openScenarioPaused(title: string, text: string, options?: 
 export const openStoredRun = (run: string, title: string, options?: OpenRunOptions): Promise<OpenRunResult> =>
   replaceRun(`“${title}”`, () => engine.request('open-run', { run }), options);
 
-/** Opens a new cluster at virtual time `at` and plays it. */
-export async function openNewCluster(title: string, config: WorldConfig, at: Micros = 0): Promise<OpenRunResult> {
+/** Opens a new cluster at virtual time `at` and plays it. `version` replaces the engine of the run that `config` was taken from. */
+export async function openNewCluster(title: string, config: WorldConfig, at: Micros = 0, version = ENGINE_VERSION): Promise<OpenRunResult> {
   return replaceRun('The new world', async () => {
-    await engine.request('open-config', { title, config, at });
+    await engine.request('open-config', { title, config: { ...config, engine: version }, at });
     await playUnlessPresenting();
   });
 }

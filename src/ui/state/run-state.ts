@@ -2,6 +2,7 @@
 import { create } from 'zustand';
 import type { Frame } from '../../core/view/frame.ts';
 import type { Notice, RunLoadProgress, RunViewModel } from '../../runtime/host/protocol.ts';
+import { isFrozenEngine } from '../../core/trace/version.ts';
 
 export interface RunOpeningStatus extends RunLoadProgress {
   /** Estimated time remaining, or null if not known yet. */
@@ -17,7 +18,7 @@ export interface RunState {
   /** View of the simulation at the playhead. Null until the engine sends its first update. */
   readonly frame: Frame | null;
   readonly run: RunViewModel | null;
-  /** Version of the legacy engine that executes the run. Null for the current engine, or if not known yet. */
+  /** Version of the earlier engine that executes the run. Null for the current engine, or if not known yet. */
   readonly earlierEngine: number | null;
   readonly playing: boolean;
   /** Playback speed in virtual seconds per real second. 0.05 is 1/20 of real time. */
@@ -54,6 +55,9 @@ export const useRunState = create<RunState>()(() => ({
   engine: 'starting',
   why: '',
 }));
+
+/** Returns the run's engine version if that engine is frozen and so lacks the newer features, otherwise null. */
+export const useFrozenEngine = (): number | null => useRunState(({ earlierEngine: v }) => (v !== null && isFrozenEngine(v) ? v : null));
 
 /** Shows a notice, replacing any notice with the same ID. */
 export function showNotice(notice: PageNotice): void {

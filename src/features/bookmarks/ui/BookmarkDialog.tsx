@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { ClipboardPen, Trash2 } from 'lucide-react';
 import { saveBookmark, removeBookmark, useEditedBookmark, type BookmarkFields } from '../state/bookmarks.ts';
 import { closeDialog, openDialog } from '../../../ui/state/ui-state.ts';
-import { useRunState } from '../../../ui/state/run-state.ts';
+import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
 import type { BookmarkViewModel } from '../../../runtime/host/protocol.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
@@ -22,7 +22,7 @@ export function BookmarkDialog() {
 function BookmarkForm({ bookmark }: { readonly bookmark: BookmarkViewModel }) {
   const { branch, event, at } = bookmark;
   const [typed, setTyped] = useState<BookmarkFields>({ title: bookmark.title, text: bookmark.text, question: bookmark.question ?? null });
-  const isLegacyEngine = useRunState((s) => s.earlierEngine !== null);
+  const isFrozenEngine = useFrozenEngine() !== null;
   const saveNow = useAutosave(typed, (fields) => {
     const now = useRunState.getState().run?.bookmarks.find((b) => b.branch === branch && b.event === event);
     if (now !== undefined) void saveBookmark(now, fields);
@@ -81,7 +81,7 @@ function BookmarkForm({ bookmark }: { readonly bookmark: BookmarkViewModel }) {
           if (e.key === 'Enter' && (e.ctrlKey || e.metaKey)) done();
         }}
       />
-      {!isLegacyEngine && <BookmarkQuestionFields question={typed.question} onChange={(question) => setTyped({ ...typed, question })} />}
+      {!isFrozenEngine && <BookmarkQuestionFields question={typed.question} onChange={(question) => setTyped({ ...typed, question })} />}
     </Dialog>
   );
 }

@@ -11,7 +11,7 @@ import {
   type ExplorationState,
 } from '../state/exploration.ts';
 import { copyExplorationLink } from '../state/exploration-links.ts';
-import { useRunState } from '../../../ui/state/run-state.ts';
+import { useFrozenEngine } from '../../../ui/state/run-state.ts';
 import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx';
 import { MODEL_CHECKER_FAULT_LABELS, type ModelCheckerFault } from '../../../core/search/bounds.ts';
 import { TextField } from '../../../ui/kit/Field.tsx';
@@ -82,9 +82,9 @@ function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
 
 export function ExploreDrawer() {
   const exploring = useExploration();
-  const legacyEngine = useRunState((s) => s.earlierEngine);
-  // The model checker does not support runs on an older engine version.
-  if (legacyEngine !== null) return <MigrateRunPrompt version={legacyEngine} />;
+  const frozenEngine = useFrozenEngine();
+  // The model checker does not support runs of a frozen engine.
+  if (frozenEngine !== null) return <MigrateRunPrompt version={frozenEngine} />;
   return (
     <div className="kit-form explore">
       <ExploreForm exploring={exploring} />

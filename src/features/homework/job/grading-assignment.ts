@@ -7,6 +7,7 @@ import type { AssignmentSelection, UploadedClassFile, GradingRequest } from './g
 import { isUserFacingError, UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { findAssignmentInTrace, readGradingAssignment, loadAssignment, type GradableAssignment } from './load-assignment.ts';
 import { readChallengeStartState } from '../../../runtime/traces/grade.ts';
+import { toStoredConfig } from '../../../core/sim/config.ts';
 
 const ADD_YOUR_FILE = 'Add your assignment file.';
 
@@ -80,7 +81,8 @@ function findMajorityAssignment(files: readonly UploadedClassFile[]): GradableAs
 /** Returns null if the assignment's starting state cannot be read. */
 function voteKeyOf(assignment: GradableAssignment): string | null {
   try {
-    return canonicalJson([assignmentContentKey(assignment), readChallengeStartState(assignment.scenario)]);
+    const { header, journal, startEvent } = readChallengeStartState(assignment.scenario);
+    return canonicalJson([assignmentContentKey(assignment), { ...header, config: toStoredConfig(header.config) }, journal, startEvent]);
   } catch (error) {
     if (!isUserFacingError(error)) throw error;
     return null;

@@ -9,7 +9,7 @@ import { parseChallenge, type ChallengeStartingPoint } from '../../../core/scena
 import { appendEngineDirective, declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { builtInScenarioText } from '../../../core/scenario/worlds.ts';
 import { truncateRun } from '../../../core/trace/truncate-run.ts';
-import { TRACE_FILE_VERSION, readTrace, writeTrace, type TraceFile } from '../../../core/trace/trace-file.ts';
+import { readTrace, writeTrace, type TraceFile } from '../../../core/trace/trace-file.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 
 export interface GradableAssignment extends GradingChallenge, HomeworkAssignment {
@@ -44,12 +44,11 @@ export function readGradingAssignment(name: string, text: string, readOtherFile:
 }
 
 /** Returns the assignment stored in a trace, or null if no bookmark has goals. */
-export function findAssignmentInTrace({ run, engine }: TraceFile): GradableAssignment | null {
+export function findAssignmentInTrace({ run }: TraceFile): GradableAssignment | null {
   for (const { branch, event, title, text } of run.bookmarks) {
     const found = parseAssignment(text);
     if (found === null) continue;
-    // Write the current file version even for an older engine, because parsing has already upgraded the run's format.
-    const scenario = writeTrace(truncateRun(run, branch, event), new Map(), engine, TRACE_FILE_VERSION);
+    const scenario = writeTrace(truncateRun(run, branch, event), new Map());
     return { title, ...found, scenario, world: null, engine: null };
   }
   return null;

@@ -4,7 +4,7 @@ import { detectTraceEngine, isTraceText } from '../../../runtime/engines/trace-e
 import type { GradingChallenge, TraceGrade, TraceOperationInput, TraceOperations, ChunkedTask } from '../../../runtime/engines/engine.ts';
 import { resolveEngineVersion } from '../../../runtime/engines/load.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
-import { ENGINE_VERSION } from '../../../core/trace/version.ts';
+import { BUILT_IN_ENGINES, ENGINE_VERSION, isFrozenEngine } from '../../../core/trace/version.ts';
 import { isUserFacingError, UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import type { GradableAssignment } from './load-assignment.ts';
 import { makeEngine3Grader } from '../../../runtime/traces/grade-engine-3.ts';
@@ -12,10 +12,13 @@ import type { TraceGrader } from '../../../runtime/traces/grade.ts';
 import { openTraceOrScenario } from '../../../runtime/traces/open-source.ts';
 import { loadTraceOperations } from '../../../runtime/traces/load-trace-ops.ts';
 import type { ExportChunk } from '../../../core/trace/exports/exports.ts';
+import { appendEngineDirective, declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
 
 export function makeRejectedGrade({ goals }: GradingChallenge, why: string, author = ''): TraceGrade {
   return { author, verdict: 'refused', acts: 0, goals: goals.map((goal) => ({ goal, event: null, at: null })), why };
 }
+
+type TaskDriver = <T>(work: ChunkedTask<T>) => Promise<T>;
 
 /** Grades submissions against one assignment, caching a grader per engine. */
 export class SubmissionGrader {
@@ -27,40 +30,54 @@ export class SubmissionGrader {
   }
 
   /** A submission that cannot be graded gets the verdict `refused` with a reason. `drive` lets the caller schedule the work. */
-  async grade(submitted: TraceOperationInput, drive: <T>(work: ChunkedTask<T>) => Promise<T>): Promise<TraceGrade> {
+  async grade(submitted: TraceOperationInput, drive: TaskDriver): Promise<TraceGrade> {
     try {
-      const source = await withOwnEngine(submitted);
-      const { engine } = source;
-      const traces = await loadTraceOperations(source);
-      if (!this.graders.has(engine)) this.graders.set(engine, graderFor(engine, traces, this.challenge));
-      const graded = await drive(this.graders.get(engine)!(source));
-      if (graded.verdict !== 'passed') return graded;
-      if (isTraceText(source.text)) await drive(verifySubmission(graded, source, traces));
-      // Reject a run that exploits a bug in an older engine version, unless the assignment specifies that version.
-      if (engine !== ENGINE_VERSION && engine !== this.challenge.engine && !isSafeOnFallbackEngine(traces.walk(source)))
-        throw new UserFacingError(
-          `The run violates an invariant with all rules on, which is a bug of engine ${engine}. Redo it on the current engine.`,
-        );
-      return graded;
+      if (!isTraceText(submitted.text)) return await this.gradeScenario(submitted, drive);
+      return await this.gradeOn(resolveEngineVersion(detectTraceEngine(submitted.text)), submitted, drive);
     } catch (error) {
       if (!isUserFacingError(error)) throw error;
       const file = readTrace(submitted.text);
       return makeRejectedGrade(this.challenge, error.message, file.ok ? file.value.run.author : '');
     }
   }
-}
 
-async function withOwnEngine(source: TraceOperationInput): Promise<TraceOperationInput & { readonly engine: number }> {
-  if (isTraceText(source.text)) return { ...source, engine: resolveEngineVersion(detectTraceEngine(source.text)) };
-  const choice = await chooseEngine([source.text]);
-  if (!choice.ok) throw new UserFacingError(`${source.name}: ${choice.error}`);
-  return { ...source, text: choice.value.runs[0]!.text, engine: choice.value.engine };
+  /** A scenario that names no engine may have been written for any built-in engine, so it passes if it passes on one of them. */
+  private async gradeScenario(source: TraceOperationInput, drive: TaskDriver): Promise<TraceGrade> {
+    const choice = await chooseEngine([source.text]);
+    if (!choice.ok) throw new UserFacingError(`${source.name}: ${choice.error}`);
+    const { engine, runs } = choice.value;
+    const graded = await this.gradeOn(engine, { ...source, text: runs[0]!.text }, drive);
+    if (graded.verdict === 'passed' || declaredEngineVersion(source.text) !== null) return graded;
+    for (const earlier of BUILT_IN_ENGINES.filter((version) => version < engine && !this.requiresLaterEngine(version)).reverse()) {
+      const regraded = await this.gradeOn(earlier, { ...source, text: appendEngineDirective(source.text, earlier) }, drive);
+      if (regraded.verdict === 'passed') return regraded;
+    }
+    return graded;
+  }
+
+  private async gradeOn(engine: number, source: TraceOperationInput, drive: TaskDriver): Promise<TraceGrade> {
+    const traces = await loadTraceOperations({ ...source, engine });
+    if (!this.graders.has(engine)) this.graders.set(engine, graderFor(engine, traces, this.challenge));
+    const graded = await drive(this.graders.get(engine)!(source));
+    if (graded.verdict !== 'passed') return graded;
+    if (isTraceText(source.text)) await drive(verifySubmission(graded, source, traces));
+    if (engine === ENGINE_VERSION || engine === this.challenge.engine || isSafeOnFallbackEngine(traces.walk(source))) return graded;
+    const fault = `The run violates an invariant with all rules on, which is a bug of engine ${engine}.`;
+    if (isFrozenEngine(engine) || this.requiresLaterEngine(engine)) throw new UserFacingError(`${fault} Redo it on the current engine.`);
+    // The release of this engine passed the submission, so keep the verdict and tell the teacher.
+    return { ...graded, why: `${graded.why} ${fault}` };
+  }
+
+  private requiresLaterEngine(engine: number): boolean {
+    const { engine: named, scenario } = this.challenge;
+    return (named ?? (isTraceText(scenario) ? detectTraceEngine(scenario) : engine)) > engine;
+  }
 }
 
 /** If the engine cannot run the challenge, the grader rejects every submission from that engine. */
 function graderFor(engine: number, traces: TraceOperations, challenge: GradingChallenge): TraceGrader {
   try {
-    return engine === 3 ? makeEngine3Grader(traces, challenge) : traces.grader(challenge);
+    return engine === 3 ? makeEngine3Grader(traces, challenge) : traces.grader(challenge, engine);
   } catch (error) {
     if (!isUserFacingError(error)) throw error;
     return () => {

@@ -11,7 +11,7 @@ import {
   type AssignmentDraft,
 } from '../state/assignment-actions.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
-import { useRunState } from '../../../ui/state/run-state.ts';
+import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
 import { checkConditionAtPlayhead } from '../../../ui/state/run-until.ts';
 import { pluralize } from '../../../base/format.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
@@ -97,17 +97,17 @@ export function CreateAssignmentDialog() {
   const draft = useAssignmentDraft();
   const event = useRunState((s) => s.frame?.event ?? 0);
   const at = useRunState((s) => s.frame?.at ?? 0);
-  const legacyEngine = useRunState((s) => s.earlierEngine);
+  const frozenEngine = useFrozenEngine();
   useEffect(() => void startAssignmentDraft(), []);
   const change = (part: Partial<AssignmentDraft>): void => useAssignmentDraft.setState(part);
   const ready = draft.goals.length > 0;
-  if (legacyEngine !== null)
+  if (frozenEngine !== null)
     return (
       <Dialog
         open
         onClose={closeDialog}
         title="Make an assignment"
-        text={`This run goes by engine ${legacyEngine}. Move it to today’s engine first: This run, in the rail, has the button.`}
+        text={`This run goes by engine ${frozenEngine}. Move it to today’s engine first: This run, in the rail, has the button.`}
       />
     );
   return (

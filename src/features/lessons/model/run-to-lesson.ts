@@ -35,6 +35,7 @@ export function convertRunToLessonText(run: Run): Result<string> {
     intro: paragraphs(run.notes.split('\n')),
     about: oneLine(run.notes),
     teaches: [],
+    engine: run.header.config.engine,
     scenario: segments[0]!.lines.join('\n'),
     pace: DEFAULT_PACE,
     stops: withUniqueIds(stops),

@@ -9,6 +9,7 @@ import { KeyframeStore } from '../../../runtime/storage/keyframe-store.ts';
 import { openBackupJournal } from '../../../runtime/storage/backup-journal.ts';
 import { writeTrace, type TraceDigest } from '../../../core/trace/trace-file.ts';
 import { titleToFileName } from '../../../base/slug.ts';
+import { toRunHeader } from '../../../runtime/storage/store-layout.ts';
 
 export interface RecoveredTraceFile {
   readonly name: string;
@@ -54,7 +55,7 @@ async function readBackupJournal({ files }: StoragePlatform): Promise<RescuedRun
   if (backup.found === null) return null;
   const { copy, cut } = backup.found;
   const { head, branches, journal, about } = copy;
-  return { session: head.session, engine: head.engine, header: head.header, ...about, branches, journal, cut };
+  return { session: head.session, engine: head.engine, header: toRunHeader(head), ...about, branches, journal, cut };
 }
 
 /** Reads state digests from the stored snapshots. Without snapshots there are none, so the exported trace cannot be verified. */

@@ -2,12 +2,12 @@
 // opening the link recomputes the results.
 import { encodeReadableUrlValue, formatFragment, type FragmentParams, type UrlFragmentInput } from '../../../base/url-fragment.ts';
 import { ok, errorResult, type Result } from '../../../base/result.ts';
-import { parseWorldConfig, DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
-import { ENGINE_VERSION } from '../../../core/trace/version.ts';
+import { parseWorldConfig, toStoredConfig, DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
+import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../../../core/trace/version.ts';
 import { changedConfigFields, printConfigChange, parseConfigChange } from '../../../core/scenario/config-change.ts';
 
-export const formatMeasurementUrlHash = (values: UrlFragmentInput): string =>
-  formatFragment({ ...values, engine: ENGINE_VERSION }, encodeReadableUrlValue);
+export const formatMeasurementUrlHash = (values: UrlFragmentInput, engine = ENGINE_VERSION): string =>
+  formatFragment({ ...values, engine }, encodeReadableUrlValue);
 
 export const invalidUrlParamError = <T>(params: FragmentParams, name: string, expected: string): Result<T> =>
   errorResult(`The link has ${name}=${(params.get(name) ?? '').slice(0, 40)}; expected ${expected}.`);
@@ -16,19 +16,29 @@ export const invalidUrlParamError = <T>(params: FragmentParams, name: string, ex
 export const describeHowToRemeasure = (fragment: string): string =>
   `To measure it again, add this to the address of Synod: \`#${fragment}\``;
 
-/** Returns a warning if the link was created with a different engine version, otherwise null. */
+const linkedEngine = (params: FragmentParams): number => Number(params.get('engine')) || ENGINE_VERSION;
+
+/** Returns a warning if the link's engine cannot take the measurement, so that the current engine takes it. Otherwise returns null. */
 export function engineMismatchWarning(params: FragmentParams): string | null {
-  const engine = Number(params.get('engine')) || ENGINE_VERSION;
-  return engine === ENGINE_VERSION ? null : `The link was made with engine ${engine}, and this is engine ${ENGINE_VERSION}.`;
+  const engine = linkedEngine(params);
+  return BUILT_IN_ENGINES.includes(engine) ? null : `The link was made with engine ${engine}, and this is engine ${ENGINE_VERSION}.`;
 }
 
-/** Formats the link's `with` parameter: the settings that differ from the defaults, or null if none differ. */
-export const formatLinkSettings = (config: WorldConfig): string | null =>
-  printConfigChange(Object.fromEntries(changedConfigFields(DEFAULT_CONFIG, config).map((name) => [name, config[name]]))) || null;
+/** Returns the engine that repeats the link's measurement. */
+export const measurementEngine = (params: FragmentParams): number =>
+  engineMismatchWarning(params) === null ? linkedEngine(params) : ENGINE_VERSION;
 
+/** Formats the link's `with` parameter: the settings that differ from the defaults, or null if none differ. */
+export function formatLinkSettings(config: WorldConfig): string | null {
+  const changed = changedConfigFields(DEFAULT_CONFIG, toStoredConfig(config));
+  return printConfigChange(Object.fromEntries(changed.map((name) => [name, config[name]]))) || null;
+}
+
+/** Reads the configuration from the link's `with` and `engine` parameters. */
 export function parseLinkSettings(params: FragmentParams, fallback: WorldConfig): Result<WorldConfig> {
+  const engine = measurementEngine(params);
   const text = params.get('with');
-  if (text === undefined) return ok(fallback);
+  if (text === undefined) return ok({ ...fallback, engine });
   const change = parseConfigChange(text);
-  return change.ok ? parseWorldConfig(change.value) : change;
+  return change.ok ? parseWorldConfig({ ...change.value, engine }) : change;
 }

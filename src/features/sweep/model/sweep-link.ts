@@ -8,14 +8,17 @@ import { checkSweepValues, SWEEP_DURATION_BOUNDS, WARM_UP_BOUNDS } from './sweep
 import { formatMeasurementUrlHash, invalidUrlParamError, parseLinkSettings, formatLinkSettings } from './measurement-link.ts';
 
 export const formatSweepUrlHash = ({ field, values, warmUpMicros, spanMicros, base }: ParameterSweep): string =>
-  formatMeasurementUrlHash({
-    measure: field,
-    values: values.join(),
-    'warm-up': printMicros(warmUpMicros),
-    span: printMicros(spanMicros),
-    // A sweep starts new clusters, which do not include nodes that the run added later.
-    with: formatLinkSettings({ ...base, nodeSyncMicros: base.nodeSyncMicros.slice(0, 9) }),
-  });
+  formatMeasurementUrlHash(
+    {
+      measure: field,
+      values: values.join(),
+      'warm-up': printMicros(warmUpMicros),
+      span: printMicros(spanMicros),
+      // A sweep starts new clusters, which do not include nodes that the run added later.
+      with: formatLinkSettings({ ...base, nodeSyncMicros: base.nodeSyncMicros.slice(0, 9) }),
+    },
+    base.engine,
+  );
 
 export function parseSweepUrlHash(params: FragmentParams): Result<ParameterSweep> {
   const field = (params.get('measure') ?? '').slice(0, 40) as ConfigFieldName;

@@ -1,9 +1,11 @@
 // Copies and opens links that repeat a sweep, a comparison or an exploration.
 import type { Result } from '../../../base/result.ts';
 import { withFragment, type FragmentParams } from '../../../base/url-fragment.ts';
+import { ENGINE_VERSION } from '../../../core/trace/version.ts';
+import type { Notice } from '../../../runtime/host/protocol.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
 import { copyShareLink } from '../../../ui/state/share.ts';
-import { engineMismatchWarning } from '../model/measurement-link.ts';
+import { engineMismatchWarning, measurementEngine } from '../model/measurement-link.ts';
 
 /** Copies a link that repeats a sweep, comparison or exploration. If the page has no shareable URL, `save` is the fallback. */
 export const copyMeasurementLink = (fragment: string, save: () => void): Promise<void> =>
@@ -13,6 +15,13 @@ export const copyMeasurementLink = (fragment: string, save: () => void): Promise
     save: { label: 'Save the figures as a file', run: save },
   });
 
+const earlierEngineNotice = (engine: number): Notice => ({
+  id: 'open',
+  tone: 'info',
+  title: `Measuring on engine ${engine}`,
+  text: `The link names engine ${engine}, an earlier version of the simulator with known faults. The current engine is ${ENGINE_VERSION}.`,
+});
+
 /** Creates a URL handler that parses the parameters of a sweep, comparison or exploration and passes them to `start`. */
 export const makeMeasurementLinkHandler =
   <T>(parse: (params: FragmentParams) => Result<T>, start: (request: T) => void) =>
@@ -20,8 +29,10 @@ export const makeMeasurementLinkHandler =
     const request = parse(params);
     if (request.ok) {
       start(request.value);
+      const engine = measurementEngine(params);
       const warning = engineMismatchWarning(params);
       if (warning !== null) showNotice({ id: 'open', tone: 'warning', title: 'The figures may differ', text: warning });
+      else if (engine !== ENGINE_VERSION) showNotice(earlierEngineNotice(engine));
     } else showNotice({ id: 'open', tone: 'error', title: 'The linked measurement was not started', text: request.error });
     return true;
   };

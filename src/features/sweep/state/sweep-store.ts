@@ -10,6 +10,7 @@ import { openNewCluster, type OpenRunResult } from '../../../ui/state/run-files.
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
+import { ENGINE_VERSION, isFrozenEngine } from '../../../core/trace/version.ts';
 
 /** Sweep options, applied on top of the open run's settings. */
 export interface SweepRequest {
@@ -73,7 +74,8 @@ export const applySweepPreset = ({ field, busy, also }: SweepPreset): void => up
 export const highlightSweepValue = (looked: SettingValue | null): void => useSweepStore.setState({ highlighted: looked });
 
 export function buildSweep({ field, values, busy, also, warmUpMicros, spanMicros }: SweepRequest, run: WorldConfig): ParameterSweep {
-  const base = { ...run, ...(busy ? SATURATING_WORKLOAD : {}), ...also };
+  const engine = isFrozenEngine(run.engine) ? ENGINE_VERSION : run.engine;
+  const base = { ...run, engine, ...(busy ? SATURATING_WORKLOAD : {}), ...also };
   return { base, field, values: values ?? defaultSweepValues(field, base), warmUpMicros, spanMicros };
 }
 
@@ -105,7 +107,7 @@ export function stopSweep(): void {
 
 /** Opens a measured point as a run, positioned at the end of the warm-up. */
 export function openSweepPoint({ base, field }: ParameterSweep, point: SweepPoint, title: string): Promise<OpenRunResult> {
-  return openNewCluster(title, configWithSetting(base, field, point.value), point.warmUpMicros);
+  return openNewCluster(title, configWithSetting(base, field, point.value), point.warmUpMicros, base.engine);
 }
 
 export const clearPreviousSweep = (): void => useSweepStore.setState({ before: null });

@@ -6,7 +6,7 @@ import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { SettingValue, ParameterSweep } from '../model/sweep.ts';
 import { SWEEP_PRESETS, SWEEP_DURATION_BOUNDS, SWEEPABLE_FIELDS, WARM_UP_BOUNDS, type SweepPreset } from '../model/sweep-options.ts';
 import { updateSweepRequest, type SweepRequest } from '../state/sweep-store.ts';
-import { changedConfigFields, type ConfigChange } from '../../../core/scenario/config-change.ts';
+import { changedConfigFields } from '../../../core/scenario/config-change.ts';
 import { describeSetting, formatFieldValue } from '../../../ui/panels/controls/field-values.ts';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { NumberField, TextField } from '../../../ui/kit/Field.tsx';
@@ -131,11 +131,14 @@ function ValuesField({ field, values, disabled, onValidityChange }: ValuesFieldP
   );
 }
 
-function formatSetting(config: WorldConfig, name: keyof ConfigChange): string {
+function formatSetting(config: WorldConfig, name: keyof WorldConfig): string {
+  if (name === 'engine') return String(config.engine);
   if (name === 'switches') return config.switches.join(', ') || 'none';
   if (name === 'nodeSyncMicros') return String(config.nodeSyncMicros.filter((micros) => micros !== null).length);
   return formatFieldValue(name, config[name] ?? CONFIG_FIELDS[name].initial);
 }
+
+const OTHER_SETTING_LABELS = { engine: 'Engine', switches: 'Rules off', nodeSyncMicros: 'Nodes with their own sync latency' };
 
 /** Lists settings that a preset question or link overrides, where they differ from the run. */
 function SettingOverrides({ also, run, busy }: { readonly also: Partial<WorldConfig>; readonly run: WorldConfig; readonly busy: boolean }) {
@@ -143,8 +146,8 @@ function SettingOverrides({ also, run, busy }: { readonly also: Partial<WorldCon
   const merged = { ...run, ...also };
   if (overridden.length === 0) return null;
   const t = protocolUiTextsOf(merged);
-  const labelOf = (name: keyof ConfigChange): string =>
-    name === 'switches' ? 'Rules off' : name === 'nodeSyncMicros' ? 'Nodes with their own sync latency' : configFieldLabel(name, t);
+  const labelOf = (name: keyof WorldConfig): string =>
+    name === 'engine' || name === 'switches' || name === 'nodeSyncMicros' ? OTHER_SETTING_LABELS[name] : configFieldLabel(name, t);
   return (
     <ul className="kit-actions" aria-label="Otherwise than in the run">
       {overridden.map((name) => (

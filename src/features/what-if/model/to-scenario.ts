@@ -2,7 +2,6 @@
 // comment if its timing differs from the original run.
 import { sameJson } from '../../../base/json.ts';
 import { errorResult, type Result } from '../../../base/result.ts';
-import { insertEngineDirective } from '../../../core/scenario/engine-line.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { printDirective, printRunHeader } from '../../../core/scenario/print-directive.ts';
 import { tryParse, printMicros } from '../../../core/scenario/token-reader.ts';
@@ -11,14 +10,21 @@ import { printTriggerCondition, type WhatIfStep, type WhatIfScript } from './wha
 
 /** Fails if the scenario language cannot express the run. */
 export function whatIfScriptToScenario({ header, journal, events }: FlattenedRun, script: WhatIfScript, title: string): Result<string> {
-  const written = tryParse('The run', () => [`title ${title}`, ...printRunHeader(header), '', ...script.flatMap(linesOf), '']);
+  const written = tryParse('The run', () => [
+    `title ${title}`,
+    `engine ${header.config.engine}`,
+    ...printRunHeader(header),
+    '',
+    ...script.flatMap(linesOf),
+    '',
+  ]);
   if (!written.ok) return written;
   const opened = loadAndSetUpScenario(written.value.join('\n'));
   if (!opened.ok) return errorResult(`What was done does not run as a scenario. ${opened.error}`);
   const scriptedEntries = journal.filter((e) => e.event < events && script.some((s) => s.event === e.event));
   const same = sameJson(opened.value.journal, scriptedEntries);
   const note = same ? [] : ['# Some of this comes at a slightly different time than in the run.'];
-  return { ok: true, value: insertEngineDirective([...note, ...written.value].join('\n')) };
+  return { ok: true, value: [...note, ...written.value].join('\n') };
 }
 
 function linesOf(step: WhatIfStep): readonly string[] {

@@ -2,7 +2,7 @@
 import { useEffect, type KeyboardEvent } from 'react';
 import { ClipboardCopy, FolderOpen, GitCompareArrows, Link, SlidersHorizontal } from 'lucide-react';
 import { copyRunLink } from '../../../ui/state/actions.ts';
-import { useRunState } from '../../../ui/state/run-state.ts';
+import { useFrozenEngine } from '../../../ui/state/run-state.ts';
 import { seekBothRuns, stepBothRuns, toggleDualPlayback, useDualPlayback } from '../state/dual-playback.ts';
 import {
   returnToWhatIfForm,
@@ -26,12 +26,12 @@ import './what-if.css';
 const DIALOG_TEXT = 'The same story with another setting. What was done here is done there too, when the same is the case there.';
 
 export function WhatIfDialog() {
-  const legacyEngine = useRunState((s) => s.earlierEngine);
-  // The replay uses the current engine, so a run recorded with an older engine version must be migrated first.
-  if (legacyEngine !== null)
+  const frozenEngine = useFrozenEngine();
+  // The replay uses the current source, so a run of a frozen engine must be migrated first.
+  if (frozenEngine !== null)
     return (
       <Dialog open onClose={dismissWhatIfDialog} title="What if…" text={DIALOG_TEXT}>
-        <MigrateRunPrompt version={legacyEngine} />
+        <MigrateRunPrompt version={frozenEngine} />
       </Dialog>
     );
   return <WhatIfDialogContent />;
