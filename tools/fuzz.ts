@@ -5,10 +5,12 @@ import { fork } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { ProtocolName } from '../src/protocols/catalog.ts';
-import { runFuzzSeed, runSeedOnBothProtocols, DEFAULT_FUZZ_OPTIONS, type FuzzSeedOutcome } from '../src/core/search/run-seed.ts';
+import { runSeedOnBothProtocols, DEFAULT_FUZZ_OPTIONS, type FuzzSeedOutcome } from '../src/core/search/run-seed.ts';
 import { shrinkFailingRun, type FailingRun } from '../src/core/search/shrink.ts';
 import {
   addSeedOutcome,
+  addTotals,
+  unexercisedOptionPairs,
   emptyFuzzTotals,
   coverageRarestFirst,
   mergeFuzzTotals,
@@ -27,16 +29,19 @@ import {
   parseTextOption,
   UsageError,
 } from '../src/cli/arguments.ts';
+import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../src/core/trace/version.ts';
+import { searchSeedWithExplorer } from '../src/features/search/model/search-with-explorer.ts';
 
-const USAGE = `npm run fuzz -- [--protocol NAME] [--seeds 1..10000] [--switch NAME] [--jobs N] [--minutes M] [--events N] [--all] [--progress] [--minimize] [--out FILE] [--json]
+const USAGE = `npm run fuzz -- [--protocol NAME] [--seeds 1..10000] [--switch NAME] [--engine N] [--jobs N] [--minutes M] [--events N] [--all] [--progress] [--minimize] [--out FILE] [--json]
 
   --protocol P   multi-paxos (the default), raft, or both: run each seed on both protocols with identical inputs
   --seeds A..B   the seeds to run (default: 1..1000)
   --switch NAME  disable a protocol rule. Multi-Paxos: ${ruleSwitchesOf('multi-paxos').join(', ')};
                  Raft: ${ruleSwitchesOf('raft').join(', ')}
+  --engine N     the engine version to search: ${BUILT_IN_ENGINES.join(' or ')} (default: ${ENGINE_VERSION})
   --progress     search for liveness failures: clients get no reply although a node can reach a majority
   --jobs N       the number of parallel processes (default: 1)
-  --events N     the maximum number of events per seed during fault injection (default: ${DEFAULT_FUZZ_OPTIONS.maxEvents})
+  --events N     the maximum number of events of one run during fault injection (default: ${DEFAULT_FUZZ_OPTIONS.maxEvents})
   --all          continue after a failure, and count the failures by check
   --minutes M    start no new seeds after M minutes
   --minimize     print the shrunk failure as a scenario
@@ -45,6 +50,7 @@ const USAGE = `npm run fuzz -- [--protocol NAME] [--seeds 1..10000] [--switch NA
 
 interface Options {
   readonly protocol: ProtocolName | 'both';
+  readonly engine: number;
   readonly first: number;
   readonly last: number;
   readonly switches: readonly AnyRuleSwitch[];
@@ -69,7 +75,7 @@ type MessageToJob =
   | { readonly kind: 'go'; readonly job: number; readonly options: Options }
   | { readonly kind: 'limit'; readonly seed: number };
 
-const REPORT_EVERY = 25;
+const REPORT_EVERY = 5;
 
 function main(): void {
   const options = readArgumentsOrExit(USAGE, readOptions);
@@ -80,6 +86,7 @@ const DEFAULTS: Options = {
   first: 1,
   last: 1000,
   protocol: 'multi-paxos',
+  engine: ENGINE_VERSION,
   switches: [],
   jobs: 1,
   maxEvents: DEFAULT_FUZZ_OPTIONS.maxEvents,
@@ -95,7 +102,7 @@ function readOptions(args: readonly string[]): Options {
   const { options } = parseArguments(args, {
     command: 'fuzz',
     flags: ['--all', '--json', '--progress', '--minimize'],
-    values: ['--seeds', '--switch', '--protocol', '--jobs', '--events', '--minutes', '--out'],
+    values: ['--seeds', '--switch', '--protocol', '--engine', '--jobs', '--events', '--minutes', '--out'],
   });
   let o = DEFAULTS;
   for (const option of options) {
@@ -107,6 +114,7 @@ function readOptions(args: readonly string[]): Options {
         ...o,
         protocol: parseChoiceOption(option, ['multi-paxos', 'raft', 'both']),
       };
+    else if (name === '--engine') o = { ...o, engine: Number(parseChoiceOption(option, BUILT_IN_ENGINES.map(String))) };
     else if (name === '--jobs') o = { ...o, jobs: parseCountOption(option, 1, 64) };
     else if (name === '--events') o = { ...o, maxEvents: parseCountOption(option, 100, 1_000_000) };
     else if (name === '--minutes') o = { ...o, minutes: parseCountOption(option, 1, 10_000) };
@@ -180,10 +188,10 @@ function runBatch(options: Options, job: number, from: number, tally: FuzzTotals
   if (!done) setImmediate(() => runBatch(options, job, seed, tally, limit));
 }
 
-function runOne(tally: FuzzTotals, seed: number, { protocol, switches, maxEvents, progress }: Options): void {
-  if (protocol !== 'both')
-    return addSeedOutcome(tally, runFuzzSeed(seed, { protocol, switches, maxEvents, progress }), switches.length > 0);
-  for (const outcome of runSeedOnBothProtocols(seed, maxEvents)) addSeedOutcome(tally, outcome, false);
+function runOne(tally: FuzzTotals, seed: number, { protocol, engine, switches, maxEvents, progress }: Options): void {
+  const options = { engine, switches, maxEvents, progress };
+  if (protocol !== 'both') return addTotals(tally, searchSeedWithExplorer(seed, { ...options, protocol }));
+  for (const outcome of runSeedOnBothProtocols(seed, options)) addSeedOutcome(tally, outcome);
   tally.seeds--; // The Paxos and Raft runs count as one seed.
 }
 
@@ -231,7 +239,10 @@ function finish(options: Options, t: FuzzTotals): void {
       small: minimized,
       scenario,
     };
-    process.stdout.write(`${JSON.stringify({ ...rest, switches: options.switches, first }, null, 1)}\n`);
+    const unexercisedPairs = unexercisedOptionPairs(t, ...protocolsOf(options));
+    process.stdout.write(
+      `${JSON.stringify({ ...rest, unexercisedPairs, engine: options.engine, switches: options.switches, first }, null, 1)}\n`,
+    );
     return;
   }
   process.stdout.write(`${formatReport(options, t, minimized)}\n`);
@@ -281,14 +292,19 @@ function formatReport(options: Options, t: FuzzTotals, minimized: FailingRun | n
   return lines.join('\n');
 }
 
-// Lists the coverage points with their hit counts, rarest first.
+// Lists the coverage points with their hit counts, rarest first, and the pairs of options that no run used together.
 function coverageLines(t: FuzzTotals, options: Options): string[] {
   if (Object.keys(t.coverage).length === 0) return []; // this search mode records no coverage
-  const counted = protocolsOf(options).flatMap((protocol) => coverageRarestFirst(t, protocol));
+  const counted = coverageRarestFirst(t, ...protocolsOf(options));
+  const unexercised = unexercisedOptionPairs(t, ...protocolsOf(options));
+  const exercised = Object.keys(t.optionPairs).length;
   const never = counted.filter(([, n]) => n === 0).length;
   return [
     `Coverage: ${counted.length - never} of ${counted.length} points reached.`,
     ...counted.map(([mark, n]) => `${String(n).padStart(10)}  ${mark}`),
+    `Guided searches: ${t.abstractStates} abstract states, ${t.exploredStates} states explored exhaustively.`,
+    `Option pairs: ${exercised} of ${exercised + unexercised.length} exercised.`,
+    ...unexercised.map((pair) => `${'never'.padStart(10)}  ${pair}`),
   ];
 }
 

@@ -2,12 +2,13 @@
 // searches with different starting seeds), and how far the history shrinks. Exits with 1 if a search runs out of seeds.
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { runFuzzSeed, DEFAULT_FUZZ_OPTIONS } from '../src/core/search/run-seed.ts';
+import { DEFAULT_FUZZ_OPTIONS } from '../src/core/search/run-seed.ts';
 import { shrinkFailingRun, type FailingRun } from '../src/core/search/shrink.ts';
 import { protocolNames, type ProtocolName } from '../src/protocols/catalog.ts';
 import type { AnyRuleSwitch } from '../src/protocols/help.ts';
 import { ALL_RULE_SWITCHES, ruleSwitchesOf } from '../src/core/sim/switches.ts';
 import { parseChoiceOption, parseCountOption, parseArguments, readArgumentsOrExit } from '../src/cli/arguments.ts';
+import { searchSeedWithExplorer } from '../src/features/search/model/search-with-explorer.ts';
 
 const USAGE = `npm run switches -- [--protocol NAME] [--searches N] [--switch NAME] [--jobs N] [--json]
 
@@ -142,12 +143,8 @@ function measure(rule: ProtocolSwitch, searches: number): SwitchResult {
 
 function searchFrom(first: number, { protocol, name }: ProtocolSwitch): { readonly seed: number; readonly run: FailingRun } | null {
   for (let seed = first; seed < first + MAX_SEEDS; seed++) {
-    const { header, journal, violation } = runFuzzSeed(seed, {
-      ...DEFAULT_FUZZ_OPTIONS,
-      protocol,
-      switches: [name],
-    });
-    if (violation !== null) return { seed, run: { header, journal, violation } };
+    const { worst } = searchSeedWithExplorer(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol, switches: [name] });
+    if (worst?.violation) return { seed, run: { header: worst.header, journal: worst.journal, violation: worst.violation } };
   }
   return null;
 }

@@ -14,6 +14,7 @@ import { randomConfigChangeInput } from './settings.ts';
 import { FAULT_WEIGHTS, OPT_IN_FAULT_KINDS, type FaultKind } from './fault-kinds.ts';
 import { messageKindOf, messageSlotOf, messageSpecOf } from '../sim/messages/table.ts';
 import { nodeStateReaderOf } from '../sim/reader.ts';
+import { newestAppliedConfiguration } from './configurations.ts';
 
 /** A protocol-specific multi-step fault. It may change the cluster membership. */
 export type FaultScriptFactory = (world: AnyWorld, s: RandomStream) => FaultScript;
@@ -38,7 +39,7 @@ const OMIT_PPM = 350_000;
 const REPAIR_PPM = 120_000;
 const RECOVERY_ACTIONS: readonly FaultKind[] = ['restart', 'resume', 'heal', 'free-disk'];
 /** Maximum cluster size, including added nodes. */
-const MAX_SEARCH_NODES = 9;
+export const MAX_SEARCH_NODES = 9;
 
 interface FaultOptions {
   readonly switches?: readonly AnyRuleSwitch[];
@@ -285,7 +286,7 @@ export class FaultInjector {
   // Adds, removes or replaces a member, or picks a random membership. Uses only nodes with intact disks.
   private reconfigure(world: AnyWorld): readonly SimulationInput[] {
     const s = this.stream;
-    const now = latestMembersOf(world);
+    const now = newestAppliedConfiguration(world).members;
     const intact = world.nodes.map((n) => n.id).filter((n) => !this.harmed.has(n));
     const others = intact.filter((n) => !now.includes(n));
     const members = new Set(
@@ -327,7 +328,7 @@ export class FaultInjector {
   // Loses or corrupts a disk. Limited to a minority of members, since no protocol survives more.
   private damageDisk(fault: 'lose-disk' | 'damage', world: AnyWorld): readonly SimulationInput[] {
     const s = this.stream;
-    const members = latestMembersOf(world);
+    const members = newestAppliedConfiguration(world).members;
     const intact = world.nodes.filter((n) => !this.harmed.has(n.id) && n.disk.durable > 1);
     const gone = members.filter((m) => this.harmed.has(m)).length;
     // After a reconfiguration, progress may need both the old and the new majority, so no more disks are damaged.
@@ -338,16 +339,6 @@ export class FaultInjector {
     const crash: readonly SimulationInput[] = n.status === 'crashed' ? [] : [{ kind: 'crash', node: n.id }];
     return [...crash, fault === 'damage' ? { kind: fault, node: n.id, lsn } : { kind: fault, node: n.id }, { kind: 'restart', node: n.id }];
   }
-}
-
-/** Returns the members of the newest configuration that any node has applied. */
-export function latestMembersOf(world: AnyWorld): readonly NodeId[] {
-  let newest = world.rules.membersBy(world.nodes[0]!.node);
-  for (const n of world.nodes) {
-    const c = world.rules.membersBy(n.node);
-    if (c.slot > newest.slot) newest = c;
-  }
-  return newest.members;
 }
 
 const isElection = (record: AnyEventRecord, world: AnyWorld): boolean =>

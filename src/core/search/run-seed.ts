@@ -1,30 +1,30 @@
-// Runs one fuzzing seed: a random cluster, a fault phase, then a recovery phase in which every request must be answered and the replicas
-// must converge (liveness). The outcome includes the input journal, so any failure replays exactly.
+// One random run: a random cluster, a fault phase, then a recovery phase in which every request must be answered and the replicas must
+// converge (liveness). The outcome includes the input journal, so any failure replays exactly.
 import { AssertionFailure } from '../../base/assert.ts';
 import { makeRandomStream, randomBelow } from '../../base/prng.ts';
 import { ms, USER_CLIENT_ID } from '../../base/units.ts';
-import { makeInvariantChecks, type InvariantChecks } from '../checks/invariant-checks.ts';
-import type { WorldConfig } from '../sim/config.ts';
-import type { AnyEventRecord, Violation } from '../sim/events.ts';
+import { makeInvariantChecks } from '../checks/invariant-checks.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
+import type { Violation } from '../sim/events.ts';
 import type { SimulationInput, InputJournalEntry, RunHeader } from '../sim/inputs.ts';
-import { ClientHistory } from '../checks/linearizability/client-history.ts';
-import type { AnyProtocol } from '../sim/protocol.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
-import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
-import { FaultInjector, latestMembersOf } from './fault-injector.ts';
+import { makeAnyWorld } from '../sim/world.ts';
+import { CheckedRun } from './checked-run.ts';
+import { newestAppliedConfiguration } from './configurations.ts';
+import { FaultInjector } from './fault-injector.ts';
 import { randomSearchConfig } from './random-config.ts';
-import { findHistoryViolation } from './history-violation.ts';
 import { checkLivenessSeed } from './liveness.ts';
 import { faultRepairInputs } from './settings.ts';
 import { replayJournal } from '../history/replay-journal.ts';
 import { bugSearchAdapterOf } from '../../protocols/search.ts';
-import type { CoverageCounter } from './protocol-search.ts';
 import { protocolNames, type ProtocolName, DEFAULT_PROTOCOL } from '../../protocols/catalog.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 
 export interface FuzzOptions {
   /** Defaults to Multi-Paxos. */
   readonly protocol?: ProtocolName;
+  /** Defaults to the current engine version. */
+  readonly engine?: number;
   readonly switches: readonly AnyRuleSwitch[];
   /** Maximum number of events in the fault phase. The recovery phase is not counted. */
   readonly maxEvents: number;
@@ -58,177 +58,122 @@ const MAX_RECOVERY_MICROS = ms(120_000);
 const MAX_RECOVERY_EVENTS = 60_000;
 const PROBES = 3;
 
-/** Runs a seed to completion or to its first failure. */
+/** Returns the settings that the options fix for every run of a seed. */
+export const baseConfigOf = (
+  seed: number,
+  { protocol = DEFAULT_PROTOCOL, engine = DEFAULT_CONFIG.engine, switches }: FuzzOptions,
+): Pick<WorldConfig, 'seed' | 'protocol' | 'engine' | 'switches'> => ({ seed, protocol, engine, switches });
+
+/** Runs a seed's random run to completion or to its first failure. */
 export function runFuzzSeed(seed: number, options: FuzzOptions = DEFAULT_FUZZ_OPTIONS): FuzzSeedOutcome {
   if (options.progress === true) return checkLivenessSeed(seed);
-  const { protocol = DEFAULT_PROTOCOL, switches, maxEvents, only } = options;
-  const config = { ...randomSearchConfig(seed, switches), protocol };
+  const config = { ...randomSearchConfig(seed, options.switches), ...baseConfigOf(seed, options) };
   const plan = bugSearchAdapterOf(config).planSeed(config);
-  const run = new SeedRun({ ...config, ...plan.config }, only);
-  return run.finish(() => run.injectFaults(plan.faults, maxEvents));
+  const run = CheckedRun.start({ ...config, ...plan.config }, options.only);
+  return finishRun(run, options, () => injectFaults(run, plan.faults, options.maxEvents));
 }
 
 /**
  * Runs Multi-Paxos and Raft with the same settings and timed inputs. Faults are generated against one protocol, alternating by seed, and
  * replayed on the other. Inputs that name a specific message or disk record are omitted, because the other run lacks it.
  */
-export function runSeedOnBothProtocols(
-  seed: number,
-  maxEvents = DEFAULT_FUZZ_OPTIONS.maxEvents,
-): readonly [FuzzSeedOutcome, FuzzSeedOutcome] {
-  const config = randomSearchConfig(seed, []);
+export function runSeedOnBothProtocols(seed: number, options = DEFAULT_FUZZ_OPTIONS): readonly [FuzzSeedOutcome, FuzzSeedOutcome] {
+  const config = { ...randomSearchConfig(seed, []), ...baseConfigOf(seed, options) };
   const runs = protocolNames()
     .slice(0, 2)
-    .map((protocol) => new SeedRun({ ...config, protocol }));
+    .map((protocol) => CheckedRun.start({ ...config, protocol }));
   const [first, second] = [runs[1 - (seed % 2)]!, runs[seed % 2]!];
   let entries: readonly InputJournalEntry[] = [];
-  const firstOutcome = first.finish(() => {
-    first.injectFaults(new FaultInjector(seed), maxEvents, (input) => !('flight' in input) && !('lsn' in input));
+  const firstOutcome = finishRun(first, options, () => {
+    injectFaults(first, new FaultInjector(seed), options.maxEvents, (input) => !('flight' in input) && !('lsn' in input));
     entries = first.journal.slice();
   });
-  return [firstOutcome, second.finish(() => second.replayInputs(entries))];
+  return [firstOutcome, finishRun(second, options, () => applyAtRecordedTimes(second, entries))];
 }
 
-class SeedRun {
-  readonly journal: InputJournalEntry[] = [];
-  private readonly world: AnyWorld;
-  private readonly checks: InvariantChecks;
-  private readonly coverage: CoverageCounter<AnyProtocol>;
-  private readonly history = new ClientHistory();
-  private violation: Violation | null = null;
-  private failure = '';
-  private stuck = '';
-  private readonly only: readonly string[] | undefined;
+/** Runs the fault phase, the liveness check and the linearizability check of the client history. */
+export const finishRun = (run: CheckedRun, _options: FuzzOptions, runFaults?: () => void): FuzzSeedOutcome =>
+  runToOutcome(run, () => {
+    runFaults?.();
+    const stall = checkRecovery(run);
+    run.checkHistory();
+    return stall;
+  });
 
-  constructor(config: WorldConfig, only?: readonly string[]) {
-    this.only = only;
-    this.world = makeAnyWorld({ config });
-    this.checks = makeInvariantChecks(this.world);
-    this.coverage = bugSearchAdapterOf(config).makeCoverageCounter();
+/** Calls `execute`, which may return the reason for a stall, and describes the resulting run. Catches failed engine assertions. */
+export function runToOutcome(run: CheckedRun, execute: () => string | null | void): FuzzSeedOutcome {
+  let failure: Pick<FuzzSeedOutcome, 'kind' | 'why'> = { kind: 'held', why: '' };
+  try {
+    const stall = execute();
+    if (typeof stall === 'string') failure = { kind: 'stuck', why: stall };
+  } catch (error) {
+    if (!(error instanceof AssertionFailure)) throw error;
+    failure = { kind: 'failed', why: error.message };
   }
+  const { world, checks, violation, journal, coverage } = run;
+  return {
+    seed: world.config.seed,
+    ...(violation === null ? failure : { kind: 'violation', why: violation.says }),
+    violation,
+    header: world.header,
+    journal,
+    events: world.events,
+    digest: world.digest(),
+    chosen: checks.lastChosen(),
+    tried: checks.tried,
+    coverage,
+  };
+}
 
-  /** Runs the fault phase, the recovery phase and the final linearizability check of the client history. */
-  finish(runFaults: () => void): FuzzSeedOutcome {
-    try {
-      runFaults();
-      if (this.violation === null) this.checkRecovery();
-      this.checkFullHistory();
-    } catch (error) {
-      if (!(error instanceof AssertionFailure)) throw error;
-      this.failure = error.message;
-    }
-    return this.outcome();
+function injectFaults(
+  run: CheckedRun,
+  injector: Pick<FaultInjector, 'after'>,
+  maxEvents: number,
+  allows: (input: SimulationInput) => boolean = () => true,
+): void {
+  const { world } = run;
+  const length = (maxEvents >> 2) + randomBelow(makeRandomStream(world.config.seed, 'search length'), maxEvents - (maxEvents >> 2) + 1);
+  while (world.events < length) {
+    const record = run.step();
+    if (record === null || run.violation !== null) return;
+    for (const input of injector.after(record, world)) if (allows(input)) run.apply(input);
   }
+}
 
-  injectFaults(chaos: Pick<FaultInjector, 'after'>, maxEvents: number, allows: (input: SimulationInput) => boolean = () => true): void {
-    const length =
-      (maxEvents >> 2) + randomBelow(makeRandomStream(this.world.config.seed, 'search length'), maxEvents - (maxEvents >> 2) + 1);
-    while (this.world.events < length && this.violation === null) {
-      const record = this.step();
-      if (record === null || this.violation !== null) return;
-      for (const input of chaos.after(record, this.world)) {
-        if (allows(input)) this.apply(input);
-        if (this.violation !== null) return;
-      }
-    }
+function applyAtRecordedTimes(run: CheckedRun, entries: readonly InputJournalEntry[]): void {
+  for (const { at, input } of entries) {
+    while (run.violation === null && (run.world.nextAt() ?? at) < at) run.step();
+    run.apply(input, at);
   }
+}
 
-  /** Applies the inputs of another run at their recorded times. */
-  replayInputs(entries: readonly InputJournalEntry[]): void {
-    for (const { at, input } of entries) {
-      while (this.violation === null && (this.world.nextAt() ?? at) < at) this.step();
-      if (this.violation === null) this.apply(input, at);
-    }
+/**
+ * Liveness check. Repairs all faults and waits for every client to progress. Then stops the load, waits for pending and probe requests,
+ * and waits for the replicas to converge. Returns the reason for a stall, or null.
+ */
+function checkRecovery(run: CheckedRun): string | null {
+  const { world, checks } = run;
+  const reaches = (holds: () => boolean): boolean => {
+    const [lastAt, lastEvent] = [world.now + MAX_RECOVERY_MICROS, world.events + MAX_RECOVERY_EVENTS];
+    while (!holds()) if (world.now > lastAt || world.events > lastEvent || run.step() === null) return false;
+    return true;
+  };
+  const runningMembers = () => newestAppliedConfiguration(world).members.filter((id) => world.node(id).status === 'up');
+  const allAnswered = (): boolean => world.sessions.every((s) => s.state === 'idle');
+  for (const input of faultRepairInputs(world)) run.apply(input);
+  const before = new Map(world.sessions.map((s) => [s.id, s.acknowledged]));
+  const loaded = world.sessions.filter((s) => s.client !== USER_CLIENT_ID && s.client - USER_CLIENT_ID <= world.config.clients);
+  if (!reaches(() => loaded.every((s) => s.acknowledged > before.get(s.id)!))) return 'clients make no progress after the repair';
+  run.apply({ kind: 'set', field: 'clients', value: 0 });
+  if (!reaches(allAnswered)) return 'a request stays unanswered';
+  for (let i = 0; i < PROBES; i++) {
+    const up = runningMembers();
+    run.apply({ kind: 'command', operation: { op: 'put', key: 'z', value: String(i) }, to: up[i % up.length]! });
+    if (!reaches(allAnswered)) return 'a request sent after the repair stays unanswered';
   }
-
-  /**
-   * Liveness check. Repairs all faults and waits for every client to progress. Then stops the load, waits for pending and probe requests,
-   * and waits for the replicas to converge.
-   */
-  checkRecovery(): void {
-    for (const input of faultRepairInputs(this.world)) if (this.violation === null) this.apply(input);
-    const before = new Map(this.world.sessions.map((s) => [s.id, s.acknowledged]));
-    const loaded = this.world.sessions.filter((s) => s.client !== USER_CLIENT_ID && s.client - USER_CLIENT_ID <= this.world.config.clients);
-    this.until(() => loaded.every((s) => s.acknowledged > before.get(s.id)!), 'clients do not get on, though the world is calm');
-    if (this.canContinue()) this.apply({ kind: 'set', field: 'clients', value: 0 });
-    this.until(() => this.allAnswered(), 'a request stays unanswered');
-    for (let i = 0; i < PROBES && this.canContinue(); i++) {
-      const members = latestMembersOf(this.world);
-      const up = this.world.nodes.filter((n) => n.status === 'up' && members.includes(n.id));
-      this.apply({ kind: 'command', operation: { op: 'put', key: 'z', value: String(i) }, to: up[i % up.length]!.id });
-      this.until(() => this.allAnswered(), 'a request sent in the calm stays unanswered');
-    }
-    if (this.canContinue()) this.until(() => this.converged(), 'the replicas do not become one');
-  }
-
-  /** Checks the complete client history for linearizability (invariant I10). */
-  checkFullHistory(): void {
-    if (this.violation !== null || (this.only !== undefined && !this.only.includes('I10'))) return;
-    this.violation = findHistoryViolation(this.history, this.world);
-  }
-
-  outcome(): FuzzSeedOutcome {
-    const { world, violation, failure, stuck } = this;
-    const kind = violation !== null ? 'violation' : failure !== '' ? 'failed' : stuck !== '' ? 'stuck' : 'held';
-    const why = violation?.says ?? (failure || stuck);
-    const { config } = world.header;
-    return {
-      seed: config.seed,
-      kind,
-      violation,
-      why,
-      header: { config },
-      journal: this.journal,
-      events: world.events,
-      digest: world.digest(),
-      chosen: this.checks.lastChosen(),
-      tried: this.checks.tried,
-      coverage: this.coverage.counts,
-    };
-  }
-
-  private canContinue(): boolean {
-    return this.violation === null && this.stuck === '';
-  }
-
-  private until(holds: () => boolean, failureMessage: string): void {
-    const { world } = this;
-    const lastAt = world.now + MAX_RECOVERY_MICROS;
-    const lastEvent = world.events + MAX_RECOVERY_EVENTS;
-    while (this.canContinue() && !holds()) {
-      if (world.now > lastAt || world.events > lastEvent || this.step() === null) this.stuck = failureMessage;
-    }
-  }
-
-  private allAnswered(): boolean {
-    return this.world.sessions.every((s) => s.state === 'idle');
-  }
-
-  private converged(): boolean {
-    const last = this.checks.lastChosen();
-    const members = latestMembersOf(this.world).filter((m) => !isConfiguredWitness(this.world.config, m));
-    return this.world.nodes.every((n) => n.status !== 'up' || !members.includes(n.id) || this.checks.appliedBy(n.id) === last);
-  }
-
-  private step(): AnyEventRecord | null {
-    const record = this.world.step();
-    if (record !== null) this.observe(record);
-    return record;
-  }
-
-  private apply(input: SimulationInput, at = this.world.now): void {
-    const { events } = this.world;
-    this.journal.push({ event: events, at, input });
-    this.observe(this.world.apply(input, at));
-  }
-
-  private observe(record: AnyEventRecord): void {
-    this.history.observe(record);
-    this.coverage.observe(record, this.world);
-    const violation = this.checks.observe(record, this.world);
-    if (violation === null || this.only === undefined) this.violation = violation;
-    else this.violation = this.checks.allFound(record.number).find((v) => this.only!.includes(v.invariant)) ?? null;
-  }
+  const converged = (): boolean =>
+    runningMembers().every((id) => isConfiguredWitness(world.config, id) || checks.appliedBy(id) === checks.lastChosen());
+  return reaches(converged) ? null : 'the replicas do not converge';
 }
 
 /** Replays a journal with invariant checks, up to `events` events or the first violation. */

@@ -1,4 +1,7 @@
 import type { ProtocolName } from '../../protocols/catalog.ts';
+import type { CheckedRun } from './checked-run.ts';
+import { OptionPairCollector, possibleOptionPairs } from './option-pairs.ts';
+import { SHARED_COVERAGE } from './shared-coverage.ts';
 import type { FuzzSeedOutcome } from './run-seed.ts';
 import { bugSearchAdapterOf } from '../../protocols/search.ts';
 
@@ -12,6 +15,12 @@ export interface FuzzTotals {
   tried: Record<string, number>;
   /** How often each coverage point (a named protocol situation) was reached, over all seeds. */
   coverage: Record<string, number>;
+  /** Number of distinct abstract states that each guided search reached, summed over the seeds. */
+  abstractStates: number;
+  /** Number of states that the exhaustive explorations visited. */
+  exploredStates: number;
+  /** For each pair of options, the number of clusters in which one run used both options. */
+  optionPairs: Record<string, number>;
   /** Count of failing seeds and the lowest such seed, keyed by invariant ID, or by the outcome kind (`stuck` or `failed`). */
   found: Record<string, { count: number; seed: number }>;
   /** The outcome of the failing fuzzing seed with the lowest number, or null if no seed failed. */
@@ -25,23 +34,51 @@ export const emptyFuzzTotals = (): FuzzTotals => ({
   chosen: 0,
   tried: {},
   coverage: {},
+  abstractStates: 0,
+  exploredStates: 0,
+  optionPairs: {},
   found: {},
   worst: null,
 });
 
-/** Adds a seed's outcome. `broken` means a protocol rule is disabled; the cluster may then stall, so only violations are failures. */
-export function addSeedOutcome(t: FuzzTotals, o: FuzzSeedOutcome, broken: boolean): void {
-  const failed = o.kind === 'violation' || (o.kind !== 'held' && !broken);
-  const found = failed ? { [o.violation?.invariant ?? o.kind]: { count: 1, seed: o.seed } } : {};
+/** Adds a seed's random run. */
+export function addSeedOutcome(t: FuzzTotals, o: FuzzSeedOutcome): void {
   const { events, chosen, tried, coverage } = o;
-  addTotals(t, { seeds: 1, events, inputs: o.journal.length, chosen, tried, coverage, found, worst: failed ? o : null });
+  addTotals(t, { ...emptyFuzzTotals(), seeds: 1, events, inputs: o.journal.length, chosen, tried, coverage });
+  addFailure(t, o);
+  const pairs = new OptionPairCollector(o.header.config);
+  pairs.addRun(coverage);
+  addOptionPairs(t, pairs.pairs());
 }
 
-function addTotals(all: FuzzTotals, t: FuzzTotals): void {
+/** Adds the part of a run that follows `start`, the run from which it was cloned. */
+export function addContinuation(t: FuzzTotals, start: CheckedRun, o: FuzzSeedOutcome): void {
+  t.events += o.events - start.world.events;
+  t.inputs += o.journal.length - start.journal.length;
+  t.chosen += o.chosen - start.checks.lastChosen();
+  add(t.tried, o.tried, start.checks.tried);
+  add(t.coverage, o.coverage, start.coverage);
+  addFailure(t, o);
+}
+
+export function addOptionPairs(t: FuzzTotals, pairs: readonly string[]): void {
+  for (const pair of pairs) t.optionPairs[pair] = (t.optionPairs[pair] ?? 0) + 1;
+}
+
+/** A cluster with a disabled rule may stall, so only its violations are failures. */
+function addFailure(t: FuzzTotals, o: FuzzSeedOutcome): void {
+  if (o.kind === 'held' || (o.kind !== 'violation' && o.header.config.switches.length > 0)) return;
+  addTotals(t, { ...emptyFuzzTotals(), found: { [o.violation?.invariant ?? o.kind]: { count: 1, seed: o.seed } }, worst: o });
+}
+
+export function addTotals(all: FuzzTotals, t: FuzzTotals): void {
   all.seeds += t.seeds;
   all.events += t.events;
   all.inputs += t.inputs;
   all.chosen += t.chosen;
+  all.abstractStates += t.abstractStates;
+  all.exploredStates += t.exploredStates;
+  add(all.optionPairs, t.optionPairs);
   add(all.tried, t.tried);
   add(all.coverage, t.coverage);
   for (const [by, f] of Object.entries(t.found))
@@ -49,8 +86,10 @@ function addTotals(all: FuzzTotals, t: FuzzTotals): void {
   if (t.worst !== null && (all.worst === null || t.worst.seed < all.worst.seed)) all.worst = t.worst;
 }
 
-function add(to: Record<string, number>, more: Readonly<Record<string, number>>): void {
-  for (const [name, n] of Object.entries(more)) to[name] = (to[name] ?? 0) + n;
+type Counts = Readonly<Record<string, number>>;
+
+function add(to: Record<string, number>, more: Counts, alreadyCounted: Counts = {}): void {
+  for (const name in more) to[name] = (to[name] ?? 0) + more[name]! - (alreadyCounted[name] ?? 0);
 }
 
 export function mergeFuzzTotals(totals: readonly FuzzTotals[]): FuzzTotals {
@@ -60,7 +99,11 @@ export function mergeFuzzTotals(totals: readonly FuzzTotals[]): FuzzTotals {
 }
 
 /** Returns every coverage point (a protocol situation that the fuzzer should reach) with its hit count, rarest first. */
-export const coverageRarestFirst = (t: FuzzTotals, protocol: ProtocolName): readonly (readonly [mark: string, count: number])[] =>
-  bugSearchAdapterOf({ protocol })
-    .coveragePoints.map((mark) => [mark, t.coverage[mark] ?? 0] as const)
-    .sort((a, b) => a[1] - b[1]);
+export function coverageRarestFirst(t: FuzzTotals, ...protocols: ProtocolName[]): readonly (readonly [mark: string, count: number])[] {
+  const points = [...protocols.flatMap((protocol) => bugSearchAdapterOf({ protocol }).coveragePoints), ...Object.values(SHARED_COVERAGE)];
+  return points.map((mark) => [mark, t.coverage[mark] ?? 0] as const).sort((a, b) => a[1] - b[1]);
+}
+
+/** Returns the pairs of options that no run used together. */
+export const unexercisedOptionPairs = (t: FuzzTotals, ...protocols: ProtocolName[]): readonly string[] =>
+  protocols.flatMap(possibleOptionPairs).filter((pair) => !(pair in t.optionPairs));

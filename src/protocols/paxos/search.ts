@@ -6,9 +6,11 @@ import { PAXOS_EXPLORER_ADAPTER } from './search/paxos-adapter.ts';
 import { usesPaxosVariants, PaxosVariantFuzzer } from './search/variants.ts';
 import type { MultiPaxos } from './simulation/multi-paxos.ts';
 import { PAXOS_LIVENESS } from './search/paxos-liveness.ts';
+import { PAXOS_SEARCH_OPTIONS } from './search/paxos-options.ts';
 
 export const PAXOS_BUG_SEARCH_ADAPTER: ProtocolVerificationHooks<MultiPaxos> = {
   coveragePoints: PAXOS_COVERAGE_POINTS,
+  options: PAXOS_SEARCH_OPTIONS,
   makeCoverageCounter: () => new PaxosCoverage(),
   planSeed(config) {
     const { seed, switches } = config;

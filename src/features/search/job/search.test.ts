@@ -5,6 +5,7 @@ import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
 import type { RandomSearchResult, RandomSearchUpdate } from './search-types.ts';
 import { searchForViolation } from './search.ts';
+import { SHARED_COVERAGE } from '../../../core/search/shared-coverage.ts';
 
 /** Runs a search, and asks it to stop at the first progress update of type `stopAt`. */
 async function runSearch(switchName: AnyRuleSwitch | null, first: number, last: number, stopAt?: RandomSearchUpdate['type']) {
@@ -50,7 +51,7 @@ describe('a search with all rules enabled', () => {
     expect({ stopped, found, play }).toEqual({ stopped: false, found: null, play: null });
     expect(progress.seeds).toBe(8);
     expect(progress.events).toBeGreaterThan(2_000);
-    expect(progress.marks.map(([mark]) => mark).sort()).toEqual([...PAXOS_COVERAGE_POINTS].sort());
+    expect(progress.marks.map(([mark]) => mark).sort()).toEqual([...PAXOS_COVERAGE_POINTS, ...Object.values(SHARED_COVERAGE)].sort());
     const counts = progress.marks.map(([, n]) => n);
     expect(counts).toEqual([...counts].sort((a, b) => a - b));
     expect(updates.filter((m) => m.type === 'progress').length).toBeGreaterThan(1);

@@ -1,9 +1,10 @@
-import { runFuzzSeed, DEFAULT_FUZZ_OPTIONS, type FuzzSeedOutcome } from '../../../core/search/run-seed.ts';
+import { DEFAULT_FUZZ_OPTIONS, type FuzzSeedOutcome } from '../../../core/search/run-seed.ts';
 import { shrinkIncrementally, type FailingRun } from '../../../core/search/shrink.ts';
-import { addSeedOutcome, emptyFuzzTotals, coverageRarestFirst } from '../../../core/search/search-totals.ts';
+import { addTotals, emptyFuzzTotals, coverageRarestFirst } from '../../../core/search/search-totals.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 import { summarizeFailingSeed, counterexampleSizeOf, toReplayableCounterexample } from './search-findings.ts';
 import type { RandomSearchProgress, RandomSearchResult, RandomSearchUpdate, ViolationSearchRequest } from './search-types.ts';
+import { searchSeedWithExplorer } from '../model/search-with-explorer.ts';
 
 /** Runs the seeds in order until a run fails, then minimizes that run. If stopped, returns the counts or the smallest run so far. */
 export async function searchForViolation(
@@ -17,7 +18,7 @@ export async function searchForViolation(
     return { seeds, events, inputs, chosen, millis: context.elapsedMs(), marks: coverageRarestFirst(totals, protocol) };
   };
   for (let seed = first; seed <= last && !context.isStopRequested() && totals.worst === null; seed++) {
-    addSeedOutcome(totals, runFuzzSeed(seed, options), switchName !== null);
+    addTotals(totals, searchSeedWithExplorer(seed, options));
     context.report(() => ({ type: 'progress', progress: currentProgress() }));
     await context.yieldIfDue();
   }

@@ -4,6 +4,7 @@ import { PaxosCoverage, PAXOS_COVERAGE_POINTS } from './paxos-coverage.ts';
 import { replayRun, runFuzzSeed } from '../../../core/search/run-seed.ts';
 import { makePaxosWorld } from '../simulation/paxos-world.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
+import { SHARED_COVERAGE } from '../../../core/search/shared-coverage.ts';
 
 describe('coverage points', () => {
   it('have unique names', () => {
@@ -30,7 +31,7 @@ describe('coverage points', () => {
       for (const mark of Object.keys(outcome.coverage)) seen.add(mark);
       if (seed === 1) expect(replayRun(outcome.header, outcome.journal, outcome.events).digest).toBe(outcome.digest);
     }
-    expect([...seen].filter((mark) => !PAXOS_COVERAGE_POINTS.includes(mark))).toEqual([]);
+    expect([...seen].filter((mark) => ![...PAXOS_COVERAGE_POINTS, ...Object.values(SHARED_COVERAGE)].includes(mark))).toEqual([]);
     expect(PAXOS_COVERAGE_POINTS.filter((mark) => !seen.has(mark)).length).toBeLessThan(10);
   });
 });

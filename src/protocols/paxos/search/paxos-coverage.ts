@@ -5,6 +5,7 @@ import type { EventRecord, Flight, SimulatorNote } from '../../../core/sim/event
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
+import { isWitness } from '../../common/quorums.ts';
 
 type CoveragePoint<T> = readonly [
   mark: string,
@@ -45,7 +46,11 @@ const BY_NOTE: ReadonlyMap<PaxosDecisionKind, readonly CoveragePoint<PaxosDecisi
       (n, at) => at?.node.configurations.some((c) => c.from === n.slot && c.from > c.slot + 1) === true,
     ],
   ),
-  note('vote', ['A3: an Accept that comes again is answered again', (n, _, r) => n.again && isDeliveryOf(r, 'Accept')]),
+  note(
+    'vote',
+    ['A3: an Accept that comes again is answered again', (n, _, r) => n.again && isDeliveryOf(r, 'Accept')],
+    ['W1: a witness votes', (_, at) => at !== undefined && isWitness(at.node.settings, at.id)],
+  ),
   note('chosen', ['R2: chosen by commit index', (n) => n.how === 'commit-index'], ['R2: chosen by catch-up', (n) => n.how === 'catch-up']),
   note(
     'step-down',
@@ -59,13 +64,22 @@ const BY_NOTE: ReadonlyMap<PaxosDecisionKind, readonly CoveragePoint<PaxosDecisi
     ['E5: a node asks for pre-votes', (n) => n.stage === 'asked'],
     ['E5: a pre-vote is refused', (n) => n.stage === 'refused'],
   ),
-  note('transfer', ['H2: a leader tells another to take over', (n) => n.stage === 'sent']),
+  note(
+    'transfer',
+    ['H2: a leader tells another to take over', (n) => n.stage === 'sent'],
+    ['H3: a transfer to the preferred leader starts', (n) => n.stage === 'preferred'],
+  ),
   note('ble', ['E8: a node misses its leader and raises its ballot', (n) => n.stage === 'raised']),
   note('thrifty', ['F4: a thrifty leader finds its fastest quorum', always]),
   note('back-off', ['E2: a candidate backs off', always]),
   note('abdicate', ['E4: a Basic leader abdicates', always]),
   note('lose-leader', ['E3: a follower no longer believes in a leader, and starts no election', always]),
-  note('candidate', ['E3: an election because a request waits', (n) => n.why === 'request']),
+  note(
+    'candidate',
+    ['E1: an election after a timeout', (n) => n.why === 'timeout'],
+    ['E3: an election because a request waits', (n) => n.why === 'request'],
+    ['E8: the winner of a ballot leader election runs Phase 1', (n) => n.why === 'elected'],
+  ),
   note(
     'refuse',
     ['A3: an Accept of a low ballot is refused', (n) => n.what === 'Accept'],
@@ -109,13 +123,17 @@ const BY_NOTE: ReadonlyMap<PaxosDecisionKind, readonly CoveragePoint<PaxosDecisi
     ['M7: a change is refused', (n) => n.stage === 'refused'],
     ['A4: a removed node is told', (n, _, r) => n.stage === 'removed' && isDeliveryOf(r, 'Members')],
   ),
-  note('configuration', [
-    'M5: a learner becomes a member',
-    (n, at) => {
-      const before = at?.node.configurations.filter((c) => c.slot < n.slot).at(-1)?.members ?? [];
-      return at !== undefined && n.members.includes(at.id) && !before.includes(at.id);
-    },
-  ]),
+  note(
+    'configuration',
+    ['M2: a stop-the-world configuration is applied', (n) => n.from === n.slot + 1],
+    [
+      'M5: a learner becomes a member',
+      (n, at) => {
+        const before = at?.node.configurations.filter((c) => c.slot < n.slot).at(-1)?.members ?? [];
+        return at !== undefined && n.members.includes(at.id) && !before.includes(at.id);
+      },
+    ],
+  ),
   note('recover', ['D7: a node recovers records', (n) => n.replayed > 1], ['D8: a damaged disk is refused', (n) => n.damage !== null]),
   note(
     'ignore',

@@ -21,7 +21,10 @@ const BY_NOTE: CoveragePoints = {
     'RE7: a leader that no majority answers resigns': (n) => n.why === 'no-quorum',
     'RM7: a removed leader resigns': (n) => n.why === 'removed',
   },
-  append: { 'RL3: entries of another leader are replaced': (n) => n.removed > 0 },
+  append: {
+    'RL1: an entry holds several commands': (n) => n.entry.type === 'commands' && n.entry.commands.length > 1,
+    'RL3: entries of another leader are replaced': (n) => n.removed > 0,
+  },
   resend: { 'RL2: entries are sent again': () => true },
   'back-up': { 'RL4: a leader goes back in a follower’s log': () => true },
   truncate: { 'RS1: a log is cut': () => true },

@@ -6,9 +6,10 @@ import type { WorldConfig } from '../../../core/sim/config.ts';
 import type { SimulationInput } from '../../../core/sim/inputs.ts';
 import type { AnyRuleSwitch } from '../../help.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
-import { latestMembersOf, type FaultScriptFactory } from '../../../core/search/fault-injector.ts';
+import type { FaultScriptFactory } from '../../../core/search/fault-injector.ts';
 import { LOW_LATENCY_CONFIG } from '../../../core/search/random-config.ts';
 import type { FaultScript } from '../../../core/search/fault-script.ts';
+import { newestAppliedConfiguration } from '../../../core/search/configurations.ts';
 
 const MAX_WAIT_EVENTS = 120;
 
@@ -23,10 +24,10 @@ const leads = (world: AnyWorld, id: NodeId): boolean => world.node(id).status ==
 
 /** Returns the leader followed by the other members in random order, or an empty list if there is no leader. */
 function leaderThenMembers(world: AnyWorld, s: RandomStream): readonly NodeId[] {
-  const leader = latestMembersOf(world).find((id) => leads(world, id));
+  const leader = newestAppliedConfiguration(world).members.find((id) => leads(world, id));
   if (leader === undefined) return [];
   const order = [leader];
-  for (const id of latestMembersOf(world)) if (id !== leader) order.splice(1 + randomBelow(s, order.length), 0, id);
+  for (const id of newestAppliedConfiguration(world).members) if (id !== leader) order.splice(1 + randomBelow(s, order.length), 0, id);
   return order;
 }
 

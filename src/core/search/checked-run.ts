@@ -1,0 +1,78 @@
+import { makeInvariantChecks, type InvariantChecks } from '../checks/invariant-checks.ts';
+import { ClientHistory } from '../checks/linearizability/client-history.ts';
+import type { WorldConfig } from '../sim/config.ts';
+import type { AnyEventRecord, Violation } from '../sim/events.ts';
+import type { InputJournalEntry, SimulationInput } from '../sim/inputs.ts';
+import type { AnyProtocol } from '../sim/protocol.ts';
+import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
+import { bugSearchAdapterOf } from '../../protocols/search.ts';
+import { findHistoryViolation } from './history-violation.ts';
+import type { CoverageCounter } from './protocol-search.ts';
+import { countSharedCoverage } from './shared-coverage.ts';
+
+/** A world whose events are checked and counted, and whose inputs are journaled. Stops at the first violation. Copy with `clone()`. */
+export class CheckedRun {
+  readonly world: AnyWorld;
+  readonly checks: InvariantChecks;
+  violation: Violation | null = null;
+  journal: InputJournalEntry[] = [];
+  private history = new ClientHistory();
+  private readonly counter: CoverageCounter<AnyProtocol>;
+  /** If set, only violations of these invariants stop the run. */
+  private readonly only: readonly string[] | undefined;
+
+  private constructor(world: AnyWorld, checks: InvariantChecks, only: readonly string[] | undefined) {
+    this.world = world;
+    this.checks = checks;
+    this.only = only;
+    this.counter = bugSearchAdapterOf(world.config).makeCoverageCounter();
+  }
+
+  static start(config: WorldConfig, only?: readonly string[]): CheckedRun {
+    const world = makeAnyWorld({ config });
+    return new CheckedRun(world, makeInvariantChecks(world), only);
+  }
+
+  /** How often the run has reached each coverage point. */
+  get coverage(): Readonly<Record<string, number>> {
+    return this.counter.counts;
+  }
+
+  clone(): CheckedRun {
+    const copy = new CheckedRun(this.world.clone(), this.checks.clone(), this.only);
+    copy.violation = this.violation;
+    copy.journal = this.journal.slice();
+    copy.history = this.history.upTo(this.world.events);
+    Object.assign(copy.counter.counts, this.counter.counts);
+    return copy;
+  }
+
+  /** Executes the next event. Returns null if none is scheduled or an invariant has failed. */
+  step(): AnyEventRecord | null {
+    const record = this.violation === null ? this.world.step() : null;
+    if (record !== null) this.observe(record);
+    return record;
+  }
+
+  /** Does nothing after an invariant has failed. */
+  apply(input: SimulationInput, at = this.world.now): void {
+    if (this.violation !== null) return;
+    this.journal.push({ event: this.world.events, at, input });
+    this.observe(this.world.apply(input, at));
+  }
+
+  /** Checks the complete client history for linearizability (invariant I10). */
+  checkHistory(): void {
+    if (this.only?.includes('I10') !== false) this.violation ??= findHistoryViolation(this.history, this.world);
+  }
+
+  private observe(record: AnyEventRecord): void {
+    const { world, checks, only } = this;
+    this.history.observe(record);
+    this.counter.observe(record, world);
+    countSharedCoverage(record, world, this.counter.counts);
+    const violation = checks.observe(record, world);
+    if (violation === null || only === undefined) this.violation = violation;
+    else this.violation = checks.allFound(record.number).find((v) => only.includes(v.invariant)) ?? null;
+  }
+}

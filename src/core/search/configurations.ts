@@ -1,0 +1,28 @@
+// Compares the nodes' views of the membership.
+import type { NodeId, Slot } from '../../base/units.ts';
+import { nodeBitmask } from '../../protocols/common/members.ts';
+import { nodeStateReaderOf } from '../sim/reader.ts';
+import type { AnySimNode } from '../sim/sim-node.ts';
+import type { AnyWorld } from '../sim/world.ts';
+
+export interface AppliedConfiguration {
+  readonly members: readonly NodeId[];
+  readonly slot: Slot;
+}
+
+/** Returns the newest configuration that any node has applied. */
+export function newestAppliedConfiguration(world: AnyWorld): AppliedConfiguration {
+  let newest = world.rules.membersBy(world.nodes[0]!.node);
+  for (const n of world.nodes) {
+    const c = world.rules.membersBy(n.node);
+    if (c.slot > newest.slot) newest = c;
+  }
+  return newest;
+}
+
+/** Whether the node has not applied `newest` and counts votes among other members. */
+export const hasOutdatedConfiguration = (world: AnyWorld, { node }: AnySimNode, newest: AppliedConfiguration): boolean =>
+  world.rules.membersBy(node).slot < newest.slot && nodeBitmask(nodeStateReaderOf(world).members(node)) !== nodeBitmask(newest.members);
+
+export const excludesInitialMembers = (world: AnyWorld, members: readonly NodeId[]): boolean =>
+  members.every((id) => id > world.config.nodes);

@@ -1,0 +1,96 @@
+// A search steered by coverage. It archives a copy of the run whenever the run enters an abstract state, and repeatedly continues the copy
+// from the rarest state. The archive belongs to one seed, so a result depends on neither other seeds nor the number of processes.
+import { makeRandomStream, nextUint32, randomBelow, type RandomStream } from '../../../base/prng.ts';
+import type { Violation } from '../../sim/events.ts';
+import type { InputJournalEntry } from '../../sim/inputs.ts';
+import { CheckedRun } from '../checked-run.ts';
+import { OptionPairCollector } from '../option-pairs.ts';
+import { baseConfigOf, finishRun, runToOutcome, type FuzzOptions, type FuzzSeedOutcome } from '../run-seed.ts';
+import { addContinuation, addOptionPairs, emptyFuzzTotals, type FuzzTotals } from '../search-totals.ts';
+import { abstractStateOf, type AbstractState } from './abstract-state.ts';
+import { randomQuietConfig } from './quiet-config.ts';
+import { runRandomStep } from './random-step.ts';
+import { StateArchive } from './state-archive.ts';
+
+/** Tries every order of the next few events of a run, without changing the run. */
+export type ExhaustiveExplorer = (run: CheckedRun) => {
+  readonly states: number;
+  /** A violation, and the further inputs that lead to it. */
+  readonly found: { readonly violation: Violation; readonly journal: readonly InputJournalEntry[] } | null;
+};
+
+/** The event budget of all continuations together, as a multiple of the maximum length of one run. */
+const BUDGET_IN_RUNS = 10;
+const MAX_STEPS_PER_CONTINUATION = 3;
+
+export const runGuidedSearch = (seed: number, options: FuzzOptions, explore?: ExhaustiveExplorer): FuzzTotals =>
+  new GuidedSearch(seed, options).search(explore);
+
+class GuidedSearch {
+  private readonly options: FuzzOptions;
+  private readonly totals = emptyFuzzTotals();
+  private readonly stream: RandomStream;
+  private readonly archive: StateArchive;
+  /** Each seed observes a random subset of the hazards, so that its budget is spent on few states (swarm testing). */
+  private readonly observedHazards: AbstractState;
+  private readonly pairs: OptionPairCollector;
+
+  constructor(seed: number, options: FuzzOptions) {
+    const root = CheckedRun.start(randomQuietConfig(baseConfigOf(seed, options)), options.only);
+    this.options = options;
+    this.stream = makeRandomStream(seed, 'guided steps');
+    this.observedHazards = nextUint32(this.stream);
+    this.pairs = new OptionPairCollector(root.world.config);
+    this.archive = new StateArchive(this.stream);
+    this.archive.add(abstractStateOf(root.world, root.checks), root);
+  }
+
+  search(explore: ExhaustiveExplorer | undefined): FuzzTotals {
+    const { totals, options } = this;
+    while (totals.events < BUDGET_IN_RUNS * options.maxEvents && totals.worst === null)
+      this.continueRarest((run, state) => runToOutcome(run, () => this.runSteps(run, state)));
+    if (explore !== undefined && totals.worst === null)
+      this.continueRarest((run) => runToOutcome(run, () => this.exploreFrom(run, explore)));
+    if (totals.worst === null) this.continueRarest((run) => finishRun(run, options));
+    totals.abstractStates = this.archive.size;
+    addOptionPairs(totals, this.pairs.pairs());
+    return totals;
+  }
+
+  private continueRarest(extend: (run: CheckedRun, state: AbstractState) => FuzzSeedOutcome): void {
+    const [state, start] = this.archive.takeRarest();
+    const outcome = extend(start.clone(), state);
+    addContinuation(this.totals, start, outcome);
+    this.pairs.addRun(outcome.coverage);
+  }
+
+  private runSteps(run: CheckedRun, initial: AbstractState): void {
+    const { stream, archive, options } = this;
+    let previous = initial;
+    const archiveIfChanged = (): void => {
+      if (run.violation !== null || run.world.events >= options.maxEvents) return;
+      const state = abstractStateOf(run.world, run.checks) & this.observedHazards;
+      if (state !== previous) archive.add(state, run);
+      previous = state;
+    };
+    for (let steps = 1 + randomBelow(stream, MAX_STEPS_PER_CONTINUATION); steps > 0 && run.violation === null; steps--) {
+      runRandomStep(run, stream, archiveIfChanged);
+      archiveIfChanged();
+    }
+  }
+
+  /** Executes the explorer's inputs in `run`, so that a finding is an ordinary run. */
+  private exploreFrom(run: CheckedRun, explore: ExhaustiveExplorer): void {
+    const { states, found } = explore(run);
+    this.totals.exploredStates += states;
+    if (found === null) return;
+    const runTo = (event: number): void => {
+      while (run.world.events < event && run.step() !== null);
+    };
+    for (const { event, at, input } of found.journal) {
+      runTo(event);
+      run.apply(input, at);
+    }
+    runTo(found.violation.event + 1);
+  }
+}

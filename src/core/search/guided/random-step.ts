@@ -1,0 +1,257 @@
+// One step of a guided search. A step picks a node, connects that node to some peers, makes it the leader and gives it a task. Any protocol
+// event can end the step, so the next partition falls between two parts of an election, a commit or a membership change.
+import { pickRandom, randomBelow, randomChance, type RandomStream } from '../../../base/prng.ts';
+import { type Micros, type NodeId } from '../../../base/units.ts';
+import type { ReadMode } from '../../../protocols/common/client-messages.ts';
+import type { AnyEventRecord } from '../../sim/events.ts';
+import type { SimulationInput } from '../../sim/inputs.ts';
+import type { NodeEvent } from '../../sim/node-event.ts';
+import { configuredQuorumSize, isConfiguredWitness } from '../../sim/quorums.ts';
+import { nodeStateReaderOf } from '../../sim/reader.ts';
+import type { AnyWorld } from '../../sim/world.ts';
+import type { CheckedRun } from '../checked-run.ts';
+import { MAX_SEARCH_NODES } from '../fault-injector.ts';
+import { ROUND_TRIP_MICROS } from './quiet-config.ts';
+import { compareBallots } from '../../../protocols/common/ballot.ts';
+
+const PROTOCOL_EVENTS: ReadonlySet<NodeEvent['kind']> = new Set(['campaigned', 'elected', 'propose', 'chosen', 'followed', 'installed']);
+const MAX_CAMPAIGNS = 3;
+
+/** Runs one step. `onProtocolEvent` is called after each event that may have changed the abstract state. */
+export const runRandomStep = (run: CheckedRun, stream: RandomStream, onProtocolEvent: () => void): void =>
+  new RandomStep(run, stream, onProtocolEvent).execute();
+
+class RandomStep {
+  private readonly run: CheckedRun;
+  private readonly world: AnyWorld;
+  private readonly stream: RandomStream;
+  private readonly onProtocolEvent: () => void;
+  private readonly actor: NodeId;
+  /** Probability that a protocol event ends the step. */
+  private readonly interruptPpm: number;
+  private ended = false;
+  private lastEvent = -1;
+
+  constructor(run: CheckedRun, stream: RandomStream, onProtocolEvent: () => void) {
+    this.run = run;
+    this.world = run.world;
+    this.stream = stream;
+    this.onProtocolEvent = onProtocolEvent;
+    this.interruptPpm = pickRandom(stream, [0, 0, 100_000, 300_000]);
+    this.actor = this.pickActor();
+  }
+
+  execute(): void {
+    const { stream } = this;
+    if (randomChance(stream, 850_000)) this.connect();
+    if (randomChance(stream, this.leads(this.actor) ? 100_000 : 20_000)) this.restart(this.actor);
+    if (randomChance(stream, 950_000)) this.elect();
+    if (this.leaderCount() > 1 && randomChance(stream, 500_000)) this.read();
+    if (randomChance(stream, 300_000)) this.deliverHeld();
+    for (let tasks = 1 + randomBelow(stream, 2); tasks > 0 && !this.ended; tasks--) this.runTask();
+  }
+
+  private runTask(): void {
+    const { stream, world } = this;
+    const roll = randomBelow(stream, 100);
+    if (roll < 45) this.write();
+    else if (roll < 62) this.writeWithLoss();
+    else if (roll < 77) this.reconfigure();
+    else if (roll < 80) this.read();
+    else if (roll < 85) this.transfer();
+    else if (roll < 87) this.restart(pickRandom(stream, world.nodes).id);
+    else this.runFor(world.config.heartbeatMicros * pickRandom(stream, [1, 1, 3]) + ROUND_TRIP_MICROS);
+  }
+
+  /** Picks a node that considers itself a member, even if its configuration is outdated. */
+  private pickActor(): NodeId {
+    const { world, stream } = this;
+    const reader = nodeStateReaderOf(world);
+    const members = world.nodes.filter((n) => reader.membership(n.node) === 'member' && !isConfiguredWitness(world.config, n.id));
+    const leaders = world.nodes.filter((n) => this.leads(n.id));
+    const preferred = leaders.length > 0 && randomChance(stream, 350_000) ? leaders : members;
+    return pickRandom(stream, preferred.length > 0 ? preferred : world.nodes).id;
+  }
+
+  /** Connects the actor to a minimal quorum of its own configuration, to a random group, or to all nodes. */
+  private connect(): void {
+    const { world, stream, actor } = this;
+    if (randomChance(stream, 80_000)) return this.apply({ kind: 'heal' });
+    const all = world.nodes.map((n) => n.id);
+    const members = this.members();
+    const group = randomChance(stream, 800_000) ? this.pickQuorum() : all.filter((id) => id === actor || randomChance(stream, 500_000));
+    if (randomChance(stream, 200_000)) group.push(...all.filter((id) => !members.includes(id) && !group.includes(id)));
+    group.sort((a, b) => a - b);
+    const rest = all.filter((id) => !group.includes(id));
+    if (randomChance(stream, 400_000))
+      for (const f of world.flights())
+        if (
+          f.waits !== true &&
+          f.fate === 'arrive' &&
+          all.includes(f.from) &&
+          all.includes(f.to) &&
+          rest.includes(f.from) !== rest.includes(f.to)
+        )
+          this.apply({ kind: 'hold', flight: f.id });
+    this.apply({ kind: 'partition', groups: rest.length > 0 && randomChance(stream, 600_000) ? [group, rest] : [group] });
+  }
+
+  /** Often picks the peers that know least, because they are the least likely to correct the actor. */
+  private pickQuorum(): NodeId[] {
+    const { world, stream, actor } = this;
+    const members = this.members();
+    const size = configuredQuorumSize(world.config, this.leads(actor) ? 'phase2' : 'both', members.length) - 1;
+    const peers = members.filter((id) => id !== actor);
+    if (randomChance(stream, 400_000)) return [actor, ...this.sample(peers, size)];
+    const reader = nodeStateReaderOf(world);
+    const byKnowledge = (a: NodeId, b: NodeId): number =>
+      compareBallots(reader.promised(world.node(a).node), reader.promised(world.node(b).node)) ||
+      Number(this.leads(a)) - Number(this.leads(b));
+    return [actor, ...this.sample(peers, peers.length).sort(byKnowledge).slice(0, size)];
+  }
+
+  /** A campaign can fail because the actor's ballot is too low or because a lease is still valid, so the actor retries. */
+  private elect(): void {
+    const { world, actor } = this;
+    for (let attempt = 1; attempt <= MAX_CAMPAIGNS && !this.leads(actor) && !this.ended; attempt++) {
+      if (attempt === 2) this.runFor(world.config.leaseMicros + ROUND_TRIP_MICROS, () => this.leads(actor));
+      this.apply({ kind: 'campaign', node: actor });
+      this.runFor(2 * ROUND_TRIP_MICROS, () => this.leads(actor));
+    }
+  }
+
+  /** Writes through the actor. After the reply, reads at the nodes that might still return the old value. */
+  private write(): void {
+    const { world } = this;
+    const value = this.sendWrite();
+    const isAnswered = (): boolean => world.sessions.some(({ last }) => last?.operation.op === 'put' && last.operation.value === value);
+    this.runFor(pickRandom(this.stream, [ROUND_TRIP_MICROS, world.config.resendMicros]) + 2 * ROUND_TRIP_MICROS, isAnswered);
+    if (isAnswered() && (this.leaderCount() > 1 || world.config.followerLeaseMicros > 0)) this.read();
+  }
+
+  /** Sends two writes, and loses the first write's messages to other nodes. */
+  private writeWithLoss(): void {
+    const { world, actor } = this;
+    const before = world.node(actor).node.log.last();
+    this.sendWrite();
+    this.runFor(ROUND_TRIP_MICROS, () => world.node(actor).node.log.last() > before);
+    for (const f of world.flights())
+      if (f.from === actor && f.sentBy === this.lastEvent && f.fate === 'arrive') this.apply({ kind: 'drop', flight: f.id });
+    this.sendWrite();
+    this.runFor(2 * ROUND_TRIP_MICROS);
+  }
+
+  private sendWrite(): string {
+    const value = `v${this.world.events}`;
+    this.apply({ kind: 'command', operation: { op: 'put', key: 'x', value }, to: this.actor });
+    return value;
+  }
+
+  /** Reads at every node that considers itself the leader, including deposed leaders, and at followers if they can hold leases. */
+  private read(): void {
+    const { world, stream } = this;
+    const { leaseMicros, followerLeaseMicros, readMode } = world.config;
+    const leaderModes: readonly ReadMode[] = leaseMicros > 0 ? ['leader-lease', 'leader-lease', 'quorum'] : ['quorum'];
+    for (const { id } of world.nodes) {
+      if (!this.leads(id) && (followerLeaseMicros === 0 || randomChance(stream, 300_000))) continue;
+      const mode = !this.leads(id) ? 'follower-lease' : randomChance(stream, 150_000) ? readMode : pickRandom(stream, leaderModes);
+      this.apply({ kind: 'command', operation: { op: 'get', key: 'x' }, to: id, mode });
+    }
+    this.runFor(ROUND_TRIP_MICROS + (ROUND_TRIP_MICROS >> 1));
+  }
+
+  /** Adds, removes or replaces members, up to all of them. */
+  private reconfigure(): void {
+    const { world, stream } = this;
+    const members = this.members();
+    const all = members.length;
+    const [removed, added] = pickRandom<readonly [number, number]>(stream, [
+      [1, 1],
+      [1, 1],
+      [2, 2],
+      [all, Math.min(3, all)],
+      [0, 1],
+      [0, 2],
+      [1, 0],
+      [2, 0],
+    ]);
+    while (world.nodes.length < Math.min(MAX_SEARCH_NODES, all + added) && this.isActive()) this.apply({ kind: 'add-node' });
+    const spares = world.nodes.map((n) => n.id).filter((id) => !members.includes(id));
+    const next = [...this.sample(members, all - removed), ...this.sample(spares, added)].sort((a, b) => a - b);
+    if (next.length === 0) return;
+    if (added > 0 && randomChance(stream, 700_000)) this.apply({ kind: 'heal' });
+    this.apply({ kind: 'reconfigure', members: next, policy: pickRandom(stream, ['stop-the-world', 'alpha-window'] as const) });
+    if (randomChance(stream, 30_000)) this.apply({ kind: 'cancel-reconfigure' });
+    const before = world.rules.membersBy(world.node(this.actor).node).slot;
+    this.runFor(3 * world.config.heartbeatMicros, () => world.rules.membersBy(world.node(this.actor).node).slot > before);
+  }
+
+  private transfer(): void {
+    this.apply({ kind: 'transfer', to: pickRandom(this.stream, this.members()) });
+    this.runFor(3 * ROUND_TRIP_MICROS);
+  }
+
+  private restart(node: NodeId): void {
+    this.apply({ kind: 'crash', node });
+    this.apply({ kind: 'restart', node });
+  }
+
+  /** Restores one link and delivers the messages that were held on it, however late they are. */
+  private deliverHeld(): void {
+    const { world, stream, actor } = this;
+    const held = world.agenda.held();
+    const actorsHeld = held.filter((f) => f.from === actor || f.to === actor);
+    if (held.length === 0) return;
+    const { from, to } = pickRandom(stream, actorsHeld.length > 0 && randomChance(stream, 700_000) ? actorsHeld : held);
+    if (world.isCut(from, to)) this.apply({ kind: 'mend', from, to });
+    if (world.isCut(to, from) && randomChance(stream, 700_000)) this.apply({ kind: 'mend', from: to, to: from });
+    for (const f of held)
+      if (f.from === from && f.to === to && randomChance(stream, 600_000)) this.apply({ kind: 'deliver', flight: f.id });
+    this.runFor(ROUND_TRIP_MICROS >> 1);
+  }
+
+  /** Executes the events of the next `micros`, or until `isDone` holds or the step ends. */
+  private runFor(micros: Micros, isDone?: () => boolean): void {
+    const { world } = this;
+    const deadline = world.now + micros;
+    while (this.isActive() && (world.nextAt() ?? Infinity) <= deadline && isDone?.() !== true) {
+      const record = this.run.step()!;
+      this.lastEvent = record.number;
+      if (!this.isProtocolEvent(record)) continue;
+      this.onProtocolEvent();
+      this.ended = randomChance(this.stream, this.interruptPpm);
+    }
+  }
+
+  private isProtocolEvent(record: AnyEventRecord): boolean {
+    if (record.notes.length === 0) return false;
+    const { notes } = nodeStateReaderOf(this.world).common(record);
+    return notes.some((note) => PROTOCOL_EVENTS.has(note.kind));
+  }
+
+  private isActive(): boolean {
+    return !this.ended && this.run.violation === null;
+  }
+
+  private apply(input: SimulationInput): void {
+    if (this.isActive()) this.run.apply(input);
+  }
+
+  private leads(id: NodeId): boolean {
+    return this.world.node(id).node.role === 'leader';
+  }
+
+  private leaderCount(): number {
+    return this.world.nodes.filter((n) => this.leads(n.id)).length;
+  }
+
+  /** Returns the members according to the actor. */
+  private members(): readonly NodeId[] {
+    return nodeStateReaderOf(this.world).members(this.world.node(this.actor).node);
+  }
+
+  private sample<T>(items: readonly T[], count: number): T[] {
+    const remaining = [...items];
+    return items.slice(0, Math.max(0, count)).flatMap(() => remaining.splice(randomBelow(this.stream, remaining.length), 1));
+  }
+}
