@@ -2,7 +2,7 @@
 import type { Result } from '../base/result.ts';
 import { formatAddress, type Slot } from '../base/units.ts';
 import { makeRunAnnotations } from '../core/history/run-annotations.ts';
-import { conditionHolds, parseCondition } from '../core/scenario/condition.ts';
+import { parseCondition } from '../core/scenario/condition.ts';
 import { parseScenarioLines, type ScenarioBlock } from '../core/scenario/parse-scenario.ts';
 import { hasShowEventsDirective, scenarioToRunHeader, runScenarioBlock } from '../core/scenario/run-scenario.ts';
 import { readScenario } from '../core/scenario/scenario-json.ts';
@@ -95,8 +95,8 @@ export class ScriptedSimulation implements World {
   }
 
   is(condition: string): boolean {
-    const { last, world, violation } = this.script.runner;
-    return conditionHolds(unwrap(parseCondition(condition, world.nodes.length)), last, world, violation);
+    const { runner } = this.script;
+    return runner.holds(unwrap(parseCondition(condition, runner.world.nodes.length)));
   }
 
   read(): State {

@@ -16,6 +16,8 @@ import { findChosenByQuorum, holdsLease } from './ground-truth.ts';
 import { matchesEventCondition, type EventCondition } from './occurrences.ts';
 import { matchesMessagePattern, type MessagePattern } from './message-pattern.ts';
 import { NO_OP_KEYWORD } from './token-reader.ts';
+import type { ChosenValueLookup } from '../view/protocol-view.ts';
+import { isUnsafeConfig } from '../sim/config.ts';
 
 export { parseCondition, printCondition } from './condition-syntax.ts';
 
@@ -83,6 +85,7 @@ export function conditionHolds(
   record: AnyEventRecord | null,
   world: AnyWorld,
   violation: Violation | null = null,
+  checks: ChosenValueLookup | null = null,
 ): boolean {
   const reader = nodeStateReaderOf(world);
   switch (c.kind) {
@@ -105,8 +108,11 @@ export function conditionHolds(
     case 'chosen':
       return holdsInScope(world, c.where, (n) => isKnownChosen(reader, n, c));
     case 'chosen-in-fact': {
-      const chosen = findChosenByQuorum(world, c.slot);
-      return chosen !== null && matchesContent(chosen.entry, c);
+      const chosen = findChosenByQuorum(world, c.slot, checks);
+      if (chosen !== null) return matchesContent(chosen.entry, c);
+      // A checkpoint covers only chosen slots, but their content is no longer known.
+      const isCheckpointed = world.nodes.some((n) => (reader.checkpoint(n.node)?.index ?? 0) >= c.slot);
+      return c.content === null && isCheckpointed && !isUnsafeConfig(world.config);
     }
     case 'applied':
       return holdsInScope(world, c.where, (n) =>
@@ -152,9 +158,9 @@ export function conditionHolds(
     case 'moment':
       return record !== null && matchesEventCondition(c.moment, reader.common(record));
     case 'all':
-      return c.of.every((part) => conditionHolds(part, record, world, violation));
+      return c.of.every((part) => conditionHolds(part, record, world, violation, checks));
     case 'any':
-      return c.of.some((part) => conditionHolds(part, record, world, violation));
+      return c.of.some((part) => conditionHolds(part, record, world, violation, checks));
     default:
       return assertNever(c);
   }

@@ -6,6 +6,7 @@ import { nodeStateReaderOf } from '../sim/reader.ts';
 import type { SimNode, AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld, World } from '../sim/world.ts';
 import { compareBallots, type Vote } from '../../protocols/common/ballot.ts';
+import type { ChosenValueLookup } from '../view/protocol-view.ts';
 
 /** Returns the leader with the highest ballot, or null. */
 export function findCurrentLeader<P extends AnyProtocol>(world: World<P>): SimNode<P> | null {
@@ -21,7 +22,7 @@ export function findCurrentLeader<P extends AnyProtocol>(world: World<P>): SimNo
 export const highestLogSlot = (world: AnyWorld): Slot => Math.max(...world.nodes.map((n) => n.node.log.last()));
 
 /** Returns the entry that a quorum has chosen in the slot, whether or not any running node knows it, or null. */
-export const findChosenByQuorum = (world: AnyWorld, slot: Slot): Vote | null => nodeStateReaderOf(world).findChosen(world, slot);
+export const findChosenByQuorum = (world: AnyWorld, slot: Slot, checks: ChosenValueLookup | null = null): Vote | null => nodeStateReaderOf(world).findChosen(world, slot, checks);
 
 /** Whether the node may serve reads locally, according to its own clock. */
 export function holdsLease(world: AnyWorld, n: AnySimNode): boolean {

@@ -5,7 +5,7 @@ import type { SimulationInput, RunHeader } from '../sim/inputs.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { describeEvent } from '../narration/describe.ts';
 import { BUILT_IN_ENGINES } from '../trace/version.ts';
-import { conditionHolds, printCondition, type ScenarioCondition } from './condition.ts';
+import { printCondition, type ScenarioCondition } from './condition.ts';
 import type { ScenarioDirective, TraceLevel } from './directive.ts';
 import { matchesMessagePattern, printMessagePattern } from './message-pattern.ts';
 import { MAX_EVENTS_PER_WAIT, ScenarioRunner, type RunnerStopReason } from './runner.ts';
@@ -89,7 +89,7 @@ export class ScenarioInterpreter {
       case 'run-until':
         return this.checkStopReason(this.runner.runUntil(d.condition, d.within), `“${d.text}” did not come`, d.within);
       case 'expect':
-        if (conditionHolds(d.condition, this.runner.last, this.runner.world, this.runner.violation))
+        if (this.runner.holds(d.condition))
           return this.printVerbose(`so it is: ${d.text}`);
         throw new ScenarioStuckError(`“${d.text}” does not hold at ${printTimeInMillis(this.runner.clock)} ms.${this.hint(d.condition)}`);
       case 'show':
@@ -113,7 +113,7 @@ export class ScenarioInterpreter {
   private hint(c: ScenarioCondition): string {
     if (c.kind !== 'chosen') return '';
     const inFact: ScenarioCondition = { kind: 'chosen-in-fact', slot: c.slot, content: c.content };
-    const isChosenInFact = conditionHolds(inFact, this.runner.last, this.runner.world, this.runner.violation);
+    const isChosenInFact = this.runner.holds(inFact);
     return isChosenInFact ? ` By the votes on the disks it is chosen; not every node knows it yet. “${printCondition(inFact)}” holds.` : '';
   }
 
@@ -160,7 +160,7 @@ export class ScenarioInterpreter {
       this.print(this.eventDescriptions ?? []);
       if (this.eventDescriptions !== null) this.eventDescriptions = [];
     } else if (show === 'checks') this.print(this.showChecks());
-    else this.print(formatWorldState(show, this.runner.world, nodes));
+    else this.print(formatWorldState(show, this.runner.world, nodes, this.runner.checks));
   }
 
   private showChecks(): string[] {

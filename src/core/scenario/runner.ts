@@ -63,10 +63,15 @@ export class ScenarioRunner {
     return stop;
   }
 
+  /** Whether the condition holds now. Event conditions are matched against `record`. */
+  holds(condition: ScenarioCondition, record = this.last): boolean {
+    return conditionHolds(condition, record, this.world, this.violation, this.checks);
+  }
+
   /** Executes events until the condition holds. Executes none if it already holds. */
   runUntil(condition: ScenarioCondition, within: Micros | null): RunnerStopReason | null {
-    if (conditionHolds(condition, null, this.world, this.violation)) return null;
-    return this.until(within, () => conditionHolds(condition, this.last, this.world, this.violation));
+    if (this.holds(condition, null)) return null;
+    return this.until(within, () => this.holds(condition));
   }
 
   runUntilRecord(predicate: (record: AnyEventRecord) => boolean): RunnerStopReason | null {

@@ -17,6 +17,7 @@ import { findChosenByQuorum } from './ground-truth.ts';
 import { formatDiskRecord } from '../trace/record-table.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { printTimeInMillis } from './format-event-line.ts';
+import type { ChosenValueLookup } from '../view/protocol-view.ts';
 
 export const SHOW_DIRECTIVE_TARGETS = ['nodes', 'log', 'disks', 'flights', 'clients', 'state', 'clocks', 'events', 'checks'] as const;
 export type ShowDirectiveTarget = (typeof SHOW_DIRECTIVE_TARGETS)[number];
@@ -26,6 +27,7 @@ export function formatWorldState(
   show: Exclude<ShowDirectiveTarget, 'events' | 'checks'>,
   world: AnyWorld,
   nodeFilter: readonly NodeId[],
+  checks: ChosenValueLookup | null = null,
 ): string[] {
   const nodes = world.nodes.filter((n) => nodeFilter.length === 0 || nodeFilter.includes(n.id));
   const isShown = (f: AnyInFlightMessage): boolean => nodeFilter.length === 0 || nodeFilter.includes(f.from) || nodeFilter.includes(f.to);
@@ -33,7 +35,7 @@ export function formatWorldState(
     case 'nodes':
       return nodes.map((n) => showNode(world, n));
     case 'log':
-      return showLog(world, nodes);
+      return showLog(world, nodes, checks);
     case 'disks':
       return nodes.flatMap(showDisk);
     case 'flights':
@@ -79,11 +81,11 @@ function showNode(world: AnyWorld, n: AnySimNode): string {
 }
 
 /** Formats the log as a table with one row per slot: the entry that the votes on disk have chosen, then each node's entry. */
-function showLog(world: AnyWorld, nodes: readonly AnySimNode[]): string[] {
+function showLog(world: AnyWorld, nodes: readonly AnySimNode[], checks: ChosenValueLookup | null): string[] {
   const last = Math.max(0, ...world.nodes.map((n) => n.node.log.last()));
   const rows = [[protocolUiTextsOf(world.config).slot, 'in fact', ...nodes.map((n) => formatAddress(n.id))]];
   for (let slot = 1; slot <= last; slot++) {
-    const fact = findChosenByQuorum(world, slot);
+    const fact = findChosenByQuorum(world, slot, checks);
     const cut = nodes.some((n) => slot <= n.node.log.floor);
     const inFact = fact === null ? (cut ? 'folded' : '-') : formatEntry(fact.entry);
     rows.push([String(slot), inFact, ...nodes.map((n) => showCell(world, n, slot))]);

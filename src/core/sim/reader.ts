@@ -9,6 +9,7 @@ import type { AnyProtocol } from './protocol.ts';
 import type { NormalizedEventRecord } from './node-event.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import type { World } from './world.ts';
+import type { ChosenValueLookup } from '../view/protocol-view.ts';
 
 export type MembershipStatus = 'member' | 'learner' | 'removed';
 
@@ -27,8 +28,8 @@ export interface NodeStateReader<P extends AnyProtocol> {
   vote(node: P['node'], slot: Slot): Vote | undefined;
   /** The entry that the node knows to be chosen in the slot. */
   chosen(node: P['node'], slot: Slot): Entry | undefined;
-  /** The entry that a quorum has chosen in the slot, determined from all nodes and disks, or null. */
-  findChosen(world: World<P>, slot: Slot): Vote | null;
+  /** The entry that a quorum has chosen in the slot, or null. `checks` adds the history that the disks no longer show. */
+  findChosen(world: World<P>, slot: Slot, checks: ChosenValueLookup | null): Vote | null;
   /** The vote stored in a disk record, or null for other record types. */
   voteIn(record: P['record']): (Vote & { readonly slot: Slot }) | null;
   /** Number of slots that the leader has proposed but does not yet know to be chosen. */

@@ -5,12 +5,13 @@ import { RAFT_MESSAGE_METADATA } from './simulation/messages.ts';
 import { RAFT_STATE_READER } from './simulation/raft-reader.ts';
 import { RAFT, RaftProtocol, type Raft } from './simulation/raft.ts';
 import { RAFT_RECORD_FORMAT } from './simulation/record-format.ts';
+import { CommitTracker } from './checks/commit-tracker.ts';
 
 export const RAFT_SIMULATION: ProtocolSimulation<Raft> = {
   rules: RAFT,
   reader: RAFT_STATE_READER,
   messages: RAFT_MESSAGE_METADATA,
   records: RAFT_RECORD_FORMAT,
-  classes: { RaftChecks, RaftLog, RaftRules: RaftProtocol },
+  classes: { CommitTracker, RaftChecks, RaftLog, RaftRules: RaftProtocol },
   makeChecks: (world) => new RaftChecks(world),
 };

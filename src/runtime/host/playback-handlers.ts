@@ -151,8 +151,8 @@ export const handleRunUntil: RequestHandler<'run-until'> = async (context, { con
 
 /** Checks the condition against the displayed state only. A condition that refers to an event needs a later event to match. */
 function holdsInState(condition: ScenarioCondition, { timeline }: LiveRun): boolean {
-  const { world, violation } = timeline.shown;
-  return conditionHolds(condition, null, world, violation);
+  const { world, violation, checks } = timeline.shown;
+  return conditionHolds(condition, null, world, violation, checks);
 }
 
 // Replays the events after `from` and stops at the first event that meets the condition. Returns whether any event did.
@@ -183,6 +183,6 @@ const parseRunCondition = (run: LiveRun, text: string): ScenarioCondition =>
   unwrapOrReject(parseCondition(text, run.timeline.shown.world.nodes.length));
 
 function holdsNow(condition: ScenarioCondition, { timeline }: LiveRun): boolean {
-  const { record, world, violation } = timeline.shown;
-  return conditionHolds(condition, record, world, violation);
+  const { record, world, violation, checks } = timeline.shown;
+  return conditionHolds(condition, record, world, violation, checks);
 }

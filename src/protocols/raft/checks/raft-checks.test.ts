@@ -7,6 +7,7 @@ import { RAFT, type Raft } from '../simulation/raft.ts';
 import { makeWorldForProtocol, type World } from '../../../core/sim/world.ts';
 import { RaftChecks } from './raft-checks.ts';
 import { ReadChecker } from '../../../core/checks/read-checker.ts';
+import { CommitTracker } from './commit-tracker.ts';
 
 const config: WorldConfig = {
   ...DEFAULT_CONFIG,
@@ -18,7 +19,7 @@ const config: WorldConfig = {
   readPercent: 30,
   readMode: 'stale',
 };
-const textOf = (checks: RaftChecks): string => serializeGraph(checks, { RaftChecks, Chunked: ChunkedArray, Reads: ReadChecker });
+const textOf = (checks: RaftChecks): string => serializeGraph(checks, { CommitTracker, RaftChecks, Chunked: ChunkedArray, Reads: ReadChecker });
 
 function runTo(index: number, world: World<Raft>, checks = new RaftChecks(world)): RaftChecks {
   while (checks.lastChosen() < index) expect(checks.observe(world.step()!, world)).toBeNull();

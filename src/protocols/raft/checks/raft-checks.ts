@@ -10,26 +10,16 @@ import type { RaftSnapshot } from '../algorithm/snapshot.ts';
 import type { EventRecord, Flight, Violation } from '../../../core/sim/events.ts';
 import type { Raft } from '../simulation/raft.ts';
 import type { World } from '../../../core/sim/world.ts';
-import {
-  cloneReconstructedLog,
-  logEntryAt,
-  lastLogIndex,
-  readableRecords,
-  readLogFromDisk,
-  logTermAt,
-  applyRecordToLog,
-  type ReconstructedLog,
-} from './raft-logs.ts';
+import { CommitTracker, type CommittedEntry } from './commit-tracker.ts';
+import { logEntryAt, lastLogIndex, readableRecords, logTermAt, type ReconstructedLog } from './raft-logs.ts';
 import { ReadChecker } from '../../../core/checks/read-checker.ts';
 import { RAFT_CHECK_TITLES } from './titles.ts';
 import { makeInvariantFinding, type InvariantFinding, type InvariantCheckCounts } from '../../../core/checks/findings.ts';
 
-/** An entry that a leader has committed. Immutable. */
-export interface CommittedEntry extends RaftLogEntry {
-  /** The leader that first committed the entry, and that leader's term. */
+/** An entry that leader `by` has declared committed. With a rule disabled, the declaration can be false. Immutable. */
+interface DeclaredEntry extends RaftLogEntry {
   readonly by: NodeId;
   readonly inTerm: number;
-  readonly event: EventNumber;
 }
 
 /** An entry seen in any log at a given index and term, with the term of the preceding entry. */
@@ -51,7 +41,6 @@ interface ElectionResult {
 }
 
 interface ObservedServer {
-  log: ReconstructedLog;
   /** The term in which the server claims to lead, or 0 if it does not. */
   leads: number;
   applied: Slot;
@@ -66,10 +55,13 @@ export class RaftChecks {
   private counts: InvariantCheckCounts = { R1: 0, R2: 0, R3: 0, R4: 0, R5: 0, I10: 0 };
   private servers: ObservedServer[];
   private elections = new ChunkedArray<ElectionResult>();
-  /** `known`, `committed` and `applied` are keyed by log index. */
+  /** `known`, `declared` and `applied` are keyed by log index. */
   private known = new ChunkedArray<readonly ObservedEntry[]>();
-  private committed = new ChunkedArray<CommittedEntry>();
+  private declared = new ChunkedArray<DeclaredEntry>();
   private applied = new ChunkedArray<FirstApplyReport>();
+  private commits: CommitTracker;
+  /** Engine 4 checks R4 only against declared commits. A violation stops a run, so its runs must not get an earlier one. */
+  private checksSyncedCommits: boolean;
   private reads = new ReadChecker();
   /** Index of the newest snapshot on the initial disks. Earlier entries are unknown. */
   private base: Slot = 0;
@@ -77,10 +69,13 @@ export class RaftChecks {
   private found: InvariantFinding[] = [];
 
   constructor(world: World<Raft>) {
-    this.servers = world.nodes.map((n) => makeObservedServer(readLogFromDisk(n.disk)));
-    this.servers.forEach(({ log }, i) => {
-      for (let index = log.floor + 1; index <= lastLogIndex(log); index++) this.checkMatching(i + 1, index, logEntryAt(log, index)!);
-    });
+    this.commits = new CommitTracker(world);
+    this.checksSyncedCommits = world.config.engine > 4;
+    this.servers = world.nodes.map((n) => makeObservedServer(this.commits.logOf(n.id)));
+    for (const { id } of world.nodes) {
+      const log = this.commits.logOf(id);
+      for (let index = log.floor + 1; index <= lastLogIndex(log); index++) this.checkMatching(id, index, logEntryAt(log, index)!);
+    }
     const snapshot = newestSnapshot(world);
     if (snapshot === null) return;
     this.base = snapshot.index;
@@ -94,19 +89,28 @@ export class RaftChecks {
 
   /** Checks the event just executed in `world` and returns the first violation, if any. */
   observe(record: EventRecord<Raft>, world: World<Raft>): Violation | null {
-    const { number, actor, notes, noteActors, worldNotes } = record;
+    const { number, actor, happening, notes, noteActors, worldNotes } = record;
     // Violations already present on the initial disks are reported at the first event.
     if (number > 0 && this.found.length > 0) this.found = [];
+    const committedBefore = this.commits.last();
+    if (happening.kind === 'sync') this.commits.onSync(actor, world.node(actor).disk, happening.rows, number);
     for (const n of worldNotes) {
-      if (n.kind === 'added') this.servers.push(makeObservedServer(readLogFromDisk(world.node(n.node).disk)));
+      if (n.kind === 'added') {
+        this.commits.onDiskReplaced(n.node, world.node(n.node).disk, number);
+        this.servers.push(makeObservedServer(this.commits.logOf(n.node)));
+      }
       if (n.kind === 'invoke' || n.kind === 'answered') this.reads.onWorldNote(n, number);
     }
     this.onWritten(record);
-    for (let i = 0; i < notes.length; i++) this.onNote(noteActors?.[i] ?? actor, notes[i]!, number);
+    for (let i = 0; i < notes.length; i++) this.onNote(noteActors?.[i] ?? actor, notes[i]!);
     for (const flight of record.sent) if (flight.sentBy === number) this.onSend(flight, number);
     // Crashes are handled last, because a server with a full disk stops in the middle of an event.
-    for (const n of worldNotes)
-      if (n.kind === 'crashed') Object.assign(this.server(n.node), { leads: 0, log: readLogFromDisk(world.node(n.node).disk) });
+    for (const n of worldNotes) {
+      if (n.kind !== 'crashed') continue;
+      this.server(n.node).leads = 0;
+      this.commits.onDiskReplaced(n.node, world.node(n.node).disk, number);
+    }
+    if (this.checksSyncedCommits && this.commits.last() > committedBefore) this.checkLeadersAfter(this.commits.lastCommitTerm);
     return this.found.length === 0 ? null : { ...this.found[0]!, event: number };
   }
 
@@ -117,12 +121,12 @@ export class RaftChecks {
 
   /** Returns the entry committed at `index`, or undefined if there is none or only snapshots contain it. */
   chosen(index: Slot): CommittedEntry | undefined {
-    return this.committed.get(index);
+    return this.commits.entries.get(index);
   }
 
   /** Returns the highest committed index. */
   lastChosen(): Slot {
-    return Math.max(this.committed.length - 1, this.base);
+    return this.commits.last();
   }
 
   /** Returns the applied index that the server has reported since it started. */
@@ -133,10 +137,12 @@ export class RaftChecks {
   clone(): RaftChecks {
     const copy = Object.create(RaftChecks.prototype) as RaftChecks;
     copy.counts = { ...this.counts };
-    copy.servers = this.servers.map((s) => ({ ...s, log: cloneReconstructedLog(s.log) }));
+    copy.servers = this.servers.map((s) => ({ ...s }));
     copy.elections = this.elections.clone();
     copy.known = this.known.clone();
-    copy.committed = this.committed.clone();
+    copy.declared = this.declared.clone();
+    copy.commits = this.commits.clone();
+    copy.checksSyncedCommits = this.checksSyncedCommits;
     copy.applied = this.applied.clone();
     copy.reads = this.reads.clone();
     copy.base = this.base;
@@ -152,19 +158,19 @@ export class RaftChecks {
     this.found.push(makeInvariantFinding(id, nodes, index, `${RAFT_CHECK_TITLES[id]!.split(':')[0]} does not hold.`, first, second));
   }
 
-  private onWritten({ actor, written, notes }: EventRecord<Raft>): void {
+  private onWritten({ number, actor, written, notes }: EventRecord<Raft>): void {
     for (const { record: r } of written) {
-      const { log, leads } = this.server(actor);
+      const { leads } = this.server(actor);
       if (r.type === 'append') {
         // Skip the append-only check if the leader stepped down in this event: one message can depose it and replace its entries.
         if (leads > 0 && !notes.some((n) => n.kind === 'resign')) this.checkAppendOnly(actor, r.index, r);
         this.checkMatching(actor, r.index, r);
       }
-      applyRecordToLog(log, r);
+      this.commits.onWrite(actor, r, number);
     }
   }
 
-  private onNote(node: NodeId, note: RaftDecision, event: EventNumber): void {
+  private onNote(node: NodeId, note: RaftDecision): void {
     const server = this.server(node);
     switch (note.kind) {
       case 'restart':
@@ -178,7 +184,7 @@ export class RaftChecks {
         server.leads = note.term;
         return this.checkCompleteness(node);
       case 'commit':
-        return note.how === 'majority' ? this.onCommit(node, note.index, event) : undefined;
+        return note.how === 'majority' ? this.onCommit(node, note.index) : undefined;
       case 'install':
         return this.checkApplied(node, note.index, null, note.digest);
       case 'apply':
@@ -197,13 +203,18 @@ export class RaftChecks {
     if (found !== null) this.found.push(found);
   }
 
-  private onCommit(by: NodeId, upTo: Slot, event: EventNumber): void {
-    const { log, leads: inTerm } = this.server(by);
-    for (let index = Math.max(this.committed.length, log.floor + 1); index <= Math.min(upTo, lastLogIndex(log)); index++) {
+  private onCommit(by: NodeId, upTo: Slot): void {
+    const log = this.commits.logOf(by);
+    const inTerm = this.server(by).leads;
+    for (let index = Math.max(this.declared.length, log.floor + 1); index <= Math.min(upTo, lastLogIndex(log)); index++) {
       const { term, entry } = logEntryAt(log, index)!;
-      this.committed.set(index, { term, entry, by, inTerm, event });
+      this.declared.set(index, { term, entry, by, inTerm });
     }
-    for (let node = 1; node <= this.servers.length; node++) if (this.server(node).leads > inTerm) this.checkCompleteness(node);
+    this.checkLeadersAfter(inTerm);
+  }
+
+  private checkLeadersAfter(term: number): void {
+    for (let node = 1; node <= this.servers.length; node++) if (this.server(node).leads > term) this.checkCompleteness(node);
   }
 
   private onApply(node: NodeId, { slot, entry, digest, results }: Extract<RaftDecision, { kind: 'apply' }>): void {
@@ -214,7 +225,7 @@ export class RaftChecks {
 
   private forget(): void {
     const commonSnapshotIndex = Math.min(...this.servers.map((s) => s.saved));
-    for (const table of [this.known, this.committed, this.applied]) table.forget(commonSnapshotIndex);
+    for (const table of [this.known, this.declared, this.commits.entries, this.applied]) table.forget(commonSnapshotIndex);
   }
 
   // Invariant R1: Election Safety.
@@ -235,7 +246,8 @@ export class RaftChecks {
   // Invariant R2: Leader Append-Only.
   private checkAppendOnly(node: NodeId, index: Slot, written: RaftLogEntry): void {
     this.counts.R2!++;
-    const { log, leads } = this.server(node);
+    const { leads } = this.server(node);
+    const log = this.commits.logOf(node);
     if (index > lastLogIndex(log)) return;
     const old = logEntryAt(log, index);
     const leaderFact = `n${node} leads in term ${leads}, with ${old === undefined ? 'a snapshot' : describeEntry(old)} at index ${index}.`;
@@ -245,7 +257,7 @@ export class RaftChecks {
   // Invariant R3: Log Matching. By induction, it is enough to check that the same entry always has the same predecessor.
   private checkMatching(node: NodeId, index: Slot, { term, entry }: RaftLogEntry): void {
     this.counts.R3!++;
-    const before = logTermAt(this.server(node).log, index - 1) ?? -1;
+    const before = logTermAt(this.commits.logOf(node), index - 1) ?? -1;
     const all = this.known.get(index) ?? [];
     const known = all.find((k) => k.term === term);
     if (known === undefined)
@@ -265,25 +277,22 @@ export class RaftChecks {
       );
   }
 
-  // Invariant R4: Leader Completeness. Scans backward, because by R3 a log that has a committed entry has all earlier entries. R5 checks
-  // snapshots.
+  // Invariant R4: Leader Completeness, for entries that a leader declared committed and for those that the disks commit.
   private checkCompleteness(node: NodeId): void {
     this.counts.R4!++;
-    const { log, leads } = this.server(node);
-    let missing = 0;
-    for (let index = this.committed.length - 1; index > log.floor; index--) {
-      const c = this.committed.get(index);
-      if (c === undefined || c.term === logTermAt(log, index)) break;
-      if (c.inTerm < leads) missing = index;
-    }
+    const { leads } = this.server(node);
+    const log = this.commits.logOf(node);
+    const declared = findMissingIndex(this.declared, log, leads);
+    const missing = declared === 0 && this.checksSyncedCommits ? findMissingIndex(this.commits.entries, log, leads) : declared;
     if (missing === 0) return;
-    const c = this.committed.get(missing)!;
+    const c = declared === 0 ? this.chosen(missing)! : this.declared.get(missing)!;
+    const who = 'by' in c ? `n${c.by}, the leader of term ${c.inTerm}, has` : `The syncs of a majority in term ${c.inTerm} have`;
     const own = logEntryAt(log, missing);
     this.report(
       'R4',
-      [c.by, node],
+      'by' in c ? [c.by, node] : [node],
       missing,
-      `n${c.by}, the leader of term ${c.inTerm}, has committed ${describeEntry(c)} at index ${missing}.`,
+      `${who} committed ${describeEntry(c)} at index ${missing}.`,
       `n${node}, the leader of term ${leads}, has ${own === undefined ? 'nothing' : describeEntry(own)} there.`,
     );
   }
@@ -306,7 +315,25 @@ export class RaftChecks {
   }
 }
 
-const makeObservedServer = (log: ReconstructedLog): ObservedServer => ({ log, leads: 0, applied: log.floor, saved: log.floor });
+const makeObservedServer = (log: ReconstructedLog): ObservedServer => ({ leads: 0, applied: log.floor, saved: log.floor });
+
+/**
+ * Returns the lowest index committed before `term` that the log lacks, or 0. Scans backward, because by R3 a log that has a committed entry
+ * has all earlier entries. R5 checks snapshots.
+ */
+function findMissingIndex(
+  committed: Pick<ChunkedArray<CommittedEntry | DeclaredEntry>, 'length' | 'get'>,
+  log: ReconstructedLog,
+  term: number,
+): Slot {
+  let missing = 0;
+  for (let index = committed.length - 1; index > log.floor; index--) {
+    const c = committed.get(index);
+    if (c === undefined || c.term === logTermAt(log, index)) break;
+    if (c.inTerm < term) missing = index;
+  }
+  return missing;
+}
 
 function newestSnapshot(world: World<Raft>): RaftSnapshot | null {
   let newest: RaftSnapshot | null = null;

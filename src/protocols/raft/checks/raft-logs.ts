@@ -5,6 +5,7 @@ import type { RaftLogEntry } from '../algorithm/log.ts';
 import type { RaftRecord } from '../algorithm/records.ts';
 import type { SimDisk } from '../../../core/sim/disk.ts';
 import type { Raft } from '../simulation/raft.ts';
+import type { RaftConfiguration } from '../algorithm/configuration.ts';
 
 /** A Raft log reconstructed from disk records. Mutable; copy with `cloneReconstructedLog`. */
 export interface ReconstructedLog {
@@ -14,6 +15,8 @@ export interface ReconstructedLog {
   /** Log index of the first item in `entries`. */
   first: Slot;
   entries: ChunkedArray<RaftLogEntry>;
+  /** The snapshot's configuration, if there is a snapshot, followed by those in later entries. */
+  configurations: readonly RaftConfiguration[];
 }
 
 export const lastLogIndex = (log: ReconstructedLog): Slot => log.first + log.entries.length - 1;
@@ -32,6 +35,9 @@ export function applyRecordToLog(log: ReconstructedLog, r: RaftRecord): void {
     if (r.index <= log.floor || r.index > lastLogIndex(log) + 1) resetLogAfter(log, r.index - 1);
     log.entries.truncate(r.index - log.first);
     log.entries.push(r);
+    if ((log.configurations.at(-1)?.index ?? 0) >= r.index) log.configurations = log.configurations.filter((c) => c.index < r.index);
+    if (r.entry.type === 'configuration')
+      log.configurations = [...log.configurations, { index: r.index, members: r.entry.members, old: r.entry.old ?? null }];
   } else if (r.type === 'snapshot') {
     const { index, term } = r.snapshot;
     if (Math.min(r.last, lastLogIndex(log)) <= index || r.last < log.first) resetLogAfter(log, index);
@@ -39,6 +45,7 @@ export function applyRecordToLog(log: ReconstructedLog, r: RaftRecord): void {
     log.entries.forget(Math.max(0, index + 1 - log.first));
     log.floor = index;
     log.floorTerm = term;
+    log.configurations = [r.snapshot.configuration, ...log.configurations.filter((c) => c.index > index && c.index <= lastLogIndex(log))];
   }
 }
 
@@ -52,7 +59,7 @@ export function* readableRecords({ rows }: SimDisk<Raft>): Generator<RaftRecord>
 }
 
 export function readLogFromDisk(disk: SimDisk<Raft>): ReconstructedLog {
-  const log: ReconstructedLog = { floor: 0, floorTerm: 0, first: 1, entries: new ChunkedArray() };
+  const log: ReconstructedLog = { floor: 0, floorTerm: 0, first: 1, entries: new ChunkedArray(), configurations: [] };
   for (const record of readableRecords(disk)) applyRecordToLog(log, record);
   return log;
 }

@@ -17,7 +17,7 @@ export const RAFT_HELP: ProtocolHelp = {
     ['applied', 'committed, and the state machine has run it'],
     ['folded', 'covered by a snapshot: its effect is in the state, and its record is gone'],
   ],
-  inFact: 'what is committed',
+  inFact: 'the entries that are committed according to the disks',
   marks: {
     filled: 'a new leader appended its no-op',
     adopted: null,
@@ -30,7 +30,7 @@ export const RAFT_HELP: ProtocolHelp = {
     ['vote', 'for one candidate in one term. A node votes only for a candidate whose log is not behind its own.'],
     [
       'committed',
-      'the leader that made the entry has stored it on a majority. All entries before it are committed too. They never change.',
+      'a majority has synced the entry during the entry’s own term. All entries before it are committed too. They never change.',
     ],
     ['applied', 'run by the state machine, in the order of the log.'],
     ['no-op', 'an entry that does nothing. A new leader appends one, so that the entries of earlier terms are committed with it.'],

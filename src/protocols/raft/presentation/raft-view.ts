@@ -57,12 +57,10 @@ function row(n: RaftNode, slots: readonly Slot[]): readonly LogCellViewModel[] {
   });
 }
 
-// Prefer the invariant checker's data, which keeps committed entries that no server has in its log anymore.
 function truthAt(world: World<Raft>, index: Slot, checks: ChosenValueLookup | null): LogCellViewModel {
-  const counted = checks?.chosen?.(index);
-  const known =
-    counted === undefined ? findChosenByQuorum(world, index) : { entry: counted.entry, ballot: raftTermToBallot(counted.term ?? 0) };
-  if (known !== null) return makeLogCell('applied', known.entry, toBallotViewModel(known.ballot));
+  const committed = findChosenByQuorum(world, index, checks);
+  const isApplied = world.nodes.some((n) => n.node.appliedIndex >= index);
+  if (committed !== null) return makeLogCell(isApplied ? 'applied' : 'chosen', committed.entry, toBallotViewModel(committed.ballot));
   return world.nodes.some((n) => index <= n.node.log.floor) ? CHECKPOINTED_CELL : EMPTY_CELL;
 }
 
@@ -139,6 +137,13 @@ function configurations(world: World<Raft>): readonly Configuration[] {
   return all.map((c) => ({ slot: c.index, from: Math.max(1, c.index), members: votersOf(c) }));
 }
 
+function describeCommitStatus(state: LogCellViewModel['state'], entry: string): string {
+  if (state === 'folded') return 'It is committed, and only snapshots hold it.';
+  if (state === 'empty')
+    return 'Nothing is committed here yet. A majority must sync this entry, or a later one, during that entry’s own term (RC1, RC2).';
+  return state === 'applied' ? `${entry} is committed.` : `${entry} is committed, but no server has applied it yet.`;
+}
+
 function indexDetail(world: World<Raft>, index: Slot, checks: ChosenValueLookup | null): SlotDetail {
   const holders = new Map<string, number[]>();
   for (const n of world.nodes) {
@@ -148,11 +153,7 @@ function indexDetail(world: World<Raft>, index: Slot, checks: ChosenValueLookup 
     holders.set(key, [...(holders.get(key) ?? []), n.id]);
   }
   const { state, text } = truthAt(world, index, checks);
-  const open =
-    holders.size === 0
-      ? 'No server has an entry here.'
-      : 'Nothing is committed here yet. A leader commits an entry of its own term when a majority has it, and all entries before it.';
-  const summary = state === 'empty' ? open : state === 'folded' ? 'It is committed, and only snapshots hold it.' : `${text} is committed.`;
+  const summary = state === 'empty' && holders.size === 0 ? 'No server has an entry here.' : describeCommitStatus(state, text);
   return { slot: index, lines: [summary, ...[...holders].map(([description, nodes]) => `${description} ${formatNodeList(nodes)}.`)] };
 }
 
