@@ -46,6 +46,8 @@ function describeClientRequest(receiver: string, m: ClientRequest, { record, wor
   const command = formatCommandId(m.session, m.sequence);
   const redirect = record.sent.find((f) => f.message.type === 'Redirect')?.message;
   if (redirect?.type !== 'Redirect') return makeRoutineDescription(`${receiver} has ${command}.`, ['client'], [], { command });
+  if (world.node(record.actor).node.role === 'leader')
+    return makeRoutineDescription(`${receiver} turns ${command} away: too many requests are waiting.`, ['client'], [], { command });
   const where = redirect.leader === 0 ? 'knows no leader and says so' : `does not lead and names n${redirect.leader}`;
   if (isConfiguredWitness(world.config, record.actor))
     return makeRoutineDescription(`${receiver} is a witness and cannot answer ${command}. It ${where}.`, ['client'], ['W1'], { command });

@@ -168,7 +168,7 @@ function inputEventText(input: SimulationInput, c: NarrationContext<AnyProtocol>
     case 'campaign':
       return c.record.notes.length > 0 ? null : describeNoElection(input.node, c.world);
     case 'election-timer':
-      return `n${input.node}’s election timer fires early.${c.record.notes.length > 0 ? '' : ` ${describeNoElection(input.node, c.world)}`}`;
+      return `n${input.node} times out early: its election timer is fired manually.${c.record.notes.length > 0 ? '' : ` ${describeNoElection(input.node, c.world)}`}`;
     case 'stall':
       return `n${input.node}’s disk stalls: its next sync to complete takes ${formatExactDuration(input.micros)} longer.`;
     case 'fill-disk':
@@ -209,7 +209,8 @@ function inputEventText(input: SimulationInput, c: NarrationContext<AnyProtocol>
   }
 }
 
-function describeNoElection(node: NodeId, world: AnyWorld): string {
+/** Explains why a node ignored a forced election or its election timer. */
+export function describeNoElection(node: NodeId, world: AnyWorld): string {
   const reason = nodeStateReaderOf(world).explainNoElection?.(world.node(node).node);
   return `n${node} starts no election${reason === undefined ? '' : `: ${reason}`}.`;
 }

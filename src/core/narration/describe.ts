@@ -1,5 +1,5 @@
-// Describes an event in sentences, with its reason and protocol rules, for the event list, screen readers, exports and scenarios. The most
-// important sentence comes first. Uses only the event record and the world state after the event.
+// Describes an event in sentences, with its reason and protocol rules, for the event list, screen readers, exports and scenarios. The
+// sentences follow the order of what happened. Uses only the event record and the world state after the event.
 import type { AnyProtocolDecision, AnyEventRecord } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { AnyWorld } from '../sim/world.ts';
@@ -29,14 +29,19 @@ const narratorOf = (world: AnyWorld): ProtocolNarrator<AnyProtocol> => protocolP
 
 /** Describes an event. `world` is the state after the event. */
 export function describeEvent(record: AnyEventRecord, world: AnyWorld): DescribedEvent {
-  const parts = collectSentences({ record, world });
+  const inOrder = collectSentences({ record, world });
+  const parts = inOrder.toSorted((a, b) => b.weight - a.weight);
+  const kept = parts.slice(0, MAX_SENTENCES);
   const first = parts[0]!;
   const recovered = recoveredNodes(nodeStateReaderOf(world).common(record));
   return {
     event: record.number,
     at: record.at,
     actor: record.actor,
-    text: joinSentences(parts, record),
+    text: joinSentences(
+      inOrder.filter((part) => kept.includes(part)),
+      record,
+    ),
     rules: [...new Set(parts.flatMap((s) => s.rules).flatMap(narratorOf(world).rulesFor))],
     cause: causingEventOf(record),
     causeText: describeEventCause(record, narratorOf(world)),
@@ -48,14 +53,26 @@ export function describeEvent(record: AnyEventRecord, world: AnyWorld): Describe
   };
 }
 
+/** Describes the event if it is an input that a node refused or ignored. Otherwise returns null. */
+export function describeNodeRefusal(record: AnyEventRecord, world: AnyWorld): string | null {
+  const { happening, notes, worldNotes } = record;
+  if (happening.kind !== 'input' || worldNotes.some((n) => n.kind === 'refused')) return null;
+  const reader = nodeStateReaderOf(world);
+  const isRefused =
+    happening.input.kind === 'campaign'
+      ? !reader.common(record).notes.some((n) => n.kind === 'campaigned')
+      : notes.some((n) => reader.isRefusal?.(n));
+  return isRefused ? describeEvent(record, world).text : null;
+}
+
+// The trigger comes first. The simulator acts before the node, as when it cuts a torn record before a recovery.
 function collectSentences(c: NarrationContext<AnyProtocol>): EventDescriptionPart[] {
   // A node stops when a disk write fails, so the actions that it reported in this event are not described.
   const stopped = c.record.worldNotes.some((n) => n.kind === 'disk-full');
-  const parts = [...(stopped ? [] : describeNotes(c)), ...c.record.worldNotes.flatMap((n) => describeWorldNote(n, c) ?? [])];
+  const parts = [...c.record.worldNotes.flatMap((n) => describeWorldNote(n, c) ?? []), ...(stopped ? [] : describeNotes(c))];
   const happening = describeEventTrigger(c.record.happening, c, narratorOf(c.world), parts.length > 0);
-  if (happening !== null) parts.push(happening);
-  if (parts.length === 0) parts.push(NO_VISIBLE_EFFECT);
-  return parts.sort((a, b) => b.weight - a.weight); // The sort is stable, so ties stay in chronological order.
+  if (happening !== null) parts.unshift(happening);
+  return parts.length === 0 ? [NO_VISIBLE_EFFECT] : parts;
 }
 
 const NO_VISIBLE_EFFECT: EventDescriptionPart = {
@@ -72,7 +89,7 @@ function joinSentences(parts: readonly EventDescriptionPart[], record: AnyEventR
   const allowsPronoun = record.actor !== 0 && !isClient(record.actor);
   let subject = named;
   const sentences: string[] = [];
-  for (const s of parts.slice(0, MAX_SENTENCES)) {
+  for (const s of parts) {
     const text = s.text(subject);
     sentences.push(text);
     subject = allowsPronoun && (text.startsWith(named.start) || text.startsWith(ACTOR_PRONOUN_FORMS.start)) ? ACTOR_PRONOUN_FORMS : named;
@@ -95,10 +112,11 @@ function describeNotes(c: NarrationContext<AnyProtocol>): EventDescriptionPart[]
     if (group === undefined) groups.set(note.kind, [note]);
     else group.push(note);
   }
-  const parts: EventDescriptionPart[] = [];
+  const parts: { readonly part: EventDescriptionPart; readonly position: number }[] = [];
   for (const notes of groups.values()) {
     if (c.record.noteActors !== null && !isRecovery(notes, c)) continue; // When many nodes act in one event, describe only their recovery.
-    parts.push(...[narratorOf(c.world).notes(notes, c) ?? []].flat());
+    for (const part of [narratorOf(c.world).notes(notes, c) ?? []].flat())
+      parts.push({ part, position: c.record.notes.indexOf(part.note ?? notes[0]!) });
   }
-  return parts;
+  return parts.sort((a, b) => a.position - b.position).map(({ part }) => part);
 }

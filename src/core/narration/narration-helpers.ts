@@ -26,8 +26,10 @@ export interface SentenceSubjectForms {
 }
 
 export interface EventDescriptionPart {
-  /** Sort priority within an event description; higher values come first. */
+  /** Importance. The heaviest sentences are kept in a long description, and they give the event its slot and command. */
   readonly weight: number;
+  /** The node's note at which the described step happened. Defaults to the first note of its kind. */
+  readonly note?: AnyProtocol['note'];
   readonly text: (s: SentenceSubjectForms) => string;
   readonly rules: readonly string[];
   readonly topics: readonly EventFilterCategory[];

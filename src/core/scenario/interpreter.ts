@@ -89,8 +89,7 @@ export class ScenarioInterpreter {
       case 'run-until':
         return this.checkStopReason(this.runner.runUntil(d.condition, d.within), `“${d.text}” did not come`, d.within);
       case 'expect':
-        if (this.runner.holds(d.condition))
-          return this.printVerbose(`so it is: ${d.text}`);
+        if (this.runner.holds(d.condition)) return this.printVerbose(`so it is: ${d.text}`);
         throw new ScenarioStuckError(`“${d.text}” does not hold at ${printTimeInMillis(this.runner.clock)} ms.${this.hint(d.condition)}`);
       case 'show':
         return this.show(d.show, d.nodes);

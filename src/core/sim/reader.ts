@@ -24,6 +24,8 @@ export interface NodeStateReader<P extends AnyProtocol> {
   electionTimer?(node: P['node']): P['timer'];
   /** Explains why the node has just ignored a forced election or its election timer, as a clause: "it is a witness". */
   explainNoElection?(node: P['node']): string;
+  /** Whether the note reports that the node refused an operator's request, such as a transfer or a membership change. */
+  isRefusal?(note: P['note']): boolean;
   /** The node's vote in the slot, whether or not it is chosen. */
   vote(node: P['node'], slot: Slot): Vote | undefined;
   /** The entry that the node knows to be chosen in the slot. */

@@ -4,11 +4,15 @@ import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { queueMutation, unwrapOrReject } from './handler-context.ts';
 import type { RequestHandler } from './host.ts';
 import { assertRunWritable, type LiveRun } from './live-run.ts';
+import { describeNodeRefusal } from '../../core/narration/describe.ts';
 
 export const handleSimulationInput: RequestHandler<'input'> = (context, { input: requested, joined = false }) =>
   queueMutation(context, (run) => {
     const action = unwrapOrReject(run.act(requested, context.playhead.at(), joined));
     if (!context.playhead.playing) context.playhead.set(action.entry.at);
+    const { record, world } = run.timeline.shown;
+    const refusal = record && describeNodeRefusal(record, world);
+    if (refusal !== null) context.sender.notice({ id: 'refused', tone: 'info', title: 'The node refused', text: refusal });
     return { forked: action.forked ? action.branch.id : null };
   });
 

@@ -71,7 +71,7 @@ export function describeBallotElection(notes: DecisionsOfKind<'ble'>, c: PaxosEv
         elected: ['E8', `elects ${ballot}: the highest ballot of the quorum-connected nodes that it hears`],
       } as const
     )[n.stage];
-    return { weight: 60, text: (s) => `${s.start} ${phrase}.`, rules: [rule], topics: ['election'], interest: 'notable' };
+    return { weight: 60, note: n, text: (s) => `${s.start} ${phrase}.`, rules: [rule], topics: ['election'], interest: 'notable' };
   });
 }
 
@@ -204,7 +204,7 @@ export function describeProposals(notes: DecisionsOfKind<'propose'>, c: PaxosEve
   };
   return Object.entries(describers).flatMap(([why, describe]) => {
     const matching = notes.filter((n) => (n.why === 'filled' && n.from !== undefined ? 'discarded' : n.why) === why);
-    return matching.length === 0 ? [] : [describe(matching, c)];
+    return matching.length === 0 ? [] : [{ ...describe(matching, c), note: matching[0]! }];
   });
 }
 

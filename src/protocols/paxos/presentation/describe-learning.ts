@@ -116,13 +116,15 @@ function describeRepeats(repeats: readonly CommandId[]): string {
 
 export function describeQueuedRequest([n]: DecisionsOfKind<'queue'>, c: PaxosEventContext): EventDescriptionPart {
   const command = formatCommandId(n.session, n.sequence);
+  const { leadership, commitIndex, settings } = c.world.node(c.record.actor).node;
+  const isLimitedByAlpha = leadership !== null && leadership.nextSlot > commitIndex + settings.alpha;
   const why = {
     window: `the window of ${pluralize(c.world.config.window, 'slot')} beyond the commit index is full`,
     'no-leader': 'it does not lead yet',
     learning: 'it first learns which slots are chosen',
     batch: 'it collects commands for one entry',
     transfer: 'another node is about to take over',
-    membership: 'the members are about to change',
+    membership: isLimitedByAlpha ? `α limits the window to ${pluralize(settings.alpha, 'slot')}` : 'the members are about to change',
   }[n.why];
   return {
     weight: 45,

@@ -11,6 +11,7 @@ export function describeConfigApplied(notes: DecisionsOfKind<'configuration'>, c
   const first = c.record.notes.some((x) => x.kind === 'chosen' && x.how === 'quorum');
   return {
     weight: 38,
+    note: n,
     text: () =>
       `From slot ${n.from} on ${formatNodeNames(n.members)} ${n.members.length === 1 ? 'is the only member' : 'are the members'}, ${soon ? 'right after' : `${n.from - n.slot} slots after`} the entry in slot ${n.slot} that says so.`,
     rules: ['M1', soon ? 'M2' : 'M3'],
@@ -25,7 +26,7 @@ type MembershipNote = PaxosDecisionOfKind<'membership'>;
 export function describeMembershipProgress(notes: DecisionsOfKind<'membership'>, c: PaxosEventContext): EventDescriptionPart[] {
   return notes.map((n) => {
     const { text, rules, weight = 62 } = STAGE_SENTENCES[n.stage](n, c);
-    return { weight, text, rules, topics: ['membership'], interest: LANDMARKS.has(n.stage) ? 'landmark' : 'notable' };
+    return { weight, note: n, text, rules, topics: ['membership'], interest: LANDMARKS.has(n.stage) ? 'landmark' : 'notable' };
   });
 }
 
@@ -36,7 +37,7 @@ const namesWithVerb = (members: readonly number[]): string => `${formatNodeNames
 
 type StageSentence = Pick<EventDescriptionPart, 'text' | 'rules'> & { readonly weight?: number };
 
-/** One sentence per step of a membership change. Most appear before the resulting proposal; `removed` follows its cause. */
+/** One sentence per step of a membership change. */
 const STAGE_SENTENCES: Readonly<Record<MembershipNote['stage'], (n: MembershipNote, c: PaxosEventContext) => StageSentence>> = {
   asked: (n, c) => ({
     text: (s) => `${s.start} is asked to make ${formatNodeNames(n.members)} the members. ${describeLearners(c)}`,
@@ -57,7 +58,7 @@ const STAGE_SENTENCES: Readonly<Record<MembershipNote['stage'], (n: MembershipNo
   }),
   'not-cancelled': (_, c) => ({
     text: (s) =>
-      `${s.start} ${isActingNodeLeader(c) ? 'has no change of members left to give up' : 'does not lead, and gives no change up'}.`,
+      `${s.start} ${isActingNodeLeader(c) ? 'cancels nothing: no membership change is pending, and a proposed change cannot be cancelled' : 'cancels nothing: it is not the leader'}.`,
     rules: ['M7'],
   }),
   'caught-up': (n) => ({

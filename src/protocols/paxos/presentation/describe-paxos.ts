@@ -52,6 +52,7 @@ import {
 } from '../../../core/narration/narration-helpers.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import type { EventFilterCategory } from '../../../core/narration/described-event.ts';
+import { describeNoElection } from '../../../core/narration/describe-input.ts';
 
 /** One function per kind of state change that a node reports. Changes of the same kind are described together. */
 const NOTE_DESCRIBERS: {
@@ -264,12 +265,9 @@ function describeTimer(h: Extract<EventTrigger<MultiPaxos>, { kind: 'timer' }>, 
         ['Q4'],
       );
     case 'election':
+      return makeRoutineDescription(`${nodeName} times out. ${describeNoElection(h.node, c.world)}`, ['election'], ['E1']);
     case 'candidacy':
-      return makeRoutineDescription(
-        `${nodeName}’s ${h.timer === 'election' ? 'election time-out' : 'time-out as a candidate'} ends without effect.`,
-        ['election'],
-        ['E1'],
-      );
+      return makeRoutineDescription(`${nodeName}’s time-out as a candidate ends without effect.`, ['election'], ['E1']);
   }
 }
 

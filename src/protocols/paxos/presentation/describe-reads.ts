@@ -8,6 +8,9 @@ import { type DecisionsOfKind, type PaxosEventContext, isActingNodeLeader } from
 import { formatClientPossessive, type SentenceSubjectForms, type EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
 import { specRuleIdForReadMode } from '../../../core/narration/read-modes.ts';
 import type { PaxosDecisionOfKind } from '../algorithm/effects.ts';
+import { isPhase1Complete } from '../algorithm/leader.ts';
+import { activeConfigurations } from '../algorithm/configuration.ts';
+import { nodeBit } from '../../common/members.ts';
 
 type ReadNote = PaxosDecisionOfKind<'read'>;
 
@@ -33,6 +36,7 @@ function stageSentences(notes: readonly ReadNote[], c: PaxosEventContext, weight
   return [
     {
       weight,
+      note: n,
       text: (s) => toText(n, s, c, reads),
       rules: [specRuleIdForReadMode(n.mode)],
       topics: ['client', 'read'],
@@ -96,10 +100,24 @@ export function describeLeaseEvent([n]: DecisionsOfKind<'lease'>, c: PaxosEventC
     return {
       ...base,
       weight: 62,
-      text: (s) => `${s.start} grants ${formatAddress(n.node)} no lease now; it can answer the reads itself.`,
+      text: (s) => `${s.start} grants ${formatAddress(n.node)} no lease: ${followerLeaseRefusal(n, c)}.`,
       interest: 'notable',
     };
   return { ...base, weight: 62, text: (s) => describeLeaseBlock(s, c, n, until), topics: ['read', 'phase1'], interest: 'notable' };
+}
+
+// Rules Q4, H1: the conditions of `followerLeaseExpiry`.
+function followerLeaseRefusal({ node: follower }: PaxosDecisionOfKind<'lease'>, c: PaxosEventContext): string {
+  const { node, clock } = c.world.node(c.record.actor);
+  const l = node.leadership;
+  if (l === null || !isPhase1Complete(node, l)) return 'it has not finished taking over';
+  if (l.transfer !== null) return 'a leadership transfer is in progress';
+  if (!activeConfigurations(node).every(({ members }) => members.includes(follower))) return 'that node is joining or leaving the cluster';
+  if ([...l.unapplied.keys()].some((slot) => slot > node.appliedIndex)) return 'a membership change is in progress';
+  const lacksVote = [...l.proposals.values()].some((p) => p.chosen && (p.votes & nodeBit(follower)) === 0);
+  if (lacksVote) return 'that node has not voted in a chosen slot';
+  const now = localTime(clock, c.world.now);
+  return leaderLeaseExpiry(node, l, now) > now ? 'its own lease would end first' : 'it holds no lease itself';
 }
 
 // Explains that a node bound by a lease rejects all candidates, including itself.

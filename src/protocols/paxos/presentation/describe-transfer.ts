@@ -28,6 +28,7 @@ export const describeLeaderTransfer = (notes: DecisionsOfKind<'transfer'>): Even
     }[n.stage];
     return {
       weight: 73,
+      note: n,
       text: (s) => `${s.start} ${phrase}.`,
       rules: [n.stage === 'sent' ? 'H2' : n.stage === 'preferred' ? 'H3' : 'H1'],
       topics: ['election'],

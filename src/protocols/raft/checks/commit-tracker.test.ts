@@ -100,7 +100,9 @@ function checkSeed(seed: number): number {
     const declared: RaftLogEntry | undefined = informed.log.get(informed.commitIndex);
     const agrees = declared === undefined || declared.entry === (checks.chosen(informed.commitIndex) ?? declared).entry;
     if (last !== model.committed || last < informed.commitIndex || !agrees)
-      expect.fail(`Seed ${seed}, event ${record.number}: ${last} by the checks, ${model.committed} by the model, ${informed.commitIndex} known`);
+      expect.fail(
+        `Seed ${seed}, event ${record.number}: ${last} by the checks, ${model.committed} by the model, ${informed.commitIndex} known`,
+      );
     if (last > informed.commitIndex) unknown++;
     if (record.number % 25 === 0) expect(findChosenByQuorum(world, last + 1), `seed ${seed}: the disks alone claim no more`).toBeNull();
   }

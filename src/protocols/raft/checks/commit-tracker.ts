@@ -9,7 +9,15 @@ import type { RaftRecord } from '../algorithm/records.ts';
 import type { SimDisk } from '../../../core/sim/disk.ts';
 import type { World } from '../../../core/sim/world.ts';
 import type { Raft } from '../simulation/raft.ts';
-import { applyRecordToLog, cloneReconstructedLog, lastLogIndex, logEntryAt, logTermAt, readLogFromDisk, type ReconstructedLog } from './raft-logs.ts';
+import {
+  applyRecordToLog,
+  cloneReconstructedLog,
+  lastLogIndex,
+  logEntryAt,
+  logTermAt,
+  readLogFromDisk,
+  type ReconstructedLog,
+} from './raft-logs.ts';
 
 /** Immutable. */
 export interface CommittedEntry extends RaftLogEntry {

@@ -19,7 +19,8 @@ const config: WorldConfig = {
   readPercent: 30,
   readMode: 'stale',
 };
-const textOf = (checks: RaftChecks): string => serializeGraph(checks, { CommitTracker, RaftChecks, Chunked: ChunkedArray, Reads: ReadChecker });
+const textOf = (checks: RaftChecks): string =>
+  serializeGraph(checks, { CommitTracker, RaftChecks, Chunked: ChunkedArray, Reads: ReadChecker });
 
 function runTo(index: number, world: World<Raft>, checks = new RaftChecks(world)): RaftChecks {
   while (checks.lastChosen() < index) expect(checks.observe(world.step()!, world)).toBeNull();

@@ -102,7 +102,16 @@ const membershipSentence = (rule: string, phrase: string): EventDescriptionPart 
   text: (s) => `${s.start} ${phrase}.`,
 });
 
-export function describeRaftConfiguration({ members, old, reverted }: RaftDecisionOfKind<'use-configuration'>): EventDescriptionPart {
+/** Rule RM1: a server reports a new configuration at the end of its step, but uses it as soon as its log changes. */
+export const describeRaftConfiguration = (
+  n: RaftDecisionOfKind<'use-configuration'>,
+  { record }: RaftEventContext,
+): EventDescriptionPart => ({
+  ...describeConfiguration(n),
+  note: record.notes.find(({ kind }) => kind === 'append' || kind === 'install') ?? n,
+});
+
+function describeConfiguration({ members, old, reverted }: RaftDecisionOfKind<'use-configuration'>): EventDescriptionPart {
   if (old !== null)
     return membershipSentence(
       'RM3',
@@ -112,7 +121,10 @@ export function describeRaftConfiguration({ members, old, reverted }: RaftDecisi
   return membershipSentence('RM1', `takes ${formatNodeNames(members)} for the members: ${why}`);
 }
 
-export function describeRaftMemberChange({ stage, members, refusal }: RaftDecisionOfKind<'change'>): EventDescriptionPart {
+export function describeRaftMemberChange(
+  { stage, members, refusal }: RaftDecisionOfKind<'change'>,
+  { record }: RaftEventContext,
+): EventDescriptionPart {
   const to = formatNodeNames(members);
   const [rule, phrase] = (
     {
@@ -120,8 +132,11 @@ export function describeRaftMemberChange({ stage, members, refusal }: RaftDecisi
       refused: ['RM4', `refuses to change the members to ${to}${refusalSuffix(refusal)}`],
       'caught-up': ['RM6', `can change the members to ${to}: no new server is behind`],
       cancelled: ['RM6', `cancels the change of members to ${to}`],
-      'not-cancelled': ['RM6', 'cancels nothing: no change of members waits'],
-      aborted: ['RM6', `gives up the change of members to ${to}`],
+      'not-cancelled': ['RM6', 'cancels nothing: no membership change is pending, and a change in the log cannot be cancelled'],
+      aborted: [
+        'RM6',
+        `gives up the change of members to ${to}: ${record.notes.some((n) => n.kind === 'resign') ? 'it is stepping down' : 'a new server did not catch up in time'}`,
+      ],
       done: ['RM4', `has changed the members to ${to}: the configuration is committed`],
       removed: ['RM8', `learns that it is no member: the members are ${to}`],
     } as const

@@ -30,6 +30,7 @@ import {
   type EventDescriptionPart,
 } from '../../../core/narration/narration-helpers.ts';
 import type { RaftDecision, RaftTimer } from '../algorithm/effects.ts';
+import { describeNoElection } from '../../../core/narration/describe-input.ts';
 
 type NoteDescriber<K extends RaftDecision['kind']> = (
   notes: readonly RaftDecisionOfKind<K>[],
@@ -37,9 +38,9 @@ type NoteDescriber<K extends RaftDecision['kind']> = (
 ) => EventDescriptionPart | readonly EventDescriptionPart[];
 
 const perNote =
-  <N>(toSentence: (n: N, c: RaftEventContext) => EventDescriptionPart) =>
+  <N extends RaftDecision>(toSentence: (n: N, c: RaftEventContext) => EventDescriptionPart) =>
   (notes: readonly N[], c: RaftEventContext): readonly EventDescriptionPart[] =>
-    notes.map((n) => toSentence(n, c));
+    notes.map((note) => ({ note, ...toSentence(note, c) }));
 
 /** Builds a sentence with the server as its subject, followed by `phrase`. */
 const serverSentence = (
@@ -285,6 +286,7 @@ export const RAFT_NARRATOR: ProtocolNarrator<Raft> = {
       );
     if (record.sent.some((f) => f.message.type === 'RequestVote'))
       return serverSentence(20, 'phase1', ['RE2'], `asks ${formatNodeNames(record.sent.map((f) => f.to))} again for a vote`);
+    if (timer === 'election') return makeRoutineDescription(describeNoElection(node, world), ['election'], ['RE1']);
     return timer === 'resend'
       ? serverSentence(20, 'phase2', ['RL2'], 'has nothing to send again')
       : makeRoutineDescription(`A timer of n${node} ends without effect.`, []);

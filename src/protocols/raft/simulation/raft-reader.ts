@@ -22,6 +22,7 @@ export const RAFT_STATE_READER: NodeStateReader<Raft> = {
     if (s.role === 'leader') return 'it is already the leader';
     return mayCampaign(s) ? 'a lease that it may have granted has not expired' : 'it is not a member';
   },
+  isRefusal: (n) => (n.kind === 'hand-over' || n.kind === 'change') && (n.stage === 'refused' || n.stage === 'not-cancelled'),
   vote(s, index) {
     const logged = s.log.get(index);
     return logged && { ballot: raftTermToBallot(logged.term), entry: logged.entry };
