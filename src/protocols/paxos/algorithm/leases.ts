@@ -22,8 +22,10 @@ export const subtractClockDrift = (node: PaxosNode, micros: Micros): Micros =>
 
 export const NO_LEASE: LeaseGranted = { to: 0, until: 0 };
 
-const isBoundByDisplacedLease = (node: PaxosNode, now: Micros): boolean =>
-  now < node.displacedLease.until && !usesEngine4(node) && !node.settings.broken.has('overwrite-lease');
+function isBoundByDisplacedLease(node: PaxosNode, now: Micros): boolean {
+  const { broken } = node.settings;
+  return now < node.displacedLease.until && !usesEngine4(node) && !broken.has('overwrite-lease') && !broken.has('follow-old-leader');
+}
 
 /** Rule Q3: whether a granted lease requires the node to reject this candidate, which may be the node itself. */
 export const isBoundByLease = (node: PaxosNode, candidate: NodeId, now: Micros): boolean =>

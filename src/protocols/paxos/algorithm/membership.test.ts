@@ -13,6 +13,7 @@ import {
   makePutEntry,
   makePutRequest,
   deliverMessage,
+  messagesAwaitingSync,
   sentMessages,
   startTestNode,
 } from './testing.ts';
@@ -130,7 +131,32 @@ describe('a membership change', () => {
     expect(decisionsOfKind(deliverMessage(n2, 4, { ...prepare, ballot: makeBallot(9, 4) }), 'promise')).toHaveLength(1);
     const n3 = startTestNode(3);
     expect(stages(deliverMessage(n3, 2, { type: 'Members', slot: 1, members: [1, 2] }))).toEqual(['removed']);
+    deliverMessage(n3, 2, { type: 'CatchUpReply', fromSlot: 1, entries: [entry], commitIndex: 1 });
     expect(decisionsOfKind(fireTimer(n3, 'election'), 'candidate')).toEqual([]);
+  });
+
+  it('[A4] a node that cannot fetch the configuration that removed it campaigns again', () => {
+    const n3 = startTestNode(3);
+    deliverMessage(n3, 2, { type: 'Members', slot: 1, members: [1, 2] });
+    expect(decisionsOfKind(fireTimer(n3, 'election'), 'candidate')).toHaveLength(1);
+  });
+
+  it('[M6] a removed node announces the members until each has confirmed from its disk', () => {
+    const learned = {
+      type: 'CatchUpReply',
+      fromSlot: 1,
+      entries: [{ type: 'configuration', members: [1, 2], after: 1 }],
+      commitIndex: 1,
+    } as const;
+    const [n2, n3] = [startTestNode(2), startTestNode(3)];
+    for (const node of [n2, n3]) deliverMessage(node, 1, learned);
+    const announcements = sentMessages(fireTimer(n3, 'election'), 'Members');
+    expect(announcements.map((a) => a.to)).toEqual([1, 2]);
+    const [confirmation] = messagesAwaitingSync(deliverMessage(n2, 3, announcements[1]!.message), 'Members');
+    expect(confirmation!.record).toMatchObject({ type: 'learned', commitIndex: 1 });
+    deliverMessage(n3, 1, announcements[0]!.message);
+    deliverMessage(n3, 2, confirmation!.message);
+    expect(sentMessages(fireTimer(n3, 'election'), 'Members').map((a) => a.to)).toEqual([1]);
   });
 
   it('[A4] a member with an outdated configuration is sent the newer one and requests the missing entries', () => {

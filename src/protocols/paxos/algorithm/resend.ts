@@ -10,7 +10,8 @@ import type { LeaderState, PaxosNode, Proposal } from './node.ts';
 
 /** Runs once per resend interval. Resends the proposals that are due to the members that have not voted. */
 export function resendAccepts(node: PaxosNode, l: LeaderState, now: Micros, out: PaxosNodeEffect[]): void {
-  if (node.settings.election === 'basic' && l.announces) sendHeartbeat(node, now, out); // Basic Paxos mode has no heartbeat timer.
+  // Basic Paxos mode has no heartbeat timer, but a membership change waits for acknowledgments (rules M5, M6).
+  if (node.settings.election === 'basic' && (l.announces || (l.change !== null && !usesEngine4(node)))) sendHeartbeat(node, now, out);
   const slots: Slot[] = [];
   const recipients = new Set<NodeId>();
   for (const [slot, p] of l.proposals) {

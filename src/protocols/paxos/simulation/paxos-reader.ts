@@ -13,6 +13,7 @@ import { configuredQuorumSize } from '../../../core/sim/quorums.ts';
 import type { Slot } from '../../../base/units.ts';
 import { normalizeEventRecord, type NodeEvent, type NodeEventOrList } from '../../../core/sim/node-event.ts';
 import { isWitness } from '../../common/quorums.ts';
+import { sameEntry } from '../../common/entry.ts';
 
 /** Returns the node's membership status according to its own state (rules M5, A4). */
 export function membershipStatusOf(node: PaxosNode): MembershipStatus {
@@ -65,6 +66,7 @@ function actualConfigurationAt(world: World<MultiPaxos>, slot: Slot): Configurat
  */
 function findChosen(world: World<MultiPaxos>, slot: Slot): Vote | null {
   const configuration = actualConfigurationAt(world, slot);
+  if (configuration.from > slot) return findChosenByFormerMembers(world, slot);
   const { members } = configuration;
   const voters = world.nodes.filter((n) => members.includes(n.id));
   const quorum = configuredQuorumSize(world.config, 'phase2', members.length);
@@ -81,6 +83,15 @@ function findChosen(world: World<MultiPaxos>, slot: Slot): Vote | null {
     }
   const chosen = [...tally.values()].filter((t) => t.count >= quorum);
   return chosen.sort((a, b) => compareBallots(a.ballot, b.ballot))[0] ?? null;
+}
+
+// Nodes discard a configuration once all its slots are applied, so the applied entry shows which votes chose the slot.
+function findChosenByFormerMembers({ nodes }: World<MultiPaxos>, slot: Slot): Vote | null {
+  const entry = nodes.find((n) => n.node.log.chosen(slot) !== undefined)?.node.log.chosen(slot);
+  if (entry === undefined) return null;
+  const votes = nodes.flatMap((n) => syncedVotes(n.disk, slot, PAXOS_STATE_READER)).filter((v) => sameEntry(v.entry, entry));
+  const voters = ({ ballot }: Vote): number => votes.filter((v) => sameBallot(v.ballot, ballot)).length;
+  return votes.toSorted((a, b) => voters(b) - voters(a) || compareBallots(a.ballot, b.ballot))[0] ?? null;
 }
 
 function mapNote(n: PaxosDecision): NodeEventOrList {

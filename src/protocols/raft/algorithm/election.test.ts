@@ -112,13 +112,13 @@ describe('a leader', () => {
     expect([s.role, s.term, s.votedFor]).toEqual(['follower', 5, 0]);
   });
 
-  it('[RE7] steps down after a timeout without replies from a majority', () => {
+  it('[RE7] steps down after two timeouts without replies from a majority', () => {
     const s = startTestServer(1, { checkQuorum: true });
     runElection(s);
     deliverMessage(s, 2, makeAppendAck(s, 0), 10_000);
-    fireTimer(s, 'heartbeat', TEST_ELECTION_TIMEOUT);
+    fireTimer(s, 'heartbeat', 2 * TEST_ELECTION_TIMEOUT + 10_000);
     expect(s.role).toBe('leader');
-    expect(decisionsOfKind(fireTimer(s, 'heartbeat', TEST_ELECTION_TIMEOUT + 10_000), 'resign')).toEqual([
+    expect(decisionsOfKind(fireTimer(s, 'heartbeat', 2 * TEST_ELECTION_TIMEOUT + 10_001), 'resign')).toEqual([
       { kind: 'resign', term: 1, why: 'no-quorum' },
     ]);
   });

@@ -93,7 +93,7 @@ describe('a membership change', () => {
   it('[RM6] waits for a majority of the new members', () => {
     const c = new RaftTestCluster(3);
     c.isolated = [2];
-    c.fire(1, 'heartbeat', TEST_ELECTION_TIMEOUT);
+    c.fire(1, 'heartbeat', 2 * TEST_ELECTION_TIMEOUT + 1);
     c.reconfigure([1, 2]);
     expect(entries(c.at(1))).toEqual(['∅']);
     c.isolated = [];

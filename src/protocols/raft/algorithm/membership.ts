@@ -5,7 +5,7 @@ import { isVoter, highestValueOnMajority, type RaftConfiguration } from './confi
 import type { RaftMembershipChangeStatus, RaftEffect, RaftRefusalReason } from './effects.ts';
 import { resetElectionTimer } from './election.ts';
 import { appendAsLeader, sendToRemovedServer } from './leader.ts';
-import { isMembershipSettled, makeFollowerProgress, type RaftLeaderState, type RaftServer } from './server.ts';
+import { isMembershipSettled, isResponsive, makeFollowerProgress, type RaftLeaderState, type RaftServer } from './server.ts';
 
 /** Rule RM6: a change is aborted after this many catch-up rounds, or when a new server is silent for this many election timeouts. */
 const MAX_CATCH_UP_ROUNDS = 10;
@@ -63,7 +63,7 @@ export function advanceRaftMembership(s: RaftServer, l: RaftLeaderState, now: Mi
   const { members } = l.change;
   // Rule RM6: a configuration without a responsive majority would halt the cluster.
   const heardAt = highestValueOnMajority(members, (m) => (m === s.id ? now : l.followers.get(m)!.heardAt));
-  if (now - heardAt >= s.settings.electionTimeoutMicros) return;
+  if (!isResponsive(s, heardAt, now)) return;
   l.change = null;
   const joint = countDifferences(members, c.members) > 1 && !s.settings.broken.has('no-joint-consensus');
   appendAsLeader(s, { type: 'configuration', members, after: 1, ...(joint && { old: c.members }) }, 'new', out);

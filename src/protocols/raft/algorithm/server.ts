@@ -5,8 +5,8 @@ import type { RaftLog } from './log.ts';
 import type { RaftSettings } from './settings.ts';
 import type { RaftSnapshot } from './snapshot.ts';
 import type { PendingRequest, NodeWithWaitingClients } from '../../common/replies.ts';
-import type { NodeWithKnownFaults } from '../../common/known-faults.ts';
-import type { TakeoverBackoff } from '../../common/timeouts.ts';
+import { usesEngine4, type NodeWithKnownFaults } from '../../common/known-faults.ts';
+import { responsiveMicros, type TakeoverBackoff } from '../../common/timeouts.ts';
 
 /** Mutable; do not share. Copy with `cloneServer`. */
 export interface RaftServer extends NodeWithWaitingClients, NodeWithKnownFaults {
@@ -135,6 +135,10 @@ export function highestValueOnQuorum(s: RaftServer, getValue: (member: NodeId) =
   const { members, old } = s.log.configuration();
   return Math.min(highestValueOnMajority(members, getValue), old === null ? Infinity : highestValueOnMajority(old, getValue));
 }
+
+/** Rules RE7, RM6: whether a server that last replied at `heardAt` counts as responsive. */
+export const isResponsive = (s: RaftServer, heardAt: Micros, now: Micros): boolean =>
+  usesEngine4(s) ? now - heardAt < s.settings.electionTimeoutMicros : now - heardAt <= responsiveMicros(s.settings);
 
 export const otherVoters = (s: RaftServer): readonly NodeId[] => votersOf(s.log.configuration()).filter((m) => m !== s.id);
 

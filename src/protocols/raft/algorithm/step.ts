@@ -26,11 +26,10 @@ import {
 import type { RaftMessage } from './messages.ts';
 import { replyAfterApply } from './replies.ts';
 import { serveReadyReads, reportQueuedRequest, onRequest } from './requests.ts';
-import { highestValueOnQuorum, type RaftServer } from './server.ts';
+import { highestValueOnQuorum, isResponsive, type RaftServer } from './server.ts';
 import { onSnapshotSaved, onSnapshotTimer, takeDueSnapshot } from './snapshot.ts';
 import { onTimeoutNow, onTransferLeadership, onTransferTick, advanceRaftTransfer } from './transfer.ts';
 import { keepsKnownFault, usesEngine4 } from '../../common/known-faults.ts';
-import { responsiveMicros } from '../../common/timeouts.ts';
 
 /** Handles one input and returns the effects in execution order. `now` is the server's local time. */
 export function stepRaftServer(s: RaftServer, input: RaftInput, now: Micros): RaftEffect[] {
@@ -126,8 +125,7 @@ function onHeartbeatTimer(s: RaftServer, now: Micros, out: RaftEffect[]): void {
   const l = s.leadership;
   if (l === null) return;
   const heardAt = highestValueOnQuorum(s, (m) => (m === s.id ? now : l.followers.get(m)!.heardAt));
-  const isQuorumLost = usesEngine4(s) ? now - heardAt >= s.settings.electionTimeoutMicros : now - heardAt > responsiveMicros(s.settings);
-  if (s.settings.checkQuorum && isQuorumLost) {
+  if (s.settings.checkQuorum && !isResponsive(s, heardAt, now)) {
     if (s.commitIndex < l.first) keepsKnownFault(s, 'short-check-quorum', out);
     return resignLeadership(s, 'no-quorum', out);
   }
@@ -139,6 +137,7 @@ function onHeartbeatTimer(s: RaftServer, now: Micros, out: RaftEffect[]): void {
 // Rules RE2, RL2: resends unanswered messages.
 function onResendTimer(s: RaftServer, now: Micros, out: RaftEffect[]): void {
   if (s.leadership === null && s.candidacy === null) return;
+  if (s.candidacy?.pre === true && !usesEngine4(s)) return; // Rule RE6: only the next election timeout repeats a pre-vote.
   out.push(fixedTimerEffect('resend', s.settings.resendMicros));
   if (s.leadership !== null) resendEntries(s, s.leadership, now, out);
   // No vote request is sent before the candidate's own vote is synced.

@@ -1,0 +1,79 @@
+// Each stall of engine 4 is run on both engines. Engine 4 must keep and report the fault, and engine 5 must recover.
+import { describe, expect, it } from 'vitest';
+import { runScenario } from '../core/scenario/run-scenario.ts';
+import { replayJournal } from '../core/history/replay-journal.ts';
+import { makeAnyWorld } from '../core/sim/world.ts';
+
+function run(engine: number, script: string) {
+  const result = runScenario(`engine ${engine}\n${script.replaceAll('; ', '\n').replace('\n', '\ntrace none\n')}`);
+  if (!result.ok) throw new Error(result.error);
+  const { header, journal, events, stuck, violation } = result.value;
+  const notes = [...replayJournal(makeAnyWorld(header), journal, events)].flatMap((record) => record.notes);
+  return {
+    stuck,
+    violation,
+    faults: notes.filter((n) => n.kind === 'known-fault').map((n) => n.fault),
+    elections: notes.filter((n) => n.kind === 'lead').length,
+  };
+}
+
+const REPLACE_ALL =
+  'timeout n1; run until leader n1; command x=1 to n1; add-node; add-node; add-node; run 200ms; reconfigure n4 n5 n6 by stop-the-world; run until chosen 2 on n1; partition n1 n2 n3 | n4 n5 n6; run 1s; crash n1; restart n1; run 1s; heal';
+
+describe('stalls of engine 4', () => {
+  it.each([
+    ['M6', 'stop-announcing-members', `cluster 3 exact; ${REPLACE_ALL}; run until leader within 5s`],
+    [
+      'RL2',
+      'lose-repair',
+      'cluster 3 protocol=raft clients=4; timeout n1; run 1s; drop next AppendEntries 70 n1 -> n3; drop next AppendEntries 70 n1 -> n3; run until applied 80 on n3 within 400ms',
+    ],
+    [
+      'RT1',
+      'starve-heartbeat-timer',
+      'cluster 3 protocol=raft clients=4 reads=100% read-mode=quorum; timeout n1; run 1s; crash n3; transfer to n3; command x=1 to n1; run until acknowledged x=1 within 500ms',
+    ],
+    ['E9', 'reelect-stuck-candidate', 'cluster 5 election=ble; run 1s; stall n4 10s; crash n5; run until leader within 1600ms'],
+    [
+      'H1',
+      'transfer-without-quorum',
+      'cluster 5 quorum1=4 quorum2=2; timeout n1; run 1s; crash n4; crash n5; run 1s; transfer to n2; run 1s; expect leader n1',
+    ],
+    ['L6', 'flood-resends', 'cluster 5 clients=8 reads=0% bandwidth=10; timeout n1; run until applied 180 on n1 within 3s'],
+    ['RE7', 'short-check-quorum', 'cluster 5 protocol=raft delay=110ms client-timeout=2s; run until acknowledged 10 within 10s'],
+  ])('[%s] %s', (_, fault, script) => {
+    expect(run(4, script)).toMatchObject({ stuck: expect.any(String), faults: expect.arrayContaining([fault]) });
+    expect(run(5, script)).toMatchObject({ stuck: null, violation: null, faults: [] });
+  });
+
+  it.each([
+    ['H3', 'cluster 5 clients=0; timeout n1; run 1s; set sync.n3=500ms; set preferred-leader=3; run 12s'],
+    [
+      'RT4',
+      `cluster 5 protocol=raft clients=0; timeout n1; run 1s; partition n2 | n3 | n4 | n5; ${['n2', 'n3', 'n4', 'n5'].map((n) => `mend n1 -> ${n}; mend ${n} -> n1`).join('; ')}; set preferred-leader=3; run 12s`,
+    ],
+  ])('[%s] a preferred leader that cannot take over backs off', (_, script) => {
+    const before = run(4, script);
+    expect(before.faults).toContain('retry-takeover');
+    expect(before.elections).toBeGreaterThan(8);
+    expect(run(5, script).elections).toBeLessThanOrEqual(5);
+  });
+
+  it('[H1] a transfer right after two crashes keeps the leader, although the crashed nodes still count as responsive', () => {
+    const script = 'cluster 5 quorum1=4 quorum2=2; timeout n1; run 1s; crash n4; crash n5; transfer to n2; run 1s; expect leader n1';
+    expect(run(5, script).stuck).toBeNull();
+  });
+
+  it.each(['lazy', 'basic', 'ble'])('[M6] new members take over in election mode %s', (mode) => {
+    const start = 'command x=1 to n1; run until acknowledged x=1; add-node; add-node; add-node; timeout n1; run until leader n1';
+    const change = 'reconfigure n4 n5 n6 by stop-the-world; run until chosen 2; partition n1 n2 n3 | n4 n5 n6; run 1s; power failure';
+    const script = `cluster 3 exact election=${mode}; ${start}; ${change}; run 1s; heal; command x=2 to n4; run until acknowledged x=2 within 10s`;
+    expect(run(5, script)).toMatchObject({ stuck: null, violation: null });
+  });
+
+  it('[RT1] Raft transfers the leadership to a new member during a joint configuration', () => {
+    const script =
+      'cluster 3 exact protocol=raft; timeout n1; run until applied 1 everywhere; add-node; reconfigure n2 n3 n4; run until stored 2 on n4; transfer to n4; run 1s; expect leader n4 and removed n1';
+    expect(run(5, script).stuck).toBeNull();
+  });
+});

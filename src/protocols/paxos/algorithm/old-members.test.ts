@@ -1,0 +1,147 @@
+// Tests that no quorum of former members is trusted (rules M2, M4, M7, M8, Q2–Q4, H2), by driving one node directly.
+import { describe, expect, it } from 'vitest';
+import { isPhase1Complete } from './leader.ts';
+import { stepPaxosNode } from './step.ts';
+import {
+  decisionsOfKind,
+  deliverMessage,
+  fireTimer,
+  makeBallot,
+  makePutEntry,
+  makePutRequest,
+  messagesAwaitingSync,
+  sentMessages,
+  startTestNode,
+} from './testing.ts';
+import type { Ballot } from '../../common/ballot.ts';
+import type { Entry } from '../../common/entry.ts';
+import type { PaxosNodeEffect } from './effects.ts';
+import type { Message, ReportedVote } from './messages.ts';
+import type { PaxosNode } from './node.ts';
+
+const stop = (...members: number[]): Entry => ({ type: 'configuration', members, after: 1 });
+const Y = makePutEntry('y', '2', 102_000);
+const Z = makePutEntry('z', '3', 103_000);
+const promise = (n1: PaxosNode, votes: ReportedVote[] = [], chosenUpTo = 0): Message => ({
+  type: 'Promise',
+  ballot: n1.ballot,
+  firstSlot: 1,
+  votes,
+  chosenUpTo,
+  checkpointIndex: 0,
+});
+const learn = (n1: PaxosNode, ...entries: Entry[]) =>
+  deliverMessage(n1, 2, { type: 'CatchUpReply', fromSlot: 1, entries, commitIndex: entries.length });
+const proposals = (out: PaxosNodeEffect[]) => decisionsOfKind(out, 'propose').map((p) => [p.slot, p.entry]);
+
+/** Elects n1 in round 9 with n2's promise. Returns the node and the effects of its election. */
+function elect(votes: ReportedVote[], chosenUpTo = 0, settings = {}) {
+  const n1 = startTestNode(1, settings);
+  deliverMessage(n1, 1, messagesAwaitingSync(stepPaxosNode(n1, { kind: 'campaign', round: 9 }, 0), 'Promise')[0]!.message);
+  return [n1, deliverMessage(n1, 2, promise(n1, votes, chosenUpTo))] as const;
+}
+
+describe('recovering a stop-the-world change', () => {
+  const change = { slot: 1, ballot: makeBallot(2, 2), entry: stop(1, 4, 5) };
+
+  it('[M2] discards the change if a higher ballot used a later slot under the old members', () => {
+    const [, out] = elect([change, { slot: 2, ballot: makeBallot(3, 3), entry: Y }]);
+    expect(proposals(out)).toEqual([
+      [1, { type: 'noop' }],
+      [2, Y],
+    ]);
+  });
+
+  it.each([
+    ['a lower ballot', { ballot: makeBallot(1, 3) }],
+    ['the same ballot', { ballot: change.ballot }],
+    ['the new members', { ballot: makeBallot(3, 3), configuration: 1 }],
+  ])('[M2] keeps the change if the later vote is from %s', (_, vote) => {
+    expect(proposals(elect([change, { slot: 2, entry: Y, ...vote }])[1])).toEqual([[1, change.entry]]);
+  });
+
+  it('[M8] prefers a vote under the new members to a higher ballot under the old members', () => {
+    const [n1] = elect([change, { slot: 2, ballot: makeBallot(5, 3), entry: Y }], 1);
+    learn(n1, change.entry);
+    const out = deliverMessage(n1, 4, promise(n1, [{ slot: 2, ballot: makeBallot(1, 4), entry: Z, configuration: 1 }]));
+    expect(sentMessages(out, 'Accept')[0]!.message).toMatchObject({ slot: 2, entry: Z, configuration: 1 });
+  });
+});
+
+describe('a proposal to the old members', () => {
+  it('[M8] does not replace a vote under the new members, which a promise still reports after a restart', () => {
+    const vote = { ballot: makeBallot(1, 4), slot: 2, entry: Z, configuration: 1 };
+    const accepted = deliverMessage(startTestNode(2), 4, { type: 'Accept', ...vote, commitIndex: 0 });
+    const n2 = startTestNode(2, {}, [messagesAwaitingSync(accepted, 'Accepted')[0]!.record!]);
+    const late = deliverMessage(n2, 3, { type: 'Accept', ballot: makeBallot(5, 3), slot: 2, entry: Y, commitIndex: 0 });
+    expect(messagesAwaitingSync(late, 'Accepted')).toEqual([]);
+    const out = deliverMessage(n2, 1, { type: 'Prepare', ballot: makeBallot(6, 1), firstSlot: 1 });
+    expect(messagesAwaitingSync(out, 'Promise')[0]!.message.votes).toEqual([vote]);
+  });
+
+  it('[M8] makes the leader step down when it learns that other members govern the slot', () => {
+    const [n1] = elect([], 1);
+    expect(proposals(deliverMessage(n1, 101, makePutRequest('a')))).toHaveLength(1);
+    expect(decisionsOfKind(learn(n1, stop(1, 2)), 'step-down')).toMatchObject([{ why: 'overtaken' }]);
+  });
+});
+
+describe('a leader that learns of changes after its election', () => {
+  it('[M4] needs promises from every configuration that governs an unchosen slot', () => {
+    const [n1] = elect([], 3, { alpha: 4, window: 4 });
+    const out = learn(n1, stop(4, 5, 6), { type: 'configuration', members: [1, 2, 3], after: 4 });
+    expect(new Set(sentMessages(out, 'Prepare').map((p) => p.to))).toEqual(new Set([4, 5, 6]));
+    expect(sentMessages(fireTimer(n1, 'resend'), 'Prepare').map((p) => p.to)).toEqual([4, 5, 6]);
+  });
+
+  it('[M4] [L2] re-proposes a chosen slot from the promises of the new members', () => {
+    const [n1] = elect([{ slot: 2, ballot: makeBallot(1, 3), entry: Y }], 2);
+    learn(n1, stop(1, 4, 5));
+    deliverMessage(n1, 4, promise(n1, [{ slot: 2, ballot: makeBallot(2, 4), entry: Z, configuration: 1 }]));
+    expect(proposals(fireTimer(n1, 'learn'))).toEqual([[2, Z]]);
+  });
+
+  it('[Q4] completes Phase 1 only with promises from a configuration that is not in effect yet', () => {
+    const [n1] = elect([], 1);
+    learn(n1, { type: 'configuration', members: [1, 4, 5], after: 8 });
+    expect(isPhase1Complete(n1, n1.leadership!)).toBe(false);
+    deliverMessage(n1, 4, promise(n1));
+    expect(isPhase1Complete(n1, n1.leadership!)).toBe(true);
+  });
+
+  it('[M7] cancels a requested change when a late promise reveals an earlier one', () => {
+    const [n1] = elect([], 1);
+    learn(n1, stop(1, 4, 5));
+    stepPaxosNode(n1, { kind: 'reconfigure', members: [1, 4], policy: 'stop-the-world' }, 0);
+    const earlier: ReportedVote = {
+      slot: 2,
+      ballot: makeBallot(2, 4),
+      entry: { type: 'configuration', members: [4, 5], after: 8 },
+      configuration: 1,
+    };
+    expect(decisionsOfKind(deliverMessage(n1, 4, promise(n1, [earlier])), 'membership').map((n) => n.stage)).toContain('cancelled');
+  });
+});
+
+describe('a granted lease', () => {
+  const heartbeat = (ballot: Ballot): Message => ({ type: 'Heartbeat', ballot, commitIndex: 0, sentAt: 0, round: 1, checkpointAt: 0 });
+  const promises = (node: PaxosNode, message: Message, now: number) =>
+    messagesAwaitingSync(stepPaxosNode(node, { kind: 'message', from: 3, message }, now), 'Promise');
+
+  it('[Q3] outlasts the heartbeat of a leader with a higher ballot', () => {
+    const n2 = startTestNode(2, { leaseMicros: 1000 });
+    deliverMessage(n2, 1, heartbeat(makeBallot(1, 1)));
+    stepPaxosNode(n2, { kind: 'message', from: 3, message: heartbeat(makeBallot(2, 3)) }, 500);
+    const prepare = { type: 'Prepare', ballot: makeBallot(2, 3), firstSlot: 1 } as const;
+    expect(promises(n2, prepare, 999)).toHaveLength(0);
+    expect(promises(n2, prepare, 1000)).toHaveLength(1);
+  });
+
+  it('[H2] is released only by the resignation of its holder', () => {
+    const n2 = startTestNode(2, { leaseMicros: 1000 });
+    deliverMessage(n2, 1, heartbeat(makeBallot(1, 1)));
+    const prepare = { type: 'Prepare', ballot: makeBallot(6, 3), firstSlot: 1 } as const;
+    expect(promises(n2, { ...prepare, resigned: makeBallot(5, 4) }, 0)).toHaveLength(0);
+    expect(promises(n2, { ...prepare, resigned: makeBallot(1, 1) }, 0)).toHaveLength(1);
+  });
+});

@@ -1,0 +1,29 @@
+import { describe, expect, it } from 'vitest';
+import { stepPaxosNode } from './step.ts';
+import { deliverMessage, fireTimer, makePutRequest, makeTestLeader, sentMessages } from './testing.ts';
+import type { PaxosNode } from './node.ts';
+
+const resent = (n1: PaxosNode) => sentMessages(fireTimer(n1, 'resend'), 'Accept').map(({ to, message }) => `${message.slot} to n${to}`);
+
+describe('resending Accept', () => {
+  it('[L6] waits 1, 1, 2, 4 and then 8 intervals, until a silent node returns', () => {
+    const n1 = makeTestLeader();
+    deliverMessage(n1, 101, makePutRequest('a'));
+    const intervals = Array.from({ length: 26 }, (_, i) => i).filter(() => resent(n1).length > 0);
+    expect(intervals).toEqual([1, 2, 4, 8, 16, 24]);
+    const message = { type: 'HeartbeatAck', ballot: n1.ballot, sentAt: 0, round: 1, appliedIndex: 0, checkpointIndex: 0 } as const;
+    stepPaxosNode(n1, { kind: 'message', from: 2, message }, 200_000);
+    expect(resent(n1)).toEqual([]);
+    stepPaxosNode(n1, { kind: 'message', from: 2, message }, 400_001);
+    expect(resent(n1)).toEqual(['1 to n2', '1 to n3']);
+  });
+
+  it('[L6] skips a member that is still voting in earlier slots, but not a member that has voted in a later slot', () => {
+    const n1 = makeTestLeader();
+    for (const session of [101_000, 102_000, 103_000]) deliverMessage(n1, 101, makePutRequest('a', session));
+    resent(n1);
+    deliverMessage(n1, 2, { type: 'Accepted', ballot: n1.ballot, slot: 2 });
+    expect(resent(n1)).toEqual(['1 to n2', '1 to n3', '2 to n3', '3 to n3']);
+    expect(resent(n1)).toContain('3 to n2');
+  });
+});
