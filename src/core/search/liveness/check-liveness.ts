@@ -1,6 +1,6 @@
 // The liveness check, modeled on the liveness mode of TigerBeetle's simulator. After a fault phase, only a core of nodes is repaired. The
 // other nodes keep or get permanent faults, and the cluster must make progress under load, also after each further disturbance.
-import { makeRandomStream, pickRandom, randomBelow, randomBetween, randomChance, type RandomStream } from '../../../base/prng.ts';
+import { makeRandomStream, pickRandom, randomBelow, randomChance, type RandomStream } from '../../../base/prng.ts';
 import { formatAddress, type NodeId } from '../../../base/units.ts';
 import { bugSearchAdapterOf } from '../../../protocols/search.ts';
 import type { SimulationInput } from '../../sim/inputs.ts';
@@ -24,6 +24,7 @@ import {
   replicasOf,
   shrinkCore,
 } from './healthy-core.ts';
+import { runBriefOutage } from './outage.ts';
 import { awaitConvergence, awaitProgress, runFor, workingLeader } from './progress.ts';
 import type { LivenessGuarantees, LivenessRun } from './types.ts';
 
@@ -70,7 +71,7 @@ class LivenessCheck {
     const { stream: s } = this;
     if (!isViableCore(this.world, this.core, this.configurations)) return null;
     let stall = this.repairCore();
-    const disturbances = [this.failNodes, this.failNodes, this.transferLeadership, this.loseMessages, this.changeMembers];
+    const disturbances = [this.failNodes, this.failNodes, this.transferLeadership, this.changeMembers, this.briefOutage, this.briefOutage];
     for (let left = this.thorough ? THOROUGH_DISTURBANCES : randomBelow(s, 2); left > 0; left--)
       stall ??= pickRandom(s, disturbances).call(this);
     // These disturbances come last, because they leave a core that cannot survive another.
@@ -94,31 +95,34 @@ class LivenessCheck {
     return this.requireProgress(`the failure of ${formatNodes(failed)}`);
   }
 
-  private transferLeadership(): string | null {
+  private transferLeadership(mayInterrupt = true): string | null {
     const to = pickRandom(this.stream, newestConfiguration(this.world).members);
     this.apply([{ kind: 'transfer', to }]);
-    return this.requireProgress(`a transfer to n${to}`);
-  }
-
-  private loseMessages(): string | null {
-    const { stream: s } = this;
-    this.apply([{ kind: 'set', field: 'lossPpm', value: pickRandom(s, [100_000, 300_000, 600_000]) }]);
-    runFor(this.run, randomBetween(s, TIMEOUT_MICROS / 2, 2 * TIMEOUT_MICROS));
-    this.apply([{ kind: 'set', field: 'lossPpm', value: 0 }]);
-    return this.requireProgress('a brief message loss');
+    return this.requireProgress(`a transfer to n${to}${mayInterrupt ? this.maybeInterrupt() : ''}`);
   }
 
   private changeMembers(): string | null {
     const { world, stream: s } = this;
-    if (world.nodes.length < MAX_NODES && randomChance(s, 500_000)) {
-      this.apply([{ kind: 'add-node' }]);
-      this.core = [...this.core, world.nodes.length];
-    }
-    const members = this.core.filter(() => randomChance(s, 700_000));
+    const kept = randomChance(s, 300_000) ? [] : this.core.filter(() => randomChance(s, 700_000));
+    const added = Array.from({ length: Math.min(randomBelow(s, 4), MAX_NODES - world.nodes.length) }, (_, i) => world.nodes.length + 1 + i);
+    const members = [...kept, ...added];
     if (replicasOf(world, members).length === 0) return null;
+    this.core = [...this.core, ...added];
     this.configurations = [...this.configurations, members];
-    this.apply([{ kind: 'reconfigure', members, policy: pickRandom(s, ['stop-the-world', 'alpha-window'] as const) }]);
-    return this.requireProgress(`a change of the members to ${formatNodes(members)}`);
+    const policy = pickRandom(s, ['stop-the-world', 'alpha-window'] as const);
+    this.apply([...added.map((): SimulationInput => ({ kind: 'add-node' })), { kind: 'reconfigure', members, policy }]);
+    return this.requireProgress(`a change of the members to ${formatNodes(members)}${this.maybeInterrupt()}`);
+  }
+
+  private briefOutage(): string | null {
+    return this.requireProgress(runBriefOutage(this.run, this.core, this.stream));
+  }
+
+  /** Interrupts half of the operator's actions with an outage. Returns a suffix for the action's description. */
+  private maybeInterrupt(): string {
+    if (randomChance(this.stream, 500_000)) return '';
+    runFor(this.run, randomBelow(this.stream, TIMEOUT_MICROS));
+    return ` and ${runBriefOutage(this.run, this.core, this.stream)}`;
   }
 
   private keepOnlyHub(): string | null {
@@ -144,7 +148,7 @@ class LivenessCheck {
     this.core = shrinkCore(this.core, Infinity, isViable, this.stream);
     const failed = world.nodes.map((n) => n.id).filter((id) => !this.core.includes(id));
     this.addFaults(failed, 'down');
-    return this.requireProgress(`the failure of ${formatNodes(failed)}`) ?? this.transferLeadership();
+    return this.requireProgress(`the failure of ${formatNodes(failed)}`) ?? this.transferLeadership(false);
   }
 
   private repairAndDrain(): string | null {
