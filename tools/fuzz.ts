@@ -6,6 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { ProtocolName } from '../src/protocols/catalog.ts';
 import { runSeedOnBothProtocols, DEFAULT_FUZZ_OPTIONS, type FuzzSeedOutcome } from '../src/core/search/run-seed.ts';
+import { stalledRunToScenario } from '../src/core/search/liveness/stall-scenario.ts';
 import { shrinkFailingRun, type FailingRun } from '../src/core/search/shrink.ts';
 import {
   addSeedOutcome,
@@ -39,7 +40,7 @@ const USAGE = `npm run fuzz -- [--protocol NAME] [--seeds 1..10000] [--switch NA
   --switch NAME  disable a protocol rule. Multi-Paxos: ${ruleSwitchesOf('multi-paxos').join(', ')};
                  Raft: ${ruleSwitchesOf('raft').join(', ')}
   --engine N     the engine version to search: ${BUILT_IN_ENGINES.join(' or ')} (default: ${ENGINE_VERSION})
-  --progress     search for liveness failures: clients get no reply although a node can reach a majority
+  --progress     check liveness thoroughly: more permanent faults, outages, transfers and membership changes under load
   --jobs N       the number of parallel processes (default: 1)
   --events N     the maximum number of events of one run during fault injection (default: ${DEFAULT_FUZZ_OPTIONS.maxEvents})
   --all          continue after a failure, and count the failures by check
@@ -123,7 +124,6 @@ function readOptions(args: readonly string[]): Options {
     if (o.first > o.last) throwInvalidValue(option, 'a range like 1..1000');
   }
   const { protocol } = o;
-  if (protocol !== 'multi-paxos' && o.progress) throw new UsageError('--progress is for multi-paxos only.');
   const switches = options.filter((option) => option.name === '--switch');
   if (protocol !== 'both')
     return {
@@ -215,7 +215,7 @@ function finish(options: Options, t: FuzzTotals): void {
         violation: o.violation,
       })
     : null;
-  const scenario = minimized === null ? null : asScenario(o!, minimized);
+  const scenario = o === null || o.kind === 'failed' ? null : asScenario(o, minimized);
   if (options.out !== null && o !== null) {
     const asJson = scenario === null || options.out.endsWith('.json');
     const found = minimized ?? {
@@ -250,8 +250,8 @@ function finish(options: Options, t: FuzzTotals): void {
 }
 
 // Formats a finding as a scenario, or as a comment that explains why it cannot be one.
-function asScenario(o: FuzzSeedOutcome, minimized: FailingRun): string {
-  const written = violatingRunToScenario(minimized, minimizedRunTitle(minimized, o.seed));
+function asScenario(o: FuzzSeedOutcome, minimized: FailingRun | null): string {
+  const written = minimized === null ? stalledRunToScenario(o) : violatingRunToScenario(minimized, minimizedRunTitle(minimized, o.seed));
   return written.ok ? written.value : `# No scenario: ${written.error}\n`;
 }
 
@@ -279,7 +279,7 @@ function formatReport(options: Options, t: FuzzTotals, minimized: FailingRun | n
       `  ${facts[0]}`,
       `  ${facts[1]}`,
     );
-  } else lines.push(`${o.kind} at event ${o.events}: ${o.why}.`);
+  } else lines.push(`${o.kind} at event ${o.events}: ${o.why}.${o.kind === 'stuck' ? ' --out FILE saves the scenario.' : ''}`);
   if (minimized !== null)
     lines.push(
       `Shrunk from ${o.journal.length} to ${minimized.journal.length} inputs, with the violation at event ${minimized.violation.event} (--minimize prints the scenario, --out FILE saves it).`,
@@ -294,7 +294,6 @@ function formatReport(options: Options, t: FuzzTotals, minimized: FailingRun | n
 
 // Lists the coverage points with their hit counts, rarest first, and the pairs of options that no run used together.
 function coverageLines(t: FuzzTotals, options: Options): string[] {
-  if (Object.keys(t.coverage).length === 0) return []; // this search mode records no coverage
   const counted = coverageRarestFirst(t, ...protocolsOf(options));
   const unexercised = unexercisedOptionPairs(t, ...protocolsOf(options));
   const exercised = Object.keys(t.optionPairs).length;

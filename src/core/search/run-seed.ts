@@ -1,20 +1,16 @@
-// One random run: a random cluster, a fault phase, then a recovery phase in which every request must be answered and the replicas must
-// converge (liveness). The outcome includes the input journal, so any failure replays exactly.
+// One random run: a random cluster, a fault phase, then the liveness check. The outcome includes the input journal, so any failure replays
+// exactly.
 import { AssertionFailure } from '../../base/assert.ts';
 import { makeRandomStream, randomBelow } from '../../base/prng.ts';
-import { ms, USER_CLIENT_ID } from '../../base/units.ts';
 import { makeInvariantChecks } from '../checks/invariant-checks.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { Violation } from '../sim/events.ts';
 import type { SimulationInput, InputJournalEntry, RunHeader } from '../sim/inputs.ts';
-import { isConfiguredWitness } from '../sim/quorums.ts';
 import { makeAnyWorld } from '../sim/world.ts';
 import { CheckedRun } from './checked-run.ts';
-import { newestAppliedConfiguration } from './configurations.ts';
 import { FaultInjector } from './fault-injector.ts';
 import { randomSearchConfig } from './random-config.ts';
-import { checkLivenessSeed } from './liveness.ts';
-import { faultRepairInputs } from './settings.ts';
+import { checkLiveness } from './liveness/check-liveness.ts';
 import { replayJournal } from '../history/replay-journal.ts';
 import { bugSearchAdapterOf } from '../../protocols/search.ts';
 import { protocolNames, type ProtocolName, DEFAULT_PROTOCOL } from '../../protocols/catalog.ts';
@@ -26,17 +22,17 @@ export interface FuzzOptions {
   /** Defaults to the current engine version. */
   readonly engine?: number;
   readonly switches: readonly AnyRuleSwitch[];
-  /** Maximum number of events in the fault phase. The recovery phase is not counted. */
+  /** Maximum number of events in the fault phase. The liveness check is not counted. */
   readonly maxEvents: number;
   /** If set, only these invariants end the run. Used to test whether a specific check detects a bug by itself. */
   readonly only?: readonly string[];
-  /** Runs the liveness check under partial link failure instead of the normal search. */
+  /** Runs the thorough liveness check, which has more disturbances and longer windows. */
   readonly progress?: boolean;
 }
 
 export interface FuzzSeedOutcome {
   readonly seed: number;
-  /** `held`: all checks passed. `violation`: an invariant failed. `stuck`: no recovery. `failed`: an engine assertion failed. */
+  /** `held`: all checks passed. `violation`: an invariant failed. `stuck`: the cluster stalled. `failed`: an engine assertion failed. */
   readonly kind: 'held' | 'violation' | 'stuck' | 'failed';
   readonly violation: Violation | null;
   /** Description of the failure, or empty if there is none. */
@@ -53,11 +49,6 @@ export interface FuzzSeedOutcome {
 
 export const DEFAULT_FUZZ_OPTIONS: FuzzOptions = { switches: [], maxEvents: 1500 };
 
-/** Time and event limits for recovery after the faults are repaired, far above the needs of a correct cluster. */
-const MAX_RECOVERY_MICROS = ms(120_000);
-const MAX_RECOVERY_EVENTS = 60_000;
-const PROBES = 3;
-
 /** Returns the settings that the options fix for every run of a seed. */
 export const baseConfigOf = (
   seed: number,
@@ -66,7 +57,6 @@ export const baseConfigOf = (
 
 /** Runs a seed's random run to completion or to its first failure. */
 export function runFuzzSeed(seed: number, options: FuzzOptions = DEFAULT_FUZZ_OPTIONS): FuzzSeedOutcome {
-  if (options.progress === true) return checkLivenessSeed(seed);
   const config = { ...randomSearchConfig(seed, options.switches), ...baseConfigOf(seed, options) };
   const plan = bugSearchAdapterOf(config).planSeed(config);
   const run = CheckedRun.start({ ...config, ...plan.config }, options.only);
@@ -92,10 +82,10 @@ export function runSeedOnBothProtocols(seed: number, options = DEFAULT_FUZZ_OPTI
 }
 
 /** Runs the fault phase, the liveness check and the linearizability check of the client history. */
-export const finishRun = (run: CheckedRun, _options: FuzzOptions, runFaults?: () => void): FuzzSeedOutcome =>
+export const finishRun = (run: CheckedRun, options: FuzzOptions, runFaults?: () => void): FuzzSeedOutcome =>
   runToOutcome(run, () => {
     runFaults?.();
-    const stall = checkRecovery(run);
+    const stall = checkLiveness(run, options.progress);
     run.checkHistory();
     return stall;
   });
@@ -145,35 +135,6 @@ function applyAtRecordedTimes(run: CheckedRun, entries: readonly InputJournalEnt
     while (run.violation === null && (run.world.nextAt() ?? at) < at) run.step();
     run.apply(input, at);
   }
-}
-
-/**
- * Liveness check. Repairs all faults and waits for every client to progress. Then stops the load, waits for pending and probe requests,
- * and waits for the replicas to converge. Returns the reason for a stall, or null.
- */
-function checkRecovery(run: CheckedRun): string | null {
-  const { world, checks } = run;
-  const reaches = (holds: () => boolean): boolean => {
-    const [lastAt, lastEvent] = [world.now + MAX_RECOVERY_MICROS, world.events + MAX_RECOVERY_EVENTS];
-    while (!holds()) if (world.now > lastAt || world.events > lastEvent || run.step() === null) return false;
-    return true;
-  };
-  const runningMembers = () => newestAppliedConfiguration(world).members.filter((id) => world.node(id).status === 'up');
-  const allAnswered = (): boolean => world.sessions.every((s) => s.state === 'idle');
-  for (const input of faultRepairInputs(world)) run.apply(input);
-  const before = new Map(world.sessions.map((s) => [s.id, s.acknowledged]));
-  const loaded = world.sessions.filter((s) => s.client !== USER_CLIENT_ID && s.client - USER_CLIENT_ID <= world.config.clients);
-  if (!reaches(() => loaded.every((s) => s.acknowledged > before.get(s.id)!))) return 'clients make no progress after the repair';
-  run.apply({ kind: 'set', field: 'clients', value: 0 });
-  if (!reaches(allAnswered)) return 'a request stays unanswered';
-  for (let i = 0; i < PROBES; i++) {
-    const up = runningMembers();
-    run.apply({ kind: 'command', operation: { op: 'put', key: 'z', value: String(i) }, to: up[i % up.length]! });
-    if (!reaches(allAnswered)) return 'a request sent after the repair stays unanswered';
-  }
-  const converged = (): boolean =>
-    runningMembers().every((id) => isConfiguredWitness(world.config, id) || checks.appliedBy(id) === checks.lastChosen());
-  return reaches(converged) ? null : 'the replicas do not converge';
 }
 
 /** Replays a journal with invariant checks, up to `events` events or the first violation. */

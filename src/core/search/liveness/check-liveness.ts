@@ -15,18 +15,12 @@ import {
   TIMEOUT_MICROS,
   type FaultClass,
 } from './environment.ts';
-import {
-  isMembershipKnown,
-  isViableCore,
-  newestConfiguration,
-  possibleConfigurations,
-  repairableNodes,
-  replicasOf,
-  shrinkCore,
-} from './healthy-core.ts';
+import { isMembershipKnown, isViableCore, possibleConfigurations, repairableNodes, replicasOf, shrinkCore } from './healthy-core.ts';
 import { runBriefOutage } from './outage.ts';
 import { awaitConvergence, awaitProgress, runFor, workingLeader } from './progress.ts';
-import type { LivenessGuarantees, LivenessRun } from './types.ts';
+import type { CheckedRun } from '../checked-run.ts';
+import type { LivenessGuarantees } from './guarantees.ts';
+import { newestAppliedConfiguration } from '../configurations.ts';
 
 /** Deadline after a repair, in election timeouts. At the maximum backoff, a failed candidacy and the next wait take up to 193 (rule E2). */
 const RECOVERY_TIMEOUTS = 200;
@@ -40,12 +34,12 @@ const THOROUGH_DISTURBANCES = 4;
 const MAX_NODES = 9;
 
 /** Continues a run after its fault phase. Returns a description of the stall, or null if the cluster made progress or has no quorum left. */
-export function checkLiveness(run: LivenessRun, thorough = false): string | null {
+export function checkLiveness(run: CheckedRun, thorough = false): string | null {
   return new LivenessCheck(run, thorough).findStall();
 }
 
 class LivenessCheck {
-  private readonly run: LivenessRun;
+  private readonly run: CheckedRun;
   private readonly world: AnyWorld;
   private readonly thorough: boolean;
   private readonly stream: RandomStream;
@@ -55,7 +49,7 @@ class LivenessCheck {
   /** The configurations of which the core must contain a quorum. */
   private configurations: readonly (readonly NodeId[])[];
 
-  constructor(run: LivenessRun, thorough: boolean) {
+  constructor(run: CheckedRun, thorough: boolean) {
     const { world } = run;
     this.run = run;
     this.world = world;
@@ -96,7 +90,7 @@ class LivenessCheck {
   }
 
   private transferLeadership(mayInterrupt = true): string | null {
-    const to = pickRandom(this.stream, newestConfiguration(this.world).members);
+    const to = pickRandom(this.stream, newestAppliedConfiguration(this.world).members);
     this.apply([{ kind: 'transfer', to }]);
     return this.requireProgress(`a transfer to n${to}${mayInterrupt ? this.maybeInterrupt() : ''}`);
   }
@@ -176,7 +170,7 @@ class LivenessCheck {
     const window = preferredLeader === 0 || core.includes(preferredLeader) ? usualWindow : PREFERRED_WINDOW_TIMEOUTS;
     // Without a stable leader, competing candidates can reach the maximum backoff at any time.
     const problem = awaitProgress(this.run, core, this.guarantees.hasStableLeader(world.config) ? timeouts : RECOVERY_TIMEOUTS, window);
-    if (isMembershipKnown(world, core)) this.configurations = [newestConfiguration(world).members];
+    if (isMembershipKnown(world, core)) this.configurations = [newestAppliedConfiguration(world).members];
     return this.describeStall(problem, cause);
   }
 

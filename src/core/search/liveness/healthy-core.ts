@@ -7,7 +7,8 @@ import { configuredQuorumSize, isConfiguredWitness } from '../../sim/quorums.ts'
 import { nodeStateReaderOf } from '../../sim/reader.ts';
 import type { AnySimNode } from '../../sim/sim-node.ts';
 import type { AnyWorld } from '../../sim/world.ts';
-import type { LivenessRun } from './types.ts';
+import type { CheckedRun } from '../checked-run.ts';
+import { newestAppliedConfiguration } from '../configurations.ts';
 
 type Members = readonly NodeId[];
 
@@ -20,18 +21,14 @@ function hasIntactDisk({ disk: { rows } }: AnySimNode): boolean {
 }
 
 /** Returns the initial configuration and every requested configuration. After a fault phase, any of them may still be needed. */
-export const possibleConfigurations = ({ world, journal }: LivenessRun): readonly Members[] => [
+export const possibleConfigurations = ({ world, journal }: CheckedRun): readonly Members[] => [
   initialMembers(world.config.nodes),
   ...journal.flatMap(({ input }) => (input.kind === 'reconfigure' && hasReplica(world, input.members) ? [input.members] : [])),
 ];
 
-/** Returns the newest configuration that any node has applied. */
-export const newestConfiguration = (world: AnyWorld): { readonly members: Members; readonly slot: number } =>
-  world.nodes.map((n) => world.rules.membersBy(n.node)).reduce((a, b) => (b.slot > a.slot ? b : a));
-
 /** Whether the newest configuration replaces all others, because each of its members in the core has applied it. */
 export function isMembershipKnown(world: AnyWorld, core: Members): boolean {
-  const { members, slot } = newestConfiguration(world);
+  const { members, slot } = newestAppliedConfiguration(world);
   return members.every((id) => !core.includes(id) || world.rules.membersBy(world.node(id).node).slot === slot);
 }
 
@@ -49,7 +46,7 @@ export const isViableCore = (world: AnyWorld, core: Members, configurations: rea
 // Rule W3: only a replica can supply the slots that a witness has truncated.
 function hasStateForWitnesses(world: AnyWorld, core: Members): boolean {
   const checkpointIndex = (id: NodeId): number => nodeStateReaderOf(world).checkpoint(world.node(id).node)?.index ?? 0;
-  const { members } = newestConfiguration(world);
+  const { members } = newestAppliedConfiguration(world);
   const covered = Math.max(0, ...replicasOf(world, members).map((id) => (core.includes(id) ? checkpointIndex(id) : 0)));
   return core.every((id) => !isConfiguredWitness(world.config, id) || !members.includes(id) || checkpointIndex(id) <= covered);
 }

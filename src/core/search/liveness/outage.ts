@@ -2,13 +2,13 @@ import { pickRandom, randomBetween, randomChance, type RandomStream } from '../.
 import type { NodeId } from '../../../base/units.ts';
 import { TIMEOUT_MICROS } from './environment.ts';
 import { runFor, workingLeader } from './progress.ts';
-import type { LivenessRun } from './types.ts';
+import type { CheckedRun } from '../checked-run.ts';
 
 /**
  * Runs a temporary fault of up to 4T that also affects the core: message loss or a partition, a crash of the leader, or both. Returns a
  * description of the fault.
  */
-export function runBriefOutage(run: LivenessRun, core: readonly NodeId[], s: RandomStream): string {
+export function runBriefOutage(run: CheckedRun, core: readonly NodeId[], s: RandomStream): string {
   const { world } = run;
   const leader = workingLeader(world)?.id;
   const fault = pickRandom(s, ['message loss', 'message loss', 'partition', 'partition', 'leader crash'] as const);
@@ -27,7 +27,7 @@ export function runBriefOutage(run: LivenessRun, core: readonly NodeId[], s: Ran
 }
 
 // Returns the working links between the nodes up to `last` and the rest. Splitting by ID often separates old members from new members.
-function linksAcrossSplit({ world }: LivenessRun, last: NodeId): readonly { readonly from: NodeId; readonly to: NodeId }[] {
+function linksAcrossSplit({ world }: CheckedRun, last: NodeId): readonly { readonly from: NodeId; readonly to: NodeId }[] {
   const ids = world.nodes.map((n) => n.id);
   return ids.flatMap((from) => ids.filter((to) => from <= last !== to <= last && !world.isCut(from, to)).map((to) => ({ from, to })));
 }

@@ -7,8 +7,9 @@ import { nodeStateReaderOf } from '../../sim/reader.ts';
 import type { AnySimNode } from '../../sim/sim-node.ts';
 import type { AnyWorld } from '../../sim/world.ts';
 import { TIMEOUT_MICROS } from './environment.ts';
-import { newestConfiguration, replicasOf } from './healthy-core.ts';
-import type { LivenessRun } from './types.ts';
+import { replicasOf } from './healthy-core.ts';
+import type { CheckedRun } from '../checked-run.ts';
+import { newestAppliedConfiguration } from '../configurations.ts';
 
 /** Conditions are evaluated at this interval, which is much cheaper than after every event. */
 const POLL_MICROS: Micros = TIMEOUT_MICROS / 4;
@@ -27,7 +28,7 @@ export function workingLeader(world: AnyWorld): AnySimNode | undefined {
  * Runs until `findProblem` returns null. Returns the last problem if the deadline passes first. The deadline is `timeouts` election timeouts
  * after the delays that earlier faults left behind.
  */
-function waitUntilSolved(run: LivenessRun, core: readonly NodeId[], timeouts: number, findProblem: () => string | null): string | null {
+function waitUntilSolved(run: CheckedRun, core: readonly NodeId[], timeouts: number, findProblem: () => string | null): string | null {
   const { world } = run;
   const { leaseMicros, followerLeaseMicros } = world.config;
   const start = world.now;
@@ -42,7 +43,7 @@ function waitUntilSolved(run: LivenessRun, core: readonly NodeId[], timeouts: nu
 }
 
 /** Runs for at least `micros`. Returns false if the run ends first. */
-export function runFor(run: LivenessRun, micros: Micros): boolean {
+export function runFor(run: CheckedRun, micros: Micros): boolean {
   const until = run.world.now + micros;
   while (run.world.now < until) if (run.step() === null) return false;
   return true;
@@ -62,13 +63,13 @@ function leftoverDelaysEnd(world: AnyWorld, core: readonly NodeId[]): Micros {
  * Waits for a window of `windowTimeouts` without elections, lagging followers, transfers or membership changes, in which a write and all
  * earlier requests are answered. Returns the obstacle if no such window ends in time, otherwise null.
  */
-export function awaitProgress(run: LivenessRun, core: readonly NodeId[], timeouts: number, windowTimeouts: number): string | null {
+export function awaitProgress(run: CheckedRun, core: readonly NodeId[], timeouts: number, windowTimeouts: number): string | null {
   const monitor = new ProgressMonitor(run, core, windowTimeouts * TIMEOUT_MICROS);
   return waitUntilSolved(run, core, timeouts + windowTimeouts, () => monitor.poll());
 }
 
 class ProgressMonitor {
-  private readonly run: LivenessRun;
+  private readonly run: CheckedRun;
   private readonly core: readonly NodeId[];
   private readonly windowMicros: Micros;
   private windowStart: Micros;
@@ -82,7 +83,7 @@ class ProgressMonitor {
   /** The highest commit index at each recent poll, oldest first. */
   private readonly commitIndexes: Slot[] = [];
 
-  constructor(run: LivenessRun, core: readonly NodeId[], windowMicros: Micros) {
+  constructor(run: CheckedRun, core: readonly NodeId[], windowMicros: Micros) {
     this.run = run;
     this.core = core;
     this.windowMicros = windowMicros;
@@ -123,7 +124,7 @@ class ProgressMonitor {
     const { world } = this.run;
     if (!bugSearchAdapterOf(world.config).liveness.hasStableLeader(world.config)) return null;
     if (leader === undefined) return 'there is no leader';
-    const { members } = newestConfiguration(world);
+    const { members } = newestAppliedConfiguration(world);
     const nodes = [leader, ...this.core.filter((id) => members.includes(id)).map((id) => world.node(id))];
     const ballots = nodes.map((n) => `${n.id} ${formatBallot(nodeStateReaderOf(world).promised(n.node))}`).join();
     const previous = this.ballots;
@@ -151,7 +152,7 @@ class ProgressMonitor {
  * Stops the load and waits until all requests are answered and the replicas in the core are equal. Under load, later messages make up for a
  * lost commit index, so only an idle cluster shows whether the last entry reaches every replica.
  */
-export function awaitConvergence(run: LivenessRun, core: readonly NodeId[], timeouts: number): string | null {
+export function awaitConvergence(run: CheckedRun, core: readonly NodeId[], timeouts: number): string | null {
   const { world } = run;
   run.apply({ kind: 'set', field: 'clients', value: 0 });
   const unanswered = waitUntilSolved(run, core, timeouts, () => findUnansweredRequest(world, Infinity));
@@ -165,13 +166,13 @@ export function awaitConvergence(run: LivenessRun, core: readonly NodeId[], time
   );
 }
 
-const sendTestWrite = (run: LivenessRun, to: NodeId): void =>
+const sendTestWrite = (run: CheckedRun, to: NodeId): void =>
   run.apply({ kind: 'command', operation: { op: 'put', key: 'z', value: String(run.journal.length) }, to });
 
 const highestCommitIndex = (world: AnyWorld): Slot => Math.max(...world.nodes.map((n) => n.node.commitIndex));
 
 const memberReplicas = (world: AnyWorld, core: readonly NodeId[]): readonly AnySimNode[] =>
-  replicasOf(world, newestConfiguration(world).members)
+  replicasOf(world, newestAppliedConfiguration(world).members)
     .filter((id) => core.includes(id))
     .map((id) => world.node(id));
 

@@ -1,5 +1,5 @@
 // The conditions of the section "Liveness" in SPEC.md.
-import type { LivenessGuarantees } from '../../../core/search/liveness/types.ts';
+import type { LivenessGuarantees } from '../../../core/search/liveness/guarantees.ts';
 import { activeConfigurations } from '../algorithm/configuration.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 

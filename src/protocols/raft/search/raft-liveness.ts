@@ -1,5 +1,5 @@
 // The conditions of the section "Liveness" in SPEC.md.
-import type { LivenessGuarantees } from '../../../core/search/liveness/types.ts';
+import type { LivenessGuarantees } from '../../../core/search/liveness/guarantees.ts';
 import { isMembershipSettled } from '../algorithm/server.ts';
 import type { Raft } from '../simulation/raft.ts';
 

@@ -1,19 +1,6 @@
 import type { NodeId } from '../../../base/units.ts';
 import type { WorldConfig } from '../../sim/config.ts';
-import type { AnyEventRecord } from '../../sim/events.ts';
-import type { InputJournalEntry, SimulationInput } from '../../sim/inputs.ts';
 import type { AnyProtocol } from '../../sim/protocol.ts';
-import type { AnyWorld } from '../../sim/world.ts';
-
-/** The run that the liveness check continues. */
-export interface LivenessRun {
-  readonly world: AnyWorld;
-  readonly journal: readonly InputJournalEntry[];
-  /** Executes the next event. Returns null if none is scheduled or an invariant has failed. */
-  step(): AnyEventRecord | null;
-  /** Journals and applies an input. Does nothing after an invariant has failed. */
-  apply(input: SimulationInput): void;
-}
 
 /** A leadership transfer or a membership change that has not ended. */
 export type OpenOperation =
