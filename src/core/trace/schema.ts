@@ -62,7 +62,7 @@ export const simInputSchema: v.GenericSchema<unknown, SimulationInput> = v.varia
   }),
   v.strictObject({ kind: v.literal('set-node-sync'), node, micros: v.nullable(micros) }),
   v.strictObject({
-    kind: v.picklist(['restart', 'pause', 'resume', 'lose-disk', 'isolate', 'fill-disk', 'free-disk', 'battery-failure']),
+    kind: v.picklist(['restart', 'pause', 'resume', 'lose-disk', 'isolate', 'fill-disk', 'free-disk', 'battery-failure', 'election-timer']),
     node,
   }),
   v.strictObject({ kind: v.literal('crash'), node, keeps: v.exactOptional(integer(0, RUN_DATA_LIMITS.lsn)) }),
