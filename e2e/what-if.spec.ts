@@ -12,10 +12,10 @@ test('the same actions replay with a window of one, side by side, and the URL re
   const compare = dialog.getByRole('button', { name: 'Compare' });
 
   await test.step('the crash has a condition, which can be changed', async () => {
-    await expect(dialog.getByText(/^When an Accept for slot \d+ is under way/)).toBeVisible();
+    await expect(dialog.getByText(/^When an Accept for slot \d+ is in flight/)).toBeVisible();
     await expect(compare).toBeDisabled();
-    await dialog.getByRole('button', { name: 'Change when “Crash n1, the leader” comes' }).click();
-    const when = dialog.getByRole('textbox', { name: 'When “Crash n1, the leader” comes' });
+    await dialog.getByRole('button', { name: 'Edit the trigger of “Crash n1, the leader”' }).click();
+    const when = dialog.getByRole('textbox', { name: 'Trigger of “Crash n1, the leader”' });
     await expect(when).toHaveValue(/in flight 1 Accept/);
     await when.fill('in fight');
     await expect(dialog.getByRole('alert')).toContainText('expected');
@@ -28,6 +28,7 @@ test('the same actions replay with a window of one, side by side, and the URL re
   const time = dialog.getByTestId('time-of-both');
   await test.step('both clusters start at the first difference and move together', async () => {
     await expect(summary).toHaveText(/\.$/);
+    await expect(dialog.getByText(/^Mean and range over \d+ seeds$/)).toBeVisible();
     await expect(dialog.locator('.two-clusters [data-card="1"]')).toHaveCount(2);
     const before = await time.textContent();
     await dialog.getByRole('button', { name: 'Both one event on' }).click();

@@ -24,6 +24,8 @@ export type PhaseTotals = Readonly<Pick<EventTotals, 'phase1' | 'phase2' | 'phas
 export interface ReplySample extends PhaseTotals {
   readonly at: Micros;
   readonly afterMicros: Micros;
+  /** True if the request was sent before `RunCounters.warmUpEnd`. Latency percentiles exclude such replies. */
+  readonly isWarmUp: boolean;
   /** The read mode, or null for a write. */
   readonly read: ReadMode | null;
   /** Number of slots that the node knew it was missing when it replied (rule Q5). */
@@ -43,6 +45,8 @@ export interface RunCounters extends EventTotals {
   /** Client reply samples from before the last setting change, for comparison. `changedAt` is the time of that change. */
   before: readonly ReplySample[];
   changedAt: Micros;
+  /** Time of the first election or of the last setting change, whichever is later. */
+  warmUpEnd: Micros;
   /** Statistics for comparing Multi-Paxos with Raft: the last leader change, log gaps and log repairs. */
   beside: ProtocolComparisonStats;
 }
@@ -64,6 +68,7 @@ export const makeRunCounters = (): RunCounters => ({
   answers: [],
   before: [],
   changedAt: 0,
+  warmUpEnd: 0,
   beside: EMPTY_COMPARISON_STATS,
 });
 export const cloneCounters = (c: RunCounters): RunCounters => ({ ...c, answers: c.answers.slice() });
@@ -74,7 +79,10 @@ const COUNTER_DETAILS: EventTotalsObserver<RunCounters> = {
   },
   onNodeEvent(c, n, record) {
     if (n.kind === 'membership') countPause(c, record.at, n.stage);
-    else if (n.kind === 'elected') c.drainingSince = null;
+    else if (n.kind === 'elected') {
+      c.drainingSince = null;
+      if (c.elections === 1) c.warmUpEnd = record.at;
+    }
     c.beside = addNodeEventStats(c.beside, n, record, c.phase1);
   },
 };
@@ -97,6 +105,7 @@ function resetSamples(c: RunCounters, at: Micros): void {
     c.changedAt = at;
   }
   c.answers = [];
+  c.warmUpEnd = at;
 }
 
 // Measures how long a stop-the-world reconfiguration blocks requests. An alpha-window change has no pause.
@@ -114,6 +123,7 @@ function sampleReply(c: RunCounters, at: Micros, n: ClientReplyNote): void {
   const { phase1, phase2, phase1Rounds, phase2Rounds, commands } = c;
   const read = n.operation.op === 'get' ? n.mode : null;
   if (read !== null) c.beside = addReadStats(c.beside, read);
-  c.answers.push({ at, afterMicros, read, behind, phase1, phase2, phase1Rounds, phase2Rounds, commands });
+  const isWarmUp = at - afterMicros < c.warmUpEnd;
+  c.answers.push({ at, afterMicros, isWarmUp, read, behind, phase1, phase2, phase1Rounds, phase2Rounds, commands });
   if (c.answers.length > MAX_REPLY_SAMPLES) c.answers.shift();
 }

@@ -14,16 +14,22 @@ export class RunMetricsCollector implements EventTotalsObserver<EventTotals> {
   private latencies: Micros[] = [];
   private since: Micros | null = null;
   private until: Micros = 0;
+  private warmUpEnd: Micros = 0;
 
   /** Returns the reply that a client received in this event, if any. */
   observe(record: NormalizedEventRecord): ClientReplyNote | null {
     this.since ??= record.at;
     this.until = record.at;
     const reply = addEventToTotals(this.totals, record, this);
-    if (reply === null) return null;
+    if (reply === null || record.at - reply.afterMicros < this.warmUpEnd) return reply;
     if (this.latencies.length >= MAX_LATENCIES) this.latencies.splice(0, MAX_LATENCIES >> 1);
     this.latencies.push(reply.afterMicros);
     return reply;
+  }
+
+  /** Excludes the requests sent before `at` from the latencies of later replies. */
+  extendWarmUp(at: Micros): void {
+    this.warmUpEnd = Math.max(this.warmUpEnd, at);
   }
 
   onMessage(_: EventTotals, name: MessageMetricsCategory): void {

@@ -63,6 +63,19 @@ describe('recent performance metrics', () => {
     expect(computeRecentMetrics(counters, world.now)!.p50Micros).toBeGreaterThan(previous.p50Micros + 30_000);
   });
 
+  test('exclude requests that waited for the first election, or that were sent before a setting changed', () => {
+    const { world, counters, go: advance } = run(2_000);
+    const setDelay = (value: number): void =>
+      updateRunCounters(counters, PAXOS_STATE_READER.common(world.apply({ kind: 'set', field: 'delayMicros', value }, world.now)));
+    const longestLatency = (): number => Math.max(...counters.answers.map((a) => a.afterMicros));
+    expect(longestLatency()).toBeGreaterThan(DEFAULT_CONFIG.electionTimeoutMicros);
+    expect(computeRecentMetrics(counters, world.now)!.p99Micros).toBeLessThan(70_000);
+    setDelay(1_000);
+    advance(500);
+    expect(longestLatency()).toBeGreaterThan(10_000);
+    expect(computeRecentMetrics(counters, world.now)!.p99Micros).toBeLessThan(10_000);
+  });
+
   test('use a bounded number of samples, and clones are independent', () => {
     const { counters, go: advance } = run(60_000);
     expect(counters.acknowledged).toBeGreaterThan(MAX_REPLY_SAMPLES);

@@ -19,6 +19,7 @@ export interface RecentMetrics extends PhaseTotals {
   readonly answers: number;
   readonly spanMicros: Micros;
   readonly perSecond: number;
+  /** The latencies and `reads` exclude the warm-up. */
   readonly p50Micros: Micros;
   readonly p99Micros: Micros;
   readonly reads: readonly ReadMetrics[];
@@ -29,8 +30,10 @@ export function computeRecentMetrics(counters: { readonly answers: readonly Repl
   const { answers } = counters;
   const [first, last] = [answers[0], answers.at(-1)];
   if (first === undefined || last === undefined || answers.length < MIN_REPLY_SAMPLES || now <= first.at) return null;
+  const steady = answers.filter((a) => !a.isWarmUp);
+  if (steady.length === 0) return null;
   const spanMicros = now - first.at;
-  const { p50Micros, p99Micros } = percentilesOf(answers);
+  const { p50Micros, p99Micros } = percentilesOf(steady);
   return {
     answers: answers.length,
     spanMicros,
@@ -42,7 +45,7 @@ export function computeRecentMetrics(counters: { readonly answers: readonly Repl
     phase1Rounds: last.phase1Rounds - first.phase1Rounds,
     phase2Rounds: last.phase2Rounds - first.phase2Rounds,
     commands: last.commands - first.commands,
-    reads: computeReadMetrics(answers),
+    reads: computeReadMetrics(steady),
   };
 }
 

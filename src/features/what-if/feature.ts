@@ -12,8 +12,8 @@ export const whatIfManifest: Feature<{ dialogs: 'what-if'; commands: 'whatIf'; r
     whatIf: {
       label: 'What if…',
       icon: GitCompareArrows,
-      tooltip: 'What if: the same story with another disk, delay, window, number of nodes or rule, side by side',
-      shortcut: { key: 'Shift+W', group: 'Page', description: 'What if: the same story with another setting, side by side' },
+      tooltip: 'What if: replay this run with other settings, side by side',
+      shortcut: { key: 'Shift+W', group: 'Page', description: 'What if: replay this run with other settings' },
       before: 'drawer',
       isEnabled: isRunReady,
       run: () => openDialog('what-if'),

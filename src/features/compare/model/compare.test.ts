@@ -14,10 +14,11 @@ import {
 } from './comparison.ts';
 import { measureSteadyState } from './steady-state.ts';
 import { MeasurementTrial, measureFailover } from './trial.ts';
+import { MIN_SEEDS, TOO_FEW_SEEDS_TEXT } from '../../../core/metrics/seed-statistics.ts';
 
-function reportOf(topic: ComparisonTopicId, change: Partial<WorldConfig> = {}): ComparisonReport {
+function reportOf(topic: ComparisonTopicId, change: Partial<WorldConfig> = {}, seeds = 1): ComparisonReport {
   const report = drainGenerator(
-    measureComparison({ topic, seeds: 1, cluster: toComparisonCluster({ ...defaultProtocolComparison(topic).cluster, ...change }) }),
+    measureComparison({ topic, seeds, cluster: toComparisonCluster({ ...defaultProtocolComparison(topic).cluster, ...change }) }),
   );
   if (!report.ok) throw new Error(report.error);
   return report.value;
@@ -55,8 +56,8 @@ describe('leader placement', () => {
   const line = { regions: 'site-a,site-b,site-c', roundTrips: 'site-a:site-b:40ms,site-b:site-c:40ms,site-a:site-c:80ms' };
 
   it.each<[Partial<WorldConfig>, RegExp]>([
-    [{}, /^Partly\..*faster than in West Europe.*the same as in West US.*least with the leader in East US/],
-    [line, /^No\..*the same as in Site A .* and Site C.*least with the leader in Site B/],
+    [{}, /^Partly\..*faster than in West Europe.*no measurable difference from West US.*lower with the leader in East US/],
+    [line, /^No\..*no measurable difference from Site A .* and Site C.*lower with the leader in Site B/],
     [
       {
         ...line,
@@ -67,15 +68,30 @@ describe('leader placement', () => {
       /^Yes\./,
     ],
     [{ ...line, nodes: 5, regions: 'site-a,site-a,site-a,site-b,site-c' }, /^No\..*slower than in Site A/],
-    [{ regions: 'west-us,east-us' }, /^No single region is the middle\. A leader commits fastest in West US/],
-  ])('derives the answer from the measurements %#', (change, answer) => {
-    expect(reportOf('leader', change).answer).toMatch(answer);
+    [{ regions: 'west-us,east-us' }, /^No single region is the middle\. Commit latency is lower with the leader in West US/],
+  ])('derives the answer from the measurements %#', { tags: ['slow'] }, (change, answer) => {
+    expect(reportOf('leader', change, MIN_SEEDS).answer).toMatch(answer);
   });
 
   it('explains why a cluster cannot be measured', () => {
-    expect(() => reportOf('leader', { regions: 'west-us' })).toThrow('All nodes are in one place');
+    expect(() => reportOf('leader', { regions: 'west-us' })).toThrow('All nodes are in one region');
     expect(() => reportOf('costs', { nodes: 2 })).toThrow('at least 3');
   });
+});
+
+it('costs: shows the spread over seeds, and names only measurable differences', () => {
+  const { answer, tables } = reportOf('costs', { nodes: 3 }, MIN_SEEDS);
+  expect(answer).toMatch(/^Commit latency: no measurable difference\. /);
+  expect(answer).not.toMatch(/higher in (Raft|Multi-Paxos) than/);
+  const otherMessages = tables[0]!.rows.find(([name]) => name!.text === 'Other messages per second')!;
+  expect(otherMessages.at(-1)!.text).toMatch(/^Higher in Multi-Paxos with BLE than in Multi-Paxos and Raft; no measurable difference/);
+  expect(tables[1]!.rows[0]![1]!.details).toEqual([expect.stringMatching(/^\d+ ms to \d+ ms$/)]);
+});
+
+it.each(['leader', 'costs'] as const)('%s: draws no conclusion from one seed', (topic) => {
+  const { answer, tables } = reportOf(topic);
+  expect(answer).toBe(TOO_FEW_SEEDS_TEXT);
+  expect(tables.flatMap((table) => table.rows.flat()).filter((cell) => cell.tone !== undefined)).toEqual([]);
 });
 
 it('partial connectivity: reports which protocols recover and explains each difference from the paper [RE4] [RE6] [RE8]', () => {

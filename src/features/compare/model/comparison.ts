@@ -76,6 +76,8 @@ export interface ReportCell {
   readonly text: string;
   /** Secondary lines shown below the table cell's main text. */
   readonly details?: readonly string[];
+  /** True if the text is a sentence, which may wrap. */
+  readonly isProse?: true;
   readonly tone?: 'good' | 'mixed' | 'bad' | undefined;
   readonly run?: MeasuredRun;
 }

@@ -3,7 +3,7 @@ import { COMPARED_PAXOS_BLE, COMPARED_MULTI_PAXOS, COMPARED_RAFT, type ComparedP
 import type { OutageScenario } from './outage.ts';
 
 export const OMNI_PAXOS_CITATION =
-  'The paper: Ng, Haridi and Carbone, “Omni-Paxos: Breaking the Barriers of Partial Connectivity”, EuroSys 2023. Its Table 1 is taken from the authors’ site, omnipaxos.com. Its down-times are from their plot data (haraldng/omnipaxos-artifacts on GitHub; T = 500 ms, one minute).';
+  'The paper: Ng, Haridi and Carbone, “Omni-Paxos: Breaking the Barriers of Partial Connectivity”, EuroSys 2023. Its Table 1 is taken from the authors’ site, omnipaxos.com. Its downtimes are from their plot data (haraldng/omnipaxos-artifacts on GitHub; T = 500 ms, one minute).';
 
 /** The election timeout at which the authors measured `downMillis`. */
 export const OMNI_PAXOS_TIMEOUT_MS = 500;
@@ -13,7 +13,7 @@ export interface OmniPaxosPaperResult {
   readonly stable: boolean;
   readonly downMillis?: number;
   /** Explanation shown only if the simulated result differs from the result in the Omni-Paxos paper. */
-  readonly whyOther?: string;
+  readonly explanation?: string;
 }
 
 export interface OutageProtocolVariant {
@@ -31,7 +31,7 @@ export const OUTAGE_PROTOCOL_VARIANTS: readonly OutageProtocolVariant[] = [
     claims: {
       'Quorum loss': {
         stable: false,
-        whyOther:
+        explanation:
           'In the paper the hub still hears the old leader, so it never starts an election. In Synod the cut-off nodes send Prepares with higher ballots. The hub promises, stops following the old leader, times out and wins.',
       },
       'Constrained election': { stable: true, downMillis: 1255 },
@@ -56,14 +56,14 @@ export const OUTAGE_PROTOCOL_VARIANTS: readonly OutageProtocolVariant[] = [
       'Quorum loss': {
         stable: false,
         downMillis: 1824,
-        whyOther:
-          'Higher terms from the cut-off nodes depose the leader, and the hub wins when its random time-out comes first. Nothing guarantees that. Raft also recovers in the authors’ own measurement.',
+        explanation:
+          'Higher terms from the cut-off nodes depose the leader, and the hub wins when its random timeout expires first. Nothing guarantees that. Raft also recovers in the authors’ own measurement.',
       },
       'Constrained election': { stable: false },
       Chain: {
         stable: false,
-        whyOther:
-          'Under load the cut-off node’s log falls behind, so it can depose the leader but cannot win. Sooner or later the hub wins. Everybody hears the hub, so the elections end.',
+        explanation:
+          'Under load the cut-off node’s log falls behind, so it can depose the leader but cannot win. Sooner or later the hub wins. Every node hears the hub, so the elections end.',
       },
     },
   },

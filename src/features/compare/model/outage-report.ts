@@ -1,7 +1,15 @@
 // Reports which protocols recover in each partial-connectivity scenario, next to the claims of the Omni-Paxos paper.
 import { formatDuration, formatWordList, pluralize } from '../../../base/format.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
-import type { ReportCell, ProtocolComparison, ComparisonReport } from './comparison.ts';
+import {
+  COMPARED_MULTI_PAXOS,
+  COMPARED_RAFT,
+  type ComparedProtocol,
+  type ComparisonTable,
+  type ReportCell,
+  type ProtocolComparison,
+  type ComparisonReport,
+} from './comparison.ts';
 import { OMNI_PAXOS_CITATION, OMNI_PAXOS_TIMEOUT_MS, OUTAGE_PROTOCOL_VARIANTS, type OmniPaxosPaperResult } from './omni-paxos.ts';
 import {
   measureOutage,
@@ -10,9 +18,12 @@ import {
   OUTAGE_SCENARIOS,
   type OutageMeasurement,
   type OutageOutcome,
+  type OutageScenario,
 } from './outage.ts';
-import { BLE_FOOTNOTE_TEXT, describeSeeds } from './setup-notes.ts';
-import { measureEachSeed, meanOf, type MeasurementTask } from './trial.ts';
+import { BLE_FOOTNOTE_TEXT, describeSeeds, describeCaveats } from './setup-notes.ts';
+import { measureEachSeed, type MeasurementTask } from './trial.ts';
+import { resultCell } from './report-cells.ts';
+import { formatSampleRange, sampleMean } from '../../../core/metrics/seed-statistics.ts';
 
 const OUTCOME_CELLS: Readonly<Record<OutageOutcome, ReportCell>> = {
   stable: { text: 'Stable', tone: 'good' },
@@ -20,9 +31,18 @@ const OUTCOME_CELLS: Readonly<Record<OutageOutcome, ReportCell>> = {
   unavailable: { text: 'Unavailable', tone: 'bad' },
 };
 
+interface OutageCase {
+  readonly contender: ComparedProtocol;
+  readonly guards: boolean;
+  readonly scenario: OutageScenario;
+  readonly stable: boolean;
+  readonly outages: readonly OutageMeasurement[];
+}
+
 /** Always uses the default cluster, because the scenarios determine the number of nodes. */
 export function* partialConnectivityReport({ seeds }: ProtocolComparison): MeasurementTask<ComparisonReport> {
   const rows: ReportCell[][] = [];
+  const cases: OutageCase[] = [];
   const survivors: string[] = [];
   const differences: string[] = [];
   for (const { contender, guards, claims } of OUTAGE_PROTOCOL_VARIANTS) {
@@ -33,9 +53,10 @@ export function* partialConnectivityReport({ seeds }: ProtocolComparison): Measu
     for (const scenario of OUTAGE_SCENARIOS) {
       const outages = yield* measureEachSeed(config, seeds, (c) => measureOutage(c, scenario, `${scenario}: ${name}`));
       const stable = outages.every((o) => o.outcome === 'stable');
+      cases.push({ contender, guards, scenario, stable, outages });
       const claim = claims?.[scenario];
       const differs = claim !== undefined && claim.stable !== stable;
-      if (differs) differences.push(`${name} differs in “${scenario}”. ${claim.whyOther ?? 'Open the run to see why.'}`);
+      if (differs) differences.push(`${name} differs in “${scenario}”. ${claim.explanation ?? 'Open the run to see why.'}`);
       row.push(cellOf(outages, claim === undefined ? [] : [describeClaim(claim, differs)]));
       survives &&= stable;
     }
@@ -45,21 +66,43 @@ export function* partialConnectivityReport({ seeds }: ProtocolComparison): Measu
   const claimed = OUTAGE_PROTOCOL_VARIANTS.filter((v) => v.claims !== null).length * OUTAGE_SCENARIOS.length;
   return {
     question: 'Which protocol recovers when only some links fail?',
-    answer: `Stable in all three scenarios: ${formatWordList(survivors) || 'none'}. Synod agrees with ${claimed - differences.length} of the ${claimed} claims of the Omni-Paxos paper that it can test.`,
+    answer: `Stable in every run of all three scenarios: ${formatWordList(survivors) || 'none'}. Synod agrees with ${claimed - differences.length} of the ${claimed} claims of the Omni-Paxos paper that it can test.`,
     tables: [
       {
-        title: 'Partial connectivity (PV/CQ: pre-vote and check-quorum are on; T: one election time-out)',
+        title: 'Partial connectivity (PV/CQ: pre-vote and check-quorum are on; T: one election timeout)',
         head: ['Protocol', ...OUTAGE_SCENARIOS],
         rows,
       },
+      downtimeTable(cases),
     ],
     notes: [
       'Quorum loss: five nodes, and only the links of one follower, the hub, still work. Constrained election: the same, but the hub has lost the leader too, and its log is behind. Chain: three nodes, and only the links of the hub work.',
       ...differences,
-      `The links stay cut for ${OUTAGE_LENGTH_IN_TIMEOUTS} T, with T = ${formatDuration(DEFAULT_CONFIG.electionTimeoutMicros)}. “Stable” means answers and no new leader in the second half. The paper’s table knows only stable and unavailable, so leaders that keep changing count as agreeing with “unavailable”. “Down” is the longest time without an answer. ${describeSeeds(seeds)} A cell names the worst outcome, and its run is the worst one.`,
+      `The links stay cut for ${OUTAGE_LENGTH_IN_TIMEOUTS} T, with T = ${formatDuration(DEFAULT_CONFIG.electionTimeoutMicros)}. “Stable” means replies and no new leader in the second half. The paper’s table has only the outcomes stable and unavailable, so leaders that keep changing count as agreeing with “unavailable”. Downtime is the longest time without a reply. ${describeSeeds(seeds)} A cell shows the worst outcome and opens the worst run.`,
       `${BLE_FOOTNOTE_TEXT} Its row has the paper’s claims for Omni-Paxos, but its log replication is that of Multi-Paxos.`,
+      ...describeCaveats(DEFAULT_CONFIG),
       OMNI_PAXOS_CITATION,
     ],
+  };
+}
+
+/** Compares the downtime of Multi-Paxos and Raft under equal settings, in the scenarios from which both recover. */
+function downtimeTable(cases: readonly OutageCase[]): ComparisonTable {
+  const compare = (guards: boolean, scenario: OutageScenario): ReportCell => {
+    const pair = cases.filter(
+      (c) => c.guards === guards && c.scenario === scenario && [COMPARED_MULTI_PAXOS, COMPARED_RAFT].includes(c.contender),
+    );
+    const unstable = pair.filter((c) => !c.stable).map((c) => c.contender.name);
+    if (unstable.length > 0) return { text: `Not compared: no stable recovery in ${formatWordList(unstable)}` };
+    return resultCell(pair.map((c) => ({ name: c.contender.name, sample: c.outages.map((o) => o.downTimeouts) })));
+  };
+  return {
+    title: 'Downtime of Multi-Paxos and Raft',
+    head: ['Settings', ...OUTAGE_SCENARIOS],
+    rows: [false, true].map((guards) => [
+      { text: guards ? 'With PV/CQ' : 'Without PV/CQ' },
+      ...OUTAGE_SCENARIOS.map((s) => compare(guards, s)),
+    ]),
   };
 }
 
@@ -67,7 +110,7 @@ const formatTimeouts = (n: number): string => `${n.toFixed(1)} T`;
 
 function describeClaim({ stable, downMillis }: OmniPaxosPaperResult, differs: boolean): string {
   const down =
-    downMillis === undefined ? '' : `, ${stable ? '' : 'but measured '}down ${formatTimeouts(downMillis / OMNI_PAXOS_TIMEOUT_MS)}`;
+    downMillis === undefined ? '' : `, ${stable ? '' : 'but measured '}downtime ${formatTimeouts(downMillis / OMNI_PAXOS_TIMEOUT_MS)}`;
   return `Paper${differs ? ' differs' : ''}: ${stable ? 'stable' : 'unavailable'}${down}`;
 }
 
@@ -88,6 +131,7 @@ function cellOf(outages: readonly OutageMeasurement[], claim: readonly string[])
 
 function describeDowntime(outages: readonly OutageMeasurement[]): string {
   const downs = outages.map((o) => o.downTimeouts);
-  const leaders = Math.round(meanOf(outages, (o) => o.leaders));
-  return `down ${formatTimeouts(meanOf(downs, Number))}, at most ${formatTimeouts(Math.max(...downs))}, ${pluralize(leaders, 'new leader')}`;
+  const leaders = Math.round(sampleMean(outages.map((o) => o.leaders)));
+  const range = downs.length > 1 ? `, range ${formatSampleRange(downs, formatTimeouts)}` : '';
+  return `Downtime ${formatTimeouts(sampleMean(downs))}${range}, ${pluralize(leaders, 'new leader')}`;
 }

@@ -1,18 +1,26 @@
 import { formatDuration, formatWordList } from '../../../base/format.ts';
 import { initialMembers, type WorldConfig } from '../../../core/sim/config.ts';
 import { hasRegions, regionLabel, regionOfAddress } from '../../../core/sim/regions.ts';
+import { SEED_RULE_TEXT } from '../../../core/metrics/seed-statistics.ts';
+import { describeImplementationDifferences } from '../../../protocols/differences.ts';
+import { COMPARED_PROTOCOLS } from './comparison.ts';
 
 export const BLE_FOOTNOTE_TEXT = 'BLE is ballot leader election, the election of Omni-Paxos.';
 
 export const describeSeeds = (seeds: number): string =>
-  seeds === 1 ? 'Figures are from seed 1, in virtual time.' : `Figures are means over seeds 1 to ${seeds}, in virtual time.`;
+  seeds === 1
+    ? `Figures are from seed 1, in virtual time. ${SEED_RULE_TEXT}`
+    : `Figures are the mean and the range over seeds 1 to ${seeds}, in virtual time. ${SEED_RULE_TEXT}`;
 
 export function describeComparisonCluster(c: WorldConfig): string {
   const delay = `${formatDuration(c.delayMicros)} one way`;
   const where = hasRegions(c)
     ? `${formatWordList(initialMembers(c.nodes).map((n) => `n${n} in ${regionLabel(regionOfAddress(c, n))}`))}; ${delay} within a region`
     : `${c.nodes} nodes, ${delay}`;
-  return `The cluster: ${where}, jitter ${formatDuration(c.jitterMicros)}, sync ${formatDuration(c.syncMicros)}, election time-out ${formatDuration(c.electionTimeoutMicros)}.`;
+  return `The cluster: ${where}, jitter ${formatDuration(c.jitterMicros)}, sync ${formatDuration(c.syncMicros)}, election timeout ${formatDuration(c.electionTimeoutMicros)}.`;
 }
+
+export const describeCaveats = (cluster: WorldConfig): readonly string[] =>
+  describeImplementationDifferences(COMPARED_PROTOCOLS.map(({ settings }) => ({ ...cluster, ...settings })));
 
 export const latencyColumnHeader = (region: string): string => (region === '' ? 'Client latency' : `Client in ${regionLabel(region)}`);

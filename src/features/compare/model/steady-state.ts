@@ -5,7 +5,8 @@ import { RunMetricsCollector } from '../../../core/metrics/meter.ts';
 import { nodeStateReaderOf } from '../../../core/sim/reader.ts';
 import { hasRegions, linkDelay, regionPlacementOf, regionOfAddress } from '../../../core/sim/regions.ts';
 import type { MeasuredRun } from './comparison.ts';
-import { meanOf, noStableLeaderError, MeasurementTrial } from './trial.ts';
+import { noStableLeaderError, MeasurementTrial } from './trial.ts';
+import { sampleMean } from '../../../core/metrics/seed-statistics.ts';
 
 /** Mean values over one run with a stable leader. */
 export interface SteadyStateMeasurement {
@@ -57,13 +58,13 @@ export function measureSteadyState(cluster: WorldConfig, leader: NodeId, title: 
   });
   const { phase1, phase2, learning, heartbeat } = meter.messages;
   if ([commits, ...latencies].some((times) => times.length === 0)) throw noStableLeaderError();
-  const commitMicros = meanOf(commits, Number);
+  const commitMicros = sampleMean(commits);
   return {
     messages: phase2 / proposedAt.size,
     othersPerSecond: ((phase1 + learning + heartbeat) * 1_000_000) / (trial.now - from),
     commitMicros,
     roundTrips: commitMicros / majorityRoundTrip(config, leader),
-    latencyMicros: latencies.map((times) => meanOf(times, Number)),
+    latencyMicros: latencies.map(sampleMean),
     run: trial.asRun(title),
   };
 }

@@ -38,7 +38,8 @@ export class MeasurementTrial {
     this.now += span;
     this.lines.push(`run ${printMicros(span)}`);
     while ((world.nextAt() ?? Infinity) <= this.now) {
-      if (world.events > MAX_EVENTS) throw new MeasurementSetupError('These settings make too many events. Try fewer heartbeats.');
+      if (world.events > MAX_EVENTS)
+        throw new MeasurementSetupError('These settings produce too many events. Try a longer heartbeat interval.');
       const record = world.step()!;
       onEvent?.(record);
     }
@@ -76,7 +77,7 @@ export class MeasurementTrial {
 }
 
 export const noStableLeaderError = (): MeasurementSetupError =>
-  new MeasurementSetupError('With these settings no leader stays long enough. Try a longer election time-out, or shorter delays.');
+  new MeasurementSetupError('No leader is stable with these settings. Try a longer election timeout or shorter delays.');
 
 export function* measureEachSeed<T>(
   config: WorldConfig,
@@ -90,9 +91,6 @@ export function* measureEachSeed<T>(
   }
   return results;
 }
-
-export const meanOf = <T>(items: readonly T[], select: (item: T) => number): number =>
-  items.reduce((sum, item) => sum + select(item), 0) / items.length;
 
 export interface FailoverMeasurement {
   /** Time from the crash until a new leader is elected (`electionMicros`), and until the first client reply after that (`downMicros`). */

@@ -31,6 +31,7 @@ import { NumberField } from '../../../ui/kit/Field.tsx';
 import { RegionEditor } from '../../../ui/panels/regions/RegionEditor.tsx';
 import { TERMINOLOGY_TABLE } from './terminology.ts';
 import './compare.css';
+import { MIN_SEEDS } from '../../../core/metrics/seed-statistics.ts';
 
 /** Form for a comparison's cluster and seed count. Every change starts a new measurement. */
 function CompareForm({ comparison }: { readonly comparison: ProtocolComparison }) {
@@ -43,7 +44,7 @@ function CompareForm({ comparison }: { readonly comparison: ProtocolComparison }
     measure(hasRegions(preset) ? { ...preset, nodes: regionPlacementOf(preset).nodes.length } : {});
   };
   return (
-    <div className="kit-stack-loose protocols-form" role="group" aria-label="What is measured">
+    <div className="kit-stack-loose protocols-form" role="group" aria-label="Comparison settings">
       {topic !== 'outages' && (
         <>
           <RegionEditor
@@ -61,11 +62,11 @@ function CompareForm({ comparison }: { readonly comparison: ProtocolComparison }
         value={seeds}
         min={1}
         max={MAX_COMPARISON_SEEDS}
-        sentence="Each case runs once for each seed. Press ▷ in a table to watch one of its runs."
+        sentence={`Each case runs once per seed. A comparison needs at least ${MIN_SEEDS} seeds. Press ▷ in a table to open a run.`}
         onCommit={(n) => startComparison({ ...comparison, seeds: n })}
       />
       {run !== undefined && (topic === 'costs' || (topic === 'leader' && hasRegions(run))) && (
-        <Button tooltip="Its nodes, regions, delays, sync time and time-outs" onClick={() => measure(run)}>
+        <Button tooltip="Copies the nodes, regions, delays, sync latency and timeouts" onClick={() => measure(run)}>
           Use the cluster of this run
         </Button>
       )}
@@ -96,7 +97,7 @@ function ReportTable({ table: { title, head, rows } }: { readonly table: Compari
               <CellContent cell={first!} />
             </th>
             {cells.map((cell, i) => (
-              <td key={i} role="cell" data-column={head[i + 1]}>
+              <td key={i} role="cell" data-column={head[i + 1]} data-prose={cell.isProse}>
                 <CellContent cell={cell} />
               </td>
             ))}
@@ -187,7 +188,7 @@ function TopicPanel({ topic }: { readonly topic: ComparisonTopicId }) {
         <CompareForm comparison={comparison} />
       </details>
       <div className="protocols-report">
-        {report === null && <Status progress>Measuring. Runs done: {runs}.</Status>}
+        {report === null && <Status progress>Measuring. Runs completed: {runs}.</Status>}
         {report?.ok === false && <p role="alert">{report.error}</p>}
         {report?.ok === true && <ReportView report={report.value} />}
       </div>

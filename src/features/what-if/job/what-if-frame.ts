@@ -1,10 +1,11 @@
 import { earliestDifferenceTime } from '../model/difference.ts';
-import { NO_DIFFERENCE_TEXT, describeWhatIfFinding, describeRunDifference } from '../model/describe-findings.ts';
+import { describeWhatIfFinding, describeRunDifference } from '../model/describe-findings.ts';
 import { describeStepTrigger } from '../model/describe-trigger.ts';
 import { describeStepAction, printTriggerCondition, type WhatIfScript } from '../model/what-if-script.ts';
 import type { WhatIfResult } from '../model/what-if.ts';
 import type { TimelineMarkerCollector } from '../../../runtime/host/time-track.ts';
 import type { ScriptActionDescription, ReplayedActionOutcome, WhatIfTimelineData, WhatIfViewModel } from './what-if-types.ts';
+import { buildSeedTable, describeSeedRepetitions } from '../model/describe-repetitions.ts';
 
 export const describeScriptActions = (script: WhatIfScript): readonly ScriptActionDescription[] =>
   script.map((s) => ({ act: describeStepAction(s), says: describeStepTrigger(s), when: printTriggerCondition(s), at: s.at }));
@@ -15,7 +16,7 @@ export function toWhatIfViewModel(
   from: number,
   tracks: readonly [TimelineMarkerCollector, TimelineMarkerCollector],
 ): WhatIfViewModel {
-  const { story, sides, until, difference, verdict } = answer;
+  const { story, sides, until, difference, verdict, repetitions, caveats } = answer;
   const side = (i: 0 | 1): WhatIfTimelineData => {
     const { timeline } = sides[i];
     const { marks, leaderSpans } = tracks[i].frameOf(timeline.current);
@@ -27,7 +28,12 @@ export function toWhatIfViewModel(
     until,
     difference:
       difference === null ? null : { at: earliestDifferenceTime(difference), each: difference.at, says: describeRunDifference(difference) },
-    verdict: verdict.length === 0 ? [NO_DIFFERENCE_TEXT] : verdict.map((clause) => describeWhatIfFinding(clause, story)),
+    verdict: [
+      ...verdict.map((finding) => describeWhatIfFinding(finding, story)),
+      ...(repetitions === null ? [] : [describeSeedRepetitions(repetitions)]),
+    ],
+    seedTable: buildSeedTable(repetitions),
+    caveats,
   };
 }
 
@@ -35,7 +41,7 @@ function toReplayedAction({ story, leftOut, retold }: WhatIfResult, i: number, f
   const { event, at } = story[i]!;
   if (event < from) return { at, not: '' };
   const not = leftOut.includes(i)
-    ? 'Left out: it would take back what is different.'
+    ? 'Skipped, because it would undo the changed setting.'
     : ([...retold.skipped, retold.ends].find((n) => n?.step === i)?.why ?? '');
   return { at: retold.done.find((d) => d.step === i)?.at ?? null, not };
 }

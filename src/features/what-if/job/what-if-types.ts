@@ -3,6 +3,7 @@ import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { TimelineMarker } from '../../../core/narration/described-event.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { LeaderSpan } from '../../../runtime/host/protocol.ts';
+import type { SeedTable } from '../model/describe-repetitions.ts';
 
 export interface ScriptActionDescription {
   readonly act: string;
@@ -35,6 +36,9 @@ export interface WhatIfViewModel {
   readonly difference: { readonly at: Micros; readonly each: readonly [Micros | null, Micros | null]; readonly says: string } | null;
   /** Sentences that compare the outcomes, most significant first. */
   readonly verdict: readonly string[];
+  readonly seedTable: SeedTable | null;
+  /** Implementation differences between the protocols that can affect the result. */
+  readonly caveats: readonly string[];
 }
 
 export interface WhatIfProgress {

@@ -26,8 +26,9 @@ import type {
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 
 const PROGRESS_LABELS: Readonly<Record<WhatIfPhaseProgress['part'], string>> = {
-  retelling: 'The other cluster runs the story',
-  following: 'Both runs are followed to their end',
+  replaying: 'Replaying the actions with the change',
+  running: 'Running both clusters to the end',
+  repeating: 'Repeating with other seeds',
 };
 
 interface LoadedScript {
@@ -58,10 +59,10 @@ export async function loadWhatIfScript(
   const course = toFlattenedRun(run, branch);
   if (course.events > MAX_WHAT_IF_EVENTS)
     throw new UserFacingError(
-      `The run has ${formatInteger(course.events)} events; a story is told again of runs with up to ${formatInteger(MAX_WHAT_IF_EVENTS)}. Begin a shorter run, or go back and act there: a branch ends earlier.`,
+      `The run has ${formatInteger(course.events)} events; What if replays at most ${formatInteger(MAX_WHAT_IF_EVENTS)}. Start a shorter run, or fork a branch at an earlier event.`,
     );
   const derivedScript = await context.drive(deriveWhatIfScript(course), (events) =>
-    context.report(() => ({ says: 'The run is executed again', events })),
+    context.report(() => ({ says: 'Replaying the run', events })),
   );
   script = { title: run.title, course, story: derivedScript };
   comparison = null;
@@ -74,7 +75,13 @@ export async function compareWhatIfRuns(specText: string, context: JobContext<Wh
   const spec = unwrapOrReject(parseComparisonSpec(specText));
   const tracks = [new TimelineMarkerCollector(), new TimelineMarkerCollector()] as const;
   const events = Math.min(course.events, spec.to ?? Infinity);
-  const work = runWhatIf({ ...spec, course: { ...course, events }, story: story.filter((s) => s.event < events), observers: tracks });
+  const work = runWhatIf({
+    ...spec,
+    course: { ...course, events },
+    story: story.filter((s) => s.event < events),
+    observers: tracks,
+    repeat: true,
+  });
   const result = await context.drive(work, (step) => context.report(() => ({ says: PROGRESS_LABELS[step.part], events: step.events })));
   comparison = unwrapOrReject(result);
   return toWhatIfViewModel(comparison, spec.from, tracks);

@@ -22,7 +22,7 @@ export function actionToInputs(action: ActionDirective, world: AnyWorld, nodes: 
   const matching = world.flights().filter((f) => matchesMessagePattern(action.pattern, f));
   const nth = typeof action.which === 'number' ? action.which : 1;
   const flights = action.which === 'all' ? matching : matching.slice(nth - 1, nth);
-  if (flights.length === 0) return `No message “${printMessagePattern(action.pattern)}” is under way then.`;
+  if (flights.length === 0) return `No message “${printMessagePattern(action.pattern)}” is in flight at that time.`;
   return flights.map(({ id: flight }): SimulationInput =>
     action.act === 'delay' ? { kind: 'delay', flight, byMicros: action.byMicros } : { kind: action.act, flight },
   );

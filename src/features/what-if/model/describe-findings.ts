@@ -11,13 +11,14 @@ import type { WriteOutcome } from './run-outcome.ts';
 import type { RunDifference } from './difference.ts';
 import { describeStepAction, type WhatIfScript } from './what-if-script.ts';
 import type { WhatIfFinding, RunPair, ProtocolRunSummary } from './findings.ts';
+import { formatOneDecimal } from './describe-repetitions.ts';
 
 export function describeWhatIfFinding(c: WhatIfFinding, script: WhatIfScript): string {
   switch (c.kind) {
     case 'ends':
-      return `The story cannot take place there as it did here. “${describeStepAction(script[c.step]!)}”: ${c.why}`;
+      return `The other run cannot perform the action “${describeStepAction(script[c.step]!)}”. ${c.why}`;
     case 'skipped':
-      return `${pluralize(c.acts, 'act')} could not be done in the other protocol. The list below says why.`;
+      return `The other run skipped ${pluralize(c.acts, 'action')}, so the runs differ in more than the protocol. The list of actions gives the reasons.`;
     case 'protocols':
       return c.found.map(describeSummary).join('\n');
     case 'violation':
@@ -27,13 +28,13 @@ export function describeWhatIfFinding(c: WhatIfFinding, script: WhatIfScript): s
     case 'elections':
       return `In the other run ${describeElections(c.found[1])}, in this run ${c.found[0] === 0 ? 'none' : c.found[0]}.`;
     case 'silence':
-      return `Clients wait up to ${formatDuration(c.found[1])} until one of them is answered; in this run up to ${formatDuration(c.found[0])}.`;
+      return `The longest pause between replies is ${formatDuration(c.found[1])} in the other run and ${formatDuration(c.found[0])} in this run.`;
     case 'pace':
       return `${describeThroughput(c.found)}${describeBottleneck(c.limits)}.`;
     case 'latency':
-      return `An answer takes ${formatDuration(c.found[1])}; in this run it takes ${formatDuration(c.found[0])}.`;
+      return `Median latency is ${formatDuration(c.found[1])} in the other run and ${formatDuration(c.found[0])} in this run.`;
     case 'messages':
-      return `A command costs ${formatOneDecimal(c.found[1])} messages between nodes; in this run it costs ${formatOneDecimal(c.found[0])}.`;
+      return `A command costs ${formatOneDecimal(c.found[1])} messages between nodes in the other run and ${formatOneDecimal(c.found[0])} in this run.`;
   }
 }
 
@@ -45,16 +46,12 @@ export function describeRunDifference({ in: kind, at: [original, alternative], s
   return `In this run ${says[0]}${when(original)}; in the other ${says[1]}${when(alternative)}.`;
 }
 
-/** Shown when the comparison has no findings. */
-export const NO_DIFFERENCE_TEXT = 'What came of it is the same in both runs.';
-
 const describeElections = (n: number): string =>
   n === 0 ? 'no leader was elected' : n === 1 ? '1 leader was elected' : `${n} leaders were elected`;
-const formatOneDecimal = (n: number): string => String(Math.round(n * 10) / 10);
 
 function describeSummary({ protocol, answered, latency, silence, elections }: ProtocolRunSummary): string {
-  const times = latency === null ? '' : `, median ${formatDuration(latency)}, longest pause ${formatDuration(silence)}`;
-  return `${protocolUiTextsOf({ protocol }).title}: ${pluralize(answered, 'answer')}${times}, ${pluralize(elections, 'leader')}.`;
+  const times = latency === null ? '' : `, median latency ${formatDuration(latency)}, longest pause ${formatDuration(silence)}`;
+  return `${protocolUiTextsOf({ protocol }).title}: ${pluralize(answered, 'reply', 'replies')}${times}, ${pluralize(elections, 'leader')}.`;
 }
 
 function describeViolations([original, alternative]: RunPair<Violation | null>): string {
@@ -70,39 +67,50 @@ function describeWriteOutcomes([original, alternative]: RunPair<WriteOutcome>): 
 }
 
 // Example: "was acknowledged and survived, because n3 reported its vote".
-function describeWriteOutcome({ answeredAt, end, rescue }: WriteOutcome): string {
+function describeWriteOutcome(write: WriteOutcome): string {
+  const { answeredAt, end, rescue } = write;
   const answered = answeredAt !== null;
+  if (end === 'retried') return describeRetry(write);
   if (end === 'open') return answered ? 'was acknowledged, but is not decided yet' : 'was never answered';
   if (end === 'lost')
     return `${answered ? 'was acknowledged and lost' : 'was not answered and did not take effect'}: another entry took its place in the log`;
-  const saved = rescue === null ? '' : describeReproposal(rescue);
+  const saved = rescue === null ? '' : describeRescue(rescue);
   if (answered && saved === '') return 'was acknowledged and kept';
   if (answered) return answeredAt < rescue!.at ? `was acknowledged and survived, ${saved}` : `survived, ${saved}; then it was acknowledged`;
   return `took effect${saved === '' ? '' : `, ${saved}`}, and its client was not answered`;
 }
 
-function describeReproposal({ leader, reporters }: NonNullable<WriteOutcome['rescue']>): string {
+function describeRetry({ first, isFirstLost, protocol }: WriteOutcome): string {
+  const t = protocolUiTextsOf({ protocol });
+  return `took effect only because its client retried: its first entry, ${t.inSlot} ${first!.slot}, ${isFirstLost ? 'was lost' : `is not ${t.chosen}`}`;
+}
+
+function describeRescue({ leader, reporters }: NonNullable<WriteOutcome['rescue']>): string {
   const others = reporters.filter((n) => n !== leader);
-  if (others.length === 0) return `because ${formatAddress(leader)}, the new leader, had voted for it`;
+  if (others.length === 0) return `because ${formatAddress(leader)}, the new leader, had it in its log`;
   const reported =
     others.length === 1 ? `${formatAddress(others[0]!)} reported its vote` : `${formatNodeNames(others)} reported their votes`;
   return `because ${reported} to ${formatAddress(leader)}, the new leader`;
 }
 
 function describeThroughput([original, alternative]: RunPair<number>): string {
-  const [fast, slow] = alternative > original ? [alternative, original] : [original, alternative];
-  return `The other run is ${formatOneDecimal(fast / slow)} times ${alternative > original ? 'faster' : 'slower'}: ${pluralize(alternative, 'answer')} where this run has ${formatInteger(original)}`;
+  const ratio = Math.max(original, alternative) / Math.min(original, alternative);
+  const counts = `${pluralize(alternative, 'reply', 'replies')}, against ${formatInteger(original)} in this run`;
+  if (ratio < 2) return `The other run has ${counts}`;
+  return `The other run is ${formatOneDecimal(ratio)} times ${alternative > original ? 'faster' : 'slower'}: ${counts}`;
 }
 
 const BOTTLENECK_LABELS: Readonly<Record<ThroughputBottleneck, string>> = {
   window: 'the window',
   processor: 'the leader’s processor',
   network: 'the bandwidth',
-  disk: 'what the disks can write in a second',
-  delay: 'the network’s delay',
-  sync: 'the sync of the disks',
-  load: 'the clients’ load',
+  disk: 'disk throughput',
+  delay: 'network delay',
+  sync: 'sync latency',
+  load: 'client load',
 };
 
 const describeBottleneck = ([original, alternative]: RunPair<ThroughputBottleneck | null>): string =>
-  alternative === null ? '' : `; ${BOTTLENECK_LABELS[alternative]} is ${original === alternative ? 'still' : 'now'} the limit`;
+  alternative === null
+    ? ''
+    : `. According to the performance model, ${BOTTLENECK_LABELS[alternative]} is ${original === alternative ? 'still' : 'now'} the limit`;

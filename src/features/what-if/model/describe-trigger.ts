@@ -29,7 +29,7 @@ function describeTriggerCondition(c: ScenarioCondition): string {
     case 'in-flight': {
       const { type } = c.pattern;
       const subject = c.count === 1 ? `${/^[AEIO]/.test(type) ? 'an' : 'a'} ${type}` : `${c.count} ${type} messages`;
-      return `${subject}${describeSlotAndEndpoints(c.pattern)} ${c.count === 1 ? 'is' : 'are'} under way`;
+      return `${subject}${describeSlotAndEndpoints(c.pattern)} ${c.count === 1 ? 'is' : 'are'} in flight`;
     }
     case 'leader':
       return 'a node leads';
@@ -38,7 +38,7 @@ function describeTriggerCondition(c: ScenarioCondition): string {
     case 'candidate':
       return 'a node is a candidate';
     case 'acknowledged':
-      return `the clients have ${pluralize(c.count, 'answer')}`;
+      return `the clients have ${pluralize(c.count, 'reply', 'replies')}`;
     case 'violation':
       return 'a check fails';
     case 'all':

@@ -3,6 +3,9 @@
 import { formatAddress, type Micros, type Slot } from '../../../base/units.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import type { RunOutcomeTracker, ChosenSlotRecord } from './run-outcome.ts';
+import { formatEntry, NOOP } from '../../../protocols/common/entry.ts';
+
+const NOOP_TEXT = formatEntry(NOOP);
 
 export interface RunDifference {
   /** 'what' means that the two runs differ in outcome; 'when' means that they differ only in timing. */
@@ -39,7 +42,7 @@ function* leaderDifferences(a: RunOutcomeTracker, b: RunOutcomeTracker): Generat
   for (let i = 0; i < Math.max(a.elected.length, b.elected.length); i++) {
     const [x, y] = [a.elected[i], b.elected[i]];
     const descriptions = [x, y].map((r) =>
-      r === undefined ? 'no other node comes to lead' : `${formatAddress(r.node)} comes to lead`,
+      r === undefined ? 'no further leader is elected' : `${formatAddress(r.node)} becomes leader`,
     ) as [string, string];
     if (x?.node !== y?.node) return yield { in: 'what', at: [x?.at ?? null, y?.at ?? null], says: descriptions };
     if (x!.at !== y!.at) yield { in: 'when', at: [x!.at, y!.at], says: descriptions };
@@ -48,16 +51,27 @@ function* leaderDifferences(a: RunOutcomeTracker, b: RunOutcomeTracker): Generat
 
 // A slot that is chosen in only one run so far is not a difference.
 function* slotDifferences(a: RunOutcomeTracker, b: RunOutcomeTracker): Generator<RunDifference> {
-  for (const [slot, x] of a.choices) {
-    const y = b.choices.get(slot);
-    if (y === undefined) continue;
-    const descriptions: readonly [string, string] = [describeChoice(slot, x), describeChoice(slot, y)];
+  for (const [[slotA, x], [slotB, y]] of correspondingChoices(a, b)) {
+    const descriptions: readonly [string, string] = [describeChoice(slotA, x), describeChoice(slotB, y)];
     if (x.entry !== y.entry) yield { in: 'what', at: [x.at, y.at], says: descriptions };
     else if (x.at !== y.at) yield { in: 'when', at: [x.at, y.at], says: descriptions };
   }
 }
 
+type Choice = readonly [Slot, ChosenSlotRecord];
+
+// Protocols insert no-ops at different points, so runs of different protocols are matched by the order of their other entries.
+function correspondingChoices(a: RunOutcomeTracker, b: RunOutcomeTracker): readonly (readonly [Choice, Choice])[] {
+  const protocolOf = ({ choices }: RunOutcomeTracker) => choices.values().next().value?.protocol;
+  if (protocolOf(a) === protocolOf(b))
+    return [...a.choices].flatMap((x) => (b.choices.has(x[0]) ? [[x, [x[0], b.choices.get(x[0])!]] as const] : []));
+  const withoutNoOps = ({ choices }: RunOutcomeTracker): Choice[] =>
+    [...choices].filter(([, c]) => c.entry !== NOOP_TEXT).sort(([s], [t]) => s - t);
+  const [xs, ys] = [withoutNoOps(a), withoutNoOps(b)];
+  return xs.slice(0, ys.length).map((x, i) => [x, ys[i]!]);
+}
+
 function describeChoice(slot: Slot, { entry, protocol }: ChosenSlotRecord): string {
   const t = protocolUiTextsOf({ protocol });
-  return `${entry === '∅' ? 'a no-op' : entry} is ${t.chosen} ${t.inSlot} ${slot}`;
+  return `${entry === NOOP_TEXT ? 'a no-op' : entry} is ${t.chosen} ${t.inSlot} ${slot}`;
 }

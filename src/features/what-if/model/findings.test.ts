@@ -91,7 +91,7 @@ function checkWriteOutcome(f: WriteOutcome, b: PlainReplay): void {
   const last = Math.max(...b.world.nodes.map((n) => n.node.log.last()), 1);
   const slots = Array.from({ length: last }, (_, i) => i + 1);
   const entries = slots.flatMap((slot) => findChosenByQuorum(b.world, slot)?.entry ?? []);
-  if (f.end === 'kept' && b.violated === null) expect(entries.some((e) => containsCommand(e, f.name))).toBe(true);
+  if ((f.end === 'kept' || f.end === 'retried') && b.violated === null) expect(entries.some((e) => containsCommand(e, f.name))).toBe(true);
   if (f.end === 'lost' && b.violated === null) expect(entries.some((e) => containsCommand(e, f.name))).toBe(false);
   for (const reporter of f.rescue?.reporters ?? []) {
     const promises = b.records.flatMap(({ happening: h }) =>

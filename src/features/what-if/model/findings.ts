@@ -5,8 +5,10 @@ import { formatOperation } from '../../../protocols/common/entry.ts';
 import type { ProtocolName } from '../../../protocols/catalog.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import type { Violation } from '../../../core/sim/events.ts';
-import { findBottleneck, type ThroughputBottleneck } from '../../../core/metrics/performance-model.ts';
+import { findBottleneck, predictSteadyLoad, type ThroughputBottleneck } from '../../../core/metrics/performance-model.ts';
 import type { RunOutcomeTracker, WriteOutcome } from './run-outcome.ts';
+import { runMetricsOf, type RunMetricName } from './run-metrics.ts';
+import type { SeedRepetitions } from './seed-repetitions.ts';
 
 export interface CompletedRunResult {
   readonly config: WorldConfig;
@@ -31,7 +33,7 @@ export type WhatIfFinding =
   | { readonly kind: 'elections'; readonly found: RunPair<number> }
   /** The longest period without replies to waiting clients, if it exceeds an election timeout. */
   | { readonly kind: 'silence'; readonly found: RunPair<Micros> }
-  /** The number of client replies in each run over the same virtual time, and each run's bottleneck. */
+  /** The number of client replies in each run over the same virtual time, and each run's bottleneck if it explains them. */
   | { readonly kind: 'pace'; readonly found: RunPair<number>; readonly limits: RunPair<ThroughputBottleneck | null> }
   /** Median latency. Reported when there are too few replies to compare throughput. */
   | { readonly kind: 'latency'; readonly found: RunPair<Micros> }
@@ -59,14 +61,17 @@ export type RunPair<T> = readonly [T, T];
 
 /** Minimum number of replies needed to compare throughput. */
 const MIN_REPLIES = 10;
-/** A metric is reported only if its values in the two runs differ by at least this factor. */
-const SIGNIFICANT_RATIO = 1.15;
+/** Without results from other seeds, a metric is mentioned only if its values in the two runs differ by at least this factor. */
+const NOTABLE_RATIO = 1.15;
+/** A bottleneck is named only if the performance model predicts the throughput ratio of the runs to within this factor. */
+const MODEL_TOLERANCE = 1.25;
 
 export function compareRunResults(
   a: CompletedRunResult,
   b: CompletedRunResult,
   ends: { readonly step: number; readonly why: string } | null,
-  skipped = 0,
+  skipped: number,
+  repetitions: SeedRepetitions | null,
 ): readonly WhatIfFinding[] {
   const findings: WhatIfFinding[] = ends === null ? [] : [{ kind: 'ends', ...ends }];
   if (skipped > 0) findings.push({ kind: 'skipped', acts: skipped });
@@ -74,7 +79,7 @@ export function compareRunResults(
   const fates = mostSignificantWrite(a.account, b.account);
   const fate: WhatIfFinding[] = fates === null ? [] : [{ kind: 'fate', found: fates }];
   if (a.config.protocol !== b.config.protocol) return [{ kind: 'protocols', found: [summaryOf(a), summaryOf(b)] }, ...findings, ...fate];
-  const rest = a.stopped || b.stopped ? [] : [...metricFindings(a, b)];
+  const rest = a.stopped || b.stopped ? [] : [...metricFindings(a, b, repetitions)];
   const faster = rest.filter((c) => c.kind === 'pace' && Math.max(...c.found) >= 2 * Math.min(...c.found));
   // Report a twofold throughput difference before a client write whose outcome is the same in both runs.
   const leading = fates !== null && haveSameOutcome(fates) ? [...faster, ...fate] : [...fate, ...faster];
@@ -83,27 +88,37 @@ export function compareRunResults(
 
 const haveSameOutcome = ([x, y]: RunPair<WriteOutcome>): boolean => x.end === y.end && (x.answeredAt === null) === (y.answeredAt === null);
 
-function* metricFindings(a: CompletedRunResult, b: CompletedRunResult): Generator<WhatIfFinding> {
-  const both = <T>(select: (t: CompletedRunResult) => T): RunPair<T> => [select(a), select(b)];
-  const elections = both((t) => t.account.elected.length);
-  if (elections[0] !== elections[1]) yield { kind: 'elections', found: elections };
-  const answered = both((t) => t.account.meter.totals.acknowledged);
-  const latency = both((t) => t.account.meter.latency().p50Micros ?? 0);
-  if (Math.min(...answered) >= MIN_REPLIES) {
-    if (differs(answered)) yield { kind: 'pace', found: answered, limits: both((t) => findBottleneck(t.config)) };
-  } else if (Math.min(...latency) > 0 && differs(latency)) yield { kind: 'latency', found: latency };
-  const silence = both((t) => t.account.silence);
-  if (Math.min(...silence) > 0 && Math.max(...silence) > a.config.electionTimeoutMicros && differs(silence))
-    yield { kind: 'silence', found: silence };
-  const messages = both(({ account: { meter } }) => meter.perCommand('phase1') + meter.perCommand('phase2'));
-  if (Math.min(...both((t) => t.account.meter.totals.commands)) >= MIN_REPLIES && differs(messages))
-    yield { kind: 'messages', found: messages };
+function* metricFindings(a: CompletedRunResult, b: CompletedRunResult, repetitions: SeedRepetitions | null): Generator<WhatIfFinding> {
+  const metrics = [runMetricsOf(a.account), runMetricsOf(b.account)] as const;
+  /** Returns the metric's values if they differ, and other seeds do not contradict the difference. */
+  const differing = (name: RunMetricName): RunPair<number> | null => {
+    const [x, y] = [metrics[0][name], metrics[1][name]];
+    if (x === null || y === null || x === y) return null;
+    if (repetitions?.kind !== 'measured') return ratioOf(x, y) > NOTABLE_RATIO ? [x, y] : null;
+    return repetitions.metrics.some((m) => m.name === name && m.order === (y > x ? 'higher' : 'lower')) ? [x, y] : null;
+  };
+  const [elections, pace, latency] = [differing('elections'), differing('pace'), differing('latency')];
+  const [silence, messages] = [differing('silence'), differing('messages')];
+  const hasEnough = (total: 'acknowledged' | 'commands'): boolean => [a, b].every((run) => run.account.meter.totals[total] >= MIN_REPLIES);
+  if (elections !== null) yield { kind: 'elections', found: elections };
+  if (pace !== null && hasEnough('acknowledged'))
+    yield { kind: 'pace', found: pace, limits: explainingBottlenecks(a.config, b.config, pace) };
+  if (latency !== null && !hasEnough('acknowledged')) yield { kind: 'latency', found: latency };
+  if (silence !== null && Math.max(...silence) > a.config.electionTimeoutMicros) yield { kind: 'silence', found: silence };
+  if (messages !== null && hasEnough('commands')) yield { kind: 'messages', found: messages };
 }
 
-const differs = ([a, b]: RunPair<number>): boolean => Math.max(a, b) > SIGNIFICANT_RATIO * Math.min(a, b);
+const ratioOf = (a: number, b: number): number => Math.max(a, b) / Math.min(a, b);
+
+// The model ignores faults and elections, so it may not explain why the runs differ.
+function explainingBottlenecks(a: WorldConfig, b: WorldConfig, [x, y]: RunPair<number>): RunPair<ThroughputBottleneck | null> {
+  const [p, q] = [predictSteadyLoad(a).perSecond, predictSteadyLoad(b).perSecond];
+  const explains = p !== null && q !== null && Math.sign(q - p) === Math.sign(y - x) && ratioOf(q / p, y / x) <= MODEL_TOLERANCE;
+  return explains ? [findBottleneck(a), findBottleneck(b)] : [null, null];
+}
 
 /**
- * Picks the client write to report: a write whose outcomes differ (the user's own first), or that a new leader proposed again. Null if
+ * Picks the client write to report: a write whose outcomes differ (the user's own first), or that outlived its leader. Null if
  * there is none.
  */
 function mostSignificantWrite(a: RunOutcomeTracker, b: RunOutcomeTracker): RunPair<WriteOutcome> | null {
@@ -121,7 +136,7 @@ function mostSignificantWrite(a: RunOutcomeTracker, b: RunOutcomeTracker): RunPa
 function significanceOf(x: WriteOutcome, y: WriteOutcome): number {
   const broken = [x, y].filter((f) => f.end === 'lost' && f.answeredAt !== null).length;
   const decided = x.end !== 'open' && y.end !== 'open';
-  const saved = x.rescue !== null || y.rescue !== null;
+  const saved = [x, y].some((f) => f.rescue !== null || f.end === 'retried');
   const answered = (x.answeredAt === null) !== (y.answeredAt === null);
   const weight = broken === 1 ? 8 : decided && x.end !== y.end ? 6 : decided && saved ? 2 : answered && x.own ? 4 : 0;
   return weight === 0 ? 0 : weight + (x.own ? 1 : 0);

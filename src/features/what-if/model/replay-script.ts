@@ -99,7 +99,7 @@ class ScriptReplayer {
     if (step.waited > 0) this.shift = this.reached - step.slot;
     const missing = findMissingNode(applyRoleMapping(step.act, this.roleMappingFor(step.leader)), this.moment.world);
     if (missing !== 0 && !this.replace(missing, step.act))
-      return { why: `There is no n${missing} there.`, skippable: isNetworkAction(step.act) };
+      return { why: `The other run has no n${missing}.`, skippable: isNetworkAction(step.act) };
     const why = yield* this.wait(step);
     if (why !== null) return { why, skippable: false };
     return this.perform(step);
@@ -113,7 +113,10 @@ class ScriptReplayer {
     const timeoutMicros = (isMessage ? 1 : TIMEOUT_FACTOR) * this.moment.world.config.electionTimeoutMicros;
     if (step.when !== null && (yield* this.until(step, timeoutMicros)) !== null) {
       this.rewindTo(from.moment.event, from);
-      return { why: isMessage ? 'The other protocol sends no such message then.' : 'Nobody leads there.', skippable: true };
+      return {
+        why: isMessage ? 'The other protocol sends no such message at that time.' : 'The other run has no leader.',
+        skippable: true,
+      };
     }
     const outcome = this.perform(step);
     return 'why' in outcome ? { ...outcome, skippable: true } : outcome;
@@ -142,7 +145,7 @@ class ScriptReplayer {
       return { event, at: this.at };
     }
     Object.assign(this, { moment, at });
-    return { why: 'No check fails there.', skippable: true };
+    return { why: 'No check fails in the other run.', skippable: true };
   }
 
   private act(input: SimulationInput): string | null {
@@ -180,9 +183,9 @@ class ScriptReplayer {
     let satisfied = this.holds(step, true);
     while (!satisfied) {
       const next = this.moment.world.nextAt();
-      if (next === null) return `“${printCondition(this.mappedCondition(step))}” does not come: nothing happens there any more.`;
+      if (next === null) return `“${printCondition(this.mappedCondition(step))}” never holds: the other run has no more events.`;
       if (next > from + timeoutMicros || this.moment.event - first >= MAX_WAIT_EVENTS)
-        return `“${printCondition(this.mappedCondition(step))}” does not come within ${formatExactDuration(Math.min(timeoutMicros, next - from))}.`;
+        return `“${printCondition(this.mappedCondition(step))}” does not hold within ${formatExactDuration(Math.min(timeoutMicros, next - from))}.`;
       this.step();
       satisfied = this.holds(step, false);
       if (this.moment.event % EVENTS_PER_YIELD === 0) yield this.moment.event;

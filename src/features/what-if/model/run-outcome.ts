@@ -36,12 +36,18 @@ export interface WriteOutcome {
   /** True if the user sent the write. */
   readonly own: boolean;
   answeredAt: Micros | null;
-  /** The slot in which the write was first proposed. */
-  slot: Slot | null;
-  /** Set if a new leader proposed the write again because `reporters` reported a vote for it. */
+  readonly protocol: ProtocolName;
+  /** The first entry in which a leader proposed the write. Entries are shared, so a retry is a different object, even in the same slot. */
+  first: { readonly slot: Slot; readonly entry: Entry } | null;
+  /** Set if a new leader took over the first entry: from its own log, or because `reporters` reported a vote for it. */
   rescue: { readonly at: Micros; readonly leader: NodeId; readonly reporters: readonly NodeId[] } | null;
-  /** `kept`: a quorum voted for the write. `lost`: another entry was chosen in its slot. `open`: undecided. */
-  end: 'kept' | 'lost' | 'open';
+  /** True if another entry was chosen in the slot of the first entry. */
+  isFirstLost: boolean;
+  /**
+   * `kept`: the first entry was chosen. `retried`: only an entry for a client's retry was chosen. `lost`: the first entry was replaced, and
+   * no retry was chosen. `open`: undecided.
+   */
+  end: 'kept' | 'retried' | 'lost' | 'open';
 }
 
 /** Only this many of the most recent client writes are tracked. */
@@ -59,18 +65,19 @@ export class RunOutcomeTracker {
   private readonly waiting = new Set<SessionId>();
   /** Time since which clients have been waiting without any reply, or null if no client is waiting. */
   private quietSince: Micros | null = null;
-  private readonly open = new Map<Slot, Set<string>>();
+  /** The slots with a proposal that is not resolved yet, and the writes that were first proposed in each. */
+  private readonly open = new Map<Slot, WriteOutcome[]>();
 
   observe(event: AnyEventRecord, moment: Moment): void {
     const record = nodeStateReaderOf(moment.world).common(event);
     this.meter.observe(record);
     if (moment.violation !== null) this.violatedAt ??= record.at;
-    for (const n of record.notes) this.note(n, event);
+    for (const n of record.notes) this.note(n, event, moment);
     for (const n of record.worldNotes) {
       if (n.kind === 'invoke') {
         this.waiting.add(n.session);
         this.quietSince ??= record.at;
-        if (n.attempt === 1 && n.operation.op !== 'get') this.trackWrite(n);
+        if (n.attempt === 1 && n.operation.op !== 'get') this.trackWrite(n, moment.world.config.protocol);
       } else if (n.kind === 'answered') {
         this.waiting.delete(n.session);
         this.closeSilentPeriod(record.at);
@@ -78,8 +85,7 @@ export class RunOutcomeTracker {
         if (write !== undefined) write.answeredAt = record.at;
       }
     }
-    if (record.sent.some((f) => f.message.type === 'Accepted') || record.notes.some((n) => n.kind === 'chosen'))
-      this.resolveOpenSlots(event, moment);
+    this.resolveOpenSlots(event, moment);
   }
 
   /** Call when the run ends, to close the current period without replies. */
@@ -94,37 +100,49 @@ export class RunOutcomeTracker {
     this.quietSince = this.waiting.size === 0 ? null : at;
   }
 
-  private trackWrite({ session, sequence, operation }: Command): void {
+  private trackWrite({ session, sequence, operation }: Command, protocol: ProtocolName): void {
     const name = formatCommandId(session, sequence);
     const own = clientOfSession(session) === USER_CLIENT_ID;
-    this.writes.set(name, { name, operation, own, answeredAt: null, slot: null, rescue: null, end: 'open' });
+    this.writes.set(name, { name, operation, own, protocol, answeredAt: null, first: null, rescue: null, isFirstLost: false, end: 'open' });
     if (this.writes.size > MAX_TRACKED_WRITES) this.writes.delete(this.writes.keys().next().value!);
   }
 
-  private note(n: NodeEvent, { number: event, at, actor: node }: AnyEventRecord): void {
-    if (n.kind === 'elected') this.elected.push({ event, at, node });
+  private note(n: NodeEvent, { number: event, at, actor: node }: AnyEventRecord, moment: Moment): void {
+    if (n.kind === 'elected') this.recordElection({ event, at, node }, moment);
     if (n.kind !== 'propose') return;
-    const proposed = this.open.get(n.slot) ?? new Set();
-    if (!this.choices.has(n.slot)) this.open.set(n.slot, proposed);
+    const proposed = this.open.get(n.slot) ?? [];
+    this.open.set(n.slot, proposed);
     for (const write of this.writesIn(n.entry)) {
-      proposed.add(write.name);
-      write.slot ??= n.slot;
-      if (n.why === 'adopted') write.rescue = { at, leader: node, reporters: n.reporters ?? [] };
+      if (write.first === null) proposed.push(write);
+      write.first ??= { slot: n.slot, entry: n.entry };
+      if (n.why === 'adopted' && n.entry === write.first.entry) write.rescue = { at, leader: node, reporters: n.reporters ?? [] };
     }
   }
 
-  // Resolves the writes proposed in slots that are now chosen. Called after votes are sent, because they may complete a quorum.
+  // A new leader can keep an entry of its own log without proposing it again.
+  private recordElection(election: ElectionRecord, { world }: Moment): void {
+    const { at, node: leader } = election;
+    if (this.elected.length === 0) this.meter.extendWarmUp(at);
+    this.elected.push(election);
+    for (const [slot, proposed] of this.open) {
+      const entry = nodeStateReaderOf(world).vote(world.nodes[leader - 1]!.node, slot)?.entry;
+      for (const write of proposed) if (write.first!.entry === entry) write.rescue = { at, leader, reporters: [] };
+    }
+  }
+
+  // Resolves the writes proposed in slots that are now chosen.
   private resolveOpenSlots({ number: event, at }: AnyEventRecord, { checks, world }: Moment): void {
     for (const [slot, proposed] of this.open) {
       const entry = checks.chosen(slot)?.entry;
       if (entry === undefined) continue;
       this.open.delete(slot);
-      this.choices.set(slot, { event, at, entry: formatEntry(entry), protocol: world.config.protocol });
-      for (const name of proposed) {
-        const write = this.writes.get(name);
-        if (write?.end === 'open') write.end = 'lost';
+      if (!this.choices.has(slot)) this.choices.set(slot, { event, at, entry: formatEntry(entry), protocol: world.config.protocol });
+      for (const write of proposed) {
+        write.isFirstLost = write.first!.entry !== entry;
+        if (write.isFirstLost) write.rescue = null;
+        if (write.isFirstLost && write.end === 'open') write.end = 'lost';
       }
-      for (const write of this.writesIn(entry)) write.end = 'kept';
+      for (const write of this.writesIn(entry)) if (write.end !== 'kept') write.end = write.first?.entry === entry ? 'kept' : 'retried';
     }
   }
 

@@ -20,7 +20,7 @@ export function whatIfScriptToScenario({ header, journal, events }: FlattenedRun
   ]);
   if (!written.ok) return written;
   const opened = loadAndSetUpScenario(written.value.join('\n'));
-  if (!opened.ok) return errorResult(`What was done does not run as a scenario. ${opened.error}`);
+  if (!opened.ok) return errorResult(`The actions do not run as a scenario. ${opened.error}`);
   const scriptedEntries = journal.filter((e) => e.event < events && script.some((s) => s.event === e.event));
   const same = sameJson(opened.value.journal, scriptedEntries);
   const note = same ? [] : ['# Some of this comes at a slightly different time than in the run.'];

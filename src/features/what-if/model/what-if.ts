@@ -22,6 +22,8 @@ import { adaptStepToOtherProtocol } from './other-protocol.ts';
 import { replayWhatIfScript, type ReplayForkPoint, type ScriptReplayResult } from './replay-script.ts';
 import type { WhatIfStep, WhatIfScript } from './what-if-script.ts';
 import { compareRunResults, type WhatIfFinding, type RunPair, type CompletedRunResult } from './findings.ts';
+import { repeatWithOtherSeeds, type SeedRepetitions } from './seed-repetitions.ts';
+import { describeImplementationDifferences } from '../../../protocols/differences.ts';
 
 export interface WhatIfOptions {
   readonly course: FlattenedRun;
@@ -32,6 +34,8 @@ export interface WhatIfOptions {
   readonly from: EventNumber;
   /** User-written triggers that replace the derived ones, keyed by script index. The action is performed as soon as its trigger holds. */
   readonly whens: ReadonlyMap<number, ScenarioCondition>;
+  /** Whether to repeat the comparison with other seeds. */
+  readonly repeat?: boolean;
   /** Additional observers of each run's events. */
   readonly observers?: RunPair<Pick<TimelineObserver, 'onEvent'>>;
 }
@@ -47,11 +51,15 @@ export interface WhatIfResult {
   readonly until: Micros;
   readonly difference: RunDifference | null;
   readonly verdict: readonly WhatIfFinding[];
+  /** Null if no repetitions were requested. */
+  readonly repetitions: SeedRepetitions | null;
+  /** For runs of different protocols, the implementation differences that can affect the result. */
+  readonly caveats: readonly string[];
 }
 
 /** The current phase of a comparison and the number of events executed in that phase. */
 export interface WhatIfPhaseProgress {
-  readonly part: 'retelling' | 'following';
+  readonly part: 'replaying' | 'running' | 'repeating';
   readonly events: EventNumber;
 }
 
@@ -61,13 +69,12 @@ export function* runWhatIf(options: WhatIfOptions): Generator<WhatIfPhaseProgres
     whens.has(i) ? { ...step, when: whens.get(i)!, after: 0, then: 0, own: true } : step,
   );
   const original = new ComparedRun(course.header, course.journal, observers?.[0]);
-  yield* withProgress('following', original.upTo(course.events));
-  const start = original.timeline.momentAt(Math.min(from, course.events));
+  const start = yield* withProgress('running', runOriginal(original, Math.min(from, course.events), course.events));
   const leftOut = script.flatMap(({ act, event }, i) =>
     event >= from && act.kind === 'input' && undoesConfigChange(act.input, change) ? [i] : [],
   );
   if (changedConfigFields(start.world.config, change).length === 0 && leftOut.length === 0)
-    return errorResult('The other run would be the same: expected a setting that differs.');
+    return errorResult('The other run would be the same; expected a setting that differs.');
   const forkPoint = from === 0 ? undefined : forkPointAt(start, course, change);
   if (typeof forkPoint === 'string') return errorResult(forkPoint);
   const { header } = course;
@@ -78,16 +85,32 @@ export function* runWhatIf(options: WhatIfOptions): Generator<WhatIfPhaseProgres
   const steps = script.map((step, i) =>
     leftOut.includes(i) || step.event < from ? null : changesProtocol && step.own !== true ? adaptStepToOtherProtocol(step) : step,
   );
-  const retold = yield* withProgress('retelling', replayWhatIfScript(otherHeader, steps, forkPoint));
+  const retold = yield* withProgress('replaying', replayWhatIfScript(otherHeader, steps, forkPoint));
   const alternative = new ComparedRun(retold.header, retold.journal, observers?.[1]);
-  const until = comparisonEndTime(original, retold, script);
+  alternative.account.meter.extendWarmUp(start.at);
+  const settleMicros = Math.max(settleTimeOf(original.timeline.live.world.config), settleTimeOf(retold.header.config));
+  const until = Math.max(original.timeline.live.at, Math.max(script.at(-1)?.at ?? 0, retold.done.at(-1)?.at ?? 0) + settleMicros);
   for (const side of [original, alternative]) {
-    yield* withProgress('following', side.until(until, side === alternative));
+    yield* withProgress('running', side.until(until, side === alternative));
     side.account.end(until);
   }
+  const [a, b] = [resultOf(original), resultOf(alternative)];
+  const fork = from === 0 ? null : { event: from, at: start.at };
+  const events = original.timeline.tipEvent + alternative.timeline.tipEvent;
+  const plan = { header, script, change, leftOut, fork, until, settleMicros, events };
+  const repetitions = options.repeat === true ? yield* withProgress('repeating', repeatWithOtherSeeds(plan)) : null;
   const difference = firstRunDifference(original.account, alternative.account);
-  const verdict = compareRunResults(resultOf(original), resultOf(alternative), retold.ends, changesProtocol ? retold.skipped.length : 0);
-  return ok({ story: script, leftOut, retold, sides: [original, alternative], until, difference, verdict });
+  const verdict = compareRunResults(a, b, retold.ends, changesProtocol ? retold.skipped.length : 0, repetitions);
+  const caveats = describeImplementationDifferences([a.config, b.config]);
+  return ok({ story: script, leftOut, retold, sides: [original, alternative], until, difference, verdict, repetitions, caveats });
+}
+
+/** Executes the original run, and returns its state at event `from`. Requests sent before that event do not count toward latency. */
+function* runOriginal(original: ComparedRun, from: EventNumber, events: EventNumber): Generator<EventNumber, Moment> {
+  yield* original.upTo(from);
+  original.account.meter.extendWarmUp(original.timeline.live.at);
+  yield* original.upTo(events);
+  return original.timeline.momentAt(from);
 }
 
 function* withProgress<T>(part: WhatIfPhaseProgress['part'], work: Generator<EventNumber, T>): Generator<WhatIfPhaseProgress, T> {
@@ -101,7 +124,8 @@ function* withProgress<T>(part: WhatIfPhaseProgress['part'], work: Generator<Eve
 // A comparison that starts mid-run can only change settings that do not require restarting the simulation.
 function forkPointAt(moment: Moment, { journal }: FlattenedRun, change: ConfigChange): ReplayForkPoint | string {
   const { config } = moment.world;
-  if (!canApplyWithoutRestart(config, change)) return 'A running cluster does not take this change; expected it from the beginning on.';
+  if (!canApplyWithoutRestart(config, change))
+    return 'This setting cannot change in a running cluster. Apply the change from the beginning.';
   return { moment, journal: journal.filter((e) => e.event < moment.event), at: moment.at, inputs: configChangeToInputs(config, change) };
 }
 
@@ -112,14 +136,8 @@ const resultOf = ({ timeline, account }: ComparedRun): CompletedRunResult => ({
   stopped: timeline.stopped() !== null,
 });
 
-/** Returns an end time that leaves room, after the last action, for an election and the client replies that follow. */
-function comparisonEndTime({ timeline }: ComparedRun, { done, header }: ScriptReplayResult, script: WhatIfScript): Micros {
-  const last = Math.max(script.at(-1)?.at ?? 0, done.at(-1)?.at ?? 0);
-  const settleMicros = Math.max(settleTimeOf(timeline.live.world.config), settleTimeOf(header.config));
-  return Math.max(timeline.live.at, last + settleMicros);
-}
-
 const MIN_SETTLE_MICROS: Micros = 500_000;
 const MAX_SETTLE_MICROS: Micros = 20_000_000;
+/** Returns the time to allow after the last action, for an election and the client replies that follow. */
 const settleTimeOf = (config: WorldConfig): Micros =>
   Math.min(MAX_SETTLE_MICROS, Math.max(MIN_SETTLE_MICROS, 4 * config.electionTimeoutMicros + 20 * maxLinkDelay(config)));

@@ -13,6 +13,7 @@ import { Status } from '../../../ui/kit/Status.tsx';
 import { protocolUiTextsOf, DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { configFieldLabel } from '../../../core/narration/describe-input.ts';
+import type { SeedTable } from '../model/describe-repetitions.ts';
 
 export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfViewModel; readonly change: ConfigChange }) {
   const protocol = useRunState((s) => s.frame?.config.protocol ?? DEFAULT_PROTOCOL);
@@ -33,11 +34,16 @@ export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfView
       </Status>
       <SideBySideClusters names={[thisRun, `What if: ${describeChange(change, texts[1])}`]} />
       <ComparisonTimeline texts={texts} sides={frame.sides} until={frame.until} difference={frame.difference} />
-      {change.protocol !== undefined && (
-        <p className="kit-sentence">
-          Pauses also depend on a choice that Synod made: its Multi-Paxos candidate keeps requests until it leads, while its Raft candidate
-          tells clients to try again.
-        </p>
+      {frame.seedTable !== null && <SeedResults table={frame.seedTable} />}
+      {frame.caveats.length > 0 && (
+        <details className="what-if-done">
+          <summary>Implementation differences that can affect the result</summary>
+          <ul className="kit-stack-tight">
+            {frame.caveats.map((caveat) => (
+              <li key={caveat}>{caveat}</li>
+            ))}
+          </ul>
+        </details>
       )}
       <ActionTimesTable frame={frame} />
     </>
@@ -57,16 +63,46 @@ function describeChange(change: ConfigChange, t: ProtocolUiStrings): string {
     .join(', ');
 }
 
+function SeedResults({ table: { title, rows, method } }: { readonly table: SeedTable }) {
+  return (
+    <details className="what-if-done">
+      <summary>{title}</summary>
+      <table>
+        <thead>
+          <tr>
+            {['Metric', 'Without the change', 'With the change', 'Result'].map((name) => (
+              <th key={name} scope="col">
+                {name}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(([metric, ...cells]) => (
+            <tr key={metric}>
+              <th scope="row">{metric}</th>
+              {cells.map((cell, i) => (
+                <td key={i}>{cell}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <p className="kit-sentence">{method}</p>
+    </details>
+  );
+}
+
 function ActionTimesTable({ frame }: { readonly frame: WhatIfViewModel }) {
   const script = useWhatIf((s) => s.story) ?? [];
   if (script.length === 0) return null;
   return (
     <details className="what-if-done">
-      <summary>What was done, and when it came in each run</summary>
+      <summary>Actions and their times in each run</summary>
       <table>
         <thead>
           <tr>
-            <th scope="col">Act</th>
+            <th scope="col">Action</th>
             <th scope="col">This run</th>
             <th scope="col">The other run</th>
           </tr>
@@ -79,7 +115,7 @@ function ActionTimesTable({ frame }: { readonly frame: WhatIfViewModel }) {
                 <th scope="row">{action.act}</th>
                 <td className="mono">{formatTime(action.at)} ms</td>
                 <td className={(replayed?.at ?? null) === null ? undefined : 'mono'}>
-                  {replayed === undefined || replayed.at === null ? replayed?.not || 'not any more' : `${formatTime(replayed.at)} ms`}
+                  {replayed === undefined || replayed.at === null ? replayed?.not || 'Not reached' : `${formatTime(replayed.at)} ms`}
                 </td>
               </tr>
             );

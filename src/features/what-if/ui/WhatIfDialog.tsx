@@ -23,7 +23,7 @@ import { WhatIfForm } from './WhatIfForm.tsx';
 import { WhatIfComparison } from './WhatIfComparison.tsx';
 import './what-if.css';
 
-const DIALOG_TEXT = 'The same story with another setting. What was done here is done there too, when the same is the case there.';
+const DIALOG_TEXT = 'Replays the actions of this run with other settings, and compares the two runs.';
 
 export function WhatIfDialog() {
   const frozenEngine = useFrozenEngine();
@@ -80,13 +80,13 @@ function SetupActions() {
       <Button
         icon={ClipboardCopy}
         disabled={busy || story === null || story.length === 0}
-        tooltip="What was done in this run as a text that runs again, here or on the command line"
+        tooltip="Copies the actions of this run as a scenario for the page or the command line"
         onClick={() => exportWhatIf('scenario')}
       >
         Copy as a scenario
       </Button>
       <Button variant="primary" icon={GitCompareArrows} disabled={busy || story === null || unchanged} onClick={startWhatIfComparison}>
-        {stage === 'comparing' ? 'One moment' : 'Compare'}
+        {stage === 'comparing' ? 'Comparing…' : 'Compare'}
       </Button>
     </>
   );
@@ -98,11 +98,11 @@ function ResultActions() {
       <Button icon={Link} tooltip="Opens the same comparison again" onClick={() => void copyRunLink()}>
         Copy a link
       </Button>
-      <Button icon={FolderOpen} tooltip="As a run of its own, in which you can act" onClick={() => exportWhatIf('trace')}>
+      <Button icon={FolderOpen} tooltip="Opens it as a separate run that you can change" onClick={() => exportWhatIf('trace')}>
         Open the other run
       </Button>
       <Button variant="primary" icon={SlidersHorizontal} onClick={returnToWhatIfForm}>
-        Change something
+        Change settings
       </Button>
     </>
   );

@@ -35,7 +35,7 @@ export function WhatIfForm() {
       key={name}
       name={name}
       value={change[name] ?? run[name]}
-      note={change[name] === undefined ? undefined : `here ${formatFieldValue(name, run[name])}`}
+      note={change[name] === undefined ? undefined : `this run: ${formatFieldValue(name, run[name])}`}
       protocol={change.protocol}
       disabled={busy}
       onCommit={(value) => set(name, value)}
@@ -43,8 +43,8 @@ export function WhatIfForm() {
   );
   return (
     <div className="what-if-choices">
-      <section className="kit-sections" aria-label="What is different">
-        <h3>What is different</h3>
+      <section className="kit-sections" aria-label="Changed settings">
+        <h3>Changed settings</h3>
         {COMMON_FIELDS.map(control)}
         <RuleSelect change={change} run={run} busy={busy} />
         <AllSettings control={control} />
@@ -73,7 +73,7 @@ function RuleSelect({ change, run, busy }: { readonly change: ConfigChange; read
   const options = [
     {
       value: UNCHANGED,
-      label: broken ? `As here: without “${run.switches.map(formatRuleName).join('”, “')}”` : 'None: every rule holds, as here',
+      label: broken ? `Unchanged: without “${run.switches.map(formatRuleName).join('”, “')}”` : 'None: every rule holds, as in this run',
     },
     ...(broken ? [{ value: ALL_RULES, label: 'None: every rule holds' }] : []),
     ...ruleSwitchesOf(protocol).map((name) => ({
@@ -89,7 +89,7 @@ function RuleSelect({ change, run, busy }: { readonly change: ConfigChange; read
   };
   const sentence =
     value === UNCHANGED || value === ALL_RULES
-      ? 'Takes away one rule that keeps the protocol safe.'
+      ? 'Disables one rule that keeps the protocol safe.'
       : describeRuleSwitch(protocol, value as AnyRuleSwitch);
   return <Select label="Rule turned off" value={value} options={options} sentence={sentence} disabled={busy} onChange={choose} />;
 }
@@ -125,7 +125,7 @@ function StartTimeSelect({ change, run, busy }: { readonly change: ConfigChange;
   );
   return (
     <Segmented
-      label="It is different"
+      label="Apply the change"
       value={from === null || !live ? 'start' : 'here'}
       options={[
         { value: 'start', label: 'From the beginning' },

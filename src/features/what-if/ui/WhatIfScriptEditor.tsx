@@ -11,9 +11,13 @@ import { TextField } from '../../../ui/kit/Field.tsx';
 export function WhatIfScriptEditor({ busy }: { readonly busy: boolean }) {
   const { story } = useWhatIf();
   return (
-    <section className="kit-sections" aria-label="What was done">
-      <h3>What was done</h3>
-      {story === null ? <p className="kit-sentence">The run is executed again, to see when.</p> : <ActionList story={story} busy={busy} />}
+    <section className="kit-sections" aria-label="Actions">
+      <h3>Actions</h3>
+      {story === null ? (
+        <p className="kit-sentence">Replaying the run to find the trigger of each action.</p>
+      ) : (
+        <ActionList story={story} busy={busy} />
+      )}
     </section>
   );
 }
@@ -22,16 +26,13 @@ function ActionList({ story, busy }: { readonly story: readonly ScriptActionDesc
   const changesProtocol = useWhatIf((s) => s.change.protocol !== undefined);
   if (story.length === 0)
     return (
-      <p className="kit-sentence">
-        Nothing was done in this run: both clusters are left alone. Crash a node first, and its crash happens there too.
-      </p>
+      <p className="kit-sentence">This run has no actions, so both clusters run undisturbed. To compare a failure, crash a node first.</p>
     );
   return (
     <>
       <p className="kit-sentence">
-        It happens in the other run too:{' '}
-        {changesProtocol ? 'each act at the same time' : 'each act after the one before it, as soon as the same is the case there'}. What is
-        done to the leader is done to whoever leads there.
+        The other run performs each action {changesProtocol ? 'at the same time' : 'in order, as soon as its trigger condition holds'}. An
+        action on the leader applies to the leader of that run.
       </p>
       <ol className="what-if-acts">
         {story.map((action, i) => (
@@ -66,7 +67,7 @@ function ActionItem({ act, index, busy }: ActionItemProps) {
             icon={Pencil}
             variant="quiet"
             size="sm"
-            label={`Change when “${act.act}” comes`}
+            label={`Edit the trigger of “${act.act}”`}
             disabled={busy}
             onClick={() => setCondition(index, act.when)}
           />
@@ -83,7 +84,7 @@ function CustomCondition({ act, index, busy }: ActionItemProps) {
   return (
     <span className="what-if-when">
       <TextField
-        label={`When “${act.act}” comes`}
+        label={`Trigger of “${act.act}”`}
         bare
         autoFocus={first === act.when}
         placeholder="acknowledged 3"
@@ -92,7 +93,14 @@ function CustomCondition({ act, index, busy }: ActionItemProps) {
         error={read === null || read.ok ? undefined : read.error}
         onChange={(e) => setCondition(index, e.target.value)}
       />
-      <IconButton icon={Undo2} variant="quiet" size="sm" label="As it was" disabled={busy} onClick={() => setCondition(index, null)} />
+      <IconButton
+        icon={Undo2}
+        variant="quiet"
+        size="sm"
+        label="Restore the trigger"
+        disabled={busy}
+        onClick={() => setCondition(index, null)}
+      />
     </span>
   );
 }

@@ -60,7 +60,7 @@ function ModelComparison({ frame }: { readonly frame: Frame }) {
   if (figures === null || recent === null)
     return (
       <Section title="Measured, beside the model">
-        <p className="kit-sentence">Too few answers since a setting was changed; the figures begin again with the next ones.</p>
+        <p className="kit-sentence">Too few replies have arrived since the start or the last setting change.</p>
       </Section>
     );
   return (
@@ -73,6 +73,7 @@ function ModelComparison({ frame }: { readonly frame: Frame }) {
         {typeof frame.counters.changedAt === 'number' && frame.counters.changedAt > 0 && (
           <p className="kit-sentence">Before: up to the change of a setting at {formatTime(frame.counters.changedAt)} ms.</p>
         )}
+        <p className="kit-sentence">Latencies exclude requests sent before the first election or before the settings took effect.</p>
         <p className="kit-sentence">{describeThroughputLimits(frame)}</p>
         <p className="kit-sentence">
           The model knows members, network and disks as they are set; it knows no crash and no election. It says nothing where messages are
@@ -121,7 +122,7 @@ function Reads({ reads, members }: { readonly reads: RecentMetrics['reads']; rea
         <thead>
           <tr>
             <td />
-            <th scope="col">Half within</th>
+            <th scope="col">Median latency</th>
             <th scope="col">{capitalize(t.entries)} behind</th>
           </tr>
         </thead>

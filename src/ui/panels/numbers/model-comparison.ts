@@ -55,8 +55,8 @@ export function compareWithPredictedMetrics(
     ],
     speed: [
       figure('Answers per second', (f) => formatRate(f.perSecond), model.perSecond),
-      figure('Latency, half of them within', (f) => formatDuration(f.p50Micros), model.latency),
-      figure('Latency, 99 % within', (f) => formatDuration(f.p99Micros), NONE),
+      figure('Median latency', (f) => formatDuration(f.p50Micros), model.latency),
+      figure('99th percentile latency', (f) => formatDuration(f.p99Micros), NONE),
     ],
   };
 }

@@ -1,0 +1,125 @@
+// Repeats a what-if comparison with other seeds, to tell the effect of the change from chance. For each seed, the script is replayed with
+// and without the change, and both runs are measured up to the same virtual time.
+import type { EventNumber, Micros } from '../../../base/units.ts';
+import { Moment } from '../../../core/history/moment.ts';
+import { compareSamples, MIN_SEEDS, type SampleOrder, type SeedSample } from '../../../core/metrics/seed-statistics.ts';
+import { applyConfigChange, configChangeToInputs, type ConfigChange } from '../../../core/scenario/config-change.ts';
+import type { RunHeader } from '../../../core/sim/inputs.ts';
+import { adaptStepToOtherProtocol } from './other-protocol.ts';
+import { replayWhatIfScript, type ReplayForkPoint, type ScriptReplayResult } from './replay-script.ts';
+import { RUN_METRIC_NAMES, runMetricsOf, type RunMetricName, type RunMetrics } from './run-metrics.ts';
+import { RunOutcomeTracker } from './run-outcome.ts';
+import type { WhatIfScript, WhatIfStep } from './what-if-script.ts';
+
+export interface RepetitionPlan {
+  readonly header: RunHeader;
+  readonly script: WhatIfScript;
+  readonly change: ConfigChange;
+  /** Script indexes of the actions that the changed run omits. */
+  readonly leftOut: readonly number[];
+  /** The point of the original run from which the change applies, or null for the start. */
+  readonly fork: { readonly event: EventNumber; readonly at: Micros } | null;
+  /** Both runs are measured up to `until`, and for at least `settleMicros` after their last action. */
+  readonly until: Micros;
+  readonly settleMicros: Micros;
+  /** Total number of events in the original pair of runs. */
+  readonly events: number;
+}
+
+export interface MetricOverSeeds {
+  readonly name: RunMetricName;
+  /** The values without and with the change. */
+  readonly samples: readonly [SeedSample, SeedSample];
+  /** The order of the values with the change, relative to the values without it. */
+  readonly order: SampleOrder;
+}
+
+export type SeedRepetitions =
+  /** `seeds` of the `tried` seeds could be measured. `metrics` omits a metric for which too few seeds have data. */
+  | { readonly kind: 'measured'; readonly seeds: number; readonly tried: number; readonly metrics: readonly MetricOverSeeds[] }
+  /** `not-repeatable`: with too many seeds, an action could not be performed or an invariant failed. */
+  | { readonly kind: 'too-long' | 'not-repeatable' };
+
+const MAX_SEEDS = 10;
+/** Limit on the events of all repeated runs together, which keeps the comparison within a few seconds. */
+const EVENT_BUDGET = 400_000;
+const EVENTS_PER_YIELD = 500;
+
+type MetricsPair = readonly [RunMetrics, RunMetrics];
+
+/** Yields event counts, for progress reporting. */
+export function* repeatWithOtherSeeds(plan: RepetitionPlan): Generator<EventNumber, SeedRepetitions> {
+  const tried = Math.min(MAX_SEEDS, Math.floor(EVENT_BUDGET / plan.events));
+  if (tried < MIN_SEEDS) return { kind: 'too-long' };
+  const pairs: MetricsPair[] = [];
+  for (let seed = 1, failed = 0; seed <= tried; seed++) {
+    const pair = yield* measurePair(plan, seed);
+    if (pair !== null) pairs.push(pair);
+    else if (tried - ++failed < MIN_SEEDS) return { kind: 'not-repeatable' };
+  }
+  return { kind: 'measured', seeds: pairs.length, tried, metrics: RUN_METRIC_NAMES.flatMap((name) => compareMetric(pairs, name)) };
+}
+
+function compareMetric(pairs: readonly MetricsPair[], name: RunMetricName): readonly MetricOverSeeds[] {
+  const complete = pairs.filter((pair) => pair.every((metrics) => metrics[name] !== null));
+  const [original, changed] = [complete.map(([a]) => a[name]!), complete.map(([, b]) => b[name]!)];
+  return complete.length < MIN_SEEDS ? [] : [{ name, samples: [original, changed], order: compareSamples(changed, original) }];
+}
+
+/** Returns null if the script cannot be completed with this seed, or if an invariant fails. */
+function* measurePair(plan: RepetitionPlan, seed: number): Generator<EventNumber, MetricsPair | null> {
+  const { script, change, leftOut, fork } = plan;
+  const header = { ...plan.header, config: { ...plan.header.config, seed } };
+  const start = fork === null ? undefined : yield* replayUpToFork(header, script, fork);
+  if (start === null) return null;
+  const steps = script.map((step) => (step.event < (fork?.event ?? 0) ? null : step));
+  const original = yield* replayWhatIfScript(header, steps, start);
+  if (original.ends !== null) return null;
+  const changedHeader = start === undefined ? { ...header, config: { ...applyConfigChange(header.config, change), seed } } : header;
+  const changesProtocol = changedHeader.config.protocol !== header.config.protocol;
+  const changedSteps = steps.map((step, i): WhatIfStep | null => {
+    if (step === null || leftOut.includes(i)) return null;
+    if (!changesProtocol || step.own === true) return step;
+    const at = original.done.find((action) => action.step === i)?.at;
+    return at === undefined ? null : adaptStepToOtherProtocol({ ...step, at });
+  });
+  const changedStart = start && { ...start, inputs: configChangeToInputs(start.moment.world.config, change) };
+  const changed = yield* replayWhatIfScript(changedHeader, changedSteps, changedStart);
+  if (changed.ends !== null) return null;
+  const until = Math.max(plan.until, ...[original, changed].map(({ done }) => (done.at(-1)?.at ?? 0) + plan.settleMicros));
+  const a = yield* measureRun(original, start?.at ?? 0, until);
+  const b = a && (yield* measureRun(changed, start?.at ?? 0, until));
+  return a && b && [a, b];
+}
+
+function* replayUpToFork(
+  header: RunHeader,
+  script: WhatIfScript,
+  fork: NonNullable<RepetitionPlan['fork']>,
+): Generator<EventNumber, ReplayForkPoint | null> {
+  const { journal, ends } = yield* replayWhatIfScript(
+    header,
+    script.filter((step) => step.event < fork.event),
+  );
+  if (ends !== null) return null;
+  const at = Math.max(fork.at, journal.at(-1)?.at ?? 0);
+  const moment = Moment.first(header);
+  while ((moment.nextAt(journal) ?? Infinity) <= at) {
+    moment.step(journal);
+    if (moment.event % EVENTS_PER_YIELD === 0) yield moment.event;
+  }
+  return { moment, journal, at, inputs: [] };
+}
+
+function* measureRun({ header, journal }: ScriptReplayResult, changedAt: Micros, until: Micros): Generator<EventNumber, RunMetrics | null> {
+  const moment = Moment.first(header);
+  const tracker = new RunOutcomeTracker();
+  tracker.meter.extendWarmUp(changedAt);
+  while ((moment.nextAt(journal) ?? Infinity) <= until) {
+    tracker.observe(moment.step(journal)!, moment);
+    if (moment.violation !== null || moment.event > EVENT_BUDGET) return null;
+    if (moment.event % EVENTS_PER_YIELD === 0) yield moment.event;
+  }
+  tracker.end(until);
+  return runMetricsOf(tracker);
+}

@@ -1,0 +1,53 @@
+// The implementation choices and shared settings that make Synod's protocols behave differently. A comparison of the protocols lists the
+// entries that apply, so that their effects are not mistaken for properties of the algorithms.
+import { formatWordList } from '../base/format.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../core/sim/config.ts';
+import { CONFIG_FIELDS, CONFIG_FIELD_NAMES } from '../core/sim/fields.ts';
+import { protocolUsesSetting } from './catalog.ts';
+import { usesEngine4 } from './common/known-faults.ts';
+
+/** `config` is the configuration of the Multi-Paxos run. */
+const DIFFERENCES: readonly (readonly [applies: (config: WorldConfig) => boolean, text: string])[] = [
+  [
+    (c) => usesEngine4({ settings: c }) && c.checkQuorum,
+    'In engine 4, check-quorum waits one election timeout in Raft and two in Multi-Paxos, which shortens Raft’s downtime.',
+  ],
+  [
+    (c) => c.window > c.alpha,
+    'In Multi-Paxos, α limits the window, and the window of this run is larger than α. Raft uses the whole window.',
+  ],
+  [() => true, 'A Multi-Paxos candidate queues client requests until it is elected. A Raft candidate tells the client to try again.'],
+  [() => true, 'Multi-Paxos backs off exponentially after a failed election. Raft always retries after one to two election timeouts.'],
+  [(c) => c.preVote, 'Raft repeats a pre-vote request after the resend interval. Multi-Paxos repeats it after an election timeout.'],
+  [
+    (c) => c.checkQuorum && !c.preVote,
+    'In Raft, check-quorum also makes a follower refuse votes while it hears a leader. In Multi-Paxos, it only makes the leader step down.',
+  ],
+  [
+    (c) => c.lossPpm > 0 || (c.jitterMicros > 0 && !c.fifo),
+    'Links can lose or reorder messages. A Multi-Paxos follower accepts slots in any order, and the leader resends single slots. A Raft follower rejects an entry that arrives early, and the leader resends all entries after the gap.',
+  ],
+  [(c) => c.leaseMicros > 0, 'Only heartbeats renew a Multi-Paxos lease. Every AppendEntries message renews a Raft lease.'],
+  [(c) => c.readMode === 'follower-lease', 'Raft has no follower leases, so its leader serves those reads.'],
+  [
+    (c) => c.checkpointEvery > 0 && c.checkpointMode === 'idle',
+    'Raft does not wait for an idle period before a snapshot. It takes the snapshot in the background at once.',
+  ],
+  [
+    (c) => c.preferredLeader !== 0,
+    'Multi-Paxos transfers leadership when the preferred leader reports that it reaches a quorum. Raft transfers it when that server’s log has caught up, at least one election timeout after an election.',
+  ],
+];
+
+/** Describes the differences that can affect a comparison of runs with these configurations. Empty if all use the same protocol. */
+export function describeImplementationDifferences(configs: readonly WorldConfig[]): readonly string[] {
+  const config = configs.find((c) => c.protocol === 'multi-paxos');
+  if (config === undefined || !configs.some((c) => c.protocol === 'raft')) return [];
+  const ignored = CONFIG_FIELD_NAMES.filter(
+    (name) => name !== 'alpha' && !protocolUsesSetting({ protocol: 'raft' }, name) && config[name] !== DEFAULT_CONFIG[name],
+  ).map((name) => `“${CONFIG_FIELDS[name].label}”`);
+  return [
+    ...(ignored.length === 0 ? [] : [`Only Multi-Paxos uses ${formatWordList(ignored)}, so the runs differ in more than the protocol.`]),
+    ...DIFFERENCES.filter(([applies]) => applies(config)).map(([, text]) => text),
+  ];
+}
