@@ -44,12 +44,12 @@ test('a run saved by an earlier release opens unchanged and migrates to a new ru
   await expect.poll(async () => (await lab.run()).title).toBe('world leader-dies');
   const last = [...LEGACY_TRACE.matchAll(/"digest":"(\w+)"/g)].at(-1)![1];
   expect((await lab.digest()).digest).toBe(last);
-  // The model checker supports only the current engine.
+  // The model checker does not support frozen engines.
   await page.keyboard.press('Shift+V');
   await expect(page.getByRole('button', { name: 'Try every order' })).toHaveCount(0);
   const { id } = await lab.run();
-  await page.getByRole('button', { name: 'Move to today’s engine' }).click();
-  await expect(lab.notice('The run goes by today’s engine now')).toContainText(/On engine \d+ /);
+  await page.getByRole('button', { name: /^Move to engine \d+$/ }).click();
+  await expect(lab.notice('The run now uses the current engine')).toContainText(/On engine \d+ /);
   expect((await lab.run()).id).not.toBe(id);
   await expect(page.getByRole('button', { name: 'Try every order' })).toBeVisible();
 });

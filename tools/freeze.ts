@@ -1,5 +1,5 @@
-// npm run freeze: bundles the current engine into one file, so that its runs stay openable whatever later engines change. Run it just
-// before raising ENGINE_VERSION, and again after any fix to that version that does not change a run.
+// npm run freeze: bundles the current engine into one file. Use it only before a change that is too large to guard by engine version
+// (docs/development/releasing.md), because the runs of a frozen engine get no later views or features.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';

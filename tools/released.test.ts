@@ -5,18 +5,21 @@ import { describe, expect, it } from 'vitest';
 import { chooseEngine } from '../src/runtime/engines/choose-engine.ts';
 import { detectTraceEngine } from '../src/runtime/engines/trace-engine.ts';
 import type { TraceOperationInput, TraceOperations } from '../src/runtime/engines/engine.ts';
-import { resolveEngineVersion, FROZEN_ENGINE_VERSIONS, loadEngine } from '../src/runtime/engines/load.ts';
+import { AVAILABLE_ENGINES, FROZEN_ENGINE_VERSIONS, loadEngine } from '../src/runtime/engines/load.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../src/features/homework/model/assignments.ts';
 import { insertEngineDirective } from '../src/core/scenario/engine-line.ts';
 import { DEFAULT_CONFIG, isUnsafeConfig } from '../src/core/sim/config.ts';
 import { EXPORT_FORMATS } from '../src/core/trace/exports/exports.ts';
-import { ENGINE_VERSION } from '../src/core/trace/version.ts';
+import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../src/core/trace/version.ts';
 import { unwrapOrReject } from '../src/runtime/host/handler-context.ts';
 import { importWithMockNextEngine } from '../src/runtime/host/future-engine-testing.ts';
 import { loadTraceOperations } from '../src/runtime/traces/load-trace-ops.ts';
 import { generateCorpusFiles } from './corpus.ts';
 import { runCliWithLegacyFallback } from '../src/cli/testing.ts';
 import { isUnexpectedViolation } from '../src/core/checks/unexpected-violation.ts';
+import { loadAndSetUpScenario } from '../src/core/scenario/open-scenario.ts';
+import { builtInScenarioText } from '../src/core/scenario/worlds.ts';
+import { openTraceOrScenario } from '../src/runtime/traces/open-source.ts';
 
 const FOLDER = new URL('released/', import.meta.url);
 
@@ -51,15 +54,14 @@ describe('released runs', () => {
   it.each(RELEASED)('of engine %i replay to the end with matching digests', async (engine) => {
     const runs = runsOf(engine);
     expect(runs.length).toBeGreaterThan(100);
-    const help =
-      resolveEngineVersion(engine) === ENGINE_VERSION
-        ? `This change makes runs of engine ${engine} go another way. If that is meant: at the commit before it, npm run freeze and commit the file; then raise ENGINE_VERSION (src/core/trace/version.ts) together with the change.`
-        : `The frozen engine ${engine} does not run as engine ${engine} did: its file, or what it is given, has changed.`;
+    const help = BUILT_IN_ENGINES.includes(engine)
+      ? `This change alters runs of engine ${engine}. Apply it only to a later engine (docs/development/releasing.md).`
+      : `The frozen engine ${engine} does not run as engine ${engine} did: its file, or what it is given, has changed.`;
     expect(await findMismatches(runs, loadTraceOperations), help).toEqual([]);
   });
 
-  it('of a legacy engine export in the current formats', async () => {
-    const run = runsOf(3).find((r) => r.name === 'world-leader-dies.synod')!;
+  it.each([3, 4])('of engine %i export in the current formats', async (engine) => {
+    const run = runsOf(engine).find((r) => r.name === 'world-leader-dies.synod')!;
     const { write } = await loadTraceOperations(run);
     const textOf = (format: string): string => [...write(run, { format, to: 200 })].map((part) => part.text).join('');
     expect(textOf('shiviz')).toMatch(/^\(\?<event>.*\n\n\S/);
@@ -75,12 +77,8 @@ describe('released runs', () => {
     expect([isUnsafeConfig(config), config.preVote, unknownSettings?.includes('preVote')]).toEqual([false, false, true]);
   });
 
-  it('each have a matching engine, current or frozen', async () => {
-    for (const engine of RELEASED.filter((e) => e < ENGINE_VERSION))
-      expect(
-        FROZEN_ENGINE_VERSIONS,
-        `Engine ${engine} is released and not frozen: its runs cannot be opened any more. At its last commit, npm run freeze; then name the file in src/runtime/engines/load.ts.`,
-      ).toContain(engine);
+  it('each have a matching engine, built in or frozen', async () => {
+    expect(AVAILABLE_ENGINES, 'A released engine must stay in BUILT_IN_ENGINES.').toEqual(expect.arrayContaining(RELEASED));
     for (const engine of FROZEN_ENGINE_VERSIONS) expect((await loadEngine(engine)).engine).toBe(engine);
   });
 
@@ -110,7 +108,8 @@ describe.each(RELEASED)('released texts of engine %i', (engine) => {
 
   it('scenarios give their original run when they name the engine', { tags: ['slow'] }, async () => {
     for (const source of filesOf(engine, '.txt')) {
-      const { course } = (await loadTraceOperations({ ...source, engine })).walk(source);
+      const text = BUILT_IN_ENGINES.includes(engine) ? insertEngineDirective(source.text, engine) : source.text;
+      const { course } = (await loadTraceOperations({ ...source, engine })).walk({ ...source, text });
       expect(unwrapOrReject(await chooseEngine([insertEngineDirective(source.text, engine)])).runs[0]!.course, source.name).toEqual(course);
     }
   });
@@ -120,6 +119,26 @@ describe.each(RELEASED)('released texts of engine %i', (engine) => {
       const graded = await runCliWithLegacyFallback(['grade', path.replace(/synod$/, 'txt'), path]);
       expect(graded, name).toMatchObject({ code: 0, out: expect.stringContaining('passed') });
     }
+  });
+});
+
+describe.each(BUILT_IN_ENGINES.filter((engine) => RELEASED.includes(engine)))('released scenarios of built-in engine %i', (engine) => {
+  const startOf = (text: string): unknown => {
+    const { header, journal, startEvent } = unwrapOrReject(loadAndSetUpScenario(insertEngineDirective(text, engine)));
+    return { header, journal, startEvent };
+  };
+
+  it('give the configuration and inputs of their released traces when they name the engine', () => {
+    for (const { name, path, text } of filesOf(engine, '.txt')) {
+      const { header, journal } = openTraceOrScenario({ name, text: readFileSync(path.replace(/txt$/, 'synod'), 'utf8') }).course;
+      expect(startOf(text), name).toMatchObject({ header: { config: header.config }, journal });
+    }
+  });
+
+  // A submission to a challenge with `from world:ID` is compared with the current text of that scenario.
+  it('start like the built-in scenarios of the same name', () => {
+    for (const { name, text } of filesOf(engine, '.txt').filter((file) => file.name.startsWith('world-')))
+      expect(startOf(unwrapOrReject(builtInScenarioText(name.slice('world-'.length, -'.txt'.length)))), name).toEqual(startOf(text));
   });
 });
 

@@ -15,13 +15,14 @@ import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { ENGINE_VERSION, writeTrace, type TraceDigest } from '../core/trace/trace-file.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { executeBranchOrThrow, wrapAssertionFailures } from '../runtime/traces/open-source.ts';
-import { formatViolationLine } from '../runtime/traces/describe-run.ts';
+import { formatViolationCause, formatViolationLine } from '../runtime/traces/describe-run.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { readTraceSource, engineForScenario } from './files.ts';
 import { printStderr, writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { isUnexpectedViolation } from '../core/checks/unexpected-violation.ts';
 import { isFrozenEngine } from '../core/trace/version.ts';
+import { describeEngineFaults, type EngineFaultReport } from '../core/narration/describe-engine-faults.ts';
 
 /** Number of events between digests in a trace. */
 const DIGEST_INTERVAL = 500;
@@ -33,6 +34,7 @@ interface ScenarioTrace {
   /** The run's digest after its last event, or undefined if the run has no events. */
   readonly last: TraceDigest | undefined;
   readonly violation: Violation | null;
+  readonly faults: EngineFaultReport;
 }
 
 type Step = RunCursor['moment'] & { readonly record: AnyEventRecord };
@@ -45,14 +47,16 @@ export async function runScenarioCommand({ files, seed, until, out, progress }: 
     printed.forEach(printStderr);
     throw error;
   });
-  const { title, last, violation } = await withProgress('run', progress, async (reporter) => {
+  const { title, last, violation, faults } = await withProgress('run', progress, async (reporter) => {
     const traced = await recordScenarioTrace(choice, until, reporter);
     await writeOutput(out, [traced.trace], reporter);
     return traced;
   });
   printed.forEach(printStderr);
   printStderr(`${title}: ${last?.event ?? 0} events, digest ${last === undefined ? 'none' : formatDigest(last.digest)}`);
+  faults.notices.forEach(printStderr);
   if (violation !== null) printStderr(formatViolationLine(violation));
+  if (faults.violationCause !== null) printStderr(formatViolationCause(faults.violationCause));
   return violation === null ? EXIT_CODES.done : EXIT_CODES.found;
 }
 
@@ -100,7 +104,8 @@ export async function recordScenarioTrace(
     journal: new Map([[0, appliedInputs]]),
     current: 0,
   };
-  return { title, trace: writeTrace(run, new Map([[0, digests]]), engine), last: digests.at(-1), violation };
+  const faults = describeEngineFaults(engine, course, violation, world?.knownFaults);
+  return { title, trace: writeTrace(run, new Map([[0, digests]]), engine), last: digests.at(-1), violation, faults };
 }
 
 function* stepsOf(walker: RunCursor): Generator<Step> {

@@ -3,7 +3,7 @@ import { isUserFacingError } from '../runtime/host/rejected-error.ts';
 import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { readTraceSource, readTraceAndEngineVersion } from './files.ts';
-import { printStdout } from './output.ts';
+import { printStderr, printStdout } from './output.ts';
 import { withProgress } from './progress-reporter.ts';
 import { runEngineTask, streamEngineTask } from './engine-tasks.ts';
 
@@ -14,8 +14,13 @@ export async function verifyCommand({ files, progress }: CliOptions): Promise<Ex
     try {
       const source = readTraceSource(name);
       const traces = await loadTraceOperations(source);
-      const { equal, says } = await withProgress(name, progress, (reporter) => runEngineTask(traces.verify(source), reporter));
+      const {
+        equal,
+        says,
+        faultNotices = [],
+      } = await withProgress(name, progress, (reporter) => runEngineTask(traces.verify(source), reporter));
       printStdout(sanitizeForTerminal(`${name}: ${says}`));
+      for (const notice of faultNotices) printStderr(sanitizeForTerminal(`${name}: ${notice}`));
       if (!equal && exit === EXIT_CODES.done) exit = EXIT_CODES.found;
     } catch (error) {
       if (!isUserFacingError(error)) throw error;
@@ -31,5 +36,6 @@ export async function runShowSubcommand({ files, events, branch, out, progress }
   const source = await readTraceAndEngineVersion(files[0]!, branch);
   const traces = await loadTraceOperations(source);
   const shown = await withProgress('show', progress, (reporter) => streamEngineTask(out, traces.show(source, { events }), reporter));
+  shown?.faultNotices?.forEach(printStderr);
   return shown?.sound === false ? EXIT_CODES.found : EXIT_CODES.done;
 }

@@ -1,4 +1,4 @@
-// Full-width banners for disabled protocol rules, a violation, a halted engine and a read-only run. Each stays while its condition holds.
+// Full-width banners for disabled protocol rules, a violation and its cause, a halted engine and a read-only run.
 import { ChevronDown, ChevronUp, Hammer, Lock, OctagonAlert, type LucideIcon } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { repliesBeforeSync } from '../../core/sim/config.ts';
@@ -12,6 +12,8 @@ import { Button, IconButton } from '../../ui/kit/Button.tsx';
 import { formatInteger } from '../../base/units.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { CommandButton } from '../../ui/kit/CommandButton.tsx';
+import { ENGINE_VERSION } from '../../core/trace/version.ts';
+import { migrateToCurrentEngine } from '../../ui/state/run-files.ts';
 
 export function StatusBanners() {
   return (
@@ -19,6 +21,7 @@ export function StatusBanners() {
       <BrokenWorldBanner />
       <HaltedBanner />
       <ViolationBanner />
+      <EngineFaultBanner />
       <ReadOnlyBanner />
     </div>
   );
@@ -75,6 +78,25 @@ function ViolationBanner() {
       }
     >
       {continued ? `What follows is what it leads to. ${violation.says}` : `${violation.says} ${violation.facts.join(' ')}`}
+    </Banner>
+  );
+}
+
+function EngineFaultBanner() {
+  const cause = useRunState((s) => s.frame?.violationCause ?? null);
+  if (cause === null) return null;
+  return (
+    <Banner
+      tone="warn"
+      icon={OctagonAlert}
+      title="An earlier engine."
+      action={
+        <Button size="sm" onClick={() => void migrateToCurrentEngine()}>
+          Move to engine {ENGINE_VERSION}
+        </Button>
+      }
+    >
+      {cause}
     </Banner>
   );
 }

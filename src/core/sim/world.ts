@@ -32,6 +32,8 @@ import { onMessageArrived, onGroupCommitDue, onSyncComplete, onNodeTimer, onNode
 import { bootNode, cloneSimNode, makeSimNode, nodeSettingsOf, type SimNode } from './sim-node.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import type { AnyProtocol, Protocol } from './protocol.ts';
+import { ENGINE_VERSION } from '../trace/version.ts';
+import { addKnownFaults, type KnownFaultOccurrence } from './known-fault-log.ts';
 
 /** One simulated cluster with its network and clients. Mutable; `clone()` returns an independent copy that shares immutable data. */
 export class World<P extends AnyProtocol> {
@@ -56,6 +58,8 @@ export class World<P extends AnyProtocol> {
   agenda = new EventQueue<P>();
   /** Records everything that the current event does, such as sending messages and writing to disk. */
   readonly recorder = new EventRecorder<P>();
+  /** The known faults of an earlier engine that the run has met, in order of first occurrence. */
+  knownFaults: readonly KnownFaultOccurrence[] = [];
   private running: Digest = makeDigest();
   /** First client session index of this run. Earlier runs on the same disks used the lower indexes. */
   private readonly firstSession: number;
@@ -158,6 +162,7 @@ export class World<P extends AnyProtocol> {
     w.diskStream = cloneRandomStream(this.diskStream);
     w.stallStream = cloneRandomStream(this.stallStream);
     w.agenda = this.agenda.clone();
+    w.knownFaults = this.knownFaults;
     w.running = cloneDigest(this.running);
     return w;
   }
@@ -231,6 +236,7 @@ export class World<P extends AnyProtocol> {
     mixEventIntoDigest(this.running, record);
     const acted = this.nodes[actor - 1];
     if (acted !== undefined) this.rules.mixNode(this.running, acted.node);
+    if (this.config.engine !== ENGINE_VERSION) this.knownFaults = addKnownFaults(this.knownFaults, record);
     this.agenda.settle(this);
     return record;
   }

@@ -29,10 +29,15 @@ describe('an invalid trace file', () => {
     ['a list', '[1,2,3]\n', /^Line 1: found “\[1,2,3\]”; expected a JSON object\.$/],
     [
       'of a newer version',
-      changed(0, (l) => ({ ...l, version: 5 })),
-      /^Line 1: found file version 5; expected at most 4\. A newer Synod wrote this file\.$/,
+      changed(0, (l) => ({ ...l, version: 6 })),
+      /^Line 1: found file version 6; expected at most 5\. A newer Synod wrote this file\.$/,
     ],
-    ['of version 0', changed(0, (l) => ({ ...l, version: 0 })), /^Line 1: found file version “0”; expected 1 to 4\.$/],
+    [
+      'version 4 with an input of version 5',
+      changed(0, (l) => ({ ...l, version: 4 })).replace(/"input":\{"kind":"crash"/, '"input":{"kind":"election-timer"'),
+      /^Line \d+: found an input “election-timer”, which version 4 does not have\.$/,
+    ],
+    ['of version 0', changed(0, (l) => ({ ...l, version: 0 })), /^Line 1: found file version “0”; expected 1 to 5\.$/],
     [
       'version 3 with what only version 4 knows',
       changed(0, (l) => ({ ...l, version: 3, config: { preVote: false } })),
@@ -157,7 +162,7 @@ describe('an invalid trace file', () => {
     ['Latin-1', TEXT.replace('Ada', 'Ad\ufffd'), /^Line 1: found bytes at character \d+ that are no text; expected UTF-8\.$/],
     ['a seed in the configuration', changed(0, (l) => ({ ...l, config: { seed: 7 } })), /^Line 1, at config: seed is "a second time"; /],
     ['the seed missing', changed(0, ({ seed: _seed, ...l }) => l), /^Line 1, at seed: /],
-    ['a version that is no number', changed(0, (l) => ({ ...l, version: '2' })), /^Line 1: found file version .*; expected 1 to 4\.$/],
+    ['a version that is no number', changed(0, (l) => ({ ...l, version: '2' })), /^Line 1: found file version .*; expected 1 to 5\.$/],
     [
       'version 3 with what only version 4 knows',
       changed(0, (l) => ({ ...l, version: 3, config: { replayMicros: 4 } })),

@@ -133,6 +133,7 @@ describe('a trace file', () => {
     const { run, digests } = parseOrThrow(readFileSync(new URL('./testdata/version-1.synod', import.meta.url), 'utf8'));
     const config = {
       ...SAMPLE_TRACE.run.header.config,
+      engine: 1,
       preVote: false,
       checkQuorum: false,
       cardKibPerSecond: 0,

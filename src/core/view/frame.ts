@@ -265,6 +265,8 @@ export interface Frame {
   readonly config: WorldConfig;
   /** Settings in `config` that the run's legacy engine does not support. They cannot be changed. */
   readonly unknownSettings?: readonly string[];
+  /** Set if an earlier engine violates an invariant with all rules on. Names the engine's fault where it is known. */
+  readonly violationCause?: string | null;
   readonly nodes: readonly NodeViewModel[];
   readonly clients: readonly ClientViewModel[];
   readonly flights: readonly MessageViewModel[];

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { makeWorld } from '../../api/index.ts';
 import { LESSONS } from '../../features/lessons/model/index.ts';
 import { lastLessonStopPerRun, scenarioUpToLessonStop } from '../../features/lessons/model/stop-scenario.ts';
@@ -11,7 +11,7 @@ import { DEFAULT_CONFIG } from '../../core/sim/config.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { chooseEngine } from './choose-engine.ts';
 import { loadEngine } from './load.ts';
-import { ENGINE_3_ONLY_SCENARIO, STALE_READ_SCENARIOS } from './testing.ts';
+import { ENGINE_3_ONLY_SCENARIO, ENGINE_4_ONLY_SCENARIO, STALE_READ_SCENARIO, STALE_READ_SCENARIOS } from './testing.ts';
 import { isUnexpectedViolation } from '../../core/checks/unexpected-violation.ts';
 
 async function engineOrError(...texts: string[]): Promise<number | string> {
@@ -20,7 +20,7 @@ async function engineOrError(...texts: string[]): Promise<number | string> {
 }
 
 describe('a text that names its engine', () => {
-  it.each([3, ENGINE_VERSION])('runs on engine %i without a notice', async (engine) =>
+  it.each([3, 4, ENGINE_VERSION])('runs on engine %i without a notice', async (engine) =>
     expect(await chooseEngine([`engine ${engine}\nrun until leader`])).toMatchObject({ value: { engine, notice: null } }),
   );
 
@@ -31,7 +31,7 @@ describe('a text that names its engine', () => {
     expect(await engineOrError('engine 3\n\ncluster 3 protocol=raft')).toMatch(/^Line 3: .* The text names engine 3\.$/));
 
   it('is rejected if the engine is unknown, before any newer syntax is reported', async () => {
-    expect(await engineOrError('teleport n1\nengine 99')).toMatch(/^Engine 99 is unknown; expected 3 or .* Update Synod/);
+    expect(await engineOrError('teleport n1\nengine 99')).toMatch(/^Engine 99 is unknown; expected 3, 4 or .* Update Synod/);
     expect(await engineOrError('engine 2')).toMatch(/^Engine 2 is unknown/);
   });
 
@@ -47,7 +47,7 @@ describe('a text that names its engine', () => {
 
   it('is never run on another engine by the library', () => {
     expect(makeWorld(insertEngineDirective('run until leader')).is('leader')).toBe(true);
-    expect(() => makeWorld('engine 3\nrun 1ms')).toThrow(`found engine 3; only engine ${ENGINE_VERSION}`);
+    expect(() => makeWorld('engine 3\nrun 1ms')).toThrow(`found engine 3; only engines 4 and ${ENGINE_VERSION}`);
     expect(() => makeWorld().do('engine 99')).toThrow('found engine 99');
   });
 });
@@ -80,6 +80,22 @@ describe('the fallback', () => {
     });
   });
 
+  it('tries engine 4 first, and prints only the output of that run', async () => {
+    const printed: string[] = [];
+    const choice = await chooseEngine([`${ENGINE_4_ONLY_SCENARIO}show checks`], { print: (line) => printed.push(line) });
+    expect(choice).toMatchObject({
+      value: {
+        engine: 4,
+        notice: expect.stringMatching(/^Running on engine 4, /),
+        runs: [{ course: { header: { config: { engine: 4 } } } }],
+      },
+    });
+    expect(printed).toEqual([expect.stringMatching(/^no violation/)]);
+  });
+
+  it('skips engines 4 and 3 if the scenario finishes there only by violating an invariant', async () =>
+    expect(await engineOrError(`${STALE_READ_SCENARIO}expect violation`)).toMatch(/“violation” does not hold/));
+
   it('reports the error of the current engine if no engine finishes', async () => {
     const text = `${ENGINE_3_ONLY_SCENARIO}expect chosen 999`;
     expect(await chooseEngine([text])).toEqual(loadAndSetUpScenario(text));
@@ -100,7 +116,21 @@ describe('the fallback', () => {
   it('does not hide a violation with all rules on', async () => {
     const text = STALE_READ_SCENARIOS.onlyOnEngine4;
     expect(await engineOrError(insertEngineDirective(text, 3))).toBe(3);
-    expect(await engineOrError(text)).toMatch(/does not hold .* violates I10 with all rules on/);
+    // No known run violates an invariant on the current engine, so make engine 4 the current one.
+    vi.resetModules();
+    vi.doMock('../../core/trace/version.ts', async (original) => ({
+      ...(await original<object>()),
+      ENGINE_VERSION: 4,
+      BUILT_IN_ENGINES: [4],
+    }));
+    const released = await import('./choose-engine.ts').finally(() => {
+      vi.doUnmock('../../core/trace/version.ts');
+      vi.resetModules();
+    });
+    expect(await released.chooseEngine([text])).toEqual({
+      ok: false,
+      error: expect.stringMatching(/does not hold .* violates I10 with all rules on/),
+    });
   });
 
   it('treats an unsafe setting as a disabled rule only after it is set', () => {

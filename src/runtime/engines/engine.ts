@@ -68,11 +68,15 @@ export type ChunkedTask<T> = Generator<ExportChunk, T>;
 export interface TraceVerification {
   readonly equal: boolean;
   readonly says: string;
+  /** One message for each known fault of the run's engine that any branch meets. */
+  readonly faultNotices?: readonly string[];
 }
 
 export interface ShowTraceResult {
   /** True if no invariant is violated and all digests match. */
   readonly sound: boolean;
+  /** One message for each known fault of the run's engine that the text does not mention. */
+  readonly faultNotices?: readonly string[];
 }
 
 export interface TraceExportOptions {
@@ -114,7 +118,10 @@ export interface RunCursor {
   /** The header and inputs of the run. The configuration has only the settings that this engine knows. */
   readonly course: FlattenedRun;
   /** The current simulation state: the first invariant violation so far, and the state digest. */
-  readonly moment: { readonly violation: Violation | null; readonly world: Pick<AnyWorld, 'events' | 'digest' | 'nextAt'> };
+  readonly moment: {
+    readonly violation: Violation | null;
+    readonly world: Pick<AnyWorld, 'events' | 'digest' | 'nextAt'> & Partial<Pick<AnyWorld, 'knownFaults'>>;
+  };
   /** Number of events executed so far and the time of the last event. */
   readonly event: EventNumber;
   readonly at: Micros;

@@ -2,6 +2,8 @@
 import { withV3ConfigDefaults } from '../../core/trace/upgrade.ts';
 import type { CountersViewModel, Frame } from '../../core/view/frame.ts';
 import type { EngineWorkerMessage } from './protocol.ts';
+import { describeViolationCause } from '../../core/narration/describe-engine-faults.ts';
+import { isUnsafeConfig } from '../../core/sim/config.ts';
 
 /** Converts a worker message from an earlier engine version to the current format. */
 export function upgradeLegacyMessage(message: EngineWorkerMessage): EngineWorkerMessage {
@@ -16,7 +18,15 @@ export function upgradeLegacyMessage(message: EngineWorkerMessage): EngineWorker
 export function upgradeLegacyFrame(frame: Frame): Frame {
   const config = withV3ConfigDefaults(frame.config);
   const unknownSettings = Object.keys(config).filter((name) => !(name in frame.config));
-  return { ...frame, config, unknownSettings, ...(frame.counters && { counters: withCandidacies(frame.counters) }) };
+  // A frame has no journal, so only the current settings and batteries show whether the user provoked the violation.
+  const isUnexpected = frame.violation !== null && !isUnsafeConfig(config) && !frame.nodes.some((n) => n.disk.battery === 'failed');
+  return {
+    ...frame,
+    config,
+    unknownSettings,
+    ...(isUnexpected && { violationCause: describeViolationCause(config.engine) }),
+    ...(frame.counters && { counters: withCandidacies(frame.counters) }),
+  };
 }
 
 function withCandidacies(counters: CountersViewModel): CountersViewModel {

@@ -27,7 +27,7 @@ const openLater = (device = new FakeBrowserStorage(), start = {}): Promise<HostT
   later.Page.open(device, start, later.makeRouter) as unknown as Promise<HostTestPage>;
 
 it.each([
-  ['today’s engine', TEST_SCENARIO],
+  ['the current engine', TEST_SCENARIO],
   ['an earlier engine', trace],
 ])('with %s, changes are sent before the reply, even if the page does not paint', async (_, text) => {
   const page = await openLater();
@@ -156,7 +156,7 @@ describe('a legacy engine run', () => {
     expect(says).toMatch(new RegExp(`^On engine ${ENGINE} `));
     expect([page.run.id === id, engineIn((await page.request('save')).text)]).toEqual([false, ENGINE]);
     expect((await page.request('runs')).map((r) => r.title)).toEqual(['world leader-dies', 'world leader-dies', 'A cluster']);
-    await expect(page.request('move-run')).rejects.toThrow(/today’s engine already/);
+    await expect(page.request('move-run')).rejects.toThrow(/already uses the current engine/);
   });
 
   it('leaves the open run unchanged if it fails to open', async () => {
@@ -176,8 +176,6 @@ describe('a legacy engine run', () => {
       fallback: { title: '', scenario: TEST_SCENARIO, trace: { name: 'a', text: trace, event: null } },
     });
     expect(engineIn((await page.request('save')).text)).toBe(FROZEN);
-    await expect(page.request('fly' as 'pause')).rejects.toThrow(
-      /goes on with engine \d+, which cannot do that\. Move it to today’s engine/,
-    );
+    await expect(page.request('fly' as 'pause')).rejects.toThrow(/uses engine \d+, which cannot do that\. Move it to the current engine/);
   });
 });

@@ -71,7 +71,7 @@ class EngineRouter {
     else
       this.reject(
         message,
-        `This run goes on with engine ${current.version}, which cannot do that. Move it to today’s engine (This run), and ask again.`,
+        `This run uses engine ${current.version}, which cannot do that. Move it to the current engine in This run, and try again.`,
       );
   }
 

@@ -36,9 +36,9 @@ export const handleOpenRun: RequestHandler<'open-run'> = (context, { run: runId 
     return null;
   });
 
-/** Always rejects: the router migrates legacy runs before the request reaches this host. */
+/** Always rejects: the router migrates runs of earlier engines before the request reaches this host. */
 export const handleMigrateRun: RequestHandler<'move-run'> = () => {
-  throw new UserFacingError('This run goes by today’s engine already.');
+  throw new UserFacingError('This run already uses the current engine.');
 };
 
 export const handleRenameRun: RequestHandler<'rename-run'> = (context, { run: id, title }) =>

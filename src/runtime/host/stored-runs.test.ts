@@ -82,6 +82,7 @@ describe('a backup of runs', () => {
     ['Multi-Paxos', CALM.text],
     ['Raft', BUILT_IN_SCENARIOS.at(-1)!.text],
     ['engine 3', released('engine-3/world-calm')],
+    ['engine 4', released('engine-4/world-calm')],
   ])('restores a run of %s to the same trace in another browser', async (_, text) => {
     const page = await openTab();
     await page.request('open-trace', { name: 'a', text });

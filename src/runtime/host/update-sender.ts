@@ -14,6 +14,9 @@ import type { Playhead } from './playhead.ts';
 import type { EngineWorkerMessage, Notice, RunLoadProgress, RunViewModel, BranchViewModel } from './protocol.ts';
 import { describeEventWithViolation } from './describe-checked-event.ts';
 import type { EngineHostDeps } from './host.ts';
+import { describeEngineFaults, type EngineFaultReport } from '../../core/narration/describe-engine-faults.ts';
+import { ENGINE_VERSION } from '../../core/trace/version.ts';
+import type { KnownFault } from '../../protocols/common/known-faults.ts';
 
 /** Summarizes a timeline branch for the page: its fork point, its last event and the input that made it diverge. */
 const summarizeBranchForUi = (t: Timeline, b: Branch): BranchViewModel => ({
@@ -46,6 +49,8 @@ export class PageUpdateSender {
   private readonly deps: EngineHostDeps;
   private readonly playhead: Playhead;
   private run: LiveRun | null = null;
+  /** The known faults of the open run that the page has been told about. */
+  private readonly announcedFaults = new Set<KnownFault>();
   private frameDue = false;
   private unpainted = false;
   /** Set while outgoing messages wait for the state they describe to be stored. */
@@ -63,6 +68,7 @@ export class PageUpdateSender {
 
   show(run: LiveRun): void {
     this.run = run;
+    this.announcedFaults.clear();
   }
 
   notice(notice: Notice): void {
@@ -137,7 +143,9 @@ export class PageUpdateSender {
     if (!this.frameDue || this.unpainted) return messages;
     this.frameDue = false;
     this.unpainted = true;
-    const frame = buildDisplayedFrame(run.timeline, this.view);
+    const { violationCause, notices } = this.engineFaultsOf(run.timeline);
+    const frame = { ...buildDisplayedFrame(run.timeline, this.view), ...(violationCause === null ? {} : { violationCause }) };
+    if (notices.length > 0) messages.push(() => ({ type: 'notice', notice: knownFaultNotice(notices) }));
     const live = run.timeline.atTip;
     const { playing, speed } = this.playhead;
     messages.push(() => {
@@ -146,7 +154,23 @@ export class PageUpdateSender {
     });
     return messages;
   }
+
+  /** Describes the faults up to the displayed event. `notices` is empty unless one of the faults is new to the page. */
+  private engineFaultsOf({ header, current, shown }: Timeline): EngineFaultReport {
+    const { knownFaults } = shown.world;
+    const report = describeEngineFaults(header.config.engine, { header, journal: current.journal }, shown.violation, knownFaults);
+    const announced = this.announcedFaults.size;
+    for (const { fault } of knownFaults) this.announcedFaults.add(fault);
+    return this.announcedFaults.size > announced ? report : { ...report, notices: [] };
+  }
 }
+
+const knownFaultNotice = (notices: readonly string[]): Notice => ({
+  id: 'known-fault',
+  tone: 'info',
+  title: 'A known fault of an earlier engine',
+  text: `${notices.join(' ')} To see the run without it, move the run to engine ${ENGINE_VERSION} in This run.`,
+});
 
 export function buildDisplayedFrame(t: Timeline, view: LogViewport): Frame {
   const { shown } = t;

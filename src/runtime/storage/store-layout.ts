@@ -18,7 +18,7 @@ import {
 import { isFrozenEngine } from '../../core/trace/version.ts';
 import type { StorageCommitPoint, RunLoadResult, StorageCommitCounts, StoredBranch, StoredRow, StoredRun } from './run-database.ts';
 import { decodeStoredRow, storageChecksum } from './row-codec.ts';
-import { toStoredConfig } from '../../core/sim/config.ts';
+import { DEFAULT_CONFIG, toStoredConfig } from '../../core/sim/config.ts';
 
 export interface StoredMetaRecord {
   readonly key: 'header' | 'branches' | 'about' | 'cut';
@@ -111,7 +111,7 @@ export const toStoredHeader = (run: Pick<StoredRun, 'session' | 'title' | 'heade
 
 /** Puts the engine version back into the configuration. A frozen engine does not know that field and would write it into its traces. */
 export const toRunHeader = ({ engine, header }: StoredHeader): RunHeader =>
-  isFrozenEngine(engine) ? (header as RunHeader) : { ...header, config: { ...header.config, engine } };
+  isFrozenEngine(engine) ? (header as RunHeader) : { ...header, config: { ...DEFAULT_CONFIG, ...header.config, engine } };
 
 export const encodeHeaderRecord = (run: StoredRun): StoredMetaRecord =>
   encodeMetaRecord('header', { ...toStoredHeader(run), needsReplay: run.needsReplay });

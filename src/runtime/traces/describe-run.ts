@@ -10,8 +10,12 @@ import { sanitizeForTerminal } from '../../core/trace/sanitize-terminal.ts';
 import { describeEngineMismatch } from '../../core/trace/engine-mismatch.ts';
 import { hasDigestMismatch, executeBranchOrThrow, openTraceOrScenario, type OpenedTraceOrScenario } from './open-source.ts';
 import type { ExportChunk } from '../../core/trace/exports/exports.ts';
+import { describeEngineFaults } from '../../core/narration/describe-engine-faults.ts';
+import { ENGINE_VERSION } from '../../core/trace/version.ts';
 
 export const formatViolationLine = (v: Violation): string => `Event ${v.event} breaks ${v.invariant}: ${v.says} ${v.facts.join(' ')}`;
+
+export const formatViolationCause = (cause: string): string => `${cause} \`synod move\` replays a trace on engine ${ENGINE_VERSION}.`;
 
 export function* describeRunAsText(source: TraceOperationInput, { events }: { readonly events: boolean }): ChunkedTask<ShowTraceResult> {
   const printed: string[] = [];
@@ -34,11 +38,13 @@ export function* describeRunAsText(source: TraceOperationInput, { events }: { re
   for (const line of printed) yield toPart(`${sanitizeForTerminal(line)}\n`);
   if (last !== null) for (const line of formatWorldState('nodes', last, [])) yield toPart(`${line}\n`);
   if (broken !== null) yield toPart(`${formatViolationLine(broken)}\n`);
+  const { violationCause, notices } = describeEngineFaults(course.header.config.engine, course, broken, last?.knownFaults);
+  if (violationCause !== null) yield toPart(`${formatViolationCause(violationCause)}\n`);
   if (different !== null)
     yield toPart(
       `The file has another digest after event ${different}: from there on this is not the run that was saved.${describeEngineMismatch(file!)}\n`,
     );
-  return { sound: broken === null && different === null };
+  return { sound: broken === null && different === null, faultNotices: notices };
 }
 
 /** Formats the run's title, size, notes, branches and bookmarks. */

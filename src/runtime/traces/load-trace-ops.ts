@@ -8,6 +8,8 @@ import type { ExportEvent } from '../../core/trace/exports/replay-events.ts';
 import { exportFromEvents, isRecordOnlyExportFormat } from '../../core/trace/exports/exports.ts';
 import { withV3ConfigDefaults } from '../../core/trace/upgrade.ts';
 import { wrapAssertionFailures } from './open-source.ts';
+import { describeEngineFaults } from '../../core/narration/describe-engine-faults.ts';
+import { formatViolationCause } from './describe-run.ts';
 
 /**
  * Exports a legacy run to another tool's format. The legacy engine supplies the events and the current code formats them, so format fixes
@@ -23,6 +25,19 @@ const makeLegacyExporter = (legacy: TraceOperations): TraceOperations['write'] =
     yield* wrapAssertionFailures(
       exportFromEvents({ ...header, config: withV3ConfigDefaults(header.config) }, describedEvents(walker, events), events, format, more),
     );
+  };
+
+/** Adds the cause of a violation with all rules on, which a frozen engine cannot know. */
+const makeLegacyDescriber = (legacy: TraceOperations, engine: number): TraceOperations['show'] =>
+  function* show(source, options) {
+    const shown = yield* legacy.show(source, options);
+    if (shown.sound) return shown;
+    const walker = legacy.walk(source);
+    const progress = { done: walker.end, total: walker.end };
+    while (walker.event < walker.end && walker.moment.violation === null && walker.on() !== null) yield { text: '', ...progress };
+    const { violationCause } = describeEngineFaults(engine, walker.course, walker.moment.violation);
+    if (violationCause !== null) yield { text: `${formatViolationCause(violationCause)}\n`, ...progress };
+    return shown;
   };
 
 function* describedEvents(walker: RunCursor, events: number): Generator<ExportEvent> {
@@ -44,7 +59,12 @@ export async function loadTraceOperations({
   const version = resolveEngineVersion(engine);
   if (!isFrozenEngine(version)) return currentTraceOperations;
   const { traces: legacy } = await loadEngine(version);
-  return { ...legacy, write: makeLegacyExporter(legacy), walk: (source) => withUpgradedFrames(legacy.walk(source)) };
+  return {
+    ...legacy,
+    show: makeLegacyDescriber(legacy, version),
+    write: makeLegacyExporter(legacy),
+    walk: (source) => withUpgradedFrames(legacy.walk(source)),
+  };
 }
 
 function withUpgradedFrames(walker: RunCursor): RunCursor {

@@ -7,18 +7,22 @@ import type { TraceFile } from '../../core/trace/trace-file.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
 import { executeBranchOrThrow, openTraceOrScenario } from './open-source.ts';
 import type { ExportChunk } from '../../core/trace/exports/exports.ts';
+import { describeEngineFaults } from '../../core/narration/describe-engine-faults.ts';
+import type { KnownFaultOccurrence } from '../../core/sim/known-fault-log.ts';
+import type { KnownFault } from '../../protocols/common/known-faults.ts';
 
 export function* verifyTraceDigests(source: TraceOperationInput): ChunkedTask<TraceVerification> {
-  const { file } = openTraceOrScenario(source);
+  const { file, course } = openTraceOrScenario(source);
   if (file === null) throw new UserFacingError(`${source.name} is a scenario; expected a trace.`);
-  const found = yield* findFirstMismatch(file);
-  return found === null
-    ? { equal: true, says: `equal, ${describeSize(file)}` }
-    : { equal: false, says: `${found}${describeEngineMismatch(file)}` };
+  const faults = new Map<KnownFault, KnownFaultOccurrence>();
+  const found = yield* findFirstMismatch(file, faults);
+  if (found !== null) return { equal: false, says: `${found}${describeEngineMismatch(file)}` };
+  const { notices } = describeEngineFaults(course.header.config.engine, course, null, [...faults.values()]);
+  return { equal: true, says: `equal, ${describeSize(file)}`, ...(notices.length === 0 ? {} : { faultNotices: notices }) };
 }
 
-// Describes the first mismatch, or returns null if there is none.
-function* findFirstMismatch(file: TraceFile): Generator<ExportChunk, string | null> {
+// Describes the first mismatch, or returns null if there is none. Adds the known faults that the branches meet to `faults`.
+function* findFirstMismatch(file: TraceFile, faults: Map<KnownFault, KnownFaultOccurrence>): Generator<ExportChunk, string | null> {
   for (const b of file.run.branches) {
     const expected = new Map((file.digests.get(b.id) ?? []).map((d) => [d.event, d.digest]));
     const course = toFlattenedRun(file.run, b.id);
@@ -26,6 +30,7 @@ function* findFirstMismatch(file: TraceFile): Generator<ExportChunk, string | nu
     let tip = 0;
     for (const { world } of executeBranchOrThrow(course)) {
       tip = world.events;
+      for (const occurrence of world.knownFaults) if (!faults.has(occurrence.fault)) faults.set(occurrence.fault, occurrence);
       const digest = expected.get(tip);
       if (digest !== undefined && digest !== world.digest())
         return `“${b.name}” differs at event ${tip}: digest ${formatDigest(world.digest())}, the file has ${formatDigest(digest)}; equal up to ${equal}`;

@@ -148,13 +148,13 @@ async function readText(file: ImportedFile): Promise<Result<string>> {
 /** Migrates the open run to the current engine as a new run, keeping the original. */
 export async function migrateToCurrentEngine(): Promise<OpenRunResult> {
   const title = useRunState.getState().run?.title ?? '';
-  return replaceRun(`“${title}” by today’s engine`, async () => {
+  return replaceRun(`“${title}” on the current engine`, async () => {
     const { says } = await engine.request('move-run');
     showNotice({
       id: 'moved',
       tone: 'info',
-      title: 'The run goes by today’s engine now',
-      text: `${says} As it was, it stays among My runs.`,
+      title: 'The run now uses the current engine',
+      text: `${says} The original stays in My runs.`,
     });
   });
 }

@@ -3,11 +3,12 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { TraceGrade, ChunkedTask } from '../../../runtime/engines/engine.ts';
 import { loadEngine } from '../../../runtime/engines/load.ts';
-import { STALE_READ_SCENARIOS } from '../../../runtime/engines/testing.ts';
+import { ENGINE_4_ONLY_SCENARIO, STALE_READ_SCENARIO, STALE_READ_SCENARIOS } from '../../../runtime/engines/testing.ts';
 import { makeRunAnnotations } from '../../../core/history/run-annotations.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
 import { readGradingAssignment, loadAssignment } from './load-assignment.ts';
 import { SubmissionGrader } from './submission-grader.ts';
+import { makeWorld } from '../../../api/index.ts';
 
 const released = (path: string): string => readFileSync(new URL(`../../../../tools/released/${path}`, import.meta.url), 'utf8');
 
@@ -80,6 +81,24 @@ describe('engine 3', () => {
     expect(await grade(`goal violation\nfrom below\n${/^cluster .*/m.exec(scenario)![0]}`, await onEngine3(scenario))).toMatchObject({
       verdict: 'passed',
     });
+  });
+});
+
+describe('engine 4', () => {
+  const CHALLENGE = `goal violation\nfrom below\n${/^cluster .*/m.exec(STALE_READ_SCENARIO)![0]}`;
+
+  it('keeps the verdict of a run that meets a known fault, unless the challenge names a later engine', async () => {
+    for (const run of [makeWorld(`engine 4\n${STALE_READ_SCENARIO}`).trace(), STALE_READ_SCENARIO]) {
+      expect(await grade(CHALLENGE, run)).toMatchObject({ verdict: 'passed', why: expect.stringContaining('bug of engine 4') });
+      expect(await grade(`engine 4\n${CHALLENGE}`, run)).toMatchObject({ verdict: 'passed', why: 'Every goal is reached.' });
+      expect((await grade(`engine 5\n${CHALLENGE}`, run)).verdict).not.toBe('passed');
+    }
+  });
+
+  it('starts a challenge on the engine of the submission', async () => {
+    const challenge = `goal leader n1\nfrom below\n${ENGINE_4_ONLY_SCENARIO}`;
+    const run = makeWorld(`engine 4\n${ENGINE_4_ONLY_SCENARIO}restart n4\nrun 100ms\ntimeout n1\nrun until leader n1\nstep`).trace();
+    expect(await grade(challenge, run)).toMatchObject({ verdict: 'passed' });
   });
 });
 

@@ -44,11 +44,11 @@ export class SubmissionGrader {
   /** A scenario that names no engine may have been written for any built-in engine, so it passes if it passes on one of them. */
   private async gradeScenario(source: TraceOperationInput, drive: TaskDriver): Promise<TraceGrade> {
     const choice = await chooseEngine([source.text]);
-    if (!choice.ok) throw new UserFacingError(`${source.name}: ${choice.error}`);
-    const { engine, runs } = choice.value;
-    const graded = await this.gradeOn(engine, { ...source, text: runs[0]!.text }, drive);
+    const graded = choice.ok
+      ? await this.gradeOn(choice.value.engine, { ...source, text: choice.value.runs[0]!.text }, drive)
+      : makeRejectedGrade(this.challenge, `${source.name}: ${choice.error}`);
     if (graded.verdict === 'passed' || declaredEngineVersion(source.text) !== null) return graded;
-    for (const earlier of BUILT_IN_ENGINES.filter((version) => version < engine && !this.requiresLaterEngine(version)).reverse()) {
+    for (const earlier of BUILT_IN_ENGINES.filter((version) => version < ENGINE_VERSION && !this.requiresLaterEngine(version))) {
       const regraded = await this.gradeOn(earlier, { ...source, text: appendEngineDirective(source.text, earlier) }, drive);
       if (regraded.verdict === 'passed') return regraded;
     }

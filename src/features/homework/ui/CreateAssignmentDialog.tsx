@@ -107,7 +107,7 @@ export function CreateAssignmentDialog() {
         open
         onClose={closeDialog}
         title="Make an assignment"
-        text={`This run goes by engine ${frozenEngine}. Move it to today’s engine first: This run, in the rail, has the button.`}
+        text={`This run uses engine ${frozenEngine}. First move it to the current engine in This run.`}
       />
     );
   return (

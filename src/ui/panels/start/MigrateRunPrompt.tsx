@@ -1,6 +1,7 @@
-// Explains that a run uses a legacy engine, and offers to migrate it to the current engine.
+// Explains that a run uses an earlier engine, and offers to migrate it to the current engine.
 import { useState } from 'react';
 import { migrateToCurrentEngine } from '../../state/run-files.ts';
+import { ENGINE_VERSION, isFrozenEngine } from '../../../core/trace/version.ts';
 import { Button } from '../../kit/Button.tsx';
 import './start.css';
 
@@ -14,11 +15,12 @@ export function MigrateRunPrompt({ version }: { readonly version: number }) {
   return (
     <>
       <p className="migrate-intro">
-        Engine {version} made this run and goes on with it, so that it stays as it was. Newer rules and tools need today’s engine. There the
-        same inputs may lead to other events; the run as it is stays among My runs.
+        This run uses engine {version}, so that it replays unchanged, including that engine’s known faults.
+        {isFrozenEngine(version) && ' Newer rules and tools need the current engine.'} On engine {ENGINE_VERSION}, the same inputs may lead
+        to other events. The original stays in My runs.
       </p>
       <Button disabled={migrating} onClick={() => void migrate()}>
-        {migrating ? 'One moment' : 'Move to today’s engine'}
+        {migrating ? 'Moving…' : `Move to engine ${ENGINE_VERSION}`}
       </Button>
     </>
   );

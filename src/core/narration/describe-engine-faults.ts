@@ -1,0 +1,56 @@
+// Tells the user that a run of an earlier engine has met one of that engine's faults.
+import { formatInteger } from '../../base/units.ts';
+import { KNOWN_FAULTS, type KnownFault } from '../../protocols/common/known-faults.ts';
+import { isUnexpectedViolation } from '../checks/unexpected-violation.ts';
+import type { Violation } from '../sim/events.ts';
+import type { KnownFaultOccurrence } from '../sim/known-fault-log.ts';
+import type { FlattenedRun } from '../trace/exports/replay-events.ts';
+import { ENGINE_VERSION } from '../trace/version.ts';
+
+export interface EngineFaultReport {
+  /** Blames the engine for a violation with all rules on. Null for any other violation, and on the current engine. */
+  readonly violationCause: string | null;
+  /** One message for each known fault that `violationCause` does not name. */
+  readonly notices: readonly string[];
+}
+
+/** Faults that can make replicas diverge, and so can violate any invariant. */
+const LOG_FAULTS: readonly KnownFault[] = ['adopt-stale-stop', 'keep-old-proposals'];
+/** The faults that can violate only the invariants about reads, by invariant. */
+const READ_FAULTS: Readonly<Record<string, readonly KnownFault[]>> = {
+  I10: ['keep-read-confirmed', 'overwrite-lease'],
+  I11: ['overwrite-lease'],
+};
+
+/** `faults` are those that the run has met so far. Frozen engines report none. */
+export function describeEngineFaults(
+  engine: number,
+  run: Pick<FlattenedRun, 'header' | 'journal'>,
+  violation: Violation | null,
+  faults: readonly KnownFaultOccurrence[] = [],
+): EngineFaultReport {
+  if (engine === ENGINE_VERSION) return { violationCause: null, notices: [] };
+  const causes = violation !== null && isUnexpectedViolation(run, violation) ? possibleCauses(violation, faults) : null;
+  return {
+    violationCause: causes === null ? null : describeViolationCause(engine, causes),
+    notices: faults
+      .filter((occurrence) => causes?.includes(occurrence) !== true)
+      .map((occurrence) => `The run meets a known fault of engine ${engine}, ${describeFault(occurrence)}`),
+  };
+}
+
+function possibleCauses({ invariant, event }: Violation, faults: readonly KnownFaultOccurrence[]): readonly KnownFaultOccurrence[] {
+  const candidates = [...LOG_FAULTS, ...(READ_FAULTS[invariant] ?? [])];
+  return faults.filter((occurrence) => occurrence.event <= event && candidates.includes(occurrence.fault));
+}
+
+/** Explains a violation with all rules on. Without `causes`, the message does not claim which fault led to it. */
+export function describeViolationCause(engine: number, causes: readonly KnownFaultOccurrence[] = []): string {
+  if (causes.length === 0)
+    return `All rules are on, but the run uses engine ${engine}. Earlier engines have known faults that can violate an invariant.`;
+  const named = causes.map(describeFault).join(' The run also meets ');
+  return `This is a known fault of engine ${engine}, ${named} Engine ${ENGINE_VERSION} fixes ${causes.length === 1 ? 'it' : 'them'}.`;
+}
+
+const describeFault = ({ fault, event }: KnownFaultOccurrence): string =>
+  `“${fault}”, from event ${formatInteger(event)}: ${KNOWN_FAULTS[fault]}`;
