@@ -2,6 +2,7 @@
 // round trips per command, leader churn, throughput, latency and crash loss by disk and sync policy, membership change pauses, and recovery
 // with and without checkpoints.
 import { drainGenerator } from '../src/core/history/searching.ts';
+import { ok } from '../src/base/result.ts';
 import { ms, type Micros, type NodeId } from '../src/base/units.ts';
 import { COMPARISON_TOPIC_IDS } from '../src/features/compare/model/comparison.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../src/core/sim/config.ts';
@@ -17,6 +18,7 @@ import type { World } from '../src/core/sim/world.ts';
 import { parseArguments, readArgumentsOrExit } from '../src/cli/arguments.ts';
 import { runComparisonReport } from './measure-protocols.ts';
 import type { MultiPaxos } from '../src/protocols/paxos/simulation/multi-paxos.ts';
+import { measureFailover } from './measure-failover.ts';
 
 const WARM_UP = ms(2_000);
 const MEASURED = ms(10_000);
@@ -364,7 +366,7 @@ function churn(): void {
 }
 
 // If topics or links are given, run only those comparisons.
-const USAGE = `npm run measure -- [TOPIC | LINK …]\n\n  TOPIC  ${COMPARISON_TOPIC_IDS.join(', ')}\n  LINK   a link copied in Compare`;
+const USAGE = `npm run measure -- [TOPIC | LINK …]\n\n  TOPIC  ${COMPARISON_TOPIC_IDS.join(', ')}, failover\n  LINK   a link copied in Compare`;
 const requested = readArgumentsOrExit(USAGE, (args) => parseArguments(args, { command: 'measure', allowPositionals: true }).positionals);
 if (requested.length === 0) {
   messagesPerCommand();
@@ -379,7 +381,7 @@ if (requested.length === 0) {
   recovery();
 }
 for (const topicOrLink of requested.length === 0 ? COMPARISON_TOPIC_IDS : requested) {
-  const text = runComparisonReport(topicOrLink);
+  const text = topicOrLink === 'failover' ? ok(measureFailover()) : runComparisonReport(topicOrLink);
   if (text.ok) console.log(`\n${text.value}`);
   else {
     console.error(text.error);

@@ -35,7 +35,7 @@ export interface CounterexampleSize {
 export interface FailingSeedSummary {
   readonly seed: number;
   /**
-   * `violation`: an invariant check failed. `stuck`: requests stay unanswered without faults. `failed`: the engine reached an impossible
+   * `violation`: an invariant check failed. `stuck`: the cluster stalls despite a healthy quorum. `failed`: the engine reached an impossible
    * state.
    */
   readonly kind: 'violation' | 'stuck' | 'failed';

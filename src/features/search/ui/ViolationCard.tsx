@@ -129,7 +129,7 @@ function ViolationActions({ play, found }: { readonly play: ReplayableRun; reado
 
 /** Returns a warning to show before the user opens the counterexample, or '' if none is needed. */
 function describeCaveat({ stops, scenario, whyNot }: ReplayableRun, { kind }: FailingSeedSummary): string {
-  if (kind === 'stuck') return 'No check is broken: the world is calm, and goes on without an answer.';
+  if (kind === 'stuck') return 'No invariant is violated, but the cluster stalls although a quorum is healthy.';
   if (kind === 'failed') return 'The engine halts there, and says why.';
   if (scenario === null) return `It cannot be written as a scenario${whyNot === '' ? '' : `: ${whyNot}`} The run itself can be opened.`;
   return stops
