@@ -1,6 +1,6 @@
 // A run from a legacy engine opens unchanged, and migrates to the current engine only on request.
 import { readFileSync } from 'node:fs';
-import { lessonForEngine3, ENGINE_3_ONLY_SCENARIO } from '../src/runtime/engines/testing.ts';
+import { lessonForEngine3, ENGINE_3_ONLY_SCENARIO, STALE_READ_SCENARIO } from '../src/runtime/engines/testing.ts';
 import { expect, test, type LabPage } from './lab.ts';
 
 const LEGACY_TRACE = readFileSync(new URL('../tools/released/engine-3/world-leader-dies.synod', import.meta.url), 'utf8');
@@ -52,6 +52,18 @@ test('a run saved by an earlier release opens unchanged and migrates to a new ru
   await expect(lab.notice('The run now uses the current engine')).toContainText(/On engine \d+ /);
   expect((await lab.run()).id).not.toBe(id);
   await expect(page.getByRole('button', { name: 'Try every order' })).toBeVisible();
+});
+
+test('a run of engine 4 has the current tools, names its known fault, and moves to the current engine', async ({ lab, page }) => {
+  const banners = page.getByRole('region', { name: 'State of the run' });
+  await lab.openPaused();
+  await drop(lab, 'stale.txt', `engine 4\n${STALE_READ_SCENARIO}`);
+  await expect(banners).toContainText('known fault of engine 4, “keep-read-confirmed”');
+  await page.keyboard.press('Shift+V');
+  await expect(page.getByRole('button', { name: 'Try every order' })).toBeVisible();
+  await banners.getByRole('button', { name: /^Move to engine \d+$/ }).click();
+  await expect(lab.notice('The run now uses the current engine')).toBeVisible();
+  await expect(banners).not.toContainText(/does not hold|known fault/);
 });
 
 test('a link from an earlier release opens unchanged, works in every drawer, continues, and survives a reload', async ({ lab, page }) => {

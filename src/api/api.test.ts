@@ -4,6 +4,7 @@ import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
 import { toFlattenedRun, replayFlattenedRun } from '../core/trace/exports/replay-events.ts';
 import { readTrace } from '../core/trace/trace-file.ts';
 import { makeWorld, type World } from './index.ts';
+import { ENGINE_4_ONLY_SCENARIO, STALE_READ_SCENARIO } from '../runtime/engines/testing.ts';
 
 const CLUSTER = 'title Three\ncluster 3 exact seed=7\n';
 
@@ -100,5 +101,33 @@ describe('World API', () => {
     expect(() => world.do('crash n1\ncrash n1')).toThrow(/^Line 2: /);
     expect(world.read().nodes[0]!.status).toBe('crashed');
     expect(() => world.is('unicorn')).toThrow(/unicorn/);
+  });
+});
+
+describe('engines', () => {
+  const [START, TRANSFER] = ENGINE_4_ONLY_SCENARIO.split(/(?=transfer)/) as [string, string];
+
+  it('runs a scenario on the engine that it names, and explains a violation by a known fault', () => {
+    const world = makeWorld(`engine 4\n${STALE_READ_SCENARIO}`);
+    expect([world.engine, world.check()?.cause]).toEqual([4, expect.stringContaining('keep-read-confirmed')]);
+    expect(readTrace(world.trace())).toMatchObject({ value: { run: { header: { config: { engine: 4 } } } } });
+    expect(makeWorld(STALE_READ_SCENARIO).check()).toBeNull();
+  });
+
+  it('falls back to engine 4 when a call cannot finish', () => {
+    const trace = makeWorld(`engine 4\n${START}step\n${TRANSFER}`).trace();
+    expect(makeWorld(`${START}step\n${TRANSFER}`).trace()).toBe(trace);
+    const world = makeWorld(START);
+    expect(() => world.do('expect chosen 99')).toThrow('does not hold');
+    world.step();
+    expect(world.engine).toBe(5);
+    world.do(TRANSFER);
+    expect([world.engine, world.trace()]).toEqual([4, trace]);
+  });
+
+  it('does not fall back from a named engine, after the runs have diverged, or into a violation', () => {
+    expect(() => makeWorld(`engine 5\n${ENGINE_4_ONLY_SCENARIO}`)).toThrow('did not come');
+    expect(() => makeWorld(`${START}transfer to n2\nrun 1ms`).do('run until candidacy n2 within 100ms')).toThrow('did not come');
+    expect(() => makeWorld(`${STALE_READ_SCENARIO}expect violation`)).toThrow('does not hold');
   });
 });

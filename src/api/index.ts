@@ -11,6 +11,8 @@ export const makeWorld = (scenario = ''): World => new ScriptedSimulation(scenar
 
 /** A simulated cluster. The same scenario and calls always produce the same run. */
 export interface World {
+  /** The engine version that executes the run. If the scenario names none, a call that cannot finish may switch to an earlier engine. */
+  readonly engine: number;
   /** Number of events executed so far. */
   readonly events: number;
   /** Virtual time in microseconds. */
@@ -115,4 +117,6 @@ export interface Violation {
   readonly text: string;
   /** Descriptions of the two observations that contradict each other and so violate the invariant. */
   readonly facts: readonly [string, string];
+  /** Set if an earlier engine violates the invariant with all rules on. Describes that engine's known fault. */
+  readonly cause?: string;
 }

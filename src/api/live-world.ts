@@ -17,6 +17,9 @@ import type { LogCellViewModel, LogViewModel } from '../core/view/frame.ts';
 import { MAX_VISIBLE_SLOTS, buildLogFrame } from '../core/view/project-log.ts';
 import { buildLeaderFrame, buildNodeFrame } from '../core/view/project-node.ts';
 import { frameBuilderOf } from '../core/view/protocol-view.ts';
+import { describeEngineFaults } from '../core/narration/describe-engine-faults.ts';
+import { BUILT_IN_ENGINES } from '../core/trace/version.ts';
+import { EngineFallback, positionOf, type CallResult } from './engine-fallback.ts';
 
 /** Converts a running simulation to the public `State` type, using the same view models as the web app. */
 function buildApiClusterState(runner: ScenarioRunner): State {
@@ -64,15 +67,25 @@ function slotsOf(first: Slot, cells: readonly LogCellViewModel[]): LogSlot[] {
 
 export class ScriptedSimulation implements World {
   private readonly title: string;
-  private readonly script: ScenarioInterpreter;
+  private script: ScenarioInterpreter;
+  /** Null if the scenario names its engine, or after the fallback. */
+  private fallback: EngineFallback | null;
 
   constructor(scenario: string) {
     const read = unwrap(
       readScenario(scenario.startsWith('world:') ? unwrap(builtInScenarioText(scenario.slice('world:'.length))) : scenario),
     );
     this.title = read.title;
-    this.script = new ScenarioInterpreter(scenarioToRunHeader(read), 'asked', false, Infinity);
+    const start = (engine: number): ScenarioInterpreter =>
+      new ScenarioInterpreter(scenarioToRunHeader({ ...read, config: { ...read.config, engine } }), 'asked', false, Infinity);
+    this.script = start(read.config.engine);
+    const previous = BUILT_IN_ENGINES.at(-2);
+    this.fallback = read.engine === null && previous !== undefined ? new EngineFallback(start(previous)) : null;
     this.runBlocks(read.blocks);
+  }
+
+  get engine(): number {
+    return this.script.runner.header.config.engine;
   }
 
   get events(): number {
@@ -84,6 +97,7 @@ export class ScriptedSimulation implements World {
   }
 
   step(): Event | null {
+    this.fallback?.record(stepCall);
     const { runner } = this.script;
     if (runner.step() !== null) return null;
     const { event, at, actor, text, rules, cause } = describeEvent(runner.last!, runner.world);
@@ -104,8 +118,11 @@ export class ScriptedSimulation implements World {
   }
 
   check(): Violation | null {
-    const { violation: found } = this.script.runner;
-    return found === null ? null : { invariant: found.invariant, event: found.event, text: found.says, facts: found.facts };
+    const { runner } = this.script;
+    const { violation: found } = runner;
+    if (found === null) return null;
+    const { violationCause: cause } = describeEngineFaults(this.engine, runner, found, runner.world.knownFaults);
+    return { invariant: found.invariant, event: found.event, text: found.says, facts: found.facts, ...(cause === null ? {} : { cause }) };
   }
 
   trace(): string {
@@ -116,14 +133,29 @@ export class ScriptedSimulation implements World {
   }
 
   private runBlocks(blocks: readonly ScenarioBlock[]): string {
-    this.script.setEventRecording(hasShowEventsDirective({ blocks }));
-    let failure: string | null = null;
-    for (const block of blocks) failure ??= runScenarioBlock(this.script, block);
-    this.script.setEventRecording(false);
-    const printed = this.script.take().join('\n');
-    if (failure !== null) throw new Error(failure);
-    return printed;
+    const call = (script: ScenarioInterpreter): CallResult => executeBlocks(script, blocks);
+    const start = positionOf(this.script);
+    const { printed, failure } = call(this.script);
+    if (failure === null) {
+      this.fallback?.record(call);
+      return printed;
+    }
+    const retried = this.fallback?.retry(call, this.script, start) ?? null;
+    if (retried === null) throw new Error(failure);
+    this.script = this.fallback!.script;
+    this.fallback = null;
+    return retried.printed;
   }
+}
+
+const stepCall = ({ runner }: ScenarioInterpreter): void => void runner.step();
+
+function executeBlocks(script: ScenarioInterpreter, blocks: readonly ScenarioBlock[]): CallResult {
+  script.setEventRecording(hasShowEventsDirective({ blocks }));
+  let failure: string | null = null;
+  for (const block of blocks) failure ??= runScenarioBlock(script, block);
+  script.setEventRecording(false);
+  return { printed: script.take().join('\n'), failure };
 }
 
 function unwrap<T>(read: Result<T>): T {

@@ -40,7 +40,7 @@ const CLUSTER_FIELDS = [
   'clientTimeoutMicros',
 ] as const satisfies readonly ConfigFieldName[];
 
-/** Builds the comparison's cluster from a run, with timeouts long enough for a stable leader. */
+/** Builds the comparison's cluster from a run, with timeouts long enough for a stable leader. It uses the current engine. */
 export function toComparisonCluster(run: Partial<WorldConfig>): WorldConfig {
   const cluster = { ...DEFAULT_CONFIG, ...Object.fromEntries(CLUSTER_FIELDS.map((f) => [f, run[f] ?? DEFAULT_CONFIG[f]])) };
   return { ...cluster, ...suggestLongerTimeouts(cluster) };
@@ -100,7 +100,7 @@ export interface ComparisonReport {
 
 /** Example: `#compare=costs&seeds=20&with=nodes=3+delay=5ms`. */
 export const comparisonFragment = ({ topic, seeds, cluster }: ProtocolComparison): string =>
-  formatMeasurementUrlHash({ compare: topic, seeds, with: formatLinkSettings(cluster) });
+  formatMeasurementUrlHash({ compare: topic, seeds, with: formatLinkSettings(cluster) }, cluster.engine);
 
 export function parseComparisonFragment(params: FragmentParams): Result<ProtocolComparison> {
   const topic = COMPARISON_TOPIC_IDS.find((t) => t === params.get('compare'));
@@ -110,7 +110,7 @@ export function parseComparisonFragment(params: FragmentParams): Result<Protocol
     return invalidUrlParamError(params, 'seeds', `1 to ${MAX_COMPARISON_SEEDS}`);
   const settings = parseLinkSettings(params, defaultProtocolComparison(topic).cluster);
   if (!settings.ok) return settings;
-  const cluster = toComparisonCluster(topic === 'outages' ? {} : settings.value);
+  const cluster = { ...toComparisonCluster(topic === 'outages' ? {} : settings.value), engine: settings.value.engine };
   const [unused] = changedConfigFields(DEFAULT_CONFIG, settings.value).filter((name) => cluster[name] === DEFAULT_CONFIG[name]);
   return unused === undefined
     ? ok({ topic, seeds, cluster })

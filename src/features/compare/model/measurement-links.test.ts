@@ -65,7 +65,20 @@ it('formats links as released', () => {
   expect(explorationFragment('abc', 12, { faults: ZERO_FAULT_COUNTS, condition: '' })).toBe(`trace=abc&event=12&explore=none${engine}`);
 });
 
-it('warns about a link from a different engine version', () => {
+it('measures on the engine of the link, and shares that engine again', () => {
+  for (const topic of COMPARISON_TOPIC_IDS) {
+    const comparison = defaultProtocolComparison(topic);
+    const onEngine4 = { ...comparison, cluster: { ...comparison.cluster, engine: 4 } };
+    expect(parseComparisonFragment(parseFragment(comparisonFragment(onEngine4)))).toEqual(ok(onEngine4));
+  }
+  const link = 'measure=window&values=1,4&warm-up=1s&span=1s&with=nodes=3&engine=4';
+  const sweep = parseSweepUrlHash(parseFragment(link));
+  expect(sweep.ok && [sweep.value.base.engine, formatSweepUrlHash(sweep.value)]).toEqual([4, link]);
+  expect(engineMismatchWarning(parseFragment(link))).toBeNull();
+  expect(parseSweepUrlHash(parseFragment(link.replace(/4$/, '3')))).toMatchObject({ value: { base: { engine: ENGINE_VERSION } } });
+});
+
+it('warns about a link from an engine that cannot measure', () => {
   expect(engineMismatchWarning(parseFragment(comparisonFragment(defaultProtocolComparison('costs'))))).toBeNull();
   expect(engineMismatchWarning(parseFragment('engine=99'))).toContain('engine 99');
 });

@@ -40,14 +40,14 @@ interface OutageCase {
 }
 
 /** Always uses the default cluster, because the scenarios determine the number of nodes. */
-export function* partialConnectivityReport({ seeds }: ProtocolComparison): MeasurementTask<ComparisonReport> {
+export function* partialConnectivityReport({ seeds, cluster }: ProtocolComparison): MeasurementTask<ComparisonReport> {
   const rows: ReportCell[][] = [];
   const cases: OutageCase[] = [];
   const survivors: string[] = [];
   const differences: string[] = [];
   for (const { contender, guards, claims } of OUTAGE_PROTOCOL_VARIANTS) {
     const name = `${contender.name}${guards ? ' + PV/CQ' : ''}`;
-    const config = { ...DEFAULT_CONFIG, ...contender.settings, preVote: guards, checkQuorum: guards };
+    const config = { ...DEFAULT_CONFIG, engine: cluster.engine, ...contender.settings, preVote: guards, checkQuorum: guards };
     const row: ReportCell[] = [{ text: name }];
     let survives = true;
     for (const scenario of OUTAGE_SCENARIOS) {

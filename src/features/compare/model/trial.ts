@@ -28,7 +28,7 @@ export class MeasurementTrial {
   constructor(cluster: WorldConfig) {
     const config = { ...cluster, checkpointEvery: 0, readPercent: 0, thinkMicros: Math.round(cluster.electionTimeoutMicros / 10) };
     this.world = makeAnyWorld({ config });
-    this.lines = [printClusterDirective(config)];
+    this.lines = [`engine ${config.engine}`, printClusterDirective(config)];
   }
 
   /** Runs the simulation for a duration of `timeouts` times the election timeout. */

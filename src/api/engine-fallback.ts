@@ -1,0 +1,53 @@
+// Keeps programs working that name no engine and were written for the previous one. If a call cannot finish on the current engine, the
+// program's calls are repeated on the previous engine, under the rules in docs/reference/compatibility.md.
+import type { Micros } from '../base/units.ts';
+import { hasUnexpectedViolation, isUnexpectedViolation } from '../core/checks/unexpected-violation.ts';
+import type { ScenarioInterpreter } from '../core/scenario/interpreter.ts';
+import { replayFlattenedRun } from '../core/trace/exports/replay-events.ts';
+
+export interface CallResult {
+  readonly printed: string;
+  /** Why the call ended early, or null. */
+  readonly failure: string | null;
+}
+
+type WorldCall<T = unknown> = (script: ScenarioInterpreter) => T;
+
+interface RunPosition {
+  readonly digest: number;
+  readonly clock: Micros;
+}
+
+export const positionOf = ({ runner }: ScenarioInterpreter): RunPosition => ({ digest: runner.world.digest(), clock: runner.clock });
+
+export class EngineFallback {
+  /** The run on the previous engine. It executes calls only when a call has failed on the current engine. */
+  readonly script: ScenarioInterpreter;
+  /** The calls that `script` has not executed yet. Null once the two runs differ, because the program has already seen the current run. */
+  private pending: WorldCall[] | null = [];
+
+  constructor(script: ScenarioInterpreter) {
+    this.script = script;
+  }
+
+  record(call: WorldCall): void {
+    this.pending?.push(call);
+  }
+
+  /** Repeats a call that failed in `current`, where it began at `start`. Returns its result if the program may continue on `script`. */
+  retry(call: WorldCall<CallResult>, current: ScenarioInterpreter, start: RunPosition): CallResult | null {
+    if (this.pending === null || isUnexpectedViolation(current.runner, current.runner.violation)) return this.giveUp();
+    for (const earlier of this.pending.splice(0)) earlier(this.script);
+    const { digest, clock } = positionOf(this.script);
+    if (digest !== start.digest || clock !== start.clock) return this.giveUp();
+    const result = call(this.script);
+    if (result.failure !== null) return null;
+    const { runner } = this.script;
+    return hasUnexpectedViolation(runner, replayFlattenedRun(runner)) ? this.giveUp() : result;
+  }
+
+  private giveUp(): null {
+    this.pending = null;
+    return null;
+  }
+}
