@@ -104,9 +104,16 @@ export const readTraceSource = (name: string, branch: string | null = null): Tra
   branch,
 });
 
-/** Throws if no engine can run the scenario. Falling back to a legacy engine is reported on stderr. */
+/** Prints a scenario's warnings on standard error. Built-in scenarios get none, because the user cannot edit them. */
+export const warningPrinterFor =
+  (name: string) =>
+  (warning: string): void => {
+    if (!name.startsWith('world:')) printStderr(sanitizeForTerminal(`${name}: warning: ${warning}`));
+  };
+
+/** Throws if no engine can run the scenario. Warnings and a fallback to a legacy engine are reported on stderr. */
 export async function engineForScenario({ name, text }: TraceOperationInput, options?: ChooseEngineOptions): Promise<EngineChoice> {
-  const choice = await chooseEngine([text], options);
+  const choice = await chooseEngine([text], { ...options, warn: warningPrinterFor(name) });
   if (!choice.ok) throw new UserFacingError(`${name}: ${choice.error}`);
   if (choice.value.notice !== null) printStderr(sanitizeForTerminal(`${name}: ${choice.value.notice}`));
   return choice.value;

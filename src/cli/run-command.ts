@@ -17,7 +17,7 @@ import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { executeBranchOrThrow, wrapAssertionFailures } from '../runtime/traces/open-source.ts';
 import { formatViolationCause, formatViolationLine } from '../runtime/traces/describe-run.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
-import { readTraceSource, engineForScenario } from './files.ts';
+import { readTraceSource, engineForScenario, warningPrinterFor } from './files.ts';
 import { printStderr, writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { isUnexpectedViolation } from '../core/checks/unexpected-violation.ts';
@@ -133,7 +133,7 @@ async function readWithEngine({ name, text }: TraceOperationInput): Promise<Resu
   if (unknown !== null) return errorResult(unknown);
   const read = readScenario(text);
   if (!read.ok) return read;
-  const choice = await chooseEngine([text]);
+  const choice = await chooseEngine([text], { warn: warningPrinterFor(name) });
   if (!choice.ok) return ok({ ...read.value, engine: defaultEngine });
   const { engine, notice, runs } = choice.value;
   if (notice !== null) printStderr(sanitizeForTerminal(`${name}: ${notice}`));

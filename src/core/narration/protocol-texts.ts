@@ -3,6 +3,7 @@
 import type { ConfigFieldName } from '../sim/config.ts';
 import type { BallotViewModel } from '../view/frame.ts';
 import type { TimelineMarkerKind } from '../view/marker-icons.ts';
+import type { ProtocolLimitations } from '../sim/limitation.ts';
 
 /** Short protocol-specific UI strings, included in the initial bundle. Look them up with `protocolUiTextsOf`. */
 export interface ProtocolUiStrings {
@@ -104,6 +105,8 @@ export interface ProtocolHelp {
   readonly glossary: Definitions;
   /** Protocol-specific overrides for the descriptions of configuration fields. */
   readonly settings: Partial<Record<ConfigFieldName, string>>;
+  /** Rules that find the settings, messages and conditions without effect in a configuration. */
+  readonly limitations?: ProtocolLimitations;
   /** Help text on the cost of a read that is replicated through the log. */
   readonly logRead: string;
   /** Help text on why a node that lost its disk must not participate. Displayed after the node's name. */

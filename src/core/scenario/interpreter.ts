@@ -3,7 +3,7 @@ import { assertNever } from '../../base/assert.ts';
 import type { Violation, AnyEventRecord } from '../sim/events.ts';
 import type { SimulationInput, RunHeader } from '../sim/inputs.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import { describeEvent } from '../narration/describe.ts';
+import { describeEvent, describeNodeRefusal } from '../narration/describe.ts';
 import { BUILT_IN_ENGINES } from '../trace/version.ts';
 import { printCondition, type ScenarioCondition } from './condition.ts';
 import type { ScenarioDirective, TraceLevel } from './directive.ts';
@@ -29,6 +29,8 @@ type MessageDirective = Extract<ScenarioDirective, { kind: 'message' }>;
 /** Executes the directives of one scenario and collects their output. Mutable; do not share. */
 export class ScenarioInterpreter {
   readonly runner: ScenarioRunner;
+  /** One warning for each line whose input a node refused. Such a line does not end the scenario. */
+  readonly warnings: string[] = [];
   private readonly verbosity: ScenarioVerbosity;
   private lines: string[] = [];
   private level: TraceLevel;
@@ -56,10 +58,10 @@ export class ScenarioInterpreter {
   }
 
   /**
-   * Executes one directive.
+   * Executes one directive. `where` locates it in warnings.
    * @throws ScenarioStuckError
    */
-  do(d: ScenarioDirective): void {
+  do(d: ScenarioDirective, where = ''): void {
     switch (d.kind) {
       case 'head':
         return d.name === 'engine' ? this.checkEngine(Number(d.text)) : undefined;
@@ -72,7 +74,7 @@ export class ScenarioInterpreter {
         return;
       case 'input':
         for (let n = 0; n < (d.times ?? 1); n++) this.input(d.input);
-        return;
+        return this.warnIfRefused(where);
       case 'message':
         return this.onMessage(d);
       case 'crash-after-write':
@@ -119,6 +121,11 @@ export class ScenarioInterpreter {
   private input(input: SimulationInput): void {
     const rejection = this.runner.input(input);
     if (rejection !== null && this.verbosity !== 'everything') throw new ScenarioStuckError(rejection);
+  }
+
+  private warnIfRefused(where: string): void {
+    const refusal = describeNodeRefusal(this.runner.last!, this.runner.world);
+    if (refusal !== null) this.warnings.push(`${where}: ${refusal}`);
   }
 
   private onMessage(d: MessageDirective): void {

@@ -8,6 +8,7 @@ import {
   messageBallotOf,
   logEntryInMessage,
   MESSAGE_TYPES,
+  messageHasType,
   messageSlotOf,
   messageSpecOf,
   type AnyMessageType,
@@ -106,7 +107,7 @@ function takeContent(words: TokenReader): string {
 }
 
 export function matchesMessagePattern(p: MessagePattern, f: AnyInFlightMessage): boolean {
-  if (p.type !== 'any' && p.type !== f.message.type) return false;
+  if (p.type !== 'any' && !messageHasType(f.message, p.type)) return false;
   if (p.from !== null && p.from !== f.from) return false;
   if (p.to !== null && p.to !== f.to) return false;
   if (p.slot !== null && !isWithin(messageSlotOf(f.message), p.slot, p.lastSlot ?? p.slot)) return false;

@@ -37,12 +37,12 @@ export function loadAndSetUpScenario(text: string, seed?: number, print?: LinePr
   return stuck === null ? ok(opened) : errorResult(stuck);
 }
 
-/** Runs a scenario as far as it goes. `stuck` is the reason why it ended early, or null. */
+/** Runs a scenario as far as it goes. `stuck` is the reason why it ended early, or null. `refusals` describes the inputs that nodes refused. */
 export function executeScenario(
   scenario: Scenario,
   seed = scenario.config.seed,
   print?: LinePrinter,
-): { readonly opened: LoadedScenario; readonly stuck: string | null } {
+): { readonly opened: LoadedScenario; readonly stuck: string | null; readonly refusals: readonly string[] } {
   const header = scenarioToRunHeader({ ...scenario, config: { ...scenario.config, seed } });
   const script =
     print === undefined
@@ -55,5 +55,9 @@ export function executeScenario(
   }
   const { journal, events, clock, violation } = script.runner;
   const { title, about, tries } = scenario;
-  return { opened: { title, about, tries, header, journal, startEvent: events, startAt: clock, violation }, stuck };
+  return {
+    opened: { title, about, tries, header, journal, startEvent: events, startAt: clock, violation },
+    stuck,
+    refusals: script.warnings,
+  };
 }

@@ -51,7 +51,7 @@ export const hasShowEventsDirective = ({ blocks }: Pick<Scenario, 'blocks'>): bo
 export function runScenarioBlock(script: ScenarioInterpreter, block: ScenarioBlock): string | null {
   for (const { where, directive } of block.steps)
     try {
-      script.do(directive);
+      script.do(directive, where);
     } catch (error) {
       if (error instanceof ScenarioStuckError) return `${where}: ${error.message}`;
       throw error;

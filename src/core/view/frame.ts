@@ -263,6 +263,8 @@ export interface Frame {
   readonly at: Micros;
   readonly nextAt: Micros | null;
   readonly config: WorldConfig;
+  /** The `window` setting at the start of the run, if it has changed since. */
+  readonly initialWindow?: number;
   /** Settings in `config` that the run's legacy engine does not support. They cannot be changed. */
   readonly unknownSettings?: readonly string[];
   /** Set if an earlier engine violates an invariant with all rules on. Names the engine's fault where it is known. */

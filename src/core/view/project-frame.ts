@@ -57,6 +57,7 @@ export function buildViewFrame(
     at: world.now,
     nextAt: world.nextAt(),
     config: world.config,
+    ...(world.header.config.window !== world.config.window && { initialWindow: world.header.config.window }),
     nodes: world.nodes.map((n) => buildNodeFrame(world, n, cutFrom(n.id))),
     clients: projectClients(world),
     flights: toMessageFrames(world, flights),

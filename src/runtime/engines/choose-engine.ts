@@ -11,6 +11,7 @@ import { ENGINE_VERSION, isFrozenEngine } from '../../core/trace/version.ts';
 import { rewriteForLegacyEngine, findEngine3PatternError } from './legacy-scenario.ts';
 import type { RunCursor } from './engine.ts';
 import { AVAILABLE_ENGINES, loadEngine } from './load.ts';
+import { findScenarioWarnings } from '../../core/scenario/warnings.ts';
 
 export interface EngineChoice {
   readonly engine: number;
@@ -32,6 +33,8 @@ export interface ChooseEngineOptions {
   readonly seed?: number | undefined;
   /** Receives the output of the scenario's `show` and `trace` commands, even if the run fails. Frozen engines print nothing. */
   readonly print?: LinePrinter;
+  /** Receives a warning for each line that has no effect, even if the run fails. */
+  readonly warn?: LinePrinter;
 }
 
 interface ParsedText {
@@ -63,6 +66,7 @@ export async function chooseEngine(texts: readonly string[], options: ChooseEngi
     const scenario = readScenario(text);
     if (!scenario.ok) return scenario;
     parsed.push({ text, scenario: scenario.value });
+    if (options.warn) for (const warning of findScenarioWarnings(scenario.value)) options.warn(warning);
   }
   if (named !== undefined && isFrozenEngine(named)) return runOnFrozenEngine(named, parsed, options, null);
 
@@ -71,7 +75,7 @@ export async function chooseEngine(texts: readonly string[], options: ChooseEngi
   const fallback =
     first.error !== null && first.violation === null && named === undefined ? await fallBack(parsed, options, first.error) : null;
   if (fallback?.ok === true) return fallback;
-  for (const line of first.printed) options.print?.(line);
+  reportOutput(first, options);
   if (first.error === null) return ok({ engine, notice: null, runs: first.runs });
   const { error, violation } = first;
   if (violation === null) return fallback ?? errorResult(error);
@@ -87,6 +91,7 @@ export function scenarioTextForEngine(engine: number, { text, scenario }: Parsed
 interface BuiltInEngineAttempt {
   readonly runs: readonly PreparedScenarioRun[];
   readonly printed: readonly string[];
+  readonly refusals: readonly string[];
   /** Why a scenario ended early, or null if all of them finished. */
   readonly error: string | null;
   /** The first invariant violation with all rules on, or null. */
@@ -104,9 +109,15 @@ function runOnBuiltInEngine(engine: number, parsed: readonly ParsedText[], { see
       course: { header, journal, events: startEvent },
     })),
     printed,
+    refusals: executed.flatMap(({ refusals }) => refusals),
     error: executed.find(({ stuck }) => stuck !== null)?.stuck ?? null,
     violation: executed.find(({ opened }) => isUnexpectedViolation(opened, opened.violation))?.opened.violation ?? null,
   };
+}
+
+function reportOutput({ printed, refusals }: BuiltInEngineAttempt, { print, warn }: ChooseEngineOptions): void {
+  for (const line of printed) print?.(line);
+  for (const refusal of refusals) warn?.(refusal);
 }
 
 async function fallBack(parsed: readonly ParsedText[], options: ChooseEngineOptions, error: string): Promise<Result<EngineChoice>> {
@@ -120,9 +131,10 @@ async function fallBack(parsed: readonly ParsedText[], options: ChooseEngineOpti
         return errorResult(`${error} ${messageOf(loadError)}`);
       }
     } else {
-      const { runs, printed, error: stuck } = runOnBuiltInEngine(engine, parsed, options);
+      const attempt = runOnBuiltInEngine(engine, parsed, options);
+      const { runs, error: stuck } = attempt;
       if (stuck !== null || runs.some(({ course }) => hasUnexpectedViolation(course, replayFlattenedRun(course)))) continue;
-      for (const line of printed) options.print?.(line);
+      reportOutput(attempt, options);
       return ok({ engine, notice, runs });
     }
   }

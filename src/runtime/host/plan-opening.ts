@@ -19,8 +19,8 @@ export type OpenScenarioOrTraceRequest = Extract<EngineRequest, { type: 'open-sc
 export interface OpenRunPlan {
   readonly engine: number;
   readonly request: EngineRequest;
-  /** A message for the user if an older engine version was chosen as a fallback. */
-  readonly notice?: Notice | null;
+  /** Messages for the user about a fallback to an older engine version, and about lines without effect. */
+  readonly notices?: readonly Notice[];
   /** A challenge's question and goals, added after the run opens, because an earlier engine version may not read challenges. */
   readonly bookmark?: Bookmark;
 }
@@ -44,11 +44,26 @@ export async function chooseEngineForPage(scenarios: readonly string[]): Promise
 const pageNotice = (text: string | null): Notice | null =>
   text === null ? null : { id: 'engine', tone: 'warning', title: 'Opened with an earlier engine', text };
 
+const MAX_WARNINGS_SHOWN = 5;
+
+function warningsNotice(warnings: readonly string[]): Notice | null {
+  if (warnings.length === 0) return null;
+  const more = warnings.length > MAX_WARNINGS_SHOWN ? [`(${warnings.length - MAX_WARNINGS_SHOWN} more)`] : [];
+  const text = [...warnings.slice(0, MAX_WARNINGS_SHOWN), ...more].join(' ');
+  return { id: 'engine:warnings', tone: 'warning', title: 'Some lines of the scenario have no effect', text };
+}
+
 async function planScenario(request: OpenScenarioOrTraceRequest, title: string, text: string, assignment?: string): Promise<OpenRunPlan> {
-  const { engine, notice, runs } = unwrapOrReject(await chooseEngine([text]));
-  if (engine === ENGINE_VERSION) return { engine, request };
+  const warnings: string[] = [];
+  // Only imported text is checked. The page generates the other scenarios, and the lesson editor shows a lesson's warnings.
+  const isImported = request.type === 'open-trace' && !BUILT_IN_SCENARIOS.some((w) => text.startsWith(w.text));
+  const choice = await chooseEngine([text], isImported ? { warn: (warning) => warnings.push(warning) } : {});
+  if (!choice.ok) throw new UserFacingError([choice.error, ...warnings.slice(0, MAX_WARNINGS_SHOWN)].join(' '));
+  const { engine, notice, runs } = choice.value;
+  const notices = [pageNotice(notice), warningsNotice(warnings)].filter((n) => n !== null);
+  if (engine === ENGINE_VERSION) return { engine, request, notices };
   const run = runs[0]!;
-  const plan: OpenRunPlan = { engine, notice: pageNotice(notice), request: { type: 'open-scenario', title, scenario: run.text } };
+  const plan: OpenRunPlan = { engine, notices, request: { type: 'open-scenario', title, scenario: run.text } };
   return assignment === undefined
     ? plan
     : { ...plan, bookmark: bookmarkOf(FIRST_BRANCH, run.course.events, title || run.title, assignment) };

@@ -175,11 +175,11 @@ class EngineRouter {
     connection: HostConnection,
     onReply: (reply: Reply) => void,
   ): Promise<void> {
-    const { request, notice, bookmark } = plan;
+    const { request, notices = [], bookmark } = plan;
     const opened = await connection.request(request);
     if (!opened.ok) return onReply(opened);
     if (bookmark !== undefined) valueOf(await connection.request({ type: 'put-bookmark', bookmark }));
-    if (notice) this.deps.post({ type: 'notice', notice });
+    for (const notice of notices) this.deps.post({ type: 'notice', notice });
     onReply(original.type === request.type ? opened : { ...opened, value: { note: null } });
   }
 

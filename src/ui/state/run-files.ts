@@ -34,6 +34,7 @@ async function replaceRun(
   if (answer === 'keep') return { ok: false, error: 'The run at hand was kept.' };
   if (answer === 'save-first') await saveRunAsFile();
   dismissNotice('engine');
+  dismissNotice('engine:warnings');
   try {
     await request();
   } catch (error) {

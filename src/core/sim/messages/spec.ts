@@ -30,6 +30,10 @@ export interface MessageSpec<M> {
   entry?(m: M): Entry | undefined;
   /** True for a reply that takes its category from the request that it answers. */
   readonly inheritsKind?: true;
+  /** True for a message that a node sends only to itself. */
+  readonly toSelf?: true;
+  /** Another protocol's message type that, in a pattern, also selects some messages of this type. */
+  readonly alias?: { readonly type: string; applies(m: M): boolean };
   /** True for a candidate's election request, such as Prepare or RequestVote. */
   readonly startsElection?: true;
   /** The votes that a reply reports to a candidate. */

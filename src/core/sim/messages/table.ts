@@ -22,6 +22,18 @@ export const messageSpecOf = ({ type }: { readonly type: AnyMessageType }): Mess
 export const protocolOfMessage = (type: string): ProtocolName =>
   protocolNames().find((name) => type in PROTOCOL_SIMULATIONS[name].messages) ?? DEFAULT_PROTOCOL;
 
+/** Whether a pattern with this message type can match in a run of the protocol. */
+export function protocolSendsMessage({ protocol }: { readonly protocol: ProtocolName }, type: AnyMessageType): boolean {
+  const { messages } = PROTOCOL_SIMULATIONS[protocol];
+  return type in CLIENT_MESSAGES || type in messages || Object.values(messages).some((spec) => spec.alias?.type === type);
+}
+
+/** Whether the message has this type, or has it as an alias. */
+export function messageHasType(m: AnyMessage, type: AnyMessageType): boolean {
+  const { alias } = messageSpecOf(m);
+  return m.type === type || (alias?.type === type && alias.applies(m));
+}
+
 /** Returns a message's category. `answered` is the request that `m` replies to, if known. */
 export function messageKindOf(m: AnyMessage, answered?: AnyMessage): MessageKind {
   const spec = messageSpecOf(m);

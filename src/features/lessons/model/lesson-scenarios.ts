@@ -9,6 +9,7 @@ import { tryParse, TokenReader } from '../../../core/scenario/token-reader.ts';
 import type { LessonDiagnostic } from './diagnostics.ts';
 import type { SourceLine } from './lesson-lines.ts';
 import type { Lesson, LessonAction, LessonStop } from './lesson.ts';
+import { findScenarioWarnings } from '../../../core/scenario/warnings.ts';
 
 export type LessonStopTransition = Pick<LessonStop, 'acts' | 'until' | 'scenario' | 'script'>;
 
@@ -94,6 +95,12 @@ export function findScenarioErrors(text: string, maxCount: number): LessonDiagno
     lines[mistake.line - 1] = '';
   }
   return found;
+}
+
+/** Returns a diagnostic for each line of a valid scenario that has no effect. */
+export function findLinesWithoutEffect(text: string): readonly LessonDiagnostic[] {
+  const read = parseScenario(text);
+  return read.ok ? findScenarioWarnings(read.value).map(errorToDiagnostic) : [];
 }
 
 /** Converts an error such as `Line 12: found …` to a diagnostic. An error without a line number is assigned to line 1. */

@@ -6,7 +6,13 @@ import { DiagnosticCollector, MAX_DIAGNOSTICS, type LessonDiagnostic } from './d
 import { readLessonBlocks, type LessonBlock } from './lesson-blocks.ts';
 import { truncateForDiagnostic, LESSON_FIELD_LABELS, parseHighlightField, parseLessonSpeed, type LessonField } from './lesson-fields.ts';
 import type { QuestionKind, SourceLine } from './lesson-lines.ts';
-import { buildLineAlignedScenario, parseLessonStopTransition, scenarioLinesByLessonStop, findScenarioErrors } from './lesson-scenarios.ts';
+import {
+  buildLineAlignedScenario,
+  parseLessonStopTransition,
+  scenarioLinesByLessonStop,
+  findScenarioErrors,
+  findLinesWithoutEffect,
+} from './lesson-scenarios.ts';
 import type { Lesson, LessonStop, LessonHighlight, LessonAnswerOption, LessonQuestion } from './lesson.ts';
 import { blocksToPlainText } from '../../../core/markdown/markup.ts';
 import { lastLessonStopPerRun } from './stop-scenario.ts';
@@ -18,7 +24,7 @@ export interface LessonParseResult {
   readonly lesson: Lesson | null;
   /** Errors, sorted by line. */
   readonly mistakes: readonly LessonDiagnostic[];
-  /** Warnings about text that may not render as intended. They do not prevent the lesson from running. */
+  /** Warnings about text that may not render as intended, and scenario lines without effect. They do not prevent the lesson from running. */
   readonly warnings: readonly LessonDiagnostic[];
   readonly stopLines: readonly number[];
   /** For each lesson step, the scenario that ends there. Its line numbers match the lesson text, so errors point to the author's line. */
@@ -83,7 +89,10 @@ class LessonParser {
       buildLineAlignedScenario(run, lesson, head.line, engineLine),
     );
     const found: LessonDiagnostic[] = [];
-    for (const last of lastLessonStopPerRun(lesson)) found.push(...findScenarioErrors(scenarios[last]!, MAX_DIAGNOSTICS - found.length));
+    for (const last of lastLessonStopPerRun(lesson)) {
+      found.push(...findScenarioErrors(scenarios[last]!, MAX_DIAGNOSTICS - found.length));
+      for (const { line, says } of findLinesWithoutEffect(scenarios[last]!)) this.diagnostics.warn(line, says);
+    }
     for (const { line, says } of found) this.reportError(line, says);
     return scenarios;
   }

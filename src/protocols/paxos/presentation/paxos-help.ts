@@ -2,6 +2,7 @@ import type { ProtocolHelp } from '../../../core/narration/protocol-texts.ts';
 import { PAXOS_REAL_WORLD_BUGS } from './real-world-bugs.ts';
 import { PAXOS_RULE_SWITCHES } from '../algorithm/switches.ts';
 import { PAXOS_CHECK_TITLES } from '../checks/titles.ts';
+import { PAXOS_LIMITATIONS } from './paxos-limitations.ts';
 
 export const PAXOS_HELP: ProtocolHelp = {
   specFile: 'paxos/SPEC.md',
@@ -36,6 +37,7 @@ export const PAXOS_HELP: ProtocolHelp = {
     ['synced', 'safe on the disk; what is only written may be lost in a crash.'],
   ],
   settings: {},
+  limitations: PAXOS_LIMITATIONS,
   logRead: 'Takes a slot and a round of votes, as a write does.',
   lostDisk: 'may have promised or voted what its disk no longer says',
   earlyReplies: 'promises and votes leave before they are synced',

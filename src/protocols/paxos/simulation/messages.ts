@@ -227,6 +227,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   CheckpointSaved: {
     kind: 'checkpoint',
     answers: false,
+    toSelf: true,
     label: (m) => `Checkpoint ${m.checkpoint.index} saved`,
     name: (m) => `checkpoint of slot ${m.checkpoint.index}`,
     line: (m) => `CheckpointSaved ${m.checkpoint.index}`,

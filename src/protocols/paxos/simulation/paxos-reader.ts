@@ -27,6 +27,7 @@ export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
   highestRound: (node) => node.roundSeen,
   electionTimer: (node) => (node.role === 'candidate' ? 'candidacy' : 'election'),
   explainNoElection,
+  isRefusal: (n) => (n.kind === 'transfer' || n.kind === 'membership') && (n.stage === 'refused' || n.stage === 'not-cancelled'),
   vote: (node, slot) => node.log.vote(slot),
   chosen: (node, slot) => node.log.chosen(slot),
   findChosen,

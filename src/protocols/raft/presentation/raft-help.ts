@@ -1,6 +1,7 @@
 import type { ProtocolHelp } from '../../../core/narration/protocol-texts.ts';
 import { RAFT_RULE_SWITCHES } from '../algorithm/settings.ts';
 import { RAFT_CHECK_TITLES } from '../checks/titles.ts';
+import { RAFT_LIMITATIONS } from './raft-limitations.ts';
 
 export const RAFT_HELP: ProtocolHelp = {
   specFile: 'raft/SPEC.md',
@@ -51,6 +52,7 @@ export const RAFT_HELP: ProtocolHelp = {
     diskKibPerSecond:
       'The disk’s read and write rate (0: no limit). A large snapshot delays log writes. Spinning disk about 250,000, SATA SSD 500,000, NVMe 2,000,000.',
   },
+  limitations: RAFT_LIMITATIONS,
   logRead: 'Takes a log entry and a round of replication, as a write does.',
   lostDisk: 'may have cast votes or stored entries that its disk no longer holds',
   earlyReplies: 'votes and confirmations leave before they are synced',

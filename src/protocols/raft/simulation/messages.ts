@@ -38,6 +38,7 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
     kind: 'phase1',
     answers: false,
     startsElection: true,
+    alias: { type: 'PreVote', applies: (m) => m.pre },
     label: (m) => `${m.pre ? 'Pre-vote' : 'RequestVote'} t${m.term}`,
     name: (m) => `${m.pre ? 'request for a pre-vote' : 'RequestVote'} for term ${m.term}`,
     line: (m) => `RequestVote t${m.term}${m.pre ? ' pre' : ''} last ${m.lastIndex} t${m.lastTerm}`,
@@ -49,6 +50,7 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
   Vote: {
     kind: 'phase1',
     answers: true,
+    alias: { type: 'PreVoteReply', applies: (m) => m.pre },
     label: (m) => `${m.pre ? 'Pre-vote' : 'Vote'}: ${m.granted ? 'yes' : 'no'}`,
     name: (m) => `${m.granted ? (m.pre ? 'pre-vote' : 'vote') : 'refusal'} for term ${m.election}`,
     line: (m) => `Vote t${m.election}${m.pre ? ' pre' : ''} ${m.granted ? 'yes' : 'no'}`,
@@ -103,6 +105,7 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
   Appended: {
     kind: 'phase2',
     answers: true,
+    toSelf: true,
     label: (m) => `Stored ${m.index}`,
     line: (m) => `Appended ${m.index} t${m.term}`,
     fields: (m) => [['Its own log is synced up to', upTo(m.index)]],
@@ -120,6 +123,7 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
   SnapshotSaved: {
     kind: 'checkpoint',
     answers: false,
+    toSelf: true,
     label: (m) => `Snapshot ${m.snapshot.index} saved`,
     line: (m) => `SnapshotSaved ${m.snapshot.index}`,
     fields: snapshotFields,

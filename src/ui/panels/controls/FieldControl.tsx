@@ -21,11 +21,15 @@ import {
 } from './field-values.ts';
 import './controls.css';
 import { type ProtocolName, protocolUiTextsOf, DEFAULT_PROTOCOL, protocolUsesSetting } from '../../../protocols/catalog.ts';
+import { describeLimitation, findSettingLimitation } from '../../../core/sim/setting-limitations.ts';
+import type { Frame } from '../../../core/view/frame.ts';
 
 interface FieldControlProps {
   readonly name: ConfigFieldName;
   readonly value: FieldValue;
   readonly note?: string | undefined;
+  /** A sentence that precedes the description. */
+  readonly warning?: string | undefined;
   readonly disabled?: boolean;
   /** Protocol of the simulation being configured; defaults to the running one. Fields that the protocol ignores are hidden. */
   readonly protocol?: ProtocolName | undefined;
@@ -35,15 +39,16 @@ interface FieldControlProps {
 /** Maximum label length at which four labels fit side by side. */
 const MAX_SHORT_LABEL_LENGTH = 5;
 
-export function FieldControl({ name, value, note, disabled = false, protocol: protocolProp, onCommit }: FieldControlProps) {
+export function FieldControl({ name, value, note, warning, disabled = false, protocol: protocolProp, onCommit }: FieldControlProps) {
   const protocol = useRunState((s) => protocolProp ?? s.frame?.config.protocol ?? DEFAULT_PROTOCOL);
 
   const spec = CONFIG_FIELDS[name];
   if (!protocolUsesSetting({ protocol }, name)) return null;
+  const withWarning = (sentence: string): string => (warning === undefined ? sentence : `${warning} ${sentence}`);
   const shared = {
     label: configFieldLabel(name, protocolUiTextsOf({ protocol })),
-    sentence: describeSetting(name, protocol),
-    note,
+    sentence: withWarning(describeSetting(name, protocol)),
+    note: note ?? (warning === undefined ? undefined : 'see warning'),
     disabled,
   };
   if (spec.type === 'flag') return <ToggleSwitch {...shared} checked={value === true} onChange={onCommit} />;
@@ -55,7 +60,7 @@ export function FieldControl({ name, value, note, disabled = false, protocol: pr
       return (
         <Select
           {...shared}
-          sentence={describeFieldChoice(name, String(value), protocol) || shared.sentence}
+          sentence={withWarning(describeFieldChoice(name, String(value), protocol) || describeSetting(name, protocol))}
           value={String(value)}
           options={options}
           onChange={onCommit}
@@ -169,17 +174,26 @@ export function useOptimisticValue<T>(value: T): readonly [T, (chosen: T, send: 
   return [pending === null ? value : pending.value, choose];
 }
 
+/** Returns a warning if the user has changed the setting and the change has no effect, or a limited one. */
+function findLiveWarning({ config, nodes, initialWindow = config.window }: Frame, name: ConfigFieldName): string | undefined {
+  if (config[name] === DEFAULT_CONFIG[name]) return undefined;
+  const limitation = findSettingLimitation({ ...config, initialWindow, nodeCount: nodes.length }, name);
+  return limitation === null ? undefined : `Warning: this value ${describeLimitation(limitation)}.`;
+}
+
 /** A field that sends its change to the running simulation when the control is released. Hidden if the engine lacks the setting. */
 export function LiveConfigField({ name }: { readonly name: ConfigFieldName }) {
   const value = useRunState((s) => s.frame?.config[name]);
   const readOnly = useRunState((s) => s.run?.readOnly ?? false);
   const isKnown = useRunState((s) => s.frame?.unknownSettings?.includes(name) !== true);
   const [shown, send] = useOptimisticValue(value ?? DEFAULT_CONFIG[name]);
+  const warning = useRunState((s) => (s.frame === null ? undefined : findLiveWarning(s.frame, name)));
   if (!isKnown) return null;
   return (
     <FieldControl
       name={name}
       value={shown}
+      warning={warning}
       disabled={readOnly || value === undefined}
       onCommit={(v) => send(v as typeof shown, () => setConfigField(name, v))}
     />

@@ -1,0 +1,136 @@
+// Finds the options, directives, message patterns and conditions of a scenario that cannot have an effect in its protocol or
+// configuration. The scenario is not executed. Settings can change during a run, so a line is reported only if no `set` line helps it.
+import { protocolInfoOf, protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { formatBallot, type Ballot } from '../../protocols/common/ballot.ts';
+import { protocolHelpOf } from '../../protocols/help.ts';
+import { DEFAULT_CONFIG, type ConfigFieldName, type WorldConfig } from '../sim/config.ts';
+import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
+import type { SimulationInput } from '../sim/inputs.ts';
+import { needsCheckpoints, needsLeases, noEffectIf, type ConfigInRun, type Limitation, type LimitationRule } from '../sim/limitation.ts';
+import { messageSpecOf, protocolSendsMessage } from '../sim/messages/table.ts';
+import { describeLimitation, findReadModeLimitation, findSettingLimitation } from '../sim/setting-limitations.ts';
+import { printCondition, type ScenarioCondition } from './condition.ts';
+import type { ScenarioDirective } from './directive.ts';
+import { printMessagePattern, type MessagePattern } from './message-pattern.ts';
+import type { EventCondition } from './occurrences.ts';
+import { CONFIG_OPTION_NAMES, EXACT_TIMING_CONFIG, printOptionValue } from './options.ts';
+import type { Scenario, ScenarioBlock } from './parse-scenario.ts';
+import { readBallot } from './token-reader.ts';
+
+/** Returns warnings such as `Line 2: “quorum1=3” has no effect: Raft does not use this setting.` */
+export const findScenarioWarnings = ({ config, blocks }: Scenario): readonly string[] =>
+  findWarningsInBlocks(blocks, { ...config, initialWindow: config.window, nodeCount: config.nodes });
+
+/** `start` is the configuration before the first block. */
+export function findWarningsInBlocks(blocks: readonly ScenarioBlock[], start: ConfigInRun): readonly string[] {
+  const steps = blocks.flatMap((block) => block.steps);
+  const inputs = steps.flatMap(({ directive: d }) => (d.kind === 'input' ? [d] : []));
+  const added = inputs.reduce((sum, { input, times = 1 }) => sum + (input.kind === 'add-node' ? times : 0), 0);
+  const configs: ConfigInRun[] = [{ ...start, nodeCount: start.nodeCount + added }];
+  for (const { input } of inputs) if (input.kind === 'set') configs.push({ ...configs.at(-1)!, [input.field]: input.value });
+  return steps.flatMap(({ where, directive }) => checkDirective(directive, configs).map((text) => `${where}: ${text}.`));
+}
+
+/** Every configuration that the run passes through. */
+type Configs = readonly ConfigInRun[];
+
+/** Returns the rule's finding if the rule finds one in every configuration. */
+const findInAll = (configs: Configs, rule: LimitationRule | undefined): Limitation | null =>
+  rule !== undefined && configs.every((c) => rule(c) !== null) ? rule(configs[0]!) : null;
+
+const limited = (subject: string, found: Limitation | null): string[] => (found ? [`“${subject}” ${describeLimitation(found)}`] : []);
+const impossible = (subject: string, verb: string, found: Limitation | null): string[] =>
+  found ? [`“${subject}” can never ${verb}: ${found.reason}`] : [];
+
+function checkDirective(d: ScenarioDirective, configs: Configs): readonly string[] {
+  if (d.kind === 'cluster') return checkCluster(d.config, configs);
+  if (d.kind === 'input') return checkInput(d.input, configs);
+  if (d.kind === 'message') return checkPattern(d.pattern, configs);
+  return d.kind === 'run-until' || d.kind === 'expect' ? checkCondition(d.condition, configs) : [];
+}
+
+// Values that the defaults or `exact` supply are not the author's choice.
+function checkCluster(config: WorldConfig, configs: Configs): readonly string[] {
+  const chosen = CONFIG_FIELD_NAMES.filter((name) => config[name] !== DEFAULT_CONFIG[name] && config[name] !== EXACT_TIMING_CONFIG[name]);
+  const switchRules = protocolHelpOf(config).limitations?.switches;
+  return [
+    ...chosen.flatMap((name) => checkSetting(name, config[name], configs)),
+    ...config.nodeSyncMicros.flatMap((micros, i) => (micros === null ? [] : checkNodeSync(i + 1, configs))),
+    ...config.switches.flatMap((name) => limited(`break=${name}`, findInAll(configs, switchRules?.[name]))),
+  ];
+}
+
+function checkSetting(name: ConfigFieldName, value: number | string | boolean, configs: Configs): readonly string[] {
+  if (name === 'nodes') return [];
+  const found = findInAll(configs, (c) => findSettingLimitation(c[name] === value ? c : { ...c, [name]: value }, name));
+  return limited(`${CONFIG_OPTION_NAMES[name]}=${printOptionValue(name, value)}`, found);
+}
+
+function checkNodeSync(node: number, configs: Configs): readonly string[] {
+  const found = findInAll(configs, (c) => findSettingLimitation(c, 'syncMicros'));
+  return limited(`sync.n${node}`, found);
+}
+
+function checkInput(input: SimulationInput, configs: Configs): readonly string[] {
+  const config = configs[0]!;
+  if (input.kind === 'set') return checkSetting(input.field, input.value, configs);
+  if (input.kind === 'set-node-sync') return checkNodeSync(input.node, configs);
+  if (input.kind === 'command' && input.mode !== undefined)
+    return limited(input.mode, findReadModeLimitation({ ...config, readMode: input.mode }));
+  // The default policy is not reported, because a line without `by` has it too.
+  if (input.kind !== 'reconfigure' || input.policy === 'alpha-window') return [];
+  const hasOneMethod = protocolHelpOf(config).membershipChanges !== null;
+  return limited(`by ${input.policy}`, noEffectIf(hasOneMethod, `${protocolUiTextsOf(config).title} has one way to change members`));
+}
+
+/** `seesOwnMessages` is true if the pattern can match a message that a node sends to itself after a sync. */
+function checkPattern(pattern: MessagePattern, configs: Configs, seesOwnMessages = false): readonly string[] {
+  const { type, ballot, from, to } = pattern;
+  const config = configs[0]!;
+  const spec = type === 'any' ? undefined : messageSpecOf({ type });
+  const isOwnMessage = spec?.toSelf === true || (from !== null && from === to);
+  const found =
+    noEffectIf(type !== 'any' && !protocolSendsMessage(config, type), `${protocolUiTextsOf(config).title} has no ${type} messages`) ??
+    noEffectIf(isOwnMessage && !seesOwnMessages, 'a node’s message to itself does not cross the network') ??
+    findForeignBallot(ballot, config) ??
+    findInAll(configs, protocolHelpOf(config).limitations?.messages[type] ?? (spec?.kind === 'checkpoint' ? needsCheckpoints : undefined));
+  return impossible(printMessagePattern(pattern), 'match', found);
+}
+
+// A Paxos ballot has an owner, and a Raft term has none.
+function findForeignBallot(ballot: Ballot | null, config: WorldConfig): Limitation | null {
+  if (ballot === null) return null;
+  const t = protocolUiTextsOf(config);
+  const isForeign = (ballot.node === 0) !== (readBallot(t.exampleBallot)?.node === 0);
+  return noEffectIf(isForeign, `${t.title} writes a ${t.ballot} as ${t.exampleBallot}, not as ${formatBallot(ballot)}`);
+}
+
+function checkCondition(c: ScenarioCondition, configs: Configs): readonly string[] {
+  if (c.kind === 'all' || c.kind === 'any') return c.of.flatMap((part) => checkCondition(part, configs));
+  if (c.kind === 'in-flight') return checkPattern(c.pattern, configs);
+  if (c.kind === 'moment' && c.moment.pattern !== null) return checkPattern(c.moment.pattern, configs, c.moment.name !== 'sent');
+  return impossible(printCondition(c), 'hold', findInAll(configs, conditionRule(c, configs[0]!)));
+}
+
+const CHECKPOINT_EVENTS: readonly EventCondition['name'][] = ['checkpointing', 'checkpointed', 'truncation', 'offer', 'installed'];
+
+function conditionRule(c: ScenarioCondition, config: WorldConfig): LimitationRule | undefined {
+  const { title } = protocolUiTextsOf(config);
+  const { limitations, checkTitles } = protocolHelpOf(config);
+  if ('ballot' in c) return () => findForeignBallot(c.ballot, config);
+  switch (c.kind) {
+    case 'moment':
+      return CHECKPOINT_EVENTS.includes(c.moment.name) ? needsCheckpoints : limitations?.conditions[c.moment.name];
+    case 'checkpoint':
+    case 'truncated':
+      return needsCheckpoints;
+    case 'lease':
+      return needsLeases;
+    case 'gap':
+      return () => noEffectIf(!protocolInfoOf(config).supportsLogGaps, `a ${title} log has no gaps`);
+    case 'violation':
+      return () => noEffectIf(c.invariant !== null && !(c.invariant in checkTitles), `${title} has no invariant ${c.invariant}`);
+    default:
+      return undefined;
+  }
+}
