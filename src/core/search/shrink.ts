@@ -1,5 +1,5 @@
 // Minimizes a failing run by removing inputs and simplifying settings while the same invariant still fails. Removal shifts later events, so
-// inputs are replayed at their event numbers on a best-effort basis. The result has its own journal, which replays exactly.
+// the remaining inputs are replayed on a best-effort basis. The result has its own journal, which replays exactly.
 import { AssertionFailure } from '../../base/assert.ts';
 import { makeInvariantChecks, type InvariantChecks } from '../checks/invariant-checks.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
@@ -20,7 +20,14 @@ export interface FailingRun {
   readonly only?: readonly string[];
 }
 
-const MAX_ATTEMPTS = 900;
+/**
+ * Decides when a reduced run applies an input: at the input's original time, or after its original number of other events. Times are
+ * stable in a quiet cluster, and event counts in a busy one.
+ */
+type Alignment = 'time' | 'events';
+const ALIGNMENTS: readonly Alignment[] = ['time', 'events'];
+
+const MAX_ATTEMPTS = 1_500;
 /** Maximum number of rounds of simplifying settings and removing inputs. */
 const MAX_ROUNDS = 4;
 
@@ -55,13 +62,19 @@ interface Budget {
 
 const progress = ({ left, most }: Budget, best: FailingRun): ShrinkProgress => ({ attempts: most - Math.max(0, left), most, best });
 
-// Removes progressively smaller chunks of the journal (Zeller's ddmin, without complements).
 function* removeInputs(found: FailingRun, budget: Budget): Generator<ShrinkProgress, FailingRun> {
+  let best = found;
+  for (const alignment of ALIGNMENTS) best = yield* removeChunks(best, alignment, budget);
+  return best;
+}
+
+// Removes progressively smaller chunks of the journal (Zeller's ddmin, without complements).
+function* removeChunks(found: FailingRun, alignment: Alignment, budget: Budget): Generator<ShrinkProgress, FailingRun> {
   let best = found;
   for (let size = Math.max(1, best.journal.length >> 1); budget.left > 0; size >>= 1) {
     for (let from = 0; from < best.journal.length && budget.left > 0;) {
-      const rest = [...best.journal.slice(0, from), ...best.journal.slice(from + size)];
-      const smaller = tryCandidate(best.header, rest, best, budget);
+      const later = best.journal.slice(from + size).map((entry) => ({ ...entry, event: entry.event - size }));
+      const smaller = tryCandidate(new Replay(best.header, [...best.journal.slice(0, from), ...later], alignment, best.only), best, budget);
       if (smaller === null) from += size;
       else best = smaller;
       yield progress(budget, best);
@@ -117,8 +130,12 @@ function* simplifyConfig(found: FailingRun, budget: Budget, latest: number): Gen
     const config = { ...before, ...patch };
     const same = Object.entries(patch).every(([name, value]) => sameValue(before[name as keyof WorldConfig], value));
     if (same || config.nodes < 1 || wouldReenable(before, patch)) continue;
-    best = tryCandidate({ ...best.header, config }, best.journal, best, budget, latest) ?? best;
-    yield progress(budget, best);
+    for (const alignment of ALIGNMENTS) {
+      const simpler = tryCandidate(new Replay({ ...best.header, config }, best.journal, alignment, best.only), best, budget, latest);
+      best = simpler ?? best;
+      yield progress(budget, best);
+      if (simpler !== null) break;
+    }
   }
   return best;
 }
@@ -133,15 +150,8 @@ function wouldReenable(c: WorldConfig, patch: Partial<WorldConfig>): boolean {
 const OFF_VALUES: Partial<WorldConfig> = { jitterMicros: 0, syncJitterPercent: 0, checkpointEvery: 0, readPercent: 0, keys: 1 };
 
 // Replays a reduced run. Returns that run only if it violates the same invariant no later than event `latest`.
-function tryCandidate(
-  header: RunHeader,
-  journal: readonly InputJournalEntry[],
-  best: FailingRun,
-  budget: Budget,
-  latest = best.violation.event,
-): FailingRun | null {
+function tryCandidate(replay: Replay, best: FailingRun, budget: Budget, latest = best.violation.event): FailingRun | null {
   if (budget.left-- <= 0) return null;
-  const replay = new Replay(header, journal, best.only);
   try {
     while (replay.world.events <= latest) {
       if (!replay.step()) break;
@@ -164,10 +174,12 @@ class Replay {
   private readonly checks: InvariantChecks;
   private readonly done: InputJournalEntry[] = [];
   private readonly journal: readonly InputJournalEntry[];
+  private readonly alignment: Alignment;
   private next = 0;
   private readonly only: readonly string[] | undefined;
 
-  constructor(header: RunHeader, journal: readonly InputJournalEntry[], only: readonly string[] | undefined) {
+  constructor(header: RunHeader, journal: readonly InputJournalEntry[], alignment: Alignment, only: readonly string[] | undefined) {
+    this.alignment = alignment;
     this.only = only;
     this.world = makeAnyWorld(header);
     this.checks = makeInvariantChecks(this.world);
@@ -184,10 +196,12 @@ class Replay {
     const { world } = this;
     const entry = this.journal[this.next];
     let record: AnyEventRecord | null;
-    if (entry !== undefined && entry.event <= world.events) {
+    const nextAt = world.nextAt() ?? Infinity;
+    if (entry !== undefined && (this.alignment === 'time' ? entry.at < nextAt : entry.event <= world.events)) {
+      const at = entry.at < nextAt ? Math.max(entry.at, world.now) : world.now;
       this.next++;
-      this.done.push({ event: world.events, at: world.now, input: entry.input });
-      record = world.apply(entry.input, world.now);
+      this.done.push({ event: world.events, at, input: entry.input });
+      record = world.apply(entry.input, at);
     } else record = world.step();
     if (record === null) return false;
     this.history.observe(record);

@@ -21,7 +21,7 @@ const HAZARD = {
   conflictingVotes: 1 << 2,
   /** A leader lacks an unchosen entry that another node stores. */
   hiddenVote: 1 << 3,
-  /** A majority of the newest configuration lacks the last chosen entry. */
+  /** A majority of the newest configuration lacks the last chosen entry, which follows that configuration's entry. */
   chosenInMinority: 1 << 4,
   /** A majority of one node's configuration can be disjoint from a majority of the newest configuration. */
   disjointMajorities: 1 << 5,
@@ -38,6 +38,8 @@ const HAZARD = {
   /** A message is held whose sender is not the leader of its receiver. */
   lateMessage: 1 << 12,
   allMembersReplaced: 1 << 13,
+  /** The last chosen slot was chosen before its predecessor. */
+  filledGap: 1 << 14,
 } as const;
 
 /** Number of unchosen slots that are compared between nodes. */
@@ -56,7 +58,8 @@ export function abstractStateOf(world: AnyWorld, checks: InvariantChecks): Abstr
   const lastEntry = checks.chosen(lastSlot)?.entry;
   const isStale = ({ node }: AnySimNode): boolean =>
     lastEntry !== undefined && node.commitIndex < lastSlot && !isSameVote(reader.vote(node, lastSlot)?.entry, lastEntry);
-  let state = logHazards(world, checks, leaders) | membershipHazards(world, leaders, isStale);
+  let state = logHazards(world, checks, leaders) | membershipHazards(world, leaders, lastSlot, isStale);
+  if ((checks.chosen(lastSlot - 1)?.event ?? 0) > (checks.chosen(lastSlot)?.event ?? Infinity)) state |= HAZARD.filledGap;
   if (leaders.length > 1) state |= HAZARD.severalLeaders;
   if (leaders.some(isStale)) state |= HAZARD.staleLeader;
   if (world.agenda.held().some((f) => world.nodes[f.to - 1]?.node.leader !== f.from)) state |= HAZARD.lateMessage;
@@ -99,12 +102,17 @@ const isMajority = (members: readonly NodeId[], includes: (id: NodeId) => boolea
 const allowsDisjointMajorities = (a: readonly NodeId[], b: readonly NodeId[]): boolean =>
   a.filter((id) => b.includes(id)).length <= ((a.length - 1) >> 1) + ((b.length - 1) >> 1);
 
-function membershipHazards(world: AnyWorld, leaders: readonly AnySimNode[], isStale: (n: AnySimNode) => boolean): AbstractState {
+function membershipHazards(
+  world: AnyWorld,
+  leaders: readonly AnySimNode[],
+  lastSlot: Slot,
+  isStale: (n: AnySimNode) => boolean,
+): AbstractState {
   const reader = nodeStateReaderOf(world);
   const newest = newestAppliedConfiguration(world);
   let state = excludesInitialMembers(world, newest.members) ? HAZARD.allMembersReplaced : 0;
   if (newest.slot === 0) return state;
-  if (isMajority(newest.members, (id) => isStale(world.node(id)))) state |= HAZARD.chosenInMinority;
+  if (lastSlot > newest.slot && isMajority(newest.members, (id) => isStale(world.node(id)))) state |= HAZARD.chosenInMinority;
   const outdated = world.nodes.filter((n) => hasOutdatedConfiguration(world, n, newest));
   for (const n of outdated) {
     const members = reader.members(n.node);

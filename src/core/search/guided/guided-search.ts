@@ -5,11 +5,11 @@ import type { Violation } from '../../sim/events.ts';
 import type { InputJournalEntry } from '../../sim/inputs.ts';
 import { CheckedRun } from '../checked-run.ts';
 import { OptionPairCollector } from '../option-pairs.ts';
-import { baseConfigOf, finishRun, runToOutcome, type FuzzOptions, type FuzzSeedOutcome } from '../run-seed.ts';
+import { baseConfigOf, DEFAULT_FUZZ_OPTIONS, finishRun, runToOutcome, type FuzzOptions, type FuzzSeedOutcome } from '../run-seed.ts';
 import { addContinuation, addOptionPairs, emptyFuzzTotals, type FuzzTotals } from '../search-totals.ts';
 import { abstractStateOf, type AbstractState } from './abstract-state.ts';
 import { randomQuietConfig } from './quiet-config.ts';
-import { runRandomStep } from './random-step.ts';
+import { randomStepMix, runRandomStep, type StepMix } from './random-step.ts';
 import { StateArchive } from './state-archive.ts';
 
 /** Tries every order of the next few events of a run, without changing the run. */
@@ -19,27 +19,39 @@ export type ExhaustiveExplorer = (run: CheckedRun) => {
   readonly found: { readonly violation: Violation; readonly journal: readonly InputJournalEntry[] } | null;
 };
 
-/** The event budget of all continuations together, as a multiple of the maximum length of one run. */
-const BUDGET_IN_RUNS = 10;
-const MAX_STEPS_PER_CONTINUATION = 3;
+/**
+ * The chance of passing through several rare states grows faster than the budget, so one long search finds more than many short ones.
+ * Short searches still try more combinations of options. Budgets are multiples of the length of one run.
+ */
+const LONG_SEARCH_INTERVAL = 10;
+const LONG_BUDGET_PER_STATE = 3;
+const MAX_LONG_BUDGET = 100;
+const SHORT_BUDGET = 1;
+/** Number of exhaustive explorations that end a long search. */
+const LONG_EXPLORATIONS = 4;
+const MAX_STEPS_PER_CONTINUATION = 2;
 
 export const runGuidedSearch = (seed: number, options: FuzzOptions, explore?: ExhaustiveExplorer): FuzzTotals =>
   new GuidedSearch(seed, options).search(explore);
 
 class GuidedSearch {
   private readonly options: FuzzOptions;
+  private readonly isLong: boolean;
   private readonly totals = emptyFuzzTotals();
   private readonly stream: RandomStream;
   private readonly archive: StateArchive;
   /** Each seed observes a random subset of the hazards, so that its budget is spent on few states (swarm testing). */
   private readonly observedHazards: AbstractState;
+  private readonly mix: StepMix;
   private readonly pairs: OptionPairCollector;
 
   constructor(seed: number, options: FuzzOptions) {
     const root = CheckedRun.start(randomQuietConfig(baseConfigOf(seed, options)), options.only);
     this.options = options;
+    this.isLong = seed % LONG_SEARCH_INTERVAL === 0;
     this.stream = makeRandomStream(seed, 'guided steps');
     this.observedHazards = nextUint32(this.stream);
+    this.mix = randomStepMix(this.stream);
     this.pairs = new OptionPairCollector(root.world.config);
     this.archive = new StateArchive(this.stream);
     this.archive.add(abstractStateOf(root.world, root.checks), root);
@@ -47,14 +59,20 @@ class GuidedSearch {
 
   search(explore: ExhaustiveExplorer | undefined): FuzzTotals {
     const { totals, options } = this;
-    while (totals.events < BUDGET_IN_RUNS * options.maxEvents && totals.worst === null)
+    while (totals.events < this.eventBudget() && totals.worst === null)
       this.continueRarest((run, state) => runToOutcome(run, () => this.runSteps(run, state)));
-    if (explore !== undefined && totals.worst === null)
+    for (let left = this.isLong ? LONG_EXPLORATIONS : 0; left > 0 && explore !== undefined && totals.worst === null; left--)
       this.continueRarest((run) => runToOutcome(run, () => this.exploreFrom(run, explore)));
-    if (totals.worst === null) this.continueRarest((run) => finishRun(run, options));
+    // A cluster with a disabled rule may stall, so the liveness check would prove nothing.
+    if (totals.worst === null && options.switches.length === 0) this.continueRarest((run) => finishRun(run, options));
     totals.abstractStates = this.archive.size;
     addOptionPairs(totals, this.pairs.pairs());
     return totals;
+  }
+
+  private eventBudget(): number {
+    const runs = this.isLong ? Math.min(MAX_LONG_BUDGET, LONG_BUDGET_PER_STATE * this.archive.size) : SHORT_BUDGET;
+    return runs * Math.min(this.options.maxEvents, DEFAULT_FUZZ_OPTIONS.maxEvents);
   }
 
   private continueRarest(extend: (run: CheckedRun, state: AbstractState) => FuzzSeedOutcome): void {
@@ -74,7 +92,7 @@ class GuidedSearch {
       previous = state;
     };
     for (let steps = 1 + randomBelow(stream, MAX_STEPS_PER_CONTINUATION); steps > 0 && run.violation === null; steps--) {
-      runRandomStep(run, stream, archiveIfChanged);
+      runRandomStep(run, this.mix, stream, archiveIfChanged);
       archiveIfChanged();
     }
   }

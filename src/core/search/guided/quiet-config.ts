@@ -12,7 +12,7 @@ const REGIONS = { regions: 'site-a,site-b,site-c', roundTrips: 'site-a:site-b:0.
 
 export function randomQuietConfig(base: Pick<WorldConfig, 'seed' | 'protocol' | 'engine' | 'switches'>): WorldConfig {
   const s = makeRandomStream(base.seed, 'guided config');
-  const nodes = pickRandom(s, [3, 3, 3, 3, 3, 4, 4, 5]);
+  const nodes = pickRandom(s, [3, 3, 3, 3, 3, 3, 4, 5]);
   const heartbeatMicros = ROUND_TRIP_MICROS * pickRandom(s, [2, 5]);
   const window = pickRandom(s, [1, 2, 2, 4, 8]);
   const config: WorldConfig = {
@@ -25,11 +25,11 @@ export function randomQuietConfig(base: Pick<WorldConfig, 'seed' | 'protocol' | 
     syncJitterPercent: 0,
     heartbeatMicros,
     electionTimeoutMicros: heartbeatMicros * pickRandom(s, [2, 10, 40, 40]),
-    resendMicros: heartbeatMicros * pickRandom(s, [1, 3, 10]),
+    resendMicros: heartbeatMicros * pickRandom(s, [1, 1, 2, 5]),
     catchUpMicros: pickRandom(s, [1_000, heartbeatMicros]),
-    clients: pickRandom(s, [0, 0, 0, 0, 1, 2]),
+    clients: pickRandom(s, [0, 0, 0, 0, 0, 0, 1, 2]),
     thinkMicros: heartbeatMicros,
-    clientTimeoutMicros: heartbeatMicros * pickRandom(s, [4, 40, 40]),
+    clientTimeoutMicros: heartbeatMicros * pickRandom(s, [4, 40, 40, 40]),
     keys: 1,
     readPercent: 50,
     readMode: pickRandom(s, ['log', 'quorum', 'leader-lease', 'follower-lease', 'stale'] as const),

@@ -17,11 +17,42 @@ import { compareBallots } from '../../../protocols/common/ballot.ts';
 const PROTOCOL_EVENTS: ReadonlySet<NodeEvent['kind']> = new Set(['campaigned', 'elected', 'propose', 'chosen', 'followed', 'installed']);
 const MAX_CAMPAIGNS = 3;
 
+const TASKS = ['write', 'writeWithLoss', 'reconfigure', 'read', 'transfer', 'restart', 'wait'] as const;
+type Task = (typeof TASKS)[number];
+
+/** The weights from which a seed draws each task's frequency. Each seed omits some tasks, so that the others occur more often. */
+const TASK_WEIGHT_CHOICES: Readonly<Record<Task, readonly number[]>> = {
+  write: [8],
+  writeWithLoss: [0, 3, 8],
+  reconfigure: [0, 4, 6, 8],
+  read: [0, 1],
+  transfer: [0, 0, 3],
+  restart: [0, 0, 1],
+  wait: [1, 2],
+};
+
+/** The choices that stay fixed for all steps of a seed. */
+export interface StepMix {
+  /** Each task is repeated according to its weight. */
+  readonly tasks: readonly Task[];
+  /** Probability that a new partition holds the messages that cross it instead of losing them. */
+  readonly holdPpm: number;
+  /** If false, a node that has applied one membership change requests no other. */
+  readonly repeatsChanges: boolean;
+}
+
+export const randomStepMix = (s: RandomStream): StepMix => ({
+  tasks: TASKS.flatMap((task) => Array<Task>(pickRandom(s, TASK_WEIGHT_CHOICES[task])).fill(task)),
+  holdPpm: pickRandom(s, [100_000, 600_000, 900_000]),
+  repeatsChanges: randomChance(s, 300_000),
+});
+
 /** Runs one step. `onProtocolEvent` is called after each event that may have changed the abstract state. */
-export const runRandomStep = (run: CheckedRun, stream: RandomStream, onProtocolEvent: () => void): void =>
-  new RandomStep(run, stream, onProtocolEvent).execute();
+export const runRandomStep = (run: CheckedRun, mix: StepMix, stream: RandomStream, onProtocolEvent: () => void): void =>
+  new RandomStep(run, mix, stream, onProtocolEvent).execute();
 
 class RandomStep {
+  private readonly mix: StepMix;
   private readonly run: CheckedRun;
   private readonly world: AnyWorld;
   private readonly stream: RandomStream;
@@ -31,36 +62,35 @@ class RandomStep {
   private readonly interruptPpm: number;
   private ended = false;
   private lastEvent = -1;
+  private answeredWrites = 0;
 
-  constructor(run: CheckedRun, stream: RandomStream, onProtocolEvent: () => void) {
+  constructor(run: CheckedRun, mix: StepMix, stream: RandomStream, onProtocolEvent: () => void) {
     this.run = run;
+    this.mix = mix;
     this.world = run.world;
     this.stream = stream;
     this.onProtocolEvent = onProtocolEvent;
-    this.interruptPpm = pickRandom(stream, [0, 0, 100_000, 300_000]);
+    this.interruptPpm = pickRandom(stream, [0, 0, 0, 250_000]);
     this.actor = this.pickActor();
   }
 
   execute(): void {
-    const { stream } = this;
-    if (randomChance(stream, 850_000)) this.connect();
-    if (randomChance(stream, this.leads(this.actor) ? 100_000 : 20_000)) this.restart(this.actor);
+    const { stream, actor } = this;
+    if (randomChance(stream, 900_000)) this.connect();
+    // A deposed leader campaigns again only after it has stepped down.
+    if (this.leads(actor) && this.leaderCount() > 1 && randomChance(stream, 250_000)) this.restart(actor);
+    if (randomChance(stream, 100_000)) this.deliverHeld();
     if (randomChance(stream, 950_000)) this.elect();
-    if (this.leaderCount() > 1 && randomChance(stream, 500_000)) this.read();
-    if (randomChance(stream, 300_000)) this.deliverHeld();
-    for (let tasks = 1 + randomBelow(stream, 2); tasks > 0 && !this.ended; tasks--) this.runTask();
+    if (this.leaderCount() > 1 && randomChance(stream, 600_000)) this.read();
+    if (randomChance(stream, 500_000)) this.deliverHeld();
+    if (this.leads(actor) || this.world.config.election !== 'eager') this.runTask(pickRandom(stream, this.mix.tasks));
   }
 
-  private runTask(): void {
+  private runTask(task: Task): void {
     const { stream, world } = this;
-    const roll = randomBelow(stream, 100);
-    if (roll < 45) this.write();
-    else if (roll < 62) this.writeWithLoss();
-    else if (roll < 77) this.reconfigure();
-    else if (roll < 80) this.read();
-    else if (roll < 85) this.transfer();
-    else if (roll < 87) this.restart(pickRandom(stream, world.nodes).id);
-    else this.runFor(world.config.heartbeatMicros * pickRandom(stream, [1, 1, 3]) + ROUND_TRIP_MICROS);
+    if (task === 'restart') this.restart(pickRandom(stream, world.nodes).id);
+    else if (task === 'wait') this.runFor(world.config.heartbeatMicros * pickRandom(stream, [1, 1, 3]) + ROUND_TRIP_MICROS);
+    else this[task]();
   }
 
   /** Picks a node that considers itself a member, even if its configuration is outdated. */
@@ -69,7 +99,7 @@ class RandomStep {
     const reader = nodeStateReaderOf(world);
     const members = world.nodes.filter((n) => reader.membership(n.node) === 'member' && !isConfiguredWitness(world.config, n.id));
     const leaders = world.nodes.filter((n) => this.leads(n.id));
-    const preferred = leaders.length > 0 && randomChance(stream, 350_000) ? leaders : members;
+    const preferred = randomChance(stream, Math.min(2, leaders.length) * 250_000) ? leaders : members;
     return pickRandom(stream, preferred.length > 0 ? preferred : world.nodes).id;
   }
 
@@ -83,7 +113,7 @@ class RandomStep {
     if (randomChance(stream, 200_000)) group.push(...all.filter((id) => !members.includes(id) && !group.includes(id)));
     group.sort((a, b) => a - b);
     const rest = all.filter((id) => !group.includes(id));
-    if (randomChance(stream, 400_000))
+    if (randomChance(stream, this.mix.holdPpm))
       for (const f of world.flights())
         if (
           f.waits !== true &&
@@ -102,7 +132,7 @@ class RandomStep {
     const members = this.members();
     const size = configuredQuorumSize(world.config, this.leads(actor) ? 'phase2' : 'both', members.length) - 1;
     const peers = members.filter((id) => id !== actor);
-    if (randomChance(stream, 400_000)) return [actor, ...this.sample(peers, size)];
+    if (randomChance(stream, 500_000)) return [actor, ...this.sample(peers, size)];
     const reader = nodeStateReaderOf(world);
     const byKnowledge = (a: NodeId, b: NodeId): number =>
       compareBallots(reader.promised(world.node(a).node), reader.promised(world.node(b).node)) ||
@@ -120,13 +150,12 @@ class RandomStep {
     }
   }
 
-  /** Writes through the actor. After the reply, reads at the nodes that might still return the old value. */
   private write(): void {
     const { world } = this;
-    const value = this.sendWrite();
-    const isAnswered = (): boolean => world.sessions.some(({ last }) => last?.operation.op === 'put' && last.operation.value === value);
-    this.runFor(pickRandom(this.stream, [ROUND_TRIP_MICROS, world.config.resendMicros]) + 2 * ROUND_TRIP_MICROS, isAnswered);
-    if (isAnswered() && (this.leaderCount() > 1 || world.config.followerLeaseMicros > 0)) this.read();
+    const answered = this.answeredWrites;
+    this.sendWrite();
+    this.runFor(pickRandom(this.stream, [1, 3]) * world.config.heartbeatMicros + ROUND_TRIP_MICROS, () => this.answeredWrites > answered);
+    if (this.answeredWrites > answered) this.runFor(ROUND_TRIP_MICROS);
   }
 
   /** Sends two writes, and loses the first write's messages to other nodes. */
@@ -141,14 +170,17 @@ class RandomStep {
     this.runFor(2 * ROUND_TRIP_MICROS);
   }
 
-  private sendWrite(): string {
-    const value = `v${this.world.events}`;
-    this.apply({ kind: 'command', operation: { op: 'put', key: 'x', value }, to: this.actor });
-    return value;
+  private sendWrite(): void {
+    this.apply({ kind: 'command', operation: { op: 'put', key: 'x', value: `v${this.world.events}` }, to: this.actor });
+  }
+
+  private read(): void {
+    this.sendReads();
+    this.runFor(ROUND_TRIP_MICROS);
   }
 
   /** Reads at every node that considers itself the leader, including deposed leaders, and at followers if they can hold leases. */
-  private read(): void {
+  private sendReads(): void {
     const { world, stream } = this;
     const { leaseMicros, followerLeaseMicros, readMode } = world.config;
     const leaderModes: readonly ReadMode[] = leaseMicros > 0 ? ['leader-lease', 'leader-lease', 'quorum'] : ['quorum'];
@@ -157,12 +189,13 @@ class RandomStep {
       const mode = !this.leads(id) ? 'follower-lease' : randomChance(stream, 150_000) ? readMode : pickRandom(stream, leaderModes);
       this.apply({ kind: 'command', operation: { op: 'get', key: 'x' }, to: id, mode });
     }
-    this.runFor(ROUND_TRIP_MICROS + (ROUND_TRIP_MICROS >> 1));
   }
 
   /** Adds, removes or replaces members, up to all of them. */
   private reconfigure(): void {
     const { world, stream } = this;
+    const before = world.rules.membersBy(world.node(this.actor).node).slot;
+    if (before > 0 && !this.mix.repeatsChanges) return this.write();
     const members = this.members();
     const all = members.length;
     const [removed, added] = pickRandom<readonly [number, number]>(stream, [
@@ -177,12 +210,15 @@ class RandomStep {
     ]);
     while (world.nodes.length < Math.min(MAX_SEARCH_NODES, all + added) && this.isActive()) this.apply({ kind: 'add-node' });
     const spares = world.nodes.map((n) => n.id).filter((id) => !members.includes(id));
-    const next = [...this.sample(members, all - removed), ...this.sample(spares, added)].sort((a, b) => a - b);
+    const ranked = this.sample(members, all);
+    // An operator often removes the nodes that the leader cannot reach.
+    const distance = (id: NodeId): number => (id === this.actor ? 0 : world.isCut(this.actor, id) ? 2 : 1);
+    if (randomChance(stream, 500_000)) ranked.sort((a, b) => distance(a) - distance(b));
+    const next = [...ranked.slice(0, Math.max(0, all - removed)), ...this.sample(spares, added)].sort((a, b) => a - b);
     if (next.length === 0) return;
     if (added > 0 && randomChance(stream, 700_000)) this.apply({ kind: 'heal' });
     this.apply({ kind: 'reconfigure', members: next, policy: pickRandom(stream, ['stop-the-world', 'alpha-window'] as const) });
     if (randomChance(stream, 30_000)) this.apply({ kind: 'cancel-reconfigure' });
-    const before = world.rules.membersBy(world.node(this.actor).node).slot;
     this.runFor(3 * world.config.heartbeatMicros, () => world.rules.membersBy(world.node(this.actor).node).slot > before);
   }
 
@@ -204,9 +240,9 @@ class RandomStep {
     if (held.length === 0) return;
     const { from, to } = pickRandom(stream, actorsHeld.length > 0 && randomChance(stream, 700_000) ? actorsHeld : held);
     if (world.isCut(from, to)) this.apply({ kind: 'mend', from, to });
-    if (world.isCut(to, from) && randomChance(stream, 700_000)) this.apply({ kind: 'mend', from: to, to: from });
+    if (world.isCut(to, from) && randomChance(stream, 800_000)) this.apply({ kind: 'mend', from: to, to: from });
     for (const f of held)
-      if (f.from === from && f.to === to && randomChance(stream, 600_000)) this.apply({ kind: 'deliver', flight: f.id });
+      if (f.from === from && f.to === to && randomChance(stream, 700_000)) this.apply({ kind: 'deliver', flight: f.id });
     this.runFor(ROUND_TRIP_MICROS >> 1);
   }
 
@@ -217,10 +253,17 @@ class RandomStep {
     while (this.isActive() && (world.nextAt() ?? Infinity) <= deadline && isDone?.() !== true) {
       const record = this.run.step()!;
       this.lastEvent = record.number;
+      if (record.worldNotes.some((n) => n.kind === 'answered' && n.operation.op !== 'get')) this.onWriteAnswered();
       if (!this.isProtocolEvent(record)) continue;
       this.onProtocolEvent();
       this.ended = randomChance(this.stream, this.interruptPpm);
     }
+  }
+
+  /** A read that follows an answered write exposes every node that still serves the old value. */
+  private onWriteAnswered(): void {
+    this.answeredWrites++;
+    if (this.leaderCount() > 1 || this.world.config.followerLeaseMicros > 0) this.sendReads();
   }
 
   private isProtocolEvent(record: AnyEventRecord): boolean {

@@ -1,4 +1,4 @@
-import { randomBelow, type RandomStream } from '../../../base/prng.ts';
+import { randomChance, type RandomStream } from '../../../base/prng.ts';
 import type { CheckedRun } from '../checked-run.ts';
 import { countHazards, type AbstractState } from './abstract-state.ts';
 
@@ -6,10 +6,16 @@ interface ArchivedState {
   /** A run that ends in the abstract state. Never modified. */
   run: CheckedRun;
   readonly weight: number;
+  /** The fewest events with which a run has reached the state. */
+  shortest: number;
   /** Number of times that a run entered the state. */
   arrivals: number;
   continuations: number;
 }
+
+/** An archived run has at most this many more events than the shortest run to the same state. */
+const MAX_EXTRA_EVENTS = 60;
+const REPLACE_PPM = 300_000;
 
 /** Keeps one run for each abstract state that a guided search has reached, and decides which run to continue. */
 export class StateArchive {
@@ -24,16 +30,23 @@ export class StateArchive {
     return this.states.size;
   }
 
-  /** Records that `run` has entered `state`. Every arrival is equally likely to be kept, because some runs are dead ends. */
+  /** Records that `run` has entered `state`. The archived run is replaced now and then, because some runs are dead ends. */
   add(state: AbstractState, run: CheckedRun): void {
+    const { events } = run.world;
     const known = this.states.get(state);
-    if (known === undefined) this.states.set(state, { run: run.clone(), weight: 1 << countHazards(state), arrivals: 1, continuations: 0 });
-    else if (randomBelow(this.stream, ++known.arrivals) === 0 || run.world.events < known.run.world.events) known.run = run.clone();
+    if (known === undefined) {
+      this.states.set(state, { run: run.clone(), weight: 1 << countHazards(state), shortest: events, arrivals: 1, continuations: 0 });
+      return;
+    }
+    known.arrivals++;
+    known.shortest = Math.min(known.shortest, events);
+    const isShort = (length: number): boolean => length <= known.shortest + MAX_EXTRA_EVENTS;
+    if (isShort(events) && (!isShort(known.run.world.events) || randomChance(this.stream, REPLACE_PPM))) known.run = run.clone();
   }
 
   /** Returns the state with the highest priority, and its run. Each hazard doubles the priority, and visits lower it. */
   takeRarest(): readonly [AbstractState, CheckedRun] {
-    const priority = (s: ArchivedState): number => s.weight / (s.arrivals + s.continuations);
+    const priority = (s: ArchivedState): number => s.weight / (Math.sqrt(s.arrivals) + s.continuations);
     let best: readonly [AbstractState, ArchivedState] | undefined;
     for (const entry of this.states) if (best === undefined || priority(entry[1]) > priority(best[1])) best = entry;
     const [state, archived] = best!;

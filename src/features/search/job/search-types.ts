@@ -21,6 +21,8 @@ export interface RandomSearchProgress {
   readonly millis: number;
   /** Coverage points and their hit counts, rarest first. */
   readonly marks: readonly (readonly [mark: string, count: number])[];
+  /** The pairs of options that no run has used together. */
+  readonly unexercisedPairs: readonly string[];
 }
 
 export interface CounterexampleSize {

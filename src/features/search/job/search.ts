@@ -1,6 +1,6 @@
 import { DEFAULT_FUZZ_OPTIONS, type FuzzSeedOutcome } from '../../../core/search/run-seed.ts';
 import { shrinkIncrementally, type FailingRun } from '../../../core/search/shrink.ts';
-import { addTotals, emptyFuzzTotals, coverageRarestFirst } from '../../../core/search/search-totals.ts';
+import { addTotals, emptyFuzzTotals, coverageRarestFirst, unexercisedOptionPairs } from '../../../core/search/search-totals.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 import { summarizeFailingSeed, counterexampleSizeOf, toReplayableCounterexample } from './search-findings.ts';
 import type { RandomSearchProgress, RandomSearchResult, RandomSearchUpdate, ViolationSearchRequest } from './search-types.ts';
@@ -15,7 +15,8 @@ export async function searchForViolation(
   const totals = emptyFuzzTotals();
   const currentProgress = (): RandomSearchProgress => {
     const { seeds, events, inputs, chosen } = totals;
-    return { seeds, events, inputs, chosen, millis: context.elapsedMs(), marks: coverageRarestFirst(totals, protocol) };
+    const coverage = { marks: coverageRarestFirst(totals, protocol), unexercisedPairs: unexercisedOptionPairs(totals, protocol) };
+    return { seeds, events, inputs, chosen, millis: context.elapsedMs(), ...coverage };
   };
   for (let seed = first; seed <= last && !context.isStopRequested() && totals.worst === null; seed++) {
     addTotals(totals, searchSeedWithExplorer(seed, options));

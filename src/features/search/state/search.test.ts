@@ -5,7 +5,15 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 import { updateRandomSearchRequest, DEFAULT_RANDOM_SEARCH, startRandomSearch, stopRandomSearch, useRandomSearch } from './search.ts';
 import { FakeJobWorker } from '../../../runtime/jobs/testing.ts';
 
-const PROGRESS: RandomSearchProgress = { seeds: 3, events: 900, inputs: 20, chosen: 12, millis: 400, marks: [['a', 0]] };
+const PROGRESS: RandomSearchProgress = {
+  seeds: 3,
+  events: 900,
+  inputs: 20,
+  chosen: 12,
+  millis: 400,
+  unexercisedPairs: [],
+  marks: [['a', 0]],
+};
 const EMPTY_RESULT: RandomSearchResult = { stopped: false, progress: PROGRESS, found: null, small: null, play: null };
 
 function startWithFakeWorker(): FakeJobWorker<'search'> {

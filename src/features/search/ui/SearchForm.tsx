@@ -54,8 +54,8 @@ export function SearchForm({ search }: { readonly search: RandomSearchState }) {
   return (
     <form className="kit-form" onSubmit={begin}>
       <p className="kit-sentence">
-        Random worlds with random faults, one for each seed, under every check. The first that breaks one is made smaller, and can be
-        played. The same seeds always find the same.
+        Each seed runs random clusters with random faults, and continues from rare states. The first run that violates an invariant is
+        shrunk and can be played. The same seeds always give the same result.
       </p>
       <Segmented
         label="Protocol"

@@ -50,6 +50,7 @@ export function SearchProgressView({ search, progress }: { readonly search: Rand
           <Figure name={`${capitalize(t.entries)} ${t.chosen}`} value={formatInteger(progress.chosen)} />
         </dl>
         <CoverageDetails progress={progress} />
+        {progress.unexercisedPairs.length > 0 && <UnexercisedPairs pairs={progress.unexercisedPairs} />}
       </Section>
     </div>
   );
@@ -78,15 +79,29 @@ function CoverageDetails({ progress }: { readonly progress: RandomSearchProgress
   return (
     <details className="search-corners">
       <summary>
-        Corners of the rules reached: {reached} of {progress.marks.length}
+        Corner cases reached: {reached} of {progress.marks.length}
       </summary>
-      <p className="kit-sentence">The seldom ones. About one that was never reached, these seeds prove nothing.</p>
+      <p className="kit-sentence">These are the rarest cases. The search proves nothing about a case that it never reached.</p>
       <ul>
         {seldom.map(([mark, n]) => (
           <li key={mark}>
             <span>{mark}</span>
             <b data-never={n === 0 || undefined}>{formatOccurrences(n)}</b>
           </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
+function UnexercisedPairs({ pairs }: { readonly pairs: readonly string[] }) {
+  return (
+    <details className="search-corners">
+      <summary>Pairs of options not exercised: {pairs.length}</summary>
+      <p className="kit-sentence">No run has used both options of these pairs.</p>
+      <ul>
+        {pairs.map((pair) => (
+          <li key={pair}>{pair}</li>
         ))}
       </ul>
     </details>

@@ -18,6 +18,7 @@ const progress: RandomSearchProgress = {
   inputs: 1,
   chosen: 5,
   millis: 10_000,
+  unexercisedPairs: [],
   marks: [
     ['never', 0],
     ['once', 1],
