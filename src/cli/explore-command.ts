@@ -10,9 +10,22 @@ import {
   MODEL_CHECKER_FAULT_LABELS,
   MODEL_CHECKER_FAULTS,
   ZERO_FAULT_COUNTS,
+  type ExplorationBoundName,
   type ExplorationBounds,
 } from '../core/search/bounds.ts';
-import type { ExplorationResult, ExplorerFinding } from '../features/explore/model/explore.ts';
+import type { ExplorationResult } from '../features/explore/model/explore.ts';
+import type { ExplorerFinding, ExplorerOutcome } from '../features/explore/model/findings.ts';
+import {
+  describeNoViolation,
+  describeSearchEnd,
+  describeSlotWithoutEntry,
+  describeUnconfirmedOutcome,
+  describeUnreachedCondition,
+  isExhaustive,
+  LIMITATION_TEXTS,
+  listBoundsToRaise,
+  type SearchCoverage,
+} from '../features/explore/model/verdict.ts';
 import { prepareExploration, type PreparedExploration } from '../features/explore/model/start-exploration.ts';
 import { describeExplorerAction } from '../features/explore/model/describe-action.ts';
 import type { FlattenedRun } from '../core/trace/exports/replay-events.ts';
@@ -29,13 +42,15 @@ import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { readTraceAndEngineVersion } from './files.ts';
 import { isFrozenEngine } from '../core/trace/version.ts';
 
+type ResultWithCoverage = ExplorationResult & SearchCoverage;
+
 export async function runExploreSubcommand(o: CliOptions): Promise<ExitCode> {
   const { title, course } = await openOnBuiltInEngine(o.files[0]!);
   const event = o.event ?? course.events;
   if (event > course.events) throw new UserFacingError(`--event is ${event}; expected at most ${course.events}, where the scenario ends.`);
   const work = async (reporter: ProgressReporter) => {
     const search = startSearch(o, { ...course, events: event });
-    const result = await runSearch(search, reporter);
+    const result = { ...(await runSearch(search, reporter)), chosenBounds: Object.keys(givenBounds(o)) as ExplorationBoundName[] };
     if (o.out !== null) await writeOutput(o.out, [writeTrace(toRunWithBranches(title, course, event, result), new Map())], reporter);
     return { search, result };
   };
@@ -55,10 +70,12 @@ async function openOnBuiltInEngine(name: string): Promise<OpenedTraceOrScenario>
   return openTraceOrScenario(source);
 }
 
+function givenBounds(o: CliOptions): Partial<ExplorationBounds> {
+  return Object.fromEntries(Object.entries(o.bounds).map(([name, n]) => [MODEL_CHECK_LIMIT_OPTIONS[name as ModelCheckLimitOption], n]));
+}
+
 function startSearch(o: CliOptions, { header, journal, events: event }: FlattenedRun): PreparedExploration {
-  const given: Partial<Record<keyof ExplorationBounds, number>> = {};
-  for (const [name, n] of Object.entries(o.bounds)) given[MODEL_CHECK_LIMIT_OPTIONS[name as ModelCheckLimitOption]] = n;
-  const bounds = { ...ZERO_FAULT_COUNTS, states: DEFAULT_STATE_LIMIT, slots: null, ...given };
+  const bounds = { ...ZERO_FAULT_COUNTS, states: DEFAULT_STATE_LIMIT, slots: null, ...givenBounds(o) };
   return unwrapOrReject(drainGenerator(prepareExploration({ header, journal, event, bounds, condition: o.can })));
 }
 
@@ -71,30 +88,41 @@ async function runSearch({ work, bounds }: PreparedExploration, reporter: Progre
   }
 }
 
-function formatReport(title: string, search: PreparedExploration, result: ExplorationResult, steps: boolean): string {
-  const { bounds, firstSlot, condition } = search;
+function formatReport(title: string, search: PreparedExploration, result: ResultWithCoverage, steps: boolean): string {
+  const { firstSlot, condition } = search;
+  const t = protocolUiTextsOf(search);
   const lines = [
     `${title}: ${pluralize(search.nodes, 'node')}`,
-    `Messages arrive in any order, late or never${describeFaultBounds(bounds)}.`,
+    `Messages arrive in any order, late or never${describeFaultBounds(result.bounds)}.`,
     '',
-    describeOutcome(result),
+    `${describeSearchEnd(result)} ${pluralize(result.states, 'state')}, ${pluralize(result.tried, 'step')} tried.`,
   ];
-  for (let slot = firstSlot; slot <= bounds.slots; slot++) {
+  for (let slot = firstSlot; slot <= result.bounds.slots; slot++) {
     const entries = result.shown.filter((s) => s.what.kind === 'chosen' && s.what.slot === slot);
-    const ifEmpty = result.end === 'every' ? ' nothing' : ' nothing that was found yet';
-    lines.push('', `${capitalize(protocolUiTextsOf(search).slot)} ${slot} can still hold${entries.length === 0 ? ifEmpty : ''}`);
+    const position = `${capitalize(t.slot)} ${slot}`;
+    lines.push('', entries.length > 0 ? `${position} can still hold` : `${describeSlotWithoutEntry(result, position, slot)}.`);
     for (const s of entries) lines.push(...formatFinding(s, steps));
   }
-  lines.push('');
   const violation = result.shown.find((s) => s.what.kind === 'violation');
-  if (violation !== undefined) lines.push('A check can fail', ...formatFinding(violation, steps));
-  else lines.push(result.end === 'every' ? 'No check can fail.' : 'No check has failed so far.');
+  if (violation !== undefined) lines.push('', 'A check can fail', ...formatFinding(violation, steps));
+  else lines.push('', `${describeNoViolation(result)}.`);
   const answer = result.shown.find((s) => s.what.kind === 'condition');
-  if (answer !== undefined) lines.push('', `“${condition}” can come`, ...formatFinding(answer, steps));
-  else if (condition !== null) lines.push('', `“${condition}” ${result.end === 'every' ? 'cannot come' : 'has not come so far'}.`);
-  if (result.unconfirmed > 0)
-    lines.push('', `${pluralize(result.unconfirmed, 'thing')} more can come by the rules, but not with the time-outs of this run.`);
-  return lines.join('\n');
+  if (answer !== undefined) lines.push('', `“${condition}” can happen`, ...formatFinding(answer, steps));
+  else if (condition !== null) lines.push('', `${describeUnreachedCondition(result, condition)}.`);
+  for (const outcome of result.unconfirmed) lines.push('', describeUnconfirmedOutcome(outcome, t));
+  return [...lines, ...(violation === undefined ? formatGaps(result, t) : [])].join('\n');
+}
+
+function formatGaps(coverage: SearchCoverage, t: ProtocolUiStrings): string[] {
+  const optionOf = (bound: ExplorationBoundName): string =>
+    Object.entries(MODEL_CHECK_LIMIT_OPTIONS).find(([, name]) => name === bound)![0];
+  const gaps = [
+    ...listBoundsToRaise(coverage, t).map(({ name, text, raised }) =>
+      raised === null ? text : `${text} Try ${optionOf(name)} ${raised}.`,
+    ),
+    ...coverage.limitations.map((name) => LIMITATION_TEXTS[name]),
+  ];
+  return gaps.length === 0 ? [] : ['', 'Gaps in the search', ...gaps.map((gap) => `  ${gap}`)];
 }
 
 function describeFaultBounds(bounds: ExplorationBounds): string {
@@ -104,12 +132,6 @@ function describeFaultBounds(bounds: ExplorationBounds): string {
   return more.length === 0 ? '' : `; ${more.join(', ')}`;
 }
 
-function describeOutcome({ end, states, tried }: ExplorationResult): string {
-  const counts = `${pluralize(states, 'state')}, ${pluralize(tried, 'step')} tried`;
-  if (end === 'every') return `Complete: ${counts}.`;
-  return end === 'violation' ? `Ended where a check fails: ${counts}.` : `Stopped at ${counts}: more may be possible.`;
-}
-
 function formatFinding({ what, acts }: ExplorerFinding, steps: boolean): string[] {
   const name =
     what.kind === 'chosen' ? what.entry : what.kind === 'violation' ? `${what.violation.invariant}: ${what.violation.says}` : 'yes';
@@ -117,14 +139,16 @@ function formatFinding({ what, acts }: ExplorerFinding, steps: boolean): string[
   return steps ? [heading, ...acts.map((a, i) => `    ${String(i + 1).padStart(2)}  ${describeExplorerAction(a)}`)] : [heading];
 }
 
-const toJsonReport = ({ bounds, condition }: PreparedExploration, { shown, ...result }: ExplorationResult): object => ({
+const outcomeToJson = (outcome: ExplorerOutcome): object =>
+  outcome.kind === 'violation' ? { kind: outcome.kind, invariant: outcome.violation.invariant, says: outcome.violation.says } : outcome;
+
+const toJsonReport = ({ condition }: PreparedExploration, result: ResultWithCoverage): object => ({
   ...result,
-  bounds,
+  exhaustive: isExhaustive(result),
   condition,
-  shown: shown.map(({ what, acts }) => ({
-    ...(what.kind === 'violation' ? { kind: what.kind, invariant: what.violation.invariant, says: what.violation.says } : what),
-    steps: acts.map(describeExplorerAction),
-  })),
+  shown: result.shown.map(({ what, acts }) => ({ ...outcomeToJson(what), steps: acts.map(describeExplorerAction) })),
+  unconfirmed: result.unconfirmed.length,
+  unconfirmedOutcomes: result.unconfirmed.map(outcomeToJson),
 });
 
 // Builds a run with one branch, forking at `event`, for each event sequence that the model checker found.
@@ -148,7 +172,7 @@ function toRunWithBranches(title: string, { header, journal }: FlattenedRun, eve
   };
 }
 
-function branchNameOf(what: ExplorerFinding['what'], t: ProtocolUiStrings): string {
+function branchNameOf(what: ExplorerOutcome, t: ProtocolUiStrings): string {
   if (what.kind === 'chosen') return `${capitalize(t.slot)} ${what.slot}: ${what.entry}`;
   return what.kind === 'violation' ? `${what.violation.invariant} fails` : 'As asked';
 }

@@ -19,8 +19,17 @@ describe('npm run synod -- explore', () => {
     const { code, out } = await runCli(['explore', DUEL, '--states', '5000', '--events', '--can', 'leader n3']);
     expect(code).toBe(0);
     expect(out).toContain('Slot 1 can still hold');
-    expect(out).toMatch(/^ {2}x=1 {3}after 8 steps\n {5}1 {2}What n1 wrote is synced\.$/m);
-    expect(out).toMatch(/“leader n3” can come/);
+    expect(out).toMatch(/^ {2}x=1 {3}after 8 steps\n {5}1 {2}n1’s disk sync completes\.$/m);
+    expect(out).toMatch(/“leader n3” can happen/);
+  });
+
+  it('names the default bounds that cut the search, and says “cannot happen” only without them', async () => {
+    const args = ['explore', `${FOLDER}/testdata/one-command.txt`, '--can', 'leader n2'];
+    const { out } = await runCli(args);
+    expect(out).toContain('“leader n2” was not reached within these bounds.');
+    expect(out).toContain('Time-outs were left out. Try --timeouts 1.');
+    const chosen = [...args, ...['--timeouts', '--crashes', '--commands', '--retries', '--copies', '--timers'].map((o) => `${o}=0`)];
+    expect((await runCli(chosen)).out).toMatch(/Complete within your bounds\.[^]*No check can fail\.\n\n“leader n2” cannot happen\.\n?$/);
   });
 
   it('writes each history as a branch of a trace that verifies', async () => {
@@ -40,8 +49,7 @@ describe('npm run synod -- explore', () => {
   for (const { command, states } of ROWS.filter((r) => r.states <= MAX_STATES))
     it(`explores completely: ${command}`, { tags: states > MAX_QUICK_STATES ? ['slow'] : [] }, async () => {
       const [file, ...options] = command.split(' ');
-      const { code, out } = await runCli(['explore', `${FOLDER}/testdata/${file}`, ...options]);
-      expect([code, out]).toEqual([0, expect.stringContaining('Complete: ')]);
-      expect(out).toContain('No check can fail.');
+      const { code, out } = await runCli(['explore', `${FOLDER}/testdata/${file}`, ...options, '--json']);
+      expect([code, JSON.parse(out)]).toEqual([0, expect.objectContaining({ end: 'every', unconfirmed: 0 })]);
     });
 });

@@ -15,28 +15,31 @@ export interface ExplorationBounds extends Readonly<Record<ModelCheckerFault, nu
   readonly states: number;
 }
 
+export const EXPLORATION_BOUND_NAMES = [...MODEL_CHECKER_FAULTS, 'slots', 'states'] as const;
+export type ExplorationBoundName = (typeof EXPLORATION_BOUND_NAMES)[number];
+
 /** The label and one-sentence description of each fault kind. */
 export const MODEL_CHECKER_FAULT_LABELS: Readonly<
   Record<ModelCheckerFault, { readonly label: string; readonly describe: (t: ProtocolUiStrings) => string }>
 > = {
-  candidacies: { label: 'Time-outs', describe: () => 'A node times out and starts an election.' },
+  candidacies: { label: 'Time-outs', describe: () => 'A node starts an election, skipping the pre-vote.' },
   crashes: {
     label: 'Crashes',
     describe: () => 'A node crashes, keeping or losing its latest writes. A crashed node can restart at any time.',
   },
   commands: { label: 'New commands', describe: () => 'A client sends a new command to any node.' },
-  retries: { label: 'Impatient clients', describe: () => 'A client times out and retries its request on the next node.' },
-  copies: { label: 'Copies', describe: () => 'The network delivers a message twice.' },
-  waits: { label: 'Leases run on', describe: () => 'Every clock advances by half the lease duration.' },
+  retries: { label: 'Client retries', describe: () => 'A client retries its request on the next node.' },
+  copies: { label: 'Duplicates', describe: () => 'The network delivers a message twice.' },
+  waits: { label: 'Lease time steps', describe: () => 'Every clock advances by half the lease duration.' },
   timers: {
-    label: 'Other timers',
-    describe: (t) => `A node sends a heartbeat, resends a message, requests missing entries, or takes a ${t.checkpoint}.`,
+    label: 'Timers',
+    describe: (t) => `A node’s timer fires, as for a heartbeat, resend or ${t.checkpoint}. The election timer also counts as a time-out.`,
   },
 };
 
 /** Each fault counter is stored in four bits. */
 export const MAX_FAULT_COUNT = 15;
-const MAX_EXPLORED_STATES = 20_000_000;
+export const MAX_EXPLORED_STATES = 20_000_000;
 export const DEFAULT_STATE_LIMIT = 2_000_000;
 
 export const ZERO_FAULT_COUNTS: Readonly<Record<ModelCheckerFault, number>> = {
@@ -62,8 +65,16 @@ export function checkExplorationBounds(b: ExplorationBounds): Result<Exploration
 }
 
 const BITS_PER_FAULT = 4;
+const FAULT_SHIFTS = Object.fromEntries(MODEL_CHECKER_FAULTS.map((f, i) => [f, i * BITS_PER_FAULT])) as Record<ModelCheckerFault, number>;
+
 /** Extracts the count of one fault kind from `used`, an integer that packs all fault counters into bit fields. */
-export const unpackFaultCount = (used: number, f: ModelCheckerFault): number =>
-  (used >> (MODEL_CHECKER_FAULTS.indexOf(f) * BITS_PER_FAULT)) & MAX_FAULT_COUNT;
+export const unpackFaultCount = (used: number, f: ModelCheckerFault): number => (used >> FAULT_SHIFTS[f]) & MAX_FAULT_COUNT;
 /** The value that increments one fault kind's bit field when added to the packed fault counters. */
-export const packedFaultIncrement = (f: ModelCheckerFault): number => 1 << (MODEL_CHECKER_FAULTS.indexOf(f) * BITS_PER_FAULT);
+export const packedFaultIncrement = (f: ModelCheckerFault): number => 1 << FAULT_SHIFTS[f];
+
+/** The packed counters that affect more than the remaining budget: waits set the time, and commands are numbered. */
+export const ORDERED_FAULTS_MASK = MAX_FAULT_COUNT * (packedFaultIncrement('waits') + packedFaultIncrement('commands'));
+
+/** Whether each packed counter in `used` is at most its counterpart in `limit`. */
+export const isWithinFaultCounts = (used: number, limit: number): boolean =>
+  used === limit || MODEL_CHECKER_FAULTS.every((f) => unpackFaultCount(used, f) <= unpackFaultCount(limit, f));

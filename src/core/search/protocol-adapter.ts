@@ -1,28 +1,53 @@
-// The protocol-specific hooks that the model checker needs. docs/reference/model-checker.md explains why each is safe.
+// The protocol-specific hooks that the model checker needs. docs/reference/model-checker.md explains why each is sound.
+import type { Micros } from '../../base/units.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { SimNode } from '../sim/sim-node.ts';
 import type { AnyWorld, World } from '../sim/world.ts';
-import type { ExplorationBounds, ModelCheckerFault } from './bounds.ts';
+import type { ModelCheckerFault } from './bounds.ts';
 import { bugSearchAdapterOf } from '../../protocols/search.ts';
+
+/** The features that can occur in an exploration. The model checker never starts a read or a membership change itself. */
+export interface ExplorationScope {
+  readonly timers: boolean;
+  readonly forcedElections: boolean;
+  /** Whether a node can stop or restart, so that only its disk counts. */
+  readonly restarts: boolean;
+  readonly leases: boolean;
+  /** Whether a client's last request, or a request in flight, is a read that bypasses the log. Nodes may hold older reads. */
+  readonly reads: boolean;
+}
+
+/**
+ * Decides which states the model checker merges. A key is a copy of the value in which the fields that no action in the scope reads are
+ * overwritten with constants. All other fields are compared, including any that are added later.
+ */
+export interface StateAbstraction<P extends AnyProtocol = AnyProtocol> {
+  nodeKey(node: P['node']): object;
+  messageKey(message: P['message']): object;
+  /** Whether the message, if it has no effect on the node now, also has no effect in every later state. */
+  staysIneffective(node: SimNode<P>, message: P['message']): boolean;
+}
+
+/**
+ * Returns the new value of a timestamp. `ages` has one value of `now - timestamp` for each range that the protocol distinguishes, in
+ * ascending order. `name` identifies the timestamp within its node.
+ */
+export type TimestampMapper = (name: string, timestamp: Micros | null, ages: readonly Micros[]) => Micros;
 
 export interface ModelCheckerAdapter<P extends AnyProtocol = AnyProtocol> {
   /** Returns the reason why the model checker cannot start from this state, or null if it can. */
   explainUnexplorable?(world: World<P>): string | null;
-  /** Whether future behavior can depend on which nodes acknowledged a heartbeat, and when. */
-  acksMatter(world: World<P>, bounds: ExplorationBounds): boolean;
-  /** Node and message fields that the model checker ignores when heartbeat acknowledgments cannot affect future behavior. */
-  readonly ackFields: readonly string[];
-  /** Whether a message that the node ignores now will also be ignored in every later state. */
-  isSpent(node: SimNode<P>, message: P['message'], mayCrash: boolean, acksMatter: boolean): boolean;
+  /** `world` is the starting state, and `inFlight` holds its undelivered messages. */
+  makeAbstraction(world: World<P>, inFlight: readonly P['message'][], scope: ExplorationScope): StateAbstraction<P>;
+  /** Replaces, in place, every timestamp that the node compares with its clock, except for the timestamps of leases. */
+  mapTimestamps(node: P['node'], map: TimestampMapper): void;
   /** Whether the message is a heartbeat or a heartbeat reply. */
   keepsAlive(message: P['message']): boolean;
   /** The number of log slots that elections consume in addition to the slots for client commands. */
   slotsForElections?(world: World<P>, faults: Readonly<Record<ModelCheckerFault, number>>): number;
-  /**
-   * Time does not advance in the model checker, so this makes the node act as if enough time had passed. Called before every action;
-   * `timer` is the firing timer or null.
-   */
-  age?(node: P['node'], timer: P['timer'] | null): void;
 }
+
+/** The ages for a timestamp that is a deadline: just before it, and at it. */
+export const DEADLINE_AGES: readonly Micros[] = [-1, 0];
 
 export const modelCheckerAdapterFor = (world: AnyWorld): ModelCheckerAdapter => bugSearchAdapterOf(world.config).explorer;

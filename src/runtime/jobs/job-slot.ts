@@ -1,5 +1,5 @@
 /** A task's abort signals. The field names match the options of `runJob`, so the object can be spread into them. */
-interface TaskSignals {
+export interface TaskSignals {
   readonly signal: AbortSignal;
   readonly stopSignal: AbortSignal;
 }

@@ -1,8 +1,9 @@
 // Input and result of the model checker job. Each progress report is the full result so far.
 import type { EventNumber, Micros, Slot } from '../../../base/units.ts';
-import type { ExplorationBounds } from '../../../core/search/bounds.ts';
+import type { ExplorationBoundName, ExplorationBounds } from '../../../core/search/bounds.ts';
 import type { ProtocolName } from '../../../protocols/catalog.ts';
 import type { InputJournalEntry } from '../../../core/sim/inputs.ts';
+import type { SearchCoverage } from '../model/verdict.ts';
 
 export interface ExplorationRequest {
   /** The run as trace text. `branch` and `event` select the starting state. */
@@ -10,6 +11,8 @@ export interface ExplorationRequest {
   readonly branch: number;
   readonly event: EventNumber;
   readonly bounds: Omit<ExplorationBounds, 'slots'> & { readonly slots: Slot | null };
+  /** The bounds that the user set. */
+  readonly chosenBounds: readonly ExplorationBoundName[];
   readonly condition: string | null;
 }
 
@@ -29,17 +32,13 @@ export interface ExploredPath {
   readonly at: Micros;
 }
 
-export interface ExplorationReport {
+export interface ExplorationReport extends SearchCoverage {
   readonly protocol: ProtocolName;
-  /** Why the exploration ended (see features/explore/model/explore.ts), or null while it is running. */
-  readonly end: 'every' | 'states' | 'violation' | 'asked' | null;
   readonly states: number;
   readonly tried: number;
   readonly millis: number;
   readonly firstSlot: Slot;
-  readonly lastSlot: Slot;
   /** The condition that the user searched for, in canonical form. */
   readonly condition: string | null;
   readonly histories: readonly ExploredPath[];
-  readonly unconfirmed: number;
 }

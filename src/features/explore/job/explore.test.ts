@@ -21,6 +21,7 @@ const request = {
   branch: 0,
   event,
   bounds: { ...ZERO_FAULT_COUNTS, slots: null, states: 10_000 },
+  chosenBounds: [],
   condition: null,
 } as const;
 
@@ -31,7 +32,8 @@ it('reports which entries can still be chosen, with a history for each', async (
   expect(await runExploration(request)).toMatchObject({
     end: 'every',
     firstSlot: 1,
-    lastSlot: 1,
+    bounds: { slots: 1 },
+    cutBy: ['candidacies', 'crashes', 'copies', 'commands', 'retries', 'timers'],
     histories: [{ kind: 'chosen', slot: 1, text: 'x=1' }],
   });
 });

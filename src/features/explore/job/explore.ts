@@ -1,6 +1,7 @@
 import * as v from 'valibot';
-import { MODEL_CHECKER_FAULTS } from '../../../core/search/bounds.ts';
-import type { ExplorationResult, ExplorerFinding } from '../model/explore.ts';
+import { EXPLORATION_BOUND_NAMES, MODEL_CHECKER_FAULTS } from '../../../core/search/bounds.ts';
+import type { ExplorationResult } from '../model/explore.ts';
+import type { ExplorerFinding } from '../model/findings.ts';
 import { prepareExploration } from '../model/start-exploration.ts';
 import { describeExplorerAction } from '../model/describe-action.ts';
 import { toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
@@ -17,19 +18,20 @@ const requestSchema = v.object({
   branch: count,
   event: count,
   bounds: v.object({ ...v.entriesFromList(MODEL_CHECKER_FAULTS, count), slots: v.nullable(count), states: count }),
+  chosenBounds: v.array(v.picklist(EXPLORATION_BOUND_NAMES)),
   condition: v.nullable(v.pipe(v.string(), v.maxLength(2_000))),
 });
 
 /** Explores the states reachable from a point in the run. If stopped, returns the results found so far. */
 export async function runModelCheckerJob(request: ExplorationRequest, context: JobContext<ExplorationReport>): Promise<ExplorationReport> {
-  const { trace, branch, ...start } = unwrapOrReject(validateWithSchema(requestSchema, 'The exploration', request));
+  const { trace, branch, chosenBounds, ...start } = unwrapOrReject(validateWithSchema(requestSchema, 'The exploration', request));
   const { header, journal } = toFlattenedRun(unwrapOrReject(readTrace(trace)).run, branch);
   const prepared = await context.drive(prepareExploration({ header, journal, ...start }));
-  const { work, protocol, firstSlot, bounds, condition } = unwrapOrReject(prepared);
-  const toFrame = ({ states, tried, unconfirmed, shown }: ExplorationResult, end: ExplorationReport['end']): ExplorationReport => {
+  const { work, protocol, firstSlot, condition } = unwrapOrReject(prepared);
+  const toFrame = ({ shown, ...result }: ExplorationResult, end: ExplorationReport['end']): ExplorationReport => {
     const histories = shown.map(historyFrame);
     const millis = context.elapsedMs();
-    return { protocol, end, states, tried, millis, firstSlot, lastSlot: bounds.slots, condition, histories, unconfirmed };
+    return { ...result, protocol, end, millis, firstSlot, chosenBounds, condition, histories };
   };
   for (let step = work.next(); ; step = work.next(context.isStopRequested())) {
     const { done, value } = step;

@@ -1,5 +1,5 @@
 // Executes one node or client action on the real engine, in isolation. Takes the previous state and returns the new state, the sent
-// messages and the events for the checks. Time does not advance, so the result depends only on the state and the action.
+// messages and the events for the checks. The result depends only on the state, the action and the timing.
 import { assert } from '../../../base/assert.ts';
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import { EventQueue, EVENT_TIE_BREAK_ORDER } from '../../../core/sim/event-queue.ts';
@@ -10,7 +10,10 @@ import { cloneSimNode, type AnySimNode } from '../../../core/sim/sim-node.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 import type { ExplorerClientAction, ExplorerMessage, ExplorerNodeAction } from './actions.ts';
-import { modelCheckerAdapterFor } from '../../../core/search/protocol-adapter.ts';
+import { modelCheckerAdapterFor, type TimestampMapper } from '../../../core/search/protocol-adapter.ts';
+import { localTime } from '../../../core/sim/clock.ts';
+import { clearNodeTiming, drainEventQueue, sessionsWithoutTiming } from './starting-state.ts';
+import { tryEveryTiming, type TimedResults } from './timings.ts';
 
 /** An event, and the acting node's state right after it. `after` is null for a client event. */
 export interface EventWithNodeState {
@@ -35,7 +38,6 @@ const TIMELESS_CONFIG: Partial<WorldConfig> = {
   replayMicros: 0,
   receiveMicros: 0,
   sendMicros: 0,
-  groupMicros: 0,
   stallPpm: 0,
   clients: 0,
 };
@@ -47,8 +49,10 @@ export class ExplorerActionExecutor {
   private readonly start: Micros;
   /** The virtual time that passes in one `wait` action of the model checker. */
   private readonly step: Micros;
+  private readonly keepsLostMessages: boolean;
 
-  constructor(start: AnyWorld) {
+  constructor(start: AnyWorld, keepsLostMessages: boolean) {
+    this.keepsLostMessages = keepsLostMessages;
     this.world = start.clone();
     this.world.config = { ...start.config, ...TIMELESS_CONFIG };
     this.event = start.events;
@@ -56,27 +60,40 @@ export class ExplorerActionExecutor {
     this.step = halfLeaseMicros(start.header.config);
   }
 
-  onNode(before: AnySimNode, action: ExplorerNodeAction, waits: number): ExplorerActionResult<AnySimNode> {
+  onNode(before: AnySimNode, action: ExplorerNodeAction, waits: number): TimedResults<ExplorerActionResult<AnySimNode>> {
+    const now = localTime(before.clock, this.start + waits * this.step);
+    return tryEveryTiming(now, (map) => this.onNodeWithTiming(before, action, waits, map));
+  }
+
+  private onNodeWithTiming(
+    before: AnySimNode,
+    action: ExplorerNodeAction,
+    waits: number,
+    map: TimestampMapper,
+  ): ExplorerActionResult<AnySimNode> {
     const { world } = this;
     const n = cloneSimNode(world.rules, before);
-    modelCheckerAdapterFor(world).age?.(n.node, action.kind === 'timer' ? action.timer : null);
-    this.begin(waits);
+    modelCheckerAdapterFor(world).mapTimestamps(n.node, map);
+    this.resetWorld(waits);
     world.nodes = world.nodes.map((other) => (other.id === n.id ? n : other));
     const seen: EventWithNodeState[] = [];
     const recordEvent = (record: AnyEventRecord | null): void => {
-      assert(record !== null, 'an act is an event', { act: action.kind });
-      seen.push({ record, after: clearNodeTiming(cloneSimNode(world.rules, n)) });
+      assert(record !== null, 'every action produces an event', { action: action.kind });
+      seen.push({ record, after: clearNodeTiming(world, hasPendingSelfMessage(world) ? cloneSimNode(world.rules, n) : n) });
       world.events = this.event;
     };
     if (action.kind === 'deliver') this.arrive(action.letter);
     else if (action.kind === 'sync') n.syncTag = this.schedule(EVENT_TIE_BREAK_ORDER.sync, { kind: 'sync', node: n.id });
+    else if (action.kind === 'group') n.groupTag = this.schedule(EVENT_TIE_BREAK_ORDER.other, { kind: 'group', node: n.id });
     else if (action.kind === 'timer') this.fire(n, action.timer);
     else recordEvent(world.apply(action, world.now));
     if (seen.length === 0) recordEvent(world.step());
     // Messages that a node sent to itself and that waited for the disk sync are delivered before any other event.
-    while (hasPendingSelfMessage(world)) recordEvent(world.step());
-    modelCheckerAdapterFor(world).age?.(n.node, null); // Clear the node's timing state so that equivalent states compare equal.
-    return { after: clearNodeTiming(n), sent: sentMessages(seen), seen };
+    while (hasPendingSelfMessage(world)) {
+      n.busyUntil = 0; // A blocking checkpoint must not leave the message in the processor's queue.
+      recordEvent(world.step());
+    }
+    return { after: n, sent: this.sentMessages(seen), seen };
   }
 
   onClients(
@@ -85,12 +102,12 @@ export class ExplorerActionExecutor {
     waits: number,
   ): ExplorerActionResult<readonly SimClientSession[]> {
     const { world } = this;
-    this.begin(waits);
+    this.resetWorld(waits);
     world.sessions = before.map(cloneSession);
     const record = this.applyClientAction(action);
-    assert(record !== null, 'an act is an event', { act: action.kind });
+    assert(record !== null, 'every action produces an event', { action: action.kind });
     const seen = [{ record, after: null }];
-    return { after: world.sessions.map(clearClientSessionTiming), sent: sentMessages(seen), seen };
+    return { after: sessionsWithoutTiming(world.sessions, drainEventQueue(world)), sent: this.sentMessages(seen), seen };
   }
 
   private applyClientAction(action: ExplorerClientAction): AnyEventRecord | null {
@@ -102,15 +119,23 @@ export class ExplorerActionExecutor {
       world.session(action.session)!.timer = this.schedule(EVENT_TIE_BREAK_ORDER.other, {
         kind: 'client',
         session: action.session,
-        what: 'timeout',
+        what: action.timer,
       });
     return world.step();
   }
 
-  private begin(waits: number): void {
+  /** Empties the event queue and sets the time that `waits` wait actions lead to. */
+  resetWorld(waits: number): void {
     this.world.agenda = new EventQueue<AnyProtocol>();
     this.world.events = this.event;
     this.world.now = this.start + waits * this.step;
+  }
+
+  private sentMessages(seen: readonly EventWithNodeState[]): ExplorerMessage[] {
+    const flights = seen.flatMap(({ record }) =>
+      record.sent.filter((f) => f.from !== f.to && (f.fate === 'arrive' || this.keepsLostMessages)),
+    );
+    return flights.map(({ from, to, message }) => ({ from, to, message }));
   }
 
   private schedule(rank: number, what: Parameters<EventQueue<AnyProtocol>['schedule']>[3]): number {
@@ -152,29 +177,3 @@ export const makeExplorerCommand = (nth: number) => ({ op: 'put', key: 'x', valu
 
 /** Half of the longest lease duration, or 1 µs if leases are disabled. */
 export const halfLeaseMicros = (c: WorldConfig): Micros => Math.max(1, Math.ceil(Math.max(c.leaseMicros, c.followerLeaseMicros) / 2));
-
-const sentMessages = (seen: readonly EventWithNodeState[]): ExplorerMessage[] =>
-  seen.flatMap(({ record }) =>
-    record.sent.filter((f) => f.from !== f.to && f.fate === 'arrive').map(({ from, to, message }) => ({ from, to, message })),
-  );
-
-const NORMALIZED_TIMER = { setAt: 0, dueAt: 0, cause: 0, tag: -1, queuedAt: 0 };
-
-/** Clears a node's timing state in place. Keeps which timers are set, but not their deadlines. */
-export function clearNodeTiming(n: AnySimNode): AnySimNode {
-  for (const name of n.timers.keys()) n.timers.set(name, NORMALIZED_TIMER);
-  if (n.disk.sync !== null) n.disk.sync = { ...n.disk.sync, began: 0, dueAt: 0, cause: 0 };
-  n.disk.groupDueAt = null;
-  n.disk.stall = 0;
-  n.busyUntil = n.readyAt = 0;
-  n.inbox = []; // Messages that were queued for the CPU count as in flight.
-  n.syncTag = n.groupTag = n.wakeTag = -1;
-  return n;
-}
-
-export const clearClientSessionTiming = (s: SimClientSession): SimClientSession => ({
-  ...s,
-  since: 0,
-  timer: -1,
-  last: s.last && { ...s.last, afterMicros: 0 },
-});

@@ -1,6 +1,6 @@
 // The transitions of the model checker: one action of a node, the clients or time. Each action has an integer label, and actions are tried
 // in label order throughout the exploration.
-import type { Address, NodeId, SessionId } from '../../../base/units.ts';
+import type { Address, Micros, NodeId, SessionId } from '../../../base/units.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 
 /** An in-flight message without timing information. */
@@ -15,16 +15,28 @@ export type ExplorerAction =
   | { readonly kind: 'deliver'; readonly letter: ExplorerMessage; readonly again: boolean }
   /** The node's pending disk sync completes. */
   | { readonly kind: 'sync'; readonly node: NodeId }
+  /** The node's group commit deadline passes, which starts a sync. */
+  | { readonly kind: 'group'; readonly node: NodeId }
+  /** The node starts an election without a pre-vote. */
   | { readonly kind: 'campaign'; readonly node: NodeId }
-  /** A timer other than the election timer fires. */
   | { readonly kind: 'timer'; readonly node: NodeId; readonly timer: AnyProtocol['timer'] }
   /** `keeps` is the number of unsynced records that survive the crash. */
   | { readonly kind: 'crash'; readonly node: NodeId; readonly keeps: number }
   | { readonly kind: 'restart'; readonly node: NodeId }
   | { readonly kind: 'command'; readonly nth: number; readonly to: NodeId }
-  | { readonly kind: 'retry'; readonly session: SessionId }
+  /** A client's timer fires: its `timeout`, or the `retry` after a redirect that named no leader. */
+  | { readonly kind: 'retry'; readonly session: SessionId; readonly timer: 'timeout' | 'retry' }
   /** Half of the lease duration passes. */
   | { readonly kind: 'wait' };
 
-export type ExplorerNodeAction = Extract<ExplorerAction, { kind: 'deliver' | 'sync' | 'campaign' | 'timer' | 'crash' | 'restart' }>;
+/** The timestamps of a node that must have reached a certain age before an action, by name (see `timings.ts`). */
+export type ElapsedTimes = Readonly<Record<string, Micros>>;
+
+/** An action in a history, with the timing that produced its result. */
+export type ExplorerStep = ExplorerAction & { readonly elapsed: ElapsedTimes };
+
+export type ExplorerNodeAction = Extract<
+  ExplorerAction,
+  { kind: 'deliver' | 'sync' | 'group' | 'campaign' | 'timer' | 'crash' | 'restart' }
+>;
 export type ExplorerClientAction = Extract<ExplorerAction, { kind: 'deliver' | 'command' | 'retry' }>;

@@ -2,32 +2,37 @@ import { pluralize } from '../../../base/format.ts';
 import { formatAddress } from '../../../base/units.ts';
 import { formatOperation } from '../../../protocols/common/entry.ts';
 import { formatMessageWithSender } from '../../../core/narration/narration-helpers.ts';
-import type { ExplorerAction } from './actions.ts';
+import type { ExplorerAction, ExplorerStep } from './actions.ts';
 import { makeExplorerCommand } from './action-executor.ts';
 
-export function describeExplorerAction(action: ExplorerAction): string {
+export const describeExplorerAction = (step: ExplorerStep): string =>
+  `${Object.keys(step.elapsed).length > 0 ? 'Time passes. ' : ''}${describeAction(step)}`;
+
+function describeAction(action: ExplorerAction): string {
   switch (action.kind) {
     case 'deliver': {
       const { from, to, message } = action.letter;
-      return `${formatMessageWithSender(message, from)} reaches ${formatAddress(to)}${action.again ? ', and a copy of it is still under way' : ''}.`;
+      return `${formatMessageWithSender(message, from)} reaches ${formatAddress(to)}${action.again ? ', and a duplicate stays in flight' : ''}.`;
     }
     case 'sync':
-      return `What n${action.node} wrote is synced.`;
+      return `n${action.node}’s disk sync completes.`;
+    case 'group':
+      return `n${action.node}’s group commit starts a disk sync.`;
     case 'campaign':
       return `n${action.node} starts an election.`;
     case 'timer':
-      return `n${action.node}’s timer “${action.timer}” fires.`;
+      return `n${action.node}’s ${action.timer} timer fires.`;
     case 'crash':
       return action.keeps === 0
-        ? `n${action.node} crashes, without what was not synced.`
-        : `n${action.node} crashes, and ${pluralize(action.keeps, 'record')} more than were synced are on its disk.`;
+        ? `n${action.node} crashes and loses any unsynced records.`
+        : `n${action.node} crashes and keeps ${pluralize(action.keeps, 'unsynced record')}.`;
     case 'restart':
-      return `n${action.node} comes back.`;
+      return `n${action.node} restarts.`;
     case 'command':
       return `You send ${formatOperation(makeExplorerCommand(action.nth))} to n${action.to}.`;
     case 'retry':
-      return 'A client waits no longer, and asks the next node.';
+      return action.timer === 'timeout' ? 'A client times out and retries on the next node.' : 'A redirected client tries the next node.';
     case 'wait':
-      return 'Half the time of a lease passes.';
+      return 'Half a lease period passes.';
   }
 }

@@ -1,10 +1,9 @@
-// These clusters are small enough that the result is known or can be computed without state space reductions.
+// These clusters are small enough that the result is known.
 import { describe, expect, it } from 'vitest';
 import { PAXOS_RULE_SWITCH_NAMES } from '../../../protocols/paxos/algorithm/switches.ts';
 import { Moment } from '../../../core/history/moment.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
-import { exploreStates, type ExplorationResult } from './explore.ts';
-import { ZERO_FAULT_COUNTS } from '../../../core/search/bounds.ts';
+import type { ExplorationResult } from './explore.ts';
 import { DISABLED_RULE_TEST_CASES, DUELING_CANDIDATES_SCENARIO, exploreScenario } from './testing.ts';
 
 const summarizeFindings = ({ shown }: ExplorationResult): string[] =>
@@ -47,35 +46,6 @@ command x=2 to n1`;
       expect(moment.at).toBe(replayed.at);
       if (what.kind === 'chosen') expect(moment.checks.chosen(what.slot)?.event).toBeGreaterThanOrEqual(startEvent);
     }
-  });
-
-  // These cases exercise the assumptions of the state space reductions: late replies, actions on different nodes, and crashes.
-  it.each([
-    ['a leader and a command', `cluster 3 clients=0 window=1 alpha=1\ntimeout n1\nrun until leader n1\ncommand x=1 to n1`, { crashes: 0 }],
-    ['a candidate that may crash', `cluster 3 clients=0\ntimeout n1\nrun until promised 1.n1 on n2`, { crashes: 1 }],
-    ['a vote, and another candidate', DISABLED_RULE_TEST_CASES['own-value']!.scenario, { candidacies: 1 }],
-    [
-      'the same with rule L3 off',
-      DISABLED_RULE_TEST_CASES['own-value']!.scenario.replace('clients=0', 'clients=0 break=own-value'),
-      { candidacies: 1 },
-    ],
-  ])('gives the same result without reductions: %s', { tags: ['soak'] }, (_, scenario, bounds) => {
-    const opened = loadAndSetUpScenario(scenario);
-    if (!opened.ok) throw new Error(opened.error);
-    const { header, journal, startEvent } = opened.value;
-    const moment = Moment.first(header);
-    while (moment.event < startEvent) moment.step(journal);
-    const exploreWith = (on: boolean): readonly [ExplorationResult['end'], readonly string[], readonly number[]] => {
-      const all = { ...ZERO_FAULT_COUNTS, slots: 1, states: 400_000, ...bounds };
-      const work = exploreStates(moment.world, moment.checks, all, null, { order: on, spent: on });
-      let step = work.next();
-      while (step.done !== true) step = work.next();
-      const explored = step.value as ExplorationResult;
-      return [explored.end, summarizeFindings(explored), explored.shown.map((s) => s.acts.length).sort()];
-    };
-    const reduced = exploreWith(true);
-    expect(reduced).toEqual(exploreWith(false));
-    expect(reduced[0]).not.toBe('states');
   });
 });
 

@@ -2,26 +2,24 @@
 // one. docs/reference/model-checker.md explains why the reductions miss nothing.
 import type { Slot } from '../../../base/units.ts';
 import type { InvariantChecks } from '../../../core/checks/invariant-checks.ts';
-import type { Violation } from '../../../core/sim/events.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
-import type { ExplorerAction } from './actions.ts';
-import { packedFaultIncrement, unpackFaultCount, type ExplorationBounds } from '../../../core/search/bounds.ts';
+import type { ExplorerStep } from './actions.ts';
+import {
+  EXPLORATION_BOUND_NAMES,
+  packedFaultIncrement,
+  unpackFaultCount,
+  type ExplorationBoundName,
+  type ExplorationBounds,
+  type ModelCheckerFault,
+} from '../../../core/search/bounds.ts';
+import { ExplorerFindings, type ExplorerFinding, type ExplorerOutcome } from './findings.ts';
 import type { ReachabilityQuery } from './reachability-query.ts';
-import { reproduceExplorerFinding, type ReproducedFinding } from './replay.ts';
-import { hasPendingSelfMessage } from './action-executor.ts';
-import { ExplorerStateSpace, waitActionCount } from './state-space.ts';
-import { IntTupleHashSet } from './state-table.ts';
+import { toStartingState } from './starting-state.ts';
+import { ExplorerStateSpace, firstUnchosenSlot, type ActionEffect } from './state-space.ts';
+import { VisitedStates, type ExplorerState } from './visited-states.ts';
 
-/** A reachable outcome, and a shortest sequence of actions that leads to it. */
-export interface ExplorerFinding {
-  readonly what:
-    | { readonly kind: 'chosen'; readonly slot: Slot; readonly entry: string }
-    | { readonly kind: 'violation'; readonly violation: Violation }
-    | { readonly kind: 'condition' };
-  readonly acts: readonly ExplorerAction[];
-  /** The result of replaying the model checker's actions for this outcome in the simulator, continuing the run. */
-  readonly replayed: ReproducedFinding;
-}
+/** A gap in the search that no bound can close. `verdict.ts` describes each. */
+export type ExplorationLimitation = 'lease-steps' | 'workload' | 'timings' | 'battery' | 'condition';
 
 export interface ExplorationResult {
   /**
@@ -33,253 +31,312 @@ export interface ExplorationResult {
   readonly tried: number;
   /** The breadth-first search depth reached. */
   readonly depth: number;
+  /** The bounds in effect. `slots` may be higher than requested; see `raiseSlots`. */
+  readonly bounds: ExplorationBounds;
+  /** The bounds that prevented an action or ended a history. */
+  readonly cutBy: readonly ExplorationBoundName[];
+  readonly limitations: readonly ExplorationLimitation[];
   readonly shown: readonly ExplorerFinding[];
-  /** Number of outcomes that the protocol allows but that could not be replayed with this run's timeouts. */
-  readonly unconfirmed: number;
+  /** The outcomes that the search reached but could not replay with this run's timeouts. */
+  readonly unconfirmed: readonly ExplorerOutcome[];
 }
 
-/** Maximum replay attempts per outcome. Some paths need timing that the run's configuration cannot produce. */
-const MAX_REPLAYS = 30;
-
-/** Which state space reductions are enabled. Only tests disable them. */
-interface StateSpaceReductions {
-  readonly order: boolean;
-  readonly spent: boolean;
+export interface ExplorationSettings {
+  /** Repeats the search with a higher slot bound while that bound may hide the first open slot's entry or the query's answer. */
+  readonly raiseSlots?: boolean;
+  /** Disables the state space reductions, so that tests can compare the results. */
+  readonly unreduced?: boolean;
 }
-const ALL_REDUCTIONS: StateSpaceReductions = { order: true, spent: true };
 
 const STATES_PER_YIELD = 500;
 
-/** Explores the state space, periodically yielding the results so far. Call `next(true)` to stop early. */
+/** Explores the state space, periodically yielding the results so far. Call `next(true)` to stop early. Does not modify its arguments. */
 export function* exploreStates(
   world: AnyWorld,
   checks: InvariantChecks,
   bounds: ExplorationBounds,
-  question: ReachabilityQuery | null = null,
-  reductions = ALL_REDUCTIONS,
+  query: ReachabilityQuery | null = null,
+  settings: ExplorationSettings = {},
 ): Generator<ExplorationResult, ExplorationResult, boolean | undefined> {
-  const explorer = new Explorer(world, checks, bounds, question, reductions);
-  for (let n = 1; explorer.next(); n++)
-    if (n % STATES_PER_YIELD === 0 && (yield explorer.result('asked')) === true) return explorer.result('asked');
+  const explorer = new Explorer(world, checks, bounds, query, settings.unreduced !== true);
+  do {
+    for (let n = 1; explorer.next(); n++)
+      if (n % STATES_PER_YIELD === 0 && (yield explorer.result('asked')) === true) return explorer.result('asked');
+  } while (settings.raiseSlots === true && explorer.raiseSlotBoundIfNeeded());
   return explorer.result(explorer.end);
 }
 
-// Prepares the initial state: resumes paused nodes and delivers the self-addressed messages whose disk sync has completed.
-function prepareStart(world: AnyWorld, checks: InvariantChecks): readonly [AnyWorld, InvariantChecks] {
-  const [first, startChecks] = [world.clone(), checks.clone()];
-  const deliverSelfMessages = (): void => {
-    while (hasPendingSelfMessage(first)) startChecks.observe(first.step()!, first);
-  };
-  deliverSelfMessages();
-  for (const n of first.nodes)
-    if (n.status === 'paused') startChecks.observe(first.apply({ kind: 'resume', node: n.id }, first.now), first);
-  deliverSelfMessages();
-  return [first, startChecks];
-}
+const CONDITION: ExplorerOutcome = { kind: 'condition' };
 
 /** Runs one exploration. Single use. */
 class Explorer {
   end: ExplorationResult['end'] = 'every';
+  private bounds: ExplorationBounds;
+  private readonly world: AnyWorld;
   private readonly space: ExplorerStateSpace;
-  private readonly table: IntTupleHashSet;
-  private readonly bounds: ExplorationBounds;
-  private readonly question: ReachabilityQuery | null;
-  private readonly reductions: StateSpaceReductions;
-  /** Indexed by state: the parent state, action and action result on the first path that reached the state. */
-  private readonly from: number[] = [-1];
-  private readonly by: number[] = [-1];
-  private readonly effectBy: number[] = [-1];
-  private readonly depthOf: number[] = [0];
-  private readonly shown: ExplorerFinding[] = [];
-  private readonly known = new Set<string>();
-  private readonly replays = new Map<string, number>();
-  private readonly start: { readonly world: AnyWorld; readonly checks: InvariantChecks };
-  private readonly inspectedCheckStates = new Set<number>();
+  private readonly findings: ExplorerFindings;
+  private readonly reduces: boolean;
+  private readonly firstSlot: Slot;
+  /** Null once the query is answered, which enables the reductions that the query ruled out. */
+  private query: ReachabilityQuery | null;
+  private visited!: VisitedStates;
+  /** Indexed by state: the parent state, action label and effect ID on the first path that reached the state. */
+  private parents: number[] = [];
+  private labels: number[] = [];
+  private effectIds: number[] = [];
+  private readonly cutBy = new Set<ExplorationBoundName>();
+  private readonly reportedCheckStates = new Set<number>();
+  private readonly lastSlots: Slot[] = [];
   private tried = 0;
-  private at = 0;
-  private readonly row: Int32Array;
-  private readonly before: Int32Array;
-  private readonly after: Int32Array;
+  /** The index of the state being expanded. `state`, `parent` and `successor` are reused to avoid allocations. */
+  private current = 0;
+  private readonly state: ExplorerState;
+  private readonly parent: ExplorerState;
+  private readonly successor: ExplorerState;
+  /** The index of the checks among a state's parts. */
+  private readonly checksPart: number;
 
-  constructor(
-    world: AnyWorld,
-    checks: InvariantChecks,
-    bounds: ExplorationBounds,
-    question: ReachabilityQuery | null,
-    reductions: StateSpaceReductions,
-  ) {
-    this.start = { world, checks };
+  constructor(world: AnyWorld, checks: InvariantChecks, bounds: ExplorationBounds, query: ReachabilityQuery | null, reduces: boolean) {
+    this.world = world;
     this.bounds = bounds;
-    this.question = question;
-    this.reductions = {
-      order: reductions.order && question?.aboutEvents !== true,
-      spent: reductions.spent && question?.aboutMessages !== true,
-    };
-    const [first, startChecks] = prepareStart(world, checks);
-    this.space = new ExplorerStateSpace(first, startChecks, bounds);
-    this.row = this.space.start(first, startChecks);
-    this.before = new Int32Array(this.space.width);
-    this.after = new Int32Array(this.space.width);
-    this.table = new IntTupleHashSet(this.space.width);
-    this.table.add(this.row);
-    for (const [slot, entry] of this.space.checkStates.at(this.row[this.space.size + 2]!).chosen) this.known.add(`${slot} ${entry}`);
-    this.evaluateQuery(-1, this.row, -1);
+    this.query = query;
+    this.reduces = reduces;
+    this.firstSlot = firstUnchosenSlot(world, checks);
+    const options = { abstracts: reduces, readsDisks: query?.aboutDisks === true, keepsLostMessages: query?.aboutMessages === true };
+    const space = (this.space = new ExplorerStateSpace(toStartingState(world), checks, bounds, options));
+    this.checksPart = space.size + 1;
+    const makeState = (): ExplorerState => ({ parts: space.startParts.slice(), inFlight: [], faults: 0 });
+    [this.state, this.parent, this.successor] = [makeState(), makeState(), makeState()];
+    const { chosen } = space.checkStates.at(space.startParts[this.checksPart]!);
+    const existing = chosen.map(([slot, entry]) => ({ kind: 'chosen', slot, entry }) as const);
+    this.findings = new ExplorerFindings({ world, checks, query }, existing);
+    this.begin();
   }
 
   result(end: ExplorationResult['end']): ExplorationResult {
-    const depth = this.depthOf[this.at] ?? this.depthOf.at(-1)!;
-    return { end, states: this.table.size, tried: this.tried, depth, shown: this.shown.slice(), unconfirmed: this.unconfirmed() };
+    let depth = 0;
+    for (let s = Math.min(this.current, this.visited.size - 1); s > 0; s = this.parents[s]!) depth++;
+    return {
+      end,
+      states: this.visited.size,
+      tried: this.tried,
+      depth,
+      bounds: this.bounds,
+      cutBy: EXPLORATION_BOUND_NAMES.filter((name) => this.cutBy.has(name)),
+      limitations: this.limitations(),
+      shown: this.findings.confirmed.slice(),
+      unconfirmed: this.findings.unconfirmed(),
+    };
   }
 
   /** Visits the successors of the next queued state. Returns false if no state remains or the exploration has ended. */
   next(): boolean {
-    if (this.at >= this.table.size || this.end !== 'every') return false;
-    const { row, table } = this;
-    table.read(this.at, row);
-    if (!this.isBeyond(row) && this.space.checkStates.at(row[this.space.size + 2]!).violation === null) {
-      if (this.from[this.at]! >= 0) table.read(this.from[this.at]!, this.before);
-      for (const action of this.enabledActions(row)) {
-        this.tryAction(action);
+    if (this.current >= this.visited.size || this.end !== 'every') return false;
+    const { state, space } = this;
+    this.visited.read(this.current, state);
+    if (this.exceedsSlotBound(state)) this.cutBy.add('slots');
+    else if (space.checkStates.at(state.parts[this.checksPart]!).violation === null) {
+      if (this.current > 0) this.visited.read(this.parents[this.current]!, this.parent);
+      for (const label of this.enabledActions()) {
+        this.tryAction(label);
         if (this.end !== 'every') return false;
       }
     }
-    this.at++;
+    this.current++;
     return true;
   }
 
-  private isBeyond(row: Int32Array): boolean {
-    for (let i = 0; i < this.space.size; i++) if (this.space.isBeyond(row[i]!)) return true;
+  /** Restarts a finished search with one more slot if the slot bound may have hidden an answer. Returns whether it did. */
+  raiseSlotBoundIfNeeded(): boolean {
+    const outcomes = [...this.findings.confirmed.map((f) => f.what), ...this.findings.unconfirmed()];
+    const hasFirstEntry = outcomes.some((o) => o.kind === 'chosen' && o.slot === this.firstSlot);
+    const hasAnswer = this.query === null || outcomes.some((o) => o.kind === 'condition');
+    if (this.end !== 'every' || !this.cutBy.has('slots') || (hasFirstEntry && hasAnswer)) return false;
+    this.bounds = { ...this.bounds, slots: this.bounds.slots + 1 };
+    this.begin();
+    return true;
+  }
+
+  // Creates the initial state. The messages that nodes have already sent to themselves are delivered first, as in the simulator.
+  private begin(): void {
+    const { space, state, successor } = this;
+    this.visited = new VisitedStates(space.size + 2, this.reduces);
+    [this.parents, this.labels, this.effectIds] = [[-1], [-1], [-1]];
+    this.current = 0;
+    this.cutBy.clear();
+    this.reportedCheckStates.clear();
+    successor.parts.set(space.startParts);
+    successor.inFlight = space.startMessages.toSorted((a, b) => a - b);
+    successor.faults = 0;
+    this.evaluateQuery(-1, null);
+    for (const id of space.startMessages) {
+      const { from, to } = space.messages.at(id);
+      if (from !== to) continue;
+      state.parts.set(successor.parts);
+      state.inFlight = successor.inFlight;
+      const effect = space.effectsOf(space.delivery(id), state.parts[to - 1]!, 0)[0]!;
+      this.computeSuccessor(space.delivery(id), effect, 0);
+      this.reportFindings(-1, effect);
+      this.evaluateQuery(-1, effect);
+    }
+    this.visited.add(successor);
+  }
+
+  private limitations(): ExplorationLimitation[] {
+    const { world, space, bounds } = this;
+    const applies: Readonly<Record<ExplorationLimitation, boolean>> = {
+      'lease-steps': space.scope.leases,
+      workload: world.config.clients > 0,
+      timings: space.hasSkippedTimings,
+      battery: bounds.crashes > 0 && world.nodes.some((n) => n.disk.batteryFailed),
+      condition: this.query?.isUnmodeled === true,
+    };
+    return (Object.keys(applies) as ExplorationLimitation[]).filter((name) => applies[name]);
+  }
+
+  private exceedsSlotBound({ parts }: ExplorerState): boolean {
+    for (let part = 0; part < this.space.size; part++) if (this.usesSlotAboveBound(parts[part]!)) return true;
     return false;
   }
 
-  // Returns the integer labels that identify the actions enabled in a state, in ascending order.
-  private enabledActions(row: Int32Array): number[] {
-    const { space, bounds } = this;
-    const used = row[space.size + 3]!;
-    const found: number[] = [];
-    const offer = (label: number): void => {
-      const { fault } = space.acts.at(label);
-      if (fault === null || unpackFaultCount(used, fault) < bounds[fault]) found.push(label);
-    };
-    for (let part = 0; part <= space.size; part++) for (const label of space.spontaneousActions(part, row[part]!)) offer(label);
-    let last = -1;
-    for (const messageId of space.inFlightSets.at(row[space.size + 1]!)) {
-      if (messageId === last) continue; // Skip duplicate messages.
-      last = messageId;
-      found.push(space.delivery(messageId));
-      if (bounds.copies > 0) offer(space.duplicateDelivery(messageId));
+  private usesSlotAboveBound(node: number): boolean {
+    return (this.lastSlots[node] ??= this.space.nodes.at(node).node.log.last()) > this.bounds.slots;
+  }
+
+  // Returns the labels of the actions that the current state enables, in ascending order.
+  private enabledActions(): number[] {
+    const { space } = this;
+    const { parts, inFlight, faults } = this.state;
+    const enabled: number[] = [];
+    for (let part = 0; part <= space.size; part++)
+      for (const label of space.spontaneousActions(part, parts[part]!)) {
+        let allowed = true;
+        for (const fault of space.acts.at(label).faults) allowed = this.isWithinBound(fault) && allowed;
+        if (allowed) enabled.push(label);
+      }
+    const mayDuplicate = inFlight.length > 0 && this.isWithinBound('copies');
+    for (let i = 0; i < inFlight.length; i++) {
+      const id = inFlight[i]!;
+      if (i > 0 && id === inFlight[i - 1]) continue;
+      enabled.push(space.delivery(id));
+      if (mayDuplicate) enabled.push(space.duplicateDelivery(id));
     }
-    if (bounds.commands > 0) for (let n = 1; n <= space.size; n++) offer(space.command(1 + unpackFaultCount(used, 'commands'), n));
-    if (bounds.waits > 0) offer(space.wait());
-    return found.sort((a, b) => a - b);
+    if (this.isWithinBound('commands')) enabled.push(...space.commandActions(1 + unpackFaultCount(faults, 'commands')));
+    if (space.scope.leases && this.isWithinBound('waits')) enabled.push(space.wait());
+    return enabled.sort((a, b) => a - b);
+  }
+
+  // Whether the current state may take another action of this kind. If not, the bound has cut the search.
+  private isWithinBound(fault: ModelCheckerFault): boolean {
+    if (unpackFaultCount(this.state.faults, fault) < this.bounds[fault]) return true;
+    this.cutBy.add(fault);
+    return false;
   }
 
   private tryAction(label: number): void {
-    const { space, row, after } = this;
-    const { part, takes, fault, act } = space.acts.at(label);
-    const IN_FLIGHT_COLUMN = space.size + 1;
-    const CHECK_STATE_COLUMN = space.size + 2;
-    const FAULTS_COLUMN = space.size + 3;
-    after.set(row);
-    if (fault !== null) after[FAULTS_COLUMN] = row[FAULTS_COLUMN]! + packedFaultIncrement(fault);
-    if (part < 0) return this.visit(label, -1); // This action only advances time.
-    const waits = waitActionCount(row[FAULTS_COLUMN]!);
-    const effect = space.effect(part, row[part]!, label, waits);
-    if (this.isRedundantOrder(label, effect)) return;
-    this.tried++;
-    const { after: state, sent } = space.effects[effect]!;
-    after[part] = state;
-    after[IN_FLIGHT_COLUMN] = space.inFlightAfter(row[IN_FLIGHT_COLUMN]!, act.kind === 'deliver' && act.again ? -1 : takes, effect);
-    after[CHECK_STATE_COLUMN] = space.applyChecks(row[CHECK_STATE_COLUMN]!, effect, after);
-    // The action only consumed a message, which is equivalent to delivering the message late and adds no new behavior.
-    if (takes >= 0 && state === row[part] && sent.length === 0 && after[CHECK_STATE_COLUMN] === row[CHECK_STATE_COLUMN]) return;
-    if (this.reductions.spent) {
-      after[IN_FLIGHT_COLUMN] = space.withoutSpent(after[IN_FLIGHT_COLUMN], part, state, waits);
-      for (const messageId of sent) {
-        const to = space.partOf(space.messages.at(messageId));
-        after[IN_FLIGHT_COLUMN] = space.withoutSpent(after[IN_FLIGHT_COLUMN], to, after[to]!, waits);
-      }
+    const { space, state, successor } = this;
+    const info = space.acts.at(label);
+    let { faults } = state;
+    for (const fault of info.faults) faults += packedFaultIncrement(fault);
+    if (info.part < 0) {
+      successor.parts.set(state.parts);
+      successor.inFlight = state.inFlight;
+      successor.faults = faults;
+      return this.visit(label, null);
     }
-    this.visit(label, effect);
+    for (const effect of space.effectsOf(label, state.parts[info.part]!, unpackFaultCount(faults, 'waits'))) {
+      if (this.end !== 'every' || this.isRedundantOrder(label, effect)) continue;
+      this.tried++;
+      this.computeSuccessor(label, effect, faults);
+      this.visit(label, effect);
+    }
   }
 
-  // Partial-order reduction: if two actions on different components commute, try them only in label order.
-  private isRedundantOrder(label: number, effect: number): boolean {
-    const last = this.by[this.at]!;
-    if (!this.reductions.order || last <= label) return false;
-    const { space, before, row } = this;
-    const now = space.acts.at(label);
-    const then = space.acts.at(last);
-    if (then.part < 0 || then.part === now.part || now.fault === 'crashes' || then.fault === 'crashes') return false;
-    const IN_FLIGHT_COLUMN = space.size + 1;
-    const CHECK_STATE_COLUMN = space.size + 2;
-    if (now.takes >= 0 && !space.inFlightSets.at(before[IN_FLIGHT_COLUMN]!).includes(now.takes)) return false;
-    if (now.act.kind === 'command') return false; // Commands are numbered in submission order, so they cannot be reordered.
-    const first = space.applyChecks(before[CHECK_STATE_COLUMN]!, effect, before);
-    const other = space.applyChecks(first, this.effectBy[this.at]!, before);
-    return other === space.applyChecks(row[CHECK_STATE_COLUMN]!, effect, row) && space.checkStates.at(other).violation === null;
+  private computeSuccessor(label: number, effect: ActionEffect, faults: number): void {
+    const { space, state, successor, query } = this;
+    const { act, part, message } = space.acts.at(label);
+    const { parts } = successor;
+    parts.set(state.parts);
+    parts[part] = effect.after;
+    parts[this.checksPart] = space.applyChecks(state.parts[this.checksPart]!, effect, parts);
+    const removesObsolete = this.reduces && query?.aboutEvents !== true && query?.aboutMessages !== true;
+    const waits = unpackFaultCount(faults, 'waits');
+    const inFlight: number[] = [];
+    let consumed = act.kind === 'deliver' && !act.again ? message : -1;
+    for (const id of state.inFlight)
+      if (id === consumed) consumed = -1;
+      else if (!removesObsolete || space.recipientOf(id) !== part || !space.isObsolete(id, effect.after, waits)) inFlight.push(id);
+    for (const id of effect.sent)
+      if (!removesObsolete || !space.isObsolete(id, parts[space.recipientOf(id)]!, waits)) insertSorted(inFlight, id);
+    successor.inFlight = inFlight;
+    successor.faults = faults;
   }
 
-  // Adds the successor state in `this.after` to the visited set and, if it is new, records how it was reached.
-  private visit(label: number, effect: number): void {
-    const isNew = this.table.add(this.after) >= 0;
+  // Partial-order reduction: if two actions on different parts commute, try them only in label order.
+  private isRedundantOrder(label: number, effect: ActionEffect): boolean {
+    const lastLabel = this.labels[this.current]!;
+    if (!this.reduces || lastLabel <= label || this.needsEveryEvent(effect)) return false;
+    const { space, parent, state, checksPart } = this;
+    const action = space.acts.at(label);
+    const last = space.acts.at(lastLabel);
+    if (last.part < 0 || last.part === action.part || effect.isCrash || last.act.kind === 'crash') return false;
+    if (action.message >= 0 && !parent.inFlight.includes(action.message)) return false;
+    if (action.part < space.size && this.usesSlotAboveBound(effect.after)) return false; // The other order would end after this action.
+    const first = space.applyChecks(parent.parts[checksPart]!, effect, parent.parts);
+    const swapped = space.applyChecks(first, space.effects[this.effectIds[this.current]!]!, state.parts);
+    return swapped === space.applyChecks(state.parts[checksPart]!, effect, state.parts) && space.checkStates.at(swapped).violation === null;
+  }
+
+  // Whether the query can hold during an action even if it does not hold in the resulting state.
+  private needsEveryEvent(effect: ActionEffect | null): boolean {
+    return this.query !== null && (this.query.aboutEvents || (effect !== null && effect.seen.length > 1));
+  }
+
+  private visit(label: number, effect: ActionEffect | null): void {
+    const isNew = this.visited.add(this.successor);
     if (isNew) {
-      this.from.push(this.at);
-      this.by.push(label);
-      this.effectBy.push(effect);
-      this.depthOf.push(this.depthOf[this.at]! + 1);
-      this.reportFindings(label);
+      this.parents.push(this.current);
+      this.labels.push(label);
+      this.effectIds.push(effect?.id ?? -1);
+      this.reportFindings(label, effect);
     }
-    if (isNew || this.question?.aboutEvents === true) this.evaluateQuery(label, this.after, effect);
-    if (this.end === 'every' && this.table.size >= this.bounds.states) this.end = 'states';
+    if (isNew || this.needsEveryEvent(effect)) this.evaluateQuery(label, effect);
+    if (this.end !== 'every' || this.visited.size < this.bounds.states) return;
+    this.end = 'states';
+    this.cutBy.add('states');
   }
 
-  // Reports newly chosen entries and new violations.
-  private reportFindings(label: number): void {
-    const checkStateId = this.after[this.space.size + 2]!;
-    if (this.inspectedCheckStates.has(checkStateId)) return;
-    const { chosen, violation } = this.space.checkStates.at(checkStateId);
-    let all = true;
-    for (const [slot, entry] of chosen) all = this.confirmFinding({ kind: 'chosen', slot, entry }, label) && all;
-    if (violation !== null) all = this.confirmFinding({ kind: 'violation', violation }, label) && all;
-    if (all) this.inspectedCheckStates.add(checkStateId);
-    if (violation !== null && this.known.has(violation.invariant)) this.end = 'violation';
+  // Reports the successor's newly chosen entries and its violation.
+  private reportFindings(label: number, effect: ActionEffect | null): void {
+    const checkState = this.successor.parts[this.checksPart]!;
+    if (this.reportedCheckStates.has(checkState)) return;
+    const { chosen, violation } = this.space.checkStates.at(checkState);
+    const outcomes: ExplorerOutcome[] = chosen.flatMap(([slot, entry]) =>
+      slot <= this.bounds.slots ? { kind: 'chosen', slot, entry } : [],
+    );
+    if (violation !== null) outcomes.push({ kind: 'violation', violation });
+    const settled = outcomes.filter((outcome) => this.findings.confirm(outcome, () => this.pathTo(label, effect)));
+    if (settled.length === outcomes.length) this.reportedCheckStates.add(checkState);
+    if (violation !== null && this.findings.isConfirmed({ kind: 'violation', violation })) this.end = 'violation';
   }
 
-  private evaluateQuery(label: number, row: Int32Array, effect: number): void {
-    const { question, space } = this;
-    if (question === null || question.answered || !question.holds(space, row, effect)) return;
-    question.answered = this.confirmFinding({ kind: 'condition' }, label);
+  private evaluateQuery(label: number, effect: ActionEffect | null): void {
+    if (this.query?.holds(this.space, this.successor, effect) !== true) return;
+    if (this.findings.confirm(CONDITION, () => this.pathTo(label, effect))) this.query = null;
   }
 
-  // Replays an outcome in the simulator. Returns true if no retry is needed. `label` identifies the last action, or is -1 for the initial
-  // state.
-  private confirmFinding(outcome: ExplorerFinding['what'], label: number): boolean {
-    const key =
-      outcome.kind === 'chosen' ? `${outcome.slot} ${outcome.entry}` : outcome.kind === 'violation' ? outcome.violation.invariant : '';
-    if (this.known.has(key)) return true;
-    const attempts = (this.replays.get(key) ?? 0) + 1;
-    if (attempts > MAX_REPLAYS) return true;
-    this.replays.set(key, attempts);
-    const actions = this.pathTo(label);
-    const replayed = reproduceExplorerFinding(this.start.world, this.start.checks, outcome, actions, this.question?.condition ?? null);
-    if (replayed === null) return false;
-    this.known.add(key);
-    this.shown.push({ what: outcome, acts: actions, replayed });
-    return true;
+  // Returns the steps to the successor. `label` is its last action, or -1 for the initial state.
+  private pathTo(label: number, effect: ActionEffect | null): readonly ExplorerStep[] {
+    const { acts, effects } = this.space;
+    const steps: ExplorerStep[] = label < 0 ? [] : [{ ...acts.at(label).act, elapsed: effect?.elapsed ?? {} }];
+    for (let s = this.current; s > 0; s = this.parents[s]!)
+      steps.push({ ...acts.at(this.labels[s]!).act, elapsed: effects[this.effectIds[s]!]?.elapsed ?? {} });
+    return steps.reverse();
   }
+}
 
-  private pathTo(label: number): readonly ExplorerAction[] {
-    const { acts } = this.space;
-    const found = label < 0 ? [] : [acts.at(label).act];
-    for (let s = this.at; this.from[s]! >= 0; s = this.from[s]!) found.push(acts.at(this.by[s]!).act);
-    return found.reverse();
-  }
-
-  /** Counts the findings that no replay in the simulator reproduced. */
-  unconfirmed(): number {
-    let n = 0;
-    for (const key of this.replays.keys()) if (!this.known.has(key)) n++;
-    return n;
-  }
+function insertSorted(list: number[], value: number): void {
+  let i = list.length;
+  for (; i > 0 && list[i - 1]! > value; i--) list[i] = list[i - 1]!;
+  list[i] = value;
 }

@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { Moment } from '../../../core/history/moment.ts';
 import type { RaftRuleSwitch } from '../../../protocols/raft/algorithm/settings.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
-import { ZERO_FAULT_COUNTS, type ExplorationBounds } from '../../../core/search/bounds.ts';
-import { exploreStates, type ExplorationResult } from './explore.ts';
-import { exploreScenario } from './testing.ts';
+import type { ExplorationBounds } from '../../../core/search/bounds.ts';
+import type { ExplorationResult } from './explore.ts';
+import { exploreScenario, momentOf } from './testing.ts';
 
 /** Builds a Raft scenario from semicolon-separated `lines`. */
 const raftScenario = (cluster: string, lines: string): string => `cluster ${cluster} protocol=raft\n${lines.replaceAll(/;\s+/g, '\n')}`;
@@ -14,46 +13,21 @@ const WITH_LEADER = `${elect(1)}; run until applied 1 everywhere; run 15ms`;
 const summarizeFindings = ({ shown }: ExplorationResult): string[] =>
   shown.map(({ what, acts }) => `${what.kind === 'chosen' ? `${what.slot} ${what.entry}` : what.kind} after ${acts.length}`).sort();
 
-function momentOf(scenario: string): Moment {
-  const opened = loadAndSetUpScenario(scenario);
-  if (!opened.ok) throw new Error(opened.error);
-  const moment = Moment.first(opened.value.header);
-  while (moment.event < opened.value.startEvent) moment.step(opened.value.journal);
-  return moment;
-}
-
 describe('exploring Raft', () => {
-  it('an entry stored only on the leader can be committed or replaced, but an entry on a majority is never replaced', () => {
+  it('an entry stored only on the leader can be committed or replaced, but an entry on a majority is committed and never replaced', () => {
     const entries = (until: string): string[] => {
       const explored = exploreScenario(raftScenario('3 exact', `${WITH_LEADER}; cut n1 -> n3; command x=1 to n1; run until ${until}`), {
         candidacies: 1,
       });
-      expect([explored.end, explored.unconfirmed]).toEqual(['every', 0]);
+      expect([explored.end, explored.unconfirmed]).toEqual(['every', []]);
       return explored.shown.flatMap(({ what }) => (what.kind === 'chosen' && what.slot === 2 ? [what.entry] : []));
     };
-    expect([entries('synced 2 on n1'), entries('synced 2 on n2')]).toEqual([['x=1', '∅'], ['x=1']]);
+    expect([entries('synced 2 on n1'), entries('chosen 2 x=1 in fact')]).toEqual([['x=1', '∅'], []]);
   });
 
   it('lost entries are sent again when a timer may fire', () => {
     const lost = raftScenario('2 exact', `${WITH_LEADER}; command x=1 to n1; run until synced 2 on n1; drop AppendEntries n1 -> n2`);
-    expect([0, 1].map((timers) => summarizeFindings(exploreScenario(lost, { timers })))).toEqual([[], ['2 x=1 after 4']]);
-  });
-
-  it.each([
-    ['a command and a crash', raftScenario('3 exact', `${WITH_LEADER}; command x=1 to n1`), { crashes: 1 }],
-    ['a candidate, another, and a crash', raftScenario('2 exact', 'timeout n1'), { candidacies: 1, crashes: 1 }],
-    ['a command, a candidate and a copy', raftScenario('2 exact', `${WITH_LEADER}; command x=1 to n1`), { candidacies: 1, copies: 1 }],
-  ])('gives the same result without reductions: %s', (_, scenario, bounds) => {
-    const { world, checks } = momentOf(scenario);
-    const [reduced, unreduced] = [true, false].map((on): ExplorationResult => {
-      const work = exploreStates(world, checks, { ...ZERO_FAULT_COUNTS, slots: 3, states: 100_000, ...bounds }, null, {
-        order: on,
-        spent: on,
-      });
-      for (let step = work.next(); ; step = work.next()) if (step.done === true) return step.value;
-    }) as [ExplorationResult, ExplorationResult];
-    expect([reduced.end, unreduced.end, summarizeFindings(reduced)]).toEqual(['every', 'every', summarizeFindings(unreduced)]);
-    expect(reduced.states).toBeLessThan(unreduced.states);
+    expect([0, 1].map((timers) => summarizeFindings(exploreScenario(lost, { timers })))).toEqual([[], ['2 x=1 after 3']]);
   });
 });
 

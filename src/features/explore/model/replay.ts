@@ -2,18 +2,26 @@
 // A finding is reported only if the replay reproduces it.
 import type { EventNumber, Micros, NodeId } from '../../../base/units.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
-import { conditionHolds, type ScenarioCondition } from '../../../core/scenario/condition.ts';
+import { conditionHolds } from '../../../core/scenario/condition.ts';
 import type { InvariantChecks } from '../../../core/checks/invariant-checks.ts';
 import { modelCheckerAdapterFor } from '../../../core/search/protocol-adapter.ts';
 import type { AnyEventRecord, AnyInFlightMessage, Violation } from '../../../core/sim/events.ts';
 import type { SimulationInput, InputJournalEntry } from '../../../core/sim/inputs.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
-import type { ExplorerAction, ExplorerMessage } from './actions.ts';
-import { toCanonicalString } from './canonical.ts';
-import type { ExplorerFinding } from './explore.ts';
+import { localTime, localToGlobalDuration } from '../../../core/sim/clock.ts';
+import { nodeStateReaderOf } from '../../../core/sim/reader.ts';
+import type { ExplorerAction, ExplorerMessage, ExplorerStep } from './actions.ts';
+import { isStructurallyEqual } from './structural.ts';
+import type { ExplorerOutcome } from './findings.ts';
+import type { ReachabilityQuery } from './reachability-query.ts';
 import { halfLeaseMicros, hasPendingSelfMessage, makeExplorerCommand } from './action-executor.ts';
 
-type Outcome = ExplorerFinding['what'];
+/** The state at which the exploration started, and its query. A replay does not modify them. */
+export interface ReplayStart {
+  readonly world: AnyWorld;
+  readonly checks: InvariantChecks;
+  readonly query: ReachabilityQuery | null;
+}
 
 export interface ReproducedFinding {
   /** The simulator inputs that reproduce the outcome from the model checker's starting state. */
@@ -41,32 +49,21 @@ const PACES: readonly ReplayPace[] = [
   { gap: 'as messages travel', alive: true, sleep: false },
   { gap: 1, alive: true, sleep: false },
   { gap: 1, alive: true, sleep: true },
+  { gap: 1, alive: false, sleep: true },
 ];
 
-/**
- * Returns null if the simulator does not reproduce the outcome. `world` and `checks` are the starting state and are not modified.
- * `condition` is the queried condition, if any.
- */
+/** Returns null if the simulator does not reproduce the outcome. */
 export function reproduceExplorerFinding(
-  world: AnyWorld,
-  checks: InvariantChecks,
-  outcome: Outcome,
-  actions: readonly ExplorerAction[],
-  condition: ScenarioCondition | null,
+  start: ReplayStart,
+  outcome: ExplorerOutcome,
+  steps: readonly ExplorerStep[],
 ): ReproducedFinding | null {
   for (const pace of PACES) {
-    const player = new PathReplayer(world.clone(), checks.clone(), actions, pace);
-    if (player.play() && player.reproduces(outcome, condition)) return player.replayed(outcome);
+    const player = new PathReplayer(start, steps, pace);
+    if (player.play() && player.reproduces(outcome)) return player.replayed(outcome);
   }
   return null;
 }
-
-/** Fields ignored when comparing messages, because timestamps and heartbeat numbers differ once time advances. */
-const TIME_DEPENDENT_FIELDS: ReadonlySet<string> = new Set(['sentAt', 'round']);
-const messageKey = ({ from, to, message }: ExplorerMessage): string => {
-  const { ballot, ...rest } = message as { readonly ballot?: unknown };
-  return `${from} ${to} ${toCanonicalString(ballot, new Set())} ${toCanonicalString(rest, TIME_DEPENDENT_FIELDS)}`;
-};
 
 /** Maximum events per replay. Some replays wait for an event that never happens. */
 const MAX_REPLAY_EVENTS = 5_000;
@@ -75,48 +72,56 @@ const MAX_REPLAY_EVENTS = 5_000;
 class PathReplayer {
   private readonly world: AnyWorld;
   private readonly checks: InvariantChecks;
-  private readonly acts: readonly ExplorerAction[];
+  private readonly query: ReachabilityQuery | null;
+  private readonly acts: readonly ExplorerStep[];
   private readonly pace: ReplayPace;
   /** Heartbeats and replies waiting to be delivered. A leader that gets no replies steps down (rule E6). */
   private pendingHeartbeats: AnyInFlightMessage[] = [];
   private readonly alive = new Set<number>();
   private readonly journal: InputJournalEntry[] = [];
   private readonly wasByHand: boolean;
+  /** The nodes that had messages waiting for their processor at the start. */
+  private readonly queuedAtStart: ReadonlySet<NodeId>;
   private violation: Violation | null = null;
   private last: AnyEventRecord | null = null;
+  /** Whether the query has held after any event so far. */
+  private hasQueryHeld = false;
   private steps = 0;
   /** The replay's current virtual time, which may be later than its last event. */
   private now: Micros;
   /** Index of the next model checker action to replay. */
   private next = 0;
 
-  constructor(world: AnyWorld, checks: InvariantChecks, actions: readonly ExplorerAction[], pace: ReplayPace) {
-    this.world = world;
-    this.checks = checks;
-    this.acts = actions;
+  constructor({ world, checks, query }: ReplayStart, steps: readonly ExplorerStep[], pace: ReplayPace) {
+    this.world = world.clone();
+    this.checks = checks.clone();
+    this.query = query;
+    this.acts = steps;
     this.pace = pace;
     this.wasByHand = world.config.byHand;
+    this.queuedAtStart = new Set(world.nodes.filter((n) => n.inbox.length > 0).map((n) => n.id));
     this.now = world.now;
   }
 
   /** Replays the model checker's actions. Returns false if an event outside that sequence interfered. */
   play(): boolean {
-    if (!this.deliverSelfMessages()) return false;
+    this.evaluateQuery(null);
     if (!this.wasByHand) this.input({ kind: 'set', field: 'byHand', value: true });
-    for (const f of this.world.flights()) this.hold(f);
-    for (const n of this.world.nodes) if (n.status === 'paused') this.input({ kind: 'resume', node: n.id });
+    for (const n of this.world.nodes) this.wake(n.id);
+    for (const f of this.world.flights()) if (f.fate !== 'lost') this.hold(f);
+    if (!this.deliverStartingSelfMessages()) return false;
     for (; this.next < this.acts.length && this.violation === null; this.next++) if (!this.act(this.acts[this.next]!)) return false;
     return true;
   }
 
-  reproduces(outcome: Outcome, condition: ScenarioCondition | null): boolean {
+  reproduces(outcome: ExplorerOutcome): boolean {
     if (outcome.kind === 'violation') return this.violation?.invariant === outcome.violation.invariant;
-    if (outcome.kind === 'condition') return condition !== null && conditionHolds(condition, this.last, this.world, this.violation);
+    if (outcome.kind === 'condition') return this.hasQueryHeld;
     const choice = this.checks.chosen(outcome.slot);
     return choice !== undefined && formatEntry(choice.entry) === outcome.entry;
   }
 
-  replayed(outcome: Outcome): ReproducedFinding {
+  replayed(outcome: ExplorerOutcome): ReproducedFinding {
     // Resume paused nodes and automatic message delivery so that the run can continue.
     if (outcome.kind !== 'violation') for (const n of this.world.nodes) this.wake(n.id);
     if (outcome.kind !== 'violation' && !this.wasByHand) this.input({ kind: 'set', field: 'byHand', value: false });
@@ -128,7 +133,30 @@ class PathReplayer {
     if (this.world.nodes[node - 1]?.status === 'paused') this.input({ kind: 'resume', node });
   }
 
-  private act(action: ExplorerAction): boolean {
+  // Syncs of the same instant precede a node's own messages. Those syncs are separate actions, so they are postponed.
+  private deliverStartingSelfMessages(): boolean {
+    const { world } = this;
+    if (world.nextAt() === world.now) for (const node of world.syncsDue()) this.input({ kind: 'stall', node, micros: 1 });
+    return this.deliverSelfMessages();
+  }
+
+  // Waits until the acting node's timestamps are as old as the step requires. A timer may fire at that very moment.
+  private waitForElapsedTimes(step: ExplorerStep): boolean {
+    if (Object.keys(step.elapsed).length === 0) return true;
+    const n = this.world.node(step.kind === 'deliver' ? step.letter.to : (step as { readonly node: NodeId }).node);
+    let wait = 0;
+    modelCheckerAdapterFor(this.world).mapTimestamps(this.world.rules.clone(n.node), (name, timestamp) => {
+      const age = step.elapsed[name];
+      if (age !== undefined && timestamp !== null) wait = Math.max(wait, timestamp + age - localTime(n.clock, this.now));
+      return 0;
+    });
+    return wait === 0 || this.advanceTo(this.now + localToGlobalDuration(n.clock, wait) - (step.kind === 'timer' ? 1 : 0));
+  }
+
+  private act(action: ExplorerStep): boolean {
+    if (!this.waitForElapsedTimes(action)) return false;
+    if (action.kind === 'timer' && action.timer === nodeStateReaderOf(this.world).electionTimer?.(this.world.node(action.node).node))
+      return this.applyAfterGap({ kind: 'election-timer', node: action.node });
     if ('node' in action && action.kind !== 'campaign') this.wake(action.node);
     switch (action.kind) {
       case 'deliver':
@@ -136,7 +164,9 @@ class PathReplayer {
       case 'sync':
         return this.sync(action.node);
       case 'timer':
-        return this.untilTimer(action) && (!this.isTooEarly(action) || this.untilTimer(action));
+        return this.untilTimer(action);
+      case 'group':
+        return this.advanceTo(this.world.node(action.node).disk.groupDueAt ?? this.now);
       case 'wait':
         return this.advanceTo(this.now + halfLeaseMicros(this.world.header.config));
       case 'retry':
@@ -144,16 +174,17 @@ class PathReplayer {
       case 'command':
         return this.applyAfterGap({ kind: 'command', operation: makeExplorerCommand(action.nth), to: action.to });
       case 'crash':
+        return this.applyAfterGap({ kind: 'crash', node: action.node, keeps: action.keeps });
       case 'restart':
       case 'campaign':
-        return this.applyAfterGap(action);
+        return this.applyAfterGap({ kind: action.kind, node: action.node });
     }
   }
 
   private applyAfterGap(input: SimulationInput): boolean {
     if (!this.advanceTo(this.now + this.gap())) return false;
-    if (input.kind === 'campaign') this.wake(input.node);
-    return this.input(input);
+    if (input.kind === 'campaign' || input.kind === 'election-timer') this.wake(input.node);
+    return this.input(input) && this.deliverSelfMessages();
   }
 
   private gap(): Micros {
@@ -161,9 +192,9 @@ class PathReplayer {
   }
 
   private deliver(letter: ExplorerMessage, again: boolean): boolean {
-    const text = messageKey(letter);
-    const flight = this.world.flights().find((f) => messageKey(f) === text);
-    if (flight === undefined) return false;
+    const flight = this.findFlight(letter);
+    // A message that waited for the recipient's processor at the start is handled as soon as the processor is free.
+    if (flight === undefined) return this.untilInboxIsEmpty(letter.to);
     const soon = this.now + this.gap();
     if (!this.advanceTo(this.pace.gap === 'as messages travel' ? Math.max(soon, flight.arrivesAt) : soon)) return false;
     if (again) this.input({ kind: 'duplicate', flight: flight.id });
@@ -171,9 +202,24 @@ class PathReplayer {
     return this.arrive(flight.id);
   }
 
+  // Prefers an identical message. Send times and heartbeat rounds can differ, because time passes and heartbeats continue in a replay.
+  private findFlight({ from, to, message }: ExplorerMessage): AnyInFlightMessage | undefined {
+    const candidates = this.world.flights().filter((f) => f.from === from && f.to === to && f.message.type === message.type);
+    const findIgnoring = (fields: object): AnyInFlightMessage | undefined =>
+      candidates.find((f) => isStructurallyEqual({ ...f.message, ...fields }, { ...message, ...fields }));
+    return findIgnoring({}) ?? findIgnoring({ sentAt: 0 }) ?? findIgnoring({ sentAt: 0, round: 0 });
+  }
+
+  private untilInboxIsEmpty(address: number): boolean {
+    const n = this.world.nodes[address - 1];
+    if (n === undefined || !this.queuedAtStart.has(n.id)) return false;
+    while (this.violation === null && n.inbox.length > 0) if (!this.advanceTo(this.world.nextAt()!)) return false;
+    return true;
+  }
+
   private arrive(flight: number): boolean {
     if (!this.input({ kind: 'deliver', flight })) return false;
-    const isDelivered = (r: AnyEventRecord | null): boolean => r?.happening.kind === 'deliver' && r.happening.flight.id === flight;
+    const isDelivered = (r: AnyEventRecord | null): boolean => r !== null && 'flight' in r.happening && r.happening.flight.id === flight;
     for (let n = 0; n < 10 && this.violation === null && !isDelivered(this.last); n++) this.step();
     return this.deliverSelfMessages();
   }
@@ -200,15 +246,10 @@ class PathReplayer {
     return true;
   }
 
-  // Whether the resend timer fired without sending, because the node's messages were not yet old enough to resend.
-  private isTooEarly({ timer }: Extract<ExplorerAction, { kind: 'timer' }>): boolean {
-    return timer === 'resend' && modelCheckerAdapterFor(this.world).age !== undefined && this.last?.sent.length === 0;
-  }
-
   private untilRetry(session: number): boolean {
-    const attempt = (): number | undefined => this.world.session(session)?.attempt;
-    const before = attempt();
-    while (this.violation === null && attempt() === before) {
+    const timer = (): number | undefined => this.world.session(session)?.timer;
+    const before = timer();
+    while (this.violation === null && timer() === before) {
       const next = this.world.nextAt();
       if (next === null || !this.advanceTo(Math.max(next, this.now + 1_000))) return false;
     }
@@ -265,6 +306,7 @@ class PathReplayer {
     if (record.happening.kind !== 'input' || !('flight' in record.happening.input)) this.last = record;
     this.now = Math.max(this.now, this.world.now);
     this.violation ??= this.checks.observe(record, this.world);
+    this.evaluateQuery(record);
     const { happening } = record;
     if (this.violation !== null || (happening.kind === 'input' && 'flight' in happening.input)) return;
     for (const f of record.sent) this.hold(f);
@@ -274,6 +316,13 @@ class PathReplayer {
 
   // Suspends a message's delivery. This also applies to client messages and to messages in flight before the replay.
   private hold(f: AnyInFlightMessage): void {
-    if (f.waits !== true && f.fate === 'arrive' && f.from !== f.to) this.input({ kind: 'hold', flight: f.id });
+    const isNeeded = f.fate !== 'cut' || this.query?.aboutMessages === true;
+    if (f.waits !== true && isNeeded && f.from !== f.to) this.input({ kind: 'hold', flight: f.id });
+  }
+
+  // Holding or delivering a message by hand lists it as sent again, which must not count as a `sent` event.
+  private evaluateQuery(record: AnyEventRecord | null): void {
+    if (this.query !== null && record === this.last)
+      this.hasQueryHeld ||= conditionHolds(this.query.condition, record, this.world, this.violation, this.checks);
   }
 }

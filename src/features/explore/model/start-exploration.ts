@@ -18,7 +18,10 @@ export interface ExplorationSetup {
   readonly journal: readonly InputJournalEntry[];
   /** The number of events to replay before exploring. */
   readonly event: EventNumber;
-  /** A null `slots` bound means the higher of the last used slot and the first unchosen slot. Raft adds one slot per election. */
+  /**
+   * A null `slots` bound means the higher of the last used slot and the first unchosen slot. Raft adds one slot per election.
+   * The search raises this default if it may hide an answer.
+   */
   readonly bounds: Omit<ExplorationBounds, 'slots'> & { readonly slots: Slot | null };
   /** An optional condition to search for, in the scenario language. */
   readonly condition: string | null;
@@ -51,7 +54,7 @@ export function* prepareExploration(setup: ExplorationSetup): Generator<EventNum
     if (moment.event % EVENTS_PER_YIELD === 0) yield moment.event;
   }
   if (moment.violation !== null && !moment.wentOn)
-    return errorResult('A check has failed here: nothing can happen any more. Step back before it.');
+    return errorResult('A check has already failed at this event. Step back to an earlier event.');
   const { world, checks } = moment;
   const adapter = modelCheckerAdapterFor(world);
   const unsupported = adapter.explainUnexplorable?.(world) ?? null;
@@ -65,7 +68,9 @@ export function* prepareExploration(setup: ExplorationSetup): Generator<EventNum
     firstSlot: firstUnchosenSlot(world, checks),
     bounds: checked.value,
     condition: parsedCondition === null ? null : printCondition(parsedCondition.value),
-    work: exploreStates(world, checks, checked.value, parsedCondition === null ? null : new ReachabilityQuery(parsedCondition.value)),
+    work: exploreStates(world, checks, checked.value, parsedCondition === null ? null : new ReachabilityQuery(parsedCondition.value), {
+      raiseSlots: bounds.slots === null,
+    }),
   });
 }
 

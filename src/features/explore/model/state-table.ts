@@ -1,7 +1,6 @@
-// A hash set of visited states, stored as fixed-width integer rows in discovery order. Rows are compared in full, so a hash collision never
-// merges two states.
+// A hash set of fixed-width integer rows, numbered in insertion order. Rows are compared in full, so a hash collision never merges two.
 
-const CHUNK_SHIFT = 14;
+const CHUNK_SHIFT = 10;
 const CHUNK = 1 << CHUNK_SHIFT;
 const MASK = CHUNK - 1;
 
@@ -12,7 +11,7 @@ export class IntTupleHashSet {
   private readonly width: number;
   private readonly chunks: Int32Array[] = [];
   /** Hash buckets with linear probing. Each holds a row index + 1, or 0 if empty. */
-  private buckets = new Int32Array(1 << 12);
+  private buckets = new Int32Array(1 << 9);
 
   constructor(width: number) {
     this.width = width;
@@ -28,7 +27,7 @@ export class IntTupleHashSet {
   add(row: Int32Array): number {
     if (this.size * 2 >= this.buckets.length) this.grow();
     const mask = this.buckets.length - 1;
-    let bucket = hashOf(row) & mask;
+    let bucket = hashIntegers(row) & mask;
     for (let found = this.buckets[bucket]!; found !== 0; found = this.buckets[bucket]!) {
       if (this.rowEquals(found - 1, row)) return -found;
       bucket = (bucket + 1) & mask;
@@ -43,7 +42,7 @@ export class IntTupleHashSet {
   /** Returns the row's index, or -1 if it is absent. */
   find(row: Int32Array): number {
     const mask = this.buckets.length - 1;
-    let bucket = hashOf(row) & mask;
+    let bucket = hashIntegers(row) & mask;
     for (let found = this.buckets[bucket]!; found !== 0; found = this.buckets[bucket]!) {
       if (this.rowEquals(found - 1, row)) return found - 1;
       bucket = (bucket + 1) & mask;
@@ -64,14 +63,14 @@ export class IntTupleHashSet {
     const row = new Int32Array(this.width);
     for (let number = 0; number < this.size; number++) {
       this.read(number, row);
-      let bucket = hashOf(row) & mask;
+      let bucket = hashIntegers(row) & mask;
       while (this.buckets[bucket] !== 0) bucket = (bucket + 1) & mask;
       this.buckets[bucket] = number + 1;
     }
   }
 }
 
-function hashOf(row: Int32Array): number {
+export function hashIntegers(row: ArrayLike<number>): number {
   let h = 0x2545f491;
   for (let i = 0; i < row.length; i++) {
     h = Math.imul(h ^ row[i]!, 0x85ebca6b);

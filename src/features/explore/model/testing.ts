@@ -1,5 +1,6 @@
 // Small clusters and helpers for the explorer's tests and benchmark command.
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
+import { Moment } from '../../../core/history/moment.ts';
 import type { PaxosRuleSwitch } from '../../../protocols/paxos/algorithm/switches.ts';
 import { ZERO_FAULT_COUNTS, type ExplorationBounds } from '../../../core/search/bounds.ts';
 import type { ExplorationResult } from './explore.ts';
@@ -9,6 +10,15 @@ export interface ExplorerTestCase {
   readonly name: string;
   readonly scenario: string;
   readonly bounds: Partial<ExplorationBounds>;
+}
+
+/** Returns the scenario's opening state. */
+export function momentOf(scenario: string): Moment {
+  const opened = loadAndSetUpScenario(scenario);
+  if (!opened.ok) throw new Error(opened.error);
+  const moment = Moment.first(opened.value.header);
+  while (moment.event < opened.value.startEvent) moment.step(opened.value.journal);
+  return moment;
 }
 
 /** Prepares an exploration from the scenario's opening state. */

@@ -16,5 +16,5 @@ export const copyExplorationLink = ({ trace, event, options }: ExplorationLinkDa
 export const openExplorationLink = makeMeasurementLinkHandler(parseExplorationFragment, (options) => {
   useExploration.setState({ options });
   openDrawer('explore');
-  void startExploring();
+  void startExploring(options);
 });

@@ -1,14 +1,15 @@
 // Page state for the model checker: options, progress and results. Each exploration runs in its own worker and continues if the drawer is
 // closed. Loaded with the drawer.
 import { create } from 'zustand';
+import { pluralize } from '../../../base/format.ts';
 import type { EventNumber, Micros } from '../../../base/units.ts';
-import type { ModelCheckerFault } from '../../../core/search/bounds.ts';
+import { MODEL_CHECKER_FAULTS, type ExplorationBoundName, type ModelCheckerFault } from '../../../core/search/bounds.ts';
 import type { ExplorationReport, ExploredPath } from '../job/explore-types.ts';
 import { requestOrShowError, startPlayback } from '../../../ui/state/actions.ts';
 import { openDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
-import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
+import { LatestJobController, type TaskSignals } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import type { ExplorationOptions } from '../model/exploration-link.ts';
 
@@ -28,6 +29,8 @@ export interface ExplorationLinkData {
 export interface ExplorationState {
   readonly explored: ExplorationLinkData | null;
   readonly options: ExplorationOptions;
+  /** Whether the form shows the bounds that are not in `BASIC_FAULTS`. A bound counts as chosen if it is visible or above 0. */
+  readonly showsAllBounds: boolean;
   readonly stage: 'idle' | 'going' | 'exploring' | 'done' | 'failed';
   readonly from: ExplorationStartPoint | null;
   readonly frame: ExplorationReport | null;
@@ -37,8 +40,10 @@ export interface ExplorationState {
   readonly stopping: boolean;
 }
 
-/** Maximum states per exploration in a browser, about 0.5 GB. */
-const MAX_STATES = 1_500_000;
+/** The default state limit in a browser. */
+const PAGE_STATE_LIMIT = 1_500_000;
+
+export const BASIC_FAULTS: readonly ModelCheckerFault[] = ['candidacies', 'crashes', 'commands'];
 
 const DEFAULT_OPTIONS: ExplorationOptions = {
   faults: { candidacies: 1, crashes: 0, copies: 0, commands: 0, retries: 0, timers: 0, waits: 0 },
@@ -46,7 +51,7 @@ const DEFAULT_OPTIONS: ExplorationOptions = {
 };
 const IDLE = { stage: 'idle', explored: null, from: null, frame: null, error: '', stopping: false } as const;
 
-export const useExploration = create<ExplorationState>()(() => ({ options: DEFAULT_OPTIONS, ...IDLE }));
+export const useExploration = create<ExplorationState>()(() => ({ options: DEFAULT_OPTIONS, showsAllBounds: false, ...IDLE }));
 
 export const isExploring = ({ stage }: Pick<ExplorationState, 'stage'>): boolean => stage === 'going' || stage === 'exploring';
 
@@ -58,9 +63,9 @@ export const setExplorationCondition = (condition: string): void =>
 
 const slot = new LatestJobController();
 
-/** Pauses the run and explores from the displayed state. */
-export function startExploring(): Promise<void> {
-  useExploration.setState({ ...IDLE, stage: 'going' });
+/** Pauses the run and explores from the displayed state. `limits` replaces the default slot and state bounds. */
+export function startExploring(limits: Pick<ExplorationOptions, 'slots' | 'states'> = {}): Promise<void> {
+  useExploration.setState(({ options: { faults, condition } }) => ({ ...IDLE, stage: 'going', options: { ...limits, faults, condition } }));
   return slot.run(async (signals) => {
     await engine.request('pause');
     const { text: trace } = await engine.request('link');
@@ -68,15 +73,31 @@ export function startExploring(): Promise<void> {
     const { frame, run } = useRunState.getState();
     const branch = run?.branches.find((b) => b.current)?.id;
     if (frame === null || branch === undefined) return fail('No run is open yet.');
-    const { options } = useExploration.getState();
-    const { event } = frame;
-    useExploration.setState({ from: { branch, event, at: frame.at }, explored: { trace, event, options } });
-    const condition = options.condition.trim() === '' ? null : options.condition;
-    const request = { trace, branch, event, bounds: { ...options.faults, slots: null, states: MAX_STATES }, condition };
-    const result = await runJob('explore', request, { ...signals, onProgress: showPartialResult });
-    useExploration.setState({ stage: 'done', frame: result, stopping: false });
-    notifyIfDrawerClosed(result);
+    await explore(trace, { branch, event: frame.event, at: frame.at }, signals);
   }, fail);
+}
+
+/** Repeats the last exploration from the same event, with one bound raised. */
+export function raiseExplorationBound(name: ExplorationBoundName, value: number): Promise<void> {
+  const { explored, from } = useExploration.getState();
+  const { options: before, trace } = explored!;
+  const raised = name === 'slots' || name === 'states' ? { [name]: value } : { faults: { ...before.faults, [name]: value } };
+  useExploration.setState({ ...IDLE, stage: 'going', options: { ...before, ...raised } });
+  return slot.run((signals) => explore(trace, from!, signals), fail);
+}
+
+async function explore(trace: string, from: ExplorationStartPoint, signals: TaskSignals): Promise<void> {
+  const { options, showsAllBounds } = useExploration.getState();
+  const { faults, slots = null, states = PAGE_STATE_LIMIT } = options;
+  const { branch, event } = from;
+  useExploration.setState({ from, explored: { trace, event, options } });
+  const chosenFaults = MODEL_CHECKER_FAULTS.filter((f) => showsAllBounds || BASIC_FAULTS.includes(f) || faults[f] > 0);
+  const chosenBounds = slots === null ? chosenFaults : [...chosenFaults, 'slots' as const];
+  const condition = options.condition.trim() === '' ? null : options.condition;
+  const request = { trace, branch, event, bounds: { ...faults, slots, states }, chosenBounds, condition };
+  const result = await runJob('explore', request, { ...signals, onProgress: showPartialResult });
+  useExploration.setState({ stage: 'done', frame: result, stopping: false });
+  notifyIfDrawerClosed(result);
 }
 
 /** Stops the exploration and keeps the results found so far. Cancels an exploration that has no results yet. */
@@ -98,9 +119,9 @@ function notifyIfDrawerClosed({ histories }: ExplorationReport): void {
   showNotice({
     id: 'explored',
     tone: 'info',
-    title: 'What can still happen is known',
-    text: histories.length === 1 ? 'One thing can still come.' : `${histories.length} things can still come.`,
-    action: { label: 'Show them', run: () => openDrawer('explore') },
+    title: 'The exploration has ended',
+    text: `It found ${pluralize(histories.length, 'possible outcome')}.`,
+    action: { label: 'Show the results', run: () => openDrawer('explore') },
   });
 }
 

@@ -2,32 +2,34 @@
 // as a branch.
 import { OctagonAlert, Play } from 'lucide-react';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
-import { playExploredPath, type ExplorationStartPoint } from '../state/exploration.ts';
+import { playExploredPath, raiseExplorationBound, type ExplorationStartPoint } from '../state/exploration.ts';
 import type { ExplorationReport, ExploredPath } from '../job/explore-types.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { formatInteger } from '../../../base/units.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { exploredBranchName, describeExplorationStart, describeSlotOutcomes, describeStepCount } from './explore-labels.ts';
 import {
-  exploredBranchName,
-  describeInvariantOutcome,
-  describeConditionOutcome,
-  describeExplorationEnd,
-  describeExplorationStart,
-  describeSlotOutcomes,
-  describeStepCount,
-  describeUnconfirmedFindings,
-} from './explore-labels.ts';
-import type { ExplorationOptions } from '../model/exploration-link.ts';
+  describeNoViolation,
+  describeSearchEnd,
+  describeUnconfirmedOutcome,
+  describeUnreachedCondition,
+  isExhaustive,
+  LIMITATION_TEXTS,
+  listBoundsToRaise,
+} from '../model/verdict.ts';
+
+/** A link can ask for any slot bound. */
+const MAX_LISTED_SLOTS = 1_000;
 
 interface ExplorationResultsProps {
   readonly from: ExplorationStartPoint;
   readonly frame: ExplorationReport;
-  readonly request: ExplorationOptions;
 }
 
-export function ExplorationResults({ from, frame, request }: ExplorationResultsProps) {
-  const { histories, firstSlot, lastSlot } = frame;
-  const slots = Array.from({ length: lastSlot - firstSlot + 1 }, (_, i) => firstSlot + i);
+export function ExplorationResults({ from, frame }: ExplorationResultsProps) {
+  const { histories, firstSlot, bounds } = frame;
+  const slots = Array.from({ length: Math.min(bounds.slots - firstSlot + 1, MAX_LISTED_SLOTS) }, (_, i) => firstSlot + i);
   const violation = histories.find((h) => h.kind === 'violation');
   const answer = histories.find((h) => h.kind === 'condition');
   const top = useRef<HTMLElement>(null);
@@ -37,8 +39,8 @@ export function ExplorationResults({ from, frame, request }: ExplorationResultsP
   }, []);
   return (
     <section ref={top} className="kit-form explore-found" aria-label="What can still happen">
-      <p className="explore-end" data-end={frame.end ?? 'busy'}>
-        <b>{describeExplorationEnd(frame)}</b> {formatInteger(frame.states)} states
+      <p className="explore-end" data-end={frame.end ?? 'busy'} data-proven={isExhaustive(frame) && frame.unconfirmed.length === 0}>
+        <b>{describeSearchEnd(frame)}</b> {formatInteger(frame.states)} states
       </p>
       <p className="explore-root">{describeExplorationStart(from)}</p>
       <ul className="explore-tree">
@@ -55,7 +57,9 @@ export function ExplorationResults({ from, frame, request }: ExplorationResultsP
           );
         })}
         {frame.condition !== null && (
-          <ResultGroup label={describeConditionOutcome(frame.condition, answer !== undefined, frame.end)}>
+          <ResultGroup
+            label={answer === undefined ? describeUnreachedCondition(frame, frame.condition) : `Can “${frame.condition}” still happen?`}
+          >
             {answer !== undefined && (
               <ResultItem history={answer} name={frame.condition}>
                 Yes
@@ -63,7 +67,7 @@ export function ExplorationResults({ from, frame, request }: ExplorationResultsP
             )}
           </ResultGroup>
         )}
-        <ResultGroup label={describeInvariantOutcome(violation !== undefined, frame.end)}>
+        <ResultGroup label={violation === undefined ? describeNoViolation(frame) : 'A check can fail'}>
           {violation !== undefined && (
             <ResultItem history={violation} name={exploredBranchName(violation, frame)}>
               <span className="explore-broken">
@@ -74,11 +78,39 @@ export function ExplorationResults({ from, frame, request }: ExplorationResultsP
           )}
         </ResultGroup>
       </ul>
-      {frame.unconfirmed > 0 && <p className="kit-sentence">{describeUnconfirmedFindings(frame.unconfirmed)}</p>}
-      {frame.end === 'every' && Object.values(request.faults).every((n) => n === 0) && (
-        <p className="kit-sentence">Time-outs and crashes were left out: with one of them, more may be possible.</p>
-      )}
+      {frame.unconfirmed.map((outcome, i) => (
+        <p key={i} className="kit-sentence">
+          {describeUnconfirmedOutcome(outcome, protocolUiTextsOf(frame))}
+        </p>
+      ))}
+      {frame.end !== null && frame.end !== 'violation' && <SearchGaps frame={frame} />}
     </section>
+  );
+}
+
+function SearchGaps({ frame }: { readonly frame: ExplorationReport }) {
+  const bounds = listBoundsToRaise(frame, protocolUiTextsOf(frame));
+  if (bounds.length + frame.limitations.length === 0) return null;
+  return (
+    <ul className="explore-gaps" aria-label="Gaps in the search">
+      {bounds.map(({ name, text, raised }) => (
+        <li key={name}>
+          <span>{text}</span>
+          {raised !== null && (
+            <Button
+              size="sm"
+              aria-label={`Raise to ${formatInteger(raised)}: ${text}`}
+              onClick={() => void raiseExplorationBound(name, raised)}
+            >
+              Raise to {formatInteger(raised)}
+            </Button>
+          )}
+        </li>
+      ))}
+      {frame.limitations.map((name) => (
+        <li key={name}>{LIMITATION_TEXTS[name]}</li>
+      ))}
+    </ul>
   );
 }
 

@@ -2,6 +2,7 @@
 // (features/explore/state/exploration.ts).
 import { Link, Split, Square } from 'lucide-react';
 import {
+  BASIC_FAULTS,
   useExploration,
   setExplorationCondition,
   setExplorationFaultLimit,
@@ -23,13 +24,12 @@ import { Status } from '../../../ui/kit/Status.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
 import './explore.css';
 
-const BASIC_FAULTS: readonly ModelCheckerFault[] = ['candidacies', 'crashes', 'commands'];
 const ADVANCED_FAULTS: readonly ModelCheckerFault[] = ['copies', 'retries', 'timers', 'waits'];
-const BUDGET_OPTIONS = ['0', '1', '2', '3'] as const;
+const BUDGET_OPTIONS = [0, 1, 2, 3];
 
 function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
   const t = useProtocolTexts();
-  const { options, stopping } = exploring;
+  const { options, stopping, showsAllBounds } = exploring;
   const busy = isExploring(exploring);
   const renderBudget = (fault: ModelCheckerFault) => (
     <Segmented
@@ -37,7 +37,7 @@ function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
       label={MODEL_CHECKER_FAULT_LABELS[fault].label}
       sentence={MODEL_CHECKER_FAULT_LABELS[fault].describe(t)}
       value={String(options.faults[fault])}
-      options={BUDGET_OPTIONS.map((value) => ({ value, label: value }))}
+      options={[...new Set([...BUDGET_OPTIONS, options.faults[fault]])].map((n) => ({ value: String(n), label: n }))}
       disabled={busy}
       onChange={(value) => setExplorationFaultLimit(fault, Number(value))}
     />
@@ -54,12 +54,16 @@ function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
         From the moment shown, messages arrive in every order: soon, late or never. What else may happen, and how often?
       </p>
       <div className="kit-form explore-faults">{BASIC_FAULTS.map(renderBudget)}</div>
-      <details className="explore-more">
+      <details
+        className="explore-more"
+        open={showsAllBounds}
+        onToggle={(e) => useExploration.setState({ showsAllBounds: e.currentTarget.open })}
+      >
         <summary>More that may happen</summary>
         <div className="kit-form explore-faults">{ADVANCED_FAULTS.map(renderBudget)}</div>
       </details>
       <TextField
-        label="Can this still come? (if you want to ask)"
+        label="Can this still happen? (optional)"
         className="explore-question"
         placeholder="leader n3"
         spellCheck={false}
@@ -94,9 +98,7 @@ export function ExploreDrawer() {
           {exploring.error}
         </p>
       )}
-      {exploring.from !== null && exploring.frame !== null && (
-        <ExplorationResults from={exploring.from} frame={exploring.frame} request={exploring.options} />
-      )}
+      {exploring.from !== null && exploring.frame !== null && <ExplorationResults from={exploring.from} frame={exploring.frame} />}
       {exploring.stage === 'done' && (
         <Button icon={Link} onClick={() => void copyExplorationLink(exploring.explored!)}>
           Copy a link to this exploration

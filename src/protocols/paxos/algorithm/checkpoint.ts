@@ -29,7 +29,7 @@ export interface Checkpoint {
 }
 
 /** Number of resend intervals for which a sent checkpoint is assumed to be in flight. */
-const OFFER_TICKS = 10;
+export const OFFER_TICKS = 10;
 
 /** Captures the node's applied state as a checkpoint (rules C1, C2). */
 export function captureCheckpoint(node: PaxosNode): Checkpoint {

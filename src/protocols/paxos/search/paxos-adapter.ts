@@ -1,56 +1,126 @@
-import { sameBallot, type Ballot } from '../../common/ballot.ts';
+import { NO_BALLOT, sameBallot } from '../../common/ballot.ts';
+import { responsiveMicros } from '../../common/timeouts.ts';
+import { OFFER_TICKS } from '../algorithm/checkpoint.ts';
 import type { Message } from '../algorithm/messages.ts';
+import type { LeaderState, PaxosNode } from '../algorithm/node.ts';
+import { diskRecords } from '../../../core/sim/disk.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
-import type { ExplorationBounds } from '../../../core/search/bounds.ts';
-import type { ModelCheckerAdapter } from '../../../core/search/protocol-adapter.ts';
+import {
+  DEADLINE_AGES,
+  type ExplorationScope,
+  type ModelCheckerAdapter,
+  type TimestampMapper,
+} from '../../../core/search/protocol-adapter.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
+
+interface PaxosScope extends ExplorationScope {
+  /** Whether a membership change or a leadership transfer exists anywhere in the cluster. */
+  readonly handovers: boolean;
+  /** Whether any node can start another ballot. */
+  readonly elections: boolean;
+  /** Whether a leader can act on heartbeat acknowledgments (rules Q2, Q3, M5, M6, H1). */
+  readonly acks: boolean;
+}
 
 export const PAXOS_EXPLORER_ADAPTER: ModelCheckerAdapter<MultiPaxos> = {
   explainUnexplorable,
-  acksMatter,
-  ackFields: ['acks'],
-  isSpent,
+  mapTimestamps,
   keepsAlive: (m) => m.type === 'Heartbeat' || m.type === 'HeartbeatAck',
+  makeAbstraction(world, inFlight, general) {
+    const scope = findScope(world, inFlight, general);
+    return {
+      nodeKey: (node) => nodeKey(node, scope),
+      messageKey: (m) => (!scope.acks && (m.type === 'Heartbeat' || m.type === 'HeartbeatAck') ? { ...m, round: 0, sentAt: 0 } : m),
+      staysIneffective: (n, m) => staysIneffective(n, m, scope),
+    };
+  },
 };
 
-/** Returns the ballot that a Promise, Accepted, HeartbeatAck or Reject answers. Returns null for other messages. */
-function repliedBallot(m: Message): Ballot | null {
-  if (m.type === 'Promise' || m.type === 'Accepted' || m.type === 'HeartbeatAck') return m.ballot;
-  return m.type === 'Reject' ? m.refused : null;
+function findScope({ config, nodes }: World<MultiPaxos>, inFlight: readonly Message[], scope: ExplorationScope): PaxosScope {
+  const handovers =
+    config.preferredLeader !== 0 ||
+    inFlight.some((m) => m.type === 'TakeOver' || (m.type === 'Accept' && m.entry.type === 'configuration')) ||
+    nodes.some(hasHandover);
+  const elections = scope.forcedElections || scope.timers || handovers || config.election !== 'eager' || nodes.some((n) => n.node.preVote);
+  const reads = scope.reads || nodes.some(({ node }) => node.reads.length > 0 || (node.leadership?.reads.length ?? 0) > 0);
+  return { ...scope, reads, handovers, elections, acks: scope.leases || reads || handovers };
 }
 
-/**
- * Whether a reply that has no effect on the node now can never have one later. This requires that the node never uses the ballot again,
- * even after a crash: each new ballot exceeds every round that the node has seen or, after a crash, every round on its disk (rules D1, E1).
- * In the node's current ballot, a promise or vote counts only once (rules L1, L5, R1).
- */
-function isSpent(n: SimNode<MultiPaxos>, m: Message, mayCrash: boolean, acksMatter: boolean): boolean {
-  const ballot = repliedBallot(m);
-  if (ballot === null || n.status !== 'up') return false;
-  if (sameBallot(n.node.ballot, ballot)) return !acksMatter || m.type !== 'HeartbeatAck';
-  if (!mayCrash) return n.node.roundSeen >= ballot.round;
-  return n.disk.durable === n.disk.rows.length && n.node.promised.round >= ballot.round;
+function hasHandover({ node, disk }: SimNode<MultiPaxos>): boolean {
+  if (node.configurations.some((c) => c.slot > 0) || node.leadership?.change || node.leadership?.transfer) return true;
+  for (const record of diskRecords(disk)) if ('entry' in record && record.entry.type === 'configuration') return true;
+  return false;
 }
 
-/**
- * Whether heartbeat acknowledgments can still affect behavior, through a lease, a read that bypasses the log, a membership change (Q2, Q3,
- * M5, M6) or a timer. The model checker never starts a lease, read or membership change itself.
- */
-function acksMatter({ header, sessions, nodes }: World<MultiPaxos>, bounds: ExplorationBounds): boolean {
-  const { leaseMicros, followerLeaseMicros, checkpointPolicy } = header.config;
-  if (bounds.timers > 0 || leaseMicros > 0 || followerLeaseMicros > 0 || checkpointPolicy === 'coordinated') return true;
-  if (sessions.some((s) => s.operation !== null && s.mode !== 'log')) return true;
-  return nodes.some(
-    ({ node }) => node.configurations.length > 1 || node.configurations[0]!.slot > 0 || (node.leadership?.change ?? null) !== null,
-  );
+function nodeKey(node: PaxosNode, scope: PaxosScope): object {
+  const { election, checkpointEvery } = node.settings;
+  const key: Partial<Record<keyof PaxosNode, unknown>> = { ...node, settings: null, replayed: 0, knownFaults: null };
+  // Only ballot leader election reads a follower's last ballot (rule E7).
+  if (node.role === 'follower' && node.ble === null) key.ballot = NO_BALLOT;
+  // In eager mode, no request starts an election, so the backoff only sets the length of timers (rules E2, E3).
+  if (election === 'eager') key.attempts = key.expecting = null;
+  if (!scope.elections) key.roundSeen = 0;
+  // Rule R2: the catch-up state is read by the catch-up timer, by stale reads and after a checkpoint is installed.
+  if (!scope.timers && !scope.reads && checkpointEvery === 0) key.behind = null;
+  // Rule L2: the order of the promises decides from which node the leader learns the chosen entries.
+  const informed = [...(node.candidacy?.promises ?? [])].filter(([, p]) => Math.max(p.chosenUpTo, p.checkpointIndex) > node.commitIndex);
+  key.candidacy = node.candidacy && [node.candidacy, informed.map(([by]) => by)];
+  key.leadership = node.leadership && leadershipKey(node.leadership, scope);
+  return key;
 }
 
-// The model checker omits timers and heartbeat acknowledgments, so it rejects the Multi-Paxos features that depend on them. It would
-// otherwise wrongly report a complete search.
+function leadershipKey(l: LeaderState, scope: PaxosScope): object {
+  const key: Partial<Record<keyof LeaderState, unknown>> = { ...l };
+  if (!scope.acks) key.acks = key.round = null;
+  if (!scope.timers) key.recentVotes = null;
+  // The nodes that reported a vote appear only in event descriptions.
+  key.reported = new Map([...l.reported].map(([slot, vote]) => [slot, { ...vote, by: null }]));
+  return key;
+}
+
+// A reply has no later effect if the node never uses its ballot again: each new ballot exceeds every round that the node has seen or,
+// after a restart, every round on its disk (rules D1, E1). In the current ballot, a promise or vote counts only once (rules L1, L5, R1).
+function staysIneffective(n: SimNode<MultiPaxos>, m: Message, scope: PaxosScope): boolean {
+  // A membership change or transfer can advance on any input once enough time has passed, and changes whose promises count.
+  if (n.status !== 'up' || scope.handovers) return false;
+  const usedRound = scope.restarts ? durableRound(n) : n.node.roundSeen;
+  if (m.type === 'Reject') return usedRound >= Math.max(m.refused.round, scope.elections ? m.promised.round : 0);
+  if (m.type !== 'Promise' && m.type !== 'Accepted' && m.type !== 'HeartbeatAck') return false;
+  if (usedRound < m.ballot.round) return false;
+  if (n.node.role === 'follower' || !sameBallot(n.node.ballot, m.ballot) || m.type === 'Promise') return true;
+  // Rule L6: even a repeated reply affects the next resend.
+  return !scope.timers && (m.type === 'Accepted' || !(scope.acks || n.node.settings.checkpointPolicy === 'coordinated'));
+}
+
+// Returns a round that survives every crash, or 0 if a failed battery can lose synced records.
+function durableRound({ disk }: SimNode<MultiPaxos>): number {
+  for (let i = disk.batteryFailed ? -1 : disk.durable - 1; i >= 0; i--) {
+    const { record, flaw } = disk.rows.get(i)!;
+    if (flaw === undefined && 'ballot' in record) return record.ballot.round;
+  }
+  return 0;
+}
+
+function mapTimestamps(node: PaxosNode, map: TimestampMapper): void {
+  const { electionTimeoutMicros: T, resendMicros, followerLeaseMicros } = node.settings;
+  node.heardAt = map('leader contact', node.heardAt, [0, T]); // Rule E5.
+  for (const [to, offer] of node.offers)
+    node.offers.set(to, { ...offer, at: map(`offer ${to}`, offer.at, [0, OFFER_TICKS * resendMicros]) });
+  if (node.takeover.failures > 0) node.takeover = { ...node.takeover, retryAt: map('takeover', node.takeover.retryAt, DEADLINE_AGES) };
+  const l = node.leadership;
+  if (l === null) return;
+  const silent = responsiveMicros(node.settings) + 1;
+  for (const [peer, at] of l.heard) l.heard.set(peer, map(`reply ${peer}`, at, [0, silent])); // Rules E6, L6, M5.
+  if (l.change !== null) l.change.since = map('catch-up round', l.change.since, [0, T]);
+  if (l.transfer !== null && followerLeaseMicros === 0)
+    l.transfer = { ...l.transfer, leasesEnd: map('transfer', l.transfer.leasesEnd, [0, 2 * T + 1]) };
+}
+
+// These features need many timers and heartbeat rounds for a single step, more than any practical bound allows.
 function explainUnexplorable({ config, nodes }: World<MultiPaxos>): string | null {
   if (config.election === 'ble') return 'Ballot leader election cannot be explored: its rounds depend on time. Use another election mode.';
   if (config.preferredLeader !== 0) return 'A run with a preferred leader cannot be explored. Set the preferred leader to none first.';
   const transfers = nodes.some((n) => n.status !== 'crashed' && (n.node.leadership?.transfer ?? null) !== null);
-  return transfers ? 'A leadership transfer is under way. Go on until the leader has stepped down, and explore from there.' : null;
+  return transfers ? 'A leadership transfer is under way. Continue until the leader has stepped down, and explore from there.' : null;
 }

@@ -83,12 +83,15 @@ export function sendToRemovedServer(s: RaftServer, l: RaftLeaderState, to: NodeI
   out.push({ kind: 'send', to, message: makeAppendEntries(s, l, prevIndex, s.log.from(prevIndex + 1, MAX_ENTRIES_PER_MESSAGE), now) });
 }
 
+/** Rule RL2: the time to wait for the follower's acknowledgment before a resend. */
+export const resendTimeoutMicros = (s: RaftServer, f: FollowerProgress): Micros =>
+  s.settings.resendMicros * (f.installing ? SNAPSHOT_TICKS : 1) * (usesEngine4(s) ? 1 : resendBackoffIntervals(f.resends));
+
 /** Rule RL2: resends entries that were not acknowledged in time, with backoff. */
 export function resendEntries(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
-  const { resendMicros } = s.settings;
   for (const [to, f] of l.followers) {
     if (f.match >= s.log.last()) continue;
-    const timeoutMicros = resendMicros * (f.installing ? SNAPSHOT_TICKS : 1) * (usesEngine4(s) ? 1 : resendBackoffIntervals(f.resends));
+    const timeoutMicros = resendTimeoutMicros(s, f);
     // New entries keep `sentAt` recent, and their rejections are ignored during a repair, so a repair has its own timeout.
     const isRepairLost = f.repaired && now - f.repairedAt >= timeoutMicros;
     if (now - f.sentAt < timeoutMicros && (!isRepairLost || keepsKnownFault(s, 'lose-repair', out))) continue;

@@ -8,7 +8,7 @@ import { appendAsLeader, sendToRemovedServer } from './leader.ts';
 import { isMembershipSettled, isResponsive, makeFollowerProgress, type RaftLeaderState, type RaftServer } from './server.ts';
 
 /** Rule RM6: a change is aborted after this many catch-up rounds, or when a new server is silent for this many election timeouts. */
-const MAX_CATCH_UP_ROUNDS = 10;
+export const MAX_CATCH_UP_ROUNDS = 10;
 
 function reportStage(stage: RaftMembershipChangeStatus, members: readonly NodeId[], out: RaftEffect[]): void {
   out.push({ kind: 'change', stage, members });

@@ -1,35 +1,77 @@
+import { responsiveMicros } from '../../common/timeouts.ts';
+import { resendTimeoutMicros } from '../algorithm/leader.ts';
+import { MAX_CATCH_UP_ROUNDS } from '../algorithm/membership.ts';
+import type { RaftMessage } from '../algorithm/messages.ts';
+import type { FollowerProgress, RaftServer } from '../algorithm/server.ts';
 import type { Raft } from '../simulation/raft.ts';
-import type { ModelCheckerAdapter } from '../../../core/search/protocol-adapter.ts';
+import type { SimNode } from '../../../core/sim/sim-node.ts';
+import {
+  DEADLINE_AGES,
+  type ExplorationScope,
+  type ModelCheckerAdapter,
+  type TimestampMapper,
+} from '../../../core/search/protocol-adapter.ts';
 
 export const RAFT_EXPLORER_ADAPTER: ModelCheckerAdapter<Raft> = {
-  // Acknowledgments matter for timers, leases, reads that bypass the log, and membership changes (rules RE7, RR1, RR2, RM6, RM7). The model
-  // checker never starts a lease, read or membership change itself.
-  acksMatter: ({ header, sessions, nodes }, bounds) =>
-    bounds.timers > 0 ||
-    header.config.leaseMicros > 0 ||
-    sessions.some((s) => s.operation !== null && s.mode !== 'log') ||
-    nodes.some(({ node }) => (node.leadership?.change ?? null) !== null),
-
-  ackFields: ['round', 'sentAt', 'ackedAt', 'heardAt'],
-
-  // A persisted term never decreases (rules RP1, RE3). Within a term, a vote counts once and a follower's `match` never decreases (rules
-  // RE5, RC1).
-  isSpent({ status, disk, node }, m, mayCrash, acksMatter) {
-    if (status !== 'up' || (mayCrash && disk.durable < disk.rows.length)) return false;
-    if (m.type === 'Vote') return m.election <= node.term && m.removed === undefined;
-    return m.type === 'AppendReply' && (m.term < node.term || (!acksMatter && m.refused === null));
-  },
-
+  mapTimestamps,
   keepsAlive: (m) => m.type === 'AppendReply' || (m.type === 'AppendEntries' && m.entries.length === 0),
 
   // Rule RC2: each new leader appends a no-op.
   slotsForElections: ({ nodes }, faults) =>
     faults.candidacies + nodes.filter(({ node }) => node.candidacy !== null || (node.leadership?.transfer ?? null) !== null).length,
 
-  age(server, timer) {
-    // (rules RE6, RE8, RM8) Assume that the leader was last heard long ago. With leases, the model checker advances time instead.
-    if (server.settings.leaseMicros === 0) server.heardAt = null;
-    // Rule RL2: treat every unacknowledged entry as due for a resend.
-    if (timer === 'resend') for (const f of server.leadership?.followers.values() ?? []) f.sentAt = -Infinity;
+  makeAbstraction({ nodes }, _inFlight, general) {
+    const scope = { ...general, reads: general.reads || nodes.some(({ node }) => (node.leadership?.reads.length ?? 0) > 0) };
+    return {
+      nodeKey: (server) => serverKey(server, scope),
+      // Only reads use heartbeat rounds (rule RR1), and only leases use send times (rule RR2).
+      messageKey: (m) => ('sentAt' in m ? { ...m, round: scope.reads ? m.round : 0, sentAt: scope.leases ? m.sentAt : 0 } : m),
+      staysIneffective: (n, m) => staysIneffective(n, m, scope),
+    };
   },
 };
+
+function serverKey(server: RaftServer, { reads, leases, timers }: ExplorationScope): object {
+  const key: Partial<Record<keyof RaftServer, unknown>> = { ...server, settings: null, replayed: 0, knownFaults: null };
+  const l = server.leadership;
+  if (l === null) return key;
+  const progressKey = (f: FollowerProgress): FollowerProgress => ({
+    ...f,
+    round: reads ? f.round : 0,
+    ackedAt: leases ? f.ackedAt : 0,
+    resends: timers ? f.resends : 0,
+  });
+  key.leadership = { ...l, round: reads ? l.round : 0, followers: new Map([...l.followers].map(([id, f]) => [id, progressKey(f)])) };
+  return key;
+}
+
+// A synced term never decreases (rules RP1, RE3). Within a term, a vote counts once and a follower's `match` never decreases (rules RE5,
+// RC1).
+function staysIneffective({ status, disk, node }: SimNode<Raft>, m: RaftMessage, scope: ExplorationScope): boolean {
+  if (status !== 'up' || (scope.restarts && (disk.durable < disk.rows.length || disk.batteryFailed))) return false;
+  if (node.leadership?.change) return false; // Rule RM6: a pending change can advance on any input once enough time has passed.
+  if (m.type === 'Vote') return m.election <= node.term && m.removed === undefined;
+  if (m.type !== 'AppendReply') return false;
+  return m.term < node.term || (m.refused === null && !scope.timers && !scope.leases && !scope.reads);
+}
+
+function mapTimestamps(server: RaftServer, map: TimestampMapper): void {
+  const { electionTimeoutMicros: T, leaseMicros } = server.settings;
+  // Rules RE6, RE8, RM8. With leases, this timestamp is also the start of the lease (rule RR2).
+  if (leaseMicros === 0) server.heardAt = map('leader contact', server.heardAt, [0, T]);
+  const { takeover, leadership: l } = server;
+  if (takeover.failures > 0) server.takeover = { ...takeover, retryAt: map('takeover', takeover.retryAt, DEADLINE_AGES) };
+  if (l === null) return;
+  const silent = responsiveMicros(server.settings) + 1;
+  const replyAges = l.change === null ? [0, silent] : [0, T + 1, silent, MAX_CATCH_UP_ROUNDS * T]; // Rules RE7, RL2, RM6, RT4.
+  for (const [id, f] of l.followers) {
+    const resendAges = [0, resendTimeoutMicros(server, f)];
+    f.heardAt = map(`reply ${id}`, f.heardAt, replyAges);
+    f.sentAt = map(`send ${id}`, f.sentAt, resendAges);
+    f.repairedAt = map(`repair ${id}`, f.repairedAt, resendAges);
+  }
+  l.transferBackoff = { ...l.transferBackoff, retryAt: map('next transfer', l.transferBackoff.retryAt, DEADLINE_AGES) };
+  if (l.transfer !== null) l.transfer = { ...l.transfer, since: map('transfer', l.transfer.since, [0, T]) };
+  const round = l.change?.round;
+  if (round) l.change = { ...l.change!, round: { ...round, since: map('catch-up round', round.since, [0, T]) } };
+}

@@ -1,0 +1,168 @@
+// Whatever an ordinary run does within the bounds, the model checker must find. Each case takes a random moment of a faulty run, lets the
+// simulator continue for a few events, and asks the model checker for the resulting state, and then for the last event.
+import { describe, expect, it } from 'vitest';
+import { makeRandomStream, pickRandom, randomBelow, type RandomStream } from '../../../base/prng.ts';
+import type { Moment } from '../../../core/history/moment.ts';
+import { conditionHolds, parseCondition, printCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
+import { highestLogSlot } from '../../../core/scenario/ground-truth.ts';
+import { EVENT_CONDITION_ARGS } from '../../../core/scenario/occurrences.ts';
+import { ZERO_FAULT_COUNTS } from '../../../core/search/bounds.ts';
+import type { AnyEventRecord } from '../../../core/sim/events.ts';
+import type { SimulationInput } from '../../../core/sim/inputs.ts';
+import { nodeStateReaderOf } from '../../../core/sim/reader.ts';
+import type { AnyWorld } from '../../../core/sim/world.ts';
+import { formatAddress } from '../../../base/units.ts';
+import { formatBallot } from '../../../protocols/common/ballot.ts';
+import { exploreStates } from './explore.ts';
+import { ReachabilityQuery } from './reachability-query.ts';
+import { momentOf } from './testing.ts';
+
+const SHARED_OPTIONS = [
+  '',
+  'jitter=0 sync-jitter=0%',
+  'pre-vote=no check-quorum=no',
+  'lease=100ms',
+  'checkpoint=2',
+  'group=4',
+  'sync-policy=background',
+  'loss=10% timeout=60ms',
+  'delay=40ms jitter=30ms timeout=60ms',
+  'receive=2ms',
+];
+const VARIANTS = [
+  ...[...SHARED_OPTIONS, 'election=lazy', 'election=basic', 'lease=200ms follower-lease=100ms', 'thrifty=yes witnesses=1', 'batch=2'],
+  ...[...SHARED_OPTIONS, 'preferred-leader=2'].map((options) => `protocol=raft ${options}`),
+];
+
+function randomInput(world: AnyWorld, random: RandomStream): SimulationInput {
+  const node = 1 + randomBelow(random, world.nodes.length);
+  const down = world.nodes.find((n) => n.status === 'crashed' || n.status === 'paused');
+  const write = { kind: 'command', operation: { op: 'put', key: 'x', value: String(world.events) }, to: node } as const;
+  const members = world.nodes.map((n) => n.id).filter((id) => id !== node);
+  const mode = pickRandom(random, ['quorum', 'leader-lease', 'follower-lease', 'stale'] as const);
+  return pickRandom<SimulationInput>(random, [
+    write,
+    write,
+    { kind: 'command', operation: { op: 'get', key: 'x' }, to: node, mode },
+    down
+      ? { kind: down.status === 'paused' ? 'resume' : 'restart', node: down.id }
+      : { kind: pickRandom(random, ['crash', 'pause'] as const), node },
+    { kind: 'campaign', node },
+    { kind: 'cut', from: node, to: pickRandom(random, members) },
+    { kind: 'heal' },
+    world.nodes.length < 4 ? { kind: 'add-node' } : write,
+    { kind: 'reconfigure', members, policy: pickRandom(random, ['stop-the-world', 'alpha-window'] as const) },
+    world.config.protocol === 'raft' ? { kind: 'transfer', to: node } : write,
+  ]);
+}
+
+function step({ world, checks }: Moment): AnyEventRecord | null {
+  const record = world.step();
+  if (record !== null) checks.observe(record, world);
+  return record;
+}
+
+function randomMoment(options: string, random: RandomStream, seed: number): Moment {
+  const moment = momentOf(`cluster 3 seed=${seed} clients=0 ${options}\ntimeout n1`);
+  const { world, checks } = moment;
+  for (let inputs = 1 + randomBelow(random, 6); inputs > 0; inputs--) {
+    for (let events = randomBelow(random, 40); events > 0; events--) step(moment);
+    checks.observe(world.apply(randomInput(world, random), world.now), world);
+  }
+  for (let events = randomBelow(random, pickRandom(random, [4, 60])); events > 0; events--) step(moment);
+  return moment;
+}
+
+/** Continues for up to `events` events and two timers. Returns the bounds that cover those events, and the last event. */
+function continueRun(moment: Moment, events: number) {
+  const { world } = moment;
+  const faults = { ...ZERO_FAULT_COUNTS };
+  let last: AnyEventRecord | null = null;
+  for (
+    let n = 0;
+    n < events && (faults.timers + faults.retries < 2 || world.nextKind() === 'deliver' || world.nextKind() === 'sync');
+    n++
+  ) {
+    const record = step(moment);
+    if (record === null) break;
+    const { happening, worldNotes } = record;
+    if (happening.kind === 'lose' || worldNotes.some((note) => note.kind === 'busy' || note.kind === 'deferred')) continue;
+    last = record;
+    if (happening.kind === 'client') faults.retries++;
+    if (happening.kind === 'timer') faults.timers++;
+    if (happening.kind === 'timer' && happening.timer === 'election') faults.candidacies++;
+  }
+  return { faults, last };
+}
+
+/** Returns the conjunction of the candidate conditions that hold. */
+function conjunctionOf(candidates: readonly string[], { world, checks }: Moment, record: AnyEventRecord | null): ScenarioCondition {
+  const parsed = candidates.map(parseCondition).flatMap((c) => (c.ok ? [c.value] : []));
+  return { kind: 'all', of: parsed.filter((c) => conditionHolds(c, record, world, null, checks)) };
+}
+
+function stateCandidates(world: AnyWorld): string[] {
+  const reader = nodeStateReaderOf(world);
+  const acknowledged = world.sessions.reduce((sum, s) => sum + s.acknowledged, 0);
+  const perNode = world.nodes.flatMap(({ id, node }) => [
+    ...['leader', 'candidate', 'unsynced'].map((name) => `${name} n${id}`),
+    `promised ${formatBallot(reader.promised(node))} on n${id}`,
+    `voted ${node.log.last()} on n${id}`,
+    `applied ${node.appliedIndex} on n${id}`,
+    `truncated ${node.log.floor} on n${id}`,
+  ]);
+  return ['no leader', `acknowledged ${acknowledged}`, ...perNode];
+}
+
+function eventCandidates({ actor, happening, sent }: AnyEventRecord): string[] {
+  const flights = [
+    ...sent.map((f) => ['sent', f] as const),
+    ...(happening.kind === 'deliver' ? [['arrival', happening.flight] as const] : []),
+  ];
+  return [
+    ...Object.entries(EVENT_CONDITION_ARGS).map(([name, args]) => `${name} ${args === 'slot' ? 'on ' : ''}${formatAddress(actor)}`),
+    ...flights.map(([name, f]) => `${name} ${f.message.type} ${formatAddress(f.from)} -> ${formatAddress(f.to)}`),
+  ];
+}
+
+const MAX_STATES = 20_000;
+
+/** Returns the conditions that the model checker missed, and the number of searches that stopped at the state limit. */
+function compareWithRun(options: string, seed: number): { readonly missed: string[]; readonly undecided: number } {
+  const random = makeRandomStream(seed, options);
+  const start = randomMoment(options, random, seed);
+  const run = start.clone();
+  const { faults, last } = continueRun(run, 1 + randomBelow(random, 12));
+  const halfLease = start.world.config.leaseMicros / 2;
+  const waits = halfLease === 0 ? 0 : Math.min(4, Math.ceil((run.at - start.at) / halfLease));
+  const bounds = { ...faults, waits, slots: Math.max(1, highestLogSlot(start.world), highestLogSlot(run.world)), states: MAX_STATES };
+  const conditions = [
+    conjunctionOf(stateCandidates(run.world), run, null),
+    ...(last ? [conjunctionOf(eventCandidates(last), run, last)] : []),
+  ];
+  const missed: string[] = [];
+  let undecided = 0;
+  for (const condition of conditions) {
+    const work = exploreStates(start.world, start.checks, bounds, new ReachabilityQuery(condition));
+    for (;;) {
+      const { done, value } = work.next();
+      if ([...value.shown.map((f) => f.what), ...value.unconfirmed].some((o) => o.kind === 'condition')) break;
+      if (done !== true) continue;
+      if (value.end === 'every') missed.push(`seed ${seed}, ${JSON.stringify(bounds)}: ${printCondition(condition)}`);
+      else undecided++;
+      break;
+    }
+  }
+  return { missed, undecided };
+}
+
+function expectAgreement(options: string, firstSeed: number, seeds: number): void {
+  const results = Array.from({ length: seeds }, (_, i) => compareWithRun(options, firstSeed + i));
+  expect(results.flatMap((r) => r.missed)).toEqual([]);
+  expect(results.reduce((sum, r) => sum + r.undecided, 0)).toBeLessThanOrEqual(seeds / 4);
+}
+
+describe('the model checker finds what an ordinary run does', () => {
+  it.each(VARIANTS)('with “%s”', { tags: ['slow'] }, (options) => expectAgreement(options, 1, 3));
+  it.each(VARIANTS)('with “%s”, for more seeds', { tags: ['soak'] }, (options) => expectAgreement(options, 4, 20));
+});

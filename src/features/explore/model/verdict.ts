@@ -1,0 +1,93 @@
+// Decides how much a search has proved, and words the result for the page and the CLI. An outcome is called impossible only if every
+// bound that cut the search was chosen by the user.
+import { formatInteger } from '../../../base/units.ts';
+import {
+  MAX_EXPLORED_STATES,
+  MAX_FAULT_COUNT,
+  MODEL_CHECKER_FAULT_LABELS,
+  type ExplorationBoundName,
+  type ExplorationBounds,
+} from '../../../core/search/bounds.ts';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
+import type { ExplorationLimitation, ExplorationResult } from './explore.ts';
+import type { ExplorerOutcome } from './findings.ts';
+
+export interface SearchCoverage extends Pick<ExplorationResult, 'bounds' | 'cutBy' | 'limitations' | 'unconfirmed'> {
+  /** Null while the search is running. */
+  readonly end: ExplorationResult['end'] | null;
+  /** The bounds that the user set. The others have default values. */
+  readonly chosenBounds: readonly ExplorationBoundName[];
+}
+
+/** Whether an outcome that the search did not reach is impossible within the user's own bounds. */
+export const isExhaustive = ({ end, cutBy, chosenBounds, limitations }: SearchCoverage): boolean =>
+  end === 'every' && limitations.length === 0 && cutBy.every((name) => chosenBounds.includes(name));
+
+export function describeSearchEnd(coverage: SearchCoverage): string {
+  if (coverage.end === null) return 'Searching.';
+  if (coverage.end === 'violation') return 'The search ended at a failed check.';
+  if (coverage.end !== 'every') return 'Not complete: more may be possible.';
+  if (!isExhaustive(coverage)) return 'Finished, but more may be possible: see the gaps below.';
+  return coverage.unconfirmed.length > 0 ? 'Complete, but not every outcome could be replayed.' : 'Complete within your bounds.';
+}
+
+/** `position` names the slot, such as `Slot 3`. */
+export function describeSlotWithoutEntry(coverage: SearchCoverage, position: string, slot: number): string {
+  if (coverage.unconfirmed.some((o) => o.kind === 'chosen' && o.slot === slot)) return `${position} may still get an entry`;
+  return isExhaustive(coverage) ? `${position} stays open` : `${position}: no entry found${suffix(coverage)}`;
+}
+
+export function describeUnreachedCondition(coverage: SearchCoverage, condition: string): string {
+  if (coverage.unconfirmed.some((o) => o.kind === 'condition')) return `“${condition}” may be possible`;
+  return isExhaustive(coverage) ? `“${condition}” cannot happen` : `“${condition}” was not reached${suffix(coverage)}`;
+}
+
+export function describeNoViolation(coverage: SearchCoverage): string {
+  if (coverage.unconfirmed.some((o) => o.kind === 'violation')) return 'A check may fail';
+  return isExhaustive(coverage) ? 'No check can fail' : `No check failed${suffix(coverage)}`;
+}
+
+const suffix = ({ end }: SearchCoverage): string => (end === 'every' ? ' within these bounds' : ' so far');
+
+export function describeUnconfirmedOutcome(outcome: ExplorerOutcome, t: ProtocolUiStrings): string {
+  const name =
+    outcome.kind === 'chosen'
+      ? `${outcome.entry} in ${t.slot} ${outcome.slot}`
+      : outcome.kind === 'violation'
+        ? `a violation of ${outcome.violation.invariant}`
+        : 'the condition';
+  return `The search reached ${name}, but could not replay it with the timeouts of this run.`;
+}
+
+/** A bound that cut the search, with the value to try next. `raised` is null if the bound is at its maximum. */
+export interface BoundToRaise {
+  readonly name: ExplorationBoundName;
+  readonly text: string;
+  readonly raised: number | null;
+}
+
+/** Returns the bounds that cut the search, except for the action counts that the user chose. */
+export function listBoundsToRaise({ cutBy, chosenBounds, bounds }: SearchCoverage, t: ProtocolUiStrings): BoundToRaise[] {
+  const names = cutBy.filter((name) => name === 'slots' || name === 'states' || !chosenBounds.includes(name));
+  return names.map((name) => ({ name, text: describeCut(name, bounds, t), raised: raiseBound(name, bounds[name]) }));
+}
+
+function describeCut(name: ExplorationBoundName, bounds: ExplorationBounds, t: ProtocolUiStrings): string {
+  if (name === 'slots') return `Histories ended when they used a higher ${t.slot} than ${bounds.slots}.`;
+  if (name === 'states') return `The search stopped at ${formatInteger(bounds.states)} states.`;
+  return `${MODEL_CHECKER_FAULT_LABELS[name].label} were ${bounds[name] === 0 ? 'left out' : `limited to ${bounds[name]}`}.`;
+}
+
+function raiseBound(name: ExplorationBoundName, value: number): number | null {
+  if (name === 'slots') return value + 1;
+  if (name === 'states') return value < MAX_EXPLORED_STATES ? Math.min(2 * value, MAX_EXPLORED_STATES) : null;
+  return value < MAX_FAULT_COUNT ? value + 1 : null;
+}
+
+export const LIMITATION_TEXTS: Readonly<Record<ExplorationLimitation, string>> = {
+  'lease-steps': 'Leases expire only in steps of half a lease period. The times between two steps were not tried.',
+  workload: 'The simulated clients would send further commands, which were left out.',
+  timings: 'A node had too many running timeouts to try every combination.',
+  battery: 'A crash after a battery failure was tried with only one amount of lost records.',
+  condition: 'The search does not count events, lose messages explicitly, pause nodes or damage disks, which the condition depends on.',
+};
