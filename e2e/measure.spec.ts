@@ -17,7 +17,7 @@ async function openMeasure(lab: LabPage): Promise<Locator> {
   return dialog;
 }
 
-test('a custom sweep gives the same figures as Node, and a row opens its world', async ({ lab, page }) => {
+test('a custom sweep gives the same figures as Node, and a row opens its run', async ({ lab, page }) => {
   const dialog = await openMeasure(lab);
   const user = new KeyboardPageDriver(lab);
   const base = (await lab.frame()).config;
@@ -34,11 +34,11 @@ test('a custom sweep gives the same figures as Node, and a row opens its world',
   await user.press(dialog.getByRole('button', { name: 'Measure', exact: true }));
   await expect(dialog.getByRole('status')).toHaveText('All 2 values are measured.');
   await expect(dialog.getByRole('img', { name: /^Answers per second: 1 ms .*; 40 ms / })).toBeVisible();
-  const sweep: ParameterSweep = { base, field: 'syncMicros', values: [1_000, 40_000], warmUpMicros: 2_000_000, spanMicros: 2_000_000 };
+  const sweep: ParameterSweep = { base, field: 'syncMicros', values: [1_000, 40_000], warmUpMicros: 2_000_000, spanMicros: 2_000_000, seeds: 5 };
   expect(await downloadCsv(dialog)).toBe(
     sweepToCsv({ sweep, points: sweep.values.map((v) => drainGenerator(measureSweepPoint(sweep, v))) }),
   );
-  await user.press(dialog.getByRole('button', { name: 'Open the world with 40 ms' }));
+  await user.press(dialog.getByRole('button', { name: 'Open the run with 40 ms' }));
   await expect(dialog).toHaveCount(0);
   await expect.poll(async () => (await lab.run()).title).toBe('Sync latency, all nodes 40 ms');
   const frame = await lab.frame();
@@ -61,6 +61,7 @@ test(
     await user.tabTo(dialog.getByRole('textbox', { name: 'Measured' }));
     await page.keyboard.press('Control+a');
     await page.keyboard.type('120000');
+    await dialog.getByRole('textbox', { name: 'Seeds' }).fill('1');
     // The unsafe sync policies commit so many commands that simulating two minutes is slow.
     await user.press(dialog.getByRole('button', { name: /^Group commit/ }));
     await expect(dialog.locator('tbody tr')).not.toHaveCount(0);
@@ -74,7 +75,7 @@ test(
     await user.choose(dialog.getByRole('radiogroup', { name: 'Clients' }), 'as in the run');
     await user.press(dialog.getByRole('button', { name: 'Measure', exact: true }));
     await expect(dialog.getByRole('status')).toHaveText('All 5 values are measured.');
-    await expect(dialog.getByText(`Faint, the sweep before, with Clients ${SATURATING_WORKLOAD.clients}`)).toBeVisible();
+    await expect(dialog.getByText(`The faint line is the previous sweep, with Clients ${SATURATING_WORKLOAD.clients}`)).toBeVisible();
     expect((await lab.run()).title).toBe('A calm cluster');
     expect(DEFAULT_CONFIG.clients).toBe((await lab.frame()).config.clients);
   },

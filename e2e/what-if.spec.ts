@@ -31,7 +31,7 @@ test('the same actions replay with a window of one, side by side, and the URL re
     await expect(dialog.getByText(/^Mean and range over \d+ seeds$/)).toBeVisible();
     await expect(dialog.locator('.two-clusters [data-card="1"]')).toHaveCount(2);
     const before = await time.textContent();
-    await dialog.getByRole('button', { name: 'Both one event on' }).click();
+    await dialog.getByRole('button', { name: 'Step both runs forward' }).click();
     await expect(time).not.toHaveText(before!);
     await dialog.getByRole('slider', { name: 'Playhead of both runs' }).press('End');
     await expect(dialog.locator('.two-clusters [data-card="1"][data-status="crashed"]').first()).toBeVisible();

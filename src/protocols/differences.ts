@@ -9,8 +9,8 @@ import { usesEngine4 } from './common/known-faults.ts';
 /** `config` is the configuration of the Multi-Paxos run. */
 const DIFFERENCES: readonly (readonly [applies: (config: WorldConfig) => boolean, text: string])[] = [
   [
-    (c) => usesEngine4({ settings: c }) && c.checkQuorum,
-    'In engine 4, check-quorum waits one election timeout in Raft and two in Multi-Paxos, which shortens Raft’s downtime.',
+    (c) => usesEngine4({ settings: c }),
+    'In engine 4, check-quorum waits one election timeout in Raft and two in Multi-Paxos, and only Raft repeats a pre-vote request after the resend interval.',
   ],
   [
     (c) => c.window > c.alpha,
@@ -18,7 +18,6 @@ const DIFFERENCES: readonly (readonly [applies: (config: WorldConfig) => boolean
   ],
   [() => true, 'A Multi-Paxos candidate queues client requests until it is elected. A Raft candidate tells the client to try again.'],
   [() => true, 'Multi-Paxos backs off exponentially after a failed election. Raft always retries after one to two election timeouts.'],
-  [(c) => c.preVote, 'Raft repeats a pre-vote request after the resend interval. Multi-Paxos repeats it after an election timeout.'],
   [
     (c) => c.checkQuorum && !c.preVote,
     'In Raft, check-quorum also makes a follower refuse votes while it hears a leader. In Multi-Paxos, it only makes the leader step down.',
@@ -37,6 +36,10 @@ const DIFFERENCES: readonly (readonly [applies: (config: WorldConfig) => boolean
     (c) => c.preferredLeader !== 0,
     'Multi-Paxos transfers leadership when the preferred leader reports that it reaches a quorum. Raft transfers it when that server’s log has caught up, at least one election timeout after an election.',
   ],
+  [
+ (c) => c.preferredLeader !== 0,
+ 'A Multi-Paxos leader abandons a transfer after two election timeouts, and serves clients while its successor catches up. A Raft leader abandons it after one, and blocks writes throughout.',
+ ],
 ];
 
 /** Describes the differences that can affect a comparison of runs with these configurations. Empty if all use the same protocol. */

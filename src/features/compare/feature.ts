@@ -15,7 +15,7 @@ export const compareManifest: Feature<{ dialogs: 'compare' | 'raft'; commands: '
       compare: {
         label: 'Compare regions and protocols',
         icon: Scale,
-        tooltip: 'Where should the leader be? Paxos or Raft? Measured on the spot',
+        tooltip: 'Measure leader placement, and Multi-Paxos against Raft',
         run: () => openDialog('compare'),
       },
       compareLeaders: {
@@ -27,7 +27,7 @@ export const compareManifest: Feature<{ dialogs: 'compare' | 'raft'; commands: '
         },
       },
       raft: {
-        label: 'Compare Multi-Paxos and Raft, measured on the spot',
+        label: 'Compare Multi-Paxos and Raft',
         icon: Columns2,
         shortcut: { key: 'Shift+R', group: 'Page' },
         before: 'drawer',

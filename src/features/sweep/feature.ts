@@ -9,8 +9,8 @@ export const sweepManifest: Feature<{ dialogs: 'measure'; commands: 'measure'; r
   commands: {
     measure: {
       label: 'Measure',
-      tooltip: 'One setting varied, and what comes of it',
-      shortcut: { key: 'Shift+Q', group: 'Page', description: 'Measure: one setting varied, and what comes of it' },
+      tooltip: 'Vary one setting and chart the results',
+      shortcut: { key: 'Shift+Q', group: 'Page', description: 'Measure: vary one setting and chart the results' },
       before: 'drawer',
       run: () => openDialog('measure'),
     },

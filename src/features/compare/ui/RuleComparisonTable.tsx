@@ -20,8 +20,7 @@ export function RuleComparisonTable() {
       )}
       <Table measured={paxos === null ? null : measureProtocolDifferences(paxos)} />
       <p className="raft-source">
-        Raft by Ongaro and Ousterhout, <cite>In Search of an Understandable Consensus Algorithm</cite>, 2014, extended version. Rules such
-        as L3 are those of this laboratory’s own list.
+        Raft by Ongaro and Ousterhout, <cite>In Search of an Understandable Consensus Algorithm</cite>, 2014, extended version. Identifiers such as L3 refer to Synod’s Multi-Paxos specification.
       </p>
     </>
   );
@@ -33,7 +32,7 @@ function Table({ measured }: { readonly measured: ReturnType<typeof measureProto
       <caption className="unseen">Rules that differ</caption>
       <thead role="rowgroup">
         <tr role="row">
-          {['What', 'Multi-Paxos', 'Raft'].map((name) => (
+          {['Topic', 'Multi-Paxos', 'Raft'].map((name) => (
             <th key={name} scope="col" role="columnheader">
               {name}
             </th>

@@ -37,14 +37,14 @@ describe('Rules that differ', () => {
     // The candidate sends four Prepares, one to a crashed node, and gets three promises. Two syncs and a round trip take 22 ms.
     expect(m.election).toEqual({
       figure: '1 round trip, 22 ms, 7 messages',
-      explanation: 'for n5’s ballot 2.n5, the last to lead. Of 2 elections in the whole run, 2 made a leader.',
+      explanation: 'for n5’s ballot 2.n5, the most recent leader. Of 2 elections in the whole run, 2 succeeded.',
     });
     expect(m.who.figure).toBe('2 of 2 ahead');
     expect(m.who.explanation).toContain('In n5’s quorum, n2 and n3 had a later last vote');
     // n2 and n3 each reported one vote in the same slot: 64 bytes of framing plus 64 bytes per vote.
     expect([m.carries.figure, m.carries.explanation]).toEqual([
       '2 votes, about 256 bytes',
-      'reported to n5 by its quorum; in 1 slot of them it had no vote itself.',
+      'reported to n5 by its quorum, including 1 slot in which it had not voted.',
     ]);
     expect(m.repair.figure).toBe('1 slot again, 1 no-op');
     expect(m.holes.figure).toBe('1 slot');
@@ -61,7 +61,7 @@ describe('Rules that differ', () => {
   it('counts the ballots of dueling candidates', () => {
     const m = atEnd('elections', 5);
     expect(m.election.figure).toMatch(/^1 round trip, 22 ms/);
-    expect(m.election.explanation).toBe('for n5’s ballot 4.n5, the last to lead. Of 5 elections in the whole run, 4 made a leader.');
+    expect(m.election.explanation).toBe('for n5’s ballot 4.n5, the most recent leader. Of 5 elections in the whole run, 4 succeeded.');
     // n2 started an election with ballot 3.n2 before n5 won with ballot 2.n5. Each election is still measured separately.
     expect(atEnd('elections', 4).election.figure).toMatch(/^1 round trip, 22 ms/);
   });
@@ -69,7 +69,7 @@ describe('Rules that differ', () => {
   it('measures a command under a stable leader and during leader churn', () => {
     expect(atEnd('stability', 0).command.figure).toBe('8 messages, 1 round trip');
     expect(atEnd('stability', 3).command.explanation).toBe(
-      'of Phase 2 a command, over the last 60 answers, with all that was proposed twice; of Phase 1 6.24 messages, 0.78 round trips.',
+      'per command in Phase 2, over the last 60 replies, including repeated proposals. Phase 1: 6.24 messages, 0.78 round trips.',
     );
   });
 

@@ -21,7 +21,7 @@ type MeasuredFrame = Pick<Frame, 'config' | 'counters' | 'nodes'>;
 const observed = (figure: string, explanation = ''): ProtocolDifferenceMetric => ({ figure, explanation });
 const notObserved = (explanation: string): ProtocolDifferenceMetric => ({ figure: null, explanation });
 
-const NO_ELECTION = 'Nobody has led yet: play until somebody does.';
+const NO_ELECTION = 'No leader has been elected yet. Play the run.';
 
 export function measureProtocolDifferences(frame: MeasuredFrame): Readonly<Record<ProtocolDifferenceName, ProtocolDifferenceMetric>> {
   const { counters: c } = frame;
@@ -57,7 +57,7 @@ function measureCommand(c: Frame['counters']): ProtocolDifferenceMetric {
   const each = (n: number): string => formatRate(n / commands);
   return observed(
     `${each(phase2)} messages, ${formatRoundTrips(each(phase2Rounds))}`,
-    `of Phase 2 a command, over ${recent === null ? `the ${pluralize(commands, 'command')} of this run` : `the last ${pluralize(recent.answers, 'answer')}`}, with all that was proposed twice; of Phase 1 ${each(phase1)} messages, ${formatRoundTrips(each(phase1Rounds))}.`,
+    `per command in Phase 2, over ${recent === null ? `the ${pluralize(commands, 'command')} of this run` : `the last ${pluralize(recent.answers, 'reply', 'replies')}`}, including repeated proposals. Phase 1: ${each(phase1)} messages, ${formatRoundTrips(each(phase1Rounds))}.`,
   );
 }
 
@@ -66,7 +66,7 @@ const formatRoundTrips = (n: string): string => `${n} round ${n === '1' ? 'trip'
 function measureElection(t: LastElectionStats, { phase1Rounds = 0, elections }: Frame['counters']): ProtocolDifferenceMetric {
   return observed(
     `${pluralize(t.asked, 'round trip')}, ${formatDuration(t.micros)}, ${pluralize(t.messages, 'message')}`,
-    `for n${t.node}’s ballot ${t.ballot}, the last to lead. Of ${pluralize(phase1Rounds, 'election')} in the whole run, ${formatInteger(elections)} made a leader.`,
+    `for n${t.node}’s ballot ${t.ballot}, the most recent leader. Of ${pluralize(phase1Rounds, 'election')} in the whole run, ${formatInteger(elections)} succeeded.`,
   );
 }
 
@@ -75,18 +75,18 @@ function measureEligibility(t: LastElectionStats): ProtocolDifferenceMetric {
   if (t.ahead.length === 0)
     return observed(
       `none of ${others.length} ahead`,
-      `Nobody in n${t.node}’s quorum had a later last vote: by Raft’s comparison too it would have had them.`,
+      `No node in n${t.node}’s quorum had a later last vote, so Raft’s log check would also have passed.`,
     );
   return observed(
     `${t.ahead.length} of ${others.length} ahead`,
-    `In n${t.node}’s quorum, ${formatWordList(t.ahead.map((n) => `n${n}`))} had a later last vote: by Raft’s comparison refused, here promised.`,
+    `In n${t.node}’s quorum, ${formatWordList(t.ahead.map((n) => `n${n}`))} had a later last vote, so Raft’s log check would have failed.`,
   );
 }
 
 const measurePromises = (t: LastElectionStats): ProtocolDifferenceMetric =>
   observed(
     `${pluralize(t.votes, 'vote')}, about ${formatInteger(t.bytes)} bytes`,
-    `reported to n${t.node} by its quorum; in ${pluralize(t.learned, 'slot')} of them it had no vote itself.`,
+    `reported to n${t.node} by its quorum, including ${pluralize(t.learned, 'slot')} in which it had not voted.`,
   );
 
 const measureRepair = (t: LastElectionStats): ProtocolDifferenceMetric =>
@@ -97,19 +97,19 @@ const measureRepair = (t: LastElectionStats): ProtocolDifferenceMetric =>
 
 function measureHoles({ beside }: Frame['counters']): ProtocolDifferenceMetric {
   const above = beside?.aboveHole ?? 0;
-  if (above > 0) return observed(pluralize(above, 'slot'), 'known chosen by their leader while one below was not.');
+  if (above > 0) return observed(pluralize(above, 'slot'), 'chosen while a lower slot was still open.');
   return notObserved('Send two commands at once, pause, and drop the Accepts of the first (D).');
 }
 
 function measureReproposals({ beside }: Frame['counters']): ProtocolDifferenceMetric {
   const adopted = beside?.adopted ?? 0;
   if (adopted > 0) return observed(pluralize(adopted, 'slot'), 'proposed again in a later leader’s ballot.');
-  return notObserved('No leader has taken over with slots open: crash one while commands are under way (X).');
+  return notObserved('No leader has taken over with open slots. Crash the leader while commands are in flight (X).');
 }
 
 function measureCatchUp({ beside }: Frame['counters']): ProtocolDifferenceMetric {
   const { copied = 0, copiedBytes = 0, checkpointsSent = 0, checkpointsSentBytes = 0 } = beside ?? {};
-  if (copied + checkpointsSent === 0) return notObserved('Nobody has lagged: crash a follower (K), wait for commands, restart it (R).');
+  if (copied + checkpointsSent === 0) return notObserved('No node has lagged. Crash a follower (K), wait for some commands, and restart it (R).');
   return observed(
     `${pluralize(copied, 'entry', 'entries')}, ${pluralize(checkpointsSent, 'checkpoint')}`,
     `sent to nodes that lacked them: about ${formatInteger(copiedBytes)} and ${formatInteger(checkpointsSentBytes)} bytes.`,
@@ -121,7 +121,7 @@ function measureCheckpoints({ config, counters: { beside } }: MeasuredFrame): Pr
   if (taken > 0) return observed(pluralize(taken, 'checkpoint'), 'saved on the nodes’ disks.');
   return notObserved(
     config.checkpointEvery === 0
-      ? 'Checkpoints are turned off in this world (Cluster).'
+      ? 'Checkpoints are turned off in this run (Cluster).'
       : `Each node saves one after ${formatInteger(config.checkpointEvery)} applied slots.`,
   );
 }
@@ -139,7 +139,7 @@ function measureReads({ beside }: Frame['counters']): ProtocolDifferenceMetric {
     const n = beside?.reads[mode] ?? 0;
     return n === 0 ? [] : [{ n, text: `${formatInteger(n)} ${how}` }];
   });
-  if (usedModes.length === 0) return notObserved('Nothing has been read: let clients read, and choose how (Clients).');
+  if (usedModes.length === 0) return notObserved('There have been no reads. Enable reads and choose a read mode (Clients).');
   const total = usedModes.reduce((sum, w) => sum + w.n, 0);
   return observed(pluralize(total, 'read'), `${usedModes.map((w) => w.text).join(', ')}.`);
 }
@@ -148,8 +148,8 @@ function measureDisk({ config, nodes }: MeasuredFrame): ProtocolDifferenceMetric
   const synced = nodes.reduce((sum, n) => sum + n.disk.synced, 0);
   const early = repliesBeforeSync(config) || config.switches.some((s) => s === 'promise-before-sync' || s === 'vote-before-sync');
   if (early)
-    return observed(pluralize(synced, 'record'), 'on the disks; but in this world answers leave before their sync: a rule is off.');
+    return observed(pluralize(synced, 'record'), 'synced. A rule is off in this run, so replies do not wait for the sync.');
   return synced === 0
-    ? notObserved('Nothing is on a disk yet: play.')
-    : observed(pluralize(synced, 'record'), 'on the disks; no answer left before its own.');
+    ? notObserved('No record has been synced yet. Play the run.')
+    : observed(pluralize(synced, 'record'), 'synced, each before the reply that depends on it.');
 }

@@ -6,6 +6,9 @@ import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
 import { measureSweep, type SweepUpdate } from './sweep.ts';
 import { HostTestPage } from '../../../runtime/host/testing.ts';
+import { parseFragment } from '../../../base/url-fragment.ts';
+import { drainGenerator } from '../../../core/history/searching.ts';
+import { formatSweepUrlHash, parseSweepUrlHash } from '../model/sweep-link.ts';
 
 const SWEEP: ParameterSweep = {
   base: { ...DEFAULT_CONFIG, clients: 4 },
@@ -37,11 +40,19 @@ describe('a sweep', () => {
     for (const p of progress) expect(p.at).toBeLessThanOrEqual(p.end);
   });
 
+  it('repeats each value with the following seeds, also from a link', async () => {
+    const sweep = { ...SWEEP, values: [200_000], spanMicros: 100_000, seeds: 2 };
+    expect(parseSweepUrlHash(parseFragment(formatSweepUrlHash(sweep)))).toEqual({ ok: true, value: sweep });
+    const [first, second] = [0, 1].map((i) => drainGenerator(measureSweepPoint({ ...sweep, seeds: 1, base: { ...sweep.base, seed: sweep.base.seed + i } }, 200_000)));
+    expect((await collectUpdates(sweep)).at(-1)).toEqual({ type: 'point', point: { ...first, otherSeeds: [second] } });
+  });
+
   it('rejects an invalid request with an error message', async () => {
     for (const invalid of [
       null,
       { ...SWEEP, field: 'seed' },
       { ...SWEEP, values: [] },
+      { ...SWEEP, seeds: 0 },
       { ...SWEEP, values: [1] },
       { ...SWEEP, spanMicros: 1e12 },
       { ...SWEEP, base: { ...SWEEP.base, nodes: 99 } },

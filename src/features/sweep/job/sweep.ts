@@ -8,7 +8,7 @@ import {
   type ParameterSweep,
   type SweepPoint,
 } from '../model/sweep.ts';
-import { checkSweepValues, SWEEP_DURATION_BOUNDS, SWEEPABLE_FIELDS, WARM_UP_BOUNDS } from '../model/sweep-options.ts';
+import { checkSweepValues, SWEEP_DURATION_BOUNDS, SWEEP_SEED_BOUNDS, SWEEPABLE_FIELDS, WARM_UP_BOUNDS } from '../model/sweep-options.ts';
 import { validateWithSchema, simConfigSchema } from '../../../core/trace/schema.ts';
 import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
@@ -28,6 +28,7 @@ const sweepSchema = v.object({
   values: v.array(v.union([v.number(), v.string()])),
   warmUpMicros: integerWithin(WARM_UP_BOUNDS),
   spanMicros: integerWithin(SWEEP_DURATION_BOUNDS),
+  seeds: v.exactOptional(integerWithin(SWEEP_SEED_BOUNDS)),
 }) as v.GenericSchema<unknown, ParameterSweep>;
 
 /** Measures each value of the swept setting and emits the result as a data point. */

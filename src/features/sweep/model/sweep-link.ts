@@ -4,16 +4,17 @@ import { ok, type Result } from '../../../base/result.ts';
 import { printMicros, readMicros } from '../../../core/scenario/token-reader.ts';
 import { DEFAULT_CONFIG, type ConfigFieldName } from '../../../core/sim/config.ts';
 import type { ParameterSweep } from './sweep.ts';
-import { checkSweepValues, SWEEP_DURATION_BOUNDS, WARM_UP_BOUNDS } from './sweep-options.ts';
+import { checkSweepValues, SWEEP_DURATION_BOUNDS, SWEEP_SEED_BOUNDS, WARM_UP_BOUNDS } from './sweep-options.ts';
 import { formatMeasurementUrlHash, invalidUrlParamError, parseLinkSettings, formatLinkSettings } from './measurement-link.ts';
 
-export const formatSweepUrlHash = ({ field, values, warmUpMicros, spanMicros, base }: ParameterSweep): string =>
+export const formatSweepUrlHash = ({ field, values, warmUpMicros, spanMicros, base, seeds = 1 }: ParameterSweep): string =>
   formatMeasurementUrlHash(
     {
       measure: field,
       values: values.join(),
       'warm-up': printMicros(warmUpMicros),
       span: printMicros(spanMicros),
+      seeds: seeds === 1 ? null : seeds,
       // A sweep starts new clusters, which do not include nodes that the run added later.
       with: formatLinkSettings({ ...base, nodeSyncMicros: base.nodeSyncMicros.slice(0, 9) }),
     },
@@ -30,8 +31,12 @@ export function parseSweepUrlHash(params: FragmentParams): Result<ParameterSweep
   if (!warmUp.ok) return warmUp;
   const span = readTime(params, 'span', SWEEP_DURATION_BOUNDS);
   if (!span.ok) return span;
+  const seeds = Number(params.get('seeds') ?? 1);
+  const { min, max } = SWEEP_SEED_BOUNDS;
+  if (!Number.isInteger(seeds) || seeds < min || seeds > max) return invalidUrlParamError(params, 'seeds', `${min} to ${max}`);
   const base = parseLinkSettings(params, DEFAULT_CONFIG);
-  return base.ok ? ok({ base: base.value, field, values: values.value, warmUpMicros: warmUp.value, spanMicros: span.value }) : base;
+  if (!base.ok) return base;
+  return ok({ base: base.value, field, values: values.value, warmUpMicros: warmUp.value, spanMicros: span.value, ...(seeds > 1 && { seeds }) });
 }
 
 function readTime(params: FragmentParams, name: string, { min, max }: { readonly min: number; readonly max: number }): Result<number> {

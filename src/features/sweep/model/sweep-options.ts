@@ -9,6 +9,7 @@ import type { ProtocolHelp, ProtocolUiStrings } from '../../../core/narration/pr
 export const MAX_SWEEP_VALUES = 16;
 /** Allowed duration of the measured period, in microseconds. */
 export const SWEEP_DURATION_BOUNDS = { min: 100_000, max: 120_000_000 } as const;
+export const SWEEP_SEED_BOUNDS = { min: 1, max: 30 } as const;
 export const WARM_UP_BOUNDS = { min: 0, max: 60_000_000 } as const;
 
 type DefaultValues = readonly SettingValue[] | ((c: WorldConfig) => readonly SettingValue[]);
@@ -79,7 +80,7 @@ export interface SweepPreset {
   readonly title: string;
   /** Subtitle of the sweep preset. */
   readonly asks: (t: ProtocolUiStrings) => string;
-  /** One-sentence description of the expected result. */
+  /** Description shown until the sweep has results. */
   readonly says: (t: ProtocolUiStrings, help: ProtocolHelp) => string;
   readonly field: ConfigFieldName;
   readonly busy: boolean;
@@ -90,10 +91,10 @@ export interface SweepPreset {
 export const SWEEP_PRESETS: readonly SweepPreset[] = [
   {
     id: 'churn',
-    title: 'Time-out against churn',
-    asks: () => 'Where it is shorter than the network needs',
+    title: 'Election timeout',
+    asks: () => 'The cost of a timeout that is too short',
     says: (_, help) =>
-      `Where the time-out is shorter than the network needs, followers take a living leader for dead: throughput falls, and ${help.churnCost}.`,
+      `If the timeout is too short for the network, followers can suspect a working leader. Throughput then falls, and ${help.churnCost}.`,
     field: 'electionTimeoutMicros',
     busy: false,
     also: { election: 'eager', preVote: false },
@@ -101,8 +102,8 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
   {
     id: 'sync',
     title: 'Sync latency',
-    asks: () => 'What a slower disk costs',
-    says: (t) => `Every ${t.records.vote} waits for a disk: what does a slower one cost, in latency and in throughput?`,
+    asks: () => 'The cost of a slower disk',
+    says: (t) => `Every ${t.records.vote} waits for a sync. How does a slower disk affect latency and throughput?`,
     field: 'syncMicros',
     busy: true,
     also: {},
@@ -110,8 +111,8 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
   {
     id: 'window',
     title: 'Window',
-    asks: (t) => `What more open ${t.entries} at once bring`,
-    says: (t) => `With more ${t.entries} open at once throughput rises by as much, until something else is the limit; latency stays.`,
+    asks: (t) => `The effect of more ${t.entries} in flight`,
+    says: (t) => `With more ${t.entries} in flight, fewer requests wait at the leader. At which window does throughput stop rising?`,
     field: 'window',
     busy: true,
     also: {},
@@ -119,8 +120,8 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
   {
     id: 'nodes',
     title: 'Nodes',
-    asks: () => 'What each further node costs',
-    says: () => 'Each node costs two more messages for a command, 2(n − 1) in all; latency hardly notices.',
+    asks: () => 'The cost of each additional node',
+    says: () => 'Each node adds two messages per command. Does it also add latency?',
     field: 'nodes',
     busy: true,
     also: {},
@@ -128,9 +129,9 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
   {
     id: 'group',
     title: 'Group commit',
-    asks: () => 'One sync for each record, or one for all',
+    asks: () => 'One sync per record, or one per group',
     says: () =>
-      'One sync for each record, or one for all that waits, on a spinning disk in a quick network; and two unsafe policies, with what they take back in a crash.',
+      'Compares one sync per record with one sync per group, on a spinning disk and a fast network. Two unsafe policies show the data that a crash would lose.',
     field: 'syncPolicy',
     busy: true,
     also: { syncMicros: 8_000, battery: false, delayMicros: 1_000, jitterMicros: 0 },

@@ -18,6 +18,8 @@ export interface ParameterSweep {
   /** Minimum warm-up, excluded from the results. The actual warm-up is at least three election timeouts. */
   readonly warmUpMicros: Micros;
   readonly spanMicros: Micros;
+  /** Number of consecutive seeds per value, starting with the seed of `base`. Defaults to 1. */
+  readonly seeds?: number;
 }
 
 /** Measurements for one value of the swept setting. Rates are per virtual second. Nullable metrics are null if no request was answered. */
@@ -47,7 +49,12 @@ export interface SweepPoint {
   /** Acknowledged commands that a power failure would lose, in the worst sample. */
   readonly gone: number;
   readonly model: SteadyLoadPrediction;
+  /** The measurements with the further seeds. The other fields describe the run with the first seed. */
+  readonly otherSeeds?: readonly SweepPoint[];
 }
+
+/** Returns the measurement for each seed, in order. */
+export const runsOfPoint = (point: SweepPoint): readonly SweepPoint[] => [point, ...(point.otherSeeds ?? [])];
 
 /** Event limit for one sweep point: about ten seconds at 300,000 events per second. */
 const MAX_SWEEP_EVENTS = 3_000_000;
@@ -61,12 +68,28 @@ export function configWithSetting(base: WorldConfig, field: ConfigFieldName, val
   return field === 'window' ? { ...config, alpha: Math.max(config.alpha, config.window) } : config;
 }
 
+/** Seeds are 32-bit integers, so they wrap around. */
+export const nthSweepSeed = (base: WorldConfig, index: number): number => (base.seed + index) >>> 0;
+
 export const effectiveWarmUpMicros = (requested: Micros, { electionTimeoutMicros }: WorldConfig): Micros =>
   Math.max(requested, 3 * electionTimeoutMicros);
 
-/** Measures one value of the swept setting. Yields the virtual time reached, for progress reporting. */
+/** Measures one value of the swept setting with each seed. Yields the mean virtual time that the runs have reached, for progress reporting. */
 export function* measureSweepPoint(sweep: ParameterSweep, value: SettingValue): Generator<Micros, SweepPoint> {
   const config = configWithSetting(sweep.base, sweep.field, value);
+  const { seeds = 1 } = sweep;
+  const end = effectiveWarmUpMicros(sweep.warmUpMicros, config) + sweep.spanMicros;
+  const runs: SweepPoint[] = [];
+  while (runs.length < seeds) {
+    const run = measureRun(sweep, value, { ...config, seed: nthSweepSeed(config, runs.length) });
+    let step = run.next();
+    for (; step.done !== true; step = run.next()) yield Math.floor((runs.length * end + step.value) / seeds);
+    runs.push(step.value);
+  }
+  return seeds === 1 ? runs[0]! : { ...runs[0]!, otherSeeds: runs.slice(1) };
+}
+
+function* measureRun(sweep: ParameterSweep, value: SettingValue, config: WorldConfig): Generator<Micros, SweepPoint> {
   const world = makeAnyWorld({ config });
   const warmUpMicros = effectiveWarmUpMicros(sweep.warmUpMicros, config);
   const meter = new RunMetricsCollector();

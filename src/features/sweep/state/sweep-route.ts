@@ -10,6 +10,7 @@ export const openSweepLink = makeMeasurementLinkHandler(parseSweepUrlHash, (swee
   const { base, ...options } = sweep;
   const run = useRunState.getState().frame?.config ?? DEFAULT_CONFIG;
   updateSweepRequest({
+    seeds: 1,
     ...options,
     busy: false,
     also: Object.fromEntries(changedConfigFields(run, base).map((name) => [name, base[name]])),

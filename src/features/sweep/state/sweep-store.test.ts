@@ -88,7 +88,7 @@ describe('sweep', () => {
     useUiState.setState({ dialog: null });
     await startWithFakeWorker().finish(undefined);
     const [notice] = useRunState.getState().notices;
-    expect(notice?.title).toBe('The sweep is measured');
+    expect(notice?.title).toBe('The sweep is complete');
     notice?.action?.run();
     expect(useUiState.getState().dialog).toBe('measure');
   });

@@ -11,6 +11,7 @@ import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { ENGINE_VERSION, isFrozenEngine } from '../../../core/trace/version.ts';
+import { MIN_SEEDS } from '../../../core/metrics/seed-statistics.ts';
 
 /** Sweep options, applied on top of the open run's settings. */
 export interface SweepRequest {
@@ -23,6 +24,7 @@ export interface SweepRequest {
   readonly also: Partial<WorldConfig>;
   readonly warmUpMicros: Micros;
   readonly spanMicros: Micros;
+  readonly seeds: number;
 }
 
 /** A sweep and the points measured so far, in the order of its values. */
@@ -51,7 +53,8 @@ export const DEFAULT_SWEEP_REQUEST: SweepRequest = {
   busy: false,
   also: { election: 'eager' },
   warmUpMicros: 2_000_000,
-  spanMicros: 10_000_000,
+  spanMicros: 4_000_000,
+  seeds: MIN_SEEDS,
 };
 
 export const useSweepStore = create<SweepState>()(() => ({
@@ -73,10 +76,10 @@ export const applySweepPreset = ({ field, busy, also }: SweepPreset): void => up
 
 export const highlightSweepValue = (looked: SettingValue | null): void => useSweepStore.setState({ highlighted: looked });
 
-export function buildSweep({ field, values, busy, also, warmUpMicros, spanMicros }: SweepRequest, run: WorldConfig): ParameterSweep {
+export function buildSweep({ field, values, busy, also, warmUpMicros, spanMicros, seeds }: SweepRequest, run: WorldConfig): ParameterSweep {
   const engine = isFrozenEngine(run.engine) ? ENGINE_VERSION : run.engine;
   const base = { ...run, engine, ...(busy ? SATURATING_WORKLOAD : {}), ...also };
-  return { base, field, values: values ?? defaultSweepValues(field, base), warmUpMicros, spanMicros };
+  return { base, field, values: values ?? defaultSweepValues(field, base), warmUpMicros, spanMicros, seeds };
 }
 
 const slot = new LatestJobController();
@@ -94,7 +97,7 @@ export function startSweep(sweep: ParameterSweep): void {
   void slot.run(async ({ signal }) => {
     await runJob('sweep', sweep, { signal, onProgress: applyUpdate });
     useSweepStore.setState({ stage: 'done', progress: null });
-    notifyIfDialogClosed('info', 'The sweep is measured', 'Its figures are in Measure.');
+    notifyIfDialogClosed('info', 'The sweep is complete', 'The results are in Measure.');
   }, fail);
 }
 

@@ -34,6 +34,7 @@ import { MeasureForm } from './MeasureForm.tsx';
 import { SweepChart } from './SweepChart.tsx';
 import { formatSweepValue } from './values.ts';
 import './measure.css';
+import { SEED_RULE_TEXT } from '../../../core/metrics/seed-statistics.ts';
 
 export function MeasureDialog() {
   const run = useRunConfig();
@@ -43,7 +44,7 @@ export function MeasureDialog() {
         open
         onClose={closeDialog}
         title="Measure"
-        text="There is no run yet. The cluster is starting; open this again when it is there."
+        text="The cluster is still starting. Open this dialog again in a moment."
       />
     );
   return <MeasureDialogContent run={run} />;
@@ -101,7 +102,7 @@ const NoResults = () => (
   <EmptyState
     icon={ChartSpline}
     title="Nothing has been measured yet"
-    text="Press a question, or choose a setting and its values. Each value is a cluster of its own, run by this engine for some seconds of virtual time: the same figures on every machine."
+    text="Choose a preset, or a setting and its values. Each value runs in its own cluster, in virtual time, so the results are the same on every machine."
   />
 );
 
@@ -137,7 +138,7 @@ function Results({ state, now }: { readonly state: SweepState; readonly now: Swe
 }
 
 function ResultsSummary({ now, before }: { readonly now: SweepResult; readonly before: SweepResult | null }) {
-  const { field, base, spanMicros } = now.sweep;
+  const { field, base, spanMicros, seeds = 1 } = now.sweep;
   const question = SWEEP_PRESETS.find((q) => q.field === field);
   const findings = summarizeSweep(now, (value) => formatSweepValue(field, value));
   return (
@@ -149,13 +150,14 @@ function ResultsSummary({ now, before }: { readonly now: SweepResult; readonly b
           : findings}
       </p>
       <p className="kit-sentence">
-        {describeSettings(base, field)} {formatDuration(spanMicros)} each. Press a point to open its world.
+        {describeSettings(base, field)} {formatDuration(spanMicros)} per run. Click a point to open its run with the first seed.
       </p>
+{seeds > 1 && <p className="kit-sentence">Points are means over {seeds} seeds, and bars show the range. {SEED_RULE_TEXT}</p>}
       {before !== null && (
         <p className="kit-sentence">
-          Faint, the sweep before{describeDifference(before.sweep.base, base, field)}.{' '}
+          The faint line is the previous sweep{describeDifference(before.sweep.base, base, field)}.{' '}
           <button type="button" className="measure-forget" onClick={clearPreviousSweep}>
-            Leave it out
+            Hide it
           </button>
         </p>
       )}

@@ -4,7 +4,7 @@ import { X } from 'lucide-react';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { SettingValue, ParameterSweep } from '../model/sweep.ts';
-import { SWEEP_PRESETS, SWEEP_DURATION_BOUNDS, SWEEPABLE_FIELDS, WARM_UP_BOUNDS, type SweepPreset } from '../model/sweep-options.ts';
+import { SWEEP_PRESETS, SWEEP_DURATION_BOUNDS, SWEEP_SEED_BOUNDS, SWEEPABLE_FIELDS, WARM_UP_BOUNDS, type SweepPreset } from '../model/sweep-options.ts';
 import { updateSweepRequest, type SweepRequest } from '../state/sweep-store.ts';
 import { changedConfigFields } from '../../../core/scenario/config-change.ts';
 import { describeSetting, formatFieldValue } from '../../../ui/panels/controls/field-values.ts';
@@ -77,16 +77,16 @@ export function MeasureForm({ ask, run, sweep, busy, onQuestion, onValidityChang
           onCommit={(spanMicros) => updateSweepRequest({ spanMicros })}
         />
         <DurationField
-          label="Left out before"
+          label="Warm-up"
           value={ask.warmUpMicros}
           bounds={WARM_UP_BOUNDS}
           disabled={busy}
           onCommit={(warmUpMicros) => updateSweepRequest({ warmUpMicros })}
         />
+        <NumberField label="Seeds" value={ask.seeds} {...SWEEP_SEED_BOUNDS} disabled={busy} onCommit={(seeds) => updateSweepRequest({ seeds })} />
       </div>
       <p className="kit-sentence">
-        Each value gets a new cluster with the settings of the run shown; crashes, cuts and commands of the run are left out. Times are
-        virtual; before measuring, three election time-outs pass at least.
+        Each value and seed gets a new cluster with the settings of the current run, but without its faults and commands. Times are virtual. The warm-up lasts at least three election timeouts.
       </p>
     </div>
   );
@@ -149,14 +149,14 @@ function SettingOverrides({ also, run, busy }: { readonly also: Partial<WorldCon
   const labelOf = (name: keyof WorldConfig): string =>
     name === 'engine' || name === 'switches' || name === 'nodeSyncMicros' ? OTHER_SETTING_LABELS[name] : configFieldLabel(name, t);
   return (
-    <ul className="kit-actions" aria-label="Otherwise than in the run">
+    <ul className="kit-actions" aria-label="Settings that differ from the run">
       {overridden.map((name) => (
         <li key={name}>
           <button
             type="button"
             className="kit-chip"
             disabled={busy}
-            aria-label={`${labelOf(name)}: ${formatSetting(merged, name)}. Leave it as in the run, ${formatSetting(run, name)}`}
+            aria-label={`${labelOf(name)}: ${formatSetting(merged, name)}. Reset to the run’s value, ${formatSetting(run, name)}`}
             onClick={() => updateSweepRequest({ also: Object.fromEntries(Object.entries(also).filter(([n]) => n !== name)) })}
           >
             {labelOf(name)}: {formatSetting(merged, name)}

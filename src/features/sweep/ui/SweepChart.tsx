@@ -50,7 +50,7 @@ function ValueReadout({ chart, at: [value, y] }: { readonly chart: SweepChartDat
   const model = chart.model?.find(([v]) => v === value)?.[1] ?? null;
   return (
     <span className="sweep-reading mono">
-      {y === null ? 'no answer' : chart.format(y)}
+      {y === null ? 'no value' : chart.format(y)}
       {model !== null && <small> model {chart.format(model)}</small>}
     </span>
   );
@@ -93,8 +93,8 @@ function ChartSvg({ chart, field, values, highlightedValue, onHighlight, onOpen,
   );
 }
 
-const allYValues = ({ measured, model, before, reference }: SweepChartData): readonly (number | null)[] =>
-  [measured, model ?? [], before ?? [], reference?.places ?? []].flatMap((places) => places.map(([, y]) => y));
+const allYValues = ({ measured, ranges, model, before, reference }: SweepChartData): readonly (number | null)[] =>
+  [...[measured, model ?? [], before ?? [], reference?.places ?? []].flatMap((places) => places.map(([, y]) => y)), ...ranges.map(([, , max]) => max)];
 
 function Axes({ chart, field, xAxis, yAxis: { y, ticks }, frame, em }: ScaledChartProps & Pick<ChartSvgProps, 'field' | 'frame'>) {
   const floor = frame.height - frame.bottom;

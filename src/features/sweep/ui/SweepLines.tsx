@@ -30,6 +30,7 @@ export function SweepLines({ chart, xAxis, yAxis, em, highlightedValue }: LinesP
       <path className="sweep-line" data-of="before" d={d(before)} />
       <path className="sweep-line" data-of="model" d={d(model)} />
       <path className="sweep-line" data-of="measured" d={d(measured)} />
+      <path className="sweep-range" d={rangeBars(chart.ranges, x, yAxis, em)} />
       {kind === 'names' && <path className="sweep-dash" d={dashes(model ?? [], x, yAxis, em)} />}
       <Points chart={chart} xAxis={xAxis} yAxis={yAxis} em={em} highlightedValue={highlightedValue} />
     </g>
@@ -44,6 +45,13 @@ const dashes = (places: readonly SweepChartPoint[], x: ChartXAxis['x'], yAxis: C
   places
     .map(([value, v]) => (v === null ? '' : `M${x(value) - DASH_HALF_LENGTH * em} ${clampedY(yAxis, v)}h${2 * DASH_HALF_LENGTH * em}`))
     .join('');
+
+/** Width, in em, of the caps at the ends of a range bar. */
+const RANGE_CAP_WIDTH = 0.7;
+function rangeBars(ranges: SweepChartData['ranges'], x: ChartXAxis['x'], yAxis: ChartYAxis, em: number): string {
+  const cap = `m${(-RANGE_CAP_WIDTH * em) / 2} 0h${RANGE_CAP_WIDTH * em}m${(-RANGE_CAP_WIDTH * em) / 2} 0`;
+  return ranges.map(([value, min, max]) => `M${x(value)} ${clampedY(yAxis, min)}${cap}V${clampedY(yAxis, max)}${cap}`).join('');
+}
 
 /** In em: the radius of a point, the radius of the highlighted point, and the width of an arrow's label. */
 const RADIUS = 0.32;

@@ -9,7 +9,6 @@ import { highlightSweepValue, type SweepResult } from '../state/sweep-store.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
 import type { SettingValue, SweepPoint } from '../model/sweep.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { formatInteger } from '../../../base/units.ts';
 import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
@@ -17,6 +16,8 @@ import { configFieldLabel } from '../../../core/narration/describe-input.ts';
 import { sweepToCsv } from './csv.ts';
 import { formatSweepValue } from './values.ts';
 import { copyWithNotice } from '../../../ui/state/clipboard.ts';
+import { sampleOfPoint } from './sweep-charts.ts';
+import { formatSampleRange, sampleMean } from '../../../core/metrics/seed-statistics.ts';
 
 interface SweepTableProps {
   readonly measured: SweepResult;
@@ -24,27 +25,41 @@ interface SweepTableProps {
   readonly onOpen: (value: SettingValue) => void;
 }
 
-const rate = (n: number | null): string => (n === null ? '–' : formatRate(n));
-const span = (n: number | null): string => (n === null ? '–' : formatDuration(n));
+interface Column {
+  readonly header: string;
+  readonly model?: true;
+  readonly of: (p: SweepPoint) => number | null;
+  /** Defaults to `formatRate`. */
+  readonly format?: (value: number) => string;
+}
 
-const columnsFor = (
-  t: ProtocolUiStrings,
-): readonly { readonly header: string; readonly model?: true; readonly of: (p: SweepPoint) => string }[] => [
-  { header: 'Answers per second', of: (p) => rate(p.perSecond) },
-  { header: 'model', model: true, of: (p) => rate(p.model.perSecond) },
-  { header: 'Half within', of: (p) => span(p.p50Micros) },
-  { header: 'model', model: true, of: (p) => span(p.model.latencyMicros) },
-  { header: '99 % within', of: (p) => span(p.p99Micros) },
-  { header: `${t.phase1} messages`, of: (p) => rate(p.phase1) },
-  { header: `${t.phase2} messages`, of: (p) => rate(p.phase2) },
-  { header: 'model', model: true, of: (p) => rate(p.model.phase2) },
-  { header: 'Other messages', of: (p) => rate(p.others) },
-  { header: `${t.phase1} share`, of: (p) => (p.phase1Share === null ? '–' : `${rate(p.phase1Share * 100)} %`) },
-  { header: 'Elections started', of: (p) => formatInteger(p.candidacies) },
-  { header: 'Elected', of: (p) => formatInteger(p.elections) },
-  { header: 'A crash takes, records', of: (p) => rate(p.unsynced) },
-  { header: 'Answered, and gone', of: (p) => formatInteger(p.gone) },
+const columnsFor = (t: ProtocolUiStrings): readonly Column[] => [
+  { header: 'Answers per second', of: (p) => p.perSecond },
+  { header: 'model', model: true, of: (p) => p.model.perSecond },
+  { header: 'Median latency', of: (p) => p.p50Micros, format: formatDuration },
+  { header: 'model', model: true, of: (p) => p.model.latencyMicros, format: formatDuration },
+  { header: '99th percentile', of: (p) => p.p99Micros, format: formatDuration },
+  { header: `${t.phase1} messages`, of: (p) => p.phase1 },
+  { header: `${t.phase2} messages`, of: (p) => p.phase2 },
+  { header: 'model', model: true, of: (p) => p.model.phase2 },
+  { header: 'Other messages', of: (p) => p.others },
+  { header: `${t.phase1} share`, of: (p) => p.phase1Share, format: (share) => `${formatRate(share * 100)} %` },
+  { header: 'Elections started', of: (p) => p.candidacies },
+  { header: 'Leaders elected', of: (p) => p.elections },
+  { header: 'Unsynced records', of: (p) => p.unsynced },
+  { header: 'Acknowledged writes at risk', of: (p) => p.gone },
 ];
+
+/** Shows the mean over seeds, and the range if the seeds differ. */
+function MetricCell({ point, column: { of, model, format = formatRate } }: { readonly point: SweepPoint; readonly column: Column }) {
+  const sample = sampleOfPoint(point, of);
+  return (
+    <td className="mono" data-model={model}>
+      {sample.length === 0 ? '–' : format(sampleMean(sample))}
+      {new Set(sample.map(format)).size > 1 && <small>{formatSampleRange(sample, format)}</small>}
+    </td>
+  );
+}
 
 export function SweepTable({ measured, highlightedValue: looked, onOpen }: SweepTableProps) {
   const { sweep, points } = measured;
@@ -74,7 +89,7 @@ export function SweepTable({ measured, highlightedValue: looked, onOpen }: Sweep
       </div>
       <div className="kit-table-frame measure-table" tabIndex={0} role="group" aria-label="Figures, table">
         <table className="kit-table-compact">
-          <caption className="unseen">{label}, and what was measured at each value</caption>
+          <caption className="unseen">Measurements for each value of {label}</caption>
           <thead>
             <tr>
               <th scope="col">{label}</th>
@@ -99,17 +114,13 @@ export function SweepTable({ measured, highlightedValue: looked, onOpen }: Sweep
                     size="sm"
                     variant="quiet"
                     icon={Play}
-                    aria-label={`Open the world with ${formatSweepValue(sweep.field, p.value)}`}
+                    aria-label={`Open the run with ${formatSweepValue(sweep.field, p.value)}`}
                     onClick={() => onOpen(p.value)}
                   >
                     {formatSweepValue(sweep.field, p.value)}
                   </Button>
                 </th>
-                {columns.map(({ of, model }, i) => (
-                  <td key={i} className="mono" data-model={model}>
-                    {of(p)}
-                  </td>
-                ))}
+                {columns.map((column, i) => (<MetricCell key={i} point={p} column={column} />))}
               </tr>
             ))}
           </tbody>
@@ -117,8 +128,7 @@ export function SweepTable({ measured, highlightedValue: looked, onOpen }: Sweep
       </div>
       {short.map((p) => (
         <p key={p.value} className="kit-sentence">
-          {formatSweepValue(sweep.field, p.value)} was measured for {formatDuration(p.spanMicros)} only: so much happened that it was
-          enough.
+          {formatSweepValue(sweep.field, p.value)} was measured for only {formatDuration(p.spanMicros)}, because the run reached the event limit.
         </p>
       ))}
     </section>
@@ -126,7 +136,7 @@ export function SweepTable({ measured, highlightedValue: looked, onOpen }: Sweep
 }
 
 async function copyCsv(measured: SweepResult): Promise<void> {
-  const hint = 'One row a value, as CSV: a spreadsheet takes them.';
+  const hint = 'Paste them into a spreadsheet.';
   if (await copyWithNotice(sweepToCsv(measured), 'copied', 'The figures are copied', hint)) return;
   const text = 'The browser does not let the page write to the clipboard. Save them as a file instead.';
   showNotice({ id: 'copied', tone: 'error', title: 'The figures were not copied', text });

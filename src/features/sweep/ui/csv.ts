@@ -1,6 +1,6 @@
-// Exports sweep results as CSV: one row per value, with plain numbers in the units named in the header.
+// Exports sweep results as CSV: one row per value and seed, with plain numbers in the units named in the header.
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
-import type { SweepPoint } from '../model/sweep.ts';
+import { nthSweepSeed, runsOfPoint, type SweepPoint } from '../model/sweep.ts';
 import type { SweepResult } from '../state/sweep-store.ts';
 import { formatCsv, type CsvDecimalStyle } from '../../../ui/kit/csv.ts';
 
@@ -29,10 +29,12 @@ const COLUMNS: readonly Column[] = [
   ['digest', (p) => p.digest],
 ];
 
-export function sweepToCsv({ sweep: { field }, points }: SweepResult, decimals: CsvDecimalStyle = '1.5'): string {
+export function sweepToCsv({ sweep: { field, base, seeds = 1 }, points }: SweepResult, decimals: CsvDecimalStyle = '1.5'): string {
   const spec = CONFIG_FIELDS[field];
   const unit = spec.type === 'number' && spec.unit !== '' ? ` (${spec.unit})` : '';
-  const header = [`${spec.label}${unit}`, ...COLUMNS.map(([name]) => name)];
-  const rows = points.map((p) => [p.value, ...COLUMNS.map(([, of]) => of(p))]);
+  const header = [`${spec.label}${unit}`, ...COLUMNS.map(([name]) => name), ...(seeds > 1 ? ['seed'] : [])];
+  const rows = points.flatMap((point) =>
+    runsOfPoint(point).map((run, i) => [run.value, ...COLUMNS.map(([, of]) => of(run)), ...(seeds > 1 ? [nthSweepSeed(base, i)] : [])]),
+  );
   return formatCsv([header, ...rows], decimals, decimals === '1,5');
 }

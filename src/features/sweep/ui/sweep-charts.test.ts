@@ -8,6 +8,7 @@ import { buildSweepCharts, describeSweepChart, summarizeSweep } from './sweep-ch
 import { sweepToCsv } from './csv.ts';
 import { placeLineLabels } from './line-labels.ts';
 import { parseSweepValues, sweepValuesHint, formatSweepValue, serializeSweepValues } from './values.ts';
+import { TOO_FEW_SEEDS_TEXT } from '../../../core/metrics/seed-statistics.ts';
 
 const POINT: SweepPoint = {
   value: 10_000,
@@ -31,6 +32,8 @@ const POINT: SweepPoint = {
 };
 const CHURNED: SweepPoint = { ...POINT, value: 5_000, perSecond: 1.5, phase1: 180, phase2: 120, phase1Share: 0.6, elections: 210 };
 const SILENT: SweepPoint = { ...POINT, value: 2_000, perSecond: 0, p50Micros: null, phase1: null, phase2: null, phase1Share: null };
+
+const withSeeds = (point: SweepPoint, ...rates: readonly number[]): SweepPoint => ({ ...point, otherSeeds: rates.map((perSecond) => ({ ...point, perSecond })) });
 
 const measured = (...points: readonly SweepPoint[]): SweepResult => ({
   sweep: {
@@ -145,17 +148,22 @@ describe('the charts of a sweep', () => {
   });
   test('have a text description', () => {
     expect(describeSweepChart(buildSweepCharts(measured(SILENT, POINT), null)[2]!, (v) => `${v} µs`)).toBe(
-      'Latency, half within: 2000 µs nothing; 10000 µs 40 ms.',
+      'Median latency: 2000 µs no value; 10000 µs 40 ms.',
     );
+  });
+  test('show the mean and the range over seeds', () => {
+    expect(buildSweepCharts(measured(withSeeds(POINT, 20, 37)), null)[0]).toMatchObject({ measured: [[10_000, 30]], ranges: [[10_000, 20, 37]] });
   });
   test('are summarized in sentences', () => {
     const formatMs = (v: number | string): string => `${Number(v) / 1000} ms`;
-    expect(summarizeSweep(measured(CHURNED, POINT), formatMs)).toBe(
-      'Most answers at 10 ms: 33 a second; fewest at 5 ms: 1.5. At 5 ms elections cost as much as commands, or more: Phase 1 is paid again and again, as in Basic Paxos.',
+    expect(summarizeSweep(measured(withSeeds(CHURNED, 1, 2, 1, 2), withSeeds(POINT, 32, 34, 33, 33)), formatMs)).toBe(
+      'Throughput is higher at 10 ms (33 replies per second) than at 5 ms (1.5 replies per second). At 5 ms, elections account for at least 40 % of the election and replication messages.',
     );
-    expect(summarizeSweep(measured({ ...POINT, value: 9_000, gone: 3 }, POINT), formatMs)).toBe(
-      'Throughput hardly changes: 33 to 33 answers a second. At 9 ms a power failure would have taken back what clients had been told.',
+    const noisy = withSeeds({ ...POINT, value: 9_000, gone: 3 }, 20, 60, 25, 52);
+    expect(summarizeSweep(measured(noisy, withSeeds(POINT, 33, 33, 33, 33)), formatMs)).toBe(
+      'There is no measurable difference in throughput (33 to 38 replies per second). At 9 ms, a power failure could have lost acknowledged writes.',
     );
+    expect(summarizeSweep(measured({ ...POINT, perSecond: 2 }, POINT), formatMs)).toBe(`Throughput: 2 to 33 replies per second. ${TOO_FEW_SEEDS_TEXT}`);
     expect(summarizeSweep(measured(POINT), formatMs)).toBe('');
   });
 });

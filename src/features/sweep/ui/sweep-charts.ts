@@ -1,11 +1,11 @@
 // Builds the chart data of a sweep (measured values, model, previous sweep and Basic Paxos reference), and its text summaries.
 import { formatWordList, formatDuration } from '../../../base/format.ts';
 import type { SweepResult } from '../state/sweep-store.ts';
-import type { SettingValue, SweepPoint } from '../model/sweep.ts';
-import { formatInteger } from '../../../base/units.ts';
+import { runsOfPoint, type SettingValue, type SweepPoint } from '../model/sweep.ts';
 import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { protocolUiTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
+import { compareSamples, formatSampleRange, MIN_SEEDS, sampleMean, TOO_FEW_SEEDS_TEXT, type SeedSample } from '../../../core/metrics/seed-statistics.ts';
 
 export type SweepChartPoint = readonly [value: SettingValue, y: number | null];
 
@@ -14,7 +14,10 @@ export interface SweepChartData {
   readonly title: string;
   /** Formats a y value with its unit. */
   readonly format: (y: number) => string;
+  /** The mean over seeds. */
   readonly measured: readonly SweepChartPoint[];
+  /** The lowest and the highest value over seeds, where they differ. */
+  readonly ranges: readonly (readonly [value: SettingValue, min: number, max: number])[];
   /** The performance model's prediction, or null if there is none for this metric. */
   readonly model: readonly SweepChartPoint[] | null;
   readonly before: readonly SweepChartPoint[] | null;
@@ -34,6 +37,20 @@ interface MetricSpec {
   readonly integerTicks?: boolean;
 }
 
+/** Returns a metric's value for each seed that has one. */
+export const sampleOfPoint = (point: SweepPoint, of: MetricSpec['of']): SeedSample => runsOfPoint(point).flatMap((run) => of(run) ?? []);
+
+function meanOfPoint(point: SweepPoint, of: MetricSpec['of']): number | null {
+  const sample = sampleOfPoint(point, of);
+  return sample.length === 0 ? null : sampleMean(sample);
+}
+
+function rangeOfPoint(point: SweepPoint, of: MetricSpec['of']): SweepChartData['ranges'] {
+  const sample = sampleOfPoint(point, of);
+  const [min, max] = [Math.min(...sample), Math.max(...sample)];
+  return min < max ? [[point.value, min, max]] : [];
+}
+
 const formatLatency = (micros: number): string => (micros === 0 ? '0' : formatDuration(micros));
 const percent = (share: number): string => `${Number((share * 100).toPrecision(3))} %`;
 const messages = ({ phase1, phase2 }: SweepPoint): number | null => (phase1 === null || phase2 === null ? null : phase1 + phase2);
@@ -43,12 +60,12 @@ const modelMessages = ({ model }: SweepPoint): number | null =>
 const sweepMetrics = (t: ProtocolUiStrings): readonly MetricSpec[] => [
   { id: 'throughput', title: 'Answers per second', of: (p) => p.perSecond, model: (p) => p.model.perSecond, format: formatRate },
   { id: 'messages', title: 'Messages per command', of: messages, model: modelMessages, format: formatRate },
-  { id: 'p50', title: 'Latency, half within', of: (p) => p.p50Micros, model: (p) => p.model.latencyMicros, format: formatLatency },
-  { id: 'p99', title: 'Latency, 99 % within', of: (p) => p.p99Micros, format: formatLatency },
+  { id: 'p50', title: 'Median latency', of: (p) => p.p50Micros, model: (p) => p.model.latencyMicros, format: formatLatency },
+  { id: 'p99', title: '99th percentile latency', of: (p) => p.p99Micros, format: formatLatency },
   { id: 'phase1', title: `${t.phase1} share of messages`, of: (p) => p.phase1Share, model: (p) => modelPhase1Share(p), format: percent },
-  { id: 'elections', title: 'Leaders elected', of: (p) => p.elections, format: formatInteger, integerTicks: true },
-  { id: 'unsynced', title: 'A crash takes, records', of: (p) => p.unsynced, format: formatRate },
-  { id: 'gone', title: 'Answered, and gone', of: (p) => p.gone, format: formatInteger, integerTicks: true },
+  { id: 'elections', title: 'Leaders elected', of: (p) => p.elections, format: formatRate, integerTicks: true },
+  { id: 'unsynced', title: 'Unsynced records', of: (p) => p.unsynced, format: formatRate },
+  { id: 'gone', title: 'Acknowledged writes at risk', of: (p) => p.gone, format: formatRate, integerTicks: true },
 ];
 
 function modelPhase1Share({ model }: SweepPoint): number | null {
@@ -69,9 +86,10 @@ export function buildSweepCharts({ sweep, points }: SweepResult, before: SweepRe
     title,
     format,
     integerTicks,
-    measured: points.map((p) => [p.value, of(p)] as const),
+    measured: points.map((p) => [p.value, meanOfPoint(p, of)] as const),
+    ranges: points.flatMap((p) => rangeOfPoint(p, of)),
     model: model === undefined ? null : nullIfNoValues(points.map((p) => [p.value, model(p)] as const)),
-    before: before === null ? null : before.points.map((p) => [p.value, of(p)] as const),
+    before: before === null ? null : before.points.map((p) => [p.value, meanOfPoint(p, of)] as const),
     reference:
       id === 'messages' && highest > 0 && protocolUsesSetting(sweep.base, 'election') ? { label: 'Basic Paxos', places: basic } : null,
     cap: id === 'messages' && highest > 0 ? MESSAGE_CAP_FACTOR * highest : Infinity,
@@ -85,33 +103,39 @@ const nodesAt = ({ base, field }: SweepResult['sweep'], value: SettingValue): nu
 const nullIfNoValues = (places: readonly SweepChartPoint[]): readonly SweepChartPoint[] | null =>
   places.some(([, y]) => y !== null) ? places : null;
 
-/** If Phase 1 reaches this share of all messages, elections are considered to cost as much as commands. */
-const CHURN_PHASE1_SHARE = 0.4;
+/** The summary names the values at which election messages reach this share of the Phase 1 and Phase 2 messages. */
+const CHURN_PHASE1_PERCENT = 40;
 
 /** Summarizes a sweep's results in a few sentences. `format` formats a value of the swept setting. */
-export function summarizeSweep({ sweep, points }: SweepResult, format: (value: SettingValue) => string): string {
+export function summarizeSweep({ points }: SweepResult, format: (value: SettingValue) => string): string {
   if (points.length < 2) return '';
-  const byRate = [...points].sort((a, b) => b.perSecond - a.perSecond);
-  const [highest, lowest] = [byRate[0]!, byRate.at(-1)!];
-  const churned = points.filter((p) => (p.phase1Share ?? 0) >= CHURN_PHASE1_SHARE);
-  const gone = points.filter((p) => p.gone > 0);
-  const sentences = [
-    highest.perSecond < lowest.perSecond * 1.05
-      ? `Throughput hardly changes: ${formatRate(lowest.perSecond)} to ${formatRate(highest.perSecond)} answers a second.`
-      : `Most answers at ${format(highest.value)}: ${formatRate(highest.perSecond)} a second; fewest at ${format(lowest.value)}: ${formatRate(lowest.perSecond)}.`,
-  ];
+  const valuesOf = (some: readonly SweepPoint[]): string => formatWordList(some.map((p) => format(p.value)));
+  const churned = points.filter((p) => 100 * (meanOfPoint(p, (run) => run.phase1Share) ?? 0) >= CHURN_PHASE1_PERCENT);
+  const atRisk = points.filter((p) => runsOfPoint(p).some((run) => run.gone > 0));
+  const sentences = [describeThroughput(points, format)];
   if (churned.length > 0)
-    sentences.push(
-      `At ${formatWordList(churned.map((p) => format(p.value)))} elections cost as much as commands, or more${!protocolUsesSetting(sweep.base, 'election') ? '' : ': Phase 1 is paid again and again, as in Basic Paxos'}.`,
-    );
-  if (gone.length > 0)
-    sentences.push(
-      `At ${formatWordList(gone.map((p) => format(p.value)))} a power failure would have taken back what clients had been told.`,
-    );
+    sentences.push(`At ${valuesOf(churned)}, elections account for at least ${CHURN_PHASE1_PERCENT} % of the election and replication messages.`);
+  if (atRisk.length > 0) sentences.push(`At ${valuesOf(atRisk)}, a power failure could have lost acknowledged writes.`);
   return sentences.join(' ');
+}
+
+/** Names the values whose throughput is measurably higher than at some other value, and lower than at none. */
+function describeThroughput(points: readonly SweepPoint[], format: (value: SettingValue) => string): string {
+  const all = points.map((p) => ({ name: format(p.value), sample: sampleOfPoint(p, (run) => run.perSecond) }));
+  const describeRates = (some: typeof all): string => {
+    const range = formatSampleRange(some.map(({ sample }) => sampleMean(sample)), formatRate);
+    return `${range.replace('always ', '')} replies per second`;
+  };
+  if (all[0]!.sample.length < MIN_SEEDS) return `Throughput: ${describeRates(all)}. ${TOO_FEW_SEEDS_TEXT}`;
+  const isHigher = (a: SeedSample, b: SeedSample): boolean => compareSamples(a, b, all.length) === 'higher';
+  const best = all.filter((a) => all.some((b) => isHigher(a.sample, b.sample)) && !all.some((b) => isHigher(b.sample, a.sample)));
+  if (best.length === 0) return `There is no measurable difference in throughput (${describeRates(all)}).`;
+  const lower = all.filter((b) => best.every((a) => isHigher(a.sample, b.sample)));
+  const describe = (some: typeof all): string => `${formatWordList(some.map(({ name }) => name))} (${describeRates(some)})`;
+  return `Throughput is higher at ${describe(best)} than at ${lower.length === 0 ? 'some other values' : describe(lower)}.`;
 }
 
 /** Describes a chart as text, for its accessible label. */
 export function describeSweepChart({ title, format, measured }: SweepChartData, formatSetting: (value: SettingValue) => string): string {
-  return `${title}: ${measured.map(([value, y]) => `${formatSetting(value)} ${y === null ? 'nothing' : format(y)}`).join('; ')}.`;
+  return `${title}: ${measured.map(([value, y]) => `${formatSetting(value)} ${y === null ? 'no value' : format(y)}`).join('; ')}.`;
 }

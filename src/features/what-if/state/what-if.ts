@@ -123,7 +123,7 @@ function serializeRequest({ change, from, to, conditionOverrides, story }: WhatI
 export const exportWhatIf = (format: 'trace' | 'scenario'): void =>
   withWorker(
     (w) => w.run('writeWhatIf', format).then(format === 'trace' ? openAlternativeRun : copyScenario),
-    (text) => showNotice({ id: 'what-if', tone: 'error', title: 'It could not be written', text }),
+    (text) => showNotice({ id: 'what-if', tone: 'error', title: 'The export failed', text }),
   );
 
 /** Opens the comparison at the first difference, or at the main view's playback position if the runs do not differ. */

@@ -58,16 +58,16 @@ function Controls({ difference }: { readonly difference: Difference }) {
   const speed = useDualPlayback((s) => s.speed);
   return (
     <div className="transport" role="group" aria-label="Time of both runs">
-      <IconButton icon={SkipBack} label="Both to the start" onClick={() => seekBothRuns(0)} />
-      <IconButton icon={StepBack} label="Both one event back" onClick={() => stepBothRuns(-1)} />
+      <IconButton icon={SkipBack} label="Rewind both runs" onClick={() => seekBothRuns(0)} />
+      <IconButton icon={StepBack} label="Step both runs back" onClick={() => stepBothRuns(-1)} />
       <button type="button" className="transport-play" aria-label={playing ? 'Pause both' : 'Play both'} onClick={toggleDualPlayback}>
         {playing ? <Pause aria-hidden /> : <Play aria-hidden />}
       </button>
-      <IconButton icon={StepForward} label="Both one event on" onClick={() => stepBothRuns(1)} />
+      <IconButton icon={StepForward} label="Step both runs forward" onClick={() => stepBothRuns(1)} />
       {difference !== null && <SeekDifferenceButton at={difference.at} />}
       <Menu
         items={[
-          { heading: 'What one second shows of the clusters’ time' },
+          { heading: 'Virtual time per second' },
           ...PLAYBACK_SPEEDS.map((s) => ({ label: formatSpeed(s), checked: s === speed, run: () => setDualPlaybackSpeed(s) })),
         ]}
       >
