@@ -34,7 +34,14 @@ test('a custom sweep gives the same figures as Node, and a row opens its run', a
   await user.press(dialog.getByRole('button', { name: 'Measure', exact: true }));
   await expect(dialog.getByRole('status')).toHaveText('All 2 values are measured.');
   await expect(dialog.getByRole('img', { name: /^Answers per second: 1 ms .*; 40 ms / })).toBeVisible();
-  const sweep: ParameterSweep = { base, field: 'syncMicros', values: [1_000, 40_000], warmUpMicros: 2_000_000, spanMicros: 2_000_000, seeds: 5 };
+  const sweep: ParameterSweep = {
+    base,
+    field: 'syncMicros',
+    values: [1_000, 40_000],
+    warmUpMicros: 2_000_000,
+    spanMicros: 2_000_000,
+    seeds: 5,
+  };
   expect(await downloadCsv(dialog)).toBe(
     sweepToCsv({ sweep, points: sweep.values.map((v) => drainGenerator(measureSweepPoint(sweep, v))) }),
   );

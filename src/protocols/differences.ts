@@ -37,9 +37,9 @@ const DIFFERENCES: readonly (readonly [applies: (config: WorldConfig) => boolean
     'Multi-Paxos transfers leadership when the preferred leader reports that it reaches a quorum. Raft transfers it when that server’s log has caught up, at least one election timeout after an election.',
   ],
   [
- (c) => c.preferredLeader !== 0,
- 'A Multi-Paxos leader abandons a transfer after two election timeouts, and serves clients while its successor catches up. A Raft leader abandons it after one, and blocks writes throughout.',
- ],
+    (c) => c.preferredLeader !== 0,
+    'A Multi-Paxos leader abandons a transfer after two election timeouts, and serves clients while its successor catches up. A Raft leader abandons it after one, and blocks writes throughout.',
+  ],
 ];
 
 /** Describes the differences that can affect a comparison of runs with these configurations. Empty if all use the same protocol. */

@@ -73,9 +73,7 @@ export function HelpDrawer() {
         </dl>
       </Section>
       <Section title="Paxos or Raft">
-        <p className="help-note">
-          Both protocols, measured on the spot: messages, latency, elections and broken links. With the words that correspond.
-        </p>
+        <p className="help-note">Compares the messages, latency, elections and recovery of both protocols, and their terms and rules.</p>
         <CommandButton command="raft" label="Open the table" />
       </Section>
       {offline && (

@@ -20,7 +20,8 @@ export function RuleComparisonTable() {
       )}
       <Table measured={paxos === null ? null : measureProtocolDifferences(paxos)} />
       <p className="raft-source">
-        Raft by Ongaro and Ousterhout, <cite>In Search of an Understandable Consensus Algorithm</cite>, 2014, extended version. Identifiers such as L3 refer to Synod’s Multi-Paxos specification.
+        Raft by Ongaro and Ousterhout, <cite>In Search of an Understandable Consensus Algorithm</cite>, 2014, extended version. Identifiers
+        such as L3 refer to Synod’s Multi-Paxos specification.
       </p>
     </>
   );

@@ -36,7 +36,8 @@ export const PROTOCOL_DIFFERENCES = [
   {
     name: 'carries',
     title: 'Content of election messages',
-    paxos: 'Prepare carries the ballot and the first slot that is not known to be chosen. A promise reports every vote from that slot onward (A2).',
+    paxos:
+      'Prepare carries the ballot and the first slot that is not known to be chosen. A promise reports every vote from that slot onward (A2).',
     raft: 'RequestVote carries the term, the candidate, and the index and term of its last entry. The reply carries a term and the decision, but no entries.',
     source: '§5.2, figure 2',
   },
@@ -58,7 +59,8 @@ export const PROTOCOL_DIFFERENCES = [
   {
     name: 'chosen',
     title: 'Committing an earlier leader’s entry',
-    paxos: 'An entry is chosen when a quorum has voted for it in one ballot (R1). A new leader proposes the entry again, and the nodes vote again.',
+    paxos:
+      'An entry is chosen when a quorum has voted for it in one ballot (R1). A new leader proposes the entry again, and the nodes vote again.',
     raft: 'Replication on a majority is not enough. A leader counts replicas only for entries of its own term, and earlier entries are committed with those.',
     source: '§5.4.2',
   },

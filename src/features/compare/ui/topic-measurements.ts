@@ -109,7 +109,8 @@ function measureReproposals({ beside }: Frame['counters']): ProtocolDifferenceMe
 
 function measureCatchUp({ beside }: Frame['counters']): ProtocolDifferenceMetric {
   const { copied = 0, copiedBytes = 0, checkpointsSent = 0, checkpointsSentBytes = 0 } = beside ?? {};
-  if (copied + checkpointsSent === 0) return notObserved('No node has lagged. Crash a follower (K), wait for some commands, and restart it (R).');
+  if (copied + checkpointsSent === 0)
+    return notObserved('No node has lagged. Crash a follower (K), wait for some commands, and restart it (R).');
   return observed(
     `${pluralize(copied, 'entry', 'entries')}, ${pluralize(checkpointsSent, 'checkpoint')}`,
     `sent to nodes that lacked them: about ${formatInteger(copiedBytes)} and ${formatInteger(checkpointsSentBytes)} bytes.`,
@@ -147,8 +148,7 @@ function measureReads({ beside }: Frame['counters']): ProtocolDifferenceMetric {
 function measureDisk({ config, nodes }: MeasuredFrame): ProtocolDifferenceMetric {
   const synced = nodes.reduce((sum, n) => sum + n.disk.synced, 0);
   const early = repliesBeforeSync(config) || config.switches.some((s) => s === 'promise-before-sync' || s === 'vote-before-sync');
-  if (early)
-    return observed(pluralize(synced, 'record'), 'synced. A rule is off in this run, so replies do not wait for the sync.');
+  if (early) return observed(pluralize(synced, 'record'), 'synced. A rule is off in this run, so replies do not wait for the sync.');
   return synced === 0
     ? notObserved('No record has been synced yet. Play the run.')
     : observed(pluralize(synced, 'record'), 'synced, each before the reply that depends on it.');

@@ -43,7 +43,9 @@ describe('a sweep', () => {
   it('repeats each value with the following seeds, also from a link', async () => {
     const sweep = { ...SWEEP, values: [200_000], spanMicros: 100_000, seeds: 2 };
     expect(parseSweepUrlHash(parseFragment(formatSweepUrlHash(sweep)))).toEqual({ ok: true, value: sweep });
-    const [first, second] = [0, 1].map((i) => drainGenerator(measureSweepPoint({ ...sweep, seeds: 1, base: { ...sweep.base, seed: sweep.base.seed + i } }, 200_000)));
+    const [first, second] = [0, 1].map((i) =>
+      drainGenerator(measureSweepPoint({ ...sweep, seeds: 1, base: { ...sweep.base, seed: sweep.base.seed + i } }, 200_000)),
+    );
     expect((await collectUpdates(sweep)).at(-1)).toEqual({ type: 'point', point: { ...first, otherSeeds: [second] } });
   });
 

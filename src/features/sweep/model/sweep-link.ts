@@ -36,7 +36,14 @@ export function parseSweepUrlHash(params: FragmentParams): Result<ParameterSweep
   if (!Number.isInteger(seeds) || seeds < min || seeds > max) return invalidUrlParamError(params, 'seeds', `${min} to ${max}`);
   const base = parseLinkSettings(params, DEFAULT_CONFIG);
   if (!base.ok) return base;
-  return ok({ base: base.value, field, values: values.value, warmUpMicros: warmUp.value, spanMicros: span.value, ...(seeds > 1 && { seeds }) });
+  return ok({
+    base: base.value,
+    field,
+    values: values.value,
+    warmUpMicros: warmUp.value,
+    spanMicros: span.value,
+    ...(seeds > 1 && { seeds }),
+  });
 }
 
 function readTime(params: FragmentParams, name: string, { min, max }: { readonly min: number; readonly max: number }): Result<number> {

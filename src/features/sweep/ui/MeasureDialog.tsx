@@ -39,14 +39,7 @@ import { SEED_RULE_TEXT } from '../../../core/metrics/seed-statistics.ts';
 export function MeasureDialog() {
   const run = useRunConfig();
   if (run === null)
-    return (
-      <Dialog
-        open
-        onClose={closeDialog}
-        title="Measure"
-        text="The cluster is still starting. Open this dialog again in a moment."
-      />
-    );
+    return <Dialog open onClose={closeDialog} title="Measure" text="The cluster is still starting. Open this dialog again in a moment." />;
   return <MeasureDialogContent run={run} />;
 }
 
@@ -152,7 +145,11 @@ function ResultsSummary({ now, before }: { readonly now: SweepResult; readonly b
       <p className="kit-sentence">
         {describeSettings(base, field)} {formatDuration(spanMicros)} per run. Click a point to open its run with the first seed.
       </p>
-{seeds > 1 && <p className="kit-sentence">Points are means over {seeds} seeds, and bars show the range. {SEED_RULE_TEXT}</p>}
+      {seeds > 1 && (
+        <p className="kit-sentence">
+          Points are means over {seeds} seeds, and bars show the range. {SEED_RULE_TEXT}
+        </p>
+      )}
       {before !== null && (
         <p className="kit-sentence">
           The faint line is the previous sweep{describeDifference(before.sweep.base, base, field)}.{' '}

@@ -4,7 +4,14 @@ import { X } from 'lucide-react';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { SettingValue, ParameterSweep } from '../model/sweep.ts';
-import { SWEEP_PRESETS, SWEEP_DURATION_BOUNDS, SWEEP_SEED_BOUNDS, SWEEPABLE_FIELDS, WARM_UP_BOUNDS, type SweepPreset } from '../model/sweep-options.ts';
+import {
+  SWEEP_PRESETS,
+  SWEEP_DURATION_BOUNDS,
+  SWEEP_SEED_BOUNDS,
+  SWEEPABLE_FIELDS,
+  WARM_UP_BOUNDS,
+  type SweepPreset,
+} from '../model/sweep-options.ts';
 import { updateSweepRequest, type SweepRequest } from '../state/sweep-store.ts';
 import { changedConfigFields } from '../../../core/scenario/config-change.ts';
 import { describeSetting, formatFieldValue } from '../../../ui/panels/controls/field-values.ts';
@@ -83,10 +90,17 @@ export function MeasureForm({ ask, run, sweep, busy, onQuestion, onValidityChang
           disabled={busy}
           onCommit={(warmUpMicros) => updateSweepRequest({ warmUpMicros })}
         />
-        <NumberField label="Seeds" value={ask.seeds} {...SWEEP_SEED_BOUNDS} disabled={busy} onCommit={(seeds) => updateSweepRequest({ seeds })} />
+        <NumberField
+          label="Seeds"
+          value={ask.seeds}
+          {...SWEEP_SEED_BOUNDS}
+          disabled={busy}
+          onCommit={(seeds) => updateSweepRequest({ seeds })}
+        />
       </div>
       <p className="kit-sentence">
-        Each value and seed gets a new cluster with the settings of the current run, but without its faults and commands. Times are virtual. The warm-up lasts at least three election timeouts.
+        Each value and seed gets a new cluster with the settings of the current run, but without its faults and commands. Times are virtual.
+        The warm-up lasts at least three election timeouts.
       </p>
     </div>
   );

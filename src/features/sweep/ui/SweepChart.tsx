@@ -93,8 +93,10 @@ function ChartSvg({ chart, field, values, highlightedValue, onHighlight, onOpen,
   );
 }
 
-const allYValues = ({ measured, ranges, model, before, reference }: SweepChartData): readonly (number | null)[] =>
-  [...[measured, model ?? [], before ?? [], reference?.places ?? []].flatMap((places) => places.map(([, y]) => y)), ...ranges.map(([, , max]) => max)];
+const allYValues = ({ measured, ranges, model, before, reference }: SweepChartData): readonly (number | null)[] => [
+  ...[measured, model ?? [], before ?? [], reference?.places ?? []].flatMap((places) => places.map(([, y]) => y)),
+  ...ranges.map(([, , max]) => max),
+];
 
 function Axes({ chart, field, xAxis, yAxis: { y, ticks }, frame, em }: ScaledChartProps & Pick<ChartSvgProps, 'field' | 'frame'>) {
   const floor = frame.height - frame.bottom;

@@ -120,7 +120,9 @@ export function SweepTable({ measured, highlightedValue: looked, onOpen }: Sweep
                     {formatSweepValue(sweep.field, p.value)}
                   </Button>
                 </th>
-                {columns.map((column, i) => (<MetricCell key={i} point={p} column={column} />))}
+                {columns.map((column, i) => (
+                  <MetricCell key={i} point={p} column={column} />
+                ))}
               </tr>
             ))}
           </tbody>
@@ -128,7 +130,8 @@ export function SweepTable({ measured, highlightedValue: looked, onOpen }: Sweep
       </div>
       {short.map((p) => (
         <p key={p.value} className="kit-sentence">
-          {formatSweepValue(sweep.field, p.value)} was measured for only {formatDuration(p.spanMicros)}, because the run reached the event limit.
+          {formatSweepValue(sweep.field, p.value)} was measured for only {formatDuration(p.spanMicros)}, because the run reached the event
+          limit.
         </p>
       ))}
     </section>

@@ -33,7 +33,10 @@ const POINT: SweepPoint = {
 const CHURNED: SweepPoint = { ...POINT, value: 5_000, perSecond: 1.5, phase1: 180, phase2: 120, phase1Share: 0.6, elections: 210 };
 const SILENT: SweepPoint = { ...POINT, value: 2_000, perSecond: 0, p50Micros: null, phase1: null, phase2: null, phase1Share: null };
 
-const withSeeds = (point: SweepPoint, ...rates: readonly number[]): SweepPoint => ({ ...point, otherSeeds: rates.map((perSecond) => ({ ...point, perSecond })) });
+const withSeeds = (point: SweepPoint, ...rates: readonly number[]): SweepPoint => ({
+  ...point,
+  otherSeeds: rates.map((perSecond) => ({ ...point, perSecond })),
+});
 
 const measured = (...points: readonly SweepPoint[]): SweepResult => ({
   sweep: {
@@ -152,7 +155,10 @@ describe('the charts of a sweep', () => {
     );
   });
   test('show the mean and the range over seeds', () => {
-    expect(buildSweepCharts(measured(withSeeds(POINT, 20, 37)), null)[0]).toMatchObject({ measured: [[10_000, 30]], ranges: [[10_000, 20, 37]] });
+    expect(buildSweepCharts(measured(withSeeds(POINT, 20, 37)), null)[0]).toMatchObject({
+      measured: [[10_000, 30]],
+      ranges: [[10_000, 20, 37]],
+    });
   });
   test('are summarized in sentences', () => {
     const formatMs = (v: number | string): string => `${Number(v) / 1000} ms`;
@@ -163,7 +169,9 @@ describe('the charts of a sweep', () => {
     expect(summarizeSweep(measured(noisy, withSeeds(POINT, 33, 33, 33, 33)), formatMs)).toBe(
       'There is no measurable difference in throughput (33 to 38 replies per second). At 9 ms, a power failure could have lost acknowledged writes.',
     );
-    expect(summarizeSweep(measured({ ...POINT, perSecond: 2 }, POINT), formatMs)).toBe(`Throughput: 2 to 33 replies per second. ${TOO_FEW_SEEDS_TEXT}`);
+    expect(summarizeSweep(measured({ ...POINT, perSecond: 2 }, POINT), formatMs)).toBe(
+      `Throughput: 2 to 33 replies per second. ${TOO_FEW_SEEDS_TEXT}`,
+    );
     expect(summarizeSweep(measured(POINT), formatMs)).toBe('');
   });
 });

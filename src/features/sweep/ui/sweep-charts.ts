@@ -5,7 +5,14 @@ import { runsOfPoint, type SettingValue, type SweepPoint } from '../model/sweep.
 import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { protocolUiTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
-import { compareSamples, formatSampleRange, MIN_SEEDS, sampleMean, TOO_FEW_SEEDS_TEXT, type SeedSample } from '../../../core/metrics/seed-statistics.ts';
+import {
+  compareSamples,
+  formatSampleRange,
+  MIN_SEEDS,
+  sampleMean,
+  TOO_FEW_SEEDS_TEXT,
+  type SeedSample,
+} from '../../../core/metrics/seed-statistics.ts';
 
 export type SweepChartPoint = readonly [value: SettingValue, y: number | null];
 
@@ -114,7 +121,9 @@ export function summarizeSweep({ points }: SweepResult, format: (value: SettingV
   const atRisk = points.filter((p) => runsOfPoint(p).some((run) => run.gone > 0));
   const sentences = [describeThroughput(points, format)];
   if (churned.length > 0)
-    sentences.push(`At ${valuesOf(churned)}, elections account for at least ${CHURN_PHASE1_PERCENT} % of the election and replication messages.`);
+    sentences.push(
+      `At ${valuesOf(churned)}, elections account for at least ${CHURN_PHASE1_PERCENT} % of the election and replication messages.`,
+    );
   if (atRisk.length > 0) sentences.push(`At ${valuesOf(atRisk)}, a power failure could have lost acknowledged writes.`);
   return sentences.join(' ');
 }
@@ -123,7 +132,10 @@ export function summarizeSweep({ points }: SweepResult, format: (value: SettingV
 function describeThroughput(points: readonly SweepPoint[], format: (value: SettingValue) => string): string {
   const all = points.map((p) => ({ name: format(p.value), sample: sampleOfPoint(p, (run) => run.perSecond) }));
   const describeRates = (some: typeof all): string => {
-    const range = formatSampleRange(some.map(({ sample }) => sampleMean(sample)), formatRate);
+    const range = formatSampleRange(
+      some.map(({ sample }) => sampleMean(sample)),
+      formatRate,
+    );
     return `${range.replace('always ', '')} replies per second`;
   };
   if (all[0]!.sample.length < MIN_SEEDS) return `Throughput: ${describeRates(all)}. ${TOO_FEW_SEEDS_TEXT}`;

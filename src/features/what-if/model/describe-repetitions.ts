@@ -56,6 +56,6 @@ export function buildSeedTable(repetitions: SeedRepetitions | null): SeedTable |
   return {
     title: `Mean and range over ${seeds} seeds`,
     rows,
-    method: `The actions are replayed with seeds 1 to ${tried}${omitted}. Latency excludes requests sent before the first election or before the change. ${SEED_RULE_TEXT}`,
+    method: `The actions are replayed with seeds 1 to ${tried}${omitted}. If the protocols differ, both runs omit any action that one protocol cannot perform. Latency excludes requests sent before the first election or before the change. ${SEED_RULE_TEXT}`,
   };
 }

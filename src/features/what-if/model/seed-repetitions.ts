@@ -86,6 +86,11 @@ function* measurePair(plan: RepetitionPlan, seed: number): Generator<EventNumber
   const changedStart = start && { ...start, inputs: configChangeToInputs(start.moment.world.config, change) };
   const changed = yield* replayWhatIfScript(changedHeader, changedSteps, changedStart);
   if (changed.ends !== null) return null;
+  if (changesProtocol && changed.skipped.length > 0) {
+    // Both protocols must face the same faults, so neither run performs an action that one of them has to skip.
+    const kept = script.filter((_, i) => !changed.skipped.some(({ step }) => step === i));
+    return yield* measurePair({ ...plan, script: kept, leftOut: leftOut.map((i) => kept.indexOf(script[i]!)) }, seed);
+  }
   const until = Math.max(plan.until, ...[original, changed].map(({ done }) => (done.at(-1)?.at ?? 0) + plan.settleMicros));
   const a = yield* measureRun(original, start?.at ?? 0, until);
   const b = a && (yield* measureRun(changed, start?.at ?? 0, until));

@@ -121,7 +121,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   group: {
     'One sync on each disk was enough for all that waited there, 52 records or more.': (at) =>
       jsonEqual(largestSyncs(at, 15_000), [55, 52, 52]) && perSecond(at) > 200,
-    'Half of the answers took 34.2 ms or less.': (at) => medianMs(at) === 34.2,
+    'Half of the answers took 32 ms or less.': (at) => medianMs(at) === 32,
     'n2 and n3 each have 4 records that are not synced, and the power fails at all three nodes.': ({ world: w }) =>
       jsonEqual(unsyncedCounts(w), [0, 4, 4]),
     'So far 333 commands have been acknowledged.': (at) => answered(at).size === 333,
@@ -145,8 +145,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'A disk may even wait for its group to fill: until 12 records are there, or 4 ms are over.': 'reasoning',
   },
   early: {
-    'Half of the answers came within 20 ms; with group commit it was 34.2 ms.': (at) =>
-      answered(at).size === 95 && medianMs(at) === 20 && medianMs(runAt('group')) === 34.2,
+    'Half of the answers came within 20 ms; with group commit it was 32 ms.': (at) =>
+      answered(at).size === 95 && medianMs(at) === 20 && medianMs(runAt('group')) === 32,
     'But x=65 in slot 94 and x=87 in slot 95 have been acknowledged, and are in three caches and on no disk.': (at) =>
       held(at.world) === 0 &&
       jsonEqual(lostAcknowledgedSlots(at), [94, 95]) &&
