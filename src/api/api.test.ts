@@ -56,6 +56,15 @@ describe('World API', () => {
     expect(cut.read().chosen[0]!.slot).toBeGreaterThan(100);
   });
 
+  it('collects warnings about lines without effect', () => {
+    const world = makeWorld('cluster 3 exact protocol=raft quorum1=3\ntimeout n1\nrun until leader');
+    world.do('timeout n1');
+    expect(world.warnings).toEqual([
+      'Line 1: “quorum1=3” has no effect: Raft does not use this setting.',
+      'Line 1: n1 starts no election: it is already the leader.',
+    ]);
+  });
+
   it('returns only the output of show commands', () => {
     const world = makeWorld(`${CLUSTER}timeout n1`);
     expect(world.do('run until leader n1')).toBe('');

@@ -17,6 +17,8 @@ export interface World {
   readonly events: number;
   /** Virtual time in microseconds. */
   readonly at: number;
+  /** One message for each scenario line so far that has no effect, such as a Multi-Paxos option in a Raft cluster. */
+  readonly warnings: readonly string[];
   /** Executes the next event. Returns null if no events remain or a failed check has stopped the run. */
   step(): Event | null;
   /**

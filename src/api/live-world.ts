@@ -20,6 +20,7 @@ import { frameBuilderOf } from '../core/view/protocol-view.ts';
 import { describeEngineFaults } from '../core/narration/describe-engine-faults.ts';
 import { BUILT_IN_ENGINES } from '../core/trace/version.ts';
 import { EngineFallback, positionOf, type CallResult } from './engine-fallback.ts';
+import { findWarningsInBlocks } from '../core/scenario/warnings.ts';
 
 /** Converts a running simulation to the public `State` type, using the same view models as the web app. */
 function buildApiClusterState(runner: ScenarioRunner): State {
@@ -96,6 +97,10 @@ export class ScriptedSimulation implements World {
     return this.script.runner.clock;
   }
 
+  get warnings(): readonly string[] {
+    return [...this.script.warnings];
+  }
+
   step(): Event | null {
     this.fallback?.record(stepCall);
     const { runner } = this.script;
@@ -151,6 +156,8 @@ export class ScriptedSimulation implements World {
 const stepCall = ({ runner }: ScenarioInterpreter): void => void runner.step();
 
 function executeBlocks(script: ScenarioInterpreter, blocks: readonly ScenarioBlock[]): CallResult {
+  const { config, header, nodes } = script.runner.world;
+  script.warnings.push(...findWarningsInBlocks(blocks, { ...config, initialWindow: header.config.window, nodeCount: nodes.length }));
   script.setEventRecording(hasShowEventsDirective({ blocks }));
   let failure: string | null = null;
   for (const block of blocks) failure ??= runScenarioBlock(script, block);

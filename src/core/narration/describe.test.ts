@@ -75,7 +75,8 @@ describe('event descriptions', () => {
       'added',
     ];
     const happenings = ['deliver', 'lose', 'group', 'sync', 'timer', 'client', 'input'];
-    expect([...DESCRIBED_DECISION_KINDS, ...world, ...happenings].filter((k) => !kinds.has(k))).toEqual([]);
+    // Only runs of engine 4 report known faults.
+    expect([...DESCRIBED_DECISION_KINDS, ...world, ...happenings].filter((k) => !kinds.has(k))).toEqual(['known-fault']);
     expect(inputs.size).toBe(28);
   });
 
@@ -115,13 +116,12 @@ describe('event descriptions', () => {
           ballot,
           entry: { type: 'noop' },
           why: slot % 2 === 0 ? 'filled' : 'adopted',
-          from: { round: 1, node: 1 },
-          reporters: [2, 3],
+          ...(slot % 2 === 1 && { from: { round: 1, node: 1 }, reporters: [2, 3] }),
         }) as const,
     );
     const { text } = describeEvent({ ...record, actor: 2, notes, worldNotes: [] }, world);
     expect(text).toBe(
-      'In slots 8, 10, 12, 14 and 6 more no promise reported a vote: n2 proposes no-ops under 3.n2. n2 adopts what was reported in slots 7, 9, 11, 13 and 6 more: the highest ballot reported was 1.n1, by n2 and n3.',
+      'n2 adopts what was reported in slots 7, 9, 11, 13 and 6 more: the highest ballot reported was 1.n1, by n2 and n3. In slots 8, 10, 12, 14 and 6 more no promise reported a vote: it proposes no-ops under 3.n2.',
     );
   });
 });

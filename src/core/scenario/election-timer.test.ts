@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { executeScenario } from './open-scenario.ts';
 import { parseScenario } from './parse-scenario.ts';
+import { writeScenarioText } from './scenario-json.ts';
 
 /** Runs the lines, and returns the event descriptions and the reason why the scenario ended early. */
 function run(...lines: readonly string[]): { readonly text: string; readonly stuck: string | null } {
@@ -18,6 +19,12 @@ describe.each(['multi-paxos', 'raft'])('election-timer in %s', (protocol) => {
     const { text, stuck } = run(withLeader(), 'election-timer n3', 'run 100ms', 'expect leader n1');
     expect(stuck).toBeNull();
     expect(text).toMatch(/n3 times out early.* would/);
+  });
+
+  it('survives the JSON form', () => {
+    const parsed = parseScenario(`${withLeader()}\nelection-timer n3`);
+    const text = parsed.ok ? writeScenarioText(parsed.value) : parsed;
+    expect(text).toEqual({ ok: true, value: expect.stringMatching(/\nelection-timer n3\n$/) as unknown });
   });
 
   it('differs from timeout, which forces the election', () => {

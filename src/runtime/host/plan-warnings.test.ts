@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest';
+import { chooseEngineForOpenRequest } from './plan-opening.ts';
+
+const TEXT = 'cluster 3 protocol=raft quorum1=3';
+
+it('shows the warnings of an imported scenario, also if it fails', async () => {
+  const { notices } = await chooseEngineForOpenRequest({ type: 'open-trace', name: 'a.txt', text: TEXT });
+  expect(notices?.map((n) => n.text)).toEqual(['Line 1: “quorum1=3” has no effect: Raft does not use this setting.']);
+  const failing = chooseEngineForOpenRequest({ type: 'open-trace', name: 'a.txt', text: `${TEXT}\nexpect leader` });
+  await expect(failing).rejects.toThrow(/does not hold.*Raft does not use this setting/);
+});
+
+it('shows no warnings for a scenario that the page generated', async () => {
+  expect((await chooseEngineForOpenRequest({ type: 'open-scenario', title: '', scenario: TEXT })).notices).toEqual([]);
+});
