@@ -59,6 +59,12 @@ describe('a known fault', () => {
       expect([code, count(err, 'known fault of engine 4, “transfer-without-quorum”')]).toEqual([0, 1]);
   });
 
+  it('is named if the scenario cannot finish', async () =>
+    expect(await runCli(['run', '-'], `engine 4\n${ENGINE_4_ONLY_SCENARIO}run until leader within 1s`)).toMatchObject({
+      code: 3,
+      err: expect.stringMatching(/did not come.* known fault of engine 4, “transfer-without-quorum”/),
+    }));
+
   it('is suspected, but not named, on engine 3', async () => {
     const cause: unknown = expect.stringMatching(/I10.*\nAll rules are on, but the run uses engine 3\. Earlier engines have known faults/);
     const run = await runCli(['run', '-'], `engine 3\n${STALE_READ_SCENARIO}`);

@@ -4,7 +4,7 @@ import { KNOWN_FAULTS, type KnownFault } from '../../protocols/common/known-faul
 import { isUnexpectedViolation } from '../checks/unexpected-violation.ts';
 import type { Violation } from '../sim/events.ts';
 import type { KnownFaultOccurrence } from '../sim/known-fault-log.ts';
-import type { FlattenedRun } from '../trace/exports/replay-events.ts';
+import { replayFlattenedRun, type FlattenedRun } from '../trace/exports/replay-events.ts';
 import { ENGINE_VERSION } from '../trace/version.ts';
 
 export interface EngineFaultReport {
@@ -37,6 +37,15 @@ export function describeEngineFaults(
       .filter((occurrence) => causes?.includes(occurrence) !== true)
       .map((occurrence) => `The run meets a known fault of engine ${engine}, ${describeFault(occurrence)}`),
   };
+}
+
+/** Replays a run of a built-in engine up to its first violation, and returns the `violationCause`. */
+export function findViolationCause(run: FlattenedRun): string | null {
+  const { engine } = run.header.config;
+  if (engine === ENGINE_VERSION) return null;
+  for (const { world, violation } of replayFlattenedRun(run))
+    if (violation !== null) return describeEngineFaults(engine, run, violation, world.knownFaults).violationCause;
+  return null;
 }
 
 function possibleCauses({ invariant, event }: Violation, faults: readonly KnownFaultOccurrence[]): readonly KnownFaultOccurrence[] {

@@ -8,6 +8,7 @@ import type { InputJournalEntry, RunHeader } from '../sim/inputs.ts';
 import type { ScenarioBlock, Scenario } from './parse-scenario.ts';
 import { readScenario } from './scenario-json.ts';
 import { ScenarioInterpreter, ScenarioStuckError } from './interpreter.ts';
+import { describeEngineFaults } from '../narration/describe-engine-faults.ts';
 
 export interface ScenarioRun {
   /** The scenario source text, with the output of each block of directives inserted below that block. */
@@ -47,14 +48,16 @@ export const scenarioToRunHeader = ({ config, disks }: Scenario): RunHeader => (
 export const hasShowEventsDirective = ({ blocks }: Pick<Scenario, 'blocks'>): boolean =>
   blocks.some((b) => b.steps.some(({ directive: d }) => d.kind === 'show' && d.show === 'events'));
 
-/** Executes one block of scenario directives. Returns the error message if the block ended early, otherwise null. */
+/** Executes one block of scenario directives. If it ends early, returns the error and any known faults met so far, otherwise null. */
 export function runScenarioBlock(script: ScenarioInterpreter, block: ScenarioBlock): string | null {
   for (const { where, directive } of block.steps)
     try {
       script.do(directive, where);
     } catch (error) {
-      if (error instanceof ScenarioStuckError) return `${where}: ${error.message}`;
-      throw error;
+      if (!(error instanceof ScenarioStuckError)) throw error;
+      const { runner } = script;
+      const { notices } = describeEngineFaults(runner.header.config.engine, runner, null, runner.world.knownFaults);
+      return [`${where}: ${error.message}`, ...notices].join(' ');
     }
   return null;
 }

@@ -94,7 +94,9 @@ describe('the fallback', () => {
   });
 
   it('skips engines 4 and 3 if the scenario finishes there only by violating an invariant', async () =>
-    expect(await engineOrError(`${STALE_READ_SCENARIO}expect violation`)).toMatch(/“violation” does not hold/));
+    expect(await engineOrError(`${STALE_READ_SCENARIO}expect violation`)).toMatch(
+      /“violation” does not hold.* finishes on engine 4, but .*“keep-read-confirmed”/,
+    ));
 
   it('reports the error of the current engine if no engine finishes', async () => {
     const text = `${ENGINE_3_ONLY_SCENARIO}expect chosen 999`;

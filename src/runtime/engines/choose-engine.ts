@@ -12,6 +12,7 @@ import { rewriteForLegacyEngine, findEngine3PatternError } from './legacy-scenar
 import type { RunCursor } from './engine.ts';
 import { AVAILABLE_ENGINES, loadEngine } from './load.ts';
 import { findScenarioWarnings } from '../../core/scenario/warnings.ts';
+import { describeViolationCause, findViolationCause } from '../../core/narration/describe-engine-faults.ts';
 
 export interface EngineChoice {
   readonly engine: number;
@@ -121,6 +122,7 @@ function reportOutput({ printed, refusals }: BuiltInEngineAttempt, { print, warn
 }
 
 async function fallBack(parsed: readonly ParsedText[], options: ChooseEngineOptions, error: string): Promise<Result<EngineChoice>> {
+  const reasons = [error];
   for (const engine of EARLIER_ENGINES) {
     const notice = `Running on engine ${engine}, an earlier version of the simulator, because the scenario names no engine and cannot finish on engine ${ENGINE_VERSION}. ${error}`;
     if (isFrozenEngine(engine)) {
@@ -133,12 +135,17 @@ async function fallBack(parsed: readonly ParsedText[], options: ChooseEngineOpti
     } else {
       const attempt = runOnBuiltInEngine(engine, parsed, options);
       const { runs, error: stuck } = attempt;
-      if (stuck !== null || runs.some(({ course }) => hasUnexpectedViolation(course, replayFlattenedRun(course)))) continue;
-      reportOutput(attempt, options);
-      return ok({ engine, notice, runs });
+      if (stuck !== null) continue;
+      const unsafe = runs.find(({ course }) => hasUnexpectedViolation(course, replayFlattenedRun(course)));
+      if (unsafe === undefined) {
+        reportOutput(attempt, options);
+        return ok({ engine, notice, runs });
+      }
+      const cause = findViolationCause(unsafe.course) ?? describeViolationCause(engine);
+      reasons.push(`The scenario finishes on engine ${engine}, but violates an invariant there. ${cause}`);
     }
   }
-  return errorResult(error);
+  return errorResult(reasons.join(' '));
 }
 
 /** Runs the scenarios on a frozen engine. `notice` is null if they declare that version. Rejects only if loading it fails. */
