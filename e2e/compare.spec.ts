@@ -87,7 +87,7 @@ test('a link reproduces an exploration', async ({ lab, page }) => {
   await page.keyboard.press('Shift+V');
   const drawer = lab.drawer('What can still happen?');
   await drawer.getByRole('radiogroup', { name: 'Time-outs' }).getByRole('radio', { name: '0' }).click();
-  await drawer.getByRole('textbox', { name: /^Can this still come/ }).fill('leader n3');
+  await drawer.getByRole('textbox', { name: /^Can this still happen/ }).fill('leader n3');
   await page.keyboard.press('Enter');
   const link = await copyLink(lab, drawer.getByRole('button', { name: 'Copy a link to this exploration' }));
   const found = drawer.getByRole('region', { name: 'What can still happen' });

@@ -17,10 +17,13 @@ test('a student explores the possible outcomes and plays each of them', { tag: '
   const begin = drawer.getByRole('button', { name: 'Try every order' });
   await expect(begin).toBeFocused();
   await drawer.getByRole('radiogroup', { name: 'Time-outs' }).getByRole('radio', { name: '0' }).click();
-  await drawer.getByRole('textbox', { name: /^Can this still come/ }).fill('leader n3');
+  await drawer.getByRole('textbox', { name: /^Can this still happen/ }).fill('leader n3');
   await page.keyboard.press('Enter');
 
   const found = drawer.getByRole('region', { name: 'What can still happen' });
+  await expect(found.getByText('No check failed within these bounds')).toBeVisible({ timeout: 30_000 });
+  await found.getByRole('button', { name: /^Raise to 2: Histories ended/ }).click();
+  await expect(found.getByText(/^Slot 2/)).toBeVisible();
   await expect(found.getByText('Slot 1 can still hold')).toBeVisible();
   await expect(found.getByRole('button', { name: 'Play: Slot 1: x=2' })).toBeVisible();
   await expect(found.getByRole('button', { name: 'Play: leader n3' })).toBeVisible();

@@ -3,6 +3,7 @@
 import { Heap } from '../src/base/heap.ts';
 import { randomBelow, makeRandomStream } from '../src/base/prng.ts';
 import { ZERO_FAULT_COUNTS } from '../src/core/search/bounds.ts';
+import { drainGenerator } from '../src/core/history/searching.ts';
 import { exploreStates } from '../src/features/explore/model/explore.ts';
 import { Moment } from '../src/core/history/moment.ts';
 import { Timeline } from '../src/core/history/timeline.ts';
@@ -74,7 +75,7 @@ export function benchmarkEventCost({ events, rounds }: BenchParams): BenchMetric
   ];
 }
 
-/** Two candidates and two commands give more interleavings than the benchmark explores. */
+/** Two candidates and two commands. */
 const DUEL = `cluster 3 clients=0 window=1 alpha=1
 timeout n1
 timeout n3
@@ -96,8 +97,8 @@ export function benchmarkModelChecker({ events: states, rounds }: BenchParams): 
       slots: 1,
       states,
     });
-    while (work.next().done !== true);
-    best = Math.max(best, (states * 1000) / (performance.now() - startedAt));
+    const visited = drainGenerator(work).states;
+    best = Math.max(best, (visited * 1000) / (performance.now() - startedAt));
   }
   return [{ name: 'explorer, states a second', value: best, unit: 'states/s' }];
 }

@@ -197,7 +197,7 @@ function boundHelp(): Readonly<Record<ModelCheckLimitOption, string>> {
   const describeBound = (name: ModelCheckLimitOption): string => {
     const bound = MODEL_CHECK_LIMIT_OPTIONS[name];
     if (bound === 'slots')
-      return 'end a history when it uses a slot above N (default: the last slot in use, plus one per election in Raft)';
+      return 'end a history when it uses a slot above N (default: the last slot in use, plus one per election in Raft, raised if it may hide an answer)';
     return bound === 'states'
       ? `stop after N states (default: ${DEFAULT_STATE_LIMIT})`
       : `up to N times: ${MODEL_CHECKER_FAULT_LABELS[bound].describe(protocolUiTextsOf())}`;

@@ -108,7 +108,7 @@ class PathReplayer {
     this.evaluateQuery(null);
     if (!this.wasByHand) this.input({ kind: 'set', field: 'byHand', value: true });
     for (const n of this.world.nodes) this.wake(n.id);
-    for (const f of this.world.flights()) if (f.fate !== 'lost') this.hold(f);
+    for (const f of this.world.flights()) if (f.fate === 'arrive' || this.query?.aboutMessages === true) this.hold(f);
     if (!this.deliverStartingSelfMessages()) return false;
     for (; this.next < this.acts.length && this.violation === null; this.next++) if (!this.act(this.acts[this.next]!)) return false;
     return true;

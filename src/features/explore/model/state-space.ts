@@ -92,7 +92,7 @@ export class ExplorerStateSpace {
   constructor({ world, flights }: StartingState, checks: InvariantChecks, bounds: ExplorationBounds, options: StateSpaceOptions) {
     this.size = world.nodes.length;
     const letters = flights
-      .filter((f) => f.fate === 'arrive' || (options.keepsLostMessages && f.fate === 'cut'))
+      .filter((f) => f.fate === 'arrive' || options.keepsLostMessages)
       .map(({ from, to, message }) => ({ from, to, message }));
     const inFlight = letters.map((l) => l.message);
     const scope = (this.scope = findScope(world, letters, bounds));

@@ -17,6 +17,8 @@ import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 interface PaxosScope extends ExplorationScope {
   /** Whether a membership change or a leadership transfer exists anywhere in the cluster. */
   readonly handovers: boolean;
+  /** Whether a checkpoint exists or can be taken. */
+  readonly checkpoints: boolean;
   /** Whether any node can start another ballot. */
   readonly elections: boolean;
   /** Whether a leader can act on heartbeat acknowledgments (rules Q2, Q3, M5, M6, H1). */
@@ -44,7 +46,11 @@ function findScope({ config, nodes }: World<MultiPaxos>, inFlight: readonly Mess
     nodes.some(hasHandover);
   const elections = scope.forcedElections || scope.timers || handovers || config.election !== 'eager' || nodes.some((n) => n.node.preVote);
   const reads = scope.reads || nodes.some(({ node }) => node.reads.length > 0 || (node.leadership?.reads.length ?? 0) > 0);
-  return { ...scope, reads, handovers, elections, acks: scope.leases || reads || handovers };
+  const checkpoints =
+    config.checkpointEvery > 0 ||
+    inFlight.some((m) => m.type === 'InstallCheckpoint') ||
+    nodes.some((n) => n.node.checkpoint ?? n.node.taking ?? n.node.installing);
+  return { ...scope, reads, checkpoints, handovers, elections, acks: scope.leases || reads || handovers };
 }
 
 function hasHandover({ node, disk }: SimNode<MultiPaxos>): boolean {
@@ -54,7 +60,7 @@ function hasHandover({ node, disk }: SimNode<MultiPaxos>): boolean {
 }
 
 function nodeKey(node: PaxosNode, scope: PaxosScope): object {
-  const { election, checkpointEvery } = node.settings;
+  const { election } = node.settings;
   const key: Partial<Record<keyof PaxosNode, unknown>> = { ...node, settings: null, replayed: 0, knownFaults: null };
   // Only ballot leader election reads a follower's last ballot (rule E7).
   if (node.role === 'follower' && node.ble === null) key.ballot = NO_BALLOT;
@@ -62,7 +68,7 @@ function nodeKey(node: PaxosNode, scope: PaxosScope): object {
   if (election === 'eager') key.attempts = key.expecting = null;
   if (!scope.elections) key.roundSeen = 0;
   // Rule R2: the catch-up state is read by the catch-up timer, by stale reads and after a checkpoint is installed.
-  if (!scope.timers && !scope.reads && checkpointEvery === 0) key.behind = null;
+  if (!scope.timers && !scope.reads && !scope.checkpoints) key.behind = null;
   // Rule L2: the order of the promises decides from which node the leader learns the chosen entries.
   const informed = [...(node.candidacy?.promises ?? [])].filter(([, p]) => Math.max(p.chosenUpTo, p.checkpointIndex) > node.commitIndex);
   key.candidacy = node.candidacy && [node.candidacy, informed.map(([by]) => by)];
