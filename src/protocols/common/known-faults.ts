@@ -15,6 +15,7 @@ export const KNOWN_FAULTS = {
   'reelect-stuck-candidate': 'Ballot leader election keeps electing a node that cannot finish Phase 1.',
   'transfer-without-quorum': 'A leader resigns for a transfer although too few nodes respond to elect its successor.',
   'flood-resends': 'A leader resends Accept messages that are still queued on a slow link.',
+  'keep-catch-up-backoff': 'A follower whose requests for entries went unanswered waits just as long before it asks a new leader.',
   'short-check-quorum': 'A Raft leader steps down after one election timeout without replies, while a Multi-Paxos leader waits for two.',
 } as const;
 

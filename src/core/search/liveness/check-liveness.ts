@@ -92,12 +92,12 @@ class LivenessCheck {
   private transferLeadership(mayInterrupt = true): string | null {
     const to = pickRandom(this.stream, newestAppliedConfiguration(this.world).members);
     this.apply([{ kind: 'transfer', to }]);
-    return this.requireProgress(`a transfer to n${to}${mayInterrupt ? this.maybeInterrupt() : ''}`);
+    return this.requireProgress(`a transfer to n${to}${mayInterrupt ? this.maybeInterrupt([to]) : ''}`);
   }
 
   private changeMembers(): string | null {
     const { world, stream: s } = this;
-    const kept = randomChance(s, 300_000) ? [] : this.core.filter(() => randomChance(s, 700_000));
+    const kept = randomChance(s, 400_000) ? [] : this.core.filter(() => randomChance(s, 700_000));
     const added = Array.from({ length: Math.min(randomBelow(s, 4), MAX_NODES - world.nodes.length) }, (_, i) => world.nodes.length + 1 + i);
     const members = [...kept, ...added];
     if (replicasOf(world, members).length === 0) return null;
@@ -105,18 +105,19 @@ class LivenessCheck {
     this.configurations = [...this.configurations, members];
     const policy = pickRandom(s, ['stop-the-world', 'alpha-window'] as const);
     this.apply([...added.map((): SimulationInput => ({ kind: 'add-node' })), { kind: 'reconfigure', members, policy }]);
-    return this.requireProgress(`a change of the members to ${formatNodes(members)}${this.maybeInterrupt()}`);
+    return this.requireProgress(`a change of the members to ${formatNodes(members)}${this.maybeInterrupt(members)}`);
   }
 
   private briefOutage(): string | null {
-    return this.requireProgress(runBriefOutage(this.run, this.core, this.stream));
+    const side = this.core.filter(() => randomChance(this.stream, 500_000));
+    return this.requireProgress(runBriefOutage(this.run, this.core, side, this.stream));
   }
 
-  /** Interrupts half of the operator's actions with an outage. Returns a suffix for the action's description. */
-  private maybeInterrupt(): string {
+  /** Interrupts half of the operator's actions with an outage. A partition cuts off the action's targets. Returns a text to append. */
+  private maybeInterrupt(targets: readonly NodeId[]): string {
     if (randomChance(this.stream, 500_000)) return '';
-    runFor(this.run, randomBelow(this.stream, TIMEOUT_MICROS));
-    return ` and ${runBriefOutage(this.run, this.core, this.stream)}`;
+    runFor(this.run, randomBelow(this.stream, TIMEOUT_MICROS / 2));
+    return ` and ${runBriefOutage(this.run, this.core, targets, this.stream)}`;
   }
 
   private keepOnlyHub(): string | null {

@@ -5,18 +5,18 @@ import { runFor, workingLeader } from './progress.ts';
 import type { CheckedRun } from '../checked-run.ts';
 
 /**
- * Runs a temporary fault of up to 4T that also affects the core: message loss or a partition, a crash of the leader, or both. Returns a
- * description of the fault.
+ * Runs a temporary fault of up to 4T that also affects the core: message loss, or a partition between `side` and the other nodes, or a
+ * crash of the leader, which may also end the other two. Returns a description of the fault.
  */
-export function runBriefOutage(run: CheckedRun, core: readonly NodeId[], s: RandomStream): string {
+export function runBriefOutage(run: CheckedRun, core: readonly NodeId[], side: readonly NodeId[], s: RandomStream): string {
   const { world } = run;
   const leader = workingLeader(world)?.id;
   const fault = pickRandom(s, ['message loss', 'message loss', 'partition', 'partition', 'leader crash'] as const);
-  const links = fault === 'partition' ? linksAcrossSplit(run, randomBetween(s, 1, Math.max(1, world.nodes.length - 1))) : [];
+  const links = fault === 'partition' ? linksAcrossPartition(run, side) : [];
   for (const link of links) run.apply({ kind: 'cut', ...link });
   if (fault === 'message loss') run.apply({ kind: 'set', field: 'lossPpm', value: pickRandom(s, [100_000, 300_000, 600_000]) });
   if (fault !== 'leader crash') runFor(run, randomBetween(s, TIMEOUT_MICROS / 2, 4 * TIMEOUT_MICROS));
-  const crashesLeader = leader !== undefined && (fault === 'leader crash' || randomChance(s, 300_000));
+  const crashesLeader = leader !== undefined && (fault === 'leader crash' || randomChance(s, fault === 'partition' ? 500_000 : 200_000));
   if (crashesLeader) {
     run.apply({ kind: 'crash', node: leader });
     if (core.includes(leader)) run.apply({ kind: 'restart', node: leader });
@@ -26,8 +26,9 @@ export function runBriefOutage(run: CheckedRun, core: readonly NodeId[], s: Rand
   return `a brief ${fault}${crashesLeader && fault !== 'leader crash' ? ' with a leader crash' : ''}`;
 }
 
-// Returns the working links between the nodes up to `last` and the rest. Splitting by ID often separates old members from new members.
-function linksAcrossSplit({ world }: CheckedRun, last: NodeId): readonly { readonly from: NodeId; readonly to: NodeId }[] {
+// Returns only working links, so that restoring them keeps the permanent cuts.
+function linksAcrossPartition({ world }: CheckedRun, side: readonly NodeId[]): readonly { readonly from: NodeId; readonly to: NodeId }[] {
   const ids = world.nodes.map((n) => n.id);
-  return ids.flatMap((from) => ids.filter((to) => from <= last !== to <= last && !world.isCut(from, to)).map((to) => ({ from, to })));
+  const crosses = (from: NodeId, to: NodeId): boolean => side.includes(from) !== side.includes(to) && !world.isCut(from, to);
+  return ids.flatMap((from) => ids.filter((to) => crosses(from, to)).map((to) => ({ from, to })));
 }

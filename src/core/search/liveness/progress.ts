@@ -93,12 +93,13 @@ class ProgressMonitor {
   /** Returns the reason why the window is not complete, or null. */
   poll(): string | null {
     const { world } = this.run;
-    const leader = workingLeader(world);
+    const hasStableLeader = bugSearchAdapterOf(world.config).liveness.hasStableLeader(world.config);
+    const leader = hasStableLeader ? workingLeader(world) : undefined;
     this.commitIndexes.push(highestCommitIndex(world));
     if (this.commitIndexes.length > MAX_LAG_POLLS + 1) this.commitIndexes.shift();
     const followers = this.connectedReplicas(leader);
     const interruption =
-      this.findElection(leader) ??
+      (hasStableLeader ? this.findElection(leader) : null) ??
       this.findOpenOperation(leader === undefined ? followers : [leader, ...followers]) ??
       findLaggingReplica(followers, this.commitIndexes[0]!);
     if (interruption !== null) {
@@ -122,7 +123,6 @@ class ProgressMonitor {
 
   private findElection(leader: AnySimNode | undefined): string | null {
     const { world } = this.run;
-    if (!bugSearchAdapterOf(world.config).liveness.hasStableLeader(world.config)) return null;
     if (leader === undefined) return 'there is no leader';
     const { members } = newestAppliedConfiguration(world);
     const nodes = [leader, ...this.core.filter((id) => members.includes(id)).map((id) => world.node(id))];

@@ -161,3 +161,15 @@ it('[R2] a late Accept does not make a node forget a higher commit index', () =>
   deliverMessage(n2, 1, { type: 'Accept', ballot: makeBallot(1, 1), slot: 2, entry: makePutEntry('x', '1'), commitIndex: 1 });
   expect(decisionsOfKind(fireTimer(n2, 'catch-up'), 'ask')).toMatchObject([{ upTo: 2 }]);
 });
+
+it.each([
+  [4, []],
+  [5, [{ min: 25_000 }]],
+])('[R2] a new leader ends the catch-up backoff, except in engine 4: engine %i', (engine, timers) => {
+  const n2 = startTestNode(2, { engine });
+  deliverMessage(n2, 1, heartbeat(1, 2));
+  for (let unanswered = 0; unanswered < 5; unanswered++) fireTimer(n2, 'catch-up');
+  const catchUpTimers = (out: PaxosNodeEffect[]) => out.filter((e) => e.kind === 'timer' && e.timer === 'catch-up');
+  expect(catchUpTimers(deliverMessage(n2, 1, heartbeat(1, 3)))).toEqual([]);
+  expect(catchUpTimers(deliverMessage(n2, 3, { ...heartbeat(2, 3), ballot: makeBallot(2, 3) }))).toMatchObject(timers);
+});

@@ -11,7 +11,7 @@ import type { PaxosNode } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
 import { stepDownIfSuperseded } from './role.ts';
 import { onConfigurationLearned } from './membership.ts';
-import { usesEngine4 } from '../../common/known-faults.ts';
+import { keepsKnownFault, usesEngine4 } from '../../common/known-faults.ts';
 
 /** Rule R2: maximum number of slots beyond its commit index that a follower scans at once. */
 const MAX_LOOK_AHEAD = 128;
@@ -63,12 +63,19 @@ export function learnCommitIndex(node: PaxosNode, commitIndex: Slot, ballot: Bal
 
 // Delays the catch-up request, because an in-flight Accept often delivers the missing entry.
 function waitForEntries(node: PaxosNode, peer: NodeId, upTo: Slot, out: PaxosNodeEffect[]): void {
-  const alreadyWaiting = isBehind(node);
+  const alreadyWaiting = isBehind(node) && !endsCatchUpBackoff(node, peer, upTo, out);
   // A late Accept has an older commit index. Keep the newer index, which Basic Paxos mode (rule E4) announces only once.
   if (alreadyWaiting && upTo < node.behind!.upTo) return;
   node.behind = { upTo, peer, wait: alreadyWaiting ? node.behind!.wait : 0 };
   const { catchUpMicros } = node.settings;
   if (!alreadyWaiting) out.push({ kind: 'timer', timer: 'catch-up', min: catchUpMicros, max: catchUpMicros + (catchUpMicros >> 1) });
+}
+
+// Rule R2: the backoff results from a peer that did not answer, so it does not apply to a new leader.
+function endsCatchUpBackoff(node: PaxosNode, peer: NodeId, upTo: Slot, out: PaxosNodeEffect[]): boolean {
+  const b = node.behind!;
+  const isNewSource = peer !== b.peer && peer === node.leader && upTo >= b.upTo;
+  return isNewSource && b.wait > 2 * node.settings.resendMicros && !keepsKnownFault(node, 'keep-catch-up-backoff', out);
 }
 
 const isBehind = (node: PaxosNode): boolean => node.behind !== null && node.behind.upTo > node.commitIndex;
