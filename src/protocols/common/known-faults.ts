@@ -16,6 +16,7 @@ export const KNOWN_FAULTS = {
   'transfer-without-quorum': 'A leader resigns for a transfer although too few nodes respond to elect its successor.',
   'flood-resends': 'A leader resends Accept messages that are still queued on a slow link.',
   'keep-catch-up-backoff': 'A follower whose requests for entries went unanswered waits just as long before it asks a new leader.',
+  'hide-installed-checkpoint': 'A node does not pass on an installed checkpoint before syncing it, so its stalled disk blocks a follower.',
   'short-check-quorum': 'A Raft leader steps down after one election timeout without replies, while a Multi-Paxos leader waits for two.',
 } as const;
 

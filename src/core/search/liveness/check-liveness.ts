@@ -16,7 +16,7 @@ import {
   type FaultClass,
 } from './environment.ts';
 import { isMembershipKnown, isViableCore, possibleConfigurations, repairableNodes, replicasOf, shrinkCore } from './healthy-core.ts';
-import { runBriefOutage } from './outage.ts';
+import { runBriefOutage, runUntilNextStage } from './outage.ts';
 import { awaitConvergence, awaitProgress, runFor, workingLeader } from './progress.ts';
 import type { CheckedRun } from '../checked-run.ts';
 import type { LivenessGuarantees } from './guarantees.ts';
@@ -116,7 +116,8 @@ class LivenessCheck {
   /** Interrupts half of the operator's actions with an outage. A partition cuts off the action's targets. Returns a text to append. */
   private maybeInterrupt(targets: readonly NodeId[]): string {
     if (randomChance(this.stream, 500_000)) return '';
-    runFor(this.run, randomBelow(this.stream, TIMEOUT_MICROS / 2));
+    if (randomChance(this.stream, 700_000)) runUntilNextStage(this.run, this.guarantees);
+    else runFor(this.run, randomBelow(this.stream, TIMEOUT_MICROS));
     return ` and ${runBriefOutage(this.run, this.core, targets, this.stream)}`;
   }
 

@@ -3,6 +3,7 @@ import type { NodeId } from '../../../base/units.ts';
 import { TIMEOUT_MICROS } from './environment.ts';
 import { runFor, workingLeader } from './progress.ts';
 import type { CheckedRun } from '../checked-run.ts';
+import type { LivenessGuarantees } from './guarantees.ts';
 
 /**
  * Runs a temporary fault of up to 4T that also affects the core: message loss, or a partition between `side` and the other nodes, or a
@@ -31,4 +32,13 @@ function linksAcrossPartition({ world }: CheckedRun, side: readonly NodeId[]): r
   const ids = world.nodes.map((n) => n.id);
   const crosses = (from: NodeId, to: NodeId): boolean => side.includes(from) !== side.includes(to) && !world.isCut(from, to);
   return ids.flatMap((from) => ids.filter((to) => crosses(from, to)).map((to) => ({ from, to })));
+}
+
+/** Runs until the leader's transfer or membership change reaches its next stage, for at most 2T. A random moment rarely hits that step. */
+export function runUntilNextStage(run: CheckedRun, guarantees: LivenessGuarantees): void {
+  const leader = workingLeader(run.world);
+  const stage = (): string | undefined => leader && guarantees.openOperation(leader.node)?.kind;
+  const initial = stage();
+  const end = run.world.now + 2 * TIMEOUT_MICROS;
+  while (initial !== undefined && stage() === initial && run.world.now < end && run.step() !== null);
 }

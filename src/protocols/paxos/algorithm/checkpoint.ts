@@ -219,9 +219,9 @@ export function onTruncate(node: PaxosNode, m: TruncateLogMessage, out: PaxosNod
 }
 
 /** Rule R5: sends the checkpoint in place of a truncated slot, unless the same checkpoint is probably still in flight. */
-export function offerCheckpoint(node: PaxosNode, to: Address, now: Micros, out: PaxosNodeEffect[]): void {
+export function offerCheckpoint(node: PaxosNode, to: Address, now: Micros, out: PaxosNodeEffect[], source = node.checkpoint!): void {
   if (isWitness(node.settings, node.id)) return reportIgnoredMessage('CatchUpRequest', 'witness', out);
-  const checkpoint = isWitness(node.settings, to) ? withoutState(node.checkpoint!) : node.checkpoint!;
+  const checkpoint = isWitness(node.settings, to) ? withoutState(source) : source;
   const offer = node.offers.get(to);
   if (offer !== undefined && offer.index === checkpoint.index && now - offer.at < OFFER_TICKS * node.settings.resendMicros)
     return reportIgnoredMessage('CatchUpRequest', 'repeated', out);

@@ -17,6 +17,7 @@ import {
   startTestNode,
 } from './testing.ts';
 import { stepPaxosNode } from './step.ts';
+import { captureCheckpoint } from './checkpoint.ts';
 
 const accept = (round: number, slot: number, value: string, commitIndex = 0) =>
   ({ type: 'Accept', ballot: makeBallot(round, 1), slot, entry: makePutEntry('x', value, 101_000, slot), commitIndex }) as const;
@@ -172,4 +173,16 @@ it.each([
   const catchUpTimers = (out: PaxosNodeEffect[]) => out.filter((e) => e.kind === 'timer' && e.timer === 'catch-up');
   expect(catchUpTimers(deliverMessage(n2, 1, heartbeat(1, 3)))).toEqual([]);
   expect(catchUpTimers(deliverMessage(n2, 3, { ...heartbeat(2, 3), ballot: makeBallot(2, 3) }))).toMatchObject(timers);
+});
+
+it.each([
+  [4, []],
+  [5, [1]],
+])('[R5] passes on an installed checkpoint before syncing it, except in engine 4: engine %i', (engine, indexes) => {
+  const n3 = startTestNode(3, { engine });
+  deliverMessage(n3, 1, accept(1, 1, 'a', 1));
+  const n2 = startTestNode(2, { engine });
+  deliverMessage(n2, 3, { type: 'InstallCheckpoint', checkpoint: captureCheckpoint(n3) });
+  const out = deliverMessage(n2, 1, { type: 'CatchUpRequest', fromSlot: 1 });
+  expect(sentMessages(out, 'InstallCheckpoint').map(({ message }) => message.checkpoint.index)).toEqual(indexes);
 });

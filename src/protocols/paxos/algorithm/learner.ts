@@ -2,7 +2,7 @@
 // entries are chosen.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { sameBallot, type Ballot } from '../../common/ballot.ts';
-import { installCheckpoint, offerCheckpoint } from './checkpoint.ts';
+import { captureCheckpoint, installCheckpoint, offerCheckpoint } from './checkpoint.ts';
 import { isMember, activeReplicas, newestConfiguration } from './configuration.ts';
 import { type PaxosNodeEffect, type PaxosDecisionOfKind, reportIgnoredMessage } from './effects.ts';
 import type { Entry } from '../../common/entry.ts';
@@ -118,6 +118,10 @@ export function onCatchUpRequest(node: PaxosNode, from: Address, m: CatchUpReque
     if (entry === undefined) break;
     entries.push(entry);
   }
+  // Rule R5: a checkpoint that is installed but not synced yet covers slots that are in neither the log nor the durable checkpoint.
+  const isCoveredByInstall = entries.length === 0 && m.fromSlot <= (node.installing?.index ?? 0);
+  if (isCoveredByInstall && !keepsKnownFault(node, 'hide-installed-checkpoint', out))
+    return offerCheckpoint(node, from, now, out, captureCheckpoint(node));
   if (entries.length === 0) return reportIgnoredMessage('CatchUpRequest', 'stale', out);
   out.push({ kind: 'send', to: from, message: { type: 'CatchUpReply', fromSlot: m.fromSlot, entries, commitIndex: node.commitIndex } });
 }
