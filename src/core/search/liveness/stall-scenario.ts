@@ -14,7 +14,15 @@ export function stalledRunToScenario({ seed, header, journal, events, why }: Fuz
       run.input(entry);
     }
     run.to(events);
-    const lines = [`title Seed ${seed} stalls`, `about The cluster stalls: ${why}.`, '', ...printRunHeader(header), '', ...run.take()];
+    const lines = [
+      `title Seed ${seed} stalls`,
+      `about The cluster stalls: ${why}.`,
+      '',
+      ...printRunHeader(header),
+      'trace none',
+      '',
+      ...run.take(),
+    ];
     return insertEngineDirective([...lines, 'show nodes', 'show clients', ''].join('\n'));
   });
 }
