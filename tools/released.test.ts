@@ -17,9 +17,9 @@ import { loadTraceOperations } from '../src/runtime/traces/load-trace-ops.ts';
 import { generateCorpusFiles } from './corpus.ts';
 import { runCliWithLegacyFallback } from '../src/cli/testing.ts';
 import { isUnexpectedViolation } from '../src/core/checks/unexpected-violation.ts';
-import { loadAndSetUpScenario } from '../src/core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario, type LoadedScenario } from '../src/core/scenario/open-scenario.ts';
 import { builtInScenarioText } from '../src/core/scenario/worlds.ts';
-import { openTraceOrScenario } from '../src/runtime/traces/open-source.ts';
+import { readTraceOrThrow } from '../src/runtime/traces/open-source.ts';
 
 const FOLDER = new URL('released/', import.meta.url);
 
@@ -123,15 +123,17 @@ describe.each(RELEASED)('released texts of engine %i', (engine) => {
 });
 
 describe.each(BUILT_IN_ENGINES.filter((engine) => RELEASED.includes(engine)))('released scenarios of built-in engine %i', (engine) => {
-  const startOf = (text: string): unknown => {
+  const startOf = (text: string): Pick<LoadedScenario, 'header' | 'journal' | 'startEvent'> => {
     const { header, journal, startEvent } = unwrapOrReject(loadAndSetUpScenario(insertEngineDirective(text, engine)));
     return { header, journal, startEvent };
   };
 
   it('give the configuration and inputs of their released traces when they name the engine', () => {
     for (const { name, path, text } of filesOf(engine, '.txt')) {
-      const { header, journal } = openTraceOrScenario({ name, text: readFileSync(path.replace(/txt$/, 'synod'), 'utf8') }).course;
-      expect(startOf(text), name).toMatchObject({ header: { config: header.config }, journal });
+      const { header, journal, branches } = readTraceOrThrow({ name, text: readFileSync(path.replace(/txt$/, 'synod'), 'utf8') }).run;
+      const start = startOf(text);
+      const scripted = journal.get(branches[0]!.id)!.filter(({ event }) => event < start.startEvent);
+      expect([start.header.config, start.journal], name).toEqual([header.config, scripted]);
     }
   });
 

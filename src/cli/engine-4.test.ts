@@ -5,6 +5,7 @@ import { declaredEngineVersion } from '../core/scenario/engine-line.ts';
 import { ENGINE_VERSION } from '../core/trace/version.ts';
 import { ENGINE_4_ONLY_SCENARIO, STALE_READ_SCENARIO } from '../runtime/engines/testing.ts';
 import { runCli, runCliWithLegacyFallback } from './testing.ts';
+import { EXPORT_FORMATS } from '../core/trace/exports/exports.ts';
 
 const headerOf = (trace: string): Record<string, unknown> => JSON.parse(trace.slice(0, trace.indexOf('\n'))) as Record<string, unknown>;
 const count = (text: string, part: string): number => text.split(part).length - 1;
@@ -36,8 +37,21 @@ describe('a trace of engine 4', () => {
 });
 
 describe('a scenario of engine 4', () => {
-  it('can be explored', async () =>
-    expect(await runCli(['explore', '-', '--states', '50'], 'engine 4\ncluster 3 exact\ntimeout n1')).toMatchObject({ code: 0, err: '' }));
+  it('can be explored, and the model checker names the fault behind a violation', async () => {
+    const text = `engine 4\n${STALE_READ_SCENARIO.replace(/deliver CatchUpReply[^]*/, '')}`;
+    expect(await runCli(['explore', '-'], text)).toMatchObject({ code: 1, err: expect.stringContaining('“keep-read-confirmed”') });
+  });
+
+  it('is exported in every format although it meets a known fault', async () => {
+    for (const { id } of EXPORT_FORMATS)
+      expect(await runCli(['export', '-', '--format', id], `engine 4\n${STALE_READ_SCENARIO}`), id).toMatchObject({ code: 0 });
+  });
+
+  it('keeps its engine when its trace becomes a lesson', async () => {
+    const trace = readFileSync('tools/released/engine-4/world-calm.synod', 'utf8');
+    const { out: lesson } = await runCli(['export', '-', '--format', 'lesson'], trace);
+    expect([lesson.includes('- Engine: 4\n'), (await runCli(['lesson', '-'], lesson)).code]).toEqual([true, 0]);
+  });
 
   it.each([[[]], [['--json']]])('names the fallback engine once when converted with %j', async (form) => {
     const { out } = await runCliWithLegacyFallback(['scenario', '-', ...form], ENGINE_4_ONLY_SCENARIO);

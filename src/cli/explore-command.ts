@@ -37,10 +37,12 @@ import { protocolUiTextsOf } from '../protocols/catalog.ts';
 import type { ProtocolUiStrings } from '../core/narration/protocol-texts.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { MODEL_CHECK_LIMIT_OPTIONS, type ModelCheckLimitOption } from './help.ts';
-import { printStdout, writeOutput } from './output.ts';
+import { printStderr, printStdout, writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { readTraceAndEngineVersion } from './files.ts';
 import { isFrozenEngine } from '../core/trace/version.ts';
+import { findViolationCause } from '../core/narration/describe-engine-faults.ts';
+import { formatViolationCause } from '../runtime/traces/describe-run.ts';
 
 type ResultWithCoverage = ExplorationResult & SearchCoverage;
 
@@ -57,7 +59,15 @@ export async function runExploreSubcommand(o: CliOptions): Promise<ExitCode> {
   const { search, result } = await withProgress('explore', o.progress, work, { unit: 'states' });
   if (o.json) printStdout(JSON.stringify(toJsonReport(search, result)));
   else if (o.out !== '-') printStdout(formatReport(title, search, result, o.events));
+  const violation = result.shown.find(({ what }) => what.kind === 'violation');
+  if (violation !== undefined) reportViolationCause(course, event, violation);
   return result.end === 'violation' ? EXIT_CODES.found : EXIT_CODES.done;
+}
+
+function reportViolationCause({ header, journal }: FlattenedRun, event: number, { replayed }: ExplorerFinding): void {
+  const inputs = [...journal.filter((e) => e.event < event), ...replayed.journal];
+  const cause = findViolationCause({ header, journal: inputs, events: replayed.events });
+  if (cause !== null) printStderr(formatViolationCause(cause));
 }
 
 async function openOnBuiltInEngine(name: string): Promise<OpenedTraceOrScenario> {
