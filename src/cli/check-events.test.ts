@@ -10,6 +10,7 @@ import { EventLinesWriter } from '../protocols/paxos/exports/event-lines.ts';
 import { replayFlattenedRun, type FlattenedRun } from '../core/trace/exports/replay-events.ts';
 import { writeExportLines } from '../core/trace/exports/writer.ts';
 import { checkEventLog, EVENT_LOG_RULES, type EventLogCheckResult } from './check-events.ts';
+import { searchSeed } from '../core/search/search-seed.ts';
 
 const checkRun = (course: FlattenedRun): EventLogCheckResult =>
   checkEventLog(writeExportLines(new EventLinesWriter(course.header), replayFlattenedRun(course)));
@@ -59,8 +60,8 @@ const EXPECTED_VIOLATIONS: readonly (readonly [name: PaxosRuleSwitch, rule: stri
   ['apply-past-gap', 'order'],
   ['no-dedup', 'exactly-once'],
   ['amnesia', 'durability', 9],
-  ['read-without-quorum', 'linearizability', 261],
-  ['lease-below-gap', 'linearizability', 492],
+  ['read-without-quorum', 'linearizability'],
+  ['lease-below-gap', 'linearizability', 642],
   ['forget-lease-holders', 'linearizability', 12],
   ['believe-commit-index', 'agreement', 40],
   ['two-memberships', 'quorum', 60],
@@ -71,8 +72,8 @@ describe('worlds with a disabled rule', () => {
     it(`${name} is caught: ${EVENT_LOG_RULES[rule]}`, () => {
       const found = new Set<string>();
       for (let seed = firstSeed; seed < firstSeed + 40 && !found.has(rule); seed++) {
-        const run = runFuzzSeed(seed, { switches: [name], maxEvents: 1500 });
-        if (run.kind !== 'failed') for (const p of checkRun(run).problems) found.add(p.rule);
+        const run = searchSeed(seed, { switches: [name], maxEvents: 1500 }).worst;
+        if (run !== null) for (const p of checkRun(run).problems) found.add(p.rule);
       }
       expect([...found]).toContain(rule);
     });

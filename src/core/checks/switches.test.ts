@@ -4,8 +4,8 @@ import { PAXOS_RULE_SWITCH_NAMES, type PaxosRuleSwitch } from '../../protocols/p
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import type { EventRecord } from '../sim/events.ts';
 import type { SimulationInput } from '../sim/inputs.ts';
-import { PAXOS_VIOLATION_SEEDS } from '../search/known-seeds-testing.ts';
-import { runFuzzSeed, DEFAULT_FUZZ_OPTIONS } from '../search/run-seed.ts';
+import { hasLongSearch } from '../search/guided/guided-search.ts';
+import { failingRunOf, PAXOS_VIOLATION_SEEDS } from '../search/known-seeds-testing.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import { PAXOS_CHECK_TITLES } from '../../protocols/paxos/checks/titles.ts';
 import { PaxosChecks } from '../../protocols/paxos/checks/paxos-checks.ts';
@@ -13,9 +13,10 @@ import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts
 
 describe('every rule switch causes a detected violation', () => {
   for (const name of PAXOS_RULE_SWITCH_NAMES)
-    it.each(Object.entries(PAXOS_VIOLATION_SEEDS[name].byInvariant))(`${name}: detected by %s on its own, in seed %i`, (id, seed) => {
-      expect(runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, switches: [name], only: [id] }).violation?.invariant).toBe(id);
-    });
+    for (const [id, seed] of Object.entries(PAXOS_VIOLATION_SEEDS[name].byInvariant))
+      it(`${name}: detected by ${id} on its own, in seed ${seed}`, { tags: hasLongSearch(seed) ? ['slow'] : [] }, () => {
+        expect(failingRunOf(seed, { switches: [name], only: [id] }).violation?.invariant).toBe(id);
+      });
 
   it('no-drift-bound by I10: a read under an expired lease returns the state before an acknowledged write', () => {
     const found = Array.from({ length: 40 }, (_, i) => staleLeaseRead(i + 1, ['no-drift-bound'])).filter((id) => id === 'I10');
@@ -23,10 +24,10 @@ describe('every rule switch causes a detected violation', () => {
     expect(Array.from({ length: 40 }, (_, i) => staleLeaseRead(i + 1, []))).toEqual(Array.from({ length: 40 }, () => null));
   });
 
-  it('the first violation names its nodes and two facts in complete sentences', () => {
+  it('the first violation names its nodes and two facts in complete sentences', { tags: ['slow'] }, () => {
     for (const name of PAXOS_RULE_SWITCH_NAMES) {
       const seed = PAXOS_VIOLATION_SEEDS[name].any[0];
-      const v = runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, switches: [name] }).violation!;
+      const v = failingRunOf(seed, { switches: [name] }).violation!;
       expect(Object.keys(PAXOS_CHECK_TITLES)).toContain(v.invariant);
       expect(v.nodes.length).toBeGreaterThan(0);
       for (const sentence of [v.says, ...v.facts]) expect(sentence).toMatch(/^\S.{10,200}\.$/);

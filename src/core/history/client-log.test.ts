@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import type { RunHeader } from '../sim/inputs.ts';
 import { PAXOS_VIOLATION_SEEDS } from '../search/known-seeds-testing.ts';
-import { runFuzzSeed, DEFAULT_FUZZ_OPTIONS } from '../search/run-seed.ts';
+import { DEFAULT_FUZZ_OPTIONS } from '../search/run-seed.ts';
+import { searchSeed } from '../search/search-seed.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import { ClientHistory, MAX_HISTORY_OPERATIONS } from '../checks/linearizability/client-history.ts';
 import { checkClientHistory, checkTimelineLinearizable } from './client-log.ts';
@@ -63,8 +64,8 @@ describe('client history check', () => {
 
   it('reports the smallest non-linearizable window when reads skip the quorum (Q2 disabled)', () => {
     for (let seed = PAXOS_VIOLATION_SEEDS['read-without-quorum'].byInvariant['I10']!; seed <= 400; seed++) {
-      const found = runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, switches: ['read-without-quorum'], only: ['I10'] });
-      if (found.violation?.invariant !== 'I10') continue;
+      const found = searchSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, switches: ['read-without-quorum'], only: ['I10'] }).worst;
+      if (found?.violation?.invariant !== 'I10') continue;
       // The invariant check fails when the reply is sent, but the client history records the reply only when it arrives.
       const history = new ClientHistory();
       const world = makePaxosWorld(found.header);

@@ -1,8 +1,7 @@
 // A violating run from the search, once shrunk and written as a scenario, must reproduce the same violation.
 import { describe, expect, it } from 'vitest';
 import { PAXOS_RULE_SWITCH_NAMES, type PaxosRuleSwitch } from '../../protocols/paxos/algorithm/switches.ts';
-import { PAXOS_VIOLATION_SEEDS } from '../search/known-seeds-testing.ts';
-import { runFuzzSeed, DEFAULT_FUZZ_OPTIONS } from '../search/run-seed.ts';
+import { failingRunOf, PAXOS_VIOLATION_SEEDS } from '../search/known-seeds-testing.ts';
 import { shrinkFailingRun, type FailingRun } from '../search/shrink.ts';
 import { loadAndSetUpScenario } from './open-scenario.ts';
 import { violatingRunToScenario } from './write-scenario.ts';
@@ -10,7 +9,7 @@ import { violatingRunToScenario } from './write-scenario.ts';
 const SHRINK_ATTEMPTS = 120;
 
 function violatingRun(name: PaxosRuleSwitch, seed: number): FailingRun {
-  const { header, journal, violation } = runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, switches: [name] });
+  const { header, journal, violation } = failingRunOf(seed, { switches: [name] });
   expect(violation).not.toBeNull();
   return { header, journal, violation: violation! };
 }

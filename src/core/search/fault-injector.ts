@@ -23,7 +23,6 @@ const SCRIPT_PPM = 200_000;
 
 /** Fault kinds to favor when a rule is disabled, for bugs that uniformly random faults rarely expose. */
 const FAULTS_BY_SWITCH: Partial<Record<AnyRuleSwitch, readonly FaultKind[]>> = {
-  'read-without-quorum': ['depose', 'heal'],
   'no-drift-bound': ['depose', 'heal', 'campaign'],
   'two-memberships': ['reshape', 'add-node'],
   'forget-lease-holders': ['alone'],

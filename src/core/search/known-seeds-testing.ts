@@ -2,35 +2,45 @@
 // After a change to the engine or the search, `npm run fuzz -- --switch NAME --all` lists replacements.
 import type { PaxosRuleSwitch } from '../../protocols/paxos/algorithm/switches.ts';
 import type { RaftRuleSwitch } from '../../protocols/raft/algorithm/settings.ts';
+import { assert } from '../../base/assert.ts';
+import { DEFAULT_FUZZ_OPTIONS, type FuzzOptions, type FuzzSeedOutcome } from './run-seed.ts';
+import { searchSeed } from './search-seed.ts';
+
+/** Returns the failing run of a seed, whether the random run or the guided search finds it. */
+export function failingRunOf(seed: number, options: Partial<FuzzOptions>): FuzzSeedOutcome {
+  const { worst } = searchSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, ...options });
+  assert(worst !== null, 'a known seed has a failing run', { seed });
+  return worst;
+}
 
 export interface ViolatingSeeds {
-  /** Two fuzzing seeds whose runs violate some safety invariant when the protocol rule is disabled. */
-  readonly any: readonly [number, number];
+  /** Fuzzing seeds whose runs violate some safety invariant when the protocol rule is disabled. */
+  readonly any: readonly [number, ...number[]];
   /** For each invariant that must detect the disabled rule, a seed that violates it when other invariants are ignored. */
   readonly byInvariant: Readonly<Record<string, number>>;
 }
 
 export const PAXOS_VIOLATION_SEEDS: Readonly<Record<PaxosRuleSwitch, ViolatingSeeds>> = {
-  'adopt-stale-stop': { any: [0, 0], byInvariant: {} },
-  'keep-read-confirmed': { any: [0, 0], byInvariant: {} },
-  'overwrite-lease': { any: [0, 0], byInvariant: {} },
-  'promise-before-sync': { any: [5, 12], byInvariant: { I3: 5, I4: 15 } },
+  'adopt-stale-stop': { any: [100], byInvariant: { I5: 100 } },
+  'keep-read-confirmed': { any: [70], byInvariant: { I11: 70 } },
+  'overwrite-lease': { any: [10], byInvariant: { I10: 10 } },
+  'promise-before-sync': { any: [5, 12], byInvariant: { I3: 5, I4: 39 } },
   'vote-before-sync': { any: [1, 4], byInvariant: { I3: 4, I4: 1, I1: 8, I9: 8 } },
   'own-value': { any: [1, 4], byInvariant: { I5: 1, I1: 1 } },
   'skip-phase-1': { any: [1, 4], byInvariant: { I5: 1, I1: 1 } },
   'small-quorum': { any: [1, 4], byInvariant: { I6: 1, I1: 5 } },
-  'reuse-ballot': { any: [19, 20], byInvariant: { I2: 19 } },
+  'reuse-ballot': { any: [19, 31], byInvariant: { I2: 19 } },
   'ignore-promise': { any: [1, 4], byInvariant: { I3: 1 } },
   'reply-early': { any: [1, 2], byInvariant: { I9: 1 } },
   'checkpoint-past-chosen': { any: [1, 2], byInvariant: { I12: 1, I7: 263 } },
   'truncate-early': { any: [1, 2], byInvariant: { I4: 28, I12: 1 } },
   'forget-sessions': { any: [1, 3], byInvariant: { I8: 1 } },
   'no-drift-bound': { any: [30, 42], byInvariant: { I11: 30 } },
-  'lease-below-gap': { any: [492, 642], byInvariant: { I10: 492 } },
+  'lease-below-gap': { any: [642], byInvariant: { I10: 642 } },
   'forget-lease-holders': { any: [12, 160], byInvariant: { I10: 12 } },
-  'follow-old-leader': { any: [203, 290], byInvariant: { I11: 203 } },
-  'read-without-quorum': { any: [147, 261], byInvariant: { I10: 147 } },
-  'two-memberships': { any: [60, 63], byInvariant: { I13: 60, I1: 4640 } },
+  'follow-old-leader': { any: [203], byInvariant: { I11: 203 } },
+  'read-without-quorum': { any: [3], byInvariant: { I10: 3 } },
+  'two-memberships': { any: [60, 63], byInvariant: { I13: 60, I1: 5 } },
   'apply-past-gap': { any: [1, 2], byInvariant: { I6: 1, I7: 1 } },
   'no-dedup': { any: [1, 2], byInvariant: { I8: 1 } },
   amnesia: { any: [9, 17], byInvariant: { I3: 158, I4: 9 } },
@@ -38,12 +48,12 @@ export const PAXOS_VIOLATION_SEEDS: Readonly<Record<PaxosRuleSwitch, ViolatingSe
 };
 
 export const RAFT_VIOLATION_SEEDS: Readonly<Record<RaftRuleSwitch, number>> = {
-  'vote-twice': 2,
+  'vote-twice': 1,
   'any-log': 1,
-  'no-consistency-check': 1,
-  'commit-earlier-terms': 1,
-  'read-without-quorum': 59,
-  'no-joint-consensus': 1,
+  'no-consistency-check': 3,
+  'commit-earlier-terms': 46,
+  'read-without-quorum': 2,
+  'no-joint-consensus': 3,
   'overlapping-changes': 1,
   'change-before-commit': 1,
   'lease-after-transfer': 1,

@@ -67,7 +67,6 @@ const LEASE_CONFIG: Partial<WorldConfig> = {
 // Returns settings that expose a disabled rule, such as reads for a read rule or clock drift for a lease rule.
 function settingsForSwitches(switches: readonly AnyRuleSwitch[]): Partial<WorldConfig> {
   const reading = { readPercent: 50, clients: 8, keys: 1, thinkMicros: 2_000 };
-  if (switches.includes('read-without-quorum')) return { ...reading, readMode: 'quorum' };
   // This bug needs slots to be chosen above a log gap while a follower is granted a read lease.
   if (switches.includes('lease-below-gap'))
     return {

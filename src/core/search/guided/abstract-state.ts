@@ -7,7 +7,14 @@ import { localTime } from '../../sim/clock.ts';
 import { nodeStateReaderOf } from '../../sim/reader.ts';
 import type { AnySimNode } from '../../sim/sim-node.ts';
 import type { AnyWorld } from '../../sim/world.ts';
-import { excludesInitialMembers, hasOutdatedConfiguration, newestAppliedConfiguration } from '../configurations.ts';
+import {
+  excludesInitialMembers,
+  hasOutdatedConfiguration,
+  newestAppliedConfiguration,
+  type AppliedConfiguration,
+} from '../configurations.ts';
+import { nextUint32, type RandomStream } from '../../../base/prng.ts';
+import { compareBallots, sameBallot } from '../../../protocols/common/ballot.ts';
 
 /** A bitmask of hazards. */
 export type AbstractState = number;
@@ -15,32 +22,36 @@ export type AbstractState = number;
 const HAZARD = {
   /** A slot is chosen above an unchosen slot. */
   gap: 1 << 0,
-  /** A node stores a configuration entry that is not chosen. */
-  unchosenConfiguration: 1 << 1,
-  /** Two nodes store different entries in an unchosen slot. */
-  conflictingVotes: 1 << 2,
-  /** A leader lacks an unchosen entry that another node stores. */
-  hiddenVote: 1 << 3,
-  /** A majority of the newest configuration lacks the last chosen entry, which follows that configuration's entry. */
-  chosenInMinority: 1 << 4,
-  /** A majority of one node's configuration can be disjoint from a majority of the newest configuration. */
-  disjointMajorities: 1 << 5,
-  /** The nodes with an outdated configuration are a majority of that configuration. */
-  outdatedMajority: 1 << 6,
-  outdatedLeader: 1 << 7,
-  severalLeaders: 1 << 8,
-  /** A leader lacks the last chosen entry. */
-  staleLeader: 1 << 9,
-  /** A node holds a lease while a node other than its own leader leads. */
-  contestedLease: 1 << 10,
-  /** A follower holds a lease and lacks the last chosen entry. */
-  staleLeaseHolder: 1 << 11,
-  /** A message is held whose sender is not the leader of its receiver. */
-  lateMessage: 1 << 12,
-  allMembersReplaced: 1 << 13,
   /** The last chosen slot was chosen before its predecessor. */
-  filledGap: 1 << 14,
+  filledGap: 1 << 1,
+  /** A node stores an unchosen configuration whose majorities can be disjoint from those of the newest configuration. */
+  unchosenConfiguration: 1 << 2,
+  /** A member has an outdated configuration whose majorities can be disjoint from those of the newest configuration. */
+  outdatedMember: 1 << 3,
+  /** Such a member is a leader. */
+  outdatedLeader: 1 << 4,
+  /** A majority of the newest configuration has promised exactly the ballot of that leader. */
+  supportedOutdatedLeader: 1 << 5,
+  /** A leader has a rival with a higher ballot, but a majority of its own configuration would still accept it. */
+  splitBrain: 1 << 6,
+  /** A node holds a lease while a node other than its own leader leads. */
+  contestedLease: 1 << 7,
+  /** A follower holds a lease and lacks the last chosen entry. */
+  staleLeaseHolder: 1 << 8,
+  /** Two nodes store different entries in an unchosen slot. */
+  conflictingVotes: 1 << 9,
+  /** A leader lacks the last chosen entry. */
+  staleLeader: 1 << 10,
+  /** A message is held whose sender is not the leader of its receiver. */
+  lateMessage: 1 << 11,
+  allMembersReplaced: 1 << 12,
 } as const;
+
+/** These hazards combine freely with all others, so each of them doubles the number of abstract states. */
+const FREQUENT_HAZARDS = HAZARD.conflictingVotes | HAZARD.staleLeader | HAZARD.lateMessage | HAZARD.allMembersReplaced;
+
+/** Returns the hazards that one seed observes. Each frequent hazard is included in a quarter of the seeds. */
+export const randomObservedHazards = (s: RandomStream): AbstractState => ~FREQUENT_HAZARDS | (nextUint32(s) & nextUint32(s));
 
 /** Number of unchosen slots that are compared between nodes. */
 const MAX_COMPARED_SLOTS = 4;
@@ -54,13 +65,14 @@ export function countHazards(state: AbstractState): number {
 export function abstractStateOf(world: AnyWorld, checks: InvariantChecks): AbstractState {
   const reader = nodeStateReaderOf(world);
   const leaders = world.nodes.filter((n) => n.status === 'up' && n.node.role === 'leader');
+  const newest = newestAppliedConfiguration(world);
   const lastSlot = checks.lastChosen();
   const lastEntry = checks.chosen(lastSlot)?.entry;
   const isStale = ({ node }: AnySimNode): boolean =>
     lastEntry !== undefined && node.commitIndex < lastSlot && !isSameVote(reader.vote(node, lastSlot)?.entry, lastEntry);
-  let state = logHazards(world, checks, leaders) | membershipHazards(world, leaders, lastSlot, isStale);
+  let state = logHazards(world, checks, newest.members) | membershipHazards(world, leaders, newest);
   if ((checks.chosen(lastSlot - 1)?.event ?? 0) > (checks.chosen(lastSlot)?.event ?? Infinity)) state |= HAZARD.filledGap;
-  if (leaders.length > 1) state |= HAZARD.severalLeaders;
+  if (leaders.length > 1 && leaders.some((leader) => isDeposedWithMajority(world, leader, leaders))) state |= HAZARD.splitBrain;
   if (leaders.some(isStale)) state |= HAZARD.staleLeader;
   if (world.agenda.held().some((f) => world.nodes[f.to - 1]?.node.leader !== f.from)) state |= HAZARD.lateMessage;
   if (world.config.leaseMicros === 0) return state;
@@ -75,7 +87,7 @@ export function abstractStateOf(world: AnyWorld, checks: InvariantChecks): Abstr
 
 const isSameVote = (vote: Entry | undefined, entry: Entry): boolean => vote !== undefined && sameEntry(vote, entry);
 
-function logHazards(world: AnyWorld, checks: InvariantChecks, leaders: readonly AnySimNode[]): AbstractState {
+function logHazards(world: AnyWorld, checks: InvariantChecks, members: readonly NodeId[]): AbstractState {
   const reader = nodeStateReaderOf(world);
   let firstOpen: Slot = 1 + world.nodes.reduce((max, n) => Math.max(max, n.node.commitIndex), 0);
   while (checks.chosen(firstOpen) !== undefined) firstOpen++;
@@ -87,9 +99,8 @@ function logHazards(world: AnyWorld, checks: InvariantChecks, leaders: readonly 
       const entry = reader.vote(node, slot)?.entry;
       if (entry === undefined) continue;
       first ??= entry;
-      if (entry.type === 'configuration') state |= HAZARD.unchosenConfiguration;
+      if (entry.type === 'configuration' && allowsDisjointMajorities(entry.members, members)) state |= HAZARD.unchosenConfiguration;
       if (!sameEntry(first, entry)) state |= HAZARD.conflictingVotes;
-      if (leaders.some((leader) => !isSameVote(reader.vote(leader.node, slot)?.entry, entry))) state |= HAZARD.hiddenVote;
     }
   }
   return state;
@@ -102,24 +113,25 @@ const isMajority = (members: readonly NodeId[], includes: (id: NodeId) => boolea
 const allowsDisjointMajorities = (a: readonly NodeId[], b: readonly NodeId[]): boolean =>
   a.filter((id) => b.includes(id)).length <= ((a.length - 1) >> 1) + ((b.length - 1) >> 1);
 
-function membershipHazards(
-  world: AnyWorld,
-  leaders: readonly AnySimNode[],
-  lastSlot: Slot,
-  isStale: (n: AnySimNode) => boolean,
-): AbstractState {
+function membershipHazards(world: AnyWorld, leaders: readonly AnySimNode[], newest: AppliedConfiguration): AbstractState {
   const reader = nodeStateReaderOf(world);
-  const newest = newestAppliedConfiguration(world);
   let state = excludesInitialMembers(world, newest.members) ? HAZARD.allMembersReplaced : 0;
-  if (newest.slot === 0) return state;
-  if (lastSlot > newest.slot && isMajority(newest.members, (id) => isStale(world.node(id)))) state |= HAZARD.chosenInMinority;
-  const outdated = world.nodes.filter((n) => hasOutdatedConfiguration(world, n, newest));
-  for (const n of outdated) {
+  for (const n of world.nodes) {
+    if (!hasOutdatedConfiguration(world, n, newest)) continue;
     const members = reader.members(n.node);
-    if (!members.includes(n.id)) continue;
-    if (leaders.includes(n)) state |= HAZARD.outdatedLeader;
-    if (allowsDisjointMajorities(members, newest.members)) state |= HAZARD.disjointMajorities;
-    if (isMajority(members, (id) => outdated.includes(world.node(id)))) state |= HAZARD.outdatedMajority;
+    if (!members.includes(n.id) || !allowsDisjointMajorities(members, newest.members)) continue;
+    state |= HAZARD.outdatedMember;
+    if (!leaders.includes(n)) continue;
+    state |= HAZARD.outdatedLeader;
+    const ballot = reader.ballot(n.node);
+    if (isMajority(newest.members, (id) => sameBallot(reader.promised(world.node(id).node), ballot)))
+      state |= HAZARD.supportedOutdatedLeader;
   }
   return state;
+}
+
+function isDeposedWithMajority(world: AnyWorld, leader: AnySimNode, leaders: readonly AnySimNode[]): boolean {
+  const reader = nodeStateReaderOf(world);
+  const hasHigherBallot = ({ node }: AnySimNode): boolean => compareBallots(reader.promised(node), reader.ballot(leader.node)) > 0;
+  return leaders.some(hasHigherBallot) && isMajority(reader.members(leader.node), (id) => !hasHigherBallot(world.node(id)));
 }

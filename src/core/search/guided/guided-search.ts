@@ -1,13 +1,13 @@
-// A search steered by coverage. It archives a copy of the run whenever the run enters an abstract state, and repeatedly continues the copy
+// A search steered by coverage. It archives a copy of the run after each step and each change of the abstract state, and repeatedly continues the copy
 // from the rarest state. The archive belongs to one seed, so a result depends on neither other seeds nor the number of processes.
-import { makeRandomStream, nextUint32, randomBelow, type RandomStream } from '../../../base/prng.ts';
+import { makeRandomStream, randomBelow, type RandomStream } from '../../../base/prng.ts';
 import type { Violation } from '../../sim/events.ts';
 import type { InputJournalEntry } from '../../sim/inputs.ts';
 import { CheckedRun } from '../checked-run.ts';
 import { OptionPairCollector } from '../option-pairs.ts';
 import { baseConfigOf, DEFAULT_FUZZ_OPTIONS, finishRun, runToOutcome, type FuzzOptions, type FuzzSeedOutcome } from '../run-seed.ts';
 import { addContinuation, addOptionPairs, emptyFuzzTotals, type FuzzTotals } from '../search-totals.ts';
-import { abstractStateOf, type AbstractState } from './abstract-state.ts';
+import { abstractStateOf, randomObservedHazards, type AbstractState } from './abstract-state.ts';
 import { randomQuietConfig } from './quiet-config.ts';
 import { randomStepMix, runRandomStep, type StepMix } from './random-step.ts';
 import { StateArchive } from './state-archive.ts';
@@ -28,8 +28,10 @@ const LONG_BUDGET_PER_STATE = 3;
 const MAX_LONG_BUDGET = 100;
 const SHORT_BUDGET = 1;
 /** Number of exhaustive explorations that end a long search. */
-const LONG_EXPLORATIONS = 4;
+const LONG_EXPLORATIONS = 2;
 const MAX_STEPS_PER_CONTINUATION = 2;
+
+export const hasLongSearch = (seed: number): boolean => seed % LONG_SEARCH_INTERVAL === 0;
 
 export const runGuidedSearch = (seed: number, options: FuzzOptions, explore?: ExhaustiveExplorer): FuzzTotals =>
   new GuidedSearch(seed, options).search(explore);
@@ -40,7 +42,6 @@ class GuidedSearch {
   private readonly totals = emptyFuzzTotals();
   private readonly stream: RandomStream;
   private readonly archive: StateArchive;
-  /** Each seed observes a random subset of the hazards, so that its budget is spent on few states (swarm testing). */
   private readonly observedHazards: AbstractState;
   private readonly mix: StepMix;
   private readonly pairs: OptionPairCollector;
@@ -48,9 +49,9 @@ class GuidedSearch {
   constructor(seed: number, options: FuzzOptions) {
     const root = CheckedRun.start(randomQuietConfig(baseConfigOf(seed, options)), options.only);
     this.options = options;
-    this.isLong = seed % LONG_SEARCH_INTERVAL === 0;
+    this.isLong = hasLongSearch(seed);
     this.stream = makeRandomStream(seed, 'guided steps');
-    this.observedHazards = nextUint32(this.stream);
+    this.observedHazards = randomObservedHazards(this.stream);
     this.mix = randomStepMix(this.stream);
     this.pairs = new OptionPairCollector(root.world.config);
     this.archive = new StateArchive(this.stream);
@@ -85,15 +86,15 @@ class GuidedSearch {
   private runSteps(run: CheckedRun, initial: AbstractState): void {
     const { stream, archive, options } = this;
     let previous = initial;
-    const archiveIfChanged = (): void => {
+    const observe = (isStepComplete: boolean): void => {
       if (run.violation !== null || run.world.events >= options.maxEvents) return;
       const state = abstractStateOf(run.world, run.checks) & this.observedHazards;
-      if (state !== previous) archive.add(state, run);
+      if (isStepComplete || state !== previous) archive.add(state, run);
       previous = state;
     };
     for (let steps = 1 + randomBelow(stream, MAX_STEPS_PER_CONTINUATION); steps > 0 && run.violation === null; steps--) {
-      runRandomStep(run, this.mix, stream, archiveIfChanged);
-      archiveIfChanged();
+      runRandomStep(run, this.mix, stream, () => observe(false));
+      observe(true);
     }
   }
 

@@ -28,7 +28,7 @@ const TASK_WEIGHT_CHOICES: Readonly<Record<Task, readonly number[]>> = {
   read: [0, 1],
   transfer: [0, 0, 3],
   restart: [0, 0, 1],
-  wait: [1, 2],
+  wait: [2, 4],
 };
 
 /** The choices that stay fixed for all steps of a seed. */
@@ -99,7 +99,7 @@ class RandomStep {
     const reader = nodeStateReaderOf(world);
     const members = world.nodes.filter((n) => reader.membership(n.node) === 'member' && !isConfiguredWitness(world.config, n.id));
     const leaders = world.nodes.filter((n) => this.leads(n.id));
-    const preferred = randomChance(stream, Math.min(2, leaders.length) * 250_000) ? leaders : members;
+    const preferred = randomChance(stream, 300_000) && leaders.length > 0 ? leaders : members;
     return pickRandom(stream, preferred.length > 0 ? preferred : world.nodes).id;
   }
 

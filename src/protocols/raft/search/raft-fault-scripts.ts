@@ -56,22 +56,6 @@ function* untilCommitted(world: AnyWorld, id: NodeId): Steps {
   return yield* until(() => world.node(id).node.commitIndex >= last);
 }
 
-// Rule RC2, Figure 8 of the Raft paper: two leaders each append an unreplicated entry, then lead again in the same order.
-function* alternateLeaders(world: AnyWorld, s: RandomStream): FaultScript {
-  const [a, b] = leaderThenMembers(world, s);
-  if (a === undefined || b === undefined) return;
-  for (const [leader, next] of [
-    [a, b],
-    [b, a],
-  ] as const) {
-    yield [partitionOff(world, [leader]), write(leader)];
-    if (!(yield* elect(world, next))) return;
-  }
-  yield* untilCommitted(world, a);
-  yield [partitionOff(world, [a])];
-  yield* elect(world, b);
-}
-
 // Rules RM3, RM4: a leader in a minority partition shrinks the cluster to that minority, at once or one server at a time. The majority
 // elects another leader.
 function* shrinkToMinority(world: AnyWorld, s: RandomStream): FaultScript {
@@ -146,8 +130,6 @@ export interface FaultScriptSet {
 }
 
 const SCRIPTS_BY_SWITCH: Partial<Record<AnyRuleSwitch, FaultScriptSet>> = {
-  'commit-earlier-terms': { scripts: [alternateLeaders], config: EASY_ELECTION_CONFIG },
-  'no-joint-consensus': { scripts: [shrinkToMinority], config: EASY_ELECTION_CONFIG },
   'overlapping-changes': { scripts: [shrinkToMinority], config: EASY_ELECTION_CONFIG },
   'change-before-commit': { scripts: [removeEachOther], config: { ...EASY_ELECTION_CONFIG, nodes: 4 } },
   'lease-after-transfer': {

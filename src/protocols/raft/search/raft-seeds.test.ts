@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
 import type { AnyRuleSwitch } from '../../help.ts';
-import { RAFT_VIOLATION_SEEDS } from '../../../core/search/known-seeds-testing.ts';
+import { failingRunOf, RAFT_VIOLATION_SEEDS } from '../../../core/search/known-seeds-testing.ts';
 import {
   replayRun,
   runFuzzSeed,
@@ -13,8 +13,7 @@ import {
 } from '../../../core/search/run-seed.ts';
 import { shrinkFailingRun } from '../../../core/search/shrink.ts';
 
-const runRaftSeed = (seed: number, switches: readonly AnyRuleSwitch[] = []): FuzzSeedOutcome =>
-  runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol: 'raft', switches });
+const runRaftSeed = (seed: number): FuzzSeedOutcome => runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol: 'raft' });
 
 describe('Raft with all rules enabled', () => {
   for (const { seeds, label, tags } of seedRangesByTier({ quick: 30, slow: 100, soak: 300 }))
@@ -30,7 +29,7 @@ describe('Raft with all rules enabled', () => {
 
 describe('Raft with one rule disabled', () => {
   it.each(Object.entries(RAFT_VIOLATION_SEEDS))('%s: a check fails in seed %i, also in the minimized run', (rule, seed) => {
-    const o = runRaftSeed(seed, [rule as AnyRuleSwitch]);
+    const o = failingRunOf(seed, { protocol: 'raft', switches: [rule as AnyRuleSwitch] });
     expect(o.violation).not.toBeNull();
     const { header, journal, violation } = shrinkFailingRun({ ...o, violation: o.violation! }, 20);
     expect(replayRun(header, journal, violation.event + 1).violation?.invariant).toBe(o.violation!.invariant);
