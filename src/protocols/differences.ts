@@ -6,7 +6,7 @@ import { CONFIG_FIELDS, CONFIG_FIELD_NAMES } from '../core/sim/fields.ts';
 import { protocolUsesSetting } from './catalog.ts';
 import { usesEngine4 } from './common/known-faults.ts';
 
-/** `config` is the configuration of the Multi-Paxos run. */
+/** `config` is the configuration of the Multi-Paxos run, with the α that is in effect. */
 const DIFFERENCES: readonly (readonly [applies: (config: WorldConfig) => boolean, text: string])[] = [
   [
     (c) => usesEngine4({ settings: c }),

@@ -52,10 +52,12 @@ function twoSidedPValue(t: number, degrees: number): number {
   return Math.sqrt(1 - cosSquared) * sum;
 }
 
-/** Formats the lowest and the highest value, as in `20 ms to 31 ms`. */
+/** Formats the lowest and the highest value, as in `20 to 31 ms`. */
 export function formatSampleRange(sample: SeedSample, format: (value: number) => string): string {
   const [min, max] = [format(Math.min(...sample)), format(Math.max(...sample))];
-  return min === max ? `always ${min}` : `${min} to ${max}`;
+  if (min === max) return `always ${min}`;
+  const [number, unit] = min.split(' ');
+  return `${unit !== undefined && max.endsWith(` ${unit}`) ? number! : min} to ${max}`;
 }
 
 export interface NamedSample {

@@ -85,7 +85,7 @@ it('costs: shows the spread over seeds, and names only measurable differences', 
   expect(answer).not.toMatch(/higher in (Raft|Multi-Paxos) than/);
   const otherMessages = tables[0]!.rows.find(([name]) => name!.text === 'Other messages per second')!;
   expect(otherMessages.at(-1)!.text).toMatch(/^Higher in Multi-Paxos with BLE than in Multi-Paxos and Raft; no measurable difference/);
-  expect(tables[1]!.rows[0]![1]!.details).toEqual([expect.stringMatching(/^\d+ ms to \d+ ms$/)]);
+  expect(tables[1]!.rows[0]![1]!.details).toEqual([expect.stringMatching(/^\d+ to \d+ ms$/)]);
 });
 
 it.each(['leader', 'costs'] as const)('%s: draws no conclusion from one seed', (topic) => {

@@ -132,6 +132,6 @@ function cellOf(outages: readonly OutageMeasurement[], claim: readonly string[])
 function describeDowntime(outages: readonly OutageMeasurement[]): string {
   const downs = outages.map((o) => o.downTimeouts);
   const leaders = Math.round(sampleMean(outages.map((o) => o.leaders)));
-  const range = downs.length > 1 ? `, range ${formatSampleRange(downs, formatTimeouts)}` : '';
+  const range = new Set(downs.map(formatTimeouts)).size > 1 ? `, range ${formatSampleRange(downs, formatTimeouts)}` : '';
   return `Downtime ${formatTimeouts(sampleMean(downs))}${range}, ${pluralize(leaders, 'new leader')}`;
 }

@@ -128,7 +128,7 @@ export function summarizeSweep({ points }: SweepResult, format: (value: SettingV
   return sentences.join(' ');
 }
 
-/** Names the values whose throughput is measurably higher than at some other value, and lower than at none. */
+/** Compares the throughput at each value with the highest mean throughput. */
 function describeThroughput(points: readonly SweepPoint[], format: (value: SettingValue) => string): string {
   const all = points.map((p) => ({ name: format(p.value), sample: sampleOfPoint(p, (run) => run.perSecond) }));
   const describeRates = (some: typeof all): string => {
@@ -139,12 +139,13 @@ function describeThroughput(points: readonly SweepPoint[], format: (value: Setti
     return `${range.replace('always ', '')} replies per second`;
   };
   if (all[0]!.sample.length < MIN_SEEDS) return `Throughput: ${describeRates(all)}. ${TOO_FEW_SEEDS_TEXT}`;
-  const isHigher = (a: SeedSample, b: SeedSample): boolean => compareSamples(a, b, all.length) === 'higher';
-  const best = all.filter((a) => all.some((b) => isHigher(a.sample, b.sample)) && !all.some((b) => isHigher(b.sample, a.sample)));
-  if (best.length === 0) return `There is no measurable difference in throughput (${describeRates(all)}).`;
-  const lower = all.filter((b) => best.every((a) => isHigher(a.sample, b.sample)));
-  const describe = (some: typeof all): string => `${formatWordList(some.map(({ name }) => name))} (${describeRates(some)})`;
-  return `Throughput is higher at ${describe(best)} than at ${lower.length === 0 ? 'some other values' : describe(lower)}.`;
+  const top = all.reduce((a, b) => (sampleMean(b.sample) > sampleMean(a.sample) ? b : a));
+  const lower = all.filter(({ sample }) => compareSamples(sample, top.sample, all.length) === 'lower');
+  if (lower.length === 0) return `There is no measurable difference in throughput (${describeRates(all)}).`;
+  const namesOf = (some: typeof all): string => formatWordList(some.map(({ name }) => name));
+  const tied = all.filter((a) => a !== top && !lower.includes(a));
+  const ties = tied.length === 0 ? '' : ` There is no measurable difference from ${top.name} at ${namesOf(tied)}.`;
+  return `Throughput is higher at ${top.name} (${describeRates([top])}) than at ${namesOf(lower)} (${describeRates(lower)}).${ties}`;
 }
 
 /** Describes a chart as text, for its accessible label. */

@@ -41,6 +41,12 @@ describe.each(['multi-paxos', 'raft'])('a write in %s whose leader crashes', (pr
   });
 });
 
+it('says that α limits the window only if the window grew in a running cluster', () => {
+  const caveatsOf = (scenario: string): string => compare(scenario, { protocol: 'raft' }).caveats.join();
+  expect(caveatsOf('cluster 3\nset window=32\nrun 10ms')).toContain('α limits the window');
+  expect(caveatsOf('cluster 3 window=32\nrun 10ms')).not.toContain('α');
+});
+
 describe('repeating a comparison with other seeds', () => {
   const CRASH = 'cluster 3 clients=2\ntimeout n1\nrun 300ms\ncrash n1\nrun 600ms';
 

@@ -101,7 +101,7 @@ export function* runWhatIf(options: WhatIfOptions): Generator<WhatIfPhaseProgres
   const repetitions = options.repeat === true ? yield* withProgress('repeating', repeatWithOtherSeeds(plan)) : null;
   const difference = firstRunDifference(original.account, alternative.account);
   const verdict = compareRunResults(a, b, retold.ends, changesProtocol ? retold.skipped.length : 0, repetitions);
-  const caveats = describeImplementationDifferences([a.config, b.config]);
+  const caveats = describeImplementationDifferences([original, alternative].map(effectiveConfigOf));
   return ok({ story: script, leftOut, retold, sides: [original, alternative], until, difference, verdict, repetitions, caveats });
 }
 
@@ -128,6 +128,12 @@ function forkPointAt(moment: Moment, { journal }: FlattenedRun, change: ConfigCh
     return 'This setting cannot change in a running cluster. Apply the change from the beginning.';
   return { moment, journal: journal.filter((e) => e.event < moment.event), at: moment.at, inputs: configChangeToInputs(config, change) };
 }
+
+/** Returns a run's final settings. A cluster raises `alpha` to the window only when it starts. */
+const effectiveConfigOf = ({ timeline: { live, header } }: ComparedRun): WorldConfig => ({
+  ...live.world.config,
+  alpha: Math.max(header.config.alpha, header.config.window),
+});
 
 const resultOf = ({ timeline, account }: ComparedRun): CompletedRunResult => ({
   config: timeline.live.world.config,
