@@ -44,5 +44,10 @@ it('describes the spread, and the result for every pair', () => {
   expect(describeSampleDifferences(named(100, 101, 100))).toBe('no measurable difference');
   expect(describeSampleDifferences(named(100, 200, 101))).toBe('higher in B than in A and C; no measurable difference between A and C');
   expect([formatSampleRange([3, 1, 2], String), formatSampleRange([2, 2], String)]).toEqual(['1 to 3', 'always 2']);
-  expect([[2_000, 3_000], [900, 3_000]].map((sample) => formatSampleRange(sample, formatDuration))).toEqual(['2 to 3 ms', '900 µs to 3 ms']);
+  expect(
+    [
+      [2_000, 3_000],
+      [900, 3_000],
+    ].map((sample) => formatSampleRange(sample, formatDuration)),
+  ).toEqual(['2 to 3 ms', '900 µs to 3 ms']);
 });

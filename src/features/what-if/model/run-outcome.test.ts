@@ -61,8 +61,8 @@ describe('repeating a comparison with other seeds', () => {
     expect(describeSeedRepetitions(repetitions!)).toMatch(/raises median latency from 4\d.* no measurable difference in .*leaders elected/);
   });
 
-  it('omits from both runs an action that only one protocol can perform', () => {
-    const scenario = 'cluster 3 clients=1\ntimeout n1\nrun 200ms\nrun until in flight 1 Heartbeat\ndrop Heartbeat\nrun 200ms';
+  it('measures every seed although one protocol cannot perform an action', () => {
+    const scenario = 'cluster 3 clients=0 jitter=0\ntimeout n1\nrun 200ms\nrun until in flight 1 Heartbeat\ndrop Heartbeat\nrun 200ms';
     const { verdict, repetitions } = compare(scenario, { protocol: 'raft' }, { repeat: true });
     expect(verdict).toContainEqual({ kind: 'skipped', acts: 1 });
     expect(repetitions).toMatchObject({ kind: 'measured', seeds: 10 });
