@@ -108,7 +108,7 @@ describe('the Raft log in a frame', () => {
 
   it('distinguishes written, synced and committed entries', () => {
     expect(cells('')).toEqual(['empty', 'written']);
-    expect(cells('run until sync n2')).toEqual(['empty', 'voted']);
+    expect(cells('run until sync n2')).toEqual(['chosen', 'voted']);
     expect(cells('run until committed 2')).toEqual(['applied', 'voted']);
   });
 

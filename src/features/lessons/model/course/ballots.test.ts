@@ -36,7 +36,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'n2 promised 1.n1, and 3 ms later it promised 1.n3.': (at) =>
       promisedAt(at, 'n2 promises 1.n3') - promisedAt(at, 'n2 promises 1.n1') === 3,
     'n1 has met the higher ballot too, and has given up its own attempt.': (at) =>
-      hasEventText(at, /^n1 gives up 1\.n1: it has met the higher/),
+      hasEventText(at, /^n1 .*gives up 1\.n1: it has met the higher/),
     'The first promise of n2 is still on its way to n1.': ({ world: w }) => jsonEqual(listInFlightMessages(w, 'Promise'), ['n2>n1']),
     'It says: “I will refuse lower ballots than 1.n1.”': 'reasoning',
     'Suppose n1 had not met 1.n3 yet.': 'reasoning',
@@ -48,7 +48,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       isLeaderWithBallot(at.world, 3, '1.n3') &&
       hasEventText(at, /^n3 leads 1\.n3: n1 and n3 promised it, a quorum\. It proposes t=3 in slot 1/),
     'n1 should wait now, and it would: after a failed attempt a node waits for a random time.': (at) =>
-      hasEventText(at, /^n1 gives up 1\.n1: .*It waits a random time/),
+      hasEventText(at, /^n1 .*gives up 1\.n1: .*It waits a random time/),
     'n1 will ask again at once, with the ballot 2.n1.': 'reasoning',
     'And the message from n3 to n2 will be a little slow.': 'reasoning',
     '2.n1 reaches n2 just before the proposal of n3 does.': 'reasoning',
@@ -56,7 +56,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   refused: {
     'First n3 stopped n1, and now n1 has stopped n3.': (at) =>
-      hasEventText(at, /^n1 gives up 1\.n1/) && hasEventText(at, /^n3 stops leading 1\.n3: it has met the higher ballot 2\.n1/),
+      hasEventText(at, /^n1 .*gives up 1\.n1/) && hasEventText(at, /^n3 .*stops leading 1\.n3: it has met the higher ballot 2\.n1/),
     't=3 has one vote, that of n3 itself.': ({ world: w }) =>
       jsonEqual(
         [1, 2, 3].map((n) => nodeVoteText(w, n, 1)),

@@ -74,8 +74,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'n2 crashed and is back.': ({ world: w }) => isNodeUp(w, 2),
     'Its log was whole: it applied slots 1 to 5 again and lacks nothing.': (at) =>
       hasEventText(at, /^n2 crashes: .* 1 record that was not synced is left on the disk, torn\.$/) &&
-      hasEventText(at, /^n2 restarts from its disk: .* It cuts a torn record off the end of its log/) &&
-      hasEventText(at, /^n2 restarts from its disk: .* It applies slots 1–5\./) &&
+      hasEventText(at, /^n2 cuts a torn record off the end of its log.* It restarts from its disk/) &&
+      hasEventText(at, /^n2 .* restarts from its disk: .* It applies slots 1–5\./) &&
       ['vote 1', 'vote 5', 'vote 6'].every((r) => disk(at.world, 2).includes(r)) &&
       jsonEqual(appliedIndexes(at.world, 2), [7]),
     'n3 lags: a failed link cost it slot 6.': ({ world: w }) =>
@@ -142,7 +142,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       hasEventText(at, /^n1 hears that n2 has a checkpoint of slot 13\.$/) &&
       !isNodeUp(at.world, 3),
     'After 400 ms the two were enough, a quorum, and n1 has cut its log.': (at) =>
-      at.world.now - timeOf(at, /^n1 names slot 13/) === 400_000 &&
+      at.world.now - timeOf(at, /^n1.* names slot 13/) === 400_000 &&
       at.eventTexts.at(-1)!.startsWith('n1 cuts its log up to slot 13: a quorum has a checkpoint there') &&
       jsonEqual(listInFlightMessages(at.world, 'Truncate'), ['n1>n2', 'n1>n3']),
     'Safety does not depend on it: n3 will be given the checkpoint.': 'reasoning',

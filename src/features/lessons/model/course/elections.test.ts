@@ -69,7 +69,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
           hasEventText(at, new RegExp(`^n${n} promises 2\\.n2`)) && hasEventText(at, new RegExp(`^n${n} promises 2\\.n5: 2\\.n5 > 2\\.n2`)),
       ),
     'n2 met 2.n5, and promised it too.': (at) =>
-      hasEventText(at, /^n2 gives up 2\.n2: it has met the higher ballot 2\.n5\. It promises 2\.n5/),
+      hasEventText(at, /^n2 promises 2\.n5.* It gives up 2\.n2: it has met the higher ballot 2\.n5/),
     'Three promises of 2.n5 are on their way to n5.': ({ world: w }) =>
       jsonEqual(listInFlightMessages(w, 'Promise').sort(), ['n2>n5', 'n3>n2', 'n3>n5', 'n4>n2', 'n4>n5']) &&
       w.node(2).node.candidacy === null,
@@ -83,7 +83,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'n5 had its quorum and led 2.n5.': (at) => hasEventText(at, /^n5 leads 2\.n5: n2, n3 and n5 promised it, a quorum\./),
     'A vote for x=2 had been reported in slot 2, so it proposed x=2 there again.': (at) => hasEventText(at, /It adopts x=2 in slot 2/),
     'A millisecond later n2’s Prepare of 3.n2 arrived, and n5 stopped leading.': (at) =>
-      timeOf(at, /^n5 stops leading 2\.n5: it has met the higher ballot 3\.n2/) - timeOf(at, /^n5 leads 2\.n5/) === 1_000,
+      timeOf(at, /^n5 .*stops leading 2\.n5: it has met the higher ballot 3\.n2/) - timeOf(at, /^n5 leads 2\.n5/) === 1_000,
     'n2, n3 and n4 have promised 3.n2 too, and refused n5’s Accept in slot 2.': (at) =>
       [2, 3, 4].every(
         (n) =>
@@ -96,7 +96,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       hasEventText(at, /^n2 leads 3\.n2: .*It adopts x=2 in slot 2: the highest ballot reported was 1\.n1, by n4\./) &&
       jsonEqual(syncedVoteTexts(at.world, 2, 2), ['3.n2 x=2']) &&
       timeOf(at, /^n5’s sync is complete.*Prepare to n1, n2, n3 and n4/) < timeOf(at, /^n2 leads 3\.n2/) &&
-      hasEventText(at, /^n2 stops leading 3\.n2: it has met the higher ballot 4\.n5/) &&
+      hasEventText(at, /^n2 .*stops leading 3\.n2: it has met the higher ballot 4\.n5/) &&
       [3, 4, 5].every((n) => hasEventText(at, new RegExp(`^n${n} refuses n2’s Accept in slot 2`))),
     'Two leaders, one for 1 ms and one for 9 ms, and nothing new is chosen: these are duelling candidates.': (at) => {
       const crash = at.eventTexts.findIndex((t) => t.startsWith('n1 crashes'));
@@ -104,7 +104,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       const count = (kind: string): number => notes.filter((n) => n.kind === kind).length;
       return (
         jsonEqual([count('candidate'), count('lead'), count('chosen')], [4, 2, 0]) &&
-        timeOf(at, /^n2 stops leading/) - timeOf(at, /^n2 leads 3\.n2/) === 9_000
+        timeOf(at, /^n2 .*stops leading/) - timeOf(at, /^n2 leads 3\.n2/) === 9_000
       );
     },
   },

@@ -135,7 +135,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'In slots 4 and 6 it adopts the entry of the highest ballot reported, and proposes it in its own: x=4 and z=6.': (at) =>
       jsonEqual([...at.world.node(3).node.leadership!.reported.keys()].sort(), [4, 6]) &&
       jsonEqual([...at.world.node(3).node.leadership!.proposals.keys()], [4, 5, 6]) &&
-      at.eventTexts.at(-1)!.includes('n3 adopts x=4 in slot 4 and z=6 in slot 6: the highest ballot reported was 1.n1.'),
+      at.eventTexts.at(-1)!.includes('It adopts x=4 in slot 4 and z=6 in slot 6: the highest ballot reported was 1.n1.'),
     'Either may have been chosen, and n3 cannot tell.': 'reasoning',
     'In slot 5 no vote was reported: so nothing is chosen there, and in 1.n1 nothing can be any more.': ({ world: w }) =>
       findChosenByQuorum(w, 5) === null &&

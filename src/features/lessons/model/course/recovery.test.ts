@@ -75,8 +75,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   back: {
     'n3 cut the torn record off.': (at) =>
       isNodeUp(at.world, 3) &&
-      at.eventTexts.at(-1)!.startsWith('n3 restarts from its disk: it replays 5 records.') &&
-      at.eventTexts.at(-1)!.includes('It cuts a torn record off'),
+      at.eventTexts.at(-1)!.includes('It restarts from its disk: it replays 5 records.') &&
+      at.eventTexts.at(-1)!.startsWith('n3 cuts a torn record off'),
     'It took the checkpoint of slot 3: state, session table, and its promise of 1.n1.': ({ world: w }) =>
       w.node(3).node.checkpoint?.index === 3 && promised(w, 3) === '1.n1' && w.node(3).node.checkpoint!.state.sessions.length > 0,
     'Then it took the later records in order: the votes in slots 4, 5 and 6.': ({ world: w }) =>

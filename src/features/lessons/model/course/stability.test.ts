@@ -72,7 +72,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   deposed: {
     'n3 leads 2.n3.': (at) =>
-      isLeaderWithBallot(at.world, 3, '2.n3') && hasEventText(at, /^n1 stops leading 1\.n1: it has met the higher ballot 2\.n3/),
+      isLeaderWithBallot(at.world, 3, '2.n3') && hasEventText(at, /^n1 .*stops leading 1\.n1: it has met the higher ballot 2\.n3/),
     'n3 must first fetch the entry of slot 68, which is known to be chosen, and propose again what was reported in slot 69.': (at) =>
       /asks n4 for the chosen entries from slot 68 on.*It adopts \S+ in slot 69:/.test(at.eventTexts.at(-1)!) &&
       !nodeKnowsSlotChosen(at.world, 3, 68),
