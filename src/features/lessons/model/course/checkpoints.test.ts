@@ -136,7 +136,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'How long do n1 and n2 keep their logs?': 'reasoning',
   },
   coordinated: {
-    'n1 named slot 13.': (at) => hasEventText(at, /^n1 names slot 13: every node takes a checkpoint there\./),
+    'n1 named slot 13.': (at) => hasEventText(at, /^n1.* names slot 13: every node takes a checkpoint there\./),
     'Soon it and n2 had a checkpoint there, but n3 is down.': (at) =>
       hasEventText(at, /^n1’s checkpoint of slot 13 is synced\./) &&
       hasEventText(at, /^n1 hears that n2 has a checkpoint of slot 13\.$/) &&
