@@ -23,6 +23,6 @@ export function stalledRunToScenario({ seed, header, journal, events, why }: Fuz
       '',
       ...run.take(),
     ];
-    return insertEngineDirective([...lines, 'show nodes', 'show clients', ''].join('\n'));
+    return insertEngineDirective([...lines, 'show nodes', 'show clients', ''].join('\n'), header.config.engine);
   });
 }

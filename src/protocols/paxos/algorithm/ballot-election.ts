@@ -25,6 +25,7 @@ export function startBallotElection(node: PaxosNode, out: PaxosNodeEffect[]): vo
     connected: nodeBit(node.id),
     leaderless: 0,
     restRounds: 0,
+    failures: 0,
     replies: new Map(),
   };
   startRound(node, out);
@@ -71,6 +72,7 @@ export function onProbeTimer(node: PaxosNode, now: Micros, out: PaxosNodeEffect[
   ble.ballot = higherBallot(ble.ballot, node.ballot);
   if (isQuorumConnected !== wasQuorumConnected && mayLead(node))
     out.push({ kind: 'ble', stage: isQuorumConnected ? 'connected' : 'disconnected', ballot: ble.ballot });
+  if (node.role === 'leader') ble.failures = 0;
   if (ble.restRounds > 0) ble.restRounds--;
   else if (isQuorumConnected && mayLead(node)) elect(node, ble, now, out);
   ble.replies.clear();

@@ -120,7 +120,8 @@ export function onCandidacyTimeout(node: PaxosNode, out: PaxosNodeEffect[]): voi
   becomeFollower(node, out);
   backOff(node, out);
   // Rule E9: probes do not show a stalled disk, so the other nodes would keep electing this node.
-  if (node.ble !== null && !keepsKnownFault(node, 'reelect-stuck-candidate', out)) node.ble.restRounds = 2 * backoffFactor(node);
+  if (node.ble === null || keepsKnownFault(node, 'reelect-stuck-candidate', out)) return;
+  node.ble.restRounds = 2 * backoffFactor({ attempts: ++node.ble.failures });
 }
 
 /** Rule E4: starts a new ballot if requests are queued while there is no leader. */

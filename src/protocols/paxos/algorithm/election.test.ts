@@ -82,3 +82,14 @@ describe('a lease', () => {
     expect(decisionsOfKind(deliverAt(n3, 100_000, 1, prepare), 'promise')).toHaveLength(1);
   });
 });
+
+it('[E9] a node sits out twice as many rounds after each Phase 1 timeout, although it followed a leader in between', () => {
+  const n3 = startTestNode(3, { election: 'ble' });
+  const restRounds = [10, 20, 30].map((round) => {
+    deliverMessage(n3, 1, { type: 'Heartbeat', ballot: makeBallot(round, 1), commitIndex: 0, sentAt: 0, round: 1, checkpointAt: 0 });
+    stepPaxosNode(n3, { kind: 'campaign' }, 0);
+    fireTimer(n3, 'candidacy');
+    return n3.ble!.restRounds;
+  });
+  expect(restRounds).toEqual([4, 8, 16]);
+});

@@ -120,6 +120,8 @@ export interface BallotElection {
   leaderless: number;
   /** Rule E9: the remaining rounds in which this node stays out of the election, after its Phase 1 timed out. */
   restRounds: number;
+  /** Rule E9: the Phase 1 timeouts since this node last led. Unlike `attempts`, the count survives contact with another leader. */
+  failures: number;
   /** Probe replies received in the current round. */
   readonly replies: Map<NodeId, ProbeReply>;
 }

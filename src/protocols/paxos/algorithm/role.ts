@@ -27,7 +27,7 @@ export function setElectionTimer(node: PaxosNode, factor: number, out: PaxosNode
 }
 
 /** Rule E2: the backoff doubles with each failed candidacy, up to a limit, in case the timeout is too short for the network. */
-export const backoffFactor = (node: PaxosNode): number => 1 << Math.min(node.attempts, MAX_DOUBLINGS);
+export const backoffFactor = (node: Pick<PaxosNode, 'attempts'>): number => 1 << Math.min(node.attempts, MAX_DOUBLINGS);
 
 /** Rule E2: waits a random, increasing time before the next election. */
 export function backOff(node: PaxosNode, out: PaxosNodeEffect[]): void {

@@ -38,8 +38,15 @@ describe('Raft with one rule disabled', () => {
 
 describe('the same fault schedule on both protocols', () => {
   it('injects identical faults at identical times and finds no violation', { tags: ['slow'] }, () => {
+    // The liveness check, which chooses faults for each run separately, starts by changing the protocol's timers.
+    const faultPhase = ({ journal }: FuzzSeedOutcome) => {
+      const end = journal.findIndex(({ input }) => input.kind === 'set' && ['heartbeatMicros', 'resendMicros'].includes(input.field));
+      return end < 0 ? journal : journal.slice(0, end);
+    };
     const faults = (o: FuzzSeedOutcome): unknown[] =>
-      o.journal.filter((e) => ['crash', 'partition', 'reconfigure'].includes(e.input.kind)).map((e) => [e.at, e.input]);
+      faultPhase(o)
+        .filter((e) => ['crash', 'partition', 'reconfigure'].includes(e.input.kind))
+        .map((e) => [e.at, e.input]);
     let count = 0;
     for (let seed = 1; seed <= 20; seed++) {
       const [a, b] = runSeedOnBothProtocols(seed);
