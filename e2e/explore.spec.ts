@@ -21,9 +21,9 @@ test('a student explores the possible outcomes and plays each of them', { tag: '
   await page.keyboard.press('Enter');
 
   const found = drawer.getByRole('region', { name: 'What can still happen' });
-  await expect(found.getByText('No check failed within these bounds')).toBeVisible({ timeout: 30_000 });
-  await found.getByRole('button', { name: /^Raise to 2: Histories ended/ }).click();
-  await expect(found.getByText(/^Slot 2/)).toBeVisible();
+  await expect(found.getByText('No check failed within these bounds')).toBeVisible();
+  await found.getByRole('button', { name: 'Raise to 1: Timers were left out.' }).click();
+  await expect(found.getByText('Searching.')).toBeVisible();
   await expect(found.getByText('Slot 1 can still hold')).toBeVisible();
   await expect(found.getByRole('button', { name: 'Play: Slot 1: x=2' })).toBeVisible();
   await expect(found.getByRole('button', { name: 'Play: leader n3' })).toBeVisible();

@@ -31,7 +31,7 @@ run until leader n1
 command x=1 to n1
 run until voted 1 on n2
 command x=2 to n1`;
-    const explored = exploreScenario(settled, { candidacies: 1 }, 'no-op 1');
+    const explored = exploreScenario(settled, { candidacies: 1, slots: 1 }, 'no-op 1');
     expect([explored.end, summarizeFindings(explored)]).toEqual(['every', ['1 x=1']]);
   });
 
