@@ -1,4 +1,5 @@
 // Tests the engine against the independent checker. Correct runs must pass, and each disabled rule must be caught by the expected check.
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../base/tier-testing.ts';
 import type { DiskRecord } from '../protocols/paxos/algorithm/records.ts';
@@ -123,6 +124,22 @@ run 60ms
 command x? leader-lease to n2
 `;
 
+/** These switches need a long guided search, so their golden scenarios are checked instead. */
+const MEMBERSHIP_VIOLATIONS = [
+  ['adopt-stale-stop', 'agreement'],
+  ['keep-read-confirmed', 'linearizability'],
+  ['overwrite-lease', 'linearizability'],
+] as const;
+
+describe('a membership change with a disabled rule', () => {
+  it.each(MEMBERSHIP_VIOLATIONS)('%s is caught by the %s check', (name, rule) => {
+    const opened = loadAndSetUpScenario(readFileSync(new URL(`../core/scenario/testdata/broken-${name}.txt`, import.meta.url), 'utf8'));
+    if (!opened.ok) throw new Error(opened.error);
+    const { header, journal, startEvent } = opened.value;
+    expect(checkRun({ header, journal, events: startEvent + 200 }).problems.map((p) => p.rule)).toContain(rule);
+  });
+});
+
 describe('a lease with a disabled rule', () => {
   it.each([
     ['no-drift-bound', slowClockLease],
@@ -140,9 +157,9 @@ describe('a lease with a disabled rule', () => {
   });
 
   it('this file covers every rule switch', () => {
-    expect([...EXPECTED_VIOLATIONS.map(([name]) => name), 'no-drift-bound', 'follow-old-leader'].sort()).toEqual(
-      [...PAXOS_RULE_SWITCH_NAMES].sort(),
-    );
+    expect(
+      [...[...EXPECTED_VIOLATIONS, ...MEMBERSHIP_VIOLATIONS].map(([name]) => name), 'no-drift-bound', 'follow-old-leader'].sort(),
+    ).toEqual([...PAXOS_RULE_SWITCH_NAMES].sort());
   });
 });
 

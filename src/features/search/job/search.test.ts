@@ -26,7 +26,7 @@ describe('a search with one rule disabled', () => {
     const plain = (r: RandomSearchResult): unknown => ({ ...r, progress: { ...r.progress, millis: 0 } });
     expect(plain(results[1]!)).toEqual(plain(results[0]!));
     expect(stopped).toBe(false);
-    expect(found).toMatchObject({ kind: 'violation', seed: 5 });
+    expect(found).toMatchObject({ kind: 'violation', seed: 1 });
     expect(small!.size.inputs).toBeLessThan(found!.size.inputs);
     expect(play).toMatchObject({ trace: null, whyNot: '', stops: true });
     const opened = loadAndSetUpScenario(play!.scenario!);
@@ -46,7 +46,7 @@ describe('a search with one rule disabled', () => {
 
 describe('a search with all rules enabled', () => {
   it('finds nothing and reports its coverage', async () => {
-    const { result, updates } = await runSearch(null, 3, 10);
+    const { result, updates } = await runSearch(null, 1, 8);
     const { stopped, found, play, progress } = result;
     expect({ stopped, found, play }).toEqual({ stopped: false, found: null, play: null });
     expect(progress.seeds).toBe(8);
