@@ -21,8 +21,8 @@ export interface ViolatingSeeds {
 }
 
 export const PAXOS_VIOLATION_SEEDS: Readonly<Record<PaxosRuleSwitch, ViolatingSeeds>> = {
-  'adopt-stale-stop': { any: [100], byInvariant: { I5: 100 } },
-  'keep-read-confirmed': { any: [70], byInvariant: { I11: 70 } },
+  'adopt-stale-stop': { any: [40], byInvariant: { I5: 40 } },
+  'keep-read-confirmed': { any: [40], byInvariant: { I11: 40 } },
   'overwrite-lease': { any: [10], byInvariant: { I10: 10 } },
   'promise-before-sync': { any: [5, 12], byInvariant: { I3: 5, I4: 39 } },
   'vote-before-sync': { any: [1, 4], byInvariant: { I3: 4, I4: 1, I1: 8, I9: 8 } },
