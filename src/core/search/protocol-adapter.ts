@@ -2,9 +2,8 @@
 import type { Micros } from '../../base/units.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { SimNode } from '../sim/sim-node.ts';
-import type { AnyWorld, World } from '../sim/world.ts';
+import type { World } from '../sim/world.ts';
 import type { ModelCheckerFault } from './bounds.ts';
-import { bugSearchAdapterOf } from '../../protocols/search.ts';
 
 /** The features that can occur in an exploration. The model checker never starts a read or a membership change itself. */
 export interface ExplorationScope {
@@ -49,5 +48,3 @@ export interface ModelCheckerAdapter<P extends AnyProtocol = AnyProtocol> {
 
 /** The ages for a timestamp that is a deadline: just before it, and at it. */
 export const DEADLINE_AGES: readonly Micros[] = [-1, 0];
-
-export const modelCheckerAdapterFor = (world: AnyWorld): ModelCheckerAdapter => bugSearchAdapterOf(world.config).explorer;

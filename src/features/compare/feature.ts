@@ -15,7 +15,7 @@ export const compareManifest: Feature<{ dialogs: 'compare' | 'raft'; commands: '
       compare: {
         label: 'Compare regions and protocols',
         icon: Scale,
-        tooltip: 'Measure leader placement, and Multi-Paxos against Raft',
+        tooltip: 'Compare leader placements, or Multi-Paxos and Raft',
         run: () => openDialog('compare'),
       },
       compareLeaders: {

@@ -117,8 +117,7 @@ class ProgressMonitor {
 
   private connectedReplicas(leader: AnySimNode | undefined): readonly AnySimNode[] {
     const { world } = this.run;
-    const isConnected = (id: NodeId): boolean => leader === undefined || !(world.isCut(id, leader.id) || world.isCut(leader.id, id));
-    return memberReplicas(world, this.core).filter((n) => isConnected(n.id));
+    return memberReplicas(world, this.core).filter((n) => leader === undefined || areConnected(world, n.id, leader.id));
   }
 
   private findElection(leader: AnySimNode | undefined): string | null {
@@ -134,13 +133,14 @@ class ProgressMonitor {
   }
 
   private findOpenOperation(nodes: readonly AnySimNode[]): string | null {
-    const { liveness } = bugSearchAdapterOf(this.run.world.config);
+    const { world } = this.run;
+    const { liveness } = bugSearchAdapterOf(world.config);
     for (const { id, node } of nodes) {
       const operation = liveness.openOperation(node);
       if (operation === null) continue;
       if (operation.kind === 'transfer') return `the leadership transfer from n${id} to n${operation.to} has not ended`;
-      // Rule M5: a change may wait for a faulty new member until an operator cancels it.
-      if (operation.kind === 'requested' && !operation.members.every((m) => this.core.includes(m)))
+      // Rule M5: a change may wait for a faulty or unreachable new member until an operator cancels it.
+      if (operation.kind === 'requested' && !operation.members.every((m) => this.core.includes(m) && areConnected(world, m, id)))
         this.run.apply({ kind: 'cancel-reconfigure' });
       return `the membership change on n${id} has not ended`;
     }
@@ -168,6 +168,8 @@ export function awaitConvergence(run: CheckedRun, core: readonly NodeId[], timeo
 
 const sendTestWrite = (run: CheckedRun, to: NodeId): void =>
   run.apply({ kind: 'command', operation: { op: 'put', key: 'z', value: String(run.journal.length) }, to });
+
+const areConnected = (world: AnyWorld, a: NodeId, b: NodeId): boolean => !world.isCut(a, b) && !world.isCut(b, a);
 
 const highestCommitIndex = (world: AnyWorld): Slot => Math.max(...world.nodes.map((n) => n.node.commitIndex));
 

@@ -6,7 +6,7 @@ import type { AnyInFlightMessage } from '../../../core/sim/events.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 import type { AnySimNode } from '../../../core/sim/sim-node.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
-import { modelCheckerAdapterFor } from '../../../core/search/protocol-adapter.ts';
+import { modelCheckerAdapterFor } from '../../../protocols/search.ts';
 
 export interface StartingState {
   /** A copy of the world, without an event queue. */

@@ -3,7 +3,8 @@
 import { isClient, type NodeId, type Slot } from '../../../base/units.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
 import type { InvariantChecks } from '../../../core/checks/invariant-checks.ts';
-import { modelCheckerAdapterFor, type ExplorationScope, type StateAbstraction } from '../../../core/search/protocol-adapter.ts';
+import type { ExplorationScope, StateAbstraction } from '../../../core/search/protocol-adapter.ts';
+import { modelCheckerAdapterFor } from '../../../protocols/search.ts';
 import type { SimClientSession } from '../../../core/sim/clients.ts';
 import type { Violation } from '../../../core/sim/events.ts';
 import type { AnySimNode } from '../../../core/sim/sim-node.ts';

@@ -10,7 +10,7 @@ import type { CatchUpReply, CatchUpRequest, InstallCheckpoint } from './messages
 import type { PaxosNode } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
 import { stepDownIfSuperseded } from './role.ts';
-import { onConfigurationLearned } from './membership.ts';
+import { onConfigurationLearned } from './configuration-learned.ts';
 import { keepsKnownFault, usesEngine4 } from '../../common/known-faults.ts';
 
 /** Rule R2: maximum number of slots beyond its commit index that a follower scans at once. */

@@ -2,7 +2,7 @@
 // change takes effect when it is applied and a quorum of the new members has promised the leader's ballot.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { nodeBit, configurationForSlot } from '../../common/members.ts';
-import { activeConfigurations, isLeaving, isMember, isQuorum, newestConfiguration } from './configuration.ts';
+import { activeConfigurations, isMember, isQuorum, newestConfiguration } from './configuration.ts';
 import type { MembershipPolicy } from '../../common/effects.ts';
 import { type PaxosNodeEffect, type PaxosDecisionOfKind, reportIgnoredMessage } from './effects.ts';
 import type { Entry } from '../../common/entry.ts';
@@ -11,10 +11,10 @@ import type { Prepare, PromiseMessage } from './messages.ts';
 import type { LeaderState, MembershipChange, PaxosNode } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
 import { redirectQueuedRequests } from './replies.ts';
-import { becomeFollower, resetElectionTimer, stepDown } from './role.ts';
+import { becomeFollower, resetElectionTimer } from './role.ts';
 import { reportPromiseCount } from './candidate.ts';
-import { NO_BALLOT } from '../../common/ballot.ts';
-import { keepsKnownFault, usesEngine4 } from '../../common/known-faults.ts';
+import { onConfigurationLearned } from './configuration-learned.ts';
+import { usesEngine4 } from '../../common/known-faults.ts';
 
 const reportStage = (stage: PaxosDecisionOfKind<'membership'>['stage'], members: readonly NodeId[], out: PaxosNodeEffect[]): void => {
   out.push({ kind: 'membership', stage, members });
@@ -120,24 +120,6 @@ export function applyConfiguration(
   const c = newestConfiguration(node);
   if (c.from === c.slot + 1 && isQuorum(node, c, l.promised, 'phase1')) reportStage('resumed', c.members, out);
   requestMissingPromises(node, out);
-}
-
-/** Updates everything that depended on the previous members, after the node applied a configuration or installed one in a checkpoint. */
-export function onConfigurationLearned(node: PaxosNode, wasMember: boolean, out: PaxosNodeEffect[]): void {
-  node.informedMembers = 0;
-  // Rule M5: a former learner may start elections. Rule M6: a removed node announces the new members.
-  if ((!wasMember && isMember(node)) || (isLeaving(node) && !usesEngine4(node))) resetElectionTimer(node, out);
-  const l = node.leadership;
-  if (l === null) return;
-  // Rule Q2: the confirmation of a waiting read counted only the previous members.
-  for (const read of l.reads)
-    if (read.confirmed && !node.settings.broken.has('keep-read-confirmed'))
-      read.confirmed = keepsKnownFault(node, 'keep-read-confirmed', out);
-  // Rule M8: this leader did not know of the change when it proposed, so a higher ballot has chosen the change.
-  const { from, slot } = newestConfiguration(node);
-  const proposedToOldMembers = [...l.proposals].some(([open, p]) => open >= from && p.configuration < slot);
-  if (proposedToOldMembers && !node.settings.broken.has('two-memberships') && !keepsKnownFault(node, 'keep-old-proposals', out))
-    stepDown(node, NO_BALLOT, 'overtaken', out);
 }
 
 /** Rules M4, L6: sends Prepare with the leader's ballot to the members of each active configuration that lacks a quorum of promises. */
