@@ -9,11 +9,12 @@ import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { loadAssignment, type GradableAssignment } from '../features/homework/job/load-assignment.ts';
 import { SubmissionGrader, makeRejectedGrade } from '../features/homework/job/submission-grader.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
-import { readInputText, readScenarioText } from './files.ts';
+import { readInputText, readScenarioText, warningPrinterFor } from './files.ts';
 import { makeRejectedSubmissionFile, readGradeArguments } from './grade-files.ts';
 import { printStderr } from './output.ts';
 import { withProgress } from './progress-reporter.ts';
 import { runEngineTask } from './engine-tasks.ts';
+import { findChallengeWarnings } from '../runtime/traces/challenge-warnings.ts';
 
 interface GradeRow extends TraceGrade, Pick<SubmissionFile, 'student' | 'studentId' | 'late'> {
   readonly trace: string;
@@ -33,6 +34,7 @@ export async function gradeCommand({ files, json, progress }: CliOptions): Promi
     return readScenarioText(path);
   });
   if (challenge.notice) printStderr(sanitizeForTerminal(challenge.notice));
+  findChallengeWarnings(challenge.goals, challenge.scenario).forEach(warningPrinterFor(name));
   const grader = new SubmissionGrader(challenge);
   const { rows, otherFiles } = await readClass(names, assignmentPaths);
   const grades: GradeRow[] = [];

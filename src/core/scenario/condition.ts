@@ -12,7 +12,7 @@ import { nodeStateReaderOf, type MembershipStatus, type NodeStateReader } from '
 import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { syncedVotes } from '../sim/disk.ts';
-import { findChosenByQuorum, holdsLease } from './ground-truth.ts';
+import { holdsLease } from './ground-truth.ts';
 import { matchesEventCondition, type EventCondition } from './occurrences.ts';
 import { matchesMessagePattern, type MessagePattern } from './message-pattern.ts';
 import { NO_OP_KEYWORD } from './token-reader.ts';
@@ -79,7 +79,10 @@ export type ScenarioCondition =
   | { readonly kind: 'all'; readonly of: readonly ScenarioCondition[] }
   | { readonly kind: 'any'; readonly of: readonly ScenarioCondition[] };
 
-/** Evaluates the condition on the world right after the event `record`. If `record` is null, event-based conditions are false. */
+/**
+ * Evaluates the condition on the world right after the event `record`. If `record` is null, event-based conditions are false. `checks` must
+ * have observed every event so far, or `in fact` conditions may be false.
+ */
 export function conditionHolds(
   c: ScenarioCondition,
   record: AnyEventRecord | null,
@@ -107,13 +110,8 @@ export function conditionHolds(
       );
     case 'chosen':
       return holdsInScope(world, c.where, (n) => isKnownChosen(reader, n, c));
-    case 'chosen-in-fact': {
-      const chosen = findChosenByQuorum(world, c.slot, checks);
-      if (chosen !== null) return matchesContent(chosen.entry, c);
-      // A checkpoint covers only chosen slots, but their content is no longer known.
-      const isCheckpointed = world.nodes.some((n) => (reader.checkpoint(n.node)?.index ?? 0) >= c.slot);
-      return c.content === null && isCheckpointed && !isUnsafeConfig(world.config);
-    }
+    case 'chosen-in-fact':
+      return isChosenInFact(world, c, checks);
     case 'applied':
       return holdsInScope(world, c.where, (n) =>
         isConfiguredWitness(world.config, n.id) ? c.where === 'everywhere' : n.node.appliedIndex >= c.slot,
@@ -186,6 +184,18 @@ function votesOf(reader: NodeStateReader<AnyProtocol>, n: AnySimNode, slot: Slot
 function isKnownChosen(reader: NodeStateReader<AnyProtocol>, { node }: AnySimNode, c: ContentFilter & { readonly slot: Slot }): boolean {
   const entry = reader.chosen(node, c.slot);
   return entry === undefined ? c.content === null && c.slot <= node.commitIndex : matchesContent(entry, c);
+}
+
+// Conditions decide where a scenario's inputs fall and whether a submission passes, so an engine 4 run keeps that engine's definition.
+function isChosenInFact(world: AnyWorld, c: ContentFilter & { readonly slot: Slot }, checks: ChosenValueLookup | null): boolean {
+  const reader = nodeStateReaderOf(world);
+  const isEngine4 = world.config.engine <= 4;
+  const chosen =
+    isEngine4 && reader.findChosenInEngine4 ? reader.findChosenInEngine4(world, c.slot) : reader.findChosen(world, c.slot, checks);
+  if (chosen !== null) return matchesContent(chosen.entry, c);
+  if (isEngine4 || c.content !== null || isUnsafeConfig(world.config)) return false;
+  // A checkpoint covers only chosen slots, but their content is no longer known.
+  return world.nodes.some((n) => (reader.checkpoint(n.node)?.index ?? 0) >= c.slot);
 }
 
 function matchesContent(entry: Entry, { content }: ContentFilter): boolean {

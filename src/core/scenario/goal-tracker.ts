@@ -3,6 +3,7 @@ import type { EventNumber, Micros } from '../../base/units.ts';
 import type { Violation, AnyEventRecord } from '../sim/events.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { conditionHolds, type ScenarioCondition } from './condition.ts';
+import type { ChosenValueLookup } from '../view/protocol-view.ts';
 
 export interface TrackedGoal {
   readonly text: string;
@@ -39,7 +40,7 @@ export class GoalTracker {
   }
 
   /** Call after every event, in order. `violation` is the run's first invariant violation, if any. */
-  observe(record: AnyEventRecord, world: AnyWorld, violation: Violation | null): void {
+  observe(record: AnyEventRecord, world: AnyWorld, violation: Violation | null, checks: ChosenValueLookup): void {
     if (this.finished) return;
     this.finished = this.by !== null && record.at > this.by;
     // A violation condition holds only at the event where the violation first occurs.
@@ -47,7 +48,7 @@ export class GoalTracker {
     this.violated ||= violation !== null;
     if (this.finished || world.events < this.from) return;
     this.reached = this.reached.map((r, i) =>
-      r.event === null && conditionHolds(this.goals[i]!.condition, record, world, newViolation)
+      r.event === null && conditionHolds(this.goals[i]!.condition, record, world, newViolation, checks)
         ? { ...r, event: record.number, at: record.at }
         : r,
     );

@@ -1,15 +1,18 @@
 // Finds the options, directives, message patterns and conditions of a scenario that cannot have an effect in its protocol or
-// configuration. The scenario is not executed. Settings can change during a run, so a line is reported only if no `set` line helps it.
+// configuration, and does the same for goals and other single conditions. Nothing is executed. Settings can change during a run, so a
+// line is reported only if no `set` line helps it.
 import { protocolInfoOf, protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { formatBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import { protocolHelpOf } from '../../protocols/help.ts';
 import { DEFAULT_CONFIG, type ConfigFieldName, type WorldConfig } from '../sim/config.ts';
-import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
+import type { ConfigFieldSpec } from '../sim/field-spec.ts';
+import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';
+import type { FlattenedRun } from '../trace/exports/replay-events.ts';
 import type { SimulationInput } from '../sim/inputs.ts';
 import { needsCheckpoints, needsLeases, noEffectIf, type ConfigInRun, type Limitation, type LimitationRule } from '../sim/limitation.ts';
 import { messageSpecOf, protocolSendsMessage } from '../sim/messages/table.ts';
 import { describeLimitation, findReadModeLimitation, findSettingLimitation } from '../sim/setting-limitations.ts';
-import { printCondition, type ScenarioCondition } from './condition.ts';
+import { parseCondition, printCondition, type ScenarioCondition } from './condition.ts';
 import type { ScenarioDirective } from './directive.ts';
 import { printMessagePattern, type MessagePattern } from './message-pattern.ts';
 import type { EventCondition } from './occurrences.ts';
@@ -19,20 +22,54 @@ import { readBallot } from './token-reader.ts';
 
 /** Returns warnings such as `Line 2: “quorum1=3” has no effect: Raft does not use this setting.` */
 export const findScenarioWarnings = ({ config, blocks }: Scenario): readonly string[] =>
-  findWarningsInBlocks(blocks, { ...config, initialWindow: config.window, nodeCount: config.nodes });
+  findWarningsInBlocks(blocks, toStartConfig(config));
+
+/** Returns warnings such as `“gap” can never hold: a Raft log has no gaps.` for a condition that is evaluated in the given run. */
+export function findConditionWarnings(
+  condition: ScenarioCondition,
+  { header, journal }: Pick<FlattenedRun, 'header' | 'journal'>,
+): readonly string[] {
+  const inputs = journal.map(({ input }) => input);
+  return checkCondition(condition, listConfigs(toStartConfig(header.config), inputs)).map((text) => `${text}.`);
+}
+
+/** A student can change live settings, so a goal is reported only if it also cannot hold with each of them at its highest value. */
+export function findGoalWarnings(goals: readonly string[], config: WorldConfig): readonly string[] {
+  const start = toStartConfig(config);
+  const raised = CONFIG_FIELD_NAMES.flatMap((name) =>
+    CONFIG_FIELDS[name].live ? [[name, highestValueOf(CONFIG_FIELDS[name])] as const] : [],
+  );
+  const configs = [start, { ...start, ...Object.fromEntries(raised) }];
+  return goals.flatMap((goal) => {
+    const condition = parseCondition(goal);
+    return condition.ok ? checkCondition(condition.value, configs).map((text) => `${text}.`) : [];
+  });
+}
+
+function highestValueOf(spec: ConfigFieldSpec): number | string | boolean {
+  if (spec.type === 'number') return spec.max;
+  if (spec.type === 'choice') return spec.choices.at(-1)!;
+  return spec.type === 'flag' ? true : spec.initial;
+}
+
+const toStartConfig = (config: WorldConfig): ConfigInRun => ({ ...config, initialWindow: config.window, nodeCount: config.nodes });
 
 /** `start` is the configuration before the first block. */
 export function findWarningsInBlocks(blocks: readonly ScenarioBlock[], start: ConfigInRun): readonly string[] {
   const steps = blocks.flatMap((block) => block.steps);
-  const inputs = steps.flatMap(({ directive: d }) => (d.kind === 'input' ? [d] : []));
-  const added = inputs.reduce((sum, { input, times = 1 }) => sum + (input.kind === 'add-node' ? times : 0), 0);
-  const configs: ConfigInRun[] = [{ ...start, nodeCount: start.nodeCount + added }];
-  for (const { input } of inputs) if (input.kind === 'set') configs.push({ ...configs.at(-1)!, [input.field]: input.value });
+  const inputs = steps.flatMap(({ directive: d }) => (d.kind === 'input' ? Array.from({ length: d.times ?? 1 }, () => d.input) : []));
+  const configs = listConfigs(start, inputs);
   return steps.flatMap(({ where, directive }) => checkDirective(directive, configs).map((text) => `${where}: ${text}.`));
 }
 
 /** Every configuration that the run passes through. */
 type Configs = readonly ConfigInRun[];
+
+function listConfigs(start: ConfigInRun, inputs: readonly SimulationInput[]): Configs {
+  const configs = [{ ...start, nodeCount: start.nodeCount + inputs.filter(({ kind }) => kind === 'add-node').length }];
+  for (const input of inputs) if (input.kind === 'set') configs.push({ ...configs.at(-1)!, [input.field]: input.value });
+  return configs;
+}
 
 /** Returns the rule's finding if the rule finds one in every configuration. */
 const findInAll = (configs: Configs, rule: LimitationRule | undefined): Limitation | null =>

@@ -30,8 +30,10 @@ export interface NodeStateReader<P extends AnyProtocol> {
   vote(node: P['node'], slot: Slot): Vote | undefined;
   /** The entry that the node knows to be chosen in the slot. */
   chosen(node: P['node'], slot: Slot): Entry | undefined;
-  /** The entry that a quorum has chosen in the slot, or null. `checks` adds the history that the disks no longer show. */
+  /** The entry that a quorum has chosen in the slot, or null. A protocol whose definition depends on past syncs needs `checks`. */
   findChosen(world: World<P>, slot: Slot, checks: ChosenValueLookup | null): Vote | null;
+  /** Replaces `findChosen` in the conditions of an engine 4 run, if that engine had another definition. */
+  findChosenInEngine4?(world: World<P>, slot: Slot): Vote | null;
   /** The vote stored in a disk record, or null for other record types. */
   voteIn(record: P['record']): (Vote & { readonly slot: Slot }) | null;
   /** Number of slots that the leader has proposed but does not yet know to be chosen. */

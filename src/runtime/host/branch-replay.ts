@@ -10,7 +10,7 @@ import type { LiveRun } from './live-run.ts';
 export interface ReplayObserver {
   /** True if the observer needs no more events, so the replay can stop early. */
   readonly finished?: boolean;
-  observe(record: AnyEventRecord, world: Moment['world'], violation: Moment['violation']): unknown;
+  observe(record: AnyEventRecord, world: Moment['world'], violation: Moment['violation'], checks: Moment['checks']): unknown;
 }
 
 interface ReplayProgress<Observer> {
@@ -37,7 +37,7 @@ export class BranchReplay<Observer extends ReplayObserver> {
     while (moment.event < tip && observer.finished !== true) {
       const record = moment.step(journal);
       if (record === null) break;
-      observer.observe(record, moment.world, moment.violation);
+      observer.observe(record, moment.world, moment.violation, moment.checks);
       if (slice.over()) await slice.pause();
     }
     if (context.run === progress.run) this.cached = progress;

@@ -147,7 +147,10 @@ describe('stepping and seeking', () => {
     const page = await HostTestPage.open();
     const led = await page.request('run-until', { condition: 'leader', speed: null });
     expect(led.reached).toBe(true);
-    expect(await page.request('holds', { condition: 'leader' })).toEqual({ holds: true });
+    expect(await page.request('holds', { condition: 'leader' })).toEqual({ holds: true, warnings: [] });
+    expect((await page.request('holds', { condition: 'sent AppendEntries' })).warnings).toEqual([
+      '“AppendEntries” can never match: Multi-Paxos has no AppendEntries messages.',
+    ]);
     const chosen = page.request('run-until', { condition: 'applied 3 everywhere', speed: 1 });
     await page.advance(5000);
     expect((await chosen).reached).toBe(true);

@@ -3,7 +3,7 @@ import { chooseEngine } from '../engines/choose-engine.ts';
 import { detectTraceEngine } from '../engines/trace-engine.ts';
 import { resolveEngineVersion } from '../engines/load.ts';
 import { ANNOTATION_LIMITS, type Bookmark } from '../../core/history/run-annotations.ts';
-import { printAssignment } from '../../core/scenario/assignment.ts';
+import { printAssignment, type HomeworkAssignment } from '../../core/scenario/assignment.ts';
 import { isChallengeFileText, parseChallenge } from '../../core/scenario/challenge.ts';
 import { appendEngineDirective, declaredEngineVersion } from '../../core/scenario/engine-line.ts';
 import { isScenarioFile } from '../../core/scenario/detect-format.ts';
@@ -13,6 +13,7 @@ import { unwrapOrReject } from './handler-context.ts';
 import type { Notice, EngineReplies, EngineRequest } from './protocol.ts';
 import { UserFacingError } from './rejected-error.ts';
 import { openTraceOrScenario } from '../traces/open-source.ts';
+import { findChallengeWarnings } from '../traces/challenge-warnings.ts';
 
 export type OpenScenarioOrTraceRequest = Extract<EngineRequest, { type: 'open-scenario' | 'open-trace' }>;
 
@@ -46,27 +47,32 @@ const pageNotice = (text: string | null): Notice | null =>
 
 const MAX_WARNINGS_SHOWN = 5;
 
-function warningsNotice(warnings: readonly string[]): Notice | null {
-  if (warnings.length === 0) return null;
+function warningNotices(warnings: readonly string[]): readonly Notice[] {
+  if (warnings.length === 0) return [];
   const more = warnings.length > MAX_WARNINGS_SHOWN ? [`(${warnings.length - MAX_WARNINGS_SHOWN} more)`] : [];
   const text = [...warnings.slice(0, MAX_WARNINGS_SHOWN), ...more].join(' ');
-  return { id: 'engine:warnings', tone: 'warning', title: 'Some lines of the scenario have no effect', text };
+  return [{ id: 'engine:warnings', tone: 'warning', title: 'Some lines of the scenario have no effect', text }];
 }
 
-async function planScenario(request: OpenScenarioOrTraceRequest, title: string, text: string, assignment?: string): Promise<OpenRunPlan> {
-  const warnings: string[] = [];
+async function planScenario(
+  request: OpenScenarioOrTraceRequest,
+  title: string,
+  text: string,
+  assignment?: HomeworkAssignment,
+): Promise<OpenRunPlan> {
+  const warnings = assignment === undefined ? [] : [...findChallengeWarnings(assignment.goals, text)];
   // Only imported text is checked. The page generates the other scenarios, and the lesson editor shows a lesson's warnings.
   const isImported = request.type === 'open-trace' && !BUILT_IN_SCENARIOS.some((w) => text.startsWith(w.text));
   const choice = await chooseEngine([text], isImported ? { warn: (warning) => warnings.push(warning) } : {});
   if (!choice.ok) throw new UserFacingError([choice.error, ...warnings.slice(0, MAX_WARNINGS_SHOWN)].join(' '));
   const { engine, notice, runs } = choice.value;
-  const notices = [pageNotice(notice), warningsNotice(warnings)].filter((n) => n !== null);
+  const notices = [pageNotice(notice), ...warningNotices(warnings)].filter((n) => n !== null);
   if (engine === ENGINE_VERSION) return { engine, request, notices };
   const run = runs[0]!;
   const plan: OpenRunPlan = { engine, notices, request: { type: 'open-scenario', title, scenario: run.text } };
   return assignment === undefined
     ? plan
-    : { ...plan, bookmark: bookmarkOf(FIRST_BRANCH, run.course.events, title || run.title, assignment) };
+    : { ...plan, bookmark: bookmarkOf(FIRST_BRANCH, run.course.events, title || run.title, printAssignment(assignment)) };
 }
 
 async function planChallenge(request: Extract<OpenScenarioOrTraceRequest, { type: 'open-trace' }>): Promise<OpenRunPlan> {
@@ -79,13 +85,13 @@ async function planChallenge(request: Extract<OpenScenarioOrTraceRequest, { type
   const namedByStart = declaredEngineVersion(start);
   if (named !== null && namedByStart !== null && named !== namedByStart)
     throw new UserFacingError(`${name}: the scenario names engine ${namedByStart}; expected the challenge’s engine ${named}.`);
-  if (isScenarioFile(start))
-    return planScenario(request, title, named === null ? start : appendEngineDirective(start, named), printAssignment(challenge));
+  if (isScenarioFile(start)) return planScenario(request, title, named === null ? start : appendEngineDirective(start, named), challenge);
   const engine = resolveEngineVersion(detectTraceEngine(start));
-  if (!isFrozenEngine(engine)) return { engine, request };
+  const notices = warningNotices(findChallengeWarnings(challenge.goals, start));
+  if (!isFrozenEngine(engine)) return { engine, request, notices };
   const trace = openTraceOrScenario({ name, text: start });
   const bookmark = bookmarkOf(trace.file!.run.current, trace.course.events, title || trace.title, printAssignment(challenge));
-  return { engine, request: { ...request, text: start }, bookmark };
+  return { engine, request: { ...request, text: start }, notices, bookmark };
 }
 
 const bookmarkOf = (branch: number, event: number, title: string, text: string): Bookmark => ({

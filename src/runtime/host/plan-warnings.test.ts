@@ -13,3 +13,12 @@ it('shows the warnings of an imported scenario, also if it fails', async () => {
 it('shows no warnings for a scenario that the page generated', async () => {
   expect((await chooseEngineForOpenRequest({ type: 'open-scenario', title: '', scenario: TEXT })).notices).toEqual([]);
 });
+
+it('warns about goals that no live setting makes possible', async () => {
+  const goals = ['gap', 'lease n1', 'checkpoint 4', 'sent PreVote'].map((goal) => `goal ${goal}\n`).join('');
+  const text = `${goals}from below\ncluster 3 protocol=raft checkpoint=0 pre-vote=no`;
+  const { notices } = await chooseEngineForOpenRequest({ type: 'open-trace', name: 'a.txt', text });
+  expect(notices?.map((n) => n.text)).toEqual([
+    'Goal: “gap” can never hold: a Raft log has no gaps. Goal: “lease n1” can never hold: leases are off (lease=0).',
+  ]);
+});

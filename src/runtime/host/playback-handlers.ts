@@ -11,6 +11,7 @@ import { UserFacingError } from './rejected-error.ts';
 import type { EngineReplies, StepGranularity } from './protocol.ts';
 import { MAX_RUN_UNTIL_EVENTS, type PlaybackStopCondition } from './playback-loop.ts';
 import { EVENTS_PER_CLOCK_READ } from './serial-queue.ts';
+import { findConditionWarnings } from '../../core/scenario/warnings.ts';
 
 /** Maximum number of events that one `step` request scans for its target event. */
 const MAX_STEP_EVENTS = 20_000;
@@ -122,7 +123,11 @@ function seekBy(context: HandlerContext, go: (run: LiveRun) => void, at: number 
 }
 
 export const handleCheckCondition: RequestHandler<'holds'> = (context, { condition: text }) =>
-  queueQuery(context, (run) => ({ holds: holdsNow(parseRunCondition(run, text), run) }));
+  queueQuery(context, (run) => {
+    const condition = parseRunCondition(run, text);
+    const { header, current } = run.timeline;
+    return { holds: holdsNow(condition, run), warnings: findConditionWarnings(condition, { header, journal: current.journal }) };
+  });
 
 /** Replies when the condition is met or playback is interrupted. The task queue is not blocked during playback. */
 export const handleRunUntil: RequestHandler<'run-until'> = async (context, { condition: text, speed: at, from }) => {

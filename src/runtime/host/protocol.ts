@@ -125,7 +125,8 @@ export interface EngineReplies extends RunManagementReplies {
   seek: null;
   'seek-time': null;
   'run-until': { readonly reached: boolean; readonly event: EventNumber };
-  holds: { readonly holds: boolean };
+  /** `warnings` names the parts of the condition that can never hold in this run. Engine 3 omits it. */
+  holds: { readonly holds: boolean; readonly warnings?: readonly string[] };
   /** `forked` is the ID of the new branch, if the action forked. */
   input: { readonly forked: number | null };
   view: null;

@@ -85,11 +85,11 @@ function* checkGoals(
   { course, digests, file }: OpenedTraceOrScenario,
 ): Generator<ExportChunk, TraceGrade['goals']> {
   const watch = new GoalTracker(goals, from.startEvent, by);
-  for (const { record, world, violation } of executeBranchOrThrow(course)) {
+  for (const { record, world, violation, checks } of executeBranchOrThrow(course)) {
     yield { text: '', done: world.events, total: course.events };
     if (hasDigestMismatch(digests, world))
       throw new UserFacingError(describeDigestMismatch(world.events, file === null ? '' : describeEngineMismatch(file)));
-    watch.observe(record, world, violation);
+    watch.observe(record, world, violation, checks);
     if (watch.finished) break;
   }
   return watch.state;

@@ -3,11 +3,12 @@ import { formatAddress, type NodeId } from '../../base/units.ts';
 import { crashNode, errorMessageOf } from './actions.ts';
 import { engine, EngineLostError } from './engine-client.ts';
 import { showNotice, useRunState } from './run-state.ts';
+import type { EngineReplies } from '../../runtime/host/protocol.ts';
 
 /** Evaluates a condition at the playhead, or returns the error message if the condition is invalid. */
-export async function checkConditionAtPlayhead(condition: string): Promise<{ readonly holds: boolean; readonly refusal: string }> {
+export async function checkConditionAtPlayhead(condition: string): Promise<EngineReplies['holds'] & { readonly refusal: string }> {
   try {
-    return { holds: (await engine.request('holds', { condition })).holds, refusal: '' };
+    return { ...(await engine.request('holds', { condition })), refusal: '' };
   } catch (error) {
     return { holds: false, refusal: error instanceof EngineLostError ? '' : errorMessageOf(error) };
   }

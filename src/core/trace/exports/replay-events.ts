@@ -2,7 +2,7 @@
 // event.
 import type { EventNumber } from '../../../base/units.ts';
 import type { Run } from '../../history/run.ts';
-import { makeInvariantChecks } from '../../checks/invariant-checks.ts';
+import { makeInvariantChecks, type InvariantChecks } from '../../checks/invariant-checks.ts';
 import type { EventRecord, Violation, AnyEventRecord } from '../../sim/events.ts';
 import type { InputJournalEntry, RunHeader } from '../../sim/inputs.ts';
 import type { AnyProtocol } from '../../sim/protocol.ts';
@@ -23,6 +23,7 @@ export interface ExecutedEvent<P extends AnyProtocol> extends ExportEvent {
   readonly world: World<P>;
   /** The violation detected at this event. Only the first violation of a run is reported. */
   readonly violation: Violation | null;
+  readonly checks: InvariantChecks;
 }
 
 /** Whether a paused or busy node deferred the event for later processing. */
@@ -58,8 +59,10 @@ export function* replayFlattenedRun(linearRun: FlattenedRun): Generator<Executed
   const checks = makeInvariantChecks(world);
   let found = false;
   for (const record of replayJournal(world, linearRun.journal, linearRun.events)) {
-    const violation: Violation | null = found ? null : checks.observe(record, world);
+    // The checks keep running after a violation, because they also track the chosen entries.
+    const observed = checks.observe(record, world);
+    const violation: Violation | null = found ? null : observed;
     found ||= violation !== null;
-    yield { record, getDescription: () => describeEvent(record, world), world, violation };
+    yield { record, getDescription: () => describeEvent(record, world), world, violation, checks };
   }
 }

@@ -5,6 +5,9 @@ import { gradeClass } from './grading.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
 import { HostTestPage } from '../../../runtime/host/testing.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
+import { drainGenerator } from '../../../core/history/searching.ts';
+import { readGradingAssignment } from './load-assignment.ts';
+import { SubmissionGrader } from './submission-grader.ts';
 
 const WORLD = 'title A world\ncluster 3 exact election=lazy\ntimeout n1\nrun until leader n1\nrun 50ms\n';
 const TEXT = 'Who may lead?\n\ngoal leader n3\ngoal applied 1 everywhere\nby 2s';
@@ -116,5 +119,20 @@ describe('an assignment', () => {
     const { text } = await page.request('save');
     expect((await gradeAll(challenge, [text])).rows).toMatchObject([{ grade: { verdict: 'passed', acts: 1 } }]);
     await expect(page.request('open-trace', { name: 'c.txt', text: 'from other.txt\ngoal leader n2\n' })).rejects.toThrow(/other\.txt/);
+  });
+});
+
+describe('the goal “committed in fact”', () => {
+  const start = 'cluster 3 exact protocol=raft\ntimeout n1\nrun until applied 1 everywhere';
+  const challenge = `goal committed 2 x=1 in fact and crashed n1\nfrom below\n${start}`;
+  // At the end, only one disk has x=1, and no server knows that it is committed.
+  const solution = `${start}\nisolate n3\ncommand x=1 to n1\nrun until synced 2 on n2\ncrash n2\nlose-disk n2\ncrash n1`;
+
+  it('counts past syncs, but keeps the verdict of an engine 4 submission', async () => {
+    const grader = new SubmissionGrader(readGradingAssignment('challenge', challenge, () => ''));
+    const verdictOn = async (engine: number): Promise<string> =>
+      (await grader.grade({ name: 'a.txt', text: `engine ${engine}\n${solution}` }, (work) => Promise.resolve(drainGenerator(work))))
+        .verdict;
+    expect([await verdictOn(5), await verdictOn(4)]).toEqual(['passed', 'failed']);
   });
 });

@@ -25,7 +25,7 @@ export interface GradingCriteria {
   readonly question: string;
   readonly goals: readonly string[];
   readonly by: Micros | null;
-  /** A warning for the user if the assignment's scenario completes only on an older engine version. */
+  /** Warnings about a scenario that completes only on an older engine version, and about goals that can never hold. */
   readonly notice?: string | null;
 }
 

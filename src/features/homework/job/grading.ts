@@ -9,6 +9,7 @@ import { findAssignmentInTrace, type GradableAssignment } from './load-assignmen
 import { SubmissionGrader } from './submission-grader.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { findChallengeWarnings } from '../../../runtime/traces/challenge-warnings.ts';
 
 const MAX_DESCRIBED_ACTIONS = 12;
 /**
@@ -20,7 +21,8 @@ const FINGERPRINT_ACTIONS = 4;
 export async function gradeClass(request: GradingRequest, context: JobContext<GradingUpdate>): Promise<void> {
   const chosen = await chooseAssignment(request);
   const { assignment, assignmentIds } = chosen;
-  const { title, question, goals, by, notice = null } = assignment;
+  const { title, question, goals, by, scenario } = assignment;
+  const notice = [assignment.notice ?? [], findChallengeWarnings(goals, scenario)].flat().join(' ') || null;
   context.emit({ type: 'assignment', ...chosen, assignment: { title, question, goals, by, notice } });
   const grader = new SubmissionGrader(assignment);
   for (const { id, name, text } of request.handIns) {

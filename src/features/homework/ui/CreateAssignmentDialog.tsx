@@ -32,6 +32,7 @@ import {
 } from './goal-templates.ts';
 import { protocolInfoOf } from '../../../protocols/catalog.ts';
 import './homework.css';
+import { findGoalWarnings } from '../../../core/scenario/warnings.ts';
 
 function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }) {
   const next = useRunState((s) => (s.frame?.log.commitIndex ?? 0) + 1);
@@ -183,11 +184,14 @@ function GoalRow({ goal, onRemove }: { readonly goal: string; readonly onRemove:
     };
   }, [goal]);
   const description = describeGoal(goal, useProtocolTexts());
+  const config = useRunState((s) => s.frame?.config);
+  const warnings = config === undefined ? [] : findGoalWarnings([goal], config);
   return (
     <li className="kit-row">
       <span>
         {description} <code>{goal}</code>
         {holds && <small>This holds already: it would be reached without doing anything.</small>}
+        {warnings.length > 0 && <small>Warning: {warnings.join(' ')}</small>}
       </span>
       <IconButton icon={Trash2} label={`Remove the goal “${description}”`} tooltip="Remove" variant="quiet" size="sm" onClick={onRemove} />
     </li>

@@ -9,7 +9,7 @@ import { tryParse, TokenReader } from '../../../core/scenario/token-reader.ts';
 import type { LessonDiagnostic } from './diagnostics.ts';
 import type { SourceLine } from './lesson-lines.ts';
 import type { Lesson, LessonAction, LessonStop } from './lesson.ts';
-import { findScenarioWarnings } from '../../../core/scenario/warnings.ts';
+import { findGoalWarnings, findScenarioWarnings } from '../../../core/scenario/warnings.ts';
 
 export type LessonStopTransition = Pick<LessonStop, 'acts' | 'until' | 'scenario' | 'script'>;
 
@@ -101,6 +101,12 @@ export function findScenarioErrors(text: string, maxCount: number): LessonDiagno
 export function findLinesWithoutEffect(text: string): readonly LessonDiagnostic[] {
   const read = parseScenario(text);
   return read.ok ? findScenarioWarnings(read.value).map(errorToDiagnostic) : [];
+}
+
+/** Returns the warnings about a task's goal. `scenario` leads to the task's stop. */
+export function findLessonGoalWarnings(goal: string, scenario: string): readonly string[] {
+  const read = parseScenario(scenario);
+  return read.ok ? findGoalWarnings([goal], read.value.config) : [];
 }
 
 /** Converts an error such as `Line 12: found …` to a diagnostic. An error without a line number is assigned to line 1. */

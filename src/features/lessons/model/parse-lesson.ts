@@ -11,6 +11,7 @@ import {
   parseLessonStopTransition,
   scenarioLinesByLessonStop,
   findScenarioErrors,
+  findLessonGoalWarnings,
   findLinesWithoutEffect,
 } from './lesson-scenarios.ts';
 import type { Lesson, LessonStop, LessonHighlight, LessonAnswerOption, LessonQuestion } from './lesson.ts';
@@ -92,6 +93,11 @@ class LessonParser {
     for (const last of lastLessonStopPerRun(lesson)) {
       found.push(...findScenarioErrors(scenarios[last]!, MAX_DIAGNOSTICS - found.length));
       for (const { line, says } of findLinesWithoutEffect(scenarios[last]!)) this.diagnostics.warn(line, says);
+    }
+    for (const [i, { fields }] of this.stops.entries()) {
+      const goal = fields.get('goal');
+      if (goal !== undefined)
+        for (const warning of findLessonGoalWarnings(goal.text, scenarios[i]!)) this.diagnostics.warn(goal.line, warning);
     }
     for (const { line, says } of found) this.reportError(line, says);
     return scenarios;

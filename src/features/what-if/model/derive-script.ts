@@ -91,13 +91,13 @@ function* findTrigger(
   /** Number of events executed so far at the same virtual time as the action. */
   let instant = 0;
   let remaining = candidates
-    .map((when) => ({ when, is: conditionHolds(when, null, moment.world, moment.violation), since: from, instant: 0 }))
+    .map((when) => ({ when, is: conditionHolds(when, null, moment.world, moment.violation, moment.checks), since: from, instant: 0 }))
     .filter((c) => already || !c.is);
   while (moment.event < entry.event) {
     const record = moment.step(journal);
     if (moment.at === entry.at) instant++;
     for (const c of remaining) {
-      const is = conditionHolds(c.when, record, moment.world, moment.violation);
+      const is = conditionHolds(c.when, record, moment.world, moment.violation, moment.checks);
       // Discard a condition that held and then stopped holding: it would trigger too early.
       if (!is && c.is) remaining = remaining.filter((other) => other !== c);
       else if (is && !c.is) Object.assign(c, { is, since: moment.at, instant });

@@ -10,6 +10,7 @@ import type { SimulationInput, InputJournalEntry, RunHeader } from '../../../cor
 import { actionToInputs, isNetworkAction, findMissingNode } from './action-to-inputs.ts';
 import { applyRoleMapping, swapNodeMapping, withSubstituteNode, type NodeRoleMapping } from './role-mapping.ts';
 import type { WhatIfStep } from './what-if-script.ts';
+import { findConditionWarnings } from '../../../core/scenario/warnings.ts';
 
 /** An action that was performed in the alternative run. */
 interface PerformedAction {
@@ -183,14 +184,20 @@ class ScriptReplayer {
     let satisfied = this.holds(step, true);
     while (!satisfied) {
       const next = this.moment.world.nextAt();
-      if (next === null) return `“${printCondition(this.mappedCondition(step))}” never holds: the other run has no more events.`;
+      if (next === null) return this.describeMissedTrigger(step, 'never holds: the other run has no more events');
       if (next > from + timeoutMicros || this.moment.event - first >= MAX_WAIT_EVENTS)
-        return `“${printCondition(this.mappedCondition(step))}” does not hold within ${formatExactDuration(Math.min(timeoutMicros, next - from))}.`;
+        return this.describeMissedTrigger(step, `does not hold within ${formatExactDuration(Math.min(timeoutMicros, next - from))}`);
       this.step();
       satisfied = this.holds(step, false);
       if (this.moment.event % EVENTS_PER_YIELD === 0) yield this.moment.event;
     }
     return null;
+  }
+
+  private describeMissedTrigger(step: WhatIfStep, predicate: string): string {
+    const condition = this.mappedCondition(step);
+    const warnings = findConditionWarnings(condition, { header: this.moment.world.header, journal: this.journal });
+    return [`“${printCondition(condition)}” ${predicate}.`, ...warnings].join(' ');
   }
 
   /** Advances time by `step.after`, then runs `step.then` more events at that time. Stops before the trigger turns false. */
@@ -223,8 +230,8 @@ class ScriptReplayer {
 
   /** `before` is true if no event has occurred since the previous action. */
   private holds(step: WhatIfStep, before: boolean): boolean {
-    const { record, world, violation } = this.moment;
-    return conditionHolds(this.mappedCondition(step), before ? null : record, world, violation);
+    const { record, world, violation, checks } = this.moment;
+    return conditionHolds(this.mappedCondition(step), before ? null : record, world, violation, checks);
   }
 
   /** Translates the node IDs and slots in a trigger condition from the original run to the replay. */

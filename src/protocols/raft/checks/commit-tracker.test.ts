@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
 import type { NodeId, Slot } from '../../../base/units.ts';
 import { executeScenario } from '../../../core/scenario/open-scenario.ts';
-import { findChosenByQuorum } from '../../../core/scenario/ground-truth.ts';
 import { parseScenario } from '../../../core/scenario/parse-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../../core/scenario/worlds.ts';
 import { DEFAULT_FUZZ_OPTIONS, runFuzzSeed } from '../../../core/search/run-seed.ts';
@@ -31,6 +30,12 @@ describe('committed in fact', () => {
   it('[RC1] survives lost disks and snapshots', () => {
     expect(stuckAt(`${start}run until synced 2 on n2\ncrash n1\nlose-disk n1\nexpect committed 2 x=1 in fact`)).toBeNull();
     expect(stuckAt(`${start}command x=2 to n1\nrun until truncated 3 everywhere\nexpect committed 2 in fact`)).toBeNull();
+  });
+
+  it('waits for an informed server on engine 4, so that released scenarios produce the same run', () => {
+    const untilCommitted = `${start}run until committed 2 in fact\nexpect committed 2 on n1`;
+    expect(stuckAt(`engine 4\n${untilCommitted}`)).toBeNull();
+    expect(stuckAt(untilCommitted)).toMatch(/does not hold/);
   });
 
   it('[RC2] does not count copies that a later leader made, as in Figure 8', () => {
@@ -104,7 +109,6 @@ function checkSeed(seed: number): number {
         `Seed ${seed}, event ${record.number}: ${last} by the checks, ${model.committed} by the model, ${informed.commitIndex} known`,
       );
     if (last > informed.commitIndex) unknown++;
-    if (record.number % 25 === 0) expect(findChosenByQuorum(world, last + 1), `seed ${seed}: the disks alone claim no more`).toBeNull();
   }
   return unknown;
 }

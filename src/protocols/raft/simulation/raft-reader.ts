@@ -7,11 +7,6 @@ import type { NodeStateReader } from '../../../core/sim/reader.ts';
 import { assertNever } from '../../../base/assert.ts';
 import { normalizeEventRecord, type NodeEvent, type NodeEventOrList } from '../../../core/sim/node-event.ts';
 import { mayCampaign } from '../algorithm/server.ts';
-import type { Slot } from '../../../base/units.ts';
-import { isUnsafeConfig } from '../../../core/sim/config.ts';
-import type { World } from '../../../core/sim/world.ts';
-import type { RaftLogEntry } from '../algorithm/log.ts';
-import { CommitTracker } from '../checks/commit-tracker.ts';
 
 export const RAFT_STATE_READER: NodeStateReader<Raft> = {
   ballot: (s) => raftTermToBallot(s.term),
@@ -28,9 +23,14 @@ export const RAFT_STATE_READER: NodeStateReader<Raft> = {
     return logged && { ballot: raftTermToBallot(logged.term), entry: logged.entry };
   },
   chosen: (s, index) => (index <= s.commitIndex ? s.log.get(index)?.entry : undefined),
-  findChosen(world, index, checks) {
-    const committed = checks?.chosen === undefined ? findCommittedWithoutHistory(world, index) : checks.chosen(index);
+  findChosen(_world, index, checks) {
+    const committed = checks?.chosen?.(index);
     return committed === undefined ? null : { ballot: raftTermToBallot(committed.term!), entry: committed.entry };
+  },
+  // Engine 4 waits until a server, even a crashed one, knows that the entry is committed.
+  findChosenInEngine4(world, index) {
+    const informed = world.nodes.find((n) => RAFT_STATE_READER.chosen(n.node, index) !== undefined);
+    return informed === undefined ? null : RAFT_STATE_READER.vote(informed.node, index)!;
   },
   voteIn: (r) => (r.type === 'append' ? { slot: r.index, ballot: raftTermToBallot(r.term), entry: r.entry } : null),
   open: (s) => (s.leadership === null ? 0 : s.log.last() - s.commitIndex),
@@ -47,17 +47,6 @@ export const RAFT_STATE_READER: NodeStateReader<Raft> = {
   leaseUntil: (s, now) => (s.leadership === null ? 0 : raftLeaseExpiry(s, s.leadership, now)),
   common: (record) => normalizeEventRecord(record, mapNote),
 };
-
-/**
- * Reads the current disks. A lost or compacted disk no longer shows every sync, but if all rules are on, a server's commit index proves
- * that they happened.
- */
-function findCommittedWithoutHistory(world: World<Raft>, index: Slot): RaftLogEntry | undefined {
-  const holders = world.nodes.filter(({ node }) => node.log.get(index) !== undefined);
-  const informed = isUnsafeConfig(world.config) ? undefined : holders.find(({ node }) => index <= node.commitIndex);
-  if (informed !== undefined) return informed.node.log.get(index);
-  return holders.length === 0 ? undefined : new CommitTracker(world).entries.get(index);
-}
 
 function mapNote(n: RaftDecision, _index: number, notes: readonly RaftDecision[]): NodeEventOrList {
   switch (n.kind) {

@@ -24,9 +24,10 @@ export function RunUntilDialog() {
   const [errorMessage, setErrorMessage] = useState('');
   const start = async (watch: boolean): Promise<void> => {
     const condition = toRunUntilCondition(target, { next, slot, text });
-    const { refusal: reason } = await checkConditionAtPlayhead(condition);
-    setErrorMessage(reason);
-    if (reason !== '') return;
+    const { refusal, warnings = [] } = await checkConditionAtPlayhead(condition);
+    const warning = warnings.length === 0 ? '' : `${warnings.join(' ')} Press the button again to continue anyway.`;
+    setErrorMessage(refusal || warning);
+    if (refusal !== '' || (warning !== '' && warning !== errorMessage)) return;
     closeDialog();
     void runUntilCondition(condition, watch);
   };
