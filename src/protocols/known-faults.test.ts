@@ -17,12 +17,22 @@ function run(engine: number, script: string) {
   };
 }
 
-const REPLACE_ALL =
-  'timeout n1; run until leader n1; command x=1 to n1; add-node; add-node; add-node; run 200ms; reconfigure n4 n5 n6 by stop-the-world; run until chosen 2 on n1; partition n1 n2 n3 | n4 n5 n6; run 1s; crash n1; restart n1; run 1s; heal';
+const ADD_THREE = 'timeout n1; run until leader n1; command x=1 to n1; add-node; add-node; add-node; run 200ms';
+const REPLACE_ALL = `${ADD_THREE}; reconfigure n4 n5 n6 by stop-the-world; run until chosen 2 on n1; partition n1 n2 n3 | n4 n5 n6; run 1s; crash n1; restart n1; run 1s; heal`;
 
 describe('stalls of engine 4', () => {
   it.each([
     ['M6', 'stop-announcing-members', `cluster 3 exact; ${REPLACE_ALL}; run until leader within 5s`],
+    [
+      'M6',
+      'lead-after-removal',
+      'cluster 3 load=open rate=200 reads=0%; timeout n1; run 300ms; reconfigure n2 n3; run until leader n2 or leader n3 within 1s',
+    ],
+    [
+      'E6',
+      'check-new-members-early',
+      `cluster 3 exact; ${ADD_THREE}; reconfigure n2 n4 n5 by stop-the-world; run until proposal 2; run 11ms; crash n1; timeout n2; run until leader n2; run 150ms; expect leader n2`,
+    ],
     [
       'RL2',
       'lose-repair',
@@ -68,6 +78,15 @@ describe('stalls of engine 4', () => {
     const start = 'command x=1 to n1; run until acknowledged x=1; add-node; add-node; add-node; timeout n1; run until leader n1';
     const change = 'reconfigure n4 n5 n6 by stop-the-world; run until chosen 2; partition n1 n2 n3 | n4 n5 n6; run 1s; power failure';
     const script = `cluster 3 exact election=${mode}; ${start}; ${change}; run 1s; heal; command x=2 to n4; run until acknowledged x=2 within 10s`;
+    expect(run(5, script)).toMatchObject({ stuck: null, violation: null });
+  });
+
+  it.each([
+    ['the old members stop after the handover', 'command y=1 to n1 7 times; run until handover; crash n1; crash n2; crash n3'],
+    ['only one old member is left', 'partition n1 n2 n3 | n4 n5 n6; command y=1 to n1 7 times; run 1s; crash n2; crash n3; heal'],
+  ])('[M6] new members learn the slots of an α-window and take over if %s', (_, faults) => {
+    const script = `cluster 3 exact; ${ADD_THREE}; reconfigure n4 n5 n6; run 500ms; ${faults}; run until leader within 3s`;
+    expect(run(4, script).stuck).not.toBeNull();
     expect(run(5, script)).toMatchObject({ stuck: null, violation: null });
   });
 

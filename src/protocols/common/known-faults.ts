@@ -9,6 +9,8 @@ export const KNOWN_FAULTS = {
   'overwrite-lease': 'A heartbeat from another leader ends a lease that is still valid.',
   'keep-old-proposals': 'A leader counts the votes of new members for an entry that it proposed to the old members.',
   'stop-announcing-members': 'A removed node stops announcing the new members before any of them knows, so no leader may be elected.',
+  'lead-after-removal': 'A removed leader keeps proposing commands, so under steady load it never hands over to the new members.',
+  'check-new-members-early': 'A leader that learns of new members steps down for lack of their replies before sending them a heartbeat.',
   'lose-repair': 'Under load, a Raft leader never resends a lost log repair, so the follower never catches up.',
   'starve-heartbeat-timer': 'Quorum reads keep restarting a Raft leader’s heartbeat timer, so a failed transfer never ends.',
   'retry-takeover': 'A preferred leader that failed to take over tries again at once, so elections never stop.',

@@ -6,6 +6,7 @@ import { nodeBit } from '../../common/members.ts';
 import { isWitness } from '../../common/quorums.ts';
 import { isLeaving, newestConfiguration } from './configuration.ts';
 import type { PaxosNodeEffect } from './effects.ts';
+import { lastSlotOfOldMembers } from './leader.ts';
 import { requestChosenEntries } from './learner.ts';
 import type { MembersMessage } from './messages.ts';
 import type { PaxosNode } from './node.ts';
@@ -21,7 +22,9 @@ export function announceMembers(node: PaxosNode, out: PaxosNodeEffect[]): void {
   const uninformed = members.filter((m) => (node.informedMembers & nodeBit(m)) === 0);
   if (uninformed.length === 0) return;
   node.attempts++;
-  for (const to of uninformed) out.push({ kind: 'send', to, message: { type: 'Members', slot, members } });
+  const chosenUpTo = lastSlotOfOldMembers(node, newestConfiguration(node));
+  const message: MembersMessage = { type: 'Members', slot, members, ...(chosenUpTo > slot && { chosenUpTo }) };
+  for (const to of uninformed) out.push({ kind: 'send', to, message });
   setElectionTimer(node, Math.min(backoffFactor(node), usesEngine4(node) ? Infinity : MAX_ANNOUNCE_BACKOFF), out);
 }
 
@@ -40,7 +43,11 @@ export function onMembersMessage(node: PaxosNode, from: Address, m: MembersMessa
     out.push({ kind: 'send', to: from, message: { type: 'Members', slot, members } });
     return;
   }
-  if (m.slot === slot && members.includes(node.id) && !members.includes(from)) confirmMembers(node, from, out);
+  if (m.slot === slot && members.includes(node.id) && !members.includes(from)) {
+    // Rule M6: a member that lacks slots of an α-window would still need a quorum of the old members to be elected.
+    if (m.chosenUpTo !== undefined && m.chosenUpTo > node.commitIndex) return requestChosenEntries(node, from, m.chosenUpTo, out);
+    confirmMembers(node, from, out);
+  }
   if (m.slot === slot && m.confirms === true) node.informedMembers |= nodeBit(from);
   if (m.slot <= node.removedBy) return;
   // Catch up even if removed: while the old configuration is active, this node's promise is needed, so it must know the valid candidates.

@@ -5,7 +5,7 @@ import { writeThenSend, writeVote } from './acceptor.ts';
 import { compareBallots, NO_BALLOT, sameBallot } from '../../common/ballot.ts';
 import { startPhase1, campaignIfRequestsQueued } from './candidate.ts';
 import { recordMemberCheckpoint } from './checkpoint.ts';
-import { nodeBit, countMembersInMask, configurationForSlot, type Configuration } from '../../common/members.ts';
+import { nodeBit, nodeBitmask, countMembersInMask, configurationForSlot, type Configuration } from '../../common/members.ts';
 import {
   activeConfigurations,
   compareVotes,
@@ -289,10 +289,15 @@ export function onHeartbeatAck(node: PaxosNode, from: Address, m: HeartbeatAck, 
   recordMemberCheckpoint(node, from, m.checkpointIndex, out);
 }
 
-/** Rule M6: whether a quorum of the configuration has acknowledged applying it, including a member that can lead (rule W1). */
+/** Rule M6: the last chosen slot that the members before `c` govern. A member of `c` needs their quorum until it has this slot. */
+export const lastSlotOfOldMembers = (node: PaxosNode, c: Configuration): Slot =>
+  usesEngine4(node) ? c.slot : Math.min(c.from - 1, node.commitIndex);
+
+/** Rule M6: whether a quorum of the configuration, including a member that can lead (rule W1), has applied the old members' slots. */
 export function isMembershipAcked(node: PaxosNode, l: LeaderState, c: Configuration): boolean {
+  const goal = lastSlotOfOldMembers(node, c);
   let acknowledged = c.members.includes(node.id) ? nodeBit(node.id) : 0;
-  for (const [n, ack] of l.acks) if (ack.appliedIndex >= c.slot) acknowledged |= nodeBit(n);
+  for (const [n, ack] of l.acks) if (ack.appliedIndex >= goal) acknowledged |= nodeBit(n);
   return (
     isQuorum(node, c, acknowledged, 'phase2') && c.members.some((m) => (acknowledged & nodeBit(m)) !== 0 && !isWitness(node.settings, m))
   );
@@ -317,10 +322,19 @@ export function stepDownIfBasicPaxosDone(node: PaxosNode, now: Micros, out: Paxo
 export function onHeartbeatTimer(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
   if (l === null) return;
-  if (node.settings.checkQuorum && !isQuorumOfAllConfigs(node, responsiveNodesMask(node, l, now), 'phase2'))
-    return stepDown(node, NO_BALLOT, 'no-quorum', out);
+  if (node.settings.checkQuorum && !passesQuorumCheck(node, l, now, out)) return stepDown(node, NO_BALLOT, 'no-quorum', out);
   sendHeartbeat(node, now, out);
   out.push(fixedTimerEffect('heartbeat', node.settings.heartbeatMicros));
+}
+
+// Rule E6: a leader that recovers or learns a configuration has not sent heartbeats to its new members yet, so their timeout starts now.
+function passesQuorumCheck(node: PaxosNode, l: LeaderState, now: Micros, out: PaxosNodeEffect[]): boolean {
+  if (isQuorumOfAllConfigs(node, responsiveNodesMask(node, l, now), 'phase2')) return true;
+  const newMembers = activeMembers(node).filter((m) => !l.heard.has(m));
+  const passes = isQuorumOfAllConfigs(node, responsiveNodesMask(node, l, now) | nodeBitmask(newMembers), 'phase2');
+  if (!passes || keepsKnownFault(node, 'check-new-members-early', out)) return false;
+  for (const m of newMembers) l.heard.set(m, now);
+  return true;
 }
 
 /** Rule E6: returns a bitmask of the nodes that replied recently. */

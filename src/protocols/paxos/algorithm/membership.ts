@@ -145,13 +145,18 @@ export function onLatePromise(node: PaxosNode, l: LeaderState, from: Address, m:
   if (c.from === c.slot + 1) reportStage('resumed', c.members, out);
 }
 
-/** Rule M6: a removed leader steps down once the new configuration is in effect and a quorum of its members has applied it. */
+/** Rule M6: whether the leader is removed, the new configuration is in effect, and its members can continue without the old members. */
+export function isReadyToHandOver(node: PaxosNode, l: LeaderState): boolean {
+  const c = configurationForSlot(node, node.commitIndex + 1);
+  return c.slot !== 0 && !isMember(node) && isMembershipAcked(node, l, c);
+}
+
+/** Rule M6: a removed leader steps down once it is ready to hand over and its open slots are chosen. */
 export function stepDownIfRemoved(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
-  const c = configurationForSlot(node, node.commitIndex + 1);
-  if (l === null || c.slot === 0 || isMember(node) || l.proposals.size > 0 || !isMembershipAcked(node, l, c)) return;
+  if (l === null || l.proposals.size > 0 || !isReadyToHandOver(node, l)) return;
   sendHeartbeat(node, now, out);
-  reportStage('handed-over', c.members, out);
+  reportStage('handed-over', configurationForSlot(node, node.commitIndex + 1).members, out);
   becomeFollower(node, out);
   redirectQueuedRequests(node, out);
   resetElectionTimer(node, out);

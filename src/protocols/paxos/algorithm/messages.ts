@@ -143,6 +143,8 @@ export interface MembersMessage {
   readonly members: readonly NodeId[];
   /** Rule M6: set if the sender is a member and has this configuration on disk. */
   readonly confirms?: true;
+  /** Rule M6: in an announcement, the last chosen slot that the old members govern, if it is above `slot`. */
+  readonly chosenUpTo?: Slot;
 }
 /** Rule Q4: requests a follower lease. `sentAt` is on the follower's clock. */
 export interface LeaseRequest {

@@ -11,6 +11,8 @@ import { isWitness } from '../../common/quorums.ts';
 import { onRead } from './reads.ts';
 import { sendRedirect, sendReply, type PendingRequest, replyIfDuplicate } from '../../common/replies.ts';
 import { fixedTimerEffect } from '../../common/effects.ts';
+import { keepsKnownFault, usesEngine4 } from '../../common/known-faults.ts';
+import { isReadyToHandOver } from './membership.ts';
 
 /** Maximum queued requests per node. Further requests are redirected. */
 const MAX_QUEUED_REQUESTS = 1000;
@@ -47,6 +49,7 @@ function queueReason(node: PaxosNode): PaxosDecisionOfKind<'queue'>['why'] {
   if (l === null) return 'no-leader';
   if (l.nextSlot <= l.recoverTo || node.commitIndex < l.chosenUpTo) return 'learning';
   if (l.transfer?.draining === true) return 'transfer';
+  if (isReadyToHandOver(node, l) && !usesEngine4(node)) return 'membership';
   if (hasRoom(node, l)) return 'batch';
   return l.nextSlot <= node.commitIndex + node.settings.window ? 'membership' : 'window';
 }
@@ -79,6 +82,8 @@ const hasRoom = (node: PaxosNode, l: LeaderState): boolean =>
 export function proposeQueuedRequests(node: PaxosNode, l: LeaderState, out: PaxosNodeEffect[]): void {
   while (node.queue.length > 0 && hasRoom(node, l)) {
     if (node.settings.election === 'basic' && l.served) return;
+    // Rule M6: under load, a removed leader that kept proposing would always have an open slot.
+    if (isReadyToHandOver(node, l) && !keepsKnownFault(node, 'lead-after-removal', out)) return;
     if (waitsForBatch(node, l, out)) return;
     const batch = node.queue.splice(0, node.settings.election === 'basic' ? 1 : node.settings.batchSize);
     l.served = true;
