@@ -4,7 +4,7 @@ import type { Address } from '../../../base/units.ts';
 import { keepsKnownFault, usesEngine4 } from '../../common/known-faults.ts';
 import { nodeBit } from '../../common/members.ts';
 import { isWitness } from '../../common/quorums.ts';
-import { isLeaving, newestConfiguration } from './configuration.ts';
+import { isLeaving, isMember, newestConfiguration } from './configuration.ts';
 import type { PaxosNodeEffect } from './effects.ts';
 import { lastSlotOfOldMembers } from './leader.ts';
 import { requestChosenEntries } from './learner.ts';
@@ -55,6 +55,8 @@ export function onMembersMessage(node: PaxosNode, from: Address, m: MembersMessa
   if (m.members.includes(node.id)) return;
   if (m.slot === slot && !members.includes(from)) return; // The sender may have been removed too.
   if (isWitness(node.settings, from)) return;
+  // Rule M6: one informed member is not a quorum, so a leader that has applied its own removal continues the handover.
+  if (m.slot === slot && node.leadership?.announces === true && !isMember(node) && !usesEngine4(node)) return;
   if (!m.members.includes(from)) keepsKnownFault(node, 'stop-announcing-members', out);
   node.removedBy = m.slot;
   out.push({ kind: 'membership', stage: 'removed', members: m.members });

@@ -109,6 +109,16 @@ describe('a leader that learns of changes after its election', () => {
     expect(isPhase1Complete(n1, n1.leadership!)).toBe(true);
   });
 
+  it('[M6] completes its handover although a new member has already reported the removal', () => {
+    const [n1] = elect([], 1);
+    learn(n1, stop(4, 5, 6));
+    deliverMessage(n1, 4, { type: 'Members', slot: 1, members: [4, 5, 6] });
+    const ack: Message = { type: 'HeartbeatAck', ballot: n1.ballot, sentAt: 0, round: 1, appliedIndex: 1, checkpointIndex: 0 };
+    deliverMessage(n1, 4, ack);
+    expect(n1.role).toBe('leader');
+    expect(decisionsOfKind(deliverMessage(n1, 5, ack), 'membership')).toMatchObject([{ stage: 'handed-over' }]);
+  });
+
   it('[M7] cancels a requested change when a late promise reveals an earlier one', () => {
     const [n1] = elect([], 1);
     learn(n1, stop(1, 4, 5));
