@@ -52,6 +52,7 @@ export async function runExploreSubcommand(o: CliOptions): Promise<ExitCode> {
   if (event > course.events) throw new UserFacingError(`--event is ${event}; expected at most ${course.events}, where the scenario ends.`);
   const work = async (reporter: ProgressReporter) => {
     const search = startSearch(o, { ...course, events: event });
+    for (const warning of search.warnings) printStderr(`warning: ${warning}`);
     const result = { ...(await runSearch(search, reporter)), chosenBounds: Object.keys(givenBounds(o)) as ExplorationBoundName[] };
     if (o.out !== null) await writeOutput(o.out, [writeTrace(toRunWithBranches(title, course, event, result), new Map())], reporter);
     return { search, result };

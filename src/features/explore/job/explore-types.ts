@@ -40,5 +40,6 @@ export interface ExplorationReport extends SearchCoverage {
   readonly firstSlot: Slot;
   /** The condition that the user searched for, in canonical form. */
   readonly condition: string | null;
+  readonly warnings: readonly string[];
   readonly histories: readonly ExploredPath[];
 }

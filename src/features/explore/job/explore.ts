@@ -27,11 +27,11 @@ export async function runModelCheckerJob(request: ExplorationRequest, context: J
   const { trace, branch, chosenBounds, ...start } = unwrapOrReject(validateWithSchema(requestSchema, 'The exploration', request));
   const { header, journal } = toFlattenedRun(unwrapOrReject(readTrace(trace)).run, branch);
   const prepared = await context.drive(prepareExploration({ header, journal, ...start }));
-  const { work, protocol, firstSlot, condition } = unwrapOrReject(prepared);
+  const { work, protocol, firstSlot, condition, warnings } = unwrapOrReject(prepared);
   const toFrame = ({ shown, ...result }: ExplorationResult, end: ExplorationReport['end']): ExplorationReport => {
     const histories = shown.map(historyFrame);
     const millis = context.elapsedMs();
-    return { ...result, protocol, end, millis, firstSlot, chosenBounds, condition, histories };
+    return { ...result, protocol, end, millis, firstSlot, chosenBounds, condition, warnings, histories };
   };
   for (let step = work.next(); ; step = work.next(context.isStopRequested())) {
     const { done, value } = step;

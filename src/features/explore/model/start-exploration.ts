@@ -8,10 +8,11 @@ import { modelCheckerAdapterFor } from '../../../protocols/search.ts';
 import type { ProtocolName } from '../../../protocols/catalog.ts';
 import type { InputJournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
-import { checkExplorationBounds, type ExplorationBounds } from '../../../core/search/bounds.ts';
+import { checkExplorationBounds, MODEL_CHECKER_FAULT_LABELS, type ExplorationBounds } from '../../../core/search/bounds.ts';
 import { exploreStates, type ExplorationResult } from './explore.ts';
 import { ReachabilityQuery } from './reachability-query.ts';
-import { firstUnchosenSlot } from './state-space.ts';
+import { firstUnchosenSlot, hasLeases } from './state-space.ts';
+import { findConditionWarnings } from '../../../core/scenario/warnings.ts';
 
 export interface ExplorationSetup {
   readonly header: RunHeader;
@@ -35,6 +36,8 @@ export interface PreparedExploration {
   readonly bounds: ExplorationBounds;
   /** The condition in canonical form. */
   readonly condition: string | null;
+  /** Warnings about a condition that can never hold, and about bounds without effect. */
+  readonly warnings: readonly string[];
   readonly work: Generator<ExplorationResult, ExplorationResult, boolean | undefined>;
 }
 
@@ -68,6 +71,10 @@ export function* prepareExploration(setup: ExplorationSetup): Generator<EventNum
     firstSlot: firstUnchosenSlot(world, checks),
     bounds: checked.value,
     condition: parsedCondition === null ? null : printCondition(parsedCondition.value),
+    warnings: [
+      ...(parsedCondition === null ? [] : findConditionWarnings(parsedCondition.value, { header, journal })),
+      ...(bounds.waits > 0 && !hasLeases(header.config) ? [`“${MODEL_CHECKER_FAULT_LABELS.waits.label}” has no effect: leases are off.`] : []),
+    ],
     work: exploreStates(world, checks, checked.value, parsedCondition === null ? null : new ReachabilityQuery(parsedCondition.value), {
       raiseSlots: bounds.slots === null,
     }),

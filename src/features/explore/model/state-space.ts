@@ -16,6 +16,7 @@ import { ExplorerActionExecutor, type EventWithNodeState, type ExplorerActionRes
 import { CLIENT_TIMER_CODES, type StartingState } from './starting-state.ts';
 import { StateKeys } from './state-keys.ts';
 import { IntTupleHashSet } from './state-table.ts';
+import type { WorldConfig } from '../../../core/sim/config.ts';
 
 export interface ExplorerActionInfo {
   readonly act: ExplorerAction;
@@ -274,10 +275,12 @@ function findScope(
     timers: bounds.timers > 0,
     forcedElections: bounds.candidacies > 0,
     restarts: bounds.crashes > 0 || nodes.some((n) => n.status === 'crashed' || n.disk.full),
-    leases: header.config.leaseMicros > 0 || header.config.followerLeaseMicros > 0,
+    leases: hasLeases(header.config),
     reads: sessions.some((s) => s.mode !== 'log') || letters.some(({ message }) => message.type === 'Request' && message.mode !== 'log'),
   };
 }
+
+export const hasLeases = (config: WorldConfig): boolean => config.leaseMicros > 0 || config.followerLeaseMicros > 0;
 
 /** Returns the first slot without a chosen entry. An entry counts as chosen even if no node has learned that. */
 export function firstUnchosenSlot(world: AnyWorld, checks: InvariantChecks): Slot {

@@ -42,6 +42,7 @@ export function ExplorationResults({ from, frame }: ExplorationResultsProps) {
       <p className="explore-end" data-end={frame.end ?? 'busy'} data-proven={isExhaustive(frame) && frame.unconfirmed.length === 0}>
         <b>{describeSearchEnd(frame)}</b> {formatInteger(frame.states)} states
       </p>
+      {frame.warnings.length > 0 && <p className="kit-sentence">Warning: {frame.warnings.join(' ')}</p>}
       <p className="explore-root">{describeExplorationStart(from)}</p>
       <ul className="explore-tree">
         {slots.map((slot) => {
