@@ -32,6 +32,11 @@ describe('npm run synod -- explore', () => {
     expect((await runCli(chosen)).out).toMatch(/Complete within your bounds\.[^]*No check can fail\.\n\n“leader n2” cannot happen\.\n?$/);
   });
 
+  it('warns about a condition that can never hold and a bound without effect', async () => {
+    const { code, err } = await runCli(['explore', '-', '--can', 'gap', '--waits', '1'], 'cluster 1 exact protocol=raft');
+    expect([code, err]).toEqual([0, expect.stringMatching(/a Raft log has no gaps[^]*“Lease time steps” has no effect/)]);
+  });
+
   it('writes each history as a branch of a trace that verifies', async () => {
     const { code, out } = await runCli(['explore', DUEL, '--states', '5000', '--json', '--out', at('futures.synod')]);
     expect([code, JSON.parse(out)]).toEqual([0, expect.objectContaining({ end: 'states', states: 5000 })]);

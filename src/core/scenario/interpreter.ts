@@ -12,6 +12,7 @@ import { MAX_EVENTS_PER_WAIT, ScenarioRunner, type RunnerStopReason } from './ru
 import { formatWorldState, type ShowDirectiveTarget } from './show.ts';
 import { printTimeInMillis, formatEventLine } from './format-event-line.ts';
 import { printMicros } from './token-reader.ts';
+import { findChosenByQuorum } from './ground-truth.ts';
 
 /** Thrown when a scenario cannot continue. The message is shown to the user. */
 export class ScenarioStuckError extends Error {
@@ -112,6 +113,9 @@ export class ScenarioInterpreter {
 
   // Suggests the condition `chosen in fact` if the user wrote `chosen` for an entry that a quorum chose before any node learned of it.
   private hint(c: ScenarioCondition): string {
+    const { world, checks } = this.runner;
+    if (c.kind === 'chosen-in-fact' && c.content === null && findChosenByQuorum(world, c.slot, checks) !== null)
+      return ` This is a known fault of engine ${world.config.engine}: its condition also waits until a node knows.`;
     if (c.kind !== 'chosen') return '';
     const inFact: ScenarioCondition = { kind: 'chosen-in-fact', slot: c.slot, content: c.content };
     const isChosenInFact = this.runner.holds(inFact);

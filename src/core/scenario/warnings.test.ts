@@ -40,6 +40,12 @@ describe('a line without effect', () => {
     ['cluster 3 protocol=raft; hold Appended', 'does not cross the network'],
     ['cluster 3 protocol=raft; expect ballot 1.n1', 'Raft writes a term as t3, not as 1.n1'],
     ['cluster 3 protocol=raft; run until gap', 'no gaps'],
+    ['cluster 3; drop next Accept c1 -> n2', 'Accept messages go from a node to a node'],
+    ['cluster 3; run until sent Reply to n2', 'Reply messages go from a node to a client'],
+    ['cluster 3 clients=2; drop next Request from c3', 'there is no c3 (clients=2)'],
+    ['cluster 3 exact; run until answer c1', 'there is no c1'],
+    ['cluster 3; run until answer n1', 'this event happens on a client'],
+    ['cluster 3 witnesses=1; run until leader n3', 'n3 is a witness'],
     ['cluster 3; run until violation R4', 'no invariant R4'],
   ])('is reported: %s', (text, warning) => {
     expect(warningsOf(text)).toEqual([expect.stringContaining(warning)]);
@@ -52,6 +58,8 @@ describe('a line without effect', () => {
     'cluster 3 rate=50; run 1s; set load=open',
     'cluster 3 preferred-leader=4; add-node',
     'cluster 3 protocol=raft; run until arrival Appended',
+    'cluster 3 exact; set clients=1; run until answer c1 or sent Redirect n1 -> you or sent Request you -> n1',
+    'cluster 3 protocol=raft; run until leader n3',
   ])('is not assumed: %s', (text) => {
     expect(warningsOf(text)).toEqual([]);
   });
@@ -116,6 +124,8 @@ function runWithFailover(config: WorldConfig, observe?: (record: AnyEventRecord,
 
 const ALL_CONDITIONS = [
   ...Object.entries(EVENT_CONDITION_ARGS).flatMap(([name, args]) => (args === 'pattern' ? MESSAGE_TYPES.map((t) => `${name} ${t}`) : name)),
+  ...Object.entries(EVENT_CONDITION_ARGS).flatMap(([name, args]) => (args === 'who' ? [`${name} n1`, `${name} c1`] : [])),
+  ...['Request', 'Reply', 'Redirect'].flatMap((type) => [`sent ${type} from n1`, `sent ${type} to n1`]),
   ...['gap', 'lease', 'checkpoint 1', 'truncated 1'],
 ];
 

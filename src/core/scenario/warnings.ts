@@ -19,6 +19,8 @@ import type { EventCondition } from './occurrences.ts';
 import { CONFIG_OPTION_NAMES, EXACT_TIMING_CONFIG, printOptionValue } from './options.ts';
 import type { Scenario, ScenarioBlock } from './parse-scenario.ts';
 import { readBallot } from './token-reader.ts';
+import { formatAddress, isClient, USER_CLIENT_ID, type Address } from '../../base/units.ts';
+import { isConfiguredWitness } from '../sim/quorums.ts';
 
 /** Returns warnings such as `Line 2: “quorum1=3” has no effect: Raft does not use this setting.` */
 export const findScenarioWarnings = ({ config, blocks }: Scenario): readonly string[] =>
@@ -130,9 +132,22 @@ function checkPattern(pattern: MessagePattern, configs: Configs, seesOwnMessages
     noEffectIf(type !== 'any' && !protocolSendsMessage(config, type), `${protocolUiTextsOf(config).title} has no ${type} messages`) ??
     noEffectIf(isOwnMessage && !seesOwnMessages, 'a node’s message to itself does not cross the network') ??
     findForeignBallot(ballot, config) ??
+    findWrongEnd(pattern) ??
+    findInAll(configs, (c) => findMissingClient(from, c) ?? findMissingClient(to, c)) ??
     findInAll(configs, protocolHelpOf(config).limitations?.messages[type] ?? (spec?.kind === 'checkpoint' ? needsCheckpoints : undefined));
   return impossible(printMessagePattern(pattern), 'match', found);
 }
+
+function findWrongEnd({ type, from, to }: MessagePattern): Limitation | null {
+  if (type === 'any') return null;
+  const { kind, answers } = messageSpecOf({ type });
+  const [isFromClient, isToClient] = [kind === 'client' && !answers, kind === 'client' && answers];
+  const isWrong = (from !== null && isClient(from) !== isFromClient) || (to !== null && isClient(to) !== isToClient);
+  return noEffectIf(isWrong, `${type} messages go from a ${isFromClient ? 'client' : 'node'} to a ${isToClient ? 'client' : 'node'}`);
+}
+
+const findMissingClient = (address: Address | null, { clients }: WorldConfig): Limitation | null =>
+  address === null ? null : noEffectIf(address > USER_CLIENT_ID + clients, `there is no ${formatAddress(address)} (clients=${clients})`);
 
 // A Paxos ballot has an owner, and a Raft term has none.
 function findForeignBallot(ballot: Ballot | null, config: WorldConfig): Limitation | null {
@@ -146,7 +161,26 @@ function checkCondition(c: ScenarioCondition, configs: Configs): readonly string
   if (c.kind === 'all' || c.kind === 'any') return c.of.flatMap((part) => checkCondition(part, configs));
   if (c.kind === 'in-flight') return checkPattern(c.pattern, configs);
   if (c.kind === 'moment' && c.moment.pattern !== null) return checkPattern(c.moment.pattern, configs, c.moment.name !== 'sent');
-  return impossible(printCondition(c), 'hold', findInAll(configs, conditionRule(c, configs[0]!)));
+  const found = findInAll(configs, (config) => findWrongSubject(c, config)) ?? findInAll(configs, conditionRule(c, configs[0]!));
+  return impossible(printCondition(c), 'hold', found);
+}
+
+const CLIENT_EVENTS: readonly EventCondition['name'][] = ['retry', 'redirect', 'answer'];
+
+/** Checks that the node or client that the condition names can do what the condition asks. */
+function findWrongSubject(c: ScenarioCondition, config: WorldConfig): Limitation | null {
+  const witness = (node: Address | null): Limitation | null =>
+    noEffectIf(node !== null && isConfiguredWitness(config, node), `n${node} is a witness`);
+  if (c.kind === 'leader' || c.kind === 'candidate') return witness(c.node);
+  if (c.kind === 'applied' && typeof c.where === 'number') return witness(c.where);
+  if (c.kind === 'unknown-outcome') return findMissingClient(c.client, config);
+  if (c.kind !== 'moment' || c.moment.who === null) return null;
+  const { name, who } = c.moment;
+  const isClientEvent = CLIENT_EVENTS.includes(name);
+  return (
+    noEffectIf(isClient(who) !== isClientEvent, `this event happens on a ${isClientEvent ? 'client' : 'node'}`) ??
+    (name === 'election' || name === 'candidacy' ? witness(who) : findMissingClient(who, config))
+  );
 }
 
 const CHECKPOINT_EVENTS: readonly EventCondition['name'][] = ['checkpointing', 'checkpointed', 'truncation', 'offer', 'installed'];

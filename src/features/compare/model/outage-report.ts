@@ -80,7 +80,7 @@ export function* partialConnectivityReport({ seeds, cluster }: ProtocolCompariso
       ...differences,
       `The links stay cut for ${OUTAGE_LENGTH_IN_TIMEOUTS} T, with T = ${formatDuration(DEFAULT_CONFIG.electionTimeoutMicros)}. “Stable” means replies and no new leader in the second half. The paper’s table has only the outcomes stable and unavailable, so leaders that keep changing count as agreeing with “unavailable”. Downtime is the longest time without a reply. ${describeSeeds(seeds)} A cell shows the worst outcome and opens the worst run.`,
       `${BLE_FOOTNOTE_TEXT} Its row has the paper’s claims for Omni-Paxos, but its log replication is that of Multi-Paxos.`,
-      ...describeCaveats(DEFAULT_CONFIG),
+      ...describeCaveats({ ...DEFAULT_CONFIG, engine: cluster.engine }),
       OMNI_PAXOS_CITATION,
     ],
   };

@@ -110,6 +110,8 @@ function stateCandidates(world: AnyWorld): string[] {
     `voted ${node.log.last()} on n${id}`,
     `applied ${node.appliedIndex} on n${id}`,
     `truncated ${node.log.floor} on n${id}`,
+    `synced ${node.log.last()} on n${id}`,
+    `chosen ${node.log.last()} in fact`,
   ]);
   return ['no leader', `acknowledged ${acknowledged}`, ...perNode];
 }

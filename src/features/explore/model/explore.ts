@@ -19,7 +19,7 @@ import { ExplorerStateSpace, firstUnchosenSlot, type ActionEffect } from './stat
 import { VisitedStates, type ExplorerState } from './visited-states.ts';
 
 /** A gap in the search that no bound can close. `verdict.ts` describes each. */
-export type ExplorationLimitation = 'lease-steps' | 'workload' | 'timings' | 'battery' | 'condition';
+export type ExplorationLimitation = 'lease-steps' | 'workload' | 'timings' | 'battery' | 'condition' | 'new-commands';
 
 export interface ExplorationResult {
   /**
@@ -190,6 +190,7 @@ class Explorer {
       timings: space.hasSkippedTimings,
       battery: bounds.crashes > 0 && world.nodes.some((n) => n.disk.batteryFailed),
       condition: this.query?.isUnmodeled === true,
+      'new-commands': bounds.commands > 0 && this.query?.needsOtherCommand(world) === true,
     };
     return (Object.keys(applies) as ExplorationLimitation[]).filter((name) => applies[name]);
   }

@@ -1,8 +1,13 @@
 import { conditionHolds, type ScenarioCondition } from '../../../core/scenario/condition.ts';
-import { unpackFaultCount } from '../../../core/search/bounds.ts';
+import { MAX_FAULT_COUNT, unpackFaultCount } from '../../../core/search/bounds.ts';
 import type { AnyInFlightMessage } from '../../../core/sim/events.ts';
 import type { ActionEffect, ExplorerStateSpace } from './state-space.ts';
 import type { ExplorerState } from './visited-states.ts';
+import { NO_OP_KEYWORD } from '../../../core/scenario/token-reader.ts';
+import { nodeStateReaderOf } from '../../../core/sim/reader.ts';
+import type { AnyWorld } from '../../../core/sim/world.ts';
+import { formatEntry, formatOperation, NOOP, type Operation } from '../../../protocols/common/entry.ts';
+import { makeExplorerCommand } from './action-executor.ts';
 
 /** Evaluates a scenario condition, such as "can n3 still become leader?", on explored states. */
 export class ReachabilityQuery {
@@ -21,6 +26,22 @@ export class ReachabilityQuery {
     this.aboutMessages = terms.some((c) => c.kind === 'in-flight' || (c.kind === 'moment' && c.moment.name === 'loss'));
     this.aboutDisks = terms.some((c) => c.kind === 'chosen-in-fact' || c.kind === 'torn' || (c.kind === 'voted' && c.synced));
     this.isUnmodeled = terms.some(isUnmodeled);
+  }
+
+  /** Whether the condition names a read, or a command that is neither in the world nor one that the model checker sends. */
+  needsOtherCommand(world: AnyWorld): boolean {
+    const reader = nodeStateReaderOf(world);
+    const operations: Operation[] = world.sessions.flatMap((s) => [s.operation ?? [], s.last?.operation ?? []].flat());
+    for (let nth = 1; nth <= MAX_FAULT_COUNT; nth++) operations.push(makeExplorerCommand(nth));
+    for (const { node } of world.nodes)
+      for (let slot = node.log.floor + 1; slot <= node.log.last(); slot++) {
+        const entry = reader.vote(node, slot)?.entry;
+        if (entry?.type === 'commands') operations.push(...entry.commands.map((c) => c.operation));
+      }
+    const known = new Set([NO_OP_KEYWORD, formatEntry(NOOP), ...operations.map(formatOperation)]);
+    return termsOf(this.condition).some(
+      (c) => (c.kind === 'moment' && c.moment.name === 'read') || !known.has(contentOf(c) ?? NO_OP_KEYWORD),
+    );
   }
 
   /** `effect` produced the state, or is null for the initial state or a time step. The condition is tried after each of its events. */
@@ -51,6 +72,13 @@ function loadInFlightMessages(space: ExplorerStateSpace, inFlight: readonly numb
 
 const termsOf = (c: ScenarioCondition): readonly ScenarioCondition[] =>
   c.kind === 'all' || c.kind === 'any' ? c.of.flatMap(termsOf) : [c];
+
+function contentOf(c: ScenarioCondition): string | null {
+  if (c.kind === 'acknowledged-operation') return c.operation;
+  const filter = c.kind === 'moment' ? c.moment.pattern : c.kind === 'in-flight' ? c.pattern : c;
+  const content = filter !== null && 'content' in filter ? filter.content : null;
+  return content?.startsWith('{') === true ? null : content; // Braces name members, not a command.
+}
 
 // The model checker does not count events, and it never loses a message explicitly, tears a record, pauses a node or harms a disk.
 function isUnmodeled(c: ScenarioCondition): boolean {

@@ -73,7 +73,9 @@ export function* prepareExploration(setup: ExplorationSetup): Generator<EventNum
     condition: parsedCondition === null ? null : printCondition(parsedCondition.value),
     warnings: [
       ...(parsedCondition === null ? [] : findConditionWarnings(parsedCondition.value, { header, journal })),
-      ...(bounds.waits > 0 && !hasLeases(header.config) ? [`“${MODEL_CHECKER_FAULT_LABELS.waits.label}” has no effect: leases are off.`] : []),
+      ...(bounds.waits > 0 && !hasLeases(header.config)
+        ? [`“${MODEL_CHECKER_FAULT_LABELS.waits.label}” has no effect: leases are off.`]
+        : []),
     ],
     work: exploreStates(world, checks, checked.value, parsedCondition === null ? null : new ReachabilityQuery(parsedCondition.value), {
       raiseSlots: bounds.slots === null,

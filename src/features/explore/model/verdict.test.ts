@@ -61,6 +61,13 @@ describe('verdicts', () => {
     expect([cut.bounds.slots, cut.shown, cut.cutBy.includes('slots')]).toEqual([1, [], true]);
   });
 
+  it('is not exhaustive if the condition needs a new command that the search does not send', () => {
+    const limitationsFor = (condition: string): readonly string[] =>
+      exploreScenario(scenario(`1 exact; ${LEADER}; command x=4`), { commands: 1 }, condition).limitations;
+    expect(['chosen 1 y=9', 'read'].map(limitationsFor)).toEqual([['new-commands'], ['new-commands']]);
+    expect(['chosen 2 x=4', 'acknowledged x=new1', 'chosen 1 no-op'].flatMap(limitationsFor)).toEqual([]);
+  });
+
   it.each([
     ['lease-steps', `2 exact lease=100ms; ${LEADER}`, null],
     ['workload', '2 clients=1', null],

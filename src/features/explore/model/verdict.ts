@@ -90,4 +90,5 @@ export const LIMITATION_TEXTS: Readonly<Record<ExplorationLimitation, string>> =
   timings: 'A node had too many running timeouts to try every combination.',
   battery: 'A crash after a battery failure was tried with only one amount of lost records.',
   condition: 'The search does not count events, lose messages explicitly, pause nodes or damage disks, which the condition depends on.',
+  'new-commands': 'New commands only write x=new1, x=new2 and so on, but the condition depends on a read or on another new command.',
 };

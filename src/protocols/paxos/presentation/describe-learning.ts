@@ -136,7 +136,7 @@ export function describeQueuedRequest([n]: DecisionsOfKind<'queue'>, c: PaxosEve
   };
 }
 
-export function describeDuplicateRequest([n]: DecisionsOfKind<'known'>): EventDescriptionPart {
+export function describeDuplicateRequest([n]: DecisionsOfKind<'known'>, c: PaxosEventContext): EventDescriptionPart {
   const command = formatCommandId(n.session, n.sequence);
   const own = formatClientPossessive(clientOfSession(n.session));
   return {
@@ -144,7 +144,7 @@ export function describeDuplicateRequest([n]: DecisionsOfKind<'known'>): EventDe
     text: (s) =>
       n.why === 'answered'
         ? `${s.start} has applied ${command} before: it sends the answer that it has stored, and proposes nothing.`
-        : `${s.start} has proposed ${command} already: ${own} repeated request only waits for the answer.`,
+        : `${s.start} has ${hasDecision(c, 'queue') ? 'queued' : 'proposed'} ${command} already: ${own} repeated request only waits for the answer.`,
     rules: ['S2'],
     topics: ['client'],
     interest: 'notable',

@@ -36,6 +36,7 @@ describe('committed in fact', () => {
     const untilCommitted = `${start}run until committed 2 in fact\nexpect committed 2 on n1`;
     expect(stuckAt(`engine 4\n${untilCommitted}`)).toBeNull();
     expect(stuckAt(untilCommitted)).toMatch(/does not hold/);
+    expect(stuckAt(`engine 4\n${start}run until synced 2 on n2\nexpect committed 2 in fact`)).toMatch(/known fault of engine 4/);
   });
 
   it('[RC2] does not count copies that a later leader made, as in Figure 8', () => {

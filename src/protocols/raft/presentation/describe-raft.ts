@@ -116,9 +116,17 @@ const NOTE_DESCRIBERS: { readonly [K in RaftDecision['kind']]: NoteDescriber<K> 
     ),
   ),
   install: perNote((n) => serverSentence(80, 'checkpoint', ['RS2'], `installs n${n.from}’s snapshot of index ${n.index}`, LANDMARK)),
-  queue: perNote((n) =>
-    requestSentence(n, 'client', 'RL1', (id) => `cannot append ${id} yet: ${pluralize(n.length, 'request waits', 'requests wait')}`),
-  ),
+  queue: perNote((n, { world, record }) => {
+    const reason = world.node(record.actor).node.leadership?.transfer
+      ? 'a leadership transfer is in progress'
+      : `the window of ${pluralize(world.config.window, 'entry', 'entries')} beyond the commit index is full`;
+    return requestSentence(
+      n,
+      'client',
+      'RL1',
+      (id) => `cannot append ${id} yet: ${reason}. ${pluralize(n.length, 'request is', 'requests are')} waiting`,
+    );
+  }),
   known: perNote((n) =>
     requestSentence(
       n,
