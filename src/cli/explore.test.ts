@@ -33,8 +33,8 @@ describe('npm run synod -- explore', () => {
   });
 
   it('warns about a condition that can never hold and a bound without effect', async () => {
-    const { code, err } = await runCli(['explore', '-', '--can', 'gap', '--waits', '1'], 'cluster 1 exact protocol=raft');
-    expect([code, err]).toEqual([0, expect.stringMatching(/a Raft log has no gaps[^]*“Lease time steps” has no effect/)]);
+    const { code, err } = await runCli(['explore', '-', '--can', 'gap or leader n7', '--waits', '1'], 'cluster 1 exact protocol=raft');
+    expect([code, err]).toEqual([0, expect.stringMatching(/found “n7”[^]*a Raft log has no gaps[^]*“Lease time steps” has no effect/)]);
   });
 
   it('writes each history as a branch of a trace that verifies', async () => {

@@ -190,8 +190,9 @@ function isKnownChosen(reader: NodeStateReader<AnyProtocol>, { node }: AnySimNod
 function isChosenInFact(world: AnyWorld, c: ContentFilter & { readonly slot: Slot }, checks: ChosenValueLookup | null): boolean {
   const reader = nodeStateReaderOf(world);
   const isEngine4 = world.config.engine <= 4;
-  const chosen =
-    isEngine4 && reader.findChosenInEngine4 ? reader.findChosenInEngine4(world, c.slot) : reader.findChosen(world, c.slot, checks);
+  const chosen = isEngine4
+    ? (reader.findChosenInEngine4 ?? reader.findChosen)(world, c.slot, null)
+    : reader.findChosen(world, c.slot, checks);
   if (chosen !== null) return matchesContent(chosen.entry, c);
   if (isEngine4 || c.content !== null || isUnsafeConfig(world.config)) return false;
   // A checkpoint covers only chosen slots, but their content is no longer known.

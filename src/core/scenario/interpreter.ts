@@ -13,6 +13,7 @@ import { formatWorldState, type ShowDirectiveTarget } from './show.ts';
 import { printTimeInMillis, formatEventLine } from './format-event-line.ts';
 import { printMicros } from './token-reader.ts';
 import { findChosenByQuorum } from './ground-truth.ts';
+import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 
 /** Thrown when a scenario cannot continue. The message is shown to the user. */
 export class ScenarioStuckError extends Error {
@@ -115,7 +116,7 @@ export class ScenarioInterpreter {
   private hint(c: ScenarioCondition): string {
     const { world, checks } = this.runner;
     if (c.kind === 'chosen-in-fact' && c.content === null && findChosenByQuorum(world, c.slot, checks) !== null)
-      return ` This is a known fault of engine ${world.config.engine}: its condition also waits until a node knows.`;
+      return ` This is a known fault of engine ${world.config.engine}: its condition misses some ${protocolUiTextsOf(world.config).chosen} entries.`;
     if (c.kind !== 'chosen') return '';
     const inFact: ScenarioCondition = { kind: 'chosen-in-fact', slot: c.slot, content: c.content };
     const isChosenInFact = this.runner.holds(inFact);

@@ -65,6 +65,7 @@ export function* prepareExploration(setup: ExplorationSetup): Generator<EventNum
   const slots = bounds.slots ?? defaultSlotBound(world, checks) + (adapter.slotsForElections?.(world, bounds) ?? 0);
   const checked = checkExplorationBounds({ ...bounds, slots });
   if (!checked.ok) return checked;
+  const withNodes = condition === null ? null : parseCondition(condition, world.nodes.length);
   return ok({
     protocol: header.config.protocol,
     nodes: world.nodes.length,
@@ -72,6 +73,7 @@ export function* prepareExploration(setup: ExplorationSetup): Generator<EventNum
     bounds: checked.value,
     condition: parsedCondition === null ? null : printCondition(parsedCondition.value),
     warnings: [
+      ...(withNodes?.ok === false ? [withNodes.error] : []),
       ...(parsedCondition === null ? [] : findConditionWarnings(parsedCondition.value, { header, journal })),
       ...(bounds.waits > 0 && !hasLeases(header.config)
         ? [`“${MODEL_CHECKER_FAULT_LABELS.waits.label}” has no effect: leases are off.`]

@@ -3,7 +3,7 @@
 import type { Slot } from '../../../base/units.ts';
 import { compareBallots, sameBallot, type Ballot, type Vote } from '../../common/ballot.ts';
 import { sameEntry, type Entry } from '../../common/entry.ts';
-import { repliesBeforeSync, isUnsafeConfig, type WorldConfig } from '../../../core/sim/config.ts';
+import { isUnsafeConfig } from '../../../core/sim/config.ts';
 import { configuredQuorumSize } from '../../../core/sim/quorums.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
@@ -12,6 +12,7 @@ import type { StoredVotes } from './stored-votes.ts';
 import type { ChosenValueLookup } from '../../../core/view/protocol-view.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { isVoteOfOldMembers } from '../algorithm/configuration.ts';
+import { findChosenInHistory } from '../simulation/paxos-reader.ts';
 
 export interface SlotGroundTruth {
   readonly entry: Entry;
@@ -38,13 +39,10 @@ export function findChosenValueInSlot(
   const quorums = tally.filter((t) => t.count >= needed);
   const first = quorums.reduce<Tally | null>((low, t) => (low === null || compareBallots(t.ballot, low.ballot) < 0 ? t : low), null);
   if (first !== null) return { entry: first.entry, ballot: first.ballot, applied: isApplied(world, slot) };
-  const known = syncsFirst(world.config) ? counted?.chosen?.(slot) : undefined;
-  if (known !== undefined) return { entry: known.entry, ballot: known.ballot ?? null, applied: isApplied(world, slot) };
+  const known = findChosenInHistory(world.config, slot, counted);
+  if (known !== null) return { ...known, applied: isApplied(world, slot) };
   return inferFromLearned(world, tally, slot);
 }
-
-// The invariant checker counts a vote when its Accepted is sent, which implies durability only if nodes sync before replying.
-const syncsFirst = (c: WorldConfig): boolean => !repliesBeforeSync(c) && !c.switches.includes('vote-before-sync');
 
 interface Tally extends Vote {
   count: number;

@@ -14,6 +14,8 @@ import type { Slot } from '../../../base/units.ts';
 import { normalizeEventRecord, type NodeEvent, type NodeEventOrList } from '../../../core/sim/node-event.ts';
 import { isWitness } from '../../common/quorums.ts';
 import { sameEntry } from '../../common/entry.ts';
+import { repliesBeforeSync, type WorldConfig } from '../../../core/sim/config.ts';
+import type { ChosenValueLookup } from '../../../core/view/protocol-view.ts';
 
 /** Returns the node's membership status according to its own state (rules M5, A4). */
 export function membershipStatusOf(node: PaxosNode): MembershipStatus {
@@ -30,7 +32,7 @@ export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
   isRefusal: (n) => (n.kind === 'transfer' || n.kind === 'membership') && (n.stage === 'refused' || n.stage === 'not-cancelled'),
   vote: (node, slot) => node.log.vote(slot),
   chosen: (node, slot) => node.log.chosen(slot),
-  findChosen,
+  findChosen: (world, slot, checks) => findChosenOnDisks(world, slot) ?? findChosenInHistory(world.config, slot, checks),
   voteIn: (record) => (record.type === 'vote' ? record : null),
   open: (node) => node.leadership?.proposals.size ?? 0,
   queued: (node) => node.queue.length,
@@ -62,10 +64,17 @@ function actualConfigurationAt(world: World<MultiPaxos>, slot: Slot): Configurat
 }
 
 /**
- * Returns the entry chosen by a quorum of synced votes in one ballot, with the lowest such ballot, or null. Votes on a lost or damaged disk
- * are not counted here, although the invariant checks remember them.
+ * Returns the entry that the checks saw chosen, even if the votes have since been lost or truncated. The checks count a vote when its
+ * Accepted is sent, which implies durability only if nodes sync before replying.
  */
-function findChosen(world: World<MultiPaxos>, slot: Slot): Vote | null {
+export function findChosenInHistory(config: WorldConfig, slot: Slot, checks: ChosenValueLookup | null): Vote | null {
+  const syncsFirst = !repliesBeforeSync(config) && !config.switches.includes('vote-before-sync');
+  const chosen = syncsFirst ? checks?.chosen?.(slot) : undefined;
+  return chosen === undefined ? null : { ballot: chosen.ballot!, entry: chosen.entry };
+}
+
+/** Returns the entry chosen by a quorum of synced votes in one ballot, with the lowest such ballot, or null. */
+function findChosenOnDisks(world: World<MultiPaxos>, slot: Slot): Vote | null {
   const configuration = actualConfigurationAt(world, slot);
   if (configuration.from > slot) return findChosenByFormerMembers(world, slot);
   const { members } = configuration;
