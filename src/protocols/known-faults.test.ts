@@ -1,4 +1,4 @@
-// Each stall of engine 4 is run on both engines. Engine 4 must keep and report the fault, and engine 5 must recover.
+// Each fault of engine 4 is run on both engines. Engine 4 must keep and report the fault, and engine 5 must not have it.
 import { describe, expect, it } from 'vitest';
 import { runScenario } from '../core/scenario/run-scenario.ts';
 import { replayJournal } from '../core/history/replay-journal.ts';
@@ -94,5 +94,27 @@ describe('stalls of engine 4', () => {
     const script =
       'cluster 3 exact protocol=raft; timeout n1; run until applied 1 everywhere; add-node; reconfigure n2 n3 n4; run until stored 2 on n4; transfer to n4; run 1s; expect leader n4 and removed n1';
     expect(run(5, script).stuck).toBeNull();
+  });
+});
+
+describe('a late Accept for a chosen slot', () => {
+  const script = [
+    'cluster 7 exact timeout=5s resend=5s; cut n3 -> n1; timeout n3; run until leader n3; command a=0 to n3; run until chosen 1 on n3',
+    'partition n3 | n1 n2 n4 n5 n6 n7; command x=1 to n3; run 30ms',
+    // n1 recovers x=1 in slot 2, and only n2 votes for it. n1's request for slot 1 is delayed.
+    'partition n1 n2 n3 n5 | n4 n6 n7; timeout n1 ballot 2; run until leader n1; hold CatchUpRequest n1 -> n3',
+    'drop Accept 2 n1 -> n3; drop Accept 2 n1 -> n5; run 15ms',
+    // n4 proposes y=2 in slot 2, and n5 then gets x=1 chosen there.
+    'partition n1 n2 | n3 | n4 n5 n6 n7; timeout n4 ballot 3; run until leader n4; run 30ms',
+    'partition n1 n2 n4 | n3 n5 n6 n7; cut n1 -> n4; cut n2 -> n4; cut n4 -> n1; command y=2 to n4; hold next Accept 2 n4 -> n2; cut n4 -> n2',
+    'timeout n5 ballot 4; run until applied 2 on n3',
+    // n1 learns that its own entry is chosen, and announces the commit index to n2.
+    'mend n1 -> n3; mend n3 -> n1; deliver CatchUpRequest n1 -> n3; run 1ms; cut n1 -> n3; run until applied 2 on n2',
+    'mend n4 -> n2; deliver Accept 2 n4 -> n2; run 5ms; crash n2; restart n2; run 10ms',
+  ].join('; ');
+
+  it('[D7] does not change the entry that a node applies after a restart', () => {
+    expect(run(4, script)).toMatchObject({ violation: { invariant: 'I6' }, faults: ['overwrite-chosen-vote'] });
+    expect(run(5, script)).toMatchObject({ stuck: null, violation: null, faults: [] });
   });
 });

@@ -8,6 +8,7 @@ export const KNOWN_FAULTS = {
   'keep-read-confirmed': 'A read stays confirmed by the old members after the leader learns of new members.',
   'overwrite-lease': 'A heartbeat from another leader ends a lease that is still valid.',
   'keep-old-proposals': 'A leader counts the votes of new members for an entry that it proposed to the old members.',
+  'overwrite-chosen-vote': 'A late Accept replaces a node’s vote for a chosen entry, and the node applies the wrong entry after a restart.',
   'stop-announcing-members': 'A removed node stops announcing the new members before any of them knows, so no leader may be elected.',
   'lead-after-removal': 'A removed leader keeps proposing commands, so under steady load it never hands over to the new members.',
   'check-new-members-early': 'A leader that learns of new members steps down for lack of their replies before sending them a heartbeat.',

@@ -1,6 +1,7 @@
 // Acceptor rules: promises, votes, and the records that must be synced before replying (rules A1–A5, D2–D4).
 import type { Address, Micros, Slot } from '../../../base/units.ts';
-import { compareBallots, sameBallot, type Ballot } from '../../common/ballot.ts';
+import { compareBallots, sameBallot, type Ballot, type Vote } from '../../common/ballot.ts';
+import { sameEntry } from '../../common/entry.ts';
 import { isRemoved, newestConfiguration, withConfiguration } from './configuration.ts';
 import { reportIgnoredMessage, type PaxosNodeEffect } from './effects.ts';
 import { learnCommitIndex } from './learner.ts';
@@ -84,9 +85,19 @@ export function onAccept(node: PaxosNode, from: Address, m: Accept, now: Micros,
   if (m.slot <= node.log.floor) return acceptCheckpointedSlot(node, from, m, order > 0, out);
   const again = before !== undefined && sameBallot(before.ballot, m.ballot);
   out.push({ kind: 'vote', slot: m.slot, ballot: m.ballot, entry: m.entry, again });
+  if (before !== undefined && !again) preserveChosenEntry(node, before, m, out);
   const record = again ? null : writeVote(node, m);
   writeThenSend(node, record, from, { type: 'Accepted', ballot: m.ballot, slot: m.slot }, 'vote-before-sync', out);
   if (order >= 0) learnCommitIndex(node, m.commitIndex, m.ballot, from, out);
+}
+
+// Rule D7: recovery reads a chosen entry from the slot's last vote. A late Accept from a ballot below the one that chose the slot can
+// replace that vote with another entry, so the chosen entry needs its own record first.
+function preserveChosenEntry(node: PaxosNode, replaced: Vote, m: Accept, out: PaxosNodeEffect[]): void {
+  const entry = node.log.chosen(m.slot);
+  if (entry === undefined || sameEntry(entry, m.entry) || !sameEntry(entry, replaced.entry)) return;
+  if (keepsKnownFault(node, 'overwrite-chosen-vote', out)) return;
+  out.push({ kind: 'write', record: { type: 'learned', slot: m.slot, entry, commitIndex: node.commitIndex }, then: [], lazy: true });
 }
 
 // Rule D6: a durable checkpoint covers this chosen slot and substitutes for the vote. A newly raised promise must still be synced.

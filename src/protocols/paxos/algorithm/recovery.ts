@@ -113,8 +113,8 @@ export function replayRecord(recovered: DiskReplayState, r: DiskRecord): void {
   if (r.commitIndex > recovered.commitIndex) recovered.commitIndex = r.commitIndex;
 }
 
-// Up to a recorded commit index, a slot's chosen entry is the learned entry if there is one, and otherwise the vote, which was written
-// earlier.
+// Up to a recorded commit index, a slot's chosen entry is the learned entry if there is one, and otherwise the last vote. The acceptor
+// writes a learned entry before a different vote replaces the chosen one.
 function markChosenPrefix(log: SlotLog, commitIndex: Slot): void {
   for (let slot = log.floor + 1; slot <= commitIndex; slot++) {
     const vote = log.vote(slot);
