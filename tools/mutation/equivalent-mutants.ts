@@ -1,0 +1,2 @@
+/** Mutants that no test can kill because they behave like the original code, by mutant ID. Each reason starts with the function's name. */
+export const EQUIVALENT_MUTANTS: Readonly<Record<string, string>> = {};
