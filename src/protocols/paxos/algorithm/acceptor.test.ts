@@ -79,6 +79,13 @@ describe('an acceptor', () => {
     expect(sentMessages(deliverMessage(n2, 3, beat), 'Reject')).toHaveLength(1);
   });
 
+  it('[A5] does not acknowledge a heartbeat from an earlier ballot of its current leader', () => {
+    const n2 = startTestNode(2);
+    const beat = { type: 'Heartbeat', ballot: makeBallot(2, 1), commitIndex: 0, sentAt: 0, round: 1, checkpointAt: 0 } as const;
+    deliverMessage(n2, 1, beat);
+    expect(sentMessages(deliverMessage(n2, 1, { ...beat, ballot: makeBallot(1, 1) }), 'HeartbeatAck')).toEqual([]);
+  });
+
   it('[D2] holds a Promise until its record is synced', () => {
     const out = deliverMessage(startTestNode(2), 1, prepare(1, 1));
     expect(sentMessages(out, 'Promise')).toEqual([]);

@@ -145,6 +145,12 @@ describe('an election', () => {
     ]);
   });
 
+  it('[L6] reports no resend while only the candidate’s own promise is missing', () => {
+    const n1 = startTestNode(1, { members: [1] });
+    fireTimer(n1, 'election');
+    expect(decisionsOfKind(fireTimer(n1, 'resend'), 'resend')).toEqual([]);
+  });
+
   it('[L7] a candidate redirects queued requests when it learns of a leader', () => {
     const n1 = startTestNode(1);
     fireTimer(n1, 'election');

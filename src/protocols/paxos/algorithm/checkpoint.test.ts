@@ -48,6 +48,7 @@ describe('a checkpoint', () => {
     const n2 = follower(3, { checkpointEvery: 3, ...withDisabledRules('checkpoint-past-chosen') });
     deliverMessage(n2, 1, accept(4, 'never chosen', 3));
     expect(captureCheckpoint(n2).index).toBe(4);
+    expect(n2.machine.get('x')!.value).toBe('3'); // The switch affects only the checkpoint, not the node's own state.
   });
 
   it('[C2] [S3] holds state, sessions, configurations and digest', () => {
@@ -81,6 +82,14 @@ describe('a checkpoint', () => {
     const without = follower(3, { checkpointPolicy: 'coordinated' });
     deliverMessage(without, 1, { type: 'Truncate', ballot: makeBallot(1, 1), index: 3 });
     expect(without.log.floor).toBe(0); // Rule D6: the node has no checkpoint.
+  });
+
+  it('[C4] a repeated Truncate has no effect', () => {
+    const n2 = follower(3, { checkpointEvery: 3, checkpointPolicy: 'coordinated' });
+    deliverMessage(n2, 1, { type: 'CheckpointAt', ballot: makeBallot(1, 1), index: 3 });
+    finish(n2);
+    const truncate = (): PaxosNodeEffect[] => deliverMessage(n2, 1, { type: 'Truncate', ballot: makeBallot(1, 1), index: 3 });
+    expect([truncate(), truncate()]).toEqual([[{ kind: 'truncate', index: 3 }], []]);
   });
 
   it('[C4] is announced and acknowledged through heartbeats too, so a lost message does not force a timeout', () => {

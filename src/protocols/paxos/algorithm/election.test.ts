@@ -73,6 +73,12 @@ describe('a lease', () => {
     expect(decisionsOfKind(deliverAt(n3, 20_000, 1, prepare), 'promise')).toEqual([]);
   });
 
+  it('[Q3] causes no waiting period after a restart if leases are disabled', () => {
+    const n3 = startTestNode(3);
+    stepPaxosNode(n3, { kind: 'start', isNew: false }, 5_000);
+    expect(n3.barredUntil).toBe(0);
+  });
+
   it('[Q3] blocks all promises for one lease period after a restart, even if heartbeats arrive', () => {
     const n3 = startTestNode(3, leased);
     stepPaxosNode(n3, { kind: 'start', isNew: false }, 0);
@@ -92,4 +98,21 @@ it('[E9] a node sits out twice as many rounds after each Phase 1 timeout, althou
     return n3.ble!.restRounds;
   });
   expect(restRounds).toEqual([4, 8, 16]);
+});
+
+it('[E7] each round probes the other members', () => {
+  expect(sentMessages(fireTimer(startTestNode(2, { election: 'ble' }), 'probe'), 'Probe').map((p) => p.to)).toEqual([1, 3]);
+});
+
+it('[E8] a node that reaches no quorum neither elects nor raises a ballot', () => {
+  const n1 = startTestNode(1, { election: 'ble' });
+  const endRound = (): string[] => decisionsOfKind(fireTimer(n1, 'probe'), 'ble').map((n) => n.stage);
+  deliverMessage(n1, 3, { type: 'ProbeReply', ballot: makeBallot(1, 3), connected: true, hasLeader: false });
+  expect([endRound(), endRound()]).toEqual([['elected'], ['disconnected']]);
+});
+
+it('[E10] a non-member starts a requested election only as a proposer', () => {
+  const n4 = startTestNode(4);
+  expect(stepPaxosNode(n4, { kind: 'campaign' }, 0)).toEqual([]);
+  expect(decisionsOfKind(stepPaxosNode(n4, { kind: 'campaign', proposer: true }, 0), 'candidate')).toHaveLength(1);
 });

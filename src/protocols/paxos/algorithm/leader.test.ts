@@ -88,6 +88,25 @@ describe('a leader', () => {
     ]);
   });
 
+  it('[L3] does not re-propose a reported slot that it has learned in the meantime', () => {
+    const entries = [makePutEntry('x', 'a'), makePutEntry('x', 'b', 102_000)];
+    const votes = entries.map((entry, i) => ({ slot: i + 1, ballot: makeBallot(0, 3), entry }));
+    const n1 = makeTestLeader({ alpha: 1, window: 1 }, votes);
+    expect([...n1.leadership!.proposals.keys()]).toEqual([1]);
+    const out = deliverMessage(n1, 2, { type: 'CatchUpReply', fromSlot: 1, entries, commitIndex: 2 });
+    expect([n1.role, decisionsOfKind(out, 'propose')]).toEqual(['leader', []]);
+  });
+
+  it.each([
+    [4, [1]],
+    [5, []],
+  ])('[L2] closes a proposal whose slot it learns from a peer, except in engine 4: engine %i', (engine, open) => {
+    const entry = makePutEntry('x', 'a');
+    const n1 = makeTestLeader({ engine }, [{ slot: 1, ballot: makeBallot(0, 3), entry }]);
+    deliverMessage(n1, 2, { type: 'CatchUpReply', fromSlot: 1, entries: [entry], commitIndex: 1 });
+    expect([...n1.leadership!.proposals.keys()]).toEqual(open);
+  });
+
   it('[L4] proposes in the next free slots, at most α beyond the commit index', () => {
     const n1 = makeTestLeader({ window: 2 });
     for (let i = 1; i <= 3; i++) deliverMessage(n1, 100 + i, makePutRequest('v', (100 + i) * 1000));

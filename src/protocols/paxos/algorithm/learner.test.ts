@@ -144,6 +144,12 @@ describe('recovery', () => {
     expect(n2.machine.get('x')!.value).toBe('chosen');
   });
 
+  it('[D7] applies no entry from a damaged disk', () => {
+    const record = { type: 'learned', slot: 1, entry: makePutEntry('x', 'a'), commitIndex: 1 } as const;
+    const n2 = recoverNode(2, makeTestSettings(), [record], 'record 3 is damaged');
+    expect(stepPaxosNode(n2, { kind: 'start', isNew: false }, 0).map((e) => e.kind)).toEqual(['recover']);
+  });
+
   it('[D7] [D8] a node with a damaged or wiped disk never votes', () => {
     for (const damage of ['record 3 is damaged', null]) {
       const n2 = recoverNode(2, makeTestSettings(), [], damage);

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { MembershipPolicy } from '../../common/effects.ts';
 import type { PaxosNodeEffect } from './effects.ts';
-import type { PaxosNode } from './node.ts';
+import { cloneNode, type PaxosNode } from './node.ts';
 import { stepPaxosNode } from './step.ts';
 import {
   makeBallot,
@@ -27,6 +27,14 @@ const choose = (node: PaxosNode, slot: number): PaxosNodeEffect[] => [...vote(no
 const ack = (node: PaxosNode, from: number, appliedIndex: number): PaxosNodeEffect[] =>
   deliverMessage(node, from, { type: 'HeartbeatAck', ballot: node.ballot, sentAt: 0, round: 1, appliedIndex, checkpointIndex: 0 });
 const stages = (out: readonly PaxosNodeEffect[]): string[] => decisionsOfKind(out, 'membership').map((n) => n.stage);
+/** Tells the node that slot 1 has removed n3. */
+const learnRemovalOfN3 = (node: PaxosNode): PaxosNodeEffect[] =>
+  deliverMessage(node, 1, {
+    type: 'CatchUpReply',
+    fromSlot: 1,
+    entries: [{ type: 'configuration', members: [1, 2], after: 1 }],
+    commitIndex: 1,
+  });
 
 describe('a membership change', () => {
   it('[M1] [M3] goes through the log and, with α-window, takes effect α slots later', () => {
@@ -113,6 +121,33 @@ describe('a membership change', () => {
     expect(n1.role).toBe('follower');
   });
 
+  it('[M6] a removed leader that is ready to hand over queues new requests until its open slot is chosen', () => {
+    const n1 = makeTestLeader();
+    reconfigure(n1, [2], 'stop-the-world');
+    choose(n1, 1);
+    deliverMessage(n1, 101, makePutRequest('a'));
+    ack(n1, 2, 1);
+    expect(decisionsOfKind(deliverMessage(n1, 102, makePutRequest('b', 102_000)), 'queue')).toMatchObject([{ why: 'membership' }]);
+    const out = vote(n1, 2, 2);
+    expect([stages(out), sentMessages(out, 'Redirect').map((r) => r.to)]).toEqual([['handed-over'], [102]]);
+  });
+
+  it('[M6] [E4] a removed leader also hands over in Basic mode', () => {
+    const n1 = startTestNode(1, { election: 'basic' });
+    const own = messagesAwaitingSync(stepPaxosNode(n1, { kind: 'campaign' }, 0), 'Promise')[0]!.message;
+    for (const from of [1, 2]) deliverMessage(n1, from, own);
+    reconfigure(n1, [2], 'stop-the-world');
+    choose(n1, 1);
+    expect([stages(ack(n1, 2, 1)), n1.role]).toEqual([['handed-over'], 'follower']);
+  });
+
+  it('advances in a cloned leader without affecting the original', () => {
+    const n1 = makeTestLeader();
+    expect(cloneNode(n1)).toEqual(n1);
+    reconfigure(n1, [1, 2, 3, 4], 'alpha-window');
+    for (const node of [cloneNode(n1), n1]) expect(stages(ack(node, 4, 0))).toEqual(['caught-up', 'proposed']);
+  });
+
   it('[M7] is rejected while another change is in progress', () => {
     const n1 = makeTestLeader({ alpha: 4, window: 4 });
     reconfigure(n1, [1, 2], 'alpha-window');
@@ -135,21 +170,46 @@ describe('a membership change', () => {
     expect(decisionsOfKind(fireTimer(n3, 'election'), 'candidate')).toEqual([]);
   });
 
-  it('[A4] a node that cannot fetch the configuration that removed it campaigns again', () => {
-    const n3 = startTestNode(3);
+  it.each([
+    [4, 0],
+    [5, 1],
+  ])('[A4] a node that cannot fetch the configuration that removed it campaigns again, except in engine 4: engine %i', (engine, count) => {
+    const n3 = startTestNode(3, { engine });
     deliverMessage(n3, 2, { type: 'Members', slot: 1, members: [1, 2] });
-    expect(decisionsOfKind(fireTimer(n3, 'election'), 'candidate')).toHaveLength(1);
+    expect(decisionsOfKind(fireTimer(n3, 'election'), 'candidate')).toHaveLength(count);
+  });
+
+  it('[A4] a node accepts its removal from a new member that it does not know', () => {
+    expect(stages(deliverMessage(startTestNode(3), 4, { type: 'Members', slot: 1, members: [4, 5] }))).toEqual(['removed']);
+  });
+
+  it('[A4] [E7] a probe from a removed node is answered with the members', () => {
+    const n2 = startTestNode(2, { election: 'ble' });
+    learnRemovalOfN3(n2);
+    const out = deliverMessage(n2, 3, { type: 'Probe' });
+    expect(sentMessages(out, 'Members')).toEqual([{ to: 3, message: { type: 'Members', slot: 1, members: [1, 2] } }]);
+    expect(sentMessages(out, 'ProbeReply')).toEqual([]);
+  });
+
+  it('[M6] a removed node does not count a confirmation of another configuration', () => {
+    const n3 = startTestNode(3);
+    learnRemovalOfN3(n3);
+    deliverMessage(n3, 2, { type: 'Members', slot: 5, members: [2, 4], confirms: true });
+    expect(sentMessages(fireTimer(n3, 'election'), 'Members').map((a) => a.to)).toEqual([1, 2]);
+  });
+
+  it('[M6] in engine 4, a removed node announces the members only until the first member replies', () => {
+    const n3 = startTestNode(3, { engine: 4 });
+    learnRemovalOfN3(n3);
+    const announce = (): number[] => sentMessages(fireTimer(n3, 'election'), 'Members').map((a) => a.to);
+    expect(announce()).toEqual([1, 2]);
+    deliverMessage(n3, 2, { type: 'Members', slot: 1, members: [1, 2] });
+    expect(announce()).toEqual([]);
   });
 
   it('[M6] a removed node announces the members until each has confirmed from its disk', () => {
-    const learned = {
-      type: 'CatchUpReply',
-      fromSlot: 1,
-      entries: [{ type: 'configuration', members: [1, 2], after: 1 }],
-      commitIndex: 1,
-    } as const;
     const [n2, n3] = [startTestNode(2), startTestNode(3)];
-    for (const node of [n2, n3]) deliverMessage(node, 1, learned);
+    for (const node of [n2, n3]) learnRemovalOfN3(node);
     const announcements = sentMessages(fireTimer(n3, 'election'), 'Members');
     expect(announcements.map((a) => a.to)).toEqual([1, 2]);
     const [confirmation] = messagesAwaitingSync(deliverMessage(n2, 3, announcements[1]!.message), 'Members');

@@ -1,5 +1,6 @@
 // Tests that no quorum of former members is trusted (rules M2, M4, M7, M8, Q2–Q4, H2), by driving one node directly.
 import { describe, expect, it } from 'vitest';
+import { isVoteOfOldMembers } from './configuration.ts';
 import { isPhase1Complete } from './leader.ts';
 import { stepPaxosNode } from './step.ts';
 import {
@@ -79,6 +80,12 @@ describe('a proposal to the old members', () => {
     expect(messagesAwaitingSync(out, 'Promise')[0]!.message.votes).toEqual([vote]);
   });
 
+  it('[M8] stays valid in the slots before the new members take effect', () => {
+    const vote = { ballot: makeBallot(1, 1), entry: Y };
+    const configuration = { slot: 1, from: 5, members: [4, 5, 6] };
+    expect([4, 5].map((slot) => isVoteOfOldMembers(vote, slot, configuration, { engine: 5 }))).toEqual([false, true]);
+  });
+
   it('[M8] makes the leader step down when it learns that other members govern the slot', () => {
     const [n1] = elect([], 1);
     expect(proposals(deliverMessage(n1, 101, makePutRequest('a')))).toHaveLength(1);
@@ -119,6 +126,15 @@ describe('a leader that learns of changes after its election', () => {
     expect(decisionsOfKind(deliverMessage(n1, 5, ack), 'membership')).toMatchObject([{ stage: 'handed-over' }]);
   });
 
+  it('[M6] [W1] does not hand over to a quorum that consists of witnesses', () => {
+    const [n1] = elect([], 1, { members: [1, 2, 3, 4, 5], witnesses: 2, quorum1: 2, quorum2: 4 });
+    learn(n1, stop(3, 4, 5));
+    const ack: Message = { type: 'HeartbeatAck', ballot: n1.ballot, sentAt: 0, round: 1, appliedIndex: 1, checkpointIndex: 0 };
+    for (const witness of [4, 5]) deliverMessage(n1, witness, ack);
+    expect(n1.role).toBe('leader');
+    expect(decisionsOfKind(deliverMessage(n1, 3, ack), 'membership')).toMatchObject([{ stage: 'handed-over' }]);
+  });
+
   it('[M7] cancels a requested change when a late promise reveals an earlier one', () => {
     const [n1] = elect([], 1);
     learn(n1, stop(1, 4, 5));
@@ -145,6 +161,12 @@ describe('a granted lease', () => {
     const prepare = { type: 'Prepare', ballot: makeBallot(2, 3), firstSlot: 1 } as const;
     expect(promises(n2, prepare, 999)).toHaveLength(0);
     expect(promises(n2, prepare, 1000)).toHaveLength(1);
+  });
+
+  it('[H2] in engine 4 is also released by the resignation of another node', () => {
+    const n2 = startTestNode(2, { engine: 4, leaseMicros: 1000 });
+    deliverMessage(n2, 1, heartbeat(makeBallot(1, 1)));
+    expect(promises(n2, { type: 'Prepare', ballot: makeBallot(6, 3), firstSlot: 1, resigned: makeBallot(5, 4) }, 0)).toHaveLength(1);
   });
 
   it('[H2] is released only by the resignation of its holder', () => {

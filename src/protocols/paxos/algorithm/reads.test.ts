@@ -147,6 +147,26 @@ describe('a follower’s lease', () => {
     expect(decisionsOfKind(stepPaxosNode(n1, { kind: 'timer', timer: 'lease' }, 30_000), 'chosen')).toHaveLength(1);
   });
 
+  it('[Q4] blocks a configuration entry until it expires, although the holder has voted', () => {
+    const n1 = leaderWithX(leased);
+    ack(n1, 0, 2, 1, 0);
+    deliverAt(n1, 10_000, 3, { type: 'LeaseRequest', ballot: n1.ballot, sentAt: 7 });
+    stepPaxosNode(n1, { kind: 'reconfigure', members: [1, 2], policy: 'stop-the-world' }, 10_000);
+    const votes = [1, 2, 3].flatMap((from) => vote(n1, from, 2, 11_000));
+    expect(decisionsOfKind(votes, 'chosen')).toEqual([]);
+    expect(decisionsOfKind(stepPaxosNode(n1, { kind: 'timer', timer: 'lease' }, 30_000), 'chosen')).toHaveLength(1);
+  });
+
+  it('[Q4] [F4] makes a thrifty leader send Accept to the holder as well as to the fastest quorum', () => {
+    const n1 = leaderWithX({ ...leased, thrifty: true });
+    const recipients = (session: number): number[] =>
+      sentMessages(deliverMessage(n1, 101, makePutRequest('b', session)), 'Accept').map((s) => s.to);
+    expect(recipients(102_000)).toEqual([2]);
+    ack(n1, 0, 2, 1, 0);
+    deliverMessage(n1, 3, { type: 'LeaseRequest', ballot: n1.ballot, sentAt: 0 });
+    expect(recipients(103_000)).toEqual([2, 3]);
+  });
+
   it('[Q4] lets the follower serve a read once it has applied the slots that it voted for', () => {
     const n3 = startTestNode(3, leased);
     const accept = (slot: number, commitIndex: number) =>

@@ -18,6 +18,14 @@ describe('resending Accept', () => {
     expect(resent(n1)).toEqual(['1 to n2', '1 to n3']);
   });
 
+  it('[L6] still waits one interval before the first resend when a silent node returns', () => {
+    const n1 = makeTestLeader();
+    deliverMessage(n1, 101, makePutRequest('a'));
+    const message = { type: 'HeartbeatAck', ballot: n1.ballot, sentAt: 0, round: 1, appliedIndex: 0, checkpointIndex: 0 } as const;
+    stepPaxosNode(n1, { kind: 'message', from: 2, message }, 200_001);
+    expect([resent(n1), resent(n1)]).toEqual([[], ['1 to n2', '1 to n3']]);
+  });
+
   it('[L6] skips a member that is still voting in earlier slots, but not a member that has voted in a later slot', () => {
     const n1 = makeTestLeader();
     for (const session of [101_000, 102_000, 103_000]) deliverMessage(n1, 101, makePutRequest('a', session));

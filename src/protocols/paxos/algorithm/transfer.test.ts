@@ -32,6 +32,7 @@ describe('the leader', () => {
     deliverMessage(n1, 1, { type: 'Accepted', ballot: B, slot: 1 });
     const last = deliverMessage(n1, 2, { type: 'Accepted', ballot: B, slot: 1 });
     expect(sentMessages(last, 'TakeOver')).toMatchObject([{ to: 3, message: { commitIndex: 1 } }]);
+    expect(decisionsOfKind(last, 'transfer')).toEqual([{ kind: 'transfer', stage: 'sent', to: 3 }]);
     expect(sentMessages(last, 'Redirect')).toMatchObject([{ to: 102, message: { leader: 3 } }]);
     expect(n1.role).toBe('follower');
   });
@@ -42,6 +43,13 @@ describe('the leader', () => {
     requestTransfer(n1, 3);
     expect(decisionsOfKind(tick(n1, 400_001), 'transfer')).toMatchObject([{ stage: 'given-up' }]);
     expect(n1.role).toBe('leader');
+  });
+
+  it('[H1] abandons a transfer when a membership change is requested', () => {
+    const n1 = makeTestLeader();
+    requestTransfer(n1, 3);
+    const out = stepPaxosNode(n1, { kind: 'reconfigure', members: [1, 2], policy: 'stop-the-world' }, 0);
+    expect(decisionsOfKind(out, 'transfer')).toEqual([{ kind: 'transfer', stage: 'given-up', to: 3, why: 'membership' }]);
   });
 
   it('[H1] waits for follower leases to expire and grants no new ones', () => {
@@ -76,6 +84,19 @@ describe('the other nodes', () => {
       resigned: B,
     });
     expect(decisionsOfKind(deliverMessage(n3, 1, takeOver), 'candidate')).toEqual([]);
+  });
+
+  it('[H2] the successor campaigns above the resigned ballot, even if it has never seen that ballot', () => {
+    const out = deliverMessage(startTestNode(3), 1, { type: 'TakeOver', ballot: makeBallot(7, 1), commitIndex: 0 });
+    expect(decisionsOfKind(out, 'candidate')).toMatchObject([{ ballot: makeBallot(8, 3) }]);
+  });
+
+  it('[H3] the preferred leader adds readyToLead to its acknowledgment only after a quorum has answered its probes', () => {
+    const n3 = startTestNode(3, { preferredLeader: 3 });
+    const acknowledge = (): Message => sentMessages(deliverMessage(n3, 1, heartbeat()), 'HeartbeatAck')[0]!.message;
+    expect(acknowledge()).toEqual(ack(1));
+    deliverMessage(n3, 2, { type: 'ProbeReply', ballot: makeBallot(0, 0), connected: false, hasLeader: false });
+    expect(acknowledge()).toEqual({ ...ack(1), readyToLead: true });
   });
 
   it('[H2] an acceptor releases a lease from the resigned ballot, but not from a later ballot', () => {

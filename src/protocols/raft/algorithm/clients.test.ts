@@ -1,6 +1,7 @@
 // Tests snapshots, request deduplication and reads that bypass the log.
 import { describe, expect, it } from 'vitest';
 import type { ReadMode } from '../../common/client-messages.ts';
+import { raftLeaseExpiry } from './leases.ts';
 import type { RaftMessage } from './messages.ts';
 import type { RaftServer } from './server.ts';
 import {
@@ -71,6 +72,15 @@ describe('a snapshot', () => {
     ]);
   });
 
+  it('[RS1] [RS2] does not replace a newer snapshot that was installed during its sync', () => {
+    const s = startTestServer(3, { checkpointEvery: 2 }, makeRaftRecords(3, 1, 1, 1));
+    deliverMessage(s, 1, makeAppendMessage(1, 2, 1, [], 2));
+    const saved = messagesAwaitingSync(fireTimer(s, 'checkpoint'), 'SnapshotSaved')[0]!.message;
+    deliverMessage(s, 1, { type: 'InstallSnapshot', term: 1, round: 1, sentAt: 0, snapshot: compacted().snapshot! });
+    deliverMessage(s, 3, saved);
+    expect([saved.snapshot.index, s.snapshot!.index]).toEqual([2, 3]);
+  });
+
   it('[RS2] is sent to a follower that needs a truncated entry; the follower keeps a matching log and discards a conflicting log', () => {
     const s = compacted({ members: [1, 2, 3] });
     runElection(s, [3]);
@@ -118,6 +128,14 @@ describe('a read that bypasses the log', () => {
     expect(sentMessages(deliverMessage(s, 2, makeAppendAck(s, 0, round)), 'Reply')[0]!.message.mode).toBe('quorum');
   });
 
+  it('[RR1] is reported as confirmed only after that acknowledgment', () => {
+    const s = leader();
+    const out = deliverMessage(s, 102, request('get', 'quorum'));
+    expect(decisionsOfKind(out, 'read')).toMatchObject([{ stage: 'asked' }]);
+    const ack = makeAppendAck(s, 0, sentMessages(out, 'AppendEntries')[0]!.message.round);
+    expect(decisionsOfKind(deliverMessage(s, 2, ack), 'read')).toMatchObject([{ stage: 'confirmed', by: 'quorum' }, { stage: 'answered' }]);
+  });
+
   it('[RR1] waits until the leader has committed an entry of its own term', () => {
     const s = startTestServer(1, {}, makeRaftRecords(1, 1, 1));
     runElection(s);
@@ -138,6 +156,12 @@ describe('a read that bypasses the log', () => {
     expect(votes(109_999)).toBe(false);
     deliverMessage(follower, 1, makeAppendMessage(1, 0, 0), 150_000);
     expect([votes(259_999), votes(260_000)]).toEqual([false, true]);
+  });
+
+  it('[RR2] finds no lease on the leader if leases are disabled', () => {
+    const s = leader();
+    deliverMessage(s, 2, makeAppendAck(s, 1, 1, 5_000), 6_000);
+    expect(raftLeaseExpiry(s, s.leadership!, 6_000)).toBe(0);
   });
 
   it('[RR3] in stale mode is served by any server and reports its lag', () => {

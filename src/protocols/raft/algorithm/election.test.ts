@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RaftMessage } from './messages.ts';
+import { findRaftLogGap } from './records.ts';
+import { cloneServer } from './server.ts';
 import {
   makeAppendMessage,
   runElection,
@@ -112,6 +114,12 @@ describe('a leader', () => {
     expect([s.role, s.term, s.votedFor]).toEqual(['follower', 5, 0]);
   });
 
+  it.each([4, 5])('restarts its heartbeat timer once per heartbeat in engine %i', (engine) => {
+    const s = startTestServer(1, { engine });
+    runElection(s);
+    expect(fireTimer(s, 'heartbeat').filter((e) => e.kind === 'timer')).toMatchObject([{ timer: 'heartbeat' }]);
+  });
+
   it('[RE7] steps down after two timeouts without replies from a majority', () => {
     const s = startTestServer(1, { checkQuorum: true });
     runElection(s);
@@ -135,6 +143,12 @@ describe('a disk', () => {
     expect(decisionsOfKind(deliverMessage(s, 1, voteRequest(4, 9, 9)), 'ballot')[0]!.why).toBe('voted');
   });
 
+  it('[RL3] has a gap only if its records skip an index', () => {
+    const records = makeRaftRecords(2, 1, 1, 1, 1);
+    expect(findRaftLogGap(records)).toBe(0);
+    expect(findRaftLogGap(records.filter((r) => r.type !== 'append' || r.index !== 2))).toBe(2);
+  });
+
   it('[RP2] that is wiped or belongs to another server stops the server from participating', () => {
     for (const records of [[], makeRaftRecords(1, 5, 1)]) {
       const s = startTestServer(2, {}, records);
@@ -142,4 +156,15 @@ describe('a disk', () => {
       expect(deliverMessage(s, 1, voteRequest(9, 9, 9))).toEqual([{ kind: 'ignore', what: 'RequestVote', why: 'damaged' }]);
     }
   });
+});
+
+it('a cloned candidate or leader is independent of the original', () => {
+  const candidate = startTestServer(1);
+  runElection(candidate, []);
+  const leader = cloneServer(candidate);
+  deliverMessage(leader, 2, { type: 'Vote', term: 1, election: 1, pre: false, granted: true });
+  deliverMessage(candidate, 1, { type: 'Vote', term: 1, election: 1, pre: false, granted: true });
+  expect([leader.role, candidate.role]).toEqual(['leader', 'candidate']);
+  deliverMessage(cloneServer(leader), 2, makeAppendAck(leader, 1));
+  expect(leader.leadership!.followers.get(2)!.match).toBe(0);
 });

@@ -70,6 +70,26 @@ describe('the leader', () => {
     expect(sentMessages(fireTimer(s, 'resend', 70_000), 'AppendEntries').map((o) => [o.to, o.message.entries.length])).toEqual([[3, 1]]);
   });
 
+  it('[RL2] waits 1, 1, 2, 4 and then 8 intervals between resends to a follower that answers only heartbeats', () => {
+    const s = startTestServer(1);
+    runElection(s);
+    deliverMessage(s, 2, makeAppendAck(s, 1));
+    const resends = Array.from({ length: 25 }, (_, interval) => {
+      const now = interval * s.settings.resendMicros;
+      deliverMessage(s, 3, makeAppendAck(s, 0), now);
+      return decisionsOfKind(fireTimer(s, 'resend', now), 'resend').map(({ to }) => `${interval}: n${to}`);
+    });
+    expect(resends.flat()).toEqual(['1: n3', '2: n3', '4: n3', '8: n3', '16: n3', '24: n3']);
+  });
+
+  it('[RL4] repairs a follower’s log once, although the rejection arrives twice', () => {
+    const s = startTestServer(1, {}, makeRaftRecords(1, 1, 1, 1));
+    runElection(s);
+    const rejection = { ...makeAppendAck(s, 0), refused: { prevIndex: 2, hint: 0, hintTerm: 0 } } as RaftMessage;
+    const repairs = (): number[] => sentMessages(deliverMessage(s, 2, rejection), 'AppendEntries').map((o) => o.message.prevIndex);
+    expect([repairs(), repairs()]).toEqual([[0], []]);
+  });
+
   it('[RC1] commits entries synced on a majority, even if that excludes its own disk', () => {
     const s = startTestServer(1);
     runElection(s);

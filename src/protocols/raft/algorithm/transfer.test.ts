@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { RaftEffect } from './effects.ts';
 import { raftLeaseExpiry } from './leases.ts';
-import { RaftTestCluster, decisionsOfKind, deliverMessage, TEST_ELECTION_TIMEOUT } from './testing.ts';
+import { RaftTestCluster, decisionsOfKind, deliverMessage, startTestServer, TEST_ELECTION_TIMEOUT } from './testing.ts';
 
 const stages = (out: readonly RaftEffect[]): string[] => decisionsOfKind(out, 'hand-over').map((n) => n.stage);
 const transfer = (c: RaftTestCluster, to: number): string[] => stages(c.deliver(1, { kind: 'transfer', to }));
@@ -46,6 +46,27 @@ it('[RT4] the preferred leader takes over once it responds', () => {
   c.isolated = [];
   for (let i = 0; i < 2; i++) c.fire(1, 'heartbeat');
   expect([c.leaders(), stages(c.fire(3, 'heartbeat', TEST_ELECTION_TIMEOUT))]).toEqual([[3], []]);
+});
+
+it('[RT4] a failed takeover delays the next automatic transfer, but not an operator’s transfer', () => {
+  const s = startTestServer(3, { preferredLeader: 3 });
+  const elections = (preferred: boolean): number =>
+    decisionsOfKind(deliverMessage(s, 1, { type: 'TimeoutNow', term: s.term, ...(preferred && { preferred }) }), 'start-election').length;
+  expect([elections(true), elections(true), elections(false)]).toEqual([1, 0, 1]);
+});
+
+it('[RT4] failed transfers requested by an operator do not double the wait for the preferred leader', () => {
+  const c = new RaftTestCluster(3, { preferredLeader: 3 });
+  c.isolated = [2];
+  for (let attempt = 0; attempt < 2; attempt++) {
+    transfer(c, 2);
+    expect(stages(c.fire(1, 'heartbeat', TEST_ELECTION_TIMEOUT))).toEqual(['timed-out']);
+  }
+  const leaders = Array.from({ length: 20 }, () => {
+    c.fire(1, 'heartbeat', TEST_ELECTION_TIMEOUT / 2);
+    return c.leaders()[0];
+  });
+  expect(leaders.slice(-2)).toEqual([1, 3]); // The transfer starts 10 election timeouts after the last failure.
 });
 
 it('[RE9] an operator-forced election replaces a live leader unless a lease binds the voters', () => {
