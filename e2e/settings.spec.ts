@@ -128,7 +128,7 @@ test('the network: a one-way cut, limited bandwidth, heavy-tailed delays, FIFO o
   expect((await lab.frame()).cuts).toEqual([[1, 2]]);
   await expect(page.locator('.stage-links [data-cut]:not([data-cut="none"])')).toHaveCount(1);
   await user.runUntil('sent PreVote n2 -> any');
-  await expect(lab.event(/n2 asks the others whether they would promise/).first()).toBeVisible();
+  await expect(lab.event(/n2 has heard nothing from n1.* It asks the others whether they would promise/).first()).toBeVisible();
   await user.press(network.getByRole('button', { name: 'Mend n1 to n2' }));
   await expect.poll(async () => (await lab.frame()).cuts.length).toBe(0);
 
