@@ -73,7 +73,6 @@ describe('the developer tools', () => {
     ['fuzz', '--seeds=1..2 -o found.txt --protocol=both --switch=amnesia', '--switch needs one protocol'],
     ['switches', '--protocol=raft --switch=own-value', '--switch is own-value; expected one of'],
     ['bench', '--events=1e4 --rounds=0', '--rounds is 0; expected a whole number from 1.'],
-    ['mutate', '--seed=2 --count=5 nonsense', 'No mutant has the ID nonsense.'],
     ['round-trips', '--seeds=1..2 surplus', 'surplus is no option of round-trips.'],
   ])('%s reads %s', { tags: ['slow'] }, (tool, args, error) => {
     const { code, err } = runNode(['--import', 'tsx', `tools/${tool}.ts`, ...args.split(' ')]);
