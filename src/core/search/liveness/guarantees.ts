@@ -3,7 +3,7 @@ import type { WorldConfig } from '../../sim/config.ts';
 import type { AnyProtocol } from '../../sim/protocol.ts';
 
 /** A leadership transfer or a membership change that has not ended. */
-export type OpenOperation =
+type OpenOperation =
   | { readonly kind: 'transfer'; readonly to: NodeId }
   /** An operator can still cancel a `requested` change. A `proposed` change is in the log. */
   | { readonly kind: 'requested'; readonly members: readonly NodeId[] }

@@ -9,7 +9,7 @@ import { prepareExploration } from '../../explore/model/start-exploration.ts';
 
 const BOUNDS = { ...ZERO_FAULT_COUNTS, candidacies: 1, commands: 1, slots: null, states: 300 };
 
-export const exploreBriefly: ExhaustiveExplorer = ({ world, journal }) => {
+const exploreBriefly: ExhaustiveExplorer = ({ world, journal }) => {
   const setup = { header: world.header, journal, event: world.events, bounds: BOUNDS, condition: null };
   const prepared = drainGenerator(prepareExploration(setup));
   if (!prepared.ok) return { states: 0, found: null }; // The model checker does not support every configuration.
