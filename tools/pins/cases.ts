@@ -36,7 +36,7 @@ export const BASELINE_COMMANDS: Readonly<Record<string, BaselineStrictness>> = {
   'synod move @/passed.synod': 'fields',
   'synod explore @/start.txt --commands 1 --can choice --states 500 --json': 'fields',
   'synod explore @/broken.txt --timeouts 1 --crashes 1 --json': 'fields',
-  'fuzz --switch reply-early --seeds 1..2 --all --json': 'fields',
+  'fuzz --switch vote-before-sync --seeds 1..2 --all --json': 'fields',
   'switches --switch reply-early --searches 1 --json': 'fields',
 
   'synod --version': 'exit code',
