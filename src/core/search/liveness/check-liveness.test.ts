@@ -18,6 +18,7 @@ function knownFaultsOf({ header, journal, events }: FuzzSeedOutcome): readonly K
 
 const STALLS: readonly (readonly [KnownFault, ProtocolName, seed: number, reason: RegExp])[] = [
   ['stop-announcing-members', 'multi-paxos', 1425, /^there is no leader .* since a change of the members/],
+  ['lead-after-removal', 'multi-paxos', 96, /^the removed leader n\d has not handed over/],
   ['lose-repair', 'raft', 1124, /^n\d has applied only .* since a brief message loss/],
   ['starve-heartbeat-timer', 'raft', 1045, /^the leadership transfer .* has not ended/],
   ['retry-takeover', 'multi-paxos', 425, /^there is no leader .* since the repair/],

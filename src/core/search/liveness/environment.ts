@@ -1,5 +1,5 @@
 // The inputs that set up the liveness check: timing that a correct protocol can work with, repairs, and permanent faults.
-import { pickRandom, randomChance, type RandomStream } from '../../../base/prng.ts';
+import { makeRandomStream, pickRandom, randomChance, type RandomStream } from '../../../base/prng.ts';
 import { isClient, type Micros, type NodeId } from '../../../base/units.ts';
 import { DEFAULT_CONFIG, type ConfigFieldName, type WorldConfig } from '../../sim/config.ts';
 import type { SimulationInput } from '../../sim/inputs.ts';
@@ -41,9 +41,17 @@ const STABLE_SETTINGS: Partial<Pick<WorldConfig, ConfigFieldName>> = {
   thinkMicros: 5_000,
 };
 
+/** A load that always keeps a proposal open. It exposes a step that waits for an idle leader. */
+const CONTINUOUS_LOAD: typeof STABLE_SETTINGS = { clients: 4, thinkMicros: 0 };
+
 /** Returns the inputs that make the network and disks fast and the load steady. The read mode and protocol options stay unchanged. */
 export function stableSettingInputs({ config }: AnyWorld, s: RandomStream): readonly SimulationInput[] {
-  const settings = { ...STABLE_SETTINGS, readPercent: pickRandom(s, [config.readPercent, config.readPercent, 100]) };
+  const isContinuous = randomChance(makeRandomStream(config.seed, 'liveness load'), 200_000);
+  const settings = {
+    ...STABLE_SETTINGS,
+    ...(isContinuous && CONTINUOUS_LOAD),
+    readPercent: pickRandom(s, [config.readPercent, config.readPercent, 100]),
+  };
   return (Object.keys(settings) as ConfigFieldName[]).flatMap((field): SimulationInput[] =>
     config[field] === settings[field] ? [] : [{ kind: 'set', field, value: settings[field]! }],
   );

@@ -124,6 +124,7 @@ class ProgressMonitor {
     const { world } = this.run;
     if (leader === undefined) return 'there is no leader';
     const { members } = newestAppliedConfiguration(world);
+    if (!members.includes(leader.id)) return `the removed leader n${leader.id} has not handed over`;
     const nodes = [leader, ...this.core.filter((id) => members.includes(id)).map((id) => world.node(id))];
     const ballots = nodes.map((n) => `${n.id} ${formatBallot(nodeStateReaderOf(world).promised(n.node))}`).join();
     const previous = this.ballots;
