@@ -34,6 +34,10 @@ describe('the liveness check', () => {
     expect(runThorough(protocol, seed, 5)).toMatchObject({ kind: 'held', why: '' });
   });
 
+  it('allows a preferred leader with a slow disk to fail three times before its delay is long enough', () => {
+    expect(runThorough('raft', 1961, 5)).toMatchObject({ kind: 'held', why: '' });
+  });
+
   it('writes a stall as a scenario that reaches the same state', () => {
     const stalled = runThorough('multi-paxos', 3915, 4);
     const text = stalledRunToScenario(stalled);

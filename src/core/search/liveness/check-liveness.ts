@@ -169,9 +169,10 @@ class LivenessCheck {
     const { world, core } = this;
     const { preferredLeader } = world.config;
     const usualWindow = WINDOW_TIMEOUTS[this.thorough ? 'thorough' : 'normal'];
-    const window = preferredLeader === 0 || core.includes(preferredLeader) ? usualWindow : PREFERRED_WINDOW_TIMEOUTS;
-    // Without a stable leader, competing candidates can reach the maximum backoff at any time.
-    const problem = awaitProgress(this.run, core, this.guarantees.hasStableLeader(world.config) ? timeouts : RECOVERY_TIMEOUTS, window);
+    const isPreferredFaulty = preferredLeader !== 0 && !core.includes(preferredLeader);
+    // Competing candidates can reach the maximum backoff at any time, and failed takeovers must double their delay several times.
+    const deadline = this.guarantees.hasStableLeader(world.config) && !isPreferredFaulty ? timeouts : RECOVERY_TIMEOUTS;
+    const problem = awaitProgress(this.run, core, deadline, isPreferredFaulty ? PREFERRED_WINDOW_TIMEOUTS : usualWindow);
     if (isMembershipKnown(world, core)) this.configurations = [newestAppliedConfiguration(world).members];
     return this.describeStall(problem, cause);
   }
