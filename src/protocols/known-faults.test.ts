@@ -118,3 +118,19 @@ describe('a late Accept for a chosen slot', () => {
     expect(run(5, script)).toMatchObject({ stuck: null, violation: null, faults: [] });
   });
 });
+
+describe('a follower lease from a leader that is installing a checkpoint', () => {
+  const script = [
+    'cluster 3 exact checkpoint=1 lease=96ms follower-lease=80ms delay=1ms; timeout n1; run 20ms',
+    // n3 misses slot 1, and n2 never learns that its own vote there is chosen.
+    'cut n1 -> n3; command x=1 to n1; run until applied 1 on n1; cut n1 -> n2; run 150ms',
+    // n3 is elected by all nodes, and installs n1's checkpoint just before n2 asks for a lease.
+    'heal; crash n1; restart n1; run 100ms; cut n2 -> n3; timeout n3; run until election n3; mend n2 -> n3',
+    'command get x follower-lease to n2; run 50ms',
+  ].join('; ');
+
+  it('[Q4] covers the slots in that checkpoint', () => {
+    expect(run(4, script)).toMatchObject({ violation: { invariant: 'I10' }, faults: ['lease-below-checkpoint'] });
+    expect(run(5, script)).toMatchObject({ stuck: null, violation: null, faults: [] });
+  });
+});

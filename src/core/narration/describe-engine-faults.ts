@@ -18,7 +18,7 @@ export interface EngineFaultReport {
 const LOG_FAULTS: readonly KnownFault[] = ['adopt-stale-stop', 'keep-old-proposals', 'overwrite-chosen-vote'];
 /** The faults that can violate only the invariants about reads, by invariant. */
 const READ_FAULTS: Readonly<Record<string, readonly KnownFault[]>> = {
-  I10: ['keep-read-confirmed', 'overwrite-lease'],
+  I10: ['keep-read-confirmed', 'overwrite-lease', 'lease-below-checkpoint'],
   I11: ['overwrite-lease'],
 };
 

@@ -40,7 +40,7 @@ export function advanceCommitIndex(node: PaxosNode): void {
   while (log.chosen(node.commitIndex + 1) !== undefined) node.commitIndex++;
 }
 
-/** Returns the highest slot known to be chosen, which may lie above a gap. */
+/** Returns the highest slot that the log shows as chosen, which may lie above a gap. */
 export function highestChosenSlot(node: PaxosNode): Slot {
   let slot = node.log.last();
   while (slot > node.commitIndex && node.log.chosen(slot) === undefined) slot--;

@@ -11,6 +11,7 @@ import type { LeaseGrant, LeaseRequest } from './messages.ts';
 import type { FollowerRead, LeaderRead, LeaderState, PaxosNode } from './node.ts';
 import { sendRedirect, type PendingRequest, sendReply } from '../../common/replies.ts';
 import { isQuorumOfAllConfigs } from './configuration.ts';
+import { keepsKnownFault } from '../../common/known-faults.ts';
 
 /** Maximum pending reads per node. Further reads are redirected. */
 const MAX_PENDING_READS = 1000;
@@ -138,9 +139,17 @@ export function onLeaseRequest(node: PaxosNode, from: Address, m: LeaseRequest, 
   const until = isPhase1Complete(node, l) ? followerLeaseExpiry(node, l, from, now) : 0;
   if (until > 0) node.holders.set(from, until);
   out.push({ kind: 'lease', what: until > 0 ? 'granted' : 'refused', whose: 'follower', node: from, until });
-  const upTo = node.settings.broken.has('lease-below-gap') ? node.commitIndex : highestChosenSlot(node);
+  const upTo = lastSlotBeforeLease(node, until > 0, out);
   const lastsMicros = until > 0 ? node.settings.followerLeaseMicros : 0;
   out.push({ kind: 'send', to: from, message: { type: 'LeaseGrant', ballot: l.ballot, sentAt: m.sentAt, lastsMicros, upTo } });
+}
+
+// Rule Q4: returns the highest slot that may be chosen without the holder's vote. An installed checkpoint raises the commit index at once,
+// but the log reflects it only after the sync.
+function lastSlotBeforeLease(node: PaxosNode, isGranted: boolean, out: PaxosNodeEffect[]): Slot {
+  if (node.settings.broken.has('lease-below-gap')) return node.commitIndex;
+  const inLog = highestChosenSlot(node);
+  return inLog < node.commitIndex && isGranted && !keepsKnownFault(node, 'lease-below-checkpoint', out) ? node.commitIndex : inLog;
 }
 
 /** Rule Q4: measures the lease from the request's send time. If the lease is denied, waiting reads are redirected to the leader. */
