@@ -98,7 +98,7 @@ const SIMPLIFICATIONS: readonly Change[] = [
   () => ({ checkpointEvery: 0 }),
   () => ({ checkpointPolicy: 'own', checkpointMode: 'background', serialiseMicrosPerKib: DEFAULT_CONFIG.serialiseMicrosPerKib }),
   () => ({ batchSize: 1, batchMicros: 0 }),
-  () => ({ readPercent: 0 }),
+  (c) => (c.clients > 0 ? { readPercent: 0 } : {}),
   () => ({ readMode: 'log' }),
   () => ({ leaseMicros: 0, followerLeaseMicros: 0, driftPpm: 0, clockOffsetMicros: 0 }),
   () => ({ followerLeaseMicros: 0 }),
@@ -109,7 +109,7 @@ const SIMPLIFICATIONS: readonly Change[] = [
   () => ({ stallPpm: 0 }),
   () => ({ battery: false, syncPolicy: 'group' }),
   () => ({ load: 'closed' }),
-  () => ({ keys: 1, hotPercent: 0 }),
+  (c) => (c.clients > 0 ? { keys: 1, hotPercent: 0 } : {}),
   () => ({ clients: 0 }),
   () => ({ clients: 1 }),
   (c) => ({ clients: c.clients >> 1 }),
@@ -143,11 +143,14 @@ function* simplifyConfig(found: FailingRun, budget: Budget, latest: number): Gen
 const sameValue = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 // True if resetting a setting to its default would re-enable a feature that is currently turned off.
+// Without clients, the load settings have no effect, so they return to their defaults and stay out of the scenario.
 function wouldReenable(c: WorldConfig, patch: Partial<WorldConfig>): boolean {
   const names = Object.keys(patch) as (keyof WorldConfig)[];
-  return names.length === 1 && names.every((name) => name in OFF_VALUES && c[name] === OFF_VALUES[name]);
+  const off = c.clients === 0 ? OFF_VALUES : { ...OFF_VALUES, ...OFF_LOAD_VALUES };
+  return names.length === 1 && names.every((name) => name in off && c[name] === off[name]);
 }
-const OFF_VALUES: Partial<WorldConfig> = { jitterMicros: 0, syncJitterPercent: 0, checkpointEvery: 0, readPercent: 0, keys: 1 };
+const OFF_VALUES: Partial<WorldConfig> = { jitterMicros: 0, syncJitterPercent: 0, checkpointEvery: 0 };
+const OFF_LOAD_VALUES: Partial<WorldConfig> = { readPercent: 0, keys: 1 };
 
 // Replays a reduced run. Returns that run only if it violates the same invariant no later than event `latest`.
 function tryCandidate(replay: Replay, best: FailingRun, budget: Budget, latest = best.violation.event): FailingRun | null {
