@@ -1,6 +1,7 @@
 // Checks reads using only requests, replies and applied commands. Invariant I10: a reply shows a state that the log produced, and is no
 // older than any state returned before the request was sent. (The full linearizability check is in `linearizability/` and runs on demand.)
-// I11: no read is confirmed under a lease after another node has been elected with a higher ballot.
+// I11: no read is confirmed under a lease after the members that granted it, or later members, have elected another node
+// with a higher ballot.
 import type { EventNumber, NodeId, SessionId, Slot } from '../../base/units.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import type { AppliedCommandOutcome } from '../../protocols/common/effects.ts';
@@ -52,10 +53,17 @@ interface ExpiredLeaseRead {
   readonly finding: InvariantFinding;
 }
 
-/** A ballot in which a node was elected, and the first higher ballot in which another node was elected afterward. Immutable. */
+/** An election. `configuration` is the slot of the configuration whose members elected the node. Immutable. */
+interface Election {
+  readonly ballot: Ballot;
+  readonly configuration: Slot;
+  readonly event: EventNumber;
+}
+
+/** A ballot in which a node was elected, and the first later election of another node in the newest configuration. Immutable. */
 interface LeadershipRecord {
   readonly ballot: Ballot;
-  readonly over: { readonly ballot: Ballot; readonly event: EventNumber } | null;
+  readonly over: Election | null;
 }
 
 /** Maximum election wins remembered per node. No lease lasts through this many elections. */
@@ -119,21 +127,29 @@ export class ReadChecker {
    * Records an election, which invalidates other nodes' existing leases in lower ballots. Leases of later leaders stay valid: after a
    * membership change, a new leader's ballot may be lower than a ballot promised by former members (rule M4).
    */
-  onLead(ballot: Ballot, event: EventNumber): void {
+  onLead(election: Election): void {
+    const { ballot } = election;
     for (const [node, all] of this.led)
-      if (node !== ballot.node && all.some((l) => isSupersededBy(l, ballot)))
+      if (node !== ballot.node && all.some((l) => isSupersededBy(l, election)))
         this.led.set(
           node,
-          all.map((l) => (isSupersededBy(l, ballot) ? { ...l, over: { ballot, event } } : l)),
+          all.map((l) => (isSupersededBy(l, election) ? { ...l, over: election } : l)),
         );
     this.led.set(ballot.node, [...(this.led.get(ballot.node) ?? []).slice(1 - MAX_REMEMBERED_BALLOTS), { ballot, over: null }]);
   }
 
   /**
    * Invariant I11: checks a lease read on confirmation, but reports a violation only on reply, because a leader that learns of a membership
-   * change in between never replies (rules Q3, M4).
+   * change in between never replies (rules Q3, M4). `configuration` governs the slot after the read's index. An election by earlier members
+   * does not end a lease that the members of that configuration granted.
    */
-  onLeaseRead(node: NodeId, note: ReadProgress, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | null {
+  onLeaseRead(
+    node: NodeId,
+    note: ReadProgress,
+    configuration: Slot,
+    event: EventNumber,
+    tried: InvariantCheckCounts,
+  ): InvariantFinding | null {
     if (note.stage === 'answered') {
       const o = this.outlived.get(note.session);
       return o?.node === node && o.sequence === note.sequence ? o.finding : null;
@@ -144,7 +160,7 @@ export class ReadChecker {
     tried.I11!++;
     // A re-elected node remembers the leases that it granted, so only the election of another node is a violation.
     const other = this.led.get(note.ballot!.node)?.find((l) => sameBallot(l.ballot, note.ballot!))?.over ?? null;
-    if (other === null) return null;
+    if (other === null || other.configuration < configuration) return null;
     const leaseBallot = formatBallot(note.ballot!);
     const newerBallot = formatBallot(other.ballot);
     const found = makeInvariantFinding(
@@ -178,7 +194,8 @@ export class ReadChecker {
   }
 }
 
-const isSupersededBy = (l: LeadershipRecord, by: Ballot): boolean => l.over === null && compareBallots(l.ballot, by) < 0;
+const isSupersededBy = ({ ballot, over }: LeadershipRecord, by: Election): boolean =>
+  (over === null || over.configuration < by.configuration) && compareBallots(ballot, by.ballot) < 0;
 
 /** Returns the key's state after a slot: undefined if it was never written, or 'forgotten' if the slot predates the retained versions. */
 function stateAt(list: readonly KeyVersion[], slot: Slot): KeyVersion | undefined | 'forgotten' {

@@ -7,7 +7,8 @@ export const KNOWN_FAULTS = {
   'adopt-stale-stop': 'A new leader recovers a stop-the-world entry although the old members may have chosen later slots.',
   'keep-read-confirmed': 'A read stays confirmed by the old members after the leader learns of new members.',
   'overwrite-lease': 'A heartbeat from another leader ends a lease that is still valid.',
-  'lease-below-checkpoint': 'A follower’s lease ignores the entries in a checkpoint that the leader has just installed, so a read can be stale.',
+  'lease-below-checkpoint':
+    'A follower’s lease ignores the entries in a checkpoint that the leader has just installed, so a read can be stale.',
   'keep-old-proposals': 'A leader counts the votes of new members for an entry that it proposed to the old members.',
   'overwrite-chosen-vote': 'A late Accept replaces a node’s vote for a chosen entry, and the node applies the wrong entry after a restart.',
   'stop-announcing-members': 'A removed node stops announcing the new members before any of them knows, so no leader may be elected.',

@@ -55,7 +55,7 @@ export class MembershipTracker {
     return copy;
   }
 
-  private configurationAt(slot: Slot): Configuration {
+  configurationAt(slot: Slot): Configuration {
     let i = this.list.length - 1;
     while (i > 0 && this.list[i]!.from > slot) i--;
     return this.list[i]!;

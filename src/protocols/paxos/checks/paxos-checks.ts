@@ -171,7 +171,9 @@ export class PaxosChecks {
       case 'lead':
         return this.onLead(note.ballot, note.quorum, event);
       case 'read':
-        return this.report(this.reads.onLeaseRead(node, note, event, this.counts));
+        return this.report(
+          this.reads.onLeaseRead(node, note, this.choices.memberships().configurationAt(note.index + 1).slot, event, this.counts),
+        );
       case 'chosen':
         return note.how === 'quorum' ? this.onCounted(node, note.slot) : undefined;
       case 'install':
@@ -194,8 +196,10 @@ export class PaxosChecks {
 
   // Ignores a leader elected by an obsolete configuration, because it cannot propose in any slot.
   private onLead(ballot: Ballot, quorum: readonly NodeId[], event: EventNumber): void {
-    const bits = nodeBitmask(quorum);
-    if (this.choices.memberships().isQuorum(this.choices.chosenPrefix() + 1, bits, 'phase1')) this.reads.onLead(ballot, event);
+    const members = this.choices.memberships();
+    const next = this.choices.chosenPrefix() + 1;
+    if (members.isQuorum(next, nodeBitmask(quorum), 'phase1'))
+      this.reads.onLead({ ballot, configuration: members.configurationAt(next).slot, event });
   }
 
   private onRecover(node: NodeId, event: EventNumber, world: World<MultiPaxos>): void {
