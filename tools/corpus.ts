@@ -44,13 +44,15 @@ function* scenarioFiles(name: string, text: string): Generator<TraceOperationInp
   yield traceFile(name, { ...course, events: course.events + EVENTS_AFTER_SCENARIO });
 }
 
-/** The trace ends at the first violation, as a run in the page does. */
+/** The trace ends at the first violation that the run does not continue past, as a run in the page does. */
 function traceFile(name: string, course: FlattenedRun): TraceOperationInput {
   const digests: TraceDigest[] = [];
+  const goesOn = course.journal.some(({ input }) => input.kind === 'go-on');
   for (const { world, violation } of replayFlattenedRun(course)) {
-    const mayBeLast = violation !== null || world.events === course.events || world.nextAt() === null;
+    const stops = violation !== null && !goesOn;
+    const mayBeLast = stops || world.events === course.events || world.nextAt() === null;
     if (mayBeLast || world.events % DIGEST_INTERVAL === 0) digests.push({ event: world.events, digest: world.digest() });
-    if (violation !== null) break;
+    if (stops) break;
   }
   const tip = digests.at(-1)?.event ?? 0;
   const branches = [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip }];
