@@ -21,8 +21,8 @@ export interface ViolatingSeeds {
 }
 
 export const PAXOS_VIOLATION_SEEDS: Readonly<Record<PaxosRuleSwitch, ViolatingSeeds>> = {
-  'adopt-stale-stop': { any: [40], byInvariant: { I5: 40 } },
-  'keep-read-confirmed': { any: [40], byInvariant: { I11: 40 } },
+  'adopt-stale-stop': { any: [10_060], byInvariant: { I5: 10_060 } },
+  'keep-read-confirmed': { any: [10_166], byInvariant: { I10: 10_166 } },
   'overwrite-lease': { any: [10], byInvariant: { I10: 10 } },
   'promise-before-sync': { any: [5, 12], byInvariant: { I3: 5, I4: 39 } },
   'vote-before-sync': { any: [1, 4], byInvariant: { I3: 4, I4: 1, I1: 8, I9: 8 } },
@@ -40,7 +40,7 @@ export const PAXOS_VIOLATION_SEEDS: Readonly<Record<PaxosRuleSwitch, ViolatingSe
   'forget-lease-holders': { any: [12, 160], byInvariant: { I10: 12 } },
   'follow-old-leader': { any: [203], byInvariant: { I11: 203 } },
   'read-without-quorum': { any: [3], byInvariant: { I10: 3 } },
-  'two-memberships': { any: [60, 63], byInvariant: { I13: 60, I1: 5 } },
+  'two-memberships': { any: [60, 67], byInvariant: { I13: 60, I1: 5 } },
   'apply-past-gap': { any: [1, 2], byInvariant: { I6: 1, I7: 1 } },
   'no-dedup': { any: [1, 2], byInvariant: { I8: 1 } },
   amnesia: { any: [9, 17], byInvariant: { I3: 158, I4: 9 } },
