@@ -125,7 +125,7 @@ test("the explorer's form and results", async ({ lab, page }) => {
   await drawer.getByText('More that may happen').click();
   await drawer.getByRole('radiogroup', { name: 'Time-outs' }).getByRole('radio', { name: '0' }).click();
   await drawer.getByRole('button', { name: 'Try every order' }).click();
-  await expect(drawer.getByText('Finished, but more may be possible: see the gaps below.', { exact: true })).toBeVisible();
+  await expect(drawer.getByText('Complete within your bounds.', { exact: true })).toBeVisible();
   await drawer.locator('.explore-leaf summary').first().click();
   await expectNoViolations(lab, '.drawer');
 });
