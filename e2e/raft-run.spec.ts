@@ -39,7 +39,7 @@ test('the same actions replay on both protocols, each with its own terminology, 
   const dialog = page.getByRole('dialog', { name: 'What if…' });
   await dialog.getByRole('radio', { name: 'Raft' }).click();
   await dialog.getByRole('button', { name: 'Compare' }).click();
-  await expect(dialog.locator('.what-if-lead')).toHaveText(/^Multi-Paxos: \d+ answers, .*\sRaft: \d+ answers, /);
+  await expect(dialog.locator('.what-if-lead')).toHaveText(/^Multi-Paxos: \d+ replies, .*\sRaft: \d+ replies, /);
   await expect(dialog.locator('.two-clusters [data-card="1"]')).toHaveCount(2);
   await dialog.getByRole('slider', { name: 'Playhead of both runs' }).press('End');
   await expect(dialog.locator('.two-clusters [data-card="1"][data-status="crashed"]')).toHaveCount(2);
