@@ -16,6 +16,7 @@ export interface ConfigInRun extends WorldConfig {
 
 export type LimitationRule = (config: ConfigInRun) => Limitation | null;
 
+/** Returns the limitation that a setting has no effect for `reason`, or null if `applies` is false. */
 export const noEffectIf = (applies: boolean, reason: string): Limitation | null => (applies ? { effect: 'none', reason } : null);
 export const partialEffectIf = (applies: boolean, reason: string): Limitation | null => (applies ? { effect: 'partial', reason } : null);
 

@@ -13,7 +13,7 @@ export const resendBackoffIntervals = (resends: number): number => 1 << Math.min
 /** Rules H3, RT4: the wait before the next attempt to make the preferred leader lead. Immutable. */
 export interface TakeoverBackoff {
   readonly failures: number;
-  /** On the local clock. */
+  /** The earliest time for the next takeover attempt, on this node's clock. */
   readonly retryAt: Micros;
 }
 

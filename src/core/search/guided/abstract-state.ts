@@ -28,7 +28,7 @@ const HAZARD = {
   unchosenConfiguration: 1 << 2,
   /** A member has an outdated configuration whose majorities can be disjoint from those of the newest configuration. */
   outdatedMember: 1 << 3,
-  /** Such a member is a leader. */
+  /** A leader has an outdated configuration, as defined for `outdatedMember`. */
   outdatedLeader: 1 << 4,
   /** A majority of the newest configuration has promised exactly the ballot of that leader. */
   supportedOutdatedLeader: 1 << 5,

@@ -246,7 +246,7 @@ class RandomStep {
     this.runFor(ROUND_TRIP_MICROS >> 1);
   }
 
-  /** Executes the events of the next `micros`, or until `isDone` holds or the step ends. */
+  /** Advances the simulation by `micros` of virtual time. Stops early if `isDone` returns true or the search step ends. */
   private runFor(micros: Micros, isDone?: () => boolean): void {
     const { world } = this;
     const deadline = world.now + micros;

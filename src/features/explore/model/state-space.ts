@@ -22,7 +22,7 @@ export interface ExplorerActionInfo {
   readonly act: ExplorerAction;
   /** The part of the state that the action affects: a zero-based node index, the node count for the clients, or -1 for all. */
   readonly part: number;
-  /** The ID of the in-flight message that the action needs, or -1. */
+  /** The ID of the in-flight message that the action applies to, or -1 if the action involves no message. */
   readonly message: number;
   /** The bounds that the action counts against. */
   readonly faults: readonly ModelCheckerFault[];

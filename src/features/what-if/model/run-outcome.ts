@@ -41,7 +41,7 @@ export interface WriteOutcome {
   first: { readonly slot: Slot; readonly entry: Entry } | null;
   /** Set if a new leader took over the first entry: from its own log, or because `reporters` reported a vote for it. */
   rescue: { readonly at: Micros; readonly leader: NodeId; readonly reporters: readonly NodeId[] } | null;
-  /** True if another entry was chosen in the slot of the first entry. */
+  /** True if the write's first proposal was lost, because a different entry was chosen in its slot. */
   isFirstLost: boolean;
   /**
    * `kept`: the first entry was chosen. `retried`: only an entry for a client's retry was chosen. `lost`: the first entry was replaced, and

@@ -87,7 +87,7 @@ export interface FollowerProgress {
   sentAt: Micros;
   /** Rule RL4: true if entries were resent after a rejection and are still unacknowledged, so further rejections are redundant. */
   repaired: boolean;
-  /** Time of that repair. */
+  /** The time at which entries were last resent after a rejection. */
   repairedAt: Micros;
   /** Rule RL2: resends since the follower last acknowledged an entry. */
   resends: number;
