@@ -9,6 +9,7 @@ import { homeworkManifest } from '../features/homework/feature.ts';
 import { importLogManifest } from '../features/import-log/feature.ts';
 import { lectureManifest } from '../features/lecture/feature.ts';
 import { lessonsManifest } from '../features/lessons/feature.ts';
+import { paletteManifest } from '../features/palette/feature.ts';
 import { practiceManifest } from '../features/practice/feature.ts';
 import { storedRunsManifest } from '../features/runs/feature.ts';
 import { randomSearchManifest } from '../features/search/feature.ts';
@@ -40,6 +41,7 @@ const FEATURES = [
   compareManifest,
   exportManifest,
   importLogManifest,
+  paletteManifest,
 ] as const;
 
 const BUILT_IN_COMMANDS = { ...PLAYBACK_COMMANDS, ...CLUSTER_COMMANDS, ...VIEW_COMMANDS, ...PAGE_COMMANDS };

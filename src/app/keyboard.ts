@@ -72,14 +72,14 @@ export function installShortcuts(): () => void {
     if (event.key === 'Escape' && dialog !== null && document.querySelector('[role=dialog]') === null) closeDialog();
     if (event.defaultPrevented || event.isComposing || dialog !== null || lecture === 'projector') return;
     const target = event.target instanceof Element ? event.target : document.body;
-    if (
-      isRemoteControlKey(event.key)
-        ? !isPresentingToClass() || target.closest(CONSUMES_ALL_KEYS) !== null
-        : isKeyHandledByElement(target, event.key, clicked)
-    )
-      return;
     const match = matchShortcut(event);
-    if (match === null || (!letterKeys && isCharacterKey(findShortcut(match.command)!.key))) return;
+    if (match === null) return;
+    const { key, inTextFields = false } = findShortcut(match.command)!;
+    const isInPopup = target.closest(CONSUMES_ALL_KEYS) !== null;
+    const isTaken = isRemoteControlKey(event.key)
+      ? !isPresentingToClass()
+      : !inTextFields && isKeyHandledByElement(target, event.key, clicked);
+    if (isInPopup || isTaken || (!letterKeys && isCharacterKey(key))) return;
     event.preventDefault();
     // Also cancel the keyup of Space, which would activate the focused button.
     if (event.key === ' ') held.add(' ');

@@ -19,6 +19,8 @@ export interface Shortcut {
   readonly description?: AppCommandText;
   /** Whether the command repeats while the key is held. */
   readonly repeats?: true;
+  /** Set if the key also works while a text field has focus. */
+  readonly inTextFields?: true;
   /** Set if the command shows something that embed mode hides. */
   readonly exitsEmbed?: true;
   /** Whether the key works in a lecture's audience view. Defaults to true, unless `group` is 'Page' or `exitsEmbed` is set. */

@@ -3,10 +3,10 @@ export const INTRODUCTORY_SCENARIOS = {
   calm: `
 title Three nodes, calm
 group Start here
-about Three nodes elect a leader, and two clients have their commands chosen one slot after another.
-try Step by message, and follow one command from its client to the log and back.
-try Crash the leader.
-try Turn the sync latency up, and see commits slow down.
+about Normal operation: three nodes elect a leader, which then replicates the commands of two clients, one log slot at a time.
+try Step by message to follow one command from its client to the log and back.
+try Crash the leader to see a failover.
+try Raise the fsync latency and watch the commit latency grow.
 cluster 3 seed=3
 run until candidacy
 expect candidate
@@ -16,9 +16,9 @@ expect candidate
   'nine-nodes': `
 title Nine nodes
 group Start here
-about Nine nodes, of which five are a quorum: each command costs the leader eight Accepts, and four nodes may be down.
-try Crash four nodes, then a fifth: with four left nothing more is chosen, and nothing wrong is.
-try Restart one of them.
+about With nine nodes, a quorum is five. The cluster tolerates four failures, but the leader sends eight Accepts for each command.
+try Crash four nodes, then a fifth. Without a quorum, the cluster stops making progress but stays safe.
+try Restart one node to restore the quorum.
 cluster 9 seed=2 clients=3
 run until acknowledged 4
 run until open 2

@@ -1,13 +1,19 @@
 import type { BuiltInScenario } from '../../../core/scenario/worlds.ts';
+import { rankMatches, type Searchable } from '../../../core/text-search/rank-matches.ts';
 
-/** Returns the built-in scenarios that contain every word of the query. An empty query matches all. */
-export function filterBuiltInScenarios(worlds: readonly BuiltInScenario[], search: string): readonly BuiltInScenario[] {
-  const words = search.toLowerCase().split(/\s+/).filter(Boolean);
-  return worlds.filter((w) => {
-    const text = [w.title, w.group, w.about, ...w.tries].join(' ').toLowerCase();
-    return words.every((word) => text.includes(word));
-  });
-}
+export const toSearchableScenario = ({ id, title, group, about, tries }: BuiltInScenario): Searchable => ({
+  title,
+  keywords: id,
+  description: about,
+  details: [group, ...tries].join(' '),
+});
+
+/** Returns the scenarios that match the query, best first. An empty query matches all. */
+export const filterBuiltInScenarios = (scenarios: readonly BuiltInScenario[], query: string): readonly BuiltInScenario[] =>
+  rankMatches(
+    scenarios.map((scenario) => ({ ...toSearchableScenario(scenario), scenario })),
+    query,
+  ).map(({ scenario }) => scenario);
 
 export function groupBuiltInScenarios(
   worlds: readonly BuiltInScenario[],

@@ -1,0 +1,67 @@
+// Maps the vocabulary of papers and production systems to the words that Synod's texts use.
+
+export interface SynonymGroup {
+  /** Interchangeable terms. A query for any of them also finds the others. */
+  readonly terms: readonly string[];
+  /** Phrases that a query for a term also finds, with a lower score. The relation is one-way. */
+  readonly related?: readonly string[];
+}
+
+export const SYNONYM_GROUPS: readonly SynonymGroup[] = [
+  {
+    terms: ['failover', 'fail over', 'takeover', 'leader failure', 'view change'],
+    related: ['leader dies', 'leader crash', 'crash the leader'],
+  },
+  { terms: ['fsync', 'sync', 'flush', 'fdatasync'], related: ['disk', 'durable'] },
+  { terms: ['durability', 'durable', 'persistence', 'persist'], related: ['fsync', 'power failure'] },
+  { terms: ['wal', 'write ahead log', 'write ahead'], related: ['fsync', 'torn', 'persist'] },
+  { terms: ['snapshot', 'checkpoint'] },
+  { terms: ['install snapshot', 'installsnapshot', 'install checkpoint', 'state transfer'], related: ['install', 'slow follower'] },
+  { terms: ['compaction', 'compact', 'truncation', 'truncate'], related: ['checkpoint', 'snapshot'] },
+  { terms: ['split brain', 'two leaders'], related: ['partition', 'minority', 'stale leader'] },
+  { terms: ['partition', 'netsplit'], related: ['isolate', 'split brain'] },
+  { terms: ['livelock', 'dueling', 'duelling', 'duel'], related: ['churn', 'backoff'] },
+  { terms: ['liveness', 'flp'], related: ['livelock', 'lost quorum', 'churn'] },
+  { terms: ['linearizability', 'linearizable', 'linearisability', 'linearisable'], related: ['stale read', 'read modes', 'ways to read'] },
+  { terms: ['consistency', 'jepsen', 'porcupine', 'knossos'], related: ['linearizab', 'invariant'] },
+  { terms: ['reconfiguration', 'reconfigure', 'membership', 'add node', 'remove node'], related: ['joint consensus', 'learner'] },
+  { terms: ['no op', 'noop'], related: ['gap'] },
+  { terms: ['gap', 'hole'], related: ['no op'] },
+  { terms: ['pre vote', 'prevote'], related: ['disruptive'] },
+  { terms: ['timeout', 'time out'] },
+  { terms: ['invariant', 'safety'], related: ['violation'] },
+  { terms: ['quorum', 'majority'] },
+  { terms: ['ballot', 'proposal number'], related: ['term'] },
+  { terms: ['chosen', 'committed', 'decided'] },
+  { terms: ['node', 'server', 'replica'], related: ['acceptor'] },
+  { terms: ['leader', 'primary', 'master', 'coordinator'], related: ['proposer'] },
+  { terms: ['crash', 'kill'] },
+  { terms: ['catch up', 'catchup'], related: ['slow follower', 'lagging'] },
+  { terms: ['lag', 'lagging', 'straggler'], related: ['slow follower', 'catch up', 'slow disk'] },
+  { terms: ['deduplication', 'dedup', 'idempotence', 'idempotent', 'exactly once'], related: ['retry', 'retries', 'session'] },
+  { terms: ['compare and set', 'compare and swap', 'cas'], related: ['lost update'] },
+  { terms: ['corruption', 'corrupt', 'bit rot'], related: ['damaged', 'torn', 'checksum'] },
+  { terms: ['packet loss', 'message loss'], related: ['loss', 'drop'] },
+  { terms: ['rtt', 'round trip'], related: ['delay'] },
+  { terms: ['tail latency', 'p99'], related: ['heavy tail'] },
+  { terms: ['pipelining', 'pipeline'], related: ['window'] },
+  { terms: ['batching', 'batch'], related: ['group commit'] },
+  { terms: ['overload', 'backpressure', 'metastable', 'retry storm'], related: ['capacity', 'bottleneck'] },
+  { terms: ['clock drift', 'clock skew'], related: ['clock offset', 'lease'] },
+  { terms: ['read index', 'readindex', 'quorum read'], related: ['read modes', 'ways to read'] },
+  { terms: ['wan', 'geo', 'multi region', 'datacenter'], related: ['region'] },
+  { terms: ['gc', 'garbage collection'], related: ['pause'] },
+  { terms: ['cpu', 'processor'] },
+  { terms: ['nic', 'network card'], related: ['bandwidth'] },
+  { terms: ['state machine replication', 'smr', 'replicated state machine'], related: ['one log', 'state machine'] },
+  { terms: ['random testing', 'fuzz', 'fuzzing', 'chaos'], related: ['find a violation'] },
+  { terms: ['model checker', 'model checking', 'tla'] },
+  { terms: ['metrics', 'statistics', 'stats'], related: ['latency', 'throughput'] },
+  { terms: ['benchmark', 'sweep', 'measure'] },
+  { terms: ['space time', 'sequence diagram', 'lamport diagram'] },
+  { terms: ['scenario', 'world', 'preset', 'example'] },
+  { terms: ['assignment', 'homework'], related: ['submission', 'grade'] },
+  { terms: ['user guide', 'manual', 'docs', 'documentation'], related: ['help'] },
+  { terms: ['shortcut', 'hotkey', 'keyboard'] },
+  { terms: ['theme', 'dark mode', 'light mode'], related: ['dark'] },
+];

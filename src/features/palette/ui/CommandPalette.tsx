@@ -1,0 +1,134 @@
+// The command palette dialog: a combobox whose listbox shows the best matches. Focus stays in the text field.
+import { useEffect, useId, useMemo, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { Search, X } from 'lucide-react';
+import { Dialog as Radix } from 'radix-ui';
+import { pluralize } from '../../../base/format.ts';
+import { rankMatches } from '../../../core/text-search/rank-matches.ts';
+import { IconButton } from '../../../ui/kit/Button.tsx';
+import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
+import { captureFocusChain, restoreFocus } from '../../../ui/kit/focus-restore.ts';
+import { KeyHint } from '../../../ui/kit/KeyHint.tsx';
+import { Status } from '../../../ui/kit/Status.tsx';
+import { closeDialog } from '../../../ui/state/ui-state.ts';
+import { listPaletteEntries, type PaletteEntry } from '../state/palette-entries.ts';
+import '../../../ui/kit/dialog.css';
+import './palette.css';
+
+const MAX_RESULTS = 50;
+const PAGE_SIZE = 6;
+const MOVE_BY_KEY: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1, PageDown: PAGE_SIZE, PageUp: -PAGE_SIZE };
+
+export function CommandPalette(): ReactNode {
+  const [returnFocus] = useState(() => captureFocusChain(document.body));
+  const chosen = useRef<PaletteEntry | null>(null);
+  const choose = (entry: PaletteEntry): void => {
+    if (entry.disabled === true) return;
+    chosen.current = entry;
+    closeDialog();
+  };
+  // The entry runs after focus has been restored, so that it can move focus to a drawer or to another dialog.
+  const finish = (event: Event): void => {
+    event.preventDefault();
+    restoreFocus(returnFocus);
+    chosen.current?.run();
+  };
+  return (
+    <Radix.Root open onOpenChange={closeDialog}>
+      <Radix.Portal>
+        <Radix.Overlay className="kit-scrim" />
+        <Radix.Content className="kit-dialog palette" aria-describedby={undefined} onCloseAutoFocus={finish}>
+          <Radix.Title className="unseen">Command palette</Radix.Title>
+          <PaletteSearch onChoose={choose} />
+        </Radix.Content>
+      </Radix.Portal>
+    </Radix.Root>
+  );
+}
+
+function PaletteSearch({ onChoose }: { readonly onChoose: (entry: PaletteEntry) => void }): ReactNode {
+  const listId = useId();
+  const [entries] = useState(listPaletteEntries);
+  const [{ query, activeIndex }, setSearch] = useState({ query: '', activeIndex: 0 });
+  const matches = useMemo(() => rankMatches(entries, query), [entries, query]);
+  const results = matches.slice(0, MAX_RESULTS);
+  const active = results[activeIndex];
+  const activeId = `${listId}-${active?.kind}-${active?.id}`;
+  useEffect(() => document.getElementById(activeId)?.scrollIntoView({ block: 'nearest' }), [activeId, query]);
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.nativeEvent.isComposing) return;
+    const move = MOVE_BY_KEY[event.key];
+    if (move !== undefined) setSearch({ query, activeIndex: moveIndex(activeIndex, move, results.length) });
+    else if (event.key === 'Enter' && active !== undefined) onChoose(active);
+    else if (event.key === 'k' && (event.ctrlKey || event.metaKey)) closeDialog();
+    else return;
+    event.preventDefault();
+  };
+  return (
+    <>
+      <div className="palette-search">
+        <Search className="kit-icon" aria-hidden />
+        <input
+          role="combobox"
+          aria-label="Search commands, settings, scenarios, lessons and help"
+          aria-autocomplete="list"
+          aria-expanded={active !== undefined}
+          aria-controls={listId}
+          aria-activedescendant={active && activeId}
+          data-key-target="palette"
+          placeholder="Search commands, settings, scenarios, lessons…"
+          autoComplete="off"
+          autoCapitalize="none"
+          spellCheck={false}
+          enterKeyHint="go"
+          value={query}
+          onChange={(event) => setSearch({ query: event.target.value, activeIndex: 0 })}
+          onKeyDown={onKeyDown}
+        />
+        <IconButton icon={X} label="Close" variant="quiet" size="sm" onClick={closeDialog} />
+      </div>
+      <ul id={listId} role="listbox" aria-label="Results" className="palette-results" tabIndex={-1} hidden={active === undefined}>
+        {results.map((entry, index) => (
+          <li
+            key={`${entry.kind}-${entry.id}`}
+            id={`${listId}-${entry.kind}-${entry.id}`}
+            role="option"
+            aria-selected={entry === active}
+            aria-disabled={entry.disabled}
+            onMouseDown={(event) => event.preventDefault()}
+            onMouseMove={() => entry !== active && setSearch({ query, activeIndex: index })}
+            onClick={() => onChoose(entry)}
+          >
+            <EntrySummary entry={entry} />
+          </li>
+        ))}
+      </ul>
+      {active === undefined && <EmptyState title="No results" text="Try fewer words, or a term such as failover, fsync or snapshot." />}
+      <footer className="palette-footer">
+        <Status skipInitial>{describeCount(matches.length)}</Status>
+        <span className="palette-keys">↑ ↓ to select · Enter to open · Esc to close</span>
+      </footer>
+    </>
+  );
+}
+
+function EntrySummary({ entry: { title, description = '', kind, command, disabled } }: { readonly entry: PaletteEntry }): ReactNode {
+  return (
+    <>
+      <span className="palette-title">{title}</span>
+      <span className="palette-kind">
+        {command !== undefined && <KeyHint shortcut={command} />}
+        <span>{disabled === true ? 'Unavailable' : kind}</span>
+      </span>
+      {description !== '' && description !== title && <span className="palette-description">{description}</span>}
+    </>
+  );
+}
+
+const describeCount = (count: number): string =>
+  count > MAX_RESULTS ? `First ${MAX_RESULTS} of ${count} results` : pluralize(count, 'result');
+
+/** Arrow keys wrap around. Page keys stop at the ends of the list. */
+function moveIndex(index: number, move: number, count: number): number {
+  if (count === 0) return 0;
+  return Math.abs(move) === 1 ? (index + move + count) % count : Math.min(count - 1, Math.max(0, index + move));
+}
