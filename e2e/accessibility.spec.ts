@@ -177,7 +177,10 @@ test('the assignment drawer, editor, task sheet and grading table', async ({ lab
 test('the lesson', async ({ lab, page }) => {
   await lab.openPaused();
   const drawer = await lab.openDrawer('Lessons');
-  await drawer.getByRole('button', { name: 'Begin' }).first().click();
+  await drawer
+    .getByRole('button', { name: /^Start / })
+    .first()
+    .click();
   await expect(page.locator('[data-part="lesson"] .lesson-option').first()).toBeEnabled();
   await expectNoViolations(lab);
 });

@@ -32,24 +32,24 @@ test('a lesson is written in the editor, saved, opened by link and by drop, and 
   await lab.openPaused();
   await (await lab.openDrawer('Lessons')).getByRole('button', { name: 'Write a lesson' }).click();
   const drawer = lab.drawer('Write a lesson');
-  await drawer.getByRole('button', { name: 'Begin with an example' }).click();
-  const field = drawer.getByRole('textbox', { name: 'The lesson’s text' });
+  await drawer.getByRole('button', { name: 'Start from an example' }).click();
+  const field = drawer.getByRole('textbox', { name: 'Lesson source' });
   const player = page.locator('[data-part="lesson"]');
   await expect(player.getByRole('heading', { name: 'Three nodes, one leader' })).toBeVisible();
-  await expect(drawer).toContainText('No mistakes. 2 stops');
+  await expect(drawer).toContainText('No errors. 2 steps');
 
   await test.step('the preview follows the cursor, even when it moves without a key press', async () => {
     await field.press('ControlOrMeta+End');
-    await expect(player).toContainText('stop 2 of 2');
+    await expect(player).toContainText('step 2 of 2');
     await field.evaluate((f: HTMLTextAreaElement) => f.setSelectionRange(0, 0));
-    await expect(player).toContainText('stop 1 of 2');
+    await expect(player).toContainText('step 1 of 2');
   });
 
   await test.step('edits appear immediately, and each mistake shows its line', async () => {
     await replaceText(field, '## Three nodes, one leader', '## Three copies of one log');
     await expect(player.getByRole('heading', { name: 'Three copies of one log' })).toBeVisible();
     await replaceText(field, 'run until leader n1', 'run untl leader n1');
-    const mistakes = drawer.getByRole('region', { name: 'Mistakes' });
+    const mistakes = drawer.getByRole('region', { name: 'Errors' });
     await expect(mistakes).toContainText('Line 13. Found “untl”');
     await mistakes.getByRole('button').click();
     await expect(field).toBeFocused();
@@ -61,9 +61,9 @@ test('a lesson is written in the editor, saved, opened by link and by drop, and 
     await replaceText(field, 'command x=1\nrun until acknowledged x=1', 'command y=7\nrun until acknowledged y=7');
     await expect.poll(async () => (await lab.frame()).log.truth[0]?.text).toBe('y=7');
     await replaceText(field, 'run until acknowledged y=7', 'run until acknowledged z=9 within 1s');
-    await expect(drawer.getByRole('region', { name: 'Mistakes' })).toContainText('Line 15. “acknowledged z=9” did not come within 1s');
+    await expect(drawer.getByRole('region', { name: 'Errors' })).toContainText('Line 15. “acknowledged z=9” did not come within 1s');
     await replaceText(field, 'run until acknowledged z=9 within 1s', 'run until acknowledged y=7');
-    await expect(drawer).toContainText('No mistakes.');
+    await expect(drawer).toContainText('No errors.');
   });
 
   const { name, text } = await downloadFrom(lab, () => drawer.getByRole('button', { name: 'Save as a file' }).click());
@@ -92,7 +92,7 @@ test('a lesson is written in the editor, saved, opened by link and by drop, and 
       id: await page.evaluate(() => JSON.parse(localStorage.getItem('synod.choices')!).state.lesson as string),
     };
     for (const i of imported.stops.keys()) await answerLessonStop(player, imported, i, true);
-    await expect(player).toContainText('2 of your 2 predictions came true.');
+    await expect(player).toContainText('You answered 2 of 2 correctly.');
   });
 });
 
@@ -102,8 +102,8 @@ test(
   async ({ lab, page }) => {
     await lab.openPaused();
     await dropFile(lab, 'broken.md', '# Broken\n\n## One\n\n```\ncluster 3\nrun until leder\n```\n');
-    await expect(lab.notice('broken.md has a mistake')).toContainText('Line 7:');
-    await expect(lab.drawer('Write a lesson').getByRole('region', { name: 'Mistakes' })).toContainText('perhaps “leader”');
+    await expect(lab.notice('broken.md has 1 error')).toContainText('Line 7:');
+    await expect(lab.drawer('Write a lesson').getByRole('region', { name: 'Errors' })).toContainText('perhaps “leader”');
     await page.keyboard.press('Escape');
 
     await lab.world('title A story\ncluster 3 exact seed=1\ntimeout n1\nrun until leader n1');
@@ -131,7 +131,7 @@ test(
     await dropFile(lab, name, text);
     const player = page.locator('[data-part="lesson"]');
     await expect(player.getByRole('heading', { name: 'n1 leads' })).toBeVisible();
-    await player.getByRole('button', { name: 'Go on' }).click();
+    await player.getByRole('button', { name: 'Continue' }).click();
     await expect(player.getByRole('heading', { name: 'Another leader' })).toBeVisible();
     await expect.poll(() => lab.digest()).toMatchObject({ event: end.event, digest: end.digest });
   },

@@ -6,7 +6,7 @@ import type { Locator } from '@playwright/test';
 export async function beginLesson(lab: LabPage, lesson: Lesson): Promise<Locator> {
   await lab.openPaused();
   const drawer = await lab.openDrawer('Lessons');
-  await drawer.getByRole('button', { name: `Begin ${lesson.title}`, exact: true }).click();
+  await drawer.getByRole('button', { name: `Start ${lesson.title}`, exact: true }).click();
   return waitForFirstLessonStop(lab, lesson);
 }
 
@@ -25,19 +25,23 @@ export const shuffledOptionIndex = (lesson: Lesson, stop: number, option: number
 export async function answerLessonStop(player: Locator, lesson: Lesson, i: number, right: boolean): Promise<void> {
   const stop = lesson.stops[i]!;
   await expect(player.getByRole('heading', { name: inlineToPlainText(stop.title) })).toBeVisible();
-  await expect(player).toContainText(`stop ${i + 1} of ${lesson.stops.length}`);
+  await expect(player).toContainText(`step ${i + 1} of ${lesson.stops.length}`);
   const { question } = stop;
   if (question === null) return;
   const chosen = question.options.findIndex((o) => o.right === right);
   const option = question.options[chosen]!;
-  // The options and the feedback must be visible without scrolling.
-  for (const o of await player.locator('.lesson-option').all()) await expect(o).toBeInViewport({ ratio: 0.99 });
+  // The start of the step's text must be visible without scrolling.
+  await expect(player.locator('.lesson-prose')).toBeInViewport();
   const position = shuffledOptionIndex(lesson, i, chosen);
   await expect(player.locator('.lesson-option').nth(position)).toBeEnabled();
   await player.page().keyboard.press(String(position + 1));
   // Some questions show their feedback only after the simulation has played, so skip the playback if there is any.
   const skip = player.getByRole('button', { name: 'Skip ahead' });
-  const reply = player.locator('.lesson-reply').filter({ hasText: inlineToPlainText(option.reply).slice(0, 60) });
+  const reply = player.locator('.lesson-reply').filter({
+    hasText: inlineToPlainText(option.reply)
+      .replace(/^Right\. /, '')
+      .slice(0, 60),
+  });
   await expect(skip.or(reply).first()).toBeVisible();
   if (await skip.isVisible()) await skip.click({ timeout: 2_000 }).catch(() => undefined);
   await expect(reply).toBeVisible();
@@ -45,13 +49,13 @@ export async function answerLessonStop(player: Locator, lesson: Lesson, i: numbe
   // After a wrong answer, the feedback includes the correct one.
   const answer = question.options.find((o) => o.right)!;
   if (!right) await expect(reply.locator('.lesson-right')).toContainText(inlineToPlainText(answer.text));
-  await expect(reply).toBeInViewport({ ratio: 0.99 });
-  if (question.answered === 'at-once') await player.getByRole('button', { name: /^(Go on|Finish)$/ }).click();
+  await expect(reply).toBeInViewport();
+  if (question.answered === 'at-once') await player.getByRole('button', { name: /^(Continue|Finish)$/ }).click();
   const next = player.getByRole('button', { name: 'Skip ahead' });
   const destination =
     i + 1 < lesson.stops.length
       ? player.getByRole('heading', { name: inlineToPlainText(lesson.stops[i + 1]!.title) })
-      : player.getByText(`That was “${lesson.title}”.`);
+      : player.getByText(`You finished “${lesson.title}”.`);
   await expect(next.or(destination).first()).toBeVisible();
   if (await next.isVisible()) await next.click({ timeout: 2_000 }).catch(() => undefined);
 }

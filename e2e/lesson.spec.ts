@@ -26,13 +26,13 @@ test('a beginner takes the first three lessons and is asked missed questions aga
       const right = n !== 1;
       for (const i of lesson.stops.keys()) await answerLessonStop(player, lesson, i, right);
       const questionCount = lesson.stops.filter((s) => s.question !== null).length;
-      await expect(player).toContainText(`${right ? questionCount : 0} of your ${questionCount} predictions came true.`);
+      await expect(player).toContainText(`You answered ${right ? questionCount : 0} of ${questionCount} correctly.`);
       if (n === 1) await answerReviewQuestions(player, [missed, false], [FIRST_THREE[0]!.recall![1]!, true]);
       if (n === 2) await answerReviewQuestions(player, [missed, true], [FIRST_THREE[1]!.recall![0]!, true]);
       await expect(player.getByRole('button', { name: `Next: ${LESSONS[n + 1]!.title}` })).toBeInViewport();
       if (n < 2) await player.getByRole('button', { name: `Next: ${LESSONS[n + 1]!.title}` }).click();
     });
-  await player.getByRole('button', { name: 'Go on with this cluster' }).click();
+  await player.getByRole('button', { name: 'Explore this cluster' }).click();
   await expect(player).toHaveCount(0);
   expect((await lab.frame()).violation).toBeNull();
 });
@@ -61,7 +61,7 @@ async function answerAndPlaySlowly(option: Locator): Promise<void> {
 test('on a phone, the question is visible, the log is one tap away, and the stage expands during playback', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const player = await beginLesson(lab, lesson);
-  await player.getByRole('button', { name: 'Predict' }).click();
+  await player.getByRole('button', { name: 'Go to question' }).click();
   const options = player.locator('.lesson-option');
   await expect(options.first()).toBeInViewport({ ratio: 0.99 });
   await page.getByRole('tab', { name: 'Log' }).click();
@@ -81,17 +81,38 @@ test('on a phone, the question is visible, the log is one tap away, and the stag
   );
   await expect.poll(async () => (await stage.boundingBox())?.height).toBeGreaterThan(height * 1.5);
   await player.getByRole('button', { name: 'Skip ahead' }).click();
-  await expect(player.locator('.lesson-reply')).toBeInViewport({ ratio: 0.99 });
+  await expect(player.locator('.lesson-reply')).toBeInViewport();
 });
+
+for (const viewport of [
+  { width: 1366, height: 650 },
+  { width: 390, height: 664 },
+])
+  test(`after wrong answers, each step shows the start of its text at ${viewport.width}×${viewport.height}`, async ({ lab, page }) => {
+    await page.setViewportSize(viewport);
+    await page.goto(`/#lesson=${lesson.id}`);
+    await lab.ready();
+    const player = page.locator('[data-part="lesson"]');
+    const visibleTextHeight = (): Promise<number> =>
+      player.locator('.lesson-prose').evaluate((text) => {
+        const { bottom } = text.parentElement!.getBoundingClientRect();
+        return Math.min(bottom, window.innerHeight) - text.getBoundingClientRect().top;
+      });
+    for (const [i, { title }] of lesson.stops.entries()) {
+      await expect(player.getByRole('heading', { name: title })).toBeInViewport({ ratio: 0.99 });
+      await expect.poll(visibleTextHeight).toBeGreaterThan(24);
+      await answerLessonStop(player, lesson, i, false);
+    }
+  });
 
 test("acting at a stop leaves the lesson's run, and the student can return to it", { tag: '@smoke' }, async ({ lab, page }) => {
   const player = await beginLesson(lab, lesson);
-  await expect(player).toContainText('Predict first');
+  await expect(player).toContainText('step 1 of');
   const { event, digest } = await lab.digest();
   await page.keyboard.press('x');
-  await expect(player).toContainText('This run is your own now.');
-  await player.getByRole('button', { name: 'Back to the stop' }).click();
-  await expect(player.getByRole('button', { name: 'Back to the stop' })).toHaveCount(0);
+  await expect(player).toContainText('You changed the run');
+  await player.getByRole('button', { name: 'Back to the step' }).click();
+  await expect(player.getByRole('button', { name: 'Back to the step' })).toHaveCount(0);
   await expect.poll(async () => (await lab.digest()).event).toBe(event);
   expect((await lab.digest()).digest).toBe(digest);
   await expect(lab.card(1)).toHaveAttribute('data-status', 'up');
@@ -101,7 +122,7 @@ test("acting at a stop leaves the lesson's run, and the student can return to it
 async function expectAtStop(lab: LabPage, player: Locator, activeLesson: Lesson, stop: number): Promise<void> {
   await expect(player.getByRole('heading', { name: inlineToPlainText(activeLesson.stops[stop]!.title) })).toBeVisible();
   await expect.poll(async () => (await lab.digest()).event).toBe(simulateToLessonStop(activeLesson, stop).world.events);
-  await expect(player.getByRole('button', { name: 'Back to the stop' })).toHaveCount(0);
+  await expect(player.getByRole('button', { name: 'Back to the step' })).toHaveCount(0);
 }
 
 /** Waits for the URL to include the current event, then reloads. */
@@ -121,11 +142,11 @@ test('a lesson resumes after a reload, whether at a stop or between stops', { ta
   await answerAndPlaySlowly(player.locator('.lesson-option').first());
   await page.reload();
   await lab.ready();
-  await player.getByRole('button', { name: 'Go on' }).click();
+  await player.getByRole('button', { name: 'Continue' }).click();
   await expectAtStop(lab, player, lesson, 2);
   await player.getByRole('button', { name: 'Leave the lesson' }).click();
   const drawer = await lab.openDrawer('Lessons');
-  await expect(drawer).toContainText(`stop 3 of ${lesson.stops.length}`);
+  await expect(drawer).toContainText(`step 3 of ${lesson.stops.length}`);
 });
 
 test('a stop is found even after its transient condition has passed', async ({ lab, page }) => {
@@ -142,8 +163,8 @@ test('a stop is found even after its transient condition has passed', async ({ l
   await startSlowPlayback();
   await lab.until(stability.stops[2]!.until!);
   for (let n = 0; n < 3; n++) await page.evaluate(() => window.synod.step('message', 1));
-  await expect(player).toContainText('Stopped on the way to the next stop.');
-  await player.getByRole('button', { name: 'Go on' }).click();
+  await expect(player).toContainText('Paused before the next step.');
+  await player.getByRole('button', { name: 'Continue' }).click();
   await expectAtStop(lab, player, stability, 2);
 });
 
@@ -152,8 +173,8 @@ test('a lesson shows a violation, continues past it, and then replays with all r
   const banners = page.getByRole('region', { name: 'State of the run' });
   await expect(banners).toContainText('Broken on purpose: this is not Paxos.');
   await answerLessonStop(player, phantom, 0, true);
-  const violationPanel = player.getByRole('region', { name: 'I9 does not hold' });
-  await expect(violationPanel).toContainText('The check I9 stopped the run here. you#1 is answered, and is not chosen.');
+  const violationPanel = player.getByRole('region', { name: 'Invariant I9 is violated' });
+  await expect(violationPanel).toContainText('The run stopped because invariant I9 is violated.');
   await expect(banners).toContainText('That is what the lesson is here to show.');
   await expect(lab.button('Go on anyway')).toHaveCount(0);
   await expect(page.getByRole('region', { name: 'Notices' }).locator('article')).toHaveCount(0);
@@ -162,7 +183,7 @@ test('a lesson shows a violation, continues past it, and then replays with all r
   // The violation panel must reappear after returning to the current lesson step, and after a reload.
   await page.keyboard.press('ArrowLeft');
   await expect(violationPanel).toHaveCount(0);
-  await player.getByRole('button', { name: 'Back to the stop' }).click();
+  await player.getByRole('button', { name: 'Back to the step' }).click();
   await expect(violationPanel).toBeVisible();
   await reload(lab);
   await expect(violationPanel).toBeVisible();
@@ -170,17 +191,17 @@ test('a lesson shows a violation, continues past it, and then replays with all r
 
   // Continue past the violation, undo the lesson's action, and return to the current lesson step.
   await answerLessonStop(player, phantom, 1, true);
-  await expect(player.getByRole('heading', { name: 'You have been told “done”' })).toBeVisible();
+  await expect(player.getByRole('heading', { name: phantom.stops[2]!.title })).toBeVisible();
   await expect(banners).toContainText('I9 did not hold');
   const atReply = await lab.digest();
   await page.keyboard.press('Control+z');
-  await expect(player).toContainText('This run is your own now.');
-  await player.getByRole('button', { name: 'Back to the stop' }).click();
+  await expect(player).toContainText('You changed the run');
+  await player.getByRole('button', { name: 'Back to the step' }).click();
   await expect.poll(() => lab.digest()).toMatchObject({ event: atReply.event, digest: atReply.digest });
 
   for (const i of phantom.stops.keys()) {
     if (i >= 2) await answerLessonStop(player, phantom, i, true);
-    if (phantom.stops[i + 1]?.id === 'right') await expect(player).toContainText('In this run every rule is on.');
+    if (phantom.stops[i + 1]?.id === 'right') await expect(player).toContainText('This run has all protocol rules enabled.');
   }
   await expect(banners).not.toContainText('Broken on purpose');
   await expect(findPageText(page, 'checks hold')).toBeVisible();

@@ -15,7 +15,7 @@ test('a blind student finishes the first three lessons', { tag: '@soak' }, async
       for (const i of lesson.stops.keys()) await takeStop(page, user, lesson, i);
       const end = page.getByRole('region', { name: 'End of the lesson' });
       await expect(end).toBeFocused();
-      await expect(liveRegionOf(page)).toContainText(`That was “${lesson.title}”.`);
+      await expect(liveRegionOf(page)).toContainText(`You finished “${lesson.title}”.`);
       const recall = end.getByRole('group', { name: 'From earlier lessons' });
       for (let remaining = await recall.count(); remaining > 0; remaining = await recall.count()) {
         await user.press(recall.getByRole('button').first());
@@ -34,7 +34,7 @@ async function takeStop(page: Page, user: KeyboardPageDriver, lesson: Lesson, i:
   await expect(heading).toBeFocused();
   const stop = page.getByRole('region', { name, exact: true });
   if (question !== null) await user.press(stop.getByRole('button', { name: correctAnswerOf(question), exact: true }));
-  const reply = inlineToPlainText(question?.options.find((o) => o.right)?.reply ?? '');
+  const reply = inlineToPlainText(question?.options.find((o) => o.right)?.reply ?? '').replace(/^Right\. /, '');
   // Feedback on an answer comes either immediately or after playback reaches the next lesson step.
   if (question?.answered === 'at-once') await expect(liveRegionOf(page)).toContainText(reply);
   const next = lesson.stops[i + 1];
@@ -42,9 +42,9 @@ async function takeStop(page: Page, user: KeyboardPageDriver, lesson: Lesson, i:
     next === undefined
       ? page.getByRole('region', { name: 'End of the lesson' })
       : page.getByRole('heading', { name: inlineToPlainText(next.title), exact: true });
-  // Focus moves from the "Go on" button to the "Skip ahead" button during playback, so Enter activates each in turn.
+  // Focus moves from the "Continue" button to the "Skip ahead" button during playback, so Enter activates each in turn.
   await expect(async () => {
-    if (await isFocused(page.getByRole('button', { name: /^(Go on|Finish|Skip ahead)$/ }))) await page.keyboard.press('Enter');
+    if (await isFocused(page.getByRole('button', { name: /^(Continue|Finish|Skip ahead)$/ }))) await page.keyboard.press('Enter');
     await expect(destination).toBeFocused({ timeout: 700 });
   }).toPass();
   await expect(liveRegionOf(page)).toContainText(reply);

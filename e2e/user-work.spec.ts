@@ -8,7 +8,7 @@ import { beginLesson, answerLessonStop } from './lesson-steps.ts';
 
 /** The lesson has a deliberate mistake, so that it opens in the editor. */
 const lessonText = (body: string): string => `# Quorums\n\n## One\n\n${body}\n\n\`\`\`\ncluster 3\nrun until leder\n\`\`\`\n`;
-const editorOf = ({ page }: LabPage): Locator => page.getByRole('textbox', { name: 'The lesson’s text' });
+const editorOf = ({ page }: LabPage): Locator => page.getByRole('textbox', { name: 'Lesson source' });
 
 test(
   'a lesson and notes survive dropped files and a closed tab, and move to another browser',
@@ -53,12 +53,12 @@ test('restarting a lesson keeps a run with notes, and clearing the answers can b
   const lesson = getCourseLesson('one-log');
   const player = await beginLesson(lab, lesson);
   await answerLessonStop(player, lesson, 0, true);
-  await expect(player).toContainText('stop 2 of');
+  await expect(player).toContainText('step 2 of');
   await (await lab.openDrawer('This run')).getByLabel('Notes').fill('Ask about this');
   await expect.poll(async () => (await lab.run()).notes).toBe('Ask about this');
-  await (await lab.openDrawer('Lessons')).getByRole('button', { name: `From the start: ${lesson.title}` }).click();
+  await (await lab.openDrawer('Lessons')).getByRole('button', { name: `Restart: ${lesson.title}` }).click();
   await lab.notice('Your answers were cleared').getByRole('button', { name: 'Undo' }).click();
-  await expect(player).toContainText('stop 2 of');
+  await expect(player).toContainText('step 2 of');
   await expect(player.locator('.lesson-option').first()).toBeEnabled();
   await expect((await lab.openDrawer('My runs')).getByRole('listitem').filter({ hasText: lesson.title })).toHaveCount(2);
 });

@@ -66,7 +66,7 @@ describe('scenario', () => {
 
 describe('a lesson', () => {
   it.each([
-    ['lesson', 'no mistakes'],
+    ['lesson', 'no errors'],
     ['handout worksheet', 'image/svg+xml'],
     ['handout moodle', 'Which node is a candidate?'],
   ])('runs on its named engine or on the fallback in %s', async (command, expected) => {

@@ -1,4 +1,4 @@
-// `synod lesson`: validates lesson files and prints each mistake with its line number.
+// `synod lesson`: validates lesson files and prints each error with its line number.
 import { estimateLessonMinutes } from '../features/lessons/model/duration.ts';
 import { parseLesson, type LessonParseResult } from '../features/lessons/model/parse-lesson.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
@@ -19,8 +19,8 @@ export async function runLessonSubcommand({ files }: CliOptions): Promise<ExitCo
       const { title, stops } = read.lesson;
       const questions = stops.filter((s) => s.question !== null).length;
       const warnings = read.warnings.length === 0 ? '' : ` Warnings: ${read.warnings.length}.`;
-      const counts = `Stops: ${stops.length}, questions: ${questions}, minutes: about ${estimateLessonMinutes(read.lesson)}.`;
-      printStdout(sanitizeForTerminal(`${file}: “${title}”, no mistakes. ${counts}${warnings}`));
+      const counts = `Steps: ${stops.length}, questions: ${questions}, minutes: about ${estimateLessonMinutes(read.lesson)}.`;
+      printStdout(sanitizeForTerminal(`${file}: “${title}”, no errors. ${counts}${warnings}`));
     }
   }
   return mistakeCount === 0 ? EXIT_CODES.done : EXIT_CODES.found;

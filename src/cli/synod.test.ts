@@ -133,7 +133,7 @@ describe('npm run synod', () => {
     const { code, out } = await runCli(['lesson', at('good.md'), at('bad.md')]);
     expect([code, ...out.trimEnd().split('\n')]).toEqual([
       1,
-      expect.stringMatching(/good\.md: “One vote”, no mistakes\. Stops: 1, questions: 0/),
+      expect.stringMatching(/good\.md: “One vote”, no errors\. Steps: 1, questions: 0/),
       expect.stringMatching(/bad\.md:8: “leader n3” did not come within 1s/),
     ]);
     expect((await runCli(['lesson', at('good.md')])).code).toBe(0);

@@ -10,14 +10,14 @@ async function beginLesson(t: PageDriver, id: string): Promise<Locator> {
   await t.open();
   const lesson = LESSONS.find((l) => l.id === id)!;
   const drawer = await t.drawer(1);
-  await drawer.getByRole('button', { name: `Begin ${lesson.title}`, exact: true }).click();
+  await drawer.getByRole('button', { name: `Start ${lesson.title}`, exact: true }).click();
   const player = t.page.locator('[data-part="lesson"]');
   await expect(player.getByRole('heading', { name: inlineToPlainText(lesson.stops[0]!.title) })).toBeVisible();
   await expect(
     player
       .locator('.lesson-option')
       .first()
-      .or(player.getByRole('button', { name: 'Go on' })),
+      .or(player.getByRole('button', { name: 'Continue' })),
   ).toBeEnabled();
   return player;
 }
@@ -37,7 +37,7 @@ async function goToNextStop(player: Locator, stop: number, option?: number): Pro
       .locator('.lesson-option')
       .nth(option ?? optionPosition(stop, true))
       .click();
-  if (question === null || question.answered === 'at-once') await player.getByRole('button', { name: /^(Go on|Finish)$/ }).click();
+  if (question === null || question.answered === 'at-once') await player.getByRole('button', { name: /^(Continue|Finish)$/ }).click();
   const skip = player.getByRole('button', { name: 'Skip ahead' });
   const next = SAMPLE_LESSON.stops[stop + 1];
   const destination =
@@ -82,7 +82,7 @@ export const LESSON_SCREENSHOTS: ScreenshotSetups = {
   'lesson-strayed': async (t) => {
     const player = await beginLesson(t, SAMPLE_LESSON.id);
     await t.key('x');
-    await expect(player.getByRole('button', { name: 'Back to the stop' })).toBeVisible();
+    await expect(player.getByRole('button', { name: 'Back to the step' })).toBeVisible();
   },
   'lesson-task': async (t) => {
     const stop = SAMPLE_LESSON.stops.findIndex((s) => s.task !== null);

@@ -20,7 +20,7 @@ export function checkLesson(
   return lesson.stops.flatMap(({ task }, stop): LessonDiagnostic[] => {
     if (task === null || !open(`${scenarios[stop]!}\nexpect ${task.goal}`).ok) return [];
     return [
-      { line: stopLines[stop]!, says: `The goal “${task.goal}” holds as soon as this stop is shown; expected something to bring about.` },
+      { line: stopLines[stop]!, says: `The goal “${task.goal}” is already met when this step opens, so the student has nothing to do.` },
     ];
   });
 }

@@ -18,14 +18,14 @@ export interface CourseUnit {
 
 function loadLesson(id: string): Lesson {
   const { lesson } = parseLesson(LESSON_TEXTS[id] ?? '');
-  assert(lesson?.id === id, 'a lesson of the course is a text of that name', { id });
+  assert(lesson?.id === id, 'the lesson’s ID matches its file name', { id });
   return lesson;
 }
 
 const part = (title: string, ids: readonly string[]): CourseUnit => ({ title, lessons: ids.map(loadLesson) });
 
 export const COURSE_UNITS: readonly CourseUnit[] = [
-  part('From zero', ['one-log', 'majority', 'one-value', 'ballots']),
+  part('Basics', ['one-log', 'majority', 'one-value', 'ballots']),
   part('One leader', ['phase-one', 'leader-dies', 'phantom']),
   part('Clients', ['retries', 'race']),
   part('Disks', ['persist-first', 'sync-bottleneck', 'batching']),

@@ -173,7 +173,7 @@ class Classifier {
       if (strayUnderline)
         this.diagnostics.warn(
           line,
-          'This underlined text is shown as a subheading. Write “## Title” for a stop, or add a blank line before a horizontal rule.',
+          'This underlined text is shown as a subheading. Write “## Title” for a step, or add a blank line before a horizontal rule.',
         );
       this.blocks.push({ kind: 'subheading', line, text: this.fragment(blockSource(node, lines)) });
     }

@@ -50,15 +50,15 @@ export function parseHighlightField(text: string): LessonHighlight | string {
     .split(/[\s,]+/)
     .filter((w) => w !== '' && w !== 'the' && w !== 'and');
   if (colon < 0 || label === '')
-    return `Found “${truncateForDiagnostic(text)}”; expected a few words after a colon, as “Look at log n2 slot 2: no vote on n2”.`;
+    return `Found “${truncateForDiagnostic(text)}”; expected a caption after a colon, such as “Look at log n2 slot 2: no vote on n2”.`;
   const panel = LESSON_PANELS.find((p) => p === name);
-  if (panel === undefined) return `Found “${truncateForDiagnostic(name)}”; expected what to look at: ${LESSON_PANELS.join(', ')}.`;
+  if (panel === undefined) return `Found “${truncateForDiagnostic(name)}”; expected one of: ${LESSON_PANELS.join(', ')}.`;
   const nodes = numbersOf(words, /^n([1-9]\d?)$/);
   const slots = numbersOf(words, /^([1-9]\d{0,8})$/);
   const clients = [...(words.includes('you') ? [USER_CLIENT_ID] : []), ...numbersOf(words, /^c([1-9]\d?)$/).map((c) => USER_CLIENT_ID + c)];
   const invalidWord = words.find((w) => !/^(n[1-9]\d?|[1-9]\d{0,8}|c[1-9]\d?|you|slots?)$/.test(w));
   if (invalidWord !== undefined)
-    return `Found “${truncateForDiagnostic(invalidWord)}”; expected nodes, slots or clients, as “n2 slot 14 you”.`;
+    return `Found “${truncateForDiagnostic(invalidWord)}”; expected nodes, slots or clients, such as “n2 slot 14 you”.`;
   return {
     panel,
     ...(nodes.length > 0 ? { nodes } : {}),

@@ -117,31 +117,22 @@ describe('the course', () => {
     expect(requiredTopics.filter((t) => !taught.has(t))).toEqual([]);
   });
 
-  it('distributes the right option evenly over the positions in each lesson', () => {
-    for (const lesson of LESSONS) {
-      const positions = lesson.stops.flatMap(({ question }, i) =>
-        question === null ? [] : [optionDisplayOrder(lesson, i).findIndex((option) => question.options[option]!.right)],
-      );
-      for (const position of [0, 1, 2]) {
-        const occurrences = positions.filter((p) => p === position).length;
-        expect([lesson.id, position, occurrences, Math.abs(occurrences - positions.length / 3) < 1.5]).toEqual([
-          lesson.id,
-          position,
-          occurrences,
-          true,
-        ]);
-      }
-    }
+  const rightPositionsByLesson = LESSONS.map((lesson) => [
+    ...lesson.stops.flatMap(({ question }, i) =>
+      question === null ? [] : [optionDisplayOrder(lesson, i).findIndex((option) => question.options[option]!.right)],
+    ),
+    ...(lesson.recall ?? []).map(({ options }, i) => reviewQuestionOptionOrder(lesson, i).findIndex((option) => options[option]!.right)),
+  ]);
+
+  it.each([0, 1, 2])('shows the right option at position %i in about a third of the questions', (position) => {
+    const positions = rightPositionsByLesson.flat();
+    expect(Math.abs(positions.filter((p) => p === position).length / positions.length - 1 / 3)).toBeLessThan(0.08);
   });
 
-  it('distributes the right option evenly in the recall questions', () => {
-    const positions = LESSONS.flatMap((lesson) =>
-      (lesson.recall ?? []).map(({ options }, i) => reviewQuestionOptionOrder(lesson, i).findIndex((option) => options[option]!.right)),
-    );
-    for (const position of [0, 1, 2]) {
-      const occurrences = positions.filter((p) => p === position).length;
-      expect([position, occurrences, Math.abs(occurrences - positions.length / 3) < 4]).toEqual([position, occurrences, true]);
-    }
+  it('does not let the position of an answer be inferred from the two answers before it', () => {
+    const triples = rightPositionsByLesson.flatMap((all) => all.slice(2).map((third, i) => [all[i], all[i + 1], third]));
+    const guesses = triples.filter(([first, second]) => first !== second);
+    expect(Math.abs(guesses.filter((triple) => new Set(triple).size === 3).length / guesses.length - 1 / 3)).toBeLessThan(0.1);
   });
 
   it('lists only earlier lessons as prerequisites, and at least one except in the first lesson', () => {

@@ -114,21 +114,21 @@ describe('parseLesson', () => {
       '12: Found “untl”; expected a time, as 150us, 3ms or 2s.',
     ]);
     expect(errorsAfterEdit('crash n1\nrun', 'crash n7\nrun')).toEqual(['36: Found “n7”; expected a node, n1 to n3.']);
-    expect(errorsAfterEdit('- [x] No', '- [ ] No')).toEqual([expect.stringMatching(/^25: No option is marked as right/)]);
-    expect(errorsAfterEdit('- [ ] Yes', '- [x] Yes')).toEqual([expect.stringMatching(/^25: 2 options are marked as right/)]);
-    expect(errorsAfterEdit('  > Right. It needs two votes.\n', '')).toEqual([expect.stringMatching(/^30: The right option has no reply/)]);
-    expect(errorsAfterEdit('Look at log', 'Look at lag')).toEqual([
-      expect.stringMatching(/^20: Found “lag”; expected what to look at: stage, log/),
+    expect(errorsAfterEdit('- [x] No', '- [ ] No')).toEqual([expect.stringMatching(/^25: No option is marked as correct/)]);
+    expect(errorsAfterEdit('- [ ] Yes', '- [x] Yes')).toEqual([expect.stringMatching(/^25: 2 options are marked as correct/)]);
+    expect(errorsAfterEdit('  > Right. It needs two votes.\n', '')).toEqual([
+      expect.stringMatching(/^30: The correct option has no explanation/),
     ]);
-    expect(errorsAfterEdit('- Goal: crashed n1\n', '')).toEqual([expect.stringMatching(/^21: Something to try has three lines/)]);
+    expect(errorsAfterEdit('Look at log', 'Look at lag')).toEqual([expect.stringMatching(/^20: Found “lag”; expected one of: stage, log/)]);
+    expect(errorsAfterEdit('- Goal: crashed n1\n', '')).toEqual([expect.stringMatching(/^21: A task needs all three fields/)]);
     expect(errorsAfterEdit('crashed n1', 'broken n1')).toEqual([expect.stringMatching(/^22: /)]);
-    expect(errorsAfterEdit('10 ms a second', 'fast')).toEqual([expect.stringMatching(/^5: Found “fast”; expected how much/)]);
+    expect(errorsAfterEdit('10 ms a second', 'fast')).toEqual([expect.stringMatching(/^5: Found “fast”; expected a playback speed/)]);
     expect(errorsAfterEdit(/```\n\n### Recall/, '\n\n### Recall')).toEqual([expect.stringMatching(/^35: This block is not closed/)]);
     expect(errorsAfterEdit('### Predict: ', '### ')).toEqual([
       expect.stringMatching(/^25: Found “Is x=1 chosen\?”; expected “### Predict/),
     ]);
     expect(errorsAfterEdit('## After the crash', '## The leader proposes')).toEqual([
-      expect.stringMatching(/^33: Found the name “the-leader-proposes” again/),
+      expect.stringMatching(/^33: The ID “the-leader-proposes” is already used/),
     ]);
   });
 
@@ -142,7 +142,7 @@ describe('parseLesson', () => {
       { line: 37, says: expect.stringMatching(/^“leader n1” did not come within 1s/) },
     ]);
     expect(checkLesson(parseLesson(SMALL.replace('crashed n1', 'leader n1')))).toEqual([
-      { line: 7, says: expect.stringMatching(/^The goal “leader n1” holds as soon as/) },
+      { line: 7, says: expect.stringMatching(/^The goal “leader n1” is already met/) },
     ]);
   });
 });

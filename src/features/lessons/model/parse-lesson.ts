@@ -1,5 +1,6 @@
 // Parses lesson text (docs/reference/lessons.md) into a lesson and diagnostics. Where possible, text with errors still yields a lesson, so
 // that the author can preview it while writing. Scenarios are not executed here; see check-lesson.ts.
+import { pluralize } from '../../../base/format.ts';
 import { parseCondition } from '../../../core/scenario/condition-syntax.ts';
 import { parseEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { DiagnosticCollector, MAX_DIAGNOSTICS, type LessonDiagnostic } from './diagnostics.ts';
@@ -113,12 +114,12 @@ class LessonParser {
     if (kind === 'title' || kind === 'stop') return this.takeHeading(block, kind, block.id);
     if (kind === 'question') return this.takeQuestion({ line, kind: block.type, ask: text, options: [] });
     if (this.part === null)
-      return this.reportError(line, `Found ${quoted(text)}; expected the lesson’s title first, as “# The leader dies”.`);
+      return this.reportError(line, `Found ${quoted(text)}; expected the lesson’s title first, such as “# The leader dies”.`);
     if (kind === 'field') return this.takeField(block, block.field, this.part);
     if (kind === 'subheading' && this.questionDraft !== null) {
       this.diagnostics.warn(
         line,
-        'This section is part of the stop’s text, so students see it before they answer. “## …” starts a new stop.',
+        'This section is part of the step’s text, so students see it before they answer. “## …” starts a new step.',
       );
       this.questionDraft = null;
     }
@@ -131,27 +132,27 @@ class LessonParser {
 
   private takeScenario({ line, text }: SourceLine): void {
     if (this.part === null || this.part === this.head)
-      return this.reportError(line, 'Found a scenario before the first stop; expected it under a heading, as “## Nobody leads”.');
+      return this.reportError(line, 'This scenario comes before the first step. Put it under a step heading, such as “## No leader yet”.');
     this.questionDraft = null;
     text.split('\n').forEach((l, i) => this.part!.scenario.push({ line: line + i, text: l }));
   }
 
   private takeHeading({ line, text }: SourceLine, kind: 'title' | 'stop', id: string): void {
     this.questionDraft = null;
-    if (text === '') return this.reportError(line, `Found a heading without words; expected a title.`);
+    if (text === '') return this.reportError(line, 'This heading is empty. Add a title.');
     const part: SectionDraft = { line, title: text, id, prose: [], look: [], fields: new Map(), scenario: [], questionDraft: null };
     this.part = part;
     if (kind === 'title') {
       if (this.head !== null)
-        this.reportError(line, 'Found a second title; expected one line that begins with “# ”, and “## ” for each stop.');
+        this.reportError(line, 'The lesson already has a title. Use “# ” once for the title, and “## ” for each step.');
       else this.head = part;
       return;
     }
-    if (this.head === null) this.reportError(line, 'Found a stop; expected the lesson’s title before it, as “# The leader dies”.');
+    if (this.head === null)
+      this.reportError(line, 'This step comes before the lesson’s title. Start with a title, such as “# The leader dies”.');
     const duplicate = this.stops.find((s) => s.id === part.id);
-    if (duplicate !== undefined)
-      this.reportError(line, `Found the name “${part.id}” again, of the stop in line ${duplicate.line}; expected another.`);
-    if (this.stops.length === MAX_STOPS) this.reportError(line, `Found more than ${MAX_STOPS} stops; expected at most so many.`);
+    if (duplicate !== undefined) this.reportError(line, `The ID “${part.id}” is already used by the step on line ${duplicate.line}.`);
+    if (this.stops.length === MAX_STOPS) this.reportError(line, `A lesson can have at most ${MAX_STOPS} steps.`);
     if (this.stops.length < MAX_STOPS) this.stops.push(part);
   }
 
@@ -160,9 +161,9 @@ class LessonParser {
     this.questionDraft = draft;
     if (draft.kind === 'recall') return void this.recalls.push(draft);
     if (this.part === null || this.part === this.head)
-      return this.reportError(line, 'Found a question before the first stop; expected it in a stop, after “## …”.');
+      return this.reportError(line, 'This question comes before the first step. Put it under a “## …” heading.');
     if (this.part.questionDraft !== null)
-      return this.reportError(line, 'Found a second question in this stop; expected one. Begin another stop with “## …”.');
+      return this.reportError(line, 'A step can have only one question. Start another step with “## …”.');
     this.part.questionDraft = draft;
   }
 
@@ -172,9 +173,13 @@ class LessonParser {
     const last = draft.options.at(-1);
     if (kind === 'option') {
       draft.options.push({ line, text, right: block.right, reply: '' });
-      if (text === '') this.reportError(line, 'Found an option without words.');
+      if (text === '') this.reportError(line, 'This option is empty.');
     } else if (kind === 'reply' && last !== undefined) last.reply += last.reply === '' || text === '' ? text : `\n\n${text}`;
-    else this.reportError(line, `Found ${quoted(text)}; expected an option, as “- [ ] On three nodes”, or its reply, as “> Because …”.`);
+    else
+      this.reportError(
+        line,
+        `Found ${quoted(text)}; expected an option, such as “- [ ] On three nodes”, or an explanation, such as “> Because …”.`,
+      );
   }
 
   private takeField({ line, text }: SourceLine, field: LessonField, part: SectionDraft): void {
@@ -182,18 +187,17 @@ class LessonParser {
       const lookAt = parseHighlightField(text);
       if (typeof lookAt === 'string') this.reportError(line, lookAt);
       else part.look.push(lookAt);
-    } else if (part.fields.has(field)) this.reportError(line, `Found a second “${LESSON_FIELD_LABELS[field]}” here; expected one.`);
-    else if (text === '') this.reportError(line, `Found nothing after “${LESSON_FIELD_LABELS[field]}:”.`);
+    } else if (part.fields.has(field)) this.reportError(line, `The field “${LESSON_FIELD_LABELS[field]}” appears twice.`);
+    else if (text === '') this.reportError(line, `The field “${LESSON_FIELD_LABELS[field]}” has no value.`);
     else part.fields.set(field, { line, text });
   }
 
   private lesson(): Lesson | null {
     const { head } = this;
     if (head === null && this.diagnostics.mistakes.length === 0)
-      this.reportError(1, 'Found no lesson; expected its title first, as “# The leader dies”.');
+      this.reportError(1, 'The lesson is empty. Start with a title, such as “# The leader dies”.');
     if (head === null) return null;
-    if (this.stops.length === 0)
-      this.reportError(head.line, 'The lesson has no stops; expected at least one, which begins as “## Nobody leads”.');
+    if (this.stops.length === 0) this.reportError(head.line, 'The lesson has no steps. Add a step heading, such as “## No leader yet”.');
     if (this.stops.length === 0) return null;
     const stops = this.stops.map((s, i) => this.stop(s, i));
     const field = (name: LessonField): string | undefined => head.fields.get(name)?.text;
@@ -220,7 +224,7 @@ class LessonParser {
     const field = fields.get('engine');
     if (field === undefined) return {};
     const engine = parseEngineVersion(field.text);
-    if (engine === null) this.reportError(field.line, `Found ${quoted(field.text)}; expected an engine version, as “Engine: 4”.`);
+    if (engine === null) this.reportError(field.line, `Found ${quoted(field.text)}; expected an engine version, such as “Engine: 4”.`);
     return engine === null ? {} : { engine };
   }
 
@@ -228,7 +232,7 @@ class LessonParser {
     if (part.exampleLine !== undefined && part.scenario.length === 0)
       this.diagnostics.warn(
         part.exampleLine,
-        'This code block is only shown, and the stop has no scenario. To run the block, start it with ```scenario.',
+        'This code block is only shown, and the step has no scenario. To run the block, start it with ```scenario.',
       );
     const transition = parseLessonStopTransition(part.scenario, index === 0);
     const pace = this.pace(part);
@@ -249,10 +253,7 @@ class LessonParser {
     if (speed === undefined) return null;
     const pace = parseLessonSpeed(speed.text);
     if (pace === null)
-      this.reportError(
-        speed.line,
-        `Found ${quoted(speed.text)}; expected how much of the cluster’s time passes in a second, as “10 ms a second”.`,
-      );
+      this.reportError(speed.line, `Found ${quoted(speed.text)}; expected a playback speed in simulated time, such as “10 ms a second”.`);
     return pace;
   }
 
@@ -261,16 +262,16 @@ class LessonParser {
     if (options.length < 2 || options.length > MAX_OPTIONS)
       this.reportError(
         line,
-        `The question has ${options.length === 0 ? 'no' : options.length} options; expected 2 to ${MAX_OPTIONS}, as “- [ ] On three nodes”.`,
+        `The question has ${pluralize(options.length, 'option')}; expected 2 to ${MAX_OPTIONS}, such as “- [ ] On three nodes”.`,
       );
     else if (right.length !== 1)
       this.reportError(
         line,
-        `${right.length === 0 ? 'No option is' : `${right.length} options are`} marked as right; expected one, as “- [x] On three nodes”.`,
+        `${right.length === 0 ? 'No option is' : `${right.length} options are`} marked as correct. Mark exactly one, such as “- [x] On three nodes”.`,
       );
     for (const o of right)
       if (o.reply === '')
-        this.reportError(o.line, 'The right option has no reply; expected a line under it that says why, as “> Right. Because …”.');
+        this.reportError(o.line, 'The correct option has no explanation. Add a line below it, such as “> Right. Because …”.');
     return {
       ask,
       answered: kind === 'predict' ? 'as-it-happens' : 'at-once',
@@ -283,13 +284,13 @@ class LessonParser {
     if (instruction === undefined && goal === undefined && done === undefined) return null;
     if (instruction === undefined || goal === undefined || done === undefined) {
       const { line } = (instruction ?? goal ?? done)!;
-      this.reportError(line, 'Something to try has three lines: “- Try: …”, “- Goal: …” and “- Done: …”; found not all of them.');
+      this.reportError(line, 'A task needs all three fields: “- Try: …”, “- Goal: …” and “- Done: …”.');
       return null;
     }
     const condition = parseCondition(goal.text);
     if (!condition.ok) this.reportError(goal.line, condition.error);
     else if (condition.value.kind === 'moment')
-      this.reportError(goal.line, `Found ${quoted(goal.text)}, which passes; expected what stays, as “leader n3”.`);
+      this.reportError(goal.line, `The goal ${quoted(goal.text)} is an event. Use a state, such as “leader n3”.`);
     return condition.ok ? { ask: instruction.text, goal: goal.text, done: done.text } : null;
   }
 }

@@ -21,8 +21,7 @@ const MAX_SEGMENT_SECONDS = 10;
 /** Fails if the run has no bookmarks or contains something that the scenario language cannot express. */
 export function convertRunToLessonText(run: Run): Result<string> {
   const cues = bookmarksOf(run);
-  if (cues.length === 0)
-    return errorResult('The run has no bookmarks; expected one for each stop of the lesson. B puts one at the moment that is shown.');
+  if (cues.length === 0) return errorResult('The run has no bookmarks. Each bookmark becomes a lesson step; press B to add one.');
   const written = tryParse('The run', () => segmentsTo(toFlattenedRun(run), cues));
   if (!written.ok) return written;
   const segments = written.value;
@@ -86,7 +85,7 @@ function stopOf({ title, text, question }: Bookmark, last: boolean): LessonStop 
   const lessonQuestion = question === undefined ? null : toLessonQuestion(question, last);
   const proseLines = [...text.split('\n'), ...(question === undefined || lessonQuestion !== null ? [] : openQuestion(question))];
   return {
-    ...idAndTitle(title, 'Untitled stop'),
+    ...idAndTitle(title, 'Untitled step'),
     acts: [],
     until: null,
     prose: paragraphs(proseLines),

@@ -31,7 +31,7 @@ export const writeAnswersFile = (answers: Omit<LessonAnswersFile, 'format' | 've
   `${JSON.stringify({ format: 'synod-answers', version: 1, ...answers }, null, 1)}\n`;
 
 export function readAnswersFile(json: string, name: string): Result<LessonAnswersFile> {
-  const errorMessage = `${name} is no file of answers that Synod saved; it may have been changed.`;
+  const errorMessage = `${name} is not a valid Synod answers file. It may have been edited.`;
   try {
     const read = v.safeParse(AnswersSchema, JSON.parse(json));
     return read.success && read.output.answers.every((a) => a.chosen < a.options.length) ? ok(read.output) : errorResult(errorMessage);

@@ -66,7 +66,7 @@ function showItems(items: ContentItemMap): void {
       id: 'lesson-conflict',
       tone: 'warning',
       title: 'A lesson was edited in two tabs',
-      text: 'Both versions are kept. They are listed in Lessons, under “Your own”.',
+      text: 'Both versions are kept. They are listed in Lessons, under “My lessons”.',
     });
   useUserLessons.setState({ lessons });
   showing = true;

@@ -9,7 +9,7 @@ const LINKED_LESSON_NAME = 'The linked lesson';
 export const copyLessonLink = (text: Promise<string>, saveLesson: () => void): Promise<void> =>
   copyShareLink(async (page) => makeCompressedLink(page, await text, (packed) => formatFragment({ 'lesson-text': packed })), {
     what: 'lesson',
-    copied: 'hold the whole lesson: whoever opens it can take it at once, and has a copy of their own.',
+    copied: 'contain the whole lesson. Anyone who opens the link gets their own copy.',
     save: { label: 'Save the lesson as a file', run: saveLesson },
   });
 

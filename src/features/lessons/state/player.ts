@@ -25,7 +25,7 @@ export interface LessonState extends LessonPosition {
   readonly phase: 'opening' | 'there' | 'running' | 'strayed';
 }
 
-const ADVANCE_ERROR_TITLE = 'The lesson could not go on';
+const ADVANCE_ERROR_TITLE = 'The lesson could not continue';
 
 export const useLesson = create<LessonState>()(restoreLessonState);
 // Persist the lesson position across page reloads.

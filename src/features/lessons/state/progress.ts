@@ -43,7 +43,7 @@ export function withLessonStopReached(lesson: Lesson, progress: LessonProgress, 
 }
 
 export function formatLessonProgress(lesson: Lesson, progress: LessonProgress | undefined): string {
-  if (progress === undefined) return 'not begun';
+  if (progress === undefined) return 'not started';
   if (progress.done) return 'done';
-  return `stop ${Math.min(progress.stop, lesson.stops.length - 1) + 1} of ${lesson.stops.length}`;
+  return `step ${Math.min(progress.stop, lesson.stops.length - 1) + 1} of ${lesson.stops.length}`;
 }

@@ -18,11 +18,11 @@ export function GettingStartedHint() {
   return (
     <div className="kit-row first-step" role="group" aria-label="Where to start">
       <GraduationCap className="kit-icon" aria-hidden />
-      <p>New to this? The first lesson begins from zero.</p>
+      <p>New to Paxos? Take the first lesson.</p>
       <Button size="sm" variant="primary" onClick={() => queueLessonImport({ kind: 'course', id: FIRST_LESSON_ID })}>
         Start here
       </Button>
-      <IconButton icon={X} label="I know my way" variant="quiet" size="sm" onClick={() => useUiState.setState({ knowsStart: true })} />
+      <IconButton icon={X} label="Dismiss" variant="quiet" size="sm" onClick={() => useUiState.setState({ knowsStart: true })} />
     </div>
   );
 }

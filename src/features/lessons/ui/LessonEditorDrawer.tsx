@@ -42,12 +42,12 @@ function EmptyEditor() {
   return (
     <EmptyState
       icon={PencilLine}
-      title="Write a lesson of your own"
-      text="A lesson is a text: what to read, what the cluster does, and what to predict. It is shown beside the text while you write."
+      title="Write your own lesson"
+      text="A lesson is a Markdown file with text, scenarios and questions. A live preview updates as you type."
       action={
         <span className="kit-actions writing-begin">
           <Button variant="primary" onClick={() => void previewLessonStop(createLessonFromExample(), 0)}>
-            Begin with an example
+            Start from an example
           </Button>
           <Button onClick={openFilePicker}>Open a file</Button>
         </span>
@@ -99,12 +99,12 @@ function LessonEditor({ stored }: { readonly stored: UserLesson }) {
         </Button>
         {phone && (
           <Button size="sm" icon={Play} onClick={() => (saveNow(), void previewLessonStop(id, stop).then(closeDrawer))}>
-            Show it
+            Preview
           </Button>
         )}
       </div>
       <LineNumberedEditor
-        label="The lesson’s text"
+        label="Lesson source"
         text={text}
         bad={mistakes.map((m) => m.line)}
         field={field}
@@ -114,14 +114,14 @@ function LessonEditor({ stored }: { readonly stored: UserLesson }) {
       <ProblemList mistakes={mistakes} warnings={parsed.warnings} onSelectLine={(to) => goToLine(field.current!, to)}>
         {parsed.lesson !== null && (
           <>
-            No mistakes. {pluralize(parsed.lesson.stops.length, 'stop')}, about {pluralize(estimateLessonMinutes(parsed.lesson), 'minute')}.
+            No errors. {pluralize(parsed.lesson.stops.length, 'step')}, about {pluralize(estimateLessonMinutes(parsed.lesson), 'minute')}.
           </>
         )}
       </ProblemList>
       <details className="writing-help">
         <summary>
           <FileText className="kit-icon" aria-hidden />
-          How a lesson is written
+          Lesson format reference
         </summary>
         <pre>{HOW_TO_WRITE}</pre>
       </details>
@@ -164,12 +164,12 @@ function ProblemList({ mistakes, warnings, onSelectLine, children }: ProblemList
   return (
     <section
       className="writing-mistakes"
-      aria-label={mistakes.length > 0 ? 'Mistakes' : 'Warnings'}
+      aria-label={mistakes.length > 0 ? 'Errors' : 'Warnings'}
       data-only-warnings={mistakes.length === 0 || undefined}
     >
       <Status>
         <TriangleAlert className="kit-icon" aria-hidden />
-        {[mistakes.length > 0 && pluralize(mistakes.length, 'mistake'), warnings.length > 0 && pluralize(warnings.length, 'warning')]
+        {[mistakes.length > 0 && pluralize(mistakes.length, 'error'), warnings.length > 0 && pluralize(warnings.length, 'warning')]
           .filter(Boolean)
           .join(', ')}
       </Status>

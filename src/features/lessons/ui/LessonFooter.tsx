@@ -40,7 +40,7 @@ export function LessonFooter({ lesson }: { readonly lesson: Lesson }) {
   return (
     <footer className="kit-row lesson-foot">
       {stop > 0 && phase === 'there' && (
-        <IconButton icon={ArrowLeft} label="The stop before" onClick={() => void openLessonStop(lesson, stop - 1)} />
+        <IconButton icon={ArrowLeft} label="Previous step" onClick={() => void openLessonStop(lesson, stop - 1)} />
       )}
       <Status className="lesson-note">{describePhase(phase, isOffStop, acted, asking, below)}</Status>
       {phase === 'running' && (
@@ -51,25 +51,25 @@ export function LessonFooter({ lesson }: { readonly lesson: Lesson }) {
       {(isOffStop || phase === 'strayed') && (
         <Button
           icon={CornerUpLeft}
-          tooltip={acted ? 'Replays the lesson up to this stop. The run with your actions stays in My runs.' : 'To the moment of this stop'}
+          tooltip={acted ? 'Replays the lesson up to this step. Your changed run stays in My runs.' : 'Returns to the time of this step'}
           onClick={() => void returnToLessonStop(lesson)}
         >
-          Back to the stop
+          Back to the step
         </Button>
       )}
       {phase === 'there' && !isOffStop && asking && below && (
         <Button variant="primary" icon={ArrowDown} onClick={scrollToNextStep}>
-          Predict
+          Go to question
         </Button>
       )}
       {phase === 'strayed' && !acted && (
         <Button variant="primary" icon={ArrowRight} onClick={() => void advanceLesson(lesson)}>
-          Go on
+          Continue
         </Button>
       )}
       {phase === 'there' && !asking && !(last && progress.done) && (
         <Button ref={continueButton} variant="primary" icon={ArrowRight} onClick={() => void advanceLesson(lesson)}>
-          {last ? 'Finish' : 'Go on'}
+          {last ? 'Finish' : 'Continue'}
         </Button>
       )}
     </footer>
@@ -98,13 +98,10 @@ function useFocusOnceAnswered(stop: number, asking: boolean) {
 }
 
 function describePhase(phase: LessonState['phase'], isOffStop: boolean, acted: boolean, asking: boolean, below: boolean): string {
-  if (phase === 'running') return 'Watch the cluster: the lesson goes on when it has happened.';
-  if (phase === 'strayed') return acted ? 'You acted on the way: this run is your own now.' : 'Stopped on the way to the next stop.';
+  if (phase === 'running') return 'Watch the cluster. The lesson continues at the next step.';
+  if (phase === 'strayed') return acted ? 'You changed the run during playback.' : 'Paused before the next step.';
   if (phase === 'opening') return '';
-  if (isOffStop)
-    return acted
-      ? 'This run is your own now. The lesson waits at its stop.'
-      : 'You are looking at another moment. The lesson waits at its stop.';
-  if (asking) return below ? 'Read, then predict what happens next.' : 'Predict first: choose an option.';
-  return 'Look around, or try something. The lesson waits.';
+  if (isOffStop) return acted ? 'You changed the run, so it may not match the text.' : 'You are viewing a different point in the run.';
+  if (asking) return below ? 'Read the text, then answer the question.' : 'Choose an answer.';
+  return 'Explore the cluster, or continue when you are ready.';
 }

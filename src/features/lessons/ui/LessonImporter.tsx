@@ -1,4 +1,4 @@
-// Imports a lesson from a file, a link or the clipboard and starts it. A lesson with mistakes opens in the editor. Asks before replacing
+// Imports a lesson from a file, a link or the clipboard and starts it. A lesson with errors opens in the editor. Asks before replacing
 // edits.
 import { useEffect, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
@@ -78,7 +78,7 @@ async function importLesson(pending: Lesson, resolveConflict: ResolveConflict): 
   if (pending.kind === 'course') {
     const lesson = LESSONS.find((l) => l.id === pending.id);
     if (lesson !== undefined) return void (await openLessonStop(lesson, 0));
-    return showImportError('There is no such lesson', `The link names “${pending.id.slice(0, 60)}”. Open Lessons to see all of them.`);
+    return showImportError('Lesson not found', `No lesson has the ID “${pending.id.slice(0, 60)}”. Open Lessons to see the list.`);
   }
   const { name, text } = pending;
   const { lesson, mistakes, warnings } = parseLesson(text);
@@ -90,10 +90,7 @@ async function importLesson(pending: Lesson, resolveConflict: ResolveConflict): 
   if (mistakes.length > 0) {
     openLessonEditor(id);
     const [{ line, says }] = mistakes as [(typeof mistakes)[number]];
-    return showImportError(
-      `${name} has ${mistakes.length === 1 ? 'a mistake' : `${mistakes.length} mistakes`}`,
-      `Line ${line}: ${says} Its text is open beside the cluster.`,
-    );
+    return showImportError(`${name} has ${pluralize(mistakes.length, 'error')}`, `Line ${line}: ${says} The lesson is open in the editor.`);
   }
   await openLessonStop(parseUserLesson(id)!.lesson!, 0);
   if (drawer === 'writing' && isNewText && !pending.linked) openLessonEditor(id);

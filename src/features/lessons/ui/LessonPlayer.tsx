@@ -10,6 +10,7 @@ import { PredictionQuestion, PredictionFeedback } from './PredictionQuestion.tsx
 import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
 import { LessonSummary } from './LessonSummary.tsx';
 import { focusLessonIfAllowed } from '../../../ui/kit/guide-focus.ts';
+import { CollapsibleFeedback } from './CollapsibleFeedback.tsx';
 import { LessonFooter } from './LessonFooter.tsx';
 import { LessonHighlightStyle } from './LessonHighlightStyle.tsx';
 import { HighlightButtons } from './HighlightButtons.tsx';
@@ -38,7 +39,7 @@ function RulesReenabledNotice({ lesson, stop }: { readonly lesson: Lesson; reado
   return (
     <p className="lesson-rules">
       <ShieldCheck className="kit-icon" aria-hidden />
-      In this run every rule is on.
+      This run has all protocol rules enabled.
     </p>
   );
 }
@@ -55,11 +56,11 @@ function LessonViolationNotice() {
   if (violation === null) return null;
   const { invariant, says, facts } = violation;
   return (
-    <section className="lesson-found" aria-label={`${invariant} does not hold`}>
+    <section className="lesson-found" aria-label={`Invariant ${invariant} is violated`}>
       <OctagonAlert className="kit-icon" aria-hidden />
       <div>
         <p>
-          <b>The check {invariant} stopped the run here.</b> {says}
+          <b>{`The run stopped because invariant ${invariant} is violated.`}</b> <span>{says}</span>
         </p>
         <ol>
           {facts.map((fact, i) => (
@@ -77,14 +78,14 @@ function LessonStopDots({ lesson }: { readonly lesson: Lesson }) {
   const stop = useLesson((l) => l.stop);
   const busy = useLesson((l) => l.phase === 'opening' || l.phase === 'running');
   return (
-    <ol className="lesson-dots" aria-label="Stops">
+    <ol className="lesson-dots" aria-label="Lesson steps">
       {lesson.stops.map(({ id, title, scenario }, i) => (
         <li key={id} data-run={scenario === undefined ? undefined : true}>
-          <Tooltip text={i <= reached ? `${i + 1}. ${title}` : `Stop ${i + 1}: not reached yet`}>
+          <Tooltip text={i <= reached ? `${i + 1}. ${title}` : `Step ${i + 1}: not reached yet`}>
             <button
               type="button"
               className="lesson-dot"
-              aria-label={`Stop ${i + 1}${i <= reached ? `: ${title}` : ', not reached yet'}`}
+              aria-label={`Step ${i + 1}${i <= reached ? `: ${title}` : ', not reached yet'}`}
               aria-current={i === stop ? 'step' : undefined}
               data-reached={i <= reached || undefined}
               aria-disabled={i > reached || busy}
@@ -106,7 +107,7 @@ function LessonTaskLine({ task }: { readonly task: LessonTask }) {
     <div className="lesson-task" data-done={done || undefined}>
       {done ? <CircleCheck className="kit-icon" aria-hidden /> : <Target className="kit-icon" aria-hidden />}
       <Status skipInitial>
-        <b>{done ? 'Done. ' : 'To try. '}</b>
+        <b>{done ? 'Done. ' : 'Try it. '}</b>
         <InlineMarkdown source={done ? task.done : task.ask} />
       </Status>
     </div>
@@ -151,9 +152,9 @@ function LessonNotFound() {
   return (
     <section className="kit-panel lesson" aria-label="Lesson">
       <p className="lesson-body">
-        There is no such lesson here.{' '}
+        This lesson was not found.{' '}
         <Button size="sm" onClick={leaveLesson}>
-          Close it
+          Close
         </Button>
       </p>
     </section>
@@ -169,16 +170,13 @@ function Player({ lesson }: { readonly lesson: Lesson }) {
       <header className="lesson-head">
         <GraduationCap className="kit-icon" aria-hidden />
         <p className="lesson-where">
-          <b>{lesson.title}</b>{' '}
-          <span>
-            stop {stop + 1} of {lesson.stops.length}
-          </span>
+          <b>{lesson.title}</b> <span>{`step ${stop + 1} of ${lesson.stops.length}`}</span>
         </p>
         <LessonStopDots lesson={lesson} />
         <IconButton
           icon={X}
           label="Leave the lesson"
-          tooltip="Leave the lesson; how far you came is kept"
+          tooltip="Leave the lesson. Your progress is saved."
           variant="quiet"
           size="sm"
           onClick={leaveLesson}
@@ -186,11 +184,7 @@ function Player({ lesson }: { readonly lesson: Lesson }) {
       </header>
       {/* Keyed by lesson step, to reset the scroll position. */}
       <div key={stop} className="lesson-body" tabIndex={-1}>
-        {phase === 'opening' ? (
-          <p className="lesson-note">The run of the lesson is being made.</p>
-        ) : (
-          <StopContent lesson={lesson} stop={stop} />
-        )}
+        {phase === 'opening' ? <p className="lesson-note">Loading the lesson…</p> : <StopContent lesson={lesson} stop={stop} />}
       </div>
       <LessonFooter lesson={lesson} />
       <LessonHighlightStyle />
@@ -211,12 +205,16 @@ function StopContent({ lesson, stop }: { readonly lesson: Lesson; readonly stop:
   const replied = givenAnswer !== null && question?.answered === 'at-once';
   return (
     <>
-      {pendingFeedback !== null && <PredictionFeedback {...pendingFeedback} showAnswer />}
+      {pendingFeedback !== null && (
+        <CollapsibleFeedback>
+          <PredictionFeedback {...pendingFeedback} showAnswer />
+        </CollapsibleFeedback>
+      )}
       <h2 id="lesson-title" ref={heading} tabIndex={-1}>
         {title}
       </h2>
-      <RulesReenabledNotice lesson={lesson} stop={stop} />
       <LessonProse paragraphs={prose} />
+      <RulesReenabledNotice lesson={lesson} stop={stop} />
       {until?.startsWith('violation') === true && <LessonViolationNotice />}
       {look.some((l) => l.panel === 'roles') && <PaxosRolesTable slot={look.find((l) => l.panel === 'roles')!.slots?.[0] ?? 1} />}
       <HighlightButtons targets={look} />

@@ -24,8 +24,8 @@ function SubmitLessonAnswers({ lesson, progress }: { readonly lesson: Lesson; re
   const [name, setName] = useState('');
   if (!open)
     return (
-      <Button icon={FileCheck} tooltip="Your answers as a file, for your teacher" onClick={() => setOpen(true)}>
-        Hand in
+      <Button icon={FileCheck} tooltip="Saves your answers as a file for your teacher" onClick={() => setOpen(true)}>
+        Submit answers
       </Button>
     );
   const author = name.trim();
@@ -74,8 +74,8 @@ export function LessonSummary({ lesson, progress }: LessonSummaryProps) {
       <Award className="kit-icon" aria-hidden />
       <div>
         <Status>
-          <b>That was “{lesson.title}”.</b> {of > 0 && `${right} of your ${of} predictions came true.`}{' '}
-          {reviewing ? 'Do you remember this?' : 'The cluster stays as it is and is yours.'}
+          <b>{`You finished “${lesson.title}”.`}</b> <span>{of > 0 && `You answered ${right} of ${of} correctly.`}</span>{' '}
+          <span>{reviewing ? 'Now review an earlier lesson.' : 'You can keep experimenting with this cluster.'}</span>
         </Status>
         {reviewing ? (
           <ReviewQuestions cards={cards} onDone={() => setReviewing(false)} />
@@ -97,9 +97,9 @@ function NextSteps({ lesson, progress }: LessonSummaryProps) {
           Next: {next.title}
         </Button>
       )}
-      <Button onClick={leaveLesson}>Go on with this cluster</Button>
-      <Button onClick={() => void restartLesson(lesson)}>Take it again</Button>
-      <Button onClick={() => toggleDrawer('lessons')}>Lessons</Button>
+      <Button onClick={leaveLesson}>Explore this cluster</Button>
+      <Button onClick={() => void restartLesson(lesson)}>Restart lesson</Button>
+      <Button onClick={() => toggleDrawer('lessons')}>All lessons</Button>
       {Object.keys(progress.answers).length > 0 && <SubmitLessonAnswers lesson={lesson} progress={progress} />}
     </div>
   );

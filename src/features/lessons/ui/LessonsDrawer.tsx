@@ -28,17 +28,12 @@ export function LessonsDrawer() {
   return (
     <>
       <p className="lesson-intro">
-        Each lesson runs a cluster of its own. You predict what happens next, and the cluster shows it. At any stop you may act as you like
-        and come back.
+        Each lesson runs a simulated cluster. You predict what happens next, then watch. At any step you can experiment with the cluster and
+        return to the lesson.
       </p>
       <div className="kit-actions lesson-beside">
         <CommandButton command="practice" size="sm" icon={Cpu} />
-        <Button
-          size="sm"
-          icon={Printer}
-          tooltip="Questions for Moodle, worksheets, notes for the teacher"
-          onClick={() => openDialog('handouts')}
-        >
+        <Button size="sm" icon={Printer} tooltip="Moodle questions, worksheets and teacher’s notes" onClick={() => openDialog('handouts')}>
           For your class
         </Button>
       </div>
@@ -73,9 +68,9 @@ function MissedQuestions() {
   if (missed.length === 0) return null;
   return (
     <p className="kit-row-wrap lesson-missed">
-      <span>{pluralize(missed.length, 'question')} that you missed.</span>
+      <span>{`You missed ${pluralize(missed.length, 'review question')}.`}</span>
       <Button size="sm" icon={RotateCcw} onClick={() => setCards(missed)}>
-        Answer again
+        Try again
       </Button>
     </p>
   );
@@ -97,9 +92,9 @@ function LessonsByTopic() {
 function UserLessons() {
   const own = useUserLessons((o) => o.lessons);
   return (
-    <section className="lesson-part" aria-label="Your own">
-      <h3>Your own</h3>
-      {own.length === 0 && <p className="lesson-intro">A lesson is a text that you can write, or open from a file.</p>}
+    <section className="lesson-part" aria-label="My lessons">
+      <h3>My lessons</h3>
+      {own.length === 0 && <p className="lesson-intro">Write a lesson in Markdown, or open a lesson file.</p>}
       <ul className="kit-stack">
         {own.map(({ id }) => {
           const lesson = parseUserLesson(id)?.lesson ?? null;
@@ -122,7 +117,7 @@ function UserLessons() {
 function InvalidLessonCard({ id }: { readonly id: string }) {
   return (
     <li className="lesson-card">
-      <h4>A text with mistakes</h4>
+      <h4>Lesson with errors</h4>
       <CopyLabel id={id} />
       <UserLessonActions id={id} />
     </li>
@@ -130,10 +125,10 @@ function InvalidLessonCard({ id }: { readonly id: string }) {
 }
 
 function UserLessonActions({ id }: { readonly id: string }) {
-  const title = parseUserLesson(id)?.lesson?.title ?? 'A text with mistakes';
+  const title = parseUserLesson(id)?.lesson?.title ?? 'Lesson with errors';
   return (
     <>
-      <Button size="sm" icon={PencilLine} aria-label={`Write on: ${title}`} onClick={() => openLessonEditor(id)} />
+      <Button size="sm" icon={PencilLine} aria-label={`Edit: ${title}`} onClick={() => openLessonEditor(id)} />
       <Button size="sm" icon={Trash2} aria-label={`Delete: ${title}`} onClick={() => deleteUserLesson(id, title)} />
     </>
   );
@@ -178,9 +173,7 @@ function LessonCard({ lesson }: { readonly lesson: Lesson }) {
           about {pluralize(estimateLessonMinutes(lesson), 'minute')} · {open ? 'open now, ' : ''}
           {formatLessonProgress(lesson, progress)}
         </p>
-        {begun && (
-          <Button size="sm" icon={RotateCcw} aria-label={`From the start: ${lesson.title}`} onClick={() => void restartLesson(lesson)} />
-        )}
+        {begun && <Button size="sm" icon={RotateCcw} aria-label={`Restart: ${lesson.title}`} onClick={() => void restartLesson(lesson)} />}
         {isUserLessonId(lesson.id) && <UserLessonActions id={lesson.id} />}
         <BeginButton lesson={lesson} />
       </div>
@@ -208,7 +201,7 @@ function BeginButton({ lesson }: { readonly lesson: Lesson }) {
       icon={progress?.done === true ? RotateCcw : Play}
       onClick={() => void (begun ? resumeLesson(lesson) : restartLesson(lesson))}
     >
-      {begun ? 'Go on' : progress?.done === true ? 'Take it again' : 'Begin'}
+      {begun ? 'Continue' : progress?.done === true ? 'Restart' : 'Start'}
       <span className="unseen"> {lesson.title}</span>
     </Button>
   );
@@ -222,7 +215,7 @@ function LessonsByQuestion() {
       {COURSE_QUESTIONS.map((question) => (
         <QuestionRow key={question.id} ask={question.ask} lessons={findLessonsForQuestion(question, LESSONS)} />
       ))}
-      {OTHER_LESSONS.length > 0 && <QuestionRow ask="What else do the lessons teach?" lessons={OTHER_LESSONS} />}
+      {OTHER_LESSONS.length > 0 && <QuestionRow ask="Other topics" lessons={OTHER_LESSONS} />}
     </ol>
   );
 }

@@ -6,7 +6,7 @@ export function PaxosRolesTable({ slot }: { readonly slot: number }) {
   const frame = useRunState((s) => s.frame);
   if (frame === null) return null;
   return (
-    <table className="kit-table-compact lesson-roles" data-part="roles" aria-label={`Who does what in slot ${slot}`}>
+    <table className="kit-table-compact lesson-roles" data-part="roles" aria-label={`Node roles in slot ${slot}`}>
       <thead>
         <tr>
           <th scope="col">Node</th>
@@ -40,13 +40,13 @@ interface RoleDescriptions {
 }
 
 function describePaxosRoles({ status, role, ballot, promised }: NodeViewModel, cell: LogCellViewModel | undefined): RoleDescriptions {
-  if (status === 'crashed') return { proposer: '', acceptor: 'down', learner: '' };
-  const vote = cell === undefined || cell.ballot === null || cell.text === '' ? '' : `voted ${cell.text} in ${cell.ballot.text}`;
+  if (status === 'crashed') return { proposer: '', acceptor: 'crashed', learner: '' };
+  const vote = cell === undefined || cell.ballot === null || cell.text === '' ? '' : `voted for ${cell.text} in ${cell.ballot.text}`;
   const promise = promised === null ? '' : `promised ${promised.text}`;
   const knows = cell !== undefined && (cell.state === 'chosen' || cell.state === 'applied');
   return {
-    proposer: role === 'candidate' ? `asks with ${ballot?.text ?? ''}` : role === 'leader' ? `proposes in ${ballot?.text ?? ''}` : '',
+    proposer: role === 'candidate' ? `prepares ${ballot?.text ?? ''}` : role === 'leader' ? `proposes in ${ballot?.text ?? ''}` : '',
     acceptor: [promise, vote].filter((t) => t !== '').join(', '),
-    learner: knows ? `knows ${cell.text}` : '',
+    learner: knows ? `learned ${cell.text}` : '',
   };
 }

@@ -51,7 +51,7 @@ export function PredictionQuestion({ question, order, chosen, revealed, disabled
                 </span>
                 <span>
                   <InlineMarkdown source={option.text} inButton />
-                  {revealed && option.right && <span className="unseen"> (this is what happens)</span>}
+                  {revealed && option.right && <span className="unseen"> (correct answer)</span>}
                 </span>
               </button>
             </li>
@@ -92,19 +92,20 @@ function verdictOf(option: LessonAnswerOption, chosen: LessonAnswerOption | null
 /** Feedback on a prediction, announced to screen readers when it appears. */
 export function PredictionFeedback({ question, option, showAnswer }: LessonAnswer & { readonly showAnswer: boolean }) {
   const right = rightAnswerOf(question);
+  // The line with the student's answer already gives the verdict.
+  const reply = showAnswer && option.right ? right.reason : option.reply;
   return (
     <Status as="div" className="lesson-reply" data-right={option.right}>
       {option.right ? <Check className="kit-icon" aria-hidden /> : <X className="kit-icon" aria-hidden />}
       <div>
         {showAnswer && (
           <p className="lesson-said">
-            You said: “<InlineMarkdown source={option.text.replace(/\.$/, '')} />
-            ”.
+            <b>{option.right ? 'Correct.' : 'Incorrect.'}</b> You answered: <InlineMarkdown source={option.text} />
           </p>
         )}
-        {option.reply !== '' && (
+        {reply !== '' && (
           <div className="lesson-markdown">
-            <BlockMarkdown source={option.reply} />
+            <BlockMarkdown source={reply} />
           </div>
         )}
         {!option.right && (
@@ -112,9 +113,7 @@ export function PredictionFeedback({ question, option, showAnswer }: LessonAnswe
             <Check className="kit-icon" aria-hidden />
             <div className="lesson-markdown">
               <p>
-                The right answer: “
-                <InlineMarkdown source={right.text} />
-                ”.{' '}
+                Correct answer: <InlineMarkdown source={right.text} />{' '}
               </p>
               <BlockMarkdown source={right.reason} />
             </div>

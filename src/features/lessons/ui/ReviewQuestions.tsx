@@ -22,7 +22,9 @@ export function ReviewQuestions({ cards, onDone }: ReviewQuestionsProps) {
   const last = at === cards.length - 1;
   const continueButton = useRef<HTMLButtonElement>(null);
   useEffect(() => {
-    if (chosen !== null) focusLessonIfAllowed(continueButton.current);
+    if (chosen === null) return;
+    focusLessonIfAllowed(continueButton.current);
+    continueButton.current?.scrollIntoView({ block: 'nearest' });
   }, [chosen]);
   const choose = (index: number): void => {
     setChosen(index);
