@@ -60,7 +60,7 @@ for (const { name, worlds, tag } of WORLD_SETS) {
         ).setFiles({ name: 'run.synod.json', mimeType: 'application/json', buffer: Buffer.from(writeTrace(run, digests)) });
         await expect.poll(async () => (await lab.run()).id).not.toBe(before);
         await expectSameDigest(lab, finalState);
-        await expect(lab.notice(/was opened in part|was not opened/)).toHaveCount(0);
+        await expect(lab.notice(/was only partly opened|was not opened/)).toHaveCount(0);
       });
   });
 }

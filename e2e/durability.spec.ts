@@ -134,17 +134,17 @@ const STORAGE_LOSSES: readonly StorageLoss[] = [
   {
     name: 'one node’s rows deleted',
     lose: (page, name) => page.evaluate(deleteNodeRows, { name, node: 1 }),
-    notice: 'n2: stored rows rebuilt',
+    notice: 'n2: stored records rebuilt',
   },
   {
     name: 'one row corrupted',
     lose: (page, name) => page.evaluate(corruptRow, { name, node: 2, nth: 3 }),
-    notice: 'n3: stored rows rebuilt',
+    notice: 'n3: stored records rebuilt',
   },
   {
     name: 'second copy deleted',
     lose: (page, name) => page.evaluate(deleteBackupJournal, { name }),
-    notice: 'The second copy was written anew',
+    notice: 'The backup journal was rebuilt',
   },
   {
     name: 'both deleted',

@@ -193,7 +193,7 @@ test('exports every text format and the standalone page', { tag: '@soak' }, asyn
       expect(name).toBe(`a-run-to-export${extension}`);
       expect(bytes.length).toBeGreaterThan(100);
     });
-  await chooseFormat(dialog, 'Event lines');
+  await chooseFormat(dialog, 'Event log');
   await setField(dialog, 'Up to event', 20);
   const lines = (await downloadExport(dialog)).bytes.toString('utf8').trim().split('\n');
   expect(lines.every((l) => typeof JSON.parse(l) === 'object')).toBe(true);

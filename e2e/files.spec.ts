@@ -38,7 +38,7 @@ test('a run with a crash and a branch has the same digests after saving and reop
   await expect.poll(async () => (await lab.run()).title).toBe('A calm cluster');
   await lab.waitForFrame();
   expect(await lab.digest()).toEqual(second);
-  await expect(lab.notice(/was opened in part/)).toHaveCount(0);
+  await expect(lab.notice(/was only partly opened/)).toHaveCount(0);
   await page
     .getByRole('list', { name: 'Branches' })
     .getByRole('button', { name: /^Return to the branch/ })
@@ -62,7 +62,7 @@ interface BadFile {
 
 const BAD_FILES: readonly BadFile[] = [
   { name: 'truncated', corrupt: (t) => t.slice(0, Math.floor(t.length * 0.7)), expectedError: /expected|missing/ },
-  { name: 'of another program', corrupt: () => '{"format":"something-else","version":1}\n', expectedError: /this is no trace of Synod/ },
+  { name: 'of another program', corrupt: () => '{"format":"something-else","version":1}\n', expectedError: /not a Synod trace/ },
   {
     name: 'with names that every object has',
     corrupt: (t) => t.replace('"title":', '"__proto__":{"polluted":true},"title":'),

@@ -46,7 +46,7 @@ test('in another profile, a link opens the same run and branches at the same eve
   await recipient.waitUntilPaused();
   await expect.poll(async () => (await recipient.run()).title).toBe('A calm cluster');
   expect(await recipient.digest()).toMatchObject({ digest: shown.digest, event: shown.event });
-  await expect(recipient.notice(/not opened|in part/)).toHaveCount(0);
+  await expect(recipient.notice(/not opened|partly opened/)).toHaveCount(0);
 
   await test.step('the trace is removed from the URL, so that a reload resumes the run', async () => {
     await expect.poll(() => new URL(recipient.page.url()).hash).toBe(`#world=a-calm-cluster&event=${shown.event}`);
@@ -98,9 +98,9 @@ test('a decompression bomb, a truncated link and other bad pastes are rejected, 
   const errorNotice = lab.notice('The linked run was not opened');
   const BAD_LINKS: readonly (readonly [string, RegExp])[] = [
     [`http://x/${decompressionBomb(100_000_000)}`, /more than 32,000,000 bytes/],
-    [link.replace(/.{200}&event/, '&event'), /a part of it is missing/],
-    [link.replace('trace=', 'trace=**'), /changed on the way/],
-    [`http://x/#trace=${deflateRawSync(Buffer.from('{"format":"else"}\n')).toString('base64url')}`, /no trace of Synod/],
+    [link.replace(/.{200}&event/, '&event'), /incomplete or damaged/],
+    [link.replace('trace=', 'trace=**'), /incomplete or damaged/],
+    [`http://x/#trace=${deflateRawSync(Buffer.from('{"format":"else"}\n')).toString('base64url')}`, /not a Synod trace/],
   ];
   for (const [text, expectedError] of BAD_LINKS)
     await test.step(String(expectedError), async () => {

@@ -148,7 +148,7 @@ for (const [name, makeRun] of [
     const requests = await goOffline(context);
     await page.goto(url);
     await lab.ready();
-    await expect(lab.notice(/was opened in part|was not opened/)).toHaveCount(0);
+    await expect(lab.notice(/was only partly opened|was not opened/)).toHaveCount(0);
     expect((await lab.run()).title).toBe(recorded.title);
     await expect(page.locator('.shell-world-title')).toHaveText(recorded.title);
     if (makeRun === recordRandomRun) {
@@ -273,5 +273,5 @@ it('a page without a run still works, and a page with a damaged run shows a noti
   const recorded = recordLesson();
   await page.goto(await files.page({ ...recorded, trace: recorded.trace.slice(0, recorded.trace.length / 2) }));
   await lab.ready();
-  await expect(lab.notice('The run in this page was not opened')).toContainText('ends too soon');
+  await expect(lab.notice('The run in this page was not opened')).toContainText('is incomplete');
 });

@@ -37,10 +37,10 @@ describe('the CLI', () => {
     ['run a -o', '--out is missing its file.'],
     ['run a --out=', '--out is missing its file.'],
     ['run a --progress=no', '--progress takes no value.'],
-    ['run a --sed=3', '--sed is no option of run; perhaps you mean --seed.'],
-    ['run a -out b', '-out is no option of run; perhaps you mean --out.'],
-    ['run a --constructor', '--constructor is no option of run.'],
-    ['verify a -o b', '-o is no option of verify.'],
+    ['run a --sed=3', '--sed is not an option of run; perhaps you mean --seed.'],
+    ['run a -out b', '-out is not an option of run; perhaps you mean --out.'],
+    ['run a --constructor', '--constructor is not an option of run.'],
+    ['verify a -o b', '-o is not an option of verify.'],
   ])('rejects %s', (line, error) => expect(read(line)).toBe(error));
 
   it('reads an existing file whose name starts with a dash', () => {
@@ -73,7 +73,7 @@ describe('the developer tools', () => {
     ['fuzz', '--seeds=1..2 -o found.txt --protocol=both --switch=amnesia', '--switch needs one protocol'],
     ['switches', '--protocol=raft --switch=own-value', '--switch is own-value; expected one of'],
     ['bench', '--events=1e4 --rounds=0', '--rounds is 0; expected a whole number from 1.'],
-    ['round-trips', '--seeds=1..2 surplus', 'surplus is no option of round-trips.'],
+    ['round-trips', '--seeds=1..2 surplus', 'surplus is not an option of round-trips.'],
   ])('%s reads %s', { tags: ['slow'] }, (tool, args, error) => {
     const { code, err } = runNode(['--import', 'tsx', `tools/${tool}.ts`, ...args.split(' ')]);
     expect([code, err]).toEqual([2, expect.stringContaining(error)]);

@@ -49,7 +49,7 @@ describe('standalone page', () => {
     expect(page.run.title).toBe('A ready world');
     const notice = page.messages.find((m) => m.type === 'notice')?.notice;
     expect(notice).toMatchObject({ tone: 'error', title: 'The run in this page was not opened' });
-    expect(notice?.text).toMatch(/^Line \d+ ends too soon.*“A ready world” begins in its place\.$/);
+    expect(notice?.text).toMatch(/^Line \d+ is incomplete.*“A ready world” was opened instead\.$/);
   });
 
   it('stores the run in memory without a notice', async () => {

@@ -50,7 +50,7 @@ export function parseArguments<const Name extends string>(args: readonly string[
   });
   const unknown = (arg: string): never => {
     const near = nearestWord(arg, known);
-    throw new UsageError(`${arg} is no option of ${command}${near === null ? '' : `; perhaps you mean ${near}`}.`);
+    throw new UsageError(`${arg} is not an option of ${command}${near === null ? '' : `; perhaps you mean ${near}`}.`);
   };
   const options: ParsedOption<Name>[] = [];
   const positionals: string[] = [];

@@ -9,13 +9,13 @@ import { PACKAGE_ROOT } from './package-root.ts';
 export function resolveDistFile(name: string): string {
   const path = join(PACKAGE_ROOT, 'dist', name);
   if (!existsSync(path)) buildPage();
-  if (!existsSync(path)) throw new UserFacingError('The app could not be built; npm run build says why.');
+  if (!existsSync(path)) throw new UserFacingError('The app could not be built. Run npm run build to see the error.');
   return path;
 }
 
 // Build output goes to stderr, because stdout may carry the command's result.
 function buildPage(): void {
-  process.stderr.write('The app is built first, once.\n');
+  process.stderr.write('Building the app for first use.\n');
   spawnSync(process.execPath, ['node_modules/vite/bin/vite.js', 'build', '--logLevel', 'warn'], {
     cwd: PACKAGE_ROOT,
     stdio: ['ignore', 2, 2],

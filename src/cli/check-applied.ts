@@ -66,24 +66,26 @@ export class AppliedLogChecker {
     const before = this.digests.get(slot);
     if (before === undefined) this.digests.set(slot, digest);
     else if (before !== digest)
-      this.report('digest', line, `${line.node}’s digest after slot ${slot} is ${digest}; another’s was ${before}.`);
+      this.report('digest', line, `${line.node}’s digest after slot ${slot} is ${digest}, but another node’s was ${before}.`);
   }
 
   private checkpoint(line: EventLogLineOfKind<'checkpoint'>): void {
     const last = (this.next.get(line.node) ?? Infinity) - 1;
-    if (line.index > last) this.report('checkpoint', line, `${line.node} has a checkpoint at ${line.index}; it has applied ${last} slots.`);
+    if (line.index > last)
+      this.report('checkpoint', line, `${line.node} has a checkpoint at ${line.index}, but has applied only ${last} slots.`);
   }
 
   private configuration(line: EventLogLineOfKind<'configuration'>): void {
     const text = JSON.stringify([line.from, line.members]);
     const before = this.members.get(line.slot);
-    if (before !== undefined && before !== text) this.report('agreement', line, `Slot ${line.slot} gives two configurations.`);
+    if (before !== undefined && before !== text)
+      this.report('agreement', line, `Slot ${line.slot} results in two different configurations.`);
     this.members.set(line.slot, text);
   }
 
   // Checks that a command is applied before its reply is sent. Reads that bypass the log are never applied, so are exempt.
   private reply({ message: m, ...line }: EventLogLineOfKind<'send'>): void {
     if (m.type !== 'Reply' || m.mode !== 'log' || this.startsFromDisks || this.hasApplied(m.session, m.sequence)) return;
-    this.report('answered-early', line, `Request ${m.sequence} of session ${m.session} is answered; nobody has applied it.`);
+    this.report('answered-early', line, `Request ${m.sequence} of session ${m.session} is answered before any node has applied it.`);
   }
 }

@@ -128,7 +128,11 @@ export class BallotChecker {
     const promises = this.promises.get(line.ballot) ?? new Map<string, PromiseMessage>();
     const who = new Set(promises.keys());
     if (!this.startsFromDisks && !this.configurations.some((c) => this.isQuorum('phase1', who, c.members)))
-      this.report('quorum', line, `${line.node} leads in ${line.ballot} with promises of ${who.size} nodes, no ${this.quorum}.`);
+      this.report(
+        'quorum',
+        line,
+        `${line.node} leads in ${line.ballot} with promises from ${who.size} nodes, which is not a ${this.quorum}.`,
+      );
     const best = new Map<number, { readonly ballot: Ballot; readonly entry: string }>();
     for (const { votes } of promises.values())
       for (const v of votes) {
@@ -142,7 +146,11 @@ export class BallotChecker {
   private checkAdoption(line: EventLogLineOfKind<'propose'>): void {
     const found = this.reported.get(line.ballot)?.get(line.slot);
     if (found !== undefined && found.entry !== serializeEntry(line.entry))
-      this.report('adoption', line, `${line.node} proposes another entry for slot ${line.slot} than the one reported in ${found.ballot}.`);
+      this.report(
+        'adoption',
+        line,
+        `${line.node} proposes an entry for slot ${line.slot} that differs from the entry reported in ${found.ballot}.`,
+      );
   }
 
   private checkSingleProposal(line: EventLogLineOfKind<'propose' | 'vote'>): void {
@@ -160,7 +168,7 @@ export class BallotChecker {
     const members = this.membersFor(line.slot);
     const votes = this.votes.get(line.slot)?.values() ?? [];
     if (![...votes].some(({ who }) => this.isQuorum('phase2', who, members)))
-      this.report('quorum', line, `${line.node} takes slot ${line.slot} as chosen; no ${this.quorum} of votes for it is synced.`);
+      this.report('quorum', line, `${line.node} treats slot ${line.slot} as chosen, but no ${this.quorum} has synced votes for it.`);
   }
 
   // The event log header's quorum sizes apply only to clusters of the initial size. Other sizes use a majority.
@@ -183,7 +191,7 @@ export class BallotChecker {
     const before = this.chosen.get(slot);
     if (before === undefined) this.chosen.set(slot, text);
     else if (before !== text)
-      this.report('agreement', line, `A ${this.quorum} votes for another entry in slot ${slot} than was chosen before.`);
+      this.report('agreement', line, `A ${this.quorum} votes for an entry in slot ${slot} that differs from the chosen entry.`);
     return true;
   }
 
@@ -191,7 +199,7 @@ export class BallotChecker {
     const text = serializeEntry(line.entry);
     const before = this.chosen.get(line.slot);
     if (before !== undefined && before !== text)
-      this.report('agreement', line, `${line.node} has another entry in slot ${line.slot} than was chosen before.`);
+      this.report('agreement', line, `${line.node} has an entry in slot ${line.slot} that differs from the chosen entry.`);
     else this.chosen.set(line.slot, text);
   }
 }

@@ -58,8 +58,7 @@ export class LinearizabilityChecker {
     for (const [key, calls] of this.byKey) {
       const verdict = isLinearizable(calls);
       if (verdict === null) this.undecided.push(key);
-      else if (!verdict)
-        this.report('linearizability', calls.at(-1)!.line, `No order of the operations on ${key} gives what the clients saw.`);
+      else if (!verdict) this.report('linearizability', calls.at(-1)!.line, `The operations on ${key} are not linearizable.`);
     }
   }
 

@@ -19,7 +19,7 @@ export async function runCheckSubcommand({ files, progress }: CliOptions): Promi
   };
   const { lines, problems, undecided } = await withProgress('check', progress, work, { unit: 'lines', handleSignals: name !== '-' });
   for (const p of problems) printStdout(`event ${p.event} ${p.rule}: ${p.says} (${EVENT_LOG_RULES[p.rule]})`);
-  for (const key of undecided) printStdout(`The operations on ${key} have too many orders to try.`);
+  for (const key of undecided) printStdout(`The operations on ${key} have too many possible orders to check for linearizability.`);
   if (problems.length === 0) printStdout(`${lines} lines; every rule holds.`);
   return problems.length === 0 ? EXIT_CODES.done : EXIT_CODES.found;
 }

@@ -77,7 +77,7 @@ export class DurabilityChecker {
   private crash(node: string, line: EventLogLineOfKind<'crash'>): void {
     const disk = this.diskOf(node);
     for (const lsn of line.lost) {
-      if (lsn <= disk.synced) this.report('durability', line, `${node}’s record ${lsn} was synced, and is gone.`);
+      if (lsn <= disk.synced) this.report('durability', line, `${node}’s record ${lsn} was synced, but is lost.`);
       disk.pending.delete(lsn);
     }
     for (const [lsn, record] of [...disk.pending]) this.markDurable(node, lsn, record, line);
@@ -86,7 +86,11 @@ export class DurabilityChecker {
   private restart(node: string, line: EventLogLineOfKind<'restart'>): void {
     const { highestSent } = this.diskOf(node);
     if (line.damage === null && compareBallots(line.promised, highestSent) < 0)
-      this.report('durability', line, `${node} comes back with the promise ${line.promised}; it had answered or asked in ${highestSent}.`);
+      this.report(
+        'durability',
+        line,
+        `${node} recovers with the promise ${line.promised}, but had already sent a message in ${highestSent}.`,
+      );
   }
 
   private send(line: EventLogLineOfKind<'send'>): void {
@@ -96,11 +100,11 @@ export class DurabilityChecker {
     disk.highestSent = higherBallot(disk.highestSent, m.ballot);
     const known = compareBallots(disk.promised, m.ballot) >= 0;
     const voted = m.type !== 'Accepted' || disk.votes.has(`${m.slot}@${m.ballot}`) || disk.checkpoint >= m.slot;
-    if (!known || !voted) this.report('sent-before-sync', line, `${from} sends ${m.type} in ${m.ballot}; no record of it is synced.`);
+    if (!known || !voted) this.report('sent-before-sync', line, `${from} sends ${m.type} in ${m.ballot} before its record is synced.`);
   }
 
   private truncate(node: string, line: EventLogLineOfKind<'truncate'>): void {
     if (this.diskOf(node).checkpoint < line.index)
-      this.report('cut-before-sync', line, `${node} cuts its log up to ${line.index}; no checkpoint that covers it is synced.`);
+      this.report('cut-before-sync', line, `${node} truncates its log up to ${line.index} before a checkpoint of those slots is synced.`);
   }
 }

@@ -242,7 +242,7 @@ describe('event logs from a system without versions', () => {
 
   it.each([
     ['"kind":"promise","ballot":"1.a"', 'node is missing'],
-    ['"kind":"promise","node":"a","ballot":"first"', 'ballot is "first"; expected a ballot, as 3.n2'],
+    ['"kind":"promise","node":"a","ballot":"first"', 'ballot is "first"; expected a ballot, such as 3.n2'],
     ['"kind":"invoke","session":1,"sequence":1,"operation":{"op":"put"}', 'operation.key is missing'],
     ['"kind":"Promise","node":"a"', 'kind is "Promise"; expected one of send, deliver, drop'],
     ['"kind":"drop",', 'it is not valid JSON'],

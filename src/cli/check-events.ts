@@ -8,22 +8,22 @@ import { parseEventLogHeader, parseEventLogLine, type EventLogHeader, type RuleV
 
 /** A one-sentence description of each safety rule, by rule name. */
 export const EVENT_LOG_RULES: Readonly<Record<string, string>> = {
-  format: 'The first line is a header, every line is JSON, and the numbers rise.',
-  'promise-order': 'A node promises and votes in no ballot below one that it has promised.',
-  'sent-before-sync': 'A Promise, a Prepare and an Accepted leave when their record is synced.',
-  durability: 'What was synced, and what was said, is there after a crash.',
-  'cut-before-sync': 'A log is cut below a synced checkpoint only.',
-  quorum: 'Whoever leads has the promises of a quorum; what is chosen has the synced votes of one.',
-  adoption: 'A leader proposes again the entry of the highest ballot that was reported to it.',
-  'one-proposal': 'A ballot has one entry for a slot.',
-  agreement: 'A slot has one chosen entry, and one configuration follows from it.',
+  format: 'The first line is a header, every line is JSON, and event numbers increase.',
+  'promise-order': 'A node never promises or votes in a ballot lower than its last promise.',
+  'sent-before-sync': 'A Promise, Prepare or Accepted is sent only after its record is synced.',
+  durability: 'Synced records and sent promises survive a crash.',
+  'cut-before-sync': 'A log is truncated only up to a synced checkpoint.',
+  quorum: 'A leader has promises from a quorum, and a chosen entry has synced votes from a quorum.',
+  adoption: 'A new leader proposes the reported entry with the highest ballot.',
+  'one-proposal': 'A ballot proposes at most one entry per slot.',
+  agreement: 'All nodes agree on each slot’s chosen entry and on the resulting configuration.',
   order: 'Every node applies every slot, in order.',
-  results: 'Applied commands return what the key-value machine returns.',
+  results: 'The results of applied commands match a reference key-value store.',
   'exactly-once': 'A repeated command changes nothing.',
   digest: 'After the same slot all nodes have the same digest.',
-  checkpoint: 'A checkpoint holds what was applied, and no more.',
-  'answered-early': 'A client is answered after its command was applied.',
-  linearizability: 'There is an order of the operations that gives what the clients saw.',
+  checkpoint: 'A checkpoint contains only applied entries.',
+  'answered-early': 'A client gets a reply only after its command is applied.',
+  linearizability: 'The client history is linearizable.',
 };
 
 export interface EventLogCheckResult {
@@ -81,7 +81,7 @@ export class EventLogChecker {
 
   /** Call after the last line. */
   finish(): EventLogCheckResult {
-    if (this.count === 0) this.report('format', { event: 0 }, 'There are no lines.');
+    if (this.count === 0) this.report('format', { event: 0 }, 'The file is empty.');
     const undecided = this.rules?.finish() ?? [];
     return { lines: this.count, problems: [...this.problems.values()].sort((a, b) => a.event - b.event), undecided };
   }

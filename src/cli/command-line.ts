@@ -119,13 +119,13 @@ const DEFAULT_OPTIONS: Omit<CliOptions, 'command' | 'files' | 'bounds'> = {
 
 function findUsageProblem({ command, files, format, branch }: CliOptions, { files: [min, max] }: CliCommandSpec): string | null {
   if (command === 'handout' && !HANDOUT_KINDS.includes(files[0] ?? ''))
-    return `${files[0] ?? 'Nothing'} is no handout; expected one of ${HANDOUT_KINDS.join(', ')}.`;
+    return `The handout kind is ${files[0] ?? 'missing'}; expected one of ${HANDOUT_KINDS.join(', ')}.`;
   if (files.length < min || files.length > max)
     return `${command} has ${pluralize(files.length, 'file')}; expected ${min}${max > min ? ' or more' : ''}.`;
-  if (files.filter((f) => f === '-').length > 1) return 'Standard input is named twice; it can be read once.';
-  if (format === HTML_FORMAT && branch !== null) return '--branch is no option of html: the page has every branch.';
+  if (files.filter((f) => f === '-').length > 1) return 'Standard input is named twice, but can be read only once.';
+  if (format === HTML_FORMAT && branch !== null) return '--branch cannot be used with html, because the page contains every branch.';
   if (format === LESSON_EXPORT_FORMAT && branch !== null)
-    return '--branch is no option of lesson: its bookmarks are those of the current branch.';
+    return '--branch cannot be used with lesson, which uses the bookmarks of the current branch.';
   if (command === 'export' && format === null) return `export has no --format; expected one of ${CLI_EXPORT_FORMATS.join(', ')}.`;
   return null;
 }

@@ -5,7 +5,7 @@ import * as v from 'valibot';
 const integer = v.pipe(v.number(), v.safeInteger());
 const names = v.array(v.string());
 /** A ballot such as `3.n2`, or just `3` in a system whose ballots have no owner. */
-const ballot = v.pipe(v.union([v.string(), v.number()]), v.transform(String), v.regex(/^(none|\d+(\.\S+)?)$/, 'a ballot, as 3.n2'));
+const ballot = v.pipe(v.union([v.string(), v.number()]), v.transform(String), v.regex(/^(none|\d+(\.\S+)?)$/, 'a ballot, such as 3.n2'));
 
 const operation = v.object({
   op: v.picklist(['put', 'get', 'delete', 'cas']),
@@ -145,7 +145,7 @@ function read<T>(schema: v.GenericSchema<unknown, T>, input: unknown): T | strin
 }
 
 const TYPE_LABELS: Readonly<Record<string, string>> = {
-  string: 'a text',
+  string: 'a string',
   number: 'a number',
   boolean: 'true or false',
   Array: 'a list',

@@ -115,7 +115,7 @@ function formatReport(title: string, search: PreparedExploration, result: Result
     for (const s of entries) lines.push(...formatFinding(s, steps));
   }
   const violation = result.shown.find((s) => s.what.kind === 'violation');
-  if (violation !== undefined) lines.push('', 'A check can fail', ...formatFinding(violation, steps));
+  if (violation !== undefined) lines.push('', 'An invariant can be violated', ...formatFinding(violation, steps));
   else lines.push('', `${describeNoViolation(result)}.`);
   const answer = result.shown.find((s) => s.what.kind === 'condition');
   if (answer !== undefined) lines.push('', `“${condition}” can happen`, ...formatFinding(answer, steps));
@@ -133,7 +133,7 @@ function formatGaps(coverage: SearchCoverage, t: ProtocolUiStrings): string[] {
     ),
     ...coverage.limitations.map((name) => LIMITATION_TEXTS[name]),
   ];
-  return gaps.length === 0 ? [] : ['', 'Gaps in the search', ...gaps.map((gap) => `  ${gap}`)];
+  return gaps.length === 0 ? [] : ['', 'Limits of the search', ...gaps.map((gap) => `  ${gap}`)];
 }
 
 function describeFaultBounds(bounds: ExplorationBounds): string {
@@ -185,5 +185,5 @@ function toRunWithBranches(title: string, { header, journal }: FlattenedRun, eve
 
 function branchNameOf(what: ExplorerOutcome, t: ProtocolUiStrings): string {
   if (what.kind === 'chosen') return `${capitalize(t.slot)} ${what.slot}: ${what.entry}`;
-  return what.kind === 'violation' ? `${what.violation.invariant} fails` : 'As asked';
+  return what.kind === 'violation' ? `${what.violation.invariant} is violated` : 'Condition reached';
 }

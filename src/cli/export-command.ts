@@ -27,12 +27,11 @@ async function renderStandalonePage(
   branch: string | null,
   reporter: ProgressReporter,
 ): Promise<string> {
-  if (branch !== null)
-    throw new UserFacingError('html holds all branches of the run, and opens the current one: --branch is for the other formats.');
+  if (branch !== null) throw new UserFacingError('--branch cannot be used with html, because the page contains every branch.');
   const { trace, title } = await traceOf(name, reporter);
   const template = resolveDistFile(STANDALONE_HTML_FILENAME);
   const filled = buildStandalonePage(readFileSync(template, 'utf8'), { trace, title, event, embed: false });
-  if (!filled.ok) throw new UserFacingError(`${template}: ${filled.error} Build it anew: npm run build.`);
+  if (!filled.ok) throw new UserFacingError(`${template}: ${filled.error} Rebuild it with npm run build.`);
   return filled.value;
 }
 
@@ -64,7 +63,7 @@ function renderExternalLog({ name, text }: TraceOperationInput): string {
 /** `event` is the number of events to replay, or null for all of them. */
 function* renderSvgAtEvent(walk: RunCursor, event: EventNumber | null, reporter: ProgressReporter): Generator<string> {
   const to = event ?? walk.end;
-  if (to > walk.end) throw new UserFacingError(`--event is ${to}; expected at most ${walk.end}, the events of the branch.`);
+  if (to > walk.end) throw new UserFacingError(`--event is ${to}; expected at most ${walk.end}, where the branch ends.`);
   walk.to(to, (_, done, total) => reporter.report(done, total));
   yield renderFrameSvg(walk.frame(), { title: walk.title, theme: 'light', log: true });
 }

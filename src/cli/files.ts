@@ -32,7 +32,7 @@ function readBounded(path: string): Uint8Array {
   for (const chunk of readChunks(path)) {
     bytes += chunk.length;
     if (bytes > MAX_BYTES)
-      throw new UserFacingError(`${displayNameOf(path)} has more than ${formatInteger(MAX_BYTES)} bytes; expected at most that many.`);
+      throw new UserFacingError(`${displayNameOf(path)} is larger than the limit of ${formatInteger(MAX_BYTES)} bytes.`);
     chunks.push(Buffer.from(chunk));
   }
   return Buffer.concat(chunks);
@@ -51,9 +51,7 @@ export function* readInputLines(path: string): Generator<string> {
       const lines = (rest + decoder.decode(chunk, { stream: true })).split(/\r?\n|\r(?!$)/);
       rest = lines.pop()!;
       if (rest.length > MAX_BYTES)
-        throw new UserFacingError(
-          `${displayNameOf(path)} has a line of more than ${formatInteger(MAX_BYTES)} characters; expected at most that many.`,
-        );
+        throw new UserFacingError(`${displayNameOf(path)} has a line longer than the limit of ${formatInteger(MAX_BYTES)} characters.`);
       yield* lines;
     }
     rest += decoder?.decode() ?? '';
@@ -88,8 +86,8 @@ function readChunk(fd: number, into: Buffer): number {
 function toReadError(path: string, error: unknown): Error {
   if (error instanceof UserFacingError) return error;
   if (hasErrorCode(error, 'EISDIR'))
-    return new UserFacingError(`${path} is a folder; expected a file. ${path.replace(/\/$/, '')}/* names those in it.`);
-  const reason = error instanceof TypeError ? 'it has bytes that are no text' : error instanceof Error ? error.message : String(error);
+    return new UserFacingError(`${path} is a folder; expected a file. For the files in it, use ${path.replace(/\/$/, '')}/*.`);
+  const reason = error instanceof TypeError ? 'it is not valid text' : error instanceof Error ? error.message : String(error);
   return new UserFacingError(`${path} cannot be read: ${reason}.`);
 }
 

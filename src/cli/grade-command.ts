@@ -67,7 +67,9 @@ async function readClass(
     else otherFiles.push({ file: path, student, studentId, why: refusal });
   }
   return {
-    rows: names.flatMap((name, i) => (rows[i]!.length > 0 ? rows[i]! : [makeRejectedSubmissionFile(name, `${name} holds no hand-ins.`)])),
+    rows: names.flatMap((name, i) =>
+      rows[i]!.length > 0 ? rows[i]! : [makeRejectedSubmissionFile(name, `${name} contains no submissions.`)],
+    ),
     otherFiles,
   };
 }

@@ -60,7 +60,7 @@ describe('grade', () => {
     const { grades } = parseLastLine(graded.out);
     expect(grades.map((g) => [g.verdict, g.author, g.why])).toEqual([
       ['failed', 'Ada L.', 'Not reached: applied 500.'],
-      ['refused', '', 'Its digest after event 500 differs: what it says is not what happens.'],
+      ['refused', '', 'The digest after event 500 differs, so the file does not match its replay.'],
     ]);
     expect(graded.out).toMatch(/^trace +author +verdict +acts +ms +why$/m);
     expect(await runCli(['show', at('changed')])).toMatchObject({
@@ -123,7 +123,7 @@ describe('grade', () => {
       ['title x\nfrom world:calm\n', /has no goal line/],
       ['from world:calm\ngoal unicorn\n', /line 2: .*unicorn/],
       ['goal applied 3\n', /has no from line/],
-      ['from world:none\ngoal leader\n', /no ready world/],
+      ['from world:none\ngoal leader\n', /not a built-in scenario/],
       ['points 7\n', /line 1: found points 7/],
     ] as const) {
       const { code, err } = await runCli(['grade', '-', at('full')], text);

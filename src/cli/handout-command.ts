@@ -29,7 +29,7 @@ async function loadLessonByName(name: string): Promise<LoadedLesson> {
   const known = LESSONS.find((l) => l.id === name);
   if (known !== undefined) return { lesson: known };
   if (name !== '-' && !existsSync(name))
-    throw new UserFacingError(`${name} is no lesson; expected a lesson’s text, or one of ${LESSONS.map((l) => l.id).join(', ')}.`);
+    throw new UserFacingError(`${name} is not a lesson; expected a lesson file, or one of ${LESSONS.map((l) => l.id).join(', ')}.`);
   const read = parseLesson(readInputText(name));
   printLessonWarnings(name, read);
   const checked = await validateLessonOnAnyEngine(name, read);

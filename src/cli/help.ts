@@ -33,7 +33,7 @@ const FORMAT_HELP = [
   ...EXPORT_FORMATS,
   { id: SVG_FORMAT, sentence: 'An image of the cluster and its log at one event, for slides or documents.' },
   { id: HTML_FORMAT, sentence: 'A standalone page that plays the run offline.' },
-  { id: LESSON_EXPORT_FORMAT, sentence: 'A lesson with one stop for each bookmark (docs/reference/lessons.md).' },
+  { id: LESSON_EXPORT_FORMAT, sentence: 'A lesson with one step for each bookmark (docs/reference/lessons.md).' },
 ];
 
 /** Maps each `explore` option to the model checker's search bound that it sets. */
@@ -140,7 +140,7 @@ export const CLI_COMMANDS = {
   },
   lesson: {
     usage: 'LESSON…',
-    description: 'validate lessons and run their scenarios up to each stop',
+    description: 'validate lessons and run their scenarios up to each step',
     files: [1, Infinity],
     options: [],
     words: ['LESSON'],

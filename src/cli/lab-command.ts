@@ -42,8 +42,8 @@ export async function runServeAppSubcommand({ port, browser }: CliOptions): Prom
   const server = serveFolder(dirname(resolveDistFile('index.html')));
   await listen(server, port);
   const url = `http://${HOST}:${(server.address() as AddressInfo).port}/`;
-  printStdout(`Synod is at ${url}\nCtrl-C ends it.`);
-  if (browser) openBrowser(url, () => printStderr(`No browser could be opened from here. Open ${url} in one.`));
+  printStdout(`Synod is at ${url}\nPress Ctrl-C to stop.`);
+  if (browser) openBrowser(url, () => printStderr(`Synod could not start a browser. Open ${url} yourself.`));
   await Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')]);
   server.close();
   server.closeAllConnections();
@@ -58,11 +58,11 @@ async function listen(server: Server, port: number | null): Promise<void> {
     const isTaken = hasErrorCode(error, 'EADDRINUSE');
     if (port !== null || !isTaken)
       throw new UserFacingError(
-        `Port ${port ?? DEFAULT_WEB_APP_PORT} cannot be used: ${isTaken ? 'another program has it' : String(error)}.`,
+        `Port ${port ?? DEFAULT_WEB_APP_PORT} cannot be used: ${isTaken ? 'another program is using it' : String(error)}.`,
       );
     await listenOn(server, 0);
     printStderr(
-      `Port ${DEFAULT_WEB_APP_PORT} is taken, perhaps by another Synod. This one has an address of its own, and does not see the runs kept at the other.`,
+      `Port ${DEFAULT_WEB_APP_PORT} is in use, perhaps by another Synod. This server uses a different port, so the browser will not show the runs stored for that port.`,
     );
   }
 }

@@ -37,7 +37,7 @@ export async function main(args: readonly string[], invocation: CliInvocation): 
     return EXIT_CODES.done;
   }
   if (parsed.kind === 'wrong') {
-    printStderr(`${parsed.why}\n${invocation} ${parsed.see} lists what there is.`);
+    printStderr(`${parsed.why}\nFor usage, run ${invocation} ${parsed.see}.`);
     return EXIT_CODES.usage;
   }
   try {
@@ -45,7 +45,7 @@ export async function main(args: readonly string[], invocation: CliInvocation): 
     return await run(parsed.options);
   } catch (error) {
     if (!(isUserFacingError(error) || error instanceof InterruptedError)) {
-      printStderr(`Synod failed, which is a bug. ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
+      printStderr(`Internal error (a bug in Synod). ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
       return EXIT_CODES.broken;
     }
     printStderr(sanitizeForTerminal(error.message));

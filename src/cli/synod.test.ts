@@ -165,7 +165,7 @@ describe('npm run synod', () => {
     ]) {
       const { code, out, err } = await runCli(args);
       expect([args, code, out]).toEqual([args, 2, '']);
-      expect(err).toMatch(/\.\n.*--help lists what there is\.\n$/);
+      expect(err).toMatch(/\.\nFor usage, run .*--help\.\n$/);
     }
   });
 

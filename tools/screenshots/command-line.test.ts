@@ -10,7 +10,7 @@ test('selects variants and states by name or prefix, and rejects unknown ones', 
   expect(parseScreenshotOptions(['--out', 'a'])).toMatchObject({ only: [], against: '', forms: { length: 12 } });
   expect(() => parseScreenshotOptions([])).toThrow(/^There is no --out/);
   expect(() => parseScreenshotOptions(['--out', 'a', '--forms', 'tablet'])).toThrow(/^Found the form tablet; expected/);
-  expect(() => parseScreenshotOptions(['--size', '3'])).toThrow(/^--size is no option/);
+  expect(() => parseScreenshotOptions(['--size', '3'])).toThrow(/^--size is not an option/);
   expect(parseScreenshotOptions(['-o', 'a', '--only=dialog-'])).toMatchObject({ out: 'a', only: ['dialog-'] });
   const all = ['stage-one', 'stage-one-way', 'dialog-keys'];
   expect(selectScreenshotStates(all, ['stage-one'])).toEqual(['stage-one']);

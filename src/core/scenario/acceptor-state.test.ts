@@ -46,13 +46,13 @@ describe('initial acceptor state', () => {
 
   it('must precede all actions and have one line per node', () => {
     expect(openResult('cluster 3 exact\nrun 5ms\nholds n1 promised 1.n1')).toBe(
-      'Line 4: found what n1 holds after something has happened; expected it before that.',
+      'Line 4: found “holds n1” after the run has started; expected it before the first action.',
     );
     expect(openResult('cluster 3 exact\nholds n1 promised 1.n1\nholds n1 promised 2.n1')).toBe(
       'Line 4: found n1 a second time; expected one line for each node.',
     );
     expect(openResult('cluster 3 exact\nholds n1 voted 1 1.n1 x=1, voted 1 2.n1 x=2')).toBe(
-      'Line 3: found “two votes in slot 1”; expected the latest one in each slot.',
+      'Line 3: found “two votes in slot 1”; expected only the latest vote in each slot.',
     );
     expect(openResult('cluster 3 exact\nholds n1 knows 1.n1')).toBe('Line 3: found “knows”; expected promised 3.n1, or voted 1 3.n1 x=4.');
   });

@@ -42,12 +42,12 @@ export function parseAcceptorState(words: TokenReader): InitialAcceptorState {
     partTokens.end();
   }
   const duplicateVote = votes.find((v, i) => votes.findIndex((w) => w.slot === v.slot) !== i);
-  if (duplicateVote !== undefined) throwUnexpectedToken(`two votes in slot ${duplicateVote.slot}`, 'the latest one in each slot');
+  if (duplicateVote !== undefined) throwUnexpectedToken(`two votes in slot ${duplicateVote.slot}`, 'only the latest vote in each slot');
   return { node, promised, votes };
 }
 
 const takePaxosBallot = (words: TokenReader): Ballot =>
-  words.peek()?.startsWith('t') === true ? throwUnexpectedToken(words.peek(), 'a ballot of Multi-Paxos, as 3.n2') : words.ballot();
+  words.peek()?.startsWith('t') === true ? throwUnexpectedToken(words.peek(), 'a Multi-Paxos ballot, such as 3.n2') : words.ballot();
 
 export function printAcceptorState({ node, promised, votes }: InitialAcceptorState): string {
   const voted = votes.map(

@@ -66,11 +66,11 @@ describe('a goal as a sentence', () => {
     ['voted 14 3.n1 x=4 on n2', 'n2 has voted for x=4 in slot 14, in ballot 3.n1'],
     ['synced 14 everywhere', 'Every node has voted in slot 14, and the vote is on its disk'],
     ['election n2', 'n2 is elected'],
-    ['installed n3', 'n3 installs a checkpoint of another node'],
+    ['installed n3', 'n3 installs a checkpoint from another node'],
     ['leader n1 and leader n3 and open 1', 'n1 leads, n3 leads and a leader has 1 open slot, all at the same time'],
     ['unknown', 'A client does not know the outcome of its command'],
     ['unknown you', 'Your client does not know the outcome of its command'],
     ['arrival Accept 14 n1 -> n3', 'A message “Accept 14 n1 -> n3” arrives'],
-    ['adoption 3', 'A node proposes again in slot 3 what its quorum reported'],
+    ['adoption 3', 'A node adopts a reported value in slot 3'],
   ])('%s', (goal, sentence) => expect(describeGoal(goal)).toBe(sentence));
 });

@@ -49,7 +49,7 @@ export function parseChallenge(text: string, name: string): Result<ParsedChallen
     else if (word === 'engine') {
       if (engine !== null) return errorResult(`${location}: found a second engine line; expected only one.`);
       engine = parseEngineVersion(rest);
-      if (engine === null) return errorResult(`${location}: found engine ${rest}; expected a version number, as in engine 4.`);
+      if (engine === null) return errorResult(`${location}: found engine ${rest}; expected a version number, such as engine 4.`);
     } else if (word === 'from' && rest !== '') {
       fromLine = i + 1;
       from = parseStart(rest, lines.slice(i + 1));

@@ -47,7 +47,7 @@ const STATE_KEYWORDS =
 function describeExpected(found: string): string {
   const near = nearestWord(found, [...STATE_KEYWORDS.split(/, | or /), ...Object.keys(EVENT_CONDITION_ARGS)]);
   return near === null
-    ? `a condition: ${STATE_KEYWORDS}, or a moment: ${Object.keys(EVENT_CONDITION_ARGS).join(', ')}`
+    ? `a condition: ${STATE_KEYWORDS}, or an event: ${Object.keys(EVENT_CONDITION_ARGS).join(', ')}`
     : `a condition, perhaps “${near}”`;
 }
 
@@ -101,7 +101,7 @@ function consumeSimpleCondition(words: TokenReader): ScenarioCondition {
       return consumeOpen(words);
     case 'in':
       words.require('flight', 'flight, after “in”');
-      return { kind: 'in-flight', count: words.count('how many messages', 0, 1_000_000), pattern: parseMessagePattern(words) };
+      return { kind: 'in-flight', count: words.count('a number of messages', 0, 1_000_000), pattern: parseMessagePattern(words) };
     case 'up':
     case 'crashed':
     case 'paused':
@@ -125,7 +125,7 @@ function consumeSimpleCondition(words: TokenReader): ScenarioCondition {
     case 'full':
       return { kind: 'disk-is-full', node: words.node() };
     case 'event':
-      return { kind: 'events', events: words.count('how many events, as 1204', 0, 1_000_000_000) };
+      return { kind: 'events', events: words.count('a number of events, such as 1204', 0, 1_000_000_000) };
     case 'violation':
       return { kind: 'violation', invariant: /^[IR]\d+$/.test(words.peek() ?? '') ? words.take('an invariant') : null };
     default:
@@ -179,7 +179,7 @@ function consumeNoop(words: TokenReader): ScenarioCondition {
 }
 
 function consumeOpen(words: TokenReader): ScenarioCondition {
-  const slots = words.count('how many slots', 1, 64);
+  const slots = words.count('a number of slots', 1, 64);
   words.takeIf('slots');
   return { kind: 'open', slots };
 }
@@ -189,7 +189,7 @@ function consumeAcknowledged(words: TokenReader): ScenarioCondition {
   const isLastWord = words.peek(1) === undefined || isConnective(words.peek(1)!);
   const operation = isLastWord && words.takeIf('del') ? 'del' : tryReadOperationText(words);
   if (operation !== null) return { kind: 'acknowledged-operation', operation };
-  return { kind: 'acknowledged', count: words.count('how many answers, or an operation as x=4', 0, Number.MAX_SAFE_INTEGER) };
+  return { kind: 'acknowledged', count: words.count('a number of replies, or a command such as x=4', 0, Number.MAX_SAFE_INTEGER) };
 }
 
 function consumeOccurrence(words: TokenReader, name: EventConditionName): EventCondition {

@@ -102,7 +102,7 @@ describe('parsing and printing', () => {
     ['chosen', 'nothing; expected a slot'],
     ['leader n9', '“n9”; expected a node, n1 to n5'],
     ['leader x', '“x”; expected the end of the line'],
-    ['in flight 3 Nothing', '“Nothing”; expected a kind of message'],
+    ['in flight 3 Nothing', '“Nothing”; expected a message type'],
     ['gap 14 within', '“within”; expected the end of the line'],
     ['happy', '“happy”; expected a condition: leader'],
     ['applied 3 and leder n3', '“leder”; expected a condition, perhaps “leader”'],

@@ -59,10 +59,10 @@ export function printConfigChange(change: ConfigChange): string {
 /** The inverse of `printConfigChange`. */
 export function parseConfigChange(text: string): Result<ConfigChange> {
   const words = text.split(/\s+/).filter((w) => w !== '');
-  const read = tryParse('What is to be different', () =>
+  const read = tryParse('The changed settings', () =>
     words.reduce<ConfigChange>((change, word) => ({ ...change, ...parseChangeOption(word, change) }), {}),
   );
-  if (read.ok && words.length === 0) return errorResult('What is to be different: found nothing; expected a setting, as sync=20ms.');
+  if (read.ok && words.length === 0) return errorResult('The changed settings: found nothing; expected a setting, such as sync=20ms.');
   return read;
 }
 

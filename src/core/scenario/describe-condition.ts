@@ -54,29 +54,29 @@ function describeClause(c: ScenarioCondition, t: ProtocolUiStrings): string {
     case 'open':
       return `a leader has ${pluralize(c.slots, `open ${t.entry}`, `open ${t.entries}`)}`;
     case 'in-flight':
-      return `${pluralize(c.count, 'message')} “${printMessagePattern(c.pattern)}” ${c.count === 1 ? 'is' : 'are'} under way`;
+      return `${pluralize(c.count, 'message')} “${printMessagePattern(c.pattern)}” ${c.count === 1 ? 'is' : 'are'} in flight`;
     case 'unsynced':
-      return `${describeActor(c.node)} has a record that is not synced`;
+      return `${describeActor(c.node)} has an unsynced record`;
     case 'all-synced':
       return c.node === null ? 'everything is synced' : `everything on ${formatAddress(c.node)} is synced`;
     case 'torn':
       return `the last record on the disk of ${formatAddress(c.node)} is torn`;
     case 'status':
       return c.status === 'damaged'
-        ? `${formatAddress(c.node)} stands still, with a damaged disk`
+        ? `${formatAddress(c.node)} is halted with a damaged disk`
         : `${formatAddress(c.node)} ${STATUS_PHRASES[c.status]}`;
     case 'acknowledged':
-      return `clients have had ${c.count} answers`;
+      return `clients have received ${pluralize(c.count, 'reply', 'replies')}`;
     case 'acknowledged-operation':
-      return `a client has its answer to ${c.operation}`;
+      return `a client has received the reply to ${c.operation}`;
     case 'unknown-outcome':
       return `${describeActor(c.client, 'a client')} does not know the outcome of its command`;
     case 'checkpoint':
       return `${describeScope(c.where)} has a ${t.checkpoint} at ${t.slot} ${c.slot} or later`;
     case 'truncated':
-      return `${describeScope(c.where)} has cut its log up to ${t.slot} ${c.slot}`;
+      return `${describeScope(c.where)} has truncated its log up to ${t.slot} ${c.slot}`;
     case 'governs':
-      return `by the log of ${describeScope(c.where)}, the members are ${formatNodeList(c.members)}`;
+      return `according to the log of ${describeScope(c.where)}, the members are ${formatNodeList(c.members)}`;
     case 'membership':
       return c.is === 'removed' ? `${formatAddress(c.node)} is removed` : `${formatAddress(c.node)} is a ${c.is}`;
     case 'lease':
@@ -84,7 +84,7 @@ function describeClause(c: ScenarioCondition, t: ProtocolUiStrings): string {
     case 'disk-is-full':
       return `the disk of ${formatAddress(c.node)} is full`;
     case 'violation':
-      return c.invariant === null ? 'a check fails' : `check ${c.invariant} fails`;
+      return c.invariant === null ? 'an invariant is violated' : `invariant ${c.invariant} is violated`;
     case 'events':
       return `${formatInteger(c.events)} events have happened`;
     case 'moment':
@@ -107,37 +107,37 @@ const occurrencePhrases = (t: ProtocolUiStrings): Readonly<Record<EventCondition
   election: 'is elected',
   candidacy: 'starts an election',
   'step-down': 'steps down',
-  'back-off': 'gives up its election for now',
+  'back-off': 'backs off from its election',
   follow: 'follows another leader',
   promise: t.goals.promises,
   refusal: 'refuses a message #',
   proposal: 'proposes an entry #',
-  adoption: 'proposes again # what its quorum reported',
+  adoption: 'adopts a reported value #',
   filling: 'proposes a no-op for a gap #',
   vote: `${t.goals.votes} #`,
   choice: `learns what is ${t.chosen} #`,
   'no-op-chosen': `learns that a no-op is ${t.chosen}`,
   application: 'applies an entry #',
   'catch-up': `learns a ${t.chosen} entry by catching up #`,
-  asking: 'asks for entries that it lacks',
-  resend: 'sends again what was not answered',
-  recovery: 'comes back from its disk',
+  asking: 'requests missing entries',
+  resend: 'resends an unanswered message',
+  recovery: 'recovers from its disk',
   write: 'writes to its disk',
   sync: 'syncs its disk',
-  retry: 'sends its command again',
-  redirect: 'is sent to another node',
-  answer: 'gets an answer',
-  duplicate: 'recognises a command that it has run before',
+  retry: 'retries its command',
+  redirect: 'is redirected to another node',
+  answer: 'receives a reply',
+  duplicate: 'detects a duplicate command',
   checkpointing: `begins a ${t.checkpoint}`,
   checkpointed: `has finished a ${t.checkpoint}`,
-  truncation: 'cuts its log',
+  truncation: 'truncates its log',
   offer: `sends a ${t.checkpoint} to another node`,
-  installed: `installs a ${t.checkpoint} of another node`,
-  configuration: 'applies a change of members #',
+  installed: `installs a ${t.checkpoint} from another node`,
+  configuration: 'applies a membership change #',
   removal: 'learns that it is removed',
-  handover: 'hands the lead over',
-  resumption: 'goes on after a change of members',
-  'late-promises': `hears the ${t.promises} that it still needs`,
+  handover: 'transfers leadership',
+  resumption: 'resumes after a membership change',
+  'late-promises': `receives the ${t.promises} that it still needs`,
   'lease-refusal': 'refuses because of a lease',
   read: 'answers a read without the log',
   'disk-full': 'finds its disk full',

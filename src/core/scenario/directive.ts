@@ -68,7 +68,7 @@ export function isDirective(line: string, nodes: number): boolean {
 }
 
 function takeTimes(words: TokenReader): number {
-  const times = words.count(`how many times, up to ${MAX_INPUT_REPEATS}`, 1, MAX_INPUT_REPEATS);
+  const times = words.count(`a repeat count, up to ${MAX_INPUT_REPEATS}`, 1, MAX_INPUT_REPEATS);
   words.takeIf('times');
   return times;
 }
@@ -136,9 +136,9 @@ const DIRECTIVE_PARSERS: Readonly<Record<string, DirectiveParser>> = {
   'free-disk': nodeInputParser('free-disk'),
   'battery-failure': nodeInputParser('battery-failure'),
   'lose-disk': nodeInputParser('lose-disk'),
-  damage: (words) => input({ kind: 'damage', node: words.node(), lsn: words.count('the number of a record', 1, 1_000_000_000) }),
+  damage: (words) => input({ kind: 'damage', node: words.node(), lsn: words.count('a record number', 1, 1_000_000_000) }),
   run: takeRun,
-  step: (words) => ({ kind: 'step', events: words.done ? 1 : words.count(`how many events, up to ${MAX_STEPS}`, 1, MAX_STEPS) }),
+  step: (words) => ({ kind: 'step', events: words.done ? 1 : words.count(`a number of events, up to ${MAX_STEPS}`, 1, MAX_STEPS) }),
   expect: (words) => {
     const condition = consumeCondition(words);
     return { kind: 'expect', condition, text: printCondition(condition) };
@@ -155,9 +155,9 @@ function takeEngine(words: TokenReader): ScenarioDirective {
 
 function takeCluster(words: TokenReader): ScenarioDirective {
   let nodes = 0;
-  if (/^\d+$/.test(words.peek() ?? '')) nodes = words.count('how many nodes, 1 to 9', 1, 9);
+  if (/^\d+$/.test(words.peek() ?? '')) nodes = words.count('a number of nodes, 1 to 9', 1, 9);
   else while (/^n\d+$/.test(words.peek() ?? '')) takeNextNode(words, ++nodes);
-  if (nodes === 0) throwUnexpectedToken(words.peek(), 'the nodes: n1 n2 n3, or how many');
+  if (nodes === 0) throwUnexpectedToken(words.peek(), 'a list of nodes, such as n1 n2 n3, or a number of nodes');
   let config: WorldConfig = { ...DEFAULT_CONFIG, nodes };
   if (words.takeIf('exact')) config = { ...config, ...EXACT_TIMING_CONFIG };
   const settings = new DuplicateSettingGuard();
@@ -181,20 +181,21 @@ function takeNextNode(words: TokenReader, expected: number): void {
 }
 
 function takeSet(words: TokenReader, nodes: number): ScenarioDirective {
-  const word = words.take('an option, as sync=3ms');
+  const word = words.take('an option, such as sync=3ms');
   const option = parseConfigOption(word, nodes);
-  if (option.kind === 'break') return throwUnexpectedToken(word, 'break= at the cluster: rules are not turned off in a running world');
+  if (option.kind === 'break')
+    return throwUnexpectedToken(word, 'break= on the cluster line, because rules cannot be turned off during a run');
   if (option.kind === 'node-sync') return input({ kind: 'set-node-sync', node: option.node, micros: option.micros });
   if (!CONFIG_FIELDS[option.field].live) {
     const live = Object.entries(CONFIG_OPTION_NAMES).filter(([f]) => CONFIG_FIELDS[f as keyof typeof CONFIG_OPTION_NAMES].live);
-    return throwUnexpectedToken(word, `an option that can change in a running world: ${live.map(([, n]) => n).join(', ')}`);
+    return throwUnexpectedToken(word, `an option that can change during a run: ${live.map(([, n]) => n).join(', ')}`);
   }
   return input({ kind: 'set', field: option.field, value: option.value });
 }
 
 function takeTimeout(words: TokenReader): ScenarioDirective {
   const node = words.node();
-  const round = words.takeIf('ballot') ? { round: words.count('a ballot’s number, as 18', 1, 1_000_000) } : {};
+  const round = words.takeIf('ballot') ? { round: words.count('a round number, such as 18', 1, 1_000_000) } : {};
   if (!words.takeIf('as')) return input({ kind: 'campaign', node, ...round });
   words.require('proposer', 'proposer, after “as”');
   return input({ kind: 'campaign', node, ...round, proposer: true });
@@ -220,7 +221,7 @@ function takeCrash(words: TokenReader): ScenarioDirective {
   const node = words.node();
   if (words.takeIf('after-write')) return { kind: 'crash-after-write', node };
   if (!words.takeIf('keeping')) return input({ kind: 'crash', node });
-  const keeps = words.count('how many records that are not synced are on the disk all the same', 0, MAX_SURVIVING_RECORDS);
+  const keeps = words.count('the number of unsynced records that survive the crash', 0, MAX_SURVIVING_RECORDS);
   return input({ kind: 'crash', node, keeps });
 }
 
@@ -230,7 +231,7 @@ function takePartition(words: TokenReader): ScenarioDirective {
     if (words.takeIf('|')) groups.push([]);
     else groups.at(-1)!.push(words.node());
   }
-  if (groups.some((g) => g.length === 0)) throwUnexpectedToken(undefined, 'groups of nodes with | between them: n1 n2 | n3');
+  if (groups.some((g) => g.length === 0)) throwUnexpectedToken(undefined, 'groups of nodes separated by |, such as n1 n2 | n3');
   const duplicateNode = groups.flat().find((n, i, all) => all.indexOf(n) !== i);
   if (duplicateNode !== undefined) throwUnexpectedToken(`n${duplicateNode}`, 'each node in one group only');
   return input({ kind: 'partition', groups });
@@ -255,7 +256,7 @@ function takeMessageAction(act: InFlightMessageAction['kind'], words: TokenReade
 function takeOrdinal(words: TokenReader): number | null {
   const ordinal = /^([1-9]\d{0,3})(st|nd|rd|th)$/.exec(words.peek() ?? '');
   if (ordinal === null) return null;
-  words.take('a place, as 2nd');
+  words.take('a position, such as 2nd');
   return Number(ordinal[1]);
 }
 

@@ -50,7 +50,7 @@ const FIELD_LABELS = {
 
 /** Reads a message type and then its fields, in any order. */
 export function parseMessagePattern(words: TokenReader): MessagePattern {
-  const expected = `a kind of message: ${MESSAGE_TYPES.join(', ')}, or any`;
+  const expected = `a message type: ${MESSAGE_TYPES.join(', ')}, or any`;
   const first = words.take(expected);
   const type =
     first === 'any' ? 'any' : (MESSAGE_TYPES.find((t) => t.toLowerCase() === first.toLowerCase()) ?? throwUnexpectedToken(first, expected));

@@ -49,9 +49,9 @@ const readSwitch = (word: string): AnyRuleSwitch =>
     : throwUnexpectedToken(word, `a switch: ${ALL_RULE_SWITCHES.join(', ')}`);
 
 function readNodeSync(node: NodeId, value: string, nodes: number): ConfigOption {
-  if (node < 1 || node > nodes) return throwUnexpectedToken(`sync.n${node}`, `a node of n1 to n${nodes}`);
+  if (node < 1 || node > nodes) return throwUnexpectedToken(`sync.n${node}`, `a node from n1 to n${nodes}`);
   if (value === 'same') return { kind: 'node-sync', node, micros: null };
-  const micros = readMicros(value) ?? throwUnexpectedToken(value, 'a time, as 40ms, or “same”');
+  const micros = readMicros(value) ?? throwUnexpectedToken(value, 'a time, such as 40ms, or “same”');
   validateValue('syncMicros', value, micros);
   return { kind: 'node-sync', node, micros };
 }
@@ -63,11 +63,11 @@ function readValue(field: ConfigFieldName, value: string): number | string | boo
     return value === 'yes' || value === 'no' ? value === 'yes' : throwUnexpectedToken(value, `yes or no for ${spec.option}`);
   switch (spec.unit) {
     case 'µs':
-      return (value === '0' ? 0 : readMicros(value)) ?? throwUnexpectedToken(value, 'a time, as 150us, 3ms or 2s');
+      return (value === '0' ? 0 : readMicros(value)) ?? throwUnexpectedToken(value, 'a time, such as 150us, 3ms or 2s');
     case 'ppm':
-      return (value === '0' ? 0 : readPartsPerMillion(value)) ?? throwUnexpectedToken(value, 'a share, as 5% or 300ppm');
+      return (value === '0' ? 0 : readPartsPerMillion(value)) ?? throwUnexpectedToken(value, 'a percentage, such as 5% or 300ppm');
     case '%':
-      return /^\d{1,3}%?$/.test(value) ? parseInt(value, 10) : throwUnexpectedToken(value, 'a share, as 20%');
+      return /^\d{1,3}%?$/.test(value) ? parseInt(value, 10) : throwUnexpectedToken(value, 'a percentage, such as 20%');
     case '':
       return /^\d{1,10}$/.test(value) ? Number(value) : throwUnexpectedToken(value, 'a whole number');
   }

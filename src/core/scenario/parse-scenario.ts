@@ -118,14 +118,14 @@ function readLine(line: number, text: string, state: ParserState): Result<Scenar
     return errorResult(`Line ${line}: found a second engine line; expected at most one.`);
   if (directive.kind === 'cluster') {
     if (state.started)
-      return errorResult(`Line ${line}: found a second cluster, or one after something has happened; expected it once, at the beginning.`);
+      return errorResult(`Line ${line}: found a repeated or late cluster line; expected only one, before the first action.`);
     state.nodes = directive.config.nodes;
   }
   if (directive.kind === 'input' && directive.input.kind === 'add-node') state.nodes += directive.times ?? 1;
   if (directive.kind === 'holds') {
     const { node } = directive.held;
     if (state.hasActions)
-      return errorResult(`Line ${line}: found what n${node} holds after something has happened; expected it before that.`);
+      return errorResult(`Line ${line}: found “holds n${node}” after the run has started; expected it before the first action.`);
     if (state.steps.some((s) => s.directive.kind === 'holds' && s.directive.held.node === node))
       return errorResult(`Line ${line}: found n${node} a second time; expected one line for each node.`);
   } else state.hasActions ||= directive.kind !== 'head' && directive.kind !== 'trace' && directive.kind !== 'cluster';
@@ -144,7 +144,7 @@ function readInitialDisks({ steps, nodes }: ParserState): Result<Pick<Scenario, 
   const { acceptorTables } = protocolSimulationOf(config);
   if (acceptorTables === undefined)
     return errorResult(
-      `${lines[0]!.where}: found a table of promises and votes; expected none in a cluster of ${protocolUiTextsOf(config).title}.`,
+      `${lines[0]!.where}: found a table of promises and votes, which ${protocolUiTextsOf(config).title} does not support.`,
     );
   const table = lines.map((l) => l.held);
   const reason = acceptorTables.explainUnreachable(table, nodes, config);

@@ -21,7 +21,7 @@ export function printDirective(d: ScenarioDirective): string {
     case 'holds':
       return printAcceptorState(d.held);
     case 'input':
-      return `${printInputDirective(d.input) ?? throwUnexpectedToken(`the input “${d.input.kind}”`, 'one that a scenario has words for')}${d.times === undefined ? '' : ` ${d.times} times`}`;
+      return `${printInputDirective(d.input) ?? throwUnexpectedToken(`the input “${d.input.kind}”`, 'an input that the scenario language supports')}${d.times === undefined ? '' : ` ${d.times} times`}`;
     case 'message':
       return printMessageDirective(d);
     case 'crash-after-write':

@@ -63,7 +63,7 @@ const json = (steps: readonly unknown[], overrides: object = {}): string =>
 describe('invalid JSON scenarios', () => {
   it('reports the location and the found and expected values', () => {
     for (const [text, expectedError] of [
-      ['{', /begins as JSON does, and is none: .*JSON/],
+      ['{', /is not valid JSON: .*JSON/],
       ['{}', /format/],
       [json([], { version: 2 }), /version/],
       [json([], { title: 'a\ncrash n1' }), /title.*one line/],
@@ -83,11 +83,11 @@ describe('invalid JSON scenarios', () => {
       [json([{ runUntil: 'leader within 5s' }]), /^Step 1: .*end of the line/],
       [json([{ expect: 'leader n7' }]), /^Step 1: found “n7”; expected a node, n1 to n3/],
       [json([{ input: { kind: 'crash', node: 7 } }]), /^Step 1: found “n7”/],
-      [json([{ input: { kind: 'drop', flight: 3 } }]), /^Step 1: .*number of a message/],
-      [json([{ input: { kind: 'set', field: 'seed', value: 3 } }]), /^Step 1: .*can change in a running world/],
+      [json([{ input: { kind: 'drop', flight: 3 } }]), /^Step 1: .*names a message by number/],
+      [json([{ input: { kind: 'set', field: 'seed', value: 3 } }]), /^Step 1: .*can change during a run/],
       [json([{ message: 'delay', of: 'Accept' }]), /^Step 1: .*byMicros/],
       [json([{ message: 'drop', of: 'Carrot' }]), /^Step 1: .*“Carrot”/],
-      [json([{ comment: 'a\ncrash n1' }]), /^Step 1: .*comment of one line/],
+      [json([{ comment: 'a\ncrash n1' }]), /^Step 1: .*one-line comment/],
       [json([{ input: { kind: 'command', operation: { op: 'put', key: 'x y', value: '1' } } }]), /^Step 1: /],
       [json(Array.from({ length: 4_001 }, () => ({ step: 1 }))), /steps/],
       [json(Array.from({ length: 2_001 }, () => ({ step: 1 }))), /2002 directives; expected at most 2000/],

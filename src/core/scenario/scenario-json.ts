@@ -24,7 +24,7 @@ const singleLineSchema = (max: number) =>
   v.pipe(
     v.string(),
     v.maxLength(max),
-    v.check((s) => !CONTROL_CHARACTER.test(s), 'found a line’s end or another control character; expected one line'),
+    v.check((s) => !CONTROL_CHARACTER.test(s), 'found a line break or another control character; expected one line'),
   );
 
 const schema = v.strictObject({
@@ -51,7 +51,7 @@ export function readScenarioJson(text: string): Result<Scenario> {
     parsed = JSON.parse(text);
   } catch (error) {
     const reason = error instanceof Error ? sanitizeForTerminal(error.message).replaceAll('\n', ' ') : String(error);
-    return errorResult(`The scenario begins as JSON does, and is none: ${reason}.`);
+    return errorResult(`The scenario is not valid JSON: ${reason}.`);
   }
   const duplicate = findDuplicateKey(text);
   if (duplicate !== null)

@@ -13,7 +13,7 @@ import { SHOW_DIRECTIVE_TARGETS } from './show.ts';
 import { printAcceptorState, parseAcceptorState } from './acceptor-state.ts';
 import { ParseError, throwUnexpectedToken, TokenReader } from './token-reader.ts';
 
-const lineSchema = v.pipe(v.string(), v.maxLength(1_000), v.regex(/^[^\r\n\u2028\u2029]*$/, 'found a line’s end; expected one line'));
+const lineSchema = v.pipe(v.string(), v.maxLength(1_000), v.regex(/^[^\r\n\u2028\u2029]*$/, 'found a line break; expected one line'));
 
 /** The schema and directive conversion for each JSON step type. `comment` is not a directive, so it is handled separately. */
 const STEP_READERS = {
@@ -38,7 +38,7 @@ const STEP_READERS = {
       byMicros:
         (message === 'delay') === (byMicros !== undefined)
           ? (byMicros ?? 0)
-          : throwUnexpectedToken(message, 'byMicros with a delay, and only there'),
+          : throwUnexpectedToken(message, 'byMicros if and only if the action is a delay'),
     }),
   ),
   crashAfterWrite: step({ crashAfterWrite: nodeIdSchema }, (s) => ({ kind: 'crash-after-write', node: s.crashAfterWrite })),
@@ -83,7 +83,7 @@ const parseCompletely = <T>(text: string, take: (w: TokenReader) => T): T => {
 /** Rejects an input whose scenario line would parse as a different input, such as a command with the value `4 to n2`. */
 function checkPrintable(input: SimulationInput): SimulationInput {
   if ('flight' in input)
-    throwUnexpectedToken(`the input “${input.kind}”, of the number of a message`, 'a step “message”, which says what it is');
+    throwUnexpectedToken(`the input “${input.kind}”, which names a message by number`, 'a “message” step that describes the message');
   for (const field of Object.values(input.kind === 'command' ? input.operation : input))
     if (typeof field === 'string' && !/^\S+$/.test(field))
       throwUnexpectedToken(JSON.stringify(field).slice(1, -1), 'one word, without spaces');
@@ -107,7 +107,7 @@ export function jsonStepToLine(value: unknown): string {
   if (verb !== 'comment') return printDirective(STEP_READERS[verb as keyof typeof STEP_READERS](value));
   const comment = 'comment' in value ? value.comment : null;
   if (Object.keys(value).length > 1 || !v.is(lineSchema, comment))
-    return throwUnexpectedToken(verb, 'a comment of one line, and nothing beside it');
+    return throwUnexpectedToken(verb, 'a one-line comment with no other fields');
   return `# ${comment}`.trimEnd();
 }
 

@@ -118,7 +118,7 @@ export class ScenarioTranscriber {
     if (record.worldNotes.some((n) => n.kind === 'refused') || isSelfLinkInput(input)) return;
     this.written.push(
       ...this.interval.lines(at, world),
-      line ?? throwUnexpectedToken(`the input “${input.kind}”`, 'one that a scenario has words for'),
+      line ?? throwUnexpectedToken(`the input “${input.kind}”`, 'an input that the scenario language supports'),
     );
     this.interval = new EventsBetweenInputs(at);
   }

@@ -107,17 +107,19 @@ export class TokenReader {
   address(): Address {
     const word = this.take('a node or a client');
     return (
-      readClient(word) ?? readNode(word, this.nodes) ?? throwUnexpectedToken(word, `${this.expectedNodeText()}, you, or a client as c1`)
+      readClient(word) ??
+      readNode(word, this.nodes) ??
+      throwUnexpectedToken(word, `${this.expectedNodeText()}, you, or a client such as c1`)
     );
   }
 
   slot(): Slot {
-    return this.count('a slot, as 14', 1, MAX_SLOT);
+    return this.count('a slot, such as 14', 1, MAX_SLOT);
   }
 
   /** Reads an inclusive slot range such as `7..19`. */
   slots(): readonly [Slot, Slot] {
-    const expected = 'slots, as 7..19, the lower first';
+    const expected = 'an ascending range of slots, such as 7..19';
     const word = this.take(expected);
     const [first = 0, last = 0] = word.split('..').map(Number);
     return 1 <= first && first <= last && last <= MAX_SLOT ? [first, last] : throwUnexpectedToken(word, expected);
@@ -134,17 +136,17 @@ export class TokenReader {
   }
 
   ballot(): Ballot {
-    const word = this.take('a ballot, as 3.n2');
-    return readBallot(word) ?? throwUnexpectedToken(word, 'a ballot, as 3.n2');
+    const word = this.take('a ballot, such as 3.n2');
+    return readBallot(word) ?? throwUnexpectedToken(word, 'a ballot, such as 3.n2');
   }
 
   micros(): Micros {
-    const word = this.take('a time, as 3ms');
-    return readMicros(word) ?? throwUnexpectedToken(word, 'a time, as 150us, 3ms or 2s');
+    const word = this.take('a time, such as 3ms');
+    return readMicros(word) ?? throwUnexpectedToken(word, 'a time, such as 150us, 3ms or 2s');
   }
 
   private expectedNodeText(): string {
-    return this.nodes === MAX_NODES ? 'a node, as n3' : this.nodes === 1 ? 'n1, the only node' : `a node, n1 to n${this.nodes}`;
+    return this.nodes === MAX_NODES ? 'a node, such as n3' : this.nodes === 1 ? 'n1, the only node' : `a node, n1 to n${this.nodes}`;
   }
 }
 
@@ -195,8 +197,8 @@ const EXPECTED_OPERATION = 'a command: x=4, x? (get), del x, x=4 if v2, x=4 if a
 /** Reads a put (`x=4`), get (`x?`, `get x`), delete (`del x`, `delete x`, `x×`) or compare-and-set (`x=4 if v2`, `if absent`). */
 export function readOperation(words: TokenReader): Operation {
   const first = words.take(EXPECTED_OPERATION);
-  if (first === 'get') return { op: 'get', key: readKey(words.take('a key, as x')) };
-  if (first === 'del' || first === 'delete') return { op: 'delete', key: readKey(words.take('a key, as x')) };
+  if (first === 'get') return { op: 'get', key: readKey(words.take('a key, such as x')) };
+  if (first === 'del' || first === 'delete') return { op: 'delete', key: readKey(words.take('a key, such as x')) };
   const short = /^([A-Za-z0-9_-]{1,20})(\?|×)$/.exec(first);
   if (short !== null) return { op: short[2] === '?' ? 'get' : 'delete', key: short[1]! };
   const put = /^([A-Za-z0-9_-]{1,20})=([^\s=]{1,40})$/.exec(first);
@@ -217,7 +219,7 @@ export function tryReadOperationText(words: TokenReader): string | null {
 
 /** Reads `{n1 n2 n4}`, or the two sets of a joint configuration, `{n1 n2}+{n3 n4}`. The nodes need not exist yet. */
 export function readMemberSets(words: TokenReader, maxSets: 1 | 2): NodeId[][] {
-  const expected = 'members in braces, as {n1 n2 n4}';
+  const expected = 'members in braces, such as {n1 n2 n4}';
   const parts = [words.take(expected)];
   while (!parts.at(-1)!.endsWith('}')) parts.push(words.take(expected));
   const text = parts.join(' ');
@@ -232,7 +234,7 @@ export function readMemberSets(words: TokenReader, maxSets: 1 | 2): NodeId[][] {
 
 /** Reads one or more node names and rejects duplicates. */
 export function readDistinctNodes(words: TokenReader): NodeId[] {
-  const expected = 'the members, each once: n1 n2 n4';
+  const expected = 'a list of distinct members, such as n1 n2 n4';
   const nodes: NodeId[] = [];
   for (let node = words.nodeIf(); node !== null; node = words.nodeIf())
     nodes.push(nodes.includes(node) ? throwUnexpectedToken(`n${node}`, expected) : node);
@@ -243,8 +245,8 @@ const readKey = (word: string): string =>
   /^[A-Za-z0-9_-]{1,20}$/.test(word) ? word : throwUnexpectedToken(word, 'a key of letters and digits');
 
 function readVersion(words: TokenReader): number {
-  const word = words.take('a version, as v2, or absent');
+  const word = words.take('a version, such as v2, or absent');
   if (word === 'absent') return 0;
   const v = /^v(\d{1,9})$/.exec(word);
-  return v === null ? throwUnexpectedToken(word, 'a version, as v2, or absent') : Number(v[1]);
+  return v === null ? throwUnexpectedToken(word, 'a version, such as v2, or absent') : Number(v[1]);
 }

@@ -52,7 +52,7 @@ export const DEFAULT_SCENARIO: BuiltInScenario = BUILT_IN_SCENARIOS.find((w) => 
 export function builtInScenarioText(id: string): Result<string> {
   const world = BUILT_IN_SCENARIOS.find((w) => w.id === id);
   return world === undefined
-    ? errorResult(`world:${id} is no ready world; expected one of ${BUILT_IN_SCENARIOS.map((w) => `world:${w.id}`).join(', ')}.`)
+    ? errorResult(`world:${id} is not a built-in scenario; expected one of ${BUILT_IN_SCENARIOS.map((w) => `world:${w.id}`).join(', ')}.`)
     : ok(world.text);
 }
 

@@ -32,7 +32,7 @@ export function violatingRunToScenario(found: ViolatingRun, title = `${found.vio
 export function minimizedRunTitle({ header, violation }: ViolatingRun, seed: number): string {
   const { switches } = header.config;
   const where = switches.length === 0 ? '' : ` without a rule (${switches.join(', ')})`;
-  return `${violation.invariant} is violated${where}: seed ${seed}, made smaller`;
+  return `${violation.invariant} is violated${where}: seed ${seed}, minimized`;
 }
 
 const isSameViolation = (a: Violation, b: Violation): boolean =>
@@ -44,7 +44,7 @@ function write(found: ViolatingRun, title: string): string {
   const { lines, stopped } = transcribe(found);
   const last = stopped
     ? ['run until violation', `expect violation ${violation.invariant}`]
-    : ['# No check stops this run: what the clients saw, taken together, is what no order explains.'];
+    : ['# No invariant stops this run, but its client history is not linearizable.'];
   const facts = [`# ${violation.facts[0]}`, `# ${violation.facts[1]}`];
   return [`title ${title}`, `about ${violation.says}`, '', ...facts, ...headerLines, '', ...lines, ...last, ''].join('\n');
 }

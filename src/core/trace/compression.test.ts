@@ -39,7 +39,7 @@ test('stops decompressing as soon as the size limit is exceeded', () => {
   const bomb = deflateRawSync(Buffer.alloc(64_000_000));
   expect(bomb.length).toBeLessThan(70_000);
   const { value, pieces } = drive(inflateText(bomb, 'The link'));
-  expect(value).toEqual({ ok: false, error: 'The link unpacks to more than 32,000,000 bytes; expected at most that many.' });
+  expect(value).toEqual({ ok: false, error: 'The link unpacks to more than the limit of 32,000,000 bytes.' });
   expect(pieces).toBeLessThan(40); // The input has more than 60 chunks; decompression must stop at the size limit without reading the rest.
   expect(unpack(pack('abcdef'), 5)).toMatchObject({ ok: false });
   expect(unpack(pack('abcdef'), 6)).toEqual({ ok: true, value: 'abcdef' });
@@ -47,11 +47,11 @@ test('stops decompressing as soon as the size limit is exceeded', () => {
 
 test('rejects truncated, corrupted and non-UTF-8 data', () => {
   const complete = pack('{"format":"synod-trace"}\n'.repeat(50) + 'the end of it');
-  const cut = 'The link cannot be unpacked: a part of it is missing or has been changed on the way.';
-  expect(unpack(new Uint8Array(0))).toMatchObject({ ok: false, error: 'The link is empty; expected a text that was deflated.' });
+  const cut = 'The link cannot be unpacked: it is incomplete or damaged.';
+  expect(unpack(new Uint8Array(0))).toMatchObject({ ok: false, error: 'The link is empty; expected deflate-compressed text.' });
   for (let end = 1; end < complete.length; end++) expect(unpack(complete.subarray(0, end))).toEqual({ ok: false, error: cut });
   expect(unpack(new Uint8Array([0xff, 0xff, 0xff]))).toEqual({ ok: false, error: cut });
   const noText = deflateRawSync(new Uint8Array([0x61, 0xff, 0xfe]));
-  expect(unpack(noText)).toEqual({ ok: false, error: 'The link does not unpack to a text in UTF-8.' });
+  expect(unpack(noText)).toEqual({ ok: false, error: 'The link does not unpack to UTF-8 text.' });
   for (const wrong of ['A', 'ABCDE', 'AB+/', 'AB==', 'A B', 'ÄÖ']) expect(fromBase64url(wrong)).toBeNull();
 });

@@ -32,14 +32,14 @@ export function* inflateText(packed: Uint8Array, what: string, limit = MAX_TRACE
     size += chunk.length;
     if (size <= limit) chunks.push(chunk);
   });
-  if (packed.length === 0) return errorResult(`${what} is empty; expected a text that was deflated.`);
+  if (packed.length === 0) return errorResult(`${what} is empty; expected deflate-compressed text.`);
   for (let at = 0; at < packed.length; at += INFLATE_CHUNK_BYTES) {
     try {
       inflate.push(packed.subarray(at, at + INFLATE_CHUNK_BYTES), at + INFLATE_CHUNK_BYTES >= packed.length);
     } catch {
-      return errorResult(`${what} cannot be unpacked: a part of it is missing or has been changed on the way.`);
+      return errorResult(`${what} cannot be unpacked: it is incomplete or damaged.`);
     }
-    if (size > limit) return errorResult(`${what} unpacks to more than ${formatInteger(limit)} bytes; expected at most that many.`);
+    if (size > limit) return errorResult(`${what} unpacks to more than the limit of ${formatInteger(limit)} bytes.`);
     yield;
   }
   return yield* decodeUtf8(concatChunks(chunks), what);
@@ -54,7 +54,7 @@ function* decodeUtf8(bytes: Uint8Array, what: string): Generator<void, Result<st
     same = reencoded[at] === bytes[at];
     if (at % COMPARE_CHUNK_BYTES === 0) yield;
   }
-  return same ? ok(text) : errorResult(`${what} does not unpack to a text in UTF-8.`);
+  return same ? ok(text) : errorResult(`${what} does not unpack to UTF-8 text.`);
 }
 
 function concatChunks(chunks: readonly Uint8Array[]): Uint8Array {

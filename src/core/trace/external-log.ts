@@ -54,7 +54,7 @@ export function parseVectorClockLog(text: string): Result<VectorClockLog> {
   const found = scanEvents(text);
   if (found.length > EXTERNAL_LOG_LIMITS.events)
     return errorResult(
-      `The log has ${formatInteger(found.length)} events; expected at most ${formatInteger(EXTERNAL_LOG_LIMITS.events)}. Bring a part of it.`,
+      `The log has ${formatInteger(found.length)} events; expected at most ${formatInteger(EXTERNAL_LOG_LIMITS.events)}. Open a shorter part of the log.`,
     );
   const hosts = [...new Set(found.map((e) => e.host))];
   if (hosts.length > EXTERNAL_LOG_LIMITS.hosts)

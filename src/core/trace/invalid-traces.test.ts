@@ -22,10 +22,10 @@ const lineOf = (type: string): number => LINES.findIndex((l) => l.includes(`"typ
 
 describe('an invalid trace file', () => {
   it.each<[string, string, RegExp]>([
-    ['empty', '', /^The file is empty; expected a trace of Synod\.$/],
+    ['empty', '', /^The file is empty; expected a Synod trace\.$/],
     ['a picture', '\u0089PNG\r\n\u001a\n\u0000\u0000', /^Line 1: found “PNG”; expected a JSON object\.$/],
     ['in UTF-16', [...TEXT].map((c) => `${c}\u0000`).join(''), /^Line 1: found .*expected a JSON object\.$/],
-    ['another JSON file', '{"name":"synod"}\n', /^Line 1: found format “none”; expected “synod-trace”: this is no trace of Synod\.$/],
+    ['another JSON file', '{"name":"synod"}\n', /^Line 1: found format “none”; expected “synod-trace”\. This file is not a Synod trace\.$/],
     ['a list', '[1,2,3]\n', /^Line 1: found “\[1,2,3\]”; expected a JSON object\.$/],
     [
       'of a newer version',
@@ -41,7 +41,7 @@ describe('an invalid trace file', () => {
     [
       'version 3 with what only version 4 knows',
       changed(0, (l) => ({ ...l, version: 3, config: { preVote: false } })),
-      /^Line 1: found a field “preVote” of the configuration; expected none of that name in version 3\.$/,
+      /^Line 1: found a setting “preVote”, which version 3 does not have\.$/,
     ],
     [
       'a configuration out of range',
@@ -58,7 +58,7 @@ describe('an invalid trace file', () => {
     [
       '__proto__',
       LINES.map((l, i) => (i === 1 ? l.replace('{', '{"__proto__":{"id":7},') : l)).join('\n'),
-      /^Line 2: found a field “__proto__”; expected none of that name\.$/,
+      /^Line 2: found a field “__proto__”, which is a reserved name\.$/,
     ],
     [
       '__proto__, escaped and deep',
@@ -66,30 +66,26 @@ describe('an invalid trace file', () => {
       /^Line 6: found a field “__proto__”/,
     ],
     ['constructor', LINES.map((l, i) => (i === 1 ? l.replace('{', '{"constructor":1,') : l)).join('\n'), /found a field “constructor”/],
-    ['nested without end', `${'['.repeat(150_000)}`, /^Line 1 is nested more than 12 deep; expected less\.$/],
+    ['nested without end', `${'['.repeat(150_000)}`, /^Line 1 is nested more than 12 levels deep\.$/],
     [
       'nested in a field',
       changed(1, (l) => ({ ...l, name: JSON.parse('['.repeat(30) + ']'.repeat(30)) as unknown })),
-      /^Line 2 is nested more than 12 deep/,
+      /^Line 2 is nested more than 12 levels deep/,
     ],
     ['one endless line', 'x'.repeat(4_000_001), /^Line 1 has 4,000,001 characters; expected at most 4,000,000\.$/],
     ['far too long', '\n'.repeat(32_000_001), /^The file has 32,000,001 characters; expected at most 32,000,000\.$/],
-    [
-      'cut off between lines',
-      `${LINES.slice(0, -1).join('\n')}\n`,
-      /^The file ends after line \d+, without its end line: the rest is missing\./,
-    ],
-    ['cut off in a line', TEXT.slice(0, -10), /^Line \d+ ends too soon: the rest of the file is missing, .*\.$/],
+    ['cut off between lines', `${LINES.slice(0, -1).join('\n')}\n`, /^The file is truncated after line \d+; expected a line of type end\./],
+    ['cut off in a line', TEXT.slice(0, -10), /^Line \d+ is incomplete: the file is truncated, .*\.$/],
     [
       'a line is missing',
       without(lineOf('digest')),
-      /^Line \d+: found \d+ lines before the end line; expected \d+, as it says: part of the file is missing\.$/,
+      /^Line \d+: found \d+ lines before the end line; expected \d+\. Part of the file is missing\.$/,
     ],
-    ['more after the end', `${TEXT}{}\n`, /found more after the end line; expected nothing\.$/],
+    ['more after the end', `${TEXT}{}\n`, /found data after the end line; expected the end of the file\.$/],
     [
       'an input before its branch',
       [LINES[0], LINES[lineOf('input')]].join('\n'),
-      /^Line 2: found branch “0”; expected a branch of a line before\.$/,
+      /^Line 2: found branch “0”; expected a branch that an earlier line defines\.$/,
     ],
     [
       'an input beyond the tip',
@@ -117,7 +113,11 @@ describe('an invalid trace file', () => {
       /^Line 6, at input\.operation\.value: /,
     ],
     ['a branch twice', changed(2, (l) => ({ ...l, id: 0 })), /^Line 3: found branch 0 a second time; expected it once\.$/],
-    ['a branch of nobody', changed(2, (l) => ({ ...l, parent: 7 })), /^Line 3: found parent 7; expected a branch of a line before\.$/],
+    [
+      'a branch of nobody',
+      changed(2, (l) => ({ ...l, parent: 7 })),
+      /^Line 3: found parent 7; expected a branch that an earlier line defines\.$/,
+    ],
     [
       'a fork beyond its parent',
       changed(2, (l) => ({ ...l, forkEvent: 301, tip: 302 })),
@@ -152,36 +152,36 @@ describe('an invalid trace file', () => {
     [
       'notes with an escape',
       changed(0, (l) => ({ ...l, notes: '\u001b[31m' })),
-      /^Line 1, at notes: found .*; expected a text without control/,
+      /^Line 1, at notes: found .*; expected text without control/,
     ],
     [
       'half a character',
       changed(0, (l) => ({ ...l, notes: '\ud800' })),
-      /^Line 1: found the half of a character in .*expected whole ones\.$/,
+      /^Line 1: found an unpaired surrogate in .*expected valid Unicode\.$/,
     ],
-    ['Latin-1', TEXT.replace('Ada', 'Ad\ufffd'), /^Line 1: found bytes at character \d+ that are no text; expected UTF-8\.$/],
+    ['Latin-1', TEXT.replace('Ada', 'Ad\ufffd'), /^Line 1: found invalid bytes at character \d+; expected UTF-8\.$/],
     ['a seed in the configuration', changed(0, (l) => ({ ...l, config: { seed: 7 } })), /^Line 1, at config: seed is "a second time"; /],
     ['the seed missing', changed(0, ({ seed: _seed, ...l }) => l), /^Line 1, at seed: /],
     ['a version that is no number', changed(0, (l) => ({ ...l, version: '2' })), /^Line 1: found file version .*; expected 1 to 5\.$/],
     [
       'version 3 with what only version 4 knows',
       changed(0, (l) => ({ ...l, version: 3, config: { replayMicros: 4 } })),
-      /^Line 1: found a field “replayMicros” of the configuration; expected none of that name in version 3\.$/,
+      /^Line 1: found a setting “replayMicros”, which version 3 does not have\.$/,
     ],
     [
       'version 3 with a question, which only version 4 knows',
       changed(0, (l) => ({ ...l, version: 3, config: {} })),
-      /^Line 4: found a field “question”; expected none of that name in version 3\.$/,
+      /^Line 4: found a field “question”, which version 3 does not have\.$/,
     ],
     [
       'version 2 with what only version 3 knows',
       changed(0, (l) => ({ ...l, version: 2, config: { byHand: true } })),
-      /^Line 1: found a field “byHand” of the configuration; expected none of that name in version 2\.$/,
+      /^Line 1: found a setting “byHand”, which version 2 does not have\.$/,
     ],
     [
       'version 1 with an author',
       changed(0, (l) => ({ ...l, version: 1 })),
-      /^Line 1: found a field “author”; expected none of that name in version 1\.$/,
+      /^Line 1: found a field “author”, which version 1 does not have\.$/,
     ],
     [
       'a tip that no digest confirms',
@@ -210,7 +210,7 @@ describe('an invalid trace file', () => {
     ];
     const end = JSON.stringify({ type: 'end', current: SAMPLE_TRACE.run.current, lines: lines.length });
     expect(errorOf(`${[...lines, end].join('\n')}\n`)).toBe(
-      'The disks: found session number 2,000,001 of a client; expected at most 1,000,000, so that new ones have numbers.',
+      'The disks: found session number 2,000,001 of a client; expected at most 1,000,000, to leave numbers for new sessions.',
     );
   });
 

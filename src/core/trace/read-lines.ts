@@ -35,13 +35,13 @@ function parseJsonLine(line: string, number: number): Result<JsonObject> {
     return errorResult(
       `Line ${number} has ${formatInteger(line.length)} characters; expected at most ${formatInteger(MAX_TRACE_LINE_LENGTH)}.`,
     );
-  if (isTooDeep(line)) return errorResult(`Line ${number} is nested more than ${MAX_DEPTH} deep; expected less.`);
+  if (isTooDeep(line)) return errorResult(`Line ${number} is nested more than ${MAX_DEPTH} levels deep.`);
   let parsed: unknown;
   try {
     parsed = JSON.parse(line);
   } catch {
     const broken = line.startsWith('{"') && !line.trimEnd().endsWith('}');
-    if (broken) return errorResult(`Line ${number} ends too soon: the rest of the file is missing, or a mail program has broken the line.`);
+    if (broken) return errorResult(`Line ${number} is incomplete: the file is truncated, or an email program has wrapped the line.`);
     return errorResult(`Line ${number}: found ${quoteForError(line)}; expected a JSON object.`);
   }
   if (!isJsonObject(parsed)) return errorResult(`Line ${number}: found ${quoteForError(line)}; expected a JSON object.`);
@@ -49,14 +49,14 @@ function parseJsonLine(line: string, number: number): Result<JsonObject> {
   if (unsafe !== null) return errorResult(`Line ${number}: found ${unsafe}.`);
   // A decoder inserts U+FFFD for invalid UTF-8. A U+FFFD typed by a user is always written as an escape.
   const mark = line.indexOf('\ufffd');
-  if (mark >= 0) return errorResult(`Line ${number}: found bytes at character ${mark + 1} that are no text; expected UTF-8.`);
+  if (mark >= 0) return errorResult(`Line ${number}: found invalid bytes at character ${mark + 1}; expected UTF-8.`);
   return ok(parsed);
 }
 
 /** Quotes untrusted text for an error message, truncated and without control characters. */
 export function quoteForError(text: string): string {
   const clean = text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\ufffd]+/gu, ' ').trim();
-  if (clean === '') return 'nothing that can be read';
+  if (clean === '') return 'no readable text';
   return `“${clean.length > 60 ? `${clean.slice(0, 59)}…` : clean}”`;
 }
 
@@ -81,10 +81,10 @@ function isTooDeep(line: string): boolean {
 // written to a file.
 function findUnsafeContent(value: unknown): string | null {
   if (typeof value === 'string')
-    return /\p{Surrogate}/u.test(value) ? `the half of a character in ${quoteForError(value)}; expected whole ones` : null;
+    return /\p{Surrogate}/u.test(value) ? `an unpaired surrogate in ${quoteForError(value)}; expected valid Unicode` : null;
   if (typeof value !== 'object' || value === null) return null;
   for (const name of Object.keys(value)) {
-    if (!Array.isArray(value) && name in Object.prototype) return `a field ${quoteForError(name)}; expected none of that name`;
+    if (!Array.isArray(value) && name in Object.prototype) return `a field ${quoteForError(name)}, which is a reserved name`;
     const within = findUnsafeContent((value as Record<string, unknown>)[name]);
     if (within !== null) return within;
   }

@@ -51,7 +51,7 @@ const fieldValue = v.union([v.pipe(v.number(), v.safeInteger()), text(MAX_TEXT_F
 export const simInputSchema: v.GenericSchema<unknown, SimulationInput> = v.variant('kind', [
   v.strictObject({
     kind: v.literal('set'),
-    field: v.picklist(CONFIG_FIELD_NAMES, 'expected the name of a field of the configuration'),
+    field: v.picklist(CONFIG_FIELD_NAMES, 'expected the name of a setting'),
     value: fieldValue,
   }),
   v.strictObject({
@@ -100,8 +100,8 @@ export const branchSchema: v.GenericSchema<unknown, RunBranch> = v.strictObject(
 });
 
 /** Single-line and multi-line user-visible text. Control characters are rejected. */
-const singleLineText = (max: number) => v.pipe(text(max), v.regex(/^\P{Cc}*$/u, 'expected a text without control characters'));
-const multiLineText = (max: number) => v.pipe(text(max), v.regex(/^(?:\P{Cc}|[\n\t])*$/u, 'expected a text without control characters'));
+const singleLineText = (max: number) => v.pipe(text(max), v.regex(/^\P{Cc}*$/u, 'expected text without control characters'));
+const multiLineText = (max: number) => v.pipe(text(max), v.regex(/^(?:\P{Cc}|[\n\t])*$/u, 'expected text without control characters'));
 
 export const authorSchema = singleLineText(ANNOTATION_LIMITS.author);
 export const runNotesSchema = multiLineText(ANNOTATION_LIMITS.notes);

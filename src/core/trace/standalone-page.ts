@@ -30,9 +30,7 @@ export function buildStandalonePage(template: string, run: EmbeddedRun): Result<
   const titled = replaceBetween(template, TITLE_BEGINS, TITLE_ENDS, escapeText(run.title === '' ? 'Synod' : `${run.title} · Synod`));
   const filled = titled === null ? null : replaceBetween(titled, RUN_BEGINS, RUN_ENDS, `${attributesOf(run)}>${escapeTrace(run.trace)}`);
   return filled === null
-    ? errorResult(
-        `What should be the template of the stand-alone page is another page; expected one with a title and an element ${EMBEDDED_RUN_ELEMENT_ID}.`,
-      )
+    ? errorResult(`The template for standalone pages is invalid; expected a page with a title and an element ${EMBEDDED_RUN_ELEMENT_ID}.`)
     : ok(filled);
 }
 

@@ -44,7 +44,7 @@ export class TraceReader {
   readLine(found: JsonObject, number: number): Result<null> {
     const where = `Line ${number}`;
     if (this.header === null) return this.readHeader(found, where);
-    if (this.current !== null) return errorResult(`${where}: found more after the end line; expected nothing.`);
+    if (this.current !== null) return errorResult(`${where}: found data after the end line; expected the end of the file.`);
     const line = upgradeTraceLine(this.version, found, number);
     return line.ok ? this.readBodyLine(line.value, where, number) : line;
   }
@@ -72,9 +72,8 @@ export class TraceReader {
 
   /** Runs the checks that need all lines of the trace file, and returns the parsed trace or an error. */
   finish(lines: number): Result<TraceFile> {
-    if (this.header === null) return errorResult('The file is empty; expected a trace of Synod.');
-    if (this.current === null)
-      return errorResult(`The file ends after line ${lines}, without its end line: the rest is missing. Expected a line of type end.`);
+    if (this.header === null) return errorResult('The file is empty; expected a Synod trace.');
+    if (this.current === null) return errorResult(`The file is truncated after line ${lines}; expected a line of type end.`);
     const { title, author, notes, config, scripted } = this.header;
     const { rules, records } = protocolSimulationOf(config);
     for (const [i, rows] of this.disks.entries()) {
@@ -84,13 +83,13 @@ export class TraceReader {
     const used = maxSessionsPerClient(rules, this.disks);
     if (used > RUN_DATA_LIMITS.sessionsUsed)
       return errorResult(
-        `The disks: found session number ${formatInteger(used)} of a client; expected at most ${formatInteger(RUN_DATA_LIMITS.sessionsUsed)}, so that new ones have numbers.`,
+        `The disks: found session number ${formatInteger(used)} of a client; expected at most ${formatInteger(RUN_DATA_LIMITS.sessionsUsed)}, to leave numbers for new sessions.`,
       );
     const open = [...this.branches.values()];
     const inputs = open[0]?.journal.length ?? 0;
     if (scripted !== undefined && scripted > inputs)
       return errorResult(
-        `Line 1: found ${formatInteger(scripted)} scripted inputs; expected at most ${formatInteger(inputs)}, those of the first branch.`,
+        `Line 1: found ${formatInteger(scripted)} scripted inputs; expected at most ${formatInteger(inputs)}, the number of inputs in the first branch.`,
       );
     const run: Run = {
       title,
@@ -109,7 +108,7 @@ export class TraceReader {
     const { format, version } = line;
     if (format !== TRACE_FORMAT)
       return errorResult(
-        `${where}: found format ${typeof format === 'string' ? quoteForError(format) : quoteJson(format)}; expected “${TRACE_FORMAT}”: this is no trace of Synod.`,
+        `${where}: found format ${typeof format === 'string' ? quoteForError(format) : quoteJson(format)}; expected “${TRACE_FORMAT}”. This file is not a Synod trace.`,
       );
     if (typeof version === 'number' && version > TRACE_FILE_VERSION)
       return errorResult(`${where}: found file version ${version}; expected at most ${TRACE_FILE_VERSION}. A newer Synod wrote this file.`);
@@ -161,8 +160,7 @@ export class TraceReader {
     const read = validateWithSchema(branchSchema, where, rest);
     if (!read.ok) return read;
     const b = read.value;
-    if (this.branches.size >= MAX_BRANCHES)
-      return errorResult(`${where}: found more than ${MAX_BRANCHES} branches; expected at most that many.`);
+    if (this.branches.size >= MAX_BRANCHES) return errorResult(`${where}: found too many branches; expected at most ${MAX_BRANCHES}.`);
     if (this.branches.has(b.id)) return errorResult(`${where}: found branch ${b.id} a second time; expected it once.`);
     const placementError = this.findPlacementError(b);
     if (placementError !== null) return errorResult(`${where}: ${placementError}`);
@@ -171,13 +169,13 @@ export class TraceReader {
   }
 
   private findPlacementError(b: RunBranch): string | null {
-    if (b.tip < b.forkEvent) return `found tip ${b.tip} below fork event ${b.forkEvent}; expected at least that.`;
+    if (b.tip < b.forkEvent) return `found tip ${b.tip} below fork event ${b.forkEvent}; expected at least ${b.forkEvent}.`;
     if (b.parent === null)
       return this.branches.size === 0 && b.forkEvent === 0
         ? null
-        : 'found a branch without a parent; expected that of the first only, which begins at event 0.';
+        : 'found a branch without a parent; expected a parent for every branch but the first, which begins at event 0.';
     const parent = this.branches.get(b.parent);
-    if (parent === undefined) return `found parent ${b.parent}; expected a branch of a line before.`;
+    if (parent === undefined) return `found parent ${b.parent}; expected a branch that an earlier line defines.`;
     if (b.forkEvent > parent.branch.tip)
       return `found a fork at event ${b.forkEvent}; expected one up to ${parent.branch.tip}, the tip of branch ${b.parent}.`;
     return null;
@@ -190,7 +188,7 @@ export class TraceReader {
     const b = this.findBranch(bookmark.branch, where);
     if (!b.ok) return b;
     if (++this.bookmarks > ANNOTATION_LIMITS.bookmarks)
-      return errorResult(`${where}: found more than ${ANNOTATION_LIMITS.bookmarks} bookmarks; expected at most that many.`);
+      return errorResult(`${where}: found too many bookmarks; expected at most ${ANNOTATION_LIMITS.bookmarks}.`);
     const { branch, bookmarks } = b.value;
     const first = branch.parent === null ? 0 : branch.forkEvent + 1; // A bookmark at the event where a branch forks belongs to the parent branch.
     if (bookmark.event < first || bookmark.event > branch.tip)
@@ -208,7 +206,7 @@ export class TraceReader {
     const b = this.findBranch(id, where);
     if (!b.ok) return b;
     if (++this.inputs > RUN_DATA_LIMITS.inputs)
-      return errorResult(`${where}: found more than ${formatInteger(RUN_DATA_LIMITS.inputs)} inputs; expected at most that many.`);
+      return errorResult(`${where}: found too many inputs; expected at most ${formatInteger(RUN_DATA_LIMITS.inputs)}.`);
     const read = validateWithSchema(traceJournalEntrySchema, where, rest);
     if (!read.ok) return read;
     const { event, at } = read.value;
@@ -244,7 +242,9 @@ export class TraceReader {
 
   private findBranch(id: unknown, where: string): Result<PartialBranch> {
     const b = typeof id === 'number' ? this.branches.get(id) : undefined;
-    return b === undefined ? errorResult(`${where}: found branch ${quoteJson(id)}; expected a branch of a line before.`) : ok(b);
+    return b === undefined
+      ? errorResult(`${where}: found branch ${quoteJson(id)}; expected a branch that an earlier line defines.`)
+      : ok(b);
   }
 
   private readEnd(line: JsonObject, where: string, number: number): Result<null> {
@@ -252,11 +252,9 @@ export class TraceReader {
     if (!read.ok) return read;
     const { current, lines } = read.value;
     if (lines !== number - 1)
-      return errorResult(
-        `${where}: found ${number - 1} lines before the end line; expected ${lines}, as it says: part of the file is missing.`,
-      );
+      return errorResult(`${where}: found ${number - 1} lines before the end line; expected ${lines}. Part of the file is missing.`);
     if (!this.branches.has(current))
-      return errorResult(`${where}: found branch ${current} as the current one; expected a branch of a line before.`);
+      return errorResult(`${where}: found branch ${current} as the current one; expected a branch that an earlier line defines.`);
     for (const b of this.branches.values()) {
       const gap = findDigestGap(b, b.branch.tip);
       if (gap !== null) return errorResult(`${where}: ${gap}`);

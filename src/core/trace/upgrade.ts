@@ -29,7 +29,7 @@ function toVersion2(line: JsonObject, number: number): Result<JsonObject> {
       ? errorResult(`Line ${number}: found type “bookmark”; expected disk, row, branch, input, digest or end, the lines of version 1.`)
       : ok(line);
   for (const field of ['author', 'notes', 'seed'])
-    if (Object.hasOwn(line, field)) return errorResult(`Line 1: found a field “${field}”; expected none of that name in version 1.`);
+    if (Object.hasOwn(line, field)) return errorResult(`Line 1: found a field “${field}”, which version 1 does not have.`);
   const { config } = line;
   if (!isJsonObject(config) || !Object.hasOwn(config, 'seed')) return ok({ ...line, version: 2, author: '', notes: '', seed: 0 });
   const { seed, ...rest } = config;
@@ -40,12 +40,12 @@ function toVersion2(line: JsonObject, number: number): Result<JsonObject> {
 function toVersion3(line: JsonObject, number: number): Result<JsonObject> {
   if (number === 1)
     return isJsonObject(line['config']) && Object.hasOwn(line['config'], 'byHand')
-      ? errorResult('Line 1: found a field “byHand” of the configuration; expected none of that name in version 2.')
+      ? errorResult('Line 1: found a setting “byHand”, which version 2 does not have.')
       : ok({ ...line, version: 3 });
   const { input } = line;
   const kind = isJsonObject(input) ? input['kind'] : null;
   return kind === 'hold' || kind === 'deliver'
-    ? errorResult(`Line ${number}: found an input “${kind}”; expected one that version 2 knows.`)
+    ? errorResult(`Line ${number}: found an input “${kind}”, which version 2 does not have.`)
     : ok(line);
 }
 
@@ -62,20 +62,20 @@ function toVersion4(line: JsonObject, number: number): Result<JsonObject> {
   const { config, input } = line;
   if (number > 1) {
     if (line['type'] === 'bookmark' && Object.hasOwn(line, 'question'))
-      return errorResult(`Line ${number}: found a field “question”; expected none of that name in version 3.`);
+      return errorResult(`Line ${number}: found a field “question”, which version 3 does not have.`);
     if (!isJsonObject(input)) return ok(line);
     const field = input['kind'] === 'set' ? String(input['field']) : '';
     if (Object.hasOwn(V3_SETTING_DEFAULTS, field))
-      return errorResult(`Line ${number}: found the field “${field}”; expected one that version 3 knows.`);
+      return errorResult(`Line ${number}: found the field “${field}”, which version 3 does not have.`);
     return input['kind'] === 'cancel-reconfigure' || input['kind'] === 'transfer'
-      ? errorResult(`Line ${number}: found an input “${input['kind']}”; expected one that version 3 knows.`)
+      ? errorResult(`Line ${number}: found an input “${input['kind']}”, which version 3 does not have.`)
       : ok(line);
   }
   if (!isJsonObject(config)) return ok({ ...line, version: 4 });
   const newerField = Object.keys(V3_SETTING_DEFAULTS).find((name) => Object.hasOwn(config, name));
   return newerField === undefined
     ? ok({ ...line, version: 4, config: { ...config, ...V3_SETTING_DEFAULTS } })
-    : errorResult(`Line 1: found a field “${newerField}” of the configuration; expected none of that name in version 3.`);
+    : errorResult(`Line 1: found a setting “${newerField}”, which version 3 does not have.`);
 }
 
 const V5_RULE_SWITCHES = ['adopt-stale-stop', 'keep-read-confirmed', 'overwrite-lease'];

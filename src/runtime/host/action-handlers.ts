@@ -12,7 +12,7 @@ export const handleSimulationInput: RequestHandler<'input'> = (context, { input:
     if (!context.playhead.playing) context.playhead.set(action.entry.at);
     const { record, world } = run.timeline.shown;
     const refusal = record && describeNodeRefusal(record, world);
-    if (refusal !== null) context.sender.notice({ id: 'refused', tone: 'info', title: 'The node refused', text: refusal });
+    if (refusal !== null) context.sender.notice({ id: 'refused', tone: 'info', title: 'The node refused the action', text: refusal });
     return { forked: action.forked ? action.branch.id : null };
   });
 

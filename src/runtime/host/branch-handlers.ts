@@ -19,7 +19,7 @@ export const handleAddBranch: RequestHandler<'add-branch'> = (context, { branch,
     assertRunWritable(run);
     const { timeline: t } = run;
     const from = t.branches.get(branch);
-    if (from === undefined || from.tipEvent < event) throw new UserFacingError('The moment that this begins from is not there any more.');
+    if (from === undefined || from.tipEvent < event) throw new UserFacingError('The starting event no longer exists.');
     await context.pump.pause();
     const id = t.branches.next;
     const newBranch = { id, name: t.branches.uniqueName(name), parent: findForkParent(from, event).id, forkEvent: event, tip };
@@ -61,7 +61,7 @@ export const handleRestoreBranches: RequestHandler<'restore-branches'> = (contex
   queueMutation(context, async (run) => {
     assertRunWritable(run);
     const { pruned } = run;
-    if (pruned === null) throw new UserFacingError('No branch was removed that could be had back.');
+    if (pruned === null) throw new UserFacingError('There is no deleted branch to restore.');
     await context.pump.pause();
     unwrapOrReject(await context.queue.drive(restoreDeletedBranches(run.timeline, pruned)));
     run.pruned = null;
@@ -75,7 +75,7 @@ export const handleCompareBranches: RequestHandler<'compare-branches'> = async (
   const work = await queueQuery(context, ({ timeline }) => {
     const [a, b] = [timeline.branches.get(first), timeline.branches.get(second)];
     if (a === undefined || b === undefined) throw new UserFacingError(`There is no branch ${a === undefined ? first : second}.`);
-    if (a === b) throw new UserFacingError(`“${a.name}” was to be compared with itself; expected two branches.`);
+    if (a === b) throw new UserFacingError(`“${a.name}” cannot be compared with itself. Choose two different branches.`);
     return beginBranchComparison(timeline, a, b);
   });
   const slice = context.queue.slice();

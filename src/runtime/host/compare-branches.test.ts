@@ -106,7 +106,7 @@ describe('removing branches', () => {
     await expect(page.request('remove-branch', { branch: 1 })).rejects.toThrow(/is the first branch/);
     await page.request('restore-branches');
     expect(page.run.branches.map((b) => ({ ...b, current: false }))).toEqual(branches.map((b) => ({ ...b, current: false })));
-    await expect(page.request('restore-branches')).rejects.toThrow('No branch was removed that could be had back.');
+    await expect(page.request('restore-branches')).rejects.toThrow('There is no deleted branch to restore.');
     page.kill();
     const again = await HostTestPage.open(page.device);
     expect(again.notices).toEqual([]);

@@ -10,7 +10,7 @@ export function describeEventWithViolation(record: AnyEventRecord, moment: Momen
   if (violation === null || violation.event !== record.number) return described;
   return {
     ...described,
-    text: `${violation.invariant} does not hold: ${violation.says} ${described.text}`,
+    text: `${violation.invariant} is violated: ${violation.says} ${described.text}`,
     rules: [violation.invariant, ...described.rules],
     interest: 'landmark',
     topics: ['violation', ...described.topics],

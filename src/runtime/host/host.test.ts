@@ -117,9 +117,7 @@ describe('stepping and seeking', () => {
       fallback: { title: 'Calm', scenario: `${TEST_SCENARIO.replace('clients=2', 'clients=0')}run until leader\n` },
     });
     const { tipEvent } = page.run;
-    await expect(page.request('step', { unit: 'commit', direction: 1 })).rejects.toThrow(
-      /^No slot newly chosen within the next 20,000 events/,
-    );
+    await expect(page.request('step', { unit: 'commit', direction: 1 })).rejects.toThrow(/^No new commit within the next 20,000 events/);
     expect(page.run.tipEvent).toBe(tipEvent);
   });
 
@@ -340,7 +338,7 @@ describe('runs', () => {
     const tampered = text.replace(/("event":2000,"digest":")./, '$1f');
     expect(tampered).not.toBe(text);
     const { note } = await page.request('open-trace', { name, text: tampered });
-    expect(note).toMatch(/is the same up to event 1000 and then goes another way/);
+    expect(note).toMatch(/matches the file only up to event 1000/);
     expect(page.run.tipEvent).toBe(1000);
   });
 

@@ -135,9 +135,7 @@ function handle<K extends EngineRequest['type']>(
 function toErrorMessage(error: unknown): string {
   if (error instanceof UserFacingError) return error.message;
   const detail = error instanceof Error ? error.message : String(error);
-  return error instanceof AssertionFailure
-    ? `The engine came to a state that its rules exclude: ${detail}.`
-    : `The engine could not do it: ${detail}.`;
+  return error instanceof AssertionFailure ? `The simulator reached an invalid state: ${detail}.` : `The simulator failed: ${detail}.`;
 }
 
 function idOf(message: unknown): number | null {

@@ -13,7 +13,7 @@ import type { RunPersister } from './recorder.ts';
 import { UserFacingError } from './rejected-error.ts';
 import { TimelineMarkerCollector, type BranchTimelineMarkers } from './time-track.ts';
 
-const READ_ONLY_MESSAGE = 'The run is open in another tab. Here it can be looked at, and nothing can be changed.';
+const READ_ONLY_MESSAGE = 'The run is open in another tab, so it is read-only in this tab.';
 
 /** Forwards simulation events to `TimelineMarkerCollector` and, once one is attached, to `RunPersister`. */
 export class RunObserver implements TimelineObserver {
@@ -77,7 +77,7 @@ export class LiveRun {
     if (!t.atTip) return null;
     return (
       t.stopped() ??
-      (this.recorder.readOnly ? READ_ONLY_MESSAGE : t.nextAt() === null ? 'Nothing is scheduled any more: the run is over.' : null)
+      (this.recorder.readOnly ? READ_ONLY_MESSAGE : t.nextAt() === null ? 'The run is over, because no more events are scheduled.' : null)
     );
   }
 

@@ -62,7 +62,7 @@ async function openAll(derive: (good: string) => Iterable<InvalidTraceFile>): Pr
       continue;
     }
     refused++;
-    expect(message, name).toMatch(/^(Line \d+|The file|[^:]{1,60}: )[^]*([Ee]xpected|ends too soon)[^]*\.$/);
+    expect(message, name).toMatch(/^(Line \d+|The file|[^:]{1,60}: )[^]*([Ee]xpected|is incomplete)[^]*\.$/);
     expect(message.length, name).toBeLessThan(600);
     expect(await page.request('digest'), name).toEqual(before);
   }

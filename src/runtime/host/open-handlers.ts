@@ -93,10 +93,12 @@ export const handleCreateLink: RequestHandler<'link'> = (context) =>
 async function timelineFromChallenge(context: HandlerContext, name: string, text: string): Promise<TimelineToOpen> {
   const { title, from, ...assignment } = unwrapOrReject(parseChallenge(text, name));
   if (from.kind === 'file')
-    throw new UserFacingError(`${name} starts from another file, ${from.name}; expected that text below, or a ready world.`);
+    throw new UserFacingError(
+      `${name} starts from another file, ${from.name}. Include its text after “from below”, or use a built-in scenario.`,
+    );
   const start = from.kind === 'below' ? from.text : BUILT_IN_SCENARIOS.find((w) => w.id === from.id)?.text;
   if (start === undefined)
-    throw new UserFacingError(`${name}: found world:${from.kind === 'world' ? from.id : ''}; expected the id of a ready world.`);
+    throw new UserFacingError(`${name}: found world:${from.kind === 'world' ? from.id : ''}; expected the ID of a built-in scenario.`);
   const created = isScenarioFile(start)
     ? await timelineFromScenario(context, title, start)
     : unwrapOrReject(await timelineFromTrace(context, name, start)).created;

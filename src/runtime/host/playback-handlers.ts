@@ -26,10 +26,10 @@ const STEP_PREDICATES: Readonly<Record<StepGranularity, EventPredicate>> = {
 
 const NOT_FOUND_MESSAGES: Readonly<Record<StepGranularity, string>> = {
   event: 'No event',
-  message: 'No delivery',
-  commit: 'No slot newly chosen',
-  phase: 'No change of phase',
-  landmark: 'Nothing out of the ordinary',
+  message: 'No message delivery',
+  commit: 'No new commit',
+  phase: 'No phase change',
+  landmark: 'No key event',
 };
 
 export const handlePlay: RequestHandler<'play'> = (context, { speed: at, toTip = false, until, mayStand = false }) =>
@@ -83,7 +83,7 @@ async function stepToNextTarget(context: HandlerContext, run: LiveRun, unit: Ste
   const to = await context.queue.drive(findStepForwardTarget(run.timeline, STEP_PREDICATES[unit], MAX_STEP_EVENTS));
   if (to === null)
     throw new UserFacingError(
-      `${NOT_FOUND_MESSAGES[unit]} within the next ${formatInteger(MAX_STEP_EVENTS)} events; the run was left where it is.`,
+      `${NOT_FOUND_MESSAGES[unit]} within the next ${formatInteger(MAX_STEP_EVENTS)} events. The run has not advanced.`,
     );
   await advanceUntil(context, run, () => run.timeline.shown.event >= to, generation, MAX_STEP_EVENTS);
 }

@@ -43,7 +43,7 @@ export class RunPersister {
 
   state(): StorageState {
     const { store } = this;
-    if (store.kind === 'memory') return { kind: 'memory', why: store.why ?? 'The browser offers no database here.' };
+    if (store.kind === 'memory') return { kind: 'memory', why: store.why ?? 'Browser storage is not available.' };
     const { commits, rows } = store.counts();
     return { kind: 'indexeddb', commits, rows };
   }
@@ -183,8 +183,8 @@ export class RunPersister {
     this.notify({
       id: 'storage-memory',
       tone: 'warning',
-      title: 'The run goes on in memory only',
-      text: `${why} Nothing is lost as long as this tab is open; save the run as a file to keep it.`,
+      title: 'The run continues in memory only',
+      text: `${why} The run will be lost when this tab closes. Save it as a file to keep it.`,
     });
   }
 

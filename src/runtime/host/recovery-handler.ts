@@ -15,7 +15,7 @@ export const handleRecoveryDetail: RequestHandler<'recovery'> = (context, { node
     const before = moment.world.clone();
     const record = moment.step(timeline.current.journal)!;
     if (!recoveredNodes(nodeStateReaderOf(before).common(record)).includes(node))
-      throw new UserFacingError(`At event ${event} ${formatAddress(node)} does not come back from its disk.`);
+      throw new UserFacingError(`${formatAddress(node)} does not recover from its disk at event ${event}.`);
     const after = moment.world.node(node);
     const steps = protocolPresentationOf(before.config).describeRecovery(diskRowsAtRecovery(before, record, node), after, record);
     return { at: record.at, total: steps.length, steps: steps.slice(from, from + count) };

@@ -40,7 +40,7 @@ describe('the recovery request', () => {
     const page = await HostTestPage.open();
     await page.request('step', { unit: 'event', direction: 1 });
     await expect(page.request('recovery', { node: 2, event: 0, from: 0, count: 10 })).rejects.toThrow(
-      'At event 0 n2 does not come back from its disk.',
+      'n2 does not recover from its disk at event 0.',
     );
     await expect(page.request('recovery', { node: 2, event: 99_999, from: 0, count: 10 })).rejects.toThrow(
       /^There is no event 99999 in this branch/,

@@ -54,7 +54,7 @@ async function replayAndVerify(
     restoreTimeline(run, makeTimelineOptions(watch), () => verifier.hasMismatch || stopped()),
     onProgress,
   );
-  if (stopped()) return errorResult('the opening was stopped.');
+  if (stopped()) return errorResult('opening was canceled.');
   return restored.ok ? ok({ timeline: restored.value, watch, comparison: verifier }) : restored;
 }
 
@@ -115,19 +115,18 @@ function describeNoMatch(file: TraceFile, root: RunBranch): string {
   const found =
     first === undefined
       ? `no digest of “${root.name}”`
-      : `another digest of “${root.name}” after event ${first.event} than this version of Synod comes to`;
-  return `found ${found}; expected one that confirms what the file says.${describeEngineMismatch(file)}`;
+      : `a digest of “${root.name}” after event ${first.event} that differs from the replay`;
+  return `found ${found}; expected a digest that matches the replay.${describeEngineMismatch(file)}`;
 }
 
 function describeTruncation(file: TraceFile, run: Run, t: Timeline, reached: ReadonlyMap<number, number>): string {
   const first = file.run.branches.find((b) => reached.has(b.id))!;
   const dropped = file.run.branches.length - run.branches.length;
-  const branches =
-    dropped === 0 ? '' : ` ${dropped === 1 ? 'One branch' : `${dropped} branches`} that left it later could not be followed.`;
+  const branches = dropped === 0 ? '' : ` ${dropped === 1 ? 'One branch' : `${dropped} branches`} that forked later could not be opened.`;
   const orphaned = file.run.bookmarks.length - t.annotations.bookmarks().length;
   const bookmarks =
-    orphaned === 0 ? '' : ` ${orphaned === 1 ? 'One bookmark lies' : `${orphaned} bookmarks lie`} beyond: what it says is in the notes.`;
-  return `“${first.name}” is the same up to event ${reached.get(first.id)!} and then goes another way than the file says; it was opened up to there.${branches}${bookmarks}${describeEngineMismatch(file)}`;
+    orphaned === 0 ? '' : ` ${orphaned === 1 ? 'One later bookmark was' : `${orphaned} later bookmarks were`} moved to the notes.`;
+  return `The replay of “${first.name}” matches the file only up to event ${reached.get(first.id)!}, so the run ends there.${branches}${bookmarks}${describeEngineMismatch(file)}`;
 }
 
 function describeMissingDigests({ run, digests }: TraceFile): string | null {
@@ -135,7 +134,7 @@ function describeMissingDigests({ run, digests }: TraceFile): string | null {
     const last = digests.get(b.id)?.at(-1)?.event ?? b.forkEvent;
     if (b.tip - last <= MAX_EVENTS_BETWEEN_DIGESTS) continue;
     const from = last === 0 ? '' : ` after event ${last}`;
-    return `The file has no digests of “${b.name}”${from}, so that nothing confirms this part. It was executed from what was done in it.`;
+    return `The file has no digests of “${b.name}”${from}, so this part was replayed from its inputs but could not be verified.`;
   }
   return null;
 }

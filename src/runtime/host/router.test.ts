@@ -176,6 +176,8 @@ describe('a legacy engine run', () => {
       fallback: { title: '', scenario: TEST_SCENARIO, trace: { name: 'a', text: trace, event: null } },
     });
     expect(engineIn((await page.request('save')).text)).toBe(FROZEN);
-    await expect(page.request('fly' as 'pause')).rejects.toThrow(/uses engine \d+, which cannot do that\. Move it to the current engine/);
+    await expect(page.request('fly' as 'pause')).rejects.toThrow(
+      /uses engine \d+, which does not support that\. .*replay the run on the current engine/,
+    );
   });
 });

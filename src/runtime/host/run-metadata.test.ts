@@ -111,7 +111,7 @@ describe('run metadata', () => {
     await put(page, at(page, 1500, 'Later', 'Here it is decided.'));
     const { name, text } = await page.request('save');
     const { note } = await page.request('open-trace', { name, text: text.replace(/("event":2000,"digest":")./, '$1f') });
-    expect(note).toMatch(/the same up to event 1000 .* One bookmark lies beyond: what it says is in the notes\.$/);
+    expect(note).toMatch(/only up to event 1000, .* One later bookmark was moved to the notes\.$/);
     expect(page.run.bookmarks.map((b) => b.event)).toEqual([500]);
     expect(page.run.notes).toBe('Bookmark at event 1500, “Later”: Here it is decided.');
   });

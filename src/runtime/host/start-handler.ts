@@ -63,12 +63,12 @@ async function openFallback(context: HandlerContext, { title, scenario, trace }:
   const { name, text, event } = trace;
   const opened = await timelineFromTrace(context, name, text);
   if (!opened.ok) {
-    const error = `${opened.error} “${title}” begins in its place.`;
+    const error = `${opened.error} “${title}” was opened instead.`;
     context.sender.notice({ id: 'open', tone: 'error', title: `${name} was not opened`, text: error });
     return timelineFromScenario(context, title, scenario);
   }
   const { created, note } = opened.value;
-  if (note !== null) context.sender.notice({ id: 'opened', tone: 'warning', title: `${name} was opened in part`, text: note });
+  if (note !== null) context.sender.notice({ id: 'opened', tone: 'warning', title: `${name} was only partly opened`, text: note });
   if (event === null) return created;
   created.timeline.seek(event);
   return { ...created, at: created.timeline.shown.at };
@@ -80,7 +80,7 @@ async function restoreFromKeyframes(...[context, run, branch, event, past]: Para
     return await restoreRun(context, run, branch, event, past);
   } catch (error) {
     if (!past.isUsed) throw error;
-    console.warn('The moments that were kept of the run cannot be used:', error);
+    console.warn('The stored keyframes cannot be used:', error);
     past.doubt();
     return restoreRun(context, run, branch, event, past);
   }
@@ -105,9 +105,9 @@ async function restoreRun(
   context.sender.opened();
   if (!restored.ok) return { why: restored.error };
   const timeline = restored.value;
-  if (timeline.current.id !== branch) return { why: `The branch ${branch} is not there any more.` };
+  if (timeline.current.id !== branch) return { why: `Branch ${branch} no longer exists.` };
   if (timeline.tipEvent < event)
-    return { why: timeline.stopped() ?? `It ends at event ${timeline.tipEvent}; the stored disks are those of event ${event}.` };
+    return { why: timeline.stopped() ?? `The replay ends at event ${timeline.tipEvent}, but the disks were stored at event ${event}.` };
   return { timeline, watch };
 }
 

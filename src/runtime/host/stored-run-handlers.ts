@@ -27,7 +27,7 @@ export const handleOpenRun: RequestHandler<'open-run'> = (context, { run: runId 
     const { opened, executed } = await openAndReplay(context, (options) => libraryOf(context).open(runId, options));
     if (opened.id !== runId || opened.found.kind !== 'run' || executed === null) {
       await opened.store.close();
-      throw new UserFacingError('That run is not there any more.');
+      throw new UserFacingError('That run no longer exists.');
     }
     await updateRunListEntry(context);
     resumeStoredRun(context, executed, opened, false, null);
@@ -66,7 +66,7 @@ async function withStoredRun<T>(
 ): Promise<T> {
   const { opened, executed } = await openAndReplay(context, (options) => libraryOf(context).open(id, options));
   try {
-    if (opened.id !== id || opened.found.kind !== 'run' || executed === null) throw new UserFacingError('That run is not there any more.');
+    if (opened.id !== id || opened.found.kind !== 'run' || executed === null) throw new UserFacingError('That run no longer exists.');
     if (opened.store.readOnly) throw new UserFacingError('That run is open in another tab.');
     return await task({ opened, run: opened.found.run, timeline: executed.timeline });
   } finally {
@@ -76,7 +76,7 @@ async function withStoredRun<T>(
 
 export const handleRemoveRun: RequestHandler<'remove-run'> = (context, { run: id }) =>
   context.queue.run(async () => {
-    if (context.run?.recorder.id === id) throw new UserFacingError('The run that is open cannot be deleted; open another one first.');
+    if (context.run?.recorder.id === id) throw new UserFacingError('The open run cannot be deleted. Open another run first.');
     // A run whose store does not open can still be deleted.
     const inUse = libraryOf(context).isInUse(id);
     if (await inUse.catch(() => false)) throw new UserFacingError('That run is open in another tab.');

@@ -27,7 +27,7 @@ const WATCHDOG_TICK_MS = 1000;
 const TIMEOUT_TICKS = 60;
 
 let spawnWorker: () => JobWorkerPort = () => {
-  throw new Error('This page has no workers.');
+  throw new Error('This page cannot start background tasks.');
 };
 
 /** Called by the entry point, because the standalone page embeds its worker and the served page loads it from a URL. */

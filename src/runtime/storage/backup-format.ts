@@ -150,7 +150,7 @@ export function parseBackupFile(text: string): ParsedBackupFile | null {
 function damageAfter(lines: readonly string[], n: number, generation: number): string | null {
   for (let later = n + 1; later < lines.length; later++)
     if (hasValidChecksum(lines[later]!, positionKey(generation, later)))
-      return `Line ${n + 1} of the second copy does not fit its checksum; what follows it cannot be used.`;
+      return `Line ${n + 1} of the backup journal has a wrong checksum, so the later lines cannot be used.`;
   return null;
 }
 

@@ -110,12 +110,7 @@ describe('backup journal', () => {
     appendInput(copy, 2, 2, 30);
     files.bytes.set(current(files), files.bytes.get(current(files))!.slice(0, length));
     const f = await found(files);
-    expect([f.whole, events(f), f.cut, f.damage]).toEqual([
-      false,
-      [7, 20],
-      cutAt(20),
-      ['The second copy has 1 of 2 changes of the journal.'],
-    ]);
+    expect([f.whole, events(f), f.cut, f.damage]).toEqual([false, [7, 20], cutAt(20), ['The backup journal has only 1 of 2 changes.']]);
   });
 
   it('stops at a corrupt line and reports it', async () => {
@@ -130,7 +125,7 @@ describe('backup journal', () => {
     files.bytes.set(current(files), changed);
     const f = await found(files);
     expect([f.whole, events(f)]).toEqual([false, [7]]);
-    expect(f.damage[0]).toContain('does not fit its checksum');
+    expect(f.damage[0]).toContain('has a wrong checksum');
   });
 
   it('infers the acknowledged commits from its lines when the commit record is missing', async () => {

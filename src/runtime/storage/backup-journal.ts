@@ -116,7 +116,7 @@ function checkCompleteness(read: ParsedBackupFile, mark: CommitRecord | null): L
   const own = mark !== null && mark.session === copy.head.session ? mark : null;
   const missing = own !== null && own.progress.changes > copy.progress.changes;
   const messages = damage === null ? [] : [damage];
-  if (missing) messages.push(`The second copy has ${copy.progress.changes} of ${own.progress.changes} changes of the journal.`);
+  if (missing) messages.push(`The backup journal has only ${copy.progress.changes} of ${own.progress.changes} changes.`);
   const branchExists = own !== null && copy.branches.some((b) => b.id === own.cut.branch);
   const whole = damage === null && !missing;
   const cut = whole && branchExists ? own.cut : copy.cut;

@@ -141,7 +141,7 @@ async function writeRestoredRun(name: string, content: RunWithoutDisks): Promise
     // Another tab may be importing the same backup file, so do not overwrite an existing run.
     if ((await durable.load({ rows: false })) !== null) return;
     await durable.reset(run, NO_COMMITS);
-    await writeBackupJournal(name, run).catch((thrown: unknown) => console.warn('The restored run has no second copy:', thrown));
+    await writeBackupJournal(name, run).catch((thrown: unknown) => console.warn('The restored run has no backup journal:', thrown));
   } catch (thrown) {
     // An empty database would be listed as an untitled run.
     if (toStorageFailure(thrown).reason === 'quota') indexedDB.deleteDatabase(name);

@@ -25,7 +25,7 @@ export const openInMemoryRunLibrary = (): RunLibrary =>
 function openInMemory({ notice = () => undefined, frozenEngine }: OpenStoreOptions): Promise<OpenedStore> {
   const store = new PersistentStore({
     durable: makeMemoryDatabase(),
-    why: 'A stand-alone page keeps nothing; save the run as a file to keep it.',
+    why: 'A standalone page does not store runs. Save the run as a file to keep it.',
     frozenEngine,
     token: 'alone',
     tabs: NOOP_TAB_COORDINATOR,

@@ -2,16 +2,14 @@
 import { StorageFailure, type StorageFailureReason } from './run-database.ts';
 
 const MESSAGES: Readonly<Record<StorageFailureReason, string>> = {
-  quota: 'The browser’s storage for this site is full; free some space, then try again. What was stored before is safe.',
-  blocked:
-    'The browser did not give out the stored run in time. Another tab or window may hold it: close the other tabs of this page, then try again.',
-  newer: 'The run was stored by a newer version of Synod. Load the page again to get that version.',
-  closed:
-    'The connection to the stored run was closed by the browser or by another tab; opening it again helps. What was stored before is safe.',
-  aborted: 'The browser cancelled a write to the stored run; nothing of that write is stored, and what was stored before is safe.',
-  unavailable: 'The browser does not let this page store anything: its settings block the data of this site, or its own files are damaged.',
-  'read-only': 'The run is open in another tab, which is the only one that may change it.',
-  taken: 'Another tab has gone on with the run.',
+  quota: 'The browser’s storage for this site is full. Free some space, then try again. Data that is already stored is safe.',
+  blocked: 'Opening the stored run timed out. Another tab or window may be using it. Close the other Synod tabs, then try again.',
+  newer: 'The run was stored by a newer version of Synod. Reload the page to get that version.',
+  closed: 'The browser or another tab closed the connection to the stored run. Open the run again. Data that is already stored is safe.',
+  aborted: 'The browser canceled a write to the stored run. That write was not saved, but earlier data is safe.',
+  unavailable: 'The browser does not let this page store anything. Either its settings block site data, or its storage is damaged.',
+  'read-only': 'The run is open in another tab. Only that tab can change it.',
+  taken: 'Another tab has taken over the run.',
   unknown: 'The stored run could not be written.',
 };
 
@@ -34,7 +32,7 @@ export function toStorageFailure(thrown: unknown): StorageFailure {
   const reason = REASONS[name] ?? 'unknown';
   if (reason !== 'unknown') return makeStorageFailure(reason);
   const detail = isNamed(thrown) ? (thrown.message ?? '') : String(thrown);
-  const message = `${MESSAGES.unknown.slice(0, -1)}: ${detail || name || 'the browser does not say why'}.`;
+  const message = `${MESSAGES.unknown.slice(0, -1)}: ${detail || name || 'the browser gave no reason'}.`;
   return new StorageFailure('unknown', message.replace('..', '.'));
 }
 

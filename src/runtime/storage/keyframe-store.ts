@@ -197,7 +197,7 @@ export class KeyframeStore {
   }
 
   private logFailure(thrown: unknown): void {
-    console.warn(`Moments of the run are not kept; it is executed again when it is opened: ${toStorageFailure(thrown).message}`);
+    console.warn(`Keyframes are not stored, so the run will be replayed when it is opened: ${toStorageFailure(thrown).message}`);
   }
 }
 

@@ -8,138 +8,139 @@ const restarted = (text: string): Notice => notice('error', 'restarted', 'The no
 
 const formatNodes = (nodes: readonly NodeId[]): string => nodes.map(formatAddress).join(', ');
 const joinDamage = (messages: readonly string[]): string => messages.slice(0, 4).join(' ');
-const REBUILT_TEXT =
-  'It was executed again from the second copy of its journal, which brought back every disk, and the rows were written anew; nothing that was acknowledged is lost.';
+const REBUILT_TEXT = 'Synod replayed the run from its backup journal and restored every disk. No acknowledged data was lost.';
 
 export const STORAGE_NOTICES = {
-  rebuiltFromNothing: (title: string) => rebuilt(`The browser had lost all that IndexedDB held of “${title}”. ${REBUILT_TEXT}`),
-  rebuiltFromBehind: (title: string) =>
-    rebuilt(`IndexedDB held an earlier state of “${title}” than the one that had been acknowledged. ${REBUILT_TEXT}`),
+  rebuiltFromNothing: (title: string) => rebuilt(`The browser lost the IndexedDB data of “${title}”. ${REBUILT_TEXT}`),
+  rebuiltFromBehind: (title: string) => rebuilt(`The IndexedDB data of “${title}” was out of date. ${REBUILT_TEXT}`),
   rebuiltFromUnreadable: (title: string, why: string) =>
-    rebuilt(`What IndexedDB held of “${title}” could not be read. ${why} ${REBUILT_TEXT}`),
+    rebuilt(`The IndexedDB data of “${title}” could not be read. ${why} ${REBUILT_TEXT}`),
   rebuiltInMemory: (title: string, why: string) =>
     notice(
       'warning',
       'rebuilt',
       'The run was rebuilt in memory',
-      `${why} “${title}” was executed again from the second copy of its journal; its disks are in memory only.`,
+      `${why} “${title}” was replayed from its backup journal. Its disks are in memory only.`,
     ),
   rowsRebuilt: (nodes: readonly NodeId[]) =>
     notice(
       'warning',
       'rows-rebuilt',
-      `${formatNodes(nodes)}: stored rows rebuilt`,
-      `Stored rows of ${formatNodes(nodes)} were missing or damaged. The journal is whole: the run was executed again, which gave those disks back to the byte, and the rows were written anew. The other disks equal their stored rows.`,
+      `${formatNodes(nodes)}: stored records rebuilt`,
+      `Stored records of ${formatNodes(nodes)} were missing or damaged. The journal is intact, so Synod replayed the run and restored them exactly. The other disks were not affected.`,
     ),
   journalRepaired: (damage: readonly string[]) =>
     notice(
       'warning',
       'journal-mended',
-      'The journal was mended',
-      `${joinDamage(damage)} The journal was taken from the second copy, the disks equal their stored rows, and all was written anew.`,
+      'The journal was repaired',
+      `${joinDamage(damage)} Synod restored the journal from the backup journal. The disks were not affected.`,
     ),
   metadataRepaired: (backupIntact: boolean) =>
     notice(
       'warning',
       'about-mended',
-      'Notes and bookmarks were mended',
-      `What was written about the run could not be read from IndexedDB. It was taken from the second copy${backupIntact ? '; nothing of it is lost.' : ', which is damaged itself: the latest changes may be missing.'}`,
+      'Notes and bookmarks were restored',
+      `The notes and bookmarks could not be read from IndexedDB, so Synod restored them from the backup journal. ${backupIntact ? 'Nothing was lost.' : 'The backup journal is also damaged, so the latest changes may be missing.'}`,
     ),
   metadataLost: () =>
     notice(
       'error',
       'about-gone',
       'Notes and bookmarks are lost',
-      'What was written about the run could not be read from IndexedDB, and there is no second copy to take it from. The run itself is whole.',
+      'The notes and bookmarks could not be read from IndexedDB, and there is no backup journal. The run itself is intact.',
     ),
   journalTruncated: (damage: readonly string[]) =>
     notice(
       'error',
       'journal-short',
       'The end of the run is lost',
-      `${joinDamage(damage)} IndexedDB could not help, so that the run goes on from the last moment before which nothing is missing.`,
+      `${joinDamage(damage)} IndexedDB does not have the missing part, so the run continues from the last intact event.`,
     ),
   commitsLost: (commits: number) =>
     notice(
       'error',
       'commits-lost',
       'The end of the run is lost',
-      `The ${commits === 1 ? 'last commit was' : `last ${commits} commits were`} acknowledged, and neither IndexedDB nor the second copy has ${commits === 1 ? 'it' : 'them'} any more. The run goes on from the last moment that is whole, the same one for every node.`,
+      `The ${commits === 1 ? 'last commit was' : `last ${commits} commits were`} acknowledged, but neither IndexedDB nor the backup journal has ${commits === 1 ? 'it' : 'them'}. All nodes continue from the last intact event.`,
     ),
   journalGone: (damage: readonly string[]) =>
     restarted(
-      `${joinDamage(damage)} Neither copy of the journal is whole, so that the run cannot be executed again. A new run begins in which every node recovers from its stored disk alone, with the settings of the old run’s beginning.`,
+      `${joinDamage(damage)} Both copies of the journal are damaged, so the run cannot be replayed. Synod started a new run with the original settings, in which every node recovers from its stored disk.`,
     ),
   notReplayed: (why: string) =>
-    restarted(
-      `The stored run could not be executed again: ${why} A new run begins in which every node recovers from its stored disk alone.`,
-    ),
+    restarted(`The stored run could not be replayed: ${why} Synod started a new run in which every node recovers from its stored disk.`),
   differs: (nodes: readonly NodeId[]) =>
     restarted(
-      `Executed again, the run does not give the rows that ${formatNodes(nodes)} had stored, as happens when this version of Synod works differently from the one that wrote them. The stored rows count: a new run begins in which every node recovers from its stored disk alone.`,
+      `The replay does not match the stored records of ${formatNodes(nodes)}. This can happen if another version of Synod wrote them. Synod started a new run in which every node recovers from its stored disk.`,
     ),
   diskLost: (nodes: readonly NodeId[]) =>
     notice(
       'error',
       'disk-lost',
       `${formatNodes(nodes)}: disk lost`,
-      `Stored rows of ${formatNodes(nodes)} are missing or damaged and nothing is left to rebuild them from. What ${nodes.length === 1 ? 'it' : 'they'} had promised is unknown, so that ${nodes.length === 1 ? 'it never votes' : 'they never vote'} again under the old identity (rule D8).`,
+      `Stored records of ${formatNodes(nodes)} are missing or damaged and cannot be rebuilt. A node that has lost its promises must never vote again under its old identity (rule D8).`,
     ),
   notRebuilt: (title: string, why: string) =>
-    notice('error', 'not-rebuilt', 'The run could not be rebuilt', `The second copy of “${title}” could not be executed again: ${why}`),
+    notice('error', 'not-rebuilt', 'The run could not be rebuilt', `The backup journal of “${title}” could not be replayed: ${why}`),
   backupMissing: () =>
     notice(
       'info',
       'second-missing',
-      'The second copy was written anew',
-      'The second copy of the journal was not there. IndexedDB is whole, and the second copy was written from it.',
+      'The backup journal was rebuilt',
+      'The backup journal was missing. Synod rebuilt the backup journal from IndexedDB, which is intact.',
     ),
   backupDamaged: (damage: readonly string[]) =>
     notice(
       'info',
       'second-damaged',
-      'The second copy was written anew',
-      `${joinDamage(damage)} IndexedDB is whole, and the second copy was written from it.`,
+      'The backup journal was rebuilt',
+      `${joinDamage(damage)} Synod rebuilt the backup journal from IndexedDB, which is intact.`,
     ),
   bothGone: (title: string) =>
     notice(
       'error',
       'both-gone',
       'The stored run is gone',
-      `“${title}” was kept in this browser, and both IndexedDB and the second copy are empty now: the site’s data was cleared, or the browser lost it. The nodes are not taken for new ones; another run begins.`,
+      `“${title}” was stored in this browser, but both IndexedDB and the backup journal are empty. The site’s data was cleared or lost. Synod started a new run.`,
     ),
   outOfReach: (title: string, why: string) =>
     notice(
       'error',
       'out-of-reach',
-      'The stored run cannot be reached',
-      `“${title}” was kept in this browser. ${why} Another run begins, in memory.`,
+      'The stored run is not accessible',
+      `“${title}” was stored in this browser. ${why} Synod started a new run in memory.`,
     ),
   unreadable: (why: string) =>
     notice(
       'error',
       'unreadable',
       'The stored run cannot be read',
-      `${why} There is no second copy to rebuild it from; another run begins.`,
+      `${why} There is no backup journal to rebuild the run from, so Synod started a new run.`,
     ),
   laterGone: (title: string) =>
-    notice('error', 'later-gone', 'A later run is gone', `“${title}” was begun after the run that was found, and nothing of it is left.`),
+    notice(
+      'error',
+      'later-gone',
+      'A later run is gone',
+      `“${title}” was started after the run that is now open, but all of its data is lost.`,
+    ),
   noBackup: (why: string) =>
-    notice('info', 'no-second', 'No second copy', `${why} If the browser loses what IndexedDB holds, the run is gone.`),
+    notice('info', 'no-second', 'No backup journal', `${why} If the browser loses its IndexedDB data, the run cannot be recovered.`),
   inMemory: (why: string) =>
-    notice('warning', 'memory', 'Stored in memory only', `${why} The run is gone when this tab closes; save it as a file to keep it.`),
+    notice('warning', 'memory', 'Stored in memory only', `${why} The run will be lost when this tab closes. Save it as a file to keep it.`),
   readOnly: () =>
     notice(
       'info',
       'read-only',
       'Open in another tab',
-      'The run is open in another tab. Here it can be looked at as it was stored when this tab was opened; nothing can be changed.',
+      'The run is open in another tab. This tab is read-only, and shows the run as it was when this tab was opened.',
     ),
   backupLost: (why: string) =>
     notice(
       'warning',
       'second-lost',
-      'No second copy from now on',
-      `The second copy of the journal could not be written: ${why} The run goes on with IndexedDB alone, until it is opened again.`,
+      'The backup journal has stopped',
+      `The backup journal could not be written: ${why} The run is stored only in IndexedDB until you reopen it.`,
     ),
 } as const satisfies Readonly<Record<string, (...args: never[]) => Notice>>;

@@ -168,7 +168,7 @@ async function openBackup(platform: StoragePlatform): Promise<OpenedBackup> {
     const files = await platform.files();
     if (files === null)
       return unavailableBackup(
-        'This browser gives the page no files of its own here: they need a page that was served securely, and some browsers have none in a private window.',
+        'The browser’s private file system is not available. It requires HTTPS, and some browsers disable it in private windows.',
       );
     const second = await openBackupJournal(files);
     return { second, secondState: second.found === null ? { kind: 'nothing' } : { kind: 'run', found: second.found } };
@@ -181,7 +181,7 @@ async function tryOpenKeyframeTable(platform: StoragePlatform): Promise<Keyframe
   try {
     return await platform.moments();
   } catch (thrown) {
-    console.warn(`No moments of the run are kept: ${toStorageFailure(thrown).message}`);
+    console.warn(`Keyframes are not stored: ${toStorageFailure(thrown).message}`);
     return null;
   }
 }

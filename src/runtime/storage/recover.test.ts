@@ -44,7 +44,7 @@ function second(
   };
 }
 
-const truncatedBackup = second(12, { whole: false, damage: ['The second copy has 1 of 2 changes of the journal.'] });
+const truncatedBackup = second(12, { whole: false, damage: ['The backup journal has only 1 of 2 changes.'] });
 const marker = { session: S1, title: 'Old' };
 
 interface PlanCase {
@@ -229,13 +229,13 @@ describe('replay evaluation', () => {
   it("restores a damaged node's rows exactly and notifies the user", () => {
     const settled = evaluateRecoveryReplay(compare([1]), { ok: true, cut, disks: differingDisks });
     expect(settled).toMatchObject({ act: 'resume', write: true, run: { disks: differingDisks } });
-    expect(settled.act === 'resume' && settled.notices.map((n) => n.title)).toEqual(['n2: stored rows rebuilt']);
+    expect(settled.act === 'resume' && settled.notices.map((n) => n.title)).toEqual(['n2: stored records rebuilt']);
   });
 
   it('restarts from the stored rows when intact rows differ from the replay', () => {
     const settled = evaluateRecoveryReplay(compare([]), { ok: true, cut, disks: differingDisks });
     expect(settled).toMatchObject({ act: 'instead', plan: { act: 'restart', damaged: [], from: { disks } } });
-    expect(settled.act === 'instead' && settled.plan.notices[0]?.text).toContain('does not give the rows that n2 had stored');
+    expect(settled.act === 'instead' && settled.plan.notices[0]?.text).toContain('does not match the stored records of n2');
   });
 
   it('restarts from the disks when the replay fails', () => {

@@ -33,7 +33,7 @@ export function decodeStoredRow(stored: StoredRow): { readonly row: DiskRow; rea
   const { node, lsn, after, text, sum } = stored;
   const bad = (why: string) => ({ row: makeUnreadableRow(lsn), why: `n${node + 1}’s record ${lsn} ${why}` });
   if (typeof text !== 'string' || typeof sum !== 'string') return bad('has no text.');
-  if (sum !== storageChecksum(rowPosition(node, lsn, after), text)) return bad('does not fit its checksum.');
+  if (sum !== storageChecksum(rowPosition(node, lsn, after), text)) return bad('has a wrong checksum.');
   const [, json = text, flaw] = / (torn|damaged)$/.test(text) ? (/^(.*) (torn|damaged)$/s.exec(text) ?? []) : [text, text];
   const record = parseJsonWithSchema(diskRecordSchema, 'record', json);
   if (!record.ok) return bad(`cannot be read: ${record.error}`);

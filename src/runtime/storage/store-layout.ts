@@ -159,7 +159,7 @@ export class StoredRunAssembler {
     for (const row of rows) {
       const { node, lsn, after } = row;
       if (!isNodeIndex(node)) {
-        this.reportDamage(`There are records of a node ${String(node)}, which no cluster has.`);
+        this.reportDamage(`There are records for an unknown node, ${String(node)}.`);
         continue;
       }
       while (this.disks.length <= node) this.disks.push([]);
@@ -178,7 +178,7 @@ export class StoredRunAssembler {
     if (this.texts.length === 0 && this.entries.length === 0 && this.disks.length === 0) return null;
     const header = this.read('header', storedHeaderSchema, 'The stored header');
     if (!header.ok) return { unreadable: header.error };
-    const cut = this.read('cut', storedCutSchema, 'The stored cut');
+    const cut = this.read('cut', storedCutSchema, 'The stored position');
     if (!cut.ok) return { unreadable: cut.error };
     const branches = this.read('branches', branchesSchema, 'The stored list of branches');
     if (!branches.ok) return { unreadable: branches.error };
@@ -200,7 +200,7 @@ export class StoredRunAssembler {
       ...(header.value.needsReplay === true ? { needsReplay: true } : {}),
     };
     if (!branches.value.some((b) => b.id === run.cut.branch))
-      this.damageJournal(`The stored cut is on branch ${run.cut.branch}, which is not stored.`);
+      this.damageJournal(`The stored position is on branch ${run.cut.branch}, which is not stored.`);
     return {
       run,
       progress: cut.value.progress,
@@ -213,17 +213,17 @@ export class StoredRunAssembler {
   private read<T>(key: StoredMetaRecord['key'], schema: v.GenericSchema<unknown, T>, label: string): Result<T> {
     const found = this.texts.find((t) => t.key === key);
     if (found === undefined) return { ok: false, error: `${label} is missing.` };
-    if (found.sum !== storageChecksum(key, String(found.text))) return { ok: false, error: `${label} does not fit its checksum.` };
+    if (found.sum !== storageChecksum(key, String(found.text))) return { ok: false, error: `${label} has a wrong checksum.` };
     return parseJsonWithSchema(schema, label, found.text);
   }
 
   private readAbout(sum: string | null): RunAnnotations | null {
     if (sum === null) return null;
-    const label = 'What was written about the run';
+    const label = 'The run’s metadata';
     const read = this.read('about', annotationsSchema, label);
     if (read.ok && this.texts.find((t) => t.key === 'about')!.sum === sum) return read.value;
     this.aboutWhole = false;
-    this.reportDamage(read.ok ? `${label} is of another moment than the rest.` : read.error);
+    this.reportDamage(read.ok ? `${label} is out of sync with the rest of the run.` : read.error);
     return null;
   }
 
@@ -240,7 +240,7 @@ export class StoredRunAssembler {
     for (const entry of this.entries) {
       const branchEntries = journal.get(entry.branch);
       if (branchEntries === undefined || entry.n !== branchEntries.length) {
-        this.damageJournal(`The journal of branch ${entry.branch} has an entry ${entry.n + 1} that does not follow the one before it.`);
+        this.damageJournal(`Entry ${entry.n + 1} of the journal of branch ${entry.branch} is out of sequence.`);
         continue;
       }
       const read = readEntry(entry);
@@ -267,7 +267,7 @@ export class StoredRunAssembler {
   // Caps the number of messages, since a long list does not help the user.
   private reportDamage(why: string): void {
     if (this.damage.length < MAX_DAMAGE_MESSAGES) this.damage.push(why);
-    else if (this.damage.length === MAX_DAMAGE_MESSAGES) this.damage.push('More is damaged than is listed here.');
+    else if (this.damage.length === MAX_DAMAGE_MESSAGES) this.damage.push('Further damage is not listed.');
   }
 }
 
@@ -280,7 +280,7 @@ export const isNodeIndex = (node: unknown): node is number =>
 function readEntry(entry: StoredJournalEntry): Result<InputJournalEntry> {
   const label = `Entry ${entry.n + 1} of the journal of branch ${entry.branch}`;
   if (entry.sum !== storageChecksum(`journal ${entry.branch} ${entry.n}`, String(entry.text)))
-    return { ok: false, error: `${label} does not fit its checksum.` };
+    return { ok: false, error: `${label} has a wrong checksum.` };
   return parseJsonWithSchema(journalEntrySchema, label, entry.text);
 }
 

@@ -162,7 +162,7 @@ describe('recovery from data loss', () => {
     await tamper();
     const after = await machine.start();
     expect(after.found).toMatchObject({ kind: 'run', rebuilt: true, lostDisks: [] });
-    expect(after.found.notices.map((n) => n.title)).toEqual(['n2: stored rows rebuilt']);
+    expect(after.found.notices.map((n) => n.title)).toEqual(['n2: stored records rebuilt']);
     await expectSameRun(after, before);
   });
 

@@ -42,7 +42,7 @@ export function* describeRunAsText(source: TraceOperationInput, { events }: { re
   if (violationCause !== null) yield toPart(`${formatViolationCause(violationCause)}\n`);
   if (different !== null)
     yield toPart(
-      `The file has another digest after event ${different}: from there on this is not the run that was saved.${describeEngineMismatch(file!)}\n`,
+      `The digest after event ${different} differs from the file, so the replay no longer matches the saved run.${describeEngineMismatch(file!)}\n`,
     );
   return { sound: broken === null && different === null, faultNotices: notices };
 }

@@ -61,7 +61,7 @@ function fromTrace(traces: TraceOperations, challenge: GradingChallenge): TraceG
   return function* (source) {
     const mismatch = isTraceText(source.text)
       ? checkChallengeStartState(openTraceOrScenario(source).course, start)
-      : 'It is a scenario; expected a saved run.';
+      : 'The file is a scenario; expected a saved run.';
     if (mismatch !== null) throw new UserFacingError(mismatch);
     return yield* withStartComparison(grade(source), () => '');
   };

@@ -73,10 +73,10 @@ export function describeGoalResults(goals: TraceGrade['goals']): string {
 // Returns why the run's configuration or initial inputs differ from the challenge's, or null if they match. The engines may differ.
 export function checkChallengeStartState({ header, journal, events }: FlattenedRun, from: ChallengeStart): string | null {
   if (!sameJson([toStoredConfig(header.config), header.disks], [toStoredConfig(from.header.config), from.header.disks]))
-    return 'It starts from another configuration than the challenge’s scenario.';
+    return 'The run starts with different settings from the assignment.';
   const before = journal.filter((e) => e.event < from.startEvent);
   if (events < from.startEvent || !sameJson(before, from.journal))
-    return `Its first ${from.startEvent} events are not those of the challenge’s scenario.`;
+    return `The first ${from.startEvent} events differ from those of the assignment.`;
   return null;
 }
 
@@ -98,5 +98,5 @@ function* checkGoals(
 // A mismatch caused by a different engine is not evidence of tampering.
 const describeDigestMismatch = (event: number, other: string): string =>
   other === ''
-    ? `Its digest after event ${event} differs: what it says is not what happens.`
-    : `It cannot be judged: it runs another way from event ${event} at the latest.${other}`;
+    ? `The digest after event ${event} differs, so the file does not match its replay.`
+    : `The run cannot be graded, because its replay diverges at or before event ${event}.${other}`;

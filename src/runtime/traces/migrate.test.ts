@@ -34,7 +34,7 @@ const migrated = names.map((name) => ({ name, ...runToCompletion(migrateTrace(re
 describe('migrating a run', () => {
   it('from a frozen engine gives a valid current run and reports the differences', () => {
     for (const { name, text, parts, says } of migrated) {
-      const expectedSummary = parts === null ? 'every event is the same' : `“.+” goes another way from event ${parts} on`;
+      const expectedSummary = parts === null ? 'every event is the same' : `“.+” diverges at event ${parts}`;
       expect([name, says]).toEqual([name, expect.stringMatching(new RegExp(`^On engine ${ENGINE_VERSION} ${expectedSummary}\\.`))]);
       expect([name, runToCompletion(currentTraceOperations.verify({ name, text }))]).toEqual([
         name,
@@ -55,7 +55,7 @@ describe('migrating a run', () => {
     for (const source of migrated) {
       const { name } = source;
       const { text, parts, says } = runToCompletion(later.move(source, currentTraceOperations));
-      expect([name, says]).toEqual([name, expect.stringMatching(/^On engine \d+ “.+” goes another way from event \d+ on\./)]);
+      expect([name, says]).toEqual([name, expect.stringMatching(/^On engine \d+, “.+” diverges at event \d+\./)]);
       expect(parts).not.toBeNull();
       expect(text).toContain(`"engine":${ENGINE_VERSION + 1},`);
       expect([name, runToCompletion(later.verify({ name, text }))]).toEqual([name, { equal: true, says: expect.stringMatching(/^equal/) }]);

@@ -212,11 +212,11 @@ function buildResult(run: Run, branches: readonly BranchMigration[]): MigrationR
   const summary =
     first === null
       ? `On engine ${ENGINE_VERSION} every event is the same.`
-      : `On engine ${ENGINE_VERSION} “${first.old.name}” goes another way from event ${first.parts} on.`;
+      : `On engine ${ENGINE_VERSION}, “${first.old.name}” diverges at event ${first.parts}.`;
   const actions =
     leftOut === 0
       ? ''
-      : ` ${leftOut === 1 ? 'One input' : `${leftOut} inputs`} could not take effect there and ${leftOut === 1 ? 'is' : 'are'} left out.`;
+      : ` ${leftOut === 1 ? 'One input' : `${leftOut} inputs`} could not be applied and ${leftOut === 1 ? 'was' : 'were'} skipped.`;
   return {
     text: writeTrace(migrated, new Map(branches.map((b) => [b.old.id, b.digests]))),
     parts: first?.parts ?? null,

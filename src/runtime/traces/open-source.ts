@@ -23,7 +23,7 @@ export interface OpenedTraceOrScenario {
 export function openTraceOrScenario({ name, text, branch = null }: TraceOperationInput, print?: LinePrinter): OpenedTraceOrScenario {
   if (isTraceText(text)) return openedBranch(name, readTraceOrThrow({ name, text }), branch);
   if (looksLikeVectorClockLog(text))
-    throw new UserFacingError(`${name} is the log of another program; expected a run. "export ${name} --format svg" draws it.`);
+    throw new UserFacingError(`${name} is the log of another program; expected a run. To draw it, use "export ${name} --format svg".`);
   if (branch !== null) throw new UserFacingError(`${name} is a scenario and has no branches; expected a trace for --branch.`);
   const opened = loadAndSetUpScenario(text, undefined, print);
   if (!opened.ok) throw new UserFacingError(`${name}: ${opened.error}`);

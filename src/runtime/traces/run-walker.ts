@@ -48,8 +48,8 @@ class RunWalker implements RunCursor {
   to(event: EventNumber, report: ProgressCallback): void {
     assert(event >= this.event, 'a walk goes on, never back', { event, at: this.event });
     while (this.event < event) {
-      if (this.event % EVENTS_PER_REPORT === 0) report('Executing the run again', this.event, event);
-      if (this.on() === null) throw new UserFacingError(`The run ends at event ${this.event}; expected it to go on to event ${event}.`);
+      if (this.event % EVENTS_PER_REPORT === 0) report('Replaying the run', this.event, event);
+      if (this.on() === null) throw new UserFacingError(`The run ends at event ${this.event}; expected at least ${event} events.`);
     }
   }
 

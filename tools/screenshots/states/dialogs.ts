@@ -62,10 +62,10 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
   'dialog-export-film': async (t) => void (await openExportDialog(t, 'Film')),
   'dialog-export-film-end': async (t) => scrollToEnd(await openExportDialog(t, 'Film')),
   'dialog-export-page': async (t) => void (await openExportDialog(t, 'Stand-alone page')),
-  'dialog-export-text': async (t) => void (await openExportDialog(t, 'Event lines')),
+  'dialog-export-text': async (t) => void (await openExportDialog(t, 'Event log')),
   'dialog-export-metrics': async (t) => void (await openExportDialog(t, 'Metrics')),
   'dialog-export-done': async (t) => {
-    const dialog = await openExportDialog(t, 'Event lines');
+    const dialog = await openExportDialog(t, 'Event log');
     await dialog.getByRole('button', { name: 'Export', exact: true }).click();
     await expect(dialog.getByRole('status')).toContainText('is in your downloads');
   },

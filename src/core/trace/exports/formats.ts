@@ -22,10 +22,10 @@ export interface ExportFormat {
 export const EXPORT_FORMATS = [
   {
     id: 'events',
-    title: 'Event lines',
+    title: 'Event log',
     extension: '.jsonl',
     mime: 'application/x-ndjson',
-    sentence: 'Every fact of the run as a JSON object a line, for a checker that knows nothing of Synod.',
+    sentence: 'Every event of the run as JSON lines, for an independent checker.',
     inspectsState: true,
   },
   {
@@ -33,7 +33,7 @@ export const EXPORT_FORMATS = [
     title: 'ShiViz log',
     extension: '.shiviz.log',
     mime: 'text/plain',
-    sentence: 'Every event with its vector clock, for ShiViz, which draws who knew what when.',
+    sentence: 'Every event with its vector clock, for ShiViz, which draws the happens-before relation.',
   },
   {
     id: 'chrome',
@@ -47,7 +47,7 @@ export const EXPORT_FORMATS = [
     title: 'Mermaid diagram',
     extension: '.mmd',
     mime: 'text/plain',
-    sentence: 'A stretch of the run as a sequence diagram, as long as Mermaid reads it.',
+    sentence: 'Part of the run as a sequence diagram, up to Mermaid’s size limit.',
     startsAnywhere: true,
   },
   {
@@ -55,21 +55,21 @@ export const EXPORT_FORMATS = [
     title: 'Client history',
     extension: '.history.jsonl',
     mime: 'application/x-ndjson',
-    sentence: 'What the clients asked and were answered, as JSON lines, for a checker of linearizability such as Porcupine.',
+    sentence: 'Client requests and replies as JSON lines, for a linearizability checker such as Porcupine.',
   },
   {
     id: 'edn',
     title: 'Client history, EDN',
     extension: '.edn',
     mime: 'application/edn',
-    sentence: 'The same as reads and writes in EDN, for Knossos and Jepsen’s checkers, by their model multi-register.',
+    sentence: 'Client reads and writes in EDN, for the multi-register model of Knossos and Jepsen.',
   },
   {
     id: 'itf',
     title: 'ITF trace',
     extension: '.itf.json',
     mime: 'application/json',
-    sentence: 'Ballots, promises, votes, what is chosen and messages, a state at each change, for Apalache and other tools of TLA+.',
+    sentence: 'One state per change, with ballots, promises, votes, chosen values and messages, for Apalache and other TLA+ tools.',
     inspectsState: true,
   },
   {
@@ -77,7 +77,7 @@ export const EXPORT_FORMATS = [
     title: 'Metrics',
     extension: '.csv',
     mime: 'text/csv',
-    sentence: 'A row of counts and latencies for each stretch of virtual time, for a spreadsheet.',
+    sentence: 'One row of counts and latencies per interval of simulated time, for a spreadsheet.',
     hasStretches: true,
   },
 ] as const satisfies readonly ExportFormat[];
@@ -90,5 +90,5 @@ export function unsupportedExportError(id: string, config: WorldConfig): string 
   if (protocolInfoOf(config).supportsStateExports || all.find((f) => f.id === id)?.inspectsState !== true) return null;
   const others = all.filter((f) => f.inspectsState !== true).map((f) => f.id);
   const titles = Object.values(PROTOCOL_CATALOG).flatMap((p) => (p.supportsStateExports ? [p.texts.title] : []));
-  return `The format “${id}” describes ${titles.join(' and ')}, and this run is of ${protocolUiTextsOf(config).title}; expected one of ${others.join(', ')}.`;
+  return `The format “${id}” supports only ${titles.join(' and ')}, but this run uses ${protocolUiTextsOf(config).title}; expected one of ${others.join(', ')}.`;
 }

@@ -63,7 +63,7 @@ describe('engine 3', () => {
     const result = await grade(assignment, run);
     expect(result).toMatchObject({ verdict: 'failed', acts: 1, why: 'Not reached: leader n1.' });
     expect(result).toEqual(await grade(`${goals}\nfrom below\n${START}`, run));
-    expect((await grade(assignment, await onEngine3(START.replace('crash', 'pause') + SOLUTION))).why).toMatch(/^Its first/);
+    expect((await grade(assignment, await onEngine3(START.replace('crash', 'pause') + SOLUTION))).why).toMatch(/^The first/);
   });
 
   it('does not pass a run that violates an invariant with all rules on, unless the challenge names the engine', async () => {

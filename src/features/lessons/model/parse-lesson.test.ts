@@ -111,7 +111,7 @@ describe('parseLesson', () => {
         .map(() => expect.any(String)),
     ]);
     expect(errorsAfterEdit('run until leader n1', 'run untl leader n1')).toEqual([
-      '12: Found “untl”; expected a time, as 150us, 3ms or 2s.',
+      '12: Found “untl”; expected a time, such as 150us, 3ms or 2s.',
     ]);
     expect(errorsAfterEdit('crash n1\nrun', 'crash n7\nrun')).toEqual(['36: Found “n7”; expected a node, n1 to n3.']);
     expect(errorsAfterEdit('- [x] No', '- [ ] No')).toEqual([expect.stringMatching(/^25: No option is marked as correct/)]);

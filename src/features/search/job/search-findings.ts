@@ -48,8 +48,7 @@ export function toReplayableCounterexample(o: FuzzSeedOutcome, small: FailingRun
   const title = minimizedRunTitle(small, o.seed);
   const written = violatingRunToScenario(small, title);
   const opened = written.ok ? loadAndSetUpScenario(written.value) : written;
-  if (!written.ok || !opened.ok)
-    return { small: null, play: asTrace(o, title.replace(', made smaller', ''), opened.ok ? '' : opened.error) };
+  if (!written.ok || !opened.ok) return { small: null, play: asTrace(o, title.replace(', minimized', ''), opened.ok ? '' : opened.error) };
   const { startAt, violation, header, journal } = opened.value;
   return {
     small: toViolationFrame(violation === null ? small : { header, journal, violation }, o.seed),

@@ -284,7 +284,7 @@ export const STORAGE_CONTRACT_CASES: readonly StorageContractCase[] = [
       await subject.tamper('rows', [1, 2], { ...row, text: row.text.replace('"round":1', '"round":7') } satisfies StoredRow);
       const found = await reopenAndLoad(subject);
       assertJsonEqual([found.damagedNodes, found.run.disks[1]![1]!.flaw, found.journalWhole], [[1], 'damaged', true], 'the damage');
-      assertJsonEqual(found.run.damage, ['n2’s record 2 does not fit its checksum.'], 'the sentence');
+      assertJsonEqual(found.run.damage, ['n2’s record 2 has a wrong checksum.'], 'the sentence');
     },
   },
   {
