@@ -25,9 +25,8 @@ test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 async function prepareTeacherRun(lab: LabPage): Promise<string> {
   const { page } = lab;
   await lab.openPaused();
-  await page.getByRole('navigation', { name: 'Drawers' }).getByRole('button', { name: 'This run' }).focus();
-  await page.keyboard.press('Enter');
-  const runDrawer = lab.drawer('This run');
+  await page.keyboard.press('Shift+Digit9');
+  const runDrawer = lab.drawer('Notes and bookmarks');
   await runDrawer.getByLabel('Author').focus();
   await page.keyboard.type('A. Teacher');
   await runDrawer.getByLabel('Notes').focus();
@@ -55,7 +54,7 @@ async function submitAsStudent(browser: Browser, link: string, author: string, s
     await lab.open(link);
     await lab.waitUntilPaused();
     await expect(findPageText(lab.page, QUESTION).first()).toBeVisible();
-    const runDrawer = await lab.openDrawer('This run');
+    const runDrawer = await lab.openDrawer('Notes and bookmarks');
     await expect(runDrawer.getByLabel('Notes')).toHaveValue(NOTES);
     await runDrawer.getByLabel('Author').fill(author);
     await runDrawer.getByLabel('Author').blur();

@@ -20,7 +20,8 @@ async function followLink(lab: LabPage, link: string): Promise<void> {
 
 test('one click compares leader placements, and the link and the CLI reproduce the result', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openPaused();
-  await lab.button('Compare regions and protocols').click();
+  await lab.choose('Analyze', 'Compare');
+  await lab.button(/^Compare regions and protocols/).click();
   const dialog = page.getByRole('dialog', { name: 'Compare' });
   const answer = dialog.getByRole('status');
   await expect(answer).toContainText('Partly. A leader in the middle, East US, commits in');
@@ -85,7 +86,7 @@ test('a link reproduces a sweep', async ({ lab, page }) => {
 test('a link reproduces an exploration', async ({ lab, page }) => {
   await lab.openWorld('title One candidate\ncluster 3 clients=0 window=1 alpha=1\ntimeout n1');
   await page.keyboard.press('Shift+V');
-  const drawer = lab.drawer('What can still happen?');
+  const drawer = lab.drawer('Model checker');
   await drawer.getByRole('radiogroup', { name: 'Time-outs' }).getByRole('radio', { name: '0' }).click();
   await drawer.getByRole('textbox', { name: /^Can this still happen/ }).fill('leader n3');
   await page.keyboard.press('Enter');

@@ -54,7 +54,7 @@ for (const { name, worlds, tag } of WORLD_SETS) {
         const digests = new Map([[1, [{ event: finalState.event, digest: finalState.world.digest() }]]]);
         const before = (await lab.run()).id;
         const choosing = page.waitForEvent('filechooser');
-        await lab.button('Open a saved run').click();
+        await lab.choose('Scenarios', 'Open a file');
         await (
           await choosing
         ).setFiles({ name: 'run.synod.json', mimeType: 'application/json', buffer: Buffer.from(writeTrace(run, digests)) });

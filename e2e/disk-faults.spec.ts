@@ -6,7 +6,7 @@ import { HEALTHY_SCENARIO, expect, test, findPageText, type LabPage } from './la
 test('a disk is filled, freed and stalled, and its node crashes at a write', async ({ lab }) => {
   const user = new KeyboardPageDriver(lab);
   await lab.openWorld(HEALTHY_SCENARIO);
-  const drawer = await user.drawer(5, 'Disks');
+  const drawer = await user.drawerFromMenu('Faults', 'Disk faults');
   const faults = drawer.getByRole('list', { name: 'Faults of the disk of n2' });
   await user.choose(drawer.getByRole('radiogroup', { name: 'Whose disk' }), 'n2');
 
@@ -52,7 +52,7 @@ test('a node with a damaged record stays out of the protocol and rejoins under a
 test('a lost disk is detected (D8), and the node rejoins under a new identity, catches up and votes', async ({ lab }) => {
   const user = new KeyboardPageDriver(lab);
   await lab.openWorld(HEALTHY_SCENARIO.replace('cluster 3', 'cluster 5'));
-  const drawer = await user.drawer(5, 'Disks');
+  const drawer = await user.drawerFromMenu('Faults', 'Disk faults');
   await user.choose(drawer.getByRole('radiogroup', { name: 'Whose disk' }), 'n4');
   const faults = drawer.getByRole('list', { name: 'Faults of the disk of n4' });
   await user.press(faults.getByRole('button', { name: 'Crash', exact: true }));
@@ -89,7 +89,7 @@ test(
     await page.keyboard.press('Escape');
     await expect(lab.event(/torn/).first()).toBeVisible();
 
-    const drawer = await user.drawer(5, 'Disks');
+    const drawer = await user.drawerFromMenu('Faults', 'Disk faults');
     await user.choose(drawer.getByRole('radiogroup', { name: 'Whose disk' }), 'n3');
     const faults = drawer.getByRole('list', { name: 'Faults of the disk of n3' });
     await user.press(faults.getByRole('button', { name: 'Crash', exact: true }));
@@ -100,7 +100,7 @@ test(
 
     await user.closeDrawer();
     await user.world('Disk: battery-backed cache');
-    const disks = await user.drawer(5, 'Disks');
+    const disks = await user.drawerFromMenu('Faults', 'Disk faults');
     await user.choose(disks.getByRole('radiogroup', { name: 'Whose disk' }), 'n2');
     await user.press(disks.getByRole('button', { name: 'Fail battery' }));
     await expect(lab.card(2)).toHaveAccessibleName(/battery behind its cache has failed/);
@@ -127,7 +127,7 @@ test('devices and sync policies: unsafe settings are flagged, and the cost of a 
   await user.select(drawer.getByRole('combobox', { name: 'Sync policy' }), /^Background/);
   await expect(drawer.getByRole('note')).toContainText('this is not Paxos');
   await expect(findPageText(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
-  const numbers = await user.drawer(8, 'Numbers');
+  const numbers = await user.drawer(8, 'Metrics');
   await expect(numbers.getByText('All nodes: commands acknowledged, and gone')).toBeVisible();
   await expect(async () => {
     await lab.until(`acknowledged ${(await lab.frame()).counters.acknowledged + 1}`);

@@ -46,9 +46,9 @@ test("Disks: one node's latency can be changed by keyboard and reset", async ({ 
   await expect.poll(async () => (await lab.node(2)).disk.syncMicros).toBe(1_000);
 });
 
-test('Network: the leader can be partitioned off and the partition healed', async ({ lab, page }) => {
+test('Network faults: the leader can be partitioned off and the partition healed', async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
-  const drawer = await lab.openDrawer('Network');
+  const drawer = await lab.openDrawer('Network faults');
   await drawer.getByRole('button', { name: 'Leader alone' }).click();
   await drawer.getByRole('button', { name: 'Cut between the sides' }).click();
   await expect.poll(async () => (await lab.frame()).cuts.length).toBe(4);
@@ -83,9 +83,9 @@ test('Cluster: changing to seven nodes offers a new world', async ({ lab, page }
   await expect(page.locator('[data-card]')).toHaveCount(7);
 });
 
-test('Cluster: disabling a rule needs confirmation and shows a warning', async ({ lab, page }) => {
+test('Break a rule: disabling a rule needs confirmation and shows a warning', async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
-  const drawer = await lab.openDrawer('Cluster');
+  const drawer = await lab.openDrawer('Break a rule');
   await drawer.getByRole('switch', { name: 'Own value' }).click();
   await drawer.getByRole('button', { name: 'Begin the broken world' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Begin it' }).click();
@@ -94,7 +94,7 @@ test('Cluster: disabling a rule needs confirmation and shows a warning', async (
 
 test('Checks: every check is listed, and a broken world stops at the failing one', async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
-  const drawer = await lab.openDrawer('Checks');
+  const drawer = await lab.openDrawer('Invariants');
   for (const id of ['I1', 'I2', 'I3', 'I4', 'I5', 'I6', 'I7', 'I8', 'I9'])
     await expect(drawer.getByText(id, { exact: true })).toBeVisible();
   await lab.world(BUILT_IN_SCENARIOS.find((w) => w.id === 'own-value')!.text);
@@ -106,7 +106,7 @@ test('Checks: every check is listed, and a broken world stops at the failing one
 
 test('Worlds: all are listed, and one from each group opens paused and plays', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openPaused();
-  const drawer = await lab.openDrawer('Worlds');
+  const drawer = await lab.openDrawer('Scenarios');
   expect(BUILT_IN_SCENARIOS.length).toBeGreaterThanOrEqual(8);
   await expect(drawer.locator('.world-open')).toHaveCount(BUILT_IN_SCENARIOS.length);
   for (const world of BUILT_IN_SCENARIOS.filter((w, i) => BUILT_IN_SCENARIOS.findIndex((other) => other.group === w.group) === i))

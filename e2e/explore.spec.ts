@@ -13,7 +13,7 @@ command x=2 to n3
 test('a student explores the possible outcomes and plays each of them', { tag: '@smoke' }, async ({ lab, page }) => {
   await lab.openWorld(DUEL);
   await page.keyboard.press('Shift+V');
-  const drawer = lab.drawer('What can still happen?');
+  const drawer = lab.drawer('Model checker');
   const begin = drawer.getByRole('button', { name: 'Try every order' });
   await expect(begin).toBeFocused();
   await drawer.getByRole('radiogroup', { name: 'Time-outs' }).getByRole('radio', { name: '0' }).click();

@@ -7,7 +7,7 @@ const OTHER_SCENARIO = HEALTHY_SCENARIO.replace('title A calm cluster', 'title A
 /** Clicks Save and returns the downloaded file's name and text. */
 async function save(lab: LabPage): Promise<{ readonly name: string; readonly text: string }> {
   const downloading = lab.page.waitForEvent('download');
-  await lab.button('Save the run as a file').click();
+  await lab.choose('Share', 'Save the run as a file');
   const download = await downloading;
   return { name: download.suggestedFilename(), text: await readFile(await download.path(), 'utf8') };
 }
@@ -15,7 +15,7 @@ async function save(lab: LabPage): Promise<{ readonly name: string; readonly tex
 /** Opens a file through the file picker. */
 async function openViaPicker(lab: LabPage, name: string, text: string): Promise<void> {
   const choosing = lab.page.waitForEvent('filechooser');
-  await lab.button('Open a saved run').click();
+  await lab.choose('Scenarios', 'Open a file');
   await (await choosing).setFiles({ name, mimeType: 'application/json', buffer: Buffer.from(text) });
 }
 

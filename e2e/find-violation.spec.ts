@@ -3,13 +3,13 @@ import { readFile } from 'node:fs/promises';
 import { loadAndSetUpScenario } from '../src/core/scenario/open-scenario.ts';
 import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
-const resultRegion = (lab: LabPage) => lab.drawer('Find a violation').getByRole('region', { name: /does not hold in seed/ });
+const resultRegion = (lab: LabPage) => lab.drawer('Random testing').getByRole('region', { name: /does not hold in seed/ });
 
 test('by keyboard: a rule is disabled, and a violation is found, shrunk, played and flagged', async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   const { keyboard } = page;
   await keyboard.press('v');
-  const drawer = lab.drawer('Find a violation');
+  const drawer = lab.drawer('Random testing');
   const begin = drawer.getByRole('button', {
     name: 'Find a violation',
     exact: true,
@@ -65,7 +65,7 @@ test('by keyboard: a rule is disabled, and a violation is found, shrunk, played 
 test('the result can be saved as a scenario that reproduces the violation', async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('v');
-  const drawer = lab.drawer('Find a violation');
+  const drawer = lab.drawer('Random testing');
   await drawer.getByRole('combobox', { name: 'Rule turned off' }).click();
   await page.getByRole('option', { name: /^Reply early/ }).click();
   await drawer.getByRole('button', { name: 'Find a violation', exact: true }).click();
@@ -80,9 +80,9 @@ test('the result can be saved as a scenario that reproduces the violation', asyn
 
 test('with all rules on, the search reports no violation; it can be stopped, and rejects an invalid seed range', async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
-  const checks = await lab.openDrawer('Checks');
-  await checks.getByRole('radio', { name: 'Search' }).click();
-  const drawer = lab.drawer('Find a violation');
+  const checks = await lab.openDrawer('Invariants');
+  await checks.getByRole('radio', { name: 'Random testing' }).click();
+  const drawer = lab.drawer('Random testing');
   await drawer.getByRole('combobox', { name: 'Rule turned off' }).click();
   await page.getByRole('option', { name: /^None/ }).click();
   const begin = drawer.getByRole('button', {

@@ -140,7 +140,7 @@ test('an assignment is made, solved by three students, and graded from a ZIP', {
   await lab.until('no-op 8'); // Run past the assignment's starting point, to check that the assignment does not reveal later events.
   await page.evaluate((to) => window.synod.seek(to), event);
   await lab.waitForFrame();
-  const runDrawer = await lab.openDrawer('This run');
+  const runDrawer = await lab.openDrawer('Notes and bookmarks');
   await runDrawer.getByLabel('Notes').fill(SECRET);
   await runDrawer.getByLabel('Notes').blur();
   await expect.poll(async () => (await lab.run()).notes).toBe(SECRET);

@@ -71,11 +71,21 @@ export class KeyboardPageDriver {
     for (let n = 0; n < times; n++) await this.page.keyboard.press(key);
   }
 
-  /** Opens a drawer by its position in the rail (Shift+1 to Shift+9). */
+  /** Opens a drawer with Shift+1 to Shift+9. */
   async drawer(position: number, name: string): Promise<Locator> {
     await this.page.keyboard.press(`Shift+Digit${position}`);
     const drawer = this.lab.drawer(name);
     await expect(drawer).toBeVisible();
+    await expect(drawer.locator('.drawer-waiting')).toHaveCount(0);
+    return drawer;
+  }
+
+  /** Opens a drawer from a header menu. */
+  async drawerFromMenu(menu: string, name: string): Promise<Locator> {
+    await this.lab.menuButton(menu).press('ArrowDown');
+    await this.page.getByRole('menuitem', { name: new RegExp(`^${name}`) }).press('Enter');
+    const drawer = this.lab.drawer(name);
+    await expect(drawer.locator('.drawer-body')).toBeFocused();
     await expect(drawer.locator('.drawer-waiting')).toHaveCount(0);
     return drawer;
   }
@@ -87,7 +97,7 @@ export class KeyboardPageDriver {
 
   /** Opens a built-in scenario by searching for its title, and pauses it. */
   async world(title: string): Promise<void> {
-    const drawer = await this.drawer(2, 'Worlds');
+    const drawer = await this.drawer(2, 'Scenarios');
     await this.tabTo(drawer.getByRole('textbox', { name: 'Search the worlds' }));
     await this.page.keyboard.type(title);
     await this.press(drawer.locator('.world-open').filter({ hasText: title }).first());

@@ -90,7 +90,7 @@ test('F6 cycles through regions, Tab through controls, and focus is visible', as
     await page.keyboard.press('F6');
     parts.add(await page.evaluate(() => document.activeElement?.closest<HTMLElement>('[data-part]')?.dataset['part'] ?? ''));
   }
-  expect([...parts]).toEqual(expect.arrayContaining(['header', 'rail', 'stage', 'log', 'events', 'time']));
+  expect([...parts]).toEqual(expect.arrayContaining(['header', 'stage', 'log', 'events', 'time']));
   for (let n = 0; n < 30; n++) {
     await page.keyboard.press('Tab');
     const isFocusVisible = await page.evaluate(() => {
@@ -139,16 +139,15 @@ test('dialogs and drawers take focus and restore it when they close', { tag: '@s
     await expect(dialog).toHaveCount(0);
     await expect(from).toBeFocused();
   };
-  const rail = page.getByRole('navigation', { name: 'Drawers' });
   for (const key of ['?', 'g', 'Shift+S', 'a', 'b', 'Shift+Q', 'Shift+R'])
     await test.step(key, async () => {
-      await rail.getByRole('button', { name: 'Lessons' }).focus();
+      await lab.menuButton('Learn').focus();
       await page.keyboard.press(key);
-      await expectEscapeRestoresFocus(rail.getByRole('button', { name: 'Lessons' }));
+      await expectEscapeRestoresFocus(lab.menuButton('Learn'));
     });
   await page.keyboard.press('Escape');
 
-  const help = rail.getByRole('button', { name: 'Help' });
+  const help = lab.menuButton('Help');
   await help.press('Enter');
   await expect(page.getByRole('group', { name: 'Help, contents' })).toBeFocused();
   const list = lab.drawer('Help').getByRole('button', { name: 'List of keys' });
@@ -161,14 +160,14 @@ test('dialogs and drawers take focus and restore it when they close', { tag: '@s
 test('menus open by click, key or right-click, and return focus to their button', async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   const menu = page.getByRole('menu');
-  const button = page.getByRole('button', { name: /^World: / });
+  const button = lab.menuButton('Scenarios');
   await button.click();
-  await expect(menu).toHaveAccessibleName('World: A calm cluster');
+  await expect(menu).toHaveAccessibleName('Scenarios');
   await expect(button).toHaveAttribute('aria-expanded', 'true');
   await button.click();
   await expect(menu).toHaveCount(0);
   await button.press('ArrowDown');
-  await expect(page.getByRole('menuitem', { name: /^Ready worlds/ })).toBeFocused();
+  await expect(page.getByRole('menuitem', { name: /^Browse scenarios/ })).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(menu).toHaveCount(0);
   await expect(button).toBeFocused();

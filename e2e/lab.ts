@@ -59,6 +59,16 @@ run until leader n1
 run until acknowledged 2
 `;
 
+/** Help is not listed, because it has its own button. */
+const DRAWERS_BY_MENU: Readonly<Record<string, readonly string[]>> = {
+  Learn: ['Lessons', 'Assignments'],
+  Scenarios: ['Scenarios', 'My runs'],
+  Setup: ['Cluster', 'Network', 'Disks', 'Clients'],
+  Faults: ['Node faults', 'Network faults', 'Disk faults', 'Break a rule'],
+  Analyze: ['Invariants', 'Metrics', 'Random testing', 'Model checker'],
+  Teach: ['Notes and bookmarks', 'Write a lesson'],
+};
+
 export class LabPage {
   readonly page: Page;
 
@@ -204,8 +214,22 @@ export class LabPage {
     return this.page.getByRole('complementary', { name });
   }
 
+  menuButton(menu: string): Locator {
+    return this.page.locator('.shell-header, .task-menus').getByRole('button', { name: new RegExp(`^${menu}`) });
+  }
+
+  /** Opens a header menu and clicks the entry that starts with `entry`. */
+  async choose(menu: string, entry: string): Promise<void> {
+    await this.menuButton(menu).click();
+    await this.page.getByRole('menuitem', { name: new RegExp(`^${entry}`) }).click();
+  }
+
+  /** Opens a drawer from its menu, by its title. */
   async openDrawer(name: string): Promise<Locator> {
-    await this.page.getByRole('navigation', { name: 'Drawers' }).getByRole('button', { name }).click();
+    const menu = Object.keys(DRAWERS_BY_MENU).find((key) => DRAWERS_BY_MENU[key]!.includes(name));
+    if (menu === undefined) await this.menuButton(name).click();
+    else await this.choose(menu, name === 'Scenarios' ? 'Browse scenarios' : name);
+    await expect(this.drawer(name)).toBeVisible();
     await expect(this.drawer(name).locator('.drawer-waiting')).toHaveCount(0);
     return this.drawer(name);
   }

@@ -38,8 +38,7 @@ test(
     await prepareSampleLecture(lab);
     const [first, second, third] = (await lab.run()).bookmarks.map((b) => b.event) as [number, number, number];
     const opening = page.waitForEvent('popup');
-    await lab.button('Present').click();
-    await page.getByRole('menuitem', { name: /^Two screens/ }).click();
+    await lab.choose('Teach', 'Present on two screens');
     const audience = await opening;
     const errors = watchErrors(audience);
     await audience.setViewportSize({ width: 1920, height: 1080 });
@@ -200,9 +199,9 @@ test('single-screen mode, stable layout on hover, and reversing each kind of ste
     await page.locator('body').press('Shift+F');
     const presenter = page.getByRole('region', { name: 'Lecture', exact: true });
     await expect(presenter).toContainText('The browser has blocked the window');
-    await page.getByRole('navigation', { name: 'Drawers' }).getByRole('button', { name: 'Worlds' }).click();
+    await lab.openDrawer('Scenarios');
     await lab
-      .drawer('Worlds')
+      .drawer('Scenarios')
       .getByRole('button', { name: /^Three nodes, calm/ })
       .first()
       .click();

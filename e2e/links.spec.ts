@@ -9,7 +9,7 @@ test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
 /** Clicks the copy button and returns the URL from the clipboard. */
 async function copyLink(lab: LabPage): Promise<string> {
-  await lab.button('Copy a link to this run').click();
+  await lab.choose('Share', 'Copy a link to this run');
   await expect(lab.notice('The link is copied')).toBeVisible();
   return lab.page.evaluate(() => navigator.clipboard.readText());
 }
@@ -159,7 +159,7 @@ test('without clipboard access, the link is shown selected in a field', async ({
     navigator.clipboard.write = () => Promise.reject(new DOMException('refused', 'NotAllowedError'));
   });
   await lab.openWorld(HEALTHY_SCENARIO);
-  await lab.button('Copy a link to this run').click();
+  await lab.choose('Share', 'Copy a link to this run');
   const field = page.getByRole('dialog', { name: 'Link to this run' }).getByRole('textbox', { name: 'The link' });
   await expect(field).toHaveValue(/#trace=[\w-]+&event=\d+$/);
   await expect

@@ -13,7 +13,7 @@ const ACCEPTED_VARIANTS =
 
 async function openExpectingError(lab: LabPage, name: string, buffer: Buffer): Promise<string> {
   const choosing = lab.page.waitForEvent('filechooser');
-  await lab.button('Open a saved run').click();
+  await lab.choose('Scenarios', 'Open a file');
   await (await choosing).setFiles({ name, mimeType: 'application/json', buffer });
   const notice = lab.notice(`${name} was not opened`);
   await expect(notice).toBeVisible();
@@ -30,7 +30,7 @@ async function objectPrototypeKeys({ page }: LabPage): Promise<string[][]> {
 test('hostile files are rejected, and the open run is unchanged', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   const downloading = page.waitForEvent('download');
-  await lab.button('Save the run as a file').click();
+  await lab.choose('Share', 'Save the run as a file');
   const good = await readFile(await (await downloading).path(), 'utf8');
   const before = [await lab.digest(), (await lab.frame()).event];
   const files = [...invalidTraceFiles(good)].filter(

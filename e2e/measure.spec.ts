@@ -92,7 +92,7 @@ test('arrow keys move through the time charts bin by bin, and the data is availa
   await lab.openWorld(HEALTHY_SCENARIO);
   await lab.until('acknowledged 40');
   const user = new KeyboardPageDriver(lab);
-  const numbers = await user.drawer(8, 'Numbers');
+  const numbers = await user.drawer(8, 'Metrics');
   const charts = numbers.getByRole('slider', { name: /^Moment shown/ });
   const { at } = await lab.frame();
   await user.tabTo(charts);

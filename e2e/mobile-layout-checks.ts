@@ -74,7 +74,7 @@ function inspectLayout(): string[] {
   const lesson = document.querySelector('.lesson-body');
   if (lesson !== null && isVisible(lesson) && lesson.clientHeight < MIN_LESSON_HEIGHT_PX)
     problems.add(`the lesson’s text has ${lesson.clientHeight} px`);
-  for (const e of root.querySelectorAll('.rail-button'))
+  for (const e of root.querySelectorAll('.task-menu'))
     if (e.scrollWidth > e.clientWidth) problems.add(`${nameOf(e)} is wider than its button`);
 
   const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
@@ -86,7 +86,7 @@ function inspectLayout(): string[] {
     const size = parseFloat(getComputedStyle(element).fontSize);
     if (size < MIN_FONT_PX - 0.1) problems.add(`“${text.slice(0, 30)}” is ${size.toFixed(1)} px high`);
   }
-  for (const e of root.querySelectorAll('.clock-time, .shell-world-title')) {
+  for (const e of root.querySelectorAll('.clock-time, .shell-run-title')) {
     const { left, right, width } = e.getBoundingClientRect();
     if (isVisible(e) && (left < 0 || right > innerWidth || width < 30)) problems.add(`${e.className} is cut off`);
   }

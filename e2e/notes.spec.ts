@@ -19,7 +19,7 @@ const titles = async (lab: LabPage): Promise<string[]> => (await lab.run()).book
 async function annotateRun(lab: LabPage): Promise<void> {
   const { page } = lab;
   await lab.world(HEALTHY_SCENARIO);
-  const drawer = await lab.openDrawer('This run');
+  const drawer = await lab.openDrawer('Notes and bookmarks');
   await expect(drawer.getByText('No bookmarks yet')).toBeVisible();
   await drawer.getByLabel('Author').fill('Ada');
   await drawer.getByLabel('Notes').fill('For the second hour.\nAsk first.');
@@ -60,7 +60,7 @@ test('the author and bookmarks are saved in the file and appear when it is opene
   await lab.openPaused();
   await annotateRun(lab);
   const downloading = page.waitForEvent('download');
-  await lab.button('Save the run as a file').click();
+  await lab.choose('Share', 'Save the run as a file');
   const text = await readFile(await (await downloading).path(), 'utf8');
 
   const student = new LabPage(await browser.newPage({ viewport: { width: 390, height: 844 } }));

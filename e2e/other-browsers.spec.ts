@@ -40,7 +40,7 @@ test('the cluster runs when the page opens, with the same digest as in Node', as
   const time = (): Promise<number> => visit.evaluate(() => window.synod.time());
   const first = await time();
   await pollIgnoringErrors(time).toBeGreaterThan(first);
-  await pollIgnoringErrors(() => visit.text('body')).toContain('saved on this device');
+  await pollIgnoringErrors(() => visit.text('body')).toContain('Saved on this device');
   await visit.openCalmScenario();
   const opened = loadAndSetUpScenario(HEALTHY_SCENARIO);
   if (!opened.ok) throw new Error(opened.error);

@@ -31,8 +31,7 @@ test('after a power failure, every node recovers from its stored disk alone', as
   await lab.openWorld(HEALTHY_SCENARIO);
   await lab.until('acknowledged 6');
   const applied = (await lab.frame()).log.commitIndex;
-  const drawer = await lab.openDrawer('Disks');
-  await drawer.getByRole('button', { name: 'Power failure' }).click();
+  await lab.choose('Faults', 'Power failure');
   await expect(lab.notice('The power failed')).toBeVisible();
   const { nodes, flights } = await lab.frame();
   expect(flights).toEqual([]);
@@ -88,7 +87,7 @@ test('a second tab shows the run read-only and says that it is open elsewhere', 
   await page.goto('');
   await page.waitForFunction(() => window.synod?.ready());
   await expect(findPageText(page, 'Open in another tab.', { exact: true })).toBeVisible();
-  await expect(findPageText(page, 'read-only: open in another tab')).toBeVisible();
+  await expect(findPageText(page, 'Read-only', { exact: true })).toBeVisible();
   expect((await second.digest()).digest).toBe(before.digest);
   await page.keyboard.press('x');
   await expect(second.notice(/not done/)).toBeVisible();
@@ -113,14 +112,13 @@ test('without IndexedDB the run is held in memory, and a notice says so', async 
     });
   });
   await lab.open();
-  await expect(findPageText(page, 'memory only', { exact: true })).toBeVisible();
+  await expect(findPageText(page, 'Not saved', { exact: true })).toBeVisible();
   await expect(lab.notice('Stored in memory only')).toBeVisible();
   await lab.world(HEALTHY_SCENARIO);
   await page.keyboard.press('x');
   await lab.until('leader n2 or leader n3');
   expect((await lab.run()).storage.kind).toBe('memory');
-  const drawer = await lab.openDrawer('Disks');
-  await drawer.getByRole('button', { name: 'Power failure' }).click();
+  await lab.choose('Faults', 'Power failure');
   await lab.until('leader');
 });
 

@@ -36,7 +36,7 @@ test('playback, crashes, the log, events, the inspector and drawers work by touc
   });
 
   await test.step('controls open as a sheet', async () => {
-    await page.getByRole('navigation', { name: 'Drawers' }).getByRole('button', { name: 'Controls' }).tap();
+    await lab.openDrawer('Cluster');
     await page.getByRole('radio', { name: 'Disks' }).tap();
     await expect(findPageText(page, 'Sync latency').first()).toBeVisible();
     await page.getByRole('radio', { name: 'Clients' }).tap();
@@ -106,7 +106,7 @@ test('on every phone and tablet size, nothing overlaps, overflows or is too smal
   await page.getByRole('tab', { name: 'Events' }).tap();
   await page.getByRole('button', { name: /Topics/ }).tap();
   await expectGoodLayout('events and their topics', SMALLEST);
-  await page.getByRole('navigation', { name: 'Drawers' }).getByRole('button', { name: 'Controls' }).tap();
+  await lab.openDrawer('Cluster');
   await expect(page.getByRole('switch').first()).toBeVisible();
   await expectGoodLayout('controls', SMALLEST);
 });

@@ -8,7 +8,7 @@ test('the explorer and the search each show two leaders in one term when servers
   await lab.openWorld('title Two candidates\ncluster 3 exact protocol=raft break=vote-twice\ntimeout n1\ntimeout n3');
 
   await page.keyboard.press('Shift+V');
-  const explorer = lab.drawer('What can still happen?');
+  const explorer = lab.drawer('Model checker');
   await explorer.getByRole('radiogroup', { name: 'Time-outs' }).getByRole('radio', { name: '0' }).click();
   await explorer.getByRole('button', { name: 'Try every order' }).click();
   await expect(explorer.getByText(/^Index 1/)).toBeVisible();
@@ -16,7 +16,7 @@ test('the explorer and the search each show two leaders in one term when servers
   await playsToViolation();
 
   await page.keyboard.press('v');
-  const search = lab.drawer('Find a violation');
+  const search = lab.drawer('Random testing');
   await expect(search.getByRole('radio', { name: 'Raft' })).toBeChecked();
   await search.getByRole('button', { name: 'Find a violation', exact: true }).click();
   await lab.waitForPlayAfter(() => search.getByRole('button', { name: 'Play it' }).click());

@@ -34,11 +34,11 @@ test('reads in each mode are answered and labeled, and the history is linearizab
       if (label !== null) await expect(latest).toContainText(label);
     });
 
-  const numbers = await user.drawer(8, 'Numbers');
+  const numbers = await user.drawer(8, 'Metrics');
   await lab.until('acknowledged 40');
   await expect(numbers.getByRole('table', { name: 'Reads by mode' })).toBeVisible();
 
-  const checks = await user.drawer(7, 'Checks');
+  const checks = await user.drawer(7, 'Invariants');
   await user.press(checks.getByRole('button', { name: 'Check the whole history' }));
   await expect(checks.getByText('Linearizable', { exact: true })).toBeVisible();
   await expect(checks.getByText(/\d+ operations on \d+ keys, up to event/)).toBeVisible();
@@ -68,7 +68,7 @@ test(
     });
 
     await test.step('three operations, one with an unknown outcome, have no linearization', async () => {
-      const checks = await user.drawer(7, 'Checks');
+      const checks = await user.drawer(7, 'Invariants');
       await user.press(checks.getByRole('button', { name: 'Check the whole history' }));
       await expect(checks.getByText('Not linearizable', { exact: true })).toBeVisible();
       const lanes = checks.getByRole('img', { name: 'The operations on x, on one line of time' });

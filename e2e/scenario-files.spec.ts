@@ -37,7 +37,7 @@ test('a table of promises and votes is rejected if unreachable, and otherwise st
   page,
 }) => {
   await lab.openPaused();
-  await lab.openDrawer('Worlds');
+  await lab.openDrawer('Scenarios');
   await page.getByRole('button', { name: 'Start from a table of votes' }).click();
   const dialog = page.getByRole('dialog', { name: 'Start from a table of votes' });
   await dialog.getByRole('button', { name: 'Fill in an example' }).click();

@@ -82,7 +82,7 @@ test('batching, checkpoint and processor settings can be changed during a run', 
     const processor = await user.expand(cluster, 'Processor');
     await user.slide(processor.getByRole('slider', { name: 'To handle a message' }), 'PageUp', 6);
     await expect.poll(async () => (await lab.frame()).config.receiveMicros).toBeGreaterThan(300);
-    const numbers = await user.drawer(8, 'Numbers');
+    const numbers = await user.drawer(8, 'Metrics');
     await expect(numbers.getByText('Messages that wait for its processor')).toBeVisible();
   });
 });
@@ -121,7 +121,7 @@ test('clock drift and leases apply in a new world, and disabling a rule needs co
 test('the network: a one-way cut, limited bandwidth, heavy-tailed delays, FIFO order, and a paused node', async ({ lab, page }) => {
   const user = new KeyboardPageDriver(lab);
   await lab.openWorld(HEALTHY_SCENARIO);
-  const network = await user.drawer(4, 'Network');
+  const network = await user.drawerFromMenu('Faults', 'Network faults');
   const link = network.getByRole('region', { name: 'One link, one way' }).or(network);
   await user.press(link.getByRole('button', { name: 'Cut', exact: true }).first());
   await expect(network.getByText('n1 → n2 is cut')).toBeVisible();
@@ -132,7 +132,7 @@ test('the network: a one-way cut, limited bandwidth, heavy-tailed delays, FIFO o
   await user.press(network.getByRole('button', { name: 'Mend n1 to n2' }));
   await expect.poll(async () => (await lab.frame()).cuts.length).toBe(0);
 
-  const order = await user.expand(network, 'Bandwidth and order');
+  const order = await user.expand(await user.drawer(4, 'Network'), 'Bandwidth and order');
   await user.slide(order.getByRole('slider', { name: 'Bandwidth, KiB/s' }), 'PageUp', 2);
   await user.choose(order.getByRole('radiogroup', { name: 'Shape of delays' }), 'Heavy');
   await user.press(order.getByRole('switch', { name: 'In order' }), 'Space');
@@ -167,7 +167,7 @@ test('clients: open load beyond disk capacity, reads, keys and timeouts, with me
   expect((await lab.frame()).clients.some((c) => c.state === 'unknown')).toBe(true);
   await lab.until(`acknowledged ${(await lab.frame()).counters.acknowledged + 20}`);
 
-  const numbers = await user.drawer(8, 'Numbers');
+  const numbers = await user.drawer(8, 'Metrics');
   const speed = numbers.getByRole('table', { name: 'Throughput and latency' });
   await expect(speed.getByRole('row', { name: /^Answers per second/ })).toBeVisible();
   await expect(speed.getByRole('columnheader')).toHaveText(['Measured', 'Model']);

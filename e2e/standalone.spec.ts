@@ -150,11 +150,11 @@ for (const [name, makeRun] of [
     await lab.ready();
     await expect(lab.notice(/was only partly opened|was not opened/)).toHaveCount(0);
     expect((await lab.run()).title).toBe(recorded.title);
-    await expect(page.locator('.shell-world-title')).toHaveText(recorded.title);
+    await expect(page.locator('.shell-run-title')).toHaveText(recorded.title);
     if (makeRun === recordRandomRun) {
       // The notes and bookmark must appear as plain text.
-      await expect(lab.drawer('This run').getByLabel('Notes')).toHaveValue(HOSTILE);
-      await expect(lab.drawer('This run').locator('.notes-title')).toHaveText(HOSTILE);
+      await expect(lab.drawer('Notes and bookmarks').getByLabel('Notes')).toHaveValue(HOSTILE);
+      await expect(lab.drawer('Notes and bookmarks').locator('.notes-title')).toHaveText(HOSTILE);
     } else await expect(page.locator('#drawer')).toHaveCount(0);
     await playToEnd(lab, recorded.last);
     expect(parseRun(await downloadRun(lab))).toEqual(parseRun(recorded.trace));

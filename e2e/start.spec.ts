@@ -16,8 +16,8 @@ test('the first screen shows a playing cluster, one suggestion, and no modal dia
   await expect(page.locator('.kit-scrim')).toHaveCount(0);
   await expect(page.getByRole('group', { name: 'Something to try' }).getByRole('button').first()).toBeVisible();
   await expect(page.locator('.now-sentence')).toHaveText(/\.$/);
-  await expect(findPageText(page, 'checks hold')).toBeVisible();
-  await expect(findPageText(page, 'saved on this device')).toBeVisible();
+  await expect(findPageText(page, 'invariants hold')).toBeVisible();
+  await expect(findPageText(page, 'Saved on this device')).toBeVisible();
   const { event } = await lab.frame();
   await expect.poll(async () => (await lab.frame()).event).toBeGreaterThan(event);
 });

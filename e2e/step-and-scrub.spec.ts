@@ -71,7 +71,7 @@ test('steps by message, commit, phase and landmark, forward and back', async ({ 
 test('a run of more than 100,000 events is scrubbed from end to end', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openPaused();
   const choosing = page.waitForEvent('filechooser');
-  await lab.button('Open a saved run').click();
+  await lab.choose('Scenarios', 'Open a file');
   await (await choosing).setFiles({ name: 'long.synod.json', mimeType: 'application/json', buffer: Buffer.from(longRun()) });
   await expect.poll(async () => (await lab.run()).title).toBe('A long run');
   await lab.waitForFrame();

@@ -1,9 +1,10 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { listShortcuts } from '../ui/state/commands.ts';
+import { listMenuSections, listShortcuts, runCommand } from '../ui/state/commands.ts';
 import { registerFeatures, featureRegistry } from '../ui/state/feature-registry.ts';
 import { PREFERENCES_KEY } from '../ui/state/preferences.ts';
 import { formatShortcutKey, toAriaKeyShortcuts } from '../ui/state/shortcut.ts';
-import { listDrawerTabs, listNavigationItems } from './shell/drawer-groups.ts';
+import { useUiState } from '../ui/state/ui-state.ts';
+import { listDrawerTabs } from './shell/drawer-groups.ts';
 import './features.ts';
 
 describe('commands', () => {
@@ -18,6 +19,14 @@ describe('commands', () => {
     expect(keysOf('Page').join()).toContain('L,⇧ N,W,V,⇧ V,⇧ Q,⇧ W,⇧ R,⇧ 1 – 9,S,⇧ S,⇧ L,O,⇧ O,F,⇧ F,T,F6,?');
   });
 
+  it('are sorted into menu sections across features', () => {
+    expect(listMenuSections('Analyze')).toEqual([
+      ['invariants', 'metrics', 'comparisons'],
+      ['until', 'search', 'explore'],
+    ]);
+    expect(listMenuSections('Compare')).toEqual([['whatIf', 'measure', 'branches', 'compare']]);
+  });
+
   // WAI-ARIA: a space-separated list. Each item has modifiers, then a character, "Space" or a UI Events key value.
   it('have valid aria-keyshortcuts values', () => {
     const valid = /^((Control|Shift)\+)*([^ +]|Space|Arrow(Left|Right)|Page(Up|Down)|Home|End|Escape|F6)$/;
@@ -28,12 +37,23 @@ describe('commands', () => {
 });
 
 describe('drawers', () => {
-  it('are grouped into rail buttons and tabs', () => {
-    const labels = (phone: boolean) => listNavigationItems(phone).map(({ label }) => label);
-    expect(labels(false).join()).toBe('Lessons,Worlds,Cluster,Network,Disks,Clients,Checks,Numbers,This run,My runs,Help');
-    expect(labels(true).join()).toBe('Lessons,Worlds,Controls,Checks,Numbers,Runs,Help');
-    expect(listDrawerTabs('explore', false)).toEqual(['checks', 'search', 'explore']);
-    expect([listDrawerTabs('runs', false), listDrawerTabs('runs', true)]).toEqual([['runs'], ['notes', 'runs']]);
+  it('are grouped into tabs', () => {
+    expect(listDrawerTabs('explore')).toEqual(['checks', 'search', 'explore']);
+    expect(listDrawerTabs('disks')).toEqual(['cluster', 'network', 'disks', 'clients']);
+    expect(listDrawerTabs('runs')).toEqual(['runs']);
+  });
+
+  it('are each in exactly one menu, except Help, which has its own button', () => {
+    const inMenus = [...featureRegistry.commands.values()].flatMap(({ menu, drawer }) => (menu && drawer ? [drawer] : []));
+    expect([...inMenus, 'help'].sort()).toEqual([...featureRegistry.drawers.keys()].sort());
+  });
+
+  it('keep their released keys, Shift+1 to Shift+9', () => {
+    const opened = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((digit) => {
+      runCommand('drawer', digit);
+      return useUiState.getState().drawer;
+    });
+    expect(opened.join()).toBe('lessons,worlds,cluster,network,disks,clients,checks,numbers,notes');
   });
 
   afterEach(() => void vi.unstubAllGlobals());

@@ -21,6 +21,8 @@ import { shellManifest } from './shell/built-ins.ts';
 import { CLUSTER_COMMANDS } from './commands/cluster-commands.ts';
 import { PAGE_COMMANDS } from './commands/page-commands.ts';
 import { PLAYBACK_COMMANDS } from './commands/time-commands.ts';
+import { RUN_COMMANDS } from './commands/run-commands.ts';
+import { TOOL_COMMANDS } from './commands/tool-commands.ts';
 import { VIEW_COMMANDS } from './commands/view-commands.ts';
 
 /** This order determines the order of the features' tabs and hooks, and of entries placed `before` the same entry. */
@@ -44,7 +46,14 @@ const FEATURES = [
   paletteManifest,
 ] as const;
 
-const BUILT_IN_COMMANDS = { ...PLAYBACK_COMMANDS, ...CLUSTER_COMMANDS, ...VIEW_COMMANDS, ...PAGE_COMMANDS };
+const BUILT_IN_COMMANDS = {
+  ...PLAYBACK_COMMANDS,
+  ...CLUSTER_COMMANDS,
+  ...VIEW_COMMANDS,
+  ...PAGE_COMMANDS,
+  ...RUN_COMMANDS,
+  ...TOOL_COMMANDS,
+};
 
 declare module '../ui/state/feature-registry.ts' {
   interface FeatureTypeRegistry {

@@ -1,9 +1,9 @@
 // Global key handler, which runs the registered commands. Text fields, dialogs and arrow-key widgets (sliders, menus, lists, tabs) keep
 // their own keys.
-import { findShortcut, listShortcuts, runCommand } from '../ui/state/commands.ts';
+import { findShortcut, getCommand, listShortcuts, runCommand } from '../ui/state/commands.ts';
 import type { CommandId } from '../ui/state/feature-registry.ts';
 import { isCharacterKey } from '../ui/state/shortcut.ts';
-import { closeDialog, setEmbedMode, useUiState } from '../ui/state/ui-state.ts';
+import { closeDialog, closeDrawer, setEmbedMode, useUiState } from '../ui/state/ui-state.ts';
 import { isPresentingToClass } from '../ui/state/run-files.ts';
 import { dismissNotice } from '../ui/state/run-state.ts';
 
@@ -100,10 +100,11 @@ export function installShortcuts(): () => void {
 
 function runShortcut({ command, digit }: ShortcutMatch): void {
   const { group, exitsEmbed = false, inAudienceView = group !== 'Page' && !exitsEmbed } = findShortcut(command)!;
-  const { lecture, embed } = useUiState.getState();
+  const { lecture, embed, drawer } = useUiState.getState();
   // Dismiss the hint from the previous shortcut.
   dismissNotice('key');
   if (lecture === 'hall' && !inAudienceView) return;
   if (embed && exitsEmbed) setEmbedMode(false);
-  runCommand(command, digit);
+  if (getCommand(command).drawer === drawer) closeDrawer();
+  else runCommand(command, digit);
 }

@@ -53,6 +53,7 @@ const EXEMPT_VIEWS: readonly (DrawerName | DialogName)[] = [
   'practice',
   'handouts',
   'worlds',
+  'votes',
   // Views that compare Multi-Paxos with Raft.
   'compare',
   'raft',
@@ -243,7 +244,7 @@ it('offers no controls that only Multi-Paxos supports', async () => {
 
 // This test replaces the run, so it comes last.
 it('lists Raft’s rules under “Break a rule”, and begins a broken Raft run', async () => {
-  await show({ drawer: 'cluster', closed: [...PANELS] });
+  await show({ drawer: 'break-rule', closed: [...PANELS] });
   const switches = within(document.querySelector<HTMLElement>('.controls-switches')!);
   expect(switches.getAllByRole('switch')).toEqual(ruleSwitchesOf('raft').map((name) => switches.getByLabelText(formatRuleName(name))));
   expect(screen.getByText(/keeps Raft safe/).textContent).toContain('is not Raft');

@@ -82,7 +82,7 @@ export class PageDriver {
     }
   }
 
-  /** Opens a drawer by the 1-based position of its button. */
+  /** Opens a drawer with Shift+1 to Shift+9. */
   async drawer(position: number): Promise<Locator> {
     await this.key(`Shift+Digit${position}`);
     const drawer = this.page.locator('#drawer');

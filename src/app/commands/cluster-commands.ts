@@ -2,9 +2,9 @@
 import { Copy, Hand, HardDriveUpload, Hourglass, MailCheck, Pause, Power, PowerOff, Trash2, Unlink, Waypoints } from 'lucide-react';
 import { focusWhenRendered } from '../../ui/kit/focus-target.ts';
 import * as actions from '../../ui/state/actions.ts';
-import type { AppCommand } from '../../ui/state/commands.ts';
+import { isRunEditable, type AppCommand } from '../../ui/state/commands.ts';
 import { latestSimFrame } from '../../ui/state/frame-source.ts';
-import { showNotice, useRunState } from '../../ui/state/run-state.ts';
+import { showNotice, useRunState, type RunState } from '../../ui/state/run-state.ts';
 import { crashAtNextWrite } from '../../ui/state/run-until.ts';
 import { openDrawer, useUiState } from '../../ui/state/ui-state.ts';
 import { VIEW_COMMANDS } from './view-commands.ts';
@@ -14,8 +14,28 @@ export const CLUSTER_COMMANDS = {
     label: 'Crash the leader',
     icon: PowerOff,
     tooltip: 'Another node will start an election.',
+    menu: { name: 'Faults', order: 10 },
     shortcut: { key: 'X', group: 'Acts' },
-    run: crashLeader,
+    run: onLeader(actions.crashNode),
+  },
+  isolateLeader: {
+    label: 'Isolate the leader',
+    menu: { name: 'Faults', order: 12 },
+    isEnabled: (state) => isRunEditable(state) && (state.frame?.leader ?? null) !== null,
+    run: onLeader(actions.isolateNode),
+  },
+  restartAll: {
+    label: 'Restart crashed nodes',
+    menu: { name: 'Faults', order: 13 },
+    isEnabled: (state) => isRunEditable(state) && listCrashedNodes(state).length > 0,
+    run: () => actions.sendSimInputs(listCrashedNodes(useRunState.getState()).map((node) => ({ kind: 'restart', node }))),
+  },
+  powerFailure: {
+    label: 'Power failure',
+    tooltip: 'Every node crashes, then restarts from its disk.',
+    menu: { name: 'Faults', order: 23 },
+    isEnabled: isRunEditable,
+    run: actions.triggerPowerFailure,
   },
   crash: {
     label: 'Crash',
@@ -56,6 +76,7 @@ export const CLUSTER_COMMANDS = {
     label: 'Mend links',
     icon: Waypoints,
     tooltip: 'Mends every link of the cluster.',
+    menu: { name: 'Faults', order: 14 },
     shortcut: { key: 'E', group: 'Acts', description: 'Mend every link' },
     isEnabled: ({ frame }) => frame !== null && frame.cuts.length > 0,
     run: actions.healNetwork,
@@ -105,13 +126,15 @@ export const CLUSTER_COMMANDS = {
   },
 } satisfies Record<string, AppCommand>;
 
-function crashLeader(): Promise<void> | void {
-  const leader = latestSimFrame()?.leader ?? null;
-  if (leader !== null) return actions.crashNode(leader.node);
-  showKeyHint(
-    'Nobody leads now',
-    `There is no leader to crash. Select a node with the keys 1 to 9 and press ${CLUSTER_COMMANDS.crash.shortcut.key}, or wait for the election.`,
-  );
+const listCrashedNodes = ({ frame }: RunState): readonly number[] =>
+  frame?.nodes.filter((n) => n.status === 'crashed').map((n) => n.id) ?? [];
+
+function onLeader(action: (node: number) => Promise<void>): AppCommand['run'] {
+  return () => {
+    const leader = latestSimFrame()?.leader ?? null;
+    if (leader !== null) return action(leader.node);
+    showKeyHint('There is no leader', 'Wait for the election, or choose a node under Faults > Node faults.');
+  };
 }
 
 function toggleNodePause(id: number): Promise<void> {

@@ -1,33 +1,67 @@
 // Commands that act on the page or on the whole run.
-import { Download, FolderOpen, Globe, Keyboard, Link } from 'lucide-react';
+import { Download, FolderOpen, Keyboard, Link } from 'lucide-react';
 import { focusNextRegion } from '../../ui/kit/focus-target.ts';
 import { openFilePicker } from '../../ui/kit/HiddenFileInput.tsx';
 import { copyRunLink, saveRunAsFile } from '../../ui/state/actions.ts';
-import type { AppCommand } from '../../ui/state/commands.ts';
+import { opensDrawer, type AppCommand } from '../../ui/state/commands.ts';
+import type { DrawerName } from '../../ui/state/feature-registry.ts';
 import { cycleTheme, openDialog, toggleDrawer } from '../../ui/state/ui-state.ts';
-import { listNavigationItems } from '../shell/drawer-groups.ts';
+
+/** The drawers of Shift+1 to Shift+9. These keys are a released interface. */
+const NUMBERED_DRAWERS: readonly DrawerName[] = [
+  'lessons',
+  'worlds',
+  'cluster',
+  'network',
+  'disks',
+  'clients',
+  'checks',
+  'numbers',
+  'notes',
+];
 
 export const PAGE_COMMANDS = {
-  worlds: { label: 'Worlds', icon: Globe, shortcut: { key: 'W', group: 'Page', exitsEmbed: true }, run: () => toggleDrawer('worlds') },
-  drawer: {
-    label: 'Open or close a drawer, from the top',
-    shortcut: { key: 'Shift+1-9', group: 'Page', exitsEmbed: true },
-    run: toggleRailDrawer,
+  worlds: {
+    label: 'Browse scenarios',
+    tooltip: 'Failovers, partitions, disk failures and more.',
+    menu: { name: 'Scenarios', order: 10 },
+    shortcut: { key: 'W', group: 'Page', exitsEmbed: true },
+    ...opensDrawer('worlds'),
   },
-  save: { label: 'Save the run as a file', icon: Download, shortcut: { key: 'S', group: 'Page' }, run: saveRunAsFile },
-  link: { label: 'Copy a link to this run', icon: Link, shortcut: { key: 'Shift+L', group: 'Page' }, run: () => copyRunLink() },
-  open: { label: 'Open a saved run', icon: FolderOpen, shortcut: { key: 'O', group: 'Page' }, run: openFilePicker },
-  theme: { label: 'Light, dark, or as the system', shortcut: { key: 'T', group: 'Page', inAudienceView: true }, run: cycleTheme },
-  panels: { label: 'To the next part of the page', shortcut: { key: 'F6', group: 'Page' }, run: focusNextRegion },
+  drawer: {
+    label: 'Open Lessons, Scenarios, Cluster, Network, Disks, Clients, Invariants, Metrics or Notes',
+    shortcut: { key: 'Shift+1-9', group: 'Page', exitsEmbed: true },
+    run: (digit = 1) => toggleDrawer(NUMBERED_DRAWERS[digit - 1]!),
+  },
+  save: {
+    label: 'Save the run as a file',
+    icon: Download,
+    menu: { name: 'Share', order: 11 },
+    shortcut: { key: 'S', group: 'Page' },
+    run: saveRunAsFile,
+  },
+  link: {
+    label: 'Copy a link to this run',
+    icon: Link,
+    menu: { name: 'Share', order: 10 },
+    shortcut: { key: 'Shift+L', group: 'Page' },
+    run: () => copyRunLink(),
+  },
+  open: {
+    label: 'Open a file…',
+    icon: FolderOpen,
+    tooltip: 'A saved run, scenario, lesson or ShiViz log.',
+    menu: { name: 'Scenarios', order: 31 },
+    shortcut: { key: 'O', group: 'Page' },
+    run: openFilePicker,
+  },
+  theme: { label: 'Switch theme: system, light or dark', shortcut: { key: 'T', group: 'Page', inAudienceView: true }, run: cycleTheme },
+  panels: { label: 'Focus the next panel', shortcut: { key: 'F6', group: 'Page' }, run: focusNextRegion },
   keys: {
     label: 'List of keys',
     icon: Keyboard,
-    shortcut: { key: '?', group: 'Page', description: 'This list of keys' },
+    menu: { name: 'Learn', order: 30 },
+    shortcut: { key: '?', group: 'Page' },
     run: () => openDialog('keys'),
   },
 } satisfies Record<string, AppCommand>;
-
-function toggleRailDrawer(position = 1): void {
-  const item = listNavigationItems(false)[position - 1];
-  if (item !== undefined) toggleDrawer(item.drawer);
-}

@@ -82,6 +82,7 @@ export const PLAYBACK_COMMANDS = {
     label: 'Go on until…',
     icon: Goal,
     tooltip: (t) => `Go on until another leader, a gap, a violation, ${t.anEntry}, or whatever you name`,
+    menu: { name: 'Analyze', order: 20 },
     shortcut: { key: 'G', group: 'Time', description: 'Go on until something happens', inAudienceView: false },
     isEnabled: isRunReady,
     run: () => openDialog('until'),

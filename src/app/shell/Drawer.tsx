@@ -1,11 +1,9 @@
-// Side drawer that holds the panel selected in the rail. Each panel is loaded on first use.
+// Side drawer that opens from a menu. Its content is loaded on first use.
 import { useEffect, useLayoutEffect, useRef, type RefObject } from 'react';
-import { ChartSpline, PlugZap, X } from 'lucide-react';
-import { triggerPowerFailure } from '../../ui/state/actions.ts';
+import { ChartSpline, X } from 'lucide-react';
 import { closeDrawer, useUiState, openDrawer } from '../../ui/state/ui-state.ts';
-import { useRunState } from '../../ui/state/run-state.ts';
 import { PanelBoundary } from '../../ui/kit/Boundaries.tsx';
-import { Button, IconButton } from '../../ui/kit/Button.tsx';
+import { IconButton } from '../../ui/kit/Button.tsx';
 import { restoreFocus, captureFocusChain } from '../../ui/kit/focus-restore.ts';
 import { Segmented } from '../../ui/kit/Segmented.tsx';
 import { type DrawerName, featureRegistry } from '../../ui/state/feature-registry.ts';
@@ -32,7 +30,7 @@ interface DrawerFrameProps {
 function DrawerFrame({ name, sheet, isInitialRender }: DrawerFrameProps) {
   const frame = useDrawerFocus(name, isInitialRender);
   const { title, Content } = featureRegistry.drawers.get(name)!;
-  const tabs = listDrawerTabs(name, sheet);
+  const tabs = listDrawerTabs(name);
   return (
     <aside
       ref={frame}
@@ -46,13 +44,11 @@ function DrawerFrame({ name, sheet, isInitialRender }: DrawerFrameProps) {
       <header className="drawer-head">
         <h2 className={tabs.length > 1 ? 'unseen' : undefined}>{title}</h2>
         {tabs.length > 1 && <Tabs name={name} among={tabs} />}
-        {name === 'disks' && !sheet && <PowerFailure />}
         {name === 'numbers' && <CommandButton command="measure" size="sm" icon={ChartSpline} tooltipSide="bottom" />}
         <IconButton icon={X} label={`Close ${title}`} variant="quiet" size="sm" keys="clear" onClick={closeDrawer} />
       </header>
       {/* Keyed by name, so that a newly opened drawer starts scrolled to the top. Focusable, so that it can be scrolled by keyboard even without focusable content. */}
       <div key={name} className="drawer-body" tabIndex={0} role="group" aria-label={`${title}, contents`}>
-        {name === 'disks' && sheet && <PowerFailure />}
         <PanelBoundary loading={<p className="drawer-waiting">Loading</p>}>
           <Content />
         </PanelBoundary>
@@ -83,7 +79,7 @@ function Tabs({ name, among }: { readonly name: DrawerName; readonly among: read
   return (
     <Segmented
       bare
-      label="Which of these"
+      label="Section"
       value={name}
       options={among.map((value) => ({
         value,
@@ -91,22 +87,5 @@ function Tabs({ name, among }: { readonly name: DrawerName; readonly among: read
       }))}
       onChange={openDrawer}
     />
-  );
-}
-
-function PowerFailure() {
-  const readOnly = useRunState((s) => s.run?.readOnly ?? true);
-  return (
-    <Button
-      size="sm"
-      variant="danger"
-      icon={PlugZap}
-      disabled={readOnly}
-      tooltip="Kills the engine where it stands. Every node loses its memory and what it had not synced, and comes back from its stored disk alone. It can be undone."
-      tooltipSide="bottom"
-      onClick={() => void triggerPowerFailure()}
-    >
-      Power failure
-    </Button>
   );
 }

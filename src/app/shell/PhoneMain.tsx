@@ -36,8 +36,8 @@ export function PhoneMain() {
   const guide = useInstructionPanel();
   const nodes = useRunState((s) => s.frame?.nodes.length ?? 0);
   const landscape = usePhoneLayout() === 'lying';
-  // Settings drawers leave the cluster diagram visible to show their effect; other drawers cover it. In landscape, both fit.
-  const covered = !landscape && drawer !== null && firstDrawerInGroup(drawer, true) !== 'cluster';
+  // Setup and fault drawers leave the cluster diagram visible to show their effect; other drawers cover it. In landscape, both fit.
+  const covered = !landscape && drawer !== null && !['cluster', 'faults'].includes(firstDrawerInGroup(drawer));
   return (
     <div className="phone" data-covered={covered || undefined} data-nodes={clusterSizeCategory(nodes)}>
       {landscape && <StatusBanners />}
@@ -63,7 +63,7 @@ function PhonePanel({ name }: { readonly name: PanelName }) {
 /** Tabs that switch between the cluster diagram, log and events while a lesson, assignment or lecture is open. */
 function ViewTabs() {
   const view = useUiState((c) => c.phoneView);
-  return <PhoneTabs label="What is seen" names={VIEWS} value={view} onChange={(next) => useUiState.setState({ phoneView: next })} />;
+  return <PhoneTabs label="View" names={VIEWS} value={view} onChange={(next) => useUiState.setState({ phoneView: next })} />;
 }
 
 function LowerPanel() {

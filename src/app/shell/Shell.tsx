@@ -1,4 +1,4 @@
-// Application shell: header, rail, drawer, main area and timeline.
+// Application shell: header, drawer, main area and timeline.
 import { useEffect, useState } from 'react';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import { useReplaceRunPrompt } from '../../ui/state/confirm-replace.ts';
@@ -13,7 +13,7 @@ import { AppHeader } from './AppHeader.tsx';
 import { useLayoutMode, usePhoneLayout, type LayoutMode } from '../../ui/kit/layout-mode.ts';
 import { NoticeArea } from './NoticeArea.tsx';
 import { HiddenFileInput } from '../../ui/kit/HiddenFileInput.tsx';
-import { NavigationRail } from './NavigationRail.tsx';
+import { TaskMenus } from './CommandMenu.tsx';
 import { Workspace } from './Workspace.tsx';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import '../features.ts';
@@ -49,13 +49,15 @@ export function Shell() {
       </>
     );
   const phone = mode === 'phone' && !embed;
+  const landscapePhone = phone && shape === 'lying';
+  const hasBottomMenus = !embed && !landscapePhone && (phone || mode === 'tablet');
   return (
     <>
       <SkipLinks />
       <div className="shell" data-mode={mode} data-shape={phone ? shape : undefined} data-embed={embed || undefined}>
         {!embed && <AppHeader mode={mode} />}
-        {phone && shape === 'lying' ? (
-          <NavigationRail phone />
+        {landscapePhone ? (
+          <TaskMenus bar />
         ) : (
           <NoticeBoundary>
             <LazyStatusBanners />
@@ -70,7 +72,7 @@ export function Shell() {
             <Timeline />
           </NoticeBoundary>
         </footer>
-        {phone && shape !== 'lying' && <NavigationRail phone />}
+        {hasBottomMenus && <TaskMenus bar />}
       </div>
       <NoticeBoundary>
         <LiveRegion />
@@ -88,7 +90,6 @@ function MainArea({ mode }: { readonly mode: LayoutMode }) {
   const phone = mode === 'phone';
   return (
     <div className="shell-middle">
-      {!phone && <NavigationRail />}
       {!phone && (
         <NoticeBoundary>
           <Drawer />
@@ -165,7 +166,7 @@ function SkipLinks() {
         Skip to the cluster
       </a>
       <a href="#time" onClick={(e) => focusInstead(e, 'time')}>
-        Skip to time
+        Skip to the playback controls
       </a>
     </div>
   );

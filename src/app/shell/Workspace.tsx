@@ -10,7 +10,6 @@ import { PanelCloseContext } from '../../ui/kit/Panel.tsx';
 import { Stage } from '../../ui/panels/stage/Stage.tsx';
 import { StatusStrip } from '../../ui/panels/start/StatusStrip.tsx';
 import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
-import { PANEL_TITLES } from './PanelsMenu.tsx';
 import { PanelGroup } from './PanelGroup.tsx';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import { useInstructionPanel } from '../../ui/state/active-guide.ts';
@@ -23,6 +22,8 @@ const LogPanel = lazyComponent(async () => (await import('../../ui/panels/log/Lo
 export const EventList = lazyComponent(async () => (await import('../../ui/panels/events/EventList.tsx')).EventList);
 export const Inspector = lazyComponent(async () => (await import('../../ui/panels/inspector/Inspector.tsx')).Inspector);
 const FloatingInspector = lazyComponent(async () => (await import('../../ui/panels/inspector/FloatingInspector.tsx')).FloatingInspector);
+
+export const PANEL_TITLES: Readonly<Record<PanelName, string>> = { log: 'Log', events: 'Events', inspector: 'Selected' };
 
 interface OpenPanels {
   readonly log: boolean;

@@ -1,77 +1,94 @@
 // The dialogs and drawers that belong to no feature.
-import {
-  Activity,
-  ChartNoAxesColumn,
-  CircleQuestionMark,
-  Globe,
-  HardDrive,
-  ShieldCheck,
-  SlidersHorizontal,
-  Users,
-  Waypoints,
-} from 'lucide-react';
+import { createElement } from 'react';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
+import { closeDialog } from '../../ui/state/ui-state.ts';
+
+const VotesDialog = lazyComponent(async () => (await import('../../ui/panels/start/VotesDialog.tsx')).VotesDialog);
 
 export const shellManifest: Feature<{
-  dialogs: 'keys' | 'until' | 'link' | 'rules';
-  drawers: 'worlds' | 'cluster' | 'network' | 'disks' | 'clients' | 'checks' | 'numbers' | 'help';
+  dialogs: 'keys' | 'until' | 'link' | 'rules' | 'votes' | 'appearance' | 'comparisons';
+  drawers:
+    | 'worlds'
+    | 'cluster'
+    | 'network'
+    | 'disks'
+    | 'clients'
+    | 'faults'
+    | 'network-faults'
+    | 'disk-faults'
+    | 'break-rule'
+    | 'checks'
+    | 'numbers'
+    | 'help';
 }> = {
   dialogs: {
     keys: lazyComponent(async () => (await import('./KeysDialog.tsx')).KeysDialog),
     until: lazyComponent(async () => (await import('../../ui/panels/transport/RunUntilDialog.tsx')).RunUntilDialog),
     link: lazyComponent(async () => (await import('./LinkDialog.tsx')).LinkDialog),
     rules: lazyComponent(async () => (await import('../../ui/panels/rules/RulesDialog.tsx')).RulesDialog),
+    votes: () => createElement(VotesDialog, { onClose: closeDialog }),
+    appearance: lazyComponent(async () => (await import('./AppearanceDialog.tsx')).AppearanceDialog),
+    comparisons: lazyComponent(async () => (await import('./CompareChooser.tsx')).CompareChooser),
   },
   drawers: {
     worlds: {
-      title: 'Worlds',
+      title: 'Scenarios',
       Content: lazyComponent(async () => (await import('../../ui/panels/start/WorldsDrawer.tsx')).WorldsDrawer),
-      railButton: { icon: Globe, tooltip: 'Ready situations to begin from', keys: 'worlds' },
     },
     cluster: {
       title: 'Cluster',
       Content: lazyComponent(async () => (await import('../../ui/panels/controls/ClusterControls.tsx')).ClusterControls),
-      railButton: { icon: Waypoints, tooltip: 'Nodes, elections, window', startsGroup: true },
-      phoneButton: { label: 'Controls', icon: SlidersHorizontal, tooltip: 'Cluster, network, disks, clients' },
     },
     network: {
       title: 'Network',
       Content: lazyComponent(async () => (await import('../../ui/panels/controls/NetworkControls.tsx')).NetworkControls),
-      railButton: { icon: Activity, tooltip: 'Delay, loss, partitions, regions' },
-      phoneTabOf: 'cluster',
+      tabOf: 'cluster',
     },
     disks: {
       title: 'Disks',
       Content: lazyComponent(async () => (await import('../../ui/panels/controls/DiskControls.tsx')).DiskControls),
-      railButton: { icon: HardDrive, tooltip: 'Sync latency, group commit, power failure' },
-      phoneTabOf: 'cluster',
+      tabOf: 'cluster',
     },
     clients: {
       title: 'Clients',
       Content: lazyComponent(async () => (await import('../../ui/panels/clients/ClientsDrawer.tsx')).ClientsDrawer),
-      railButton: { icon: Users, tooltip: 'Load, and commands of your own', keys: 'command' },
-      phoneTabOf: 'cluster',
+      tabOf: 'cluster',
+    },
+    faults: {
+      title: 'Node faults',
+      Content: lazyComponent(async () => (await import('../../ui/panels/controls/NodeFaults.tsx')).NodeFaults),
+      tabLabel: 'Nodes',
+    },
+    'network-faults': {
+      title: 'Network faults',
+      Content: lazyComponent(async () => (await import('../../ui/panels/controls/NetworkControls.tsx')).NetworkFaults),
+      tabOf: 'faults',
+      tabLabel: 'Network',
+    },
+    'disk-faults': {
+      title: 'Disk faults',
+      Content: lazyComponent(async () => (await import('../../ui/panels/controls/DiskFaults.tsx')).DiskFaults),
+      tabOf: 'faults',
+      tabLabel: 'Disks',
+    },
+    'break-rule': {
+      title: 'Break a rule',
+      Content: lazyComponent(async () => (await import('../../ui/panels/controls/ClusterControls.tsx')).RuleControls),
+      tabOf: 'faults',
+      tabLabel: 'Rules',
     },
     checks: {
-      title: 'Checks',
+      title: 'Invariants',
       Content: lazyComponent(async () => (await import('../../ui/panels/checks/ChecksPanel.tsx')).ChecksPanel),
-      railButton: {
-        icon: ShieldCheck,
-        tooltip: 'What is checked at every event, what breaks it, and what can still happen',
-        keys: 'search',
-        startsGroup: true,
-      },
     },
     numbers: {
-      title: 'Numbers',
+      title: 'Metrics',
       Content: lazyComponent(async () => (await import('../../ui/panels/numbers/NumbersPanel.tsx')).NumbersPanel),
-      railButton: { icon: ChartNoAxesColumn, tooltip: 'Costs and speeds measured here, beside a model' },
     },
     help: {
       title: 'Help',
       Content: lazyComponent(async () => (await import('./HelpDrawer.tsx')).HelpDrawer),
-      railButton: { icon: CircleQuestionMark, tooltip: 'Signs, words and keys', keys: 'keys' },
     },
   },
 };

@@ -11,7 +11,9 @@ export const branchesManifest: Feature<{ dialogs: 'branches'; commands: 'branche
     branches: {
       label: 'All branches',
       icon: GitFork,
-      shortcut: { key: 'A', group: 'Time', description: 'All branches: the tree, and two compared', inAudienceView: false },
+      tooltip: 'See this run’s branches, and compare two of them.',
+      menu: { name: 'Compare', order: 12 },
+      shortcut: { key: 'A', group: 'Time', description: 'Show and compare branches', inAudienceView: false },
       before: 'undo',
       run: () => openDialog('branches'),
     },

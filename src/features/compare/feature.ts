@@ -15,7 +15,8 @@ export const compareManifest: Feature<{ dialogs: 'compare' | 'raft'; commands: '
       compare: {
         label: 'Compare regions and protocols',
         icon: Scale,
-        tooltip: 'Compare leader placements, or Multi-Paxos and Raft',
+        tooltip: 'Benchmark Multi-Paxos and Raft, or find the best region for the leader.',
+        menu: { name: 'Compare', order: 13 },
         run: () => openDialog('compare'),
       },
       compareLeaders: {

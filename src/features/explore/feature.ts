@@ -1,24 +1,26 @@
 // Explores the states that are reachable from the playhead.
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
-import { toggleDrawerAndFocus } from '../../ui/kit/focus-target.ts';
+import { openDrawerAndFocus } from '../../ui/kit/focus-target.ts';
 
 export const exploreManifest: Feature<{ drawers: 'explore'; commands: 'explore'; routes: 'explore' }> = {
   drawers: {
     explore: {
-      title: 'What can still happen?',
+      title: 'Model checker',
       Content: lazyComponent(async () => (await import('./ui/ExploreDrawer.tsx')).ExploreDrawer),
       tabOf: 'checks',
-      tabLabel: 'What next?',
     },
   },
   routes: { explore: async () => (await import('./state/exploration-links.ts')).openExplorationLink },
   commands: {
     explore: {
-      label: 'What can still happen from the moment shown',
+      label: 'Model checker',
+      tooltip: 'Try every order of events from this moment.',
+      menu: { name: 'Analyze', order: 22 },
+      drawer: 'explore',
       shortcut: { key: 'Shift+V', group: 'Page' },
       before: 'drawer',
-      run: () => toggleDrawerAndFocus('explore'),
+      run: () => openDrawerAndFocus('explore'),
     },
   },
 };

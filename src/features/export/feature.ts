@@ -4,16 +4,15 @@ import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 
-const DESCRIPTION = 'Export pictures, a film, or texts for other tools';
-
 export const exportManifest: Feature<{ dialogs: 'export'; commands: 'export' }> = {
   dialogs: { export: lazyComponent(async () => (await import('./ui/ExportDialog.tsx')).ExportDialog) },
   commands: {
     export: {
-      label: 'Export',
+      label: 'Export…',
       icon: FileOutput,
-      tooltip: DESCRIPTION,
-      shortcut: { key: 'Shift+S', group: 'Page', description: DESCRIPTION },
+      tooltip: 'Images, video, slides, or data for other tools.',
+      menu: { name: 'Share', order: 12 },
+      shortcut: { key: 'Shift+S', group: 'Page' },
       before: 'link',
       run: () => openDialog('export'),
     },

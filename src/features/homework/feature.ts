@@ -1,9 +1,15 @@
 // Assignments: creating, solving and grading them.
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
+import { opensDrawer } from '../../ui/state/commands.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
+import { openDialog } from '../../ui/state/ui-state.ts';
 import { setAssignmentPanelOpen, useIsAssignmentPanelOpen } from './state/active-assignment.ts';
 
-export const homeworkManifest: Feature<{ dialogs: 'assign' | 'grades'; drawers: 'homework' }> = {
+export const homeworkManifest: Feature<{
+  dialogs: 'assign' | 'grades';
+  drawers: 'homework';
+  commands: 'assignments' | 'makeAssignment' | 'grade';
+}> = {
   dialogs: {
     assign: lazyComponent(async () => (await import('./ui/CreateAssignmentDialog.tsx')).CreateAssignmentDialog),
     grades: lazyComponent(async () => (await import('./ui/GradesDialog.tsx')).GradesDialog),
@@ -13,6 +19,26 @@ export const homeworkManifest: Feature<{ dialogs: 'assign' | 'grades'; drawers: 
       title: 'Assignments',
       Content: lazyComponent(async () => (await import('./ui/HomeworkDrawer.tsx')).HomeworkDrawer),
       tabOf: 'lessons',
+    },
+  },
+  commands: {
+    assignments: {
+      label: 'Assignments',
+      tooltip: 'Reach a goal by controlling the cluster yourself.',
+      menu: { name: 'Learn', order: 12 },
+      ...opensDrawer('homework'),
+    },
+    makeAssignment: {
+      label: 'Make an assignment…',
+      tooltip: 'Set a question and goals, starting from this moment.',
+      menu: { name: 'Teach', order: 32 },
+      run: () => openDialog('assign'),
+    },
+    grade: {
+      label: 'Grade submissions…',
+      tooltip: 'Check files, a folder or a ZIP from your students.',
+      menu: { name: 'Teach', order: 33 },
+      run: () => openDialog('grades'),
     },
   },
   importDrop: async (dropped) => (await import('./state/import-drop.ts')).importDroppedSubmissions(dropped),

@@ -1,5 +1,4 @@
 // Presents a run to a class, in this window or in a projector window.
-import { Presentation } from 'lucide-react';
 import { runCommand } from '../../ui/state/commands.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { togglePresenterMode, useUiState } from '../../ui/state/ui-state.ts';
@@ -10,30 +9,39 @@ import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 export const lectureManifest: Feature<{ commands: 'cueNext' | 'cueBack' | 'present' | 'lecture' | 'lectureOnOneScreen' | 'endLecture' }> = {
   commands: {
     cueNext: {
-      label: 'On: the answer, or the next cue',
-      shortcut: { key: 'PageDown', group: 'Time', description: 'In a lecture: reveal the answer, or on to the next cue' },
+      label: 'Next in the lecture',
+      shortcut: { key: 'PageDown', group: 'Time', description: 'In a lecture: reveal the answer, or go forward' },
       before: 'undo',
       run: () => stepThroughCues(1),
     },
     cueBack: {
-      label: 'Back',
-      shortcut: { key: 'PageUp', group: 'Time', description: 'In a lecture: back to what was shown before' },
+      label: 'Back in the lecture',
+      shortcut: { key: 'PageUp', group: 'Time', description: 'In a lecture: go back' },
       before: 'undo',
       run: () => stepThroughCues(-1),
     },
     present: {
-      label: 'Large letters',
-      shortcut: { key: 'F', group: 'Page', description: 'Presenter mode: large letters', inAudienceView: true },
+      label: 'Large text',
+      menu: { name: 'Teach', order: 12 },
+      isChecked: () => useUiState.getState().presenter,
+      shortcut: { key: 'F', group: 'Page', inAudienceView: true },
       before: 'theme',
       run: () => (useUiState.getState().lecture === 'hall' ? toggleFullScreen() : togglePresenterMode()),
     },
     lecture: {
-      label: 'Two screens',
-      shortcut: { key: 'Shift+F', group: 'Page', description: 'Present: a window for the projector, your notes in this one' },
+      label: 'Present on two screens',
+      tooltip: 'Opens a projector window. Your notes stay here.',
+      menu: { name: 'Teach', order: 10 },
+      shortcut: { key: 'Shift+F', group: 'Page' },
       before: 'theme',
       run: () => startPresenting('two'),
     },
-    lectureOnOneScreen: { label: 'Present to a class', icon: Presentation, run: () => startPresenting('one') },
+    lectureOnOneScreen: {
+      label: 'Present on this screen',
+      tooltip: 'Shows the audience view. Press Esc to end.',
+      menu: { name: 'Teach', order: 11 },
+      run: () => startPresenting('one'),
+    },
     endLecture: { label: 'End the lecture', run: async () => (await import('./state/lecture.ts')).endLecture() },
   },
   start: listenForProjector,

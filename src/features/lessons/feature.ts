@@ -1,20 +1,22 @@
 // Registers the interactive lessons and the lesson editor.
-import { GraduationCap } from 'lucide-react';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
+import { opensDrawer } from '../../ui/state/commands.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
-import { toggleDrawer, leaveLesson, useUiState } from '../../ui/state/ui-state.ts';
+import { leaveLesson, useUiState } from '../../ui/state/ui-state.ts';
 import { looksLikeLesson } from '../../core/scenario/detect-format.ts';
 import { queueLessonImport } from './state/user-lessons.ts';
 import { GettingStartedHint } from './ui/GettingStartedHint.tsx';
 import { PendingLessonImport } from './ui/PendingLessonImport.tsx';
 
-export const lessonsManifest: Feature<{ drawers: 'lessons' | 'writing'; commands: 'lessons'; routes: 'lesson' | 'lesson-text' }> = {
+export const lessonsManifest: Feature<{
+  drawers: 'lessons' | 'writing';
+  commands: 'lessons' | 'writeLesson';
+  routes: 'lesson' | 'lesson-text';
+}> = {
   drawers: {
     lessons: {
       title: 'Lessons',
       Content: lazyComponent(async () => (await import('./ui/LessonsDrawer.tsx')).LessonsDrawer),
-      railButton: { icon: GraduationCap, tooltip: 'Lessons on a running cluster, and assignments', keys: 'lessons' },
-      before: 'worlds',
     },
     writing: {
       title: 'Write a lesson',
@@ -29,9 +31,17 @@ export const lessonsManifest: Feature<{ drawers: 'lessons' | 'writing'; commands
   commands: {
     lessons: {
       label: 'Lessons',
+      tooltip: 'A course in which you predict, then watch.',
+      menu: { name: 'Learn', order: 10 },
       shortcut: { key: 'L', group: 'Page', exitsEmbed: true },
       before: 'worlds',
-      run: () => toggleDrawer('lessons'),
+      ...opensDrawer('lessons'),
+    },
+    writeLesson: {
+      label: 'Write a lesson',
+      tooltip: 'Edit Markdown with a live preview.',
+      menu: { name: 'Teach', order: 30 },
+      ...opensDrawer('writing'),
     },
   },
   start: async () => (await import('./state/content.ts')).initContentStore(),

@@ -9,8 +9,9 @@ export const practiceManifest: Feature<{ dialogs: 'practice'; commands: 'practic
   commands: {
     practice: {
       label: 'Be the node',
-      tooltip: 'Exercises without end: you decide what one node does',
-      shortcut: { key: 'Shift+N', group: 'Page', description: 'Be the node: exercises' },
+      tooltip: 'Exercises in which you make one node’s decisions.',
+      menu: { name: 'Learn', order: 11 },
+      shortcut: { key: 'Shift+N', group: 'Page' },
       before: 'worlds',
       run: () => openDialog('practice'),
     },

@@ -1,25 +1,22 @@
-import { FolderClock } from 'lucide-react';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
+import { opensDrawer } from '../../ui/state/commands.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
-import { toggleDrawer } from '../../ui/state/ui-state.ts';
 
 export const storedRunsManifest: Feature<{ drawers: 'runs'; commands: 'runs' }> = {
   drawers: {
     runs: {
       title: 'My runs',
       Content: lazyComponent(async () => (await import('./ui/RunsDrawer.tsx')).RunsDrawer),
-      railButton: { icon: FolderClock, tooltip: 'All runs that this browser keeps for you', keys: 'runs' },
-      before: 'help',
-      phoneTabOf: 'notes',
     },
   },
   commands: {
     runs: {
       label: 'My runs',
-      icon: FolderClock,
-      shortcut: { key: 'Shift+O', group: 'Page', description: 'My runs: all that this browser keeps' },
+      tooltip: 'Every run stored in this browser.',
+      menu: { name: 'Scenarios', order: 30 },
+      shortcut: { key: 'Shift+O', group: 'Page' },
       before: 'theme',
-      run: () => toggleDrawer('runs'),
+      ...opensDrawer('runs'),
     },
   },
   importFile: async (file) => {

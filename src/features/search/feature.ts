@@ -1,24 +1,26 @@
 // Searches random seeds for an invariant violation.
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
-import { toggleDrawerAndFocus } from '../../ui/kit/focus-target.ts';
+import { openDrawerAndFocus } from '../../ui/kit/focus-target.ts';
 import { openDrawer } from '../../ui/state/ui-state.ts';
 
 export const randomSearchManifest: Feature<{ drawers: 'search'; commands: 'search' }> = {
   drawers: {
     search: {
-      title: 'Find a violation',
+      title: 'Random testing',
       Content: lazyComponent(async () => (await import('./ui/SearchDrawer.tsx')).SearchDrawer),
       tabOf: 'checks',
-      tabLabel: 'Search',
     },
   },
   commands: {
     search: {
-      label: 'Find a violation',
+      label: 'Random testing',
+      tooltip: 'Search random runs for an invariant violation.',
+      menu: { name: 'Analyze', order: 21 },
+      drawer: 'search',
       shortcut: { key: 'V', group: 'Page' },
       before: 'drawer',
-      run: () => toggleDrawerAndFocus('search'),
+      run: () => openDrawerAndFocus('search'),
     },
   },
   searchWithSwitch: async (protocol, switchName) => {

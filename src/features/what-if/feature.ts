@@ -12,7 +12,8 @@ export const whatIfManifest: Feature<{ dialogs: 'what-if'; commands: 'whatIf'; r
     whatIf: {
       label: 'What if…',
       icon: GitCompareArrows,
-      tooltip: 'What if: replay this run with other settings, side by side',
+      tooltip: 'Replay this run with other settings or the other protocol, side by side.',
+      menu: { name: 'Compare', order: 10 },
       shortcut: { key: 'Shift+W', group: 'Page', description: 'What if: replay this run with other settings' },
       before: 'drawer',
       isEnabled: isRunReady,

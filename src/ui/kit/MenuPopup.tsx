@@ -40,7 +40,8 @@ export function MenuPopup() {
           }}
           onCloseAutoFocus={(e) => {
             e.preventDefault();
-            if (!closedFromOutside.current) restoreFocus(returnFocus.current);
+            // A drawer that the chosen item opened keeps the focus.
+            if (!closedFromOutside.current && document.querySelector('#drawer:focus-within') === null) restoreFocus(returnFocus.current);
             closedFromOutside.current = false;
           }}
         >
@@ -59,12 +60,13 @@ function menuLabel(items: readonly MenuItem[], from: FocusableElement | null): s
 }
 
 function toMenuAction({ command, ...overrides }: CommandMenuItem): MenuAction {
-  const { label, icon, isEnabled } = getCommand(command);
+  const { label, icon, isEnabled, isChecked } = getCommand(command);
   return {
     label,
     icon,
     keys: command,
     disabled: isEnabled?.(useRunState.getState()) === false,
+    checked: isChecked?.(useRunState.getState()) === true,
     run: () => runCommand(command),
     ...overrides,
   };

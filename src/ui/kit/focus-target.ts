@@ -1,6 +1,6 @@
 // Focus management for keyboard shortcuts.
 import type { DrawerName } from '../state/feature-registry.ts';
-import { toggleDrawer, useUiState } from '../state/ui-state.ts';
+import { openDrawer } from '../state/ui-state.ts';
 
 /** How long to wait for a drawer to load. */
 const FOCUS_TIMEOUT_MS = 10_000;
@@ -39,10 +39,10 @@ export function focusWhenRendered(name: string, kind: 'field' | 'button'): void 
   tryFocus();
 }
 
-/** Toggles a drawer. If the drawer opens, focuses the button whose `data-key-target` is the drawer's name. */
-export function toggleDrawerAndFocus(drawer: DrawerName): void {
-  toggleDrawer(drawer);
-  if (useUiState.getState().drawer === drawer) focusWhenRendered(drawer, 'button');
+/** Opens a drawer and focuses the button whose `data-key-target` is the drawer's name. */
+export function openDrawerAndFocus(drawer: DrawerName): void {
+  openDrawer(drawer);
+  focusWhenRendered(drawer, 'button');
 }
 
 function focusAndType(target: HTMLElement, text: string): void {

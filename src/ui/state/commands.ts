@@ -1,8 +1,9 @@
 // A command is one user action. The key handler, the shortcut list, tooltips, buttons and menu items all read its definition.
 import type { LucideIcon } from 'lucide-react';
-import { featureRegistry, type CommandId } from './feature-registry.ts';
+import { featureRegistry, type CommandId, type DrawerName } from './feature-registry.ts';
 import type { RunState } from './run-state.ts';
 import type { Shortcut } from './shortcut.ts';
+import { openDrawer } from './ui-state.ts';
 import type { ProtocolUiStrings } from '../../core/narration/protocol-texts.ts';
 
 /** A fixed string, or a function that builds the string from the terminology of the open run's protocol. */
@@ -11,10 +12,28 @@ export type AppCommandText = string | ((texts: ProtocolUiStrings) => string);
 export const resolveAppCommandText = (text: AppCommandText, texts: ProtocolUiStrings): string =>
   typeof text === 'string' ? text : text(texts);
 
+/** The header's task menus, in order. */
+export const TASK_MENUS = ['Learn', 'Scenarios', 'Setup', 'Faults', 'Analyze', 'Teach'] as const;
+
+/** `Protocol` and `Share` are the header's other menus. `Compare` is the list in the dialog that Analyze > Compare opens. */
+export type MenuName = (typeof TASK_MENUS)[number] | 'Protocol' | 'Share' | 'Compare';
+
+interface MenuPlacement {
+  readonly name: MenuName;
+  /** Sort key. Entries with the same tens digit form a section. */
+  readonly order: number;
+}
+
 export interface AppCommand {
   readonly label: string;
   readonly icon?: LucideIcon;
+  /** One short sentence. Menus show it below the label. */
   readonly tooltip?: AppCommandText;
+  readonly menu?: MenuPlacement;
+  /** The drawer that `run` opens. If that drawer is already open, the command's shortcut closes it. */
+  readonly drawer?: DrawerName;
+  /** Returns whether menus mark the command as the current choice. */
+  readonly isChecked?: (state: RunState) => boolean;
   readonly shortcut?: Shortcut;
   /** Places this command before the named one in the shortcut list. Defaults to the end of its group. */
   readonly before?: CommandId;
@@ -34,6 +53,17 @@ export const findShortcut = (id: CommandId): Shortcut | undefined => featureRegi
 
 export const runCommand = (id: CommandId, target?: number): void => void getCommand(id).run(target);
 
+/** Returns the fields of a command that opens a drawer. */
+export const opensDrawer = (drawer: DrawerName): Pick<AppCommand, 'drawer' | 'run'> => ({ drawer, run: () => openDrawer(drawer) });
+
+/** Returns the commands of a menu in their order, grouped into sections. */
+export function listMenuSections(name: MenuName): readonly (readonly CommandId[])[] {
+  const entries = [...featureRegistry.commands]
+    .flatMap(([id, { menu }]) => (menu?.name === name ? [{ id, order: menu.order, section: Math.floor(menu.order / 10) }] : []))
+    .sort((a, b) => a.order - b.order);
+  return [...new Set(entries.map((e) => e.section))].map((section) => entries.filter((e) => e.section === section).map((e) => e.id));
+}
+
 export interface ListedShortcut extends Shortcut {
   readonly id: CommandId;
   readonly description: AppCommandText;
@@ -44,5 +74,7 @@ export const listShortcuts = (): readonly ListedShortcut[] =>
   [...featureRegistry.commands].flatMap(([id, { label, shortcut }]) =>
     shortcut === undefined ? [] : [{ id, description: label, ...shortcut }],
   );
+
+export const isRunEditable = ({ run }: RunState): boolean => run?.readOnly === false;
 
 export const isRunReady = ({ engine, frame }: RunState): boolean => engine === 'ready' && frame !== null;

@@ -1,32 +1,15 @@
 // The manifest type of a feature (features/*/feature.ts), and the registry through which src/ui uses features without importing them.
 import type { ComponentType } from 'react';
-import type { LucideIcon } from 'lucide-react';
 import type { FragmentParams } from '../../base/url-fragment.ts';
 import type { AppCommand } from './commands.ts';
 import type { FeatureHooks } from './feature-hooks.ts';
 
-export interface DrawerButtonSpec {
-  /** Text of the drawer's button. Defaults to the drawer's title. */
-  readonly label?: string;
-  readonly icon: LucideIcon;
-  readonly tooltip: string;
-  readonly keys?: CommandId;
-  /** Draws a separator above the button. */
-  readonly startsGroup?: true;
-}
-
+/** A drawer appears in a menu through a command; see `opensDrawer`. */
 interface DrawerSpec {
   readonly title: string;
   readonly Content: ComponentType;
-  readonly railButton?: DrawerButtonSpec;
-  /** Replaces `railButton` on phones. */
-  readonly phoneButton?: DrawerButtonSpec;
-  /** Places this drawer's button before that of the named drawer. By default, the button comes last. */
-  readonly before?: DrawerName;
   /** Shows this drawer as a tab of another drawer. */
   readonly tabOf?: DrawerName;
-  /** On phones only, shows this drawer as a tab of the named drawer. */
-  readonly phoneTabOf?: DrawerName;
   /** Label used when the drawer is shown as a tab. Defaults to the drawer's title. */
   readonly tabLabel?: string;
 }

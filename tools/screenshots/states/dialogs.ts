@@ -159,7 +159,7 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
   },
   'dialog-broken-world': async (t) => {
     await t.open();
-    const drawer = await t.drawer(3);
+    const drawer = await t.lab.openDrawer('Break a rule');
     await drawer.getByRole('switch', { name: 'Own value' }).click();
     await drawer.getByRole('button', { name: 'Begin the broken world' }).click();
     await expect(t.page.getByRole('dialog')).toBeVisible();

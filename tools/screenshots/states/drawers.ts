@@ -70,9 +70,9 @@ export const DRAWER_SCREENSHOTS: ScreenshotSetups = {
     await t.world('members-window');
     await showSection(t, await t.drawer(3), /^Members/);
   },
-  'drawer-cluster-rules': async (t) => {
+  'drawer-break-rule': async (t) => {
     await t.world('early-answers');
-    await showSection(t, await t.drawer(3), /Break|rules/i);
+    await t.lab.openDrawer('Break a rule');
   },
   'drawer-cluster-new-world': async (t) => {
     await t.open();
@@ -89,9 +89,9 @@ export const DRAWER_SCREENSHOTS: ScreenshotSetups = {
     await drawer.getByText('As a table, with round trips').click();
     await drawer.locator('.region-map').evaluate((e) => e.scrollIntoView());
   },
-  'drawer-network-end': async (t) => {
+  'drawer-network-faults': async (t) => {
     await t.world('one-way');
-    await scrollToEnd(await t.drawer(4));
+    await t.lab.openDrawer('Network faults');
   },
   'drawer-disks': drawerAt(5),
   'drawer-disks-each': async (t) => {
@@ -101,7 +101,11 @@ export const DRAWER_SCREENSHOTS: ScreenshotSetups = {
   },
   'drawer-disks-faults': async (t) => {
     await t.world('disk-battery');
-    await scrollToEnd(await t.drawer(5));
+    await t.lab.openDrawer('Disk faults');
+  },
+  'drawer-node-faults': async (t) => {
+    await t.world('leader-dies');
+    await t.lab.openDrawer('Node faults');
   },
   'drawer-clients': drawerAt(6, 'read-modes'),
   'drawer-clients-end': async (t) => {
@@ -190,13 +194,11 @@ export const DRAWER_SCREENSHOTS: ScreenshotSetups = {
   'drawer-notes-empty': drawerAt(9),
   'drawer-help': async (t) => {
     await t.open();
-    await t.key('Shift+Digit9');
-    await t.page.getByRole('navigation', { name: 'Drawers' }).getByRole('button', { name: 'Help' }).click();
-    await expect(t.lab.drawer('Help').locator('.drawer-waiting')).toHaveCount(0);
+    await t.lab.openDrawer('Help');
   },
   'drawer-help-end': async (t) => {
     await t.open();
-    await t.page.getByRole('navigation', { name: 'Drawers' }).getByRole('button', { name: 'Help' }).click();
+    await t.lab.openDrawer('Help');
     const drawer = t.lab.drawer('Help');
     await expect(drawer.locator('.drawer-waiting')).toHaveCount(0);
     await scrollToEnd(drawer);

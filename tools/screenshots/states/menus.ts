@@ -1,6 +1,6 @@
 // Screenshot states for the cluster diagram's context menus and the page's menus.
 import { expect, type Locator } from '@playwright/test';
-import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
+import type { ScreenshotSetup, ScreenshotSetups, PageDriver } from '../page-driver.ts';
 
 async function openMenu(t: PageDriver, name: string | RegExp): Promise<void> {
   await t.page.getByRole('button', { name }).first().click();
@@ -13,6 +13,16 @@ async function rightClickCenter(t: PageDriver, target: Locator): Promise<void> {
   await t.page.mouse.click(x + width / 2, y + height / 2, { button: 'right' });
   await expect(t.page.getByRole('menu')).toBeVisible();
 }
+
+const HEADER_MENUS = ['Learn', 'Scenarios', 'Setup', 'Faults', 'Analyze', 'Teach', 'Protocol', 'Share'];
+
+const headerMenu =
+  (name: string): ScreenshotSetup =>
+  async (t) => {
+    await t.open();
+    await t.lab.menuButton(name).click();
+    await expect(t.page.getByRole('menu')).toBeVisible();
+  };
 
 export const MENU_SCREENSHOTS: ScreenshotSetups = {
   'menu-node': async (t) => {
@@ -35,13 +45,16 @@ export const MENU_SCREENSHOTS: ScreenshotSetups = {
     await t.world('calm');
     await rightClickCenter(t, t.page.locator('.stage-body'));
   },
-  'menu-world': async (t) => {
+  ...Object.fromEntries(HEADER_MENUS.map((name) => [`menu-${name.toLowerCase()}`, headerMenu(name)])),
+  'menu-compare': async (t) => {
     await t.open();
-    await openMenu(t, /^World: /);
+    await t.lab.choose('Analyze', 'Compare');
+    await expect(t.page.getByRole('dialog')).toBeVisible();
   },
-  'menu-page': async (t) => {
+  'menu-appearance': async (t) => {
     await t.open();
-    await openMenu(t, t.phone ? 'More' : 'Panels');
+    await t.lab.choose('Setup', 'Theme and panels');
+    await expect(t.page.getByRole('dialog')).toBeVisible();
   },
   'menu-speed': async (t) => {
     await t.open();

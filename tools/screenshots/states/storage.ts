@@ -145,8 +145,7 @@ export const STORAGE_SCREENSHOTS: ScreenshotSetups = {
   'notice-power': async (t) => {
     await t.world('leader-dies');
     await t.until('acknowledged 9');
-    const drawer = await t.drawer(5);
-    await drawer.getByRole('button', { name: 'Power failure' }).click();
+    await t.lab.choose('Faults', 'Power failure');
     await expect(t.lab.notice('The power failed')).toBeVisible();
     await t.key('Escape');
   },

@@ -84,6 +84,14 @@ export function ClusterControls() {
       <LiveFields title="Timing and window" fields={unsectionedFields('cluster', true)} />
       <FieldSections group="cluster" live={true} />
       <FieldSections group="cluster" live={false} />
+      <NewWorldBar />
+    </>
+  );
+}
+
+export function RuleControls() {
+  return (
+    <>
       <RuleSwitches />
       <NewWorldBar />
     </>

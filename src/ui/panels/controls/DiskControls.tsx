@@ -1,4 +1,4 @@
-// Disk controls: sync latency (shared or per node), device presets, sync policy and faults.
+// Disk controls: sync latency (shared or per node), device presets and sync policy.
 import { useRef, useState } from 'react';
 import { Hammer } from 'lucide-react';
 import {
@@ -14,7 +14,6 @@ import { useRunState } from '../../state/run-state.ts';
 import { Segmented } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { Slider } from '../../kit/Slider.tsx';
-import { DiskFaults } from './DiskFaults.tsx';
 import { LiveConfigField, useOptimisticValue } from './FieldControl.tsx';
 import { formatFieldNumber, nodeSyncLatencies, unsectionedFields, sliderRangeFor } from './field-values.ts';
 import { APPLIES_IMMEDIATELY_HINT, LiveFields } from './LiveFields.tsx';
@@ -57,7 +56,6 @@ export function DiskControls() {
         )}
       </LiveFields>
       <FieldSections group="disks" live />
-      <DiskFaults />
     </>
   );
 }

@@ -117,10 +117,17 @@ function RegionControls() {
 export function NetworkControls() {
   return (
     <>
-      <PartitionControls />
       <LiveFields title="Messages" fields={unsectionedFields('network', true)} />
       <RegionControls />
       <FieldSections group="network" live />
+    </>
+  );
+}
+
+export function NetworkFaults() {
+  return (
+    <>
+      <PartitionControls />
       <OneWayLinkControls />
     </>
   );

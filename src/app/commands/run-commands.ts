@@ -1,0 +1,51 @@
+// Commands that start a new run from the settings of the open run.
+import { PROTOCOL_CATALOG, protocolInfoOf, type ProtocolName } from '../../protocols/catalog.ts';
+import { openNewCluster } from '../../ui/state/actions.ts';
+import { isRunReady, type AppCommand } from '../../ui/state/commands.ts';
+import { useRunState, type RunState } from '../../ui/state/run-state.ts';
+
+const SEED_RANGE = 100_000;
+
+export const RUN_COMMANDS = {
+  rerun: {
+    label: 'New run with these settings',
+    tooltip: 'Starts an empty cluster with the same seed.',
+    menu: { name: 'Scenarios', order: 20 },
+    isEnabled: isRunReady,
+    run: () => rerun((seed) => seed),
+  },
+  reseed: {
+    label: 'New run with another seed',
+    tooltip: 'Keeps the settings and changes the random choices.',
+    menu: { name: 'Scenarios', order: 21 },
+    isEnabled: isRunReady,
+    run: () => rerun((seed) => (seed * 31 + 17) % SEED_RANGE),
+  },
+  usePaxos: protocolCommand('multi-paxos', 10),
+  useRaft: protocolCommand('raft', 11),
+} satisfies Record<string, AppCommand>;
+
+async function rerun(nextSeed: (seed: number) => number): Promise<void> {
+  const { run, frame } = useRunState.getState();
+  if (run !== null && frame !== null) await openNewCluster(run.title, { ...frame.config, seed: nextSeed(frame.config.seed) });
+}
+
+function protocolCommand(protocol: ProtocolName, order: number): AppCommand {
+  const { title } = PROTOCOL_CATALOG[protocol].texts;
+  const isChecked = ({ frame }: RunState): boolean => protocolInfoOf(frame?.config) === PROTOCOL_CATALOG[protocol];
+  return {
+    label: title,
+    tooltip: (texts) => (texts.title === title ? 'The protocol of this run.' : `Starts a ${title} run with the same settings.`),
+    menu: { name: 'Protocol', order },
+    isChecked,
+    isEnabled: isRunReady,
+    run: async () => {
+      const { applyDraftToConfig, formatRunTitleFromConfig } = await import('../../ui/panels/controls/world-draft.ts');
+      const state = useRunState.getState();
+      if (state.frame === null || isChecked(state)) return;
+      // This also drops the broken rules that the other protocol does not have.
+      const config = applyDraftToConfig(state.frame.config, { fields: { protocol }, switches: null });
+      await openNewCluster(formatRunTitleFromConfig(config), config);
+    },
+  };
+}

@@ -1,0 +1,34 @@
+// Menus whose entries come from the `menu` field of the registered commands.
+import type { ReactElement } from 'react';
+import { Menu } from '../../ui/kit/Menu.tsx';
+import type { MenuItem } from '../../ui/kit/menu.ts';
+import { getCommand, listMenuSections, resolveAppCommandText, TASK_MENUS, type MenuName } from '../../ui/state/commands.ts';
+import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
+
+export function CommandMenu({ name, children }: { readonly name: MenuName; readonly children: ReactElement }) {
+  const texts = useProtocolTexts();
+  const items = listMenuSections(name).flatMap((section): MenuItem[] => [
+    'line',
+    ...section.map((command) => {
+      const { tooltip } = getCommand(command);
+      // Only some commands have an icon, so icons would misalign the labels.
+      return { command, icon: undefined, sentence: tooltip && resolveAppCommandText(tooltip, texts) };
+    }),
+  ]);
+  return <Menu items={items.slice(1)}>{children}</Menu>;
+}
+
+/** The six task menus. They are part of the header, or a bar of their own on phones and portrait tablets. */
+export function TaskMenus({ bar = false }: { readonly bar?: boolean }) {
+  return (
+    <nav className={bar ? 'task-menus task-menus-bar' : 'task-menus'} aria-label="Main" data-part={bar ? 'menus' : undefined}>
+      {TASK_MENUS.map((name) => (
+        <CommandMenu key={name} name={name}>
+          <button type="button" className="task-menu" aria-label={name}>
+            {name}
+          </button>
+        </CommandMenu>
+      ))}
+    </nav>
+  );
+}

@@ -1,0 +1,28 @@
+// Lists the ways to compare runs, each with a one-line description.
+import { Dialog } from '../../ui/kit/Dialog.tsx';
+import { getCommand, listMenuSections, resolveAppCommandText, runCommand } from '../../ui/state/commands.ts';
+import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
+import { closeDialog } from '../../ui/state/ui-state.ts';
+
+export function CompareChooser() {
+  const texts = useProtocolTexts();
+  return (
+    <Dialog open onClose={closeDialog} title="Choose a comparison">
+      <ul className="kit-stack">
+        {listMenuSections('Compare')
+          .flat()
+          .map((id) => {
+            const { label, tooltip = '' } = getCommand(id);
+            return (
+              <li key={id} className="kit-list-card">
+                <button type="button" className="kit-list-card-button" onClick={() => runCommand(id)}>
+                  <span className="kit-list-card-title">{label}</span>
+                  <span className="kit-sentence">{resolveAppCommandText(tooltip, texts)}</span>
+                </button>
+              </li>
+            );
+          })}
+      </ul>
+    </Dialog>
+  );
+}
