@@ -23,7 +23,7 @@ test('a disk is filled, freed and stalled, and its node crashes at a write', asy
     await user.runUntil('write n2');
     await user.press(faults.getByRole('button', { name: 'Stall it' }));
     await expect(lab.event(/n2’s disk stalls/).first()).toBeVisible();
-    await expect(lab.card(2)).toHaveAccessibleName(/written and not synced; a sync is under way/);
+    await expect(lab.card(2)).toHaveAccessibleName(/written but not synced; an fsync is in progress/);
     expect((await lab.node(2)).disk.sync!.dueAt - (await lab.frame()).at).toBeGreaterThan(400_000);
   });
 
@@ -103,7 +103,7 @@ test(
     const disks = await user.drawerFromMenu('Faults', 'Disk faults');
     await user.choose(disks.getByRole('radiogroup', { name: 'Whose disk' }), 'n2');
     await user.press(disks.getByRole('button', { name: 'Fail battery' }));
-    await expect(lab.card(2)).toHaveAccessibleName(/battery behind its cache has failed/);
+    await expect(lab.card(2)).toHaveAccessibleName(/write cache battery has failed/);
     await user.press(disks.getByRole('list', { name: 'Faults of the disk of n2' }).getByRole('button', { name: 'Crash', exact: true }));
     await expect(findPageText(page, /^I[49] does not hold at event/)).toBeVisible();
   },

@@ -62,7 +62,7 @@ test('exports the current space-time diagram as SVG and PNG', async ({ lab, page
   const svg = await downloadExport(dialog);
   expect(svg.name).toBe('a-run-to-export-space-time.svg');
   const text = svg.bytes.toString('utf8');
-  for (const expected of ['>n3<', '>clients<', 'believes so']) expect(text).toContain(expected);
+  for (const expected of ['>n3<', '>clients<', 'known leader']) expect(text).toContain(expected);
   await pickOption(dialog, 'File', 'PNG');
   const png = await downloadExport(dialog);
   expect(png.name).toBe('a-run-to-export-space-time.png');

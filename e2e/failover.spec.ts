@@ -26,7 +26,7 @@ test(
       await expect(lab.card(5)).toHaveAttribute('data-status', 'crashed');
       await expect(lab.event(/^n5 crashes/).first()).toBeVisible();
       await expect(page.locator('.log-row[data-status="crashed"]')).toContainText('n5');
-      await expect(lab.leaderStatus()).toHaveText('Nobody leads');
+      await expect(lab.leaderStatus()).toHaveText('No leader');
     });
 
     await test.step('slot 9 gets a vote while slot 8 is a gap', async () => {

@@ -32,9 +32,9 @@ test("dropping one Accept leaves a gap in one node's log, which is later filled"
   await test.step('a later slot arrives and reveals the gap', async () => {
     await page.evaluate(() => window.synod.input({ kind: 'command', operation: { op: 'put', key: 'x', value: '3' } }));
     await lab.until('voted 3 on n2');
-    await expect(lab.cell(2, 2)).toHaveText('none');
-    await expect(lab.cell(2, 2)).toHaveAccessibleName(/holds nothing here/);
-    await expect(lab.cell(3, 2)).not.toHaveText('none');
+    await expect(lab.cell(2, 2)).toHaveText('gap');
+    await expect(lab.cell(2, 2)).toHaveAccessibleName(/a gap\./);
+    await expect(lab.cell(3, 2)).not.toHaveText('gap');
   });
 
   await test.step('the gap is filled', async () => {

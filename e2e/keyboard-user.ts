@@ -114,10 +114,10 @@ export class KeyboardPageDriver {
     return section;
   }
 
-  /** Runs to a custom condition through the "Go on until" dialog. */
+  /** Runs to a custom condition through the "Run until" dialog. */
   async runUntil(condition: string): Promise<void> {
     await this.page.keyboard.press('g');
-    const dialog = this.page.getByRole('dialog', { name: 'Go on until' });
+    const dialog = this.page.getByRole('dialog', { name: 'Run until' });
     await expect(dialog).toBeVisible();
     await this.page.keyboard.press('ArrowUp');
     await this.tabTo(dialog.getByRole('textbox', { name: 'Condition' }));

@@ -105,7 +105,7 @@ test('clock drift and leases apply in a new world, and disabling a rule needs co
   const details = page.locator('[data-part="inspector"]');
   await expect(details).toContainText('Its clock shows');
   await expect(details).toContainText(/Lease as leader.*it answers reads alone \(Q3\)/);
-  await expect(page.getByRole('list', { name: 'The stage in sentences' })).toContainText('It may answer reads alone for another');
+  await expect(page.getByRole('list', { name: 'The stage in sentences' })).toContainText('It may serve reads locally for another');
 
   await user.press(cluster.getByRole('switch', { name: 'No drift bound' }), 'Space');
   await startNewWorld(user, lab);
@@ -144,7 +144,7 @@ test('the network: a one-way cut, limited bandwidth, heavy-tailed delays, FIFO o
   await page.keyboard.press('z');
   await expect(lab.card(3)).toHaveAccessibleName(/n3, paused/);
   await lab.until(`acknowledged ${(await lab.frame()).counters.acknowledged + 4}`);
-  await expect(lab.card(3)).toHaveAccessibleName(/Waits to be resumed; \d+ events? wait/);
+  await expect(lab.card(3)).toHaveAccessibleName(/Paused until it is resumed, with \d+ events? queued/);
   await page.keyboard.press('z');
   await expect(lab.card(3)).not.toHaveAccessibleName(/paused/);
 });

@@ -14,7 +14,7 @@ test('the diagram is opened, zoomed and navigated by keyboard, and all views sha
   await page.keyboard.press('+');
   await page.keyboard.press('ArrowLeft');
   const description = page.locator('.space-time-said');
-  await expect(description).toContainText('It follows from');
+  await expect(description).toContainText('It was caused by');
   await page.keyboard.press('ArrowUp');
   await page.keyboard.press('Shift+ArrowLeft');
   await expect(description).not.toBeEmpty();

@@ -215,7 +215,7 @@ it('embed mode shows only the stage and timeline until the full page is requeste
   await lab.button('To the start of the run').click();
   await expect.poll(async () => (await lab.digest()).event).toBe(0);
   await expect.poll(() => page.evaluate(() => location.hash)).toMatch(/event=0&embed$/);
-  await lab.button('Show the whole page').click();
+  await lab.button('Open the full page').click();
   await expect(page.getByRole('banner')).toBeVisible();
   await expect.poll(() => page.evaluate(() => location.hash)).toMatch(/event=0$/);
 });

@@ -1,6 +1,6 @@
 // Text for the log grid: cell labels, and cell and row descriptions for screen readers and the line below the grid.
 import { formatAddress, type Slot } from '../../base/units.ts';
-import { formatNodeList } from '../../base/format.ts';
+import { capitalize, formatNodeList } from '../../base/format.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
 import type { LogCellViewModel, LogViewModel, NodeViewModel } from './frame.ts';
@@ -27,6 +27,45 @@ function abbreviateMembers(text: string): string {
   return members.length > 3 ? `{${members.length} n}` : `{${members.map((m) => m.slice(1)).join(' ')}}`;
 }
 
+interface EntryNotation {
+  /** Matches an entry's text. */
+  readonly pattern: RegExp;
+  readonly example: string;
+  readonly name: string;
+  /** Explains an entry, given the groups that `pattern` captured. */
+  readonly explain: (...groups: string[]) => string;
+}
+
+/** The notations of log entries, as `formatEntry` prints them. */
+export const ENTRY_NOTATIONS: readonly EntryNotation[] = [
+  { pattern: /^∅$/, example: '∅', name: 'no-op', explain: () => 'changes nothing' },
+  { pattern: /^(\S+?)=(\S+)$/, example: 'x=4', name: 'write', explain: (key, value) => `sets key ${key} to ${value}` },
+  { pattern: /^(\S+)\?$/, example: 'x?', name: 'read', explain: (key) => `reads key ${key}` },
+  {
+    pattern: /^(\S+?)=(\S+) if v(\d+)$/,
+    example: 'x=4 if v0',
+    name: 'compare-and-set',
+    explain: (key, value, version) =>
+      `sets key ${key} to ${value} only if ${key} ${version === '0' ? 'does not exist yet (version 0)' : `is at version ${version}`}`,
+  },
+  { pattern: /^del (\S+)$/, example: 'del x', name: 'delete', explain: (key) => `deletes key ${key}` },
+  { pattern: /^(.+) \+(\d+)$/, example: 'x=4 +2', name: 'batch', explain: (first, more) => `holds ${first} and ${more} more` },
+  { pattern: /^\{(.+)\}$/, example: '{n1 n2}', name: 'configuration', explain: () => 'lists the members of the cluster' },
+];
+
+/** Explains an entry's notation in a sentence, such as `t=2 sets key t to 2.` Returns '' for an empty cell. */
+export function explainEntryText(text: string): string {
+  for (const { pattern, explain } of ENTRY_NOTATIONS) {
+    const match = pattern.exec(text);
+    if (match !== null) return `${text} ${explain(...match.slice(1))}.`;
+  }
+  return '';
+}
+
+/** Returns the notations that the visible cells use. */
+export const visibleEntryNotations = ({ rows }: Pick<LogViewModel, 'rows'>): readonly EntryNotation[] =>
+  ENTRY_NOTATIONS.filter(({ pattern }) => rows.some((row) => row.cells.some((cell) => pattern.test(cell.text))));
+
 const describeEntry = (cell: LogCellViewModel): string =>
   cell.noop ? 'a no-op (∅)' : isConfigurationText(cell.text) ? `the configuration ${cell.text}` : cell.text;
 
@@ -40,8 +79,8 @@ export function describeMembershipAtSlot(log: Pick<LogViewModel, 'members'>, slo
   const { members = [] } = log;
   const current = members.findLast((m) => m.from <= slot) ?? members[0];
   if (members.length < 2 || current === undefined) return '';
-  const since = current === members[0] ? '' : `, from ${t.slot} ${current.from} on`;
-  return ` ${formatNodeList(current.members)} govern it${since}.`;
+  const since = current === members[0] ? '' : ` (since ${t.slot} ${current.from})`;
+  return ` Members: ${formatNodeList(current.members)}${since}.`;
 }
 
 /** Returns the visible slots at which a new configuration takes effect (rule M3). */
@@ -52,13 +91,16 @@ export const configurationStartSlots = ({
 }: Pick<LogViewModel, 'members' | 'first' | 'count'>): readonly Slot[] =>
   members.slice(1).flatMap((m) => (m.from >= first && m.from < first + count ? [m.from] : []));
 
+/** Returns the name of the log row that shows the ground truth. */
+export const groundTruthRowLabel = (t: ProtocolUiStrings): string => `${capitalize(t.chosen)} (global view)`;
+
 /** Describes whether a slot is actually chosen according to the votes on all disks, regardless of what any node knows. */
 export function describeGroundTruthCell(cell: LogCellViewModel, slot: Slot, t: ProtocolUiStrings): string {
-  if (cell.state === 'folded') return `In fact, ${t.slot} ${slot}: ${t.chosen}, and under a ${t.checkpoint}.`;
-  if (cell.state === 'empty') return `In fact, ${t.slot} ${slot}: nothing is ${t.chosen} yet.`;
+  if (cell.state === 'folded') return `Global view, ${t.slot} ${slot}: ${t.chosen}, and compacted into a ${t.checkpoint}.`;
+  if (cell.state === 'empty') return `Global view, ${t.slot} ${slot}: nothing is ${t.chosen} yet.`;
   const ballot = describeBallot(cell, t);
   const applied = cell.state === 'applied' ? ', and it is applied' : '';
-  return `In fact, ${t.slot} ${slot}: ${describeEntry(cell)} is ${t.chosen}${ballot}${applied}.`;
+  return `Global view, ${t.slot} ${slot}: ${describeEntry(cell)} is ${t.chosen}${ballot}${applied}.`;
 }
 
 export function describeLogCell(cell: LogCellViewModel, slot: Slot, node: number, t: ProtocolUiStrings): string {
@@ -68,15 +110,15 @@ export function describeLogCell(cell: LogCellViewModel, slot: Slot, node: number
     case 'empty':
       return `${where}: empty.`;
     case 'gap':
-      return `${where}: it holds nothing here, though ${t.anEntry} above is in use.`;
+      return `${where}: a gap. The node has no value for this ${t.entry}, but knows of a later ${t.entry}.`;
     case 'written':
-      return `${where}: its ${t.stored.noun} ${describeEntry(cell)}${ballot} is written and not synced; a crash may take it.`;
+      return `${where}: its ${t.stored.noun} ${describeEntry(cell)}${ballot} is written but not synced, so a crash can lose it.`;
     case 'voted':
       return `${where}: ${t.stored.status} ${describeEntry(cell)}${ballot}; the ${t.vote} is synced.`;
     case 'chosen':
       return `${where}: knows that ${describeEntry(cell)} is ${t.chosen}${ballot}; not applied yet.`;
     case 'folded':
-      return `${where}: under the ${t.checkpoint}; its effect is in the state, and the row is cut.`;
+      return `${where}: compacted into the node’s ${t.checkpoint}.`;
     case 'applied':
       return `${where}: has applied ${describeEntry(cell)}${ballot === '' ? '' : `, ${t.chosen}${ballot}`}.`;
     default:
@@ -91,11 +133,11 @@ export function describeLogRow(node: NodeViewModel, log: LogViewModel): string {
   const open = cells.flatMap((c, i) => {
     if (c.state === 'empty' || c.state === 'applied' || c.state === 'folded') return [];
     const slot = log.first + i;
-    if (c.state === 'gap') return [`${t.slot} ${slot} holds nothing`];
+    if (c.state === 'gap') return [`${t.slot} ${slot} is a gap`];
     return [`${t.slot} ${slot} ${cellStateLabel(c.state, t)} ${c.noop ? '∅' : c.text}${c.ballot === null ? '' : ` in ${c.ballot.text}`}`];
   });
   const { membership = 'member' } = node;
-  const membershipText = node.unaware === true ? ', removed and not aware of it,' : membership === 'member' ? '' : `, ${membership},`;
+  const membershipText = node.unaware === true ? ', removed but not yet informed,' : membership === 'member' ? '' : `, ${membership},`;
   const status = node.status === 'up' ? membershipText : ` is ${node.status},`;
   return `${formatAddress(node.id)}${status} ${node.witness === true ? 'is a witness and has learned' : 'has applied'} up to ${t.slot} ${node.appliedIndex}${open.length === 0 ? '' : `; ${open.join(', ')}`}.`;
 }
@@ -109,14 +151,15 @@ export function formatProposalWindow(log: LogViewModel): string {
 /** Returns the role or status shown next to a node's name in its row label. */
 export function logRowRoleLabel(node: NodeViewModel, short: boolean): string {
   if (node.status === 'crashed') return short ? 'down' : 'crashed';
-  if (node.status === 'damaged') return node.disk.full === true ? 'full' : short ? 'out' : 'damaged';
+  if (node.status === 'damaged') return node.disk.full === true ? 'full' : short ? 'failed' : 'damaged';
   if (node.status === 'paused') return 'paused';
-  if (node.role === 'leader') return 'leads';
+  if (node.role === 'leader') return 'leader';
   if (node.unaware === true) return short ? 'left' : 'removed';
-  if (node.membership === 'learner') return short ? 'learns' : 'learner';
+  if (node.membership === 'learner') return short ? 'learn.' : 'learner';
   if (node.membership === 'removed') return short ? 'left' : 'removed';
-  if (node.witness === true) return short ? 'votes' : 'witness';
-  return node.role === 'candidate' ? 'asks' : '';
+  if (node.witness === true) return short ? 'witn.' : 'witness';
+  if (node.role === 'candidate') return short ? 'cand.' : 'candidate';
+  return '';
 }
 
 /**
@@ -137,4 +180,4 @@ export function findAmbiguousBallotSlots({ first, rows }: Pick<LogViewModel, 'fi
 }
 
 export const logCellLabel = (cell: LogCellViewModel): string =>
-  cell.state === 'gap' ? 'none' : cell.noop ? '∅' : abbreviateEntry(cell.text);
+  cell.state === 'gap' ? 'gap' : cell.noop ? '∅' : abbreviateEntry(cell.text);

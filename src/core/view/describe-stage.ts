@@ -16,8 +16,8 @@ export function describeLeadership(frame: Frame): string {
   if (frame.leader !== null) return `n${frame.leader.node} leads ${t.nameBallot(frame.leader.ballot.text)}${describeStaleLeaders(frame)}`;
   if (down === frame.nodes.length) return frame.nodes.length === 1 ? 'The node is down' : 'All nodes are down';
   const candidates = frame.nodes.filter((n) => n.role === 'candidate' && n.status !== 'crashed');
-  if (candidates.length === 0) return 'Nobody leads';
-  if (candidates.length > 1) return `${formatNodeList(candidates.map((n) => n.id))} start an election`;
+  if (candidates.length === 0) return 'No leader';
+  if (candidates.length > 1) return `${formatNodeList(candidates.map((n) => n.id))} are candidates`;
   const [c] = candidates;
   return `n${c!.id} asks for ${t.promises} in ${c!.ballot?.text ?? `a ${t.ballot}`}${promiseCount(c!, t)}`;
 }
@@ -29,7 +29,7 @@ export const isStaleLeader = (n: NodeViewModel, { leader }: Frame): boolean =>
 export function describeStaleLeaders(frame: Frame): string {
   const staleLeaders = frame.nodes.filter((n) => isStaleLeader(n, frame)).map((n) => n.id);
   if (staleLeaders.length === 0) return '';
-  return `; ${formatNodeList(staleLeaders)} still ${staleLeaders.length === 1 ? 'believes that it leads' : 'believe that they lead'}`;
+  return `; ${formatNodeList(staleLeaders)} still ${staleLeaders.length === 1 ? 'thinks it is the leader' : 'think they are the leader'}`;
 }
 
 const promiseCount = (n: NodeViewModel, t: ProtocolUiStrings): string =>
@@ -57,7 +57,7 @@ export function describeNodeFrame(n: NodeViewModel, at: Micros | null = null): s
   const applied = n.witness === true ? '' : `, applied up to ${t.slot} ${n.appliedIndex}`;
   if (n.status !== 'crashed') parts.push(`${capitalize(t.chosen)} up to ${t.slot} ${n.commitIndex}${applied}.`);
   parts.push(...checkpointSentences(n), ...(at === null ? [] : leaseSentences(n, at)), ...diskSentences(n));
-  if (n.disk.battery === 'failed') parts.push('The battery behind its cache has failed.');
+  if (n.disk.battery === 'failed') parts.push('Its write cache battery has failed.');
   if (n.cutTo.length > 0) parts.push(`Its links to ${formatNodeList(n.cutTo)} are cut.`);
   if (n.waitsFor !== '') parts.push(n.waitsFor);
   return parts.join(' ');
@@ -79,9 +79,9 @@ export function describeNodeStatus(n: NodeViewModel): string {
 
 // Returns a follower's role label, which depends on its cluster membership (rules M5, A4).
 function followerLabel(n: NodeViewModel): string {
-  if (n.unaware === true) return 'follower, removed without having heard of it';
+  if (n.unaware === true) return 'follower, removed but not yet informed';
   if (n.membership === 'learner') return 'learner, not a member yet';
-  if (n.membership === 'removed') return 'removed, no member any more';
+  if (n.membership === 'removed') return 'removed from the cluster';
   return n.witness === true ? 'witness' : 'follower';
 }
 
@@ -89,9 +89,9 @@ function checkpointSentences(n: NodeViewModel): string[] {
   const t = protocolUiTextsOf(n);
   const c = n.checkpoint;
   if (c === undefined) return [];
-  const truncated = n.logFloor === c.index ? ', and its log is cut up to there' : '';
+  const truncated = n.logFloor === c.index ? ', and its log is truncated up to there' : '';
   const sentences = c.index === 0 ? [] : [`Its ${t.checkpoint} is at ${t.slot} ${c.index}${truncated}.`];
-  if (c.taking !== null) sentences.push(`It takes one at ${t.slot} ${c.taking.index}.`);
+  if (c.taking !== null) sentences.push(`It is taking a ${t.checkpoint} at ${t.slot} ${c.taking.index}.`);
   return sentences;
 }
 
@@ -99,9 +99,9 @@ function checkpointSentences(n: NodeViewModel): string[] {
 function leaseSentences(n: NodeViewModel, at: Micros): string[] {
   return (n.leases ?? []).map((l) => {
     const left = formatDuration(Math.max(0, l.until - at));
-    if (l.what === 'holder') return `The lease of n${l.node} counts for another ${left}.`;
-    if (l.what !== 'bound') return `It may answer reads alone for another ${left}.`;
-    return `It holds off ${l.node === 0 ? 'every candidate' : `candidates other than n${l.node}`} for another ${left}.`;
+    if (l.what === 'holder') return `The lease of n${l.node} is valid for another ${left}.`;
+    if (l.what !== 'bound') return `It may serve reads locally for another ${left}.`;
+    return `It rejects ${l.node === 0 ? 'every candidate' : `candidates other than n${l.node}`} for another ${left}.`;
   });
 }
 
@@ -110,11 +110,11 @@ function diskSentences({ disk }: NodeViewModel): string[] {
   const unsynced = disk.written - disk.synced;
   if (unsynced > 0)
     sentences.push(
-      `${pluralize(unsynced, 'record is', 'records are')} written and not synced${disk.sync === null ? '' : '; a sync is under way'}.`,
+      `${pluralize(unsynced, 'record is', 'records are')} written but not synced${disk.sync === null ? '' : '; an fsync is in progress'}.`,
     );
   if (disk.heldCount > 0)
     sentences.push(
-      `Its disk holds back ${pluralize(disk.heldCount, 'message')}: ${formatWordList(disk.held.slice(0, 3).map(describeHeldMessage))}${disk.heldCount > 3 ? ' and more' : ''}.`,
+      `${pluralize(disk.heldCount, 'message is', 'messages are')} waiting for fsync: ${formatWordList(disk.held.slice(0, 3).map(describeHeldMessage))}${disk.heldCount > 3 ? ' and more' : ''}.`,
     );
   return sentences;
 }
@@ -126,40 +126,40 @@ function cutSentences(frame: Frame): string[] {
   const twoWay = frame.cuts.filter(([a, b]) => a < b && has(b, a)).map(([a, b]) => `${formatAddress(a)} and ${formatAddress(b)}`);
   const oneWay = frame.cuts.filter(([a, b]) => !has(b, a)).map(([a, b]) => `${formatAddress(a)} to ${formatAddress(b)}`);
   return [
-    twoWay.length === 0 ? '' : `Cut, both ways: ${twoWay.join('; ')}.`,
-    oneWay.length === 0 ? '' : `Cut, one way: ${oneWay.join('; ')}.`,
+    twoWay.length === 0 ? '' : `Links cut in both directions: ${twoWay.join('; ')}.`,
+    oneWay.length === 0 ? '' : `Links cut in one direction: ${oneWay.join('; ')}.`,
   ];
 }
 
 function flightsSentence(frame: Frame): string {
-  if (frame.flightCount === 0) return 'No message is under way.';
+  if (frame.flightCount === 0) return 'No messages are in flight.';
   const listed = frame.flights.slice(0, MAX_LISTED_FLIGHTS).map(describeInFlightMessage);
-  return `${pluralize(frame.flightCount, 'message is', 'messages are')} under way: ${listed.join('; ')}${frame.flightCount > listed.length ? '; and more' : ''}.`;
+  return `${pluralize(frame.flightCount, 'message is', 'messages are')} in flight: ${listed.join('; ')}${frame.flightCount > listed.length ? '; and more' : ''}.`;
 }
 
 /** Describes a message, such as `Accept 14 ∅ from n3 to n2`. */
 export const describeInFlightMessage = (f: MessageViewModel): string =>
-  `${f.label}${f.ballot !== null && !f.label.includes(f.ballot.text) ? ` in ${f.ballot.text}` : ''} from ${formatAddress(f.from)} to ${formatAddress(f.to)}${f.duplicate ? ', a copy' : ''}${f.waits === undefined ? '' : ', waits to be delivered'}`;
+  `${f.label}${f.ballot !== null && !f.label.includes(f.ballot.text) ? ` in ${f.ballot.text}` : ''} from ${formatAddress(f.from)} to ${formatAddress(f.to)}${f.duplicate ? ', a duplicate' : ''}${f.waits === undefined ? '' : ', waiting for you to deliver it'}`;
 
-/** Formats a client's status, such as `waiting 31 ms`, `unknown · try 2` or `answered`. */
+/** Formats a client's status, such as `waiting 31 ms`, `no reply · try 2` or `answered`. */
 export function formatClientStatus(c: ClientViewModel, t: Micros): string {
   const waited = Math.floor((t - c.since) / 1000) * 1000;
   if (c.state === 'waiting') return `waiting ${waited < 1000 ? '0 ms' : formatDuration(waited)}`;
-  if (c.state === 'unknown') return `unknown · try ${c.attempt}`;
-  return c.last === '' ? 'has asked nothing' : 'answered';
+  if (c.state === 'unknown') return `no reply · try ${c.attempt}`;
+  return c.last === '' ? 'no requests yet' : 'answered';
 }
 
 /** Describes a client. Pass null for `t` to omit the constantly changing wait time. */
 export function describeClientFrame(c: ClientViewModel, t: Micros | null): string {
   const isUser = c.name === formatAddress(c.id) && c.id === USER_CLIENT_ID;
   const clientName = isUser ? 'You' : c.name;
-  const request = `${c.operation}, request ${c.sequence}`;
+  const request = `request ${c.sequence} (${c.operation})`;
   if (c.state === 'idle')
     return c.last === ''
-      ? `${clientName}: nothing asked yet.`
-      : `${clientName}: last answer: ${c.last}. ${pluralize(c.acknowledged, 'command')} acknowledged.`;
+      ? `${clientName}: no requests yet.`
+      : `${clientName}: last reply: ${c.last}. ${pluralize(c.acknowledged, 'command')} acknowledged.`;
   const since = t === null ? '' : formatDuration(Math.max(0, t - c.since));
   if (c.state === 'waiting')
-    return `${clientName} ${isUser ? 'wait' : 'waits'} for ${request}, sent to n${c.to}${since === '' ? '' : ` ${since} ago`}.`;
-  return `${clientName}: ${request} has no answer${since === '' ? '' : ` after ${since}`}; its outcome is unknown. It was sent again, under the same number, to n${c.to}: attempt ${c.attempt}.`;
+    return `${clientName} ${isUser ? 'are' : 'is'} waiting for a reply to ${request}, sent to n${c.to}${since === '' ? '' : ` ${since} ago`}.`;
+  return `${clientName}: ${request} has no reply${since === '' ? '' : ` after ${since}`}, so its outcome is unknown. The client resent it to n${c.to} with the same request number (attempt ${c.attempt}).`;
 }

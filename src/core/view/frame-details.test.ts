@@ -40,7 +40,7 @@ describe('checkpoints', () => {
     for (const row of f.log.rows) expect(row.cells.slice(0, 10).map((c) => c.state)).toEqual(Array.from({ length: 10 }, () => 'folded'));
     expect(f.log.truth.slice(0, 10).every((c) => c.state === 'folded')).toBe(true);
     expect(f.log.rows.every((r) => r.cells.every((c) => c.state !== 'gap' || f.log.first > 10))).toBe(true);
-    expect(describeClusterDiagram(f).join(' ')).toContain('Its checkpoint is at slot 10, and its log is cut up to there.');
+    expect(describeClusterDiagram(f).join(' ')).toContain('Its checkpoint is at slot 10, and its log is truncated up to there.');
     expect(node(f, 1).checkpoint).toMatchObject({ index: 10, installingFrom: 0 });
     expect(describePaxosSlot(w, 3).lines[0]).toMatch(/^Slot 3 lies under a checkpoint/);
   });
@@ -118,7 +118,7 @@ describe('leases and clocks', () => {
     expect(own.until).toBeLessThan(f.at + 160_000);
     expect(leader.leases!.some((l) => l.what === 'holder')).toBe(true);
     expect(describeClusterDiagram(f).join(' ')).toMatch(
-      /The lease of n\d counts for another .* It holds off candidates other than n\d for another/,
+      /The lease of n\d is valid for another .* It rejects candidates other than n\d for another/,
     );
     const bound = f.nodes.flatMap((n) => n.leases!.filter((l) => l.what === 'bound'));
     expect(bound.length).toBeGreaterThan(0);
@@ -137,8 +137,8 @@ describe('disks and processors', () => {
     applyInput(w, { kind: 'fill-disk', node: 2 });
     expect(node(project(w), 2).disk).toMatchObject({ full: true });
     stepUntil(w, (_, f) => node(f, 2).status === 'damaged' && /its disk is full/.test(node(f, 2).waitsFor));
-    expect(describeClusterDiagram(project(w)).join(' ')).toMatch(/The battery behind its cache has failed\..*n2, its disk is full/);
-    const f = stepUntil(w, (_, g) => anyWaitsFor(g, /^Its processor is busy/));
+    expect(describeClusterDiagram(project(w)).join(' ')).toMatch(/Its write cache battery has failed\..*n2, its disk is full/);
+    const f = stepUntil(w, (_, g) => anyWaitsFor(g, /^Its CPU is busy/));
     expect(f.nodes.some((n) => n.processor!.waiting > 0 && n.processor!.busyUntil > f.at)).toBe(true);
   });
 
@@ -153,7 +153,7 @@ describe('a paused node', () => {
     const w = world();
     applyInput(w, { kind: 'pause', node: 2 });
     const withDeferred = (count: number): Frame => stepUntil(w, () => w.nodes[1]!.deferred.length === count);
-    expect(node(withDeferred(1), 2).waitsFor).toBe('Waits to be resumed; 1 event waits with it.');
-    expect(node(withDeferred(2), 2).waitsFor).toBe('Waits to be resumed; 2 events wait with it.');
+    expect(node(withDeferred(1), 2).waitsFor).toBe('Paused until it is resumed, with 1 event queued.');
+    expect(node(withDeferred(2), 2).waitsFor).toBe('Paused until it is resumed, with 2 events queued.');
   });
 });

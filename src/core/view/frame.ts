@@ -193,7 +193,12 @@ export interface LogViewModel {
    * by some node) or 'empty'.
    */
   readonly truth: readonly LogCellViewModel[];
-  readonly rows: readonly { readonly node: NodeId; readonly cells: readonly LogCellViewModel[] }[];
+  readonly rows: readonly {
+    readonly node: NodeId;
+    readonly cells: readonly LogCellViewModel[];
+    /** Set if the node's log has entries, but ends before the first visible slot. */
+    readonly endsEarlier?: true;
+  }[];
   /** Highest slot known to any node. */
   readonly last: Slot;
   /** The leader's commit index (or the highest of any node), and the last slot in which the leader may propose. */

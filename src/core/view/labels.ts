@@ -6,9 +6,24 @@ import type { BallotViewModel } from './frame.ts';
 /** Number of colors that Raft terms cycle through, since a term has no owner. */
 const TERM_COLOR_COUNT = 9;
 
+const termColorIndex = (term: number): number => ((term - 1) % TERM_COLOR_COUNT) + 1;
+
 /** Converts a ballot for display. Returns null for the zero ballot. */
 export const toBallotViewModel = (b: Ballot): BallotViewModel | null =>
-  b.round === 0 ? null : { round: b.round, node: b.node || ((b.round - 1) % TERM_COLOR_COUNT) + 1, text: formatBallot(b) };
+  b.round === 0 ? null : { round: b.round, node: b.node || termColorIndex(b.round), text: formatBallot(b) };
+
+/** Whether a ballot's text is a Raft term, such as `t4`. */
+export const isTermLabel = (text: string): boolean => text.startsWith('t');
+
+/** Returns the color index of a period of leadership, which matches the log cells of the same ballot or term. */
+export const leadershipColorIndex = ({ node, ballot }: { readonly node: number; readonly ballot: string }): number =>
+  termColorIndex(isTermLabel(ballot) ? Number(ballot.slice(1)) : node);
+
+/** Matches a plain write as `formatOperation` prints it, such as `t=2`. */
+const WRITE_PATTERN = /^\S+=\S+$/;
+
+/** Names the operation of a write, so that `t=2` does not read as a time. Returns other operations unchanged. */
+export const spellOutWrite = (operation: string): string => (WRITE_PATTERN.test(operation) ? `set ${operation}` : operation);
 
 /** Returns the ID of the log entry's command, such as `c1#7`, or '' unless the entry has exactly one command. */
 export function entryCommandName(entry: Entry): string {

@@ -20,15 +20,15 @@ export function nodeStatusLine(n: NodeViewModel, cutOff: boolean, brief: boolean
   const pending = n.disk.written - n.disk.synced;
   if (n.status === 'crashed') {
     // A compact card has no room for "crashed" in its header, so the status line shows it.
-    if (n.disk.lost === 0) return [brief ? 'crashed' : 'lost nothing', 'plain'];
+    if (n.disk.lost === 0) return brief ? ['crashed', 'bad'] : ['no data lost', 'plain'];
     return [brief ? `crashed, lost ${n.disk.lost}` : `lost ${n.disk.lost} unsynced`, 'bad'];
   }
-  if (n.status === 'damaged') return [brief ? 'stopped' : n.disk.full === true ? 'has stopped' : 'takes no part', 'bad'];
+  if (n.status === 'damaged') return ['stopped', 'bad'];
   if (n.role === 'candidate' && n.promises !== null)
     return [`${n.promises.from.length} of ${n.promises.needed} ${protocolUiTextsOf(n).promises}`, 'strong'];
-  if (cutOff) return ['cut off', 'bad'];
+  if (cutOff) return ['isolated', 'bad'];
   if (n.disk.sync !== null) return [`syncing ${n.disk.sync.covers - n.disk.synced}`, 'warn'];
-  return pending > 0 ? [`${pending} written`, 'plain'] : ['synced', 'plain'];
+  return pending > 0 ? [`${pending} unsynced`, 'plain'] : ['synced', 'plain'];
 }
 
 /** Whether the status line should also show the node's applied index. */

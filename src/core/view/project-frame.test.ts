@@ -119,7 +119,7 @@ describe('nodes', () => {
     applyInput(w, { kind: 'crash', node: leader });
     const n = project(w).nodes[leader - 1]!;
     expect(n).toMatchObject({ status: 'crashed', role: 'follower', leader: 0, appliedIndex: 0, timeout: null, promises: null, queued: 0 });
-    expect(n.waitsFor).toBe('Waits to be restarted.');
+    expect(n.waitsFor).toBe('Down until it is restarted.');
     expect(n.promised).not.toBeNull();
     expect(project(w).log.rows[leader - 1]!.cells.every((c) => ['empty', 'voted', 'chosen'].includes(c.state))).toBe(true);
     expect(project(w).leader).toBeNull();

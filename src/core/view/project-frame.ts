@@ -20,7 +20,7 @@ function describeKvResultForUser(o: Operation, r: OperationResult): string {
     case 'get':
       return r.value === undefined ? `${o.key} is absent` : `${o.key} is ${r.value}, version ${r.version}`;
     case 'delete':
-      return r.ok === true ? `${o.key} is deleted` : `${o.key} was absent already`;
+      return r.ok === true ? `${o.key} is deleted` : `${o.key} was already absent`;
     case 'put':
     case 'cas':
       return `${formatOperation(o)}: ${describeOperationResult(r)}`;

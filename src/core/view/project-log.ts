@@ -1,8 +1,9 @@
 // Builds display data for a range of log slots (ground truth and per node) and for the slots shown on node cards. Cost is proportional to
 // the visible slots, not to the log length.
 import type { Slot } from '../../base/units.ts';
+import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import type { Frame, LogViewModel } from './frame.ts';
+import type { Frame, LogCellViewModel, LogViewModel } from './frame.ts';
 import { type ChosenValueLookup, frameBuilderOf } from './protocol-view.ts';
 
 export const MAX_VISIBLE_SLOTS = 200;
@@ -29,13 +30,13 @@ export function buildLogFrame(
   const extent = frameBuilderOf(world).extent(world);
   const { last, commitIndex } = extent;
   const count = Math.min(MAX_VISIBLE_SLOTS, Math.max(1, Math.floor(view.slots)));
-  const first = Math.max(1, view.firstSlot === null ? firstSlotAtTail(last, count) : Math.floor(view.firstSlot));
+  const first = Math.max(1, view.firstSlot === null ? firstSlotWhenFollowing(world, last, count) : Math.floor(view.firstSlot));
   const slots = slotsFrom(first, count);
   const log: LogViewModel = {
     first,
     count,
     truth: frameBuilderOf(world).truth(world, slots, checks),
-    rows: rowsOf(world, slots),
+    rows: rowsOf(world, slots).map((row, i) => (endsEarlier(world, world.nodes[i]!, row.cells) ? { ...row, endsEarlier: true } : row)),
     ...extent,
     windowEnd: commitIndex + world.config.window,
     ...membersShown(world, first, first + count - 1),
@@ -52,7 +53,25 @@ function membersShown(world: AnyWorld, first: Slot, last: Slot): Pick<LogViewMod
   return { members: shown.map((c) => ({ from: c.from, members: c.members })) };
 }
 
-// Returns the first visible slot when following the end of the log. Scrolls in steps so that columns stay still, and keeps two empty slots
+const isOccupied = (cell: LogCellViewModel): boolean => cell.state !== 'empty';
+
+const endsEarlier = (world: AnyWorld, node: AnySimNode, visible: readonly LogCellViewModel[]): boolean =>
+  !visible.some(isOccupied) && frameBuilderOf(world).row(node, [1]).some(isOccupied);
+
+// Starts before the usual position if that brings the end of a running node's short log into view and keeps slot `last` visible.
+function firstSlotWhenFollowing(world: AnyWorld, last: Slot, count: number): Slot {
+  const atTail = firstSlotAtTail(last, count);
+  const earliest = Math.max(1, last + 1 - count);
+  if (earliest >= atTail) return atTail;
+  const slots = slotsFrom(earliest, count);
+  const logEnds = world.nodes
+    .filter((n) => n.status !== 'crashed' && n.node.appliedIndex < atTail)
+    .map((n) => frameBuilderOf(world).row(n, slots).findLastIndex(isOccupied))
+    .filter((offset) => offset >= 0);
+  return Math.min(atTail, ...logEnds.map((offset) => earliest + offset));
+}
+
+// Returns the first visible slot that shows the end of the log. Scrolls in steps so that columns stay still, and keeps two empty slots
 // visible.
 function firstSlotAtTail(last: Slot, count: number): Slot {
   const step = Math.max(1, count >> 2);

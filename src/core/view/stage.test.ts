@@ -244,11 +244,11 @@ describe('stage description', () => {
     w.apply({ kind: 'cut', from: leader.node, to: other }, w.now);
     while (w.flights().length < 3) w.step();
     const text = describeClusterDiagram(project(w)).join('\n');
-    expect(text).toContain(`Cut, one way: n${leader.node} to n${other}.`);
-    expect(text).toMatch(/messages are under way: .+ from n\d to n\d/);
-    expect(text).toMatch(/c\d(: last answer: | waits for .+ sent to n\d)/);
+    expect(text).toContain(`Links cut in one direction: n${leader.node} to n${other}.`);
+    expect(text).toMatch(/messages are in flight: .+ from n\d to n\d/);
+    expect(text).toMatch(/c\d(: last reply: | is waiting for .+ sent to n\d)/);
     w.apply({ kind: 'crash', node: leader.node }, w.now);
-    expect(describeLeadership(project(w))).toBe('Nobody leads');
+    expect(describeLeadership(project(w))).toBe('No leader');
     expect(describeClusterDiagram(project(w)).join('\n')).toMatch(new RegExp(`n${leader.node}, crashed`));
     expect(text).not.toMatch(/undefined|NaN|\[object/);
   });
@@ -266,7 +266,9 @@ describe('stage description', () => {
       w.step();
       c = project(w).clients.find((x) => x.state === 'unknown') ?? null;
     }
-    expect(describeClientFrame(c, w.now)).toMatch(/its outcome is unknown\. It was sent again, under the same number, to n\d: attempt \d/);
+    expect(describeClientFrame(c, w.now)).toMatch(
+      /its outcome is unknown\. The client resent it to n\d with the same request number \(attempt \d/,
+    );
   });
 
   it('keeps message labels short', () => {

@@ -50,30 +50,32 @@ function diskTags({ disk, status }: NodeViewModel, brief: boolean, hasRoleHeader
   const tags: NodeStatusTag[] = [];
   // Omit the full-disk tag if the card's header already shows that status.
   if (disk.full === true && !(hasRoleHeader && status === 'damaged'))
-    tags.push(tag('full', 'disk full', 'bad', 'Its disk is full: writes fail.'));
+    tags.push(tag('full', 'disk full', 'bad', 'The disk is full, so writes fail.'));
   if (disk.battery === 'failed')
-    tags.push(tag('battery', brief ? 'battery' : 'battery failed', 'bad', 'The battery behind its write cache has failed.'));
+    tags.push(tag('battery', brief ? 'battery' : 'battery failed', 'bad', 'The write cache battery has failed.'));
   return tags;
 }
 
 // Rules M5, A4: a full-detail card shows a follower's membership in its header, so it needs no tag.
 function memberTags(n: NodeViewModel, hasRoleHeader: boolean): NodeStatusTag[] {
   if (n.unaware === true && !(hasRoleHeader && n.role === 'follower'))
-    return [tag('member', 'removed', 'quiet', 'The members have changed without it, and it has not heard of that.')];
+    return [tag('member', 'removed', 'quiet', 'This node was removed from the cluster but does not know it yet.')];
   if (n.membership === undefined || n.membership === 'member')
     return n.witness === true && (!hasRoleHeader || n.status === 'crashed')
-      ? [tag('member', 'witness', 'quiet', 'It votes, but has no state and never leads.')]
+      ? [tag('member', 'witness', 'quiet', 'A witness votes, but stores no state and never becomes leader.')]
       : [];
   if (hasRoleHeader && n.role === 'follower') return [];
-  const tooltip = n.membership === 'learner' ? 'It is a learner, not a member yet: its vote does not count.' : 'It is no member any more.';
+  const tooltip =
+    n.membership === 'learner' ? 'A learner copies the log, but its vote does not count yet.' : 'This node was removed from the cluster.';
   return [tag('member', n.membership, 'quiet', tooltip)];
 }
 
 // Returns status tags for the leader's pending membership change and the requests that it blocks (rules M2, M3).
 function changeTags({ change = '', queued }: NodeViewModel, brief: boolean): NodeStatusTag[] {
   if (change === '') return [];
-  const tags = [tag('change', brief ? 'members' : 'changes members', 'warn', change)];
-  if (queued > 0) tags.push(tag('queue', `${queued} queued`, 'warn', `${pluralize(queued, 'request waits', 'requests wait')} for it.`));
+  const tags = [tag('change', brief ? 'members' : 'reconfiguring', 'warn', change)];
+  if (queued > 0)
+    tags.push(tag('queue', `${queued} queued`, 'warn', `${pluralize(queued, 'request is', 'requests are')} queued at this node.`));
   return tags;
 }
 
@@ -83,12 +85,12 @@ function checkpointTags(n: NodeViewModel, brief: boolean): NodeStatusTag[] {
   const { checkpoint: c, status } = n;
   if (c === undefined || status === 'crashed') return [];
   if (c.installingFrom !== 0) {
-    const text = brief ? 'installs' : `installs n${c.installingFrom}’s`;
-    return [tag('install', text, 'warn', `It installs the ${t.checkpoint} that n${c.installingFrom} sent.`)];
+    const text = brief ? 'install' : `installing ${t.checkpointAbbreviation}`;
+    return [tag('install', text, 'warn', `This node is installing a ${t.checkpoint} from n${c.installingFrom}.`)];
   }
   if (c.taking === null) return [];
   const { index, until } = c.taking;
-  const phase = until === null ? 'is being written to its disk' : 'is being serialised';
+  const phase = until === null ? 'is being written to its disk' : 'is being serialized';
   const text = `${brief ? t.checkpointAbbreviation : t.checkpoint} ${index}`;
   return [tag('checkpoint', text, 'warn', `Its ${t.checkpoint} at ${t.slot} ${index} ${phase}.`)];
 }
@@ -96,20 +98,20 @@ function checkpointTags(n: NodeViewModel, brief: boolean): NodeStatusTag[] {
 function waitTags({ processor, status }: NodeViewModel): NodeStatusTag[] {
   const waiting = processor?.waiting ?? 0;
   if (waiting === 0 || status === 'crashed') return [];
-  return [tag('wait', `${waiting} wait`, 'quiet', `${waiting} wait for its processor.`)];
+  return [tag('wait', `CPU ${waiting}`, 'quiet', `${pluralize(waiting, 'event is', 'events are')} waiting for the CPU.`)];
 }
 
 function regionTags({ region }: NodeViewModel, brief: boolean): NodeStatusTag[] {
   if (region === undefined) return [];
   // Abbreviate the region name. Only US regions need their compass direction to stay unique.
   const short = region.endsWith('US') ? region : region.replace(/^(West|Central|Southeast|Site) | (South|East)$/, '');
-  return [tag('region', brief ? short : region, 'quiet', `It is in ${region}.`)];
+  return [tag('region', brief ? short : region, 'quiet', `Region: ${region}.`)];
 }
 
 function leaseTags(n: NodeViewModel, brief: boolean): NodeStatusTag[] {
   const lease = findReadLease(n);
   if (lease === null) return [];
-  const tooltip = 'Under a lease: it may answer reads alone until the lease runs out.';
+  const tooltip = 'This node may serve reads locally until its lease expires.';
   return [{ ...tag('lease', brief ? 'lease' : WIDEST_LEASE_TEXT, 'quiet', tooltip), moves: !brief }];
 }
 

@@ -26,7 +26,7 @@ export async function runUntilCondition(condition: string, watch: boolean): Prom
     return reached;
   } catch (error) {
     if (!(error instanceof EngineLostError))
-      showNotice({ id: 'until', tone: 'error', title: 'It does not go on', text: errorMessageOf(error) });
+      showNotice({ id: 'until', tone: 'error', title: 'Could not continue the run', text: errorMessageOf(error) });
     return false;
   }
 }
@@ -35,9 +35,9 @@ function notifyNotReached(condition: string): void {
   const { violation } = useRunState.getState().frame ?? { violation: null };
   const reason =
     violation === null
-      ? 'Something else has ended the waiting, or 100,000 events have passed without it.'
+      ? 'The run was interrupted, or the condition did not hold within 100,000 events.'
       : `The run stopped before it: ${violation.invariant} does not hold.`;
-  showNotice({ id: 'until', tone: 'info', title: `“${condition}” did not come`, text: reason });
+  showNotice({ id: 'until', tone: 'info', title: `“${condition}” was not reached`, text: reason });
 }
 
 /** Rules D1–D3: advances to the node's next write and crashes the node before the write is synced. */

@@ -107,7 +107,9 @@ export function drawNodeCard(stage: ClusterDrawContext, node: NodeViewModel, hig
     ...drawBackground(card),
     makeGroupShape(0, 0, content, paused ? { opacity: 0.5 } : {}),
     ...(node.timeout === null ? [] : [drawTimeoutBar(card)]),
-    ...(paused ? drawPausedBar(card) : []),
+    ...(paused ? drawStatusBar(card, 'paused', c.ink) : []),
+    // The smaller cards have no status line that could say "crashed".
+    ...(node.status === 'crashed' && m.cellHeight === 0 ? drawStatusBar(card, 'crashed', c.bad) : []),
   ];
 }
 
@@ -134,7 +136,7 @@ function backgroundStyle({ node, color, leads, stale, c }: Card): ShapeStyle {
     strokeOpacity: 0.55,
     width: 1.25,
     ...(leads && { fill: mixColors(color, 0.05, c.raised), stroke: color, strokeOpacity: stale ? 0.5 : 1, width: 3 }),
-    ...(node.status === 'crashed' && { fill: c.surface, dash: [5, 5] }),
+    ...(node.status === 'crashed' && { fill: c.badSoft, stroke: c.bad, strokeOpacity: 1, width: 2, dash: [5, 5] }),
     ...(node.status === 'damaged' && { fill: c.badSoft, stroke: c.bad, strokeOpacity: 1, width: 2, dash: [2, 4] }),
     ...(hasNoVote && { fill: c.sunken, dash: [1.5, 3] }),
     ...(node.role === 'candidate' && node.status === 'up' && { stroke: color, strokeOpacity: 1, width: 2, dash: [7, 5] }),
@@ -152,10 +154,10 @@ function drawHeading({ node, layout, w, unit, m, color, leads, stale, c }: Card)
   shapes.push(textShape(x, y, `n${node.id}`, size, leads ? c.onNode : color, { weight: 700, className: 'stage-node-name' }));
   if (layout.detail === 'full') {
     const active = leads || node.role === 'candidate';
+    const roleStyle = active || node.status === 'crashed' ? ({ weight: node.role === 'candidate' ? 600 : 700 } as const) : {};
+    const roleColor = node.status === 'crashed' ? c.bad : active ? color : c.ink2;
     const roleX = x + nameWidth + unit * (leads ? 0.75 : 0.4);
-    shapes.push(
-      textShape(roleX, y - unit * 0.04, nodeRoleLabel(node), unit, active ? color : c.ink2, active ? { weight: leads ? 700 : 600 } : {}),
-    );
+    shapes.push(textShape(roleX, y - unit * 0.04, nodeRoleLabel(node), unit, roleColor, roleStyle));
   }
   if (node.ballot !== null) {
     const ownerColor = nodeColor(c, node.ballot.node);
@@ -208,7 +210,7 @@ function drawStatusLine({ node, frame, layout, unit, c }: Card, width: number): 
   return brief ? [textShape(0, 0, applied, unit, c.ink2)] : [status, textShape(width, 0, applied, unit, c.ink2, { anchor: 'end' })];
 }
 
-const FOLLOWER_TIMEOUT = 'Its time-out: when this has run down and it has heard of no leader, it starts an election.';
+const FOLLOWER_TIMEOUT = 'Election timer. If it expires before the node hears from a leader, the node starts an election.';
 
 /** The election timeout is a shrinking bar on the bottom edge. An invisible rectangle enlarges the target for its tooltip. */
 function drawTimeoutBar({ node, w, h, unit, t, c }: Card): ImageShape {
@@ -222,10 +224,10 @@ function drawTimeoutBar({ node, w, h, unit, t, c }: Card): ImageShape {
   return makeGroupShape(inset, h - height / 2, [target, bar], { description });
 }
 
-function drawPausedBar({ w, unit, m, c }: Card): ImageShape[] {
+function drawStatusBar({ w, unit, m, c }: Card, status: string, fill: string): ImageShape[] {
   const [y, height] = [unit * m.pausedY, unit * 1.6];
   return [
-    rectShape(-unit / 2, y - height / 2, w + unit, height, unit * 0.4, { fill: c.ink }),
-    textShape(w / 2, y + unit * 0.36, 'paused', unit, c.surface, { weight: 700, anchor: 'middle', className: 'stage-paused' }),
+    rectShape(-unit / 2, y - height / 2, w + unit, height, unit * 0.4, { fill }),
+    textShape(w / 2, y + unit * 0.36, status, unit, c.surface, { weight: 700, anchor: 'middle', className: 'stage-paused' }),
   ];
 }

@@ -1,6 +1,7 @@
 // Draws the clients beside the cluster, with their commands and status. Clients that do not fit are shown as a count.
 import { abbreviateEntry } from '../describe-log.ts';
 import { formatClientStatus } from '../describe-stage.ts';
+import { spellOutWrite } from '../labels.ts';
 import { CLIENT_SIZES, type CenteredBox } from '../stage-layout.ts';
 import type { ClientSessionGroup } from '../stage-positions.ts';
 import { makeGroupShapeAtBox, rectShape, textShape, type ImageShape } from './shapes.ts';
@@ -55,6 +56,7 @@ export function drawClientCard(stage: ClusterDrawContext, { shown, waiting }: Cl
 
 /** Truncates an operation label to `room` characters, as a log cell does: `x=27…`, never `x=27 i…`. */
 function truncateOperation(text: string, room: number): string {
+  if (spellOutWrite(text).length <= room) return spellOutWrite(text);
   if (text.length <= room) return text;
   if (room < MIN_OPERATION_CHARACTERS) return '';
   const short = abbreviateEntry(text);
@@ -69,11 +71,11 @@ export function drawClientOverflow(stage: ClusterDrawContext): ImageShape[] {
   const size = textSizeOf(stage, box);
   const hidden = clients.slice(layout.clients.length - 1);
   const [count, waiting] = [hidden.length, hidden.filter((g) => g.waiting > 0).length];
-  const label = waiting === 0 ? `${count} more` : waiting === count ? `${count} more wait` : `${waiting} of ${count} wait`;
+  const label = waiting === 0 ? `${count} more` : waiting === count ? `+${count} waiting` : `${waiting}/${count} waiting`;
   const style = { className: 'stage-client-ground', fill: c.surface, stroke: c.line, width: 1.25, dash: [2, 3] };
   const shapes = [
     rectShape(0, 0, box.w, box.h, Math.min(box.h / 2, size * 0.95), style),
     textShape(size * PADDING, box.h / 2 + size * 0.35, label, size, c.ink2),
   ];
-  return [makeGroupShapeAtBox(box, shapes, `${count} more clients, ${waiting} of which wait.`)];
+  return [makeGroupShapeAtBox(box, shapes, `${count} more clients, ${waiting} waiting for a reply.`)];
 }

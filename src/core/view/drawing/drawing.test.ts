@@ -63,7 +63,15 @@ describe('frame image', () => {
     const { shapes, title, description } = drawFrameImage(frame, { ...OPTIONS, t: frame.at });
     const texts = textsOf(shapes);
     for (const n of frame.nodes) expect(texts).toContain(`n${n.id}`);
-    for (const expected of ['A run', formatTime(frame.at), pluralize(frame.event, 'event'), SENTENCE, 'Phase 1', 'In fact', 'commit index'])
+    for (const expected of [
+      'A run',
+      formatTime(frame.at),
+      pluralize(frame.event, 'event'),
+      SENTENCE,
+      'Phase 1',
+      'Chosen (global view)',
+      'commit index',
+    ])
       expect(texts).toContain(expected);
     expect(frame.flights.some((f) => texts.includes(f.label))).toBe(true);
     expect(texts).toContain(frame.leader!.ballot.text);

@@ -50,7 +50,7 @@ export function drawMessageLegend(size: number, width: number, c: ThemeColors, t
     const symbol = pathShape(legendShapePath(shape, r), { stroke: c.ink3, width: 1.6 });
     return { sign: [makeGroupShape(wide / 2, 0, [symbol])], width: wide, label: messageShapeLabel(shape, t) };
   });
-  return layoutEntries([...shapes, textEntry('hollow asks, filled answers'), textEntry(t.colorLegend)], size, width, c);
+  return layoutEntries([...shapes, textEntry('hollow: request, filled: reply'), textEntry(t.colorLegend)], size, width, c);
 }
 
 const LEGEND_STATES = ['written', 'voted', 'chosen', 'applied'] as const;
@@ -61,7 +61,7 @@ export function drawCellLegend(size: number, width: number, folded: boolean, c: 
   const swatch = (state: LogCellState): ImageShape[] =>
     raised([rectShape(0, 0, side, side, side * 0.22, logCellStyle(state, c.ink2, c, 0.22))]);
   const entries = LEGEND_STATES.map((state): LegendEntry => ({ sign: swatch(state), width: side, label: cellStateLabel(state, t) }));
-  if (folded) entries.push({ sign: swatch('folded'), width: side, label: `under a ${t.checkpoint}` });
+  if (folded) entries.push({ sign: swatch('folded'), width: side, label: `in a ${t.checkpoint}` });
   entries.push(
     { sign: raised([lineShape(1, 0, 1, side, { stroke: c.ink2, width: 2 })]), width: 2, label: 'commit index' },
     { sign: raised([rectShape(0, 0, side, side, side * 0.2, { fill: c.sunken, stroke: c.line, width: 1 })]), width: side, label: 'window' },
@@ -75,12 +75,12 @@ export function drawDiagramLegend(size: number, width: number, c: ThemeColors, t
   const band = (h: number, style: ShapeStyle): readonly ImageShape[] => [rectShape(0, -h / 2, w, h, 0, style)];
   const applied = `${t.slot} applied`;
   const signs: readonly (readonly [readonly ImageShape[], string])[] = [
-    [[lineShape(0, 0, w, 0, { stroke: c.ink2, width: 1.5, dash: [4, 3] })], 'question'],
-    [[lineShape(0, 0, w, 0, { stroke: c.ink2, width: 1.5 })], 'answer'],
-    [band(size * 0.6, { fill: c.ink2 }), 'leads'],
-    [band(size * 0.6, { fill: c.ink2, opacity: 0.34 }), 'believes so'],
-    [band(size * 0.4, { stroke: c.ink3, width: 1, dash: [2, 1.5] }), 'written'],
-    [band(size * 0.4, { fill: c.ink3 }), 'sync'],
+    [[lineShape(0, 0, w, 0, { stroke: c.ink2, width: 1.5, dash: [4, 3] })], 'request'],
+    [[lineShape(0, 0, w, 0, { stroke: c.ink2, width: 1.5 })], 'reply'],
+    [band(size * 0.6, { fill: c.ink2 }), 'leader'],
+    [band(size * 0.6, { fill: c.ink2, opacity: 0.34 }), 'known leader'],
+    [band(size * 0.4, { stroke: c.ink3, width: 1, dash: [2, 1.5] }), 'unsynced'],
+    [band(size * 0.4, { fill: c.ink3 }), 'fsync'],
     [[rectShape(0, -size / 2, size, size, 2, { fill: c.ink2 })], applied],
   ];
   const entries = signs.map(([sign, words]): LegendEntry => ({ sign, width: words === applied ? size : w, label: words }));

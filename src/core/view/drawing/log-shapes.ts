@@ -1,7 +1,15 @@
 // Draws the log grid in an exported image: the chosen entries, each node's row, the commit index, the proposal window and configuration
 // changes. Shows as many slots as fit.
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import type { LogCellViewModel, Frame, NodeViewModel } from '../frame.ts';
-import { configurationStartSlots, isConfigurationText, logCellLabel, logRowRoleLabel, findAmbiguousBallotSlots } from '../describe-log.ts';
+import {
+  configurationStartSlots,
+  isConfigurationText,
+  logCellLabel,
+  groundTruthRowLabel,
+  logRowRoleLabel,
+  findAmbiguousBallotSlots,
+} from '../describe-log.ts';
 import { countCheckpointedCells, drawCheckpointedCells, logCellStyle } from './cell-shapes.ts';
 import { ballotColor, mixColors, nodeColor, type ThemeColors } from './colors.ts';
 import { estimateTextWidth } from './text-width.ts';
@@ -46,7 +54,8 @@ const TRAILING_SLOTS = 2;
  */
 export function drawLogGrid(frame: Frame, size: LogGridSize, fromStart: boolean, c: ThemeColors): ShapesWithHeight {
   const { log, nodes } = frame;
-  const label = Math.max(...nodes.map((n) => labelWidth(n, size.text)), estimateTextWidth('In fact', size.text)) + size.text * 0.8;
+  const truthLabelWidth = estimateTextWidth(groundTruthRowLabel(protocolUiTextsOf(frame.config)), size.text);
+  const label = Math.max(...nodes.map((n) => labelWidth(n, size.text)), truthLabelWidth) + size.text * 1.2;
   const room = Math.max(1, Math.floor((size.width - label) / (COLUMN_WIDTH * size.text)));
   const count = Math.min(log.count, room);
   const rows = nodes.length + 1;
@@ -115,7 +124,7 @@ function drawRow(grid: Grid, cells: readonly LogCellViewModel[], y: number, node
   const [w, h] = [column - 2 * gap, row - 2 * gap];
   const folded = countCheckpointedCells(shown);
   const ambiguousSlots = node === null ? new Set<number>() : findAmbiguousBallotSlots(grid.frame.log);
-  const shapes: ImageShape[] = rowLabel(node, label - size * 0.6, row / 2 + size * 0.36, size, c);
+  const shapes: ImageShape[] = rowLabel(node, label - size * 0.6, row / 2 + size * 0.36, grid);
   if (folded > 0) shapes.push(...drawCheckpointedCells(label + gap, gap, folded * column - 2 * gap, h, size * 0.35, c));
   shown.slice(folded).forEach((cell, i) => {
     const x = label + (folded + i) * column + gap;
@@ -161,8 +170,9 @@ const fadedStyle = (style: ShapeStyle, color: string, c: ThemeColors): ShapeStyl
   stroke: mixColors(color, 0.38, c.surface),
 });
 
-function rowLabel(node: NodeViewModel | null, right: number, y: number, size: number, c: ThemeColors): ImageShape[] {
-  if (node === null) return [textShape(right, y, 'In fact', size, c.ink, { weight: 700, anchor: 'end' })];
+function rowLabel(node: NodeViewModel | null, right: number, y: number, { frame, text: size, c }: Grid): ImageShape[] {
+  if (node === null)
+    return [textShape(right, y, groundTruthRowLabel(protocolUiTextsOf(frame.config)), size, c.ink, { weight: 700, anchor: 'end' })];
   const role = logRowRoleLabel(node, false);
   const down = node.status === 'crashed' || node.status === 'damaged';
   const name = node.status === 'crashed' ? mixColors(nodeColor(c, node.id), 0.65, c.ink3) : nodeColor(c, node.id);

@@ -12,7 +12,7 @@ const MAX_LISTED = 40;
 export function describeDiagramMessage(f: DiagramMessage): string {
   const subject = `${formatAddress(f.from)}’s ${f.label}${f.label.startsWith(f.type) ? '' : ` (${f.type})`} to ${formatAddress(f.to)}`;
   const ballot = f.ballot === null || f.label.includes(f.ballot.text) ? '' : ` in ${f.ballot.text}`;
-  const copy = f.duplicate ? ', a copy' : '';
+  const copy = f.duplicate ? ', a duplicate' : '';
   return `${subject}${ballot}${copy}: sent at ${formatTime(f.sentAt)} ms, ${describeOutcome(f)}.`;
 }
 
@@ -30,18 +30,17 @@ function describeOutcome(f: DiagramMessage): string {
     case 'dropped':
       return `dropped ${at}`;
     case 'under way':
-      return 'under way';
+      return 'in flight';
   }
 }
 
 const describePastSync = (s: DiagramDiskSync): string => {
   const rows = pluralize(s.rows, 'record');
   const held = s.held === 0 ? '' : `; ${pluralize(s.held, 'message waited', 'messages waited')} for it`;
-  if (s.end === 'lost')
-    return `n${s.node} lost ${rows} that was not synced, at ${formatTime(s.endsAt)} ms.`.replace('records that was', 'records that were');
-  if (s.began === null) return `n${s.node} has written ${rows} and not begun to sync${held}.`;
+  if (s.end === 'lost') return `n${s.node} lost ${rows} at ${formatTime(s.endsAt)} ms, before the fsync finished.`;
+  if (s.began === null) return `n${s.node} has written ${rows} but has not started to sync${held}.`;
   if (s.end === 'under way')
-    return `n${s.node} syncs ${rows} since ${formatTime(s.began)} ms${held.replace('waited', s.held === 1 ? 'waits' : 'wait')}.`;
+    return `n${s.node} has been syncing ${rows} since ${formatTime(s.began)} ms${held.replace('waited', s.held === 1 ? 'waits' : 'wait')}.`;
   return `n${s.node} synced ${rows} from ${formatTime(s.began)} to ${formatTime(s.endsAt)} ms${held}.`;
 };
 
@@ -49,7 +48,7 @@ const describePastSync = (s: DiagramDiskSync): string => {
 export function summarizeDiagramEvent(e: DiagramEvent, t: ProtocolUiStrings): string {
   const marks = (e.marks ?? []).map((m) => m.text);
   const learned = (e.learned ?? []).map((l) => `${t.slot} ${l.slot} ${l.applied ? 'applied' : `known ${t.chosen}`}`);
-  const actorName = e.actor === 0 ? 'The world' : formatAddress(e.actor);
+  const actorName = e.actor === 0 ? 'The simulator' : formatAddress(e.actor);
   return `${actorName} at ${formatTime(e.at)} ms${[...marks, ...learned].length === 0 ? '' : `: ${formatWordList([...marks, ...learned])}`}.`;
 }
 
@@ -58,17 +57,17 @@ export function describeCausalPast({ events, flights, earlier }: Pick<CausalPast
   const others = events.size - 1;
   if (others < 1 && earlier.length === 0) return '';
   const through = flights.size === 0 ? '' : ` and ${pluralize(flights.size, 'message')}`;
-  const before = earlier.length === 0 ? '' : '; it goes on before what is drawn';
+  const before = earlier.length === 0 ? '' : '; earlier causes are outside the diagram';
   return others < 1
-    ? 'What it follows from lies before what is drawn.'
-    : `It follows from ${pluralize(others, 'event')}${through}${before}.`;
+    ? 'Its causes are earlier than the diagram shows.'
+    : `It was caused by ${pluralize(others, 'event')}${through}${before}.`;
 }
 
 /** Explains which part of the range was truncated. Returns '' if none was. */
 export function describeTruncatedRange({ leftOut, from, to }: Pick<SpaceTimeData, 'leftOut' | 'from' | 'to'>): string {
   if (!leftOut.earlier && !leftOut.later) return '';
   const parts = [...(leftOut.earlier ? [`before ${formatTime(from)}`] : []), ...(leftOut.later ? [`after ${formatTime(to)}`] : [])];
-  return `Too much to draw at once: what happened ${formatWordList(parts)} ms is left out. Zoom in to see it.`;
+  return `There are too many events to draw, so those ${formatWordList(parts)} ms are hidden. Zoom in to see them.`;
 }
 
 export interface DiagramDescription {
@@ -104,7 +103,7 @@ export function describeDiagramRange(
 
 function limitList(sentences: readonly string[]): readonly string[] {
   const left = sentences.length - MAX_LISTED;
-  return left <= 0 ? sentences : [`${pluralize(left, 'earlier one')} left out.`, ...sentences.slice(-MAX_LISTED)];
+  return left <= 0 ? sentences : [`${pluralize(left, 'earlier item')} not listed.`, ...sentences.slice(-MAX_LISTED)];
 }
 
 /** Describes a node's history, such as `n2: follows n1; crashed from 402.000 ms`. */
@@ -115,7 +114,7 @@ function describeNodeHistory(spans: readonly NodeStateSpan[], node: number): str
     if (phrases.at(-1)?.startsWith(stateText) !== true)
       phrases.push(phrases.length === 0 ? stateText : `${stateText} from ${formatTime(s.from)} ms`);
   }
-  return `n${node}: ${phrases.length === 0 ? 'nothing known' : phrases.join('; ')}.`;
+  return `n${node}: ${phrases.length === 0 ? 'no data' : phrases.join('; ')}.`;
 }
 
 function describeNodeSpan({ status, role, leader, ballot, node }: NodeStateSpan): string {

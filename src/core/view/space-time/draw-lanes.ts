@@ -104,7 +104,7 @@ function drawSync(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, l
   // Messages that waited for the disk sync are sent when it completes.
   if (s.end === 'synced') pen.lines([end, y + h, end, lane.y + layout.band], { stroke: tone, width: 1.2, alpha });
   const size = layout.unit;
-  const label = `holds ${s.held}`;
+  const label = `${s.held} held`;
   if (end - written < estimateTextWidth(label, size) || layout.lanes.at(-1)!.height < size * 3.4 || alpha === DIMMED_ALPHA) return;
   pen.text(written, y + h + size * 0.95, label, { size, fill: colors.ink3, alpha, halo: colors.surface });
 }

@@ -121,7 +121,7 @@ describe('causal past', () => {
     const types = [...past.flights].map((id) => run.flights.find((f) => f.id === id)!.type);
     expect(types).toContain('Prepare');
     expect(types).toContain('Promise');
-    expect(describeCausalPast(past)).toMatch(/^It follows from \d+ events and \d+ messages?\.$/);
+    expect(describeCausalPast(past)).toMatch(/^It was caused by \d+ events and \d+ messages?\.$/);
   });
 
   it('reports causes that precede the range', () => {
@@ -234,7 +234,7 @@ describe('image export', () => {
     const picture = drawDiagramImage(frame, run, { title: 'Golden & more', theme: 'light', ...span, heartbeats: false, unfolded: false });
     const svg = toSvg(picture);
     expect(svg).toMatch(/<svg x="[\d.]+" y="0" width="[\d.]+" height="[\d.]+" viewBox=/);
-    for (const words of ['Golden &amp; more', '>n1<', '>n3<', 'election 1.n1', 'believes so']) expect(svg).toContain(words);
+    for (const words of ['Golden &amp; more', '>n1<', '>n3<', 'election 1.n1', 'known leader']) expect(svg).toContain(words);
     expect(svg).not.toMatch(/NaN|undefined|var\(--/);
     expect(picture.description).toContain('crashed from');
   });

@@ -232,7 +232,9 @@ function runningNodeCell(n: SimNode<MultiPaxos>, vote: StoredVote | undefined, s
       ballotFor(chosen, vote),
     );
   if (vote !== undefined) return makeLogCell(vote.synced ? 'voted' : 'written', vote.entry, toBallotViewModel(vote.ballot));
-  if (slot <= n.node.appliedIndex) return CHECKPOINTED_CELL; // The slot is covered by an installed checkpoint, but the log is not truncated yet.
+  // An installed checkpoint covers its slots before the log is truncated. The applied index is no substitute: with rule R3 off, it can be
+  // past a gap.
+  if (slot <= Math.max(n.node.checkpoint?.index ?? 0, n.node.installing?.index ?? 0)) return CHECKPOINTED_CELL;
   return slot <= gapsEnd(n, lastSlot) ? LOG_GAP_CELL : EMPTY_CELL;
 }
 

@@ -1,4 +1,6 @@
 import type { CSSProperties } from 'react';
+import { capitalize } from '../../../base/format.ts';
+import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import { configurationStartSlots, logRowRoleLabel } from '../../../core/view/describe-log.ts';
 
@@ -14,7 +16,7 @@ export function SlotNumberRow({ frame, slots, selected, tabStopSlot: stop }: Slo
   return (
     <div role="row" className="log-row log-numbers" aria-rowindex={1}>
       <div role="columnheader" aria-colindex={1} className="log-corner">
-        <span className="unseen">Whose row</span>
+        <span className="unseen">Node</span>
       </div>
       {slots.map((slot, i) => (
         <div
@@ -33,6 +35,16 @@ export function SlotNumberRow({ frame, slots, selected, tabStopSlot: stop }: Slo
         </div>
       ))}
     </div>
+  );
+}
+
+/** Label of the row that shows the ground truth. In a narrow grid, only screen readers get the qualifier. */
+export function GroundTruthLabel({ short }: { readonly short: boolean }) {
+  const t = useProtocolTexts();
+  return (
+    <>
+      <b>{capitalize(t.chosen)}</b> <span className={short ? 'unseen' : undefined}>(global view)</span>
+    </>
   );
 }
 

@@ -9,9 +9,9 @@ interface LogCellProps {
   readonly cell: LogCellViewModel;
   readonly slot: Slot;
   readonly row: number;
-  /** Node ID of the row, or null for the ground-truth ("In fact") row. */
+  /** Node ID of the row, or null for the ground-truth row. */
   readonly node: number | null;
-  /** Show the ballot as text, because another ballot in this slot has the same color. */
+  /** Show the ballot as text: it is a Raft term, or another ballot in this slot has the same color. */
   readonly showBallot: boolean;
   /** Whether the cell holds the hovered command. */
   readonly highlighted: boolean;

@@ -7,6 +7,8 @@ import { useUiState } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame, LogViewModel } from '../../../core/view/frame.ts';
 import { ToolButton } from '../ToolButton.tsx';
+import { NoticeBoundary } from '../../kit/Boundaries.tsx';
+import { lazyComponent } from '../../kit/lazy-component.ts';
 import { Chip } from '../../kit/Chip.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { Panel } from '../../kit/Panel.tsx';
@@ -20,6 +22,7 @@ import {
   type LogGridPosition,
 } from './columns.ts';
 import { capitalize } from '../../../base/format.ts';
+import { GroundTruthLabel } from './GridParts.tsx';
 import { SlotGrid, logCellAt } from './SlotGrid.tsx';
 import { useGridSize, type GridSize } from './use-grid-size.ts';
 import { scrollLogTo, useSyncLogView } from './use-log-view.ts';
@@ -32,16 +35,21 @@ import {
   configurationStartSlots,
   describeLogCell,
   describeMembershipAtSlot,
+  explainEntryText,
+  visibleEntryNotations,
 } from '../../../core/view/describe-log.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import './log.css';
 
+const LogKeyDialog = lazyComponent(async () => (await import('./LogKeyDialog.tsx')).LogKeyDialog);
+
 const LEGEND_STATES = ['written', 'voted', 'chosen', 'applied'] as const;
 
-/** Shows the legend, or a description of the hovered cell. Its height is fixed to avoid layout shift. */
+/** Shows the legend, or a description of the hovered cell, and the button that opens the full key. Its height is fixed to avoid layout shift. */
 function LogFooter({ frame, place }: { readonly frame: Frame; readonly place: LogGridPosition | null }) {
   const t = protocolUiTextsOf(frame.config);
   const description = place === null ? '' : describePosition(frame, place);
+  const [isKeyOpen, setKeyOpen] = useState(false);
   return (
     <div className="log-foot">
       {description !== '' ? (
@@ -51,12 +59,26 @@ function LogFooter({ frame, place }: { readonly frame: Frame; readonly place: Lo
           {LEGEND_STATES.map((state) => (
             <LegendItem key={state} state={state} label={cellStateLabel(state, t)} />
           ))}
-          {hasFolded(frame) && <LegendItem state="folded" label={`under a ${t.checkpoint}`} />}
-          {configurationStartSlots(frame.log).length > 0 && <LegendItem sign="govern" label="other members" />}
+          {visibleEntryNotations(frame.log).map(({ example, name }) => (
+            <li key={example}>
+              <code>{example}</code>
+              <span>{name}</span>
+            </li>
+          ))}
+          {hasFolded(frame) && <LegendItem state="folded" label={`in a ${t.checkpoint}`} />}
+          {configurationStartSlots(frame.log).length > 0 && <LegendItem sign="govern" label="new members" />}
           <LegendItem sign="commit" label="leader’s commit index" />
           <LegendItem sign="window" label="window" />
           <li>{t.colorLegend}</li>
         </ul>
+      )}
+      <button type="button" className="log-key-button" aria-haspopup="dialog" onClick={() => setKeyOpen(true)}>
+        All symbols
+      </button>
+      {isKeyOpen && (
+        <NoticeBoundary onError={() => setKeyOpen(false)}>
+          <LogKeyDialog onClose={() => setKeyOpen(false)} />
+        </NoticeBoundary>
       )}
     </div>
   );
@@ -78,13 +100,14 @@ function describePosition(frame: Frame, place: LogGridPosition): string {
   const cell = logCellAt(frame, place);
   const node = frame.nodes[row - 2];
   if (cell === undefined) return '';
-  return node === undefined ? describeGroundTruthCell(cell, slot, t) : describeLogCell(cell, slot, node.id, t);
+  const state = node === undefined ? describeGroundTruthCell(cell, slot, t) : describeLogCell(cell, slot, node.id, t);
+  return `${state} ${explainEntryText(cell.text)}`.trimEnd();
 }
 
 function describeSlot({ log }: Frame, slot: number): string {
   if (slot <= log.commitIndex) return `at or below the commit index ${log.commitIndex}.`;
-  if (slot <= log.windowEnd) return 'in the window; the leader may have it open.';
-  return 'beyond the window; nothing is proposed here before the commit index moves on.';
+  if (slot <= log.windowEnd) return 'inside the window, so the leader may propose here.';
+  return 'beyond the window. The leader cannot propose here until the commit index advances.';
 }
 
 /** Scrollbar for the visible slots. Not focusable, because the grid's keys and buttons do the same job. */
@@ -151,14 +174,19 @@ export function LogGrid({ heading }: { readonly heading?: ReactNode }) {
       <div className="log" data-narrow={size.narrow || undefined}>
         <div className="log-scroll">
           <div ref={box} className="log-box">
-            <span ref={label} className="log-probe log-label" aria-hidden>
-              <b>n8</b> {size.narrow ? 'paused' : 'damaged'}
+            <span ref={label} className="log-probe" aria-hidden>
+              <span className="log-label">
+                <b>n8</b> <span>paused</span>
+              </span>
+              <span className="log-label">
+                <GroundTruthLabel short={size.narrow} />
+              </span>
             </span>
             <span ref={cell} className="log-probe log-probe-cell" aria-hidden>
               {widestCellText(frame)}
             </span>
             {frame === null ? (
-              <EmptyState icon={Rows3} title="No log yet" text="It fills as soon as a leader proposes a command." />
+              <EmptyState icon={Rows3} title="No log yet" text="Entries appear when a leader proposes a command." />
             ) : (
               size.columns > 0 && <SlotGrid frame={frame} size={size} onActiveCellChange={setPlace} />
             )}
@@ -190,7 +218,7 @@ function LogActions({ frame, size }: { readonly frame: Frame; readonly size: Gri
         icon={ChevronLeft}
         className="for-mouse"
         label={`Earlier ${t.entries}`}
-        tooltip={`Earlier ${t.entries} (the wheel and the arrow keys in the grid do the same)`}
+        tooltip={`Earlier ${t.entries} (or use the mouse wheel or the arrow keys)`}
         disabled={log.first <= 1}
         onClick={() => scrollLogTo(firstSlotAfterScroll(log.first, -page, log.last, size.columns))}
       />
@@ -204,7 +232,7 @@ function LogActions({ frame, size }: { readonly frame: Frame; readonly size: Gri
       <ToolButton
         icon={ArrowRightToLine}
         label="Follow the end of the log"
-        tooltip={follows ? 'The grid follows the end of the log. Press to keep it where it is.' : 'Follow the end of the log'}
+        tooltip={follows ? 'Stop following the end of the log' : 'Follow the end of the log'}
         pressed={follows}
         onClick={() => scrollLogTo(follows ? log.first : null)}
       />
@@ -240,9 +268,9 @@ function LogTextAlternative({ frame }: { readonly frame: Frame }) {
   const open = frame.log.truth.flatMap((c, i) => (c.state === 'chosen' ? [describeGroundTruthCell(c, frame.log.first + i, t)] : []));
   return (
     <div className="unseen">
-      <h3>The log in words</h3>
+      <h3>Log description</h3>
       <p>
-        Committed up to {t.slot} {frame.log.commitIndex}; {formatProposalWindow(frame.log)}. {open.join(' ')}
+        {capitalize(t.chosen)} up to {t.slot} {frame.log.commitIndex}; {formatProposalWindow(frame.log)}. {open.join(' ')}
       </p>
       <ul>
         {frame.nodes.map((n) => (

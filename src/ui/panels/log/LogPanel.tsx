@@ -41,7 +41,7 @@ function ViewSwitch({ value, chosen, onChosen }: ViewSwitchProps) {
     <div ref={box} className="log-which">
       <Segmented
         bare
-        label="What is shown here"
+        label="Panel view"
         value={value}
         options={[
           { value: 'log', label: 'Log' },

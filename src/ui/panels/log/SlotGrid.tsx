@@ -8,7 +8,8 @@ import { findAmbiguousBallotSlots } from '../../../core/view/describe-log.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { LogCell } from './LogCell.tsx';
 import { firstSlotToReveal, moveGridFocus, nodeOfLogRow, visibleSlotRange, nearestVisibleCell, type LogGridPosition } from './columns.ts';
-import { LogGridBackground, SlotNumberRow, LogRowLabel } from './GridParts.tsx';
+import { LogGridBackground, SlotNumberRow, LogRowLabel, GroundTruthLabel } from './GridParts.tsx';
+import { isTermLabel } from '../../../core/view/labels.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { GridSize } from './use-grid-size.ts';
 import { scrollLogTo } from './use-log-view.ts';
@@ -102,7 +103,7 @@ export function SlotGrid({ frame, size, onActiveCellChange: onPlace }: SlotGridP
         slot={slot}
         row={row}
         node={node}
-        showBallot={node !== null && ambiguousSlots.has(slot)}
+        showBallot={node !== null && (ambiguousSlots.has(slot) || isTermLabel(cells[i + part.offset]!.ballot?.text ?? ''))}
         highlighted={hoveredCommand !== '' && cells[i + part.offset]!.command === hoveredCommand}
         selected={selectedSlot === slot && selectedNode === node}
         isTabStop={focus.place.row === row && focus.place.slot === slot}
@@ -163,7 +164,7 @@ export function SlotGrid({ frame, size, onActiveCellChange: onPlace }: SlotGridP
       <SlotNumberRow frame={frame} slots={slots} selected={selectedSlot} tabStopSlot={focus.place.row === 0 ? focus.place.slot : null} />
       <div role="row" className="log-row" data-truth="" aria-rowindex={2} style={{ gridRow: 2 }}>
         <div role="rowheader" aria-colindex={1} className="log-label">
-          <b>In fact</b>
+          <GroundTruthLabel short={size.narrow} />
         </div>
         {rowOf(log.truth, 1, null)}
       </div>
@@ -171,6 +172,11 @@ export function SlotGrid({ frame, size, onActiveCellChange: onPlace }: SlotGridP
         <div key={n.id} role="row" className="log-row" data-status={n.status} aria-rowindex={r + 3} style={{ gridRow: r + 3 }}>
           <LogRowLabel node={n} short={size.narrow} />
           {rowOf(log.rows[r]?.cells ?? [], r + 2, n.id)}
+          {log.rows[r]?.endsEarlier === true && (
+            <span className="log-ends-earlier" aria-hidden>
+              ← This log ends further left
+            </span>
+          )}
         </div>
       ))}
     </div>

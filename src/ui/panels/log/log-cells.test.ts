@@ -41,13 +41,13 @@ test('flags an unchosen slot with votes in several ballots of the same node', ()
 describe('a cell', () => {
   test('describes its node, slot, state and ballot', () => {
     expect(describeLogCell(cell({}), 13, 2, PAXOS_UI_STRINGS)).toBe('n2, slot 13: voted for x=4 in ballot 3.n3; the vote is synced.');
-    expect(describeLogCell(cell({ state: 'written' }), 13, 2, PAXOS_UI_STRINGS)).toContain('a crash may take it');
-    expect(describeLogCell(cell({ state: 'gap', ballot: null, text: '' }), 14, 4, PAXOS_UI_STRINGS)).toContain('holds nothing here');
+    expect(describeLogCell(cell({ state: 'written' }), 13, 2, PAXOS_UI_STRINGS)).toContain('a crash can lose it');
+    expect(describeLogCell(cell({ state: 'gap', ballot: null, text: '' }), 14, 4, PAXOS_UI_STRINGS)).toContain('a gap.');
     expect(describeLogCell(cell({ state: 'applied', noop: true, text: '∅' }), 14, 4, PAXOS_UI_STRINGS)).toBe(
       'n4, slot 14: has applied a no-op (∅), chosen in ballot 3.n3.',
     );
     expect(describeGroundTruthCell(cell({ state: 'chosen' }), 13, PAXOS_UI_STRINGS)).toBe(
-      'In fact, slot 13: x=4 is chosen in ballot 3.n3.',
+      'Global view, slot 13: x=4 is chosen in ballot 3.n3.',
     );
   });
 
@@ -64,8 +64,8 @@ describe('a cell', () => {
       { from: 1, members: [1, 2, 3] },
       { from: 9, members: [1, 2, 4] },
     ];
-    expect(describeMembershipAtSlot({ members }, 8, PAXOS_UI_STRINGS)).toBe(' n1, n2 and n3 govern it.');
-    expect(describeMembershipAtSlot({ members }, 9, PAXOS_UI_STRINGS)).toBe(' n1, n2 and n4 govern it, from slot 9 on.');
+    expect(describeMembershipAtSlot({ members }, 8, PAXOS_UI_STRINGS)).toBe(' Members: n1, n2 and n3.');
+    expect(describeMembershipAtSlot({ members }, 9, PAXOS_UI_STRINGS)).toBe(' Members: n1, n2 and n4 (since slot 9).');
     expect(describeMembershipAtSlot({}, 9, PAXOS_UI_STRINGS)).toBe('');
     expect(configurationStartSlots({ members, first: 4, count: 8 })).toEqual([9]);
     expect(configurationStartSlots({ members, first: 10, count: 8 })).toEqual([]);
@@ -103,7 +103,7 @@ describe('a frame of a simulated world', () => {
   });
 
   test('labels the leader', () => {
-    expect(frame.nodes.map((n) => logRowRoleLabel(n, false)).filter((w) => w === 'leads')).toHaveLength(1);
+    expect(frame.nodes.map((n) => logRowRoleLabel(n, false)).filter((w) => w === 'leader')).toHaveLength(1);
     expect(logRowRoleLabel({ ...frame.nodes[0]!, status: 'crashed' }, false)).toBe('crashed');
   });
 });

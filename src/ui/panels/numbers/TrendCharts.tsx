@@ -1,5 +1,6 @@
 // Stacked charts on a shared time axis, each starting at zero. Acts as a slider: arrow keys move by one bin. A paint callback moves the
 // playhead line and dims everything after it, as on the timeline.
+import { leadershipColorIndex } from '../../../core/view/labels.ts';
 import { formatTime } from '../../../base/units.ts';
 import { formatDuration } from '../../../base/format.ts';
 import { useLayoutEffect, useRef, type KeyboardEvent, type PointerEvent, type RefObject } from 'react';
@@ -81,7 +82,7 @@ export function TrendCharts({ trend, leaderSpans, bin, onHoverBin }: TrendCharts
   );
 }
 
-/** Draws each leadership period in the color of the node that was the leader. */
+/** Draws each leadership period in the color of its ballot or term. */
 function LeaderSpans({ leaderSpans, at, x }: { readonly leaderSpans: readonly LeaderSpan[]; readonly at: number; readonly x: TimeScale }) {
   const t = useProtocolTexts();
   return (
@@ -89,7 +90,7 @@ function LeaderSpans({ leaderSpans, at, x }: { readonly leaderSpans: readonly Le
       {leaderSpans.map((r) => (
         <i
           key={`${r.from} ${r.node}`}
-          data-node={((r.node - 1) % 9) + 1}
+          data-node={leadershipColorIndex(r)}
           style={{ left: x(r.from) - x(0), width: Math.max(1, x(Math.min(r.to ?? at, at)) - x(r.from)) }}
           title={`n${r.node} leads in ${t.nameBallot(r.ballot)}`}
         >

@@ -106,12 +106,12 @@ function DiagramFooter({ diagram, feed }: UseDiagramResult) {
 const TOO_FAST_WARNING = 'Time passes faster than it can be followed: the newest stretch is drawn, a few times a second.';
 
 const legendItems = (t: ProtocolUiStrings): readonly (readonly [sign: string, means: string])[] => [
-  ['question', 'question'],
-  ['answer', 'answer'],
-  ['leads', 'leads'],
-  ['follows', 'believes so'],
-  ['written', 'written'],
-  ['sync', 'sync'],
+  ['question', 'request'],
+  ['answer', 'reply'],
+  ['leads', 'leader'],
+  ['follows', 'known leader'],
+  ['written', 'unsynced'],
+  ['sync', 'fsync'],
   ['applied', `${t.slot} applied`],
 ];
 

@@ -6,14 +6,14 @@ import { useProtocolTexts } from '../../state/protocol-texts.ts';
 export function StageLegend() {
   const t = useProtocolTexts();
   return (
-    <ul className="stage-legend" aria-label="Shapes of messages">
+    <ul className="stage-legend" aria-label="Message shapes">
       {MESSAGE_SHAPES.map((shape) => (
         <li key={shape} data-shape={shape}>
           <MessageShapeIcon shape={shape} />
           {messageShapeLabel(shape, t)}
         </li>
       ))}
-      <li className="stage-legend-sides">hollow asks, filled answers</li>
+      <li className="stage-legend-sides">○ request ● reply</li>
     </ul>
   );
 }

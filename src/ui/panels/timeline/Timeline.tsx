@@ -7,6 +7,7 @@ import { bookmarksOnBranchPath } from '../../state/bookmark-path.ts';
 import { virtualNow } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { RunViewModel, BookmarkViewModel } from '../../../runtime/host/protocol.ts';
+import { leadershipColorIndex } from '../../../core/view/labels.ts';
 import { formatTime, formatInteger } from '../../../base/units.ts';
 import { goToBookmark } from '../../state/go-to-bookmark.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
@@ -50,6 +51,11 @@ function TimelineMarkers({ groups, omitted }: { readonly groups: readonly Timeli
 
 function MarkButton({ group }: { readonly group: TimelineMarkerGroup }) {
   const { mark, marks, x } = group;
+  // An election marker has the color of the leadership period that it belongs to.
+  const colorIndex = useRunState((s) => {
+    const span = s.run?.leaderSpans.findLast((r) => r.node === mark.actor && r.from <= mark.at);
+    return span === undefined ? mark.actor : leadershipColorIndex(span);
+  });
   const text = `${formatTime(mark.at)} ms · ${describeTimelineMarkers(group).join('; ')}`;
   return (
     <Tooltip text={text}>
@@ -62,7 +68,7 @@ function MarkButton({ group }: { readonly group: TimelineMarkerGroup }) {
         aria-label={text}
         onClick={() => void seekToEvent(mark.event + 1)}
       >
-        <TimelineMarkerIcon kind={mark.kind} node={mark.actor} />
+        <TimelineMarkerIcon kind={mark.kind} node={colorIndex} />
         {marks.length > 1 && <span className="mark-count">+{marks.length - 1}</span>}
       </button>
     </Tooltip>

@@ -46,7 +46,7 @@ export function TimelineTrack({ x, width, leaderSpans, tipX, zoom }: TimelineTra
         <div
           key={`${r.from} ${r.node}`}
           className="track-leader"
-          data-node={((r.node - 1) % 9) + 1}
+          data-node={r.colorIndex}
           data-open={r.open || undefined}
           style={{ left: r.x, width: r.open ? 'auto' : r.width }}
           title={r.title}

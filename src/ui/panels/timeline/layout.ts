@@ -1,4 +1,5 @@
 // Pure layout functions for the timeline: leadership periods, non-overlapping event markers and branch lanes.
+import { leadershipColorIndex } from '../../../core/view/labels.ts';
 import type { Micros } from '../../../base/units.ts';
 import type { TimelineMarker } from '../../../core/narration/described-event.ts';
 import type { BookmarkViewModel, BranchViewModel, LeaderSpan } from '../../../runtime/host/protocol.ts';
@@ -24,6 +25,7 @@ export interface LeaderSpanBox {
   readonly x: number;
   readonly width: number;
   readonly node: number;
+  readonly colorIndex: number;
   /** Text drawn on the leadership period's bar, or '' if no label fits. */
   readonly label: string;
   readonly title: string;
@@ -47,7 +49,8 @@ export function layoutLeaderSpans(
     if ((right - left < 1 && to !== null) || left >= width) continue;
     const room = right - left;
     const label = room >= LABEL_LONG_PX ? `n${node} leads ${ballot}` : room >= LABEL_SHORT_PX ? `n${node}` : '';
-    boxes.push({ from, open: to === null, x: left, width: room, node, label, title: `n${node} leads in ${t.nameBallot(ballot)}` });
+    const title = `n${node} leads in ${t.nameBallot(ballot)}`;
+    boxes.push({ from, open: to === null, x: left, width: room, node, colorIndex: leadershipColorIndex({ node, ballot }), label, title });
   }
   return boxes;
 }

@@ -13,9 +13,9 @@ afterEach(cleanup);
 
 it('warns about a condition that can never hold, and runs on the second press', async () => {
   render(<RunUntilDialog />);
-  fireEvent.click(screen.getByText('Go there'));
+  fireEvent.click(screen.getByText('Jump to there'));
   await screen.findByText(/“gap” can never hold/);
   expect(runUntilCondition).not.toHaveBeenCalled();
-  fireEvent.click(screen.getByText('Go there'));
+  fireEvent.click(screen.getByText('Jump to there'));
   await waitFor(() => expect(runUntilCondition).toHaveBeenCalledOnce());
 });

@@ -35,15 +35,20 @@ export function RunUntilDialog() {
     <Dialog
       open
       onClose={closeDialog}
-      title="Go on until"
+      title="Run until"
       actions={
         <>
-          <Button onClick={closeDialog}>Stay here</Button>
-          <Button icon={Play} tooltip="Plays at the speed that is set, and stands still there" onClick={() => void start(true)}>
-            Watch it come
+          <Button onClick={closeDialog}>Cancel</Button>
+          <Button icon={Play} tooltip="Plays at the current speed and pauses when the condition holds" onClick={() => void start(true)}>
+            Play to there
           </Button>
-          <Button variant="primary" icon={Goal} tooltip="Everything on the way is executed at once" onClick={() => void start(false)}>
-            Go there
+          <Button
+            variant="primary"
+            icon={Goal}
+            tooltip="Skips ahead to the first event at which the condition holds"
+            onClick={() => void start(false)}
+          >
+            Jump to there
           </Button>
         </>
       }
@@ -51,7 +56,7 @@ export function RunUntilDialog() {
       <div
         className="kit-stack until"
         role="radiogroup"
-        aria-label="What is waited for"
+        aria-label="Stop condition"
         onKeyDown={(e) => {
           if (e.key === 'Enter') void start(false);
         }}

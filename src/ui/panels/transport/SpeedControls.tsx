@@ -23,11 +23,11 @@ export function nextSpeed(speed: number, direction: 1 | -1): number {
   return Math.min(MAX_SPEED, Math.max(MIN_SPEED, PLAYBACK_SPEEDS[at]!));
 }
 
-export const describeSpeed = (speed: number): string => `One second shows ${formatTimePerSecond(speed)} of the cluster’s time.`;
+export const describeSpeed = (speed: number): string => `One second of playback shows ${formatTimePerSecond(speed)} of simulated time.`;
 
 /** Reports the actual speed when the machine cannot reach the selected one. */
 const describeActualSpeed = (trueSpeed: number, speed: number): string =>
-  `This machine is too busy for ${formatSpeed(speed)}: it reaches ${formatSpeed(trueSpeed)}.`;
+  `This device cannot keep up with ${formatSpeed(speed)}. The actual speed is ${formatSpeed(trueSpeed)}.`;
 
 export function SpeedSlider() {
   const speed = useRunState((s) => s.speed);
@@ -42,7 +42,7 @@ export function SpeedSlider() {
           index={nearestSpeedIndex(speed)}
           maxIndex={PLAYBACK_SPEEDS.length - 1}
           valueText={`${formatSpeed(speed)}. ${describeSpeed(speed)}`}
-          tooltip={`${trueSpeed === null ? describeSpeed(speed) : describeActualSpeed(trueSpeed, speed)} Keys [ and ].`}
+          tooltip={`${trueSpeed === null ? describeSpeed(speed) : describeActualSpeed(trueSpeed, speed)} Press [ or ] to change the speed.`}
           onChange={(index) => void setSpeed(PLAYBACK_SPEEDS[index]!)}
         />
       </NoticeBoundary>
@@ -57,7 +57,7 @@ export function SpeedMenu() {
   const speed = useRunState((s) => s.speed);
   const trueSpeed = useRunState((s) => s.trueSpeed);
   const items = [
-    { heading: trueSpeed === null ? 'What one second shows of the cluster’s time' : describeActualSpeed(trueSpeed, speed) },
+    { heading: trueSpeed === null ? 'Simulated time per second' : describeActualSpeed(trueSpeed, speed) },
     ...PLAYBACK_SPEEDS.map((s) => ({
       label: `${formatSpeed(s)} · ${formatTimePerSecond(s)}`,
       checked: nearestSpeedIndex(speed) === PLAYBACK_SPEEDS.indexOf(s),

@@ -26,7 +26,7 @@ function LiveIndicator({ short }: { readonly short: boolean }) {
   if (!shown) return null;
   if (live)
     return (
-      <Tooltip text="The end of this branch: playing makes new events.">
+      <Tooltip text="You are at the latest event. Playing simulates new events.">
         <span className="moment" tabIndex={0}>
           <span className="moment-dot" aria-hidden />
           now
@@ -36,10 +36,10 @@ function LiveIndicator({ short }: { readonly short: boolean }) {
   return (
     <div className="kit-row moment-past">
       {!short && !readOnly && (
-        <Tooltip text="What happened after this moment is kept as a branch below the time track.">
+        <Tooltip text="An action here starts a new branch. The later events are kept as a branch below the timeline.">
           <span className="moment" data-past="" tabIndex={0}>
             <GitBranch className="kit-icon" aria-hidden />
-            <span className="moment-word">past: </span>acting here forks
+            Viewing the past
           </span>
         </Tooltip>
       )}
@@ -116,7 +116,7 @@ export function TransportBar({ mode, embed }: { readonly mode: LayoutMode; reado
         {!tight && <LiveIndicator short={handheld || embed} />}
         <PlayheadClock short={handheld} />
       </div>
-      {embed && <IconButton icon={Maximize2} label="Show the whole page" variant="quiet" onClick={() => setEmbedMode(false)} />}
+      {embed && <IconButton icon={Maximize2} label="Open the full page" variant="quiet" onClick={() => setEmbedMode(false)} />}
     </div>
   );
 }

@@ -1,20 +1,28 @@
-// Preset targets of the "Go on until" dialog, and their conditions in the scenario language.
+// Preset targets of the "Run until" dialog, and their conditions in the scenario language.
 import type { Slot } from '../../../base/units.ts';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { capitalize } from '../../../base/format.ts';
 
 export const runUntilTargets = (t: ProtocolUiStrings) =>
   [
-    { name: 'leader', label: 'Another leader', says: `A node has its quorum of ${t.promises}, and leads.` },
-    { name: 'next', label: `The next ${t.entry} is ${t.chosen}`, says: `The first that is not known to be ${t.chosen} now.` },
-    { name: 'slot', label: `${capitalize(t.anEntry)} is ${t.chosen}`, says: `One that you name, known to be ${t.chosen} by some node.` },
-    { name: 'gap', label: 'A gap in a log', says: `${capitalize(t.anEntry)} is not known to be ${t.chosen} below one that is.` },
-    { name: 'unknown', label: 'An unknown outcome', says: 'A client has waited too long, and sends its request again.' },
-    { name: 'violation', label: 'A violation', says: 'A check fails. In a world with all rules on that never happens.' },
+    { name: 'leader', label: 'A new leader is elected', says: `A candidate receives ${t.promises} from a quorum.` },
+    { name: 'next', label: `The next ${t.entry} is ${t.chosen}`, says: `This is the first ${t.entry} after the current commit index.` },
+    { name: 'slot', label: `A specific ${t.entry} is ${t.chosen}`, says: `Some node learns that the ${t.entry} you enter is ${t.chosen}.` },
+    {
+      name: 'gap',
+      label: 'A gap in a log',
+      says: `${capitalize(t.anEntry)} is known to be ${t.chosen} while an earlier ${t.entry} is still open.`,
+    },
+    { name: 'unknown', label: 'A client times out', says: 'The client does not know the outcome of its request, so it retries.' },
+    {
+      name: 'violation',
+      label: 'An invariant is violated',
+      says: 'This happens only if a safety rule is turned off or a setting is unsafe.',
+    },
     {
       name: 'own',
-      label: 'A condition of your own',
-      says: 'In the words of the scenario language: states and moments, joined by “and” and “or”.',
+      label: 'Custom condition',
+      says: 'Type a condition, such as “leader n3”. Combine conditions with “and” and “or”.',
     },
   ] as const;
 
