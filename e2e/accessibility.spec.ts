@@ -75,7 +75,7 @@ test('a completed sweep', async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('Shift+Q');
   const dialog = page.getByRole('dialog', { name: 'Measure' });
-  await dialog.getByLabel('Measured').fill('500');
+  await dialog.getByLabel('Duration').fill('500');
   await dialog.getByRole('button', { name: /^Window/ }).click();
   await expect(dialog.getByRole('status')).toHaveText('All 6 values are measured.');
   await expectNoViolations(lab, '[role="dialog"]');
@@ -122,7 +122,7 @@ test("the explorer's form and results", async ({ lab, page }) => {
   await lab.openWorld('title One command\ncluster 3 clients=0 window=1 alpha=1\ntimeout n1\nrun until leader n1\ncommand x=1 to n1');
   await page.keyboard.press('Shift+V');
   const drawer = lab.drawer('What can still happen?');
-  await drawer.getByText('More that may happen').click();
+  await drawer.getByText('More bounds').click();
   await drawer.getByRole('radiogroup', { name: 'Time-outs' }).getByRole('radio', { name: '0' }).click();
   await drawer.getByRole('button', { name: 'Try every order' }).click();
   await expect(drawer.getByText('Complete within your bounds.', { exact: true })).toBeVisible();
@@ -168,9 +168,9 @@ test('the assignment drawer, editor, task sheet and grading table', async ({ lab
     ['Ben.pdf', '%PDF-1.7'],
     ['Ada.json', writeAnswersFile({ author: 'Ada', lesson: 'Leading', answers: [{ question: 'What is counted?', options, chosen: 1 }] })],
   ]);
-  await expect(dialog.getByText('3 hand-ins: 1 reached every goal, 1 did not, 1 cannot be graded.')).toBeVisible();
+  await expect(dialog.getByText('3 submissions: 1 reached every goal, 1 did not, 1 cannot be graded.')).toBeVisible();
   await expectNoViolations(lab, '.kit-dialog');
-  await dialog.getByRole('radio', { name: /Answers in lessons/ }).click();
+  await dialog.getByRole('radio', { name: /Lesson answers/ }).click();
   await expectNoViolations(lab, '.kit-dialog');
 });
 

@@ -24,11 +24,11 @@ test('one click compares leader placements, and the link and the CLI reproduce t
   await lab.button(/^Compare regions and protocols/).click();
   const dialog = page.getByRole('dialog', { name: 'Compare' });
   const answer = dialog.getByRole('status');
-  await expect(answer).toContainText('Partly. A leader in the middle, East US, commits in');
+  await expect(answer).toContainText('Partly. A leader in the central region, East US, commits in');
 
   await dialog.getByRole('radio', { name: 'n3' }).click();
   await dialog.getByRole('button', { name: 'Move n3 to Japan East' }).click();
-  await expect(answer).toContainText('A leader in the middle, West US,');
+  await expect(answer).toContainText('A leader in the central region, West US,');
   const resultText = await answer.innerText();
   const link = await copyLink(lab, dialog.getByRole('button', { name: 'Copy a link' }));
   await followLink(lab, link);
@@ -47,7 +47,7 @@ test('the shortcut opens the protocol cost comparison, which has a tab for terms
   await page.keyboard.press('Shift+R');
   const dialog = page.getByRole('dialog', { name: 'Compare' });
   await expect(dialog.getByRole('table', { name: /^When the leader crashes/ })).toContainText('Raft');
-  await dialog.getByRole('radio', { name: 'Words and rules' }).click();
+  await dialog.getByRole('radio', { name: 'Terms and rules' }).click();
   await expect(dialog.getByRole('row', { name: /^ballot term/ })).toBeVisible();
   const { takeOver } = (await lab.frame()).counters.beside!;
   await expect(dialog.getByRole('row', { name: /^An election/ })).toContainText(`for n1’s ballot ${takeOver!.ballot}`);
@@ -72,7 +72,7 @@ test('a running cluster can be placed in regions with a custom round-trip time',
   await drawer.getByRole('button', { name: 'Make the time-outs longer' }).click();
   await expect.poll(async () => (await lab.frame()).config.resendMicros).toBeGreaterThan(400_000);
   await drawer.getByRole('button', { name: 'Where should the leader be?' }).click();
-  await expect(page.getByRole('dialog').getByRole('status')).toContainText('in the middle, West Europe,');
+  await expect(page.getByRole('dialog').getByRole('status')).toContainText('in the central region, West Europe,');
 });
 
 test('a link reproduces a sweep', async ({ lab, page }) => {
@@ -88,10 +88,10 @@ test('a link reproduces an exploration', async ({ lab, page }) => {
   await page.keyboard.press('Shift+V');
   const drawer = lab.drawer('Model checker');
   await drawer.getByRole('radiogroup', { name: 'Time-outs' }).getByRole('radio', { name: '0' }).click();
-  await drawer.getByRole('textbox', { name: /^Can this still happen/ }).fill('leader n3');
+  await drawer.getByRole('textbox', { name: /^Condition to reach/ }).fill('leader n3');
   await page.keyboard.press('Enter');
   const link = await copyLink(lab, drawer.getByRole('button', { name: 'Copy a link to this exploration' }));
-  const found = drawer.getByRole('region', { name: 'What can still happen' });
+  const found = drawer.getByRole('region', { name: 'Possible outcomes' });
   const resultText = await found.textContent();
   await lab.world(HEALTHY_SCENARIO);
   await followLink(lab, link);

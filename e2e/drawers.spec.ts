@@ -119,7 +119,7 @@ test('Worlds: all are listed, and one from each group opens paused and plays', {
       await expect.poll(async () => (await lab.run()).title).toBe(world.title);
       // The simulation opens paused. Ask the engine for the event number, because the page may still show the previous run.
       const { event } = await lab.digest();
-      await drawer.getByRole('button', { name: 'Play it' }).click();
+      await drawer.getByRole('button', { name: 'Play the run' }).click();
       const hasAdvanced = async (): Promise<boolean> => {
         const shown = await lab.frame();
         return (shown.event > event || shown.violation !== null) && shown.event <= (await lab.digest()).event;

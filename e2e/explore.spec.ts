@@ -17,18 +17,18 @@ test('a student explores the possible outcomes and plays each of them', { tag: '
   const begin = drawer.getByRole('button', { name: 'Try every order' });
   await expect(begin).toBeFocused();
   await drawer.getByRole('radiogroup', { name: 'Time-outs' }).getByRole('radio', { name: '0' }).click();
-  await drawer.getByRole('textbox', { name: /^Can this still happen/ }).fill('leader n3');
+  await drawer.getByRole('textbox', { name: /^Condition to reach/ }).fill('leader n3');
   await page.keyboard.press('Enter');
 
-  const found = drawer.getByRole('region', { name: 'What can still happen' });
-  await expect(found.getByText('No check failed within these bounds')).toBeVisible();
-  await found.getByRole('button', { name: 'Raise to 1: Timers were left out.' }).click();
+  const found = drawer.getByRole('region', { name: 'Possible outcomes' });
+  await expect(found.getByText('No violation found within these bounds')).toBeVisible();
+  await found.getByRole('button', { name: 'Raise to 1: Timers were not explored.' }).click();
   await expect(found.getByText('Searching.')).toBeVisible();
   await expect(found.getByText('Slot 1 can still hold')).toBeVisible();
   await expect(found.getByRole('button', { name: 'Play: Slot 1: x=2' })).toBeVisible();
   await expect(found.getByRole('button', { name: 'Play: leader n3' })).toBeVisible();
   await drawer.getByRole('button', { name: 'Stop' }).click();
-  await expect(found.getByText('Not complete: more may be possible.')).toBeVisible();
+  await expect(found.getByText('Incomplete: other outcomes may be possible.')).toBeVisible();
 
   for (const value of ['x=2', 'x=1']) {
     await lab.waitForPlayAfter(() => found.getByRole('button', { name: `Play: Slot 1: ${value}` }).click());

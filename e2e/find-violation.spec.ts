@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { loadAndSetUpScenario } from '../src/core/scenario/open-scenario.ts';
 import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
-const resultRegion = (lab: LabPage) => lab.drawer('Random testing').getByRole('region', { name: /does not hold in seed/ });
+const resultRegion = (lab: LabPage) => lab.drawer('Random testing').getByRole('region', { name: /is violated in seed/ });
 
 test('by keyboard: a rule is disabled, and a violation is found, shrunk, played and flagged', async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
@@ -17,7 +17,7 @@ test('by keyboard: a rule is disabled, and a violation is found, shrunk, played 
   await expect(begin).toBeFocused();
 
   await test.step('choose the rule from the list', async () => {
-    for (const _ of ['to seed', 'from seed', 'rule']) await keyboard.press('Shift+Tab');
+    for (const _ of ['last seed', 'first seed', 'rule']) await keyboard.press('Shift+Tab');
     await expect(drawer.getByRole('combobox', { name: 'Rule turned off' })).toBeFocused();
     await keyboard.press('Enter');
     await expect(page.getByRole('option', { name: /^Promise before sync/ })).toBeFocused();
@@ -30,18 +30,18 @@ test('by keyboard: a rule is disabled, and a violation is found, shrunk, played 
   });
 
   await test.step('the search finds a violation and shrinks it', async () => {
-    for (const _ of ['from seed', 'to seed', 'begin']) await keyboard.press('Tab');
+    for (const _ of ['first seed', 'last seed', 'begin']) await keyboard.press('Tab');
     await expect(begin).toBeFocused();
     await keyboard.press('Enter');
     await expect(resultRegion(lab)).toBeVisible();
-    await expect(drawer.getByRole('status')).toContainText('The search is over.');
+    await expect(drawer.getByRole('status')).toContainText('Testing has finished.');
     await expect(resultRegion(lab).getByRole('row', { name: /^Events/ })).toBeVisible();
     await expect(begin).toBeFocused();
   });
 
   await test.step('the run plays up to the violation', async () => {
     await keyboard.press('Tab');
-    await expect(resultRegion(lab).getByRole('button', { name: 'Play it' })).toBeFocused();
+    await expect(resultRegion(lab).getByRole('button', { name: 'Play the run' })).toBeFocused();
     await lab.waitForPlayAfter(() => keyboard.press('Enter'));
     await expect
       .poll(async () => (await lab.run()).title)
@@ -74,7 +74,7 @@ test('the result can be saved as a scenario that reproduces the violation', asyn
   expect(download.suggestedFilename()).toMatch(/^seed-\d+-I9\.scenario\.txt$/);
   const opened = loadAndSetUpScenario(await readFile(await download.path(), 'utf8'));
   expect(opened.ok && opened.value.violation?.invariant).toBe('I9');
-  await resultRegion(lab).getByText('Its scenario').click();
+  await resultRegion(lab).locator('summary', { hasText: 'Scenario' }).click();
   await expect(resultRegion(lab).locator('pre')).toContainText('break=reply-early');
 });
 
@@ -89,16 +89,16 @@ test('with all rules on, the search reports no violation; it can be stopped, and
     name: 'Find a violation',
     exact: true,
   });
-  const last = drawer.getByRole('textbox', { name: 'to seed' });
+  const last = drawer.getByRole('textbox', { name: 'Last seed' });
   await last.fill('0');
   await expect(drawer.getByText(/^Found “0”; expected a whole number/)).toBeVisible();
   await expect(begin).toBeDisabled();
   await last.fill('5');
   await begin.click();
-  await expect(drawer.getByText(/^No check failed in 5 seeds: [\d,]+ events, [\d,]+ faults and other inputs\.$/)).toBeVisible();
+  await expect(drawer.getByText(/^No invariant was violated in 5 seeds: [\d,]+ events, [\d,]+ faults and other inputs\.$/)).toBeVisible();
   await last.fill('1000000');
   await begin.click();
   await drawer.getByRole('button', { name: 'Stop' }).click();
-  await expect(drawer.getByText(/^No check failed in [\d,]+ seeds?: .* The search was stopped there\.$/)).toBeVisible();
+  await expect(drawer.getByText(/^No invariant was violated in [\d,]+ seeds?: .* Testing was stopped early\.$/)).toBeVisible();
   await expect.poll(async () => (await lab.run()).title).toBe('A calm cluster');
 });

@@ -34,12 +34,12 @@ async function createAssignment(lab: LabPage): Promise<SharedAssignment> {
   const dialog = page.getByRole('dialog', { name: 'Make an assignment' });
   await dialog.getByLabel('Title').fill('Mend the gap');
   await dialog.getByLabel('Question').fill(QUESTION);
-  await dialog.getByRole('combobox', { name: 'What must happen' }).click();
+  await dialog.getByRole('combobox', { name: 'Goal type' }).click();
   await page.getByRole('option', { name: 'A slot is filled with a no-op' }).click();
   await dialog.getByLabel('Slot').fill('8');
   await dialog.getByRole('button', { name: 'Add', exact: true }).click();
-  await dialog.getByRole('combobox', { name: 'What must happen' }).click();
-  await page.getByRole('option', { name: 'A condition of your own' }).click();
+  await dialog.getByRole('combobox', { name: 'Goal type' }).click();
+  await page.getByRole('option', { name: 'Custom condition' }).click();
   await dialog.getByLabel('Condition').fill('applied nine');
   await dialog.getByRole('button', { name: 'Add', exact: true }).click();
   await expect(dialog.getByRole('alert')).toContainText('expected a slot');
@@ -74,10 +74,10 @@ async function submitAsStudent(browser: Browser, { name, answer, begin, solve }:
     await expect(sheet.locator('.task-goal[data-reached]')).toHaveCount(0);
     await solve(lab);
     await sheet.getByLabel('Your answer').fill(answer);
-    await sheet.getByRole('button', { name: 'Hand in' }).click();
-    await expect(sheet.getByRole('alert')).toContainText('Write your name first');
+    await sheet.getByRole('button', { name: 'Save submission' }).click();
+    await expect(sheet.getByRole('alert')).toContainText('Enter your name');
     await sheet.getByLabel('Your name').fill(name);
-    const file = await clickAndDownload(lab.page, sheet.getByRole('button', { name: 'Hand in' }));
+    const file = await clickAndDownload(lab.page, sheet.getByRole('button', { name: 'Save submission' }));
     expect(file.suggestedFilename()).toBe(`${name} - Mend the gap.synod.json`);
     expect(errors).toEqual([]);
     return await textOf(file);
@@ -167,7 +167,7 @@ test('an assignment is made, solved by three students, and graded from a ZIP', {
   });
 
   await dropFiles(page, [['CS-Mend the gap-4711.zip', zip]]);
-  const table = page.getByRole('dialog', { name: 'Grade hand-ins' });
+  const table = page.getByRole('dialog', { name: 'Grade submissions' });
   await expect(table.getByText('2 reached every goal, 1 did not')).toBeVisible();
   const row = (name: string): Locator => table.getByRole('row').filter({ has: page.getByRole('rowheader', { name }) });
   await expect(row('Ben Müller').locator('[data-reached=false]')).toHaveCount(1);
@@ -181,14 +181,14 @@ test('an assignment is made, solved by three students, and graded from a ZIP', {
     .click();
   await expect(table).toHaveCount(0);
   const sheet = page.getByRole('region', { name: 'Mend the gap' });
-  await expect(sheet.getByLabel('The answer')).toHaveValue(ANSWER);
+  await expect(sheet.getByLabel('Student’s answer')).toHaveValue(ANSWER);
   const { grades } = await gradeWithCli(assignment, zip);
   await expect.poll(async () => (await lab.digest()).event).toBe(grades[0]!.goals[0]!.event! + 1);
-  await sheet.getByRole('button', { name: 'Back to the table' }).click();
+  await sheet.getByRole('button', { name: 'Back to grades' }).click();
   await table.getByRole('radio', { name: /Written answers/ }).click();
   await expect(table.getByText('The command of the old leader.')).toBeVisible();
 
-  const csv = await textOf(await clickAndDownload(page, table.getByRole('button', { name: 'Save as CSV' })));
+  const csv = await textOf(await clickAndDownload(page, table.getByRole('button', { name: 'Save as CSV', exact: true })));
   expect(csv.startsWith('\uFEFFstudent,')).toBe(true);
   expect(csv).toContain('Ben Müller');
   expect(grades.map((g) => [g.student, g.verdict])).toEqual([
@@ -202,7 +202,7 @@ test('a class ZIP is graded, and a student who sent a PDF is listed', { tag: '@s
   await lab.openPaused();
   const zip = await readFile(new URL('../src/cli/testdata/grading/moodle-docx-first-stored.zip', import.meta.url));
   await dropFiles(page, [['Homework 1.zip', zip]]);
-  const table = page.getByRole('dialog', { name: 'Grade hand-ins' });
-  await expect(table.getByText('3 hand-ins: 1 reached every goal, 1 did not, 1 cannot be graded.')).toBeVisible();
+  const table = page.getByRole('dialog', { name: 'Grade submissions' });
+  await expect(table.getByText('3 submissions: 1 reached every goal, 1 did not, 1 cannot be graded.')).toBeVisible();
   await expect(table.getByRole('row', { name: 'Cy Probe' })).toContainText('shot.pdf is a PDF');
 });

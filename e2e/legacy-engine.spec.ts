@@ -48,7 +48,7 @@ test('a run saved by an earlier release opens unchanged and migrates to a new ru
   await page.keyboard.press('Shift+V');
   await expect(page.getByRole('button', { name: 'Try every order' })).toHaveCount(0);
   const { id } = await lab.run();
-  await page.getByRole('button', { name: /^Move to engine \d+$/ }).click();
+  await page.getByRole('button', { name: /^Replay on engine \d+ as a new run$/ }).click();
   await expect(lab.notice('The run now uses the current engine')).toContainText(/On engine \d+ /);
   expect((await lab.run()).id).not.toBe(id);
   await expect(page.getByRole('button', { name: 'Try every order' })).toBeVisible();
@@ -61,7 +61,7 @@ test('a run of engine 4 has the current tools, names its known fault, and moves 
   await expect(banners).toContainText('known fault of engine 4, “keep-read-confirmed”');
   await page.keyboard.press('Shift+V');
   await expect(page.getByRole('button', { name: 'Try every order' })).toBeVisible();
-  await banners.getByRole('button', { name: /^Move to engine \d+$/ }).click();
+  await banners.getByRole('button', { name: /^Replay on engine \d+ as a new run$/ }).click();
   await expect(lab.notice('The run now uses the current engine')).toBeVisible();
   await expect(banners).not.toContainText(/does not hold|known fault/);
 });

@@ -184,7 +184,7 @@ test('dropping a folder, several files or a binary file is rejected', async ({ l
     ['a.synod.json', [123]],
     ['b.synod.json', [123]],
   ]);
-  await expect(errorNotice).toHaveText(/^2 files were brought at once/);
+  await expect(errorNotice).toHaveText(/^2 files were selected/);
   await drop([['cat.png', [0x89, 0x50, 0x4e, 0x47, 0xff, 0xd8]]]);
   await expect(errorNotice.last()).toHaveText('cat.png is a picture; expected a text.');
   await drop([]);

@@ -21,19 +21,19 @@ test('a custom sweep gives the same figures as Node, and a row opens its run', a
   const dialog = await openMeasure(lab);
   const user = new KeyboardPageDriver(lab);
   const base = (await lab.frame()).config;
-  await user.select(dialog.getByRole('combobox', { name: 'Setting varied' }), /^Sync latency/);
+  await user.select(dialog.getByRole('combobox', { name: 'Setting to vary' }), /^Sync latency/);
   const values = dialog.getByRole('textbox', { name: 'Values, ms' });
   await user.tabTo(values);
   await values.fill('1, forty');
   await expect(dialog.getByRole('alert')).toContainText('Found “forty”; expected numbers from 0.001 to 5,000 ms');
   await expect(dialog.getByRole('button', { name: 'Measure', exact: true })).toBeDisabled();
   await values.fill('40, 1');
-  const span = dialog.getByRole('textbox', { name: 'Measured' });
+  const span = dialog.getByRole('textbox', { name: 'Duration' });
   await user.tabTo(span);
   await span.fill('2000');
   await user.press(dialog.getByRole('button', { name: 'Measure', exact: true }));
   await expect(dialog.getByRole('status')).toHaveText('All 2 values are measured.');
-  await expect(dialog.getByRole('img', { name: /^Answers per second: 1 ms .*; 40 ms / })).toBeVisible();
+  await expect(dialog.getByRole('img', { name: /^Throughput \(replies\/s\): 1 ms .*; 40 ms / })).toBeVisible();
   const sweep: ParameterSweep = {
     base,
     field: 'syncMicros',
@@ -55,7 +55,7 @@ test('a custom sweep gives the same figures as Node, and a row opens its run', a
 
 async function downloadCsv(dialog: Locator): Promise<string> {
   const downloading = dialog.page().waitForEvent('download');
-  await dialog.getByRole('button', { name: 'Save as CSV' }).press('Enter');
+  await dialog.getByRole('button', { name: 'Save as CSV', exact: true }).press('Enter');
   return readFile(await (await downloading).path(), 'utf8');
 }
 
@@ -65,7 +65,7 @@ test(
   async ({ lab, page }) => {
     const dialog = await openMeasure(lab);
     const user = new KeyboardPageDriver(lab);
-    await user.tabTo(dialog.getByRole('textbox', { name: 'Measured' }));
+    await user.tabTo(dialog.getByRole('textbox', { name: 'Duration' }));
     await page.keyboard.press('Control+a');
     await page.keyboard.type('120000');
     await dialog.getByRole('textbox', { name: 'Seeds' }).fill('1');
@@ -74,12 +74,12 @@ test(
     await expect(dialog.locator('tbody tr')).not.toHaveCount(0);
     await user.press(dialog.getByRole('button', { name: 'Stop' }));
     await expect(dialog.getByRole('status')).toContainText(/^Stopped: [1-3] of 4 values are measured\.$/);
-    await user.tabTo(dialog.getByRole('textbox', { name: 'Measured' }));
+    await user.tabTo(dialog.getByRole('textbox', { name: 'Duration' }));
     await page.keyboard.press('Control+a');
     await page.keyboard.type('500');
     await user.press(dialog.getByRole('button', { name: /^Nodes/ }));
     await expect(dialog.getByRole('status')).toHaveText('All 5 values are measured.');
-    await user.choose(dialog.getByRole('radiogroup', { name: 'Clients' }), 'as in the run');
+    await user.choose(dialog.getByRole('radiogroup', { name: 'Clients' }), 'Same as this run');
     await user.press(dialog.getByRole('button', { name: 'Measure', exact: true }));
     await expect(dialog.getByRole('status')).toHaveText('All 5 values are measured.');
     await expect(dialog.getByText(`The faint line is the previous sweep, with Clients ${SATURATING_WORKLOAD.clients}`)).toBeVisible();

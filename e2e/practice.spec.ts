@@ -22,7 +22,7 @@ test('a student plays one node, sees the rule after a mistake, and gets topics t
     await dialog.getByRole('button', { name: 'See the whole cluster' }).click();
     await expect(dialog).toBeHidden();
     await expect.poll(async () => (await lab.run()).title).toBe('Be the node: acceptor 7');
-    await lab.notice('The cluster at your move').getByRole('button', { name: 'Back to the exercise' }).click();
+    await lab.notice('The whole cluster at this move').getByRole('button', { name: 'Back to the exercise' }).click();
     await expect(dialog.getByText('move 1')).toBeVisible();
   });
 
@@ -36,8 +36,8 @@ test('a student plays one node, sees the rule after a mistake, and gets topics t
     }
     const end = page.getByRole('dialog', { name: 'Be the node' });
     await expect(end.getByText(`0 of ${MOVES}`)).toBeVisible();
-    await expect(end.getByRole('heading', { name: 'What to practise' })).toBeVisible();
-    await expect(end.getByLabel('A link to this exercise, for a class')).toHaveValue(/#practise=acceptor&seed=7$/);
+    await expect(end.getByRole('heading', { name: 'Rules to review' })).toBeVisible();
+    await expect(end.getByLabel('Link to this exercise')).toHaveValue(/#practise=acceptor&seed=7$/);
     await page.keyboard.press('Escape');
   });
 

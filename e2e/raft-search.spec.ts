@@ -12,14 +12,14 @@ test('the explorer and the search each show two leaders in one term when servers
   await explorer.getByRole('radiogroup', { name: 'Time-outs' }).getByRole('radio', { name: '0' }).click();
   await explorer.getByRole('button', { name: 'Try every order' }).click();
   await expect(explorer.getByText(/^Index 1/)).toBeVisible();
-  await explorer.getByRole('button', { name: 'Play: R1 fails' }).click();
+  await explorer.getByRole('button', { name: 'Play: R1 is violated' }).click();
   await playsToViolation();
 
   await page.keyboard.press('v');
   const search = lab.drawer('Random testing');
   await expect(search.getByRole('radio', { name: 'Raft' })).toBeChecked();
   await search.getByRole('button', { name: 'Find a violation', exact: true }).click();
-  await lab.waitForPlayAfter(() => search.getByRole('button', { name: 'Play it' }).click());
+  await lab.waitForPlayAfter(() => search.getByRole('button', { name: 'Play the run' }).click());
   await expect.poll(async () => (await lab.run()).title).toMatch(/^R1 is violated without a rule \(vote-twice\)/);
   await playsToViolation();
 });

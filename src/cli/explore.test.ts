@@ -19,7 +19,7 @@ describe('npm run synod -- explore', () => {
     const { code, out } = await runCli(['explore', DUEL, '--states', '5000', '--events', '--can', 'leader n3']);
     expect(code).toBe(0);
     expect(out).toContain('Slot 1 can still hold');
-    expect(out).toMatch(/^ {2}x=1 {3}after 8 steps\n {5}1 {2}n1’s disk sync completes\.$/m);
+    expect(out).toMatch(/^ {2}x=1 {3}after 8 steps\n {5}1 {2}n1’s fsync completes\.$/m);
     expect(out).toMatch(/“leader n3” can happen/);
   });
 
@@ -27,9 +27,9 @@ describe('npm run synod -- explore', () => {
     const args = ['explore', `${FOLDER}/testdata/one-command.txt`, '--can', 'leader n2'];
     const { out } = await runCli(args);
     expect(out).toContain('“leader n2” was not reached within these bounds.');
-    expect(out).toContain('Time-outs were left out. Try --timeouts 1.');
+    expect(out).toContain('Time-outs were not explored. Try --timeouts 1.');
     const chosen = [...args, ...['--timeouts', '--crashes', '--commands', '--retries', '--copies', '--timers'].map((o) => `${o}=0`)];
-    expect((await runCli(chosen)).out).toMatch(/Complete within your bounds\.[^]*No check can fail\.\n\n“leader n2” cannot happen\.\n?$/);
+    expect((await runCli(chosen)).out).toMatch(/Complete within your bounds\.[^]*No invariant can be violated\.\n\n“leader n2” cannot happen\.\n?$/);
   });
 
   it('warns about a condition that can never hold and a bound without effect', async () => {

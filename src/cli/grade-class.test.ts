@@ -114,7 +114,7 @@ describe('the page', () => {
   it('gives each student one vote, and asks for the assignment after a tie', async () => {
     const altered = strToU8(bo.replace('goal leader n3', 'goal up n1'));
     const archive = zipSync({ bo_1_1_a: altered, bo_1_2_b: altered, ana_2_3_a: strToU8(ana) });
-    expect((await drop(new File([archive], 'all.zip'))).error).toMatch(/do not agree/);
+    expect((await drop(new File([archive], 'all.zip'))).error).toMatch(/different assignments/);
   });
 
   it('keeps the lesson answers of students with the same name', async () => {

@@ -82,7 +82,7 @@ describe('grade', () => {
     expect(grades).toMatchObject([
       { verdict: 'passed' },
       { verdict: 'refused', author: 'Ada L.', why: expect.stringMatching(/^It has no digest after event 0/) },
-      { verdict: 'refused', why: expect.stringMatching(/^What it says is not what happens: .* differs at event 500/) },
+      { verdict: 'refused', why: expect.stringMatching(/^The file does not match its replay: .* differs at event 500/) },
     ]);
   });
 

@@ -92,7 +92,7 @@ function EngineFaultBanner() {
       title="An earlier engine."
       action={
         <Button size="sm" onClick={() => void migrateToCurrentEngine()}>
-          Move to engine {ENGINE_VERSION}
+          Replay on engine {ENGINE_VERSION} as a new run
         </Button>
       }
     >

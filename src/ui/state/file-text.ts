@@ -28,7 +28,7 @@ const FILE_SIGNATURES: readonly FileSignature[] = [
   { prefix: '{\\rtf', label: 'formatted text (RTF)', expected: SAVE_PLAIN },
   { prefix: 'Rar!', label: 'a RAR archive', expected: 'a file from it. Unpack it first' },
   { prefix: '7z\u00bc\u00af', label: 'a 7z archive', expected: 'a file from it. Unpack it first' },
-  { prefix: '%PDF-', label: 'a PDF', expected: 'the text that it was made from' },
+  { prefix: '%PDF-', label: 'a PDF', expected: 'a saved run (.synod.json), a scenario or a lesson' },
   { prefix: '\u0089PNG', label: 'a picture', expected: 'a text' },
   { prefix: '\u00ff\u00d8\u00ff', label: 'a picture', expected: 'a text' },
 ];

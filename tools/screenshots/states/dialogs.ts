@@ -31,7 +31,7 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
   'dialog-protocols-leader': (t) => openProtocolComparison(t, 'Leader and regions'),
   'dialog-protocols-costs': (t) => openProtocolComparison(t, 'Paxos or Raft'),
   'dialog-protocols-outages': (t) => openProtocolComparison(t, 'Partial connectivity'),
-  'dialog-protocols-words': (t) => openProtocolComparison(t, 'Words and rules'),
+  'dialog-protocols-words': (t) => openProtocolComparison(t, 'Terms and rules'),
   'dialog-keys': async (t) => {
     await t.open();
     await t.dialog('?');
@@ -102,7 +102,7 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
   'dialog-compare': async (t) => void (await openBranchComparison(t)),
   'dialog-compare-end': async (t) => {
     const dialog = await openBranchComparison(t);
-    await dialog.getByRole('radio', { name: 'At their ends' }).click();
+    await dialog.getByRole('radio', { name: 'End of each branch' }).click();
     await scrollToEnd(dialog);
   },
   'dialog-measure': async (t) => {
@@ -119,7 +119,7 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
   'dialog-measure-done': async (t) => {
     await t.world('calm');
     const dialog = await t.dialog('Shift+Q');
-    await dialog.getByRole('textbox', { name: 'Measured' }).fill('2000');
+    await dialog.getByRole('textbox', { name: 'Duration' }).fill('2000');
     await dialog.getByRole('button', { name: 'Measure', exact: true }).click();
     await expect(dialog.getByRole('status')).toHaveText(/^All \d+ values are measured\.$/, { timeout: 60_000 });
   },

@@ -20,7 +20,7 @@ async function search(t: PageDriver, rule: RegExp, to = ''): Promise<Locator> {
   await t.key('v');
   const drawer = t.page.locator('#drawer');
   await selectOption(t, drawer.getByRole('combobox', { name: 'Rule turned off' }), rule);
-  if (to !== '') await drawer.getByRole('textbox', { name: 'to seed' }).fill(to);
+  if (to !== '') await drawer.getByRole('textbox', { name: 'Last seed' }).fill(to);
   await drawer.getByRole('button', { name: 'Find a violation', exact: true }).click();
   return drawer;
 }
@@ -140,7 +140,7 @@ export const DRAWER_SCREENSHOTS: ScreenshotSetups = {
   'drawer-search-refused': async (t) => {
     await t.open();
     await t.key('v');
-    await t.page.locator('#drawer').getByRole('textbox', { name: 'to seed' }).fill('0');
+    await t.page.locator('#drawer').getByRole('textbox', { name: 'Last seed' }).fill('0');
   },
   'drawer-search-running': async (t) => {
     const drawer = await search(t, /^None/, '1000000');
@@ -148,7 +148,7 @@ export const DRAWER_SCREENSHOTS: ScreenshotSetups = {
   },
   'drawer-search-found': async (t) => {
     const drawer = await search(t, /^Promise before sync/);
-    await expect(drawer.getByRole('region', { name: /does not hold in seed/ })).toBeVisible({ timeout: 60_000 });
+    await expect(drawer.getByRole('region', { name: /is violated in seed/ })).toBeVisible({ timeout: 60_000 });
   },
   'drawer-search-raft': async (t) => {
     await t.world('raft-transfer');
@@ -157,7 +157,7 @@ export const DRAWER_SCREENSHOTS: ScreenshotSetups = {
   },
   'drawer-search-nothing': async (t) => {
     const drawer = await search(t, /^None/, '5');
-    await expect(drawer.getByText(/^No check failed in 5 seeds/)).toBeVisible();
+    await expect(drawer.getByText(/^No invariant was violated in 5 seeds/)).toBeVisible();
   },
   'drawer-explore': async (t) => {
     await t.open();

@@ -52,7 +52,7 @@ async function gradeSampleClass(t: PageDriver): Promise<Locator> {
     return [`${author}.synod-answers.json`, writeAnswersFile({ author, lesson: lesson.title, answers: given })] as const;
   });
   await dropFiles(t.page, [...files, ['notes.pdf', '%PDF-1.7'], ...answers]);
-  const dialog = t.page.getByRole('dialog', { name: 'Grade hand-ins' });
+  const dialog = t.page.getByRole('dialog', { name: 'Grade submissions' });
   await expect(dialog.getByText('reached every goal')).toBeVisible();
   await expect(dialog.getByRole('progressbar')).toHaveCount(0);
   return dialog;
@@ -86,17 +86,17 @@ export const HOMEWORK_SCREENSHOTS: ScreenshotSetups = {
     await t.open();
     await t.drawer(1);
     await t.page.getByRole('radio', { name: 'Assignments' }).click();
-    await t.page.getByRole('button', { name: 'Grade hand-ins' }).click();
+    await t.page.getByRole('button', { name: 'Grade submissions' }).click();
     await expect(t.page.getByRole('dialog')).toBeVisible();
   },
   'dialog-grades': async (t) => void (await gradeSampleClass(t)),
   'dialog-grades-lessons': async (t) => {
     const dialog = await gradeSampleClass(t);
-    await dialog.getByRole('radio', { name: /Answers in lessons/ }).click();
+    await dialog.getByRole('radio', { name: /Lesson answers/ }).click();
   },
   'hand-in-opened': async (t) => {
     const dialog = await gradeSampleClass(t);
     await dialog.getByRole('button', { name: /^Dana Öz.*not reached/ }).click();
-    await expect(t.page.getByRole('button', { name: 'Back to the table' })).toBeVisible();
+    await expect(t.page.getByRole('button', { name: 'Back to grades' })).toBeVisible();
   },
 };

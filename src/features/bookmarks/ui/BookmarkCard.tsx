@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { Bookmark, Check, ChevronLeft, ChevronRight, Eye, Pencil, X } from 'lucide-react';
 import type { BookmarkQuestion } from '../../../core/history/run-annotations.ts';
+import { parseAssignment } from '../../../core/scenario/assignment.ts';
 import { bookmarksOnBranchPath } from '../../../ui/state/bookmark-path.ts';
 import { openBookmarkEditor } from '../state/bookmarks.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
@@ -18,6 +19,8 @@ export function BookmarkCard() {
   const index = bookmarks.findIndex((b) => b.event === event);
   const bookmark = bookmarks[index];
   if (bookmark === undefined) return null;
+  // An assignment's goals are stored in the bookmark's text as scenario syntax, which is not for display.
+  const text = parseAssignment(bookmark.text)?.question ?? bookmark.text;
   return (
     <section className="bookmark-card" aria-label="Bookmark">
       <header className="kit-row bookmark-head">
@@ -39,9 +42,9 @@ export function BookmarkCard() {
           />
         )}
       </header>
-      {bookmark.text !== '' && (
+      {text !== '' && (
         <p className="bookmark-text" tabIndex={0}>
-          {bookmark.text}
+          {text}
         </p>
       )}
       {bookmark.question !== undefined && <Question key={bookmark.event} question={bookmark.question} />}

@@ -18,7 +18,7 @@ export function BranchComparisonView({ comparing }: { readonly comparing: Active
     <>
       <div className="compared-back">
         <Button icon={ArrowLeft} variant="quiet" size="sm" onClick={stopBranchComparison}>
-          {comparing.state === 'working' ? 'Stop, and back to the tree' : 'Back to the tree'}
+          {comparing.state === 'working' ? 'Cancel comparison' : 'Back to the tree'}
         </Button>
       </div>
       {comparing.state === 'working' && <ComparisonProgress done={comparing.done} total={comparing.total} />}
@@ -33,8 +33,8 @@ function ComparisonProgress({ done, total }: { readonly done: number; readonly t
     <Status as="div" progress className="compared-working">
       <p>
         {total === 0
-          ? 'Both are executed again.'
-          : `Nothing different in ${formatInteger(done)} events after the act, of ${formatInteger(total)}.`}
+          ? 'Replaying both branches.'
+          : `Compared ${formatInteger(done)} of ${formatInteger(total)} events after the action. No difference so far.`}
       </p>
       <progress aria-label="Events compared" {...(total === 0 ? {} : { value: done, max: total })} />
     </Status>
@@ -47,7 +47,7 @@ function ComparisonResult({ comparison }: { readonly comparison: BranchCompariso
     <div className="compared">
       <p className="compared-lead">{describeDivergence(comparison)}</p>
       {common.last.length > 0 && (
-        <section className="compared-common" aria-label="The last events that both have">
+        <section className="compared-common" aria-label="Last shared events">
           {common.last.map((event) => (
             <EventLine key={event.event} event={event} branch={sides[0].branch} />
           ))}
@@ -64,12 +64,12 @@ function ComparisonResult({ comparison }: { readonly comparison: BranchCompariso
 }
 
 function describeDivergence({ parts: divergesAt, common, sides: [a, b] }: BranchComparison): string {
-  const same = `“${a.name}” and “${b.name}” are the same run for ${formatInteger(common.events)} events: executed on both, its digest is ${common.digest}.`;
+  const same = `“${a.name}” and “${b.name}” share their first ${formatInteger(common.events)} events (digest ${common.digest}).`;
   if (divergesAt !== null) return `${same} Event ${formatInteger(divergesAt)} is the first that differs.`;
   const [shorter, longer] = a.end.event <= b.end.event ? [a, b] : [b, a];
   return shorter.end.event === longer.end.event
     ? `${same} Both end there.`
-    : `${same} “${shorter.name}” ends there, and “${longer.name}” goes on.`;
+    : `${same} “${shorter.name}” ends there, and “${longer.name}” continues.`;
 }
 
 function BranchColumn({ side, divergesAt }: { readonly side: ComparedBranch; readonly divergesAt: number | null }) {
@@ -79,19 +79,19 @@ function BranchColumn({ side, divergesAt }: { readonly side: ComparedBranch; rea
       <h3>{name}</h3>
       <p className="compared-acts">
         {actCount === 0
-          ? 'Nothing was done: it just went on.'
-          : `Done here: ${acts.map((a) => a.text).join(', ')}${actCount > acts.length ? `, and ${formatInteger(actCount - acts.length)} more` : ''}.`}
+          ? 'No actions on this branch.'
+          : `Actions: ${acts.map((a) => a.text).join(', ')}${actCount > acts.length ? `, and ${formatInteger(actCount - acts.length)} more` : ''}.`}
       </p>
-      {events.length === 0 && <p className="compared-none">It ends where they part.</p>}
+      {events.length === 0 && <p className="compared-none">This branch ends at the fork.</p>}
       {events.map((event, i) => (
         <SideEventLine key={event.event} event={event} before={events[i - 1]} side={side} divergesAt={divergesAt} />
       ))}
       {differs === null && events.length > 0 && divergesAt !== null && (
-        <p className="compared-none">As far as both go, nothing else differs.</p>
+        <p className="compared-none">No other differences before the shorter branch ends.</p>
       )}
       {divergesAt !== null && (
         <Button size="sm" onClick={() => jumpToEvent(branch, divergesAt + 1)}>
-          Show this side there
+          Open this branch at the fork
         </Button>
       )}
     </section>
@@ -110,8 +110,8 @@ function SideEventLine({ event, before, side, divergesAt }: SideEventLineProps) 
   const mark = event.event === divergesAt ? 'parts' : event.event === side.differs ? 'differs' : undefined;
   return (
     <>
-      {gap > 0 && <p className="compared-gap">{pluralize(gap, 'event')} as on the other side</p>}
-      {mark === 'differs' && <p className="compared-mark">What follows differs from here:</p>}
+      {gap > 0 && <p className="compared-gap">{pluralize(gap, 'identical event')}</p>}
+      {mark === 'differs' && <p className="compared-mark">First difference in behavior:</p>}
       <EventLine event={event} branch={side.branch} {...(mark === undefined ? {} : { mark })} />
     </>
   );
@@ -124,7 +124,7 @@ function EventLine({ event, branch, mark }: { readonly event: DescribedEvent; re
       className="compared-event"
       data-mark={mark}
       data-event={event.event}
-      aria-label={`Event ${formatInteger(event.event)}: ${event.text} Show it.`}
+      aria-label={`Event ${formatInteger(event.event)}: ${event.text} Go to this event.`}
       onClick={() => jumpToEvent(branch, event.event + 1)}
     >
       <span className="mono">{formatTime(event.at)}</span>

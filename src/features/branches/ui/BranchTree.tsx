@@ -88,12 +88,12 @@ function BranchLabel({ row: { branch } }: { readonly row: BranchTreeRow }) {
   return (
     <span className="tree-name">
       <b>{name}</b>
-      {current && <Chip>shown</Chip>}
+      {current && <Chip>current</Chip>}
       {did !== '' && did !== name && <span className="kit-note">{did}</span>}
-      {acts > 0 && <span className="kit-note">{acts === 1 ? '1 act' : `${formatInteger(acts)} acts`}</span>}
+      {acts > 0 && <span className="kit-note">{acts === 1 ? '1 action' : `${formatInteger(acts)} actions`}</span>}
       {stops !== null && (
         <Chip tone="bad" icon={OctagonAlert}>
-          {stops === 'violation' ? 'a check fails' : 'halted'}
+          {stops === 'violation' ? 'invariant violated' : 'halted'}
         </Chip>
       )}
     </span>

@@ -17,10 +17,10 @@ import './branches.css';
 const ACTION_BUTTONS: Readonly<
   Record<BranchAction['name'], { label: string; icon: LucideIcon; description: string; look: NonNullable<ButtonProps['variant']> }>
 > = {
-  go: { label: 'Go to it', icon: CornerDownLeft, description: 'Shows the end of this branch', look: 'primary' },
-  rename: { label: 'Rename', icon: Pencil, description: 'Gives it another name', look: 'plain' },
-  compare: { label: 'Compare', icon: GitCompareArrows, description: 'Finds where the two part, and what came of it', look: 'plain' },
-  remove: { label: 'Remove', icon: Trash2, description: 'It can be had back until another one is removed', look: 'danger' },
+  go: { label: 'Go to branch', icon: CornerDownLeft, description: 'Shows the end of this branch', look: 'primary' },
+  rename: { label: 'Rename', icon: Pencil, description: 'Renames this branch', look: 'plain' },
+  compare: { label: 'Compare', icon: GitCompareArrows, description: 'Shows where two branches diverge, and the outcome of each', look: 'plain' },
+  remove: { label: 'Delete', icon: Trash2, description: 'You can undo this until you delete another branch', look: 'danger' },
 };
 
 interface BranchActionsProps {
@@ -33,15 +33,15 @@ interface BranchActionsProps {
 function BranchActions({ selected, branches, actions }: BranchActionsProps) {
   const [other, setOther] = useState(() => defaultComparisonBranch(branches, selected.id));
   const descendantCount = countDescendants(branches, selected.id);
-  const descendants = descendantCount === 1 ? 'one that leaves' : `${descendantCount} that leave`;
+  const descendants = descendantCount === 1 ? '1 sub-branch' : `${descendantCount} sub-branches`;
   const [go, rename, compare, remove] = actions as readonly [BranchAction, BranchAction, BranchAction, BranchAction];
   const comparable = branches.filter((b) => b.id !== selected.id);
   const compareTarget = comparable.some((b) => b.id === other) ? other : (comparable[0]?.id ?? null);
   return (
-    <div className="kit-row-wrap" role="group" aria-label={`What can be done with “${selected.name}”`}>
+    <div className="kit-row-wrap" role="group" aria-label={`Actions for “${selected.name}”`}>
       <BranchActionButton action={go} />
       <BranchActionButton action={rename} />
-      <BranchActionButton action={remove} label={descendantCount > 0 ? `Remove with ${descendants} it` : undefined} />
+      <BranchActionButton action={remove} label={descendantCount > 0 ? `Delete with ${descendants}` : undefined} />
       <span className="tree-compare">
         <BranchActionButton
           action={compareTarget === null ? compare : { ...compare, run: () => void compareBranches(selected.id, compareTarget) }}
@@ -57,7 +57,7 @@ function BranchActions({ selected, branches, actions }: BranchActionsProps) {
         )}
       </span>
       <p className="kit-fine-print tree-keys">
-        Arrow keys walk the tree. Enter goes to a branch, F2 renames it, C compares it, Delete removes it.
+        Arrow keys select a branch. Enter opens it, F2 renames it, C compares it, and Delete deletes it.
       </p>
     </div>
   );
@@ -81,12 +81,12 @@ function BranchActionButton({ action, label }: { readonly action: BranchAction; 
 
 const NO_BRANCHES: readonly BranchViewModel[] = [];
 const DESCRIPTION =
-  'Acting in the past begins a branch; what had happened stays. Each line begins where its branch leaves another, and ends where it was left.';
+  'An action in the past starts a new branch, and the original is kept. Each line runs from a branch’s fork to its last event.';
 
 export function BranchesDialog() {
   const comparing = useBranchComparison();
   useEffect(() => stopBranchComparison, []);
-  const title = comparing.state === 'idle' ? 'Branches' : 'Two branches compared';
+  const title = comparing.state === 'idle' ? 'Branches' : 'Branch comparison';
   return (
     <Dialog open onClose={closeDialog} title={title} width="wide" text={comparing.state === 'idle' ? DESCRIPTION : undefined}>
       <div className="branches-view">
@@ -127,7 +127,7 @@ function BranchTreeView() {
         }}
         onRenamed={finishRename}
       />
-      {rows.length === 1 && <p className="tree-alone">There is one branch so far. Step back in time and act there: a second one begins.</p>}
+      {rows.length === 1 && <p className="tree-alone">This run has only one branch. To create another, step back and perform an action, such as crashing a node.</p>}
       <BranchActions key={selected.id} selected={selected} branches={branches} actions={actions} />
     </>
   );
@@ -147,21 +147,21 @@ function actionsFor(
   readOnly: boolean,
   rename: () => void,
 ): readonly BranchAction[] {
-  const locked = readOnly ? 'The run is open in another tab: here nothing can be changed.' : null;
+  const locked = readOnly ? 'The run is open in another tab, so it is read-only in this tab.' : null;
   const other = defaultComparisonBranch(branches, b.id);
   return [
-    { name: 'go', key: 'Enter', disabledReason: b.current ? 'It is the one that is shown.' : null, run: () => void switchBranch(b.id) },
+    { name: 'go', key: 'Enter', disabledReason: b.current ? 'This is the current branch.' : null, run: () => void switchBranch(b.id) },
     { name: 'rename', key: 'F2', disabledReason: locked, run: rename },
     {
       name: 'compare',
       key: 'c',
-      disabledReason: other === null ? 'There is no other branch to compare it with.' : null,
+      disabledReason: other === null ? 'There is no other branch to compare with.' : null,
       run: () => void (other !== null && compareBranches(b.id, other)),
     },
     {
       name: 'remove',
       key: 'Delete',
-      disabledReason: locked ?? (b.parent === null ? 'It is the first branch: all others leave from it.' : null),
+      disabledReason: locked ?? (b.parent === null ? 'The first branch cannot be deleted, because all others fork from it.' : null),
       run: () => void removeBranch(b.id),
     },
   ];

@@ -22,21 +22,21 @@ export function OutcomeTable({ comparison }: { readonly comparison: BranchCompar
   const rows = buildOutcomeRows(sides[0][when], sides[1][when], t);
   if (when === 'end' && comparison.slot !== null)
     rows.push({
-      label: `${capitalize(t.chosen)} ${t.inSlot} ${comparison.slot.slot}, the first that differs`,
+      label: `${capitalize(t.chosen)} ${t.inSlot} ${comparison.slot.slot} (first difference)`,
       sides: comparison.slot.chosen,
     });
   return (
-    <section className="kit-stack outcomes" aria-label="What has come of each">
+    <section className="kit-stack outcomes" aria-label="Outcome of each branch">
       <div className="kit-row-wrap outcomes-head">
-        <h3>What has come of each</h3>
+        <h3>Outcome of each branch</h3>
         {unequal && (
           <Segmented
             bare
-            label="When"
+            label="Compare at"
             value={when}
             options={[
-              { value: 'meanwhile', label: `At ${formatTime(until)} ms in both` },
-              { value: 'end', label: 'At their ends' },
+              { value: 'meanwhile', label: `Both at ${formatTime(until)} ms` },
+              { value: 'end', label: 'End of each branch' },
             ]}
             onChange={setWhen}
           />
@@ -76,19 +76,19 @@ export function buildOutcomeRows(a: RunOutcomeSummary, b: RunOutcomeSummary, t: 
   const nodes = [...new Set([...a.nodes, ...b.nodes].map((n) => n.node))].sort((x, y) => x - y);
   return [
     row('Last event', (o) => `${formatTime(o.at)} ms, after ${pluralize(o.event, 'event')}`),
-    row('Leads', (o) => (o.leader === null ? 'nobody' : `n${o.leader.node} in ${t.nameBallot(o.leader.ballot)}`)),
+    row('Leader', (o) => (o.leader === null ? 'none' : `n${o.leader.node} in ${t.nameBallot(o.leader.ballot)}`)),
     row(`${capitalize(t.chosen)} up to`, (o) => (o.chosen === 0 ? 'nothing' : `${t.slot} ${formatInteger(o.chosen)}`)),
-    row('Answers', (o) => formatInteger(o.acknowledged)),
+    row('Client replies', (o) => formatInteger(o.acknowledged)),
     row('Elections', (o) => formatInteger(o.elections)),
     row('Messages', (o) => formatInteger(o.messages)),
     ...nodes.map((node) => row(`n${node}`, (o) => describeNode(o, node, t))),
-    row('Checks', (o) => (o.violation === '' ? 'hold' : o.violation)),
+    row('Invariants', (o) => (o.violation === '' ? 'all hold' : o.violation)),
   ];
 }
 
 function describeNode({ nodes }: RunOutcomeSummary, node: number, t: ProtocolUiStrings): string {
   const n = nodes.find((candidate) => candidate.node === node);
-  if (n === undefined) return 'not there';
+  if (n === undefined) return 'not in the cluster';
   const promised = n.promised === '' ? t.promised.none : `${t.promised.label} ${n.promised}`;
   if (n.status === 'crashed') return `crashed; ${promised}`;
   const applied = n.applied === 0 ? 'nothing applied' : `applied up to ${t.slot} ${formatInteger(n.applied)}, digest ${n.digest}`;

@@ -57,7 +57,7 @@ describe('branch tree', () => {
   });
   it("gives a branch's range, descendant count and default comparison target", () => {
     expect(describeBranchRange(rows[2]!, rows)).toBe('From event 20 of “b1” to 50: 20.000 to 50.000 ms.');
-    expect(describeBranchRange(rows[0]!, rows)).toBe('From the beginning to 100.000 ms: 100 events.');
+    expect(describeBranchRange(rows[0]!, rows)).toBe('From the start to 100.000 ms: 100 events.');
     expect([countDescendants(BRANCHES, 1), countDescendants(BRANCHES, 2), countDescendants(BRANCHES, 4)]).toEqual([3, 1, 0]);
     expect([
       defaultComparisonBranch(BRANCHES, 2),
@@ -83,9 +83,9 @@ describe('outcomes', () => {
       ],
     };
     const rows = new Map(buildOutcomeRows(outcome, other, PAXOS_UI_STRINGS).map((r) => [r.label, r.sides]));
-    expect(rows.get('Leads')).toEqual(['nobody', 'n2 in ballot 2.n2']);
+    expect(rows.get('Leader')).toEqual(['none', 'n2 in ballot 2.n2']);
     expect(rows.get('n1')).toEqual(['promised 1.n1; applied up to slot 4, digest 00ab', 'crashed; nothing promised']);
-    expect(rows.get('n2')).toEqual(['not there', 'paused; promised 2.n2; nothing applied']);
-    expect(rows.get('Checks')).toEqual(['hold', 'I1: two entries.']);
+    expect(rows.get('n2')).toEqual(['not in the cluster', 'paused; promised 2.n2; nothing applied']);
+    expect(rows.get('Invariants')).toEqual(['all hold', 'I1: two entries.']);
   });
 });

@@ -43,7 +43,7 @@ export function findRowForNavigationKey(rows: readonly BranchTreeRow[], from: nu
 /** Describes a branch's extent, such as `From event 75 of "First run" to 190: 181.564 to 767.815 ms.` */
 export function describeBranchRange({ branch, parentRow }: BranchTreeRow, rows: readonly BranchTreeRow[]): string {
   const { forkEvent, forkAt, tipEvent, tipAt } = branch;
-  if (parentRow === null) return `From the beginning to ${formatTime(tipAt)} ms: ${pluralize(tipEvent, 'event')}.`;
+  if (parentRow === null) return `From the start to ${formatTime(tipAt)} ms: ${pluralize(tipEvent, 'event')}.`;
   const from = `From event ${formatInteger(forkEvent)} of “${rows[parentRow]!.branch.name}”`;
   return `${from} to ${formatInteger(tipEvent)}: ${formatTime(forkAt)} to ${formatTime(tipAt)} ms.`;
 }

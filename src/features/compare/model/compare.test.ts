@@ -68,7 +68,7 @@ describe('leader placement', () => {
       /^Yes\./,
     ],
     [{ ...line, nodes: 5, regions: 'site-a,site-a,site-a,site-b,site-c' }, /^No\..*slower than in Site A/],
-    [{ regions: 'west-us,east-us' }, /^No single region is the middle\. Commit latency is lower with the leader in West US/],
+    [{ regions: 'west-us,east-us' }, /^No single region is central\. Commit latency is lower with the leader in West US/],
   ])('derives the answer from the measurements %#', { tags: ['slow'] }, (change, answer) => {
     expect(reportOf('leader', change, MIN_SEEDS).answer).toMatch(answer);
   });
@@ -85,7 +85,7 @@ it('costs: shows the spread over seeds, and names only measurable differences', 
   expect(answer).not.toMatch(/higher in (Raft|Multi-Paxos) than/);
   const otherMessages = tables[0]!.rows.find(([name]) => name!.text === 'Other messages per second')!;
   expect(otherMessages.at(-1)!.text).toMatch(/^Higher in Multi-Paxos with BLE than in Multi-Paxos and Raft; no measurable difference/);
-  expect(tables[1]!.rows[0]![1]!.details).toEqual([expect.stringMatching(/^\d+ to \d+ ms$/)]);
+  expect(tables[1]!.rows[0]![1]!.details).toEqual([expect.stringMatching(/^range \d+ to \d+ ms$/)]);
 });
 
 it.each(['leader', 'costs'] as const)('%s: draws no conclusion from one seed', (topic) => {

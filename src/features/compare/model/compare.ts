@@ -11,7 +11,7 @@ const REPORTS = { leader: leaderPlacementReport, costs: protocolCostReport, outa
 
 export function* measureComparison(comparison: ProtocolComparison): MeasurementTask<Result<ComparisonReport>> {
   const { nodes } = comparison.cluster;
-  if (nodes < 3) return errorResult(`The cluster has ${pluralize(nodes, 'node')}; a comparison needs at least 3.`);
+  if (nodes < 3) return errorResult(`The cluster has ${pluralize(nodes, 'node')}, but a comparison needs at least 3.`);
   try {
     return ok(yield* REPORTS[comparison.topic](comparison));
   } catch (error) {

@@ -61,14 +61,14 @@ export function* protocolCostReport({ cluster, seeds }: ProtocolComparison): Mea
     question: 'Is Multi-Paxos or Raft faster?',
     answer: seeds < MIN_SEEDS ? TOO_FEW_SEEDS_TEXT : results.join(' '),
     tables: [
-      buildTable('Under a stable leader, n1', steady, [...STEADY_METRICS, ...clientLatencies]),
+      buildTable('With a stable leader (n1)', steady, [...STEADY_METRICS, ...clientLatencies]),
       buildTable(`When the leader crashes, with ${FAILOVER_CLIENTS} clients`, failovers, [...FAILOVER_TIMES, ...REPAIR_COUNTS]),
     ],
     notes: [
       `${describeComparisonCluster(cluster)} ${describeSeeds(seeds)}`,
       'A new Multi-Paxos leader proposes every open slot again, and fills gaps with no-ops. A new Raft leader sends only the entries that a follower lacks, and begins its term with one no-op.',
       `The time to the first reply includes the client timeout of ${formatDuration(cluster.clientTimeoutMicros)}, after which a client tries another node.`,
-      `“Round trips” is the commit latency, including the sync, divided by the round-trip time to the nearest majority. ${BLE_FOOTNOTE_TEXT}`,
+      `“Round trips” is the commit latency, including fsync, divided by the round-trip time to the nearest majority. ${BLE_FOOTNOTE_TEXT}`,
       ...describeCaveats(cluster),
     ],
   };

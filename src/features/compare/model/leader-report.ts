@@ -55,10 +55,10 @@ export function* leaderPlacementReport({ cluster, seeds }: ProtocolComparison): 
     }
     measured.push(placements);
   }
-  const head = ['Leader in', 'Commit latency', ...clientRegionsOf(cluster).map(latencyColumnHeader), 'Client mean'];
-  const except = regionPlacementOf(cluster).roundTrips.length > 0 ? ', except your own' : '';
+  const head = ['Leader in', 'Commit latency', ...clientRegionsOf(cluster).map(latencyColumnHeader), 'Mean client latency'];
+  const except = regionPlacementOf(cluster).roundTrips.length > 0 ? ', except those that you entered' : '';
   return {
-    question: 'Does the cluster commit faster with the leader in the middle?',
+    question: 'Does the cluster commit faster with the leader in the central region?',
     answer:
       seeds < MIN_SEEDS
         ? TOO_FEW_SEEDS_TEXT
@@ -70,7 +70,7 @@ export function* leaderPlacementReport({ cluster, seeds }: ProtocolComparison): 
     })),
     notes: [
       'A commit waits only for the nearest majority. A client also waits for its own round trip to the leader.',
-      `The middle is the region with the shortest round trips to the others. The answer uses the first table. A highlighted value is measurably lower than another in its column, and higher than none. ${BLE_FOOTNOTE_TEXT}`,
+      `The central region has the shortest round trips to the other regions. The answer is based on the first table. The measurably lowest values of each column are highlighted. ${BLE_FOOTNOTE_TEXT}`,
       `${describeComparisonCluster(cluster)} ${describeSeeds(seeds)}`,
       ...(distinctRegionsOf(cluster).filter(isCloudRegion).length > 1
         ? [`Round trips between cloud regions${except}: ${CLOUD_LATENCY_SOURCE}.`]
@@ -112,7 +112,7 @@ function rowOf(placement: LeaderPlacement, all: readonly LeaderPlacement[]): rea
 
 function describeCommitLatency(placements: readonly LeaderPlacement[]): string {
   const middle = placements.find((p) => p.isMiddle);
-  if (middle === undefined) return `No single region is the middle. ${describeFastest('Commit latency', placements, 'commit')}`;
+  if (middle === undefined) return `No single region is central. ${describeFastest('Commit latency', placements, 'commit')}`;
   const slower = placementsThatAre('higher', middle, placements, 'commit');
   const faster = placementsThatAre('lower', middle, placements, 'commit');
   const equal = placementsThatAre('no-difference', middle, placements, 'commit');
@@ -124,7 +124,7 @@ function describeCommitLatency(placements: readonly LeaderPlacement[]): string {
     ...clause('faster than in', slower),
     ...clause('no measurable difference from', equal),
   ];
-  return `${verdict}. A leader in the middle, ${middle.name}, commits in ${formatDuration(sampleMean(middle.commit))}: ${clauses.join('; ')}.`;
+  return `${verdict}. A leader in the central region, ${middle.name}, commits in ${formatDuration(sampleMean(middle.commit))}: ${clauses.join('; ')}.`;
 }
 
 function describeFastest(label: string, placements: readonly LeaderPlacement[], metric: Metric): string {

@@ -32,7 +32,7 @@ export const OUTAGE_PROTOCOL_VARIANTS: readonly OutageProtocolVariant[] = [
       'Quorum loss': {
         stable: false,
         explanation:
-          'In the paper the hub still hears the old leader, so it never starts an election. In Synod the cut-off nodes send Prepares with higher ballots. The hub promises, stops following the old leader, times out and wins.',
+          'In the paper the hub still hears the old leader, so it never starts an election. In Synod the isolated nodes send Prepares with higher ballots. The hub promises, stops following the old leader, times out and wins.',
       },
       'Constrained election': { stable: true, downMillis: 1255 },
       Chain: { stable: false },
@@ -57,13 +57,13 @@ export const OUTAGE_PROTOCOL_VARIANTS: readonly OutageProtocolVariant[] = [
         stable: false,
         downMillis: 1824,
         explanation:
-          'Higher terms from the cut-off nodes depose the leader, and the hub wins when its random timeout expires first. Nothing guarantees that. Raft also recovers in the authors’ own measurement.',
+          'Higher terms from the isolated nodes depose the leader, and the hub wins when its random timeout expires first. Nothing guarantees that. Raft also recovers in the authors’ own measurement.',
       },
       'Constrained election': { stable: false },
       Chain: {
         stable: false,
         explanation:
-          'Under load the cut-off node’s log falls behind, so it can depose the leader but cannot win. Sooner or later the hub wins. Every node hears the hub, so the elections end.',
+          'Under load the isolated node’s log falls behind, so it can depose the leader but cannot win. Sooner or later the hub wins. Every node hears the hub, so the elections end.',
       },
     },
   },

@@ -78,8 +78,8 @@ export function* partialConnectivityReport({ seeds, cluster }: ProtocolCompariso
     notes: [
       'Quorum loss: five nodes, and only the links of one follower, the hub, still work. Constrained election: the same, but the hub has lost the leader too, and its log is behind. Chain: three nodes, and only the links of the hub work.',
       ...differences,
-      `The links stay cut for ${OUTAGE_LENGTH_IN_TIMEOUTS} T, with T = ${formatDuration(DEFAULT_CONFIG.electionTimeoutMicros)}. “Stable” means replies and no new leader in the second half. The paper’s table has only the outcomes stable and unavailable, so leaders that keep changing count as agreeing with “unavailable”. Downtime is the longest time without a reply. ${describeSeeds(seeds)} A cell shows the worst outcome and opens the worst run.`,
-      `${BLE_FOOTNOTE_TEXT} Its row has the paper’s claims for Omni-Paxos, but its log replication is that of Multi-Paxos.`,
+      `The links stay cut for ${OUTAGE_LENGTH_IN_TIMEOUTS} T, with T = ${formatDuration(DEFAULT_CONFIG.electionTimeoutMicros)}. “Stable” means that in the second half of that time, clients get replies and no new leader is elected. The paper reports only “stable” or “unavailable”, so “Leaders keep changing” counts as “unavailable”. Downtime is the longest time without a reply. ${describeSeeds(seeds)} A cell shows the worst outcome and opens the worst run.`,
+      `${BLE_FOOTNOTE_TEXT} The BLE row is compared with the paper’s claims for Omni-Paxos, but it uses Multi-Paxos log replication.`,
       ...describeCaveats({ ...DEFAULT_CONFIG, engine: cluster.engine }),
       OMNI_PAXOS_CITATION,
     ],

@@ -9,11 +9,13 @@ import {
 } from '../../../core/metrics/seed-statistics.ts';
 import type { ReportCell } from './comparison.ts';
 
-/** Shows the mean, with the range below it. */
-export const sampleCell = (sample: SeedSample, format: (value: number) => string): ReportCell => ({
-  text: format(sampleMean(sample)),
-  details: sample.length > 1 ? [formatSampleRange(sample, format)] : [],
-});
+/** Shows the mean, with the labeled range below it unless every seed gives the same value. */
+export function sampleCell(sample: SeedSample, format: (value: number) => string): ReportCell {
+  const text = format(sampleMean(sample));
+  if (sample.length <= 1) return { text, details: [] };
+  const varies = new Set(sample.map(format)).size > 1;
+  return { text, details: [varies ? `range ${formatSampleRange(sample, format)}` : 'same for all seeds'] };
+}
 
 export const resultCell = (samples: readonly NamedSample[]): ReportCell => ({
   text: capitalize(describeSampleDifferences(samples)),

@@ -5,19 +5,19 @@ import { SEED_RULE_TEXT } from '../../../core/metrics/seed-statistics.ts';
 import { describeImplementationDifferences } from '../../../protocols/differences.ts';
 import { COMPARED_PROTOCOLS } from './comparison.ts';
 
-export const BLE_FOOTNOTE_TEXT = 'BLE is ballot leader election, the election of Omni-Paxos.';
+export const BLE_FOOTNOTE_TEXT = 'BLE is ballot leader election, the election algorithm of Omni-Paxos.';
 
 export const describeSeeds = (seeds: number): string =>
   seeds === 1
-    ? `Figures are from seed 1, in virtual time. ${SEED_RULE_TEXT}`
-    : `Figures are the mean and the range over seeds 1 to ${seeds}, in virtual time. ${SEED_RULE_TEXT}`;
+    ? `Results are from seed 1. Times are simulated. ${SEED_RULE_TEXT}`
+    : `Each cell shows the mean and the range (lowest to highest) over seeds 1 to ${seeds}. Times are simulated. ${SEED_RULE_TEXT}`;
 
 export function describeComparisonCluster(c: WorldConfig): string {
   const delay = `${formatDuration(c.delayMicros)} one way`;
   const where = hasRegions(c)
     ? `${formatWordList(initialMembers(c.nodes).map((n) => `n${n} in ${regionLabel(regionOfAddress(c, n))}`))}; ${delay} within a region`
     : `${c.nodes} nodes, ${delay}`;
-  return `The cluster: ${where}, jitter ${formatDuration(c.jitterMicros)}, sync ${formatDuration(c.syncMicros)}, election timeout ${formatDuration(c.electionTimeoutMicros)}.`;
+  return `The cluster: ${where}, jitter ${formatDuration(c.jitterMicros)}, fsync ${formatDuration(c.syncMicros)}, election timeout ${formatDuration(c.electionTimeoutMicros)}.`;
 }
 
 export const describeCaveats = (cluster: WorldConfig): readonly string[] =>

@@ -66,8 +66,8 @@ function CompareForm({ comparison }: { readonly comparison: ProtocolComparison }
         onCommit={(n) => startComparison({ ...comparison, seeds: n })}
       />
       {run !== undefined && (topic === 'costs' || (topic === 'leader' && hasRegions(run))) && (
-        <Button tooltip="Copies the nodes, regions, delays, sync latency and timeouts" onClick={() => measure(run)}>
-          Use the cluster of this run
+        <Button tooltip="Copies the nodes, regions, delays, fsync latency and timeouts" onClick={() => measure(run)}>
+          Use this run’s settings
         </Button>
       )}
       <Button onClick={() => startComparison(defaultProtocolComparison(topic))}>Reset</Button>
@@ -134,7 +134,7 @@ const TABS: readonly ChoiceOption<CompareTab>[] = [
   { value: 'leader', label: 'Leader and regions' },
   { value: 'costs', label: 'Paxos or Raft' },
   { value: 'outages', label: 'Partial connectivity' },
-  { value: 'words', label: 'Words and rules' },
+  { value: 'words', label: 'Terms and rules' },
 ];
 
 /** `first` is the initial tab. Defaults to the tab shown last. */

@@ -15,7 +15,7 @@ export function RuleComparisonTable() {
       <h3>Rules that differ</h3>
       {paxos !== null && (
         <p className="raft-when">
-          The figures are from this run, up to the moment shown: {formatTime(paxos.at)} ms, {pluralize(paxos.event, 'event')}.
+          The measurements cover this run up to the current event: {formatTime(paxos.at)} ms, {pluralize(paxos.event, 'event')}.
         </p>
       )}
       <Table measured={paxos === null ? null : measureProtocolDifferences(paxos)} />

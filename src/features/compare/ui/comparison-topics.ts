@@ -96,13 +96,13 @@ export const PROTOCOL_DIFFERENCES = [
   {
     name: 'reads',
     title: 'Reads',
-    paxos: 'Through the log, by a round of heartbeats, or by a lease (Q1–Q4); stale at any node (Q5).',
-    raft: 'At the leader, after a no-op of its term and a round of heartbeats; or by a lease, which trusts clocks.',
+    paxos: 'Through the log, by a round of heartbeats, or by a lease (Q1–Q4). Any node can serve stale reads (Q5).',
+    raft: 'At the leader, after a no-op of its term and a round of heartbeats; or by a lease, which relies on bounded clock drift.',
     source: '§8',
   },
   {
     name: 'disk',
-    title: 'Synced before a reply',
+    title: 'On disk before a reply',
     paxos: 'The promise and the vote (D2, D3); a candidate’s own ballot before it sends Prepare (D1).',
     raft: 'The current term, the vote of that term, and the log.',
     source: 'figure 2',

@@ -10,8 +10,8 @@ const ROWS = [
   ['chosen', 'committed', 'A slot is chosen independently. An entry is committed with all entries before it.'],
   ['slot', 'log index', 'A Multi-Paxos log can have gaps. A Raft log cannot.'],
   ['Heartbeat', 'AppendEntries without entries', 'Raft’s heartbeat also checks that the logs match.'],
-  ['checkpoint', 'snapshot', 'None: the state up to an entry, saved so that the log can be truncated.'],
-  ['quorum read', 'ReadIndex', 'None: the leader checks that it still leads, then answers.'],
+  ['checkpoint', 'snapshot', 'No difference. Both save the state up to an entry, so that the log can be truncated.'],
+  ['quorum read', 'ReadIndex', 'No difference. The leader confirms that it is still the leader, then replies.'],
   ['node, acceptor', 'server', 'Paxos names the roles of a node: proposer, acceptor and learner.'],
 ];
 

@@ -46,7 +46,7 @@ describe('Rules that differ', () => {
       '2 votes, about 256 bytes',
       'reported to n5 by its quorum, including 1 slot in which it had not voted.',
     ]);
-    expect(m.repair.figure).toBe('1 slot again, 1 no-op');
+    expect(m.repair.figure).toBe('1 adopted value, 1 no-op');
     expect(m.holes.figure).toBe('1 slot');
     expect(m.chosen.figure).toBe('1 slot');
     expect(m['no-op']).toEqual({ figure: '1 no-op', explanation: 'in 2 elections.' });

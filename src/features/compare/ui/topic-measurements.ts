@@ -43,7 +43,7 @@ export function measureProtocolDifferences(frame: MeasuredFrame): Readonly<Recor
     members:
       typeof c.pauseMicros === 'number'
         ? observed(c.pauseMicros === 0 ? 'no pause' : `${formatDuration(c.pauseMicros)} pause`, 'for commands, at the last change.')
-        : notObserved('The members have not changed: add a node, or remove one (Cluster).'),
+        : notObserved('The membership has not changed. Add or remove a node (Cluster).'),
     reads: measureReads(c),
     disk: measureDisk(frame),
   };
@@ -53,7 +53,7 @@ export function measureProtocolDifferences(frame: MeasuredFrame): Readonly<Recor
 function measureCommand(c: Frame['counters']): ProtocolDifferenceMetric {
   const recent = c.recent ?? null;
   const { commands = 0, phase1, phase2, phase1Rounds = 0, phase2Rounds = 0 } = recent ?? c;
-  if (commands === 0) return notObserved('No command has been chosen: send one (N), or let clients send.');
+  if (commands === 0) return notObserved('No command has been chosen yet. Send a command (N), or add clients.');
   const each = (n: number): string => formatRate(n / commands);
   return observed(
     `${each(phase2)} messages, ${formatRoundTrips(each(phase2Rounds))}`,
@@ -91,7 +91,7 @@ const measurePromises = (t: LastElectionStats): ProtocolDifferenceMetric =>
 
 const measureRepair = (t: LastElectionStats): ProtocolDifferenceMetric =>
   observed(
-    `${pluralize(t.adopted, 'slot')} again, ${pluralize(t.filled, 'no-op')}`,
+    `${pluralize(t.adopted, 'adopted value')}, ${pluralize(t.filled, 'no-op')}`,
     `proposed by n${t.node} when it took over; ${pluralize(t.fetched, 'entry', 'entries')} fetched.`,
   );
 
@@ -123,7 +123,7 @@ function measureCheckpoints({ config, counters: { beside } }: MeasuredFrame): Pr
   return notObserved(
     config.checkpointEvery === 0
       ? 'Checkpoints are turned off in this run (Cluster).'
-      : `Each node saves one after ${formatInteger(config.checkpointEvery)} applied slots.`,
+      : `Each node saves a checkpoint every ${formatInteger(config.checkpointEvery)} applied slots.`,
   );
 }
 
@@ -148,7 +148,7 @@ function measureReads({ beside }: Frame['counters']): ProtocolDifferenceMetric {
 function measureDisk({ config, nodes }: MeasuredFrame): ProtocolDifferenceMetric {
   const synced = nodes.reduce((sum, n) => sum + n.disk.synced, 0);
   const early = repliesBeforeSync(config) || config.switches.some((s) => s === 'promise-before-sync' || s === 'vote-before-sync');
-  if (early) return observed(pluralize(synced, 'record'), 'synced. A rule is off in this run, so replies do not wait for the sync.');
+  if (early) return observed(pluralize(synced, 'record'), 'synced. A rule is off in this run, so replies do not wait for fsync.');
   return synced === 0
     ? notObserved('No record has been synced yet. Play the run.')
     : observed(pluralize(synced, 'record'), 'synced, each before the reply that depends on it.');

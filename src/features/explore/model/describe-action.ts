@@ -15,9 +15,9 @@ function describeAction(action: ExplorerAction): string {
       return `${formatMessageWithSender(message, from)} reaches ${formatAddress(to)}${action.again ? ', and a duplicate stays in flight' : ''}.`;
     }
     case 'sync':
-      return `n${action.node}’s disk sync completes.`;
+      return `n${action.node}’s fsync completes.`;
     case 'group':
-      return `n${action.node}’s group commit starts a disk sync.`;
+      return `n${action.node}’s group commit starts an fsync.`;
     case 'campaign':
       return `n${action.node} starts an election.`;
     case 'timer':

@@ -57,7 +57,7 @@ export function* prepareExploration(setup: ExplorationSetup): Generator<EventNum
     if (moment.event % EVENTS_PER_YIELD === 0) yield moment.event;
   }
   if (moment.violation !== null && !moment.wentOn)
-    return errorResult('A check has already failed at this event. Step back to an earlier event.');
+    return errorResult('An invariant is already violated at this event. Step back to an earlier event.');
   const { world, checks } = moment;
   const adapter = modelCheckerAdapterFor(world);
   const unsupported = adapter.explainUnexplorable?.(world) ?? null;

@@ -48,7 +48,7 @@ describe('verdicts', () => {
     const chosen = { ...result, chosenBounds: MODEL_CHECKER_FAULTS };
     expect([describeUnreachedCondition(chosen, 'leader n2'), describeNoViolation(chosen)]).toEqual([
       '“leader n2” cannot happen',
-      'No check can fail',
+      'No invariant can be violated',
     ]);
     expect(describeUnreachedCondition({ ...chosen, unconfirmed: [{ kind: 'condition' }] }, 'leader n2')).toBe(
       '“leader n2” may be possible',

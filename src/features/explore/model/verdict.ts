@@ -25,9 +25,9 @@ export const isExhaustive = ({ end, cutBy, chosenBounds, limitations }: SearchCo
 
 export function describeSearchEnd(coverage: SearchCoverage): string {
   if (coverage.end === null) return 'Searching.';
-  if (coverage.end === 'violation') return 'The search ended at a failed check.';
-  if (coverage.end !== 'every') return 'Not complete: more may be possible.';
-  if (!isExhaustive(coverage)) return 'Finished, but more may be possible: see the gaps below.';
+  if (coverage.end === 'violation') return 'The search stopped at an invariant violation.';
+  if (coverage.end !== 'every') return 'Incomplete: other outcomes may be possible.';
+  if (!isExhaustive(coverage)) return 'Finished, but other outcomes may be possible. See the limits below.';
   return coverage.unconfirmed.length > 0 ? 'Complete, but not every outcome could be replayed.' : 'Complete within your bounds.';
 }
 
@@ -43,8 +43,8 @@ export function describeUnreachedCondition(coverage: SearchCoverage, condition: 
 }
 
 export function describeNoViolation(coverage: SearchCoverage): string {
-  if (coverage.unconfirmed.some((o) => o.kind === 'violation')) return 'A check may fail';
-  return isExhaustive(coverage) ? 'No check can fail' : `No check failed${suffix(coverage)}`;
+  if (coverage.unconfirmed.some((o) => o.kind === 'violation')) return 'An invariant may be violated';
+  return isExhaustive(coverage) ? 'No invariant can be violated' : `No violation found${suffix(coverage)}`;
 }
 
 const suffix = ({ end }: SearchCoverage): string => (end === 'every' ? ' within these bounds' : ' so far');
@@ -73,9 +73,9 @@ export function listBoundsToRaise({ cutBy, chosenBounds, bounds }: SearchCoverag
 }
 
 function describeCut(name: ExplorationBoundName, bounds: ExplorationBounds, t: ProtocolUiStrings): string {
-  if (name === 'slots') return `Histories ended when they used a higher ${t.slot} than ${bounds.slots}.`;
+  if (name === 'slots') return `Executions were not followed beyond ${t.slot} ${bounds.slots}.`;
   if (name === 'states') return `The search stopped at ${formatInteger(bounds.states)} states.`;
-  return `${MODEL_CHECKER_FAULT_LABELS[name].label} were ${bounds[name] === 0 ? 'left out' : `limited to ${bounds[name]}`}.`;
+  return `${MODEL_CHECKER_FAULT_LABELS[name].label} were ${bounds[name] === 0 ? 'not explored' : `limited to ${bounds[name]}`}.`;
 }
 
 function raiseBound(name: ExplorationBoundName, value: number): number | null {
@@ -85,10 +85,10 @@ function raiseBound(name: ExplorationBoundName, value: number): number | null {
 }
 
 export const LIMITATION_TEXTS: Readonly<Record<ExplorationLimitation, string>> = {
-  'lease-steps': 'Leases expire only in steps of half a lease period. The times between two steps were not tried.',
-  workload: 'The simulated clients would send further commands, which were left out.',
+  'lease-steps': 'Leases expire only in steps of half a lease period. Times between those steps were not explored.',
+  workload: 'Further commands from the simulated clients were not explored.',
   timings: 'A node had too many running timeouts to try every combination.',
-  battery: 'A crash after a battery failure was tried with only one amount of lost records.',
-  condition: 'The search does not count events, lose messages explicitly, pause nodes or damage disks, which the condition depends on.',
+  battery: 'A crash after a battery failure was explored with only one number of lost records.',
+  condition: 'The condition depends on something that the search does not model: event counts, explicit message loss, paused nodes or damaged disks.',
   'new-commands': 'New commands only write x=new1, x=new2 and so on, but the condition depends on a read or on another new command.',
 };

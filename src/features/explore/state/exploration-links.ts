@@ -9,7 +9,7 @@ import { startExploring, useExploration, type ExplorationLinkData } from './expl
 export const copyExplorationLink = ({ trace, event, options }: ExplorationLinkData): Promise<void> =>
   copyShareLink((page) => makeCompressedLink(page, trace, (packed) => explorationFragment(packed, event, options)), {
     what: 'run',
-    copied: 'hold the run, the moment and the bounds: whoever opens it explores the same states.',
+    copied: 'contain the run, the starting event and the bounds, so anyone who opens it explores the same states.',
     save: { label: 'Save the run as a file', run: () => downloadText(`explored-from-event-${event}.synod.json`, trace) },
   });
 

@@ -119,7 +119,7 @@ function notifyIfDrawerClosed({ histories }: ExplorationReport): void {
   showNotice({
     id: 'explored',
     tone: 'info',
-    title: 'The exploration has ended',
+    title: 'The model checker has finished',
     text: `It found ${pluralize(histories.length, 'possible outcome')}.`,
     action: { label: 'Show the results', run: () => openDrawer('explore') },
   });
@@ -131,7 +131,7 @@ export async function playExploredPath(history: ExploredPath, name: string): Pro
   if (from === null) return false;
   const { branch, event } = from;
   const { journal, events: tip } = history;
-  const reply = await requestOrShowError('The history is not played', () =>
+  const reply = await requestOrShowError('The execution could not be played', () =>
     engine.request('add-branch', { branch, event, name, journal, tip }),
   );
   if (reply !== null) await startPlayback();

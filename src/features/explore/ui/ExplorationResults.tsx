@@ -38,7 +38,7 @@ export function ExplorationResults({ from, frame }: ExplorationResultsProps) {
     top.current?.scrollIntoView({ block: 'start' });
   }, []);
   return (
-    <section ref={top} className="kit-form explore-found" aria-label="What can still happen">
+    <section ref={top} className="kit-form explore-found" aria-label="Possible outcomes">
       <p className="explore-end" data-end={frame.end ?? 'busy'} data-proven={isExhaustive(frame) && frame.unconfirmed.length === 0}>
         <b>{describeSearchEnd(frame)}</b> {formatInteger(frame.states)} states
       </p>
@@ -68,7 +68,7 @@ export function ExplorationResults({ from, frame }: ExplorationResultsProps) {
             )}
           </ResultGroup>
         )}
-        <ResultGroup label={violation === undefined ? describeNoViolation(frame) : 'A check can fail'}>
+        <ResultGroup label={violation === undefined ? describeNoViolation(frame) : 'An invariant can be violated'}>
           {violation !== undefined && (
             <ResultItem history={violation} name={exploredBranchName(violation, frame)}>
               <span className="explore-broken">
@@ -93,7 +93,7 @@ function SearchGaps({ frame }: { readonly frame: ExplorationReport }) {
   const bounds = listBoundsToRaise(frame, protocolUiTextsOf(frame));
   if (bounds.length + frame.limitations.length === 0) return null;
   return (
-    <ul className="explore-gaps" aria-label="Gaps in the search">
+    <ul className="explore-gaps" aria-label="Limits of the search">
       {bounds.map(({ name, text, raised }) => (
         <li key={name}>
           <span>{text}</span>
@@ -146,7 +146,7 @@ function ResultItem({ history, name, children }: ResultItemProps) {
           icon={Play}
           disabled={busy}
           aria-label={`Play: ${name}`}
-          tooltip="Plays a shortest history as a new branch. What had happened stays."
+          tooltip="Plays a shortest execution with this outcome as a new branch. The current branch is kept."
           onClick={() => void playAsBranch()}
         >
           Play

@@ -51,7 +51,7 @@ function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
       }}
     >
       <p className="kit-sentence">
-        From the moment shown, messages arrive in every order: soon, late or never. What else may happen, and how often?
+        Starting from the current event, the model checker tries every order in which messages can arrive or be lost. Set how many times each of these may also happen.
       </p>
       <div className="kit-form explore-faults">{BASIC_FAULTS.map(renderBudget)}</div>
       <details
@@ -59,11 +59,11 @@ function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
         open={showsAllBounds}
         onToggle={(e) => useExploration.setState({ showsAllBounds: e.currentTarget.open })}
       >
-        <summary>More that may happen</summary>
+        <summary>More bounds</summary>
         <div className="kit-form explore-faults">{ADVANCED_FAULTS.map(renderBudget)}</div>
       </details>
       <TextField
-        label="Can this still happen? (optional)"
+        label="Condition to reach (optional)"
         className="explore-question"
         placeholder="leader n3"
         spellCheck={false}

@@ -8,9 +8,9 @@ import { describeSearchEnd, describeSlotWithoutEntry } from '../model/verdict.ts
 /** Status text for screen readers. It changes only when the exploration enters another phase. */
 export function describeExplorationStatus({ stage, frame, stopping }: ExplorationState): string {
   if (stopping) return 'Stopping.';
-  if (stage === 'going') return 'Getting the run.';
+  if (stage === 'going') return 'Loading the run.';
   if (stage === 'exploring') return 'Trying every order.';
-  return stage === 'done' ? `${describeSearchEnd(frame!)} ${formatInteger(frame!.histories.length)} found.` : '';
+  return stage === 'done' ? `${describeSearchEnd(frame!)} Found ${pluralize(frame!.histories.length, 'outcome')}.` : '';
 }
 
 export const describeExplorationStart = ({ event, at }: ExplorationStartPoint): string =>
@@ -24,4 +24,4 @@ export function describeSlotOutcomes(slot: number, entries: number, frame: Explo
 export const describeStepCount = (n: number): string => (n === 0 ? 'Already true' : `after ${pluralize(n, 'step')}`);
 
 export const exploredBranchName = ({ kind, slot, text, invariant }: ExploredPath, frame: ExplorationReport): string =>
-  kind === 'chosen' ? `${capitalize(protocolUiTextsOf(frame).slot)} ${slot}: ${text}` : kind === 'violation' ? `${invariant} fails` : text;
+  kind === 'chosen' ? `${capitalize(protocolUiTextsOf(frame).slot)} ${slot}: ${text}` : kind === 'violation' ? `${invariant} is violated` : text;

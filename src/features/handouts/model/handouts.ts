@@ -18,7 +18,7 @@ function* sheets(lessons: readonly Lesson[], frames: typeof generateLessonSnapsh
 <h1>${escapeXml(lesson.title)}</h1>
 <p class="who">Name <span></span> Date <span></span></p>
 ${renderBlocksHtml(lesson.intro)}
-<p class="note">Each question has a page of its own. Answer it, and say why, before you turn the page: the next one tells what happened.</p>
+<p class="note">Each question is on its own page. Answer it and give your reason before you turn the page, because the next page shows what happens.</p>
 `;
     yield* questions(lesson, frames);
     yield '</section>\n';
@@ -71,7 +71,7 @@ export const HANDOUT_FORMATS: readonly HandoutFormat[] = [
   {
     id: 'moodle',
     title: 'Questions for Moodle',
-    sentence: 'Every question with its picture, for the question bank of Moodle: Import, Moodle XML format.',
+    sentence: 'Every question with its picture. Import the file into Moodle’s question bank as “Moodle XML format”.',
     type: 'application/xml',
     extension: 'xml',
     make: generateMoodleXml,
@@ -79,7 +79,7 @@ export const HANDOUT_FORMATS: readonly HandoutFormat[] = [
   {
     id: 'worksheet',
     title: 'Worksheet',
-    sentence: 'The questions for paper, each on a page of its own with its picture, and room for the reason.',
+    sentence: 'Printable questions, one per page, each with a picture and space for an explanation.',
     type: 'text/html',
     extension: 'html',
     make: generateWorksheet,
@@ -87,7 +87,7 @@ export const HANDOUT_FORMATS: readonly HandoutFormat[] = [
   {
     id: 'notes',
     title: 'Notes for the teacher',
-    sentence: 'Aim, time, what to show at each stop, the right answers, and what students get wrong.',
+    sentence: 'Learning goal, duration, what to show at each step, correct answers and common mistakes.',
     type: 'text/html',
     extension: 'html',
     make: generateTeacherNotes,

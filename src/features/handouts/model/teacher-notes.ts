@@ -17,8 +17,8 @@ function* notes(lessons: readonly Lesson[]): Generator<string> {
     yield `<section class="lesson">
 <h1>${escapeXml(lesson.title)}</h1>
 <dl class="facts">
-<dt>Aim</dt><dd>${renderHtmlWithInlineStart(lesson.intro)}</dd>
-<dt>Time</dt><dd>about ${estimateLessonMinutes(lesson)} minutes for one who reads alone</dd>
+<dt>Learning goal</dt><dd>${renderHtmlWithInlineStart(lesson.intro)}</dd>
+<dt>Duration</dt><dd>about ${estimateLessonMinutes(lesson)} minutes of self-study</dd>
 ${renderTopics(lesson)}</dl>
 ${lesson.stops.map(renderStop).join('')}</section>
 `;
@@ -26,7 +26,7 @@ ${lesson.stops.map(renderStop).join('')}</section>
 
 function renderTopics({ teaches }: Lesson): string {
   const topics = COURSE_QUESTIONS.filter((q) => teaches.includes(q.id));
-  return topics.length === 0 ? '' : `<dt>It answers</dt><dd>${topics.map((q) => escapeXml(q.ask)).join('<br>')}</dd>\n`;
+  return topics.length === 0 ? '' : `<dt>Questions covered</dt><dd>${topics.map((q) => escapeXml(q.ask)).join('<br>')}</dd>\n`;
 }
 
 function renderStop({ title, look, question, task }: LessonStop, i: number): string {
@@ -35,7 +35,7 @@ function renderStop({ title, look, question, task }: LessonStop, i: number): str
     `<h2>${i + 1}. ${escapeXml(title)}</h2>`,
     highlights.length === 0 ? '' : `<p><strong>Show:</strong> ${highlights.map(renderInlineHtml).join('; ')}.</p>`,
     question === null ? '' : renderQuestion(question),
-    task === null ? '' : `<p><strong>To do:</strong> ${renderInlineHtml(task.ask)}</p>`,
+    task === null ? '' : `<p><strong>Task:</strong> ${renderInlineHtml(task.ask)}</p>`,
   ];
   return `${lines.filter((line) => line !== '').join('\n')}\n`;
 }
@@ -44,8 +44,8 @@ function renderQuestion(question: LessonQuestion): string {
   const { text, reason } = rightAnswerOf(question);
   const wrong = question.options.filter((o) => !o.right);
   return `<p><strong>Ask:</strong> ${renderInlineHtml(question.ask)}</p>
-<div><strong>Right:</strong> ${renderInlineHtml(text)} – ${renderHtmlWithInlineStart([reason])}</div>
-<h3>What students get wrong</h3>
+<div><strong>Correct answer:</strong> ${renderInlineHtml(text)} – ${renderHtmlWithInlineStart([reason])}</div>
+<h3>Common mistakes</h3>
 <ul>
 ${wrong.map((o) => `<li>“${renderInlineHtml(o.text)}”${o.reply === '' ? '' : ` – ${renderHtmlWithInlineStart([o.reply])}`}</li>`).join('\n')}
 </ul>`;

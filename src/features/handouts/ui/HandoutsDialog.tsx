@@ -31,7 +31,7 @@ export function HandoutsDialog() {
       const text = await makeHandout(handout, lessons, setStops, signal);
       if (text !== null) deliver(text);
     } catch (failure) {
-      setError(`It was not made: ${failure instanceof Error ? failure.message : String(failure)}`);
+      setError(`The handout could not be created: ${failure instanceof Error ? failure.message : String(failure)}`);
     }
     setStops(null);
   };
@@ -41,7 +41,7 @@ export function HandoutsDialog() {
       open
       onClose={closeDialog}
       title="For your class"
-      text="Made from the lessons, with pictures of the cluster at each question."
+      text="Generates handouts from the lessons, with a picture of the cluster for each question."
       actions={
         <>
           {handout.extension === 'html' && (
@@ -63,19 +63,19 @@ export function HandoutsDialog() {
       }
     >
       <Segmented
-        label="What"
+        label="Handout"
         value={id}
         options={HANDOUT_FORMATS.map((h) => ({ value: h.id, label: h.title }))}
         sentence={handout.sentence}
         onChange={setId}
       />
       <Select
-        label="Of which lesson"
+        label="Lesson"
         value={lessonId}
         options={[{ value: ALL, label: 'All lessons' }, ...LESSONS.map((l) => ({ value: l.id, label: l.title }))]}
         onChange={setLessonId}
       />
-      <Status progress={working}>{working ? `Running the lessons: ${Math.min(stops, total)} of ${total} stops.` : ''}</Status>
+      <Status progress={working}>{working ? `Running the lessons: ${Math.min(stops, total)} of ${total} steps.` : ''}</Status>
       {error !== '' && <p role="alert">{error}</p>}
     </Dialog>
   );

@@ -26,7 +26,7 @@ export function printPage(html: string): void {
   document.getElementById('printed')?.remove();
   const frame = document.createElement('iframe');
   frame.id = 'printed';
-  frame.title = 'What is printed';
+  frame.title = 'Handout to print';
   frame.tabIndex = -1;
   frame.setAttribute('aria-hidden', 'true');
   frame.style.cssText = 'position:fixed;width:0;height:0;border:0';

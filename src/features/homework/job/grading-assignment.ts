@@ -74,7 +74,7 @@ function findMajorityAssignment(files: readonly UploadedClassFile[]): GradableAs
   const [first, second] = [...votes.values()].sort((a, b) => b.voters.size - a.voters.size);
   if (first === undefined) return null;
   if (first.voters.size === second?.voters.size || (first.voters.size === 1 && students.size > 1))
-    throw new UserFacingError(`The hand-ins do not agree on the assignment. ${ADD_YOUR_FILE}`);
+    throw new UserFacingError(`The submissions belong to different assignments. ${ADD_YOUR_FILE}`);
   return first.assignment;
 }
 

@@ -92,8 +92,8 @@ function graderFor(engine: number, traces: TraceOperations, challenge: GradingCh
  */
 function* verifySubmission({ goals }: TraceGrade, source: TraceOperationInput, traces: TraceOperations): Generator<ExportChunk, void> {
   const { equal, says } = yield* traces.verify(source);
-  if (!equal) throw new UserFacingError(`What it says is not what happens: ${says.replace(/\.$/, '')}.`);
+  if (!equal) throw new UserFacingError(`The file does not match its replay: ${says.replace(/\.$/, '')}.`);
   const last = [...openTraceOrScenario(source).digests.keys()].reduce((a, b) => Math.max(a, b), 0);
   if (goals.some((g) => g.event !== null && g.event >= last))
-    throw new UserFacingError(`It has no digest after event ${last}, and a goal is reached later. Open it in Synod and save it again.`);
+    throw new UserFacingError(`The file has no digest after event ${last}, so a goal that is reached later cannot be verified. Open the file in Synod and save it again.`);
 }

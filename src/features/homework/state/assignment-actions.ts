@@ -23,7 +23,7 @@ function requestAssignment({ title, question, goals, within }: AssignmentDraft):
   return engine.request('assignment', { title: title.trim() || 'An assignment', text: printAssignment({ question, goals, by }) });
 }
 const tryCreateAssignment = (draft: AssignmentDraft): ReturnType<typeof requestOrShowError<EngineReplies['assignment']>> =>
-  requestOrShowError('The assignment was not made', () => requestAssignment(draft));
+  requestOrShowError('The assignment could not be created', () => requestAssignment(draft));
 
 /** Downloads the assignment as a file. Resolves to whether it succeeded. */
 export async function downloadAssignment(draft: AssignmentDraft): Promise<boolean> {
@@ -35,7 +35,7 @@ export async function downloadAssignment(draft: AssignmentDraft): Promise<boolea
     id: 'assignment',
     tone: 'info',
     title: `Saved as ${file.name}`,
-    text: 'Give this file to your students. They open it in Synod, work at it, and hand a file back. Keep it: it is also what you grade by.',
+    text: 'Give this file to your students. They open it in Synod, solve it, and submit a file. Keep a copy to grade the submissions against.',
   });
   return true;
 }
@@ -49,7 +49,7 @@ export const copyAssignmentLink = (draft: AssignmentDraft): Promise<void> =>
     },
     {
       what: 'assignment',
-      copied: 'hold the whole assignment: whoever opens it can begin at once, in a copy of their own.',
+      copied: 'contain the whole assignment. Each student who opens it gets their own copy.',
       save: { label: 'Save the assignment as a file', run: () => void downloadAssignment(draft) },
     },
   );
@@ -63,7 +63,7 @@ export async function previewAssignment(draft: AssignmentDraft): Promise<boolean
 /** Downloads the run as a submission file named after the student. */
 export async function downloadSubmission(assigned: BookmarkViewModel, author: string): Promise<void> {
   await pausePlayback();
-  const saved = await requestOrShowError('Nothing was handed in', () => engine.request('save'));
+  const saved = await requestOrShowError('The submission was not saved', () => engine.request('save'));
   if (saved === null) return;
   const name = `${sanitizeFileName(author)} - ${sanitizeFileName(assigned.title)}.synod.json`;
   downloadText(name, saved.text);
@@ -71,7 +71,7 @@ export async function downloadSubmission(assigned: BookmarkViewModel, author: st
     id: 'handed-in',
     tone: 'info',
     title: `Saved as ${name}`,
-    text: 'This file is your hand-in: your run, your answer and your name. Give it to your teacher. Nothing has been sent.',
+    text: 'This file contains your run, your answer and your name. Synod has not sent it anywhere, so submit it to your teacher.',
   });
 }
 

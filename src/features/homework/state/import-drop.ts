@@ -29,8 +29,8 @@ async function importMultipleFiles({ files, folders }: DroppedFiles): Promise<vo
     folder !== undefined
       ? `“${folder.name}” is a folder.`
       : all.length > 1
-        ? `${all.length} files were brought at once, and one run is open at a time.`
-        : `${all[0]?.name ?? 'What was brought'} is an archive without hand-ins.`;
-  const action = all.length === 0 ? undefined : { label: 'Grade them as hand-ins', run: () => void addSubmissions(read) };
+        ? `${all.length} files were selected, but only one run can be open at a time.`
+        : `${all[0]?.name ?? 'The file'} is an archive without submissions.`;
+  const action = all.length === 0 ? undefined : { label: 'Grade as submissions', run: () => void addSubmissions(read) };
   showImportError(`${problem} ${EXPECTED_INPUT_HINT}`, action);
 }

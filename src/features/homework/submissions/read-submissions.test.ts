@@ -116,10 +116,10 @@ describe('archives', () => {
     expect(submissions).toMatchObject([
       { student: 'Ada', text: RUN, refusal: '' },
       { student: 'Ben', text: RUN, refusal: '' },
-      { student: 'Cy', text: null, refusal: 'run.pdf is a PDF; expected the file that “Hand in” saves.' },
+      { student: 'Cy', text: null, refusal: 'run.pdf is a PDF; expected a .synod.json file from “Save submission”.' },
     ]);
     expect(otherFiles).toMatchObject([
-      { refusal: 'essay.txt is not a Synod run; expected the file that “Hand in” saves.' },
+      { refusal: 'essay.txt is not a Synod run; expected a .synod.json file from “Save submission”.' },
       { kind: 'system' },
       { kind: 'system' },
     ]);

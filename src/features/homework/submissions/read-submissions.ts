@@ -138,7 +138,7 @@ class SubmissionReader {
     const archive = await openZip(source).catch(() => null);
     if (archive === null) return [damagedFileError(name)];
     const { paths } = archive;
-    if (paths.length === 0) return [makeUnusableSubmission(`${name} is an empty archive; expected hand-ins in it.`)];
+    if (paths.length === 0) return [makeUnusableSubmission(`${name} is an empty archive; expected submissions in it.`)];
     if (isOfficeDocument(name, paths)) return [makeUnusableSubmission(`${name} is an Office document; ${EXPECTED_SUBMISSION_MESSAGE}`)];
     if (!this.reserve('files', paths.length)) return [overLimitError(name, `${formatInteger(this.limits.files)} files`)];
     const outer = parts.with(-1, { name, kind: 'archive' });

@@ -17,7 +17,7 @@ export interface SubmissionContent {
   readonly refusal: string;
 }
 
-export const EXPECTED_SUBMISSION_MESSAGE = 'expected the file that “Hand in” saves.';
+export const EXPECTED_SUBMISSION_MESSAGE = 'expected a .synod.json file from “Save submission”.';
 const MAX_LINKS = 10;
 /** Synod's links have at most 8,000 characters, which cannot decompress to more bytes than this. */
 const MAX_LINKED_BYTES = 8_000_000;
@@ -79,7 +79,7 @@ function readLinks(text: string, name: string): readonly SubmissionContent[] {
 
 function decodeLink(payload: string, subject: string): SubmissionContent {
   const bytes = fromBase64url(payload);
-  if (bytes === null) return makeUnusableSubmission(`${subject} cannot be unpacked: a part of it is missing.`);
+  if (bytes === null) return makeUnusableSubmission(`${subject} cannot be unpacked: it is incomplete or damaged.`);
   const inflating = inflateText(bytes, subject, MAX_LINKED_BYTES);
   let step = inflating.next();
   while (step.done !== true) step = inflating.next();

@@ -32,14 +32,14 @@ function SubmissionNavBar() {
     return { disabled: to === undefined, onClick: () => to !== undefined && void openSubmission(to.id, null) };
   };
   return (
-    <div className="task-bar" role="group" aria-label="Hand-in">
+    <div className="task-bar" role="group" aria-label="Submission">
       <span>
-        Hand-in of <b>{rows[index]?.name ?? '?'}</b>, {index + 1} of {rows.length}
+        Submission by <b>{rows[index]?.name ?? '?'}</b>, {index + 1} of {rows.length}
       </span>
-      <IconButton icon={ChevronLeft} label="The hand-in before" variant="quiet" size="sm" {...navButtonProps(-1)} />
-      <IconButton icon={ChevronRight} label="The next hand-in" variant="quiet" size="sm" {...navButtonProps(1)} />
+      <IconButton icon={ChevronLeft} label="Previous submission" variant="quiet" size="sm" {...navButtonProps(-1)} />
+      <IconButton icon={ChevronRight} label="Next submission" variant="quiet" size="sm" {...navButtonProps(1)} />
       <Button size="sm" icon={Table2} onClick={() => openDialog('grades')}>
-        Back to the table
+        Back to grades
       </Button>
     </div>
   );
@@ -62,8 +62,8 @@ export function AssignmentPanel() {
         </h2>
         <IconButton
           icon={RotateCcw}
-          label="Back to where the assignment begins"
-          tooltip="Back to where it begins; what you did stays as a branch"
+          label="Back to the start of the assignment"
+          tooltip="Go back to the start. Your work is kept as a branch."
           variant="quiet"
           size="sm"
           onClick={() => void goToBookmark(bookmark)}
@@ -71,7 +71,7 @@ export function AssignmentPanel() {
         <IconButton
           icon={X}
           label="Close the assignment"
-          tooltip="Close the assignment; Assignments, behind Lessons, brings it back"
+          tooltip="Close this panel. You can reopen it from Assignments."
           variant="quiet"
           size="sm"
           onClick={() => setAssignmentPanelOpen(false)}
@@ -98,7 +98,7 @@ function AssignmentForm({ run, bookmark, assignment }: AssignmentFormProps) {
   const readOnly = run.readOnly || isReviewing;
   const isOffBranch = !isOnCurrentBranchPath(run, bookmark);
   const submit = async (): Promise<void> => {
-    if (author.trim() === '') return setNameError('Write your name first: the file bears it.');
+    if (author.trim() === '') return setNameError('Enter your name. It is saved in the submission.');
     await commit();
     await downloadSubmission(bookmark, author);
   };
@@ -118,15 +118,20 @@ function AssignmentForm({ run, bookmark, assignment }: AssignmentFormProps) {
         )}
         {isOffBranch && (
           <Status className="task-astray">
-            You acted before the assignment begins. This branch cannot be handed in.{' '}
+            This branch forks before the start of the assignment, so it cannot be submitted.{' '}
             <Button size="sm" icon={RotateCcw} onClick={() => void goToBookmark(bookmark)}>
               Back to the assignment
             </Button>
           </Status>
         )}
         <GoalChecklist assignment={assignment} from={bookmark.event} />
+        {!isReviewing && (
+          <p className="kit-sentence">
+            Click a node to crash it, restart it or start an election. Click a message to drop or delay it. Then press Play.
+          </p>
+        )}
         <TextArea
-          label={isReviewing ? 'The answer' : 'Your answer'}
+          label={isReviewing ? 'Student’s answer' : 'Your answer'}
           rows={4}
           maxLength={20_000}
           dir="auto"
@@ -157,9 +162,9 @@ function AssignmentForm({ run, bookmark, assignment }: AssignmentFormProps) {
             disabled={isOffBranch}
             tooltip="Saves your run, your answer and your name as one file"
           >
-            Hand in
+            Save submission
           </Button>
-          <p className="kit-sentence">Nothing is sent. You get a file, and give it to your teacher.</p>
+          <p className="kit-sentence">Nothing is uploaded. Give the saved file to your teacher.</p>
         </footer>
       )}
     </form>

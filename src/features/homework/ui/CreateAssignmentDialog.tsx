@@ -63,7 +63,7 @@ function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }) {
       }}
     >
       <Select<GoalTemplateId>
-        label="What must happen"
+        label="Goal type"
         value={kind}
         options={templates.map(({ id, label }) => ({ value: id, label: label(t) }))}
         onChange={(k) => {
@@ -108,7 +108,7 @@ export function CreateAssignmentDialog() {
         open
         onClose={closeDialog}
         title="Make an assignment"
-        text={`This run uses engine ${frozenEngine}. First move it to the current engine in This run.`}
+        text={`This run uses engine ${frozenEngine}. Open This run and replay it on the current engine first.`}
       />
     );
   return (
@@ -117,17 +117,17 @@ export function CreateAssignmentDialog() {
       onClose={closeDialog}
       title="Make an assignment"
       width="wide"
-      text={`Students begin at the moment shown: ${formatTime(at)} ms, after ${pluralize(event, 'event')}. What came later in your run is left out, and so are your notes and bookmarks.`}
+      text={`Students start at the current event: ${formatTime(at)} ms, after ${pluralize(event, 'event')}. Later events, your notes and your bookmarks are not included.`}
       actions={
         <>
           {!ready && <p className="kit-note assign-missing">Add at least one goal.</p>}
           <Button
             icon={Eye}
             disabled={!ready}
-            tooltip="Opens it as your students will see it; your run stays among My runs"
+            tooltip="Opens the assignment as your students will see it. Your run stays in My runs."
             onClick={() => void previewAssignment(draft).then((ok) => ok && closeDialog())}
           >
-            Try it
+            Preview
           </Button>
           <Button icon={Link} disabled={!ready} onClick={() => void copyAssignmentLink(draft)}>
             Copy a link
@@ -144,7 +144,7 @@ export function CreateAssignmentDialog() {
         rows={4}
         maxLength={MAX_QUESTION_LENGTH}
         dir="auto"
-        placeholder="What are they to do, and what are they to explain?"
+        placeholder="What should students do, and what should they explain?"
         value={draft.question}
         onChange={(e) => change({ question: e.target.value })}
       />
@@ -160,7 +160,7 @@ export function CreateAssignmentDialog() {
         <GoalPicker onAdd={(goal) => !draft.goals.includes(goal) && change({ goals: [...draft.goals, goal] })} />
       </section>
       <TextField
-        label="Time limit: ms after this moment"
+        label="Time limit (simulated ms from the start)"
         inputMode="numeric"
         className="assign-limit"
         placeholder="none"
@@ -190,7 +190,7 @@ function GoalRow({ goal, onRemove }: { readonly goal: string; readonly onRemove:
     <li className="kit-row">
       <span>
         {description} <code>{goal}</code>
-        {holds && <small>This holds already: it would be reached without doing anything.</small>}
+        {holds && <small>This goal already holds, so students would reach it without doing anything.</small>}
         {warnings.length > 0 && <small>Warning: {warnings.join(' ')}</small>}
       </span>
       <IconButton icon={Trash2} label={`Remove the goal “${description}”`} tooltip="Remove" variant="quiet" size="sm" onClick={onRemove} />

@@ -35,8 +35,8 @@ export function GoalChecklist({ assignment, from }: GoalChecklistProps) {
       </ul>
       {by !== null && (
         <p className="kit-sentence" data-tone={late && remaining > 0 ? 'bad' : undefined}>
-          {late && remaining > 0 ? 'The time is over: go back and try again. ' : ''}Time limit: {formatTime(by).replace(/\.000$/, '')} ms on
-          the run’s clock.
+          {late && remaining > 0 ? 'Time is up. Go back and try again. ' : ''}Time limit: {formatTime(by).replace(/\.000$/, '')} ms of
+          simulated time.
         </p>
       )}
       {refusal !== '' && (
@@ -62,7 +62,7 @@ function GoalItem({ goal, reached }: { readonly goal: string; readonly reached: 
         <span className="unseen">{event === null ? ' (not reached)' : ' (reached)'}</span>
       </span>
       {event !== null && (
-        <Button size="sm" variant="quiet" tooltip="Show the moment" onClick={() => void seekToEvent(event + 1)}>
+        <Button size="sm" variant="quiet" tooltip="Go to the event that reached this goal" onClick={() => void seekToEvent(event + 1)}>
           {formatTime(reached!.at!)} ms
         </Button>
       )}

@@ -78,7 +78,7 @@ function GradesFooter({ grading, rows, lessons }: GradesFooterProps) {
   return (
     <>
       <GradingProgress grading={grading} rows={rows} />
-      <Button icon={Trash2} variant="quiet" tooltip="Forget these hand-ins; your files stay as they are" onClick={clearSubmissions}>
+      <Button icon={Trash2} variant="quiet" tooltip="Clears this list. Your files are not changed." onClick={clearSubmissions}>
         Clear
       </Button>
       <SubmissionPickers />
@@ -88,8 +88,8 @@ function GradesFooter({ grading, rows, lessons }: GradesFooterProps) {
           <Button icon={Download} variant="primary" disabled={busy} onClick={() => save('1.5')}>
             Save as CSV
           </Button>
-          <Button icon={Download} disabled={busy} tooltip="For spreadsheets that write one and a half as 1,5" onClick={() => save('1,5')}>
-            CSV, decimal comma
+          <Button icon={Download} disabled={busy} tooltip="Uses semicolons and decimal commas (1,5), as spreadsheets in many European languages expect" onClick={() => save('1,5')}>
+            Save as CSV (decimal comma)
           </Button>
         </>
       )}
@@ -225,9 +225,9 @@ export function GradesDialog() {
   const written = rows.filter((r) => (r.graded?.answer ?? '') !== '');
   const [selectedView, setView] = useState<View>('table');
   const views: readonly ViewOption[] = [
-    { value: 'table', label: `Students and goals (${rows.length})`, available: rows.length > 0 },
+    { value: 'table', label: `Goals (${rows.length})`, available: rows.length > 0 },
     { value: 'answers', label: `Written answers (${written.length})`, available: written.length > 0 },
-    { value: 'lessons', label: `Answers in lessons (${grading.answers.length})`, available: grading.answers.length > 0 },
+    { value: 'lessons', label: `Lesson answers (${grading.answers.length})`, available: grading.answers.length > 0 },
     { value: 'files', label: `Ignored files (${otherFiles.length})`, available: otherFiles.length > 0 },
   ];
   const available = views.filter((v) => v.available);
@@ -236,7 +236,7 @@ export function GradesDialog() {
     <Dialog
       open
       onClose={closeDialog}
-      title="Grade hand-ins"
+      title="Grade submissions"
       width="full"
       actions={grading.stage === 'idle' ? undefined : <GradesFooter grading={grading} rows={rows} lessons={view === 'lessons'} />}
     >
@@ -246,7 +246,7 @@ export function GradesDialog() {
         <div className="grades">
           <div className="grades-head">
             {view !== 'lessons' && grading.assignment !== null && <AssignmentSummary assignment={grading.assignment} rows={rows} />}
-            {available.length > 1 && <Segmented<View> label="What is shown" bare value={view} onChange={setView} options={available} />}
+            {available.length > 1 && <Segmented<View> label="View" bare value={view} onChange={setView} options={available} />}
           </div>
           {grading.error !== '' && (
             <p className="grades-error" role="alert">
@@ -268,10 +268,10 @@ function NoSubmissions() {
   return (
     <EmptyState
       icon={ClipboardCheck}
-      title="Drop the hand-ins here"
+      title="Drop the submissions here"
       text={
         error === ''
-          ? 'Files, a folder, or the ZIP that your learning platform gives: Moodle, Canvas, Blackboard, Brightspace. They stay on this computer.'
+          ? 'Drop files, a folder, or a ZIP archive from Moodle, Canvas, Blackboard or Brightspace. Nothing is uploaded.'
           : error
       }
       action={
@@ -291,7 +291,7 @@ function AssignmentSummary({ assignment, rows }: { readonly assignment: GradingC
     <div className="grades-about">
       <h3>{assignment.title}</h3>
       <p>
-        {pluralize(rows.length, 'hand-in')}: {passed} reached every goal, {rows.length - ungradable - passed} did not
+        {pluralize(rows.length, 'submission')}: {passed} reached every goal, {rows.length - ungradable - passed} did not
         {ungradable > 0 && `, ${ungradable} cannot be graded`}.{' '}
         <span className="kit-sentence">
           {file === null

@@ -23,7 +23,7 @@ export function GradesTable({ rows, goals, open }: TableProps) {
   return (
     <div className="kit-table-frame grades-table" tabIndex={0} role="group" aria-label="Students and goals, table">
       <table className="kit-table">
-        <caption className="unseen">Which student reached which goal, and when in virtual time</caption>
+        <caption className="unseen">Which student reached which goal, and at what simulated time</caption>
         <thead>
           <tr>
             <th scope="col">Student</th>
@@ -64,7 +64,7 @@ const TableRow = memo(function TableRow({ row, goals, isOpen }: RowProps) {
     <tr data-looked={isOpen || undefined} data-verdict={row.graded?.grade.verdict}>
       <th scope="row" title={row.path}>
         {row.name}
-        {row.author !== '' && <small>the file says {row.author}</small>}
+        {row.author !== '' && <small>name in the file: {row.author}</small>}
       </th>
       <GoalCells row={row} goals={goals} />
       <td>{row.graded === null ? '' : <ActionCount graded={row.graded} />}</td>
@@ -96,7 +96,7 @@ function GoalCell({ row, goal, index }: { readonly row: GradeRow; readonly goal:
       type="button"
       className="grades-cell"
       data-reached={event !== null}
-      aria-label={event === null ? `${label}: not reached. Open the end of the run` : `${label}: reached. Open the moment`}
+      aria-label={event === null ? `${label}: not reached. Open the end of the run` : `${label}: reached. Open the run at that event`}
       onClick={() => void openSubmission(row.id, event === null ? null : event + 1)}
     >
       {event === null ? <X className="kit-icon" aria-hidden /> : <Check className="kit-icon" aria-hidden />}
@@ -124,12 +124,12 @@ function Notes({ row }: { readonly row: GradeRow }) {
       {sameRun.length > 0 && (
         <span className="grades-same">
           <Copy className="kit-icon" aria-hidden /> Same run as {sameRun.join(', ')}
-          {graded?.firstActs === '' && ' (few acts: may be chance)'}
+          {graded?.firstActs === '' && ' (few actions, so possibly a coincidence)'}
         </span>
       )}
       {sameStart.length > 0 && (
         <span className="grades-same">
-          <Copy className="kit-icon" aria-hidden /> Begins with the same acts as {sameStart.join(', ')}
+          <Copy className="kit-icon" aria-hidden /> Same first actions as {sameStart.join(', ')}
         </span>
       )}
       {sameAnswer.length > 0 && (
@@ -137,7 +137,7 @@ function Notes({ row }: { readonly row: GradeRow }) {
           <Copy className="kit-icon" aria-hidden /> Same answer as {sameAnswer.join(', ')}
         </span>
       )}
-      {graded?.altered === true && <span>Its copy of the assignment was changed.</span>}
+      {graded?.altered === true && <span>The assignment in this file was modified.</span>}
       {late && <span>Late.</span>}
       {otherFiles.length > 0 && (
         <span>Also submitted {otherFiles.length === 1 ? fileNameOf(otherFiles[0]!) : pluralize(otherFiles.length, 'other file')}.</span>

@@ -3,12 +3,11 @@ import { ClipboardCheck, ClipboardList, ClipboardPen, Play } from 'lucide-react'
 import { BUILT_IN_ASSIGNMENTS, type BuiltInAssignment } from '../model/assignments.ts';
 import { openTraceFile } from '../../../ui/state/actions.ts';
 import { setAssignmentPanelOpen, useAssignmentBookmark } from '../state/active-assignment.ts';
-import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
+import { closeDrawer, openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Section } from '../../../ui/kit/Panel.tsx';
 import { requestLessonFocus } from '../../../ui/kit/guide-focus.ts';
-import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import './homework.css';
 
 export function HomeworkDrawer() {
@@ -16,30 +15,36 @@ export function HomeworkDrawer() {
   return (
     <>
       <ReopenAssignment />
-      <Section title="For teachers">
-        <div className="kit-stack homework-acts">
-          <Button icon={ClipboardPen} onClick={() => openDialog('assign')}>
-            Make an assignment
-          </Button>
-          <p className="kit-sentence">
-            From the moment that is shown: a question, goals that Synod checks, and a link or a file for your students.
-          </p>
-          <Button icon={ClipboardCheck} onClick={() => openDialog('grades')}>
-            Grade hand-ins
-          </Button>
-          <p className="kit-sentence">Drop what they hand in on the page: files, a folder, or the ZIP of your learning platform.</p>
-        </div>
-      </Section>
-      <Section title="Ready assignments" note={String(BUILT_IN_ASSIGNMENTS.length)}>
-        <p className="kit-sentence">Open one to practise. To give it to your class, open it and press “Make an assignment”.</p>
+      <Section title="Built-in assignments" note={String(BUILT_IN_ASSIGNMENTS.length)}>
+        <p className="kit-sentence">The easiest assignments come first. Synod checks the goals as you work.</p>
         <ul className="kit-stack homework-list">
           {BUILT_IN_ASSIGNMENTS.map((assignment) => (
             <BuiltInAssignmentItem key={assignment.id} assignment={assignment} current={assignment.title === title} />
           ))}
         </ul>
       </Section>
+      <Section title="For teachers">
+        <div className="kit-stack homework-acts">
+          <Button icon={ClipboardPen} onClick={() => openDialog('assign')}>
+            Make an assignment
+          </Button>
+          <p className="kit-sentence">
+            Add a question and goals to the current state of your run, and share the assignment as a link or a file. To share a built-in assignment, open it first.
+          </p>
+          <Button icon={ClipboardCheck} onClick={() => openDialog('grades')}>
+            Grade submissions
+          </Button>
+          <p className="kit-sentence">Drop your students’ files, a folder, or a ZIP archive from your learning platform on the page.</p>
+        </div>
+      </Section>
     </>
   );
+}
+
+/** Opens the assignment panel and closes the drawer, which would take room from the cluster. */
+function showAssignment(): void {
+  setAssignmentPanelOpen(true);
+  closeDrawer();
 }
 
 /** Offers to reopen the assignment panel if the user closed it for the open run. */
@@ -51,8 +56,8 @@ function ReopenAssignment() {
   return (
     <div className="kit-stack homework-hidden">
       <p>This run is the assignment “{assigned.title}”.</p>
-      <Button icon={ClipboardList} variant="primary" onClick={() => setAssignmentPanelOpen(true)}>
-        Show it
+      <Button icon={ClipboardList} variant="primary" onClick={showAssignment}>
+        Show the assignment
       </Button>
     </div>
   );
@@ -61,16 +66,14 @@ function ReopenAssignment() {
 function BuiltInAssignmentItem({ assignment, current }: { readonly assignment: BuiltInAssignment; readonly current: boolean }) {
   const open = async (): Promise<void> => {
     requestLessonFocus();
-    if (!(await openTraceFile({ name: assignment.title, text: assignment.text })).ok) return;
-    setAssignmentPanelOpen(true);
-    closeDrawerOnPhone();
+    if ((await openTraceFile({ name: assignment.title, text: assignment.text })).ok) showAssignment();
   };
   return (
     <li className="kit-stack-tight" data-current={current || undefined}>
       <h4>{assignment.title}</h4>
       <p className="kit-note">{assignment.about}</p>
       <Button size="sm" icon={Play} onClick={() => void open()}>
-        {current ? 'Begin it again' : 'Open'}
+        {current ? 'Restart' : 'Open'}
         <span className="unseen"> {assignment.title}</span>
       </Button>
     </li>

@@ -28,7 +28,7 @@ export const GOAL_TEMPLATES = [
     fields: ['slot'],
     condition: (t) => `applied ${t.slot} everywhere`,
   },
-  { id: 'leader', label: () => 'A node leads', fields: ['node'], condition: (t) => `leader ${t.node}` },
+  { id: 'leader', label: () => 'A node is the leader', fields: ['node'], condition: (t) => `leader ${t.node}` },
   { id: 'up', label: () => 'A node is up', fields: ['node'], condition: (t) => `up ${t.node}` },
   {
     id: 'vote',
@@ -37,10 +37,10 @@ export const GOAL_TEMPLATES = [
     condition: (t) => `voted ${t.slot} ${t.ballot} ${t.command} on ${t.node}`,
   },
   { id: 'gap', label: (t) => `A log has a gap at ${t.anEntry}`, fields: ['slot'], condition: (t) => `gap ${t.slot}` },
-  { id: 'answer', label: () => 'A client has its answer to a command', fields: ['command'], condition: (t) => `acknowledged ${t.command}` },
+  { id: 'answer', label: () => 'A client receives the reply to a command', fields: ['command'], condition: (t) => `acknowledged ${t.command}` },
   { id: 'unknown', label: () => 'A client does not know the outcome', fields: [], condition: () => 'unknown' },
-  { id: 'violation', label: () => 'A check fails (with a rule turned off)', fields: [], condition: () => 'violation' },
-  { id: 'own', label: () => 'A condition of your own', fields: ['text'], condition: (t) => t.text },
+  { id: 'violation', label: () => 'An invariant is violated (with a rule turned off)', fields: [], condition: () => 'violation' },
+  { id: 'own', label: () => 'Custom condition', fields: ['text'], condition: (t) => t.text },
 ] as const satisfies readonly GoalTemplate[];
 
 export type GoalTemplateId = (typeof GOAL_TEMPLATES)[number]['id'];
@@ -51,7 +51,7 @@ export const getGoalFormFields = (
   slot: { label: capitalize(t.slot), example: '8' },
   node: { label: 'Node', example: 'n3' },
   command: { label: 'Command', example: 'x=4' },
-  ballot: { label: `${capitalize(t.ballot)}, if it matters`, example: t.exampleBallot },
+  ballot: { label: `${capitalize(t.ballot)} (optional)`, example: t.exampleBallot },
   text: { label: 'Condition', example: 'leader n3 and applied 9 everywhere' },
 });
 

@@ -12,7 +12,7 @@ export function showExternalLog(name: string, text: string): OpenRunResult | nul
   if (!looksLikeVectorClockLog(text)) return null;
   const log = parseVectorClockLog(text);
   if (!log.ok) {
-    showNotice({ id: 'open', tone: 'error', title: `${name} was not drawn`, text: log.error });
+    showNotice({ id: 'open', tone: 'error', title: `${name} could not be displayed`, text: log.error });
     return log;
   }
   useExternalLog.setState({ name, log: log.value });

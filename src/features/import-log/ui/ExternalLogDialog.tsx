@@ -27,7 +27,7 @@ function DiagramDialog({ name, log }: { readonly name: string; readonly log: Vec
       onClose={closeDialog}
       title={name}
       width="full"
-      text={`The log of another program: ${pluralize(log.events.length, 'event')} of ${pluralize(log.hosts.length, 'host')}. Time runs downwards; an arrow goes to the first event that knows of another host’s.`}
+      text={`Imported log with ${pluralize(log.events.length, 'event')} on ${pluralize(log.hosts.length, 'host')}. Time runs downward. Arrows show the happens-before relation between hosts.`}
       actions={
         <Button icon={Download} onClick={() => downloadText(`${name.replace(/\.\w+$/, '')}.svg`, toSvg(picture), 'image/svg+xml')}>
           Save as SVG

@@ -82,7 +82,7 @@ const isReply = ({ message }: MessageToSend): boolean => REPLY_TYPES.includes(me
 function replyQuestion(s: PracticeDecisionPoint, replyTypes: readonly MessageType[], rule: string): PracticeQuestion {
   return {
     id: 'answer',
-    prompt: `What does n${s.node.id} answer?`,
+    prompt: `How does n${s.node.id} reply?`,
     choices: replyTypes.map((id) => ({ id, text: id })),
     decided: (effects) => {
       const sent = messagesToSend(effects).find((l) => l.to === incomingSender(s) && isReply(l));
@@ -103,7 +103,7 @@ function writeQuestion(s: PracticeDecisionPoint, records: Readonly<Partial<Recor
   ];
   return {
     id: 'write',
-    prompt: 'What does it write to its disk first?',
+    prompt: `What does n${s.node.id} write to disk before it replies?`,
     choices,
     decided: (effects) => [firstDiskRecordWritten(effects)?.type ?? 'nothing'],
     rule: (_, move) => durabilityRule(move['answer']),
@@ -131,10 +131,10 @@ function recoveredState(node: PaxosNode, record: DiskRecord | null): string {
 function sendTimingQuestion(s: PracticeDecisionPoint): PracticeQuestion {
   return {
     id: 'leave',
-    prompt: 'When does the answer leave?',
+    prompt: 'When is the reply sent?',
     choices: [
-      { id: 'now', text: 'At once' },
-      { id: 'synced', text: 'After the sync' },
+      { id: 'now', text: 'Immediately' },
+      { id: 'synced', text: 'After fsync, when its writes are safely on disk' },
     ],
     decided: (effects) =>
       messagesToSend(effects)
@@ -158,7 +158,7 @@ function isSynced(s: PracticeDecisionPoint): boolean {
 function reportedVotesQuestion(s: PracticeDecisionPoint, slots: readonly Slot[]): PracticeQuestion {
   return {
     id: 'reports',
-    prompt: 'Which of its votes does the Promise report?',
+    prompt: 'Which votes does the Promise report?',
     choices: [...slots.map(makeSlotAnswerChoice), NONE_OF_THESE_CHOICE],
     multiple: true,
     after: { part: 'answer', choice: 'Promise' },
@@ -174,7 +174,7 @@ function reportedVotesQuestion(s: PracticeDecisionPoint, slots: readonly Slot[])
 function chosenSlotsQuestion(s: PracticeDecisionPoint, slots: readonly Slot[], upTo: Slot): PracticeQuestion {
   return {
     id: 'chosen',
-    prompt: `The leader says: chosen up to slot ${upTo}. In which slots may n${s.node.id} take its own vote for the chosen entry?`,
+    prompt: `The leader says that all slots up to ${upTo} are chosen. In which slots can n${s.node.id} conclude that the entry it voted for is the chosen entry?`,
     choices: [...slots.map(makeSlotAnswerChoice), NONE_OF_THESE_CHOICE],
     multiple: true,
     after: { part: 'answer', choice: 'HeartbeatAck' },

@@ -30,17 +30,17 @@ export const TIMEOUT_QUESTIONS: PracticeQuestionSet = {
     return [
       {
         id: 'ballot',
-        prompt: `n${node.id} has heard no leader for a whole time-out, and starts an election. With which ballot?`,
+        prompt: `n${node.id} has not heard from a leader within its election timeout, so it starts an election. Which ballot does it use?`,
         choices: ballots.filter((b) => b.round > 0).map((b) => ({ id: formatBallot(b), text: formatBallot(b) })),
         decided: (effects) => effects.flatMap((e) => (e.kind === 'candidate' ? [formatBallot(e.ballot)] : [])),
         rule: () => 'E1',
       },
       {
         id: 'leave',
-        prompt: 'When do its Prepares leave?',
+        prompt: 'When does it send Prepare?',
         choices: [
-          { id: 'now', text: 'At once' },
-          { id: 'synced', text: 'After its own promise is synced' },
+          { id: 'now', text: 'Immediately' },
+          { id: 'synced', text: 'After fsync, when its own promise is safely on disk' },
         ],
         decided: (effects) => {
           const sent = messagesToSend(effects).find((l) => l.message.type === 'Prepare');
@@ -67,7 +67,7 @@ export const PROMISE_QUESTIONS: PracticeQuestionSet = {
     return [
       {
         id: 'lead',
-        prompt: `Does n${s.node.id} lead ${ballot} now?`,
+        prompt: `Is n${s.node.id} now the leader in ballot ${ballot}?`,
         choices: yesNoChoices('No, it needs more promises'),
         decided: (effects) => [effects.some((e) => e.kind === 'lead') ? 'yes' : 'no'],
         rule: () => 'L1',
@@ -96,7 +96,7 @@ function proposalQuestion(slot: Slot, reported: readonly ReportedVote[]): Practi
   }
   return {
     id: `slot-${slot}`,
-    prompt: `What does it propose in slot ${slot}?`,
+    prompt: `What does the new leader propose in slot ${slot}?`,
     choices: [...entries.values(), { id: 'new', text: 'The next new command' }],
     after: { part: 'lead', choice: 'yes' },
     decided: (effects) => effects.flatMap((e) => (e.kind === 'propose' && e.slot === slot ? [entryOf(e)] : [])),
@@ -118,8 +118,8 @@ export const REJECT_QUESTIONS: PracticeQuestionSet = {
     return [
       {
         id: 'stay',
-        prompt: `Does n${s.node.id} go on to ${activity} in ${formatBallot(ballot)}?`,
-        choices: yesNoChoices('No, it gives that up'),
+        prompt: `Does n${s.node.id} continue to ${activity} in ballot ${formatBallot(ballot)}?`,
+        choices: yesNoChoices('No, it becomes a follower'),
         decided: (effects) => [effects.some((e) => e.kind === 'step-down') ? 'no' : 'yes'],
         rule: () => (role === 'leader' ? 'L7' : 'E2'),
       },

@@ -21,6 +21,7 @@ export interface PracticeLevel {
   /** Identifies the difficulty level in URLs. */
   readonly id: string;
   readonly title: string;
+  readonly difficulty: 'Easy' | 'Medium' | 'Hard' | 'Expert';
   readonly about: string;
   readonly nodes: number;
   readonly decisions: readonly PracticeQuestionSet[];
@@ -34,32 +35,36 @@ const LEADER_DECISIONS = [TIMEOUT_QUESTIONS, PROMISE_QUESTIONS, ACCEPTED_QUESTIO
 export const PRACTICE_LEVELS: readonly PracticeLevel[] = [
   {
     id: 'acceptor',
-    title: 'Promise, vote or refuse',
-    about: 'What an acceptor answers, and what must be on its disk first.',
+    title: 'Acceptor',
+    difficulty: 'Easy',
+    about: 'Promise, vote or reject, and decide what to write to disk first. A write survives a crash only after fsync has flushed it to disk.',
     nodes: 3,
     decisions: [PREPARE_QUESTIONS, ACCEPT_QUESTIONS],
     without: ['reports'],
   },
   {
     id: 'follower',
-    title: 'What is reported, what is chosen',
-    about: 'The same, with the votes that a promise reports, and what a follower may take for chosen.',
+    title: 'Follower',
+    difficulty: 'Medium',
+    about: 'Also decide which votes a Promise reports, and which slots a follower knows to be chosen.',
     nodes: 5,
     decisions: FOLLOWER_DECISIONS,
     without: [],
   },
   {
     id: 'leader',
-    title: 'Become the leader, and lead',
-    about: 'Elections, what a new leader proposes, and when a slot is chosen.',
+    title: 'Candidate and leader',
+    difficulty: 'Hard',
+    about: 'Win an election, decide what to propose, and count votes until a slot is known to be chosen.',
     nodes: 5,
     decisions: LEADER_DECISIONS,
     without: [],
   },
   {
     id: 'node',
-    title: 'Everything that comes',
-    about: 'One node in all its roles, as in a real cluster.',
+    title: 'All roles',
+    difficulty: 'Expert',
+    about: 'Play follower, candidate and leader, like a node in a real cluster.',
     nodes: 5,
     decisions: [...FOLLOWER_DECISIONS, ...LEADER_DECISIONS],
     without: [],

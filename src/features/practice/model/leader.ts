@@ -25,7 +25,7 @@ export const ACCEPTED_QUESTIONS: PracticeQuestionSet = {
     return [
       {
         id: 'chosen',
-        prompt: `Does n${s.node.id} know now that ${formatEntry(open.entry)} is chosen in slot ${m.slot}?`,
+        prompt: `Does n${s.node.id} now know that ${formatEntry(open.entry)} is chosen in slot ${m.slot}?`,
         choices: yesNoChoices('Not yet'),
         decided: (effects) => [effects.some((e) => e.kind === 'chosen' && e.slot === m.slot) ? 'yes' : 'no'],
         rule: () => 'R1',
@@ -94,8 +94,8 @@ function requestChoices(l: LeaderState): readonly PracticeChoice[] {
   const slots: readonly Slot[] = open < l.nextSlot ? [open, l.nextSlot] : [l.nextSlot, l.nextSlot + 1];
   return [
     ...slots.map((slot) => ({ id: String(slot), text: `Proposes it in slot ${slot}` })),
-    { id: 'wait', text: 'Keeps it until there is room' },
-    { id: 'known', text: 'Nothing more: it has this command already' },
-    { id: 'answer', text: 'Answers: it has applied it already' },
+    { id: 'wait', text: 'Queues it until the window has a free slot' },
+    { id: 'known', text: 'Nothing, because the command is already in progress' },
+    { id: 'answer', text: 'Replies, because the command is already applied' },
   ];
 }

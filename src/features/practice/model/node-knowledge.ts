@@ -52,8 +52,8 @@ function factsOf(node: PaxosNode): readonly (readonly [string, string])[] {
   return [
     ['Role', roleOf(node)],
     ['Promised', node.promised.round === 0 ? 'nothing yet' : formatBallot(node.promised)],
-    ['Highest round met', String(node.roundSeen)],
-    ['Chosen up to', node.commitIndex === 0 ? 'nothing known' : `slot ${node.commitIndex}`],
+    ['Highest round seen', String(node.roundSeen)],
+    ['Known to be chosen', node.commitIndex === 0 ? 'nothing yet' : `up to slot ${node.commitIndex}`],
     ['Members', `${activeMembers(node).map(formatAddress).join(', ')}`],
     ...(l === null
       ? []
@@ -65,9 +65,9 @@ function factsOf(node: PaxosNode): readonly (readonly [string, string])[] {
 }
 
 function roleOf({ role, ballot, leader, leaderBallot }: PaxosNode): string {
-  if (role === 'leader') return `leads ${formatBallot(ballot)}`;
+  if (role === 'leader') return `leader with ballot ${formatBallot(ballot)}`;
   if (role === 'candidate') return `candidate with ballot ${formatBallot(ballot)}`;
-  return leader === 0 ? 'follower; knows no leader' : `follows ${formatAddress(leader)} in ${formatBallot(leaderBallot)}`;
+  return leader === 0 ? 'follower, no known leader' : `follower of ${formatAddress(leader)} in ballot ${formatBallot(leaderBallot)}`;
 }
 
 /** Selects the slots to show, starting shortly before the first unapplied slot or the first slot that a Prepare requests. */

@@ -142,8 +142,8 @@ export async function openExerciseRun(): Promise<void> {
   showNotice({
     id: 'practice',
     tone: 'info',
-    title: 'The cluster at your move',
-    text: `Here you see what n${step.situation.node.id} could not know.`,
+    title: 'The whole cluster at this move',
+    text: `This view includes the state that n${step.situation.node.id} cannot see.`,
     action: { label: 'Back to the exercise', run: () => openDialog('practice') },
   });
 }

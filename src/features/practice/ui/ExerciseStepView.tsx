@@ -29,7 +29,7 @@ function IncomingEvent({ step }: { readonly step: ExerciseStep }) {
       {step.since.length > 0 && (
         <details className="kit-note practice-since">
           <summary>
-            Meanwhile: {pluralize(step.since.length, 'event')} at n{node.id}
+            Since your last move: {pluralize(step.since.length, 'event')} at n{node.id}
           </summary>
           <ol>
             {step.since.map((text, i) => (
@@ -38,11 +38,11 @@ function IncomingEvent({ step }: { readonly step: ExerciseStep }) {
           </ol>
         </details>
       )}
-      <section className="practice-message" aria-label="What comes">
+      <section className="practice-message" aria-label="Incoming event">
         {input.kind === 'message' ? (
           <>
             <h3>
-              {input.message.type} <span>{input.from === node.id ? 'its own, now synced' : `from ${formatAddress(input.from)}`}</span>
+              {input.message.type} <span>{input.from === node.id ? 'from itself, after fsync' : `from ${formatAddress(input.from)}`}</span>
             </h3>
             <NodeFactList
               facts={messageSpecOf(input.message)
@@ -52,7 +52,7 @@ function IncomingEvent({ step }: { readonly step: ExerciseStep }) {
           </>
         ) : (
           <h3 id="practice-comes">
-            Time-out <span>no leader was heard</span>
+            Election timeout <span>no message from a leader</span>
           </h3>
         )}
       </section>
@@ -74,7 +74,7 @@ function MovePartField({ part, chosen, active, finished, wrong }: MovePartFieldP
     <fieldset className="practice-part" data-wrong={wrong || undefined}>
       <legend>
         {part.prompt}
-        {part.multiple === true && <span className="practice-many"> Choose all that fit.</span>}
+        {part.multiple === true && <span className="practice-many"> Select all that apply.</span>}
       </legend>
       <div className="kit-actions-tight">
         {part.choices.map((choice, i) => (
@@ -111,15 +111,15 @@ function MoveFeedback({ step }: { readonly step: ExerciseStep }) {
       {stage === 'wrong' && fault !== null && (
         <>
           <p>
-            <X className="kit-icon" aria-hidden /> <b>This breaks rule {fault.rule}.</b> Choose again, or ask for the answer.
+            <X className="kit-icon" aria-hidden /> <b>This breaks rule {fault.rule}.</b> Try again, or show the answer.
           </p>
           <RuleText code={fault.rule} />
         </>
       )}
       {stage === 'right' && (
         <p>
-          <Check className="kit-icon" aria-hidden /> <b>Right.</b>{' '}
-          {differsFromEngine(move, step) && 'The rules allow this. The engine does it so: '}
+          <Check className="kit-icon" aria-hidden /> <b>Correct.</b>{' '}
+          {differsFromEngine(move, step) && 'The rules allow your answer, but the simulator does this instead: '}
           {step.told}
         </p>
       )}
@@ -154,10 +154,10 @@ export function ExerciseStepView({ exercise, step, at }: StepProps) {
     <div ref={view} className="practice" tabIndex={-1} role="group" aria-labelledby="practice-comes" onKeyDown={(e) => onKey(e, step)}>
       <div className="kit-row-wrap kit-note practice-where">
         <p>
-          {exercise.level.title} · exercise {exercise.seed} · move {at + 1} of {exercise.steps.length}
+          {exercise.level.title} ({exercise.level.difficulty.toLowerCase()}) · exercise {exercise.seed} · move {at + 1} of {exercise.steps.length}
         </p>
         <Button variant="quiet" size="sm" onClick={exitExercise}>
-          Another exercise
+          Change level
         </Button>
       </div>
       <div className="practice-come">
@@ -202,6 +202,6 @@ function onKey(event: KeyboardEvent, step: ExerciseStep): void {
   // The buttons do not have focus, so announce the selection and the next question to screen readers.
   queueAnnouncement(
     'selection',
-    `${choice.text}${selected ? '' : ', taken back'}. ${activePart === undefined || activePart === part ? '' : activePart.prompt}`,
+    `${choice.text}${selected ? '' : ', deselected'}. ${activePart === undefined || activePart === part ? '' : activePart.prompt}`,
   );
 }

@@ -22,12 +22,12 @@ export function ExerciseSummary({ exercise }: { readonly exercise: PracticeExerc
           <b>
             {firstTries.filter(Boolean).length} of {firstTries.length}
           </b>{' '}
-          moves right at the first try.
+          moves correct on the first try.
         </Status>
       )}
       {wrong.length > 0 && (
         <>
-          <h3>What to practise</h3>
+          <h3>Rules to review</h3>
           <ul className="kit-stack-loose">
             {wrong.slice(0, MAX_RULES_SHOWN).map((code) => (
               <li key={code}>
@@ -42,15 +42,15 @@ export function ExerciseSummary({ exercise }: { readonly exercise: PracticeExerc
       )}
       <p className="kit-row-wrap">
         <Button variant="primary" icon={ArrowRight} onClick={() => startExercise(exercise.level, randomExerciseSeed())}>
-          Another one
+          New exercise
         </Button>
         <Button icon={RotateCcw} onClick={() => restartExercise(false)}>
-          The same again
+          Try again
         </Button>
         <Button icon={Eye} onClick={() => restartExercise(true)}>
-          Go through the solution
+          Show the solution
         </Button>
-        <Button onClick={exitExercise}>Another level</Button>
+        <Button onClick={exitExercise}>Change level</Button>
       </p>
       <ShareLink exercise={exercise} />
     </div>
@@ -71,7 +71,7 @@ function ShareLink({ exercise }: { readonly exercise: PracticeExercise }) {
   };
   return (
     <div className="kit-row-wrap practice-link">
-      <label htmlFor="practice-address">A link to this exercise, for a class</label>
+      <label htmlFor="practice-address">Link to this exercise</label>
       <input id="practice-address" className="kit-input" readOnly value={url} onFocus={(e) => e.target.select()} />
       <Button icon={Link} onClick={() => void copy()}>
         {copied ? 'Copied' : 'Copy'}

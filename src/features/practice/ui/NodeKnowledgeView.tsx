@@ -11,7 +11,7 @@ export function NodeKnowledgeView({ situation }: { readonly situation: PracticeD
     <section className="practice-known" aria-label={`What n${id} knows`}>
       <h3>What n{id} knows</h3>
       <NodeFactList facts={known.facts} />
-      {known.slots.length === 0 ? <p>Its log is empty.</p> : <Log slots={known.slots} />}
+      {known.slots.length === 0 ? <p>The log is empty.</p> : <Log slots={known.slots} />}
       {known.promises !== null && <Promises promises={known.promises} />}
     </section>
   );
@@ -35,9 +35,9 @@ function Log({ slots }: { readonly slots: readonly LocalSlotState[] }) {
       <thead>
         <tr>
           <th scope="col">Slot</th>
-          <th scope="col">Its vote</th>
+          <th scope="col">Vote</th>
           {leads && <th scope="col">Votes counted</th>}
-          <th scope="col">Chosen</th>
+          <th scope="col">Known to be chosen</th>
         </tr>
       </thead>
       <tbody>
@@ -52,14 +52,14 @@ function Log({ slots }: { readonly slots: readonly LocalSlotState[] }) {
                   <b>{s.entry}</b> in {s.ballot}
                   {!s.synced && (
                     <span className="practice-unsynced">
-                      <HardDrive className="kit-icon" aria-hidden /> not synced
+                      <HardDrive className="kit-icon" aria-hidden /> not on disk yet
                     </span>
                   )}
                 </>
               )}
             </td>
             {leads && <td>{s.votes === null ? '' : s.votes.length === 0 ? 'none yet' : s.votes.join(', ')}</td>}
-            <td>{s.chosen === '' ? 'not known' : `${s.chosen}${s.applied ? ', applied' : ''}`}</td>
+            <td>{s.chosen === '' ? 'no' : `${s.chosen}${s.applied ? ', applied' : ''}`}</td>
           </tr>
         ))}
       </tbody>
@@ -68,15 +68,15 @@ function Log({ slots }: { readonly slots: readonly LocalSlotState[] }) {
 }
 
 function Promises({ promises }: { readonly promises: NonNullable<NodeKnowledge['promises']> }) {
-  if (promises.length === 0) return <p>It has not counted any promise for its ballot yet.</p>;
+  if (promises.length === 0) return <p>No promises received for this ballot yet.</p>;
   return (
     <>
-      <h4>Promises that it has</h4>
+      <h4>Promises received</h4>
       <ul className="practice-promises">
         {promises.map((p) => (
           <li key={p.from}>
             <b>{p.from}</b> {p.votes === '' ? 'reports no vote' : `reports ${p.votes}`}
-            {p.chosenUpTo > 0 && `; chosen up to slot ${p.chosenUpTo}`}
+            {p.chosenUpTo > 0 && `; knows that all slots up to ${p.chosenUpTo} are chosen`}
           </li>
         ))}
       </ul>

@@ -38,20 +38,20 @@ function ExercisePicker() {
               data-first={i === 0 ? '' : undefined}
               onClick={() => startExercise(level, seed)}
             >
-              <b>{level.title}</b>
+              <b>{`${level.difficulty}: ${level.title}`}</b>
               <span>{level.about}</span>
               <ArrowRight className="kit-icon" aria-hidden />
             </button>
           </li>
         ))}
       </ul>
-      {weakRules !== '' && <p>Most often wrong so far: {formatRuleLabels(weakRules.split(' '))}.</p>}
+      {weakRules !== '' && <p>Your most frequent mistakes: {formatRuleLabels(weakRules.split(' '))}.</p>}
       <NumberField
-        label="Number of the exercise"
+        label="Exercise number"
         value={seed}
         min={1}
         max={MAX_EXERCISE_SEED}
-        sentence="The same number gives everybody the same exercise."
+        sentence="Everyone who uses this number gets the same exercise."
         onCommit={setSeed}
       />
     </>
@@ -65,7 +65,7 @@ function PracticeFooter({ step }: { readonly step: ExerciseStep }) {
       <>
         <Button
           icon={Network}
-          tooltip="Opens this run on the page, at this moment. The exercise waits for you."
+          tooltip="Opens the run at this event. You can return to the exercise afterward."
           onClick={() => void openExerciseRun()}
         >
           See the whole cluster
@@ -98,7 +98,7 @@ export function PracticeDialog() {
         onClose={closeDialog}
         title="Be the node"
         width="wide"
-        text="You are one node of a cluster. A message comes, and you decide what the node does. You see what it knows, and nothing else."
+        text="You play one node of a cluster and see only that node’s state. For each incoming message, you decide what the node does."
       >
         <ExercisePicker />
       </Dialog>

@@ -34,5 +34,5 @@ it('rescues the same run from the backup journal if the database cannot be read'
 });
 
 it('returns an error if nothing can be read', async () => {
-  expect(await recoverRunAsTrace(new FakeBrowserStorage().platform())).toEqual({ ok: false, error: 'Nothing is stored of this run.' });
+  expect(await recoverRunAsTrace(new FakeBrowserStorage().platform())).toEqual({ ok: false, error: 'No data is stored for this run.' });
 });

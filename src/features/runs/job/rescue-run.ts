@@ -33,7 +33,7 @@ export async function recoverRunAsTrace(platform: StoragePlatform): Promise<Resu
       errors.push(toStorageFailure(thrown).message);
     }
   }
-  return errorResult(errors.length === 0 ? 'Nothing is stored of this run.' : errors.join(' '));
+  return errorResult(errors.length === 0 ? 'No data is stored for this run.' : errors.join(' '));
 }
 
 async function readDatabase({ durable }: StoragePlatform): Promise<RescuedRun | null> {
@@ -87,7 +87,7 @@ function traceOf({ header, branches, journal, cut, ...about }: RescuedRun): Run 
 async function withTimeout<T>(work: Promise<T>): Promise<T> {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const timeout = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new Error('The browser did not answer in time.')), STORE_TIMEOUT_MS);
+    timer = setTimeout(() => reject(new Error('The browser did not respond in time.')), STORE_TIMEOUT_MS);
   });
   return Promise.race([work, timeout]).finally(() => clearTimeout(timer));
 }

@@ -52,7 +52,7 @@ export const backUpEverything = (): Promise<void> =>
     const name = `synod-backup-${new Date().toLocaleDateString('sv')}.json`;
     downloadFile(name, file);
     const contents = describe(runs.length, items) || 'only your preferences';
-    report(problems.length === 0 ? `Saved as ${name}` : `${name} may be incomplete`, `The backup holds ${contents}.`, problems);
+    report(problems.length === 0 ? `Saved as ${name}` : `${name} may be incomplete`, `The backup contains ${contents}.`, problems);
   });
 
 /** Merges a backup into this browser's data. Resolves to an error message if the file was rejected, otherwise to null. */

@@ -40,7 +40,7 @@ export const openRunFromList = (run: StoredRunSummary): Promise<boolean> =>
   withRunBusy(run, async () => (await openStoredRun(run.id, run.title)).ok);
 
 export const renameStoredRun = (run: StoredRunSummary, title: string): Promise<null> =>
-  withRunBusy(run, () => requestOrShowError('The run keeps its name', () => engine.request('rename-run', { run: run.id, title })));
+  withRunBusy(run, () => requestOrShowError('The run was not renamed', () => engine.request('rename-run', { run: run.id, title })));
 
 /**
  * Deletes a run, which frees its space at once. The undo notification keeps a copy. If no copy can be made, the user must confirm again.

@@ -30,7 +30,7 @@ export function RunCard({ run, open, onDelete }: RunCardProps) {
     if (name !== null) void renameStoredRun(run, name);
   };
   const deleteBlockedReason = open
-    ? 'This run is open. Open another one first, then delete it.'
+    ? 'This run is open. To delete it, first open another run.'
     : openInOtherTab
       ? 'This run is open in another tab.'
       : null;
@@ -45,11 +45,11 @@ export function RunCard({ run, open, onDelete }: RunCardProps) {
       >
         <span className="kit-list-card-title run-title">
           <span className="run-name">{title}</span>
-          {(open || openInOtherTab) && <span className="kit-current-badge">{open ? 'here' : 'in another tab'}</span>}
+          {(open || openInOtherTab) && <span className="kit-current-badge">{open ? 'open' : 'in another tab'}</span>}
         </span>
         <span className="kit-list-card-time run-when">{describeRunDates(run, open || openInOtherTab, now)}</span>
         <span className="kit-list-card-time run-when">{describeRunSize(run)}</span>
-        <span className="kit-list-card-time run-when">{busy ? 'One moment' : describeRunRetention(run)}</span>
+        <span className="kit-list-card-time run-when">{busy ? 'Working…' : describeRunRetention(run)}</span>
       </button>
       {renaming && <RenameField name={run.title} subject="run" onDone={rename} />}
       <span className="run-acts">

@@ -31,7 +31,7 @@ function DeleteRunDialog({ run, onDone }: { readonly run: StoredRunSummary; read
       open
       onClose={onDone}
       title={`Delete “${runDisplayTitle(run)}”?`}
-      text={`${run.touched ? 'Your changes are deleted with the run. ' : ''}The notice that follows offers Undo. To open the run again later, save it as a file.`}
+      text={`${run.touched ? 'Your changes are deleted with the run. ' : ''}You can undo this right after deleting. To open the run again later, save it as a file.`}
       actions={
         <>
           <Button onClick={onDone}>Cancel</Button>
@@ -66,7 +66,7 @@ export function RunsDrawer() {
   const found = filterRunsByTitle(runs, search);
   return (
     <div className="kit-stack-loose">
-      <p className="runs-intro">Every world, lesson and file that you open becomes a run of its own. This browser keeps them here.</p>
+      <p className="runs-intro">Each scenario, lesson or file that you open creates a run, which is stored in this browser.</p>
       <div className="kit-actions">
         <Button icon={Globe} onClick={() => openDrawer('worlds')}>
           New run
@@ -102,7 +102,7 @@ export function RunsDrawer() {
         ))}
       </ul>
       {runs.length > 0 && (
-        <p className="runs-intro">Synod removes older, unmodified runs of built-in worlds. {describeStoragePersistence(persistence)}</p>
+        <p className="runs-intro">Synod removes older, unmodified runs of built-in scenarios. {describeStoragePersistence(persistence)}</p>
       )}
       {deleting !== null && <DeleteRunDialog run={deleting} onDone={() => setDeleting(null)} />}
     </div>
@@ -112,7 +112,7 @@ export function RunsDrawer() {
 function NoRuns({ searched, onShowAll }: { readonly searched: boolean; readonly onShowAll: () => void }) {
   return searched ? (
     <EmptyState
-      title="No run has these words in its title"
+      title="No matching runs"
       action={
         <Button size="sm" onClick={onShowAll}>
           Show all runs
@@ -120,6 +120,6 @@ function NoRuns({ searched, onShowAll }: { readonly searched: boolean; readonly 
       }
     />
   ) : (
-    <EmptyState icon={FolderClock} title="No run is kept yet" text="Open a world or a lesson: its run is kept here from then on." />
+    <EmptyState icon={FolderClock} title="No runs yet" text="Open a scenario or a lesson, and its run will appear here." />
   );
 }

@@ -17,14 +17,14 @@ function formatRelativeDay(millis: number, now: number): string {
   return (then.getFullYear() === today.getFullYear() ? DAY : DAY_AND_YEAR).format(then);
 }
 
-export const runDisplayTitle = ({ title }: Pick<StoredRunSummary, 'title'>): string => (title === '' ? 'A run without a title' : title);
+export const runDisplayTitle = ({ title }: Pick<StoredRunSummary, 'title'>): string => (title === '' ? 'Untitled run' : title);
 
 /** Describes when a run was last open and when it was created. `open` means that it is open at present. */
 export function describeRunDates({ begun, used }: StoredRunSummary, open: boolean, now: number): string {
-  if (begun === 0) return 'Open it to see more.';
-  const last = open ? 'Open now' : `Last open ${formatRelativeDay(used, now)}`;
+  if (begun === 0) return 'Open the run to see its details.';
+  const last = open ? 'Open now' : `Last opened ${formatRelativeDay(used, now)}`;
   const sameDay = new Date(begun).toDateString() === new Date(used).toDateString();
-  return sameDay ? last : `${last} · begun ${formatRelativeDay(begun, now).replace(/,.*/, '')}`;
+  return sameDay ? last : `${last} · created ${formatRelativeDay(begun, now).replace(/,.*/, '')}`;
 }
 
 export function describeRunSize({ begun, events, at, bytes }: StoredRunSummary): string {
@@ -33,8 +33,8 @@ export function describeRunSize({ begun, events, at, bytes }: StoredRunSummary):
 }
 
 export function describeRunRetention({ touched, custom }: StoredRunSummary): string {
-  if (touched) return 'Modified, kept';
-  return custom === true ? 'Kept until you delete it' : 'Unmodified built-in world';
+  if (touched) return 'Modified, kept until you delete it';
+  return custom === true ? 'Kept until you delete it' : 'Unmodified built-in scenario';
 }
 
 /** Filters runs to those whose title contains every search word. */

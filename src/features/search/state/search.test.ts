@@ -60,7 +60,7 @@ describe('search', () => {
     useUiState.setState({ drawer: 'disks' });
     await startWithFakeWorker().finish(EMPTY_RESULT);
     const [notice] = useRunState.getState().notices;
-    expect(notice?.title).toBe('The search found nothing');
+    expect(notice?.title).toBe('Random testing found no failure');
     notice?.action?.run();
     expect(useUiState.getState().drawer).toBe('search');
   });

@@ -112,9 +112,9 @@ function notifyIfDrawerClosed({ found, small }: RandomSearchResult): void {
   showNotice({
     id: 'search',
     tone: 'info',
-    title: found === null ? 'The search found nothing' : 'The search found something',
-    text: (small ?? found)?.says ?? 'No check failed in the seeds that were run.',
-    action: { label: 'Show it', run: () => openDrawer('search') },
+    title: found === null ? 'Random testing found no failure' : 'Random testing found a failure',
+    text: (small ?? found)?.says ?? 'No invariant was violated in the tested seeds.',
+    action: { label: 'Show the results', run: () => openDrawer('search') },
   });
 }
 
@@ -125,7 +125,7 @@ const MICROS_PER_SECOND = 1_000_000;
 /** Opens the counterexample and plays it from shortly before the violation, or from the start. */
 export async function playCounterexample(from: 'before' | 'start'): Promise<OpenRunResult> {
   const play = useRandomSearch.getState().result?.play ?? null;
-  if (play === null) return { ok: false, error: 'Nothing was found.' };
+  if (play === null) return { ok: false, error: 'No failure was found.' };
   if (play.scenario === null) return openTraceFile({ name: play.title, text: play.trace ?? '' });
   const lead = LEAD_IN_SECONDS * MICROS_PER_SECOND * useRunState.getState().speed;
   return openScenarioAtTime(play.title, play.scenario, from === 'start' ? 0 : Math.max(0, Math.floor((play.at ?? 0) - lead)));
@@ -143,8 +143,8 @@ export function downloadCounterexample(): void {
 
 export async function copyCounterexample(): Promise<void> {
   const scenario = useRandomSearch.getState().result?.play?.scenario ?? '';
-  const hint = 'Pasted into a file, it is run by npm run synod -- run FILE.';
+  const hint = 'Paste it into a file, and run it with npm run synod -- run FILE.';
   if (await copyWithNotice(scenario, 'copied', 'The scenario is copied', hint)) return;
-  const text = 'The browser does not let the page write to the clipboard. Save it as a file instead.';
+  const text = 'The browser blocked access to the clipboard. Save the scenario as a file instead.';
   showNotice({ id: 'copied', tone: 'error', title: 'The scenario was not copied', text });
 }

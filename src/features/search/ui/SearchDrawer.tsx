@@ -16,7 +16,7 @@ export function SearchDrawer() {
       <Status className="unseen">{describeRandomSearchStatus(search)}</Status>
       {stage === 'failed' && (
         <p className="kit-stack-loose search-failed" role="alert">
-          <b>The search failed:</b> {error} What had been counted is shown below. It can be begun again.
+          <b>Testing stopped with an error:</b> {error} The results so far are shown below. You can start again.
         </p>
       )}
       {stage === 'done' && result!.found !== null && <ViolationCard result={result!} />}

@@ -23,7 +23,7 @@ import { Segmented } from '../../../ui/kit/Segmented.tsx';
 
 const NONE = 'none';
 const ruleOptionsOf = (protocol: ProtocolName) => [
-  { value: NONE, label: 'None: every rule is on', sentence: 'Nothing should ever be found.' },
+  { value: NONE, label: 'None: every rule is on', sentence: 'No violation is expected.' },
   ...ruleSwitchesOf(protocol).map((name) => ({
     value: name as string,
     label: formatRuleName(name),
@@ -55,7 +55,7 @@ export function SearchForm({ search }: { readonly search: RandomSearchState }) {
     <form className="kit-form" onSubmit={begin}>
       <p className="kit-sentence">
         Each seed runs random clusters with random faults, and continues from rare states. The first run that violates an invariant is
-        shrunk and can be played. The same seeds always give the same result.
+        minimized so that you can play it. The same seeds always give the same result.
       </p>
       <Segmented
         label="Protocol"
@@ -73,12 +73,12 @@ export function SearchForm({ search }: { readonly search: RandomSearchState }) {
       />
       <RuleSwitchDescription ask={request} />
       <div className="kit-stack-loose search-seeds">
-        <TextField {...seedField} label="From seed" value={first} error={errors.first} onChange={(e) => setFirst(e.target.value)} />
-        <TextField {...seedField} label="to seed" value={last} error={errors.last} onChange={(e) => setLast(e.target.value)} />
+        <TextField {...seedField} label="First seed" value={first} error={errors.first} onChange={(e) => setFirst(e.target.value)} />
+        <TextField {...seedField} label="Last seed" value={last} error={errors.last} onChange={(e) => setLast(e.target.value)} />
       </div>
       {busy ? (
         <Button icon={Square} disabled={stopping} data-key-target="search" onClick={stopRandomSearch}>
-          {stopping ? 'Stopping' : stage === 'smaller' ? 'Enough: take it as it is' : 'Stop'}
+          {stopping ? 'Stopping' : stage === 'smaller' ? 'Stop minimizing' : 'Stop'}
         </Button>
       ) : (
         <Button type="submit" variant="primary" icon={Search} disabled={errors.any} data-key-target="search">
@@ -93,7 +93,7 @@ function RuleSwitchDescription({ ask: { protocol, switchName } }: { readonly ask
   if (switchName === null)
     return (
       <p className="kit-sentence">
-        Every rule is on: nothing should be found. Should something be, it is a fault of this engine, and its file shows it again.
+        With every rule on, no violation is expected. Any violation is a bug in Synod, and the saved scenario reproduces it.
       </p>
     );
   const realWorldBug = protocolHelpOf({ protocol }).realWorldBugs[switchName];
@@ -114,7 +114,7 @@ function validateSeedRange(first: string, last: string): { readonly first: strin
   const lastError = validateIntegerInput(last, 1, MAX_RANDOM_SEARCH_SEED, '');
   if (firstError !== '' || lastError !== '') return { first: firstError, last: lastError, any: true };
   const span = Number(last) - Number(first) + 1;
-  if (span < 1) return { first: '', last: `Found ${last}; expected a seed not below ${first}.`, any: true };
+  if (span < 1) return { first: '', last: `Found ${last}; expected a seed of at least ${first}.`, any: true };
   if (span <= MAX_SEEDS_PER_SEARCH) return { first: '', last: '', any: false };
   return { first: '', last: `Found ${formatInteger(span)} seeds; expected at most ${formatInteger(MAX_SEEDS_PER_SEARCH)}.`, any: true };
 }

@@ -29,19 +29,19 @@ export function SearchProgressView({ search, progress }: { readonly search: Rand
   return (
     <div ref={top} className="search-progress">
       {stage === 'smaller' && found !== null && (
-        <Section title="Making it smaller">
+        <Section title="Minimizing the run">
           <p>
             <b>{describeFailingSeed(found)}</b> {found.says}
           </p>
-          <Bar label="Made smaller" value={smaller?.attempts ?? 0} of={smaller?.most ?? 1} />
+          <Bar label="Minimization progress" value={smaller?.attempts ?? 0} of={smaller?.most ?? 1} />
           <p className="kit-sentence">
             {smaller === null
-              ? `It has ${formatCounterexampleSize(found.size)}.`
-              : `Attempt ${formatInteger(smaller.attempts)} of ${formatInteger(smaller.most)} at most: from ${formatCounterexampleSize(found.size)} to ${formatCounterexampleSize(smaller.size)}.`}
+              ? `The run has ${formatCounterexampleSize(found.size)}.`
+              : `Attempt ${formatInteger(smaller.attempts)} of at most ${formatInteger(smaller.most)}: reduced from ${formatCounterexampleSize(found.size)} to ${formatCounterexampleSize(smaller.size)}.`}
           </p>
         </Section>
       )}
-      <Section title="Looked through" note={rate === '' ? undefined : `${rate.replace(' a second', '')} events a second`}>
+      <Section title="Tested so far" note={rate === '' ? undefined : rate}>
         {stage === 'seeds' && <Bar label="Seeds" value={progress.seeds} of={total} />}
         <dl className="search-figures">
           <Figure name="Seeds" value={`${formatInteger(progress.seeds)} of ${formatInteger(total)}`} />
@@ -81,7 +81,7 @@ function CoverageDetails({ progress }: { readonly progress: RandomSearchProgress
       <summary>
         Corner cases reached: {reached} of {progress.marks.length}
       </summary>
-      <p className="kit-sentence">These are the rarest cases. The search proves nothing about a case that it never reached.</p>
+      <p className="kit-sentence">These are the rarest cases. Testing says nothing about a case that was never reached.</p>
       <ul>
         {seldom.map(([mark, n]) => (
           <li key={mark}>

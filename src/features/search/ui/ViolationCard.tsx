@@ -54,9 +54,9 @@ function SizeTable({ found, result: { small, stopped } }: { readonly found: Fail
     <table className="kit-table-compact search-sizes">
       <thead>
         <tr>
-          <th scope="col">Its history</th>
-          <th scope="col">as found</th>
-          {small !== null && <th scope="col">{stopped ? 'smaller, so far' : 'made smaller'}</th>}
+          <th scope="col">Size of the run</th>
+          <th scope="col">Original</th>
+          {small !== null && <th scope="col">{stopped ? 'Partly minimized' : 'Minimized'}</th>}
         </tr>
       </thead>
       <tbody>
@@ -90,18 +90,18 @@ function ViolationActions({ play, found }: { readonly play: ReplayableRun; reado
           tooltip={
             play.scenario === null
               ? 'Opens the run at its end.'
-              : 'Opens it a little before the violation and plays it at the speed chosen.'
+              : 'Opens the run just before the violation and plays it.'
           }
           onClick={() => void open('before')}
         >
-          {play.scenario === null ? 'Open it' : 'Play it'}
+          {play.scenario === null ? 'Open the run' : 'Play the run'}
         </Button>
         {play.scenario !== null && (
-          <Button icon={SkipBack} tooltip="Plays it from its first event." onClick={() => void open('start')}>
+          <Button icon={SkipBack} tooltip="Plays the run from its first event." onClick={() => void open('start')}>
             From the start
           </Button>
         )}
-        <Button icon={Download} tooltip="A text that a person can read, and that gives the same again." onClick={downloadCounterexample}>
+        <Button icon={Download} tooltip="Saves a text file that reproduces this run." onClick={downloadCounterexample}>
           Save
         </Button>
         {play.scenario !== null && (
@@ -117,7 +117,7 @@ function ViolationActions({ play, found }: { readonly play: ReplayableRun; reado
       )}
       {play.scenario !== null && (
         <details className="search-text">
-          <summary>Its scenario</summary>
+          <summary>Scenario</summary>
           <pre tabIndex={0} aria-label="The scenario">
             {play.scenario}
           </pre>
@@ -130,11 +130,11 @@ function ViolationActions({ play, found }: { readonly play: ReplayableRun; reado
 /** Returns a warning to show before the user opens the counterexample, or '' if none is needed. */
 function describeCaveat({ stops, scenario, whyNot }: ReplayableRun, { kind }: FailingSeedSummary): string {
   if (kind === 'stuck') return 'No invariant is violated, but the cluster stalls although a quorum is healthy.';
-  if (kind === 'failed') return 'The engine halts there, and says why.';
-  if (scenario === null) return `It cannot be written as a scenario${whyNot === '' ? '' : `: ${whyNot}`} The run itself can be opened.`;
+  if (kind === 'failed') return 'The simulator halts with an error at the end of this run.';
+  if (scenario === null) return `The run cannot be written as a scenario${whyNot === '' ? '.' : `: ${whyNot}`} You can still open it.`;
   return stops
     ? ''
-    : 'No check stops this run: what the clients saw, taken together, is what no order explains. Under Checks, the whole history shows it.';
+    : 'No invariant stops this run, but its client history is not linearizable. To see why, open Linearizability under Invariants.';
 }
 
 export function NoViolationCard({ result, query }: { readonly result: RandomSearchResult; readonly query: ViolationSearchRequest }) {
@@ -146,20 +146,20 @@ export function NoViolationCard({ result, query }: { readonly result: RandomSear
     startRandomSearch();
   };
   return (
-    <section className="search-nothing" aria-label="Nothing was found">
+    <section className="search-nothing" aria-label="No failure found">
       <h3>
         <CircleCheck className="kit-icon" aria-hidden />
-        Nothing was found
+        No failure found
       </h3>
       <p>{describeNoViolationFound(progress, stopped)}</p>
       <p className="kit-sentence">{describeNoViolationCaveat(query, stopped)}</p>
       {from <= to && (
         <Button size="sm" onClick={searchNextRange}>
-          Go on: seeds {formatInteger(from)} to {formatInteger(to)}
+          Continue with seeds {formatInteger(from)} to {formatInteger(to)}
         </Button>
       )}
       <p className="kit-sentence">
-        The same from the command line:{' '}
+        To run this test from the command line:{' '}
         <code>
           {toFuzzCommand(query)
             .split(' ')

@@ -30,15 +30,15 @@ const found: FailingSeedSummary = { seed: 1234, kind: 'violation', invariant: 'I
 
 describe('search descriptions', () => {
   it('reports how much was searched, and whether the search was stopped', () => {
-    expect(describeNoViolationFound(progress, false)).toBe('No check failed in 1,200 seeds: 1,700,000 events, 1 fault or other input.');
+    expect(describeNoViolationFound(progress, false)).toBe('No invariant was violated in 1,200 seeds: 1,700,000 events, 1 fault or other input.');
     expect(describeNoViolationFound({ ...progress, seeds: 1 }, true)).toMatch(
-      /^No check failed in 1 seed: .* The search was stopped there\.$/,
+      /^No invariant was violated in 1 seed: .* Testing was stopped early\.$/,
     );
-    expect(formatEventsPerSecond(progress)).toBe('170,000 a second');
+    expect(formatEventsPerSecond(progress)).toBe('170,000 events per second');
     expect(formatEventsPerSecond({ ...progress, millis: 10 })).toBe('');
   });
   it('reports the violation and its size before and after minimization', () => {
-    expect(describeFailingSeed(found)).toBe('I9 does not hold in seed 1,234.');
+    expect(describeFailingSeed(found)).toBe('I9 is violated in seed 1,234.');
     expect(describeFailingSeed({ ...found, kind: 'stuck' })).toBe('Seed 1,234 gets stuck.');
     expect(counterexampleSizeRows(size, { ...size, inputs: 2 })[1]).toEqual(['Faults and other inputs', '56', '2']);
     expect(counterexampleSizeRows(size, null)[0]).toEqual(['Events', '497', '']);
@@ -51,9 +51,9 @@ describe('search descriptions', () => {
     const state = useRandomSearch.getState();
     expect(describeRandomSearchStatus(state)).toBe('');
     expect(describeRandomSearchStatus({ ...state, stage: 'smaller', found })).toBe(
-      'I9 does not hold in seed 1,234. It is being made smaller.',
+      'I9 is violated in seed 1,234. Minimizing the run.',
     );
-    expect(describeRandomSearchStatus({ ...state, stage: 'failed', error: 'out of memory.' })).toBe('The search failed: out of memory.');
+    expect(describeRandomSearchStatus({ ...state, stage: 'failed', error: 'out of memory.' })).toBe('Testing stopped with an error: out of memory.');
     expect(toFuzzCommand(DEFAULT_RANDOM_SEARCH)).toBe('npm run fuzz -- --seeds 1..500 --switch promise-before-sync --minimize');
     expect(toFuzzCommand({ protocol: 'multi-paxos', switchName: null, first: 2, last: 9 })).toBe('npm run fuzz -- --seeds 2..9 --minimize');
   });

@@ -8,35 +8,35 @@ import { DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 /** Status text for screen readers. Omits progress counts, so that it changes only when the status does. */
 export function describeRandomSearchStatus({ stage, found, result, error, stopping }: RandomSearchState): string {
   if (stage === 'idle') return '';
-  if (stage === 'failed') return `The search failed: ${error}`;
+  if (stage === 'failed') return `Testing stopped with an error: ${error}`;
   if (stopping) return 'Stopping.';
-  if (stage === 'seeds') return 'Searching.';
-  if (stage === 'smaller') return `${describeFailingSeed(found!)} It is being made smaller.`;
-  return result!.found === null ? 'Nothing was found.' : `${describeFailingSeed(result!.found)} The search is over.`;
+  if (stage === 'seeds') return 'Testing.';
+  if (stage === 'smaller') return `${describeFailingSeed(found!)} Minimizing the run.`;
+  return result!.found === null ? 'No failure found.' : `${describeFailingSeed(result!.found)} Testing has finished.`;
 }
 
 export function describeFailingSeed({ kind, invariant, seed }: FailingSeedSummary): string {
-  if (kind === 'violation') return `${invariant} does not hold in seed ${formatInteger(seed)}.`;
-  return kind === 'stuck' ? `Seed ${formatInteger(seed)} gets stuck.` : `The engine fails in seed ${formatInteger(seed)}.`;
+  if (kind === 'violation') return `${invariant} is violated in seed ${formatInteger(seed)}.`;
+  return kind === 'stuck' ? `Seed ${formatInteger(seed)} gets stuck.` : `The simulator fails in seed ${formatInteger(seed)}.`;
 }
 
 /** Reports exactly how much was searched without finding a violation. */
 export function describeNoViolationFound({ seeds, events, inputs }: RandomSearchProgress, stopped: boolean): string {
-  const summary = `No check failed in ${pluralize(seeds, 'seed')}: ${pluralize(events, 'event')}, ${pluralize(inputs, 'fault or other input', 'faults and other inputs')}.`;
-  return stopped ? `${summary} The search was stopped there.` : summary;
+  const summary = `No invariant was violated in ${pluralize(seeds, 'seed')}: ${pluralize(events, 'event')}, ${pluralize(inputs, 'fault or other input', 'faults and other inputs')}.`;
+  return stopped ? `${summary} Testing was stopped early.` : summary;
 }
 
 /** Explains what an empty search result does and does not prove. */
 export const describeNoViolationCaveat = ({ switchName }: ViolationSearchRequest, stopped: boolean): string =>
   stopped
-    ? 'What lies beyond has not been looked at.'
+    ? 'The remaining seeds were not tested.'
     : switchName === null
-      ? 'That is what should be. It proves nothing about other seeds.'
-      : 'The absence of this rule shows seldom: other seeds may come to it.';
+      ? 'This is the expected result, but it proves nothing about other seeds.'
+      : 'Turning off this rule rarely causes a violation. Try more seeds.';
 
 /** Formats events per second of wall-clock time. Returns '' until enough time has passed to measure it. */
 export function formatEventsPerSecond({ events, millis }: RandomSearchProgress): string {
-  return millis < 200 ? '' : `${formatInteger(Math.round((events * 1000) / millis / 100) * 100)} a second`;
+  return millis < 200 ? '' : `${formatInteger(Math.round((events * 1000) / millis / 100) * 100)} events per second`;
 }
 
 /** Counts the protocol corner cases that the search reached and lists up to `limit` of the rarest, unreached cases first. */

@@ -14,14 +14,14 @@ export const invalidUrlParamError = <T>(params: FragmentParams, name: string, ex
 
 /** Tells the reader of an exported file how to repeat the measurement. Gives only the URL fragment, as the app's URL is unknown. */
 export const describeHowToRemeasure = (fragment: string): string =>
-  `To measure it again, add this to the address of Synod: \`#${fragment}\``;
+  `To measure it again, append this to Synod’s URL: \`#${fragment}\``;
 
 const linkedEngine = (params: FragmentParams): number => Number(params.get('engine')) || ENGINE_VERSION;
 
 /** Returns a warning if the link's engine cannot take the measurement, so that the current engine takes it. Otherwise returns null. */
 export function engineMismatchWarning(params: FragmentParams): string | null {
   const engine = linkedEngine(params);
-  return BUILT_IN_ENGINES.includes(engine) ? null : `The link was made with engine ${engine}, and this is engine ${ENGINE_VERSION}.`;
+  return BUILT_IN_ENGINES.includes(engine) ? null : `The link was made with engine ${engine}, but the current engine is ${ENGINE_VERSION}.`;
 }
 
 /** Returns the engine that repeats the link's measurement. */

@@ -101,9 +101,9 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
   },
   {
     id: 'sync',
-    title: 'Sync latency',
+    title: 'fsync latency',
     asks: () => 'The cost of a slower disk',
-    says: (t) => `Every ${t.records.vote} waits for a sync. How does a slower disk affect latency and throughput?`,
+    says: (t) => `Every ${t.records.vote} waits for fsync. How does a slower disk affect latency and throughput?`,
     field: 'syncMicros',
     busy: true,
     also: {},
@@ -129,9 +129,9 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
   {
     id: 'group',
     title: 'Group commit',
-    asks: () => 'One sync per record, or one per group',
+    asks: () => 'One fsync per record, or one per group',
     says: () =>
-      'Compares one sync per record with one sync per group, on a spinning disk and a fast network. Two unsafe policies show the data that a crash would lose.',
+      'Compares one fsync per record with one fsync per group, on a spinning disk and a fast network. Two unsafe policies show the data that a crash would lose.',
     field: 'syncPolicy',
     busy: true,
     also: { syncMicros: 8_000, battery: false, delayMicros: 1_000, jitterMicros: 0 },

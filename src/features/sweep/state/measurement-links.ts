@@ -11,8 +11,8 @@ import { engineMismatchWarning, measurementEngine } from '../model/measurement-l
 export const copyMeasurementLink = (fragment: string, save: () => void): Promise<void> =>
   copyShareLink((page) => Promise.resolve({ ok: true, url: withFragment(page, fragment) }), {
     what: 'measurement',
-    copied: 'hold all settings: whoever opens it measures again, and gets the same figures.',
-    save: { label: 'Save the figures as a file', run: save },
+    copied: 'contain all settings, so anyone who opens it repeats the measurement and gets the same results.',
+    save: { label: 'Save the results as a file', run: save },
   });
 
 const earlierEngineNotice = (engine: number): Notice => ({
@@ -31,7 +31,7 @@ export const makeMeasurementLinkHandler =
       start(request.value);
       const engine = measurementEngine(params);
       const warning = engineMismatchWarning(params);
-      if (warning !== null) showNotice({ id: 'open', tone: 'warning', title: 'The figures may differ', text: warning });
+      if (warning !== null) showNotice({ id: 'open', tone: 'warning', title: 'The results may differ', text: warning });
       else if (engine !== ENGINE_VERSION) showNotice(earlierEngineNotice(engine));
     } else showNotice({ id: 'open', tone: 'error', title: 'The linked measurement was not started', text: request.error });
     return true;

@@ -95,7 +95,7 @@ const NoResults = () => (
   <EmptyState
     icon={ChartSpline}
     title="Nothing has been measured yet"
-    text="Choose a preset, or a setting and its values. Each value runs in its own cluster, in virtual time, so the results are the same on every machine."
+    text="Choose a preset, or a setting and its values. Each value runs in its own cluster, in simulated time, so the results are the same on every machine."
   />
 );
 

@@ -38,7 +38,7 @@ export function MeasureForm({ ask, run, sweep, busy, onQuestion, onValidityChang
   const fields = SWEEPABLE_FIELDS.filter((field) => field === ask.field || protocolUsesSetting({ protocol }, field));
   return (
     <div className="kit-sections">
-      <section aria-label="Questions">
+      <section aria-label="Presets">
         <ul className="measure-questions">
           {SWEEP_PRESETS.map((q) => (
             <li key={q.id}>
@@ -51,7 +51,7 @@ export function MeasureForm({ ask, run, sweep, busy, onQuestion, onValidityChang
         </ul>
       </section>
       <Select
-        label="Setting varied"
+        label="Setting to vary"
         value={ask.field}
         options={fields.map((field) => ({ value: field, label: configFieldLabel(field, t), sentence: describeSetting(field, protocol) }))}
         disabled={busy}
@@ -69,15 +69,15 @@ export function MeasureForm({ ask, run, sweep, busy, onQuestion, onValidityChang
         value={ask.busy ? 'busy' : 'run'}
         disabled={busy}
         options={[
-          { value: 'run', label: 'as in the run' },
-          { value: 'busy', label: '16, never idle' },
+          { value: 'run', label: 'Same as this run' },
+          { value: 'busy', label: '16 busy clients' },
         ]}
         onChange={(of) => updateSweepRequest({ busy: of === 'busy' })}
       />
       <SettingOverrides also={ask.also} run={run} busy={busy} />
       <div className="measure-times">
         <DurationField
-          label="Measured"
+          label="Duration"
           value={ask.spanMicros}
           bounds={SWEEP_DURATION_BOUNDS}
           disabled={busy}
@@ -99,7 +99,7 @@ export function MeasureForm({ ask, run, sweep, busy, onQuestion, onValidityChang
         />
       </div>
       <p className="kit-sentence">
-        Each value and seed gets a new cluster with the settings of the current run, but without its faults and commands. Times are virtual.
+        Each value and seed gets a new cluster with the settings of the current run, but without its faults and commands. Times are simulated.
         The warm-up lasts at least three election timeouts.
       </p>
     </div>
@@ -152,7 +152,7 @@ function formatSetting(config: WorldConfig, name: keyof WorldConfig): string {
   return formatFieldValue(name, config[name] ?? CONFIG_FIELDS[name].initial);
 }
 
-const OTHER_SETTING_LABELS = { engine: 'Engine', switches: 'Rules off', nodeSyncMicros: 'Nodes with their own sync latency' };
+const OTHER_SETTING_LABELS = { engine: 'Engine', switches: 'Rules off', nodeSyncMicros: 'Nodes with their own fsync latency' };
 
 /** Lists settings that a preset question or link overrides, where they differ from the run. */
 function SettingOverrides({ also, run, busy }: { readonly also: Partial<WorldConfig>; readonly run: WorldConfig; readonly busy: boolean }) {

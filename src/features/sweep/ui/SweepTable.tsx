@@ -34,7 +34,7 @@ interface Column {
 }
 
 const columnsFor = (t: ProtocolUiStrings): readonly Column[] => [
-  { header: 'Answers per second', of: (p) => p.perSecond },
+  { header: 'Throughput (replies/s)', of: (p) => p.perSecond },
   { header: 'model', model: true, of: (p) => p.model.perSecond },
   { header: 'Median latency', of: (p) => p.p50Micros, format: formatDuration },
   { header: 'model', model: true, of: (p) => p.model.latencyMicros, format: formatDuration },
@@ -56,7 +56,7 @@ function MetricCell({ point, column: { of, model, format = formatRate } }: { rea
   return (
     <td className="mono" data-model={model}>
       {sample.length === 0 ? '–' : format(sampleMean(sample))}
-      {new Set(sample.map(format)).size > 1 && <small>{formatSampleRange(sample, format)}</small>}
+      {new Set(sample.map(format)).size > 1 && <small>{`range ${formatSampleRange(sample, format)}`}</small>}
     </td>
   );
 }
@@ -71,9 +71,9 @@ export function SweepTable({ measured, highlightedValue: looked, onOpen }: Sweep
   const saveWithLink = (): void =>
     downloadText('measured.txt', `${sweepToCsv(measured)}\n${describeHowToRemeasure(fragment)}\n`, 'text/plain');
   return (
-    <section className="measure-figures" aria-label="Figures">
+    <section className="measure-figures" aria-label="Results">
       <div className="kit-row-wrap measure-figures-head">
-        <h3>Figures</h3>
+        <h3>Results</h3>
         <Button size="sm" icon={Link} onClick={() => void copyMeasurementLink(fragment, saveWithLink)}>
           Copy a link
         </Button>
@@ -84,12 +84,12 @@ export function SweepTable({ measured, highlightedValue: looked, onOpen }: Sweep
           Save as CSV
         </Button>
         <Button size="sm" icon={Download} onClick={() => downloadText('measured.csv', sweepToCsv(measured, '1,5'), 'text/csv')}>
-          CSV, decimal comma
+          Save as CSV (decimal comma)
         </Button>
       </div>
-      <div className="kit-table-frame measure-table" tabIndex={0} role="group" aria-label="Figures, table">
+      <div className="kit-table-frame measure-table" tabIndex={0} role="group" aria-label="Results, table">
         <table className="kit-table-compact">
-          <caption className="unseen">Measurements for each value of {label}</caption>
+          <caption className="unseen">Mean and range over the seeds for each value of {label}</caption>
           <thead>
             <tr>
               <th scope="col">{label}</th>
@@ -140,7 +140,7 @@ export function SweepTable({ measured, highlightedValue: looked, onOpen }: Sweep
 
 async function copyCsv(measured: SweepResult): Promise<void> {
   const hint = 'Paste them into a spreadsheet.';
-  if (await copyWithNotice(sweepToCsv(measured), 'copied', 'The figures are copied', hint)) return;
-  const text = 'The browser does not let the page write to the clipboard. Save them as a file instead.';
-  showNotice({ id: 'copied', tone: 'error', title: 'The figures were not copied', text });
+  if (await copyWithNotice(sweepToCsv(measured), 'copied', 'The results are copied', hint)) return;
+  const text = 'The browser blocked access to the clipboard. Save the results as a file instead.';
+  showNotice({ id: 'copied', tone: 'error', title: 'The results were not copied', text });
 }

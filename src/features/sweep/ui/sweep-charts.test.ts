@@ -67,19 +67,19 @@ describe('values', () => {
 
   test.each([
     ['syncMicros', '', 'Found nothing; expected numbers from 0.001 to 5,000 ms.'],
-    ['syncMicros', '1, x', 'Found “x”; expected numbers from 0.001 to 5,000 ms, with commas between them.'],
-    ['syncMicros', '9999', 'Found “9999”; expected numbers from 0.001 to 5,000 ms, with commas between them.'],
-    ['syncMicros', '0.0001', 'Found “0.0001”; expected numbers from 0.001 to 5,000 ms, with commas between them.'],
-    ['nodes', '2.5', 'Found “2.5”; expected whole numbers from 1 to 9, with commas between them.'],
-    ['nodes', '-1', 'Found “-1”; expected whole numbers from 1 to 9, with commas between them.'],
-    ['syncPolicy', 'never', 'Found “never”; expected some of group, each, early, background, with commas between them.'],
+    ['syncMicros', '1, x', 'Found “x”; expected numbers from 0.001 to 5,000 ms, separated by commas.'],
+    ['syncMicros', '9999', 'Found “9999”; expected numbers from 0.001 to 5,000 ms, separated by commas.'],
+    ['syncMicros', '0.0001', 'Found “0.0001”; expected numbers from 0.001 to 5,000 ms, separated by commas.'],
+    ['nodes', '2.5', 'Found “2.5”; expected whole numbers from 1 to 9, separated by commas.'],
+    ['nodes', '-1', 'Found “-1”; expected whole numbers from 1 to 9, separated by commas.'],
+    ['syncPolicy', 'never', 'Found “never”; expected one or more of group, each, early, background, separated by commas.'],
     ['window', Array.from({ length: 17 }, (_, i) => i + 1).join(), 'Found 17 values; expected at most 16.'],
   ] as const)('%s: rejects %s', (field, text, error) => {
     expect(parseSweepValues(field, text)).toEqual({ ok: false, error });
   });
 
   test('have a hint that describes valid input', () =>
-    expect(sweepValuesHint('lossPpm')).toBe('Numbers from 0 to 90 %, at most 16 of them.'));
+    expect(sweepValuesHint('lossPpm')).toBe('Numbers from 0 to 90 %. Enter up to 16 values.'));
 });
 
 describe('axes', () => {

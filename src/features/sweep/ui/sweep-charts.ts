@@ -65,7 +65,7 @@ const modelMessages = ({ model }: SweepPoint): number | null =>
   model.phase1 === null || model.phase2 === null ? null : model.phase1 + model.phase2;
 
 const sweepMetrics = (t: ProtocolUiStrings): readonly MetricSpec[] => [
-  { id: 'throughput', title: 'Answers per second', of: (p) => p.perSecond, model: (p) => p.model.perSecond, format: formatRate },
+  { id: 'throughput', title: 'Throughput (replies/s)', of: (p) => p.perSecond, model: (p) => p.model.perSecond, format: formatRate },
   { id: 'messages', title: 'Messages per command', of: messages, model: modelMessages, format: formatRate },
   { id: 'p50', title: 'Median latency', of: (p) => p.p50Micros, model: (p) => p.model.latencyMicros, format: formatLatency },
   { id: 'p99', title: '99th percentile latency', of: (p) => p.p99Micros, format: formatLatency },

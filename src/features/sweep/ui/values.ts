@@ -34,7 +34,7 @@ export function parseSweepValues(field: ConfigFieldName, text: string): Result<r
   for (const token of tokens) {
     const value = parseValue(field, token);
     if (value === null || !checkSweepValues(field, [value]).ok)
-      return errorResult(`Found “${token.slice(0, 40)}”; expected ${describeExpected(field)}, with commas between them.`);
+      return errorResult(`Found “${token.slice(0, 40)}”; expected ${describeExpected(field)}, separated by commas.`);
     values.push(value);
   }
   return checkSweepValues(field, values);
@@ -50,7 +50,7 @@ function parseValue(field: ConfigFieldName, token: string): SettingValue | null 
 
 function describeExpected(field: ConfigFieldName): string {
   const spec = CONFIG_FIELDS[field];
-  if (spec.type === 'choice') return `some of ${spec.choices.join(', ')}`;
+  if (spec.type === 'choice') return `one or more of ${spec.choices.join(', ')}`;
   if (spec.type === 'flag') return 'on or off';
   if (spec.type === 'text') return spec.expected;
   const { unit, factor } = displayUnitOf(field);
@@ -60,4 +60,4 @@ function describeExpected(field: ConfigFieldName): string {
 
 /** Hint about valid input, shown below the values field. */
 export const sweepValuesHint = (field: ConfigFieldName): string =>
-  `${capitalize(describeExpected(field))}, at most ${MAX_SWEEP_VALUES} of them.`;
+  `${capitalize(describeExpected(field))}. Enter up to ${MAX_SWEEP_VALUES} values.`;

@@ -17,7 +17,7 @@ const { context } = makeTestJobContext();
 
 // This test must come first, because the jobs share the loaded run.
 it('rejects a comparison before a run is loaded', async () => {
-  await expect(compareWhatIfRuns('window=1', context)).rejects.toThrow(/expected a run first/);
+  await expect(compareWhatIfRuns('window=1', context)).rejects.toThrow(/No run is loaded/);
 });
 
 it('lists the actions, compares the runs and shows both at any time', async () => {
@@ -46,7 +46,7 @@ it('exports the alternative run as a trace and the actions as a scenario', async
 
 it('rejects invalid and out-of-order requests', async () => {
   await loadWhatIfScript({ trace, branch: 0 }, context);
-  await expect(compareWhatIfRuns('window=8', context)).rejects.toThrow(/expected a setting that differs/);
+  await expect(compareWhatIfRuns('window=8', context)).rejects.toThrow(/Change at least one setting/);
   await expect(compareWhatIfRuns('widow=8', context)).rejects.toThrow(/expected an option/);
-  expect(() => seekWhatIfRuns({ type: 'show', at: 1 })).toThrow(/expected a comparison first/);
+  expect(() => seekWhatIfRuns({ type: 'show', at: 1 })).toThrow(/Run a comparison first/);
 });

@@ -41,12 +41,12 @@ let script: LoadedScript | null = null;
 let comparison: WhatIfResult | null = null;
 
 function requireScript(): LoadedScript {
-  if (script === null) throw new UserFacingError('No run is loaded; expected a run first.');
+  if (script === null) throw new UserFacingError('No run is loaded.');
   return script;
 }
 
 function requireComparison(): WhatIfResult {
-  if (comparison === null) throw new UserFacingError('There is nothing to show yet; expected a comparison first.');
+  if (comparison === null) throw new UserFacingError('There is nothing to show yet. Run a comparison first.');
   return comparison;
 }
 

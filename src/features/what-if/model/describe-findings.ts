@@ -55,9 +55,9 @@ function describeSummary({ protocol, answered, latency, silence, elections }: Pr
 }
 
 function describeViolations([original, alternative]: RunPair<Violation | null>): string {
-  if (alternative === null) return `In the other run every check holds. In this run ${original!.invariant} fails: ${original!.says}`;
-  const also = original === null ? 'In this run every check holds.' : `In this run ${original.invariant} fails.`;
-  return `In the other run ${alternative.invariant} fails: ${alternative.says} ${also}`;
+  if (alternative === null) return `In the other run all invariants hold. In this run ${original!.invariant} is violated: ${original!.says}`;
+  const also = original === null ? 'In this run all invariants hold.' : `In this run ${original.invariant} is violated.`;
+  return `In the other run ${alternative.invariant} is violated: ${alternative.says} ${also}`;
 }
 
 function describeWriteOutcomes([original, alternative]: RunPair<WriteOutcome>): string {
@@ -106,7 +106,7 @@ const BOTTLENECK_LABELS: Readonly<Record<ThroughputBottleneck, string>> = {
   network: 'the bandwidth',
   disk: 'disk throughput',
   delay: 'network delay',
-  sync: 'sync latency',
+  sync: 'fsync latency',
   load: 'client load',
 };
 

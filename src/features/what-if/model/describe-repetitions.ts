@@ -23,12 +23,12 @@ const METRIC_TEXTS: Readonly<Record<RunMetricName, { readonly label: string; rea
 
 const FAILURE_TEXTS = {
   'too-long': 'The run is too long to repeat with other seeds.',
-  'not-repeatable': 'With other seeds, an action too often cannot be performed, or an invariant fails.',
+  'not-repeatable': 'Too many other seeds lead to an impossible action or an invariant violation.',
 };
 
 export function describeSeedRepetitions(repetitions: SeedRepetitions): string {
   if (repetitions.kind !== 'measured')
-    return `${FAILURE_TEXTS[repetitions.kind]} The figures describe one pair of runs, so their differences may be chance.`;
+    return `${FAILURE_TEXTS[repetitions.kind]} The results come from one pair of runs, so the differences may be due to chance.`;
   const { seeds, metrics } = repetitions;
   const labelOf = ({ name }: MetricOverSeeds): string => METRIC_TEXTS[name].label.toLowerCase();
   const changes = metrics
@@ -52,7 +52,7 @@ export function buildSeedTable(repetitions: SeedRepetitions | null): SeedTable |
     const result = order === 'no-difference' ? 'No measurable difference' : order === 'higher' ? 'Higher' : 'Lower';
     return [label, ...samples.map(cell), result];
   });
-  const omitted = seeds === tried ? '' : `, except ${tried - seeds} with which an action could not be performed or an invariant failed`;
+  const omitted = seeds === tried ? '' : `, except ${tried - seeds} with which an action could not be performed or an invariant was violated`;
   return {
     title: `Mean and range over ${seeds} seeds`,
     rows,

@@ -40,7 +40,7 @@ function describeTriggerCondition(c: ScenarioCondition): string {
     case 'acknowledged':
       return `the clients have ${pluralize(c.count, 'reply', 'replies')}`;
     case 'violation':
-      return 'a check fails';
+      return 'an invariant is violated';
     case 'all':
       return formatWordList(c.of.map(describeTriggerCondition));
     default:

@@ -34,7 +34,7 @@ export const earliestDifferenceTime = ({ at: [a, b] }: RunDifference): Micros =>
 
 function* checkDifferences(a: RunOutcomeTracker, b: RunOutcomeTracker): Generator<RunDifference> {
   const [x, y] = [a.violatedAt, b.violatedAt];
-  const describeChecks = (at: Micros | null): string => (at === null ? 'every check holds' : 'a check fails');
+  const describeChecks = (at: Micros | null): string => (at === null ? 'all invariants hold' : 'an invariant is violated');
   if ((x === null) !== (y === null)) yield { in: 'what', at: [x, y], says: [describeChecks(x), describeChecks(y)] };
 }
 

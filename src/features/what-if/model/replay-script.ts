@@ -146,7 +146,7 @@ class ScriptReplayer {
       return { event, at: this.at };
     }
     Object.assign(this, { moment, at });
-    return { why: 'No check fails in the other run.', skippable: true };
+    return { why: 'No invariant is violated in the other run.', skippable: true };
   }
 
   private act(input: SimulationInput): string | null {

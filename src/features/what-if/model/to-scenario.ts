@@ -23,7 +23,7 @@ export function whatIfScriptToScenario({ header, journal, events }: FlattenedRun
   if (!opened.ok) return errorResult(`The actions do not run as a scenario. ${opened.error}`);
   const scriptedEntries = journal.filter((e) => e.event < events && script.some((s) => s.event === e.event));
   const same = sameJson(opened.value.journal, scriptedEntries);
-  const note = same ? [] : ['# Some of this comes at a slightly different time than in the run.'];
+  const note = same ? [] : ['# Some actions happen at slightly different times than in the original run.'];
   return { ok: true, value: [...note, ...written.value].join('\n') };
 }
 

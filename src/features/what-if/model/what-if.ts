@@ -74,7 +74,7 @@ export function* runWhatIf(options: WhatIfOptions): Generator<WhatIfPhaseProgres
     event >= from && act.kind === 'input' && undoesConfigChange(act.input, change) ? [i] : [],
   );
   if (changedConfigFields(start.world.config, change).length === 0 && leftOut.length === 0)
-    return errorResult('The other run would be the same; expected a setting that differs.');
+    return errorResult('Both runs would be identical. Change at least one setting.');
   const forkPoint = from === 0 ? undefined : forkPointAt(start, course, change);
   if (typeof forkPoint === 'string') return errorResult(forkPoint);
   const { header } = course;

@@ -39,7 +39,7 @@ interface ComparisonTimelineProps extends Pick<WhatIfViewModel, 'sides' | 'until
 export function ComparisonTimeline({ sides, until, difference, texts }: ComparisonTimelineProps) {
   return (
     <>
-      <section className="two-tracks" aria-label="Time of both runs">
+      <section className="two-tracks" aria-label="Timeline of both runs">
         <Controls difference={difference} />
         <Tracks texts={texts} sides={sides} until={until} difference={difference} />
       </section>
@@ -57,7 +57,7 @@ function Controls({ difference }: { readonly difference: Difference }) {
   const playing = useDualPlayback((s) => s.playing);
   const speed = useDualPlayback((s) => s.speed);
   return (
-    <div className="transport" role="group" aria-label="Time of both runs">
+    <div className="transport" role="group" aria-label="Timeline of both runs">
       <IconButton icon={SkipBack} label="Rewind both runs" onClick={() => seekBothRuns(0)} />
       <IconButton icon={StepBack} label="Step both runs back" onClick={() => stepBothRuns(-1)} />
       <button type="button" className="transport-play" aria-label={playing ? 'Pause both' : 'Play both'} onClick={toggleDualPlayback}>
@@ -67,7 +67,7 @@ function Controls({ difference }: { readonly difference: Difference }) {
       {difference !== null && <SeekDifferenceButton at={difference.at} />}
       <Menu
         items={[
-          { heading: 'Virtual time per second' },
+          { heading: 'Simulated time per second' },
           ...PLAYBACK_SPEEDS.map((s) => ({ label: formatSpeed(s), checked: s === speed, run: () => setDualPlaybackSpeed(s) })),
         ]}
       >
@@ -132,7 +132,7 @@ function Tracks({ sides, until, difference, texts }: ComparisonTimelineProps) {
   return (
     <div className="two-tracks-named">
       <span>This run</span>
-      <span>The other</span>
+      <span>Other run</span>
       <div
         ref={box}
         className="two-tracks-box"

@@ -22,7 +22,7 @@ export function SideBySideClusters({ names }: { readonly names: readonly [string
     <>
       {phone && (
         <Segmented
-          label="Which run is shown"
+          label="Run to show"
           bare
           value={String(shown)}
           options={[

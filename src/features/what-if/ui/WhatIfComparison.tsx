@@ -55,9 +55,9 @@ function describeChange(change: ConfigChange, t: ProtocolUiStrings): string {
   return (Object.entries(change) as [keyof ConfigChange, unknown][])
     .map(([name, value]) => {
       if (name === 'switches')
-        return change.switches!.length === 0 ? 'every rule holds' : `without “${change.switches!.map(formatRuleName).join('”, “')}”`;
+        return change.switches!.length === 0 ? 'every rule is on' : `without “${change.switches!.map(formatRuleName).join('”, “')}”`;
       if (name === 'protocol') return protocolUiTextsOf({ protocol: change.protocol }).title;
-      if (name === 'nodeSyncMicros') return 'other disks';
+      if (name === 'nodeSyncMicros') return 'different fsync latencies';
       return `${configFieldLabel(name, t).toLowerCase()} ${formatFieldValue(name as ConfigFieldName, value as string)}`;
     })
     .join(', ');

@@ -95,10 +95,10 @@ function SetupActions() {
 function ResultActions() {
   return (
     <>
-      <Button icon={Link} tooltip="Opens the same comparison again" onClick={() => void copyRunLink()}>
+      <Button icon={Link} tooltip="Copies a link that opens this comparison" onClick={() => void copyRunLink()}>
         Copy a link
       </Button>
-      <Button icon={FolderOpen} tooltip="Opens it as a separate run that you can change" onClick={() => exportWhatIf('trace')}>
+      <Button icon={FolderOpen} tooltip="Opens the other run separately, so that you can change it" onClick={() => exportWhatIf('trace')}>
         Open the other run
       </Button>
       <Button variant="primary" icon={SlidersHorizontal} onClick={returnToWhatIfForm}>

@@ -73,9 +73,9 @@ function RuleSelect({ change, run, busy }: { readonly change: ConfigChange; read
   const options = [
     {
       value: UNCHANGED,
-      label: broken ? `Unchanged: without “${run.switches.map(formatRuleName).join('”, “')}”` : 'None: every rule holds, as in this run',
+      label: broken ? `Unchanged: without “${run.switches.map(formatRuleName).join('”, “')}”` : 'None: every rule is on, as in this run',
     },
-    ...(broken ? [{ value: ALL_RULES, label: 'None: every rule holds' }] : []),
+    ...(broken ? [{ value: ALL_RULES, label: 'None: every rule is on' }] : []),
     ...ruleSwitchesOf(protocol).map((name) => ({
       value: name as string,
       label: formatRuleName(name),

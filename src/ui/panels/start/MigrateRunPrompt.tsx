@@ -20,7 +20,7 @@ export function MigrateRunPrompt({ version }: { readonly version: number }) {
         to other events. The original stays in My runs.
       </p>
       <Button disabled={migrating} onClick={() => void migrate()}>
-        {migrating ? 'Moving…' : `Move to engine ${ENGINE_VERSION}`}
+        {migrating ? 'Replaying…' : `Replay on engine ${ENGINE_VERSION} as a new run`}
       </Button>
     </>
   );

@@ -2,7 +2,7 @@ export const ADVANCED_HOMEWORK: Readonly<Record<string, string>> = {
   // Teaches that the leader's own vote counts only once it is synced, and that a quorum can form without it.
   'own-vote': `
 title Chosen without the leader’s vote
-about The leader’s disk is slow. Crash it before its own vote is safe, and have its command chosen all the same.
+about The leader’s disk is slow. Crash the leader before its own vote is on disk, and still get its command chosen.
 question The disk of the leader n1 has become slow: a sync takes 2 seconds. Send x=4 to n1, and crash n1 before its own vote is on its disk. x=4 must be chosen in slot 2 all the same.
 question
 question Whose votes were counted? What would happen if a leader asked the others only after its own vote is on its disk?
@@ -21,7 +21,7 @@ expect leader n1
   // Teaches that a follower behind the truncated log must install a checkpoint.
   'too-far-behind': `
 title Too far behind to catch up
-about Keep a follower away for so long that the others have cut their logs.
+about Keep a follower offline until the other nodes have truncated their logs.
 question Let n3 fall so far behind that the others have deleted the entries that it lacks. It must get a checkpoint instead.
 question
 question What is in a checkpoint, beside the keys and their values, and what would go wrong without it?
@@ -35,7 +35,7 @@ expect leader n1
   // Teaches that membership changes go through the log.
   'replace-a-node': `
 title Replace a node
-about n3 is gone for good. Take a new node into the cluster in its place.
+about n3 has failed permanently. Replace it with a new node.
 question n3 has crashed, and its disk is empty. Take a new node, n4, into the cluster, and n3 out of it.
 question
 question Why is n3 not simply restarted with its empty disk? From when on does n4 count, and what must happen until then?
@@ -55,7 +55,7 @@ expect leader n1 and crashed n3
   // Dueling leaders: each higher ballot preempts the previous one.
   'rival-ballots': `
 title Three leaders, and nothing done
-about Three nodes lead, one after another, and still nothing is chosen. Make it happen, and end it.
+about Cause a livelock in which three nodes become leader in turn and nothing is chosen. Then end it.
 question n1 leads. Make n2 and then n3 the leader, before anything is chosen in slot 1. Then let n3 have x=4 chosen.
 question
 question What kept the command from being chosen? What do real systems do against it?
@@ -73,7 +73,7 @@ expect leader n1
   // Paxos terms.
   'majority-of-two-ballots': `
 title Three hold it, and it is not chosen
-about Three of five nodes have voted for x=4, but not in one ballot. Have another command chosen in its slot.
+about Three of five nodes have voted for x=4, but in different ballots. Get another command chosen in that slot.
 question Three of the five nodes have voted for x=4 in slot 1: n2 in ballot 1.n1, n1 and n3 in ballot 3.n1. n5 alone has voted for y=9, in ballot 2.n5. n1 has crashed.
 question
 question Show that x=4 is not chosen: have y=9 chosen in slot 1. Whose promises does the new leader need, and whose must it not hear?
@@ -117,7 +117,7 @@ expect synced 1 1.n1 x=4 on n2 and synced 1 3.n1 x=4 on n3 and synced 1 2.n5 y=9
   // If a new leader ignores reported votes, a chosen command can be replaced. The student must find the timing that exposes this.
   'ignored-votes': `
 title Two commands in one slot
-about This cluster has lost one rule of Paxos. Show what goes wrong.
+about One rule of Paxos is turned off in this cluster. Show what goes wrong.
 question In this cluster a new leader ignores the votes that its quorum reports (it is broken on purpose). Make a check fail: a second command must be chosen in a slot that has one.
 question
 question When must the leader crash for that? Why does nothing go wrong when it crashes earlier or later?

@@ -2,7 +2,7 @@ export const INTERMEDIATE_HOMEWORK: Readonly<Record<string, string>> = {
   // Teaches that an acknowledged command survives even if no running node knows that it is chosen.
   'answered-and-dead': `
 title Answered, and nobody knows
-about The leader answered its client and crashed at once. No other node knows that the command is chosen.
+about The leader replied to its client and then crashed. No other node knows that the command is chosen.
 question The client has its answer: x=4 has taken effect. Then n1 crashed. n2 and n3 have voted for x=4, but n1 told neither of them that it is chosen.
 question
 question Leave n1 down, and have x=4 applied on n3. Why can no other command be chosen in slot 2, whoever leads next?
@@ -25,7 +25,7 @@ expect applied 1 on n2 and applied 1 on n3
   // One follower holds an entry when the leader crashes. Whether the entry survives depends on the next Phase 1 quorum.
   'one-vote-saved': `
 title One vote is left: save the command
-about The leader died, and one follower alone has voted for x=4. Have x=4 chosen all the same.
+about The leader crashed, and only one follower has voted for x=4. Get x=4 chosen anyway.
 question n1 has crashed. Its command x=4 reached n2 alone. Nobody has told the client anything.
 question
 question Leave n1 down, and have x=4 chosen in slot 2. Which promises made the difference? What may the client conclude while it waits?
@@ -50,7 +50,7 @@ expect no leader and synced 2 x=4 on n2
   // Same start as the `one-vote-saved` assignment, but the entry is lost. A client must expect either outcome.
   'one-vote-lost': `
 title One vote is left: another command wins
-about The same moment as in “save the command”. Now have another command chosen in its slot.
+about Starts like “save the command”. This time, get another command chosen in that slot.
 question n1 has crashed. Its command x=4 reached n2 alone.
 question
 question Have y=9 chosen in slot 2. n2 has voted for x=4: why does Paxos allow y=9 all the same?
@@ -75,7 +75,7 @@ expect no leader and synced 2 x=4 on n2
   // Teaches that a command stored only on a crashed leader's disk can still be chosen later.
   'old-leader-returns': `
 title What only the dead leader knows
-about The crashed leader alone has x=4 on its disk. Can it still take effect?
+about Only the crashed leader has x=4 on disk. Can the command still take effect?
 question n1 proposed x=4 in slot 2, wrote its own vote to its disk, and crashed. No other node has heard of x=4.
 question
 question Show that x=4 can still take effect. When would it be too late?
@@ -97,7 +97,7 @@ expect crashed n1 and no leader
   // After a power failure, some commands survive with any quorum, and others depend on which nodes restart.
   'five-logs': `
 title Five logs of five lengths
-about The power failed, and each log ends at another slot. Which commands come back?
+about The power failed, and each log ends at a different slot. Which commands survive?
 question All five nodes have crashed. Their logs end at slot 5 (n1), 4 (n2), 3 (n3), 2 (n4) and 0 (n5).
 question
 question Leave n1 down, and have x=4 chosen in slot 4. Which nodes did you need? Which commands come back with any three nodes? Why only these?
@@ -131,7 +131,7 @@ expect crashed n1 and crashed n2
   // Teaches that two nodes can both act as leader, but only one can get commands chosen.
   'two-leaders': `
 title Two leaders at once
-about Two nodes can lead at the same time. Show it, and show which of them can still do anything.
+about Make two nodes act as leader at the same time, and show which of them can still get a command chosen.
 question n1 leads five nodes. Make n3 lead at the same time as n1, and have y=9 chosen while both lead.
 question
 question How can two nodes lead at once, and why does it do no harm? Which of them had y=9 chosen?
@@ -149,7 +149,7 @@ expect leader n1
   // Teaches that a client cannot know the outcome if the reply is lost, and that retrying is safe.
   'lost-answer': `
 title Done, and nobody tells the client
-about A client waits in vain, though its command has taken effect. Then it asks again.
+about A client gets no reply although its command has taken effect, so it retries.
 question Send the command x=4. It must be chosen in slot 2 while you, the client, do not know the outcome. In the end the answer must come.
 question
 question What may a client conclude when no answer comes? Why does x=4 not run twice when it is sent again?

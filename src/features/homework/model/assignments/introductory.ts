@@ -2,7 +2,7 @@ export const INTRODUCTORY_HOMEWORK: Readonly<Record<string, string>> = {
   // A quorum of promises determines the leader.
   'first-leader': `
 title Make n3 the leader
-about For a first try: crash a node, start an election, and see who leads.
+about A good first assignment. Crash a node, start an election, and see which node becomes leader.
 question n1 leads. Make n3 the leader instead.
 question
 question Then explain: which messages made n3 the leader, and how many promises did it need?
@@ -17,7 +17,7 @@ expect leader n1
   // Single-decree Paxos in which the student delivers every message manually.
   'by-hand': `
 title You are the network
-about No message arrives by itself. Deliver the messages that are needed until a command is chosen.
+about Messages arrive only when you deliver them. Deliver enough of them to get a command chosen.
 question n1 and n3 both want to lead, and no message arrives unless you deliver it (select it, then ⇧ D).
 question
 question Make one of them the leader, send it the command x=4, and have x=4 chosen. How many deliveries between nodes did you need? Can it be done with fewer?
@@ -28,7 +28,7 @@ from world:by-hand
   // Teaches that a cluster of five needs three nodes to choose a command.
   'bare-majority': `
 title One node is missing
-about Three of five nodes are down, and a command waits. Have it chosen.
+about Three of five nodes are down, and a command is waiting. Get it chosen.
 question n3, n4 and n5 are down. The command x=4 waits at the leader n1, and cannot be chosen.
 question
 question Have x=4 chosen. How many nodes must be up for that, and why?
@@ -50,7 +50,7 @@ expect leader n1 and open 1
   // Teaches that a follower can learn a later slot before an earlier one.
   'follower-gap': `
 title Make a gap, and see it close
-about Make one follower know slot 3 before slot 2, and see what it does about it.
+about Make a follower learn slot 3 before slot 2, and watch it fill the gap.
 question Make a gap at slot 2 in the log of n3. Then go on until n3 has applied slot 3.
 question
 question Which message did you drop? Why did n3 not apply slot 3 at once, though it knew what is chosen there?
@@ -68,7 +68,7 @@ expect leader n1
   // A node that has promised a higher ballot rejects lower ones, which tells the old leader that it was replaced.
   'old-leader-refused': `
 title An old leader hears “no”
-about Another node leads, and the old leader does not know it yet. See how it finds out.
+about Elect a new leader while the old leader is still up, and see how the old leader finds out.
 question n1 leads. Have another node elected while n1 is still up. n1 must learn of it because n3 refuses one of its messages.
 question
 question What had n3 promised before it refused? What harm could n1 do if n3 did not refuse?
@@ -86,7 +86,7 @@ expect leader n1
   // Slots 7 to 9 are open when the leader crashes: one is chosen, one is lost, and one has a minority of votes.
   'mend-the-gap': `
 title Mend the gap, and bring n5 back
-about A leader died with three slots open. The next one must fill the gap that it finds.
+about A leader crashed with three slots open. The next leader must fill the gap that it finds.
 question The leader n5 has crashed with the slots 7, 8 and 9 open. Have slot 8 filled. In the end every node, n5 too, must have applied slot 9.
 question
 question What has the new leader proposed in slot 8, and why was it free to do so?
@@ -98,7 +98,7 @@ from world:leader-dies
   // Teaches that the majority side of a partition can make progress.
   'cut-off-leader': `
 title The leader is cut off
-about n1 leads and reaches only n2. Make the cluster work again without mending the network.
+about The leader n1 can reach only n2. Make the cluster work again without healing the partition.
 question The network is split: n1 and n2 on one side, n3, n4 and n5 on the other. n1 still leads, and its command x=4 waits for ever.
 question
 question Without mending the network, have y=9 chosen in slot 2. Then mend it. What becomes of x=4, and what does n1 do when it hears of the others?
