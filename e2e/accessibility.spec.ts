@@ -123,7 +123,7 @@ test("the explorer's form and results", async ({ lab, page }) => {
   await page.keyboard.press('Shift+V');
   const drawer = lab.drawer('What can still happen?');
   await drawer.getByText('More bounds').click();
-  await drawer.getByRole('radiogroup', { name: 'Time-outs' }).getByRole('radio', { name: '0' }).click();
+  await drawer.getByRole('radiogroup', { name: 'Election timeouts' }).getByRole('radio', { name: '0' }).click();
   await drawer.getByRole('button', { name: 'Try every order' }).click();
   await expect(drawer.getByText('Complete within your bounds.', { exact: true })).toBeVisible();
   await drawer.locator('.explore-leaf summary').first().click();

@@ -87,7 +87,7 @@ test('a link reproduces an exploration', async ({ lab, page }) => {
   await lab.openWorld('title One candidate\ncluster 3 clients=0 window=1 alpha=1\ntimeout n1');
   await page.keyboard.press('Shift+V');
   const drawer = lab.drawer('Model checker');
-  await drawer.getByRole('radiogroup', { name: 'Time-outs' }).getByRole('radio', { name: '0' }).click();
+  await drawer.getByRole('radiogroup', { name: 'Election timeouts' }).getByRole('radio', { name: '0' }).click();
   await drawer.getByRole('textbox', { name: /^Condition to reach/ }).fill('leader n3');
   await page.keyboard.press('Enter');
   const link = await copyLink(lab, drawer.getByRole('button', { name: 'Copy a link to this exploration' }));

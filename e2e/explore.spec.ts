@@ -16,7 +16,7 @@ test('a student explores the possible outcomes and plays each of them', { tag: '
   const drawer = lab.drawer('Model checker');
   const begin = drawer.getByRole('button', { name: 'Try every order' });
   await expect(begin).toBeFocused();
-  await drawer.getByRole('radiogroup', { name: 'Time-outs' }).getByRole('radio', { name: '0' }).click();
+  await drawer.getByRole('radiogroup', { name: 'Election timeouts' }).getByRole('radio', { name: '0' }).click();
   await drawer.getByRole('textbox', { name: /^Condition to reach/ }).fill('leader n3');
   await page.keyboard.press('Enter');
 

@@ -43,8 +43,8 @@ test('a student plays one node, sees the rule after a mistake, and gets topics t
 
   await test.step('a teacher saves a lesson’s questions for Moodle', async () => {
     const drawer = await lab.openDrawer('Lessons');
-    await drawer.getByRole('button', { name: 'For your class' }).click();
-    const handoutDialog = page.getByRole('dialog', { name: 'For your class' });
+    await drawer.getByRole('button', { name: 'Handouts' }).click();
+    const handoutDialog = page.getByRole('dialog', { name: 'Handouts' });
     await handoutDialog.getByRole('combobox').click();
     await page.getByRole('option', { name: 'A gap in the log' }).click();
     await handoutDialog.getByRole('radio', { name: 'Questions for Moodle' }).click();

@@ -27,9 +27,11 @@ describe('npm run synod -- explore', () => {
     const args = ['explore', `${FOLDER}/testdata/one-command.txt`, '--can', 'leader n2'];
     const { out } = await runCli(args);
     expect(out).toContain('“leader n2” was not reached within these bounds.');
-    expect(out).toContain('Time-outs were not explored. Try --timeouts 1.');
+    expect(out).toContain('Election timeouts were not explored. Try --timeouts 1.');
     const chosen = [...args, ...['--timeouts', '--crashes', '--commands', '--retries', '--copies', '--timers'].map((o) => `${o}=0`)];
-    expect((await runCli(chosen)).out).toMatch(/Complete within your bounds\.[^]*No invariant can be violated\.\n\n“leader n2” cannot happen\.\n?$/);
+    expect((await runCli(chosen)).out).toMatch(
+      /Complete within your bounds\.[^]*No invariant can be violated\.\n\n“leader n2” cannot happen\.\n?$/,
+    );
   });
 
   it('warns about a condition that can never hold and a bound without effect', async () => {

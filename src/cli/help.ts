@@ -197,7 +197,7 @@ function boundHelp(): Readonly<Record<ModelCheckLimitOption, string>> {
   const describeBound = (name: ModelCheckLimitOption): string => {
     const bound = MODEL_CHECK_LIMIT_OPTIONS[name];
     if (bound === 'slots')
-      return 'end a history when it uses a slot above N (default: the last slot in use, plus one per election in Raft, raised if it may hide an answer)';
+      return 'end an execution when it uses a slot above N (default: the last slot in use, plus one per election in Raft, raised if it may hide an answer)';
     return bound === 'states'
       ? `stop after N states (default: ${DEFAULT_STATE_LIMIT})`
       : `up to N times: ${MODEL_CHECKER_FAULT_LABELS[bound].describe(protocolUiTextsOf())}`;
@@ -218,7 +218,7 @@ const OPTION_HELP: Readonly<Record<CliOptionName, string>> = {
   '--event': '--event N     the event that svg shows or explore starts from (default: the last event), or at which html opens',
   '--format': '--format F    the export format',
   '--out': '--out FILE    or -o FILE: write the output to FILE atomically (default, or -: standard output)',
-  '--events': '--events      show: print every event, not only the notable events; explore: print the steps of each history',
+  '--events': '--events      show: print every event, not only the notable events; explore: print the steps of each execution',
   ...boundHelp(),
   '--can': '--can C       check whether condition C is reachable (docs/reference/scenarios.md, Conditions)',
   '--json': '--json        print only JSON: the grades, the scenario or the result of explore',

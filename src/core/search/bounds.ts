@@ -22,7 +22,7 @@ export type ExplorationBoundName = (typeof EXPLORATION_BOUND_NAMES)[number];
 export const MODEL_CHECKER_FAULT_LABELS: Readonly<
   Record<ModelCheckerFault, { readonly label: string; readonly describe: (t: ProtocolUiStrings) => string }>
 > = {
-  candidacies: { label: 'Time-outs', describe: () => 'A node starts an election, skipping the pre-vote.' },
+  candidacies: { label: 'Election timeouts', describe: () => 'A node starts an election, skipping the pre-vote.' },
   crashes: {
     label: 'Crashes',
     describe: () => 'A node crashes, keeping or losing its latest writes. A crashed node can restart at any time.',
@@ -33,7 +33,8 @@ export const MODEL_CHECKER_FAULT_LABELS: Readonly<
   waits: { label: 'Lease time steps', describe: () => 'Every clock advances by half the lease duration.' },
   timers: {
     label: 'Timers',
-    describe: (t) => `A node’s timer fires, as for a heartbeat, resend or ${t.checkpoint}. The election timer also counts as a time-out.`,
+    describe: (t) =>
+      `A node’s timer fires, as for a heartbeat, resend or ${t.checkpoint}. The election timer also counts as an election timeout.`,
   },
 };
 

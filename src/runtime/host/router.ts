@@ -71,7 +71,7 @@ class EngineRouter {
     else
       this.reject(
         message,
-        `This run uses engine ${current.version}, which does not support that. Open This run, replay the run on the current engine, and try again.`,
+        `This run uses engine ${current.version}, which does not support that. First replay the run on the current engine, under Teach > Notes and bookmarks.`,
       );
   }
 

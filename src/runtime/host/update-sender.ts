@@ -169,7 +169,7 @@ const knownFaultNotice = (notices: readonly string[]): Notice => ({
   id: 'known-fault',
   tone: 'info',
   title: 'A known fault of an earlier engine',
-  text: `${notices.join(' ')} To see the run without the fault, open This run and replay it on engine ${ENGINE_VERSION}.`,
+  text: `${notices.join(' ')} To see the run without the fault, replay it on engine ${ENGINE_VERSION}, under Teach > Notes and bookmarks.`,
 });
 
 export function buildDisplayedFrame(t: Timeline, view: LogViewport): Frame {

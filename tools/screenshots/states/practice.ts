@@ -37,7 +37,7 @@ export const PRACTICE_SCREENSHOTS: ScreenshotSetups = {
   },
   'practice-handouts': async (t) => {
     await t.open('', { drawer: 'lessons' });
-    await t.page.getByRole('button', { name: 'For your class' }).click();
+    await t.page.getByRole('button', { name: 'Handouts' }).click();
     await expect(t.page.getByRole('dialog')).toBeVisible();
   },
 };

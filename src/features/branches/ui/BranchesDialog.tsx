@@ -19,7 +19,12 @@ const ACTION_BUTTONS: Readonly<
 > = {
   go: { label: 'Go to branch', icon: CornerDownLeft, description: 'Shows the end of this branch', look: 'primary' },
   rename: { label: 'Rename', icon: Pencil, description: 'Renames this branch', look: 'plain' },
-  compare: { label: 'Compare', icon: GitCompareArrows, description: 'Shows where two branches diverge, and the outcome of each', look: 'plain' },
+  compare: {
+    label: 'Compare',
+    icon: GitCompareArrows,
+    description: 'Shows where two branches diverge, and the outcome of each',
+    look: 'plain',
+  },
   remove: { label: 'Delete', icon: Trash2, description: 'You can undo this until you delete another branch', look: 'danger' },
 };
 
@@ -127,7 +132,11 @@ function BranchTreeView() {
         }}
         onRenamed={finishRename}
       />
-      {rows.length === 1 && <p className="tree-alone">This run has only one branch. To create another, step back and perform an action, such as crashing a node.</p>}
+      {rows.length === 1 && (
+        <p className="tree-alone">
+          This run has only one branch. To create another, step back and perform an action, such as crashing a node.
+        </p>
+      )}
       <BranchActions key={selected.id} selected={selected} branches={branches} actions={actions} />
     </>
   );

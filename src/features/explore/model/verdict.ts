@@ -89,6 +89,7 @@ export const LIMITATION_TEXTS: Readonly<Record<ExplorationLimitation, string>> =
   workload: 'Further commands from the simulated clients were not explored.',
   timings: 'A node had too many running timeouts to try every combination.',
   battery: 'A crash after a battery failure was explored with only one number of lost records.',
-  condition: 'The condition depends on something that the search does not model: event counts, explicit message loss, paused nodes or damaged disks.',
+  condition:
+    'The condition depends on something that the search does not model: event counts, explicit message loss, paused nodes or damaged disks.',
   'new-commands': 'New commands only write x=new1, x=new2 and so on, but the condition depends on a read or on another new command.',
 };

@@ -51,7 +51,8 @@ function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
       }}
     >
       <p className="kit-sentence">
-        Starting from the current event, the model checker tries every order in which messages can arrive or be lost. Set how many times each of these may also happen.
+        Starting from the current event, the model checker tries every order in which messages can arrive or be lost. Set how many times
+        each of these may also happen.
       </p>
       <div className="kit-form explore-faults">{BASIC_FAULTS.map(renderBudget)}</div>
       <details

@@ -24,4 +24,8 @@ export function describeSlotOutcomes(slot: number, entries: number, frame: Explo
 export const describeStepCount = (n: number): string => (n === 0 ? 'Already true' : `after ${pluralize(n, 'step')}`);
 
 export const exploredBranchName = ({ kind, slot, text, invariant }: ExploredPath, frame: ExplorationReport): string =>
-  kind === 'chosen' ? `${capitalize(protocolUiTextsOf(frame).slot)} ${slot}: ${text}` : kind === 'violation' ? `${invariant} is violated` : text;
+  kind === 'chosen'
+    ? `${capitalize(protocolUiTextsOf(frame).slot)} ${slot}: ${text}`
+    : kind === 'violation'
+      ? `${invariant} is violated`
+      : text;

@@ -40,7 +40,7 @@ export function HandoutsDialog() {
     <Dialog
       open
       onClose={closeDialog}
-      title="For your class"
+      title="Handouts"
       text="Generates handouts from the lessons, with a picture of the cluster for each question."
       actions={
         <>

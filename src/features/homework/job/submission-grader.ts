@@ -95,5 +95,7 @@ function* verifySubmission({ goals }: TraceGrade, source: TraceOperationInput, t
   if (!equal) throw new UserFacingError(`The file does not match its replay: ${says.replace(/\.$/, '')}.`);
   const last = [...openTraceOrScenario(source).digests.keys()].reduce((a, b) => Math.max(a, b), 0);
   if (goals.some((g) => g.event !== null && g.event >= last))
-    throw new UserFacingError(`The file has no digest after event ${last}, so a goal that is reached later cannot be verified. Open the file in Synod and save it again.`);
+    throw new UserFacingError(
+      `The file has no digest after event ${last}, so a goal that is reached later cannot be verified. Open the file in Synod and save it again.`,
+    );
 }

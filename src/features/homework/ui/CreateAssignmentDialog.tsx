@@ -31,6 +31,7 @@ import {
   type GoalFieldValues,
 } from './goal-templates.ts';
 import { protocolInfoOf } from '../../../protocols/catalog.ts';
+import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx';
 import './homework.css';
 import { findGoalWarnings } from '../../../core/scenario/warnings.ts';
 
@@ -104,12 +105,9 @@ export function CreateAssignmentDialog() {
   const ready = draft.goals.length > 0;
   if (frozenEngine !== null)
     return (
-      <Dialog
-        open
-        onClose={closeDialog}
-        title="Make an assignment"
-        text={`This run uses engine ${frozenEngine}. Open This run and replay it on the current engine first.`}
-      />
+      <Dialog open onClose={closeDialog} title="Make an assignment" text="First replay this run on the current engine.">
+        <MigrateRunPrompt version={frozenEngine} />
+      </Dialog>
     );
   return (
     <Dialog

@@ -88,7 +88,12 @@ function GradesFooter({ grading, rows, lessons }: GradesFooterProps) {
           <Button icon={Download} variant="primary" disabled={busy} onClick={() => save('1.5')}>
             Save as CSV
           </Button>
-          <Button icon={Download} disabled={busy} tooltip="Uses semicolons and decimal commas (1,5), as spreadsheets in many European languages expect" onClick={() => save('1,5')}>
+          <Button
+            icon={Download}
+            disabled={busy}
+            tooltip="Uses semicolons and decimal commas (1,5), as spreadsheets in many European languages expect"
+            onClick={() => save('1,5')}
+          >
             Save as CSV (decimal comma)
           </Button>
         </>
@@ -270,9 +275,7 @@ function NoSubmissions() {
       icon={ClipboardCheck}
       title="Drop the submissions here"
       text={
-        error === ''
-          ? 'Drop files, a folder, or a ZIP archive from Moodle, Canvas, Blackboard or Brightspace. Nothing is uploaded.'
-          : error
+        error === '' ? 'Drop files, a folder, or a ZIP archive from Moodle, Canvas, Blackboard or Brightspace. Nothing is uploaded.' : error
       }
       action={
         <span className="grades-choose">

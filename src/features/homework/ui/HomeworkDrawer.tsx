@@ -29,7 +29,8 @@ export function HomeworkDrawer() {
             Make an assignment
           </Button>
           <p className="kit-sentence">
-            Add a question and goals to the current state of your run, and share the assignment as a link or a file. To share a built-in assignment, open it first.
+            Add a question and goals to the current state of your run, and share the assignment as a link or a file. To share a built-in
+            assignment, open it first.
           </p>
           <Button icon={ClipboardCheck} onClick={() => openDialog('grades')}>
             Grade submissions

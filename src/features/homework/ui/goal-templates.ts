@@ -37,7 +37,12 @@ export const GOAL_TEMPLATES = [
     condition: (t) => `voted ${t.slot} ${t.ballot} ${t.command} on ${t.node}`,
   },
   { id: 'gap', label: (t) => `A log has a gap at ${t.anEntry}`, fields: ['slot'], condition: (t) => `gap ${t.slot}` },
-  { id: 'answer', label: () => 'A client receives the reply to a command', fields: ['command'], condition: (t) => `acknowledged ${t.command}` },
+  {
+    id: 'answer',
+    label: () => 'A client receives the reply to a command',
+    fields: ['command'],
+    condition: (t) => `acknowledged ${t.command}`,
+  },
   { id: 'unknown', label: () => 'A client does not know the outcome', fields: [], condition: () => 'unknown' },
   { id: 'violation', label: () => 'An invariant is violated (with a rule turned off)', fields: [], condition: () => 'violation' },
   { id: 'own', label: () => 'Custom condition', fields: ['text'], condition: (t) => t.text },

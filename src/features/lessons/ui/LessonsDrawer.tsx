@@ -34,7 +34,7 @@ export function LessonsDrawer() {
       <div className="kit-actions lesson-beside">
         <CommandButton command="practice" size="sm" icon={Cpu} />
         <Button size="sm" icon={Printer} tooltip="Moodle questions, worksheets and teacher’s notes" onClick={() => openDialog('handouts')}>
-          For your class
+          Handouts
         </Button>
       </div>
       <div className="lesson-order">

@@ -37,7 +37,8 @@ export const PRACTICE_LEVELS: readonly PracticeLevel[] = [
     id: 'acceptor',
     title: 'Acceptor',
     difficulty: 'Easy',
-    about: 'Promise, vote or reject, and decide what to write to disk first. A write survives a crash only after fsync has flushed it to disk.',
+    about:
+      'Promise, vote or reject, and decide what to write to disk first. A write survives a crash only after fsync has flushed it to disk.',
     nodes: 3,
     decisions: [PREPARE_QUESTIONS, ACCEPT_QUESTIONS],
     without: ['reports'],

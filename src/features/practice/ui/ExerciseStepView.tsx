@@ -154,7 +154,8 @@ export function ExerciseStepView({ exercise, step, at }: StepProps) {
     <div ref={view} className="practice" tabIndex={-1} role="group" aria-labelledby="practice-comes" onKeyDown={(e) => onKey(e, step)}>
       <div className="kit-row-wrap kit-note practice-where">
         <p>
-          {exercise.level.title} ({exercise.level.difficulty.toLowerCase()}) · exercise {exercise.seed} · move {at + 1} of {exercise.steps.length}
+          {exercise.level.title} ({exercise.level.difficulty.toLowerCase()}) · exercise {exercise.seed} · move {at + 1} of{' '}
+          {exercise.steps.length}
         </p>
         <Button variant="quiet" size="sm" onClick={exitExercise}>
           Change level

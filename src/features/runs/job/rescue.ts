@@ -15,7 +15,9 @@ interface StorageRequest {
 export async function exportStoredRunTrace({ home, run }: StorageRequest & { readonly run: string | null }): Promise<RecoveredTraceFile> {
   const rescued = await withStorageErrors(async () => {
     const id = run ?? (await openBrowserRunLibrary(home).all())[0]?.id;
-    return id === undefined ? errorResult('This browser has no stored run for this page.') : recoverRunAsTrace(makeBrowserPlatform(id, home));
+    return id === undefined
+      ? errorResult('This browser has no stored run for this page.')
+      : recoverRunAsTrace(makeBrowserPlatform(id, home));
   });
   return unwrapOrReject(rescued);
 }

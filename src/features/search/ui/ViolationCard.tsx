@@ -87,11 +87,7 @@ function ViolationActions({ play, found }: { readonly play: ReplayableRun; reado
           variant="primary"
           icon={Play}
           data-key-target="found"
-          tooltip={
-            play.scenario === null
-              ? 'Opens the run at its end.'
-              : 'Opens the run just before the violation and plays it.'
-          }
+          tooltip={play.scenario === null ? 'Opens the run at its end.' : 'Opens the run just before the violation and plays it.'}
           onClick={() => void open('before')}
         >
           {play.scenario === null ? 'Open the run' : 'Play the run'}

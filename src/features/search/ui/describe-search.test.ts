@@ -30,7 +30,9 @@ const found: FailingSeedSummary = { seed: 1234, kind: 'violation', invariant: 'I
 
 describe('search descriptions', () => {
   it('reports how much was searched, and whether the search was stopped', () => {
-    expect(describeNoViolationFound(progress, false)).toBe('No invariant was violated in 1,200 seeds: 1,700,000 events, 1 fault or other input.');
+    expect(describeNoViolationFound(progress, false)).toBe(
+      'No invariant was violated in 1,200 seeds: 1,700,000 events, 1 fault or other input.',
+    );
     expect(describeNoViolationFound({ ...progress, seeds: 1 }, true)).toMatch(
       /^No invariant was violated in 1 seed: .* Testing was stopped early\.$/,
     );
@@ -50,10 +52,10 @@ describe('search descriptions', () => {
   it('describes the stage for screen readers, and gives the equivalent CLI command', () => {
     const state = useRandomSearch.getState();
     expect(describeRandomSearchStatus(state)).toBe('');
-    expect(describeRandomSearchStatus({ ...state, stage: 'smaller', found })).toBe(
-      'I9 is violated in seed 1,234. Minimizing the run.',
+    expect(describeRandomSearchStatus({ ...state, stage: 'smaller', found })).toBe('I9 is violated in seed 1,234. Minimizing the run.');
+    expect(describeRandomSearchStatus({ ...state, stage: 'failed', error: 'out of memory.' })).toBe(
+      'Testing stopped with an error: out of memory.',
     );
-    expect(describeRandomSearchStatus({ ...state, stage: 'failed', error: 'out of memory.' })).toBe('Testing stopped with an error: out of memory.');
     expect(toFuzzCommand(DEFAULT_RANDOM_SEARCH)).toBe('npm run fuzz -- --seeds 1..500 --switch promise-before-sync --minimize');
     expect(toFuzzCommand({ protocol: 'multi-paxos', switchName: null, first: 2, last: 9 })).toBe('npm run fuzz -- --seeds 2..9 --minimize');
   });

@@ -13,8 +13,7 @@ export const invalidUrlParamError = <T>(params: FragmentParams, name: string, ex
   errorResult(`The link has ${name}=${(params.get(name) ?? '').slice(0, 40)}; expected ${expected}.`);
 
 /** Tells the reader of an exported file how to repeat the measurement. Gives only the URL fragment, as the app's URL is unknown. */
-export const describeHowToRemeasure = (fragment: string): string =>
-  `To measure it again, append this to Synod’s URL: \`#${fragment}\``;
+export const describeHowToRemeasure = (fragment: string): string => `To measure it again, append this to Synod’s URL: \`#${fragment}\``;
 
 const linkedEngine = (params: FragmentParams): number => Number(params.get('engine')) || ENGINE_VERSION;
 

@@ -99,8 +99,8 @@ export function MeasureForm({ ask, run, sweep, busy, onQuestion, onValidityChang
         />
       </div>
       <p className="kit-sentence">
-        Each value and seed gets a new cluster with the settings of the current run, but without its faults and commands. Times are simulated.
-        The warm-up lasts at least three election timeouts.
+        Each value and seed gets a new cluster with the settings of the current run, but without its faults and commands. Times are
+        simulated. The warm-up lasts at least three election timeouts.
       </p>
     </div>
   );

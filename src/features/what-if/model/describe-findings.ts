@@ -55,7 +55,8 @@ function describeSummary({ protocol, answered, latency, silence, elections }: Pr
 }
 
 function describeViolations([original, alternative]: RunPair<Violation | null>): string {
-  if (alternative === null) return `In the other run all invariants hold. In this run ${original!.invariant} is violated: ${original!.says}`;
+  if (alternative === null)
+    return `In the other run all invariants hold. In this run ${original!.invariant} is violated: ${original!.says}`;
   const also = original === null ? 'In this run all invariants hold.' : `In this run ${original.invariant} is violated.`;
   return `In the other run ${alternative.invariant} is violated: ${alternative.says} ${also}`;
 }

@@ -52,7 +52,8 @@ export function buildSeedTable(repetitions: SeedRepetitions | null): SeedTable |
     const result = order === 'no-difference' ? 'No measurable difference' : order === 'higher' ? 'Higher' : 'Lower';
     return [label, ...samples.map(cell), result];
   });
-  const omitted = seeds === tried ? '' : `, except ${tried - seeds} with which an action could not be performed or an invariant was violated`;
+  const omitted =
+    seeds === tried ? '' : `, except ${tried - seeds} with which an action could not be performed or an invariant was violated`;
   return {
     title: `Mean and range over ${seeds} seeds`,
     rows,
