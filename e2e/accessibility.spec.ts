@@ -8,8 +8,20 @@ import { waitForStablePage } from '../tools/screenshots/settle.ts';
 import { dropFiles } from './drop-files.ts';
 import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
-const DRAWERS = ['Lessons', 'Disks', 'My runs'];
-const SOAK_DRAWERS = ['Worlds', 'Cluster', 'Network', 'Clients', 'Checks', 'Numbers', 'This run', 'Help'];
+const DRAWERS = ['Lessons', 'Disks', 'Node faults', 'My runs'];
+const SOAK_DRAWERS = [
+  'Scenarios',
+  'Cluster',
+  'Network',
+  'Clients',
+  'Network faults',
+  'Disk faults',
+  'Break a rule',
+  'Invariants',
+  'Metrics',
+  'Notes and bookmarks',
+  'Help',
+];
 const COLOR_RULES = ['color-contrast', 'link-in-text-block'];
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 
@@ -111,17 +123,17 @@ for (const { names, tag } of [
       });
   });
 
-test('the “Find a violation” drawer', { tag: '@soak' }, async ({ lab, page }) => {
+test('the “Random testing” drawer', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('v');
-  await expect(lab.drawer('Find a violation').getByRole('combobox')).toBeVisible();
+  await expect(lab.drawer('Random testing').getByRole('combobox')).toBeVisible();
   await expectNoViolations(lab, '.drawer');
 });
 
 test("the explorer's form and results", async ({ lab, page }) => {
   await lab.openWorld('title One command\ncluster 3 clients=0 window=1 alpha=1\ntimeout n1\nrun until leader n1\ncommand x=1 to n1');
   await page.keyboard.press('Shift+V');
-  const drawer = lab.drawer('What can still happen?');
+  const drawer = lab.drawer('Model checker');
   await drawer.getByText('More bounds').click();
   await drawer.getByRole('radiogroup', { name: 'Election timeouts' }).getByRole('radio', { name: '0' }).click();
   await drawer.getByRole('button', { name: 'Try every order' }).click();
@@ -139,7 +151,7 @@ test('the bookmark dialog, card and list', async ({ lab, page }) => {
   await dialog.getByRole('button', { name: 'Done' }).click();
   await expect(page.getByRole('region', { name: 'Bookmark', exact: true })).toContainText('What do they know?');
   await expectNoViolations(lab, '.bookmark-card');
-  await expect((await lab.openDrawer('This run')).getByRole('list', { name: /^Bookmarks/ })).toBeVisible();
+  await expect((await lab.openDrawer('Notes and bookmarks')).getByRole('list', { name: /^Bookmarks/ })).toBeVisible();
   await expectNoViolations(lab, '.drawer');
 });
 

@@ -46,7 +46,7 @@ test('by keyboard: a rule is disabled, and a violation is found, shrunk, played 
     await expect
       .poll(async () => (await lab.run()).title)
       .toMatch(/^I\d+ is violated without a rule \(promise-before-sync\): seed \d+, minimized$/);
-    const state = page.getByRole('region', { name: 'State of the run' });
+    const state = page.getByRole('region', { name: 'Run status' });
     await expect(state.getByText('Broken on purpose: this is not Paxos.')).toBeVisible();
     await expect(state.getByText(/^I\d+ does not hold at event/)).toBeVisible();
     await expect(lab.button('Play')).toBeVisible();

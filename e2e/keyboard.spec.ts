@@ -47,7 +47,7 @@ test('by keyboard: send a command, drop a message, crash the leader, step back, 
       await lab.waitForFrame();
       expect((await lab.frame()).leader?.node ?? 0).toBeGreaterThan(1);
     }).toPass();
-    await expect(page.getByRole('log', { name: 'What was said last' })).toContainText((await lab.frame()).sentence);
+    await expect(page.getByRole('log', { name: 'Recent announcements' })).toContainText((await lab.frame()).sentence);
   });
 
   await test.step('1 selects the crashed node and R restarts it', async () => {
@@ -107,14 +107,14 @@ test('F6 cycles through regions, Tab through controls, and focus is visible', as
 test('? lists every shortcut, and an open dialog blocks global shortcuts', async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('?');
-  const dialog = page.getByRole('dialog', { name: 'Keys' });
+  const dialog = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
   await expect(dialog).toContainText('Crash the leader');
   await expect(dialog.locator('.key-row')).toHaveCount(listShortcuts().length);
   const { event } = await lab.digest();
   await page.keyboard.press('x');
   expect((await lab.digest()).event).toBe(event);
   await test.step('letter shortcuts can be disabled, and stay disabled after a reload', async () => {
-    await dialog.getByRole('switch', { name: 'Letter keys' }).press('Space');
+    await dialog.getByRole('switch', { name: 'Single-key shortcuts' }).press('Space');
     await page.keyboard.press('Escape');
     await expect(dialog).toHaveCount(0);
     await page.reload();
@@ -150,7 +150,7 @@ test('dialogs and drawers take focus and restore it when they close', { tag: '@s
   const help = lab.menuButton('Help');
   await help.press('Enter');
   await expect(page.getByRole('group', { name: 'Help, contents' })).toBeFocused();
-  const list = lab.drawer('Help').getByRole('button', { name: 'List of keys' });
+  const list = lab.drawer('Help').getByRole('button', { name: 'Keyboard shortcuts' });
   await list.press('Enter');
   await expectEscapeRestoresFocus(list);
   await page.keyboard.press('Escape');
@@ -172,7 +172,7 @@ test('menus open by click, key or right-click, and return focus to their button'
   await expect(menu).toHaveCount(0);
   await expect(button).toBeFocused();
   await page.locator('[data-card="2"]').click({ button: 'right' });
-  await page.getByRole('menuitem', { name: /^Crash Its memory/ }).click();
+  await page.getByRole('menuitem', { name: /^Crash The node loses/ }).click();
   await expect.poll(async () => (await lab.node(2)).status).toBe('crashed');
 });
 

@@ -55,7 +55,7 @@ test('a run saved by an earlier release opens unchanged and migrates to a new ru
 });
 
 test('a run of engine 4 has the current tools, names its known fault, and moves to the current engine', async ({ lab, page }) => {
-  const banners = page.getByRole('region', { name: 'State of the run' });
+  const banners = page.getByRole('region', { name: 'Run status' });
   await lab.openPaused();
   await drop(lab, 'stale.txt', `engine 4\n${STALE_READ_SCENARIO}`);
   await expect(banners).toContainText('known fault of engine 4, “keep-read-confirmed”');
@@ -73,7 +73,20 @@ test('a link from an earlier release opens unchanged, works in every drawer, con
   await lab.waitUntilPaused();
   // State from an older engine version lacks newer fields, but every drawer must still render. Page errors fail the test.
   await lab.card(2).click();
-  for (const name of ['Cluster', 'Network', 'Disks', 'Clients', 'Checks', 'Numbers', 'This run', 'My runs']) {
+  for (const name of [
+    'Cluster',
+    'Network',
+    'Disks',
+    'Clients',
+    'Node faults',
+    'Network faults',
+    'Disk faults',
+    'Break a rule',
+    'Invariants',
+    'Metrics',
+    'Notes and bookmarks',
+    'My runs',
+  ]) {
     await lab.openDrawer(name);
     await expect(page.locator('body'), name).not.toContainText(/undefined|NaN|Broken on purpose/);
   }

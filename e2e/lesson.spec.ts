@@ -170,13 +170,13 @@ test('a stop is found even after its transient condition has passed', async ({ l
 
 test('a lesson shows a violation, continues past it, and then replays with all rules on', { tag: '@soak' }, async ({ lab, page }) => {
   const player = await beginLesson(lab, phantom);
-  const banners = page.getByRole('region', { name: 'State of the run' });
+  const banners = page.getByRole('region', { name: 'Run status' });
   await expect(banners).toContainText('Broken on purpose: this is not Paxos.');
   await answerLessonStop(player, phantom, 0, true);
   const violationPanel = player.getByRole('region', { name: 'Invariant I9 is violated' });
   await expect(violationPanel).toContainText('The run stopped because invariant I9 is violated.');
-  await expect(banners).toContainText('That is what the lesson is here to show.');
-  await expect(lab.button('Go on anyway')).toHaveCount(0);
+  await expect(banners).toContainText('The lesson causes this violation on purpose.');
+  await expect(lab.button('Continue anyway')).toHaveCount(0);
   await expect(page.getByRole('region', { name: 'Notices' }).locator('article')).toHaveCount(0);
   const stopped = await lab.digest();
 
@@ -204,5 +204,5 @@ test('a lesson shows a violation, continues past it, and then replays with all r
     if (phantom.stops[i + 1]?.id === 'right') await expect(player).toContainText('This run has all protocol rules enabled.');
   }
   await expect(banners).not.toContainText('Broken on purpose');
-  await expect(findPageText(page, 'checks hold')).toBeVisible();
+  await expect(findPageText(page, 'invariants hold')).toBeVisible();
 });

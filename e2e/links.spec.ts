@@ -160,7 +160,7 @@ test('without clipboard access, the link is shown selected in a field', async ({
   });
   await lab.openWorld(HEALTHY_SCENARIO);
   await lab.choose('Share', 'Copy a link to this run');
-  const field = page.getByRole('dialog', { name: 'Link to this run' }).getByRole('textbox', { name: 'The link' });
+  const field = page.getByRole('dialog', { name: 'Link to this run' }).getByRole('textbox', { name: 'Link' });
   await expect(field).toHaveValue(/#trace=[\w-]+&event=\d+$/);
   await expect
     .poll(() =>

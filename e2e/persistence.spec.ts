@@ -93,7 +93,7 @@ test('a second tab shows the run read-only and says that it is open elsewhere', 
   await expect(second.notice(/not done/)).toBeVisible();
   expect((await second.digest()).digest).toBe(before.digest);
   // A read-only browser tab can still step backward through the run.
-  await second.button('One step back').click();
+  await second.button('Step back').click();
   await expect.poll(async () => (await second.digest()).event).toBe(before.event - 1);
   const drawer = await second.openDrawer('Clients');
   await expect(drawer.getByRole('button', { name: 'Send' })).toBeDisabled();

@@ -4,7 +4,7 @@ import { KeyboardPageDriver } from './keyboard-user.ts';
 import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 import type { Locator, Page } from '@playwright/test';
 
-const liveRegionOf = (page: Page): Locator => page.getByRole('log', { name: 'What was said last' });
+const liveRegionOf = (page: Page): Locator => page.getByRole('log', { name: 'Recent announcements' });
 
 test('a blind student finishes the first three lessons', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openPaused();

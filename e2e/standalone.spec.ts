@@ -212,7 +212,7 @@ it('embed mode shows only the stage and timeline until the full page is requeste
   await expect(lab.card(1)).toBeVisible();
   await expect(page.getByRole('banner')).toHaveCount(0);
   await expect(page.locator('.log-grid, .event-text, .kit-notice')).toHaveCount(0);
-  await lab.button('To the start of the run').click();
+  await lab.button('Go to the start').click();
   await expect.poll(async () => (await lab.digest()).event).toBe(0);
   await expect.poll(() => page.evaluate(() => location.hash)).toMatch(/event=0&embed$/);
   await lab.button('Open the full page').click();

@@ -22,7 +22,7 @@ test('a run that fails to open can be saved and replaced, and its file opens as 
   const before = await lab.digest();
   await blockStart(true);
   await page.reload();
-  const recoveryPanel = page.getByRole('region', { name: 'The run is being opened' });
+  const recoveryPanel = page.getByRole('region', { name: 'Opening the run' });
   await expect(recoveryPanel).toBeVisible({ timeout: 10_000 });
   const downloading = page.waitForEvent('download');
   await recoveryPanel.getByRole('button', { name: 'Save the stored run' }).click();

@@ -26,7 +26,7 @@ test('stepping back and coming forward again gives the same digest', { tag: '@sm
   await lab.until('acknowledged 5');
   const tip = await lab.digest();
   for (let n = 0; n < 5; n++) {
-    await lab.button('One step back').click();
+    await lab.button('Step back').click();
     await expect.poll(async () => (await lab.digest()).event).toBe(tip.event - n - 1);
   }
   await expect(lab.button('Return to now')).toBeVisible();
@@ -61,7 +61,7 @@ test('steps by message, commit, phase and landmark, forward and back', async ({ 
   await expect.poll(async () => (await lab.digest()).event).toBe(chosen.event);
   await page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
-  await lab.button('Hurry to the next interesting event').click();
+  await lab.button('Next key event').click();
   await expect.poll(async () => (await lab.frame()).nodes.some((n) => n.role === 'candidate' && n.status === 'up')).toBe(true);
   await page.keyboard.press('p');
   await lab.waitForFrame();

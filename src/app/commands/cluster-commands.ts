@@ -15,17 +15,19 @@ export const CLUSTER_COMMANDS = {
     icon: PowerOff,
     tooltip: 'Another node will start an election.',
     menu: { name: 'Faults', order: 10 },
-    shortcut: { key: 'X', group: 'Acts' },
+    shortcut: { key: 'X', group: 'Actions' },
     run: onLeader(actions.crashNode),
   },
   isolateLeader: {
     label: 'Isolate the leader',
+    tooltip: 'The leader keeps running, but its links are cut.',
     menu: { name: 'Faults', order: 12 },
     isEnabled: (state) => isRunEditable(state) && (state.frame?.leader ?? null) !== null,
     run: onLeader(actions.isolateNode),
   },
   restartAll: {
     label: 'Restart crashed nodes',
+    tooltip: 'Each node recovers its state from its disk.',
     menu: { name: 'Faults', order: 13 },
     isEnabled: (state) => isRunEditable(state) && listCrashedNodes(state).length > 0,
     run: () => actions.sendSimInputs(listCrashedNodes(useRunState.getState()).map((node) => ({ kind: 'restart', node }))),
@@ -40,85 +42,85 @@ export const CLUSTER_COMMANDS = {
   crash: {
     label: 'Crash',
     icon: PowerOff,
-    tooltip: 'Its memory and its unsynced records are lost.',
-    shortcut: { key: 'K', group: 'Acts', description: 'Crash the selected node' },
+    tooltip: 'The node loses its memory and unsynced writes.',
+    shortcut: { key: 'K', group: 'Actions', description: 'Crash the selected node' },
     run: onNode(actions.crashNode),
   },
   crashWrite: {
     label: 'Crash at its next write',
     icon: HardDriveUpload,
-    tooltip: 'Goes on to the next record that it writes, and crashes it there, before the sync.',
-    shortcut: { key: 'Shift+K', group: 'Acts', description: 'Crash the selected node at its next write, before the sync' },
+    tooltip: 'Runs until the node’s next write, and crashes the node before the fsync.',
+    shortcut: { key: 'Shift+K', group: 'Actions', description: 'Crash the selected node at its next write, before the fsync' },
     run: onNode(crashAtNextWrite),
   },
   restart: {
     label: 'Restart',
     icon: Power,
-    tooltip: 'It comes up with what its disk holds, and nothing else.',
-    shortcut: { key: 'R', group: 'Acts', description: 'Restart the selected node' },
+    tooltip: 'The node recovers its state from its disk.',
+    shortcut: { key: 'R', group: 'Actions', description: 'Restart the selected node' },
     run: onNode(actions.restartNode),
   },
   isolate: {
-    label: 'Cut off',
+    label: 'Isolate',
     icon: Unlink,
-    tooltip: 'Cuts all its links, both ways, its clients’ as well.',
-    shortcut: { key: 'I', group: 'Acts', description: 'Cut the selected node off' },
+    tooltip: 'Cuts the node’s links to all other nodes and clients.',
+    shortcut: { key: 'I', group: 'Actions', description: 'Isolate the selected node' },
     run: onNode(actions.isolateNode),
   },
   sleep: {
     label: 'Pause',
     icon: Pause,
-    tooltip: 'It handles nothing until it is resumed; nothing is lost.',
-    shortcut: { key: 'Z', group: 'Acts', description: 'Pause the selected node, or resume it' },
+    tooltip: 'The node stops until you resume it, and loses no state.',
+    shortcut: { key: 'Z', group: 'Actions', description: 'Pause or resume the selected node' },
     run: onNode(toggleNodePause),
   },
   heal: {
-    label: 'Mend links',
+    label: 'Heal all links',
     icon: Waypoints,
-    tooltip: 'Mends every link of the cluster.',
+    tooltip: 'Ends every partition and isolation.',
     menu: { name: 'Faults', order: 14 },
-    shortcut: { key: 'E', group: 'Acts', description: 'Mend every link' },
+    shortcut: { key: 'E', group: 'Actions' },
     isEnabled: ({ frame }) => frame !== null && frame.cuts.length > 0,
     run: actions.healNetwork,
   },
   drop: {
     label: 'Drop',
     icon: Trash2,
-    tooltip: 'It never arrives.',
-    shortcut: { key: 'D', group: 'Acts', description: 'Drop the selected message' },
+    tooltip: 'The message is never delivered.',
+    shortcut: { key: 'D', group: 'Actions', description: 'Drop the selected message' },
     run: onMessage(actions.dropInFlightMessage),
   },
   delay: {
     label: 'Delay by 20 ms',
     icon: Hourglass,
-    tooltip: 'It arrives 20 ms later.',
-    shortcut: { key: 'Y', group: 'Acts', description: 'Delay the selected message by 20 ms' },
+    tooltip: 'The message arrives 20 ms later.',
+    shortcut: { key: 'Y', group: 'Actions', description: 'Delay the selected message by 20 ms' },
     run: onMessage(actions.delayInFlightMessage),
   },
   duplicate: {
-    label: 'Send twice',
+    label: 'Duplicate',
     icon: Copy,
-    tooltip: 'A copy of it sets out now.',
-    shortcut: { key: 'U', group: 'Acts', description: 'Send the selected message twice' },
+    tooltip: 'Sends a copy of the message now.',
+    shortcut: { key: 'U', group: 'Actions', description: 'Duplicate the selected message' },
     run: onMessage(actions.duplicateInFlightMessage),
   },
   deliver: {
     label: 'Deliver now',
     icon: MailCheck,
-    tooltip: 'It arrives before everything else that is under way.',
-    shortcut: { key: 'Shift+D', group: 'Acts', description: 'Deliver the selected message now' },
+    tooltip: 'The message arrives before all other messages in flight.',
+    shortcut: { key: 'Shift+D', group: 'Actions', description: 'Deliver the selected message now' },
     run: onMessage(actions.deliverInFlightMessage),
   },
   hold: {
     label: 'Hold',
     icon: Hand,
-    tooltip: 'It waits at its receiver until you deliver it.',
-    shortcut: { key: 'Shift+Y', group: 'Acts', description: 'Hold the selected message until it is delivered' },
+    tooltip: 'The message waits until you deliver it.',
+    shortcut: { key: 'Shift+Y', group: 'Actions', description: 'Hold the selected message until you deliver it' },
     run: onMessage(actions.holdInFlightMessage),
   },
   command: {
-    label: 'New command',
-    shortcut: { key: 'N', group: 'Acts', exitsEmbed: true },
+    label: 'Send a client command',
+    shortcut: { key: 'N', group: 'Actions', exitsEmbed: true },
     run: () => {
       openDrawer('clients');
       focusWhenRendered('command', 'field');
@@ -133,7 +135,7 @@ function onLeader(action: (node: number) => Promise<void>): AppCommand['run'] {
   return () => {
     const leader = latestSimFrame()?.leader ?? null;
     if (leader !== null) return action(leader.node);
-    showKeyHint('There is no leader', 'Wait for the election, or choose a node under Faults > Node faults.');
+    showKeyHint('There is no leader', 'Wait for the election, or choose a node under Faults › Node faults.');
   };
 }
 
@@ -147,7 +149,7 @@ function onNode(action: (node: number) => Promise<void>): AppCommand['run'] {
     const { selection } = useUiState.getState();
     const id = target ?? useRunState.getState().frame?.nodes.find((n) => selection?.kind === 'node' && n.id === selection.node)?.id;
     if (id !== undefined) return action(id);
-    showKeyHint('No node is selected', 'This key acts on the selected node. The keys 1 to 9 select one, and so does a press on it.');
+    showKeyHint('No node is selected', 'Click a node or press 1 to 9, then try again.');
   };
 }
 
@@ -158,8 +160,8 @@ function onMessage(action: (flight: number) => Promise<void>): AppCommand['run']
     if (id !== undefined) return action(id);
     const { nextFlight, previousFlight } = VIEW_COMMANDS;
     showKeyHint(
-      'No message under way is selected',
-      `This key acts on the selected message. The keys ${nextFlight.shortcut.key} and ${previousFlight.shortcut.key} select one.`,
+      'No message in flight is selected',
+      `Click a message or press “${nextFlight.shortcut.key}” or “${previousFlight.shortcut.key}”, then try again.`,
     );
   };
 }

@@ -58,7 +58,7 @@ export const PAGE_COMMANDS = {
   theme: { label: 'Switch theme: system, light or dark', shortcut: { key: 'T', group: 'Page', inAudienceView: true }, run: cycleTheme },
   panels: { label: 'Focus the next panel', shortcut: { key: 'F6', group: 'Page' }, run: focusNextRegion },
   keys: {
-    label: 'List of keys',
+    label: 'Keyboard shortcuts',
     icon: Keyboard,
     menu: { name: 'Learn', order: 30 },
     shortcut: { key: '?', group: 'Page' },

@@ -16,24 +16,24 @@ import {
 } from '../../ui/state/ui-state.ts';
 
 export const VIEW_COMMANDS = {
-  node: { label: 'Select node n1 to n9', shortcut: { key: '1-9', group: 'Looking' }, run: toggleNodeSelection },
+  node: { label: 'Select node n1 to n9', shortcut: { key: '1-9', group: 'View' }, run: toggleNodeSelection },
   nextFlight: {
-    label: 'Select the next message under way',
-    shortcut: { key: '.', group: 'Looking', repeats: true },
+    label: 'Select the next message in flight',
+    shortcut: { key: '.', group: 'View', repeats: true },
     run: () => selectFlight(1),
   },
   previousFlight: {
-    label: 'Select the message under way before',
-    shortcut: { key: ',', group: 'Looking', repeats: true },
+    label: 'Select the previous message in flight',
+    shortcut: { key: ',', group: 'View', repeats: true },
     run: () => selectFlight(-1),
   },
   diagram: {
-    label: 'The space–time diagram, or the log again',
-    shortcut: { key: 'Q', group: 'Looking', exitsEmbed: true },
+    label: 'Switch between the log and the space–time diagram',
+    shortcut: { key: 'Q', group: 'View', exitsEmbed: true },
     run: toggleDiagram,
   },
-  filter: { label: 'Filter the events', shortcut: { key: '/', group: 'Looking', exitsEmbed: true }, run: focusEventFilter },
-  clear: { label: 'Close, or select nothing', shortcut: { key: 'Escape', group: 'Looking' }, run: handleEscape },
+  filter: { label: 'Filter the events', shortcut: { key: '/', group: 'View', exitsEmbed: true }, run: focusEventFilter },
+  clear: { label: 'Close the drawer, or clear the selection', shortcut: { key: 'Escape', group: 'View' }, run: handleEscape },
 } satisfies Record<string, AppCommand>;
 
 function toggleDiagram(): void {

@@ -1,10 +1,12 @@
-// Page header: the run's title and status, the task menus, the protocol choice, Share and Help.
+// Page header: the run's title and status, the task menus, the protocol choice, Search, Share and Help.
 import type { ReactNode } from 'react';
-import { ChevronDown, CircleQuestionMark, Share2, type LucideIcon } from 'lucide-react';
+import { ChevronDown, CircleQuestionMark, Search, Share2, type LucideIcon } from 'lucide-react';
 import { toggleDrawer, useUiState } from '../../ui/state/ui-state.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
+import { runCommand } from '../../ui/state/commands.ts';
 import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
 import { Button, type ButtonProps } from '../../ui/kit/Button.tsx';
+import { KeyHint } from '../../ui/kit/KeyHint.tsx';
 import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
 import { CommandMenu, TaskMenus } from './CommandMenu.tsx';
 import { RunStatus } from './RunStatus.tsx';
@@ -51,6 +53,7 @@ export function AppHeader({ mode, children }: AppHeaderProps) {
       <RunStatus />
       {(mode === 'desk' || mode === 'wide') && <TaskMenus />}
       <ProtocolMenu short={mode === 'phone'} />
+      <HeaderButton icon={Search} label="Search" keys="palette" onClick={() => runCommand('palette')} />
       <CommandMenu name="Share">
         <HeaderButton icon={Share2} label="Share" />
       </CommandMenu>
@@ -65,6 +68,7 @@ export function HeaderButton({ label, ...rest }: ButtonProps & { readonly label:
   return (
     <Button className="shell-button" aria-label={label} tooltipSide="bottom" {...rest}>
       <span>{label}</span>
+      {rest.keys !== undefined && <KeyHint shortcut={rest.keys} />}
     </Button>
   );
 }

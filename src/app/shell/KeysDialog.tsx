@@ -10,13 +10,13 @@ export function KeysDialog() {
     <Dialog
       open
       onClose={closeDialog}
-      title="Keys"
+      title="Keyboard shortcuts"
       width="wide"
-      text="Five are enough to begin with. Tab goes through everything, F6 from part to part; in the log, the arrows go from cell to cell."
+      text="Start with the first five. Tab moves between controls, F6 between panels, and the arrow keys between the cells of the log."
     >
       <ToggleSwitch
-        label="Letter keys"
-        sentence="Letters, digits and signs are keys anywhere but in text fields. Switch them off where you speak your input, or press keys by accident. Everything has a button as well; this list is then under Help."
+        label="Single-key shortcuts"
+        sentence="Letters, digits and symbols are shortcuts outside text fields. Turn them off if you use speech input or press keys by accident. Every action is also available from a button, a menu or Search."
         checked={letterKeys}
         onChange={(on) => useUiState.setState({ letterKeys: on })}
       />

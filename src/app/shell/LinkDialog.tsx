@@ -13,11 +13,11 @@ export function LinkDialog() {
       open
       onClose={closeDialog}
       title={`Link to this ${subject}`}
-      text={`The browser does not let the page copy. The link is selected: copy it with Ctrl C or ⌘ C. It has ${formatInteger(url.length)} characters, which hold the whole ${subject}. ${describeChatLinkLimits(url.length)}`.trimEnd()}
+      text={`The browser blocked access to the clipboard. Press Ctrl C or ⌘ C to copy the selected link. The link contains the whole ${subject} and has ${formatInteger(url.length)} characters. ${describeChatLinkLimits(url.length)}`.trimEnd()}
     >
       <textarea
         className="link-field"
-        aria-label="The link"
+        aria-label="Link"
         readOnly
         rows={6}
         value={url}

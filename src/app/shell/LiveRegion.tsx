@@ -10,7 +10,7 @@ export function LiveRegion() {
   const announcements = useAnnouncements((s) => s.said);
   useEffect(listen, []);
   return (
-    <div className="unseen" role="log" aria-live="polite" aria-label="What was said last" data-testid="spoken">
+    <div className="unseen" role="log" aria-live="polite" aria-label="Recent announcements" data-testid="spoken">
       {announcements.map(({ id, text }) => (
         <p key={id}>{text}</p>
       ))}

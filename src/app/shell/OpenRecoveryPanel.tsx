@@ -12,18 +12,18 @@ export function OpenRecoveryPanel() {
   const engine = useRunState((s) => s.engine);
   const opening = useRunState((s) => s.opening);
   const reason = useRunState((s) => s.why);
-  const title = engine === 'stopped' ? 'The run could not be opened' : 'The run is being opened';
+  const title = engine === 'stopped' ? 'The run could not be opened' : 'Opening the run';
   return (
     <section className="ways-out" aria-labelledby="ways-out" data-part="opening">
       <h2 id="ways-out">{title}</h2>
       <Status progress={opening !== null}>
         {opening !== null ? describeOpeningProgress(opening) : engine === 'stopped' ? describeFailure(reason) : SLOW_OPEN_MESSAGE}
       </Status>
-      {opening !== null && <progress aria-label="How far it is" value={opening.done} max={opening.total} />}
+      {opening !== null && <progress aria-label="Progress" value={opening.done} max={opening.total} />}
       {engine === 'ready' ? (
         <div className="kit-actions">
           <Button icon={X} onClick={() => void cancelOpeningRun()}>
-            Stop opening it
+            Cancel
           </Button>
         </div>
       ) : (
@@ -33,10 +33,10 @@ export function OpenRecoveryPanel() {
   );
 }
 
-const SLOW_OPEN_MESSAGE = 'This takes longer than usual. You can wait, or do one of these:';
+const SLOW_OPEN_MESSAGE = 'This is taking longer than usual. You can wait, or choose an action below.';
 
 const describeFailure = (reason: string): string =>
-  `${reason === '' ? '' : `What is known: ${reason.replace(/\.$/, '')}. `}${standalonePageData === null ? 'What was stored is untouched.' : ''}`;
+  `${reason === '' ? '' : `Reason: ${reason.replace(/\.$/, '')}. `}${standalonePageData === null ? 'The stored run is unchanged.' : ''}`;
 
 function RecoveryActions() {
   return (
@@ -54,7 +54,9 @@ function RecoveryActions() {
           Try again
         </Button>
       </div>
-      {standalonePageData === null && <p className="kit-fine-print">A new run does not replace this one. You find both under My runs.</p>}
+      {standalonePageData === null && (
+        <p className="kit-fine-print">A new run does not replace this one. Both are listed in Scenarios › My runs.</p>
+      )}
     </>
   );
 }

@@ -44,7 +44,8 @@ export function PhoneMain() {
       <div className="phone-above" inert={covered}>
         {guide === null ? <PhonePanel name="stage" /> : <ViewTabs />}
       </div>
-      {drawer !== null ? <Drawer sheet /> : guide === null ? <LowerPanel /> : <GuideTabs guide={guide} />}
+      <Drawer sheet />
+      {drawer === null && (guide === null ? <LowerPanel /> : <GuideTabs guide={guide} />)}
     </div>
   );
 }

@@ -11,13 +11,13 @@ export function ReplaceRunDialog() {
     <Dialog
       open
       onClose={() => answer('keep')}
-      title="Replace the run at hand?"
-      text={`${what} takes its place. Lost would be ${loses}; saved as a file, it can be opened again at any time.`}
+      title="Replace the current run?"
+      text={`${what} will replace the current run, and you will lose ${loses}. Save the run as a file to keep it.`}
       actions={
         <>
           <Button onClick={() => answer('keep')}>Keep the run</Button>
           <Button variant="danger" onClick={() => answer('replace')}>
-            Replace it
+            Replace
           </Button>
           <Button variant="primary" onClick={() => answer('save-first')}>
             Save, then replace

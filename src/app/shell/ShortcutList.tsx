@@ -5,7 +5,7 @@ import type { CommandId } from '../../ui/state/feature-registry.ts';
 import type { Shortcut } from '../../ui/state/shortcut.ts';
 import './help.css';
 
-const GROUPS: readonly Shortcut['group'][] = ['Time', 'Looking', 'Acts', 'Page'];
+const GROUPS: readonly Shortcut['group'][] = ['Time', 'View', 'Actions', 'Page'];
 
 /** The shortcuts needed to watch a run, step through it, crash the leader and see the outcome. */
 const ESSENTIAL_KEYS: readonly CommandId[] = ['play', 'event', 'back', 'crashLeader', 'hurry'];
@@ -13,7 +13,7 @@ const ESSENTIAL_KEYS: readonly CommandId[] = ['play', 'event', 'back', 'crashLea
 export function EssentialShortcuts() {
   const shortcuts = ESSENTIAL_KEYS.flatMap((id) => listShortcuts().filter((shortcut) => shortcut.id === id));
   return (
-    <dl className="kit-stack key-first" aria-label="The keys to begin with">
+    <dl className="kit-stack key-first" aria-label="Essential shortcuts">
       {shortcuts.map(renderRow)}
     </dl>
   );
@@ -47,7 +47,7 @@ function KeyRow({ shortcut }: { readonly shortcut: ListedShortcut }) {
       </dt>
       <dd>
         {resolveAppCommandText(shortcut.description, useProtocolTexts())}
-        {!enabled && <span className="unseen"> (switched off)</span>}
+        {!enabled && <span className="unseen"> (disabled)</span>}
       </dd>
     </div>
   );

@@ -17,7 +17,7 @@ import { migrateToCurrentEngine } from '../../ui/state/run-files.ts';
 
 export function StatusBanners() {
   return (
-    <div role="region" aria-label="State of the run" data-part="bands">
+    <div role="region" aria-label="Run status" data-part="bands">
       <BrokenWorldBanner />
       <HaltedBanner />
       <ViolationBanner />
@@ -28,8 +28,8 @@ export function StatusBanners() {
 }
 
 const EARLY_REPLY_WARNINGS = {
-  early: 'Answers leave a node before their records are synced (sync policy: early).',
-  background: 'Answers leave a node at once, and its disk syncs now and then (sync policy: background).',
+  early: 'Nodes reply before their writes are on disk (sync policy: early).',
+  background: 'Nodes reply immediately and fsync periodically (sync policy: background).',
 };
 
 function BrokenWorldBanner() {
@@ -59,7 +59,7 @@ function ViolationBanner() {
   if (expectedByLesson)
     return (
       <Banner tone="bad" icon={OctagonAlert} title={`${violation.invariant} does not hold.`}>
-        That is what the lesson is here to show.
+        The lesson causes this violation on purpose.
       </Banner>
     );
   return (
@@ -70,14 +70,14 @@ function ViolationBanner() {
       action={
         event !== violation.event + 1 ? (
           <Button size="sm" onClick={() => void seekToEvent(violation.event + 1)}>
-            Show it
+            Go to the violation
           </Button>
         ) : (
           stopped && <CommandButton command="goOn" size="sm" />
         )
       }
     >
-      {continued ? `What follows is what it leads to. ${violation.says}` : `${violation.says} ${violation.facts.join(' ')}`}
+      {continued ? `${violation.says} Later events show the consequences.` : `${violation.says} ${violation.facts.join(' ')}`}
     </Banner>
   );
 }
@@ -89,7 +89,7 @@ function EngineFaultBanner() {
     <Banner
       tone="warn"
       icon={OctagonAlert}
-      title="An earlier engine."
+      title="This run uses an earlier engine."
       action={
         <Button size="sm" onClick={() => void migrateToCurrentEngine()}>
           Replay on engine {ENGINE_VERSION} as a new run
@@ -108,14 +108,14 @@ function HaltedBanner() {
     <Banner
       tone="bad"
       icon={OctagonAlert}
-      title="The engine stopped on a fault of its own."
+      title="The simulator stopped with an internal error."
       action={
         <Button size="sm" onClick={() => void saveRunAsFile()}>
           Save the run
         </Button>
       }
     >
-      {halted} The run up to here is intact; saved as a file, it shows the fault again.
+      {`${halted} The run is intact up to this point. Save it as a file to reproduce the error.`}
     </Banner>
   );
 }
@@ -132,7 +132,7 @@ function ReadOnlyBanner() {
       title={title}
       action={
         <Button size="sm" onClick={() => void takeOverRun()}>
-          Go on here
+          Continue here
         </Button>
       }
     >
@@ -144,13 +144,13 @@ function ReadOnlyBanner() {
 const READ_ONLY_MESSAGES = {
   there: {
     title: 'Open in another tab.',
-    text: 'Here you can look at the run, step through it and save it. To change it, use the other tab, or go on here.',
+    text: 'You can view, step through and save the run. To change it, use the other tab or continue here.',
   },
   taken: {
-    title: 'You went on with this run in another tab.',
-    text: 'All that you did here is stored. Here you can still look at the run, step through it and save it.',
+    title: 'Another tab took over this run.',
+    text: 'Your changes are stored. You can still view, step through and save the run in this tab.',
   },
-  left: { title: 'The other tab was closed.', text: 'You can go on with the run here.' },
+  left: { title: 'The other tab was closed.', text: 'You can continue the run here.' },
 } as const;
 
 interface BannerProps {
@@ -176,7 +176,7 @@ function Banner({ tone, icon: Icon, title, broken = false, action, children }: B
       <IconButton
         icon={expanded ? ChevronUp : ChevronDown}
         className="band-more"
-        label={expanded ? 'Say less' : 'Say all of it'}
+        label={expanded ? 'Show less' : 'Show more'}
         variant="quiet"
         size="sm"
         aria-expanded={expanded}

@@ -83,11 +83,11 @@ function SideBySide({ guide, open }: PanelsProps) {
           <TeachingPanel guide={guide} />
         </Panel>
       )}
-      {lesson && <ResizeHandle orientation="horizontal" label="Lesson and stage" />}
+      {lesson && <ResizeHandle orientation="horizontal" label="Lesson and cluster" />}
       <Panel id="stage" minSize="28%" defaultSize={!showSide ? (lesson ? '56%' : '100%') : lesson ? '36%' : '57%'}>
         <StageColumn />
       </Panel>
-      {showSide && <ResizeHandle orientation="horizontal" label="Stage and panels" />}
+      {showSide && <ResizeHandle orientation="horizontal" label="Cluster and panels" />}
       {showSide && (
         <Panel id="side" minSize="22%" defaultSize={lesson ? '31%' : '43%'}>
           <SidePanels open={open} orientation="vertical" />
@@ -105,7 +105,7 @@ function Stacked({ guide, open }: PanelsProps) {
       <Panel id="stage" minSize="28%" defaultSize={below ? '52%' : '100%'}>
         <StageColumn />
       </Panel>
-      {below && <ResizeHandle orientation="vertical" label="Stage and panels" />}
+      {below && <ResizeHandle orientation="vertical" label="Cluster and panels" />}
       {below && (
         <Panel id="below" minSize="22%">
           {guide === null ? <SidePanels open={open} orientation="horizontal" /> : <GuideWithPanels guide={guide} open={open} />}
@@ -245,7 +245,7 @@ function PanelSlot({ name, onClose, children }: { readonly name: string; readonl
 }
 
 function ResizeHandle({ orientation, label }: { readonly orientation: 'horizontal' | 'vertical'; readonly label: string }) {
-  return <Separator className="workspace-grip" data-across={orientation} aria-label={`Divide: ${label}`} />;
+  return <Separator className="workspace-grip" data-across={orientation} aria-label={`Resize: ${label}`} />;
 }
 
 /** Buttons at the right edge that reopen closed panels. */

@@ -20,11 +20,16 @@ export function focusChainOf(from: Element | null): FocusChain {
   return chain;
 }
 
+/** Chain of the element that last had focus. It outlives the element. */
+let last: FocusChain = [];
+
 /** Records where focus should return to. Call before `opened` takes focus. */
 export function captureFocusChain(opened: Element): FocusChain {
   const focused = document.activeElement;
   // If focus is in a menu, which is closing, use the menu's trigger instead.
-  const chain = focusChainOf(focused?.closest('[role=menu]') === null ? focused : (useMenu.getState().menu?.from ?? null));
+  const from = focused?.closest('[role=menu]') === null ? focused : (useMenu.getState().menu?.from ?? null);
+  // When one dialog replaces another, the focused element has already been removed.
+  const chain = from === document.body ? last : focusChainOf(from);
   openedFrom.set(opened, chain);
   return chain;
 }
@@ -44,7 +49,6 @@ const RESTORE_DELAY_MS = 40;
 
 /** Moves focus to the enclosing region when the focused element is removed or disabled. */
 export function installFocusRecovery(): void {
-  let last: FocusChain = [];
   const isLost = (): boolean => {
     const [previous] = last;
     if (previous === undefined || (document.activeElement !== document.body && document.activeElement !== previous)) return false;

@@ -14,7 +14,7 @@ export type ShortcutKey = `${'' | 'Shift+' | 'Control+'}${Letter | NamedKey | '1
 export interface Shortcut {
   readonly key: ShortcutKey;
   /** Heading under which the keyboard shortcut list shows this shortcut. */
-  readonly group: 'Time' | 'Acts' | 'Looking' | 'Page';
+  readonly group: 'Time' | 'Actions' | 'View' | 'Page';
   /** Text in the shortcut list. Defaults to the command's label. */
   readonly description?: AppCommandText;
   /** Whether the command repeats while the key is held. */

@@ -16,10 +16,6 @@ export function NodeFaults() {
   return (
     <>
       <Section title="One node">
-        <p className="kit-sentence">
-          A crashed node loses its memory and unsynced writes. An isolated node keeps running, but cannot send or receive messages. A paused
-          node loses nothing.
-        </p>
         <ul className="kit-stack">
           {frame.nodes.map((node) => (
             <NodeRow key={node.id} node={node} isLeader={frame.leader?.node === node.id} editable={editable} />
@@ -28,6 +24,10 @@ export function NodeFaults() {
         <div className="kit-actions">
           <CommandButton command="heal" size="sm" disabled={!editable} />
         </div>
+        <p className="kit-sentence">
+          A crashed node loses its memory and unsynced writes. An isolated node keeps running, but cannot send or receive messages. A paused
+          node loses nothing.
+        </p>
       </Section>
       <Section title="All nodes">
         <p className="kit-sentence">
@@ -53,7 +53,7 @@ function NodeRow({ node, isLeader, editable }: { readonly node: NodeViewModel; r
     <li className="node-faults-row">
       <b translate="no">{name}</b>
       <span className="kit-fine-print">{isLeader && node.status === 'up' ? 'leader' : node.status}</span>
-      {renderButton(isRunning ? 'crash' : 'restart')}
+      {renderButton(node.status === 'crashed' ? 'restart' : 'crash')}
       {renderButton('isolate')}
       {renderButton('sleep', isRunning, node.status === 'paused' ? 'Resume' : 'Pause')}
     </li>

@@ -103,7 +103,7 @@ export function TransportBar({ mode, embed }: { readonly mode: LayoutMode; reado
       </div>
       {!tight && (
         <CommandButton command="hurry" aria-label={getCommand('hurry').label}>
-          {!phone && 'Hurry'}
+          {!phone && 'key event'}
           {!small && <KeyHint shortcut="hurry" />}
         </CommandButton>
       )}
