@@ -98,7 +98,7 @@ export class KeyboardPageDriver {
   /** Opens a built-in scenario by searching for its title, and pauses it. */
   async world(title: string): Promise<void> {
     const drawer = await this.drawer(2, 'Scenarios');
-    await this.tabTo(drawer.getByRole('textbox', { name: 'Search the worlds' }));
+    await this.tabTo(drawer.getByRole('textbox', { name: 'Search scenarios' }));
     await this.page.keyboard.type(title);
     await this.press(drawer.locator('.world-open').filter({ hasText: title }).first());
     await expect.poll(async () => (await this.lab.run()).title).toBe(title);

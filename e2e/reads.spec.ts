@@ -51,7 +51,7 @@ test(
   async ({ lab, page }) => {
     const user = new KeyboardPageDriver(lab);
     await lab.open();
-    await user.world('A read that asks nobody');
+    await user.world('A stale read violates linearizability');
     await expect(findPageText(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
     await user.runUntil('violation');
     await expect(findPageText(page, /^I10 does not hold at event/)).toBeVisible();

@@ -14,7 +14,7 @@ export const SYNONYM_GROUPS: readonly SynonymGroup[] = [
   },
   { terms: ['fsync', 'sync', 'flush', 'fdatasync'], related: ['disk', 'durable'] },
   { terms: ['durability', 'durable', 'persistence', 'persist'], related: ['fsync', 'power failure'] },
-  { terms: ['wal', 'write ahead log', 'write ahead'], related: ['fsync', 'torn', 'persist'] },
+  { terms: ['wal', 'write ahead log', 'write ahead'], related: ['torn', 'persist'] },
   { terms: ['snapshot', 'checkpoint'] },
   { terms: ['install snapshot', 'installsnapshot', 'install checkpoint', 'state transfer'], related: ['install', 'slow follower'] },
   { terms: ['compaction', 'compact', 'truncation', 'truncate'], related: ['checkpoint', 'snapshot'] },

@@ -58,12 +58,12 @@ export const DRAWER_SCREENSHOTS: ScreenshotSetups = {
   'drawer-worlds-found': async (t) => {
     await t.open();
     const drawer = await t.drawer(2);
-    await drawer.getByRole('textbox', { name: 'Search the worlds' }).fill('lease');
+    await drawer.getByRole('textbox', { name: 'Search scenarios' }).fill('lease');
   },
   'drawer-worlds-none': async (t) => {
     await t.open();
     const drawer = await t.drawer(2);
-    await drawer.getByRole('textbox', { name: 'Search the worlds' }).fill('zebra');
+    await drawer.getByRole('textbox', { name: 'Search scenarios' }).fill('zebra');
   },
   'drawer-cluster': drawerAt(3, 'leader-dies'),
   'drawer-cluster-members': async (t) => {

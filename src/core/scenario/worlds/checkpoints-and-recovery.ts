@@ -1,11 +1,11 @@
 export const CHECKPOINT_SCENARIOS = {
   // (rule C3) Each node takes checkpoints independently.
   'checkpoints-own': `
-title Checkpoints, each node by itself
+title Independent checkpoints
 group Checkpoints and recovery
-about Every 10 applied slots each node freezes its state, serialises it, writes it, and cuts its log once that is synced.
-try Watch the slots fold away at the left of each row, not at the same moment everywhere.
-try Crash a node between “written” and “synced” and restart it: its log is whole.
+about Every 10 applied slots, each node takes a checkpoint (a snapshot of its state). Once the checkpoint is on disk, the node compacts its log by truncating the covered slots.
+try Watch the log compaction at the left of each row. The nodes truncate at different times.
+try Crash a node after it writes a checkpoint but before the fsync, then restart it. Its log is still complete.
 cluster 5 seed=14 checkpoint=10 serialise=30ms clients=3 think=5ms
 run until checkpointing
 expect leader
@@ -13,11 +13,11 @@ expect leader
 
   // (rule C4) The leader selects the checkpoint index.
   'checkpoints-coordinated': `
-title Checkpoints, coordinated
+title Coordinated checkpoints
 group Checkpoints and recovery
-about The leader names a slot, waits until every member has a checkpoint there, and then tells them to cut. n4’s disk is slow: all logs wait for it, up to a bound.
-try Watch “Checkpoint at”, “done” and “Cut up to” travel.
-try Crash n4: after the bound a quorum is enough, and n4 needs the checkpoint when it comes back.
+about The leader picks a slot, waits until every member has a checkpoint of that slot, and then tells them to truncate their logs. n4 has a slow disk, so all nodes wait for n4, up to a time limit.
+try Follow the three kinds of message: the checkpoint request, the confirmations and the order to truncate.
+try Crash n4. After the time limit, a quorum is enough, and n4 must install the checkpoint when it restarts.
 cluster 5 seed=14 checkpoint=10 checkpoint-policy=coordinated checkpoint-wait=400ms sync.n4=60ms clients=3 think=5ms
 run until sent CheckpointAt
 expect leader and in flight 4 CheckpointAt
@@ -25,11 +25,11 @@ expect leader and in flight 4 CheckpointAt
 
   // (rule C5) The cost of a blocking checkpoint.
   'checkpoint-pause': `
-title A checkpoint that blocks
+title Blocking checkpoints
 group Checkpoints and recovery
-about To take a checkpoint a node needs about 130 ms, and it does nothing else meanwhile. When the leader does that, everybody waits.
-try Watch the messages that wait for the leader’s processor, and the answers come late.
-try Set the mode to background or idle, and compare the latencies.
+about A checkpoint takes about 130 ms, during which the node handles no messages. When the leader takes a checkpoint, the whole cluster stalls.
+try Watch messages queue at the leader and delay the replies.
+try Set the checkpoint mode to background or idle, and compare the latency.
 cluster 3 seed=4 checkpoint=20 checkpoint-mode=blocking serialise=300ms clients=4 think=0 client-timeout=1s
 run until leader n1 or leader n2 or leader n3
 run until acknowledged 12
@@ -39,12 +39,12 @@ expect leader
 
   // (rule C5) A checkpoint waits until the node is idle, up to a time limit.
   'checkpoint-idle': `
-title A checkpoint that waits for quiet
+title Checkpoints when idle
 group Checkpoints and recovery
-about A checkpoint is due after every 10 applied slots, but a node waits until it has applied nothing for 50 ms. Here three clients ask without a pause, so there is no such moment. The leader has waited for 300 ms. After 400 ms it takes the checkpoint all the same.
-try Go on: 400 ms after the checkpoint was due, the leader begins it, of the slot that it has reached by then. Until then its log grows.
-try Set the clients to 0 (Clients) when ten more slots are applied: the next checkpoint begins 50 ms after the last slot.
-try Set the longest wait to 2 s (Cluster, Checkpoints), and see how far the logs grow; then set the mode to blocking: clients wait for the checkpoint now.
+about A checkpoint is due every 10 applied slots, but a node first waits for 50 ms without work. Three clients keep the cluster busy, so that never happens. The leader has waited 300 ms, and its limit is 400 ms.
+try Press Play. The log grows until the limit is reached, and the leader then checkpoints its latest applied slot.
+try After ten more slots are applied, set the number of clients to 0. The next checkpoint starts 50 ms after the last slot.
+try Raise the checkpoint wait limit to 2 s and watch the logs grow. Then set the mode to blocking, which makes clients wait for the checkpoint.
 cluster 3 seed=9 checkpoint=10 checkpoint-mode=idle checkpoint-wait=400ms serialise=100ms clients=3 think=0
 timeout n1
 run until leader n1
@@ -55,12 +55,12 @@ expect leader n1 and applied 30 on n1
 
   // (rule D7) Recovery loads the newest checkpoint, then replays the later records.
   recovery: `
-title Recovery from a checkpoint
+title Crash recovery from a checkpoint
 group Checkpoints and recovery
-about n2 is down. Its disk holds a checkpoint and the votes after it; from these it will come back.
-try Restart n2 and step: it takes the checkpoint’s state, then applies what it knows chosen, entry by entry, and asks for the rest.
-try Set “Checkpoint every” to 0 in a new world and see how much there is to replay.
-try Set “To replay a record” to 10 ms (Disks) before you restart n2: it hears nothing until it has read its log.
+about n2 has crashed. It will recover by loading the checkpoint on its disk and replaying the rest of its write-ahead log.
+try Restart n2 and step forward. n2 loads the checkpoint, applies the entries that it knows are chosen, and requests the rest.
+try Start a new run with a checkpoint interval of 0, and see how much more there is to replay.
+try Set the replay time per record to 10 ms (Disks) before you restart n2. n2 receives no messages until it has read its log.
 cluster 3 seed=5 checkpoint=15 clients=3 think=5ms
 run until truncated n2 15
 run until applied 22 on n2
@@ -71,12 +71,12 @@ expect crashed n2 and leader
 
   // On a low-bandwidth link, a checkpoint's transfer time depends on its size.
   'narrow-link': `
-title A checkpoint over a narrow link
+title Installing a snapshot over a slow link
 group Checkpoints and recovery
-about Every link carries 8 KiB a second. n5 was down while the others cut their logs: the checkpoint that it needs is on its way, and takes much longer than any other message.
-try Watch the checkpoint’s message: what is sent to n5 after it waits behind it.
-try Set the bandwidth to 1 KiB a second (Network), crash n5 and let it come back later: the transfer takes most of a second, and n5 is behind again when it has it.
-try Set it to “no limit”: the checkpoint travels like any other message.
+about Every link carries 8 KiB/s. n5 was down while the others truncated their logs, so it must install a checkpoint. The transfer takes much longer than any other message.
+try Watch later messages to n5 queue behind the checkpoint.
+try Set the bandwidth to 1 KiB/s (Network), crash n5, and restart it later. The transfer takes most of a second, so n5 is behind again when it finishes.
+try Remove the bandwidth limit. The checkpoint then travels as fast as any other message.
 cluster 5 seed=12 checkpoint=12 clients=3 think=20ms keys=26 bandwidth=8
 run until acknowledged 3
 crash n5

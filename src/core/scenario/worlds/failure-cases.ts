@@ -1,11 +1,11 @@
 export const FAILURE_CASE_SCENARIOS = {
   // Rule D5: unlike in the `phantom` scenario, the client gets no early reply, and its retried command runs exactly once.
   'phantom-right': `
-title Phantom write, by the rules
-group Failure stories
-about The leader is cut off with x=7 proposed and nobody else’s vote. Rule D5 is on: the client is told nothing, retries elsewhere, and x=7 takes effect once.
-try Go on: n1 never answers; the client’s outcome is unknown until the new leader has it chosen.
-try Heal the network, and watch n1 find out that its ballot is over.
+title Phantom write prevented
+group Case studies
+about The leader has proposed x=7 but is isolated, so no other node has voted. Rule D5 forbids a reply before the entry is chosen. The client retries at another node, and x=7 executes once.
+try Press Play. n1 never replies, so the outcome is unknown to the client until the new leader gets x=7 chosen.
+try Heal the network, and watch n1 discover the higher ballot.
 cluster 5 seed=20 clients=0
 timeout n1
 run until leader n1
@@ -21,12 +21,12 @@ expect leader n1 and voted 1 on n1
 
   // Without group commit, every command pays for a full sync.
   'sync-bottleneck': `
-title The sync bottleneck
-group Failure stories
-about Commands come at 150 a second, and each record needs a sync of its own, which takes 8 ms. So a disk can do about 120 a second. The queue grows until clients time out.
-try Watch the records that wait in each write cache, and the outcomes that become unknown.
-try Set the sync policy to group: one sync for all that waits, and the queue is gone.
-try Or give the disks a battery-backed cache, or the latency of an SSD: 1 ms.
+title The fsync bottleneck
+group Case studies
+about Clients send 150 commands per second. Each record needs its own 8 ms fsync, so a disk handles only about 120 per second. The queue grows until clients time out.
+try Watch records pile up in the write caches, and requests time out with an unknown outcome.
+try Switch to group commit (Disks). One fsync then covers all waiting records, and the queue drains.
+try Alternatively, enable the battery-backed cache, or lower the fsync latency to the 1 ms of an SSD.
 cluster 3 seed=31 sync=8ms sync-policy=each delay=5ms load=open rate=50 clients=3 client-timeout=200ms window=64 alpha=64 think=0
 run until acknowledged 20
 expect leader and unsynced
@@ -34,11 +34,11 @@ expect leader and unsynced
 
   // (rule R5) A follower lags so far that the other nodes' checkpoints already cover the next slot that it needs.
   'slow-follower': `
-title The slow follower and the compacted log
-group Failure stories
-about n5 was down while the others went past a checkpoint and cut their logs. Entry by entry is no longer possible: it needs the checkpoint.
-try Go on: n5 asks for its next slot, is given the checkpoint instead, and asks for the rest entry by entry.
-try Pin the message “Checkpoint” and read what it holds.
+title Installing a snapshot after log compaction
+group Case studies
+about n5 was down while the other nodes took a checkpoint and truncated their logs. The entries that n5 needs are gone, so this slow follower must install the checkpoint.
+try Press Play. n5 requests its next slot, receives the checkpoint instead, and then requests the remaining entries.
+try Select the checkpoint message to see its contents.
 cluster 5 seed=12 checkpoint=12 clients=3 think=5ms
 run until acknowledged 3
 crash n5
@@ -49,11 +49,11 @@ expect up n5 and truncated 24 on n1
 
   // The same request reaches two leaders with different ballots. Ballot order and request deduplication resolve the conflict.
   'retried-request': `
-title The retried request
-group Failure stories
-about n1 has proposed x=1. It has one vote besides its own, and is cut off. n2 starts an election with a higher ballot, and the client will retry there. Ballots, not sequence numbers, decide what becomes of the two proposals.
-try Go on: n2’s quorum reports n1’s vote, so n2 proposes x=1 again; the retry finds it applied, and is answered without a second effect.
-try Heal, and see that n1’s proposals are refused: 1.n1 is below 2.n2.
+title A retry that reaches a new leader
+group Case studies
+about n1 proposed x=1, got one vote besides its own, and was then isolated. n2 starts an election with a higher ballot, and the client will retry at n2. Ballots, not sequence numbers, decide between the two proposals.
+try Press Play. n2’s quorum reports the vote for x=1, so n2 proposes x=1 again. The retry gets the stored reply and does not execute twice.
+try Heal the network. n1’s proposals are rejected, because ballot 1.n1 is lower than 2.n2.
 cluster 3 seed=9 clients=0 client-timeout=250ms election=eager
 timeout n1
 run until leader n1

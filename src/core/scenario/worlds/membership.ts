@@ -1,11 +1,11 @@
 export const MEMBERSHIP_SCENARIOS = {
   // (rule M2) Stop-the-world reconfiguration.
   'members-pause': `
-title Members change: stop the world
+title Stop-the-world reconfiguration
 group Membership
-about n6 has joined as a learner and is to replace n5. The leader takes no new commands, waits until no slot is open, and proposes the new members. They govern from the very next slot on.
-try Watch requests wait at the leader until it resumes, and measure the pause.
-try Open “Members change: α-window” beside it: nothing waits there.
+about n6 has joined as a learner and will replace n5. The leader stops accepting commands, finishes its open slots, and proposes the new membership, which takes effect in the next slot.
+try Watch requests queue at the leader until it resumes, and measure the pause.
+try Compare “Reconfiguration with an α-window”, where requests do not wait.
 cluster 5 seed=8 clients=4 think=0
 timeout n1
 run until leader n1
@@ -18,11 +18,11 @@ expect leader and learner n6
 
   // (rules M3, M5) Reconfiguration through the α-window, without a pause.
   'members-window': `
-title Members change: α-window
+title Reconfiguration with an α-window
 group Membership
-about n6 has joined as a learner and is to replace n5. The new members take a slot like any other entry, and govern α slots later. Commands go on in the slots between.
-try Watch the slot from which the new members govern, and who votes below and above it.
-try Ask for a second change before the first governs: it is refused (M7).
+about n6 has joined as a learner and will replace n5. A membership change in slot i takes effect at slot i + α. Commands continue in the slots between.
+try Find the slot at which the new membership takes effect, and compare the voters before and after it.
+try Request a second change before the first takes effect. The leader rejects it (rule M7).
 cluster 5 seed=8 clients=4 think=0 window=6 alpha=6
 timeout n1
 run until leader n1
@@ -35,11 +35,11 @@ expect leader and learner n6
 
   // (rule M6) The new configuration excludes the leader.
   'leader-leaves': `
-title The leader is removed
+title Removing the leader
 group Membership
-about The leader n1 is asked to leave. It leads until the remaining members have applied the new configuration. Then it stops leading.
-try Watch n1 lead slots that it has no vote in.
-try Cut n1 off before it hands over: the others elect one of themselves after a time-out.
+about A membership change removes the leader, n1. n1 keeps leading until the remaining members have applied the new configuration, and then steps down.
+try Watch n1 propose in slots in which it has no vote.
+try Isolate n1 before it hands over. The other nodes elect a new leader after a timeout.
 cluster n1 n2 n3 n4 seed=3 clients=2 think=10ms
 timeout n1
 run until leader n1

@@ -3,9 +3,9 @@ export const RAFT_SCENARIOS = {
   'raft-figure-7': `
 title Raft repairs six different logs
 group Raft
-about These are the logs of figure 7 of the Raft paper. n1 starts the election of term 8, and then makes every log equal to its own.
-try Find out why n4 and n5 refuse their votes.
-try Crash n1 and let n5 start an election: its entries of term 7 then survive.
+about These are the logs of Figure 7 of the Raft paper. n1 starts the election for term 8, and then makes every log match its own.
+try Find out why n4 and n5 do not vote for n1.
+try Crash n1 and start an election on n5. Its entries from term 7 then survive.
 cluster 7 exact protocol=raft timeout=1s client-timeout=10s window=16
 # Term 1: three entries everywhere.
 timeout n1
@@ -79,9 +79,9 @@ expect candidate n1
   'raft-figure-8': `
 title Raft loses a committed entry
 group Raft
-about Figure 8 of the Raft paper, with rule RC2 off. n1 has committed x=2 of an earlier term because three servers store it. Now n5 asks for votes, with x=3 at the same index.
-try Watch n2 and n3 vote for n5: its last entry has the higher term.
-try Go back before n1 crashes, and let it commit a new command. Then n5 cannot win.
+about Figure 8 of the Raft paper, with rule RC2 disabled. n1 has committed x=2 from an earlier term because three servers store it. n5 now requests votes, with x=3 at the same index.
+try Watch n2 and n3 vote for n5, because its last entry has a higher term.
+try Go back to before n1 crashes, and let n1 commit a new command. n5 then cannot win.
 cluster 5 exact protocol=raft timeout=1s client-timeout=10s break=commit-earlier-terms
 # (a) n1 leads in term 2. Its entry at index 2 reaches only n2.
 timeout n2
@@ -118,11 +118,11 @@ expect candidate n5
 
   // Rules RM3, RM6, RM7: joint consensus.
   'raft-joint': `
-title Raft replaces two servers at once
+title Raft joint consensus
 group Raft
-about n4 and n5 replace n1 and n2. They catch up first. Then a joint configuration needs a majority of the old members and of the new ones. At the end n1 hands over.
-try Crash n1 when the joint configuration is committed: the next leader completes the change.
-try Crash n4 and n5 just after n1 appends the joint configuration: three servers are up, but nothing is committed.
+about In this reconfiguration, n4 and n5 catch up and then replace n1 and n2. The joint configuration needs a majority of both the old and the new members. Finally, n1 hands over the leadership.
+try Crash n1 once the joint configuration is committed. The next leader completes the change.
+try Crash n4 and n5 just after n1 appends the joint configuration. Three servers are up, but nothing is committed.
 cluster 3 protocol=raft seed=3 clients=2 think=10ms
 timeout n1
 run until leader n1
@@ -135,11 +135,11 @@ expect leader n1
 
   // Rules RT1, RT2: a leadership transfer.
   'raft-transfer': `
-title Raft transfers the leadership
+title Raft leadership transfer
 group Raft
-about n1 is asked to let n3 lead. It brings the log of n3 up to date and sends TimeoutNow. Nobody waits for a time-out.
-try Drop the TimeoutNow: n1 gives up after one election time-out and goes on.
-try Set the preferred leader to 1: the leadership comes back.
+about n1 transfers the leadership to n3. It brings n3’s log up to date and sends TimeoutNow, so no node waits for an election timeout.
+try Drop the TimeoutNow. n1 aborts the transfer after one election timeout and keeps leading.
+try Set the preferred leader to n1. The leadership then returns to n1.
 cluster 3 protocol=raft seed=3 clients=2 think=10ms
 timeout n1
 run until leader n1

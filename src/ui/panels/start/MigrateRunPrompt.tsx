@@ -15,9 +15,9 @@ export function MigrateRunPrompt({ version }: { readonly version: number }) {
   return (
     <>
       <p className="migrate-intro">
-        This run uses engine {version}, so that it replays unchanged, including that engine’s known faults.
-        {isFrozenEngine(version) && ' Newer rules and tools need the current engine.'} On engine {ENGINE_VERSION}, the same inputs may lead
-        to other events. The original stays in My runs.
+        This run uses engine {version} so that it replays unchanged, including that engine’s known bugs.
+        {isFrozenEngine(version) && ' Newer rules and tools need the current engine.'} On engine {ENGINE_VERSION}, the same inputs may
+        produce different events. The original run stays in My runs.
       </p>
       <Button disabled={migrating} onClick={() => void migrate()}>
         {migrating ? 'Replaying…' : `Replay on engine ${ENGINE_VERSION} as a new run`}

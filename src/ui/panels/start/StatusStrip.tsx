@@ -1,5 +1,5 @@
 // Status bar below the cluster diagram: describes the current state and suggests one action. Suggestions can be dismissed, and restored
-// from the Panels menu.
+// in the “Theme and panels” dialog.
 import { useState } from 'react';
 import { Lightbulb, X } from 'lucide-react';
 import * as actions from '../../state/actions.ts';
@@ -67,8 +67,8 @@ function SuggestionHint() {
       </Button>
       <ToolButton
         icon={X}
-        label="Put suggestions away"
-        tooltip="Put suggestions away; the Panels menu brings them back"
+        label="Hide suggestions"
+        tooltip="Hide suggestions. You can turn them on again under Setup, Theme and panels."
         onClick={hideSuggestions}
       />
     </div>

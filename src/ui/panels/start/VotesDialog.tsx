@@ -18,9 +18,9 @@ import './votes.css';
 
 const SIZES = [3, 5, 7];
 const COLUMNS: readonly { readonly field: keyof AcceptorStateRow; readonly name: string; readonly example: string }[] = [
-  { field: 'promised', name: 'Promised', example: '3.n1' },
-  { field: 'ballot', name: 'Voted in', example: '3.n1' },
-  { field: 'value', name: 'For', example: 'x' },
+  { field: 'promised', name: 'Promised ballot', example: '3.n1' },
+  { field: 'ballot', name: 'Vote ballot', example: '3.n1' },
+  { field: 'value', name: 'Vote value', example: 'x' },
 ];
 
 export function VotesDialog({ onClose }: { readonly onClose: () => void }) {
@@ -40,7 +40,7 @@ export function VotesDialog({ onClose }: { readonly onClose: () => void }) {
       open
       onClose={onClose}
       title="Start from a table of votes"
-      text="What each node has on its disk for slot 1. A ballot is a round and a node: 3.n1. Leave out what a node does not hold."
+      text="Enter each node’s promise and vote for slot 1. Write a ballot as a round and a node, such as 3.n1. Leave a field empty if the node has no promise or no vote."
       actions={
         <>
           <Button variant="quiet" onClick={() => setRows(EXAMPLE_ACCEPTOR_ROWS)}>

@@ -1,64 +1,62 @@
-// Lists the built-in scenarios by group. The open scenario is marked and shows its suggested experiments.
-import { Suspense, useState } from 'react';
+// Lists the built-in scenarios by group. Only search results and the open scenario show their descriptions, to keep the list short.
+import { useState } from 'react';
 import { Play, RotateCcw, SlidersHorizontal, Table2 } from 'lucide-react';
+import { pluralize } from '../../../base/format.ts';
 import { BUILT_IN_SCENARIOS, type BuiltInScenario } from '../../../core/scenario/worlds.ts';
 import { openScenarioPaused, startPlayback } from '../../state/actions.ts';
-import { useUiState } from '../../state/ui-state.ts';
+import { openDialog, openDrawer } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { TextField } from '../../kit/Field.tsx';
 import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
+import { Status } from '../../kit/Status.tsx';
 import { filterBuiltInScenarios, groupBuiltInScenarios } from './find-worlds.ts';
-import { lazyComponent } from '../../kit/lazy-component.ts';
 import './start.css';
-
-const VotesDialog = lazyComponent(async () => (await import('./VotesDialog.tsx')).VotesDialog);
 
 export function WorldsDrawer() {
   const [search, setSearch] = useState('');
-  const [votesDialogOpen, setVotesDialogOpen] = useState(false);
   const title = useRunState((s) => s.run?.title ?? '');
   const found = filterBuiltInScenarios(BUILT_IN_SCENARIOS, search);
+  const isSearching = search.trim() !== '';
+  const sections = isSearching && found.length > 0 ? [{ group: 'Best matches', worlds: found }] : groupBuiltInScenarios(found);
   return (
     <div className="worlds">
       <div className="worlds-head">
         <TextField
-          label="Search the worlds"
+          label="Search scenarios"
           bare
-          placeholder={`Search ${BUILT_IN_SCENARIOS.length} worlds`}
+          placeholder={`Search ${BUILT_IN_SCENARIOS.length} scenarios`}
           value={search}
           onChange={(e) => setSearch(e.target.value)}
         />
-        <Button icon={SlidersHorizontal} tooltip="A world of your own: nodes, network, disks, clients" onClick={openSettings}>
+        <Button icon={SlidersHorizontal} tooltip="Set up your own cluster, network, disks and clients" onClick={() => openDrawer('cluster')}>
           New
         </Button>
       </div>
-      <Button size="sm" variant="quiet" icon={Table2} onClick={() => setVotesDialogOpen(true)}>
+      <Button size="sm" variant="quiet" icon={Table2} onClick={() => openDialog('votes')}>
         Start from a table of votes
       </Button>
-      {votesDialogOpen && (
-        <Suspense fallback={null}>
-          <VotesDialog onClose={() => setVotesDialogOpen(false)} />
-        </Suspense>
-      )}
       {found.length === 0 && (
         <EmptyState
-          title="No world has these words"
-          text="Titles, descriptions and groups are searched."
+          title="No matching scenarios"
+          text="Try fewer words, or a term such as failover, fsync or snapshot."
           action={
             <Button size="sm" onClick={() => setSearch('')}>
-              Show all worlds
+              Show all scenarios
             </Button>
           }
         />
       )}
-      {groupBuiltInScenarios(found).map(({ group, worlds }) => (
+      <Status className="unseen" skipInitial>
+        {pluralize(found.length, 'scenario')}
+      </Status>
+      {sections.map(({ group, worlds }) => (
         <section key={group} aria-label={group}>
           <h3 className="worlds-group">{group}</h3>
-          <ul className="kit-stack">
+          <ul>
             {worlds.map((world) => (
-              <WorldCard key={world.id} world={world} current={world.title === title} />
+              <ScenarioRow key={world.id} world={world} current={world.title === title} showDescription={isSearching} />
             ))}
           </ul>
         </section>
@@ -67,19 +65,32 @@ export function WorldsDrawer() {
   );
 }
 
-function WorldCard({ world, current }: { readonly world: BuiltInScenario; readonly current: boolean }) {
+interface ScenarioRowProps {
+  readonly world: BuiltInScenario;
+  readonly current: boolean;
+  readonly showDescription: boolean;
+}
+
+function ScenarioRow({ world, current, showDescription }: ScenarioRowProps) {
   const open = async (): Promise<void> => {
     const opened = await openScenarioPaused(world.title, world.text);
     if (opened.ok) closeDrawerOnPhone();
   };
+  const isExpanded = current || showDescription;
   return (
     <li className="kit-list-card world" data-current={current || undefined}>
-      <button type="button" className="kit-list-card-button world-open" aria-current={current} onClick={() => void open()}>
+      <button
+        type="button"
+        className="kit-list-card-button world-open"
+        aria-current={current}
+        title={isExpanded ? undefined : world.about}
+        onClick={() => void open()}
+      >
         <span className="kit-list-card-title">
-          {world.title}
-          {current && <span className="kit-current-badge">here</span>}
+          <span>{world.title}</span>
+          {current && <span className="kit-current-badge">open</span>}
         </span>
-        <span className="world-about">{world.about}</span>
+        {isExpanded && <span className="world-about">{world.about}</span>}
       </button>
       {current && <WorldSuggestions world={world} onRestart={() => void open()} />}
     </li>
@@ -92,7 +103,7 @@ function WorldSuggestions({ world, onRestart }: { readonly world: BuiltInScenari
     <div className="kit-stack world-tries">
       {world.tries.length > 0 && (
         <>
-          <h4>To try</h4>
+          <h4>Things to try</h4>
           <ol>
             {world.tries.map((t) => (
               <li key={t}>{t}</li>
@@ -103,19 +114,13 @@ function WorldSuggestions({ world, onRestart }: { readonly world: BuiltInScenari
       <div className="world-acts">
         {!playing && (
           <Button size="sm" variant="primary" icon={Play} keys="play" onClick={() => void startPlayback()}>
-            Play it
+            Play the run
           </Button>
         )}
         <Button size="sm" icon={RotateCcw} onClick={onRestart}>
-          Begin it again
+          Start over
         </Button>
       </div>
     </div>
   );
-}
-
-function openSettings(): void {
-  useUiState.setState((c) => {
-    c.drawer = 'cluster';
-  });
 }

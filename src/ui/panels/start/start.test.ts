@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { BUILT_IN_SCENARIOS } from '../../../core/scenario/worlds.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
@@ -37,7 +38,7 @@ const run = (marks: readonly string[] = [], overrides: Partial<RunViewModel> = {
 describe('the status description', () => {
   it('describes the event while paused, and the cluster state while playing', () => {
     expect(formatSimulationStatus(frame(), false)).toBe('n2 votes.');
-    expect(formatSimulationStatus(frame(), true)).toBe('n1 leads in ballot 1.n1. Each command takes a majority of synced votes.');
+    expect(formatSimulationStatus(frame(), true)).toBe('n1 leads in ballot 1.n1. A command commits once a majority has it on disk.');
   });
   it('names the candidate and its promise count', () => {
     const nodes = [
@@ -47,30 +48,30 @@ describe('the status description', () => {
       node(4),
       node(5),
     ];
-    expect(formatSimulationStatus(frame({ leader: null, nodes }), true)).toBe('n2 asks for promises in ballot 2.n2: 2 of 3. n1 is down.');
+    expect(formatSimulationStatus(frame({ leader: null, nodes }), true)).toBe('n2 is collecting promises for ballot 2.n2 (2 of 3). n1 is down.');
   });
   it('explains an election that only the user can start', () => {
     const lazyElection = { leader: null, config: { ...DEFAULT_CONFIG, election: 'lazy' as const, clients: 0 } };
-    expect(formatSimulationStatus(frame(lazyElection), true)).toBe('Nobody leads: a request will start an election.');
+    expect(formatSimulationStatus(frame(lazyElection), true)).toBe('There is no leader. The next request will start an election.');
     expect(suggestNextAction(frame(lazyElection), run(), true)?.act).toEqual({ kind: 'campaign', node: 1 });
   });
   it('reports that there is no majority', () => {
     const nodes = [node(1, { status: 'crashed' }), node(2, { status: 'crashed' }), node(3, { status: 'damaged' }), node(4), node(5)];
     expect(formatSimulationStatus(frame({ leader: null, nodes }), true)).toBe(
-      'n1, n2 and n3 are down. 3 of 5 are needed: nothing can be chosen.',
+      'n1, n2 and n3 are down. A quorum needs 3 of 5 nodes, so nothing can be chosen.',
     );
   });
   it('counts current members instead of all nodes', () => {
     const nodes = [node(1, { status: 'crashed' }), node(2, { status: 'crashed' }), node(3), node(4), node(5)];
     const members = [1, 2, 3];
     expect(formatSimulationStatus(frame({ leader: null, nodes, members }), true)).toBe(
-      'n1 and n2 are down. 2 of 3 are needed: nothing can be chosen.',
+      'n1 and n2 are down. A quorum needs 2 of 3 nodes, so nothing can be chosen.',
     );
     expect(suggestNextAction(frame({ leader: null, nodes, members }), run(), true)?.act).toEqual({ kind: 'restart', node: 1 });
   });
   it('reports the position of a gap in the log', () => {
     expect(formatSimulationStatus(frame({ log: { gaps: [14], last: 15, commitIndex: 13 } as never }), true)).toBe(
-      'n1 leads in ballot 1.n1. Slot 14 is open below one that is chosen.',
+      'n1 leads in ballot 1.n1. The log has a gap at slot 14.',
     );
   });
 });
@@ -117,13 +118,34 @@ describe('the suggestion', () => {
   });
 });
 
-describe('the built-in worlds', () => {
+describe('the built-in scenarios', () => {
   const world = (title: string, group: string) => ({ id: title, title, group, about: `About ${title}.`, tries: ['Crash n1.'], text: '' });
   const worlds = [world('A slow disk', 'Disks'), world('Duel', 'Leaders'), world('Torn', 'Disks')];
   it('match when any of their fields contain all search words', () => {
     expect(filterBuiltInScenarios(worlds, '').length).toBe(3);
     expect(filterBuiltInScenarios(worlds, 'disk CRASH').map((w) => w.title)).toEqual(['A slow disk', 'Torn']);
     expect(filterBuiltInScenarios(worlds, 'nothing')).toEqual([]);
+  });
+  it.each([
+    ['failover', /^(failover|leader-dies)$/],
+    ['fsync', /^(slow-disk|sync-bottleneck)$/],
+    ['snapshot', /^(narrow-link|slow-follower)$/],
+    ['install', /^(narrow-link|slow-follower)$/],
+    ['InstallSnapshot', /^(narrow-link|slow-follower)$/],
+    ['split-brain', /^minority$/],
+    ['livelock', /^duelling$/],
+    ['dueling', /^duelling$/],
+    ['duelling', /^duelling$/],
+    ['linearizability', /^read-asks-nobody$/],
+    ['reconfiguration', /^members-/],
+    ['compaction', /^slow-follower$/],
+    ['noop', /^(failover|lost-accept|leader-dies)$/],
+    ['prevote', /^chain$/],
+    ['WAL', /^(torn-tail|sync-bottleneck|recovery)$/],
+    ['exactly once', /retr/],
+    ['gc pause', /^paused$/],
+  ])('rank a relevant scenario first for “%s”', (query, id) => {
+    expect(filterBuiltInScenarios(BUILT_IN_SCENARIOS, query)[0]?.id).toMatch(id);
   });
   it('are grouped', () => {
     expect(groupBuiltInScenarios(worlds).map((g) => [g.group, g.worlds.length])).toEqual([

@@ -29,8 +29,8 @@ export function suggestNextAction(frame: Frame, run: RunHistory, live: boolean):
 
 const INSPECT_VIOLATION: NextActionSuggestion = {
   act: { kind: 'checks' },
-  label: 'Compare the two facts',
-  says: 'Which rule does not hold, at which nodes, and what disagrees.',
+  label: 'Inspect the violation',
+  says: 'See which invariant is violated, and on which nodes.',
 };
 
 /** If the cluster has a fault, suggests watching the consequences and then repairing the fault. */
@@ -42,7 +42,7 @@ function suggestRepair(frame: Frame): NextActionSuggestion | null {
     return {
       act: { kind: 'deliver', flight: waiting.id },
       label: `Deliver ${waiting.label}`,
-      says: `It waits at ${formatAddress(waiting.to)}. Messages go in when you say so, in any order.`,
+      says: `This message is waiting at ${formatAddress(waiting.to)}. You can deliver messages in any order.`,
     };
   // Rules E3, E4: lazy and basic election modes never start on a timeout. Suggest a node that can exceed all promised ballots.
   const electable = members
@@ -58,18 +58,18 @@ function suggestRepair(frame: Frame): NextActionSuggestion | null {
   if (canElect)
     return {
       act: { kind: 'hurry' },
-      label: 'Hurry to the election',
-      says: 'Without a leader, the first node whose time-out ends starts an election.',
+      label: 'Skip to the election',
+      says: 'The first follower to time out starts an election.',
       keys: 'hurry',
     };
   if (frame.cuts.length > 0)
-    return { act: { kind: 'heal' }, label: 'Mend every link', says: 'Watch the side that was cut off catch up.', keys: 'heal' };
+    return { act: { kind: 'heal' }, label: 'Heal the network', says: 'Watch the isolated nodes catch up.', keys: 'heal' };
   // Check cluster members first, because a removed node does not need to be restarted.
   const out = [...members, ...frame.nodes].find((n) => n.status === 'crashed' || n.status === 'damaged');
   if (out !== undefined) return suggestRecovery(out);
   const paused = frame.nodes.find((n) => n.status === 'paused');
   if (paused !== undefined)
-    return { act: { kind: 'resume', node: paused.id }, label: `Resume n${paused.id}`, says: 'What waited for it is handled now, late.' };
+    return { act: { kind: 'resume', node: paused.id }, label: `Resume n${paused.id}`, says: 'The node handles the messages that arrived during the pause.' };
   return null;
 }
 
@@ -84,18 +84,18 @@ function suggestRecovery(node: NodeViewModel): NextActionSuggestion {
     return {
       act: { kind: 'free', node: id },
       label: `Free n${id}’s disk`,
-      says: 'Its writes succeed again, and it comes back with what its disk holds.',
+      says: 'The node can write again, and recovers from its disk.',
     };
   if (status === 'damaged')
     return {
       act: { kind: 'cluster' },
       label: `Replace n${id}`,
-      says: `Its disk cannot be trusted (${protocolUiTextsOf(node).rules.lostDisk}): under Members another node takes its place.`,
+      says: `The node’s disk cannot be trusted (rule ${protocolUiTextsOf(node).rules.lostDisk}). Replace the node under Members.`,
     };
   return {
     act: { kind: 'restart', node: id },
     label: `Restart n${id}`,
-    says: 'It comes back with what its disk had synced, and catches up.',
+    says: 'The node recovers its synced records and catches up.',
   };
 }
 
@@ -110,31 +110,31 @@ function suggestUntried(frame: Frame, run: RunHistory): NextActionSuggestion {
       label: 'Crash the leader',
       says:
         getActiveMembership(frame).members.length > getActiveMembership(frame).quorum
-          ? 'Another takes over, and finishes what was begun.'
-          : 'Nobody can take over: the cluster stands still until it is back.',
+          ? 'Another node takes over and completes the unfinished entries.'
+          : 'The other nodes are not a quorum, so the cluster stalls until the leader restarts.',
       keys: 'crashLeader',
     };
   if (leader !== null && !seen('cut'))
     return {
       act: { kind: 'isolate', node: leader.node },
-      label: 'Cut the leader off',
-      says: `It goes on believing that it leads. Nothing that it proposes is ${t.chosen}.`,
+      label: 'Isolate the leader',
+      says: `The node still acts as the leader, but its new entries cannot be ${t.chosen}.`,
     };
   if (!seen('input') && frame.config.nodeSyncMicros.every((m) => m === null))
-    return { act: { kind: 'disks' }, label: 'Slow a disk', says: `A ${t.vote} counts only once it is synced: see who waits for whom.` };
+    return { act: { kind: 'disks' }, label: 'Slow down a disk', says: 'Nodes reply only after the fsync. See how that affects the commit latency.' };
   if (frame.clients.every((c) => c.name !== 'you' || c.sequence === 0))
     return { act: { kind: 'command' }, label: 'Send a command', says: 'Follow your own command from request to reply.', keys: 'command' };
-  return { act: { kind: 'worlds' }, label: 'Another world', says: 'Each begins where something is about to happen.', keys: 'worlds' };
+  return { act: { kind: 'worlds' }, label: 'Open another scenario', says: 'Each scenario starts just before an interesting event.', keys: 'worlds' };
 }
 
 function suggestForPast(frame: Frame): NextActionSuggestion {
   const { leader } = frame;
   if (leader === null)
-    return { act: { kind: 'tip' }, label: 'Return to now', says: 'Shown is the past. Acting here would begin a new branch.', keys: 'tip' };
+    return { act: { kind: 'tip' }, label: 'Return to now', says: 'You are viewing the past. An action here starts a new branch.', keys: 'tip' };
   return {
     act: { kind: 'crash', node: leader.node },
     label: 'Crash the leader here',
-    says: 'From here on it happens differently. What you know stays as a branch.',
+    says: 'This starts a new branch and keeps the original history.',
     keys: 'crashLeader',
   };
 }

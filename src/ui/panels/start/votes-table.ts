@@ -22,8 +22,8 @@ export const EXAMPLE_ACCEPTOR_ROWS: readonly AcceptorStateRow[] = [
 
 const HEADER_LINES = [
   'title Votes from a table',
-  'about The disks held these promises and votes when the run began. Nobody leads; start an election on a node, and see what it must propose.',
-  'try Select a node and start an election there: which votes do its promises report?',
+  'about The run starts with these promises and votes on disk, and without a leader. Start an election to see which value the new leader must propose.',
+  'try Start an election on a node, and see which votes the promises report.',
 ];
 
 /** Builds a scenario with no automatic elections and no client load, so that the user drives everything. */
