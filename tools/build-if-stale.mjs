@@ -8,6 +8,7 @@ const SOURCES = [
   'src',
   'public',
   'tools',
+  'docs/guide',
   'docs/reference/lessons.md',
   'index.html',
   'vite.config.ts',

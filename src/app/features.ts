@@ -14,6 +14,7 @@ import { practiceManifest } from '../features/practice/feature.ts';
 import { storedRunsManifest } from '../features/runs/feature.ts';
 import { randomSearchManifest } from '../features/search/feature.ts';
 import { sweepManifest } from '../features/sweep/feature.ts';
+import { userGuideManifest } from '../features/user-guide/feature.ts';
 import { whatIfManifest } from '../features/what-if/feature.ts';
 import { registerFeatures, featureRegistry, listFeatureHooks } from '../ui/state/feature-registry.ts';
 import { closeDrawer, useUiState } from '../ui/state/ui-state.ts';
@@ -44,6 +45,7 @@ const FEATURES = [
   exportManifest,
   importLogManifest,
   paletteManifest,
+  userGuideManifest,
 ] as const;
 
 const BUILT_IN_COMMANDS = {

@@ -54,6 +54,9 @@ const EXEMPT_VIEWS: readonly (DrawerName | DialogName)[] = [
   'handouts',
   'worlds',
   'votes',
+  // The palette and the user guide cover both protocols.
+  'palette',
+  'user-guide',
   // Views that compare Multi-Paxos with Raft.
   'compare',
   'raft',

@@ -26,7 +26,7 @@ export const isVoidElement = ({ tag }: MarkupElement): boolean => tag === 'br' |
 /** Parses block Markdown, such as a lesson's prose and answer feedback. */
 export function parseBlockMarkdown(markdown: string): readonly MarkupNode[] {
   try {
-    return convertAll(parseBlockTokens(markdown));
+    return tokensToMarkup(parseBlockTokens(markdown));
   } catch (error) {
     if (error instanceof MarkdownLimitError) return [element('pre', [markdown])];
     throw error;
@@ -38,18 +38,22 @@ export function parseInlineMarkdown(markdown: string): readonly MarkupNode[] {
   const [text = '', ...definitions] = markdown.split('\n\n');
   const references: LinkDefinitions = {};
   for (const definition of definitions) parseBlockTokens(definition, references);
-  return convertAll(parseInlineTokens(text, references));
+  return tokensToMarkup(parseInlineTokens(text, references));
 }
 
 function element(tag: MarkupElement['tag'], children: readonly MarkupNode[], attributes: MarkupElement['attributes'] = {}): MarkupElement {
   return { tag, attributes, children };
 }
 
-const convertAll = (nodes: readonly MarkdownTokenNode[]): readonly MarkupNode[] => nodes.flatMap(convert).filter((node) => node !== '');
+type LinkFilter = (href: string) => boolean;
 
-function convert(node: MarkdownTokenNode): MarkupNode | readonly MarkupNode[] {
+/** Converts parsed Markdown. Only external links and those that `isAppLink` accepts stay links. */
+export const tokensToMarkup = (nodes: readonly MarkdownTokenNode[], isAppLink: LinkFilter = () => false): readonly MarkupNode[] =>
+  nodes.flatMap((node) => convert(node, isAppLink)).filter((node) => node !== '');
+
+function convert(node: MarkdownTokenNode, isAppLink: LinkFilter): MarkupNode | readonly MarkupNode[] {
   const { token } = node;
-  const children = convertAll(node.children);
+  const children = tokensToMarkup(node.children, isAppLink);
   const attribute = (name: string): string => String(token.attrGet(name) ?? '');
   switch (token.type) {
     case 'text':
@@ -65,9 +69,9 @@ function convert(node: MarkdownTokenNode): MarkupNode | readonly MarkupNode[] {
     case 'code_block':
       return element('pre', [element('code', [token.content.replace(/\n$/, '')])]);
     case 'link_open':
-      return link(attribute('href'), children);
+      return isAppLink(attribute('href')) ? element('a', children, { href: attribute('href') }) : link(attribute('href'), children);
     case 'image':
-      return image(attribute('src'), textOf(children));
+      return image(attribute('src'), markupToPlainText(children));
     case 'heading_open':
       // Start at h3, because h1 and h2 are reserved for the lesson title and its section titles.
       return element(token.tag <= 'h3' ? 'h3' : 'h4', children);
@@ -118,15 +122,15 @@ export const withoutLinks = (nodes: readonly MarkupNode[]): readonly MarkupNode[
     return node.tag === 'a' ? node.children : { ...node, children: withoutLinks(node.children) };
   });
 
-export const inlineToPlainText = (markdown: string): string => textOf(parseInlineMarkdown(markdown)).replaceAll('\n', ' ');
+export const inlineToPlainText = (markdown: string): string => markupToPlainText(parseInlineMarkdown(markdown)).replaceAll('\n', ' ');
 
 /** Block Markdown as plain text, with a line for each paragraph, list item and table row. */
-export const blocksToPlainText = (markdown: string): string => textOf(parseBlockMarkdown(markdown));
+export const blocksToPlainText = (markdown: string): string => markupToPlainText(parseBlockMarkdown(markdown));
 
 const BLOCK_TAGS: readonly MarkupElement['tag'][] = ['p', 'ul', 'ol', 'pre', 'blockquote', 'table', 'tbody', 'tr', 'h3', 'h4', 'hr'];
 const isBlock = (node: MarkupNode | undefined): boolean => typeof node === 'object' && BLOCK_TAGS.includes(node.tag);
 
-const textOf = (nodes: readonly MarkupNode[]): string =>
+export const markupToPlainText = (nodes: readonly MarkupNode[]): string =>
   nodes.map((node, i) => (i > 0 && (isBlock(node) || isBlock(nodes[i - 1])) ? '\n' : '') + nodeText(node)).join('');
 
 function nodeText(node: MarkupNode): string {
@@ -135,7 +139,7 @@ function nodeText(node: MarkupNode): string {
   if (tag === 'br') return '\n';
   if (tag === 'img') return imageLabel(attributes.alt!);
   if (tag === 'tr') return children.map(nodeText).join(' | ');
-  if (tag !== 'ul' && tag !== 'ol') return textOf(children);
+  if (tag !== 'ul' && tag !== 'ol') return markupToPlainText(children);
   const marker = (i: number): string => (tag === 'ul' ? '•' : `${Number(attributes.start ?? 1) + i}.`);
   return children.map((item, i) => `${marker(i)} ${nodeText(item).replaceAll('\n', '\n  ')}`).join('\n');
 }

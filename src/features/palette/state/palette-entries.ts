@@ -1,57 +1,51 @@
 // Collects everything that the command palette can find.
+import { markupToPlainText } from '../../../core/markdown/markup.ts';
 import { BUILT_IN_SCENARIOS } from '../../../core/scenario/worlds.ts';
-import type { Searchable } from '../../../core/text-search/rank-matches.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { toSearchableScenario } from '../../../ui/panels/start/find-worlds.ts';
 import { openScenarioPaused } from '../../../ui/state/actions.ts';
-import { resolveAppCommandText, runCommand } from '../../../ui/state/commands.ts';
+import { getCommand, listMenuSections, resolveAppCommandText, runCommand, TASK_MENUS } from '../../../ui/state/commands.ts';
 import { featureRegistry, type CommandId } from '../../../ui/state/feature-registry.ts';
 import { currentProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { openDrawer } from '../../../ui/state/ui-state.ts';
 import { LESSONS } from '../../lessons/model/index.ts';
 import { LESSON_TEXTS } from '../../lessons/model/texts.ts';
 import { resumeLesson } from '../../lessons/state/player.ts';
-
-export interface PaletteEntry extends Searchable {
-  /** Unique among the entries of one kind. */
-  readonly id: string;
-  readonly kind: 'Command' | 'Panel' | 'Setting' | 'Scenario' | 'Lesson' | 'Glossary' | 'Guide';
-  /** The command whose keyboard shortcut the entry shows. */
-  readonly command?: CommandId;
-  readonly disabled?: boolean;
-  readonly run: () => void;
-}
+import { GLOSSARY_PAGE_ID, GUIDE_PAGES } from '../../user-guide/model/guide-pages.ts';
+import { openUserGuide } from '../../user-guide/state/guide-location.ts';
+import type { PaletteEntry } from './palette-entry.ts';
+import { listSettingEntries } from './setting-entries.ts';
 
 /** Commands that only make sense as key presses. */
 const KEYBOARD_ONLY_COMMANDS: readonly CommandId[] = ['palette', 'clear', 'panels'];
 
 /** Lists the entries for the open run. Among equally good matches, earlier entries rank first. */
 export const listPaletteEntries = (): readonly PaletteEntry[] => [
-  ...listDrawerEntries(),
   ...listCommandEntries(),
+  ...listSettingEntries(),
   ...listScenarioEntries(),
   ...listLessonEntries(),
+  ...listGuideEntries(),
 ];
 
+/** Lists the commands of the task menus first, in menu order. Every drawer has such a command. */
 function listCommandEntries(): readonly PaletteEntry[] {
   const texts = currentProtocolTexts();
-  return [...featureRegistry.commands]
+  const inMenus = TASK_MENUS.flatMap((name) => listMenuSections(name).flat());
+  return [...new Set([...inMenus, ...featureRegistry.commands.keys()])]
+    .map((id) => [id, getCommand(id)] as const)
     .filter(([id, { shortcut }]) => !KEYBOARD_ONLY_COMMANDS.includes(id) && shortcut?.key.endsWith('1-9') !== true)
-    .map(([id, { label, tooltip = '', shortcut, isEnabled }]) => ({
+    .map(([id, { label, tooltip = '', shortcut, menu, isEnabled }]) => ({
       id,
       kind: 'Command',
-      title: resolveAppCommandText(shortcut?.description ?? label, texts),
-      keywords: label,
+      title: menu === undefined ? resolveAppCommandText(shortcut?.description ?? label, texts) : label,
+      keywords: `${label} ${menu?.name ?? ''}`,
       description: resolveAppCommandText(tooltip, texts),
       command: id,
       disabled: isEnabled?.(useRunState.getState()) === false,
       run: () => runCommand(id),
     }));
 }
-
-const listDrawerEntries = (): readonly PaletteEntry[] =>
-  [...featureRegistry.drawers].map(([id, { title }]) => ({ id, kind: 'Panel', title, run: () => openDrawer(id) }));
 
 const listScenarioEntries = (): readonly PaletteEntry[] =>
   BUILT_IN_SCENARIOS.map((scenario) => ({
@@ -71,3 +65,16 @@ const listLessonEntries = (): readonly PaletteEntry[] =>
     details: LESSON_TEXTS[lesson.id] ?? '',
     run: () => void resumeLesson(lesson),
   }));
+
+/** Lists each glossary term and each section of the user guide. */
+const listGuideEntries = (): readonly PaletteEntry[] =>
+  GUIDE_PAGES.flatMap((page) =>
+    page.sections.map(({ heading, anchor, body, level }): PaletteEntry => {
+      const id = `${page.id}/${anchor}`;
+      const text = markupToPlainText(body);
+      const run = (): void => openUserGuide(id);
+      return page.id === GLOSSARY_PAGE_ID && level > 1
+        ? { id, kind: 'Glossary', title: heading, description: text, run }
+        : { id, kind: 'Guide', title: heading, description: level > 1 ? page.title : '', details: text, run };
+    }),
+  );

@@ -30,7 +30,11 @@ export function WorldsDrawer() {
           value={search}
           onChange={(e) => setSearch(e.target.value)}
         />
-        <Button icon={SlidersHorizontal} tooltip="Set up your own cluster, network, disks and clients" onClick={() => openDrawer('cluster')}>
+        <Button
+          icon={SlidersHorizontal}
+          tooltip="Set up your own cluster, network, disks and clients"
+          onClick={() => openDrawer('cluster')}
+        >
           New
         </Button>
       </div>

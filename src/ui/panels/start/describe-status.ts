@@ -59,9 +59,7 @@ function describeLeader(frame: Frame): string {
 function describeGaps({ log, config }: Frame): string {
   const t = protocolUiTextsOf(config);
   const [first, second] = log.gaps;
-  return second === undefined
-    ? `The log has a gap at ${t.slot} ${first}.`
-    : `The log has ${log.gaps.length} gaps.`;
+  return second === undefined ? `The log has a gap at ${t.slot} ${first}.` : `The log has ${log.gaps.length} gaps.`;
 }
 
 function describeWorkload({ log, clients, config }: Frame): string {

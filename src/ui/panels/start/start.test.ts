@@ -48,7 +48,9 @@ describe('the status description', () => {
       node(4),
       node(5),
     ];
-    expect(formatSimulationStatus(frame({ leader: null, nodes }), true)).toBe('n2 is collecting promises for ballot 2.n2 (2 of 3). n1 is down.');
+    expect(formatSimulationStatus(frame({ leader: null, nodes }), true)).toBe(
+      'n2 is collecting promises for ballot 2.n2 (2 of 3). n1 is down.',
+    );
   });
   it('explains an election that only the user can start', () => {
     const lazyElection = { leader: null, config: { ...DEFAULT_CONFIG, election: 'lazy' as const, clients: 0 } };

@@ -69,7 +69,11 @@ function suggestRepair(frame: Frame): NextActionSuggestion | null {
   if (out !== undefined) return suggestRecovery(out);
   const paused = frame.nodes.find((n) => n.status === 'paused');
   if (paused !== undefined)
-    return { act: { kind: 'resume', node: paused.id }, label: `Resume n${paused.id}`, says: 'The node handles the messages that arrived during the pause.' };
+    return {
+      act: { kind: 'resume', node: paused.id },
+      label: `Resume n${paused.id}`,
+      says: 'The node handles the messages that arrived during the pause.',
+    };
   return null;
 }
 
@@ -121,16 +125,30 @@ function suggestUntried(frame: Frame, run: RunHistory): NextActionSuggestion {
       says: `The node still acts as the leader, but its new entries cannot be ${t.chosen}.`,
     };
   if (!seen('input') && frame.config.nodeSyncMicros.every((m) => m === null))
-    return { act: { kind: 'disks' }, label: 'Slow down a disk', says: 'Nodes reply only after the fsync. See how that affects the commit latency.' };
+    return {
+      act: { kind: 'disks' },
+      label: 'Slow down a disk',
+      says: 'Nodes reply only after the fsync. See how that affects the commit latency.',
+    };
   if (frame.clients.every((c) => c.name !== 'you' || c.sequence === 0))
     return { act: { kind: 'command' }, label: 'Send a command', says: 'Follow your own command from request to reply.', keys: 'command' };
-  return { act: { kind: 'worlds' }, label: 'Open another scenario', says: 'Each scenario starts just before an interesting event.', keys: 'worlds' };
+  return {
+    act: { kind: 'worlds' },
+    label: 'Open another scenario',
+    says: 'Each scenario starts just before an interesting event.',
+    keys: 'worlds',
+  };
 }
 
 function suggestForPast(frame: Frame): NextActionSuggestion {
   const { leader } = frame;
   if (leader === null)
-    return { act: { kind: 'tip' }, label: 'Return to now', says: 'You are viewing the past. An action here starts a new branch.', keys: 'tip' };
+    return {
+      act: { kind: 'tip' },
+      label: 'Return to now',
+      says: 'You are viewing the past. An action here starts a new branch.',
+      keys: 'tip',
+    };
   return {
     act: { kind: 'crash', node: leader.node },
     label: 'Crash the leader here',

@@ -1,0 +1,102 @@
+// @vitest-environment happy-dom
+// Tests the command palette with every feature registered.
+import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
+import { afterEach, describe, expect, it } from 'vitest';
+import { rankMatches } from '../core/text-search/rank-matches.ts';
+import { listPaletteEntries } from '../features/palette/state/palette-entries.ts';
+import { featureRegistry } from '../ui/state/feature-registry.ts';
+import { useUiState } from '../ui/state/ui-state.ts';
+import './features.ts';
+import { installShortcuts } from './keyboard.ts';
+import { Dialogs } from './shell/Dialogs.tsx';
+import { Drawer } from './shell/Drawer.tsx';
+
+const ENTRIES = listPaletteEntries();
+const LOADING = { timeout: 20_000 };
+
+describe('the palette’s entries', () => {
+  it.each([
+    ['failover', 'Glossary glossary/failover'],
+    ['failover', 'Command crashLeader'],
+    ['fsync', 'Glossary glossary/fsync'],
+    ['fsync latency', 'Setting syncMicros'],
+    ['snapshot', 'Scenario slow-follower'],
+    ['install', 'Scenario slow-follower'],
+    ['split brain', 'Scenario minority'],
+    ['livelock', 'Scenario duelling'],
+    ['linearizability', 'Scenario read-asks-nobody'],
+    ['linearizability', 'Command invariants'],
+    ['reconfiguration', 'Scenario members-pause'],
+    ['compaction', 'Scenario slow-follower'],
+    ['dueling', 'Scenario duelling'],
+    ['noop', 'Glossary glossary/no-op-paxos'],
+    ['prevote', 'Setting preVote'],
+    ['fuzz', 'Command search'],
+    ['dark mode', 'Command theme'],
+    ['teaching', 'Guide teaching/teaching-with-synod'],
+    ['phantom', 'Lesson phantom'],
+  ])('for “%s” have %s among the first five', (query, expected) => {
+    const first = rankMatches(ENTRIES, query).slice(0, 5);
+    expect(first.map(({ kind, id }) => `${kind} ${id}`)).toContain(expected);
+  });
+
+  it('are unique, and reach every drawer', () => {
+    expect(new Set(ENTRIES.map(({ kind, id }) => `${kind} ${id}`)).size).toBe(ENTRIES.length);
+    const drawers = ENTRIES.map(({ command }) => command && featureRegistry.commands.get(command)?.drawer);
+    expect(drawers).toEqual(expect.arrayContaining([...featureRegistry.drawers.keys()]));
+  });
+});
+
+describe('the palette', { timeout: 60_000 }, () => {
+  afterEach(() => {
+    cleanup();
+    useUiState.setState({ dialog: null, drawer: null });
+  });
+
+  async function searchFor(query: string): Promise<HTMLElement> {
+    render(
+      <>
+        <input aria-label="Another field" />
+        <Drawer />
+        <Dialogs />
+      </>,
+    );
+    const uninstall = installShortcuts();
+    const origin = screen.getByLabelText('Another field');
+    origin.focus();
+    fireEvent.keyDown(origin, { key: 'k', metaKey: true });
+    uninstall();
+    const field = await screen.findByRole('combobox', {}, LOADING);
+    fireEvent.change(field, { target: { value: query } });
+    return field;
+  }
+
+  it('moves the active option with the arrow keys, and wraps around', async () => {
+    const field = await searchFor('livelock');
+    const ids = screen.getAllByRole('option').map(({ id }) => id);
+    const activeAfter = (key: string): string | null => {
+      fireEvent.keyDown(field, { key });
+      return field.getAttribute('aria-activedescendant');
+    };
+    expect(['ArrowDown', 'ArrowUp', 'ArrowUp', 'PageDown'].map(activeAfter)).toEqual([ids[1], ids[0], ids.at(-1), ids.at(-1)]);
+  });
+
+  it('shows an empty state, ignores Enter there, and restores focus on Escape', async () => {
+    const field = await searchFor('zebra');
+    fireEvent.keyDown(field, { key: 'Enter' });
+    expect([screen.getByText('No results').isConnected, field.getAttribute('aria-expanded')]).toEqual([true, 'false']);
+    fireEvent.keyDown(field, { key: 'Escape' });
+    await waitFor(() => expect(document.activeElement).toBe(screen.getByLabelText('Another field')));
+  });
+
+  it('does not run an unavailable command', async () => {
+    fireEvent.keyDown(await searchFor('undo the last'), { key: 'Enter' });
+    expect(screen.getByRole('option', { selected: true }).getAttribute('aria-disabled')).toBe('true');
+  });
+
+  it('opens a glossary term in the user guide', async () => {
+    fireEvent.keyDown(await searchFor('split brain'), { key: 'Enter' });
+    const heading = await screen.findByRole('heading', { name: 'split brain' }, LOADING);
+    await waitFor(() => expect(document.activeElement).toBe(heading));
+  });
+});

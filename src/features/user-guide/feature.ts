@@ -1,0 +1,17 @@
+// Shows docs/guide and the glossary inside the page, so that they are available offline.
+import { lazyComponent } from '../../ui/kit/lazy-component.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
+import { openDialog } from '../../ui/state/ui-state.ts';
+
+export const userGuideManifest: Feature<{ dialogs: 'user-guide'; commands: 'userGuide'; routes: 'guide' }> = {
+  dialogs: { 'user-guide': lazyComponent(async () => (await import('./ui/UserGuideDialog.tsx')).UserGuideDialog) },
+  routes: { guide: async () => (await import('./state/guide-location.ts')).openGuideLink },
+  commands: {
+    userGuide: {
+      label: 'User guide',
+      tooltip: 'The manual and the glossary.',
+      menu: { name: 'Learn', order: 31 },
+      run: () => openDialog('user-guide'),
+    },
+  },
+};

@@ -1,0 +1,79 @@
+/// <reference types="vite/types/importMeta.d.ts" />
+// Converts the Markdown files of docs/guide and the glossary to pages with sections and working links.
+import { parseBlockTokens, parseInlineTokens, type MarkdownTokenNode } from '../../../core/markdown/markdown-parser.ts';
+import { isSafeLink, markupToPlainText, tokensToMarkup, type MarkupNode } from '../../../core/markdown/markup.ts';
+import { GLOSSARY, type GlossaryEntry } from '../../../core/narration/glossary.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+
+export interface GuideSection {
+  readonly heading: string;
+  /** 1 for the page's title. */
+  readonly level: number;
+  /** The heading's anchor, as GitHub derives it. */
+  readonly anchor: string;
+  readonly body: readonly MarkupNode[];
+}
+
+export interface GuidePage {
+  readonly id: string;
+  readonly title: string;
+  readonly sections: readonly GuideSection[];
+}
+
+export const GUIDE_LINK_PREFIX = '#guide=';
+export const GLOSSARY_PAGE_ID = 'glossary';
+
+const FILES = import.meta.glob<string>('../../../../docs/guide/*.md', { query: '?raw', import: 'default', eager: true });
+/** These pages come first. The others follow in alphabetical order. */
+const FIRST_PAGES: readonly string[] = ['guided-view', 'tour'];
+
+const toAnchor = (heading: string): string =>
+  heading
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N} _-]/gu, '')
+    .replaceAll(' ', '-');
+
+export function parseGuidePage(id: string, markdown: string): GuidePage {
+  const sections: (GuideSection & { readonly body: MarkupNode[] })[] = [];
+  const blocks = parseBlockTokens(markdown);
+  rewriteLinks(blocks, id);
+  for (const block of blocks) {
+    const markup = tokensToMarkup([block], (href) => href.startsWith(GUIDE_LINK_PREFIX));
+    if (block.token.type === 'heading_open') {
+      const heading = markupToPlainText(markup);
+      const repeats = sections.filter((section) => section.heading === heading).length;
+      const anchor = toAnchor(repeats === 0 ? heading : `${heading} ${repeats}`);
+      sections.push({ heading, level: Number(block.token.tag.slice(1)), anchor, body: [] });
+    } else sections.at(-1)?.body.push(...markup);
+  }
+  return { id, title: sections[0]?.heading ?? id, sections };
+}
+
+/** Resolves a path that is relative to docs/guide. */
+const toRepositoryPath = (path: string): string => path.replace(/^\.\.\/\.\.\//, '').replace(/^\.\.\//, 'docs/');
+
+/** Points links between guide pages at `#guide=`. The other files of the repository are not bundled, so their links get the file's path. */
+function rewriteLinks(blocks: readonly MarkdownTokenNode[], pageId: string): void {
+  for (const { token, children } of blocks) {
+    rewriteLinks(children, pageId);
+    const href = String(token.attrGet('href') ?? '');
+    if (token.type !== 'link_open' || isSafeLink(href)) continue;
+    const [file = '', anchor] = href.split('#');
+    if (file.includes('/')) children.push(...parseInlineTokens(` (\`${toRepositoryPath(file)}\`)`, {}));
+    else token.attrSet('href', `${GUIDE_LINK_PREFIX}${file.replace(/\.md$/, '') || pageId}${anchor === undefined ? '' : `/${anchor}`}`);
+  }
+}
+
+const glossaryHeading = ({ term, protocol }: GlossaryEntry): string =>
+  protocol === undefined ? term : `${term} (${protocolUiTextsOf({ protocol }).family})`;
+
+const GLOSSARY_MARKDOWN = ['# Glossary', ...GLOSSARY.map((entry) => `## ${glossaryHeading(entry)}\n${entry.definition}`)].join('\n\n');
+
+const orderOf = ({ id }: GuidePage): number => (FIRST_PAGES.includes(id) ? FIRST_PAGES.indexOf(id) : FIRST_PAGES.length);
+
+export const GUIDE_PAGES: readonly GuidePage[] = [
+  ...Object.entries(FILES)
+    .map(([path, markdown]) => parseGuidePage(path.replace(/^.*\/|\.md$/g, ''), markdown))
+    .toSorted((a, b) => orderOf(a) - orderOf(b)),
+  parseGuidePage(GLOSSARY_PAGE_ID, GLOSSARY_MARKDOWN),
+];

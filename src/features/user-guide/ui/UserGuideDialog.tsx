@@ -1,0 +1,67 @@
+// The user guide: a list of pages next to the selected page.
+import { createElement, Fragment, useEffect, useRef, type MouseEvent, type ReactNode } from 'react';
+import { Dialog } from '../../../ui/kit/Dialog.tsx';
+import { Markup } from '../../../ui/kit/Markup.tsx';
+import { closeDialog } from '../../../ui/state/ui-state.ts';
+import { GUIDE_LINK_PREFIX, GUIDE_PAGES, type GuidePage } from '../model/guide-pages.ts';
+import { openUserGuide, useGuideLocation } from '../state/guide-location.ts';
+import './user-guide.css';
+
+/** The dialog's title is an h2, so the page's headings start at h3. */
+const HEADING_LEVEL_OFFSET = 2;
+
+export function UserGuideDialog(): ReactNode {
+  const pageId = useGuideLocation((location) => location.page);
+  const page = GUIDE_PAGES.find(({ id }) => id === pageId) ?? GUIDE_PAGES[0]!;
+  return (
+    <Dialog open onClose={closeDialog} title="User guide" width="full">
+      <div className="user-guide" onClick={followGuideLink}>
+        <nav aria-label="Pages of the user guide">
+          {GUIDE_PAGES.map(({ id, title }) => (
+            <a key={id} href={GUIDE_LINK_PREFIX + id} aria-current={id === page.id ? 'page' : undefined}>
+              {title}
+            </a>
+          ))}
+        </nav>
+        <GuideArticle key={page.id} page={page} />
+      </div>
+    </Dialog>
+  );
+}
+
+function GuideArticle({ page }: { readonly page: GuidePage }): ReactNode {
+  const location = useGuideLocation();
+  const target = page.sections.find(({ anchor }) => anchor === location.anchor) ?? page.sections[0];
+  const isPageTop = target === page.sections[0];
+  const heading = useRef<HTMLElement>(null);
+  useEffect(() => {
+    // Wait until the dialog has recorded where to return focus.
+    const frame = requestAnimationFrame(() => {
+      heading.current?.focus({ preventScroll: true });
+      heading.current?.scrollIntoView({ block: isPageTop ? 'end' : 'start' });
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [location, isPageTop]);
+  return (
+    <article>
+      {page.sections.map((section) => (
+        <Fragment key={section.anchor}>
+          {createElement(
+            `h${Math.min(6, section.level + HEADING_LEVEL_OFFSET)}`,
+            { tabIndex: -1, ref: section === target ? heading : undefined },
+            section.heading,
+          )}
+          <Markup nodes={section.body} />
+        </Fragment>
+      ))}
+    </article>
+  );
+}
+
+/** Follows a link inside the dialog. With a modifier key, the browser opens the link in a new tab as usual. */
+function followGuideLink(event: MouseEvent): void {
+  const href = (event.target as Element).closest('a')?.getAttribute('href') ?? '';
+  if (!href.startsWith(GUIDE_LINK_PREFIX) || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  event.preventDefault();
+  openUserGuide(href.slice(GUIDE_LINK_PREFIX.length));
+}
