@@ -20,7 +20,10 @@ export function Select<T extends string>({ value, options, onChange, disabled, .
             <RadixSelect.Viewport>
               {options.map((o) => (
                 <RadixSelect.Item key={o.value} value={o.value} className="kit-item" disabled={o.disabled ?? false}>
-                  <RadixSelect.ItemText>{o.label}</RadixSelect.ItemText>
+                  <RadixSelect.ItemText>
+                    {/* Radix copies the children into the trigger with a portal, where a browser translator would break bare text. */}
+                    <span>{o.label}</span>
+                  </RadixSelect.ItemText>
                   {o.sentence !== undefined && <span className="kit-item-note">{o.sentence}</span>}
                   <RadixSelect.ItemIndicator className="kit-item-check">
                     <Check className="kit-icon" aria-hidden />
