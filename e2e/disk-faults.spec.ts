@@ -31,7 +31,7 @@ test('a disk is filled, freed and stalled, and its node crashes at a write', asy
     await lab.until('synced n2');
     await user.press(faults.getByRole('button', { name: 'Crash at a write' }));
     await expect(lab.card(2)).toHaveAccessibleName(/n2, crashed/);
-    await expect(lab.event(/n2 crashes: its memory is gone/).first()).toBeVisible();
+    await expect(lab.event(/n2 crashes and loses its memory/).first()).toBeVisible();
     await user.press(faults.getByRole('button', { name: 'Restart' }));
     await expect(lab.card(2)).toHaveAttribute('data-status', 'up');
   });
@@ -57,7 +57,7 @@ test('a lost disk is detected (D8), and the node rejoins under a new identity, c
   const faults = drawer.getByRole('list', { name: 'Faults of the disk of n4' });
   await user.press(faults.getByRole('button', { name: 'Crash', exact: true }));
   await user.press(faults.getByRole('button', { name: 'Lose disk' }));
-  await expect(lab.event(/n4’s disk is emptied/).first()).toBeVisible();
+  await expect(lab.event(/n4’s disk is wiped/).first()).toBeVisible();
   await user.press(faults.getByRole('button', { name: 'Restart' }));
   await expect(lab.card(4)).toHaveAccessibleName(/its disk is empty: what it had promised is lost/);
   await rejoin(user, lab, 4);

@@ -39,9 +39,9 @@ test(
       const { leader } = await lab.frame();
       await expect(lab.card(leader!.node)).toHaveAttribute('data-role', 'leader');
       await expect(lab.leaderStatus()).toHaveText(`n${leader!.node} leads ballot ${leader!.ballot.text}`);
-      await expect(lab.event(`n${leader!.node} leads ${leader!.ballot.text}`).first()).toBeVisible();
+      await expect(lab.event(`n${leader!.node} becomes the leader of ballot ${leader!.ballot.text}`).first()).toBeVisible();
       await expect(page.locator('.track-leader').last()).toHaveAttribute('data-node', String(leader!.node));
-      await expect(lab.event(/In slot 8 no promise reported a vote: it proposes a no-op under 2\.n\d/).first()).toBeVisible();
+      await expect(lab.event(/proposes a no-op in slot 8 \(ballot 2\.n\d\), because no promise reported a vote/).first()).toBeVisible();
       await expect(lab.event(/adopts .* in slot 7 and .* in slot 9/).first()).toBeVisible();
     });
 

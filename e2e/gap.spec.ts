@@ -26,7 +26,7 @@ test("dropping one Accept leaves a gap in one node's log, which is later filled"
     await inspector.getByRole('button', { name: 'Drop' }).click();
     await expect.poll(async () => (await lab.frame()).flights.some((f) => f.id === accept.id && f.lostAt === undefined)).toBe(false);
     await page.keyboard.press('Escape');
-    await expect(lab.event(/n1’s Accept \(2, .*to n2 is dropped by hand/).first()).toBeVisible();
+    await expect(lab.event(/n1’s Accept \(2, .*to n2 is dropped manually/).first()).toBeVisible();
   });
 
   await test.step('a later slot arrives and reveals the gap', async () => {

@@ -27,7 +27,7 @@ test('by keyboard: send a command, drop a message, crash the leader, step back, 
     await keyboard.press('.');
     await expect(page.locator('.stage-flight[data-selected]')).toHaveCount(1);
     await keyboard.press('d');
-    await expect.poll(async () => (await lab.eventDescriptions()).at(-1)).toMatch(/dropped by hand/);
+    await expect.poll(async () => (await lab.eventDescriptions()).at(-1)).toMatch(/dropped manually/);
     await keyboard.press('Escape');
   });
 

@@ -16,7 +16,7 @@ test('the candidate whose messages are delivered becomes leader', async ({ lab, 
     await page.keyboard.press('Shift+D');
     await expect(message).toHaveCount(0);
     await page.keyboard.press('Escape'); // The event list takes the place of the inspector panel.
-    await expect(lab.event(new RegExp(`n${from}’s ${type} .*to n${to} is delivered by hand`)).first()).toBeVisible();
+    await expect(lab.event(new RegExp(`n${from}’s ${type} .*to n${to} is delivered manually`)).first()).toBeVisible();
   };
 
   await deliver('Prepare', 3, 2);

@@ -11,7 +11,7 @@ test('a learner joins, becomes a member through the α-window, and the leader is
     await user.press(drawer.getByRole('button', { name: 'Add a node' }));
     await expect(lab.card(4)).toHaveAccessibleName(/learner, not a member yet/);
     await expect(drawer.getByText(/learner: has applied 0 of \d+ slots/)).toBeVisible();
-    await expect(lab.card(4)).toHaveAccessibleName(/Waits until the leader is asked to make it a member/);
+    await expect(lab.card(4)).toHaveAccessibleName(/Waiting for a membership change that adds this node/);
   });
 
   await test.step('the node is selected, and the new configuration takes effect α slots later', async () => {
@@ -19,7 +19,7 @@ test('a learner joins, becomes a member through the α-window, and the leader is
     await expect(drawer.getByText('The leader is asked for n1 n2 n3 n4, in place of n1 n2 n3.')).toBeVisible();
     await user.press(drawer.getByRole('button', { name: 'Change members' }));
     await user.runUntil('configuration');
-    await expect(lab.event(/the members, 8 slots after the entry/).first()).toBeVisible();
+    await expect(lab.event(/The membership change in slot \d+ takes effect at slot \d+/).first()).toBeVisible();
     await expect(lab.page.getByRole('gridcell', { name: /configuration \{n1 n2 n3 n4\} is chosen/ })).toBeVisible();
     await user.runUntil('configuration {n1 n2 n3 n4} governs everywhere');
     await expect(lab.card(4)).toHaveAccessibleName(/n4, follower, has promised/);
@@ -35,7 +35,7 @@ test('a learner joins, becomes a member through the α-window, and the leader is
     await user.runUntil('leader n2 or leader n3 or leader n4');
     await user.runUntil('removed n1');
     await expect(lab.card(1)).toHaveAccessibleName(/removed/);
-    await expect(lab.event(/stops leading: it is no member any more/).first()).toBeVisible();
+    await expect(lab.event(/steps down, because .* has applied the change that removes it/).first()).toBeVisible();
     expect((await lab.frame()).members).toEqual([2, 3, 4]);
   });
 });

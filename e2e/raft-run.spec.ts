@@ -14,7 +14,7 @@ test('a Raft cluster starts, loses its leader, and is unchanged after a reload',
   await page.keyboard.press('x');
   await expect(lab.card(first.node)).toHaveAttribute('data-status', 'crashed');
   await lab.until('leader');
-  expect((await lab.frame()).sentence).toMatch(/^n\d leads term \d+: .* voted for it\./);
+  expect((await lab.frame()).sentence).toMatch(/^n\d becomes the leader of term \d+, with votes from a majority/);
   await expect(page.locator('.log-legend')).toContainText('committed');
 
   const help = await lab.openDrawer('Help');
@@ -23,7 +23,7 @@ test('a Raft cluster starts, loses its leader, and is unchanged after a reload',
   await lab.button('Close Help').click();
 
   await page.getByRole('button', { name: /RE5/ }).last().click();
-  await expect(page.getByRole('dialog')).toContainText('With the votes of a majority the candidate leads');
+  await expect(page.getByRole('dialog')).toContainText('A candidate becomes the leader when it has votes from a majority');
 
   const beforeReload = await lab.digest();
   expect(beforeReload.disksMatchStore).toBe(true);

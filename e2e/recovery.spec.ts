@@ -21,15 +21,15 @@ test('by keyboard: a node restarts from a checkpoint, and its recovery is steppe
   const soFar = inspector.locator('.recovery-so-far');
   await expect(soFar).toContainText('promisednothing');
   await keyboard.press('ArrowDown');
-  await expect(currentStep).toContainText('the newest checkpoint is loaded: the state after slot 15');
+  await expect(currentStep).toContainText('the newest checkpoint is loaded. It contains the state after slot 15');
   await expect(soFar).toContainText('applied up toslot 15');
   await keyboard.press('End');
-  await expect(currentStep).toContainText('n2 is back: it keeps its promise of');
+  await expect(currentStep).toContainText('n2 has recovered. It has promised ballot');
   const { node } = await page.evaluate(() => ({ node: window.synod.frame()!.nodes.find((n) => n.id === 2)! }));
   await expect(soFar).toContainText(`promised${node.promised!.text}`);
   await expect(soFar).toContainText(`applied up toslot ${node.appliedIndex}`);
   await keyboard.press('ArrowUp');
-  await expect(currentStep).toContainText('is run through the state machine again');
+  await expect(currentStep).toContainText('is applied again');
   await keyboard.press('Space');
   await expect(lab.button('Pause')).toBeVisible();
 });
@@ -42,7 +42,7 @@ test('opened from the restart event, recovery first truncates a torn tail', asyn
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'how n3 came back' }).first().click();
   const list = page.getByRole('group', { name: /^Recovery, step by step/ });
-  await expect(list.getByRole('listitem').first()).toContainText(/^cut offRecord \d+, a vote for .* does not fit its checksum/);
+  await expect(list.getByRole('listitem').first()).toContainText(/^cut offRecord \d+ \(a vote for .* fails its checksum/);
   await page.getByRole('button', { name: 'Next step' }).click();
   await expect(list.locator('[aria-current="step"]')).toContainText('this is n3’s own disk');
   await page.getByRole('button', { name: 'n3 in detail' }).click();

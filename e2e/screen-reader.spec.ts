@@ -61,7 +61,7 @@ test('announces the selected message, the result of an action, and leader change
   const { flights } = await lab.frame();
   await expect(liveRegion).toContainText(/Selected: .* from n?c?\d to .*Message 1 of \d/);
   await page.keyboard.press('d');
-  await expect(liveRegion).toContainText('is dropped by hand');
+  await expect(liveRegion).toContainText('is dropped manually');
   await expect.poll(async () => (await lab.frame()).flights.length).toBe(flights.length - 1);
   // Play slowly, so that the crash is announced before any election.
   await page.evaluate(() => window.synod.speed(0.01));

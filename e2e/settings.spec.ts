@@ -71,7 +71,7 @@ test('batching, checkpoint and processor settings can be changed during a run', 
         checkpointMode: 'blocking',
       });
     await lab.until('checkpointing');
-    await expect(lab.event(/begins a checkpoint/).first()).toBeVisible();
+    await expect(lab.event(/starts a checkpoint/).first()).toBeVisible();
     await lab.until('truncation');
     await expect(lab.card(1).or(lab.card(2)).or(lab.card(3)).filter({ hasText: /./ }).first()).toBeVisible();
     await expect.poll(async () => (await lab.frame()).nodes.some((n) => (n.logFloor ?? 0) > 0)).toBe(true);
@@ -128,7 +128,7 @@ test('the network: a one-way cut, limited bandwidth, heavy-tailed delays, FIFO o
   expect((await lab.frame()).cuts).toEqual([[1, 2]]);
   await expect(page.locator('.stage-links [data-cut]:not([data-cut="none"])')).toHaveCount(1);
   await user.runUntil('sent PreVote n2 -> any');
-  await expect(lab.event(/n2 has heard nothing from n1.* It asks the others whether they would promise/).first()).toBeVisible();
+  await expect(lab.event(/n2 has not heard from n1.* It asks the other nodes whether they would promise/).first()).toBeVisible();
   await user.press(network.getByRole('button', { name: 'Mend n1 to n2' }));
   await expect.poll(async () => (await lab.frame()).cuts.length).toBe(0);
 

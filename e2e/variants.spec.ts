@@ -9,7 +9,7 @@ test('leadership is transferred from the menu, and non-intersecting quorums are 
 
   await lab.card(2).click({ button: 'right' });
   await lab.page.getByRole('menuitem', { name: /Make it the leader/ }).click();
-  await expect(lab.card(1)).toHaveAccessibleName(/then n2 takes over/);
+  await expect(lab.card(1)).toHaveAccessibleName(/before n2 takes over/);
   await lab.until('leader n2');
   await expect(lab.card(2)).toHaveAccessibleName(/leads ballot 2\.n2/);
 

@@ -61,7 +61,7 @@ describe('World API', () => {
     world.do('timeout n1');
     expect(world.warnings).toEqual([
       'Line 1: “quorum1=3” has no effect: Raft does not use this setting.',
-      'Line 1: n1 starts no election: it is already the leader.',
+      'Line 1: n1 does not start an election, because it is already the leader.',
     ]);
   });
 

@@ -48,7 +48,7 @@ describe('npm run synod -- explore', () => {
   it('exits with 1 if a check can fail, and with 3 for invalid bounds or an invalid condition', async () => {
     writeFileSync(at('broken.txt'), 'cluster 3 clients=0 break=promise-before-sync');
     const broken = await runCli(['explore', at('broken.txt'), '--timeouts', '1', '--crashes', '1']);
-    expect([broken.code, broken.out]).toEqual([1, expect.stringContaining('I4: A crash took a promise that n1 had already sent.')]);
+    expect([broken.code, broken.out]).toEqual([1, expect.stringContaining('I4: n1 crashed and lost a promise that it had already sent.')]);
     expect(await runCli(['explore', DUEL, '--crashes', '99'])).toMatchObject({ code: 3, err: expect.stringContaining('expected 0 to 15') });
     expect((await runCli(['explore', DUEL, '--can', 'leader of all'])).code).toBe(3);
   });

@@ -55,8 +55,8 @@ describe('a leader that receives a follower-lease read', () => {
   it('is described as asking a quorum, not itself', () => {
     const course = courseOf(`${WITH_LEADER}command k? follower-lease to n1\nrun until answer\n`);
     const descriptions = Array.from(replayFlattenedRun(course), (event) => event.getDescription().text).join('\n');
-    expect(descriptions).toContain('for your read of k, and asks a quorum whether it still leads');
-    expect(descriptions).not.toContain('asks the leader');
+    expect(descriptions).toContain('for your read of k, and asks a quorum to confirm that it is still the leader');
+    expect(descriptions).not.toContain('requests a lease');
   });
 });
 

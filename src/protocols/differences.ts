@@ -20,7 +20,7 @@ const DIFFERENCES: readonly (readonly [applies: (config: WorldConfig) => boolean
   [() => true, 'Multi-Paxos backs off exponentially after a failed election. Raft always retries after one to two election timeouts.'],
   [
     (c) => c.checkQuorum && !c.preVote,
-    'In Raft, check-quorum also makes a follower refuse votes while it hears a leader. In Multi-Paxos, it only makes the leader step down.',
+    'In Raft, check-quorum also makes a follower refuse votes while it hears from a leader. In Multi-Paxos, it only makes the leader step down.',
   ],
   [
     (c) => c.lossPpm > 0 || (c.jitterMicros > 0 && !c.fifo),
@@ -30,7 +30,7 @@ const DIFFERENCES: readonly (readonly [applies: (config: WorldConfig) => boolean
   [(c) => c.readMode === 'follower-lease', 'Raft has no follower leases, so its leader serves those reads.'],
   [
     (c) => c.checkpointEvery > 0 && c.checkpointMode === 'idle',
-    'Raft does not wait for an idle period before a snapshot. It takes the snapshot in the background at once.',
+    'Raft does not wait for an idle period before a snapshot. It takes the snapshot in the background immediately.',
   ],
   [
     (c) => c.preferredLeader !== 0,
@@ -38,7 +38,7 @@ const DIFFERENCES: readonly (readonly [applies: (config: WorldConfig) => boolean
   ],
   [
     (c) => c.preferredLeader !== 0,
-    'A Multi-Paxos leader abandons a transfer after two election timeouts, and serves clients while its successor catches up. A Raft leader abandons it after one, and blocks writes throughout.',
+    'A Multi-Paxos leader abandons a transfer after two election timeouts, and serves clients while its successor catches up. A Raft leader abandons it after one election timeout, and blocks writes throughout.',
   ],
 ];
 

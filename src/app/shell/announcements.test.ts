@@ -43,11 +43,11 @@ beforeEach(() => {
 });
 
 it('while stepping, announces each event without repeating what its description says', () => {
-  updateState({ frame: frame(11, 1, 3, 'n1 counts n2’s vote: x=3 is chosen in slot 3.') });
+  updateState({ frame: frame(11, 1, 3, 'n1 now knows that x=3 is chosen in slot 3.') });
   vi.advanceTimersByTime(10_000);
-  updateState({ frame: frame(12, 2, 3, 'n2 leads 2.n2: n2 and n3 promised it, a quorum.') });
+  updateState({ frame: frame(12, 2, 3, 'n2 becomes the leader of ballot 2.n2.') });
   vi.advanceTimersByTime(10_000);
-  expect(announcements()).toEqual(['n1 counts n2’s vote: x=3 is chosen in slot 3.', 'n2 leads 2.n2: n2 and n3 promised it, a quorum.']);
+  expect(announcements()).toEqual(['n1 now knows that x=3 is chosen in slot 3.', 'n2 becomes the leader of ballot 2.n2.']);
 });
 
 it('after a jump, also announces the leader and the newly chosen slots', () => {

@@ -59,7 +59,7 @@ function leaderAnnouncement(): string {
   const phrase = describeLeader(latest.state!.frame!);
   if (phrase === announced.leader) return '';
   announced.leader = phrase;
-  return leader !== null && isInEventDescription(`n${leader.node} leads ${leader.ballot.text}`) ? '' : phrase;
+  return leader !== null && isInEventDescription(`n${leader.node} becomes the leader`) ? '' : phrase;
 }
 
 function chosenAnnouncement(): string {

@@ -7,7 +7,8 @@ import { type OperationResult } from '../../protocols/common/entry.ts';
 import type { Violation } from '../sim/events.ts';
 
 /** Title of invariant I10, which `ReadChecker` checks for every protocol. */
-export const READ_INVARIANT_TITLE = 'No answer is older than what a client had been told before, and a stale one is a state that was.';
+export const READ_INVARIANT_TITLE =
+  'Linearizable reads: a read returns a state that the log produced and, unless it is a stale read, reflects every earlier reply.';
 
 /** Number of times that each invariant was checked. Mutable; copy with a spread. */
 export type InvariantCheckCounts = Record<string, number>;
@@ -38,14 +39,14 @@ export function nodesInBitmask(mask: number): NodeId[] {
   return nodes;
 }
 
-/** Formats nodes as `n1, n2 and n3`, or `nobody` for an empty list. */
-export const formatNodesOrNobody = (nodes: readonly NodeId[]): string => formatWordList(nodes.map(formatAddress)) || 'nobody';
+/** Formats nodes as `n1, n2 and n3`, or `no node` for an empty list. */
+export const formatNodesOrNobody = (nodes: readonly NodeId[]): string => formatWordList(nodes.map(formatAddress)) || 'no node';
 
-export const formatEventPrefix = (event: EventNumber): string => (event < 0 ? 'Before this run' : `At event ${event}`);
+export const formatEventPrefix = (event: EventNumber): string => (event < 0 ? 'Before this run,' : `At event ${event},`);
 
-/** Formats a result as `version 3`, `version 3, value 4` or `version 2, refused`. */
+/** Formats a result as `version 3`, `version 3, value 4` or `version 2, failed`. */
 export function formatOperationResult(r: OperationResult): string {
   const value = r.value === undefined ? '' : `, value ${r.value}`;
-  const taken = r.ok === undefined ? '' : r.ok ? ', done' : ', refused';
+  const taken = r.ok === undefined ? '' : r.ok ? ', succeeded' : ', failed';
   return `version ${r.version}${value}${taken}`;
 }

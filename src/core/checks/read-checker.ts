@@ -110,17 +110,17 @@ export class ReadChecker {
     } else if (n.kind === 'answered' && n.mode !== 'stale') this.recordSeenState(n.operation.key, n.result, event);
   }
 
-  /** Invariant I10: checks the reply to a read that bypassed the log. */
-  onReply(node: NodeId, m: ClientReply, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | null {
+  /** Invariant I10: checks the reply to a read that bypassed the log. `position` is the protocol's word for a log position. */
+  onReply(node: NodeId, m: ClientReply, event: EventNumber, tried: InvariantCheckCounts, position = 'slot'): InvariantFinding | null {
     if (m.mode === 'log') return null;
     const pendingRead = this.asked.get(m.session);
     if (pendingRead === undefined || pendingRead.sequence !== m.sequence) return null;
     tried.I10!++;
     const list = this.versions.get(pendingRead.key) ?? [];
     const shown = stateAt(list, m.appliedIndex);
-    if (shown !== 'forgotten' && !matchesState(m.result, shown)) return impossibleState(node, m, event, pendingRead.key, shown);
+    if (shown !== 'forgotten' && !matchesState(m.result, shown)) return impossibleState(node, m, event, pendingRead.key, shown, position);
     if (m.mode === 'stale' || shown === 'forgotten' || (shown?.slot ?? 0) >= pendingRead.since) return null;
-    return staleRead(node, replyFact(node, m, event), pendingRead, list);
+    return staleRead(node, replyFact(node, m, event, position), pendingRead, list, position);
   }
 
   /**
@@ -167,8 +167,8 @@ export class ReadChecker {
       'I11',
       [node, other.ballot.node],
       null,
-      `n${node} answers a read under a lease that is over: another node leads.`,
-      `${formatEventPrefix(other.event)} n${other.ballot.node} completed ballot ${newerBallot}.`,
+      `n${node} answers a read under its lease although another node has been elected.`,
+      `${formatEventPrefix(other.event)} n${other.ballot.node} became the leader of ballot ${newerBallot}.`,
       `${formatEventPrefix(event)} n${node} confirms ${formatCommandId(note.session, note.sequence)} under its lease in ballot ${leaseBallot}.`,
     );
     this.outlived.set(note.session, { node, sequence: note.sequence, finding: found });
@@ -206,33 +206,40 @@ function stateAt(list: readonly KeyVersion[], slot: Slot): KeyVersion | undefine
 const matchesState = (r: OperationResult, state: KeyVersion | undefined): boolean =>
   state === undefined || state.value === undefined ? r.version === 0 : r.version === state.version && r.value === state.value;
 
-const replyFact = (node: NodeId, m: ClientReply, event: EventNumber): string =>
-  `${formatEventPrefix(event)} n${node} answers ${formatCommandId(m.session, m.sequence)} with ${formatOperationResult(m.result)}, having applied slot ${m.appliedIndex}.`;
+const replyFact = (node: NodeId, m: ClientReply, event: EventNumber, position: string): string =>
+  `${formatEventPrefix(event)} n${node} answers ${formatCommandId(m.session, m.sequence)} with ${formatOperationResult(m.result)}, from its state at ${position} ${m.appliedIndex}.`;
 
-function impossibleState(node: NodeId, m: ClientReply, event: EventNumber, key: string, shown: KeyVersion | undefined): InvariantFinding {
+function impossibleState(
+  node: NodeId,
+  m: ClientReply,
+  event: EventNumber,
+  key: string,
+  shown: KeyVersion | undefined,
+  position: string,
+): InvariantFinding {
   const state = shown?.value === undefined ? 'is absent' : `is ${shown.value}, version ${shown.version}`;
-  const says = 'A read shows a state that the log never gave.';
+  const says = 'A read returns a state that the log never produced.';
   return makeInvariantFinding(
     'I10',
     [node],
     m.appliedIndex,
     says,
-    replyFact(node, m, event),
-    `After slot ${m.appliedIndex} ${key} ${state}.`,
+    replyFact(node, m, event, position),
+    `After ${position} ${m.appliedIndex}, ${key} ${state}.`,
   );
 }
 
-function staleRead(node: NodeId, reply: string, request: OutstandingRequest, list: readonly KeyVersion[]): InvariantFinding {
+function staleRead(
+  node: NodeId,
+  reply: string,
+  request: OutstandingRequest,
+  list: readonly KeyVersion[],
+  position: string,
+): InvariantFinding {
   const { key, since, sinceEvent } = request;
   const newer = list.findLast((v) => v.slot === since);
-  const state = newer === undefined ? `the state after slot ${since}` : `version ${newer.version}, from slot ${newer.slot}`;
-  const says = 'A read shows an older state than one that a client had been told of before the read was sent.';
-  return makeInvariantFinding(
-    'I10',
-    [node],
-    since,
-    says,
-    `${formatEventPrefix(sinceEvent)} a client had been told of ${key} in ${state}.`,
-    reply,
-  );
+  const state =
+    newer === undefined ? `${key} as of ${position} ${since}` : `version ${newer.version} of ${key} (${position} ${newer.slot})`;
+  const says = 'A read returns stale data. A client had already seen a newer state before the read was sent.';
+  return makeInvariantFinding('I10', [node], since, says, `${formatEventPrefix(sinceEvent)} a client saw ${state}.`, reply);
 }

@@ -18,17 +18,17 @@ export function describeEventCause(record: AnyEventRecord, narrator: ProtocolNar
   if (cause === null) return '';
   switch (h.kind) {
     case 'deliver':
-      return h.flight.from === h.flight.to ? `its own sync at ${formatTime(h.flight.sentAt)}` : sentText(h.flight);
+      return h.flight.from === h.flight.to ? `its own fsync at ${formatTime(h.flight.sentAt)}` : sentText(h.flight);
     case 'lose':
       return sentText(h.flight);
     case 'sync':
-      return `the sync begun at ${formatTime(h.began)}`;
+      return `the fsync that started at ${formatTime(h.began)}`;
     case 'group':
-      return 'a record written before';
+      return 'an earlier disk write';
     case 'timer':
       return narrator.timerCause(h.timer);
     case 'client':
-      return h.what === 'timeout' ? `${formatClientPossessive(h.client)} unanswered request` : `${formatClientPossessive(h.client)} wait`;
+      return h.what === 'timeout' ? `${formatClientPossessive(h.client)} request timeout` : `${formatClientPossessive(h.client)} timer`;
     case 'input':
       return '';
   }

@@ -35,7 +35,7 @@ export function describeEngineFaults(
     violationCause: causes === null ? null : describeViolationCause(engine, causes),
     notices: faults
       .filter((occurrence) => causes?.includes(occurrence) !== true)
-      .map((occurrence) => `The run meets a known fault of engine ${engine}, ${describeFault(occurrence)}`),
+      .map((occurrence) => `The run triggers a known fault of engine ${engine}, ${describeFault(occurrence)}`),
   };
 }
 
@@ -57,7 +57,7 @@ function possibleCauses({ invariant, event }: Violation, faults: readonly KnownF
 export function describeViolationCause(engine: number, causes: readonly KnownFaultOccurrence[] = []): string {
   if (causes.length === 0)
     return `All rules are on, but the run uses engine ${engine}. Earlier engines have known faults that can violate an invariant.`;
-  const named = causes.map(describeFault).join(' The run also meets ');
+  const named = causes.map(describeFault).join(' The run also triggers ');
   return `This is a known fault of engine ${engine}, ${named} Engine ${ENGINE_VERSION} fixes ${causes.length === 1 ? 'it' : 'them'}.`;
 }
 

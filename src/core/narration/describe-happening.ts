@@ -1,7 +1,7 @@
 // Protocol-independent fallback sentences for an event's trigger, such as a client message, a message loss or a user input.
 import { isClient, formatAddress } from '../../base/units.ts';
 import type { ClientRequest } from '../../protocols/common/client-messages.ts';
-import { formatCommandId } from '../../protocols/common/entry.ts';
+import { clientOfSession, formatCommandId } from '../../protocols/common/entry.ts';
 import type { AnyInFlightMessage, EventTrigger } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
@@ -32,26 +32,29 @@ export function describeEventTrigger(
     case 'deliver':
       return describeDelivery(h.flight, c) ?? narrator.delivered(h.flight, c);
     case 'group':
-      return makeRoutineDescription(`n${h.node}’s time for a group of records is over: nothing waits for a sync.`, ['disk']);
+      return makeRoutineDescription(`n${h.node}’s group commit timer expires, but no records need an fsync.`, ['disk']);
     case 'sync':
       return narrator.sync(h, c);
     case 'timer':
       return narrator.timer(h, c);
     case 'client':
-      return makeRoutineDescription(`${formatAddress(h.client)} sends nothing more: the load was taken away.`, ['client']);
+      return makeRoutineDescription(`${formatAddress(h.client)} stops sending requests, because the workload was reduced.`, ['client']);
   }
 }
 
 function describeClientRequest(receiver: string, m: ClientRequest, { record, world }: NarrationContext<AnyProtocol>): EventDescriptionPart {
   const command = formatCommandId(m.session, m.sequence);
   const redirect = record.sent.find((f) => f.message.type === 'Redirect')?.message;
-  if (redirect?.type !== 'Redirect') return makeRoutineDescription(`${receiver} has ${command}.`, ['client'], [], { command });
+  if (redirect?.type !== 'Redirect') return makeRoutineDescription(`${receiver} receives ${command}.`, ['client'], [], { command });
   if (world.node(record.actor).node.role === 'leader')
-    return makeRoutineDescription(`${receiver} turns ${command} away: too many requests are waiting.`, ['client'], [], { command });
-  const where = redirect.leader === 0 ? 'knows no leader and says so' : `does not lead and names n${redirect.leader}`;
+    return makeRoutineDescription(`${receiver} rejects ${command}, because its request queue is full.`, ['client'], [], { command });
+  const client = formatAddress(clientOfSession(m.session));
+  const action = redirect.leader === 0 ? `tells ${client} that it knows no leader` : `redirects ${client} to n${redirect.leader}`;
   if (isConfiguredWitness(world.config, record.actor))
-    return makeRoutineDescription(`${receiver} is a witness and cannot answer ${command}. It ${where}.`, ['client'], ['W1'], { command });
-  return makeRoutineDescription(`${receiver} ${where}: it does not propose ${command}.`, ['client'], ['L7'], { command });
+    return makeRoutineDescription(`${receiver} is a witness and cannot answer ${command}, so it ${action}.`, ['client'], ['W1'], {
+      command,
+    });
+  return makeRoutineDescription(`${receiver} receives ${command} but is not the leader, so it ${action}.`, ['client'], ['L7'], { command });
 }
 
 type LossTrigger = Extract<EventTrigger<AnyProtocol>, { kind: 'lose' }>;
@@ -60,10 +63,10 @@ function describeLostMessage({ flight, why }: LossTrigger, { record, world }: Na
   const { from, to, message: m } = flight;
   const isReplayingLog = !isClient(to) && world.node(to).status !== 'crashed' && record.at < world.node(to).readyAt;
   const reason = {
-    loss: 'is lost on the way',
-    cut: 'is lost: the link is cut',
-    down: `is lost: ${formatAddress(to)} ${isReplayingLog ? 'still reads its log' : 'is down'}`,
-    hand: 'is dropped by hand',
+    loss: 'is lost in the network',
+    cut: 'is lost, because the link is down',
+    down: `is lost, because ${formatAddress(to)} ${isReplayingLog ? 'is still replaying its log' : 'is down'}`,
+    hand: 'is dropped manually',
   }[why];
   return {
     weight: 80,
@@ -79,13 +82,13 @@ function describeDelivery({ from, to, message: m }: AnyInFlightMessage, c: Narra
   const [receiver, peer] = [formatAddress(to), formatAddress(from)];
   const node = c.world.nodes[to - 1];
   if (node?.status === 'damaged' && node.disk.full) {
-    const text = `${receiver} has stopped, since its disk is full: it does not handle ${peer}’s ${m.type}.`;
+    const text = `${receiver} ignores ${peer}’s ${m.type}, because a full disk has stopped the node.`;
     return makeRoutineDescription(text, [eventFilterForMessageType(m.type), 'disk']);
   }
   if (m.type === 'Request') return describeClientRequest(receiver, m, c);
   if (m.type !== 'Reply' && m.type !== 'Redirect') return null;
   const command = formatCommandId(m.session, m.sequence);
-  return makeRoutineDescription(`${formatClientAndVerb(to, 'has', 'have')} the answer to ${command} already.`, ['client'], ['S1'], {
+  return makeRoutineDescription(`${formatClientAndVerb(to, 'ignores', 'ignore')} a late reply to ${command}.`, ['client'], ['S1'], {
     command,
   });
 }

@@ -22,8 +22,8 @@ export function describeInput(input: SimulationInput, t: ProtocolUiStrings): str
       return `Set ${lowercaseFirst(configFieldLabel(input.field, t))} to ${formatSettingValue(input.field, input.value)}`;
     case 'set-node-sync':
       return input.micros === null
-        ? `Give n${input.node} the sync latency of the others`
-        : `Set n${input.node}’s sync latency to ${formatExactDuration(input.micros)}`;
+        ? `Reset n${input.node}’s fsync latency`
+        : `Set n${input.node}’s fsync latency to ${formatExactDuration(input.micros)}`;
     case 'crash':
       return `Crash n${input.node}`;
     case 'restart':
@@ -33,19 +33,19 @@ export function describeInput(input: SimulationInput, t: ProtocolUiStrings): str
     case 'resume':
       return `Resume n${input.node}`;
     case 'lose-disk':
-      return `Empty n${input.node}’s disk`;
+      return `Wipe n${input.node}’s disk`;
     case 'damage':
-      return `Damage record ${input.lsn} of n${input.node}’s log`;
+      return `Corrupt record ${input.lsn} of n${input.node}’s log`;
     case 'partition':
-      return `Split the network: ${groupsText(input.groups)}`;
+      return `Partition the network: ${groupsText(input.groups)}`;
     case 'cut':
       return `Cut the link from ${formatAddress(input.from)} to ${formatAddress(input.to)}`;
     case 'mend':
-      return `Mend the link from ${formatAddress(input.from)} to ${formatAddress(input.to)}`;
+      return `Heal the link from ${formatAddress(input.from)} to ${formatAddress(input.to)}`;
     case 'isolate':
       return `Isolate n${input.node}`;
     case 'heal':
-      return 'Mend every link';
+      return 'Heal all links';
     case 'drop':
       return `Drop message ${input.flight}`;
     case 'delay':
@@ -59,21 +59,21 @@ export function describeInput(input: SimulationInput, t: ProtocolUiStrings): str
     case 'command':
       return `Send ${formatShortOperation(input.operation)}${input.to === undefined ? '' : ` to ${formatAddress(input.to)}`}${modeText(input.mode)}`;
     case 'stall':
-      return `Hold n${input.node}’s sync up for ${formatExactDuration(input.micros)}`;
+      return `Stall n${input.node}’s fsync for ${formatExactDuration(input.micros)}`;
     case 'fill-disk':
       return `Fill n${input.node}’s disk`;
     case 'free-disk':
-      return `Make room on n${input.node}’s disk`;
+      return `Free space on n${input.node}’s disk`;
     case 'battery-failure':
-      return `Let the battery of n${input.node}’s cache fail`;
+      return `Fail n${input.node}’s cache battery`;
     case 'add-node':
       return 'Add a node';
     case 'reconfigure':
-      return `Make ${formatNodeNames(input.members)} the members (${POLICIES[input.policy]})`;
+      return `Change the members to ${formatNodeNames(input.members)} (${POLICIES[input.policy]})`;
     case 'cancel-reconfigure':
-      return 'Give up the change of members';
+      return 'Cancel the membership change';
     case 'transfer':
-      return `Transfer the leadership to n${input.to}`;
+      return `Transfer leadership to n${input.to}`;
     case 'campaign':
       return `Start an election on n${input.node}`;
     case 'election-timer':
@@ -81,7 +81,7 @@ export function describeInput(input: SimulationInput, t: ProtocolUiStrings): str
     case 'power-failure':
       return 'Cut the power';
     case 'go-on':
-      return 'Go on in spite of the violation';
+      return 'Continue past the violation';
     default:
       return assertNever(input);
   }
@@ -151,11 +151,11 @@ const TOPICS: Readonly<Record<SimulationInput['kind'], EventFilterCategory>> = {
 function inputEventText(input: SimulationInput, c: NarrationContext<AnyProtocol>): string | null {
   switch (input.kind) {
     case 'set':
-      return `“${configFieldLabel(input.field, protocolUiTextsOf(c.world.config))}” is ${typeof input.value === 'boolean' ? 'switched' : 'set to'} ${formatSettingValue(input.field, input.value)}.`;
+      return `“${configFieldLabel(input.field, protocolUiTextsOf(c.world.config))}” is ${typeof input.value === 'boolean' ? 'turned' : 'set to'} ${formatSettingValue(input.field, input.value)}.`;
     case 'set-node-sync':
       return input.micros === null
-        ? `n${input.node}’s syncs take as long as the others’ again.`
-        : `n${input.node}’s syncs take ${formatExactDuration(input.micros)} from now on.`;
+        ? `n${input.node}’s fsync latency is reset to the cluster’s setting.`
+        : `n${input.node}’s fsync latency is now ${formatExactDuration(input.micros)}.`;
     case 'crash':
     case 'restart':
     case 'drop':
@@ -168,42 +168,42 @@ function inputEventText(input: SimulationInput, c: NarrationContext<AnyProtocol>
     case 'campaign':
       return c.record.notes.length > 0 ? null : describeNoElection(input.node, c.world);
     case 'election-timer':
-      return `n${input.node} times out early: its election timer is fired manually.${c.record.notes.length > 0 ? '' : ` ${describeNoElection(input.node, c.world)}`}`;
+      return `n${input.node}’s election timer is fired manually.${c.record.notes.length > 0 ? '' : ` ${describeNoElection(input.node, c.world)}`}`;
     case 'stall':
-      return `n${input.node}’s disk stalls: its next sync to complete takes ${formatExactDuration(input.micros)} longer.`;
+      return `n${input.node}’s disk stalls. The next fsync to complete takes ${formatExactDuration(input.micros)} longer.`;
     case 'fill-disk':
-      return `n${input.node}’s disk is full: its next write will fail.`;
+      return `n${input.node}’s disk is full, so its next write will fail.`;
     case 'free-disk':
-      return c.record.notes.length > 0 ? null : `There is room on n${input.node}’s disk again.`;
+      return c.record.notes.length > 0 ? null : `n${input.node}’s disk has free space again.`;
     case 'battery-failure':
-      return `The battery of n${input.node}’s cache has failed: at its next crash, records that counted as synced may be gone.`;
+      return `n${input.node}’s cache battery has failed. Its next crash can lose records that were reported as durable.`;
     case 'pause':
-      return `n${input.node} is paused: what reaches it waits until it is resumed.`;
+      return `n${input.node} is paused. Its messages and timers are queued until it resumes.`;
     case 'resume':
-      return `n${input.node} is resumed: it handles what has waited.`;
+      return `n${input.node} resumes and processes its queued events.`;
     case 'lose-disk':
-      return `n${input.node}’s disk is emptied: ${protocolUiTextsOf(c.world.config).diskEmptied}.`;
+      return `n${input.node}’s disk is wiped, so ${protocolUiTextsOf(c.world.config).diskEmptied}.`;
     case 'damage':
-      return `Record ${input.lsn} of n${input.node}’s log is damaged where it lies.`;
+      return `Record ${input.lsn} of n${input.node}’s log is corrupted on disk.`;
     case 'partition':
-      return `The network is split: ${groupsText(input.groups)}. Messages pass only within a group.`;
+      return `The network is partitioned: ${groupsText(input.groups)}. Messages pass only within a group.`;
     case 'cut':
-      return `The link from ${formatAddress(input.from)} to ${formatAddress(input.to)} is cut, in this direction only.`;
+      return `Messages from ${formatAddress(input.from)} to ${formatAddress(input.to)} are now dropped. The opposite direction is not affected.`;
     case 'mend':
-      return `The link from ${formatAddress(input.from)} to ${formatAddress(input.to)} works again.`;
+      return `The link from ${formatAddress(input.from)} to ${formatAddress(input.to)} is healed.`;
     case 'isolate':
-      return `n${input.node} is isolated: every link of it is cut, both ways.`;
+      return `n${input.node} is isolated. All messages to and from it are dropped.`;
     case 'heal':
-      return 'Every link works again.';
+      return 'All links are healed.';
     case 'delay':
     case 'duplicate':
     case 'hold':
     case 'deliver':
       return describeFlightInput(input, c);
     case 'power-failure':
-      return 'The power fails: memories, write caches and messages are gone, and every node restarts from its disk.';
+      return 'The power fails. All memory, write caches and messages in flight are lost, and every node restarts from its disk.';
     case 'go-on':
-      return 'The run goes on in spite of the violation: what follows is what it leads to, and no check stops it again.';
+      return 'The run continues past the violation. Later violations do not stop it.';
     default:
       return assertNever(input);
   }
@@ -212,24 +212,24 @@ function inputEventText(input: SimulationInput, c: NarrationContext<AnyProtocol>
 /** Explains why a node ignored a forced election or its election timer. */
 export function describeNoElection(node: NodeId, world: AnyWorld): string {
   const reason = nodeStateReaderOf(world).explainNoElection?.(world.node(node).node);
-  return `n${node} starts no election${reason === undefined ? '' : `: ${reason}`}.`;
+  return `n${node} does not start an election${reason === undefined ? '' : `, because ${reason}`}.`;
 }
 
 function describeFlightInput(input: Exclude<InFlightMessageAction, { kind: 'drop' }>, c: NarrationContext<AnyProtocol>): string {
   const flight = c.record.sent.at(-1);
   if (flight === undefined) return `${describeInput(input, protocolUiTextsOf(c.world.config))}.`;
   const what = `${formatMessageWithSender(flight.message, flight.from)} to ${formatAddress(flight.to)}`;
-  if (input.kind === 'duplicate') return `${what} is duplicated: it will arrive twice.`;
-  if (input.kind === 'hold') return `${what} is held: it waits at ${formatAddress(flight.to)} until it is delivered.`;
-  if (input.kind === 'deliver') return `${what} is delivered by hand.`;
-  return `${what} is delayed by ${formatExactDuration(input.byMicros)}: it arrives at ${formatTime(flight.arrivesAt)}.`;
+  if (input.kind === 'duplicate') return `${what} is duplicated and will arrive twice.`;
+  if (input.kind === 'hold') return `${what} is held until it is delivered manually.`;
+  if (input.kind === 'deliver') return `${what} is delivered manually.`;
+  return `${what} is delayed by ${formatExactDuration(input.byMicros)} and will arrive at ${formatTime(flight.arrivesAt)}.`;
 }
 
 const groupsText = (groups: readonly (readonly number[])[]): string => groups.map((g) => g.map(formatAddress).join(' ')).join(' | ');
 
 /** Returns a setting's label in the protocol's terms. */
 export const configFieldLabel = (field: ConfigFieldName, t: ProtocolUiStrings): string =>
-  field === 'checkpointEvery' ? `${capitalize(t.checkpoint)} every` : CONFIG_FIELDS[field].label;
+  CONFIG_FIELDS[field].label.replace(/\bCheckpoint/, capitalize(t.checkpoint)).replace(/\bcheckpoint/, t.checkpoint);
 
 /** Formats a setting's value with its unit: `20 ms`, `1.5 %`, `on`. */
 function formatSettingValue(field: ConfigFieldName, value: number | string | boolean): string {

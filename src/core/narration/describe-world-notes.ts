@@ -36,7 +36,7 @@ export function describeWorldNote(n: SimulatorNote<AnyProtocol>, c: NarrationCon
     case 'sync-begins':
       return describeSyncStart(n, c);
     case 'deferred':
-      return makeRoutineDescription(`n${n.node} is paused: ${describeQueuedEvent(c)} waits until it is resumed.`, ['fault'], [], {
+      return makeRoutineDescription(`n${n.node} is paused, so ${describeQueuedEvent(c)} is queued until the node resumes.`, ['fault'], [], {
         weight: 60,
       });
     case 'busy':
@@ -67,7 +67,7 @@ function describeInvoke(n: WorldNoteOf<'invoke'>, c: NarrationContext<AnyProtoco
       ...common,
       weight: 60,
       text: () =>
-        `${formatClientAndVerb(n.client, 'has', 'have')} no answer in time: whether ${what} took effect is unknown. The same request, ${command}, goes to ${to}.`,
+        `${formatClientAndVerb(n.client, 'times', 'time')} out without knowing whether ${what} took effect. The request (${command}) is retried at ${to}.`,
       rules: ['S1', 'S2'],
       interest: 'notable',
     };
@@ -76,7 +76,7 @@ function describeInvoke(n: WorldNoteOf<'invoke'>, c: NarrationContext<AnyProtoco
     ...common,
     weight: 50,
     text: () =>
-      `${formatClientAndVerb(n.client, 'sends', 'send')} ${what} to ${to}${again ? ' again, under the same number' : ''} (${command}).`,
+      `${formatClientAndVerb(n.client, 'sends', 'send')} ${what} to ${to}${again ? ' again, with the same request ID' : ''} (${command}).`,
     rules: ['S1'],
     interest: byHand ? 'notable' : 'routine',
   };
@@ -87,7 +87,7 @@ function describeAnswered(n: WorldNoteOf<'answered'>, t: ProtocolUiStrings): Eve
   return {
     weight: 50,
     text: () =>
-      `${formatClientAndVerb(n.client, 'has', 'have')} the answer to ${command} after ${formatExactDuration(n.afterMicros)}: ${describeClientResult(n.operation, n.result)}${staleText(n, t)}.`,
+      `${formatClientAndVerb(n.client, 'receives', 'receive')} the reply to ${command} after ${formatExactDuration(n.afterMicros)}: ${describeClientResult(n.operation, n.result)}${staleText(n, t)}.`,
     rules: n.mode === 'log' ? ['R4', 'D5'] : [specRuleIdForReadMode(n.mode)],
     topics: ['client'],
     interest: n.client === USER_CLIENT_ID ? 'notable' : 'routine',
@@ -96,7 +96,11 @@ function describeAnswered(n: WorldNoteOf<'answered'>, t: ProtocolUiStrings): Eve
 }
 
 const staleText = (n: WorldNoteOf<'answered'>, t: ProtocolUiStrings): string =>
-  n.mode !== 'stale' ? '' : n.behind === 0 ? ', as far as that node knew' : `, at least ${pluralize(n.behind, t.entry, t.entries)} ago`;
+  n.mode !== 'stale'
+    ? ''
+    : n.behind === 0
+      ? ', according to that node’s local copy'
+      : `; at least ${pluralize(n.behind, t.entry, t.entries)} behind`;
 
 /** Describes an operation's result: `x=4 is done, version 3`. */
 function describeClientResult(o: Operation, r: OperationResult): string {
@@ -113,34 +117,40 @@ function describeClientResult(o: Operation, r: OperationResult): string {
     case 'cas':
       return r.ok === true
         ? `${formatShortOperation({ op: 'put', key: o.key, value: o.value })} is done, version ${r.version}`
-        : `nothing changed, ${o.key} has version ${r.version}, not ${o.expect}`;
+        : `the compare-and-set failed, because ${o.key} is at version ${r.version}, not ${o.expect}`;
   }
 }
 
 function describeRedirected(n: WorldNoteOf<'redirected'>, c: NarrationContext<AnyProtocol>): EventDescriptionPart {
   const h = c.record.happening;
-  const from = h.kind === 'deliver' ? formatAddress(h.flight.from) : 'the node asked';
+  const from = h.kind === 'deliver' ? formatAddress(h.flight.from) : 'the node';
   const command = formatCommandId(n.session, n.sequence);
   const text =
     n.leader === 0
-      ? `${from} knows no leader: ${formatClientAndVerb(n.client, 'asks', 'ask').replace('You', 'you')} another node in a while.`
-      : `${from} does not lead and names n${n.leader} as the leader.`;
+      ? `${from} has declined ${command} without naming a leader, so ${formatAddress(n.client)} will try another node after a delay.`
+      : `${from} is not the leader and has redirected ${formatAddress(n.client)} to n${n.leader}.`;
   return { weight: 60, text: () => text, rules: ['L7'], topics: ['client'], interest: 'routine', command };
 }
 
 function describeCrash(n: WorldNoteOf<'crashed'>): EventDescriptionPart {
   const lost =
     n.lost.length === 0
-      ? 'its memory is gone; its disk keeps every record'
+      ? 'loses its memory. Its disk keeps every record'
       : n.torn && n.lost.length === 1
-        ? 'its memory is gone; 1 record that was not synced is left on the disk, torn'
-        : `its memory is gone, and ${pluralize(n.lost.length, 'record')} that ${n.lost.length === 1 ? 'was' : 'were'} not synced`;
-  const torn = n.torn && n.lost.length > 1 ? ' The first of these is left on the disk, torn.' : '';
-  return { weight: 92, text: (s) => `${s.start} crashes: ${lost}.${torn}`, rules: ['D7'], topics: ['fault', 'disk'], interest: 'landmark' };
+        ? 'loses its memory. One record without an fsync is left torn on its disk'
+        : `loses its memory and ${pluralize(n.lost.length, 'record')} that had no fsync yet`;
+  const torn = n.torn && n.lost.length > 1 ? ' The first of these records is left torn on its disk.' : '';
+  return {
+    weight: 92,
+    text: (s) => `${s.start} crashes and ${lost}.${torn}`,
+    rules: ['D7'],
+    topics: ['fault', 'disk'],
+    interest: 'landmark',
+  };
 }
 
 function describeTornTail(n: WorldNoteOf<'cut-tail'>): EventDescriptionPart {
-  const what = 'cuts a torn record off the end of its log: it was not synced, so nothing that waited for it has left.';
+  const what = 'discards a torn record at the end of its log. The crash happened before the record’s fsync completed.';
   const interest = n.lsns.length > 0 ? 'notable' : 'routine';
   return { weight: 89, text: (s) => `${s.start} ${what}`, rules: ['D7'], topics: ['disk', 'fault'], interest };
 }
@@ -148,41 +158,41 @@ function describeTornTail(n: WorldNoteOf<'cut-tail'>): EventDescriptionPart {
 // Describes the start of a sync only for a group commit timeout. Other syncs are visible in the disk view.
 function describeSyncStart(n: WorldNoteOf<'sync-begins'>, c: NarrationContext<AnyProtocol>): EventDescriptionPart | null {
   if (c.record.happening.kind !== 'group') return null;
-  const what = `group of records is complete: a sync begins and takes ${formatExactDuration(n.dueAt - c.record.at)}.`;
+  const what = `group commit timer expires, so it starts an fsync that takes ${formatExactDuration(n.dueAt - c.record.at)}.`;
   return { weight: 20, text: (s) => `${s.own} ${what}`, rules: [], topics: ['disk'], interest: 'routine' };
 }
 
 function describeQueuedEvent({ record: { happening: h } }: NarrationContext<AnyProtocol>): string {
-  if (h.kind !== 'deliver') return h.kind === 'sync' ? 'its sync' : 'its timer';
+  if (h.kind !== 'deliver') return h.kind === 'sync' ? 'its fsync completion' : 'its timer';
   const { from, to, message } = h.flight;
   return `${from === to ? 'its own' : `${formatAddress(from)}’s`} ${message.type}`;
 }
 
 function describeBusy(n: WorldNoteOf<'busy'>, c: NarrationContext<AnyProtocol>): EventDescriptionPart {
-  const behind = n.waiting === 1 ? '' : `, behind ${pluralize(n.waiting - 1, 'other')}`;
-  return makeRoutineDescription(`n${n.node} is busy: ${describeQueuedEvent(c)} waits its turn${behind}.`, ['network'], [], { weight: 60 });
+  const behind = n.waiting === 1 ? '' : ` behind ${pluralize(n.waiting - 1, 'other event')}`;
+  return makeRoutineDescription(`n${n.node} is busy, so ${describeQueuedEvent(c)} is queued${behind}.`, ['network'], [], { weight: 60 });
 }
 
 function describeDiskFull(n: WorldNoteOf<'disk-full'>, c: NarrationContext<AnyProtocol>): EventDescriptionPart {
   const sent = protocolPresentationOf(c.world.config).narrator.sentBeforeFailure?.(c) ?? '';
   const left = sent === '' ? '' : ` ${sent}`;
-  const text = `n${n.node}’s disk is full: a write failed, so nothing that waited for it leaves, and the node stops.${left}`;
+  const text = `n${n.node} stops, because its disk is full and a write failed. Messages that depend on the write are not sent.${left}`;
   return { weight: 93, text: () => text, rules: ['D2', 'D3'], topics: ['fault', 'disk'], interest: 'landmark' };
 }
 
 function describeNodeAdded(n: WorldNoteOf<'added'>): EventDescriptionPart {
-  const text = `n${n.node} is added, with a new disk: it only learns until an entry of the log makes it a member.`;
+  const text = `n${n.node} is added with an empty disk. It is a non-voting learner until a membership change adds it.`;
   return { weight: 91, text: () => text, rules: ['M5'], topics: ['membership', 'input'], interest: 'landmark' };
 }
 
 function describeDropped({ flight: { from, to, message } }: WorldNoteOf<'dropped'>): EventDescriptionPart {
-  const text = `${formatMessageWithSender(message, from)} to ${formatAddress(to)} is dropped by hand.`;
+  const text = `${formatMessageWithSender(message, from)} to ${formatAddress(to)} is dropped manually.`;
   return { weight: 90, text: () => text, rules: [], topics: ['network', 'input'], interest: 'notable', ...messageSlotAndCommand(message) };
 }
 
 function describeRejectedInput(n: WorldNoteOf<'refused'>, c: NarrationContext<AnyProtocol>): EventDescriptionPart {
   const h = c.record.happening;
-  const prefix = h.kind === 'input' ? `“${describeInput(h.input, protocolUiTextsOf(c.world.config))}” changes nothing: ` : '';
+  const prefix = h.kind === 'input' ? `“${describeInput(h.input, protocolUiTextsOf(c.world.config))}” has no effect: ` : '';
   const why = prefix === '' ? n.why : lowercaseFirst(n.why);
   return { weight: 99, text: () => `${prefix}${why}`, rules: [], topics: ['input'], interest: 'notable' };
 }

@@ -100,7 +100,7 @@ describe('event descriptions', () => {
     const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, nodes: 3 } });
     world.apply({ kind: 'add-node' }, 0);
     const record = world.apply(makeNodeActionInput('campaign', 4), 0);
-    expect(describeEvent(record, world).text).toBe('n4 starts no election: it is not a member.');
+    expect(describeEvent(record, world).text).toBe('n4 does not start an election, because it is not a member.');
   });
 
   it('stay short when a leader takes over many slots', () => {
@@ -121,7 +121,7 @@ describe('event descriptions', () => {
     );
     const { text } = describeEvent({ ...record, actor: 2, notes, worldNotes: [] }, world);
     expect(text).toBe(
-      'n2 adopts what was reported in slots 7, 9, 11, 13 and 6 more: the highest ballot reported was 1.n1, by n2 and n3. In slots 8, 10, 12, 14 and 6 more no promise reported a vote: it proposes no-ops under 3.n2.',
+      'n2 adopts the reported values in slots 7, 9, 11, 13 and 6 more, because each has the highest ballot reported for its slot (1.n1, from n2 and n3). It proposes no-ops in slots 8, 10, 12, 14 and 6 more (ballot 3.n2), because no promise reported a vote there.',
     );
   });
 });
@@ -132,10 +132,10 @@ describe('input labels', () => {
     [makeNodeActionInput('restart', 1), 'Restart n1'],
     [makeNodeActionInput('pause', 2), 'Pause n2'],
     [makeNodeActionInput('resume', 2), 'Resume n2'],
-    [makeNodeActionInput('lose-disk', 2), 'Empty n2’s disk'],
+    [makeNodeActionInput('lose-disk', 2), 'Wipe n2’s disk'],
     [makeNodeActionInput('isolate', 2), 'Isolate n2'],
     [makeNodeActionInput('campaign', 3), 'Start an election on n3'],
-    [{ kind: 'damage', node: 1, lsn: 12 }, 'Damage record 12 of n1’s log'],
+    [{ kind: 'damage', node: 1, lsn: 12 }, 'Corrupt record 12 of n1’s log'],
     [
       {
         kind: 'partition',
@@ -144,11 +144,11 @@ describe('input labels', () => {
           [3, 4, 5],
         ],
       },
-      'Split the network: n1 n2 | n3 n4 n5',
+      'Partition the network: n1 n2 | n3 n4 n5',
     ],
     [{ kind: 'cut', from: 1, to: 2 }, 'Cut the link from n1 to n2'],
-    [{ kind: 'mend', from: 1, to: 2 }, 'Mend the link from n1 to n2'],
-    [{ kind: 'heal' }, 'Mend every link'],
+    [{ kind: 'mend', from: 1, to: 2 }, 'Heal the link from n1 to n2'],
+    [{ kind: 'heal' }, 'Heal all links'],
     [{ kind: 'drop', flight: 7 }, 'Drop message 7'],
     [{ kind: 'delay', flight: 7, byMicros: 12_500 }, 'Delay message 7 by 12.5 ms'],
     [{ kind: 'duplicate', flight: 7 }, 'Duplicate message 7'],
@@ -157,14 +157,14 @@ describe('input labels', () => {
     [{ kind: 'set', field: 'syncMicros', value: 850 }, 'Set sync latency, all nodes to 850 µs'],
     [{ kind: 'set', field: 'lossPpm', value: 15_000 }, 'Set loss to 1.5 %'],
     [{ kind: 'set', field: 'electionTimeoutMicros', value: 10_000_000 }, 'Set election time-out to 10 s'],
-    [{ kind: 'set-node-sync', node: 2, micros: 8_000 }, 'Set n2’s sync latency to 8 ms'],
-    [{ kind: 'set-node-sync', node: 2, micros: null }, 'Give n2 the sync latency of the others'],
-    [{ kind: 'stall', node: 2, micros: 50_000 }, 'Hold n2’s sync up for 50 ms'],
+    [{ kind: 'set-node-sync', node: 2, micros: 8_000 }, 'Set n2’s fsync latency to 8 ms'],
+    [{ kind: 'set-node-sync', node: 2, micros: null }, 'Reset n2’s fsync latency'],
+    [{ kind: 'stall', node: 2, micros: 50_000 }, 'Stall n2’s fsync for 50 ms'],
     [{ kind: 'fill-disk', node: 2 }, 'Fill n2’s disk'],
-    [{ kind: 'free-disk', node: 2 }, 'Make room on n2’s disk'],
-    [{ kind: 'battery-failure', node: 2 }, 'Let the battery of n2’s cache fail'],
+    [{ kind: 'free-disk', node: 2 }, 'Free space on n2’s disk'],
+    [{ kind: 'battery-failure', node: 2 }, 'Fail n2’s cache battery'],
     [{ kind: 'add-node' }, 'Add a node'],
-    [{ kind: 'reconfigure', members: [1, 2, 4], policy: 'alpha-window' }, 'Make n1, n2 and n4 the members (α-window)'],
+    [{ kind: 'reconfigure', members: [1, 2, 4], policy: 'alpha-window' }, 'Change the members to n1, n2 and n4 (α-window)'],
     [{ kind: 'command', operation: { op: 'get', key: 'x' }, mode: 'stale', to: 2 }, 'Send x? to n2 (stale read)'],
     [{ kind: 'power-failure' }, 'Cut the power'],
   ])('%j', (input, expected) => {

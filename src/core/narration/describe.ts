@@ -65,7 +65,7 @@ export function describeNodeRefusal(record: AnyEventRecord, world: AnyWorld): st
   return isRefused ? describeEvent(record, world).text : null;
 }
 
-// The trigger comes first. The simulator acts before the node, as when it cuts a torn record before a recovery.
+// The trigger comes first. The simulator acts before the node, as when it discards a torn record before a recovery.
 function collectSentences(c: NarrationContext<AnyProtocol>): EventDescriptionPart[] {
   // A node stops when a disk write fails, so the actions that it reported in this event are not described.
   const stopped = c.record.worldNotes.some((n) => n.kind === 'disk-full');
@@ -77,7 +77,7 @@ function collectSentences(c: NarrationContext<AnyProtocol>): EventDescriptionPar
 
 const NO_VISIBLE_EFFECT: EventDescriptionPart = {
   weight: 0,
-  text: (s) => `${s.start} does nothing that can be seen.`,
+  text: (s) => `${s.start} has nothing to do.`,
   rules: [],
   topics: [],
   interest: 'routine',

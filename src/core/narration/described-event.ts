@@ -5,7 +5,7 @@ export interface DescribedEvent {
   readonly event: EventNumber;
   readonly at: Micros;
   readonly actor: Address;
-  /** The event's description, including the reason: "n2 promises 3.n1: 3.n1 > 2.n3." */
+  /** The event's description, including the reason: "n2 promises ballot 3.n1, which is higher than its last promise (2.n3)." */
   readonly text: string;
   /** IDs of the SPEC.md rules that the event illustrates: `['A1', 'D2']`. */
   readonly rules: readonly string[];

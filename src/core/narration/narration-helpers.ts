@@ -83,8 +83,8 @@ export function firstCommandName(entry: Entry): string {
   return formatCommandId(first.session, first.sequence);
 }
 
-/** Formats an ordinal: words up to `sixth`, then `7th` and so on. */
-export const formatOrdinalWord = (n: number): string => ['zeroth', 'first', 'second', 'third', 'fourth', 'fifth', 'sixth'][n] ?? `${n}th`;
+/** Formats consecutive slots: `slot 14` or `slots 1–20`. */
+export const formatSlotSpan = (first: Slot, last: Slot): string => (last <= first ? `slot ${first}` : `slots ${first}–${last}`);
 
 export const makeRoutineDescription = (
   text: string,
@@ -101,7 +101,7 @@ export interface ProtocolNarrator<P extends AnyProtocol> {
   delivered(flight: Flight<P>, c: NarrationContext<P>): EventDescriptionPart;
   sync(h: Extract<EventTrigger<AnyProtocol>, { kind: 'sync' }>, c: NarrationContext<P>): EventDescriptionPart;
   timer(h: Extract<EventTrigger<P>, { kind: 'timer' }>, c: NarrationContext<P>): EventDescriptionPart;
-  /** Names a timer as the cause of an event: "its election time-out". */
+  /** Names a timer as the cause of an event: "its election timeout". */
   timerCause(timer: P['timer']): string;
   /** Describes the messages that a node sent in the same event as a failed disk write. Returns '' if there is nothing to say. */
   sentBeforeFailure?(c: NarrationContext<P>): string;

@@ -98,7 +98,7 @@ export interface ProtocolHelp {
   readonly colors: string;
   /** Legend of the log cells, by cell state. */
   readonly cells: Definitions;
-  /** Help text for the log grid row that shows which entries are actually chosen. Follows "The row “In fact” shows". */
+  /** Help text for the log grid row that shows which entries are actually chosen. Completes a sentence that ends in "shows". */
   readonly inFact: string;
   /** Overrides for the descriptions of timeline markers. Null hides a marker kind that does not occur in this protocol. */
   readonly marks: Partial<Record<TimelineMarkerKind, string | null>>;

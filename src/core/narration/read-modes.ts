@@ -14,7 +14,7 @@ export const specRuleIdForReadMode = (mode: ReadMode): string => READ_MODE_RULES
 export const READ_MODE_LABELS: Readonly<Record<ReadMode, string>> = {
   log: '',
   quorum: 'quorum read',
-  'leader-lease': 'read under the leader’s lease',
-  'follower-lease': 'read under a follower’s lease',
+  'leader-lease': 'leader lease read',
+  'follower-lease': 'follower lease read',
   stale: 'stale read',
 };

@@ -29,6 +29,9 @@ export interface RecoveryStep {
   readonly then: RecoveredState;
 }
 
+/** Shortens a node's `damage` to the fault itself, for use after "because". The full text is part of the run's recorded output. */
+export const summarizeDamage = (damage: string): string => damage.replace(/(:|, before ).*/, '');
+
 /** Returns the nodes that recovered from disk in an event, excluding newly added nodes. */
 export function recoveredNodes(record: NormalizedEventRecord): readonly NodeId[] {
   if (record.worldNotes.some((n) => n.kind === 'added')) return [];

@@ -18,7 +18,7 @@ describe.each(['multi-paxos', 'raft'])('election-timer in %s', (protocol) => {
   it('runs a pre-vote, which a working leader survives', () => {
     const { text, stuck } = run(withLeader(), 'election-timer n3', 'run 100ms', 'expect leader n1');
     expect(stuck).toBeNull();
-    expect(text).toMatch(/n3 times out early.* would/);
+    expect(text).toMatch(/n3’s election timer is fired manually.* starts a pre-vote/);
   });
 
   it('survives the JSON form', () => {

@@ -34,7 +34,7 @@ describe('checkpoints', () => {
     const { taking } = taken.nodes.find((n) => n.checkpoint!.taking !== null)!.checkpoint!;
     expect(taking!.index).toBe(10);
     expect(taking!.until!).toBeGreaterThan(taking!.setAt);
-    expect(anyWaitsFor(taken, /Serialises a checkpoint at slot 10/)).toBe(true);
+    expect(anyWaitsFor(taken, /Serializing a checkpoint at slot 10/)).toBe(true);
     stepUntil(w, (_, f) => f.nodes.every((n) => n.logFloor! >= 10));
     const f = project(w, 1);
     for (const row of f.log.rows) expect(row.cells.slice(0, 10).map((c) => c.state)).toEqual(Array.from({ length: 10 }, () => 'folded'));
@@ -42,7 +42,7 @@ describe('checkpoints', () => {
     expect(f.log.rows.every((r) => r.cells.every((c) => c.state !== 'gap' || f.log.first > 10))).toBe(true);
     expect(describeClusterDiagram(f).join(' ')).toContain('Its checkpoint is at slot 10, and its log is truncated up to there.');
     expect(node(f, 1).checkpoint).toMatchObject({ index: 10, installingFrom: 0 });
-    expect(describePaxosSlot(w, 3).lines[0]).toMatch(/^Slot 3 lies under a checkpoint/);
+    expect(describePaxosSlot(w, 3).lines[0]).toMatch(/^Slot 3 is covered by a checkpoint/);
   });
 
   it('shows checkpoint messages as catch-up squares with size and content', () => {
@@ -53,9 +53,9 @@ describe('checkpoints', () => {
     const f = stepUntil(w, (_, g) => g.flights.some((x) => x.type === 'InstallCheckpoint'));
     const flight = f.flights.find((x) => x.type === 'InstallCheckpoint')!;
     expect(flight).toMatchObject({ shape: 'catch-up', to: 3, ballot: null });
-    expect(flight.fields.map(([name]) => name)).toEqual(['Up to', 'Holds', 'Members', 'Size', 'Digest']);
+    expect(flight.fields.map(([name]) => name)).toEqual(['Up to', 'Contents', 'Members', 'Size', 'Digest']);
     const installing = stepUntil(w, (_, g) => node(g, 3).checkpoint!.installingFrom !== 0);
-    expect(node(installing, 3).waitsFor).toMatch(/^Waits for the sync of the checkpoint at slot/);
+    expect(node(installing, 3).waitsFor).toMatch(/^Waiting for the fsync of the checkpoint at slot/);
   });
 });
 
@@ -67,7 +67,7 @@ describe('members', () => {
     applyInput(w, { kind: 'add-node' });
     expect([node(project(w), 1).membership, node(project(w), 4).membership]).toEqual(['member', 'learner']);
     expect(describeClusterDiagram(project(w)).join(' ')).toContain('n4, learner, not a member yet, has promised nothing.');
-    expect(node(project(w), 4).waitsFor).toMatch(/^Waits until the leader is asked to make it a member/);
+    expect(node(project(w), 4).waitsFor).toMatch(/^Waiting for a membership change that adds this node/);
     expect(project(w).log.members).toBeUndefined();
     applyInput(w, { kind: 'reconfigure', members: [1, 2, 3, 4, 5], policy: 'stop-the-world' });
     const leader = project(w).leader!.node;
@@ -96,8 +96,8 @@ describe('members', () => {
     stepUntil(w, (_, f) => f.leader !== null && f.log.commitIndex > 20);
     applyInput(w, { kind: 'add-node' });
     applyInput(w, { kind: 'reconfigure', members: [1, 2, 4], policy: 'stop-the-world' });
-    stepUntil(w, (_, f) => anyWaitsFor(f, /caught up; then it proposes n1, n2 and n4 as members\.$/));
-    stepUntil(w, (_, f) => anyWaitsFor(f, /^Admits nothing until all open slots are chosen/));
+    stepUntil(w, (_, f) => anyWaitsFor(f, /catch up before changing the members to n1, n2 and n4\.$/));
+    stepUntil(w, (_, f) => anyWaitsFor(f, /^Holding back commands until all open slots are chosen/));
   });
 });
 
@@ -144,7 +144,7 @@ describe('disks and processors', () => {
 
   it('reports a partially filled batch', () => {
     const w = world({ batchSize: 8, batchMicros: 30_000, clients: 6 });
-    stepUntil(w, (_, f) => anyWaitsFor(f, /^Collects a batch: \d of 8 commands so far\.$/));
+    stepUntil(w, (_, f) => anyWaitsFor(f, /^Collecting a batch: \d of 8 commands so far\.$/));
   });
 });
 

@@ -97,7 +97,7 @@ describe('ground truth row', () => {
     const f = project(w);
     const slot = f.log.truth.findIndex((c) => c.state === 'chosen');
     expect(slot).toBeGreaterThanOrEqual(0);
-    expect(describePaxosSlot(w, f.log.first + slot).lines.join(' ')).toMatch(/In fact .* is chosen in ballot .* No node that is up knows/);
+    expect(describePaxosSlot(w, f.log.first + slot).lines.join(' ')).toMatch(/ is chosen in ballot .* No running node knows/);
   });
 
   it("does not trust a node's state when rules are switched off", () => {
@@ -134,11 +134,11 @@ describe('nodes', () => {
       if (i % 3 === 0) for (const n of project(w, null, 1).nodes) reasons.add(n.waitsFor.replace(/\d+(\.n\d)?/g, '#'));
     }
     for (const s of [
-      'Waits for the sync of its vote in slot #.',
-      'Waits for # more promises.',
-      'Waits for # more vote in slot #.',
-      'Waits for the sync of its promise of #.',
-      'Waits for what is chosen in slot #.',
+      'Waiting for the fsync of its vote in slot #.',
+      'Waiting for # more promises.',
+      'Waiting for # more vote in slot #.',
+      'Waiting for the fsync of its promise for #.',
+      'Waiting to learn the chosen entry in slot #.',
       '',
     ])
       expect([...reasons]).toContain(s);
@@ -244,8 +244,8 @@ describe('bounds', () => {
   it('describes the first slot and slots beyond the end of the log', () => {
     const w = world({ checkpointEvery: 0 });
     for (let i = 0; i < 1500; i++) w.step();
-    expect(describePaxosSlot(w, 5000).lines[0]).toMatch(/^Nobody has proposed anything in slot 5000/);
-    expect(describePaxosSlot(w, 1).lines[0]).toMatch(/^In fact .* is chosen/);
+    expect(describePaxosSlot(w, 5000).lines[0]).toMatch(/^Nothing has been proposed in slot 5000/);
+    expect(describePaxosSlot(w, 1).lines[0]).toMatch(/ is chosen in ballot /);
     expect(project(w, 1, 5).log).toMatchObject({ first: 1, count: 5 });
   });
 });

@@ -16,7 +16,7 @@ describe('the recovery request', () => {
     const full = await page.request('recovery', { node: 2, event: restart, from: 0, count: 500 });
     expect(full.total).toBe(full.steps.length);
     expect(full.steps[0]!.text).toBe('Record 1: this is n2’s own disk.');
-    expect(full.steps.at(-1)!.text).toMatch(/^n2 is back: it keeps its promise of 1\.n/);
+    expect(full.steps.at(-1)!.text).toMatch(/^n2 has recovered\. It has promised ballot 1\.n/);
     await page.request('seek', { event: 3 });
     await page.advance(PAINT_WAIT_MS);
     const part = await page.request('recovery', { node: 2, event: restart, from: 2, count: 3 });
@@ -30,7 +30,7 @@ describe('the recovery request', () => {
     const { event } = await page.request('digest');
     for (const node of [1, 2, 3]) {
       const { steps } = await page.request('recovery', { node, event: event - 1, from: 0, count: 500 });
-      expect(steps.at(-1)!.text).toContain(`n${node} is back`);
+      expect(steps.at(-1)!.text).toContain(`n${node} has recovered`);
     }
     const [described] = await page.request('events', { from: event - 1, count: 1 });
     expect(described!.recovered).toEqual([1, 2, 3]);

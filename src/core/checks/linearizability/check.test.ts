@@ -45,10 +45,10 @@ describe('handwritten histories', () => {
 
   it('rejects a read that misses a write completed before it was sent', () => {
     const { window } = checkOperationsLinearizable(rows([1, put('1'), 0, 3, { version: 1 }], [2, get, 4, 6, { version: 0 }]));
-    expect(window!.says).toBe('The clients’ history of x is not linearizable: no order of these 2 operations explains c2’s answer.');
+    expect(window!.says).toBe('The history of x is not linearizable: no order of these 2 operations explains c2’s result.');
     expect(window!.facts).toEqual([
-      'c1 sent x=1 at 0.000 and was answered version 1 at 3.000.',
-      'c2 sent x? at 4.000 and was answered absent at 6.000.',
+      'c1 sent x=1 at 0.000 and received version 1 at 3.000.',
+      'c2 sent x? at 4.000 and received absent at 6.000.',
     ]);
   });
 

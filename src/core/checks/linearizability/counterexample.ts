@@ -94,22 +94,22 @@ function explain(key: string, operations: readonly ClientOperation[], last: Clie
   const others = operations.filter((o) => o.answered !== null && o !== last);
   const before = others.filter((o) => o.answered! < last.invoked).at(-1) ?? others.at(-1) ?? operations.find((o) => o !== last);
   return {
-    says: `The clients’ history of ${key} is not linearizable: no order of ${countText} explains ${last.client === USER_CLIENT_ID ? 'your last' : `${formatAddress(last.client)}’s`} answer.`,
+    says: `The history of ${key} is not linearizable: no order of ${countText} explains ${last.client === USER_CLIENT_ID ? 'your last' : `${formatAddress(last.client)}’s`} result.`,
     facts: [before === undefined ? `Nothing had been written to ${key}.` : describeClientOperation(before), describeClientOperation(last)],
   };
 }
 
-/** Describes an operation: `c1 sent x=4 at 1.200 and was answered version 3 at 31.004.` */
+/** Describes an operation: `c1 sent x=4 at 1.200 and received version 3 at 31.004.` */
 export function describeClientOperation(o: ClientOperation): string {
   const you = o.client === USER_CLIENT_ID;
   const sent = `${you ? 'You' : formatAddress(o.client)} sent ${formatOperation(o.operation)} at ${formatTime(o.invokedAt)}`;
   return o.result === null
-    ? `${sent} and ${you ? 'have' : 'has'} no answer: its outcome is unknown.`
-    : `${sent} and ${you ? 'were' : 'was'} answered ${formatClientResult(o.result)} at ${formatTime(o.answeredAt!)}.`;
+    ? `${sent} and ${you ? 'have' : 'has'} no reply, so the outcome is unknown.`
+    : `${sent} and received ${formatClientResult(o.result)} at ${formatTime(o.answeredAt!)}.`;
 }
 
 export function formatClientResult(r: OperationResult): string {
   const state = r.version === 0 ? 'absent' : `version ${r.version}`;
   const value = r.value === undefined ? state : `${r.value} (${state})`;
-  return r.ok === false ? `“no”, ${value}` : value;
+  return r.ok === false ? `“failed”, ${value}` : value;
 }

@@ -23,7 +23,7 @@ export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
     kind: 'client',
     answers: true,
     label: (m) => replyText(m.result),
-    name: (m) => `answer to ${formatCommandId(m.session, m.sequence)}`,
+    name: (m) => `Reply (${formatCommandId(m.session, m.sequence)})`,
     line: (m) =>
       `Reply ${formatCommandId(m.session, m.sequence)} ${printOperationResult(m.result)}${modeSuffix(m.mode)}${m.behind === 0 ? '' : `, ${m.behind} behind`}`,
     fields: (m) => [

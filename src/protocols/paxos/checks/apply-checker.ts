@@ -126,15 +126,15 @@ export class ApplyChecker {
         slot,
         `n${node} applies an entry that is not chosen.`,
         applies,
-        `In slot ${slot} ${choices.describeVotes(slot)}: not a quorum.`,
+        `Slot ${slot} has no quorum: ${choices.describeVotes(slot)}.`,
       );
     return makeInvariantFinding(
       'I6',
       [node],
       slot,
-      `n${node} applies another entry than the one that is chosen.`,
+      `n${node} applies an entry that differs from the chosen entry.`,
       applies,
-      `Slot ${slot} is chosen otherwise: ${choices.describeVotes(slot)}.`,
+      `A different entry is chosen in slot ${slot}: ${choices.describeVotes(slot)}.`,
     );
   }
 
@@ -177,8 +177,8 @@ export class ApplyChecker {
       first.by === 0 ? [node] : [first.by, node],
       slot,
       `${name} takes effect on one node and not on another.`,
-      `Where slot ${slot} was applied first${first.by === 0 ? '' : ` (n${first.by})`}, ${first.effects} of its commands took effect.`,
-      `On n${node} ${countEffects(results)} of them take effect.`,
+      `On the first node to apply slot ${slot}${first.by === 0 ? '' : ` (n${first.by})`}, ${first.effects} of the slot’s commands took effect.`,
+      `On n${node}, ${countEffects(results)} of them took effect.`,
     );
   }
 }
@@ -190,14 +190,14 @@ function countEffects(results: readonly AppliedCommandOutcome[]): number {
 }
 
 function outOfOrderFinding(node: NodeId, slot: Slot, before: Slot): InvariantFinding {
-  const summary = slot <= before ? `n${node} applies slot ${slot} a second time.` : `n${node} applies past a gap.`;
+  const summary = slot <= before ? `n${node} applies slot ${slot} a second time.` : `n${node} applies a slot past a gap.`;
   return makeInvariantFinding(
     'I6',
     [node],
     slot,
     summary,
-    `n${node} has applied the slots up to ${before}.`,
-    `The next one that it applies is slot ${slot}; expected ${before + 1}.`,
+    `n${node}’s applied index is ${before}.`,
+    `It applies slot ${slot} next, instead of slot ${before + 1}.`,
   );
 }
 
@@ -208,8 +208,8 @@ function wrongEffectFinding(node: NodeId, slot: Slot, r: AppliedCommandOutcome, 
       'I8',
       [node],
       slot,
-      `${name} is taken for a repetition, and is none.`,
-      `No command of that session with number ${r.sequence} or above took effect before slot ${slot}.`,
+      `${name} is wrongly treated as a duplicate.`,
+      `No command of that session with sequence number ${r.sequence} or higher took effect before slot ${slot}.`,
       `n${node} applies ${name} in slot ${slot} without effect.`,
     );
   return makeInvariantFinding(
@@ -217,19 +217,19 @@ function wrongEffectFinding(node: NodeId, slot: Slot, r: AppliedCommandOutcome, 
     [node],
     slot,
     `${name} takes effect a second time.`,
-    `Slot ${last.slot} gave effect to ${formatCommandId(r.session, last.sequence)}, with ${formatOperationResult(last.result)}.`,
-    `n${node} gives effect to ${name} in slot ${slot}, with ${formatOperationResult(r.result)}.`,
+    `${formatCommandId(r.session, last.sequence)} was executed in slot ${last.slot} (${formatOperationResult(last.result)}).`,
+    `n${node} executes ${name} in slot ${slot} (${formatOperationResult(r.result)}).`,
   );
 }
 
 function digestMismatchFinding(node: NodeId, slot: Slot, digest: number, first: FirstApplyReport): InvariantFinding {
-  const by = first.by === 0 ? 'the disks that this run began with' : `n${first.by}`;
+  const by = first.by === 0 ? 'the initial disks' : `n${first.by}`;
   return makeInvariantFinding(
     'I7',
     first.by === 0 ? [node] : [first.by, node],
     slot,
-    `Two nodes have applied the slots up to ${slot} and differ in state.`,
-    `After slot ${slot} the digest of ${by} is ${formatDigest(first.digest)}.`,
-    `After slot ${slot} the digest of n${node} is ${formatDigest(digest)}.`,
+    `Two nodes have different states after applying slot ${slot}.`,
+    `After slot ${slot}, the state digest of ${by} is ${formatDigest(first.digest)}.`,
+    `After slot ${slot}, the state digest of n${node} is ${formatDigest(digest)}.`,
   );
 }

@@ -49,16 +49,13 @@ export class CheckpointChecker {
       this.floors[n.id] = Math.max(this.floors[n.id] ?? 0, index);
       return null;
     }
-    const durableFact =
-      durable === 0
-        ? `No checkpoint on its disk is synced.`
-        : `The newest checkpoint on its disk that is synced covers slots up to ${durable}.`;
+    const durableFact = durable === 0 ? `It has no durable checkpoint.` : `Its newest durable checkpoint covers slots up to ${durable}.`;
     return makeInvariantFinding(
       'I12',
       [n.id],
       index,
-      `n${n.id} cuts its log above its durable checkpoint.`,
-      `n${n.id} cuts its log up to slot ${index}.`,
+      `n${n.id} truncates slots that no durable checkpoint covers.`,
+      `n${n.id} truncates its log up to slot ${index}.`,
       durableFact,
     );
   }
@@ -88,9 +85,9 @@ function pastChosenFinding(node: NodeId, index: Slot, choices: ChosenEntryTracke
     'I12',
     [node],
     slot,
-    `n${node} takes a checkpoint past what is chosen.`,
-    `The checkpoint of n${node} holds the slots up to ${index}.`,
-    `In slot ${slot} ${choices.describeVotes(slot)}: not a quorum.`,
+    `n${node} has a checkpoint that includes a slot that is not chosen.`,
+    `n${node}’s checkpoint covers slots up to ${index}.`,
+    `Slot ${slot} has no quorum: ${choices.describeVotes(slot)}.`,
   );
 }
 
@@ -99,8 +96,8 @@ function digestMismatchFinding(node: NodeId, index: Slot, digest: number, expect
     'I7',
     [node],
     index,
-    `The checkpoint of n${node} holds another state than the log gives.`,
-    `After slot ${index} the digest of whoever applied it first is ${formatDigest(expectedDigest)}.`,
-    `The checkpoint of n${node} at slot ${index} has digest ${formatDigest(digest)}.`,
+    `n${node}’s checkpoint differs from the state that the log produces.`,
+    `The first node to apply slot ${index} had state digest ${formatDigest(expectedDigest)}.`,
+    `n${node}’s checkpoint at slot ${index} has digest ${formatDigest(digest)}.`,
   );
 }

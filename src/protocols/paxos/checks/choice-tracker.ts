@@ -128,7 +128,7 @@ export class ChosenEntryTracker {
     const c = this.chosen.get(slot);
     if (c !== undefined) return formatVotes(c);
     const voted = (this.open.get(slot) ?? []).filter((t) => t.voters !== 0);
-    return voted.length === 0 ? 'nobody has voted in it' : voted.map((t) => `only ${formatVotes(t)}`).join('; ');
+    return voted.length === 0 ? 'no node has voted' : voted.map((t) => `only ${formatVotes(t)}`).join('; ');
   }
 
   clone(): ChosenEntryTracker {
@@ -180,7 +180,7 @@ const formatVotes = ({ voters, entry, ballot }: ChosenEntry): string =>
   `${formatNodesOrNobody(nodesInBitmask(voters))} voted for ${formatEntry(entry)} in ballot ${formatBallot(ballot)}`;
 
 const chosenFact = (slot: Slot, c: ChosenEntry): string =>
-  `${formatEventPrefix(c.event)} ${formatEntry(c.entry)} was chosen in slot ${slot}: ${formatNodesOrNobody(nodesInBitmask(c.voters))} had voted for it in ballot ${formatBallot(c.ballot)}.`;
+  `${formatEventPrefix(c.event)} ${formatEntry(c.entry)} was chosen in slot ${slot}, with votes from ${formatNodesOrNobody(nodesInBitmask(c.voters))} in ballot ${formatBallot(c.ballot)}.`;
 
 function twoChosenFinding(slot: Slot, c: ChosenEntry, t: Tally, event: EventNumber): InvariantFinding {
   return makeInvariantFinding(
@@ -198,9 +198,9 @@ function twoEntriesFinding(slot: Slot, known: Proposal, by: NodeId, entry: Entry
     'I2',
     [known.by, by],
     slot,
-    `Ballot ${formatBallot(known.ballot)} stands for two entries in slot ${slot}.`,
-    `${formatEventPrefix(known.event)} n${known.by} had ${formatEntry(known.entry)} for slot ${slot} in ballot ${formatBallot(known.ballot)}.`,
-    `${formatEventPrefix(event)} n${by} has ${formatEntry(entry)} for the same slot in the same ballot.`,
+    `Ballot ${formatBallot(known.ballot)} proposes two different entries in slot ${slot}.`,
+    `${formatEventPrefix(known.event)} n${known.by} proposed or accepted ${formatEntry(known.entry)} for slot ${slot} in ballot ${formatBallot(known.ballot)}.`,
+    `${formatEventPrefix(event)} n${by} proposes or accepts ${formatEntry(entry)} for the same slot in the same ballot.`,
   );
 }
 
@@ -209,8 +209,8 @@ function conflictingProposalFinding(slot: Slot, c: ChosenEntry, { by, ballot, en
     'I5',
     [by, ...nodesInBitmask(c.voters)],
     slot,
-    `A higher ballot proposes another entry in slot ${slot} than the one that is chosen.`,
+    `A higher ballot proposes a different entry in slot ${slot}, which is already chosen.`,
     chosenFact(slot, c),
-    `${formatEventPrefix(event)} n${by} proposes ${formatEntry(entry)} in slot ${slot} in ballot ${formatBallot(ballot)}, which is higher.`,
+    `${formatEventPrefix(event)} n${by} proposes ${formatEntry(entry)} in slot ${slot} with the higher ballot ${formatBallot(ballot)}.`,
   );
 }

@@ -120,8 +120,8 @@ describe('I1: one entry per slot is ever chosen', () => {
     expect(t.vote(3, 2, 2, 7, B)).not.toBeNull();
     const v = t.checks.allFound(5).find((found) => found.invariant === 'I1')!;
     expect(v).toMatchObject({ nodes: [1, 2, 3, 4, 5], slot: 7, says: 'Two entries are chosen in slot 7: x=1 and x=2.' });
-    expect(v.facts[0]).toBe('At event 2 x=1 was chosen in slot 7: n3, n4 and n5 had voted for it in ballot 1.n1.');
-    expect(v.facts[1]).toBe('At event 5 x=2 was chosen in slot 7: n1, n2 and n3 had voted for it in ballot 2.n2.');
+    expect(v.facts[0]).toBe('At event 2, x=1 was chosen in slot 7, with votes from n3, n4 and n5 in ballot 1.n1.');
+    expect(v.facts[1]).toBe('At event 5, x=2 was chosen in slot 7, with votes from n1, n2 and n3 in ballot 2.n2.');
   });
 
   it('does not combine votes from different ballots or count a node twice', () => {
@@ -188,8 +188,8 @@ describe('I3: no promise or vote below an earlier promise', () => {
     const v = t.vote(4, 2, 2, 2, B)!;
     expect(v).toMatchObject({ invariant: 'I3', slot: 2 });
     expect(v.facts).toEqual([
-      'At event 0 n4 sent its promise for ballot 3.n1.',
-      'At event 4 it votes in slot 2 in ballot 2.n2, and 2.n2 is below 3.n1.',
+      'At event 0, n4 sent its promise for ballot 3.n1.',
+      'At event 4, it votes in slot 2 in ballot 2.n2, which is lower than 3.n1.',
     ]);
   });
 
@@ -231,7 +231,7 @@ describe('I4: sent promises and votes are durable', () => {
     t.feed(4, { sent: [promise(3, 1)] });
     const v = t.crash(4)!;
     expect(v).toMatchObject({ invariant: 'I4', nodes: [4] });
-    expect(v.facts[1]).toBe('At event 1 the highest ballot on its disk is none.');
+    expect(v.facts[1]).toBe('At event 1, its disk has no promise.');
     const u = new CheckHarness();
     u.world.nodes[2]!.disk.rows.push({ lsn: 2, record: { type: 'promise', ballot: makeBallot(4, 1), commitIndex: 0 } });
     u.vote(3, 2, 2, 6, A);
@@ -288,7 +288,7 @@ describe('I6, I7: applied entries', () => {
     u.choose(1, A);
     u.choose(2, B);
     expect(u.apply(1, 1, B)).toMatchObject({ invariant: 'I6' });
-    expect(u.apply(2, 2, B)).toMatchObject({ invariant: 'I6', says: 'n2 applies past a gap.' });
+    expect(u.apply(2, 2, B)).toMatchObject({ invariant: 'I6', says: 'n2 applies a slot past a gap.' });
     expect(u.apply(3, 1, A)).toBeNull();
     expect(u.apply(3, 1, A)).toMatchObject({ invariant: 'I6', says: 'n3 applies slot 1 a second time.' });
     u.feed(3, { notes: [{ kind: 'recover', replayed: 1, promised: makeBallot(0, 0), applied: 0, damage: null }] });
@@ -301,7 +301,10 @@ describe('I6, I7: applied entries', () => {
     expect(t.apply(1, 1, A, 77)).toBeNull();
     const v = t.apply(2, 1, A, 78)!;
     expect(v).toMatchObject({ invariant: 'I7', nodes: [1, 2], slot: 1 });
-    expect(v.facts).toEqual(['After slot 1 the digest of n1 is 0000000000004d.', 'After slot 1 the digest of n2 is 0000000000004e.']);
+    expect(v.facts).toEqual([
+      'After slot 1, the state digest of n1 is 0000000000004d.',
+      'After slot 1, the state digest of n2 is 0000000000004e.',
+    ]);
   });
 });
 
@@ -323,9 +326,9 @@ describe('I8, I9: commands and replies', () => {
 
   it('detects a reply to a command that is not chosen, not applied, or had another result', () => {
     const t = new CheckHarness();
-    expect(t.reply(1, 1)).toMatchObject({ invariant: 'I9', says: 'c1#1 is answered, and is not chosen.' });
+    expect(t.reply(1, 1)).toMatchObject({ invariant: 'I9', says: 'c1#1 is acknowledged, but is not chosen.' });
     t.choose(1, A);
-    expect(t.reply(1, 1)).toMatchObject({ invariant: 'I8', says: 'c1#1 is answered, and took effect nowhere.' });
+    expect(t.reply(1, 1)).toMatchObject({ invariant: 'I8', says: 'c1#1 is acknowledged, but was never executed.' });
     t.apply(1, 1, A);
     expect(t.reply(1, 1)).toBeNull();
     expect(t.reply(1, 1, 4)).toMatchObject({ invariant: 'I8' });
@@ -348,7 +351,7 @@ describe('I8, I9: commands and replies', () => {
     t.crash(2);
     const found = t.checks.allFound(9);
     expect(found.map((v) => v.invariant)).toEqual(['I4', 'I9']);
-    expect(found[1]!.facts[1]).toContain('only the disks of n1 and n3 hold a vote for it');
+    expect(found[1]!.facts[1]).toContain('remains on disk only at n1 and n3');
   });
 });
 

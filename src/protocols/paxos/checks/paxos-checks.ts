@@ -225,9 +225,9 @@ export class PaxosChecks {
     if (!members.changed()) return;
     this.counts.I13!++;
     if (this.choices.isForgotten(slot) || this.choices.get(slot) !== undefined) return;
-    const summary = `n${node} takes slot ${slot} for chosen without a quorum of the members that govern it.`;
-    const governed = `Slot ${slot} is governed by ${formatNodesOrNobody(members.membersForSlot(slot))}.`;
-    this.report(makeInvariantFinding('I13', [node], slot, summary, governed, `In it ${this.choices.describeVotes(slot)}.`));
+    const summary = `n${node} treats slot ${slot} as chosen without a quorum of that slot’s members.`;
+    const governed = `The members for slot ${slot} are ${formatNodesOrNobody(members.membersForSlot(slot))}.`;
+    this.report(makeInvariantFinding('I13', [node], slot, summary, governed, `In that slot, ${this.choices.describeVotes(slot)}.`));
   }
 
   private onSend(flight: Flight<MultiPaxos>, event: EventNumber): InvariantFinding | null {

@@ -186,7 +186,7 @@ export function summarizeDisk(disk: SimDisk<MultiPaxos>): {
 const sentFact = (node: NodeId, w: NodeCommitments): string =>
   w.what === 'promise'
     ? `${formatEventPrefix(w.event)} n${node} sent its promise for ballot ${formatBallot(w.ballot)}.`
-    : `${formatEventPrefix(w.event)} n${node} sent its vote in ballot ${formatBallot(w.ballot)}, which promises as much.`;
+    : `${formatEventPrefix(w.event)} n${node} sent its vote in ballot ${formatBallot(w.ballot)}, which also counts as a promise.`;
 
 function brokenPromiseFinding(
   node: NodeId,
@@ -202,9 +202,9 @@ function brokenPromiseFinding(
     'I3',
     [node],
     what === 'vote' ? slot : null,
-    `n${node} ${what === 'vote' ? 'votes' : 'promises'} below a promise that it has sent.`,
+    `n${node} ${what === 'vote' ? 'votes' : 'promises'} in a ballot lower than a promise that it has sent.`,
     sentFact(node, w),
-    `${formatEventPrefix(event)} it ${action}, and ${low} is below ${formatBallot(w.ballot)}.`,
+    `${formatEventPrefix(event)} it ${action}, which is lower than ${formatBallot(w.ballot)}.`,
   );
 }
 
@@ -213,8 +213,8 @@ function lostDiskFinding(node: NodeId, ballot: Ballot, what: Commitment, event: 
     'I4',
     [node],
     null,
-    `n${node} takes part under its old identity, though its disk has lost what it had promised.`,
-    `${formatEventPrefix(harmedAt)} the disk of n${node} was lost or damaged.`,
+    `n${node} participates under its old identity, although its disk has lost its promises.`,
+    `${formatEventPrefix(harmedAt)} n${node}’s disk was lost or corrupted.`,
     `${formatEventPrefix(event)} it sends a ${what} for ballot ${formatBallot(ballot)}.`,
   );
 }
@@ -224,9 +224,9 @@ function lostPromiseFinding(node: NodeId, w: NodeCommitments, promised: number, 
     'I4',
     [node],
     null,
-    `A crash took a promise that n${node} had already sent.`,
+    `n${node} crashed and lost a promise that it had already sent.`,
     sentFact(node, w),
-    `${formatEventPrefix(event)} the highest ballot on its disk is ${formatEncodedBallot(promised)}.`,
+    `${formatEventPrefix(event)} ${promised === 0 ? 'its disk has no promise' : `the highest ballot on its disk is ${formatEncodedBallot(promised)}`}.`,
   );
 }
 
@@ -235,9 +235,9 @@ function lostVoteFinding(node: NodeId, slot: Slot, sent: number, stored: number,
     'I4',
     [node],
     slot,
-    `A crash took a vote in slot ${slot} that n${node} had already sent.`,
+    `n${node} crashed and lost a vote in slot ${slot} that it had already sent.`,
     `n${node} sent Accepted for slot ${slot} in ballot ${formatEncodedBallot(sent)}.`,
-    `${formatEventPrefix(event)} its disk holds ${stored === 0 ? 'no vote in that slot' : `only a vote in ballot ${formatEncodedBallot(stored)} there`}.`,
+    `${formatEventPrefix(event)} its disk has ${stored === 0 ? 'no vote in that slot' : `only a vote in ballot ${formatEncodedBallot(stored)} there`}.`,
   );
 }
 
@@ -246,9 +246,9 @@ function foreignBallotFinding(node: NodeId, ballot: Ballot, event: EventNumber):
     'I2',
     [node, ballot.node],
     null,
-    `n${node} uses a ballot of n${ballot.node}.`,
+    `n${node} uses a ballot that belongs to n${ballot.node}.`,
     `Ballot ${formatBallot(ballot)} belongs to n${ballot.node}.`,
-    `${formatEventPrefix(event)} n${node} sends a message in it as its own.`,
+    `${formatEventPrefix(event)} n${node} sends a message with that ballot as its own.`,
   );
 }
 
@@ -257,8 +257,8 @@ function reusedBallotFinding(node: NodeId, ballot: Ballot, event: EventNumber, w
     'I2',
     [node],
     null,
-    `n${node} uses ballot ${formatBallot(ballot)} again after a crash.`,
-    `${formatEventPrefix(w.usedAt)}, before it crashed, n${node} used ballot ${formatBallot(w.used)}.`,
-    `${formatEventPrefix(event)}, after it came back, it uses ${formatBallot(ballot)}, which is not above that.`,
+    `n${node} reuses ballot ${formatBallot(ballot)} after a crash.`,
+    `${formatEventPrefix(w.usedAt)} before the crash, n${node} used ballot ${formatBallot(w.used)}.`,
+    `${formatEventPrefix(event)} after the restart, it uses ballot ${formatBallot(ballot)}, which is not higher.`,
   );
 }

@@ -84,15 +84,15 @@ export class ReplyChecker {
       const isCovered = holders.some((n) => disks.get(n.id)!.covered >= answer.slot);
       if (isCovered || choices.memberships().isQuorum(answer.slot, nodeBitmask(holders.map((n) => n.id)))) continue;
       const name = formatCommandId(session, answer.sequence);
-      const summary = `${name} was answered, and is not chosen any more.`;
-      const first = `${formatEventPrefix(answer.event)} ${name} was answered: slot ${answer.slot} was chosen in ballot ${formatBallot(c.ballot)}, for ${formatEntry(c.entry)}.`;
+      const summary = `${name} was acknowledged, but is no longer chosen.`;
+      const first = `${formatEventPrefix(answer.event)} ${name} was acknowledged, because ${formatEntry(c.entry)} was chosen in slot ${answer.slot} in ballot ${formatBallot(c.ballot)}.`;
       return makeInvariantFinding(
         'I9',
         nodes.map((n) => n.id),
         answer.slot,
         summary,
         first,
-        `${formatEventPrefix(event)} only the disks of ${formatNodesOrNobody(holders.map((n) => n.id))} hold a vote for it.`,
+        `${formatEventPrefix(event)} ${holders.length === 0 ? 'no disk has that vote' : `that vote remains on disk only at ${formatNodesOrNobody(holders.map((n) => n.id))}`}.`,
       );
     }
     return null;
@@ -117,8 +117,8 @@ function notChosenFinding(node: NodeId, m: ClientReply, event: EventNumber, c: C
   const known =
     c === undefined
       ? 'No command of that session is chosen in any slot.'
-      : `The last command of that session that is chosen is number ${c.sequence}, in slot ${c.slot}.`;
-  return makeInvariantFinding('I9', [node], null, `${name} is answered, and is not chosen.`, replyFact(node, m, event), known);
+      : `The session’s last chosen command is number ${c.sequence}, in slot ${c.slot}.`;
+  return makeInvariantFinding('I9', [node], null, `${name} is acknowledged, but is not chosen.`, replyFact(node, m, event), known);
 }
 
 function noEffectFinding(node: NodeId, m: ClientReply, event: EventNumber): InvariantFinding {
@@ -127,7 +127,7 @@ function noEffectFinding(node: NodeId, m: ClientReply, event: EventNumber): Inva
     'I8',
     [node],
     null,
-    `${name} is answered, and took effect nowhere.`,
+    `${name} is acknowledged, but was never executed.`,
     replyFact(node, m, event),
     `No node has applied ${name}.`,
   );
@@ -139,8 +139,8 @@ function wrongResultFinding(node: NodeId, m: ClientReply, event: EventNumber, sl
     'I8',
     [node],
     slot,
-    `${name} is answered with a result that it did not have.`,
+    `${name} is acknowledged with the wrong result.`,
     replyFact(node, m, event),
-    `In slot ${slot} it took effect with ${formatOperationResult(result)}.`,
+    `Its execution in slot ${slot} returned ${formatOperationResult(result)}.`,
   );
 }

@@ -2,19 +2,19 @@ import { READ_INVARIANT_TITLE, type InvariantCheckCounts } from '../../../core/c
 
 /** Titles of the Multi-Paxos invariants I1–I13, which must hold after every event. */
 export const PAXOS_CHECK_TITLES: Readonly<Record<string, string>> = {
-  I1: 'One entry per slot is ever chosen.',
-  I2: 'A ballot proposes one entry per slot, and belongs to one life of one node.',
-  I3: 'No node votes or promises below a promise that it has sent.',
-  I4: 'What a node has promised or voted for stays on its disk.',
-  I5: 'After an entry is chosen, every higher ballot proposes it again.',
-  I6: 'Every node applies the chosen entries, in order, without a gap, once each.',
-  I7: 'Nodes that have applied the same slots have the same state.',
-  I8: 'Each command takes effect at most once, and with the result that its client is told.',
-  I9: 'An answered command is chosen, and stays so through every crash.',
+  I1: 'Agreement: at most one entry is ever chosen in a slot.',
+  I2: 'Unique proposals: a ballot proposes at most one entry per slot, belongs to one node, and is not reused after a restart.',
+  I3: 'Promises are kept: a node never votes or promises in a ballot lower than a promise that it has sent.',
+  I4: 'Durable promises and votes: every promise and vote that a node has sent remains on its disk.',
+  I5: 'Stable choice: after an entry is chosen in a slot, higher ballots propose only that entry there.',
+  I6: 'Ordered application: a node applies only chosen entries, in slot order, without gaps and once each.',
+  I7: 'Replica consistency: nodes that have applied the same slots have the same state.',
+  I8: 'At-most-once execution: each command takes effect at most once, and its client receives that result.',
+  I9: 'Durable acknowledgments: an acknowledged command is chosen, and remains chosen after any crash.',
   I10: READ_INVARIANT_TITLE,
-  I11: 'While a read is answered under a lease, no other node has completed a higher ballot since.',
-  I12: 'A checkpoint holds chosen slots only, and a log is cut only below one that is synced.',
-  I13: 'A quorum is counted over the members that govern the slot.',
+  I11: 'Exclusive leases: a node answers a read under a lease only if no other node has since been elected with a higher ballot.',
+  I12: 'Safe checkpoints: a checkpoint contains only chosen slots, and the log is truncated only after the checkpoint is on disk.',
+  I13: 'Valid quorums: a quorum for a slot counts only the members for that slot.',
 };
 
 export const emptyInvariantCounts = (): InvariantCheckCounts => ({

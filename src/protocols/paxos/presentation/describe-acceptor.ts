@@ -1,4 +1,5 @@
 // Describes acceptor events: promises, votes and rejections (rules A1–A5, D2–D4).
+import { pluralize } from '../../../base/format.ts';
 import { formatAddress } from '../../../base/units.ts';
 import { formatBallot, sameBallot } from '../../common/ballot.ts';
 import type { PromiseMessage } from '../algorithm/messages.ts';
@@ -20,10 +21,9 @@ export function describePromise([n]: DecisionsOfKind<'promise'>, c: PaxosEventCo
   return {
     weight: 60,
     text: (s) => {
-      if (sameBallot(n.ballot, n.previous))
-        return `${s.start} promises ${ballot} again: it had promised it already.${describeSyncWait(c, 'Promise')}`;
-      const why = n.previous.round === 0 ? 'it has promised nothing before' : `${ballot} > ${formatBallot(n.previous)}`;
-      return `${s.start} promises ${ballot}: ${why}. ${describeReportedVotes(n.votes, reported, c)}${describeSyncWait(c, 'Promise')}`;
+      if (sameBallot(n.ballot, n.previous)) return `${s.start} repeats its promise for ballot ${ballot}.${describeSyncWait(c, 'Promise')}`;
+      const why = n.previous.round === 0 ? 'its first promise' : `which is higher than its last promise (${formatBallot(n.previous)})`;
+      return `${s.start} promises ballot ${ballot}, ${why}. ${describeReportedVotes(n.votes, reported, c)}${describeSyncWait(c, 'Promise')}`;
     },
     rules: ['A1', 'A2', 'D2'],
     topics: ['phase1'],
@@ -37,20 +37,21 @@ function describeReportedVotes(count: number, votes: PromiseMessage['votes'], c:
     h.kind === 'deliver' && h.flight.message.type === 'Prepare' && h.flight.message.firstSlot > 1
       ? ` from slot ${h.flight.message.firstSlot} on`
       : '';
-  if (count === 0) return `It has no vote to report${from}.`;
-  if (votes.length === 0) return `It reports ${count} votes.`;
-  return `It reports a vote in ${formatSlotRanges(votes.map((v) => v.slot))}.`;
+  if (count === 0) return `It has no votes to report${from}.`;
+  if (votes.length === 0) return `It reports ${pluralize(count, 'vote')}.`;
+  return `It reports its ${count === 1 ? 'vote' : 'votes'} in ${formatSlotRanges(votes.map((v) => v.slot))}.`;
 }
 
 /** Describes a vote (rules A3, D3). A leader's own vote is described with its proposal. */
 export function describeVote(notes: DecisionsOfKind<'vote'>, c: PaxosEventContext): EventDescriptionPart | null {
   const n = notes[0];
   if (hasDecision(c, 'propose')) return null;
-  const vote = `for ${formatEntryPhrase(n.entry)} in slot ${n.slot}, in ballot ${formatBallot(n.ballot)}`;
+  const isInLog = n.slot > (actingNode(c)?.log.floor ?? 0);
+  const vote = `for ${formatEntryPhrase(n.entry)} in slot ${n.slot} (ballot ${formatBallot(n.ballot)})`;
   return {
     weight: 60,
     text: (s) =>
-      `${n.again ? `${s.start} has voted ${vote}, and answers again.` : `${s.start} writes its vote ${vote}.`}${describeSyncWait(c, 'Accepted')}`,
+      `${n.again ? `${s.start} already has a ${isInLog ? 'vote' : 'checkpoint that covers the vote'} ${vote}.` : `${s.start} votes ${vote} and writes the vote to its log.`}${describeSyncWait(c, 'Accepted')}`,
     rules: ['A3', 'D3'],
     topics: ['phase2', 'disk'],
     interest: 'routine',
@@ -64,11 +65,12 @@ export function describeRejection([n]: DecisionsOfKind<'refuse'>, c: PaxosEventC
   const rule = n.what === 'Prepare' ? 'A1' : n.what === 'Accept' ? 'A3' : 'A5';
   const h = c.record.happening;
   const whose = h.kind === 'deliver' ? `${formatAddress(h.flight.from)}’s ${n.what}` : `the ${n.what}`;
-  const where = n.slot === undefined ? '' : ` in slot ${n.slot}`;
+  const where = n.slot === undefined ? '' : ` for slot ${n.slot}`;
+  const higher = n.what === 'Heartbeat' ? 'a ballot that it has promised or followed' : 'its last promise';
   return {
     weight: 62,
     text: (s) =>
-      `${s.start} refuses ${whose}${where}: it has promised ${formatBallot(n.promised)}, and ${formatBallot(n.ballot)} is lower.`,
+      `${s.start} rejects ${whose}${where}, because ballot ${formatBallot(n.ballot)} is lower than ${higher} (${formatBallot(n.promised)}).`,
     rules: [rule, 'D4'],
     topics: [eventFilterForMessageType(n.what)],
     interest: 'notable',
@@ -79,7 +81,7 @@ export function describeRejection([n]: DecisionsOfKind<'refuse'>, c: PaxosEventC
 export function describeNewLeaderSeen([n]: DecisionsOfKind<'follow'>): EventDescriptionPart {
   return {
     weight: 20,
-    text: (s) => `${s.start} follows n${n.leader} from now on, the leader in ballot ${formatBallot(n.ballot)}.`,
+    text: (s) => `${s.start} now follows n${n.leader}, the leader of ballot ${formatBallot(n.ballot)}.`,
     rules: ['A5'],
     topics: ['election'],
     interest: 'routine',
@@ -93,7 +95,7 @@ export function describeIgnoredMessage([n]: DecisionsOfKind<'ignore'>, c: PaxosE
   const damaged = n.why === 'damaged';
   return {
     weight: 30,
-    text: (s) => `${s.start} ignores ${what}: ${ignoreReason(n, c)}.`,
+    text: (s) => `${s.start} ignores ${what}, because ${ignoreReason(n, c)}.`,
     rules: damaged ? ['D7', 'D8'] : n.why === 'removed' ? ['A4'] : n.why === 'witness' ? ['W3'] : n.why === 'old-members' ? ['M8'] : [],
     topics: [eventFilterForMessageType(n.what)],
     interest: 'routine',
@@ -103,25 +105,29 @@ export function describeIgnoredMessage([n]: DecisionsOfKind<'ignore'>, c: PaxosE
 function ignoreReason(n: PaxosDecisionOfKind<'ignore'>, c: PaxosEventContext): string {
   switch (n.why) {
     case 'old-members':
-      return 'the slot belongs to newer members, under whom it has already voted';
+      return 'it has already voted in that slot under a newer configuration';
     case 'damaged':
-      return 'its disk cannot be trusted, so it takes no part';
+      return 'a node with a lost or corrupted disk must not participate';
     case 'witness':
-      return 'it has cut these slots, and as a witness it has no state to send instead';
+      return 'it has truncated those slots, and a witness has no state to send instead';
     case 'not-leading':
-      return 'it does not lead';
+      return 'it is not the leader of that ballot';
     case 'proposing':
-      return 'it proposes in slots that the checkpoint covers, and could not tell whether its own entries were chosen there';
+      return 'it has open proposals in slots that the checkpoint covers, and the checkpoint does not show whether they were chosen';
     case 'repeated':
-      if (n.what === 'CatchUpRequest') return 'a checkpoint is on its way there';
-      return n.what === 'CatchUpReply' ? 'it has all of these entries' : n.what === 'Accepted' ? repeatedVote(c) : 'it is counted already';
+      if (n.what === 'CatchUpRequest') return 'it has just sent that node a checkpoint';
+      return n.what === 'CatchUpReply'
+        ? 'the reply does not advance its commit index'
+        : n.what === 'Accepted'
+          ? repeatedVote(c)
+          : 'it has already counted that promise';
     case 'removed':
-      return 'its sender is no member any more, and is told who the members are';
+      return 'the sender is no longer a member. It replies with the current membership';
     case 'stale':
-      if (n.what === 'InstallCheckpoint') return 'it has applied as much already';
-      if (n.what === 'LeaseGrant') return 'that lease is over, or it was another leader’s';
-      if (n.what === 'Promise' && isActingNodeLeader(c)) return 'a quorum has promised, and it leads already';
-      return n.what === 'CatchUpRequest' ? 'it knows no chosen entry that is asked for' : `it belongs to ${staleBallot(c)}`;
+      if (n.what === 'InstallCheckpoint') return 'it has already applied those slots';
+      if (n.what === 'LeaseGrant') return 'the grant is outdated or does not extend its lease';
+      if (n.what === 'Promise' && isActingNodeLeader(c)) return 'it is already the leader';
+      return n.what === 'CatchUpRequest' ? 'it does not have the requested entries' : staleReason(c);
   }
 }
 
@@ -129,23 +135,23 @@ function repeatedVote(c: PaxosEventContext): string {
   const h = c.record.happening;
   const slot = h.kind === 'deliver' && h.flight.message.type === 'Accepted' ? h.flight.message.slot : 0;
   const chosen = actingNode(c)?.log.chosen(slot) !== undefined;
-  return chosen ? `slot ${slot} is chosen already` : 'that vote is counted already';
+  return chosen ? `slot ${slot} is already chosen` : 'it has already counted that vote';
 }
 
-function staleBallot(c: PaxosEventContext): string {
+function staleReason(c: PaxosEventContext): string {
   const h = c.record.happening;
   const m = h.kind === 'deliver' ? h.flight.message : null;
   const ballot = m === null ? null : m.type === 'Reject' ? m.refused : 'ballot' in m ? m.ballot : null;
-  return ballot === null ? 'an attempt that is over' : `${formatBallot(ballot)}, an attempt that is over`;
+  return ballot === null ? 'the message is outdated' : `the message (ballot ${formatBallot(ballot)}) is no longer relevant`;
 }
 
 // Describes whether the reply waits for a disk sync or was sent at once (nothing to sync, or the sync rule is disabled).
 function describeSyncWait(c: PaxosEventContext, type: 'Promise' | 'Accepted'): string {
-  if (c.record.held > 0) return ` Its ${type} waits for the sync.`;
+  if (c.record.held > 0) return ` It will send ${type} after the fsync.`;
   if (!c.record.sent.some((f) => f.message.type === type)) return '';
   return c.record.written.length > 0
-    ? ` Its ${type} leaves before the sync: that rule is switched off.`
-    : ` Its ${type} leaves at once: all is synced.`;
+    ? ` It sends ${type} before the fsync, because the rule to wait is disabled.`
+    : ` It sends ${type} immediately, because it has nothing new to write.`;
 }
 
 /** Returns the Promise that the event sent or held for a sync. */

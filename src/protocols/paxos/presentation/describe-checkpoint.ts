@@ -5,7 +5,7 @@ import { formatBallot } from '../../common/ballot.ts';
 import { usesCoordinatedCheckpoints } from '../algorithm/settings.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
 import { type DecisionsOfKind, type PaxosEventContext, hasDecision, actingNode } from './narration.ts';
-import type { EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
+import { formatSlotSpan, type EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
 
 const CHECKPOINT_DEFAULTS = { topics: ['checkpoint', 'disk'], interest: 'routine' } as const;
 
@@ -22,14 +22,14 @@ export function describeCheckpoint([n]: DecisionsOfKind<'checkpoint'>, c: PaxosE
           ...CHECKPOINT_DEFAULTS,
           weight: 35,
           text: (s) =>
-            `${s.start} begins a checkpoint of slot ${n.index}, without state: it is a witness, and every replica has a checkpoint there.`,
+            `${s.start} starts a checkpoint at slot ${n.index}, which every replica has checkpointed. A witness’s checkpoint contains no state.`,
           rules: ['W2'],
         };
       return {
         ...CHECKPOINT_DEFAULTS,
         weight: 35,
         text: (s) =>
-          `${s.start} begins a checkpoint of slot ${n.index}, the last that it has applied (${formatByteSize(n.bytes)}): ${MODE_PHRASES[c.world.config.checkpointMode]}.`,
+          `${s.start} starts a checkpoint at slot ${n.index}, its last applied slot (${formatByteSize(n.bytes)}). ${MODE_SENTENCES[c.world.config.checkpointMode]}`,
         rules: ['C1', 'C2', coordinated ? 'C4' : 'C3', 'C5'],
         interest: 'notable',
       };
@@ -37,7 +37,7 @@ export function describeCheckpoint([n]: DecisionsOfKind<'checkpoint'>, c: PaxosE
       return {
         ...CHECKPOINT_DEFAULTS,
         weight: 59,
-        text: (s) => `${s.start} writes its checkpoint of slot ${n.index}, and its promise with it.${waitsForSync(c)}`,
+        text: (s) => `${s.start} writes its checkpoint at slot ${n.index} to disk, together with its promise.${waitsForSync(c)}`,
         rules: ['C2', 'D6'],
       };
     case 'saved':
@@ -45,25 +45,26 @@ export function describeCheckpoint([n]: DecisionsOfKind<'checkpoint'>, c: PaxosE
       return {
         ...CHECKPOINT_DEFAULTS,
         weight: 59,
-        text: (s) => `${s.own} checkpoint of slot ${n.index} is synced.${coordinated ? ' Its log is cut when enough nodes have one.' : ''}`,
+        text: (s) =>
+          `${s.own} checkpoint at slot ${n.index} is now durable.${coordinated ? ' The log is truncated once enough nodes have the checkpoint.' : ''}`,
         rules: ['D6', coordinated ? 'C4' : 'C3'],
       };
   }
 }
 
-const MODE_PHRASES = {
-  blocking: 'it handles nothing until it is serialised',
-  background: 'a frozen copy is serialised while it goes on',
-  idle: 'it has applied nothing for a while, or has waited for long enough',
+const MODE_SENTENCES = {
+  blocking: 'It handles no other events while it serializes the state.',
+  background: 'It keeps running while it serializes a copy of the state.',
+  idle: 'In idle mode, it serializes a copy of the state in the background.',
 } as const;
 
-const waitsForSync = (c: PaxosEventContext): string => (hasDecision(c, 'truncate') ? '' : ' Its log is not cut before that is synced.');
+const waitsForSync = (c: PaxosEventContext): string => (hasDecision(c, 'truncate') ? '' : ' The log is truncated only after the fsync.');
 
 export function describeCheckpointRequest([n]: DecisionsOfKind<'name-checkpoint'>): EventDescriptionPart {
   return {
     ...CHECKPOINT_DEFAULTS,
     weight: 60,
-    text: (s) => `${s.start} names slot ${n.index}: every node takes a checkpoint there.`,
+    text: (s) => `${s.start} asks every node to take a checkpoint at slot ${n.index}.`,
     rules: ['C4'],
     interest: 'notable',
   };
@@ -73,11 +74,11 @@ export function describeCheckpointRequest([n]: DecisionsOfKind<'name-checkpoint'
 export function describeTruncation([n]: DecisionsOfKind<'truncate'>, c: PaxosEventContext): EventDescriptionPart {
   const removed = c.record.worldNotes.reduce((sum, w) => sum + (w.kind === 'truncated' ? w.lsns.length : 0), 0);
   const early = c.record.notes.some((x) => (x.kind === 'checkpoint' && x.stage === 'written') || x.kind === 'install');
-  const why = early ? 'its checkpoint there is not synced yet, and that rule is switched off' : truncationReason(c);
+  const why = early ? 'before the checkpoint is durable, because the rule to wait is disabled' : `because ${truncationReason(c)}`;
   return {
     ...CHECKPOINT_DEFAULTS,
     weight: early ? 63 : 61,
-    text: (s) => `${s.start} cuts its log up to slot ${n.index}: ${why}. ${pluralize(removed, 'record')} ${removed === 1 ? 'goes' : 'go'}.`,
+    text: (s) => `${s.start} truncates its log up to slot ${n.index} (${pluralize(removed, 'record')})${early ? '' : ','} ${why}.`,
     rules: usesCoordinatedCheckpoints(c.world.config) ? ['D6', 'C4'] : ['D6', 'C3'],
     interest: 'notable',
   };
@@ -86,17 +87,17 @@ export function describeTruncation([n]: DecisionsOfKind<'truncate'>, c: PaxosEve
 function truncationReason(c: PaxosEventContext): string {
   const h = c.record.happening;
   const type = h.kind === 'deliver' ? h.flight.message.type : '';
-  if (type === 'CheckpointSaved') return 'its checkpoint there is synced';
-  if (type === 'Truncate') return 'the leader says so, and its own checkpoint there is synced';
-  if (type === 'CheckpointDone') return 'all have a checkpoint there';
-  return 'a quorum has a checkpoint there, and the others were waited for long enough';
+  if (type === 'CheckpointSaved') return 'its checkpoint is durable';
+  if (type === 'Truncate') return 'the leader requested it and its own checkpoint is durable';
+  if (type === 'CheckpointDone') return 'all nodes have the checkpoint';
+  return 'a quorum has the checkpoint and the wait for the other nodes has ended';
 }
 
 export function describeCheckpointOffer([n]: DecisionsOfKind<'offer'>): EventDescriptionPart {
   return {
     weight: 64,
     text: (s) =>
-      `${s.start} sends ${formatAddress(n.to)} its checkpoint of slot ${n.index} (${formatByteSize(n.bytes)}): its log no longer holds what ${formatAddress(n.to)} asks for.`,
+      `${s.start} sends ${formatAddress(n.to)} its checkpoint of ${formatSlotSpan(1, n.index)} (${formatByteSize(n.bytes)}), because the entries that ${formatAddress(n.to)} needs are not in its log.`,
     rules: ['R5'],
     topics: ['checkpoint', 'catch-up'],
     interest: 'notable',
@@ -105,11 +106,11 @@ export function describeCheckpointOffer([n]: DecisionsOfKind<'offer'>): EventDes
 
 export function describeCheckpointInstall([n]: DecisionsOfKind<'install'>, c: PaxosEventContext): EventDescriptionPart {
   const promised = actingNode(c)?.promised;
-  const promiseClause = promised === undefined || promised.round === 0 ? '' : `, and its promise ${formatBallot(promised)} stays`;
+  const promiseClause = promised === undefined || promised.round === 0 ? '' : ` and its promise (${formatBallot(promised)})`;
   return {
     weight: 82,
     text: (s) =>
-      `${s.start} installs ${formatAddress(n.from)}’s checkpoint of slot ${n.index}: ${isConfiguredWitness(c.world.config, c.record.actor) ? '' : 'state, sessions, '}members and log up to there are replaced in one record. Votes above it stay${promiseClause}.`,
+      `${s.start} replaces its ${isConfiguredWitness(c.world.config, c.record.actor) ? 'log prefix' : 'state'} with ${formatAddress(n.from)}’s checkpoint of ${formatSlotSpan(1, n.index)}. It keeps any votes in later slots${promiseClause}.`,
     rules: ['C6', 'R5'],
     topics: ['checkpoint', 'catch-up'],
     interest: 'landmark',

@@ -24,27 +24,28 @@ export function describePreVote([n]: DecisionsOfKind<'pre-vote'>, c: PaxosEventC
       return {
         ...base,
         weight: 64,
-        text: (s) => `${s.start} asks the others whether they would promise ${ballot}: ${candidacyReason(n.why!, c)}.`,
+        text: (s) =>
+          `${s.start} starts a pre-vote, because ${candidacyReason(n.why!, c)}. It asks the other nodes whether they would promise ballot ${ballot}.`,
         interest: 'notable',
       };
     case 'granted':
       return {
         ...base,
         weight: 51,
-        text: (s) => `${s.start} would promise ${formatAddress(n.node)} the ballot ${ballot}, and says so. It promises nothing yet.`,
+        text: (s) => `${s.start} grants ${formatAddress(n.node)} a pre-vote for ballot ${ballot}. A pre-vote is not a promise.`,
       };
     case 'refused':
       return {
         ...base,
         weight: 51,
-        text: (s) => `${s.start} would not promise ${formatAddress(n.node)} a ballot now: ${preVoteDenialReason(c)}.`,
+        text: (s) => `${s.start} denies ${formatAddress(n.node)} a pre-vote, because ${preVoteDenialReason(c)}.`,
       };
     case 'counted':
       return {
         ...base,
         weight: 50,
         text: (s) =>
-          `${s.start} counts ${formatAddress(n.node)}’s ${n.granted === true ? 'yes' : 'no'}: ${n.count} of the ${n.needed} pre-votes that it needs.`,
+          `${s.start} receives ${formatAddress(n.node)}’s pre-vote reply (${n.granted === true ? 'yes' : 'no'}). It has ${n.count} of the ${n.needed} pre-votes that it needs.`,
       };
   }
 }
@@ -52,10 +53,12 @@ export function describePreVote([n]: DecisionsOfKind<'pre-vote'>, c: PaxosEventC
 function preVoteDenialReason(c: PaxosEventContext): string {
   const sim = c.world.node(c.record.actor);
   const { node } = sim;
-  if (node.role === 'leader') return 'it leads';
+  if (node.role === 'leader') return 'it is the leader';
   const heardFromLeader = node.heardAt !== null && localTime(sim.clock, c.world.now) - node.heardAt < node.settings.electionTimeoutMicros;
-  if (!heardFromLeader) return 'it has granted a lease that still lasts';
-  return node.leader === 0 ? 'it has just promised another node’s ballot' : `it hears ${formatAddress(node.leader)}, which leads`;
+  if (!heardFromLeader) return 'it has granted a lease that has not expired';
+  return node.leader === 0
+    ? 'it has just promised another node’s ballot'
+    : `it has recently heard from the leader, ${formatAddress(node.leader)}`;
 }
 
 /** Describes rounds of ballot leader election (rules E7, E8). */
@@ -65,10 +68,13 @@ export function describeBallotElection(notes: DecisionsOfKind<'ble'>, c: PaxosEv
     const ballot = formatBallot(n.ballot);
     const [rule, phrase] = (
       {
-        connected: ['E7', 'is quorum-connected again: a quorum has answered its probes'],
-        disconnected: ['E7', 'is not quorum-connected: too few nodes have answered its probes. Its replies will say so'],
-        raised: ['E8', `raises its ballot to ${ballot}: no quorum-connected node has replied with the ballot that it had elected`],
-        elected: ['E8', `elects ${ballot}: the highest ballot of the quorum-connected nodes that it hears`],
+        connected: ['E7', 'is quorum-connected again, because a quorum has answered its probes'],
+        disconnected: [
+          'E7',
+          'is not quorum-connected, because too few nodes have answered its probes. It reports this in its probe replies',
+        ],
+        raised: ['E8', `raises its ballot to ${ballot}, because no quorum-connected node replied with the previously elected ballot`],
+        elected: ['E8', `elects ballot ${ballot}, the highest among the quorum-connected nodes that it can reach`],
       } as const
     )[n.stage];
     return { weight: 60, note: n, text: (s) => `${s.start} ${phrase}.`, rules: [rule], topics: ['election'], interest: 'notable' };
@@ -86,12 +92,12 @@ export function describeCandidacy([n]: DecisionsOfKind<'candidate'>, c: PaxosEve
     transfer: ['H2'],
     elected: ['E8'],
   }[n.why];
-  const prepares = c.record.held > 0 ? ' Its Prepare waits until its own promise is synced.' : '';
-  const where = n.firstSlot === 1 ? 'in every slot' : `from slot ${n.firstSlot} on: the slots below are chosen`;
+  const prepares = c.record.held > 0 ? ' It will send Prepare after the fsync of its own promise.' : '';
+  const where = n.firstSlot === 1 ? 'all slots' : `slot ${n.firstSlot} and later, since earlier slots are chosen`;
   return {
     weight: after ? 9 : 75,
     text: (s) =>
-      `${s.start} starts an election with ${formatBallot(n.ballot)}: ${candidacyReason(n.why, c)}. It will ask what the others have voted for ${where}.${prepares}`,
+      `${s.start} starts an election with ballot ${formatBallot(n.ballot)}, because ${candidacyReason(n.why, c)}. Phase 1 covers ${where}.${prepares}`,
     rules: [...rules, 'D1'],
     topics: ['election', 'phase1'],
     interest: 'landmark',
@@ -100,13 +106,13 @@ export function describeCandidacy([n]: DecisionsOfKind<'candidate'>, c: PaxosEve
 
 function candidacyReason(why: CandidacyReason, c: PaxosEventContext): string {
   return {
-    timeout: 'it has heard no leader for a whole time-out',
-    retry: 'its wait after the last, failed attempt is over',
+    timeout: 'it has not heard from a leader within its election timeout',
+    retry: 'its backoff after a failed election has ended',
     request:
-      c.world.config.election === 'basic' ? 'in Basic mode every command runs Phase 1 first' : 'a request waits, and it knows no leader',
-    transfer: 'the leader has stepped down and told it to take over',
-    elected: 'it has the highest ballot of the quorum-connected nodes that it hears',
-    asked: 'it was asked to by hand',
+      c.world.config.election === 'basic' ? 'Basic Paxos runs Phase 1 for every command' : 'it has a pending request and knows no leader',
+    transfer: 'the leader has stepped down and asked it to take over',
+    elected: 'it has the highest ballot among the quorum-connected nodes that it can reach',
+    asked: 'the election was requested manually',
   }[why];
 }
 
@@ -114,13 +120,16 @@ export function describePromiseCounted([n]: DecisionsOfKind<'promised'>, c: Paxo
   if (hasDecision(c, 'lead')) return null;
   const own = n.by === c.record.actor;
   // Rule M4: a promise that arrives after the quorum is still recorded.
-  const tally = n.count > n.needed ? 'it leads already, and keeps what is reported' : `${n.count} of the ${n.needed} that it needs`;
+  const tally =
+    n.count > n.needed
+      ? 'It is already the leader, and records any reported votes'
+      : `It has ${n.count} of the ${n.needed} promises that it needs`;
   return {
     weight: 50,
     text: (s) =>
       own
-        ? `${s.own} own promise of ${formatBallot(n.ballot)} is synced: it counts, ${tally}.`
-        : `${s.start} counts n${n.by}’s promise of ${formatBallot(n.ballot)}: ${tally}.`,
+        ? `${s.own} own promise for ballot ${formatBallot(n.ballot)} is now durable. ${tally}.`
+        : `${s.start} receives n${n.by}’s Promise for ballot ${formatBallot(n.ballot)}. ${tally}.`,
     rules: own ? ['D1', 'L1'] : ['L1'],
     topics: ['phase1'],
     interest: 'routine',
@@ -133,8 +142,8 @@ export function describeLeaderElected([n]: DecisionsOfKind<'lead'>): EventDescri
     weight: 80,
     text: (s) =>
       n.quorum.length === 0
-        ? `${s.start} leads ${ballot} without any promise: that rule is switched off.`
-        : `${s.start} leads ${ballot}: ${formatNodeNames(n.quorum)} promised it, a quorum.`,
+        ? `${s.start} becomes the leader of ballot ${ballot} without any promises, because Phase 1 is disabled.`
+        : `${s.start} becomes the leader of ballot ${ballot}, with promises from a quorum (${formatNodeNames(n.quorum)}).`,
     rules: ['L1'],
     topics: ['election', 'phase1'],
     interest: 'landmark',
@@ -144,15 +153,15 @@ export function describeLeaderElected([n]: DecisionsOfKind<'lead'>): EventDescri
 export function describeStepDown([n]: DecisionsOfKind<'step-down'>): EventDescriptionPart {
   const leader = n.was === 'leader';
   const why = {
-    'higher-ballot': `it has met the higher ballot ${formatBallot(n.seen)}`,
-    overtaken: 'an entry is chosen that it neither proposes nor knew of when it came to lead',
-    'no-quorum': 'no quorum has answered it for two time-outs',
+    'higher-ballot': `it has seen a higher ballot (${formatBallot(n.seen)})`,
+    overtaken: 'another leader has chosen an entry that it did not propose or learn of in Phase 1',
+    'no-quorum': 'no quorum has responded for two election timeouts',
     transfer: 'its successor is ready',
   }[n.why];
   return {
     weight: leader ? 74 : 61,
     text: (s) =>
-      leader ? `${s.start} stops leading ${formatBallot(n.ballot)}: ${why}.` : `${s.start} gives up ${formatBallot(n.ballot)}: ${why}.`,
+      `${s.start} ${leader ? 'steps down as the leader of' : 'abandons its election with'} ballot ${formatBallot(n.ballot)}, because ${why}.`,
     rules: [n.why === 'no-quorum' ? 'E6' : n.why === 'transfer' ? 'H2' : 'L7'],
     topics: ['election'],
     interest: leader ? 'landmark' : 'notable',
@@ -162,7 +171,7 @@ export function describeStepDown([n]: DecisionsOfKind<'step-down'>): EventDescri
 export function describeBasicPaxosStepDown([n]: DecisionsOfKind<'abdicate'>): EventDescriptionPart {
   return {
     weight: 10,
-    text: (s) => `${s.start} gives up ${formatBallot(n.ballot)}: in Basic mode nobody stays leader.`,
+    text: (s) => `${s.start} gives up ballot ${formatBallot(n.ballot)}, because Basic Paxos has no stable leader.`,
     rules: ['E4'],
     topics: ['election'],
     interest: 'routine',
@@ -170,10 +179,10 @@ export function describeBasicPaxosStepDown([n]: DecisionsOfKind<'abdicate'>): Ev
 }
 
 export function describeLeaderLost([n]: DecisionsOfKind<'lose-leader'>, c: PaxosEventContext): EventDescriptionPart {
-  const then = c.world.config.election === 'lazy' ? ' In this mode the next request starts an election.' : '';
+  const then = c.world.config.election === 'lazy' ? ' In lazy mode, the next request starts an election.' : '';
   return {
     weight: 55,
-    text: (s) => `${s.start} has heard nothing from n${n.leader} for a whole time-out, and knows no leader now.${then}`,
+    text: (s) => `${s.start} has not heard from n${n.leader} within its election timeout, and no longer considers it the leader.${then}`,
     rules: [c.world.config.election === 'ble' ? 'E8' : 'E3'],
     topics: ['election'],
     interest: 'notable',
@@ -183,11 +192,11 @@ export function describeLeaderLost([n]: DecisionsOfKind<'lose-leader'>, c: Paxos
 export function describeBackoff([n]: DecisionsOfKind<'back-off'>, c: PaxosEventContext): EventDescriptionPart {
   const timedOut = !hasDecision(c, 'step-down');
   const ble = c.world.config.election === 'ble';
-  const noQuorum = timedOut ? ' found no quorum in time and' : '';
+  const noQuorum = timedOut ? ' times out without a quorum and' : '';
   return {
     weight: 15,
     text: (s) =>
-      `${s.start}${noQuorum} waits ${ble ? 'some rounds' : 'a random time'} before it starts another election: ${n.attempts === 1 ? 'one attempt has' : `${n.attempts} attempts in a row have`} failed.`,
+      `${s.start}${noQuorum} backs off for ${ble ? 'a few probe rounds' : 'a random time'} before its next election (${pluralize(n.attempts, 'failed attempt')}${n.attempts === 1 ? '' : ' in a row'}).`,
     rules: [ble ? 'E9' : 'E2'],
     topics: ['election'],
     interest: timedOut ? 'notable' : 'routine',
@@ -225,14 +234,13 @@ function describeNoopProposals(notes: readonly PaxosDecisionOfKind<'propose'>[],
   const slots = notes.map((n) => n.slot);
   const ballot = formatBallot(notes[0]!.ballot);
   const own = c.world.config.switches.includes('own-value');
-  const where = `In ${formatSlotRanges(slots)} no promise reported a vote`;
   const noops = slots.length === 1 ? 'a no-op' : 'no-ops';
   return {
     weight: 70,
     text: (s) =>
       own
-        ? `${s.start} proposes ${noops} in ${formatSlotRanges(slots)} under ${ballot}, whatever was reported: that rule is switched off.`
-        : `${where}: ${s.inner} proposes ${noops} under ${ballot}.`,
+        ? `${s.start} proposes ${noops} in ${formatSlotRanges(slots)} (ballot ${ballot}) regardless of any reported votes, because the rule to adopt them is disabled.`
+        : `${s.start} proposes ${noops} in ${formatSlotRanges(slots)} (ballot ${ballot}), because no promise reported a vote there.`,
     rules: ['L3'],
     topics: ['phase2'],
     interest: 'landmark',
@@ -243,11 +251,12 @@ function describeNoopProposals(notes: readonly PaxosDecisionOfKind<'propose'>[],
 function describeAdoptedProposals(notes: readonly PaxosDecisionOfKind<'propose'>[], c: PaxosEventContext): EventDescriptionPart {
   const first = notes[0]!;
   const bySlot = (n: PaxosDecisionOfKind<'propose'>): string => `${formatEntryPhrase(n.entry)} in slot ${n.slot}`;
-  const what = notes.length <= 3 ? formatWordList(notes.map(bySlot)) : `what was reported in ${formatSlotRanges(notes.map((n) => n.slot))}`;
+  const what =
+    notes.length <= 3 ? formatWordList(notes.map(bySlot)) : `the reported values in ${formatSlotRanges(notes.map((n) => n.slot))}`;
   const learning = c.record.happening.kind === 'timer';
   return {
     weight: 68,
-    text: (s) => `${s.start} adopts ${what}: ${describeHighestBallot(notes)}.`,
+    text: (s) => `${s.start} adopts ${what}, because ${describeHighestBallot(notes)}.`,
     rules: learning ? ['L2', 'L3'] : ['L3'],
     topics: ['phase2'],
     interest: 'landmark',
@@ -256,15 +265,13 @@ function describeAdoptedProposals(notes: readonly PaxosDecisionOfKind<'propose'>
   };
 }
 
-// Example: "the highest ballot reported was 2.n1, by n2 and n4". If the slots differ, only the ballots are listed.
+// Example: "that vote has the highest reported ballot (2.n1, from n2 and n4)". If the slots differ, only the ballots are listed.
 function describeHighestBallot(notes: readonly PaxosDecisionOfKind<'propose'>[]): string {
-  const of = (n: PaxosDecisionOfKind<'propose'>): string => `${formatBallot(n.from!)}, by ${formatNodeNames(n.reporters!)}`;
+  const of = (n: PaxosDecisionOfKind<'propose'>): string => `${formatBallot(n.from!)}, from ${formatNodeNames(n.reporters!)}`;
   const all = new Set(notes.map(of));
-  if (all.size === 1) return `the highest ballot reported was ${of(notes[0]!)}`;
   const ballots = [...new Set(notes.map((n) => formatBallot(n.from!)))];
-  return ballots.length === 1
-    ? `the highest ballot reported was ${ballots[0]!}`
-    : `the highest ballots reported were ${formatWordList(ballots, 4)}`;
+  const detail = all.size === 1 ? of(notes[0]!) : formatWordList(ballots, 4);
+  return `${notes.length === 1 ? 'that vote has the highest reported ballot' : 'each has the highest ballot reported for its slot'} (${detail})`;
 }
 
 function describeNewProposals(notes: readonly PaxosDecisionOfKind<'propose'>[], c: PaxosEventContext): EventDescriptionPart {
@@ -278,8 +285,8 @@ function describeNewProposals(notes: readonly PaxosDecisionOfKind<'propose'>[], 
   return {
     weight: hasDecision(c, 'chosen') ? 39 : 57,
     text: (s) =>
-      `${s.start} proposes ${what} under ${formatBallot(first.ballot)}: ${notes.length === 1 ? 'the next free slot' : 'the next free slots'}. ${describeOwnVote(slots, c)}` +
-      (early ? ' The client is told “done” at once, before anyone else has voted: that rule is switched off.' : ''),
+      `${s.start} proposes ${what} (ballot ${formatBallot(first.ballot)}). ${describeOwnVote(slots, c)}` +
+      (early ? ' It replies to the client before any other node has voted, because the rule to wait for a quorum is disabled.' : ''),
     rules: ['L4', 'D3'],
     topics: ['phase2'],
     interest: 'routine',
@@ -289,15 +296,15 @@ function describeNewProposals(notes: readonly PaxosDecisionOfKind<'propose'>[], 
 }
 
 function describeOwnVote(slots: readonly Slot[], c: PaxosEventContext): string {
-  if (!slots.some((s) => isOwnVoteCounted(c, s))) return 'Its own vote counts for nothing: it is no member there.';
+  if (!slots.some((s) => isOwnVoteCounted(c, s))) return 'Its own vote does not count, because it is not a member for that slot.';
   return c.world.config.switches.includes('vote-before-sync')
-    ? 'Its own vote counts before it is synced: that rule is switched off.'
-    : 'Its own vote counts once it is synced.';
+    ? 'It counts its own vote before the fsync, because the rule to wait is disabled.'
+    : 'Its own vote counts after the fsync.';
 }
 
 export const describeThriftyQuorum = ([n]: DecisionsOfKind<'thrifty'>): EventDescriptionPart => ({
   weight: 42,
-  text: (s) => `${s.start} will ask only the fastest quorum to vote: ${formatNodeNames(n.quorum)}.`,
+  text: (s) => `${s.start} will send Accept only to the fastest quorum (${formatNodeNames(n.quorum)}).`,
   rules: ['F4'],
   topics: ['phase2'],
   interest: 'notable',

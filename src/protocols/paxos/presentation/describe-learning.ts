@@ -1,5 +1,5 @@
 // Describes vote counting, chosen and applied slots, queued requests and recovery (rules R1–R4, S2, L4, L6, D7, D8).
-import { capitalize, formatExactDuration, formatWordList, pluralize } from '../../../base/format.ts';
+import { formatExactDuration, formatWordList, pluralize } from '../../../base/format.ts';
 import { type Slot, formatAddress } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
 import { clientOfSession, formatCommandId, type CommandId } from '../../common/entry.ts';
@@ -9,23 +9,25 @@ import {
   firstCommandName,
   formatEntryPhrase,
   formatNodeNames,
-  formatOrdinalWord,
+  formatSlotSpan,
   formatSlotRanges,
   type SentenceSubjectForms,
   type EventDescriptionPart,
 } from '../../../core/narration/narration-helpers.ts';
+import { summarizeDamage } from '../../../core/narration/recovery.ts';
 
 /** Describes a counted vote (rules R1, D3). The vote that completes the quorum is described with the chosen slot. */
 export function describeVoteCounted([n]: DecisionsOfKind<'count'>, c: PaxosEventContext): EventDescriptionPart | null {
   if (c.record.notes.some((x) => x.kind === 'chosen' && x.slot === n.slot)) return null;
   const own = n.by === c.record.actor;
+  const tally = `The slot has ${pluralize(n.count, 'vote')} and needs ${n.needed}.`;
   const entry = actingNode(c)?.log.vote(n.slot)?.entry;
   return {
     weight: 50,
     text: (s) =>
       own
-        ? `${s.own} own vote in slot ${n.slot} is synced: ${isOwnVoteCounted(c, n.slot) ? 'it counts' : 'it counts for nothing, because it is no member there'}. ${n.count} of ${n.needed}.`
-        : `${s.start} counts n${n.by}’s vote in slot ${n.slot}: ${n.count} of ${n.needed}.`,
+        ? `${s.own} own vote in slot ${n.slot} is now durable${isOwnVoteCounted(c, n.slot) ? '' : ', but does not count, because it is not a member for that slot'}. ${tally}`
+        : `${s.start} receives n${n.by}’s Accepted for slot ${n.slot}. ${tally}`,
     rules: own ? ['D3', 'R1'] : ['R1'],
     topics: ['phase2'],
     interest: 'routine',
@@ -59,11 +61,11 @@ function chosenText(notes: DecisionsOfKind<'chosen'>, c: PaxosEventContext, s: S
       const vote =
         count === undefined
           ? ''
-          : `: ${count.by === c.record.actor ? 'its own vote' : `n${count.by}’s vote`} in ${formatBallot(n.ballot)} is the ${formatOrdinalWord(count.count)}, a quorum`;
-      return `${s.start} knows that ${what}${vote}.`;
+          : `, because ${count.by === c.record.actor ? 'its own vote' : `n${count.by}’s vote`} completes a quorum of ${count.count} in ballot ${formatBallot(n.ballot)}`;
+      return `${s.start} now knows that ${what}${vote}.`;
     }
     case 'commit-index':
-      return `${s.start} learns that ${what}: the leader’s commit index covers ${notes.length === 1 ? 'it, and its own vote there is' : 'them, and its own votes there are'} of ${formatBallot(n.ballot)}.`;
+      return `${s.start} learns from the leader’s commit index that ${what}, because it voted there in ballot ${formatBallot(n.ballot)}.`;
     case 'catch-up': {
       const h = c.record.happening;
       return `${s.start} learns from ${h.kind === 'deliver' ? formatAddress(h.flight.from) : 'a peer'} that ${what}.`;
@@ -80,8 +82,7 @@ function describeGap(slot: Slot, c: PaxosEventContext): EventDescriptionPart | n
   if (missing.length === 0) return null;
   return {
     weight: 64,
-    text: (s) =>
-      `${capitalize(formatSlotRanges(missing))} below it ${missing.length === 1 ? 'is' : 'are'} not chosen yet as far as ${s.inner} knows: nothing past the gap is applied.`,
+    text: (s) => `${s.start} must wait for ${formatSlotRanges(missing)} before it applies slot ${slot}.`,
     rules: ['R3'],
     topics: ['chosen'],
     interest: 'notable',
@@ -94,7 +95,7 @@ export function describeAppliedSlots(notes: DecisionsOfKind<'apply'>, c: PaxosEv
   const what = notes.length === 1 ? `${formatEntryPhrase(n.entry)} (slot ${n.slot})` : formatSlotRanges(slots);
   const repeats = notes.flatMap((x) => x.results.filter((r) => r.repeated));
   const replies = c.record.sent.filter((f) => f.message.type === 'Reply' && f.message.mode === 'log');
-  const answers = replies.length === 0 ? '' : ` and answers ${formatNodeNames([...new Set(replies.map((f) => f.to))])}`;
+  const answers = replies.length === 0 ? '' : ` and replies to ${formatNodeNames([...new Set(replies.map((f) => f.to))])}`;
   return {
     weight: 40,
     text: (s) => `${s.start} applies ${what}${answers}.${repeats.length === 0 ? '' : ` ${describeRepeats(repeats)}`}`,
@@ -111,7 +112,7 @@ function describeRepeats(repeats: readonly CommandId[]): string {
     repeats.map((r) => formatCommandId(r.session, r.sequence)),
     4,
   );
-  return `${which} had taken effect before: the session table gives the old answer and nothing changes.`;
+  return `${which} ${repeats.length === 1 ? 'is a duplicate' : 'are duplicates'}, so the session table supplies the result and nothing is executed again.`;
 }
 
 export function describeQueuedRequest([n]: DecisionsOfKind<'queue'>, c: PaxosEventContext): EventDescriptionPart {
@@ -119,16 +120,16 @@ export function describeQueuedRequest([n]: DecisionsOfKind<'queue'>, c: PaxosEve
   const { leadership, commitIndex, settings } = c.world.node(c.record.actor).node;
   const isLimitedByAlpha = leadership !== null && leadership.nextSlot > commitIndex + settings.alpha;
   const why = {
-    window: `the window of ${pluralize(c.world.config.window, 'slot')} beyond the commit index is full`,
-    'no-leader': 'it does not lead yet',
-    learning: 'it first learns which slots are chosen',
-    batch: 'it collects commands for one entry',
-    transfer: 'another node is about to take over',
-    membership: isLimitedByAlpha ? `α limits the window to ${pluralize(settings.alpha, 'slot')}` : 'the members are about to change',
+    window: `its window of ${pluralize(c.world.config.window, 'slot')} past the commit index is full`,
+    'no-leader': 'it is not the leader yet',
+    learning: 'it must first catch up on the chosen slots',
+    batch: 'it is collecting a batch',
+    transfer: 'a leadership transfer is in progress',
+    membership: isLimitedByAlpha ? `α limits the window to ${pluralize(settings.alpha, 'slot')}` : 'a membership change is in progress',
   }[n.why];
   return {
     weight: 45,
-    text: (s) => `${s.start} keeps ${command} waiting: ${why}.`,
+    text: (s) => `${s.start} queues ${command}, because ${why}.`,
     rules: [{ window: 'L4', learning: 'L2', 'no-leader': 'L1', batch: 'B1', membership: 'M2', transfer: 'H1' }[n.why]],
     topics: ['client'],
     interest: 'routine',
@@ -136,15 +137,15 @@ export function describeQueuedRequest([n]: DecisionsOfKind<'queue'>, c: PaxosEve
   };
 }
 
-export function describeDuplicateRequest([n]: DecisionsOfKind<'known'>, c: PaxosEventContext): EventDescriptionPart {
+export function describeDuplicateRequest([n]: DecisionsOfKind<'known'>): EventDescriptionPart {
   const command = formatCommandId(n.session, n.sequence);
   const own = formatClientPossessive(clientOfSession(n.session));
   return {
     weight: 45,
     text: (s) =>
       n.why === 'answered'
-        ? `${s.start} has applied ${command} before: it sends the answer that it has stored, and proposes nothing.`
-        : `${s.start} has ${hasDecision(c, 'queue') ? 'queued' : 'proposed'} ${command} already: ${own} repeated request only waits for the answer.`,
+        ? `${s.start} has already applied ${command}, so it resends the stored reply.`
+        : `${s.start} has already queued or proposed ${command}, so ${own} retry waits for the same reply.`,
     rules: ['S2'],
     topics: ['client'],
     interest: 'notable',
@@ -157,7 +158,7 @@ export function describeCatchUpRequest([n]: DecisionsOfKind<'ask'>, c: PaxosEven
   return {
     weight: leads ? 72 : 46,
     text: (s) =>
-      `${s.start} asks n${n.from} for the chosen entries from slot ${n.fromSlot} on: it knows that up to slot ${n.upTo} all are chosen.`,
+      `${s.start} is behind, so it asks n${n.from} for the chosen ${n.upTo > n.fromSlot ? 'entries' : 'entry'} in ${formatSlotSpan(n.fromSlot, n.upTo)}.`,
     rules: [leads ? 'L2' : 'R2'],
     topics: ['catch-up'],
     interest: 'notable',
@@ -169,13 +170,13 @@ export function describeResend([n]: DecisionsOfKind<'resend'>, c: PaxosEventCont
   const what = n.what === 'Prepare' ? 'its Prepare' : `its ${n.slots.length === 1 ? 'Accept' : 'Accepts'} for ${formatSlotRanges(n.slots)}`;
   const thrifty = n.what === 'Accept' && c.world.config.thrifty;
   const they = n.to.length === 1 ? 'which has' : 'which have';
-  const held = c.record.held > 0 ? ' They wait for the sync of its promise.' : '';
+  const held = c.record.held > 0 ? ' The messages are sent after the fsync of its promise.' : '';
   return {
     weight: 46,
     text: (s) =>
       thrifty
-        ? `${s.start} has waited too long for votes. It sends ${what} to all that have not voted: ${formatNodeNames(n.to)}.`
-        : `${s.start} sends ${what} again to ${formatNodeNames(n.to)}, ${they} not answered.${held}`,
+        ? `${s.start} times out waiting for votes, so it sends ${what} to every node that has not voted (${formatNodeNames(n.to)}).`
+        : `${s.start} resends ${what} to ${formatNodeNames(n.to)}, ${they} not replied.${held}`,
     rules: thrifty ? ['L6', 'F4'] : ['L6'],
     topics: [n.what === 'Prepare' ? 'phase1' : 'phase2'],
     interest: 'notable',
@@ -187,15 +188,15 @@ export function describeNodeRecovery(notes: DecisionsOfKind<'recover'>, c: Paxos
   const n = notes[0];
   if (c.record.noteActors !== null) return describeClusterRecovery(notes, c);
   if (c.record.worldNotes.some((w) => w.kind === 'added')) return null; // A newly added node has nothing to recover.
-  const promised = n.promised.round === 0 ? 'It had promised nothing' : `It had promised ${formatBallot(n.promised)}`;
-  const known = n.applied === 0 ? 'and knows no slot to be chosen' : `and knows slots up to ${n.applied} to be chosen`;
+  const promised = n.promised.round === 0 ? 'It has made no promise' : `It has promised ballot ${formatBallot(n.promised)}`;
+  const known = n.applied === 0 ? 'and knows of no chosen slot' : `and knows that the log is chosen up to slot ${n.applied}`;
   const took = c.world.node(c.record.actor).readyAt - c.record.at;
   return {
     weight: 90,
     text: (s) =>
       n.damage === null
-        ? `${s.start} restarts from its disk: it replays ${pluralize(n.replayed, 'record')}${took === 0 ? '' : ` in ${formatExactDuration(took)}`}. ${promised}, ${known}.`
-        : `${s.start} restarts but takes no part, since ${n.damage}. It does not vote under its old name.`,
+        ? `${s.start} restarts and replays ${pluralize(n.replayed, 'record')} from its disk${took === 0 ? '' : ` in ${formatExactDuration(took)}`}. ${promised} ${known}.`
+        : `${s.start} restarts but cannot participate, because ${summarizeDamage(n.damage)}. It must not vote under its old identity.`,
     rules: n.damage === null ? ['D7'] : ['D7', 'D8'],
     topics: ['fault', 'disk'],
     interest: 'landmark',
@@ -210,8 +211,11 @@ function describeClusterRecovery(notes: DecisionsOfKind<'recover'>, c: PaxosEven
   const out =
     damaged.length === 0
       ? ''
-      : ` ${formatNodeNames(damaged)} cannot trust ${damaged.length === 1 ? 'its disk' : 'their disks'} and ${damaged.length === 1 ? 'takes' : 'take'} no part.`;
-  const back = intact.length === 0 ? '' : `${formatNodeNames(intact)} replay ${pluralize(records, 'record')} in all.`;
+      : ` ${formatNodeNames(damaged)} cannot participate, because ${damaged.length === 1 ? 'its disk is' : 'their disks are'} lost or corrupted.`;
+  const back =
+    intact.length === 0
+      ? ''
+      : `${formatNodeNames(intact)} ${intact.length === 1 ? 'replays' : 'replay'} ${pluralize(records, 'record')} in total.`;
   return {
     weight: 90,
     text: () => `${back}${out}`.trim(),

@@ -122,45 +122,51 @@ function describeDelivery({ from, to, message: m }: Flight<MultiPaxos>, c: Paxos
         to,
         'heartbeat',
         ['A5', 'E1'],
-        `hears ${peer}’s heartbeat of ${formatBallot(m.ballot)}: its time-out starts anew`,
+        `receives ${peer}’s heartbeat (ballot ${formatBallot(m.ballot)}) and resets its election timer`,
       );
     case 'HeartbeatAck': {
       const verb = isConfiguredWitness(config, from) ? 'learned' : 'applied';
-      return nodeSentence(to, 'heartbeat', ['A5'], `has ${peer}’s answer to its heartbeat: ${verb} up to slot ${m.appliedIndex}`);
+      return nodeSentence(
+        to,
+        'heartbeat',
+        ['A5'],
+        `receives ${peer}’s heartbeat reply. ${peer} has ${verb} ${m.appliedIndex === 0 ? 'no slots' : `the log up to slot ${m.appliedIndex}`}`,
+      );
     }
     case 'Probe':
     case 'ProbeReply': {
-      const phrase = m.type === 'Probe' ? `answers ${peer}’s probe` : `has ${peer}’s answer to its probe: the link works both ways`;
+      const phrase =
+        m.type === 'Probe' ? `replies to ${peer}’s probe` : `receives ${peer}’s probe reply, so the link works in both directions`;
       return nodeSentence(to, 'heartbeat', [config.election === 'ble' ? 'E7' : 'H3'], phrase);
     }
     case 'CheckpointAt':
-      return nodeSentence(to, 'checkpoint', ['C4'], `is to take a checkpoint at slot ${m.index}: it will when it has applied that`);
+      return nodeSentence(to, 'checkpoint', ['C4'], `is asked to take a checkpoint once it has applied slot ${m.index}`);
     case 'CheckpointDone':
     case 'Installed': {
       const rule = m.type === 'Installed' ? 'R5' : isConfiguredWitness(config, to) ? 'W2' : 'C4';
-      return nodeSentence(to, 'checkpoint', [rule], `hears that ${peer} has a checkpoint of slot ${m.index}`);
+      return nodeSentence(to, 'checkpoint', [rule], `learns that ${peer} has a checkpoint at slot ${m.index}`);
     }
     case 'Truncate':
       return nodeSentence(
         to,
         'checkpoint',
         ['C4', 'D6'],
-        `cuts nothing: its log is cut already, or it has no checkpoint of slot ${m.index}`,
+        `ignores ${peer}’s Truncate, because its log is already truncated or it has no checkpoint at slot ${m.index}`,
       );
     case 'Members': {
-      if (m.confirms === true) return nodeSentence(to, 'membership', ['M6'], `learns that ${peer} has stored the new members`);
+      if (m.confirms === true) return nodeSentence(to, 'membership', ['M6'], `learns that ${peer} has stored the new membership`);
       const knowsNewer = c.record.sent.some((f) => f.message.type === 'Members' && f.message.slot > m.slot);
       return nodeSentence(
         to,
         'membership',
         ['A4'],
-        `knows ${knowsNewer ? `of newer members, and tells ${peer}` : 'already who the members are'}`,
+        knowsNewer ? `knows a newer membership and sends it to ${peer}` : `already knows the membership that ${peer} reports`,
       );
     }
     case 'CatchUpRequest':
       return describeCatchUpReply(formatAddress(to), peer, m, c);
     default:
-      return nodeSentence(to, eventFilterForMessageType(m.type), [], `has ${peer}’s ${m.type}: it changes nothing`);
+      return nodeSentence(to, eventFilterForMessageType(m.type), [], `receives ${peer}’s ${m.type}, which has no effect`);
   }
 }
 
@@ -168,7 +174,7 @@ function describeCatchUpReply(nodeName: string, peer: string, m: CatchUpRequest,
   const reply = record.sent.find((f) => f.message.type === 'CatchUpReply')?.message;
   const slots = reply?.type === 'CatchUpReply' ? reply.entries.map((_, i) => m.fromSlot + i) : [];
   return makeRoutineDescription(
-    `${nodeName} sends ${peer} the ${slots.length === 1 ? 'entry' : 'entries'} of ${formatSlotRanges(slots)}: what is known to be chosen may be copied freely.`,
+    `${nodeName} sends ${peer} the chosen ${slots.length === 1 ? 'entry' : 'entries'} in ${formatSlotRanges(slots)}.`,
     ['catch-up'],
     ['R2'],
     { slot: m.fromSlot },
@@ -188,7 +194,7 @@ function describeSync(h: Extract<EventTrigger<MultiPaxos>, { kind: 'sync' }>, c:
   ];
   const first = record.sent[0]?.message;
   return makeRoutineDescription(
-    `${formatAddress(h.node)}’s sync is complete: ${pluralize(h.rows, 'record')} ${h.rows === 1 ? 'is' : 'are'} safe${describeSyncedCheckpoint(record)}.${releasedText}`,
+    `${formatAddress(h.node)} completes an fsync of ${pluralize(h.rows, 'record')}${describeSyncedCheckpoint(record)}.${releasedText}`,
     ['disk'],
     rules,
     first === undefined ? {} : messageSlotAndCommand(first),
@@ -197,7 +203,7 @@ function describeSync(h: Extract<EventTrigger<MultiPaxos>, { kind: 'sync' }>, c:
 
 function describeSyncedCheckpoint(record: EventRecord<MultiPaxos>): string {
   const saved = record.sent.map((f) => f.message).find((m) => m.type === 'CheckpointSaved');
-  return saved?.type === 'CheckpointSaved' ? `, its checkpoint of slot ${saved.checkpoint.index} among them` : '';
+  return saved?.type === 'CheckpointSaved' ? `, including its checkpoint at slot ${saved.checkpoint.index}` : '';
 }
 
 function describeReleasedMessages(c: PaxosEventContext): string {
@@ -209,7 +215,7 @@ function describeReleasedMessages(c: PaxosEventContext): string {
     const flights = out.filter((f) => f.message.type === type);
     parts.push(`${type}${formatSlotSuffix(flights)} to ${formatNodeNames([...new Set(flights.map((f) => f.to))])}`);
   }
-  const sentText = parts.length === 0 ? '' : ` What waited for it leaves: ${formatWordList(parts, 4)}.`;
+  const sentText = parts.length === 0 ? '' : ` It now sends ${formatWordList(parts, 4)}.`;
   return sentText + describeOwnVotes(own, c);
 }
 
@@ -217,9 +223,9 @@ function describeReleasedMessages(c: PaxosEventContext): string {
 function describeOwnVotes(own: readonly Flight<MultiPaxos>[], c: PaxosEventContext): string {
   const of = (type: Message['type']): Flight<MultiPaxos>[] => own.filter((f) => f.message.type === type);
   const votes = of('Accepted').filter(({ message: m }) => m.type === 'Accepted' && isOwnVoteCounted(c, m.slot));
-  const promise = of('Promise').length > 0 ? ' Its own promise can be counted now.' : '';
+  const promise = of('Promise').length > 0 ? ' It can now count its own promise.' : '';
   if (votes.length === 0) return promise;
-  return `${promise} Its own ${votes.length === 1 ? 'vote' : 'votes'}${formatSlotSuffix(votes)} can be counted now.`;
+  return `${promise} It can now count its own ${votes.length === 1 ? 'vote' : 'votes'}${formatSlotSuffix(votes)}.`;
 }
 
 function formatSlotSuffix(flights: readonly Flight<MultiPaxos>[]): string {
@@ -232,61 +238,64 @@ function describeTimer(h: Extract<EventTrigger<MultiPaxos>, { kind: 'timer' }>, 
   const node = c.world.nodes[h.node - 1]?.node;
   switch (h.timer) {
     case 'heartbeat': {
-      const ballot = node?.leadership ? ` ${formatBallot(node.leadership.ballot)}` : '';
-      return nodeSentence(
-        h.node,
-        'heartbeat',
-        ['E1', 'R2'],
-        `tells the others that it leads${ballot}; its commit index is ${node?.commitIndex ?? 0}`,
-      );
+      const ballot = node?.leadership ? `ballot ${formatBallot(node.leadership.ballot)}, ` : '';
+      return nodeSentence(h.node, 'heartbeat', ['E1', 'R2'], `sends heartbeats (${ballot}commit index ${node?.commitIndex ?? 0})`);
     }
     case 'resend':
-      return nodeSentence(h.node, 'phase2', ['L6'], 'looks for messages to send again: none has been open for long enough');
+      return nodeSentence(h.node, 'phase2', ['L6'], 'has no messages that are due for a resend');
     case 'catch-up':
-      return nodeSentence(h.node, 'catch-up', ['R2'], 'has the entries by now, and need not ask for them');
+      return nodeSentence(h.node, 'catch-up', ['R2'], 'has received the missing entries, so it sends no catch-up request');
     case 'probe':
-      return nodeSentence(h.node, 'heartbeat', ['E7'], 'ends a round of probes, and starts the next');
+      return nodeSentence(h.node, 'heartbeat', ['E7'], 'starts a new round of probes');
     case 'learn':
-      return nodeSentence(h.node, 'catch-up', ['L2'], 'has learned every slot that its quorum knew to be chosen');
+      return nodeSentence(h.node, 'catch-up', ['L2'], 'has learned every slot that its quorum reported as chosen');
     case 'batch':
-      return nodeSentence(h.node, 'phase2', ['B1'], 'has waited for a batch to fill: nothing waits any more');
+      return nodeSentence(h.node, 'phase2', ['B1'], 'reaches its batch timeout and has no batch to propose');
     case 'checkpoint':
-      return nodeSentence(h.node, 'checkpoint', ['C5'], 'has serialised a checkpoint that a newer one has replaced');
+      return nodeSentence(h.node, 'checkpoint', ['C5'], 'discards a serialized checkpoint, because a newer checkpoint has replaced it');
     case 'checkpoint-idle':
     case 'checkpoint-bound': {
       const round = node?.leadership?.checkpointRound;
-      if (round) return nodeSentence(h.node, 'checkpoint', ['C4'], `waits on: no quorum has a checkpoint of slot ${round.index} yet`);
-      return nodeSentence(h.node, 'checkpoint', ['C5'], 'takes no checkpoint: one is being written, or nothing was applied since the last');
+      if (round)
+        return nodeSentence(h.node, 'checkpoint', ['C4'], `keeps waiting, because no quorum has a checkpoint at slot ${round.index} yet`);
+      return nodeSentence(
+        h.node,
+        'checkpoint',
+        ['C5'],
+        'skips a checkpoint, because another is in progress or nothing was applied since the last checkpoint',
+      );
     }
     case 'lease':
       return makeRoutineDescription(
-        `A lease that ${nodeName} had granted is over: no slot waits for its holder any more.`,
+        `A follower lease that ${nodeName} granted has expired, so writes no longer wait for that follower’s vote.`,
         ['read'],
         ['Q4'],
       );
     case 'election':
       return makeRoutineDescription(`${nodeName} times out. ${describeNoElection(h.node, c.world)}`, ['election'], ['E1']);
     case 'candidacy':
-      return makeRoutineDescription(`${nodeName}’s time-out as a candidate ends without effect.`, ['election'], ['E1']);
+      return makeRoutineDescription(`${nodeName}’s candidate timeout expires without effect.`, ['election'], ['E1']);
   }
 }
 
 const TIMER_CAUSES: Readonly<Record<TimerName, string>> = {
-  election: 'its election time-out',
-  candidacy: 'its time-out as a candidate',
+  election: 'its election timeout',
+  candidacy: 'its candidate timeout',
   heartbeat: 'its heartbeat timer',
-  probe: 'the round of probes that it began',
+  probe: 'its probe timer',
   resend: 'its resend timer',
   'catch-up': 'its catch-up timer',
-  learn: 'its wait for what is chosen',
-  batch: 'the batch that it began',
-  checkpoint: 'the checkpoint that it began',
-  'checkpoint-idle': 'its wait for a quiet moment',
-  'checkpoint-bound': 'its wait for the others’ checkpoints',
-  lease: 'the lease that it had noted',
+  learn: 'its Phase 1 catch-up timeout',
+  batch: 'its batch timer',
+  checkpoint: 'the start of its checkpoint',
+  'checkpoint-idle': 'its idle timer',
+  'checkpoint-bound': 'its checkpoint timeout',
+  lease: 'its lease timer',
 };
 
 function describeSentAccepts({ record }: PaxosEventContext): string {
   const slots = record.sent.flatMap(({ message: m }) => (m.type === 'Accept' ? [m.slot] : []));
-  return slots.length === 0 ? '' : `Its Accepts for ${formatSlotRanges([...new Set(slots)])} have left: they do not wait for its own vote.`;
+  return slots.length === 0
+    ? ''
+    : `Its Accepts for ${formatSlotRanges([...new Set(slots)])} were already sent, because they do not wait for its own write.`;
 }

@@ -55,18 +55,17 @@ function readName(n: ReadNote, c: PaxosEventContext): string {
 
 const describeReadRequested: ReadDescriber = (n, s, c, reads) =>
   n.mode === 'follower-lease' && !isActingNodeLeader(c)
-    ? `${s.start} holds no lease: it asks the leader for one before it answers ${reads}.`
-    : `${s.start} remembers its commit index, ${n.index}, for ${reads}, and asks a quorum whether it still leads.`;
+    ? `${s.start} has no lease, so it requests a lease from the leader before it answers ${reads}.`
+    : `${s.start} records its commit index (${n.index}) for ${reads}, and asks a quorum to confirm that it is still the leader.`;
 
 function describeReadConfirmed(n: ReadNote, s: SentenceSubjectForms, c: PaxosEventContext, reads: string, answers: boolean): string {
-  const then = answers ? `it answers ${reads}` : `it answers ${reads} once slot ${n.index} is applied`;
-  if (n.by === 'nothing') return `${s.start} asks nobody whether it still leads, and ${then}: that rule is switched off.`;
-  if (n.by === 'quorum') return `A quorum has acknowledged a heartbeat that ${s.inner} sent after ${reads} came: it led then, and ${then}.`;
-  const alone = answers ? ' alone' : '';
+  const action = answers ? `answers ${reads}` : `will answer ${reads} once slot ${n.index} is applied`;
+  if (n.by === 'nothing') return `${s.start} ${action} without confirming its leadership, because that rule is disabled.`;
+  if (n.by === 'quorum') return `${s.start} has confirmed its leadership with a quorum, so it ${action}.`;
+  const locally = answers ? ' locally' : '';
   const leaseDescribed = c.record.notes.some((x) => x.kind === 'lease' && x.what === 'held');
-  if (leaseDescribed) return `${s.start} ${then.slice('it '.length)}${alone}.`;
-  const until = leaseExpiryOf(n, c);
-  return `${s.own} ${n.mode === 'follower-lease' && !isActingNodeLeader(c) ? '' : 'own '}lease lasts until ${formatTime(until)} on its clock: ${then}${alone}.`;
+  if (leaseDescribed) return `${s.start} ${action}${locally}.`;
+  return `${s.start} holds a lease until ${formatTime(leaseExpiryOf(n, c))} on its clock, so it ${action}${locally}.`;
 }
 
 function leaseExpiryOf(n: ReadNote, c: PaxosEventContext): number {
@@ -78,9 +77,9 @@ function leaseExpiryOf(n: ReadNote, c: PaxosEventContext): number {
 }
 
 const describeReadAnswered: ReadDescriber = (n, s, _c, reads) => {
-  if (n.mode !== 'stale') return `${s.start} answers ${reads}: slot ${n.index} is applied.`;
-  const behind = n.behind === 0 ? 'it has heard of nothing later' : `it has heard of ${pluralize(n.behind, 'slot')} more`;
-  return `${s.start} answers ${reads} at once, from what it has applied, slot ${n.index}: ${behind}.`;
+  if (n.mode !== 'stale') return `${s.start} answers ${reads}, because it has applied the log up to slot ${n.index}.`;
+  const behind = n.behind === 0 ? 'may be out of date' : `is at least ${pluralize(n.behind, 'slot')} behind`;
+  return `${s.start} answers ${reads} from its own copy (applied index ${n.index}), which ${behind}.`;
 };
 
 /** Describes a lease event (rules Q3, Q4). Times are on the acting node's local clock. */
@@ -93,14 +92,14 @@ export function describeLeaseEvent([n]: DecisionsOfKind<'lease'>, c: PaxosEventC
       ...base,
       weight: 62,
       text: (s) =>
-        `${s.start} grants ${formatAddress(n.node)} a lease and counts it as held until ${until}: until then it counts no slot as chosen without ${formatAddress(n.node)}’s vote.`,
+        `${s.start} grants ${formatAddress(n.node)} a lease. Until ${until}, it treats no slot as chosen without ${formatAddress(n.node)}’s vote.`,
       interest: 'routine',
     };
   if (n.whose === 'follower')
     return {
       ...base,
       weight: 62,
-      text: (s) => `${s.start} grants ${formatAddress(n.node)} no lease: ${followerLeaseRefusal(n, c)}.`,
+      text: (s) => `${s.start} denies ${formatAddress(n.node)} a lease, because ${followerLeaseRefusal(n, c)}.`,
       interest: 'notable',
     };
   return { ...base, weight: 62, text: (s) => describeLeaseBlock(s, c, n, until), topics: ['read', 'phase1'], interest: 'notable' };
@@ -110,14 +109,14 @@ export function describeLeaseEvent([n]: DecisionsOfKind<'lease'>, c: PaxosEventC
 function followerLeaseRefusal({ node: follower }: PaxosDecisionOfKind<'lease'>, c: PaxosEventContext): string {
   const { node, clock } = c.world.node(c.record.actor);
   const l = node.leadership;
-  if (l === null || !isPhase1Complete(node, l)) return 'it has not finished taking over';
+  if (l === null || !isPhase1Complete(node, l)) return 'it has not completed Phase 1';
   if (l.transfer !== null) return 'a leadership transfer is in progress';
   if (!activeConfigurations(node).every(({ members }) => members.includes(follower))) return 'that node is joining or leaving the cluster';
   if ([...l.unapplied.keys()].some((slot) => slot > node.appliedIndex)) return 'a membership change is in progress';
   const lacksVote = [...l.proposals.values()].some((p) => p.chosen && (p.votes & nodeBit(follower)) === 0);
   if (lacksVote) return 'that node has not voted in a chosen slot';
   const now = localTime(clock, c.world.now);
-  return leaderLeaseExpiry(node, l, now) > now ? 'its own lease would end first' : 'it holds no lease itself';
+  return leaderLeaseExpiry(node, l, now) > now ? 'its own lease would expire first' : 'it holds no lease itself';
 }
 
 // Explains that a node bound by a lease rejects all candidates, including itself.
@@ -125,13 +124,13 @@ function describeLeaseBlock(s: SentenceSubjectForms, c: PaxosEventContext, n: Pa
   const h = c.record.happening;
   const why =
     n.node === 0
-      ? 'it may have acknowledged a heartbeat before it was restarted'
+      ? 'it may have granted a lease before it restarted'
       : n.node === c.record.actor
         ? 'it holds a lease of its own'
-        : `it has acknowledged ${formatAddress(n.node)}’s heartbeat`;
+        : `it granted ${formatAddress(n.node)} a lease by acknowledging a heartbeat`;
   const phrase =
     h.kind === 'deliver' && h.flight.message.type === 'Prepare'
-      ? `refuses ${formatAddress(h.flight.from)}’s Prepare`
+      ? `rejects ${formatAddress(h.flight.from)}’s Prepare`
       : 'does not start an election';
-  return `${s.start} ${phrase}: ${why} and waits until ${until}.`;
+  return `${s.start} ${phrase}, because ${why}. It must wait until ${until}.`;
 }

@@ -82,13 +82,13 @@ describe('[D7] recovery description', () => {
     const steps = recoveryStepsAfter({ nodes: 3, seed: 3, clients: 1, election: 'lazy' }, 60, ...restarted(2)).get(2)!;
     expect(texts(steps)).toEqual([
       'Record 1: this is n2’s own disk.',
-      'Record 2: the promise of 1.n1 is back.',
-      'Record 3: the vote for y? in slot 1, ballot 1.n1, is back.',
-      'Record 4: the vote for y? in slot 2, ballot 1.n1, is back. When it was written, slots up to 1 were known to be chosen.',
-      'Record 5: the vote for w? in slot 3, ballot 1.n1, is back. When it was written, slots up to 2 were known to be chosen.',
-      'Slot 1 is known to be chosen: y? is run through the state machine again: version 0.',
-      'Slot 2 is known to be chosen: y? is run through the state machine again: version 0.',
-      'n2 is back: it keeps its promise of 1.n1, knows slots up to 2 to be chosen, and has applied up to slot 2. It has forgotten who leads. It does not know whether slot 3 is chosen: it has voted there, and will hear.',
+      'Record 2: the promise for ballot 1.n1 is restored.',
+      'Record 3: the vote for y? in slot 1 (ballot 1.n1) is restored.',
+      'Record 4: the vote for y? in slot 2 (ballot 1.n1) is restored. The record also stores commit index 1.',
+      'Record 5: the vote for w? in slot 3 (ballot 1.n1) is restored. The record also stores commit index 2.',
+      'Slot 1 is known to be chosen, so y? is applied again (version 0).',
+      'Slot 2 is known to be chosen, so y? is applied again (version 0).',
+      'n2 has recovered. It has promised ballot 1.n1. Its commit index is 2 and its applied index is 2. It does not know the leader. It has voted in slot 3, but does not know the outcome yet.',
     ]);
     expect(steps.map((s) => s.rules.join(' ')).every((r) => r !== '')).toBe(true);
     const promised = steps.map((s) => s.then.votes);
@@ -101,7 +101,7 @@ describe('[D7] recovery description', () => {
     )!;
     expect(steps.slice(0, 2).map((s) => s.kind)).toEqual(['identity', 'checkpoint']);
     expect(steps[1]!.text).toMatch(
-      /^Record \d+: the newest checkpoint is loaded: the state after slot \d+, with \d keys and \d sessions\./,
+      /^Record \d+: the newest checkpoint is loaded\. It contains the state after slot \d+, with \d keys and \d sessions\./,
     );
   });
 
@@ -115,8 +115,8 @@ describe('[D7] recovery description', () => {
     );
     expect(texts(damaged.get(1)!)).toEqual([
       'Record 1: this is n1’s own disk.',
-      'Record 2 does not fit its checksum, and 11 records follow it: a crash never leaves that. n1 cannot know what it promised.',
-      'n1 takes no part, since record 2 of its log is damaged, before records that are whole. It does not vote under its old name.',
+      'Record 2 fails its checksum, and 11 records follow it. A crash cannot cause that, so the disk is corrupted. n1 cannot know what it promised.',
+      'n1 cannot participate, because record 2 of its log is damaged. It must not vote under its old identity.',
     ]);
     const lost = recoveryStepsAfter(
       { nodes: 3, seed: 3 },
@@ -126,8 +126,8 @@ describe('[D7] recovery description', () => {
       { kind: 'restart', node: 1 },
     );
     expect(texts(lost.get(1)!)).toEqual([
-      'No record says whose disk this is: the disk was lost or emptied, and with it what the node had promised.',
-      'n1 takes no part, since its disk is empty: what it had promised is lost. It does not vote under its old name.',
+      'The disk has no identity record, so it was lost or wiped, along with the node’s promises.',
+      'n1 cannot participate, because its disk is empty. It must not vote under its old identity.',
     ]);
   });
 

@@ -10,7 +10,7 @@ import type { EventRecord } from '../../../core/sim/events.ts';
 import type { DiskRow } from '../../../core/sim/inputs.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import { formatEntryPhrase, formatSlotRanges } from '../../../core/narration/narration-helpers.ts';
-import type { RecoveredState, RecoveryStep } from '../../../core/narration/recovery.ts';
+import { summarizeDamage, type RecoveredState, type RecoveryStep } from '../../../core/narration/recovery.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** `rows` are the disk rows before recovery, including torn ones. `after` is the node after the event. */
@@ -53,7 +53,7 @@ class RecoveryStepBuilder {
     for (const row of rows.slice(end).reverse())
       this.addStep(
         'cut',
-        `Record ${row.lsn}, ${formatDiskRecord(row.record)}, does not fit its checksum, and the mark that is written after it is missing: ${this.nodeName} crashed before it was synced. It is cut off; nothing that depended on it had left.`,
+        `Record ${row.lsn} (${formatDiskRecord(row.record)}) fails its checksum and has no completion mark, so ${this.nodeName} crashed before the fsync completed. The torn record is discarded.`,
         ['D7'],
         row.lsn,
       );
@@ -72,11 +72,11 @@ class RecoveryStepBuilder {
   damage(row: DiskRow<MultiPaxos>, behind: number): void {
     const remainder =
       behind === 0
-        ? 'though its mark is there: it may have been synced, and others may rely on it'
-        : `and ${pluralize(behind, 'record')} follow${behind === 1 ? 's' : ''} it: a crash never leaves that`;
+        ? 'but has its completion mark. It may have been durable, so other nodes may rely on it'
+        : `and ${pluralize(behind, 'record')} follow${behind === 1 ? 's' : ''} it. A crash cannot cause that, so the disk is corrupted`;
     this.addStep(
       'damage',
-      `Record ${row.lsn} does not fit its checksum, ${remainder}. ${this.nodeName} cannot know what it promised.`,
+      `Record ${row.lsn} fails its checksum, ${remainder}. ${this.nodeName} cannot know what it promised.`,
       ['D7', 'D8'],
       row.lsn,
     );
@@ -87,11 +87,11 @@ class RecoveryStepBuilder {
     record.notes.forEach((n, i) => {
       if (n.kind !== 'apply' || (record.noteActors?.[i] ?? record.actor) !== this.after.id) return;
       this.appliedUpTo = n.slot;
-      const results = n.results.map((r) => (r.repeated ? 'answered from the session table' : `version ${r.result.version}`));
-      const outcome = results.length === 0 ? '' : `: ${[...new Set(results)].join(', ')}`;
+      const results = n.results.map((r) => (r.repeated ? 'a duplicate' : `version ${r.result.version}`));
+      const outcome = results.length === 0 ? '' : ` (${[...new Set(results)].join(', ')})`;
       this.addStep(
         'applied',
-        `Slot ${n.slot} is known to be chosen: ${formatEntryPhrase(n.entry)} is run through the state machine again${outcome}.`,
+        `Slot ${n.slot} is known to be chosen, so ${formatEntryPhrase(n.entry)} is applied again${outcome}.`,
         ['R3'],
         0,
       );
@@ -103,20 +103,17 @@ class RecoveryStepBuilder {
     if (node.damage !== null)
       return this.addStep(
         'end',
-        `${this.nodeName} takes no part, since ${node.damage}. It does not vote under its old name.`,
+        `${this.nodeName} cannot participate, because ${summarizeDamage(node.damage)}. It must not vote under its old identity.`,
         ['D7', 'D8'],
         0,
       );
-    const promised = node.promised.round === 0 ? 'it has promised nothing' : `it keeps its promise of ${formatBallot(node.promised)}`;
+    const promised = node.promised.round === 0 ? 'It has made no promise' : `It has promised ballot ${formatBallot(node.promised)}`;
     const open = [...this.voted].filter((s) => s > node.commitIndex).sort((a, b) => a - b);
-    const unknown =
-      open.length === 0
-        ? ''
-        : ` It does not know whether ${formatSlotRanges(open)} ${open.length === 1 ? 'is' : 'are'} chosen: it has voted there, and will hear.`;
-    const bound = node.barredUntil > 0 ? ' It refuses every candidate for one whole lease first.' : '';
+    const unknown = open.length === 0 ? '' : ` It has voted in ${formatSlotRanges(open)}, but does not know the outcome yet.`;
+    const bound = node.barredUntil > 0 ? ' It rejects all candidates for one lease period.' : '';
     this.addStep(
       'end',
-      `${this.nodeName} is back: ${promised}, ${node.commitIndex === 0 ? 'knows no slot to be chosen' : `knows slots up to ${node.commitIndex} to be chosen`}, and has applied ${node.appliedIndex === 0 ? 'none' : `up to slot ${node.appliedIndex}`}. It has forgotten who leads.${unknown}${bound}`,
+      `${this.nodeName} has recovered. ${promised}. Its commit index is ${node.commitIndex} and its applied index is ${node.appliedIndex}. It does not know the leader.${unknown}${bound}`,
       bound === '' ? ['D7'] : ['D7', 'Q3'],
       0,
     );
@@ -126,7 +123,7 @@ class RecoveryStepBuilder {
     const continues = this.after.node.damage === null;
     this.addStep(
       'identity',
-      `No record says whose disk this is: the disk was lost or emptied, and with it what the node had promised.${continues ? ` Rule D8 is off: ${this.nodeName} goes on all the same.` : ''}`,
+      `The disk has no identity record, so it was lost or wiped, along with the node’s promises.${continues ? ` ${this.nodeName} rejoins anyway, because rule D8 is disabled.` : ''}`,
       ['D8'],
       0,
     );
@@ -142,7 +139,7 @@ class RecoveryStepBuilder {
     if (r.type === 'checkpoint' && !covered) this.appliedUpTo = r.checkpoint.index;
     const raised = compareBallots(fold.promised, before.promised) > 0 ? formatBallot(fold.promised) : '';
     const chosen = r.type !== 'identity' && r.type !== 'checkpoint' && r.commitIndex > before.chosenUpTo;
-    const known = chosen ? ` When it was written, slots up to ${fold.commitIndex} were known to be chosen.` : '';
+    const known = chosen ? ` The record also stores commit index ${fold.commitIndex}.` : '';
     const { kind, text, rules } = covered ? this.describeCovered(r, raised) : this.describeRecord(r, raised, replaced !== undefined);
     this.addStep(kind, `Record ${lsn}: ${text}${known}`, known === '' ? rules : [...rules, 'R2'], lsn);
   }
@@ -153,43 +150,47 @@ class RecoveryStepBuilder {
         const own = r.node === this.after.id;
         return {
           kind: 'identity',
-          text: own ? `this is ${this.nodeName}’s own disk.` : `this disk is ${formatAddress(r.node)}’s.`,
+          text: own ? `this is ${this.nodeName}’s own disk.` : `this disk belongs to ${formatAddress(r.node)}.`,
           rules: ['D8'],
         };
       }
       case 'checkpoint': {
         const { index, state } = r.checkpoint;
         const keys = state.items.filter(([, value]) => value !== null).length;
-        const promise = raised === '' ? '' : ` The promise of ${raised} was written with it.`;
+        const promise = raised === '' ? '' : ` It also restores the promise for ballot ${raised}.`;
         const holds = `${pluralize(keys, 'key')} and ${pluralize(state.sessions.length, 'session')}`;
         return {
           kind: 'checkpoint',
-          text: `the newest checkpoint is loaded: the state after slot ${index}, with ${holds}.${promise}`,
+          text: `the newest checkpoint is loaded. It contains the state after slot ${index}, with ${holds}.${promise}`,
           rules: ['D7', 'C2'],
         };
       }
       case 'promise':
         return raised === ''
-          ? { kind: 'promise', text: `a promise of ${formatBallot(r.ballot)}: a higher one has come back already.`, rules: ['D7'] }
-          : { kind: 'promise', text: `the promise of ${raised} is back.`, rules: ['D7', 'A1'] };
+          ? {
+              kind: 'promise',
+              text: `the promise for ballot ${formatBallot(r.ballot)} is skipped, because an equal or higher promise is already restored.`,
+              rules: ['D7'],
+            }
+          : { kind: 'promise', text: `the promise for ballot ${raised} is restored.`, rules: ['D7', 'A1'] };
       case 'vote': {
-        const instead = replaces ? ' It takes the place of an earlier vote there.' : '';
-        const promise = raised === '' ? '' : ` A vote is a promise too: ${raised}.`;
-        const vote = `the vote for ${formatEntryPhrase(r.entry)} in slot ${r.slot}, ballot ${formatBallot(r.ballot)}, is back`;
+        const instead = replaces ? ' It replaces an earlier vote in that slot.' : '';
+        const promise = raised === '' ? '' : ` The vote also raises the promise to ${raised}.`;
+        const vote = `the vote for ${formatEntryPhrase(r.entry)} in slot ${r.slot} (ballot ${formatBallot(r.ballot)}) is restored`;
         return { kind: 'vote', text: `${vote}.${instead}${promise}`, rules: ['D7', 'A3'] };
       }
       case 'learned':
         return {
           kind: 'learned',
-          text: `${formatEntryPhrase(r.entry)} is chosen in slot ${r.slot}: ${this.nodeName} had learned it from another node.`,
+          text: `${formatEntryPhrase(r.entry)} is chosen in slot ${r.slot}. ${this.nodeName} had learned this from another node.`,
           rules: ['D7', 'R2'],
         };
     }
   }
 
   private describeCovered(r: DiskRecord, raised: string): Pick<RecoveryStep, 'kind' | 'text' | 'rules'> {
-    const promise = raised === '' ? '' : ` Its promise counts: ${raised}.`;
-    return { kind: 'covered', text: `${formatDiskRecord(r)}: the checkpoint covers it.${promise}`, rules: ['D7', 'D6'] };
+    const promise = raised === '' ? '' : ` Its ballot still raises the promise to ${raised}.`;
+    return { kind: 'covered', text: `${formatDiskRecord(r)} is skipped, because the checkpoint covers it.${promise}`, rules: ['D7', 'D6'] };
   }
 
   private addStep(kind: RecoveryStep['kind'], text: string, rules: readonly string[], lsn: Lsn): void {
@@ -228,14 +229,14 @@ function isCovered(r: DiskRecord, { checkpoint }: DiskReplayState): boolean {
 function formatDiskRecord(r: DiskRecord): string {
   switch (r.type) {
     case 'identity':
-      return 'whose disk this is';
+      return 'the node’s identity';
     case 'promise':
-      return `a promise of ${formatBallot(r.ballot)}`;
+      return `a promise for ballot ${formatBallot(r.ballot)}`;
     case 'vote':
       return `a vote for ${formatEntryPhrase(r.entry)} in slot ${r.slot}`;
     case 'learned':
-      return `${formatEntryPhrase(r.entry)}, learned in slot ${r.slot}`;
+      return `the learned entry for slot ${r.slot}`;
     case 'checkpoint':
-      return `a checkpoint of slot ${r.checkpoint.index}`;
+      return `a checkpoint at slot ${r.checkpoint.index}`;
   }
 }

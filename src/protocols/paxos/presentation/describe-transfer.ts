@@ -5,13 +5,13 @@ import type { DecisionsOfKind } from './narration.ts';
 import type { EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
 
 const rejectionReasons = (to: string): Readonly<Record<TransferRejectionReason, string>> => ({
-  'no-leader': 'no node stays leader',
-  leads: `${to} leads already`,
-  'no-member': `${to} is not a member, or is about to be removed`,
-  witness: `${to} is a witness, and has no state`,
-  membership: 'a change of members is under way',
+  'no-leader': 'there is no stable leader',
+  leads: `${to} is already the leader`,
+  'no-member': `${to} is not a member or is about to be removed`,
+  witness: `${to} is a witness and has no state`,
+  membership: 'a membership change is in progress',
   'no-quorum': `too few nodes respond to elect ${to}`,
-  'too-slow': `${to} did not catch up in time, too few nodes answered, or slots are still open`,
+  'too-slow': `${to} did not catch up in time, too few nodes responded, or slots are still open`,
 });
 
 export const describeLeaderTransfer = (notes: DecisionsOfKind<'transfer'>): EventDescriptionPart[] =>
@@ -19,12 +19,12 @@ export const describeLeaderTransfer = (notes: DecisionsOfKind<'transfer'>): Even
     const to = formatAddress(n.to);
     const why = n.why === undefined ? '' : rejectionReasons(to)[n.why];
     const phrase = {
-      asked: `is asked to transfer the leadership to ${to}. It first checks that ${to} answers and has caught up`,
-      preferred: `starts to transfer the leadership to ${to}, the preferred leader`,
-      refused: `does not transfer the leadership to ${to}: ${why}`,
-      draining: `proposes no new commands: ${to} will take over when the open slots are chosen`,
+      asked: `is asked to transfer leadership to ${to}. It first checks that ${to} is reachable and has caught up`,
+      preferred: `starts to transfer leadership to ${to}, the preferred leader`,
+      refused: `does not transfer leadership to ${to}, because ${why}`,
+      draining: `stops proposing new commands. ${to} will take over when the open slots are chosen`,
       sent: `tells ${to} to take over`,
-      'given-up': `gives up the transfer to ${to} and stays leader: ${why}`,
+      'given-up': `aborts the transfer to ${to} and remains the leader, because ${why}`,
     }[n.stage];
     return {
       weight: 73,

@@ -26,7 +26,7 @@ const needsCoordination: LimitationRule = (c) =>
 const cappedQuorum =
   (name: 'quorum1' | 'quorum2'): LimitationRule =>
   (c) =>
-    partialEffectIf(c[name] > c.nodes, `a quorum has at most all ${c.nodes} nodes`);
+    partialEffectIf(c[name] > c.nodes, `a quorum cannot be larger than the cluster (${c.nodes} nodes)`);
 
 export const PAXOS_LIMITATIONS: ProtocolLimitations = {
   settings: {
@@ -50,7 +50,7 @@ export const PAXOS_LIMITATIONS: ProtocolLimitations = {
     checkpointMode: (c) =>
       partialEffectIf(
         c.checkpointMode === 'idle' && usesCoordinatedCheckpoints(c),
-        'coordinated checkpoints run in the background at once',
+        'coordinated checkpoints start immediately, in the background',
       ),
     checkpointWaitMicros: (c) =>
       needsCheckpoints(c) ??

@@ -46,11 +46,11 @@ export const PAXOS_UI_STRINGS: ProtocolUiStrings = {
   records: { promise: 'promise', vote: 'vote', votes: 'votes' },
   rules: { lease: 'Q3', staleRead: 'Q5', lostDisk: 'D8', oneChangeAtATime: 'M7' },
 
-  colorLegend: 'colour: whose ballot',
+  colorLegend: 'color: ballot owner',
   noopsLabel: 'Slots filled with a no-op',
-  phaseChanges: 'a Prepare, a leader, the first Accept',
-  candidateTimeout: 'Its time-out: when this has run down and too few have promised, it starts another election, with a higher ballot.',
-  electionHint: 'It asks the others for promises, and must take over what they report.',
+  phaseChanges: 'a Prepare, a new leader, the first Accept',
+  candidateTimeout: 'Candidate timeout. Without a quorum of promises by then, the node retries with a higher ballot.',
+  electionHint: 'The node asks the others for promises, and must adopt the values that they report.',
   diskFull: 'what it would promise cannot be written',
-  diskEmptied: 'what it had promised and voted is lost',
+  diskEmptied: 'its promises and votes are lost',
 };

@@ -4,38 +4,39 @@ import type { PaxosRuleSwitch } from '../algorithm/switches.ts';
 
 export const PAXOS_REAL_WORLD_BUGS: Readonly<Record<PaxosRuleSwitch, string>> = {
   'promise-before-sync':
-    'etcd has a flag, --unsafe-no-fsync, that turns off the sync of its log: a node votes in an election, and a crash can make it forget that vote.',
+    'etcd has a flag, --unsafe-no-fsync, that disables fsync for its log. With that flag, a crash can make a node forget its vote in an election.',
   'vote-before-sync':
-    'NATS JetStream, by default, acknowledged a write at once and synced every two minutes (Jepsen on NATS 2.12.1, 2025). ZooKeeper does not wait for the sync either with forceSync=no, which its manual calls unsafe.',
+    'NATS JetStream, by default, acknowledged a write immediately and called fsync every two minutes (Jepsen on NATS 2.12.1, 2025). ZooKeeper does not wait for the fsync either with forceSync=no, which its manual calls unsafe.',
   'own-value':
-    'Redis Sentinel did this in effect: a promoted replica went on with its own data. What only the old primary had was lost, acknowledged or not (Jepsen, 2013).',
+    'Redis Sentinel did this in effect. A promoted replica continued with its own data, so writes that only the old primary had were lost, acknowledged or not (Jepsen, 2013).',
   'skip-phase-1':
-    'Any system where an operator or another service appoints the leader can have this bug: the new leader writes at once, and has not asked what was under way.',
+    'Any system where an operator or another service appoints the leader can have this bug, if the new leader starts writing without recovering the writes in progress.',
   'small-quorum':
-    'Elasticsearch before version 7: unless minimum_master_nodes was set, one node was enough for a quorum. Two halves of a cluster could each elect a master.',
+    'In Elasticsearch before version 7, one node was enough for a quorum unless minimum_master_nodes was set. Two halves of a cluster could each elect a master.',
   'reuse-ballot':
     'Any system that keeps the round only in memory, or does not wait for the disk, can have this bug. Raft needs the same care for currentTerm and votedFor.',
   'ignore-promise':
-    'Any system can have this bug if a node that still reaches two leaders goes on answering both: then it counts for two majorities.',
+    'Any system can have this bug if a node that can reach two leaders keeps accepting from both. The node then counts toward two majorities.',
   'reply-early':
-    'MongoDB before version 5: by default (w: 1) a write was acknowledged when only the primary had it, and a failover could undo it. Databases with asynchronous replication still do this.',
+    'By default (w: 1), MongoDB before version 5 acknowledged a write that only the primary had, and a failover could roll it back. Databases with asynchronous replication still do this.',
   'checkpoint-past-chosen':
     'Any system can have this bug if its state machine runs ahead of the log for speed, and the checkpoint is a copy of its memory.',
   'truncate-early':
-    'ClickHouse Keeper until 2026: a power failure could make it delete its newest snapshot, because one step of writing it was not synced. The log below was cut already (its issue 111339).',
+    'Until 2026, a power failure could make ClickHouse Keeper delete its newest snapshot, because one step of writing the snapshot lacked an fsync. The log was already truncated by then (ClickHouse issue 111339).',
   'forget-sessions':
-    'Any system can have this bug: a checkpoint of the data alone looks complete. In Raft the table is part of the state machine for this reason (Ongaro, 2014, §6.3).',
+    'Any system can have this bug, because a checkpoint with only the data looks complete. Raft therefore makes the session table part of the state machine (Ongaro, 2014, §6.3).',
   'no-drift-bound':
-    'Any system that trusts two clocks to run at the same rate can have this bug. The Raft library of etcd warns of it: if a clock may drift or pause without a bound, a leader can keep its lease for too long.',
+    'Any system that trusts two clocks to run at the same rate can have this bug. etcd’s Raft library warns that a leader can keep its lease for too long if clock drift is unbounded.',
   'lease-below-gap':
     'Any system can have this bug if it assumes that nothing is chosen above the commit index. A log with gaps can have chosen slots there.',
-  'forget-lease-holders': 'Any system can have this bug if the list of lease holders belongs to one ballot, and is thrown away with it.',
+  'forget-lease-holders':
+    'Any system can have this bug if the list of lease holders belongs to one ballot and is discarded with that ballot.',
   'follow-old-leader':
-    'Any system can have this bug if a node takes the newest message for the newest leader. Messages can be late by more than an election.',
+    'Any system can have this bug if a node assumes that the latest message comes from the latest leader. A message can be delayed for longer than an election.',
   'read-without-quorum':
-    'etcd and Consul, in early 2014: a leader answered reads from its own state, and did not check that it still was the leader (Jepsen, 2014).',
+    'In early 2014, leaders in etcd and Consul answered reads from local state without confirming their leadership (Jepsen, 2014).',
   'two-memberships':
-    'Raft’s change of a single server, as first published: one leader began a change, the next leader began another, and their quorums could have no node in common (Ongaro, raft-dev, 2015).',
+    'Raft’s single-server membership change had this bug as first published. Two successive leaders could each start a change, and their quorums did not always overlap (Ongaro, raft-dev, 2015).',
   'adopt-stale-stop':
     'Synod had this bug up to engine 4. Stoppable Paxos (Lamport, Malkhi and Zhou, 2008) describes the rule that prevents it.',
   'keep-read-confirmed':
@@ -45,9 +46,9 @@ export const PAXOS_REAL_WORLD_BUGS: Readonly<Record<PaxosRuleSwitch, string>> = 
   'apply-past-gap':
     'Any system can have this bug if it applies an entry as soon as it hears that the entry is chosen. Tests without lost messages do not find it.',
   'no-dedup':
-    'Any system can have this bug if a client library sends a write again by itself: the first attempt may have taken effect, and the server cannot tell the two apart.',
+    'Any system can have this bug if a client library retries writes automatically. The first attempt may have taken effect, and the server cannot recognize the retry.',
   amnesia:
-    'Any system can have this bug if a failed machine is replaced under its old name. Systems that cut or rebuild a damaged log, and then go on voting, were shown to lose data (Alagappan et al., 2018).',
+    'Any system can have this bug if a failed machine is replaced under its old identity. Systems that truncate or rebuild a corrupted log and then keep voting were shown to lose data (Alagappan et al., 2018).',
   'believe-commit-index':
-    'Any system can have this bug if it copies the commit index from Raft, but not the check that belongs to it: a follower of Raft also compares the term of the entry before.',
+    'Any system can have this bug if it copies Raft’s commit index without Raft’s consistency check. A Raft follower also compares the term of the preceding entry.',
 };

@@ -49,17 +49,16 @@ function votesByBallot(world: World<MultiPaxos>, votes: readonly StoredVotes[], 
 
 function describeEmptySlot(world: World<MultiPaxos>, slot: Slot): string {
   const last = clusterLastSlot(world);
-  if (slot > last) return `Nobody has proposed anything in slot ${slot} yet; the highest slot heard of is ${last}.`;
+  if (slot > last) return `Nothing has been proposed in slot ${slot} yet. The highest known slot is ${last}.`;
   const floor = Math.max(...world.nodes.map((n) => n.node.log.floor));
-  if (slot <= floor)
-    return `Slot ${slot} lies under a checkpoint: its effect is in the state up to slot ${floor}, and its row is cut from the logs (D6).`;
-  return `No vote for slot ${slot} is on any disk, though slots above it are in use. It is a gap: a leader fills it, with what a quorum reports or a no-op (L3).`;
+  if (slot <= floor) return `Slot ${slot} is covered by a checkpoint at slot ${floor}, and has been truncated from the logs (D6).`;
+  return `Slot ${slot} is a gap: no disk has a vote for it, although higher slots are in use. A leader fills a gap with a reported value or a no-op (L3).`;
 }
 
 // Rule D6: lists the nodes that have already truncated the slot.
 function describeTruncation(world: World<MultiPaxos>, slot: Slot): string {
   const by = world.nodes.filter((n) => n.status !== 'crashed' && n.node.log.floor >= slot).map((n) => n.id);
-  return by.length === 0 ? '' : `${formatNodeList(by)} ${by.length === 1 ? 'has' : 'have'} it under a checkpoint, and the row cut.`;
+  return by.length === 0 ? '' : `${formatNodeList(by)} ${by.length === 1 ? 'has' : 'have'} truncated this slot after a checkpoint.`;
 }
 
 // Describes which members vote in the slot (rules M1, M3). Returns '' if the membership has never changed.
@@ -67,25 +66,25 @@ function describeVoters(world: World<MultiPaxos>, slot: Slot): string {
   const all = collectConfigurations(world);
   if (all.length === 1 && all[0]!.slot === 0) return '';
   const c = all.findLast((x) => x.from <= slot) ?? all[0]!;
-  const where = c.slot === 0 ? '' : `, by the configuration in slot ${c.slot}, which governs from slot ${c.from} on`;
-  return `${formatNodeList(c.members)} vote on it${where}.`;
+  const where = c.slot === 0 ? '' : ` The configuration was set in slot ${c.slot} and takes effect at slot ${c.from}.`;
+  return `Members for this slot: ${formatNodeList(c.members)}.${where}`;
 }
 
 function describeOutcome(world: World<MultiPaxos>, slot: Slot, truth: SlotGroundTruth | null, ballots: readonly BallotVotes[]): string {
   const needed = configuredQuorumSize(world.config, 'phase2', membersAtSlot(world, slot).length);
   if (truth !== null) {
     const by = truth.ballot === null ? '' : ` in ballot ${formatBallot(truth.ballot)}`;
-    return `In fact ${formatEntry(truth.entry)} is chosen${by}: a quorum of ${needed} has had its votes on disk.`;
+    return `${formatEntry(truth.entry)} is chosen${by}, because a quorum of ${needed} made its votes durable.`;
   }
   const maxVotes = Math.max(0, ...ballots.map((b) => b.synced.length));
-  return `Nothing is chosen: at most ${pluralize(maxVotes, 'synced vote')} in one ballot, ${needed} needed.`;
+  return `Nothing is chosen yet. The best ballot has ${pluralize(maxVotes, 'vote')} on disk and needs ${needed}.`;
 }
 
 function voteLine(b: BallotVotes): string {
   const parts = [];
-  if (b.synced.length > 0) parts.push(`${formatNodeList(b.synced)} (synced)`);
-  if (b.written.length > 0) parts.push(`${formatNodeList(b.written)} (written, not synced: nobody may hear of it yet)`);
-  return `${formatBallot(b.ballot)}: ${formatEntry(b.entry)}, voted for by ${parts.join('; ')}.`;
+  if (b.synced.length > 0) parts.push(`${formatNodeList(b.synced)} (on disk)`);
+  if (b.written.length > 0) parts.push(`${formatNodeList(b.written)} (waiting for fsync)`);
+  return `Ballot ${formatBallot(b.ballot)}: ${formatEntry(b.entry)}, with votes from ${parts.join('; ')}.`;
 }
 
 // Rules L3, L4: explains the value's origin, from the leader's state if available and otherwise from the entry itself.
@@ -93,14 +92,14 @@ function describeOrigin(world: World<MultiPaxos>, slot: Slot, truth: SlotGroundT
   const leader = world.nodes.find((n) => n.status !== 'crashed' && n.node.leadership !== null);
   const reported = leader?.node.leadership?.reported.get(slot);
   if (leader !== undefined && reported !== undefined)
-    return `n${leader.id} proposes it under ${formatBallot(leader.node.ballot)} because ${formatNodeList(reported.by)} reported a vote for it in ${formatBallot(reported.ballot)}, the highest reported (L3).`;
+    return `n${leader.id} proposes ${formatEntry(reported.entry)} in ballot ${formatBallot(leader.node.ballot)}, because that value has the highest reported ballot (${formatBallot(reported.ballot)}, from ${formatNodeList(reported.by)}; rule L3).`;
   const entry = truth?.entry ?? leader?.node.leadership?.proposals.get(slot)?.entry;
   if (entry === undefined) return '';
   if (entry.type === 'noop')
-    return 'It is a no-op: its leader’s quorum reported no vote there, so nothing could have been chosen, and the slot had to be filled (L3).';
-  if (entry.type === 'configuration') return `It names the members: ${formatNodeList(entry.members)}.`;
+    return 'The entry is a no-op. Phase 1 showed that nothing could have been chosen in this slot, so the leader filled the gap (L3).';
+  if (entry.type === 'configuration') return `The entry changes the members to ${formatNodeList(entry.members)}.`;
   const command = entryCommandName(entry);
-  return command === '' ? '' : `It is ${command.replace('#', '’s request ')}.`;
+  return command === '' ? '' : `The entry is ${command.replace('#', '’s request ')}.`;
 }
 
 function describeKnowledge(world: World<MultiPaxos>, slot: Slot, truth: SlotGroundTruth | null): string[] {
@@ -108,11 +107,11 @@ function describeKnowledge(world: World<MultiPaxos>, slot: Slot, truth: SlotGrou
   const up = world.nodes.filter((n) => n.status !== 'crashed');
   const knows = up.filter((n) => n.node.log.chosen(slot) !== undefined || n.node.log.floor >= slot).map((n) => n.id);
   const applied = up.filter((n) => n.node.appliedIndex >= slot && !isConfiguredWitness(world.config, n.id)).map((n) => n.id);
-  if (knows.length === 0) return ['No node that is up knows that it is chosen.'];
-  const known = `${formatNodeList(knows)} ${knows.length === 1 ? 'knows' : 'know'} that it is chosen`;
+  if (knows.length === 0) return ['No running node knows that the slot is chosen.'];
+  const known = `${formatNodeList(knows)} ${knows.length === 1 ? 'knows' : 'know'} that the slot is chosen`;
   return [
     applied.length === 0
-      ? `${known}; none has applied it.`
-      : `${known}; ${formatNodeList(applied)} ${applied.length === 1 ? 'has' : 'have'} applied it.`,
+      ? `${known}. No node has applied it.`
+      : `${known}. ${formatNodeList(applied)} ${applied.length === 1 ? 'has' : 'have'} applied it.`,
   ];
 }

@@ -20,30 +20,30 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     kind: 'phase1',
     answers: false,
     label: (m) => `Pre-vote ${formatBallot(m.ballot)}`,
-    name: (m) => `PreVote of ${formatBallot(m.ballot)}`,
+    name: (m) => `Pre-vote request for ballot ${formatBallot(m.ballot)}`,
     line: (m) => `PreVote ${formatBallot(m.ballot)}`,
-    fields: (m) => [['Would be', formatBallot(m.ballot)]],
+    fields: (m) => [['Proposed ballot', formatBallot(m.ballot)]],
   },
   PreVoteReply: {
     kind: 'phase1',
     answers: true,
     label: (m) => (m.granted ? 'Pre-vote: yes' : 'Pre-vote: no'),
-    name: (m) => `${m.granted ? 'yes' : 'no'} to ${formatBallot(m.ballot)}`,
+    name: (m) => `Pre-vote reply (${m.granted ? 'yes' : 'no'}) for ballot ${formatBallot(m.ballot)}`,
     line: (m) =>
       `PreVoteReply ${formatBallot(m.ballot)} ${m.granted ? 'yes' : 'no'}${m.promised.round === 0 ? '' : `, promised ${formatBallot(m.promised)}`}`,
     fields: (m) => [
-      ['Would be', formatBallot(m.ballot)],
+      ['Proposed ballot', formatBallot(m.ballot)],
       ['Answer', m.granted ? 'yes' : 'no'],
-      ['Promised already', formatBallot(m.promised)],
+      ['Last promise', formatBallot(m.promised)],
     ],
   },
   TakeOver: {
     kind: 'phase1',
     answers: false,
-    label: () => 'Take over',
+    label: () => 'TakeOver',
     line: (m) => `TakeOver ${formatBallot(m.ballot)}`,
     fields: (m) => [
-      ['Has stopped leading', formatBallot(m.ballot)],
+      ['Resigned ballot', formatBallot(m.ballot)],
       ['Commit index', String(m.commitIndex)],
     ],
   },
@@ -52,7 +52,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     answers: false,
     startsElection: true,
     label: (m) => `Prepare ${formatBallot(m.ballot)}`,
-    name: (m) => `Prepare of ${formatBallot(m.ballot)}`,
+    name: (m) => `Prepare for ballot ${formatBallot(m.ballot)}`,
     line: (m) => `Prepare ${formatBallot(m.ballot)} from slot ${m.firstSlot}`,
     fields: (m) => [ballotField(m), ['First slot', `${m.firstSlot}, the first that the candidate does not know to be chosen`]],
   },
@@ -61,7 +61,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     answers: true,
     voteReport: (m) => m,
     label: (m) => (m.votes.length === 0 ? 'Promise' : `Promise, ${pluralize(m.votes.length, 'vote')}`),
-    name: (m) => `Promise of ${formatBallot(m.ballot)}`,
+    name: (m) => `Promise for ballot ${formatBallot(m.ballot)}`,
     line: (m) => {
       const votes = m.votes.map((v) => `${v.slot} ${formatBallot(v.ballot)} ${formatEntry(v.entry)}`).join(', ');
       return `Promise ${formatBallot(m.ballot)} [${votes}]${m.chosenUpTo === 0 ? '' : ` chosen up to ${m.chosenUpTo}`}${m.checkpointIndex === 0 ? '' : ` checkpoint ${m.checkpointIndex}`}`;
@@ -76,8 +76,8 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     label: (m) => `Reject ${formatBallot(m.refused)}`,
     line: (m) => `Reject ${formatBallot(m.refused)}, promised ${formatBallot(m.promised)}`,
     fields: (m) => [
-      ['Refused', formatBallot(m.refused)],
-      ['Promised already', formatBallot(m.promised)],
+      ['Rejected ballot', formatBallot(m.refused)],
+      ['Last promise', formatBallot(m.promised)],
     ],
     ballot: (m) => m.refused,
   },
@@ -100,7 +100,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     kind: 'phase2',
     answers: true,
     label: (m) => `Accepted ${m.slot}`,
-    name: (m) => `Accepted for slot ${m.slot} in ${formatBallot(m.ballot)}`,
+    name: (m) => `Accepted for slot ${m.slot} (ballot ${formatBallot(m.ballot)})`,
     line: (m) => `Accepted ${m.slot} ${formatBallot(m.ballot)}`,
     fields: (m) => [ballotField(m), ['Slot', String(m.slot)]],
     slot: (m) => m.slot,
@@ -109,7 +109,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     kind: 'heartbeat',
     answers: false,
     label: () => 'Heartbeat',
-    name: (m) => `Heartbeat of ${formatBallot(m.ballot)}`,
+    name: (m) => `heartbeat (ballot ${formatBallot(m.ballot)})`,
     line: (m) =>
       `Heartbeat ${formatBallot(m.ballot)} commit ${m.commitIndex}${m.checkpointAt === 0 ? '' : ` checkpoint at ${m.checkpointAt}`}`,
     fields: (m) => [
@@ -122,7 +122,8 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   HeartbeatAck: {
     kind: 'heartbeat',
     answers: true,
-    label: () => 'Heartbeat heard',
+    label: () => 'Heartbeat reply',
+    name: () => 'heartbeat reply',
     line: (m) => `HeartbeatAck ${formatBallot(m.ballot)}`,
     fields: (m) => [ballotField(m), ['Applied up to', formatSlotProgress(m.appliedIndex)], ['Round', String(m.round)]],
   },
@@ -136,7 +137,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   ProbeReply: {
     kind: 'heartbeat',
     answers: true,
-    label: () => 'Probe heard',
+    label: () => 'ProbeReply',
     line: (m) => `ProbeReply ${formatBallot(m.ballot)}${m.connected ? ' connected' : ''}`,
     fields: (m) => {
       if (m.ballot.round === 0) return [];
@@ -150,27 +151,27 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   LeaseRequest: {
     kind: 'lease',
     answers: false,
-    label: () => 'Lease asked',
+    label: () => 'LeaseRequest',
     line: (m) => `LeaseRequest ${formatBallot(m.ballot)}`,
     fields: (m) => [ballotField(m), ['Sent at', `${formatDuration(m.sentAt)} on the follower’s clock`]],
   },
   LeaseGrant: {
     kind: 'lease',
     answers: true,
-    label: () => 'Lease granted',
+    label: () => 'LeaseGrant',
     line: (m) =>
       m.lastsMicros === 0 ? `LeaseGrant ${formatBallot(m.ballot)} refused` : `LeaseGrant ${formatBallot(m.ballot)} up to ${m.upTo}`,
     fields: (m) => [
       ballotField(m),
-      ['Lasts', m.lastsMicros === 0 ? 'not at all: none is granted now' : formatDuration(m.lastsMicros)],
-      ['Counts from', `${formatDuration(m.sentAt)} on the follower’s clock, when it asked`],
-      ['Holds for slots above', String(m.upTo)],
+      ['Duration', m.lastsMicros === 0 ? 'none (denied)' : formatDuration(m.lastsMicros)],
+      ['Starts at', `${formatDuration(m.sentAt)} on the follower’s clock, when it sent the request`],
+      ['Valid after applying slot', String(m.upTo)],
     ],
   },
   CatchUpRequest: {
     kind: 'catch-up',
     answers: false,
-    label: (m) => `Ask from ${m.fromSlot}`,
+    label: (m) => `CatchUpRequest ${m.fromSlot}`,
     line: (m) => `CatchUpRequest from slot ${m.fromSlot}`,
     fields: (m) => [['From slot', String(m.fromSlot)]],
     slot: (m) => m.fromSlot,
@@ -179,7 +180,8 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     kind: 'catch-up',
     answers: true,
     copiedEntries: (m) => m.entries,
-    label: (m) => (m.entries.length === 1 ? `Chosen ${m.fromSlot}` : `Chosen ${m.fromSlot}–${m.fromSlot + m.entries.length - 1}`),
+    label: (m) =>
+      m.entries.length === 1 ? `CatchUpReply ${m.fromSlot}` : `CatchUpReply ${m.fromSlot}–${m.fromSlot + m.entries.length - 1}`,
     line: (m) => `CatchUpReply from slot ${m.fromSlot} [${m.entries.map(formatEntry).join(', ')}]`,
     fields: (m) => [
       ['From slot', String(m.fromSlot)],
@@ -192,7 +194,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     kind: 'checkpoint',
     answers: false,
     label: (m) => `Checkpoint ${m.checkpoint.index}`,
-    name: (m) => `checkpoint of slot ${m.checkpoint.index}`,
+    name: (m) => `checkpoint at slot ${m.checkpoint.index}`,
     line: (m) => `InstallCheckpoint ${formatCheckpointSummary(m.checkpoint)}`,
     fields: (m) => checkpointFields(m.checkpoint),
     slot: (m) => m.checkpoint.index,
@@ -201,7 +203,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     kind: 'checkpoint',
     answers: true,
     label: (m) => `Installed ${m.index}`,
-    name: (m) => `Installed of slot ${m.index}`,
+    name: (m) => `Installed for slot ${m.index}`,
     line: (m) => `Installed ${m.index}`,
     fields: (m) => [['Checkpoint', `slot ${m.index}`]],
     slot: (m) => m.index,
@@ -210,7 +212,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     kind: 'checkpoint',
     answers: false,
     label: (m) => `Checkpoint at ${m.index}`,
-    name: (m) => `CheckpointAt of slot ${m.index}`,
+    name: (m) => `CheckpointAt for slot ${m.index}`,
     line: (m) => `CheckpointAt ${m.index} ${formatBallot(m.ballot)}`,
     fields: (m) => [ballotField(m), ['Checkpoint at', `slot ${m.index}`]],
     slot: (m) => m.index,
@@ -219,7 +221,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     kind: 'checkpoint',
     answers: true,
     label: (m) => `Checkpoint ${m.index} done`,
-    name: (m) => `CheckpointDone of slot ${m.index}`,
+    name: (m) => `CheckpointDone for slot ${m.index}`,
     line: (m) => `CheckpointDone ${m.index}`,
     fields: (m) => [['Checkpoint', `slot ${m.index}`]],
     slot: (m) => m.index,
@@ -229,7 +231,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     answers: false,
     toSelf: true,
     label: (m) => `Checkpoint ${m.checkpoint.index} saved`,
-    name: (m) => `checkpoint of slot ${m.checkpoint.index}`,
+    name: (m) => `checkpoint at slot ${m.checkpoint.index}`,
     line: (m) => `CheckpointSaved ${m.checkpoint.index}`,
     fields: (m) => checkpointFields(m.checkpoint),
     slot: (m) => m.checkpoint.index,
@@ -237,10 +239,10 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   Truncate: {
     kind: 'checkpoint',
     answers: false,
-    label: (m) => `Cut up to ${m.index}`,
-    name: (m) => `Truncate of slot ${m.index}`,
+    label: (m) => `Truncate ${m.index}`,
+    name: (m) => `Truncate for slot ${m.index}`,
     line: (m) => `Truncate ${m.index} ${formatBallot(m.ballot)}`,
-    fields: (m) => [ballotField(m), ['Cut the log up to', `slot ${m.index}`]],
+    fields: (m) => [ballotField(m), ['Truncate up to', `slot ${m.index}`]],
     slot: (m) => m.index,
   },
   Members: {
@@ -264,7 +266,7 @@ function promiseFields(m: PromiseMessage): MessageFields {
     ballotField(m),
     ['Votes reported', reported],
     ['Chosen up to', formatSlotProgress(m.chosenUpTo)],
-    ...(m.checkpointIndex === 0 ? [] : ([['Checkpoint', `slot ${m.checkpointIndex}; its log before that is gone`]] as const)),
+    ...(m.checkpointIndex === 0 ? [] : ([['Checkpoint', `slot ${m.checkpointIndex}; the log is truncated up to that slot`]] as const)),
   ];
 }
 
@@ -273,7 +275,7 @@ function checkpointFields(c: Checkpoint): MessageFields {
   const keys = c.state.items.filter(([, value]) => value !== null).length;
   return [
     ['Up to', `slot ${c.index}`],
-    ['Holds', `${pluralize(keys, 'key')} and ${pluralize(c.state.sessions.length, 'session')}`],
+    ['Contents', `${pluralize(keys, 'key')} and ${pluralize(c.state.sessions.length, 'session')}`],
     ['Members', formatNodeList(c.configurations.at(-1)!.members)],
     ['Size', `${c.bytes} bytes`],
     ['Digest', c.digest.toString(16)],

@@ -13,7 +13,6 @@ import type { World } from '../../../core/sim/world.ts';
 import { CommitTracker, type CommittedEntry } from './commit-tracker.ts';
 import { logEntryAt, lastLogIndex, readableRecords, logTermAt, type ReconstructedLog } from './raft-logs.ts';
 import { ReadChecker } from '../../../core/checks/read-checker.ts';
-import { RAFT_CHECK_TITLES } from './titles.ts';
 import { makeInvariantFinding, type InvariantFinding, type InvariantCheckCounts } from '../../../core/checks/findings.ts';
 
 /** An entry that leader `by` has declared committed. With a rule disabled, the declaration can be false. Immutable. */
@@ -48,7 +47,15 @@ interface ObservedServer {
   saved: Slot;
 }
 
-const describeEntry = ({ term, entry }: RaftLogEntry): string => `${formatEntry(entry)} of term ${term}`;
+const VIOLATION_SUMMARIES = {
+  R1: 'Two servers are leaders of the same term (Election Safety).',
+  R2: 'A leader overwrites an entry in its own log (Leader Append-Only).',
+  R3: 'Two logs have an entry with the same index and term, but differ up to that index (Log Matching).',
+  R4: 'A leader lacks an entry that was committed in an earlier term (Leader Completeness).',
+  R5: 'Two servers disagree on the entry or the state at the same index (State Machine Safety).',
+} as const;
+
+const describeEntry = ({ term, entry }: RaftLogEntry): string => `${formatEntry(entry)} (term ${term})`;
 
 /** All Raft invariant checks for one run. Create before the first event. Mutable; clone with the simulation state. */
 export class RaftChecks {
@@ -154,8 +161,8 @@ export class RaftChecks {
     return this.servers[node - 1]!;
   }
 
-  private report(id: string, nodes: readonly NodeId[], index: Slot | null, first: string, second: string): void {
-    this.found.push(makeInvariantFinding(id, nodes, index, `${RAFT_CHECK_TITLES[id]!.split(':')[0]} does not hold.`, first, second));
+  private report(id: keyof typeof VIOLATION_SUMMARIES, nodes: readonly NodeId[], index: Slot | null, first: string, second: string): void {
+    this.found.push(makeInvariantFinding(id, nodes, index, VIOLATION_SUMMARIES[id], first, second));
   }
 
   private onWritten({ number, actor, written, notes }: EventRecord<Raft>): void {
@@ -199,7 +206,7 @@ export class RaftChecks {
 
   private onSend({ from, message: m }: Flight<Raft>, event: EventNumber): void {
     if (m.type === 'AppendEntries' || m.type === 'InstallSnapshot') this.checkOneLeader(from, m.term);
-    const found = m.type === 'Reply' && m.appliedIndex >= this.base ? this.reads.onReply(from, m, event, this.counts) : null;
+    const found = m.type === 'Reply' && m.appliedIndex >= this.base ? this.reads.onReply(from, m, event, this.counts, 'index') : null;
     if (found !== null) this.found.push(found);
   }
 
@@ -237,7 +244,13 @@ export class RaftChecks {
       const other = elections.get(i)!;
       if (other.term !== term) continue;
       if (other.node !== node)
-        this.report('R1', [other.node, node], null, `n${other.node} leads in term ${term}.`, `n${node} leads in term ${term}.`);
+        this.report(
+          'R1',
+          [other.node, node],
+          null,
+          `n${other.node} is the leader of term ${term}.`,
+          `n${node} is also the leader of term ${term}.`,
+        );
       return;
     }
     elections.push({ term, node, highest: Math.max(term, elections.get(elections.length - 1)?.highest ?? 0) });
@@ -250,8 +263,8 @@ export class RaftChecks {
     const log = this.commits.logOf(node);
     if (index > lastLogIndex(log)) return;
     const old = logEntryAt(log, index);
-    const leaderFact = `n${node} leads in term ${leads}, with ${old === undefined ? 'a snapshot' : describeEntry(old)} at index ${index}.`;
-    this.report('R2', [node], index, leaderFact, `It writes ${describeEntry(written)} there.`);
+    const leaderFact = `n${node} is the leader of term ${leads} and has ${old === undefined ? 'a snapshot' : describeEntry(old)} at index ${index}.`;
+    this.report('R2', [node], index, leaderFact, `It overwrites that index with ${describeEntry(written)}.`);
   }
 
   // Invariant R3: Log Matching. By induction, it is enough to check that the same entry always has the same predecessor.
@@ -272,7 +285,7 @@ export class RaftChecks {
         index,
         `One log has ${describeEntry(known)} at index ${index}, after an entry of term ${known.before}.`,
         before < 0
-          ? `n${node} has nothing before it.`
+          ? `n${node} has no entry at the preceding index.`
           : `n${node} has ${describeEntry({ term, entry })} there, after an entry of term ${before}.`,
       );
   }
@@ -286,14 +299,15 @@ export class RaftChecks {
     const missing = declared === 0 && this.checksSyncedCommits ? findMissingIndex(this.commits.entries, log, leads) : declared;
     if (missing === 0) return;
     const c = declared === 0 ? this.chosen(missing)! : this.declared.get(missing)!;
-    const who = 'by' in c ? `n${c.by}, the leader of term ${c.inTerm}, has` : `The syncs of a majority in term ${c.inTerm} have`;
+    const who =
+      'by' in c ? `n${c.by}, the leader of term ${c.inTerm}, committed` : `In term ${c.inTerm}, a majority stored and thereby committed`;
     const own = logEntryAt(log, missing);
     this.report(
       'R4',
       'by' in c ? [c.by, node] : [node],
       missing,
-      `${who} committed ${describeEntry(c)} at index ${missing}.`,
-      `n${node}, the leader of term ${leads}, has ${own === undefined ? 'nothing' : describeEntry(own)} there.`,
+      `${who} ${describeEntry(c)} at index ${missing}.`,
+      `n${node}, the leader of term ${leads}, has ${own === undefined ? 'no entry' : describeEntry(own)} there.`,
     );
   }
 
@@ -310,7 +324,7 @@ export class RaftChecks {
       [first.by, node],
       index,
       `n${first.by} has applied ${formatEntry(first.entry)} at index ${index}.`,
-      `n${node} ${entry === null ? 'installs a snapshot' : `applies ${formatEntry(entry)}`} there${same ? ', and comes to another state' : ''}.`,
+      `n${node} ${entry === null ? 'installs a snapshot' : `applies ${formatEntry(entry)}`} there${same ? ', but reaches a different state' : ''}.`,
     );
   }
 }

@@ -19,9 +19,13 @@ function electionSentence(
 }
 
 export function describeRaftElectionStart({ term, pre, why }: RaftDecisionOfKind<'start-election'>): EventDescriptionPart {
-  const because = { timeout: 'it has heard no leader in time', asked: 'it was asked to', transfer: 'the leader has told it to' }[why];
-  if (pre) return electionSentence(70, 'notable', ['RE6'], `asks whether it would get the votes for term ${term}: ${because}`);
-  return electionSentence(85, 'landmark', ['RE1', 'RP1'], `starts an election for term ${term} and votes for itself: ${because}`);
+  const because = {
+    timeout: 'it has not heard from a leader within its election timeout',
+    asked: 'the election was requested manually',
+    transfer: 'the leader sent it TimeoutNow',
+  }[why];
+  if (pre) return electionSentence(70, 'notable', ['RE6'], `starts a pre-vote for term ${term}, because ${because}`);
+  return electionSentence(85, 'landmark', ['RE1', 'RP1'], `starts an election for term ${term} and votes for itself, because ${because}`);
 }
 
 export function describeRaftVoteDecision(
@@ -31,17 +35,22 @@ export function describeRaftVoteDecision(
   const { log, votedFor, term: own } = world.node(record.actor).node;
   const [rule, because] = (
     {
-      granted: ['RE4', `n${candidate}’s log is not behind its own`],
-      'old-term': ['RE3', `it is in term ${own} already`],
-      voted: ['RE3', `it has voted for n${votedFor} in this term`],
+      granted: ['RE4', `n${candidate}’s log is at least as up to date as its own`],
+      'old-term': ['RE3', `it is already in term ${own}`],
+      voted: ['RE3', `it has already voted for n${votedFor} in this term`],
       'log-behind': ['RE4', `n${candidate}’s log is behind its own, which ends at index ${log.last()} with term ${log.lastTerm()}`],
-      'hears-leader': [pre ? 'RE6' : 'RE8', 'a leader may still be at work'],
-      'not-member': ['RM8', `n${candidate} is no member`],
+      'hears-leader': [pre ? 'RE6' : 'RE8', 'the current leader may still be alive'],
+      'not-member': ['RM8', `n${candidate} is not a member`],
     } as const
   )[why];
-  const phrase = why === 'granted' ? (pre ? 'would vote' : 'votes') : pre ? 'would not vote' : 'does not vote';
-  const reason = why === 'granted' && world.config.switches.includes('any-log') ? 'it does not compare the logs' : because;
-  return electionSentence(65, pre ? 'routine' : 'notable', [rule], `${phrase} for n${candidate} in term ${term}: ${reason}`);
+  const phrase =
+    why === 'granted'
+      ? pre
+        ? `grants n${candidate} a pre-vote`
+        : `votes for n${candidate}`
+      : `denies n${candidate} a ${pre ? 'pre-vote' : 'vote'}`;
+  const reason = why === 'granted' && world.config.switches.includes('any-log') ? 'the log comparison is disabled' : because;
+  return electionSentence(65, pre ? 'routine' : 'notable', [rule], `${phrase} ${pre ? 'for' : 'in'} term ${term}, because ${reason}`);
 }
 
 export function describeRaftVoteCounted(
@@ -53,43 +62,49 @@ export function describeRaftVoteCounted(
     55,
     'routine',
     [pre ? 'RE6' : 'RE5'],
-    `has ${whose} ${pre ? 'pre-vote' : 'vote'} for term ${term}: ${count} of ${needed}`,
+    `counts ${whose} ${pre ? 'pre-vote' : 'vote'} for term ${term}. It has ${count} of the ${needed} that it needs`,
   );
 }
 
 export const describeRaftLeaderElected = ({ term, quorum }: RaftDecisionOfKind<'lead'>): EventDescriptionPart =>
-  electionSentence(90, 'landmark', ['RE5'], `leads term ${term}: ${formatNodeNames(quorum)} voted for it`);
+  electionSentence(90, 'landmark', ['RE5'], `becomes the leader of term ${term}, with votes from a majority (${formatNodeNames(quorum)})`);
 
 const STEP_DOWN_REASONS = {
-  'higher-term': ['RE3', 'it has heard of a higher term'],
-  'no-quorum': ['RE7', 'no majority has answered it for a time-out'],
-  removed: ['RM7', 'it is no member any more'],
+  'higher-term': ['RE3', 'it has seen a higher term'],
+  'no-quorum': ['RE7', 'no majority has responded in time'],
+  removed: ['RM7', 'it is no longer a member'],
 } as const;
 
 export const describeRaftStepDown = ({ term, why }: RaftDecisionOfKind<'resign'>): EventDescriptionPart =>
-  electionSentence(88, 'landmark', [STEP_DOWN_REASONS[why][0]], `stops leading term ${term}: ${STEP_DOWN_REASONS[why][1]}`);
+  electionSentence(
+    88,
+    'landmark',
+    [STEP_DOWN_REASONS[why][0]],
+    `steps down as the leader of term ${term}, because ${STEP_DOWN_REASONS[why][1]}`,
+  );
 
 export const describeRaftNewLeaderSeen = ({ leader, term }: RaftDecisionOfKind<'hear'>): EventDescriptionPart =>
-  electionSentence(45, 'routine', ['RE1'], `follows n${leader}, the leader of term ${term}`);
+  electionSentence(45, 'routine', ['RE1'], `now follows n${leader}, the leader of term ${term}`);
 
 const REFUSAL_REASONS: Readonly<Record<RaftRefusalReason, string>> = {
   'not-leader': 'only the leader can do that',
   transfer: 'a leadership transfer is in progress',
   membership: 'a membership change is in progress',
-  'same-members': 'they are the members already',
+  'same-members': 'the membership would not change',
   'no-members': 'a cluster needs at least one member',
-  leads: 'that server is the leader already',
-  'not-member': 'that server is not a member, or is being removed',
+  leads: 'that server is already the leader',
+  'not-member': 'that server is not a member or is being removed',
 };
 
-const refusalSuffix = (refusal: RaftRefusalReason | undefined): string => (refusal === undefined ? '' : `: ${REFUSAL_REASONS[refusal]}`);
+const refusalSuffix = (refusal: RaftRefusalReason | undefined): string =>
+  refusal === undefined ? '' : `, because ${REFUSAL_REASONS[refusal]}`;
 
 export function describeRaftTransfer({ stage, to, why, refusal }: RaftDecisionOfKind<'hand-over'>): EventDescriptionPart {
   const phrase = {
-    begun: `begins to transfer the leadership to n${to}${why === 'preferred' ? ', the preferred leader' : ''}: new commands wait`,
-    sent: `tells n${to} to start an election now: n${to} has the whole log`,
-    'timed-out': `gives up the transfer to n${to}: it took longer than a time-out`,
-    refused: `refuses to transfer the leadership to n${to}${refusalSuffix(refusal)}`,
+    begun: `starts to transfer leadership to n${to}${why === 'preferred' ? ', the preferred leader' : ''}. New commands are queued`,
+    sent: `sends n${to} TimeoutNow, because n${to} has the whole log and can start an election`,
+    'timed-out': `aborts the transfer to n${to}, because the transfer timed out`,
+    refused: `refuses to transfer leadership to n${to}${refusalSuffix(refusal)}`,
   }[stage];
   return electionSentence(80, 'notable', [why === 'preferred' ? 'RT4' : 'RT1'], phrase);
 }
@@ -115,10 +130,10 @@ function describeConfiguration({ members, old, reverted }: RaftDecisionOfKind<'u
   if (old !== null)
     return membershipSentence(
       'RM3',
-      `uses a joint configuration: a decision needs a majority of ${formatMembers(old)} and one of ${formatMembers(members)}`,
+      `uses a joint configuration. Each decision needs a majority of ${formatMembers(old)} and a majority of ${formatMembers(members)}`,
     );
-  const why = reverted ? 'the newer configuration is gone from its log' : 'a configuration counts as soon as it is in the log';
-  return membershipSentence('RM1', `takes ${formatNodeNames(members)} for the members: ${why}`);
+  const why = reverted ? 'the newer configuration was removed from its log' : 'a configuration takes effect as soon as it is in the log';
+  return membershipSentence('RM1', `now uses the configuration ${formatMembers(members)}, because ${why}`);
 }
 
 export function describeRaftMemberChange(
@@ -128,17 +143,17 @@ export function describeRaftMemberChange(
   const to = formatNodeNames(members);
   const [rule, phrase] = (
     {
-      asked: ['RM6', `is asked to make ${to} the members`],
+      asked: ['RM6', `is asked to change the members to ${to}`],
       refused: ['RM4', `refuses to change the members to ${to}${refusalSuffix(refusal)}`],
-      'caught-up': ['RM6', `can change the members to ${to}: no new server is behind`],
-      cancelled: ['RM6', `cancels the change of members to ${to}`],
-      'not-cancelled': ['RM6', 'cancels nothing: no membership change is pending, and a change in the log cannot be cancelled'],
+      'caught-up': ['RM6', `can change the members to ${to}, because no new server needs to catch up`],
+      cancelled: ['RM6', `cancels the membership change to ${to}`],
+      'not-cancelled': ['RM6', 'has no pending membership change to cancel. A change cannot be canceled once it is in the log'],
       aborted: [
         'RM6',
-        `gives up the change of members to ${to}: ${record.notes.some((n) => n.kind === 'resign') ? 'it is stepping down' : 'a new server did not catch up in time'}`,
+        `aborts the membership change to ${to}, because ${record.notes.some((n) => n.kind === 'resign') ? 'it is stepping down' : 'a new server did not catch up in time'}`,
       ],
-      done: ['RM4', `has changed the members to ${to}: the configuration is committed`],
-      removed: ['RM8', `learns that it is no member: the members are ${to}`],
+      done: ['RM4', `has committed the membership change to ${to}`],
+      removed: ['RM8', `learns that it is no longer a member. The cluster now consists of ${to}`],
     } as const
   )[stage];
   return membershipSentence(rule, phrase);

@@ -5,7 +5,7 @@ import { beginRaftReplay, replayRaftRecord } from '../algorithm/recovery.ts';
 import type { RaftServer } from '../algorithm/server.ts';
 import type { DiskRow } from '../../../core/sim/inputs.ts';
 import type { Raft } from '../simulation/raft.ts';
-import type { RecoveryStep } from '../../../core/narration/recovery.ts';
+import { summarizeDamage, type RecoveryStep } from '../../../core/narration/recovery.ts';
 import { formatEntryPhrase } from '../../../core/narration/narration-helpers.ts';
 
 const KINDS = { identity: 'identity', term: 'promise', append: 'vote', snapshot: 'checkpoint' } as const;
@@ -13,13 +13,13 @@ const KINDS = { identity: 'identity', term: 'promise', append: 'vote', snapshot:
 function describeRecordContents(r: RaftRecord): string {
   switch (r.type) {
     case 'identity':
-      return `says that this is n${r.node}’s disk`;
+      return `identifies the disk as n${r.node}’s`;
     case 'term':
-      return `holds term ${r.term}${r.votedFor === 0 ? ', without a vote' : ` and its vote for n${r.votedFor}`}`;
+      return `restores term ${r.term}${r.votedFor === 0 ? ', without a vote' : ` and its vote for n${r.votedFor}`}`;
     case 'append':
-      return `puts ${formatEntryPhrase(r.entry)} of term ${r.term} at index ${r.index}`;
+      return `restores ${formatEntryPhrase(r.entry)} at index ${r.index} (term ${r.term})`;
     case 'snapshot':
-      return `is a snapshot: it replaces the log up to index ${r.snapshot.index}`;
+      return `is a snapshot that replaces the log up to index ${r.snapshot.index}`;
   }
 }
 
@@ -39,23 +39,24 @@ export function describeRaftRecovery(rows: readonly DiskRow<Raft>[], server: Raf
     steps.push({ kind, lsn, text, rules: [rule], then });
   };
   const tornFrom = rows.findLastIndex((row) => row.flaw !== 'torn') + 1;
-  for (const { lsn } of rows.slice(tornFrom)) addStep('cut', lsn, 'RP1', `Record ${lsn} is torn: it was never synced. It is cut off.`);
+  for (const { lsn } of rows.slice(tornFrom))
+    addStep('cut', lsn, 'RP1', `Record ${lsn} is torn, because the crash happened before its fsync completed. It is discarded.`);
   for (const { lsn, record, flaw } of rows.slice(0, tornFrom)) {
     if (flaw !== undefined) {
-      addStep('damage', lsn, 'RP2', `Record ${lsn} does not fit its checksum. It may have been synced, and others may rely on it.`);
+      addStep('damage', lsn, 'RP2', `Record ${lsn} fails its checksum. It may have been durable, so other servers may rely on it.`);
       break;
     }
     replayRaftRecord(found, record);
     addStep(KINDS[record.type], lsn, 'RP1', `Record ${lsn} ${describeRecordContents(record)}.`);
   }
   const { id, damage, term, log } = server;
-  if (damage !== null) addStep('end', 0, 'RP2', `n${id} takes no part, since ${damage}.`);
+  if (damage !== null) addStep('end', 0, 'RP2', `n${id} cannot participate, because ${summarizeDamage(damage)}.`);
   else
     addStep(
       'end',
       0,
       'RP1',
-      `n${id} is back as a follower in term ${term}. Its log ends at index ${log.last()}. A leader must tell it how far the log is committed.`,
+      `n${id} has recovered as a follower in term ${term}. Its log ends at index ${log.last()}. It must learn the commit index from a leader.`,
     );
   return steps;
 }

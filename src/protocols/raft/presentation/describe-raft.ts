@@ -31,6 +31,7 @@ import {
 } from '../../../core/narration/narration-helpers.ts';
 import type { RaftDecision, RaftTimer } from '../algorithm/effects.ts';
 import { describeNoElection } from '../../../core/narration/describe-input.ts';
+import { summarizeDamage } from '../../../core/narration/recovery.ts';
 
 type NoteDescriber<K extends RaftDecision['kind']> = (
   notes: readonly RaftDecisionOfKind<K>[],
@@ -75,22 +76,28 @@ const NOTE_DESCRIBERS: { readonly [K in RaftDecision['kind']]: NoteDescriber<K> 
   change: perNote(describeRaftMemberChange),
   append: describeAppend,
   mismatch: perNote((n) =>
-    serverSentence(70, 'catch-up', ['RL3', 'RL4'], `refuses: at index ${n.prevIndex} its log does not match the leader’s`, {
-      ...NOTABLE,
-      slot: n.prevIndex,
-    }),
+    serverSentence(
+      70,
+      'catch-up',
+      ['RL3', 'RL4'],
+      `rejects AppendEntries, because its log does not match the leader’s at index ${n.prevIndex}`,
+      {
+        ...NOTABLE,
+        slot: n.prevIndex,
+      },
+    ),
   ),
   'back-up': perNote((n) =>
-    serverSentence(70, 'catch-up', ['RL4'], `goes back in its log for n${n.to}, and sends the entries from index ${n.next} on`, {
+    serverSentence(70, 'catch-up', ['RL4'], `lowers the next index for n${n.to} to ${n.next} and retries from there`, {
       ...NOTABLE,
       slot: n.next,
     }),
   ),
   resend: (notes) =>
-    serverSentence(50, 'phase2', ['RL2'], `sends entries again to ${formatNodeNames(notes.map((n) => n.to))}: no answer has come`),
+    serverSentence(50, 'phase2', ['RL2'], `resends entries to ${formatNodeNames(notes.map((n) => n.to))}, because no reply has arrived`),
   commit: perNote(({ index, how }) =>
     how === 'majority'
-      ? serverSentence(78, 'chosen', ['RC1', 'RC2'], `commits the log up to index ${index}: a majority has that entry on disk`, {
+      ? serverSentence(78, 'chosen', ['RC1', 'RC2'], `commits the log up to index ${index}, because a majority has that entry on disk`, {
           ...NOTABLE,
           slot: index,
         })
@@ -102,29 +109,31 @@ const NOTE_DESCRIBERS: { readonly [K in RaftDecision['kind']]: NoteDescriber<K> 
       42,
       'checkpoint',
       ['RS1'],
-      `${{ begun: 'begins', written: 'writes', saved: 'has synced' }[n.stage]} a snapshot of index ${n.index}`,
+      `${{ begun: 'starts', written: 'writes', saved: 'completes the fsync of' }[n.stage]} a snapshot at index ${n.index}`,
     ),
   ),
-  truncate: perNote((n) => serverSentence(41, 'checkpoint', ['RS1'], `cuts its log up to index ${n.index}`)),
+  truncate: perNote((n) => serverSentence(41, 'checkpoint', ['RS1'], `truncates its log up to index ${n.index}`)),
   offer: perNote((n) =>
     serverSentence(
       72,
       'checkpoint',
       ['RS2'],
-      `sends n${n.to} its snapshot of index ${n.index}: the entries that n${n.to} needs are cut`,
+      `sends n${n.to} InstallSnapshot (index ${n.index}), because it has truncated the entries that n${n.to} needs`,
       NOTABLE,
     ),
   ),
-  install: perNote((n) => serverSentence(80, 'checkpoint', ['RS2'], `installs n${n.from}’s snapshot of index ${n.index}`, LANDMARK)),
+  install: perNote((n) =>
+    serverSentence(80, 'checkpoint', ['RS2'], `replaces its state with n${n.from}’s snapshot up to index ${n.index}`, LANDMARK),
+  ),
   queue: perNote((n, { world, record }) => {
     const reason = world.node(record.actor).node.leadership?.transfer
       ? 'a leadership transfer is in progress'
-      : `the window of ${pluralize(world.config.window, 'entry', 'entries')} beyond the commit index is full`;
+      : `its window of ${pluralize(world.config.window, 'entry', 'entries')} past the commit index is full`;
     return requestSentence(
       n,
       'client',
       'RL1',
-      (id) => `cannot append ${id} yet: ${reason}. ${pluralize(n.length, 'request is', 'requests are')} waiting`,
+      (id) => `queues ${id}, because ${reason}. ${pluralize(n.length, 'request is', 'requests are')} waiting`,
     );
   }),
   known: perNote((n) =>
@@ -132,7 +141,7 @@ const NOTE_DESCRIBERS: { readonly [K in RaftDecision['kind']]: NoteDescriber<K> 
       n,
       'client',
       'RQ2',
-      (id) => `${n.why === 'answered' ? 'has applied' : 'has taken'} ${id} already, and does not append it again`,
+      (id) => `has already ${n.why === 'answered' ? 'applied' : 'received'} ${id}, so it does not append it again`,
     ),
   ),
   read: perNote(describeReadStage),
@@ -142,16 +151,16 @@ const NOTE_DESCRIBERS: { readonly [K in RaftDecision['kind']]: NoteDescriber<K> 
       30,
       eventFilterForMessageType(n.what),
       [n.why === 'damaged' ? 'RP2' : n.why === 'backing-off' ? 'RT4' : 'RE3'],
-      `ignores the ${n.what}: ${IGNORE_REASONS[n.why]}`,
+      `ignores the ${n.what} message, because ${IGNORE_REASONS[n.why]}`,
     ),
   ),
 };
 
 const IGNORE_REASONS = {
-  stale: 'it comes too late',
-  damaged: 'the server takes no part',
-  'not-leading': 'it does not lead that term',
-  'backing-off': 'its last takeover failed, so it waits before the next',
+  stale: 'the message is outdated',
+  damaged: 'a server with a lost or corrupted disk must not participate',
+  'not-leading': 'it is not the leader of that term',
+  'backing-off': 'it is backing off after a failed takeover',
 } as const;
 
 function requestSentence(n: CommandId, topic: EventFilterCategory, rule: string, phrase: (id: string) => string): EventDescriptionPart {
@@ -168,10 +177,10 @@ function describeRestart(notes: readonly RaftDecisionOfKind<'restart'>[], { reco
           91,
           'fault',
           ['RP1'],
-          `restarts in term ${term} from ${pluralize(replayed, 'record')}, and must learn again how far the log is committed`,
+          `restarts in term ${term} and replays ${pluralize(replayed, 'record')} from its disk. It must relearn the commit index`,
           LANDMARK,
         )
-      : serverSentence(91, 'fault', ['RP2'], `takes no part: ${damage}`, LANDMARK),
+      : serverSentence(91, 'fault', ['RP2'], `restarts but cannot participate, because ${summarizeDamage(damage)}`, LANDMARK),
   );
 }
 
@@ -180,34 +189,42 @@ function describeAppend(notes: readonly RaftDecisionOfKind<'append'>[]): readonl
   const about = { slot: index, command: firstCommandName(entry) };
   const what =
     notes.length === 1
-      ? `${formatEntryPhrase(entry)} of term ${term} at index ${index}`
-      : `${entries(notes.length)} from index ${index} on`;
+      ? `${formatEntryPhrase(entry)} at index ${index} (term ${term})`
+      : `${entries(notes.length)}, starting at index ${index}`;
   if (why === 'first')
-    return [serverSentence(60, 'phase2', ['RC2'], `appends ${what}: only an entry of its own term can commit the older ones`, about)];
+    return [
+      serverSentence(
+        60,
+        'phase2',
+        ['RC2'],
+        `appends ${what}, because earlier entries are committed only together with an entry of its own term`,
+        about,
+      ),
+    ];
   if (why === 'new') return [serverSentence(60, 'phase2', ['RL1'], `appends ${what}`, about)];
-  const copied = serverSentence(60, 'phase2', ['RL3', 'RP1'], `appends ${what}, and answers after the sync`, about);
+  const copied = serverSentence(60, 'phase2', ['RL3', 'RP1'], `appends ${what}. It will send AppendReply after the fsync`, about);
   if (removed === 0) return [copied];
-  const removal = `removes ${entries(removed)} from index ${index} on: the leader’s entry there has another term`;
+  const removal = `deletes ${entries(removed)} starting at index ${index}, because the leader’s entry at that index has a different term`;
   return [serverSentence(74, 'catch-up', ['RL3'], removal, NOTABLE), copied];
 }
 
 function describeApply(notes: readonly RaftDecisionOfKind<'apply'>[]): EventDescriptionPart {
   const { slot, entry } = notes[0]!;
   const repeated = notes.some((n) => n.results.some((r) => r.repeated));
-  const what = notes.length === 1 ? formatEntryPhrase(entry) : `the entries ${slot} to ${notes.at(-1)!.slot}`;
+  const what = notes.length === 1 ? formatEntryPhrase(entry) : `entries ${slot} to ${notes.at(-1)!.slot}`;
   return serverSentence(
     46,
     'applied',
     repeated ? ['RC3', 'RQ2'] : ['RC3'],
-    `applies ${what}${repeated ? '; a repeated request changes nothing' : ''}`,
+    `applies ${what}${repeated ? '. A duplicate request is not executed again' : ''}`,
     { slot, command: firstCommandName(entry) },
   );
 }
 
 const CONFIRMATION_REASONS = {
-  quorum: 'a majority has confirmed that it leads',
-  lease: 'it holds a lease',
-  nothing: 'it asks nobody whether it still leads',
+  quorum: 'because a majority has confirmed its leadership',
+  lease: 'because it holds a lease',
+  nothing: 'although it has not confirmed its leadership',
 } as const;
 
 function describeReadStage(n: RaftDecisionOfKind<'read'>, { record }: RaftEventContext): EventDescriptionPart {
@@ -216,14 +233,14 @@ function describeReadStage(n: RaftDecisionOfKind<'read'>, { record }: RaftEventC
       n,
       'read',
       'RR1',
-      (id) => `notes index ${n.index} for the read ${id}, and asks a majority whether it still leads`,
+      (id) => `records read index ${n.index} for ${id}, and asks a majority to confirm that it is still the leader`,
     );
   if (n.by !== undefined)
     return requestSentence(
       n,
       'read',
       n.by === 'lease' ? 'RR2' : 'RR1',
-      (id) => `will answer the read ${id}: ${CONFIRMATION_REASONS[n.by!]}`,
+      (id) => `will answer the read ${id}, ${CONFIRMATION_REASONS[n.by!]}`,
     );
   const stale = record.sent.some(({ message: m }) => m.type === 'Reply' && m.mode === 'stale');
   return requestSentence(n, 'read', stale ? 'RR3' : 'RR1', (id) => `answers the read ${id} from its state at index ${n.index}`);
@@ -233,22 +250,19 @@ function describeDelivery({ from, to, message: m }: Flight<Raft>, { world }: Raf
   const { term, commitIndex } = world.node(to).node;
   const toSentence = (rule: string, phrase: string): EventDescriptionPart =>
     serverSentence(20, eventFilterForMessage(m), [rule], phrase, messageSlotAndCommand(m));
-  const stored = (who: string, index: number): EventDescriptionPart =>
-    toSentence(
-      'RC1',
-      `knows that ${who} has the log up to index ${index}: it is ${index <= commitIndex ? 'committed already' : 'not committed yet'}`,
-    );
+  const stored = (action: string, index: number): EventDescriptionPart =>
+    toSentence('RC1', `${action} up to index ${index}, which is ${index <= commitIndex ? 'already committed' : 'not committed yet'}`);
   const name = formatMessageWithSender(m, from);
   if ((m.type === 'AppendEntries' || m.type === 'InstallSnapshot') && m.term < term)
-    return toSentence('RE3', `refuses ${name}: it is in term ${term} already`);
+    return toSentence('RE3', `rejects ${name}, because it is already in term ${term}`);
   if (m.type === 'AppendEntries')
     return m.entries.length === 0
-      ? toSentence('RE1', `hears ${name}: its time-out starts again`)
-      : toSentence('RL3', `has the entries of ${name} already`);
-  if (m.type === 'Appended') return stored('its own disk', m.index);
-  if (m.type === 'AppendReply' && m.match > 0) return stored(`n${from}`, m.match);
-  if (m.type === 'AppendReply' && m.refused === null) return toSentence('RE7', `has n${from}’s answer to its heartbeat`);
-  return serverSentence(20, eventFilterForMessage(m), [], `has ${name}`);
+      ? toSentence('RE1', `receives ${name} and resets its election timer`)
+      : toSentence('RL3', `already has the entries in ${name}`);
+  if (m.type === 'Appended') return stored('now has its own log on disk', m.index);
+  if (m.type === 'AppendReply' && m.match > 0) return stored(`receives n${from}’s AppendReply. n${from} has the log`, m.match);
+  if (m.type === 'AppendReply' && m.refused === null) return toSentence('RE7', `receives n${from}’s AppendReply to its heartbeat`);
+  return serverSentence(20, eventFilterForMessage(m), [], `receives ${name}`);
 }
 
 /** Maps the Multi-Paxos rule IDs cited by shared client and disk sentences to their Raft equivalents. */
@@ -276,35 +290,26 @@ export const RAFT_NARRATOR: ProtocolNarrator<Raft> = {
     const leaving = record.sent.filter((f) => f.to !== node);
     const types = formatWordList([...new Set(leaving.map((f) => f.message.type))]);
     const releasedText =
-      leaving.length === 0 ? '' : ` What waited for it leaves: ${types} to ${formatNodeNames([...new Set(leaving.map((f) => f.to))])}.`;
-    return makeRoutineDescription(
-      `n${node}’s sync is complete: ${pluralize(rows, 'record is', 'records are')} safe.${releasedText}`,
-      ['disk'],
-      ['RP1'],
-    );
+      leaving.length === 0 ? '' : ` It now sends ${types} to ${formatNodeNames([...new Set(leaving.map((f) => f.to))])}.`;
+    return makeRoutineDescription(`n${node} completes an fsync of ${pluralize(rows, 'record')}.${releasedText}`, ['disk'], ['RP1']);
   },
   timer({ node, timer }, { world, record }) {
     const { term, commitIndex, role } = world.node(node).node;
     if (timer === 'heartbeat' && role === 'leader')
-      return serverSentence(
-        20,
-        'heartbeat',
-        ['RE1', 'RC3'],
-        `tells the others that it leads term ${term}; its commit index is ${commitIndex}`,
-      );
+      return serverSentence(20, 'heartbeat', ['RE1', 'RC3'], `sends heartbeats (term ${term}, commit index ${commitIndex})`);
     if (record.sent.some((f) => f.message.type === 'RequestVote'))
-      return serverSentence(20, 'phase1', ['RE2'], `asks ${formatNodeNames(record.sent.map((f) => f.to))} again for a vote`);
+      return serverSentence(20, 'phase1', ['RE2'], `resends RequestVote to ${formatNodeNames(record.sent.map((f) => f.to))}`);
     if (timer === 'election') return makeRoutineDescription(describeNoElection(node, world), ['election'], ['RE1']);
     return timer === 'resend'
-      ? serverSentence(20, 'phase2', ['RL2'], 'has nothing to send again')
-      : makeRoutineDescription(`A timer of n${node} ends without effect.`, []);
+      ? serverSentence(20, 'phase2', ['RL2'], 'has nothing to resend')
+      : makeRoutineDescription(`A timer of n${node} expires without effect.`, []);
   },
   rulesFor: (code) => [SHARED_RULES[code] ?? code],
 };
 
 const TIMER_CAUSES: Readonly<Record<RaftTimer, string>> = {
-  election: 'its election time-out',
+  election: 'its election timeout',
   heartbeat: 'its heartbeat timer',
   resend: 'its resend timer',
-  checkpoint: 'the snapshot that it began',
+  checkpoint: 'the start of its snapshot',
 };

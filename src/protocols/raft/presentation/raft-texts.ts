@@ -47,11 +47,11 @@ export const RAFT_UI_STRINGS: ProtocolUiStrings = {
   records: { promise: 'term', vote: 'entry', votes: 'entries' },
   rules: { lease: 'RR2', staleRead: 'RR3', lostDisk: 'RP2', oneChangeAtATime: 'RM4' },
 
-  colorLegend: 'colour: which term',
-  noopsLabel: 'No-ops that began a term',
-  phaseChanges: 'an election starts, or is won',
-  candidateTimeout: 'Its time-out: when this has run down and too few have voted for it, it starts another election, with a higher term.',
-  electionHint: 'It asks the others for votes, and gets them only if its log is not behind.',
+  colorLegend: 'color: term',
+  noopsLabel: 'No-ops from new leaders',
+  phaseChanges: 'the start of an election, a new leader',
+  candidateTimeout: 'Election timeout. Without a majority of votes by then, the node retries in a higher term.',
+  electionHint: 'The node asks the others for votes, and gets them only if its log is up to date.',
   diskFull: 'votes and entries cannot be written',
   diskEmptied: 'its term, its vote and its log are lost',
 };

@@ -112,22 +112,22 @@ function card(world: World<Raft>, n: RaftNode): ProtocolNodeFields {
 function describeMembershipWait(s: RaftServer): string {
   const l = s.leadership;
   if (l === null || isMembershipSettled(s, l)) return '';
-  if (l.change?.round) return 'Waits for the new servers to catch up.';
-  if (l.change !== null) return 'Waits until it may append the new configuration.';
-  return `Waits until the ${s.log.configuration().old === null ? 'new' : 'joint'} configuration is committed.`;
+  if (l.change?.round) return 'Waiting for the new servers to catch up.';
+  if (l.change !== null) return 'Waiting to append the new configuration.';
+  return `Waiting for the ${s.log.configuration().old === null ? 'new' : 'joint'} configuration to be committed.`;
 }
 
 function describeServerWait({ node: s, disk }: RaftNode): string {
   const { candidacy, leadership } = s;
-  if (leadership?.transfer) return `Waits for n${leadership.transfer.to} to take over.`;
+  if (leadership?.transfer) return `Waiting for n${leadership.transfer.to} to take over.`;
   if (leadership !== null) {
     const next = Math.max(s.commitIndex + 1, leadership.first);
-    return describeMembershipWait(s) || (next <= s.log.last() ? `Waits until a majority has index ${next} on disk.` : '');
+    return describeMembershipWait(s) || (next <= s.log.last() ? `Waiting for a majority to store index ${next}.` : '');
   }
-  if (disk.held.some((h) => h.sends.length > 0)) return 'Waits for the sync of what it has written.';
-  if (candidacy === null) return s.leader === 0 ? 'Waits for a leader.' : '';
+  if (disk.held.some((h) => h.sends.length > 0)) return 'Waiting for the fsync of its latest write.';
+  if (candidacy === null) return s.leader === 0 ? 'Waiting for a leader.' : '';
   const { count, needed } = countVotes(s.log.configuration(), candidacy.votes);
-  return `Waits for ${pluralize(needed - count, candidacy.pre ? 'more pre-vote' : 'more vote')}.`;
+  return `Waiting for ${pluralize(needed - count, candidacy.pre ? 'more pre-vote' : 'more vote')}.`;
 }
 
 function configurations(world: World<Raft>): readonly Configuration[] {
@@ -138,9 +138,9 @@ function configurations(world: World<Raft>): readonly Configuration[] {
 }
 
 function describeCommitStatus(state: LogCellViewModel['state'], entry: string): string {
-  if (state === 'folded') return 'It is committed, and only snapshots hold it.';
+  if (state === 'folded') return 'The entry is committed and is covered by a snapshot.';
   if (state === 'empty')
-    return 'Nothing is committed here yet. A majority must sync this entry, or a later one, during that entry’s own term (RC1, RC2).';
+    return 'Nothing is committed here yet. A majority must store this entry or a later entry on disk during that entry’s own term (RC1, RC2).';
   return state === 'applied' ? `${entry} is committed.` : `${entry} is committed, but no server has applied it yet.`;
 }
 
@@ -149,7 +149,7 @@ function indexDetail(world: World<Raft>, index: Slot, checks: ChosenValueLookup 
   for (const n of world.nodes) {
     const { state, text, ballot } = row(n, [index])[0]!;
     if (ballot === null) continue;
-    const key = `${text} of term ${ballot.round} is ${state === 'written' ? 'written and not synced at' : 'in the log of'}`;
+    const key = `${text} (term ${ballot.round}) is ${state === 'written' ? 'waiting for fsync on' : 'in the log of'}`;
     holders.set(key, [...(holders.get(key) ?? []), n.id]);
   }
   const { state, text } = truthAt(world, index, checks);

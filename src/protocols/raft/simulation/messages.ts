@@ -24,7 +24,7 @@ function entriesField({ prevIndex, entries }: AppendEntries): string {
   const listed = entries
     .slice(0, MAX_LISTED_ENTRIES)
     .map((e, i) => `index ${prevIndex + 1 + i}, term ${e.term}: ${describeLogEntry(e.entry)}`);
-  return entries.length === 0 ? 'none: it is a heartbeat' : listed.join('; ') + formatAndMoreSuffix(entries.length);
+  return entries.length === 0 ? 'none (heartbeat)' : listed.join('; ') + formatAndMoreSuffix(entries.length);
 }
 
 const snapshotFields = ({ snapshot }: { readonly snapshot: RaftSnapshot }): MessageFields => [
@@ -40,11 +40,11 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
     startsElection: true,
     alias: { type: 'PreVote', applies: (m) => m.pre },
     label: (m) => `${m.pre ? 'Pre-vote' : 'RequestVote'} t${m.term}`,
-    name: (m) => `${m.pre ? 'request for a pre-vote' : 'RequestVote'} for term ${m.term}`,
+    name: (m) => `${m.pre ? 'Pre-vote request' : 'RequestVote'} for term ${m.term}`,
     line: (m) => `RequestVote t${m.term}${m.pre ? ' pre' : ''} last ${m.lastIndex} t${m.lastTerm}`,
     fields: (m) => [
-      [m.pre ? 'Term would be' : 'Term', String(m.term)],
-      ['Its last entry', entryAt(m.lastIndex, m.lastTerm)],
+      [m.pre ? 'Proposed term' : 'Term', String(m.term)],
+      ['Last log entry', entryAt(m.lastIndex, m.lastTerm)],
     ],
   },
   Vote: {
@@ -52,12 +52,12 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
     answers: true,
     alias: { type: 'PreVoteReply', applies: (m) => m.pre },
     label: (m) => `${m.pre ? 'Pre-vote' : 'Vote'}: ${m.granted ? 'yes' : 'no'}`,
-    name: (m) => `${m.granted ? (m.pre ? 'pre-vote' : 'vote') : 'refusal'} for term ${m.election}`,
+    name: (m) => `${m.pre ? 'Pre-vote reply' : 'Vote'} (${m.granted ? 'yes' : 'no'}) for term ${m.election}`,
     line: (m) => `Vote t${m.election}${m.pre ? ' pre' : ''} ${m.granted ? 'yes' : 'no'}`,
     fields: (m) => [
       ['For term', String(m.election)],
       ['Answer', m.granted ? 'yes' : 'no'],
-      ['The voter’s term', String(m.term)],
+      ['Voter’s term', String(m.term)],
     ],
     ballot: (m) => raftTermToBallot(m.election),
   },
@@ -72,14 +72,14 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
     kind: 'phase2',
     answers: false,
     isEmpty: (m) => m.entries.length === 0,
-    label: (m) => (m.entries.length === 0 ? 'Heartbeat' : `Append ${formatEntries(m)}`),
-    name: (m) => (m.entries.length === 0 ? `heartbeat of term ${m.term}` : `AppendEntries (${formatEntries(m)})`),
+    label: (m) => (m.entries.length === 0 ? 'Heartbeat' : `AppendEntries ${formatEntries(m)}`),
+    name: (m) => (m.entries.length === 0 ? `heartbeat (term ${m.term})` : `AppendEntries (${formatEntries(m)})`),
     line: (m) =>
       `AppendEntries t${m.term} after ${m.prevIndex} t${m.prevTerm} [${m.entries.map((e) => `t${e.term} ${formatEntry(e.entry)}`).join(', ')}] commit ${m.commitIndex}`,
     fields: (m) => [
       ['Term', String(m.term)],
       ['Entries', entriesField(m)],
-      ['The entry before', entryAt(m.prevIndex, m.prevTerm)],
+      ['Previous entry', entryAt(m.prevIndex, m.prevTerm)],
       ['Committed up to', upTo(m.commitIndex)],
     ],
     slot: (m) => (m.entries.length === 0 ? 0 : m.prevIndex + 1),
@@ -89,13 +89,14 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
     kind: 'phase2',
     answers: true,
     isEmpty: (m) => m.match === 0 && m.refused === null,
-    label: (m) => (m.refused !== null ? `No match at ${m.refused.prevIndex}` : m.match === 0 ? 'Heartbeat heard' : `Stored ${m.match}`),
+    label: (m) =>
+      m.refused !== null ? `AppendReply: no match at ${m.refused.prevIndex}` : m.match === 0 ? 'AppendReply' : `AppendReply ${m.match}`,
     name: (m) => (m.match === 0 ? 'AppendReply' : `AppendReply for index ${m.match}`),
     line: (m) =>
       `AppendReply t${m.term}${m.match === 0 ? '' : ` match ${m.match}`}${m.refused === null ? '' : ` no match at ${m.refused.prevIndex}, try ${m.refused.hint}`}`,
     fields({ term, match, refused }) {
       const fields: MessageFields = [['Term', String(term)]];
-      if (match > 0) fields.push(['Matches and is synced up to', upTo(match)]);
+      if (match > 0) fields.push(['Log matches on disk up to', upTo(match)]);
       if (refused !== null)
         fields.push(['No match at', upTo(refused.prevIndex)], ['Last entry that may match', entryAt(refused.hint, refused.hintTerm)]);
       return fields;
@@ -106,16 +107,16 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
     kind: 'phase2',
     answers: true,
     toSelf: true,
-    label: (m) => `Stored ${m.index}`,
+    label: (m) => `Appended ${m.index}`,
     line: (m) => `Appended ${m.index} t${m.term}`,
-    fields: (m) => [['Its own log is synced up to', upTo(m.index)]],
+    fields: (m) => [['Own log on disk up to', upTo(m.index)]],
     slot: (m) => m.index,
   },
   InstallSnapshot: {
     kind: 'checkpoint',
     answers: false,
-    label: (m) => `Snapshot ${m.snapshot.index}`,
-    name: (m) => `snapshot of index ${m.snapshot.index}`,
+    label: (m) => `InstallSnapshot ${m.snapshot.index}`,
+    name: (m) => `InstallSnapshot (index ${m.snapshot.index})`,
     line: (m) => `InstallSnapshot t${m.term} ${m.snapshot.index} (${m.snapshot.bytes} bytes)`,
     fields: snapshotFields,
     slot: (m) => m.snapshot.index,
@@ -124,7 +125,7 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
     kind: 'checkpoint',
     answers: false,
     toSelf: true,
-    label: (m) => `Snapshot ${m.snapshot.index} saved`,
+    label: (m) => `SnapshotSaved ${m.snapshot.index}`,
     line: (m) => `SnapshotSaved ${m.snapshot.index}`,
     fields: snapshotFields,
     slot: (m) => m.snapshot.index,

@@ -66,9 +66,10 @@ function useAnswers(recent: readonly RecentCommand[]): Readonly<Record<string, s
   return answers;
 }
 
-/** Extracts the response from an event description such as `You have the answer to you#3 after 40 ms: x=4 is done, version 3.` */
+/** Extracts the response from an event description such as `You receive the reply to you#3 after 40 ms: x=4 is done, version 3.` */
 export function parseClientResponseText(description: string): string {
-  const response = /the answer to \S+ after [^:]+: (.+?)\.(?: |$)/.exec(description);
+  // Engine 3 describes its own events, with "answer" and "ago".
+  const response = /the (?:reply|answer) to \S+ after [^:]+: (.+?)\.(?: |$)/.exec(description);
   return (response?.[1] ?? '').replace(/, at least (\d+ slots?) ago$/, '; at least $1 behind');
 }
 

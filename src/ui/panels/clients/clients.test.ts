@@ -73,7 +73,7 @@ describe('recent commands', () => {
     world.apply({ kind: 'command', operation: { op: 'get', key: 'x' }, to: 2, mode: 'stale' }, world.now);
     let answer = '';
     for (let i = 0; i < 100 && answer === ''; i++) answer = parseClientResponseText(describeEvent(world.step()!, world).text);
-    expect(answer).toBe('x is absent, as far as that node knew');
+    expect(answer).toBe('x is absent, according to that node’s local copy');
     const [read] = updateRecentCommands([], buildViewFrame(world, { firstSlot: null, slots: 8 }, null, ''));
     expect(read).toMatchObject({ operation: 'x?', state: 'answered', mode: 'stale', answer: '' });
     const old = 'You have the answer to you#3 after 20 ms: x is 4, version 1, at least 1 slot ago.';

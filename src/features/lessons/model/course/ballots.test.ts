@@ -34,9 +34,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   taken: {
     'n2 promised 1.n1, and 3 ms later it promised 1.n3.': (at) =>
-      promisedAt(at, 'n2 promises 1.n3') - promisedAt(at, 'n2 promises 1.n1') === 3,
+      promisedAt(at, 'n2 promises ballot 1.n3') - promisedAt(at, 'n2 promises ballot 1.n1') === 3,
     'n1 has met the higher ballot too, and has given up its own attempt.': (at) =>
-      hasEventText(at, /^n1 .*gives up 1\.n1: it has met the higher/),
+      hasEventText(at, /^n1 .*abandons its election with ballot 1\.n1, because it has seen a higher/),
     'The first promise of n2 is still on its way to n1.': ({ world: w }) => jsonEqual(listInFlightMessages(w, 'Promise'), ['n2>n1']),
     'It says: “I will refuse lower ballots than 1.n1.”': 'reasoning',
     'Suppose n1 had not met 1.n3 yet.': 'reasoning',
@@ -46,9 +46,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   early: {
     'n3 has promises from a majority, and proposes t=3.': (at) =>
       isLeaderWithBallot(at.world, 3, '1.n3') &&
-      hasEventText(at, /^n3 leads 1\.n3: n1 and n3 promised it, a quorum\. It proposes t=3 in slot 1/),
+      hasEventText(at, /^n3 becomes the leader of ballot 1\.n3, with promises from a quorum \(n1 and n3\)\. It proposes t=3 in slot 1/),
     'n1 should wait now, and it would: after a failed attempt a node waits for a random time.': (at) =>
-      hasEventText(at, /^n1 .*gives up 1\.n1: .*It waits a random time/),
+      hasEventText(at, /^n1 .*abandons its election with ballot 1\.n1, .*It backs off for a random time/),
     'n1 will ask again at once, with the ballot 2.n1.': 'reasoning',
     'And the message from n3 to n2 will be a little slow.': 'reasoning',
     '2.n1 reaches n2 just before the proposal of n3 does.': 'reasoning',
@@ -56,7 +56,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   refused: {
     'First n3 stopped n1, and now n1 has stopped n3.': (at) =>
-      hasEventText(at, /^n1 .*gives up 1\.n1/) && hasEventText(at, /^n3 .*stops leading 1\.n3: it has met the higher ballot 2\.n1/),
+      hasEventText(at, /^n1 .*abandons its election with ballot 1\.n1/) &&
+      hasEventText(at, /^n3 .*steps down as the leader of ballot 1\.n3, because it has seen a higher ballot \(2\.n1/),
     't=3 has one vote, that of n3 itself.': ({ world: w }) =>
       jsonEqual(
         [1, 2, 3].map((n) => nodeVoteText(w, n, 1)),
@@ -65,14 +66,15 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'n3 could ask again with 3.n3, then n1 with 4.n1, and so on.': 'reasoning',
   },
   chosen: {
-    'n3 kept quiet.': (at) => !hasEventText(at, /^n3 starts an election with [2-9]/),
+    'n3 kept quiet.': (at) => !hasEventText(at, /^n3 starts an election with ballot [2-9]/),
     'So n1 got its promises and its votes, and t=2 is chosen in slot 1.': ({ world: w }) => chosenEntryText(w, 1, 1) === 't=2',
     'Two of three had no vote for t=3, so t=3 could not have been chosen.': 'reasoning',
     'What becomes of t=3?': 'reasoning',
     'n1 was free to take its own value.': (at) =>
-      hasEventText(at, /^n1 leads 2\.n1: n1 and n2 promised it, a quorum\. It proposes t=2 in slot 1/),
+      hasEventText(at, /^n1 becomes the leader of ballot 2\.n1, with promises from a quorum \(n1 and n2\)\. It proposes t=2 in slot 1/),
     'It had promises from itself and n2, and neither had voted before.': (at) =>
-      hasEventText(at, /^n2 promises 2\.n1: .*It has no vote to report/) && hasEventText(at, /^n1 leads 2\.n1: n1 and n2 promised it/),
+      hasEventText(at, /^n2 promises ballot 2\.n1, .*It has no votes to report/) &&
+      hasEventText(at, /^n1 becomes the leader of ballot 2\.n1, with promises from a quorum \(n1 and n2\)/),
   },
   both: {
     'Slot 1 holds t=2, and slot 2 holds t=3, on every node.': ({ world: w }) =>
@@ -81,7 +83,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       ),
     'n1 did not have to ask again before it proposed in slot 2: nobody had disturbed it.': (at) =>
       at.eventTexts.filter((t) => t.startsWith('n1 starts an election')).length === 2 &&
-      hasEventText(at, /^n1 proposes t=3 in slot 2 under 2\.n1/),
+      hasEventText(at, /^n1 proposes t=3 in slot 2 \(ballot 2\.n1/),
     'Which of these ballots is the highest: 2.n3, 3.n1 or 1.n5?': () =>
       compareBallots({ round: 3, node: 1 }, { round: 2, node: 3 }) > 0 && compareBallots({ round: 2, node: 3 }, { round: 1, node: 5 }) > 0,
   },

@@ -110,20 +110,20 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       (at) =>
         at.world.config.batchSize === 16 &&
         at.world.node(1).node.queue.length === 3 &&
-        at.runner.clock / 1000 - eventTimeMs(at, /^n1 keeps you#1 waiting: it collects commands for one entry/) === 2,
+        at.runner.clock / 1000 - eventTimeMs(at, /^n1 queues you#1, because it is collecting a batch/) === 2,
     'n1 crashes at this moment.': 'reasoning',
   },
   again: {
     'n3 leads 2.n3.': ({ world: w }) => isLeaderWithBallot(w, 3, '2.n3'),
     'No promise reported a vote, so slot 1 was free.': (at) =>
       // All three commands were resent and chosen in slot 1 as one entry.
-      hasEventText(at, /^n3 keeps you\/3#1 waiting: it collects commands for one entry/) &&
+      hasEventText(at, /^n3 queues you\/3#1, because it is collecting a batch/) &&
       chosenEntryText(at.world, 3, 1) === BATCH_ENTRY &&
       jsonEqual(
         at.world.sessions.map((s) => s.acknowledged),
         [1, 1, 1],
       ) &&
-      at.eventTexts.filter((t) => /promises 2\.n3: .* It has no vote to report/.test(t)).length >= 2,
+      at.eventTexts.filter((t) => /promises ballot 2\.n3, .* It has no votes to report/.test(t)).length >= 2,
 
     'This time n1 has proposed the three in one entry, which has two votes of five, and dies.': 'reasoning',
   },
@@ -140,16 +140,15 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       jsonEqual(listInFlightMessages(w, 'Accepted'), ['n4>n1 1']),
     'n1 crashes now.': 'reasoning',
     'n3 will start an election, and lead with the promises of n2 and n4.': () =>
-      hasEventText(runAt('fate'), /^n3 leads 2\.n3: n2, n3 and n4 promised it, a quorum/),
+      hasEventText(runAt('fate'), /^n3 becomes the leader of ballot 2\.n3, with promises from a quorum \(n2, n3 and n4\)/),
     'What will be in slot 1?': 'reasoning',
   },
   fate: {
     'n3 adopted the entry whole, from n4’s report, and it is chosen in slot 1.': (at) =>
       // Each retried command got its stored reply.
-      at.eventTexts.filter((t) => /^n2 has applied you.*#1 before: it sends the answer that it has stored, and proposes nothing/.test(t))
-        .length === 3 &&
+      at.eventTexts.filter((t) => /^n2 has already applied you.*#1, so it resends the stored reply/.test(t)).length === 3 &&
       jsonEqual(appliedIndexes(at.world, 2, 3), [1, 1]) &&
-      hasEventText(at, /adopts x=1 \+2 in slot 1: the highest ballot reported was 1\.n1, by n4/) &&
+      hasEventText(at, /adopts x=1 \+2 in slot 1, because that vote has the highest reported ballot \(1\.n1, from n4\)/) &&
       chosenEntryText(at.world, 3, 1) === BATCH_ENTRY &&
       nodeVoteText(at.world, 3, 1) === `2.n3 ${BATCH_ENTRY}`,
 

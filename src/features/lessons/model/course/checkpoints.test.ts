@@ -48,7 +48,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'n1 has applied slot 5 and begins a checkpoint of it.': (at) =>
       jsonEqual(appliedIndexes(at.world, 1), [5]) &&
       pendingCheckpointIndex(at.world, 1) === 5 &&
-      at.eventTexts.at(-1)!.includes('It begins a checkpoint of slot 5, the last that it has applied (434 bytes)'),
+      at.eventTexts.at(-1)!.includes('It starts a checkpoint at slot 5, its last applied slot (434 bytes)'),
     'n1’s promise is written with it.': 'reasoning',
     'It holds what n1 has applied, and nothing else.': ({ world: w }) =>
       w.node(1).node.taking!.digest === w.node(1).node.machine.digest() && w.node(1).node.taking!.state.items.length === 5,
@@ -73,9 +73,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   whole: {
     'n2 crashed and is back.': ({ world: w }) => isNodeUp(w, 2),
     'Its log was whole: it applied slots 1 to 5 again and lacks nothing.': (at) =>
-      hasEventText(at, /^n2 crashes: .* 1 record that was not synced is left on the disk, torn\.$/) &&
-      hasEventText(at, /^n2 cuts a torn record off the end of its log.* It restarts from its disk/) &&
-      hasEventText(at, /^n2 .* restarts from its disk: .* It applies slots 1–5\./) &&
+      hasEventText(at, /^n2 crashes .* One record without an fsync is left torn on its disk\.$/) &&
+      hasEventText(at, /^n2 discards a torn record.* It restarts and replays/) &&
+      hasEventText(at, /^n2 .* restarts and replays .* It applies slots 1–5\./) &&
       ['vote 1', 'vote 5', 'vote 6'].every((r) => disk(at.world, 2).includes(r)) &&
       jsonEqual(appliedIndexes(at.world, 2), [7]),
     'n3 lags: a failed link cost it slot 6.': ({ world: w }) =>
@@ -96,33 +96,34 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   once: {
     'n1 came back from its checkpoint alone, and leads 2.n1.': (at) =>
-      isLeaderWithBallot(at.world, 1, '2.n1') && hasEventText(at, /^n1 starts an election with 2\.n1: .* voted for from slot 9 on/),
+      isLeaderWithBallot(at.world, 1, '2.n1') &&
+      hasEventText(at, /^n1 starts an election with ballot 2\.n1, .* Phase 1 covers slot 9 and later/),
     'n2 and n3 lacked slot 8, and were given its checkpoint.': (at) =>
       [2, 3].every(
         (n) =>
-          hasEventText(at, new RegExp(`^n${n} asks n1 for the chosen entries from slot 8 on`)) &&
-          hasEventText(at, new RegExp(`^n1 sends n${n} its checkpoint of slot 8 \\(512 bytes\\)`)) &&
+          hasEventText(at, new RegExp(`^n${n} is behind, so it asks n1 for the chosen entr(y|ies) in slots? 8`)) &&
+          hasEventText(at, new RegExp(`^n1 sends n${n} its checkpoint of slots 1–8 \\(512 bytes\\)`)) &&
           checkpoint(at.world, n).index === 8,
       ),
     'You sent h=8 to n2 this time.': (at) =>
       at.world.config.clientTimeoutMicros === 400_000 &&
-      hasEventText(at, /^You have no answer in time: .* The same request, you#5, goes to n2\.$/),
+      hasEventText(at, /^You time out without knowing .* The request \(you#5\) is retried at n2\.$/),
     'n2 had never applied slot 8 itself, but your number was in the table that came with the checkpoint.': (at) =>
       at.records.every((r) => r.notes.every((n, i) => n.kind !== 'apply' || n.slot !== 8 || (r.noteActors?.[i] ?? r.actor) === 1)) &&
-      hasEventText(at, /^n2 has applied you#5 before: it sends the answer that it has stored, and proposes nothing\.$/),
+      hasEventText(at, /^n2 has already applied you#5, so it resends the stored reply\.$/),
     'So far n1 went on while it wrote.': 'reasoning',
     'When a checkpoint is blocking, n1 handles nothing else for 110 ms.': 'reasoning',
   },
   blocking: {
     'i=9 and j=10 were answered after 41 ms and 42 ms, k=11 after 152 ms: its votes waited for 110 ms, until n1’s checkpoint was finished.':
       (at) => {
-        const begun = timeOf(at, /It begins a checkpoint of slot 10, .* it handles nothing until it is serialised\.$/);
+        const begun = timeOf(at, /It starts a checkpoint at slot 10, .* It handles no other events while it serializes the state\.$/);
         return (
           hasEventText(at, /after 41 ms: i=9 is done/) &&
           hasEventText(at, /after 42 ms: j=10 is done/) &&
           hasEventText(at, /after 152\.352 ms: k=11 is done/) &&
-          Math.round((timeOf(at, /^n1 knows that k=11 is chosen in slot 11/) - begun) / 1000) === 110 &&
-          at.records.some((r, i) => r.at === begun && /^n1 is busy: n2’s Accepted waits its turn\.$/.test(at.eventTexts[i]!))
+          Math.round((timeOf(at, /^n1 now knows that k=11 is chosen in slot 11/) - begun) / 1000) === 110 &&
+          at.records.some((r, i) => r.at === begun && /^n1 is busy, so n2’s Accepted is queued\.$/.test(at.eventTexts[i]!))
         );
       },
   },
@@ -130,20 +131,21 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'You sent l=12, and it was answered as always.': (at) => hasEventText(at, /after 41 ms: l=12 is done/),
     'Then n1 applied nothing for 50 ms, and only now begins its checkpoint of slot 12, in the background.': (at) =>
       pendingCheckpointIndex(at.world, 1) === 12 &&
-      at.world.now - timeOf(at, /^n1 knows that l=12 is chosen/) === 50_000 &&
+      at.world.now - timeOf(at, /^n1 now knows that l=12 is chosen/) === 50_000 &&
       at.world.node(1).busyUntil <= at.world.now,
     'n3 crashes.': 'reasoning',
     'How long do n1 and n2 keep their logs?': 'reasoning',
   },
   coordinated: {
-    'n1 named slot 13.': (at) => hasEventText(at, /^n1.* names slot 13: every node takes a checkpoint there\./),
+    'n1 named slot 13.': (at) => hasEventText(at, /^n1.* asks every node to take a checkpoint at slot 13\./),
     'Soon it and n2 had a checkpoint there, but n3 is down.': (at) =>
-      hasEventText(at, /^n1’s checkpoint of slot 13 is synced\./) &&
-      hasEventText(at, /^n1 hears that n2 has a checkpoint of slot 13\.$/) &&
+      hasEventText(at, /^n1’s checkpoint at slot 13 is now durable\./) &&
+      hasEventText(at, /^n1 learns that n2 has a checkpoint at slot 13\.$/) &&
       !isNodeUp(at.world, 3),
     'After 400 ms the two were enough, a quorum, and n1 has cut its log.': (at) =>
-      at.world.now - timeOf(at, /^n1.* names slot 13/) === 400_000 &&
-      at.eventTexts.at(-1)!.startsWith('n1 cuts its log up to slot 13: a quorum has a checkpoint there') &&
+      at.world.now - timeOf(at, /^n1.* asks every node to take a checkpoint at slot 13\b/) === 400_000 &&
+      at.eventTexts.at(-1)!.startsWith('n1 truncates its log up to slot 13') &&
+      at.eventTexts.at(-1)!.includes('a quorum has the checkpoint') &&
       jsonEqual(listInFlightMessages(at.world, 'Truncate'), ['n1>n2', 'n1>n3']),
     'Safety does not depend on it: n3 will be given the checkpoint.': 'reasoning',
   },

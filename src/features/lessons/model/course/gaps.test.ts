@@ -68,8 +68,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   gap: {
     'n1 sent its Accept for slot 2 again, and then applied slots 2, 3 and 4 at once.': (at) =>
-      hasEventText(at, /^n1 sends its Accept for slot 2 again to n2, n3, n4 and n5, which have not answered\.$/) &&
-      hasEventText(at, /^n1 knows that b=2 is chosen in slot 2.* It applies slots 2–4 and answers you\. It proposes e=5 in slot 5/),
+      hasEventText(at, /^n1 resends its Accept for slot 2 to n2, n3, n4 and n5, which have not replied\.$/) &&
+      hasEventText(at, /^n1 now knows that b=2 is chosen in slot 2.* It applies slots 2–4 and replies to you\. It proposes e=5 in slot 5/),
     'n2, n3 and n4 have such votes in all four.': ({ world: w }) =>
       [2, 3, 4].every((n) => [1, 2, 3, 4].every((s) => nodeVoteText(w, n, s).startsWith('1.n1'))) &&
       jsonEqual(appliedIndexes(w, 2, 3, 4), [4, 4, 4]),
@@ -85,8 +85,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   copied: {
     'n5 asked n1 for the chosen entries from slot 3 on, and was given c=3, d=4 and e=5.': (at) =>
-      hasEventText(at, /^n5 asks n1 for the chosen entries from slot 3 on/) &&
-      hasEventText(at, /^n1 sends n5 the entries of slots 3–5/) &&
+      hasEventText(at, /^n5 is behind, so it asks n1 for the chosen entr(y|ies) in slots? 3/) &&
+      hasEventText(at, /^n1 sends n5 the chosen entries in slots 3–5/) &&
       jsonEqual(
         [3, 4, 5].map((s) => chosenEntryText(at.world, 5, s)),
         ['c=3', 'd=4', 'e=5'],
@@ -123,7 +123,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   filled: {
     'n3 leads 2.n3: n2, n3 and n4 have promised it.': (at) =>
-      isLeaderWithBallot(at.world, 3, '2.n3') && at.eventTexts.at(-1)!.startsWith('n3 leads 2.n3: n2, n3 and n4 promised it, a quorum.'),
+      isLeaderWithBallot(at.world, 3, '2.n3') &&
+      at.eventTexts.at(-1)!.startsWith('n3 becomes the leader of ballot 2.n3, with promises from a quorum (n2, n3 and n4).'),
     'It proposes a no-op in slot 6 and g=7 in slot 7.': ({ world: w }) =>
       nodeVoteText(w, 3, 6) === '2.n3 ∅' &&
       nodeVoteText(w, 3, 7) === '2.n3 g=7' &&
@@ -142,7 +143,11 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'In each slot it adopted the entry of the highest ballot reported, in slot 6 even against its own vote for f=6.': (at) =>
       jsonEqual(syncedVoteTexts(at.world, 4, 6), ['2.n3 ∅']) &&
       jsonEqual(syncedVoteTexts(at.world, 4, 7), ['2.n3 g=7']) &&
-      at.eventTexts.at(-1)!.includes('It adopts a no-op in slot 6 and g=7 in slot 7: the highest ballot reported was 2.n3, by n4.') &&
+      at.eventTexts
+        .at(-1)!
+        .includes(
+          'It adopts a no-op in slot 6 and g=7 in slot 7, because each has the highest ballot reported for its slot (2.n3, from n4).',
+        ) &&
       jsonEqual(syncedVoteTexts(at.world, 5, 6), ['1.n1 f=6']),
     'See slot 7: n1, n2 and n4, three of five, had voted for g=7, and yet it was not chosen.': ({ world: w }) =>
       [1, 2, 4].every((n) => syncedVoteTexts(w, n, 7).length === 1) && findChosenByQuorum(w, 7) === null,
@@ -158,9 +163,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       chosenEntryText(w, 1, 6) === '∅' &&
       chosenEntryText(w, 1, 7) === 'g=7',
     'When you asked again, g=7 had taken effect, and was answered at once.': (at) =>
-      hasEventText(at, /whether f=6 took effect is unknown\. The same request, you#2, goes to n2\.$/) &&
-      hasEventText(at, /whether g=7 took effect is unknown\. The same request, you\/2#2, goes to n2\.$/) &&
-      hasEventText(at, /^n2 has applied you\/2#2 before: it sends the answer that it has stored, and proposes nothing\.$/),
+      hasEventText(at, /whether f=6 took effect\. The request \(you#2\) is retried at n2\.$/) &&
+      hasEventText(at, /whether g=7 took effect\. The request \(you\/2#2\) is retried at n2\.$/) &&
+      hasEventText(at, /^n2 has already applied you\/2#2, so it resends the stored reply\.$/),
     'f=6 had not taken effect, and is chosen in slot 8 now.': ({ world: w }) =>
       chosenEntryText(w, 5, 8) === 'f=6' && w.sessions.every((s) => s.state === 'idle'),
     'In one slot the last votes are: n1 and n2 for a in 1.n1, n3 and n5 for b in 2.n3, n4 for a in 3.n4.': 'reasoning',

@@ -81,7 +81,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   candidate: {
     'n3 has heard no leader for a whole time-out.': (at) =>
-      hasEventText(at, /^n3 starts an election with 2\.n3: it has heard no leader for a whole time-out/),
+      hasEventText(at, /^n3 starts an election with ballot 2\.n3, because it has not heard from a leader/),
     'It starts an election with ballot 2.n3, one round above the highest that it has met.': ({ world: w }) =>
       w.node(3).node.role === 'candidate' && formatBallot(w.node(3).node.ballot) === '2.n3',
     'It has no vote in slots 4 to 6.': ({ world: w }) => [4, 5, 6].every((s) => nodeVoteText(w, 3, s) === ''),
@@ -131,11 +131,14 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   leads: {
     'n3 leads 2.n3: n2, n3 and n4 have promised it, a quorum.': (at) =>
-      isLeaderWithBallot(at.world, 3, '2.n3') && at.eventTexts.at(-1)!.startsWith('n3 leads 2.n3: n2, n3 and n4 promised it, a quorum.'),
+      isLeaderWithBallot(at.world, 3, '2.n3') &&
+      at.eventTexts.at(-1)!.startsWith('n3 becomes the leader of ballot 2.n3, with promises from a quorum (n2, n3 and n4).'),
     'In slots 4 and 6 it adopts the entry of the highest ballot reported, and proposes it in its own: x=4 and z=6.': (at) =>
       jsonEqual([...at.world.node(3).node.leadership!.reported.keys()].sort(), [4, 6]) &&
       jsonEqual([...at.world.node(3).node.leadership!.proposals.keys()], [4, 5, 6]) &&
-      at.eventTexts.at(-1)!.includes('It adopts x=4 in slot 4 and z=6 in slot 6: the highest ballot reported was 1.n1.'),
+      at.eventTexts
+        .at(-1)!
+        .includes('It adopts x=4 in slot 4 and z=6 in slot 6, because each has the highest ballot reported for its slot (1.n1).'),
     'Either may have been chosen, and n3 cannot tell.': 'reasoning',
     'In slot 5 no vote was reported: so nothing is chosen there, and in 1.n1 nothing can be any more.': ({ world: w }) =>
       findChosenByQuorum(w, 5) === null &&
@@ -179,10 +182,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'Your requests went to n2.': ({ records }) =>
       records.flatMap((r) => r.worldNotes).filter((n) => n.kind === 'invoke' && n.attempt === 2 && n.to === 2).length === 3,
     'It had applied x=4 and z=6: their numbers were in its session table, and it gave the old answers.': (at) =>
-      at.eventTexts.filter((t) => /^n2 has applied you.* before: it sends the answer that it has stored, and proposes nothing\.$/.test(t))
-        .length === 2,
+      at.eventTexts.filter((t) => /^n2 has already applied you.*, so it resends the stored reply\.$/.test(t)).length === 2,
     'y=5 had not taken effect: n3 proposed it in slot 7, where it is now chosen.': (at) =>
-      hasEventText(at, /^n2 does not lead and names n3: it does not propose you\/2#2\.$/) &&
+      hasEventText(at, /^n2 receives you\/2#2 but is not the leader, so it redirects you to n3\.$/) &&
       chosenEntryText(at.world, 3, 7) === 'y=5' &&
       at.world.sessions.every((s) => s.state === 'idle'),
     'n1 will come back.': 'reasoning',
@@ -191,14 +193,14 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   back: {
     'n1 restarted from its disk, heard n3, and follows 2.n3.': (at) =>
-      hasEventText(at, /^n1 restarts from its disk: .* It had promised 1\.n1, and knows slots up to 3 to be chosen\./) &&
+      hasEventText(at, /^n1 restarts and replays .* It has promised ballot 1\.n1 and knows that the log is chosen up to slot 3\./) &&
       at.world.node(1).node.leader === 3 &&
       formatBallot(at.world.node(1).node.leaderBallot) === '2.n3' &&
       at.world.node(1).node.role === 'follower',
     'Its card still shows 1.n1, the last ballot that it promised: a heartbeat asks for no promise.': ({ world: w }) =>
       formatBallot(w.node(1).node.promised) === '1.n1',
     'n3 told it that everything up to slot 7 is chosen.': (at) =>
-      hasEventText(at, /^n1 asks n3 for the chosen entries from slot 4 on: it knows that up to slot 7 all are chosen\./),
+      hasEventText(at, /^n1 is behind, so it asks n3 for the chosen entries in slots 4–7\./),
     'n1’s own votes in slots 4 to 6 are of 1.n1, not of 2.n3, and prove nothing: so it copied the entries from n3.': ({ world: w }) =>
       [4, 5, 6].every((s) => nodeVoteText(w, 1, s).startsWith('1.n1')) &&
       jsonEqual(

@@ -26,7 +26,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   two: {
     'n2 has written t=2 down too, and n1 has answered you.': (at) =>
-      nodeVoteText(at.world, 2, 1) === '1.n1 t=2' && hasEventText(at, /^You have the answer to you#1 .*t=2 is done/),
+      nodeVoteText(at.world, 2, 1) === '1.n1 t=2' && hasEventText(at, /^You receive the reply to you#1 .*t=2 is done/),
     'It did not wait for n3.': ({ world: w }) => !isNodeUp(w, 3) && nodeVoteText(w, 3, 1) === '',
     'Now n1 crashes, and n3 comes back.': 'reasoning',
     'n3 has never heard of the price.': ({ world: w }) => !nodeKnowsSlotChosen(w, 3, 1) && nodeVoteText(w, 3, 1) === '',
@@ -35,7 +35,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'n3 leads now.': ({ world: w }) => isLeaderWithBallot(w, 3, '2.n3'),
     'n1 is down, so n3 asked n2, and n2 told it of t=2.': (at) =>
       !isNodeUp(at.world, 1) &&
-      hasEventText(at, /^n2 promises 2\.n3.*reports a vote in slot 1/) &&
+      hasEventText(at, /^n2 promises ballot 2\.n3.*reports its vote in slot 1/) &&
       hasEventText(at, /^n3 learns from n2 that t=2 is chosen/),
     'n2 crashes too, so n3 is alone.': 'reasoning',
     'You send it t=5.': 'reasoning',
@@ -45,7 +45,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'n3 has voted for t=5 and asks the others again and again.': (at) =>
       nodeVoteText(at.world, 3, 2) === '2.n3 t=5' &&
       !nodeKnowsSlotChosen(at.world, 3, 2) &&
-      hasEventText(at, /^n3 sends its Accept for slot 2 again to n1 and n2/),
+      hasEventText(at, /^n3 resends its Accept for slot 2 to n1 and n2/),
     'But n3 cannot see that.': 'reasoning',
     'If it hears nothing from n1 and n2, they may be down, or only the cable may be broken.': 'reasoning',
     'Then they may be at work without n3.': 'reasoning',
@@ -53,7 +53,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   cut: {
     'A cable is broken, so n1 is alone on one side, and n2 and n3 are on the other.': (at) =>
-      hasEventText(at, /^The network is split: n1 \| n2 n3/),
+      hasEventText(at, /^The network is partitioned: n1 \| n2 n3/),
     'Slot 1 holds t=4 on n1 and t=5 on n2.': ({ world: w }) => chosenEntryText(w, 1, 1) === 't=4' && chosenEntryText(w, 2, 1) === 't=5',
   },
   right: {

@@ -49,9 +49,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   learner: {
     'n4 was given n1’s checkpoint, and asks for slots 4 and 5.': (at) =>
-      hasEventText(at, /^n1 sends n4 its checkpoint of slot 3 \(358 bytes\): its log no longer holds what n4 asks for\.$/) &&
+      hasEventText(at, /^n1 sends n4 its checkpoint of slots 1–3 \(358 bytes\), because the entries that n4 needs are not in its log\.$/) &&
       jsonEqual(appliedIndexes(at.world, 4), [3]) &&
-      at.eventTexts.at(-1)!.includes('It asks n1 for the chosen entries from slot 4 on: it knows that up to slot 5'),
+      at.eventTexts.at(-1)!.includes('It is behind, so it asks n1 for the chosen entries in slots 4–5'),
     'When n4 has caught up, n1 takes no new commands, waits until no slot is open, and proposes the new members.': 'reasoning',
     'You send f=6 now.': 'reasoning',
     'When n4 has caught up, it will be proposed and not yet chosen.': 'reasoning',
@@ -72,7 +72,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       jsonEqual(voters(w, 7, '1.n1 {n1 n2 n3 n4}'), [1, 2, 3]) &&
       chosenEntryText(w, 1, 7) === '{n1 n2 n3 n4}',
     'These govern from slot 8 on.': (at) =>
-      hasEventText(at, /From slot 8 on n1, n2, n3 and n4 are the members, right after/) && jsonEqual(members(at.world, 1, 8), [1, 2, 3, 4]),
+      hasEventText(at, /change in slot 7 takes effect at slot 8, where the members are n1, n2, n3 and n4/) &&
+      jsonEqual(members(at.world, 1, 8), [1, 2, 3, 4]),
     'n1 had taken no new command for 34 ms.': (at) =>
       Math.round(countersAtLessonStop(at).pauseMicros! / 1000) === 34 && Math.round(Number(answeredAfter(at, 'g=8'))) === 65, // The quiz feedback cites the same vote count.
     'In slot 8 three votes of four were needed: four members can lose one, as three can.': (at) => lastCount(at, 1, 8) === '3 of 3',
@@ -98,10 +99,10 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
         ['41', '42', '42', '41'],
       ) &&
       countersAtLessonStop(at).pauseMicros === 0 &&
-      hasEventText(at, /^n1 stops leading: it is no member any more, and a quorum of n2, n3 and n4 has applied that\.$/) &&
+      hasEventText(at, /^n1 steps down, because a quorum of n2, n3 and n4 has applied the change that removes it\.$/) &&
       membershipStatusOf(at.world.node(1).node) === 'removed',
     'Only the change of the leader cost time: for 330 ms nobody led, until n2 was elected.': (at) =>
-      Math.round((at.world.now - timeOf(at, /^n1 stops leading/)) / 1000) === 330 && isLeaderWithBallot(at.world, 2, '2.n2'),
+      Math.round((at.world.now - timeOf(at, /^n1 steps down/)) / 1000) === 330 && isLeaderWithBallot(at.world, 2, '2.n2'),
     'Suppose n1, n2 and n3 are replaced by n3, n4 and n5, and for a while both memberships count.': 'reasoning',
   },
   two: {
@@ -113,11 +114,14 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'n2, which has heard nothing of this, leads by the promises of n2 and n3, two of the old members.': (at) =>
       jsonEqual(appliedIndexes(at.world, 2), [0]) &&
       syncedVoteTexts(at.world, 2, 1).length === 0 &&
-      at.eventTexts.at(-1)!.startsWith('n2 leads 2.n2: n2 and n3 promised it, a quorum.') &&
+      at.eventTexts.at(-1)!.startsWith('n2 becomes the leader of ballot 2.n2, with promises from a quorum (n2 and n3).') &&
       at.world.node(1).status === 'crashed',
     'In slot 3 n3 has not voted.': (at) =>
-      at.eventTexts.at(-1)!.includes('It adopts {n3 n4 n5} in slot 1 and a=2 in slot 2: the highest ballot reported was 1.n1, by n3.') &&
-      nodeVoteText(at.world, 3, 3) === '',
+      at.eventTexts
+        .at(-1)!
+        .includes(
+          'It adopts {n3 n4 n5} in slot 1 and a=2 in slot 2, because each has the highest ballot reported for its slot (1.n1, from n3).',
+        ) && nodeVoteText(at.world, 3, 3) === '',
     'You send n2 a command, c=4.': 'reasoning',
     'By slot 1 it will know the new members.': 'reasoning',
     'What will it propose in slot 3?': 'reasoning',
@@ -133,10 +137,13 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   rule: {
     'When n2 had applied slot 1, it asked the new members n4 and n5 for promises of its ballot too.': (at) =>
       at.world.config.switches.length === 0 &&
-      hasEventText(at, /^n2 leads 2\.n2: n2 and n3 promised it, a quorum\. It adopts \{n3 n4 n5\} in slot 1/) &&
+      hasEventText(
+        at,
+        /^n2 becomes the leader of ballot 2\.n2, with promises from a quorum \(n2 and n3\)\. It adopts \{n3 n4 n5\} in slot 1/,
+      ) &&
       jsonEqual(
         at.records
-          .slice(indexOf(at, /^n2 leads 2\.n2/) + 1)
+          .slice(indexOf(at, /^n2 becomes the leader of ballot 2\.n2/) + 1)
           .flatMap((r) => r.sent)
           .flatMap((f) => (f.message.type === 'Prepare' && f.from === 2 && f.message.ballot.round === 2 ? [f.to] : [])),
         [4, 5],

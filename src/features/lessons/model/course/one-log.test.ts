@@ -51,7 +51,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   equal: {
     'n3 has asked n1 for slot 1, and has carried out slots 1 and 2 in order.': (at) =>
-      hasEventText(at, /^n3 asks n1 for the chosen entries from slot 1 on/) &&
+      hasEventText(at, /^n3 is behind, so it asks n1 for the chosen entr(y|ies) in slots? 1/) &&
       hasEventText(at, /^n3 learns .* It applies slots 1 and 2\.$/),
   },
 };

@@ -28,13 +28,13 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   promised: {
     'Two of three acceptors have promised ballot 1.n1: n1 itself and n2.': (at) =>
-      hasEventText(at, /^n1 leads 1\.n1: n1 and n2 promised it/),
+      hasEventText(at, /^n1 becomes the leader of ballot 1\.n1, with promises from a quorum \(n1 and n2\)/),
     'That is a majority, so n1 may propose now.': ({ world: w }) => isLeaderWithBallot(w, 1, '1.n1'),
     'You send t=2 to n1.': 'reasoning',
     'May n1 propose it?': 'reasoning',
   },
   proposal: {
-    'Now n1 proposes.': (at) => hasEventText(at, /^n1 proposes t=2 in slot 1 under 1\.n1/),
+    'Now n1 proposes.': (at) => hasEventText(at, /^n1 proposes t=2 in slot 1 \(ballot 1\.n1/),
     'It asks for votes with an Accept: “Vote for t=2 in slot 1, in ballot 1.n1.”': ({ world: w }) =>
       w.flights().some(({ message: m }) => m.type === 'Accept' && m.slot === 1 && formatBallot(m.ballot) === '1.n1'),
     'The message to n3 has just been lost.': (at) => hasEventText(at, /^n1’s Accept \(1, 1\.n1, t=2\) to n3 is dropped/),
@@ -51,7 +51,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   learned: {
     'n1 has counted two votes, and knows that t=2 is chosen.': (at) =>
       chosenEntryText(at.world, 1, 1) === 't=2' &&
-      hasEventText(at, /^n1 knows that t=2 is chosen in slot 1: n2’s vote in 1\.n1 is the second/),
+      hasEventText(at, /^n1 now knows that t=2 is chosen in slot 1, because n2’s vote completes a quorum of 2 in ballot 1\.n1/),
     'n2 and n3 do not know it.': ({ world: w }) => !nodeKnowsSlotChosen(w, 2, 1) && !nodeKnowsSlotChosen(w, 3, 1),
     'n1 would tell them next, but it is about to crash.': 'reasoning',
     'Is t=2 still chosen?': 'reasoning',
@@ -63,20 +63,20 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       nodeVoteText(w, 3, 1) === '' && !nodeKnowsSlotChosen(w, 3, 1),
     'It asks with ballot 2.n3, which is higher than 1.n1.': ({ world: w }) => formatBallot(w.node(3).node.ballot) === '2.n3',
     'n2 promises, and reports its vote: t=2, in ballot 1.n1.': (at) =>
-      hasEventText(at, /^n2 promises 2\.n3: .*It reports a vote in slot 1/) && nodeVoteText(at.world, 2, 1) === '1.n1 t=2',
+      hasEventText(at, /^n2 promises ballot 2\.n3, .*It reports its vote in slot 1/) && nodeVoteText(at.world, 2, 1) === '1.n1 t=2',
     'Its client wants t=3.': (at) => hasEventText(at, /^You send t=3 to n3/),
     'What will n3 propose for slot 1?': 'reasoning',
   },
   again: {
     'n3 proposed t=2 again, in its own ballot, and it was chosen once more.': (at) =>
-      hasEventText(at, /^n3 leads 2\.n3: .*It adopts t=2 in slot 1/) &&
+      hasEventText(at, /^n3 becomes the leader of ballot 2\.n3, .*It adopts t=2 in slot 1/) &&
       chosenEntryText(at.world, 3, 1) === 't=2' &&
       nodeVoteText(at.world, 2, 1) === '2.n3 t=2',
     'And t=3?': 'reasoning',
     'Why must it propose t=2 all the same?': 'reasoning',
     'n3 proposes it in slot 2.': ({ world: w }) => nodeVoteText(w, 3, 2) === '2.n3 t=3',
     'n3 could not know whether t=2 had been chosen: it saw one vote.': (at) =>
-      hasEventText(at, /the highest ballot reported was 1\.n1, by n2\./),
+      hasEventText(at, /the highest reported ballot \(1\.n1, from n2\)\./),
   },
 };
 

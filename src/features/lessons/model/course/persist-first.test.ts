@@ -58,7 +58,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   proposes: {
     'n1 leads 2.n1: n1 and n3 have promised it.': (at) =>
-      isLeaderWithBallot(at.world, 1, '2.n1') && hasEventText(at, /^n1 leads 2\.n1: n1 and n3 promised it/),
+      isLeaderWithBallot(at.world, 1, '2.n1') &&
+      hasEventText(at, /^n1 becomes the leader of ballot 2\.n1, with promises from a quorum \(n1 and n3\)/),
     'You have sent it x=1, and it proposes it in slot 1.': ({ world: w }) => nodeVoteText(w, 1, 1) === '2.n1 x=1',
     'The link from n1 to n2 is cut, so n3’s vote is needed.': ({ world: w }) => w.isCut(1, 2) && !w.isCut(2, 1),
     'n1’s Accept has left already, while its own vote in slot 1 is not yet synced.': ({ world: w }) =>
@@ -88,7 +89,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   done: {
     'n3 got the Accept again, voted, synced its vote, and only then sent its Accepted.': (at) =>
-      hasEventText(at, /^n3’s sync is complete: 1 record is safe\. What waited for it leaves: Accepted for slot 1 to n1\./),
+      hasEventText(at, /^n3 completes an fsync of 1 record\. It now sends Accepted for slot 1 to n1\./),
     'n1 counted the second vote, applied x=1 and answered you.': ({ world: w }) =>
       chosenEntryText(w, 1, 1) === 'x=1' &&
       findChosenByQuorum(w, 1) !== null &&

@@ -26,7 +26,8 @@ const isFullyConnected = (w: World<MultiPaxos>): boolean => everyNode(w, (a) => 
 const noVotes = (w: World<MultiPaxos>, ...nodes: number[]): boolean =>
   nodes.every((n) => nodeVoteText(w, n, 1) === '' && syncedVoteTexts(w, n, 1).length === 0);
 const n2Leads = (at: LessonStopState): boolean =>
-  isLeaderWithBallot(at.world, 2, '2.n2') && at.eventTexts.includes('n2 leads 2.n2: n2, n3 and n4 promised it, a quorum.');
+  isLeaderWithBallot(at.world, 2, '2.n2') &&
+  at.eventTexts.includes('n2 becomes the leader of ballot 2.n2, with promises from a quorum (n2, n3 and n4).');
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
@@ -46,7 +47,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   told: {
     'You have your answer, 20 ms after you asked: x=7 is done, version 1.': (at) =>
-      at.eventTexts.at(-1) === 'You have the answer to you#1 after 20 ms: x=7 is done, version 1.',
+      at.eventTexts.at(-1) === 'You receive the reply to you#1 after 20 ms: x=7 is done, version 1.',
     'n1’s own vote has been synced meanwhile.': (at) =>
       jsonEqual(syncedVoteTexts(at.world, 1, 1), ['1.n1 x=7']) &&
       at.eventTexts.filter((t) => /^n1’s Accept \(1, 1\.n1, x=7\) to n[2-5] is lost/.test(t)).length === 4,
@@ -57,14 +58,14 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   elected: {
     'n1 is down.': ({ world: w }) => !isNodeUp(w, 1) && isFullyConnected(w),
     'n2 heard no leader for a whole time-out, started an election, and leads 2.n2: n2, n3 and n4 have promised it.': (at) =>
-      n2Leads(at) && hasEventText(at, /^n2 starts an election with 2\.n2: it has heard no leader for a whole time-out/),
+      n2Leads(at) && hasEventText(at, /^n2 starts an election with ballot 2\.n2, because it has not heard from a leader/),
     'So n2 has nothing to propose again, and slot 1 is free for whatever comes next.': ({ world: w }) =>
       w.node(2).node.leadership!.reported.size === 0 && noVotes(w, 2, 3, 4, 5),
   },
   read: {
-    'You asked n2 for x.': (at) => hasEventText(at, /^n2 remembers its commit index, 0, for your read of x, and asks a quorum/),
+    'You asked n2 for x.': (at) => hasEventText(at, /^n2 records its commit index \(0\) for your read of x, and asks a quorum/),
     'The first one was wrong: x=7 is a phantom write.': (at) =>
-      at.eventTexts.at(-1) === 'You have the answer to you#2 after 40 ms: x is absent.',
+      at.eventTexts.at(-1) === 'You receive the reply to you#2 after 40 ms: x is absent.',
     'n1’s disk still holds its vote for x=7 in slot 1.': ({ world: w }) =>
       jsonEqual(syncedVoteTexts(w, 1, 1), ['1.n1 x=7']) && noVotes(w, 2, 3, 4, 5),
     'Now you send y=1 to n2, and n1 comes back with its vote for x=7 in slot 1.': 'reasoning',
@@ -98,19 +99,19 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
         [['unknown', 1]],
       ),
     'So the same request goes out again, to n2: your session, and number 1 in it, printed you#1.': (at) =>
-      at.eventTexts.at(-1) === 'You have no answer in time: whether x=7 took effect is unknown. The same request, you#1, goes to n2.',
+      at.eventTexts.at(-1) === 'You time out without knowing whether x=7 took effect. The request (you#1) is retried at n2.',
     'Meanwhile n1 comes back, with its vote for x=7 from your first attempt.': ({ world: w }) =>
       jsonEqual(syncedVoteTexts(w, 1, 1), ['1.n1 x=7']),
     'How often will x=7 take effect?': 'reasoning',
   },
   done: {
     'n2 proposed x=7 in slot 1 under 2.n2, and answered you when a quorum had synced its votes.': (at) =>
-      hasEventText(at, /^n2 proposes x=7 in slot 1 under 2\.n2/) &&
-      hasEventText(at, /^n2 knows that x=7 is chosen in slot 1: .* It applies x=7 \(slot 1\) and answers you\.$/) &&
+      hasEventText(at, /^n2 proposes x=7 in slot 1 \(ballot 2\.n2/) &&
+      hasEventText(at, /^n2 now knows that x=7 is chosen in slot 1, .* It applies x=7 \(slot 1\) and replies to you\.$/) &&
       findChosenByQuorum(at.world, 1) !== null,
     'Without failures the rule costs 21 ms here, a round trip between the nodes and a sync.': (at) =>
-      hasEventText(at, /^You have the answer to you#1 after 441 ms: x=7 is done, version 1\.$/) &&
-      timeOf(at, /^n2 knows that x=7 is chosen/) - timeOf(at, /^n2 proposes x=7/) === 21_000 &&
+      hasEventText(at, /^You receive the reply to you#1 after 441 ms: x=7 is done, version 1\.$/) &&
+      timeOf(at, /^n2 now knows that x=7 is chosen/) - timeOf(at, /^n2 proposes x=7/) === 21_000 &&
       at.world.config.delayMicros === 10_000 &&
       at.world.config.syncMicros === 1_000 &&
       jsonEqual(appliedIndexes(at.world, 1, 2, 3, 4, 5), [1, 1, 1, 1, 1]) &&

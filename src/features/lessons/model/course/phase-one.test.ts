@@ -35,7 +35,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   leads: {
     'n1 leads 1.n1: n1, n2 and n3 have promised it, a quorum.': (at) =>
-      isLeaderWithBallot(at.world, 1, '1.n1') && at.eventTexts.at(-1)!.startsWith('n1 leads 1.n1: n1, n2 and n3 promised it, a quorum.'),
+      isLeaderWithBallot(at.world, 1, '1.n1') &&
+      at.eventTexts.at(-1)!.startsWith('n1 becomes the leader of ballot 1.n1, with promises from a quorum (n1, n2 and n3).'),
     'The cost: four Prepare, four Promise, a round trip of 20 ms, and two syncs of 1 ms: n1’s before it asked, the others’ before they answered.':
       ({ world: w, records }) =>
         countSent(records, 'Prepare', 1) === 4 &&
@@ -53,7 +54,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'It knew it to be chosen 21 ms later: a round trip of 20 ms, and the 1 ms of a follower’s sync.': (at) =>
       at.world.now - timeOf(at, /^n1 proposes x=1/) === 21_000,
     'n1’s own sync took place meanwhile and cost no time.': (at) =>
-      timeOf(at, /^n1’s own vote in slot 1 is synced/) < at.world.now - 10_000,
+      timeOf(at, /^n1’s own vote in slot 1 is now durable/) < at.world.now - 10_000,
     'Suppose n1 gets no command for an hour, and no other node starts an election.': 'reasoning',
   },
   three: {
@@ -71,12 +72,13 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   'two-leaders': {
     'n2 leads 2.n2: n2, n3 and n4 have promised it.': (at) =>
       isLeaderWithBallot(at.world, 2, '2.n2') &&
-      hasEventText(at, /^n2 leads 2\.n2: n2, n3 and n4 promised it/) &&
+      hasEventText(at, /^n2 becomes the leader of ballot 2\.n2, with promises from a quorum \(n2, n3 and n4\)/) &&
       [2, 3, 4, 5].every((n) => promised(at.world, n) === '2.n2'),
     'n1 has heard nothing of it, and still believes that it leads 1.n1.': ({ world: w }) =>
       isLeaderWithBallot(w, 1, '1.n1') && [2, 3, 4, 5].every((n) => w.isCut(1, n) && w.isCut(n, 1)),
     'As every new leader must, n2 ran Phase 1: once, for all slots from 2 on.': (at) =>
-      countSent(at.records, 'Prepare', 2) === 4 && hasEventText(at, /^n2 starts an election with 2\.n2: .*voted for from slot 2 on/),
+      countSent(at.records, 'Prepare', 2) === 4 &&
+      hasEventText(at, /^n2 starts an election with ballot 2\.n2, .*Phase 1 covers slot 2 and later/),
     'Votes were reported in slots 2, 3 and 4, so it proposes their entries again under its own ballot.': (at) =>
       at.eventTexts.at(-1)!.includes('It adopts x=2 in slot 2, y=3 in slot 3 and z=4 in slot 4'),
     'You send y=6 to n1, which believes that it leads.': 'reasoning',
@@ -89,9 +91,11 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   'steps-down': {
     'n1’s heartbeat got across, and n2, n3, n4 and n5 refused it: each has promised 2.n2.': (at) =>
-      at.eventTexts.filter((t) => /^n[2-5] refuses n1’s Heartbeat: it has promised 2\.n2, and 1\.n1 is lower\.$/.test(t)).length === 4,
+      at.eventTexts.filter((t) => /^n[2-5] rejects n1’s Heartbeat, because ballot 1\.n1 is lower than .* \(2\.n2\)\.$/.test(t)).length ===
+      4,
     'Their Reject says so, and n1 stopped leading.': (at) =>
-      at.eventTexts.at(-1) === 'n1 stops leading 1.n1: it has met the higher ballot 2.n2.' && at.world.node(1).node.role === 'follower',
+      at.eventTexts.at(-1) === 'n1 steps down as the leader of ballot 1.n1, because it has seen a higher ballot (2.n2).' &&
+      at.world.node(1).node.role === 'follower',
     'It did not tell you that y=6 has failed.': ({ world: w, records }) =>
       w.sessions[0]!.state === 'waiting' && countSent(records.slice(-25), 'Redirect', 1) === 0,
     'n1’s vote for it is on its disk.': ({ world: w }) => jsonEqual(syncedVoteTexts(w, 1, 5), ['1.n1 y=6']),
@@ -104,7 +108,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   again: {
     'After 400 ms without an answer you sent y=6 to n2.': (at) =>
       at.world.config.clientTimeoutMicros === 400_000 &&
-      hasEventText(at, /^You have no answer in time: whether y=6 took effect is unknown\. The same request, you#2, goes to n2\.$/),
+      hasEventText(at, /^You time out without knowing whether y=6 took effect\. The request \(you#2\) is retried at n2\.$/),
     'It proposed it in slot 5 under 2.n2, with four Accept and no Prepare; all five nodes voted, n1 too.': ({ world: w, records }) =>
       chosenEntryText(w, 2, 5) === 'y=6' &&
       countSent(records, 'Prepare', 2) === 4 &&

@@ -13,7 +13,7 @@ const race = getCourseLesson('race');
 const itemX = (w: World<MultiPaxos>, node: number) => w.node(node).node.machine.get('x');
 const hasX = (w: World<MultiPaxos>, node: number, value: string, version: number): boolean => jsonEqual(itemX(w, node), { value, version });
 const answered = (at: LessonStopState, request: string, resultText: string): boolean =>
-  at.eventTexts.some((t) => t.startsWith(`You have the answer to ${request} after`) && t.endsWith(`: ${resultText}.`));
+  at.eventTexts.some((t) => t.startsWith(`You receive the reply to ${request} after`) && t.endsWith(`: ${resultText}.`));
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
@@ -44,8 +44,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       chosenEntryText(at.world, 1, 4) === 'x=11 if v1' && answered(at, 'you/2#2', 'x=11 is done, version 2') && hasX(at.world, 1, '11', 2),
     'A’s came in slot 5, and was told that nothing changed: x has version 2, not 1.': (at) =>
       chosenEntryText(at.world, 1, 5) === 'x=11 if v1' &&
-      answered(at, 'you#3', 'nothing changed, x has version 2, not 1') &&
-      hasEventText(at, /^n2 does not lead and names n1 as the leader\. You send x=11 if v1 to n1 \(you#3\)/),
+      answered(at, 'you#3', 'the compare-and-set failed, because x is at version 2, not 1') &&
+      hasEventText(at, /^n2 is not the leader and has redirected you to n1\. You send x=11 if v1 to n1 \(you#3\)/),
   },
   again: {
     'A has read x in slot 6: 11, version 2.': (at) => chosenEntryText(at.world, 1, 6) === 'x?' && answered(at, 'you#4', 'x=11, version 2'),

@@ -65,7 +65,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
         [2, 3, 4, 5].filter((n) => holdsLease(w, w.node(n))),
         [2],
       ),
-    'You have just been told that x=2 is done.': (at) => /^You have the answer to .*: x=2 is done/.test(at.eventTexts.at(-1)!),
+    'You have just been told that x=2 is done.': (at) => /^You receive the reply to .*: x=2 is done/.test(at.eventTexts.at(-1)!),
     'n1 has applied it in slot 4.': ({ world: w }) =>
       chosenEntryText(w, 1, 4) === 'x=2' &&
       jsonEqual(appliedIndexes(w, 1), [4]) &&
@@ -88,18 +88,18 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       [1, 2, 3, 4, 5].every((n) => nodeVoteText(at.world, n, 5) === '1.n1 x?'),
     'Quorum round: 40 ms and 8 messages, but no slot and no sync.': (at) =>
       lastRead(at, 'quorum').millis === 40 &&
-      hasEventText(at, /^n1 remembers its commit index, 4, for your read of x, and asks a quorum/) &&
+      hasEventText(at, /^n1 records its commit index \(4\) for your read of x, and asks a quorum/) &&
       at.world.config.nodes === 5,
     'Leader lease: 20 ms, and nobody asked.': (at) => lastRead(at, 'leader-lease').millis === 20,
     'Follower lease: 29 ms, because n2 waited to hear that slot 4 is chosen.': (at) =>
       lastRead(at, 'follower-lease').millis === 29 &&
       countSent(at, 'LeaseRequest', 'LeaseGrant') === 0 &&
-      eventTimeMs(at, /^n2 learns that x=2 is chosen in slot 4: .* It answers your read of x/) -
-        eventTimeMs(at, /^n2’s lease lasts until .* once slot 4 is applied/) ===
+      eventTimeMs(at, /^n2 learns from the leader’s commit index that x=2 is chosen in slot 4, .* It answers your read of x/) -
+        eventTimeMs(at, /^n2 holds a lease until .* once slot 4 is applied/) ===
         9,
     'Stale: 20 ms, and x was 1, marked “at least 1 slot behind”.': (at) =>
       jsonEqual(lastRead(at, 'stale'), { value: '1', millis: 20, behind: 1 }),
-    'n2 held a lease.': (at) => hasEventText(at, /^n2’s lease lasts until .*: it answers your read of x once slot 4 is applied/),
+    'n2 held a lease.': (at) => hasEventText(at, /^n2 holds a lease until .*, so it will answer your read of x once slot 4 is applied/),
     'Why did it wait for slot 4 before it answered?': 'reasoning',
   },
   cut: {
@@ -118,9 +118,11 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'n1’s lease ended at 523 ms: it counts from when n1 sent the last heartbeat that a quorum acknowledged.': (at) =>
       leaseEnd(at.world, 1) === 523 && at.world.config.leaseMicros === 300_000 && at.world.config.driftPpm === 0,
     'n2 was bound until 533 ms: it counts from when it heard that heartbeat.': (at) =>
-      hasEventText(at, /^n2 does not start an election: it has acknowledged n1’s heartbeat and waits until 533\.000/),
+      hasEventText(at, /^n2 does not start an election, because it granted n1 a lease.* until 533\.000/),
     'Then it started an election, and now it leads 2.n2.': (at) =>
-      eventTimeMs(at, /^n2 starts an election with 2\.n2/) === 533 && at.world.now === 555_000 && isLeaderWithBallot(at.world, 2, '2.n2'),
+      eventTimeMs(at, /^n2 starts an election with ballot 2\.n2/) === 533 &&
+      at.world.now === 555_000 &&
+      isLeaderWithBallot(at.world, 2, '2.n2'),
     'n1 has heard nothing of this, and believes that it leads.': ({ world: w }) => isLeaderWithBallot(w, 1, '1.n1'),
   },
   three: {
@@ -145,10 +147,10 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'n3 led and was cut off.': ({ world: w }) => isLeaderWithBallot(w, 3, '1.n3') && [1, 2].every((n) => w.isCut(3, n)),
     'Now n2 leads, and you have been told that x=2 is done.': (at) =>
       isLeaderWithBallot(at.world, 2, '2.n2') && hasEventText(at, /: x=2 is done/),
-    'n2 was bound for one second.': (at) => hasEventText(at, /^n2 does not start an election: .* until 1,100\.355 on its clock/),
+    'n2 was bound for one second.': (at) => hasEventText(at, /^n2 does not start an election, .* until 1,100\.355 on its clock/),
     'n2’s clock runs fast: by this clock, that second is over.': (at) =>
       clock(at.world, 2) > at.world.now / 1000 &&
-      localTime(at.world.node(2).clock, eventTimeMs(at, /^n2 starts an election with 2\.n2/) * 1000) > 1_100_355,
+      localTime(at.world.node(2).clock, eventTimeMs(at, /^n2 starts an election with ballot 2\.n2/) * 1000) > 1_100_355,
     'n3’s clock runs slow: by that clock, n3’s lease still lasts.': ({ world: w }) =>
       clock(w, 3) < leaseEnd(w, 3) && holdsLease(w, w.node(3)),
     'Your read of x is on its way to n3.': ({ world: w }) => w.flights().some((f) => f.message.type === 'Request' && f.to === 3),
@@ -163,7 +165,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   bounded: {
     'By its clock n3’s lease is over: so it does not answer alone, but asks a quorum, and gets none.': (at) =>
       leaseEnd(at.world, 3) < clock(at.world, 3) &&
-      hasEventText(at, /^n3 remembers its commit index, 1, for your read of x, and asks a quorum/),
+      hasEventText(at, /^n3 records its commit index \(1\) for your read of x, and asks a quorum/),
     'n2 was told to start an election, and did not: by its clock it is still bound.': (at) =>
       boundUntil(at.world, 2) > clock(at.world, 2) && hasEventText(at, /^n2 does not start an election/),
   },

@@ -37,7 +37,7 @@ function disk(w: World<MultiPaxos>, node: number): string[] {
 const promised = (w: World<MultiPaxos>, node: number): string => formatBallot(w.node(node).node.promised);
 const eventOf = (at: LessonStopState, pattern: RegExp): number => at.eventTexts.findLastIndex((t) => pattern.test(t));
 const answered = (at: LessonStopState, command: string): boolean =>
-  hasEventText(at, new RegExp(`^You have the answer to .*: ${command} is done`));
+  hasEventText(at, new RegExp(`^You receive the reply to .*: ${command} is done`));
 const value = (w: World<MultiPaxos>, node: number, key: string): string =>
   w
     .node(node)
@@ -75,8 +75,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   back: {
     'n3 cut the torn record off.': (at) =>
       isNodeUp(at.world, 3) &&
-      at.eventTexts.at(-1)!.includes('It restarts from its disk: it replays 5 records.') &&
-      at.eventTexts.at(-1)!.startsWith('n3 cuts a torn record off'),
+      at.eventTexts.at(-1)!.includes('It restarts and replays 5 records from its disk.') &&
+      at.eventTexts.at(-1)!.startsWith('n3 discards a torn record'),
     'It took the checkpoint of slot 3: state, session table, and its promise of 1.n1.': ({ world: w }) =>
       w.node(3).node.checkpoint?.index === 3 && promised(w, 3) === '1.n1' && w.node(3).node.checkpoint!.state.sessions.length > 0,
     'Then it took the later records in order: the votes in slots 4, 5 and 6.': ({ world: w }) =>
@@ -100,7 +100,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'It asked n1 for slots 7 and 8, and copied them.': (at) => hasEventText(at, /^n3 learns from n1 that slots 7 and 8 are chosen/),
     'Before it had them, n1 proposed i=9 in slot 9, and n3 voted: votes are kept slot by slot, so a node that lags may vote at once.': (
       at,
-    ) => eventOf(at, /^n3 writes its vote for i=9 in slot 9, in ballot 1\.n1\./) < eventOf(at, /^n3 learns from n1 that slots 7 and 8/),
+    ) => eventOf(at, /^n3 votes for i=9 in slot 9 \(ballot 1\.n1\)/) < eventOf(at, /^n3 learns from n1 that slots 7 and 8/),
     'Its vote was needed, because the link from n1 to n2 is cut.': ({ world: w }) => w.isCut(1, 2),
     'n2 has not heard of it.': ({ world: w }) => nodeVoteText(w, 2, 9) === '' && !nodeKnowsSlotChosen(w, 2, 9),
     'i=9 is chosen by n1 and n3, and you have your answer.': (at) =>
@@ -116,7 +116,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   lost: {
     'n3 found a disk without its identity record, and takes no part under its old name: rule D8.': (at) =>
       at.world.node(3).disk.rows.length === 0 &&
-      hasEventText(at, /^n3 restarts but takes no part, since its disk is empty/) &&
+      hasEventText(at, /^n3 restarts but cannot participate, because its disk is empty/) &&
       at.world.node(3).node.damage !== null,
     'The chosen entries that it lost can be learned again, from n1 for one.': ({ world: w }) =>
       jsonEqual(appliedIndexes(w, 1), [9]) && w.node(1).node.checkpoint?.index === 3,
@@ -131,7 +131,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       at,
     ) =>
       jsonEqual(at.world.config.switches, ['amnesia']) &&
-      hasEventText(at, /^n3 restarts from its disk: it replays 0 records\. It had promised nothing/) &&
+      hasEventText(at, /^n3 restarts and replays 0 records from its disk\. It has made no promise/) &&
       at.world.node(3).node.damage === null &&
       answered(at, 'i=9'),
     'n1 has crashed.': ({ world: w }) => w.node(1).status === 'crashed',
@@ -147,7 +147,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
           (f) => f.from === 3 && f.message.type === 'Promise' && f.message.votes.length === 0 && formatBallot(f.message.ballot) === '2.n2',
         ),
     'To show it, the lesson now goes on past the check, and you send n2 a command, j=10.': ({ runner }) =>
-      runner.violation?.invariant === 'I4' && runner.violation.says.startsWith('n3 takes part under its old identity'),
+      runner.violation?.invariant === 'I4' && runner.violation.says.startsWith('n3 participates under its old identity'),
     'n2 will lead, and propose slots 6 to 8 again, in which it has votes of its own.': ({ world: w }) =>
       [6, 7, 8].every((s) => nodeVoteText(w, 2, s) !== '') && nodeVoteText(w, 2, 9) === '',
     'Where will j=10 go?': 'reasoning',
@@ -164,15 +164,17 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   identity: {
     'With rule D8 on, n3 was silent, and nobody could lead until n1 was back.': (at) =>
       at.world.config.switches.length === 0 &&
-      hasEventText(at, /^n3 ignores n2’s Prepare: its disk cannot be trusted/) &&
-      eventOf(at, /^n1 restarts/) < eventOf(at, /^n2 leads 2\.n2/),
+      hasEventText(at, /^n3 ignores n2’s Prepare, because a node with a lost or corrupted disk/) &&
+      eventOf(at, /^n1 restarts/) < eventOf(at, /^n2 becomes the leader of ballot 2\.n2/),
     'n1 reported its vote for i=9, n2 adopted it, and it is chosen in slot 9 as before.': (at) =>
-      hasEventText(at, /^n2 leads 2\.n2.* It adopts i=9 in slot 9: the highest ballot reported was 1\.n1, by n1\./) &&
-      chosenEntryText(at.world, 2, 9) === 'i=9',
+      hasEventText(
+        at,
+        /^n2 becomes the leader of ballot 2\.n2.* It adopts i=9 in slot 9, because that vote has the highest reported ballot \(1\.n1, from n1\)\./,
+      ) && chosenEntryText(at.world, 2, 9) === 'i=9',
     'n3’s machine came back as n4, which has never promised or voted anything.': (at) =>
-      hasEventText(at, /^n4 is added, with a new disk/) && [9, 10].every((s) => nodeVoteText(at.world, 4, s) === ''),
+      hasEventText(at, /^n4 is added with an empty disk/) && [9, 10].every((s) => nodeVoteText(at.world, 4, s) === ''),
     'It caught up as a learner; then an entry of the log, in slot 10, made it a member in n3’s place.': (at) =>
-      eventOf(at, /^n4 installs n2’s checkpoint of slot 3/) < eventOf(at, /^n4 learns from n2 that slots 4–9/) &&
+      eventOf(at, /^n4 replaces its state with n2’s checkpoint of slots 1–3/) < eventOf(at, /^n4 learns from n2 that slots 4–9/) &&
       chosenEntryText(at.world, 4, 10) === '{n1 n2 n4}' &&
       isMember(at.world.node(4).node),
     'A node was down for an hour; its disk is whole. 5,000 slots were chosen meanwhile.': 'reasoning',

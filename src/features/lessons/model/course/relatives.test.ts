@@ -37,7 +37,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       jsonEqual(votersIn(w, 2, '1.n1 y=2'), [1, 4]) && findChosenByQuorum(w, 2) === null,
     'Then n1 crashed.': ({ world: w }) => !isNodeUp(w, 1),
     'n5 starts an election with 2.n5, and its log ends at slot 1.': (at) =>
-      at.eventTexts.at(-1)!.startsWith('n5 starts an election with 2.n5: it has heard no leader') && at.world.node(5).node.log.last() === 1,
+      at.eventTexts.at(-1)!.startsWith('n5 starts an election with ballot 2.n5, because it has not heard from a leader') &&
+      at.world.node(5).node.log.last() === 1,
     'The others have votes above slot 1, and n5 has none.': ({ world: w }) =>
       [nodeVoteText(w, 2, 3), nodeVoteText(w, 3, 3), nodeVoteText(w, 4, 2)].every((v) => v !== '') &&
       nodeVoteText(w, 5, 2) === '' &&
@@ -47,12 +48,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   elected: {
     'n5 leads 2.n5 after one round trip.': (at) =>
       isLeaderWithBallot(at.world, 5, '2.n5') &&
-      at.eventTexts.at(-1)!.startsWith('n5 leads 2.n5: n2, n3 and n5 promised it') &&
+      at.eventTexts.at(-1)!.startsWith('n5 becomes the leader of ballot 2.n5, with promises from a quorum (n2, n3 and n5).') &&
       at.world.now - timeOf(at, /^n5 starts an election/) === 22_000,
     'But a promise brings votes with it: here those of n2 and n3 for z=3 in slot 3.': (at) =>
-      at.eventTexts.at(-1)!.includes('n5 adopts z=3 in slot 3: the highest ballot reported was 1.n1, by n2 and n3.'),
+      at.eventTexts.at(-1)!.includes('It adopts z=3 in slot 3, because that vote has the highest reported ballot (1.n1, from n2 and n3).'),
     'So n5 proposes that again, and a no-op in slot 2.': (at) =>
-      at.eventTexts.at(-1)!.includes('In slot 2 no promise reported a vote: it proposes a no-op under 2.n5.'),
+      at.eventTexts.at(-1)!.includes('proposes a no-op in slot 2 (ballot 2.n5), because no promise reported a vote there.'),
     'z=3 was proposed in 1.n1.': ({ world: w }) => nodeVoteText(w, 2, 3) === '1.n1 z=3',
     'Under which ballot does n5 propose it?': 'reasoning',
   },
@@ -71,9 +72,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   beside: {
     'Here n5 was elected in one round trip by two nodes with later entries than its own.': (at) =>
-      hasEventText(at, /^n5 starts an election with 2\.n5/) &&
-      hasEventText(at, /^n2 promises 2\.n5: .*It reports a vote in slot 3/) &&
-      hasEventText(at, /^n3 promises 2\.n5: .*It reports a vote in slot 3/),
+      hasEventText(at, /^n5 starts an election with ballot 2\.n5/) &&
+      hasEventText(at, /^n2 promises ballot 2\.n5, .*It reports its vote in slot 3/) &&
+      hasEventText(at, /^n3 promises ballot 2\.n5, .*It reports its vote in slot 3/),
   },
 };
 

@@ -33,7 +33,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'You sent x=1 to n2.': (at) => hasEventText(at, /^You send x=1 to n2 \(you#1\)\.$/),
     'n2 does not lead.': ({ world: w }) => w.node(2).node.role === 'follower',
     'It proposed nothing and named n1, which leads 1.n1.': (at) =>
-      isLeaderWithBallot(at.world, 1, '1.n1') && countSent(at, 'Accept') === 0 && hasEventText(at, /^n2 does not lead and names n1/),
+      isLeaderWithBallot(at.world, 1, '1.n1') &&
+      countSent(at, 'Accept') === 0 &&
+      hasEventText(at, /^n2 is not the leader and has redirected you to n1/),
     'So the same request is on its way to n1, and it is you#1 still.': ({ world: w }) =>
       jsonEqual(listInFlightMessages(w, 'Request').length, 1) && userSession(w).sequence === 1 && userSession(w).to === 1,
     'Why did n2 not propose x=1 itself?': 'reasoning',
@@ -41,7 +43,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   unknown: {
     'n1 has proposed x=1 in slot 1.': ({ world: w }) => nodeVoteText(w, 1, 1) === '1.n1 x=1',
     'n1 and n2 have voted and synced their votes: x=1 is chosen.': (at) =>
-      hasEventText(at, /^n1’s Accept \(1, 1\.n1, x=1\) to n3 is lost: the link is cut/) &&
+      hasEventText(at, /^n1’s Accept \(1, 1\.n1, x=1\) to n3 is lost, because the link is down/) &&
       [1, 2].every((n) => jsonEqual(syncedVoteTexts(at.world, n, 1), ['1.n1 x=1'])) &&
       findChosenByQuorum(at.world, 1) !== null,
     'Nobody knows it yet, for n2’s Accepted is on its way to n1.': ({ world: w }) =>
@@ -52,19 +54,20 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   two: {
     'n3 leads 2.n3: n2 and n3 have promised it.': (at) =>
-      isLeaderWithBallot(at.world, 3, '2.n3') && hasEventText(at, /^n3 leads 2\.n3: n2 and n3 promised it/),
+      isLeaderWithBallot(at.world, 3, '2.n3') &&
+      hasEventText(at, /^n3 becomes the leader of ballot 2\.n3, with promises from a quorum \(n2 and n3\)/),
     'n2 reported its vote, so n3 proposes x=1 again in slot 1, under 2.n3.': (at) =>
       nodeVoteText(at.world, 3, 1) === '2.n3 x=1' &&
-      at.eventTexts.at(-1)!.endsWith('It adopts x=1 in slot 1: the highest ballot reported was 1.n1, by n2.'),
+      at.eventTexts.at(-1)!.endsWith('It adopts x=1 in slot 1, because that vote has the highest reported ballot (1.n1, from n2).'),
 
     'n1 knows nothing of that, and still sends its Accept for slot 1, into cut links.': (at) =>
       isN1Partitioned(at.world) &&
       isLeaderWithBallot(at.world, 1, '1.n1') &&
-      at.eventTexts.filter((t) => /^n1 sends its Accept for slot 1 again/.test(t)).length > 1,
+      at.eventTexts.filter((t) => /^n1 resends its Accept for slot 1 /.test(t)).length > 1,
   },
   again: {
     'You had no answer for 250 ms and sent you#1 again, to n3.': (at) =>
-      hasEventText(at, /^You have no answer in time: whether x=1 took effect is unknown\. The same request, you#1, goes to n3\.$/),
+      hasEventText(at, /^You time out without knowing whether x=1 took effect\. The request \(you#1\) is retried at n3\.$/),
     'It has not applied slot 1 yet, so it has proposed x=1 in slot 2.': ({ world: w }) =>
       everyNode(w, (n) => !nodeKnowsSlotChosen(w, n, 1)) && nodeVoteText(w, 3, 2) === '2.n3 x=1',
     'Now one request is in slot 1 and in slot 2, both under 2.n3.': ({ world: w }) => nodeVoteText(w, 3, 1) === '2.n3 x=1',
@@ -72,18 +75,21 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   once: {
     'When slot 1 was applied, your number 1 and its answer went into the session table.': (at) =>
-      hasEventText(at, /^n3 knows that x=1 is chosen in slot 1: .* It applies x=1 \(slot 1\) and answers you\.$/) &&
-      hasEventText(at, /^You have the answer to you#1 after .* x=1 is done, version 1\.$/),
+      hasEventText(at, /^n3 now knows that x=1 is chosen in slot 1, .* It applies x=1 \(slot 1\) and replies to you\.$/) &&
+      hasEventText(at, /^You receive the reply to you#1 after .* x=1 is done, version 1\.$/),
     'In slot 2 the number was known, and nothing changed: x is at version 1 on every node.': (at) =>
       everyNode(at.world, (n) => chosenEntryText(at.world, n, 1) === 'x=1' && chosenEntryText(at.world, n, 2) === 'x=1') &&
       jsonEqual(appliedIndexes(at.world, 1, 2, 3), [2, 2, 2]) &&
       jsonEqual(versions(at.world), [1, 1, 1]) &&
-      hasEventText(at, /^n3 knows that x=1 is chosen in slot 2: .* the session table gives the old answer and nothing changes\.$/),
+      hasEventText(
+        at,
+        /^n3 now knows that x=1 is chosen in slot 2, .* the session table supplies the result and nothing is executed again\.$/,
+      ),
     'n1’s Accept was refused, and n1 stopped leading.': (at) =>
-      at.eventTexts.filter((t) => /^n[23] refuses n1’s Accept in slot 1: it has promised 2\.n3, and 1\.n1 is lower\.$/.test(t)).length ===
-        2 &&
-      hasEventText(at, /^n1 stops leading 1\.n1: it has met the higher ballot 2\.n3/) &&
-      hasEventText(at, /^n1 learns from n3 that slots 1 and 2 are chosen\. It applies slots 1 and 2 and answers you\./),
+      at.eventTexts.filter((t) => /^n[23] rejects n1’s Accept for slot 1, because ballot 1\.n1 is lower than .* \(2\.n3\)\.$/.test(t))
+        .length === 2 &&
+      hasEventText(at, /^n1 steps down as the leader of ballot 1\.n1, because it has seen a higher ballot \(2\.n3/) &&
+      hasEventText(at, /^n1 learns from n3 that slots 1 and 2 are chosen\. It applies slots 1 and 2 and replies to you\./),
   },
   broken: {
     'n3 leads 2.n3 and has proposed x=1 in slot 1.': (at) =>
@@ -94,9 +100,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   twice: {
     'Slot 1 gave effect to you#1, and you have had its answer.': ({ world: w, runner }) =>
-      userSession(w).acknowledged === 1 && runner.violation?.facts[0] === 'Slot 1 gave effect to you#1, with version 1.',
+      userSession(w).acknowledged === 1 && runner.violation?.facts[0] === 'you#1 was executed in slot 1 (version 1).',
     'Then n3 applied slot 2, and you#1 took effect once more: x is at version 2, by one request.': ({ world: w, runner }) =>
-      jsonEqual(versions(w)[2], 2) && runner.violation?.facts[1] === 'n3 gives effect to you#1 in slot 2, with version 2.',
+      jsonEqual(versions(w)[2], 2) && runner.violation?.facts[1] === 'n3 executes you#1 in slot 2 (version 2).',
     'Writing x=1 twice leaves x at 1.': 'reasoning',
   },
   forgetful: {
@@ -105,8 +111,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       jsonEqual(appliedIndexes(at.world, 1, 2, 3), [1, 1, 1]) &&
       jsonEqual(versions(at.world), [1, 1, 1]) &&
       userSession(at.world).acknowledged === 0 &&
-      hasEventText(at, /^n1’s answer to you#1 to you is dropped by hand/) &&
-      at.eventTexts.filter((t) => /^n[123] cuts its log up to slot 1: its checkpoint there is synced/.test(t)).length === 3,
+      hasEventText(at, /^n1’s Reply \(you#1\) to you is dropped manually/) &&
+      at.eventTexts.filter((t) => /^n[123] truncates its log up to slot 1 .*, because its checkpoint is durable/.test(t)).length === 3,
     'Now you have sent you#1 again, to n2.': ({ world: w }) =>
       w.config.clientTimeoutMicros === 300_000 && userSession(w).attempt === 2 && userSession(w).to === 2,
   },

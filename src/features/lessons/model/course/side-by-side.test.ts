@@ -7,7 +7,7 @@ import { chosenEntryText, isLeaderWithBallot, hasEventText } from '../world-quer
 import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 
 const lesson = getCourseLesson('side-by-side');
-const answered = (at: LessonStopState): boolean => hasEventText(at, /^You have the answer to you#1 after 41 ms: x=1 is done/);
+const answered = (at: LessonStopState): boolean => hasEventText(at, /^You receive the reply to you#1 after 41 ms: x=1 is done/);
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   'paxos-command': {
@@ -23,7 +23,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       formatEntry(runner.checks.chosen(3)!.entry) === 'y=2' && runner.world.node(5).node.log.last() === 2,
     'So n2, n3 and n4 have refused to vote for n5.': (at) =>
       findCurrentLeader(at.runner.world) === null &&
-      [2, 3, 4].every((n) => hasEventText(at, new RegExp(`^n${n} does not vote for n5 in term 2: n5’s log is behind`))),
+      [2, 3, 4].every((n) => hasEventText(at, new RegExp(`^n${n} denies n5 a vote in term 2, because n5’s log is behind`))),
     'What happens to n5 there?': 'reasoning',
   },
   'paxos-elects': {

@@ -52,8 +52,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   offer: {
     'n1 no longer has slot 101, so it sends its checkpoint of slot 150: 1,002 bytes.': (at) =>
-      hasEventText(at, /^n5 asks n1 for the chosen entries from slot 101 on: it knows that up to slot 155 all are chosen\.$/) &&
-      at.eventTexts.at(-1) === 'n1 sends n5 its checkpoint of slot 150 (1002 bytes): its log no longer holds what n5 asks for.',
+      hasEventText(at, /^n5 is behind, so it asks n1 for the chosen entries in slots 101–155\.$/) &&
+      at.eventTexts.at(-1) ===
+        'n1 sends n5 its checkpoint of slots 1–150 (1002 bytes), because the entries that n5 needs are not in its log.',
     'It will take 43 ms to n5: 10 ms of delay, and 33 ms for its size on this link.': ({ world: w }) => {
       const { sentAt, arrivesAt } = w.flights().find((f) => f.message.type === 'InstallCheckpoint')!;
       return millis(arrivesAt - sentAt) === 43 && millis(arrivesAt - sentAt - w.config.delayMicros) === 33;
@@ -61,7 +62,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'What would make those 33 ms 330?': 'reasoning',
   },
   installed: {
-    'n5 has the checkpoint.': (at) => at.eventTexts.at(-1)!.startsWith('n5 installs n1’s checkpoint of slot 150'),
+    'n5 has the checkpoint.': (at) => at.eventTexts.at(-1)!.startsWith('n5 replaces its state with n1’s checkpoint of slots 1–150'),
     'It replaces n5’s state, session table, members and log below slot 151 in one record, which is not yet synced.': ({ world: w }) => {
       const { record } = w.node(5).disk.rows.get(w.node(5).disk.rows.length - 1)!;
       return (
@@ -78,7 +79,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       durableCheckpoint(w, 5) === 100 && jsonEqual(syncedVoteTexts(w, 5, 155), ['1.n1 x=1']),
   },
   after: {
-    'n1 still had slots 151 to 155 and sent them as entries.': (at) => hasEventText(at, /^n1 sends n5 the entries of slots 151–155/),
+    'n1 still had slots 151 to 155 and sent them as entries.': (at) => hasEventText(at, /^n1 sends n5 the chosen entries in slots 151–155/),
     'n5 applied them on top of the checkpoint.': ({ world: w }) => jsonEqual(appliedIndexes(w, 5), [155]),
     'Its state is the others’ now, though it never saw slots 101 to 150.': (at) =>
       OTHER_NODES.every((n) => digest(at.world, n) === digest(at.world, 5) && jsonEqual(appliedIndexes(at.world, n), [155])) &&
@@ -92,12 +93,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   waits: {
     'n2, n3 and n4 have told n1 that they have a checkpoint of slot 150.': (at) =>
-      hasEventText(at, /It names slot 150:/) &&
-      [2, 3, 4].every((n) => hasEventText(at, new RegExp(`^n1 hears that n${n} has a checkpoint of slot 150\\.$`))),
+      hasEventText(at, /It asks every node to take a checkpoint at slot 150\b/) &&
+      [2, 3, 4].every((n) => hasEventText(at, new RegExp(`^n1 learns that n${n} has a checkpoint at slot 150\\.$`))),
     'n5 is down, and n1 waits for it.': (at) =>
       !isNodeUp(at.world, 5) &&
       durableCheckpoint(at.world, 5) === 100 &&
-      at.runner.clock - timeOf(at, /It names slot 150:/) < at.world.config.checkpointWaitMicros &&
+      at.runner.clock - timeOf(at, /It asks every node to take a checkpoint at slot 150\b/) < at.world.config.checkpointWaitMicros &&
       at.world.config.checkpointWaitMicros === 1_000_000,
     'Nothing is cut meanwhile: on four disks the log begins at slot 101, though a checkpoint covers most of it.': ({ world: w }) =>
       OTHER_NODES.every(
@@ -111,7 +112,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   entries: {
     'n5 was up to date 186 ms after its restart, where it had been 149 ms.': (at) =>
-      at.eventTexts.filter((t) => /^n1 sends n5 the entries of slots 101–155/.test(t)).length === 1 && sinceRestart(at) === 186,
+      at.eventTexts.filter((t) => /^n1 sends n5 the chosen entries in slots 101–155/.test(t)).length === 1 && sinceRestart(at) === 186,
   },
 };
 

@@ -64,7 +64,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   alarm: {
     'n3 had heard nothing for a whole time-out, and starts an election with 2.n3.': (at) =>
-      /^n3 starts an election with 2\.n3: it has heard no leader for a whole time-out/.test(at.eventTexts.at(-1)!),
+      /^n3 starts an election with ballot 2\.n3, because it has not heard from a leader/.test(at.eventTexts.at(-1)!),
     'n1 is up, and leads; an Accept and a heartbeat of n1 reach n3 within the next millisecond.': (at) =>
       isLeaderWithBallot(at.world, 1, '1.n1') && dueFromN1(at, 'Accept') < 1_000 && dueFromN1(at, 'Heartbeat') < 1_000,
     'n3 has got it wrong.': 'reasoning',
@@ -72,11 +72,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   deposed: {
     'n3 leads 2.n3.': (at) =>
-      isLeaderWithBallot(at.world, 3, '2.n3') && hasEventText(at, /^n1 .*stops leading 1\.n1: it has met the higher ballot 2\.n3/),
+      isLeaderWithBallot(at.world, 3, '2.n3') &&
+      hasEventText(at, /^n1 .*steps down as the leader of ballot 1\.n1, because it has seen a higher ballot \(2\.n3/),
     'n3 must first fetch the entry of slot 68, which is known to be chosen, and propose again what was reported in slot 69.': (at) =>
-      /asks n4 for the chosen entries from slot 68 on.*It adopts \S+ in slot 69:/.test(at.eventTexts.at(-1)!) &&
+      /asks n4 for the chosen entr\w+ in slots? 68\b.*It adopts \S+ in slot 69,/.test(at.eventTexts.at(-1)!) &&
       !nodeKnowsSlotChosen(at.world, 3, 68),
-    'What n1 had under way was refused.': (at) => hasEventText(at, /^n3 refuses n1’s Accept in slot 69/),
+    'What n1 had under way was refused.': (at) => hasEventText(at, /^n3 rejects n1’s Accept for slot 69/),
     'And the time-outs are as short as before: soon a follower may believe that n3 is dead.': 'reasoning',
     'Phase 1 costs 8 more each time, and the next 60 answers will see 46 elections.': () =>
       metricsAtLessonStop(stopAt('churn')).phase1Rounds === 46,
@@ -128,7 +129,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       jsonEqual(costsPerCommand(at), [0, 8, 0, 1]) &&
       roundTo3Digits(metricsAtLessonStop(at).perSecond) === 24.7 &&
       jsonEqual([at.world.config.electionTimeoutMicros, at.world.config.leaseMicros], [38_000, 150_000]) &&
-      at.eventTexts.filter((t) => /^n[2-5] does not start an election: it has acknowledged n1’s heartbeat/.test(t)).length === 14,
+      at.eventTexts.filter((t) => /^n[2-5] does not start an election, because it granted n1 a lease/.test(t)).length === 14,
     'The price: when n1 dies, nobody can lead before the lease is over.': 'reasoning',
     'And n1 may answer reads alone, which relies on clocks: their rates must stay within a bound.': 'reasoning',
   },
@@ -150,9 +151,7 @@ describe('Why a stable leader', () => {
     ]);
     expect(notes(at, 'lead', lastSetIndex(at))).toBe(31);
     const lease = stopAt('lease');
-    expect(lease.eventTexts.filter((t) => /^n[2-5] does not start an election: it has acknowledged n1’s heartbeat/.test(t))).toHaveLength(
-      14,
-    );
+    expect(lease.eventTexts.filter((t) => /^n[2-5] does not start an election, because it granted n1 a lease/.test(t))).toHaveLength(14);
     expect(notes(lease, 'candidate')).toBe(1);
   });
 });

@@ -54,7 +54,10 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   chosen: {
     'n2 leads 2.n2.': ({ world: w }) => isLeaderWithBallot(w, 2, '2.n2'),
     'It adopted x=1 in slot 1 and proposed z=3 in slot 2.': (at) =>
-      hasEventText(at, /^n2 leads 2\.n2: n2 and n3 promised it, a quorum\. It adopts x=1 in slot 1: .* It proposes z=3 in slot 2/),
+      hasEventText(
+        at,
+        /^n2 becomes the leader of ballot 2\.n2, with promises from a quorum \(n2 and n3\)\. It adopts x=1 in slot 1, .* It proposes z=3 in slot 2/,
+      ),
     'Both are chosen, and n2 and n3 have applied them.': ({ world: w }) =>
       chosenEntryText(w, 2, 1) === 'x=1' &&
       chosenEntryText(w, 2, 2) === 'z=3' &&
@@ -74,8 +77,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   stopped: {
     'n1 applied slot 1, took a checkpoint that claims to be of slot 2, and has just written it.': (at) =>
-      hasEventText(at, /It applies x=1 \(slot 1\) and answers you\. It begins a checkpoint of slot 2/) &&
-      at.eventTexts.at(-1)!.startsWith('n1 writes its checkpoint of slot 2'),
+      hasEventText(at, /It applies x=1 \(slot 1\) and replies to you\. It starts a checkpoint at slot 2/) &&
+      at.eventTexts.at(-1)!.startsWith('n1 writes its checkpoint at slot 2'),
     'In it are x=1 and y=2, which was never chosen.': ({ world: w }) => jsonEqual(checkpointsOf(w, 1).map(keysIn), ['x=1 y=2']),
     'n1’s checkpoint of slot 2 has another digest than n2 and n3 have after slot 2.': ({ world: w, runner }) =>
       runner.violation?.invariant === 'I7' &&
@@ -90,7 +93,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       w.node(1).node.log.floor === 2 && w.node(1).disk.durable === 2 && w.node(1).disk.rows.length === 2 && nodeVoteText(w, 1, 2) === '',
     'n1’s memory is in order.': ({ world: w }) => digest(w, 1) === digest(w, 2),
     'It has meanwhile read n2’s messages, learned that z=3 is chosen in slot 2, and applied it to its state.': (at) =>
-      state(at.world, 1) === 'x=1 z=3' && hasEventText(at, /^n1 learns that z=3 is chosen in slot 2/),
+      state(at.world, 1) === 'x=1 z=3' && hasEventText(at, /^n1 learns from the leader’s commit index that z=3 is chosen in slot 2/),
     'n1 crashes and restarts.': 'reasoning',
   },
   diverged: {
@@ -100,16 +103,16 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       jsonEqual(appliedIndexes(w, 2, 3), [2, 2]) && [2, 3].every((n) => state(w, n) === 'x=1 z=3'),
     'n1 has diverged.': ({ world: w }) => digest(w, 1) !== digest(w, 2),
     'n2’s heartbeat says that everything up to slot 2 is chosen.': (at) =>
-      hasEventText(at, /^n2 tells the others that it leads 2\.n2; its commit index is 2\.$/),
+      hasEventText(at, /^n2 sends heartbeats \(ballot 2\.n2, commit index 2\)\.$/),
     'n1 believes that it has that, and asks for nothing.': (at) =>
-      at.world.node(1).node.commitIndex === 2 && at.world.node(1).node.behind === null && !hasEventText(at, /^n1 asks/),
+      at.world.node(1).node.commitIndex === 2 && at.world.node(1).node.behind === null && !hasEventText(at, /^n1 .*asks/),
     'n1 is elected, and you read y through the log.': 'reasoning',
   },
   answered: {
     'Your read was chosen in slot 3 like any command, and n1 answered that y is 2.': (at) =>
       isLeaderWithBallot(at.world, 1, '3.n1') &&
-      hasEventText(at, /^n1 knows that y\? is chosen in slot 3/) &&
-      hasEventText(at, /^You have the answer to you#2 after \d+ ms: y=2, version 1\.$/),
+      hasEventText(at, /^n1 now knows that y\? is chosen in slot 3/) &&
+      hasEventText(at, /^You receive the reply to you#2 after \d+ ms: y=2, version 1\.$/),
     'No quorum ever voted for y=2.': ({ records }) =>
       records.every((r) => r.actor === 1 || !r.notes.some((n) => n.kind === 'vote' && n.slot === 2 && n.ballot.node === 1)),
     'By n2’s state there is no y.': ({ world: w }) => !state(w, 2).includes('y='),
@@ -137,9 +140,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'n1 came back from its checkpoint of slot 1, applied slot 2 again from its log, and told you that there is no y.': (at) => {
       const found = at.records.flatMap((r) => r.notes.flatMap((n) => (n.kind === 'apply' && n.slot === 2 ? [n.digest] : [])));
       return (
-        hasEventText(at, /^n1 restarts from its disk: .* It applies z=3 \(slot 2\)\./) &&
+        hasEventText(at, /^n1 restarts and replays .* It applies z=3 \(slot 2\)\./) &&
         isLeaderWithBallot(at.world, 1, '3.n1') &&
-        hasEventText(at, /^You have the answer .*: y is absent\.$/) &&
+        hasEventText(at, /^You receive the reply .*: y is absent\.$/) &&
         found.length === 4 && // n1 applies the slot twice: before and after its crash.
         new Set(found).size === 1
       );

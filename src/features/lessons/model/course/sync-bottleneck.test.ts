@@ -67,7 +67,7 @@ function largestSyncs({ records, eventTexts: sentences }: LessonStopState, withi
   const change = records.findLast((r) => r.happening.kind === 'input')!;
   const soon = sentences.filter((_, i) => records[i]!.number > change.number && records[i]!.at - change.at <= withinMicros);
   return NODES.map((n) => {
-    const sync = new RegExp(`^n${n}’s sync is complete: (\\d+) record`);
+    const sync = new RegExp(`^n${n} completes an fsync of (\\d+) record`);
     return Math.max(...soon.map((t) => Number(sync.exec(t)?.[1] ?? 0)));
   });
 }
@@ -92,7 +92,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'Half of the answers took 144 ms or more: each client waits behind seven others, 8 × 18 ms.': (at) =>
       medianMs(at) === 144 && medianMs(at) === 8 * 18,
     'And the disks are not busy: of every 18 ms, each works for 8 ms.': (at) => {
-      const syncs = at.eventTexts.filter((t) => t.startsWith('n2’s sync is complete')).length;
+      const syncs = at.eventTexts.filter((t) => t.startsWith('n2 completes an fsync')).length;
       return Math.abs((syncs * 8) / (metricsAtLessonStop(at).spanMicros / 1000) - 8 / 18) < 0.05;
     },
     'From now on n1 may have 64 slots open at once.': 'reasoning',
@@ -116,7 +116,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
         at.world.sessions.filter((s) => s.state === 'unknown').map((s) => formatAddress(s.client)),
         ['c4'],
       ) &&
-      /^c4 has no answer in time: .* is unknown\. The same request, .*, goes to n2\.$/.test(at.eventTexts.at(-1)!),
+      /^c4 times out without knowing .* is retried at n2\.$/.test(at.eventTexts.at(-1)!),
   },
   group: {
     'One sync on each disk was enough for all that waited there, 52 records or more.': (at) =>
@@ -154,8 +154,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
         [94, 95].map((s) => NODES.map((n) => nodeVoteText(at.world, n, s))),
         ['x=65', 'x=87'].map((e) => NODES.map(() => `1.n1 ${e}`)),
       ) &&
-      hasEventText(at, /^c3 has the answer to .*: x=65 is done/) &&
-      hasEventText(at, /^c4 has the answer to .*: x=87 is done/),
+      hasEventText(at, /^c3 receives the reply to .*: x=65 is done/) &&
+      hasEventText(at, /^c4 receives the reply to .*: x=87 is done/),
   },
   gone: {
     'The next leader will find slots 94 and 95 empty and put other commands there.': (at) =>
