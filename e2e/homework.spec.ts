@@ -141,8 +141,8 @@ test('an assignment is made, solved by three students, and graded from a ZIP', {
   await page.evaluate((to) => window.synod.seek(to), event);
   await lab.waitForFrame();
   const runDrawer = await lab.openDrawer('Notes and bookmarks');
-  await runDrawer.getByLabel('Notes').fill(SECRET);
-  await runDrawer.getByLabel('Notes').blur();
+  await runDrawer.getByRole('textbox', { name: 'Notes' }).fill(SECRET);
+  await runDrawer.getByRole('textbox', { name: 'Notes' }).blur();
   await expect.poll(async () => (await lab.run()).notes).toBe(SECRET);
   const { text: assignment, link } = await createAssignment(lab);
   expect(assignment).not.toContain(SECRET);

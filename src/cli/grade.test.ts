@@ -65,7 +65,7 @@ describe('grade', () => {
     expect(graded.out).toMatch(/^trace +author +verdict +acts +ms +why$/m);
     expect(await runCli(['show', at('changed')])).toMatchObject({
       code: 1,
-      out: expect.stringContaining('another digest after event 500'),
+      out: expect.stringContaining('The digest after event 500 differs from the file'),
     });
     expect((await runCli(['show', at('ada')])).out).toContain('\nby Ada L.\n');
   });
@@ -81,7 +81,7 @@ describe('grade', () => {
     const { grades } = parseLastLine((await runCli(['grade', at('soon'), at('full'), at('bare'), at('later')])).out);
     expect(grades).toMatchObject([
       { verdict: 'passed' },
-      { verdict: 'refused', author: 'Ada L.', why: expect.stringMatching(/^It has no digest after event 0/) },
+      { verdict: 'refused', author: 'Ada L.', why: expect.stringMatching(/^The file has no digest after event 0/) },
       { verdict: 'refused', why: expect.stringMatching(/^The file does not match its replay: .* differs at event 500/) },
     ]);
   });

@@ -58,7 +58,7 @@ describe('an invalid trace file', () => {
     [
       '__proto__',
       LINES.map((l, i) => (i === 1 ? l.replace('{', '{"__proto__":{"id":7},') : l)).join('\n'),
-      /^Line 2: found a field “__proto__”, which is a reserved name\.$/,
+      /^Line 2: found a field “__proto__”, which is reserved; expected another name\.$/,
     ],
     [
       '__proto__, escaped and deep',

@@ -55,7 +55,7 @@ describe('migrating a run', () => {
     for (const source of migrated) {
       const { name } = source;
       const { text, parts, says } = runToCompletion(later.move(source, currentTraceOperations));
-      expect([name, says]).toEqual([name, expect.stringMatching(/^On engine \d+, “.+” diverges at event \d+\./)]);
+      expect([name, says]).toEqual([name, expect.stringMatching(/^On engine \d+ “.+” diverges at event \d+\./)]);
       expect(parts).not.toBeNull();
       expect(text).toContain(`"engine":${ENGINE_VERSION + 1},`);
       expect([name, runToCompletion(later.verify({ name, text }))]).toEqual([name, { equal: true, says: expect.stringMatching(/^equal/) }]);

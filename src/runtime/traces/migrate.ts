@@ -212,7 +212,7 @@ function buildResult(run: Run, branches: readonly BranchMigration[]): MigrationR
   const summary =
     first === null
       ? `On engine ${ENGINE_VERSION} every event is the same.`
-      : `On engine ${ENGINE_VERSION}, “${first.old.name}” diverges at event ${first.parts}.`;
+      : `On engine ${ENGINE_VERSION} “${first.old.name}” diverges at event ${first.parts}.`;
   const actions =
     leftOut === 0
       ? ''

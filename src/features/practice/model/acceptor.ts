@@ -134,7 +134,7 @@ function sendTimingQuestion(s: PracticeDecisionPoint): PracticeQuestion {
     prompt: 'When is the reply sent?',
     choices: [
       { id: 'now', text: 'Immediately' },
-      { id: 'synced', text: 'After fsync, when its writes are safely on disk' },
+      { id: 'synced', text: 'After fsync (flush to disk)' },
     ],
     decided: (effects) =>
       messagesToSend(effects)

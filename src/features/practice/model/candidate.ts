@@ -40,7 +40,7 @@ export const TIMEOUT_QUESTIONS: PracticeQuestionSet = {
         prompt: 'When does it send Prepare?',
         choices: [
           { id: 'now', text: 'Immediately' },
-          { id: 'synced', text: 'After fsync, when its own promise is safely on disk' },
+          { id: 'synced', text: 'After fsync of its own promise' },
         ],
         decided: (effects) => {
           const sent = messagesToSend(effects).find((l) => l.message.type === 'Prepare');
