@@ -22,9 +22,9 @@ async function annotateRun(lab: LabPage): Promise<void> {
   const drawer = await lab.openDrawer('Notes and bookmarks');
   await expect(drawer.getByText('No bookmarks yet')).toBeVisible();
   await drawer.getByLabel('Author').fill('Ada');
-  await drawer.getByLabel('Notes').fill('For the second hour.\nAsk first.');
+  await drawer.getByRole('textbox', { name: 'Notes' }).fill('For the second hour.\nAsk first.');
   await expect.poll(async () => (await lab.run()).notes).toBe('For the second hour.\nAsk first.');
-  await drawer.getByLabel('Notes').blur();
+  await drawer.getByRole('textbox', { name: 'Notes' }).blur();
   await addBookmark(page, 'Two answers', 'What did they cost?');
   await lab.until('acknowledged 6');
   await addBookmark(page, 'Six <b>answers</b>', '');

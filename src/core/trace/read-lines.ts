@@ -84,7 +84,8 @@ function findUnsafeContent(value: unknown): string | null {
     return /\p{Surrogate}/u.test(value) ? `an unpaired surrogate in ${quoteForError(value)}; expected valid Unicode` : null;
   if (typeof value !== 'object' || value === null) return null;
   for (const name of Object.keys(value)) {
-    if (!Array.isArray(value) && name in Object.prototype) return `a field ${quoteForError(name)}, which is reserved; expected another name`;
+    if (!Array.isArray(value) && name in Object.prototype)
+      return `a field ${quoteForError(name)}, which is reserved; expected another name`;
     const within = findUnsafeContent((value as Record<string, unknown>)[name]);
     if (within !== null) return within;
   }
