@@ -66,11 +66,11 @@ describe('an invalid trace file', () => {
       /^Line 6: found a field “__proto__”/,
     ],
     ['constructor', LINES.map((l, i) => (i === 1 ? l.replace('{', '{"constructor":1,') : l)).join('\n'), /found a field “constructor”/],
-    ['nested without end', `${'['.repeat(150_000)}`, /^Line 1 is nested more than 12 levels deep\.$/],
+    ['nested without end', `${'['.repeat(150_000)}`, /^Line 1 is nested too deeply; expected at most 12 levels\.$/],
     [
       'nested in a field',
       changed(1, (l) => ({ ...l, name: JSON.parse('['.repeat(30) + ']'.repeat(30)) as unknown })),
-      /^Line 2 is nested more than 12 levels deep/,
+      /^Line 2 is nested too deeply; expected at most 12 levels/,
     ],
     ['one endless line', 'x'.repeat(4_000_001), /^Line 1 has 4,000,001 characters; expected at most 4,000,000\.$/],
     ['far too long', '\n'.repeat(32_000_001), /^The file has 32,000,001 characters; expected at most 32,000,000\.$/],

@@ -35,7 +35,7 @@ function parseJsonLine(line: string, number: number): Result<JsonObject> {
     return errorResult(
       `Line ${number} has ${formatInteger(line.length)} characters; expected at most ${formatInteger(MAX_TRACE_LINE_LENGTH)}.`,
     );
-  if (isTooDeep(line)) return errorResult(`Line ${number} is nested more than ${MAX_DEPTH} levels deep.`);
+  if (isTooDeep(line)) return errorResult(`Line ${number} is nested too deeply; expected at most ${MAX_DEPTH} levels.`);
   let parsed: unknown;
   try {
     parsed = JSON.parse(line);

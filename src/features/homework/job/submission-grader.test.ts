@@ -42,7 +42,7 @@ describe('a mixed class', () => {
     for (const engine of [3, 4]) {
       const run = released(`engine-${engine}/world-race.synod`);
       expect(await grade(`goal leader\n${start}`, run)).toMatchObject({ verdict: 'passed' });
-      expect((await grade(`goal leader\n${start}`, run.replace('"expect":1', '"expect":2'))).why).toMatch(/^The first \d+ events/);
+      expect((await grade(`goal leader\n${start}`, run.replace('"expect":1', '"expect":2'))).why).toMatch(/^(Its|The) first \d+ events/);
     }
     expect(JSON.stringify).toBe(stringify);
   });
