@@ -4,6 +4,7 @@ import { create } from 'zustand';
 import type { LinearizabilityReport, NonlinearizableWindow, RunViewModel } from '../../runtime/host/protocol.ts';
 import { errorMessageOf } from './actions.ts';
 import { engine } from './engine-client.ts';
+import { scopeToRun } from './run-scope.ts';
 import { useRunState } from './run-state.ts';
 
 export interface HistoryCheckState {
@@ -23,6 +24,8 @@ export const useLinearizabilityCheck = create<HistoryCheckState>()(() => ({
   busy: false,
   revealCount: 0,
 }));
+
+scopeToRun(() => useLinearizabilityCheck.setState({ report: null, branchKey: '', errorMessage: '' }));
 
 export const currentBranchKey = (run: Pick<RunViewModel, 'session' | 'branches'> | null): string =>
   run === null ? '' : `${run.session} ${run.branches.find((b) => b.current)?.id ?? ''}`;

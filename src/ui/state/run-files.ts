@@ -6,7 +6,8 @@ import { engine, EngineLostError } from './engine-client.ts';
 import { leaveLesson, useUiState } from './ui-state.ts';
 import { downloadText } from './download.ts';
 import { confirmReplaceRun, markRunSaved } from './confirm-replace.ts';
-import { dismissNotice, showNotice, useRunState } from './run-state.ts';
+import { endRunScope } from './run-scope.ts';
+import { showNotice, useRunState } from './run-state.ts';
 import { listFeatureHooks } from './feature-registry.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 
@@ -30,29 +31,23 @@ async function replaceRun(
   request: () => Promise<unknown>,
   { confirm: ask = true, forLesson = false }: OpenRunOptions = {},
 ): Promise<OpenRunResult> {
+  const oldNotices = useRunState.getState().notices;
   const answer = ask ? await confirmReplaceRun(label) : 'replace';
   if (answer === 'keep') return { ok: false, error: 'The run at hand was kept.' };
   if (answer === 'save-first') await saveRunAsFile();
-  dismissNotice('engine');
-  dismissNotice('engine:warnings');
+  useRunState.setState(({ pendingOpens }) => ({ pendingOpens: pendingOpens + 1 }));
   try {
     await request();
   } catch (error) {
     const text = error instanceof Error ? error.message : String(error);
     if (!(error instanceof EngineLostError)) showNotice({ id: 'open', tone: 'error', title: `${label} was not opened`, text });
     return { ok: false, error: text };
+  } finally {
+    useRunState.setState(({ pendingOpens }) => ({ pendingOpens: pendingOpens - 1 }));
   }
-  forgetOldRun();
+  endRunScope(oldNotices);
   if (!forLesson) leaveLesson();
   return { ok: true };
-}
-
-/** Clears the selection, scroll position and notices of the previous run. */
-function forgetOldRun(): void {
-  useUiState.setState({ selection: null, hoverCommand: '', hoverFlight: null, logFirst: null, dialog: null });
-  useRunState.setState((state) => ({
-    notices: state.notices.filter((n) => !['open', 'forked', 'undo', 'removed', 'power-failure', 'bookmark'].includes(n.id.split(':')[0]!)),
-  }));
 }
 
 /** Returns whether the page is being presented to a class. Runs then open paused. */

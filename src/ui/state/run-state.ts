@@ -30,6 +30,8 @@ export interface RunState {
   readonly notices: readonly PageNotice[];
   /** Null unless a run is being opened. */
   readonly opening: RunOpeningStatus | null;
+  /** Number of unfinished requests to open another run. While it is above 0, the stores may describe either run. */
+  readonly pendingOpens: number;
   /** 'lost': the worker crashed and is restarting. 'stopped': the worker crashed too often or could not start. */
   readonly engine: 'starting' | 'ready' | 'lost' | 'stopped';
   /** Reason that the engine is lost or stopped. */
@@ -52,6 +54,7 @@ export const useRunState = create<RunState>()(() => ({
   live: true,
   notices: [],
   opening: null,
+  pendingOpens: 0,
   engine: 'starting',
   why: '',
 }));

@@ -8,6 +8,7 @@ import type { ExplorationReport, ExploredPath } from '../job/explore-types.ts';
 import { requestOrShowError, startPlayback } from '../../../ui/state/actions.ts';
 import { openDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
+import { scopeToRun } from '../../../ui/state/run-scope.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { LatestJobController, type TaskSignals } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
@@ -63,6 +64,12 @@ export const setExplorationCondition = (condition: string): void =>
 
 const slot = new LatestJobController();
 
+function discardExploration(): void {
+  slot.cancel();
+  useExploration.setState(IDLE);
+}
+scopeToRun(discardExploration);
+
 /** Pauses the run and explores from the displayed state. `limits` replaces the default slot and state bounds. */
 export function startExploring(limits: Pick<ExplorationOptions, 'slots' | 'states'> = {}): Promise<void> {
   useExploration.setState(({ options: { faults, condition } }) => ({ ...IDLE, stage: 'going', options: { ...limits, faults, condition } }));
@@ -105,10 +112,7 @@ export function stopExploring(): void {
   if (useExploration.getState().stage === 'exploring') {
     useExploration.setState({ stopping: true });
     slot.stop();
-  } else {
-    slot.cancel();
-    useExploration.setState(IDLE);
-  }
+  } else discardExploration();
 }
 
 const showPartialResult = (frame: ExplorationReport): void => useExploration.setState({ stage: 'exploring', frame });

@@ -10,6 +10,7 @@ import type {
 } from '../job/search-types.ts';
 import { openDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { downloadText, openScenarioAtTime, openTraceFile, type OpenRunResult } from '../../../ui/state/run-files.ts';
+import { scopeToRun } from '../../../ui/state/run-scope.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
@@ -80,6 +81,11 @@ useRunState.subscribe((now, before) => followRun(now.frame?.config.protocol, bef
 
 const slot = new LatestJobController();
 
+const runScope = scopeToRun(() => {
+  slot.cancel();
+  useRandomSearch.setState(IDLE);
+});
+
 /** Starts a search with the current request and cancels any search in progress. */
 export function startRandomSearch(): void {
   const { request } = useRandomSearch.getState();
@@ -122,8 +128,10 @@ function notifyIfDrawerClosed({ found, small }: RandomSearchResult): void {
 const LEAD_IN_SECONDS = 3;
 const MICROS_PER_SECOND = 1_000_000;
 
-/** Opens the counterexample and plays it from shortly before the violation, or from the start. */
-export async function playCounterexample(from: 'before' | 'start'): Promise<OpenRunResult> {
+/** Opens the counterexample and plays it from shortly before the violation, or from the start. The search result stays visible. */
+export const playCounterexample = (from: 'before' | 'start'): Promise<OpenRunResult> => runScope.keepDuring(() => openCounterexample(from));
+
+async function openCounterexample(from: 'before' | 'start'): Promise<OpenRunResult> {
   const play = useRandomSearch.getState().result?.play ?? null;
   if (play === null) return { ok: false, error: 'No failure was found.' };
   if (play.scenario === null) return openTraceFile({ name: play.title, text: play.trace ?? '' });

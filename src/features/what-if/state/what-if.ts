@@ -10,6 +10,7 @@ import { errorMessageOf } from '../../../ui/state/actions.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { downloadText, openTraceFile } from '../../../ui/state/run-files.ts';
+import { scopeToRun } from '../../../ui/state/run-scope.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { JobWorker } from '../../../runtime/jobs/run-job.ts';
@@ -77,6 +78,11 @@ export function disposeWhatIf(): void {
   worker = null;
   endDualPlayback();
 }
+
+scopeToRun(() => {
+  disposeWhatIf();
+  useWhatIf.setState(INITIAL_STATE);
+});
 
 /** Runs a task on the worker. Errors are ignored if the dialog has closed in the meantime. */
 function withWorker(task: (worker: JobWorker) => Promise<void>, onError: (message: string) => void = fail): void {

@@ -1,0 +1,37 @@
+// Discards the results and notices of a run when another run replaces it. run-files.ts ends the scope after each successful open.
+import { useRunState, type PageNotice } from './run-state.ts';
+import { useUiState } from './ui-state.ts';
+import { useUrlParams } from './url-params.ts';
+
+export interface RunScope {
+  /** Keeps the state while `open` runs. For a result that opens a run itself, such as a counterexample. */
+  readonly keepDuring: <T>(open: () => Promise<T>) => Promise<T>;
+}
+
+const resets = new Set<() => void>();
+
+/** Calls `reset` whenever another run has opened. `reset` must cancel the feature's job and clear its result. */
+export function scopeToRun(reset: () => void): RunScope {
+  resets.add(reset);
+  return {
+    keepDuring: (open) => {
+      resets.delete(reset);
+      return open().finally(() => resets.add(reset));
+    },
+  };
+}
+
+/** IDs, up to any colon, of notices that report unsaved or lost data, or whose Undo action holds the only copy of something. */
+const DATA_NOTICE_IDS =
+  /^(deleted|replaced|answers|lesson-conflict|content-storage|backup-busy|storage-(memory|no-second|both-gone|later-gone|out-of-reach|unreadable|not-rebuilt))(:|$)/;
+
+const outlivesRun = ({ id, tone }: PageNotice): boolean =>
+  DATA_NOTICE_IDS.test(id) || (tone === 'error' && (id === 'saved' || id === 'backup'));
+
+/** `oldNotices` were visible before the new run began to open. Any later notice is about the new run and stays. */
+export function endRunScope(oldNotices: readonly PageNotice[]): void {
+  useUiState.setState({ selection: null, hoverCommand: '', hoverFlight: null, logFirst: null, dialog: null });
+  useUrlParams.setState({}, true);
+  useRunState.setState(({ notices }) => ({ notices: notices.filter((n) => outlivesRun(n) || !oldNotices.includes(n)) }));
+  for (const reset of resets) reset();
+}
