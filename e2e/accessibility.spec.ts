@@ -69,7 +69,7 @@ test('the start page, a crash, and each kind of selection', async ({ lab, page }
   }
   await page.keyboard.press('1');
   await page.keyboard.press('r');
-  await page.getByRole('button', { name: 'Step through it' }).click();
+  await page.getByRole('button', { name: 'Step through the recovery' }).click();
   await expect(page.getByRole('group', { name: /^Recovery, step by step/ })).toBeFocused();
   await expectNoViolations(lab, '[data-part="inspector"]');
   await page.keyboard.press('?');

@@ -10,7 +10,7 @@ test('an action in the past forks the run, and branches can be revisited, rename
   await page.evaluate((event) => window.synod.seek(event), early.event);
   await lab.waitForFrame();
   await page.keyboard.press('x');
-  await expect(lab.notice('A new branch begins here')).toBeVisible();
+  await expect(lab.notice('New branch created')).toBeVisible();
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
   const branches = page.getByRole('list', { name: 'Branches' });
   await expect(branches.getByRole('listitem')).toHaveCount(1);
@@ -18,39 +18,39 @@ test('an action in the past forks the run, and branches can be revisited, rename
   const other = await lab.digest();
 
   await test.step('return to the original branch, which is unchanged', async () => {
-    await branches.getByRole('button', { name: /^Return to the branch/ }).click();
+    await branches.getByRole('button', { name: /^Switch to the branch/ }).click();
     await expect.poll(async () => (await lab.digest()).event).toBe(old.event);
     expect((await lab.digest()).digest).toBe(old.digest);
     await expect(lab.card(1)).toHaveAttribute('data-status', 'up');
   });
 
   await test.step('rename the other branch', async () => {
-    await branches.getByRole('button', { name: /^More about/ }).click();
+    await branches.getByRole('button', { name: /^Actions for/ }).click();
     await page.getByRole('menuitem', { name: 'Rename' }).click();
     const field = page.getByRole('textbox', { name: /^New name of the branch/ });
     await field.fill('without n1');
     await field.press('Enter');
-    await expect(branches.getByRole('button', { name: 'Return to the branch “without n1”' })).toBeVisible();
+    await expect(branches.getByRole('button', { name: 'Switch to the branch “without n1”' })).toBeVisible();
   });
 
   await test.step('switch to the renamed branch and back', async () => {
-    await branches.getByRole('button', { name: 'Return to the branch “without n1”' }).click();
+    await branches.getByRole('button', { name: 'Switch to the branch “without n1”' }).click();
     await expect.poll(async () => (await lab.digest()).event).toBe(other.event);
     expect((await lab.digest()).digest).toBe(other.digest);
-    await branches.getByRole('button', { name: /^Return to the branch/ }).click();
+    await branches.getByRole('button', { name: /^Switch to the branch/ }).click();
     await expect.poll(async () => (await lab.digest()).event).toBe(old.event);
   });
 
   await test.step('remove the renamed branch', async () => {
-    await branches.getByRole('button', { name: 'More about “without n1”' }).click();
+    await branches.getByRole('button', { name: 'Actions for “without n1”' }).click();
     await page.getByRole('menuitem', { name: /^Remove/ }).click();
     await expect(branches).toHaveCount(0);
     expect((await lab.digest()).digest).toBe(old.digest);
   });
 
   await test.step('restore the removed branch', async () => {
-    await lab.notice('“without n1” was removed').getByRole('button', { name: 'Have it back' }).click();
-    await branches.getByRole('button', { name: 'Return to the branch “without n1”' }).click();
+    await lab.notice('“without n1” was removed').getByRole('button', { name: 'Restore' }).click();
+    await branches.getByRole('button', { name: 'Switch to the branch “without n1”' }).click();
     await expect.poll(async () => (await lab.digest()).digest).toBe(other.digest);
   });
 });
@@ -136,6 +136,6 @@ test('the branch tree supports selecting, renaming and removing a subtree by key
   await page.keyboard.press('Delete');
   await expect(dialog.getByRole('treeitem')).toHaveCount(1);
   await page.keyboard.press('Escape');
-  await lab.notice('“Without its leader” was removed').getByRole('button', { name: 'Have it back' }).click();
+  await lab.notice('“Without its leader” was removed').getByRole('button', { name: 'Restore' }).click();
   await expect.poll(async () => (await lab.run()).branches.length).toBe(3);
 });

@@ -41,7 +41,7 @@ async function prepareTeacherRun(lab: LabPage): Promise<string> {
   await bookmark.getByRole('button', { name: 'Done' }).click();
   await expect.poll(async () => (await lab.run()).bookmarks.map((b) => b.text)).toEqual([QUESTION]);
   await page.keyboard.press('Shift+L');
-  await expect(lab.notice('The link is copied')).toBeVisible();
+  await expect(lab.notice('Link copied')).toBeVisible();
   return page.evaluate(() => navigator.clipboard.readText());
 }
 

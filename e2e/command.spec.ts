@@ -37,7 +37,7 @@ test('get, delete and compare-and-set also go through the log', async ({ lab, pa
   await drawer.getByRole('textbox', { name: 'Key' }).fill('mine');
   await send('put', 'mine=5');
   await send('get', '5');
-  await send('compare, set', 'mine');
+  await send('compare-and-set', 'mine');
   await send('delete', 'mine');
 });
 
@@ -47,6 +47,6 @@ test('an invalid command shows an error next to its field and is not sent', asyn
   const drawer = await lab.openDrawer('Clients');
   await drawer.getByRole('textbox', { name: 'Key' }).fill('two words');
   await drawer.getByRole('button', { name: 'Send' }).click();
-  await expect(drawer.getByRole('alert')).toContainText('Found a space; expected a key without spaces.');
+  await expect(drawer.getByRole('alert')).toContainText('Enter a key without spaces.');
   expect((await lab.digest()).event).toBe(event);
 });

@@ -8,7 +8,7 @@ test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
 async function copyLink(lab: LabPage, button: Locator): Promise<string> {
   await button.click();
-  await expect(findPageText(lab.page, 'The link is copied', { exact: true })).toBeVisible();
+  await expect(findPageText(lab.page, 'Link copied', { exact: true })).toBeVisible();
   return lab.page.evaluate(() => navigator.clipboard.readText());
 }
 
@@ -58,10 +58,10 @@ test('the shortcut opens the protocol cost comparison, which has a tab for terms
 test('a running cluster can be placed in regions with a custom round-trip time', async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   const drawer = await lab.openDrawer('Network');
-  await drawer.getByRole('combobox', { name: 'Where the cluster is' }).click();
+  await drawer.getByRole('combobox', { name: 'Deployment' }).click();
   await page.getByRole('option', { name: 'US and Europe' }).click();
   await expect(page.locator('[data-tag-of="2"]')).toContainText('East US');
-  await drawer.getByText('As a table, with round trips').click();
+  await drawer.getByText('Table of regions and round-trip times').click();
   const trip = drawer.getByRole('textbox', { name: 'West US – East US' });
   await trip.fill('far');
   await trip.press('Enter');
@@ -69,7 +69,7 @@ test('a running cluster can be placed in regions with a custom round-trip time',
   await trip.fill('400');
   await trip.press('Enter');
   await expect.poll(async () => (await lab.frame()).config.roundTrips).toBe('west-us:east-us:400ms');
-  await drawer.getByRole('button', { name: 'Make the time-outs longer' }).click();
+  await drawer.getByRole('button', { name: 'Increase the timeouts' }).click();
   await expect.poll(async () => (await lab.frame()).config.resendMicros).toBeGreaterThan(400_000);
   await drawer.getByRole('button', { name: 'Where should the leader be?' }).click();
   await expect(page.getByRole('dialog').getByRole('status')).toContainText('in the central region, West Europe,');

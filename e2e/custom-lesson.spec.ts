@@ -74,7 +74,7 @@ test('a lesson is written in the editor, saved, opened by link and by drop, and 
   await test.step('a link contains the entire lesson', async () => {
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     await drawer.getByRole('button', { name: 'Copy a link' }).click();
-    await expect(lab.notice('The link is copied')).toBeVisible();
+    await expect(lab.notice('Link copied')).toBeVisible();
     const link = await page.evaluate(() => navigator.clipboard.readText());
     expect(link).toContain('#lesson-text=');
     await page.goto('about:blank');

@@ -7,21 +7,21 @@ test('a disk is filled, freed and stalled, and its node crashes at a write', asy
   const user = new KeyboardPageDriver(lab);
   await lab.openWorld(HEALTHY_SCENARIO);
   const drawer = await user.drawerFromMenu('Faults', 'Disk faults');
-  const faults = drawer.getByRole('list', { name: 'Faults of the disk of n2' });
-  await user.choose(drawer.getByRole('radiogroup', { name: 'Whose disk' }), 'n2');
+  const faults = drawer.getByRole('list', { name: 'Disk faults for n2' });
+  await user.choose(drawer.getByRole('radiogroup', { name: 'Node', exact: true }), 'n2');
 
   await test.step('a full disk stops the node at its next write, and freeing it brings the node back', async () => {
-    await user.press(faults.getByRole('button', { name: 'Fill it' }));
+    await user.press(faults.getByRole('button', { name: 'Fill disk' }));
     await user.runUntil('disk-full n2');
     await expect(lab.card(2)).toHaveAccessibleName(/its disk is full/);
-    await user.press(faults.getByRole('button', { name: 'Free it' }));
+    await user.press(faults.getByRole('button', { name: 'Free disk space' }));
     await expect(lab.card(2)).toHaveAttribute('data-status', 'up');
     await expect(lab.event(/room on n2|n2 comes? back|n2.*disk/).first()).toBeVisible();
   });
 
   await test.step('a stalled disk delays the sync', async () => {
     await user.runUntil('write n2');
-    await user.press(faults.getByRole('button', { name: 'Stall it' }));
+    await user.press(faults.getByRole('button', { name: 'Stall fsync' }));
     await expect(lab.event(/n2’s disk stalls/).first()).toBeVisible();
     await expect(lab.card(2)).toHaveAccessibleName(/written but not synced; an fsync is in progress/);
     expect((await lab.node(2)).disk.sync!.dueAt - (await lab.frame()).at).toBeGreaterThan(400_000);
@@ -53,8 +53,8 @@ test('a lost disk is detected (D8), and the node rejoins under a new identity, c
   const user = new KeyboardPageDriver(lab);
   await lab.openWorld(HEALTHY_SCENARIO.replace('cluster 3', 'cluster 5'));
   const drawer = await user.drawerFromMenu('Faults', 'Disk faults');
-  await user.choose(drawer.getByRole('radiogroup', { name: 'Whose disk' }), 'n4');
-  const faults = drawer.getByRole('list', { name: 'Faults of the disk of n4' });
+  await user.choose(drawer.getByRole('radiogroup', { name: 'Node', exact: true }), 'n4');
+  const faults = drawer.getByRole('list', { name: 'Disk faults for n4' });
   await user.press(faults.getByRole('button', { name: 'Crash', exact: true }));
   await user.press(faults.getByRole('button', { name: 'Lose disk' }));
   await expect(lab.event(/n4’s disk is wiped/).first()).toBeVisible();
@@ -66,7 +66,7 @@ test('a lost disk is detected (D8), and the node rejoins under a new identity, c
 /** Rejoins the node under a new identity from the Cluster drawer (rules D8, M5). */
 async function rejoin(user: KeyboardPageDriver, lab: LabPage, node: number): Promise<void> {
   const cluster = await user.drawer(3, 'Cluster');
-  await expect(cluster.getByText(/so it takes no part \(D8\)/)).toBeVisible();
+  await expect(cluster.getByText(/so it cannot vote \(rule D8\)/)).toBeVisible();
   await user.press(cluster.getByRole('button', { name: `Rejoin n${node} under a new identity` }));
   await expect.poll(async () => (await lab.frame()).nodes.length).toBe(6);
   await user.runUntil('member n6');
@@ -90,21 +90,21 @@ test(
     await expect(lab.event(/torn/).first()).toBeVisible();
 
     const drawer = await user.drawerFromMenu('Faults', 'Disk faults');
-    await user.choose(drawer.getByRole('radiogroup', { name: 'Whose disk' }), 'n3');
-    const faults = drawer.getByRole('list', { name: 'Faults of the disk of n3' });
+    await user.choose(drawer.getByRole('radiogroup', { name: 'Node', exact: true }), 'n3');
+    const faults = drawer.getByRole('list', { name: 'Disk faults for n3' });
     await user.press(faults.getByRole('button', { name: 'Crash', exact: true }));
-    await user.select(faults.getByRole('combobox', { name: 'Which record' }), /^3: /);
-    await user.press(faults.getByRole('button', { name: 'Damage it' }));
+    await user.select(faults.getByRole('combobox', { name: 'Record to corrupt' }), /^3: /);
+    await user.press(faults.getByRole('button', { name: 'Corrupt record' }));
     await user.press(faults.getByRole('button', { name: 'Restart' }));
     await expect(lab.card(3)).toHaveAccessibleName(/record 3 of its log is damaged/);
 
     await user.closeDrawer();
     await user.world('Disk: battery-backed cache');
     const disks = await user.drawerFromMenu('Faults', 'Disk faults');
-    await user.choose(disks.getByRole('radiogroup', { name: 'Whose disk' }), 'n2');
+    await user.choose(disks.getByRole('radiogroup', { name: 'Node', exact: true }), 'n2');
     await user.press(disks.getByRole('button', { name: 'Fail battery' }));
     await expect(lab.card(2)).toHaveAccessibleName(/write cache battery has failed/);
-    await user.press(disks.getByRole('list', { name: 'Faults of the disk of n2' }).getByRole('button', { name: 'Crash', exact: true }));
+    await user.press(disks.getByRole('list', { name: 'Disk faults for n2' }).getByRole('button', { name: 'Crash', exact: true }));
     await expect(findPageText(page, /^I[49] does not hold at event/)).toBeVisible();
   },
 );
@@ -123,12 +123,12 @@ test('devices and sync policies: unsafe settings are flagged, and the cost of a 
   }
   await user.choose(drawer.getByRole('radiogroup', { name: 'Device' }), /^Spinning/);
   await expect.poll(async () => (await lab.frame()).config).toMatchObject({ syncMicros: 8000, battery: false });
-  await user.slide(drawer.getByRole('slider', { name: 'Sync latency, all nodes' }), 'PageUp', 10);
-  await user.select(drawer.getByRole('combobox', { name: 'Sync policy' }), /^Background/);
-  await expect(drawer.getByRole('note')).toContainText('this is not Paxos');
+  await user.slide(drawer.getByRole('slider', { name: 'fsync latency, all nodes' }), 'PageUp', 10);
+  await user.select(drawer.getByRole('combobox', { name: 'fsync policy' }), /^Background/);
+  await expect(drawer.getByRole('note')).toContainText('This is not Paxos');
   await expect(findPageText(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
   const numbers = await user.drawer(8, 'Metrics');
-  await expect(numbers.getByText('All nodes: commands acknowledged, and gone')).toBeVisible();
+  await expect(numbers.getByText('If all crash: acknowledged commands lost')).toBeVisible();
   await expect(async () => {
     await lab.until(`acknowledged ${(await lab.frame()).counters.acknowledged + 1}`);
     expect((await lab.frame()).crashCost!.acknowledged).toBeGreaterThan(0);

@@ -36,13 +36,13 @@ test('Disks: raising the sync latency slows commits in the running world', async
 test("Disks: one node's latency can be changed by keyboard and reset", async ({ lab }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   const drawer = await lab.openDrawer('Disks');
-  await drawer.getByRole('radio', { name: 'Each node its own' }).click();
+  await drawer.getByRole('radio', { name: 'Each node' }).click();
   const slider = drawer.getByRole('slider', { name: 'n2', exact: true });
   await slider.focus();
   for (let n = 0; n < 10; n++) await slider.press('PageUp');
   await expect.poll(async () => (await lab.node(2)).disk.syncMicros).toBeGreaterThan(2_000);
   expect((await lab.node(3)).disk.syncMicros).toBe(1_000);
-  await drawer.getByRole('radio', { name: 'All alike' }).click();
+  await drawer.getByRole('radio', { name: 'All nodes' }).click();
   await expect.poll(async () => (await lab.node(2)).disk.syncMicros).toBe(1_000);
 });
 
@@ -50,7 +50,7 @@ test('Network faults: the leader can be partitioned off and the partition healed
   await lab.openWorld(HEALTHY_SCENARIO);
   const drawer = await lab.openDrawer('Network faults');
   await drawer.getByRole('button', { name: 'Leader alone' }).click();
-  await drawer.getByRole('button', { name: 'Cut between the sides' }).click();
+  await drawer.getByRole('button', { name: 'Partition the network' }).click();
   await expect.poll(async () => (await lab.frame()).cuts.length).toBe(4);
   await expect(page.locator('.stage-links [data-cut="both"]')).toHaveCount(2);
   await lab.until('leader n2 or leader n3');
@@ -76,9 +76,9 @@ test('Cluster: changing to seven nodes offers a new world', async ({ lab, page }
   const nodes = drawer.getByRole('slider', { name: 'Nodes' });
   await nodes.focus();
   for (let n = 0; n < 4; n++) await nodes.press('ArrowRight');
-  const offer = drawer.getByRole('region', { name: 'A new world', exact: true });
+  const offer = drawer.getByRole('region', { name: 'New run', exact: true });
   await expect(offer).toContainText('7');
-  await offer.getByRole('button', { name: 'Begin the new world' }).click();
+  await offer.getByRole('button', { name: 'Start the new run' }).click();
   await expect.poll(async () => (await lab.frame()).nodes.length).toBe(7);
   await expect(page.locator('[data-card]')).toHaveCount(7);
 });
@@ -87,8 +87,8 @@ test('Break a rule: disabling a rule needs confirmation and shows a warning', as
   await lab.openWorld(HEALTHY_SCENARIO);
   const drawer = await lab.openDrawer('Break a rule');
   await drawer.getByRole('switch', { name: 'Own value' }).click();
-  await drawer.getByRole('button', { name: 'Begin the broken world' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Begin it' }).click();
+  await drawer.getByRole('button', { name: 'Start the unsafe run' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Start anyway' }).click();
   await expect(findPageText(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
 });
 

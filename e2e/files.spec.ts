@@ -41,14 +41,14 @@ test('a run with a crash and a branch has the same digests after saving and reop
   await expect(lab.notice(/was only partly opened/)).toHaveCount(0);
   await page
     .getByRole('list', { name: 'Branches' })
-    .getByRole('button', { name: /^Return to the branch/ })
+    .getByRole('button', { name: /^Switch to the branch/ })
     .click();
   await expect.poll(async () => (await lab.digest()).event).toBe(first.event);
   expect((await lab.digest()).digest).toBe(first.digest);
   // Saving the reopened run must produce an identical file.
   await page
     .getByRole('list', { name: 'Branches' })
-    .getByRole('button', { name: /^Return to the branch/ })
+    .getByRole('button', { name: /^Switch to the branch/ })
     .click();
   await expect.poll(async () => (await lab.digest()).event).toBe(second.event);
   expect((await save(lab)).text).toBe(file.text);

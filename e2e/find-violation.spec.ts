@@ -91,7 +91,7 @@ test('with all rules on, the search reports no violation; it can be stopped, and
   });
   const last = drawer.getByRole('textbox', { name: 'Last seed' });
   await last.fill('0');
-  await expect(drawer.getByText(/^Found “0”; expected a whole number/)).toBeVisible();
+  await expect(drawer.getByText(/^“0” is not valid\. Enter a whole number/)).toBeVisible();
   await expect(begin).toBeDisabled();
   await last.fill('5');
   await begin.click();

@@ -49,7 +49,7 @@ async function createAssignment(lab: LabPage): Promise<SharedAssignment> {
   const text = await textOf(await clickAndDownload(page, dialog.getByRole('button', { name: 'Save as a file' })));
   await dialog.getByRole('button', { name: 'Copy a link' }).click();
   // The dialog covers the "link is copied" notice, so check the ARIA live region instead.
-  await expect(page.getByRole('log')).toContainText('The link is copied');
+  await expect(page.getByRole('log')).toContainText('Link copied');
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await page.keyboard.press('Escape');
   return { text, link };

@@ -66,7 +66,7 @@ test('by keyboard: send a command, drop a message, crash the leader, step back, 
     }
     await keyboard.press('2');
     await keyboard.press('i');
-    await expect(lab.notice('A new branch begins here')).toBeVisible();
+    await expect(lab.notice('New branch created')).toBeVisible();
     await keyboard.press('Control+z');
     await expect.poll(async () => (await lab.run()).branches.find((b) => b.current)!.tipEvent).toBe(tip.event);
     await keyboard.press('End');

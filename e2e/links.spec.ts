@@ -10,7 +10,7 @@ test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 /** Clicks the copy button and returns the URL from the clipboard. */
 async function copyLink(lab: LabPage): Promise<string> {
   await lab.choose('Share', 'Copy a link to this run');
-  await expect(lab.notice('The link is copied')).toBeVisible();
+  await expect(lab.notice('Link copied')).toBeVisible();
   return lab.page.evaluate(() => navigator.clipboard.readText());
 }
 
@@ -60,7 +60,7 @@ test('in another profile, a link opens the same run and branches at the same eve
     await expect.poll(async () => (await recipient.digest()).digest).toBe(forkTip.digest);
     await recipient.page
       .getByRole('list', { name: 'Branches' })
-      .getByRole('button', { name: /^Return to the branch/ })
+      .getByRole('button', { name: /^Switch to the branch/ })
       .click();
     await expect.poll(async () => (await recipient.digest()).event).toBe(tip.event);
     expect((await recipient.digest()).digest).toBe(tip.digest);
@@ -114,7 +114,7 @@ test('a decompression bomb, a truncated link and other bad pastes are rejected, 
   await expect.poll(() => new URL(page.url()).hash).toMatch(/^#world=a-calm-cluster/);
 
   await paste(page, 'http://x/#world=a&event=12');
-  await expect(lab.notice('Nothing was opened').locator('p')).toHaveText(/does not carry the run/);
+  await expect(lab.notice('Nothing was opened').locator('p')).toHaveText(/does not contain the run/);
   await lab
     .notice('Nothing was opened')
     .getByRole('button', { name: /^Dismiss/ })
@@ -140,8 +140,8 @@ test('a run too large for a link shows its size and offers a file instead', asyn
     }
   });
   await page.keyboard.press('Shift+L');
-  const notice = lab.notice('The run does not fit into a link');
-  await expect(notice.locator('p')).toHaveText(/would have [\d,]{5,6} characters; more than 8,000 do not pass everywhere/);
+  const notice = lab.notice('The run is too large for a link');
+  await expect(notice.locator('p')).toHaveText(/would have [\d,]{5,6} characters, and the limit is 8,000/);
   const downloading = page.waitForEvent('download');
   await notice.getByRole('button', { name: 'Save the run as a file' }).click();
   expect((await downloading).suggestedFilename()).toBe('a-calm-cluster.synod.json');

@@ -21,7 +21,7 @@ test('a custom sweep gives the same figures as Node, and a row opens its run', a
   const dialog = await openMeasure(lab);
   const user = new KeyboardPageDriver(lab);
   const base = (await lab.frame()).config;
-  await user.select(dialog.getByRole('combobox', { name: 'Setting to vary' }), /^Sync latency/);
+  await user.select(dialog.getByRole('combobox', { name: 'Setting to vary' }), /^fsync latency/);
   const values = dialog.getByRole('textbox', { name: 'Values, ms' });
   await user.tabTo(values);
   await values.fill('1, forty');
@@ -47,7 +47,7 @@ test('a custom sweep gives the same figures as Node, and a row opens its run', a
   );
   await user.press(dialog.getByRole('button', { name: 'Open the run with 40 ms' }));
   await expect(dialog).toHaveCount(0);
-  await expect.poll(async () => (await lab.run()).title).toBe('Sync latency, all nodes 40 ms');
+  await expect.poll(async () => (await lab.run()).title).toBe('fsync latency, all nodes 40 ms');
   const frame = await lab.frame();
   expect(frame.config).toEqual({ ...base, syncMicros: 40_000 });
   expect(await page.evaluate(() => window.synod.time())).toBeGreaterThanOrEqual(2_000_000);
@@ -93,10 +93,10 @@ test('arrow keys move through the time charts bin by bin, and the data is availa
   await lab.until('acknowledged 40');
   const user = new KeyboardPageDriver(lab);
   const numbers = await user.drawer(8, 'Metrics');
-  const charts = numbers.getByRole('slider', { name: /^Moment shown/ });
+  const charts = numbers.getByRole('slider', { name: /^Time shown/ });
   const { at } = await lab.frame();
   await user.tabTo(charts);
-  await expect(charts).toHaveAttribute('aria-valuetext', /Answers per second \d.*Latency .*Messages per command/);
+  await expect(charts).toHaveAttribute('aria-valuetext', /Throughput \(per second\) \d.*Latency .*Messages per command/);
   await lab.page.keyboard.press('ArrowLeft');
   await lab.waitForFrame();
   await expect.poll(async () => (await lab.frame()).at).toBeLessThan(at);

@@ -16,7 +16,7 @@ test('a learner joins, becomes a member through the α-window, and the leader is
 
   await test.step('the node is selected, and the new configuration takes effect α slots later', async () => {
     await user.press(drawer.getByRole('checkbox', { name: /^n4/ }), 'Space');
-    await expect(drawer.getByText('The leader is asked for n1 n2 n3 n4, in place of n1 n2 n3.')).toBeVisible();
+    await expect(drawer.getByText('The members will change from n1 n2 n3 to n1 n2 n3 n4.')).toBeVisible();
     await user.press(drawer.getByRole('button', { name: 'Change members' }));
     await user.runUntil('configuration');
     await expect(lab.event(/The membership change in slot \d+ takes effect at slot \d+/).first()).toBeVisible();
@@ -27,7 +27,7 @@ test('a learner joins, becomes a member through the α-window, and the leader is
   });
 
   await test.step('the leader is removed, hands over, and another node leads', async () => {
-    await user.choose(drawer.getByRole('radiogroup', { name: 'How the change is made' }), 'Stop the world');
+    await user.choose(drawer.getByRole('radiogroup', { name: 'Reconfiguration method' }), 'Stop the world');
     await user.press(drawer.getByRole('checkbox', { name: /^n1/ }), 'Space');
     await user.press(drawer.getByRole('button', { name: 'Change members' }));
     await lab.until('sent Accept n1 -> n2');

@@ -47,12 +47,12 @@ test("if the site is taken down, the page opens with its run and offers the serv
   await lab.ready();
   await lab.waitForFrame();
   expect(await lab.digest()).toEqual(beforeReload);
-  await expect(findPageText(page, 'It answered 404.').first()).toBeVisible();
+  await expect(findPageText(page, 'The server responded with status 404.').first()).toBeVisible();
 
   // This button shows the server's response instead of the cached app, which also lets a user reach a login prompt.
   site.intercept = (_request, response) =>
     Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>The course is over.</p>'));
-  await page.getByRole('button', { name: 'See its answer' }).click();
+  await page.getByRole('button', { name: 'Show the response' }).click();
   await expect(findPageText(page, 'The course is over.')).toBeVisible();
 });
 

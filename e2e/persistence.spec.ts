@@ -72,7 +72,7 @@ test('an unexpected engine crash is detected, recovered from and reported', { ta
   await lab.until('acknowledged 5');
   const before = await lab.digest();
   await page.evaluate(() => (window as unknown as { endWorker: () => void }).endWorker());
-  await expect(lab.notice('The engine stopped and was started again from the stored run')).toBeVisible();
+  await expect(lab.notice('The engine was restarted from the stored run')).toBeVisible();
   await lab.waitForFrame();
   expect(await lab.digest()).toEqual(before);
 });
@@ -90,7 +90,7 @@ test('a second tab shows the run read-only and says that it is open elsewhere', 
   await expect(findPageText(page, 'Read-only', { exact: true })).toBeVisible();
   expect((await second.digest()).digest).toBe(before.digest);
   await page.keyboard.press('x');
-  await expect(second.notice(/not done/)).toBeVisible();
+  await expect(second.notice(/not applied/)).toBeVisible();
   expect((await second.digest()).digest).toBe(before.digest);
   // A read-only browser tab can still step backward through the run.
   await second.button('Step back').click();
@@ -136,6 +136,6 @@ test('the first action requests persistent storage, and a file is offered if Saf
     await page.evaluate((k) => window.synod.input({ kind: k, node: 2 }), kind);
   await expect(page.locator('body')).toHaveAttribute('data-asked');
   const downloading = page.waitForEvent('download');
-  await lab.notice('Save this run if you want to keep it for long').getByRole('button', { name: 'Save the run as a file' }).click();
+  await lab.notice('Save this run to keep it').getByRole('button', { name: 'Save the run as a file' }).click();
   expect((await downloading).suggestedFilename()).toBe('a-calm-cluster.synod.json');
 });

@@ -38,7 +38,7 @@ test('playback, crashes, the log, events, the inspector and drawers work by touc
   await test.step('controls open as a sheet', async () => {
     await lab.openDrawer('Cluster');
     await page.getByRole('radio', { name: 'Disks' }).tap();
-    await expect(findPageText(page, 'Sync latency').first()).toBeVisible();
+    await expect(findPageText(page, 'fsync latency').first()).toBeVisible();
     await page.getByRole('radio', { name: 'Clients' }).tap();
     await page.getByRole('button', { name: 'Send' }).tap();
     await expect.poll(async () => (await lab.frame()).clients.some((c) => c.name === 'you')).toBe(true);
@@ -59,7 +59,7 @@ test('text typed right after a shortcut reaches a field that is still loading', 
   await lab.openWorld(HEALTHY_SCENARIO);
   const { event } = await lab.digest();
   await page.keyboard.type('/promise');
-  await expect(page.getByRole('textbox', { name: 'Filter the events by text' })).toHaveValue('promise');
+  await expect(page.getByRole('textbox', { name: 'Filter events by text' })).toHaveValue('promise');
   expect((await lab.digest()).event).toBe(event);
 });
 
@@ -101,7 +101,7 @@ test('on every phone and tablet size, nothing overlaps, overflows or is too smal
   await lab.waitForFrame();
   await expectGoodLayout('the past', ['390x844', '375x667']);
   await page.keyboard.press('x');
-  await expect(lab.notice('A new branch begins here')).toBeVisible();
+  await expect(lab.notice('New branch created')).toBeVisible();
   await expectGoodLayout('a notice', SMALLEST);
   await page.getByRole('tab', { name: 'Events' }).tap();
   await page.getByRole('button', { name: /Topics/ }).tap();
@@ -147,7 +147,7 @@ test('a notice is dismissed automatically', async ({ lab, page }) => {
   await page.evaluate(() => window.synod.seek(window.synod.frame()!.event - 1));
   await lab.waitForFrame();
   await page.keyboard.press('x');
-  const notice = lab.notice('A new branch begins here');
+  const notice = lab.notice('New branch created');
   await expect(notice).toBeVisible();
   await expect.poll(() => page.clock.fastForward(10_000).then(() => notice.count())).toBe(0);
 });

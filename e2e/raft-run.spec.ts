@@ -6,7 +6,7 @@ test('a Raft cluster starts, loses its leader, and is unchanged after a reload',
   const cluster = await lab.openDrawer('Cluster');
   await cluster.getByRole('radio', { name: 'Raft' }).click();
   await expect(cluster.getByRole('radiogroup', { name: 'Election' })).toHaveCount(0);
-  await lab.waitForPlayAfter(() => page.getByRole('button', { name: 'Begin the new world' }).click());
+  await lab.waitForPlayAfter(() => page.getByRole('button', { name: 'Start the new run' }).click());
   await expect.poll(async () => (await lab.frame()).config.protocol).toBe('raft');
   await lab.pause();
   await lab.until('committed 4');

@@ -20,14 +20,14 @@ test('reads in each mode are answered and labeled, and the history is linearizab
   const latest = clients.getByRole('list', { name: 'Your latest commands' }).getByRole('listitem').first();
   for (const [mode, label] of [
     [/^Through the log/, null],
-    [/^Leader, asking a quorum/, 'Leader, asking a quorum'],
-    [/^Leader’s lease/, 'Leader’s lease'],
-    [/^Follower’s lease/, 'Follower’s lease'],
-    [/^At once, perhaps stale/, 'At once, perhaps stale'],
+    [/^Leader with quorum check/, 'Leader with quorum check'],
+    [/^Leader lease/, 'Leader lease'],
+    [/^Follower lease/, 'Follower lease'],
+    [/^Stale read/, 'Stale read'],
   ] as const)
     await test.step(String(mode), async () => {
-      await user.select(clients.getByRole('combobox', { name: 'How it is read' }), mode);
-      if (label === 'Follower’s lease') await user.select(clients.getByRole('combobox', { name: 'To which node' }), 'to n2');
+      await user.select(clients.getByRole('combobox', { name: 'Read mode', exact: true }), mode);
+      if (label === 'Follower lease') await user.select(clients.getByRole('combobox', { name: 'Target node' }), 'to n2');
       await user.press(clients.getByRole('button', { name: 'Send' }));
       await lab.until('answer you');
       await expect(latest).toHaveAttribute('data-state', 'answered');
@@ -39,10 +39,10 @@ test('reads in each mode are answered and labeled, and the history is linearizab
   await expect(numbers.getByRole('table', { name: 'Reads by mode' })).toBeVisible();
 
   const checks = await user.drawer(7, 'Invariants');
-  await user.press(checks.getByRole('button', { name: 'Check the whole history' }));
+  await user.press(checks.getByRole('button', { name: 'Check linearizability' }));
   await expect(checks.getByText('Linearizable', { exact: true })).toBeVisible();
   await expect(checks.getByText(/\d+ operations on \d+ keys, up to event/)).toBeVisible();
-  await expect(checks.getByText(/answered stale and not judged/)).toBeVisible();
+  await expect(checks.getByText(/skipped, because stale reads/)).toBeVisible();
 });
 
 test(
@@ -69,17 +69,17 @@ test(
 
     await test.step('three operations, one with an unknown outcome, have no linearization', async () => {
       const checks = await user.drawer(7, 'Invariants');
-      await user.press(checks.getByRole('button', { name: 'Check the whole history' }));
+      await user.press(checks.getByRole('button', { name: 'Check linearizability' }));
       await expect(checks.getByText('Not linearizable', { exact: true })).toBeVisible();
-      const lanes = checks.getByRole('img', { name: 'The operations on x, on one line of time' });
+      const lanes = checks.getByRole('img', { name: 'Timeline of the operations on x' });
       await expect(lanes.locator('.window-lane')).toHaveCount(3);
       await expect(lanes).toContainText('x=2 → unknown');
       await expect(lanes.locator('.window-bar[data-open]')).toHaveCount(1);
       await expect(lanes.locator('[data-wrong]')).toContainText('x? → 1');
       await expect(checks.locator('.window-line[data-kind="crash"]')).toHaveCount(1);
-      await expect(checks.getByText('This answer fits no order.')).toBeVisible();
+      await expect(checks.getByText('No order of the operations explains this reply.')).toBeVisible();
       await expect(page.getByRole('img', { name: 'Not linearizable here' })).toBeVisible();
-      await user.press(checks.getByRole('button', { name: 'Show it on the time track' }));
+      await user.press(checks.getByRole('button', { name: 'Show on the timeline' }));
       await expect(page.locator('.timeline[data-zoomed]')).toBeVisible();
     });
   },

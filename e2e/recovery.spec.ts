@@ -11,7 +11,7 @@ test('by keyboard: a node restarts from a checkpoint, and its recovery is steppe
   await keyboard.press('r');
   await expect(lab.card(2)).toHaveAttribute('data-status', 'up');
   const inspector = page.locator('[data-part="inspector"]');
-  await inspector.getByRole('button', { name: 'Step through it' }).focus();
+  await inspector.getByRole('button', { name: 'Step through the recovery' }).focus();
   await keyboard.press('Enter');
   await expect(inspector.getByRole('heading', { name: 'Recovery of n2' })).toBeVisible();
   const list = inspector.getByRole('group', { name: /^Recovery, step by step/ });
@@ -40,11 +40,11 @@ test('opened from the restart event, recovery first truncates a torn tail', asyn
   await page.keyboard.press('r');
   await expect(lab.card(3)).toHaveAttribute('data-status', 'up');
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'how n3 came back' }).first().click();
+  await page.getByRole('button', { name: 'how n3 recovered' }).first().click();
   const list = page.getByRole('group', { name: /^Recovery, step by step/ });
-  await expect(list.getByRole('listitem').first()).toContainText(/^cut offRecord \d+ \(a vote for .* fails its checksum/);
+  await expect(list.getByRole('listitem').first()).toContainText(/^truncatedRecord \d+ \(a vote for .* fails its checksum/);
   await page.getByRole('button', { name: 'Next step' }).click();
   await expect(list.locator('[aria-current="step"]')).toContainText('this is n3’s own disk');
-  await page.getByRole('button', { name: 'n3 in detail' }).click();
+  await page.getByRole('button', { name: 'Inspect n3' }).click();
   await expect(page.getByRole('heading', { name: 'Node n3' })).toBeVisible();
 });

@@ -107,7 +107,7 @@ test('focus is not lost after closing a menu, dropping a message or leaving the 
     await page.keyboard.press('.');
     const message = page.getByRole('region', { name: 'Message', exact: true });
     await user.press(message.getByRole('button', { name: 'Drop' }));
-    await expect(message.getByRole('group', { name: 'Acts on this message' })).toBeFocused();
+    await expect(message.getByRole('group', { name: 'Actions on this message' })).toBeFocused();
   });
   await test.step('Tab leaves the log during playback, and focus does not jump back', async () => {
     await page.keyboard.press('Space');

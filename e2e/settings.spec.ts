@@ -5,10 +5,10 @@ import { HEALTHY_SCENARIO, expect, test, findPageText, type LabPage } from './la
 /** Starts a new simulation with the settings that were edited but not yet applied. */
 async function startNewWorld(user: KeyboardPageDriver, lab: LabPage): Promise<void> {
   const offer = lab.page.getByRole('region', {
-    name: 'A new world',
+    name: 'New run',
     exact: true,
   });
-  await user.press(offer.getByRole('button', { name: /^Begin the/ }));
+  await user.press(offer.getByRole('button', { name: /^Start the/ }));
 }
 
 /** Counts the Phase 1 messages sent until the next command is acknowledged. */
@@ -49,7 +49,7 @@ test('batching, checkpoint and processor settings can be changed during a run', 
 
   await test.step('batches: several commands in one slot', async () => {
     const batching = await user.expand(cluster, 'Batching');
-    await user.slide(batching.getByRole('slider', { name: 'Batch, commands' }), 'End');
+    await user.slide(batching.getByRole('slider', { name: 'Batch size' }), 'End');
     await expect.poll(async () => (await lab.frame()).config.batchSize).toBeGreaterThan(8);
     const { commands = 0, phase2Rounds = 0 } = (await lab.frame()).counters;
     await lab.until(`acknowledged ${(await lab.frame()).counters.acknowledged + 40}`);
@@ -60,10 +60,10 @@ test('batching, checkpoint and processor settings can be changed during a run', 
 
   await test.step('a slow, coordinated, blocking checkpoint', async () => {
     const checkpoints = await user.expand(cluster, 'Checkpoints');
-    await user.choose(checkpoints.getByRole('radiogroup', { name: 'Whose checkpoint' }), 'Coordinated');
-    await user.choose(checkpoints.getByRole('radiogroup', { name: 'How it is taken' }), 'Blocking');
-    await user.slide(checkpoints.getByRole('slider', { name: 'Serialising 1 KiB' }), 'PageUp', 4);
-    await user.slide(checkpoints.getByRole('slider', { name: 'Checkpoint every' }), 'PageDown', 1);
+    await user.choose(checkpoints.getByRole('radiogroup', { name: 'Checkpoint coordination' }), 'Coordinated');
+    await user.choose(checkpoints.getByRole('radiogroup', { name: 'Checkpoint mode' }), 'Blocking');
+    await user.slide(checkpoints.getByRole('slider', { name: 'Serialization time per KiB' }), 'PageUp', 4);
+    await user.slide(checkpoints.getByRole('slider', { name: 'Checkpoint interval' }), 'PageDown', 1);
     await expect
       .poll(async () => (await lab.frame()).config)
       .toMatchObject({
@@ -79,11 +79,11 @@ test('batching, checkpoint and processor settings can be changed during a run', 
   });
 
   await test.step('messages waiting for the processor are counted', async () => {
-    const processor = await user.expand(cluster, 'Processor');
-    await user.slide(processor.getByRole('slider', { name: 'To handle a message' }), 'PageUp', 6);
+    const processor = await user.expand(cluster, 'CPU');
+    await user.slide(processor.getByRole('slider', { name: 'Receive time per message' }), 'PageUp', 6);
     await expect.poll(async () => (await lab.frame()).config.receiveMicros).toBeGreaterThan(300);
     const numbers = await user.drawer(8, 'Metrics');
-    await expect(numbers.getByText('Messages that wait for its processor')).toBeVisible();
+    await expect(numbers.getByText('Messages waiting for the CPU')).toBeVisible();
   });
 });
 
@@ -103,17 +103,17 @@ test('clock drift and leases apply in a new world, and disabling a rule needs co
   expect(nodes.some((n) => (n.clock ?? '') !== '')).toBe(true);
   await page.keyboard.press(String(leader!.node));
   const details = page.locator('[data-part="inspector"]');
-  await expect(details).toContainText('Its clock shows');
-  await expect(details).toContainText(/Lease as leader.*it answers reads alone \(Q3\)/);
-  await expect(page.getByRole('list', { name: 'The stage in sentences' })).toContainText('It may serve reads locally for another');
+  await expect(details).toContainText('Clock error');
+  await expect(details).toContainText(/Lease as leader.*serves reads locally \(rule Q3\)/);
+  await expect(page.getByRole('list', { name: 'Cluster description' })).toContainText('It may serve reads locally for another');
 
   await user.press(cluster.getByRole('switch', { name: 'No drift bound' }), 'Space');
   await startNewWorld(user, lab);
   const question = page.getByRole('dialog', {
-    name: 'Begin a world that is not Paxos',
+    name: 'Start a run that is not Paxos',
   });
   await expect(question).toContainText('Leases assume that clocks do not drift');
-  await user.press(question.getByRole('button', { name: 'Begin it' }));
+  await user.press(question.getByRole('button', { name: 'Start anyway' }));
   await expect(findPageText(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
   await expect.poll(async () => (await lab.run()).title).toMatch(/^Broken: no-drift-bound/);
 });
@@ -122,20 +122,20 @@ test('the network: a one-way cut, limited bandwidth, heavy-tailed delays, FIFO o
   const user = new KeyboardPageDriver(lab);
   await lab.openWorld(HEALTHY_SCENARIO);
   const network = await user.drawerFromMenu('Faults', 'Network faults');
-  const link = network.getByRole('region', { name: 'One link, one way' }).or(network);
+  const link = network.getByRole('region', { name: 'One-way link failure' }).or(network);
   await user.press(link.getByRole('button', { name: 'Cut', exact: true }).first());
   await expect(network.getByText('n1 → n2 is cut')).toBeVisible();
   expect((await lab.frame()).cuts).toEqual([[1, 2]]);
   await expect(page.locator('.stage-links [data-cut]:not([data-cut="none"])')).toHaveCount(1);
   await user.runUntil('sent PreVote n2 -> any');
   await expect(lab.event(/n2 has not heard from n1.* It asks the other nodes whether they would promise/).first()).toBeVisible();
-  await user.press(network.getByRole('button', { name: 'Mend n1 to n2' }));
+  await user.press(network.getByRole('button', { name: 'Heal n1 to n2' }));
   await expect.poll(async () => (await lab.frame()).cuts.length).toBe(0);
 
   const order = await user.expand(await user.drawer(4, 'Network'), 'Bandwidth and order');
-  await user.slide(order.getByRole('slider', { name: 'Bandwidth, KiB/s' }), 'PageUp', 2);
-  await user.choose(order.getByRole('radiogroup', { name: 'Shape of delays' }), 'Heavy');
-  await user.press(order.getByRole('switch', { name: 'In order' }), 'Space');
+  await user.slide(order.getByRole('slider', { name: 'Link bandwidth (KiB/s)' }), 'PageUp', 2);
+  await user.choose(order.getByRole('radiogroup', { name: 'Delay distribution' }), 'Heavy');
+  await user.press(order.getByRole('switch', { name: 'In-order delivery' }), 'Space');
   await expect.poll(async () => (await lab.frame()).config).toMatchObject({ delayShape: 'heavy', fifo: true });
   expect((await lab.frame()).config.bandwidthKibPerSecond).toBeGreaterThan(0);
   await user.closeDrawer();
@@ -157,8 +157,8 @@ test('clients: open load beyond disk capacity, reads, keys and timeouts, with me
   await expect(clients.getByRole('slider', { name: 'Think time' })).toBeVisible();
   await user.choose(clients.getByRole('radiogroup', { name: 'Load' }), 'Open');
   await expect(clients.getByRole('slider', { name: 'Think time' })).toHaveCount(0);
-  await user.slide(clients.getByRole('slider', { name: 'Open load, commands/s' }), 'PageUp', 8);
-  await user.slide(clients.getByRole('slider', { name: 'Client time-out' }), 'PageDown', 3);
+  await user.slide(clients.getByRole('slider', { name: 'Open load rate (commands/s)' }), 'PageUp', 8);
+  await user.slide(clients.getByRole('slider', { name: 'Client timeout' }), 'PageDown', 3);
   const workload = await user.expand(clients, 'Reads and keys');
   await user.slide(workload.getByRole('slider', { name: 'Reads' }), 'Home');
   await user.slide(workload.getByRole('slider', { name: 'Hot key' }), 'End');
@@ -169,9 +169,9 @@ test('clients: open load beyond disk capacity, reads, keys and timeouts, with me
 
   const numbers = await user.drawer(8, 'Metrics');
   const speed = numbers.getByRole('table', { name: 'Throughput and latency' });
-  await expect(speed.getByRole('row', { name: /^Answers per second/ })).toBeVisible();
+  await expect(speed.getByRole('row', { name: /^Throughput/ })).toBeVisible();
   await expect(speed.getByRole('columnheader')).toHaveText(['Measured', 'Model']);
-  await expect(numbers.getByRole('table', { name: 'Cost of a command' }).getByRole('row')).toHaveCount(5);
-  await expect(numbers.getByText('Requests that wait for a slot')).toBeVisible();
-  await expect(numbers.getByText(/By the model, one command at a time makes/)).toBeVisible();
+  await expect(numbers.getByRole('table', { name: 'Cost per command' }).getByRole('row')).toHaveCount(5);
+  await expect(numbers.getByText('Requests waiting for a slot')).toBeVisible();
+  await expect(numbers.getByText(/The model predicts .* commands per second/)).toBeVisible();
 });

@@ -47,7 +47,7 @@ test('a selected message highlights its events, and a selected event hidden by t
   await page.locator(`[data-flight="${accept.id}"] .stage-flight-hit`).click({ force: true });
   await expect(page.locator('.event-part').first()).toHaveText('sends the selected message');
   await lab.until('acknowledged 4');
-  await page.getByRole('button', { name: 'Show its end' }).click();
+  await page.getByRole('button', { name: 'Go to the outcome' }).click();
   const end = page.locator('.event[data-shown]');
   await expect(end.locator('.event-part')).toHaveText('the selected message arrives');
   await end.locator('.event-text').click();

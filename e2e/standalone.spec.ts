@@ -114,7 +114,7 @@ async function goOffline(context: BrowserContext): Promise<string[]> {
 
 /** Expects autoplay, then plays to the end at top speed and checks the digest. */
 async function playToEnd(lab: LabPage, last: TraceDigest): Promise<void> {
-  const endNotice = lab.notice('Here the recorded run ends');
+  const endNotice = lab.notice('End of the recorded run');
   // On a slow machine, a short run has already played to its end.
   await expect(lab.button('Pause').or(endNotice).first()).toBeVisible();
   await lab.page.evaluate((speed) => window.synod.speed(speed), MAX_SPEED);
@@ -266,7 +266,7 @@ it('a page without a run still works, and a page with a damaged run shows a noti
   await goOffline(context);
   await page.goto(pathToFileURL(TEMPLATE).href);
   await lab.ready();
-  await expect(lab.notice('This page stands alone')).toContainText('made without a run');
+  await expect(lab.notice('This is a standalone page')).toContainText('contains no run');
   // A parameter sweep runs as a background job in the standalone page's embedded worker.
   await page.goto(`${pathToFileURL(TEMPLATE).href}#measure=window&values=1,4&warm-up=1s&span=1s&with=nodes=3`);
   await expect(page.getByRole('dialog', { name: 'Measure' }).getByRole('status')).toHaveText('All 2 values are measured.');

@@ -16,5 +16,5 @@ test('leadership is transferred from the menu, and non-intersecting quorums are 
   const drawer = await user.drawer(3, 'Cluster');
   await drawer.getByRole('heading', { name: 'Quorums' }).click();
   await drawer.getByRole('slider', { name: 'Phase 2 quorum' }).press('ArrowRight');
-  await expect(drawer.getByRole('region', { name: 'A new world', exact: true })).toContainText(/A broken world.*do not always intersect/);
+  await expect(drawer.getByRole('region', { name: 'New run', exact: true })).toContainText(/New unsafe run.*do not always intersect/);
 });

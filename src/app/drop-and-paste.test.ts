@@ -55,7 +55,7 @@ test('recognizes a scenario autoformatted by Word or a phone', () => {
 test('rejects a URL or file name that does not contain the run, with an explanation', () => {
   expect(classifyImportedText(`${PAGE}#world=the-leader-dies&event=1204`)).toMatchObject({
     kind: 'refused',
-    why: expect.stringMatching(/does not carry the run/),
+    why: expect.stringMatching(/does not contain the run/),
   });
   expect(classifyImportedText(`${PAGE}#world=a&event=3&what-if=window%3D1`)).toMatchObject({ kind: 'refused' });
   expect(classifyImportedText('leader-dies.synod.json')).toMatchObject({ kind: 'refused', why: expect.stringMatching(/name of a file/) });

@@ -28,7 +28,7 @@ export async function importDroppedFiles(dropped: DroppedFiles): Promise<void> {
   if (isConfirmationOpen()) return;
   for (const importDrop of listFeatureHooks('importDrop')) if (await importDrop(dropped)) return;
   const [file] = dropped.files;
-  if (file === undefined) showImportError(`Nothing that can be read was brought. ${EXPECTED_INPUT_HINT}`);
+  if (file === undefined) showImportError(`The dropped or pasted item is not a file or text. ${EXPECTED_INPUT_HINT}`);
   else await openTraceFile(file);
 }
 
@@ -54,12 +54,12 @@ export function classifyImportedText(text: string): ImportedText {
   if (!/\s/.test(trimmed) && fragments.some((fragment) => fragment.has('event')))
     return {
       kind: 'refused',
-      why: `The address names a moment of a run and does not carry the run. ${EXPECTED_INPUT_HINT} “Copy a link to this run” makes such a link.`,
+      why: `This address refers to a run stored in a browser, but does not contain the run. To share a run, copy its link from the Share menu.`,
     };
   if (/\.synod(\.json)?$/.test(trimmed) && trimmed.length < 300)
     return {
       kind: 'refused',
-      why: `“${trimmed}” is the name of a file; the page cannot read it by its name. Drop the file itself, or open it. ${EXPECTED_INPUT_HINT}`,
+      why: `“${trimmed}” is only the name of a file. Drop the file itself, or open it from the File menu.`,
     };
   return { kind: 'nothing' };
 }

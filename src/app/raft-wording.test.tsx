@@ -238,7 +238,7 @@ describe('a Raft run uses no Paxos terms', () => {
 it('offers no controls that only Multi-Paxos supports', async () => {
   for (const [state, control] of [
     [{ dialog: 'until' }, 'A gap in a log'],
-    [{ drawer: 'clients' }, 'Follower’s lease'],
+    [{ drawer: 'clients' }, 'Follower lease'],
   ] as const) {
     await show({ ...state, closed: [...PANELS] });
     expect(pageTexts()).not.toContain(control);
@@ -253,8 +253,8 @@ it('lists Raft’s rules under “Break a rule”, and begins a broken Raft run'
   expect(screen.getByText(/keeps Raft safe/).textContent).toContain('is not Raft');
 
   fireEvent.click(switches.getByLabelText('Vote twice'));
-  fireEvent.click(screen.getByText('Begin the broken world'));
-  fireEvent.click(await screen.findByText('Begin it'));
+  fireEvent.click(screen.getByText('Start the unsafe run'));
+  fireEvent.click(await screen.findByText('Start anyway'));
   await screen.findByText('Broken on purpose: this is not Raft.');
   expect(currentFrame().config).toMatchObject({ protocol: 'raft', switches: ['vote-twice'] });
 });

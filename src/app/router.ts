@@ -89,13 +89,13 @@ async function openRunBySlug(slug: string): Promise<StoredRunSummary | null> {
 
 function notifyRunNotFound(slug: string): void {
   const reason = isSafari()
-    ? 'Safari deletes what a site has stored when you have not used the site for about a week.'
-    : 'It was made in another browser, or the data of this site was deleted.';
+    ? 'Safari deletes a site’s data after about a week without a visit.'
+    : 'The run was created in another browser, or this site’s data was deleted.';
   showNotice({
     id: 'address',
     tone: 'info',
-    title: `This browser does not keep the run “${slug.replaceAll('-', ' ')}”`,
-    text: `${reason} If you have the run as a file, open the file. Ready worlds and lessons can be begun again.`,
+    title: `The run “${slug.replaceAll('-', ' ')}” is not stored in this browser`,
+    text: `${reason} If you saved the run as a file, open that file. You can restart built-in scenarios and lessons at any time.`,
   });
 }
 
@@ -104,6 +104,6 @@ function notifyEventOutOfRange(requestedEvent: number, tip: number): void {
     id: 'address',
     tone: 'info',
     title: `Event ${formatInteger(requestedEvent)} has not happened yet`,
-    text: `The address names it, and this run has ${formatInteger(tip)} events so far. Shown is its end.`,
+    text: `This run has only ${formatInteger(tip)} events so far, so the page shows the latest one.`,
   });
 }

@@ -45,12 +45,12 @@ async function startEngine(lecture: string | null = null): Promise<void> {
 }
 
 function showStandaloneNotice(): void {
-  const noRunHint = trace === null ? 'It was made without a run, so that a ready world begins. ' : '';
+  const noRunHint = trace === null ? 'The page contains no run, so it starts a built-in scenario. ' : '';
   showNotice({
     id: 'alone',
     tone: 'info',
-    title: 'This page stands alone',
-    text: `${noRunHint}The whole laboratory is in this one file, and it needs no network. What you do here is gone when the page is closed: save the run to keep it.`,
+    title: 'This is a standalone page',
+    text: `${noRunHint}This file contains all of Synod and works offline. Changes are lost when you close the page, so save the run to keep them.`,
   });
 }
 
@@ -73,9 +73,9 @@ function notifyAtRecordingEnd(): void {
     showNotice({
       id: 'recorded-end',
       tone: 'info',
-      title: 'Here the recorded run ends',
-      text: 'The cluster is alive: playing on makes new events from here. Home goes back to the start.',
-      action: { label: 'Play on', run: () => void startPlayback() },
+      title: 'End of the recorded run',
+      text: 'Keep playing to simulate new events, or press Home to go back to the start.',
+      action: { label: 'Keep playing', run: () => void startPlayback() },
     });
   });
 }

@@ -130,7 +130,7 @@ export class PageDriver {
   /** Selects a node and waits for its details in the inspector. */
   async node(id: number): Promise<void> {
     await this.key(String(id));
-    await expect(this.inspector()).toContainText('What it knows');
+    await expect(this.inspector()).toContainText('Node state');
   }
 
   async tab(name: string): Promise<void> {

@@ -13,7 +13,7 @@ export const CLIENT_FIELDS = {
   openPerSecond: {
     ...countFieldSpec(1, 100_000, 20),
     option: 'rate',
-    label: 'Open load, commands/s',
+    label: 'Open load rate (commands/s)',
     does: 'The average number of commands that each client sends per second under open load.',
     live: true,
     group: 'clients',
@@ -21,7 +21,7 @@ export const CLIENT_FIELDS = {
   readMode: {
     ...enumFieldSpec(['log', 'quorum', 'leader-lease', 'follower-lease', 'stale'], 'log'),
     option: 'read-mode',
-    label: 'How reads are answered',
+    label: 'Default read mode',
     does: 'Reads go through the log, or are served by the leader after a quorum check, under a leader or follower lease, or immediately (possibly stale).',
     live: true,
     group: 'clients',
@@ -55,7 +55,7 @@ export const CLIENT_FIELDS = {
   clientTimeoutMicros: {
     ...microsFieldSpec(5_000, 60_000_000, 400_000),
     option: 'client-timeout',
-    label: 'Client time-out',
+    label: 'Client timeout',
     does: 'How long a client waits for a reply before retrying the request on another node.',
     live: true,
     group: 'clients',

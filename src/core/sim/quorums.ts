@@ -23,5 +23,5 @@ export const hasFlexibleQuorums = (c: WorldConfig): boolean =>
 export function describeUnsafeQuorums(c: WorldConfig): string | null {
   const [first, second] = [configuredQuorumSize(c, 'phase1'), configuredQuorumSize(c, 'phase2')];
   if (first + second > c.nodes) return null;
-  return `Quorums of ${first} (Phase 1) and ${second} (Phase 2) among ${c.nodes} nodes do not always intersect: a new leader can miss what is chosen.`;
+  return `Quorums of ${first} (Phase 1) and ${second} (Phase 2) among ${c.nodes} nodes do not always intersect, so a new leader can miss a chosen value.`;
 }

@@ -9,7 +9,7 @@ const MAX_REGIONS = 32;
 // Custom regions need the `site-` prefix, so that a misspelled cloud region is rejected.
 const isRegion = (name: string): boolean => isCloudRegion(name) || /^site-[a-z0-9]{1,9}$/.test(name);
 const isRegionList = (text: string): boolean => text.split(',').every((name, i) => i < MAX_REGIONS && isRegion(name));
-const REGION_LIST = `up to ${MAX_REGIONS} regions with commas between them: ${CLOUD_REGIONS.join(', ')}, or your own, as site-a`;
+const REGION_LIST = `up to ${MAX_REGIONS} comma-separated regions: ${CLOUD_REGIONS.join(', ')}, or a custom name such as site-a`;
 
 export interface RoundTrip {
   readonly a: string;
@@ -35,7 +35,7 @@ export const REGION_FIELDS = {
     fits: isRegionList,
     expected: `none, or ${REGION_LIST}`,
     option: 'regions',
-    label: 'Regions of the nodes',
+    label: 'Node regions',
     does: 'The regions of n1, n2, … in order. The list repeats if there are more nodes.',
     added: { version: 4 },
   },
@@ -45,7 +45,7 @@ export const REGION_FIELDS = {
     fits: isRegionList,
     expected: `same, or ${REGION_LIST}`,
     option: 'client-regions',
-    label: 'Regions of the clients',
+    label: 'Client regions',
     does: 'The regions of c1, c2, … in order. Your commands come from c1’s region. Same: use the nodes’ list.',
     added: { version: 4 },
   },
@@ -53,7 +53,7 @@ export const REGION_FIELDS = {
     ...SHARED,
     initial: 'measured',
     fits: (text: string): boolean => text.split(',').every((item) => parseRoundTrip(item) !== null),
-    expected: `measured, or round trips of ${ROUND_TRIP_BOUNDS_MS.min}ms to ${ROUND_TRIP_BOUNDS_MS.max}ms between two regions, as site-a:site-b:30ms,site-a:east-us:8ms`,
+    expected: `measured, or round trips of ${ROUND_TRIP_BOUNDS_MS.min}ms to ${ROUND_TRIP_BOUNDS_MS.max}ms between two regions, such as site-a:site-b:30ms,site-a:east-us:8ms`,
     option: 'round-trips',
     label: 'Round trips between regions',
     does: 'Custom round-trip times, which override the measured values.',

@@ -1,7 +1,7 @@
 // Short labels for ballots, commands and answer options. Event descriptions are in core/narration/describe.ts.
 import { formatBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import { formatCommandId, type Entry } from '../../protocols/common/entry.ts';
-import type { BallotViewModel } from './frame.ts';
+import type { BallotViewModel, Frame } from './frame.ts';
 
 /** Number of colors that Raft terms cycle through, since a term has no owner. */
 const TERM_COLOR_COUNT = 9;
@@ -29,6 +29,26 @@ export const spellOutWrite = (operation: string): string => (WRITE_PATTERN.test(
 export function entryCommandName(entry: Entry): string {
   const only = entry.type === 'commands' && entry.commands.length === 1 ? entry.commands[0]! : null;
   return only === null ? '' : formatCommandId(only.session, only.sequence);
+}
+
+/** Explains a request ID such as `c1#7` or `you/2#1`. Returns '' for any other text. */
+export function explainRequestId(id: string): string {
+  const [, client, session, sequence] = /^(\w+)(?:\/(\d+))?#(\d+)$/.exec(id) ?? [];
+  if (client === undefined) return '';
+  const sender = session === undefined ? client : `${client === 'you' ? 'your' : `${client}’s`} client session ${session}`;
+  return `${id} is request ${sequence} from ${sender}.`;
+}
+
+/** Names an invariant, such as `Agreement (I1)`. `title` has the form `Name: statement`, except in engine 3, which has no names. */
+export function formatInvariantName(id: string, title = ''): string {
+  const name = /^([^:]+): /.exec(title)?.[1];
+  return name === undefined ? `Invariant ${id}` : `${name} (${id})`;
+}
+
+/** Names the invariant that the run has violated. Returns '' if all invariants hold. */
+export function violatedInvariantName(frame: Pick<Frame, 'violation' | 'checks'> | null): string {
+  const id = frame?.violation?.invariant;
+  return id === undefined ? '' : formatInvariantName(id, frame?.checks.find((check) => check.id === id)?.title);
 }
 
 /** Returns the letter of an answer option: A for index 0, B for 1, and so on. */

@@ -6,7 +6,7 @@ import { runScenarioBlock, scenarioToRunHeader } from '../scenario/run-scenario.
 import { RAFT_SCENARIOS } from '../scenario/worlds/raft.ts';
 import { explainEntryText, visibleEntryNotations } from './describe-log.ts';
 import type { LogViewModel } from './frame.ts';
-import { leadershipColorIndex, spellOutWrite } from './labels.ts';
+import { leadershipColorIndex } from './labels.ts';
 import { buildLogFrame } from './project-log.ts';
 
 function logAfter(text: string, slots: number): LogViewModel {
@@ -63,8 +63,4 @@ it.each([
   ['', ''],
 ])('explains the entry “%s”', (text, explanation) => {
   expect(explainEntryText(text)).toBe(explanation);
-});
-
-it('names the operation of a plain write only', () => {
-  expect(['t=2', 't?', 't=2 if v1'].map(spellOutWrite)).toEqual(['set t=2', 't?', 't=2 if v1']);
 });

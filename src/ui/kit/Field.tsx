@@ -66,7 +66,7 @@ export function validateIntegerInput(text: string, min: number, max: number, uni
   const n = Number(text);
   if (text.trim() !== '' && Number.isSafeInteger(n) && n >= min && n <= max) return '';
   const range = `a whole number from ${formatInteger(min)} to ${formatInteger(max)}${unit === '' ? '' : ` ${unit}`}`;
-  return `Found ${text.trim() === '' ? 'nothing' : `“${text}”`}; expected ${range}.`;
+  return `${text.trim() === '' ? '' : `“${text}” is not valid. `}Enter ${range}.`;
 }
 
 export interface TextFieldProps extends Omit<ComponentPropsWithRef<'input'>, 'type'> {

@@ -94,7 +94,7 @@ function Items({ items }: { readonly items: readonly MenuItem[] }) {
         {Icon !== undefined && <Icon className="kit-icon" aria-hidden />}
         <span className="kit-item-text">
           {label}
-          {checked === true && <span className="unseen"> (chosen)</span>}
+          {checked === true && <span className="unseen"> (selected)</span>}
           {sentence !== undefined && <span className="kit-item-note">{sentence}</span>}
         </span>
         {keys !== undefined && <KeyHint shortcut={keys} />}

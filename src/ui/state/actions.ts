@@ -36,7 +36,7 @@ export async function startPlayback(speed = useRunState.getState().speed): Promi
   // A standalone page is a recording, so playback pauses at its end. Playing again continues from there.
   const until = useUiState.getState().lecture === 'off' ? {} : await untilNextCue();
   await requestOrShowError(
-    'It does not play',
+    'Could not start playback',
     () => engine.request('play', { speed, toTip: standalonePageData !== null, ...until }),
     'info',
   );
@@ -51,7 +51,7 @@ async function untilNextCue(): Promise<{ readonly until?: EventNumber }> {
   return cue === undefined ? {} : { until: cue.event };
 }
 export async function pausePlayback(): Promise<void> {
-  await requestOrShowError('It does not pause', () => engine.request('pause'));
+  await requestOrShowError('Could not pause', () => engine.request('pause'));
 }
 export const togglePlay = (): Promise<void> => (useRunState.getState().playing ? pausePlayback() : startPlayback());
 
@@ -60,7 +60,7 @@ const sendSpeed = coalesceCalls((speed: number) => engine.request('speed', { spe
 export async function setSpeed(speed: number): Promise<void> {
   const clamped = Math.min(MAX_SPEED, Math.max(MIN_SPEED, speed));
   useRunState.setState({ speed: clamped });
-  await requestOrShowError('The speed stays as it was', () => sendSpeed(clamped));
+  await requestOrShowError('Could not change the speed', () => sendSpeed(clamped));
 }
 
 const steps = { waiting: 0 };
@@ -70,7 +70,7 @@ export async function stepPlayhead(unit: StepGranularity, direction: 1 | -1): Pr
   steps.waiting++;
   try {
     if (direction === -1) clearStepHistory();
-    const from = await requestOrShowError('It stays where it is', () => engine.request('step', { unit, direction }), 'info');
+    const from = await requestOrShowError('Cannot step any further', () => engine.request('step', { unit, direction }), 'info');
     if (direction === 1) pushStepHistory(from);
   } finally {
     steps.waiting--;
@@ -81,7 +81,7 @@ export async function stepPlayhead(unit: StepGranularity, direction: 1 | -1): Pr
 export async function stepBack(): Promise<void> {
   if (steps.waiting >= MAX_STEPS_WAITING) return;
   steps.waiting++;
-  const back = await requestOrShowError('It stays where it is', undoLastStep, 'info').finally(() => steps.waiting--);
+  const back = await requestOrShowError('Cannot step any further', undoLastStep, 'info').finally(() => steps.waiting--);
   if (back === false) await stepPlayhead('event', -1);
 }
 
@@ -92,10 +92,10 @@ const sendSeek = coalesceCalls((to: { event: EventNumber } | { at: Micros }) =>
 );
 
 export async function seekToEvent(event: EventNumber): Promise<void> {
-  await requestOrShowError('That moment cannot be shown', () => sendSeek({ event }));
+  await requestOrShowError('Could not go to that event', () => sendSeek({ event }));
 }
 export async function seekTime(at: Micros): Promise<void> {
-  await requestOrShowError('That moment cannot be shown', () => sendSeek({ at: Math.round(at) }));
+  await requestOrShowError('Could not go to that event', () => sendSeek({ at: Math.round(at) }));
 }
 /** Seeks to the tip of the branch, where playback creates new events. */
 export async function seekToBranchTip(): Promise<void> {
@@ -110,7 +110,7 @@ export const sendSimInput = (action: SimulationInput): Promise<void> => sendSimI
 export async function sendSimInputs(batch: readonly SimulationInput[]): Promise<void> {
   let joined = false;
   for (const action of batch) {
-    const reply = await requestOrShowError('That was not done', () =>
+    const reply = await requestOrShowError('The action was not applied', () =>
       engine.request('input', { input: action, ...(joined ? { joined } : {}) }),
     );
     if (reply === null) continue;
@@ -124,8 +124,8 @@ function notifyForked(): void {
   showNotice({
     id: 'forked',
     tone: 'info',
-    title: 'A new branch begins here',
-    text: `You acted in the past. What had happened after this moment is kept${old === undefined ? '' : ` as “${old.name}”`}, below the time track.`,
+    title: 'New branch created',
+    text: `You acted while viewing the past. The later events are kept as ${old === undefined ? 'a branch' : `the branch “${old.name}”`} below the timeline.`,
     action: { label: 'Undo', run: () => void undoLastAction() },
   });
 }
@@ -182,9 +182,9 @@ export async function replaceDamagedNode(damaged: NodeId, policy: MembershipPoli
 }
 
 export async function undoLastAction(): Promise<void> {
-  const reply = await requestOrShowError('Nothing was undone', () => engine.request('undo'));
+  const reply = await requestOrShowError('Could not undo', () => engine.request('undo'));
   if (reply === null) return;
-  const text = reply.undone === null ? 'On this branch nothing has been done by hand.' : `${reply.undone}.`.replace(/\.\.$/, '.');
+  const text = reply.undone === null ? 'You have not taken any action on this branch.' : `${reply.undone}.`.replace(/\.\.$/, '.');
   showNotice({ id: 'undo', tone: 'info', title: reply.undone === null ? 'Nothing to undo' : 'Undone', text });
 }
 
@@ -194,7 +194,7 @@ export async function undoLastAction(): Promise<void> {
  */
 export async function triggerPowerFailure(): Promise<void> {
   if (useRunState.getState().run?.storage.kind !== 'indexeddb') return sendSimInput({ kind: 'power-failure' });
-  const done = await requestOrShowError('The cluster did not come back', async () => {
+  const done = await requestOrShowError('Could not restart the cluster', async () => {
     await engine.restart({ powerFailure: true });
     return true;
   });
@@ -203,33 +203,36 @@ export async function triggerPowerFailure(): Promise<void> {
     id: 'power-failure',
     tone: 'info',
     title: 'The power failed',
-    text: 'The engine was killed. Every node has been restarted from the rows stored on this device, and from nothing else.',
+    text: 'The engine was killed. Every node has restarted using only the disk records stored on this device.',
     action: { label: 'Undo', run: () => void undoLastAction() },
   });
 }
 
 export async function switchBranch(branch: number): Promise<void> {
-  await requestOrShowError('The branch was not opened', () => engine.request('switch-branch', { branch }));
+  await requestOrShowError('Could not switch to the branch', () => engine.request('switch-branch', { branch }));
 }
 export async function renameBranch(branch: number, name: string): Promise<void> {
-  await requestOrShowError('The branch keeps its name', () => engine.request('rename-branch', { branch, name }));
+  await requestOrShowError('Could not rename the branch', () => engine.request('rename-branch', { branch, name }));
 }
 export async function removeBranch(branch: number): Promise<void> {
   const name = useRunState.getState().run?.branches.find((b) => b.id === branch)?.name ?? 'The branch';
-  const reply = await requestOrShowError('The branch was not removed', () => engine.request('remove-branch', { branch }));
+  const reply = await requestOrShowError('Could not remove the branch', () => engine.request('remove-branch', { branch }));
   if (reply === null) return;
   const others = reply.removed - 1;
-  const alsoGone = others === 0 ? '' : `, and ${others === 1 ? 'the one that leaves' : `the ${others} that leave`} from it`;
+  const alsoGone =
+    others === 0
+      ? ''
+      : `${others === 1 ? 'One branch that forked from it was' : `${others} branches that forked from it were`} also removed. `;
   showNotice({
     id: 'removed',
     tone: 'info',
     title: `“${name}” was removed`,
-    text: `It is gone${alsoGone}. Until another branch is removed it can be had back: it is executed again.`,
-    action: { label: 'Have it back', run: () => void restoreBranches() },
+    text: `${alsoGone}You can restore the branch until you remove another one.`,
+    action: { label: 'Restore', run: () => void restoreBranches() },
   });
 }
 async function restoreBranches(): Promise<void> {
-  await requestOrShowError('The branch is not there again', () => engine.request('restore-branches'));
+  await requestOrShowError('Could not restore the branch', () => engine.request('restore-branches'));
 }
 /** Switches to a branch and seeks to just after `event`. */
 export async function showBranchEvent(branch: number, event: EventNumber): Promise<void> {

@@ -31,8 +31,8 @@ export function describeUnsavedChanges(run: RunViewModel | null, saved: string):
   const hasAnnotations = run.author !== '' || run.notes !== '' || run.bookmarks.length > 0;
   if (run.acts === 0 && run.branches.length < 2 && !hasAnnotations) return '';
   const parts = [`${formatInteger(run.tipEvent)} events`];
-  if (run.acts > 0) parts.push('what you did in it');
-  if (hasAnnotations) parts.push('what is written about it');
+  if (run.acts > 0) parts.push('your actions');
+  if (hasAnnotations) parts.push('your notes and bookmarks');
   if (run.branches.length > 1) parts.push(`${run.branches.length} branches`);
   return formatWordList(parts);
 }

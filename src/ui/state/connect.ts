@@ -91,13 +91,13 @@ function notifyRestarted(why: string): void {
     return showNotice({
       id: 'engine',
       tone: 'warning',
-      title: 'The engine stopped and was started again',
-      text: `What was known: ${why}. The run was in memory only and is gone with it; it begins anew, as when this page was opened.`,
+      title: 'The engine was restarted',
+      text: `Reason: ${why}. The run was only in memory and was lost. The page has started again with its initial run.`,
     });
   showNotice({
     id: 'engine',
     tone: 'warning',
-    title: 'The engine stopped and was started again from the stored run',
-    text: `What was known: ${why}. Nothing that had been acknowledged is lost; play to go on.`,
+    title: 'The engine was restarted from the stored run',
+    text: `Reason: ${why}. No acknowledged data was lost. Press Play to continue.`,
   });
 }

@@ -158,8 +158,8 @@ export class EngineClient {
     const timeoutTicks = waiting.some((p) => SLOW_REQUESTS.includes(p.type)) ? LONG_TIMEOUT_TICKS : TIMEOUT_TICKS;
     if (waiting.length === 0 || this.#silentTicks < timeoutTicks) return;
     // Do not retry a start that timed out, because it would time out again.
-    if (starting) this.#stop('it did not answer');
-    else this.#onCrash('it no longer answered');
+    if (starting) this.#stop('it did not respond');
+    else this.#onCrash('it stopped responding');
   }
 
   #stop(why: string): void {

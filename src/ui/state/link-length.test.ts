@@ -3,6 +3,6 @@ import { describeChatLinkLimits } from './link-length.ts';
 
 it('lists the chat apps whose message limit a link exceeds', () => {
   expect(describeChatLinkLimits(2_000)).toBe('');
-  expect(describeChatLinkLimits(2_001)).toMatch(/\(Discord takes 2,000 characters\)/);
-  expect(describeChatLinkLimits(5_000)).toMatch(/\(Discord takes 2,000 characters, Telegram takes 4,096\)/);
+  expect(describeChatLinkLimits(2_001)).toMatch(/\(Discord allows 2,000 characters\)/);
+  expect(describeChatLinkLimits(5_000)).toMatch(/\(Discord allows 2,000 characters, Telegram allows 4,096\)/);
 });

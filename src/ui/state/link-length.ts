@@ -13,6 +13,6 @@ const CHAT_LIMITS = [
 export function describeChatLinkLimits(length: number): string {
   const exceeded = CHAT_LIMITS.filter((c) => c.maxLength < length);
   if (exceeded.length === 0) return '';
-  const limitList = exceeded.map((c, i) => `${c.name} takes ${formatInteger(c.maxLength)}${i === 0 ? ' characters' : ''}`).join(', ');
-  return `Some chat programs cut or refuse a link of this length (${limitList}): send a file there.`;
+  const limitList = exceeded.map((c, i) => `${c.name} allows ${formatInteger(c.maxLength)}${i === 0 ? ' characters' : ''}`).join(', ');
+  return `Some chat apps truncate or reject a link this long (${limitList}). Send a file instead.`;
 }

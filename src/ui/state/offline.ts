@@ -56,8 +56,8 @@ function reportServerRejection(status: string | undefined): void {
   showNotice({
     id: 'refusal',
     tone: 'warning',
-    title: 'The server does not give out this page',
-    text: `It answered ${status}. You see the copy that this browser keeps, with the runs stored here. Save those that you need as files.`,
-    action: { label: 'See its answer', run: () => location.assign(BYPASS_CACHE_QUERY + location.hash) },
+    title: 'The server did not return this page',
+    text: `The server responded with status ${status}. You are using this browser’s offline copy and its stored runs. Save the runs that you need as files.`,
+    action: { label: 'Show the response', run: () => location.assign(BYPASS_CACHE_QUERY + location.hash) },
   });
 }

@@ -33,7 +33,7 @@ async function replaceRun(
 ): Promise<OpenRunResult> {
   const oldNotices = useRunState.getState().notices;
   const answer = ask ? await confirmReplaceRun(label) : 'replace';
-  if (answer === 'keep') return { ok: false, error: 'The run at hand was kept.' };
+  if (answer === 'keep') return { ok: false, error: 'The current run was kept.' };
   if (answer === 'save-first') await saveRunAsFile();
   useRunState.setState(({ pendingOpens }) => ({ pendingOpens: pendingOpens + 1 }));
   try {
@@ -89,7 +89,7 @@ export const openStoredRun = (run: string, title: string, options?: OpenRunOptio
 
 /** Opens a new cluster at virtual time `at` and plays it. `version` replaces the engine of the run that `config` was taken from. */
 export async function openNewCluster(title: string, config: WorldConfig, at: Micros = 0, version = ENGINE_VERSION): Promise<OpenRunResult> {
-  return replaceRun('The new world', async () => {
+  return replaceRun('The new run', async () => {
     await engine.request('open-config', { title, config: { ...config, engine: version }, at });
     await playUnlessPresenting();
   });
@@ -110,7 +110,7 @@ export async function openTraceFile(file: ImportedFile): Promise<OpenRunResult> 
     }
   }
   if (file instanceof Blob && file.size > MAX_FILE_BYTES) {
-    const error = `${file.name} has ${Math.round(file.size / 1024 / 1024)} MB; expected a trace of at most ${MAX_FILE_BYTES / 1024 / 1024} MB.`;
+    const error = `${file.name} is ${Math.round(file.size / 1024 / 1024)} MB. The limit for a saved run is ${MAX_FILE_BYTES / 1024 / 1024} MB.`;
     showNotice({ id: 'open', tone: 'error', title: `${file.name} was not opened`, text: error });
     return { ok: false, error };
   }
@@ -125,7 +125,7 @@ export async function openTraceFile(file: ImportedFile): Promise<OpenRunResult> 
     if (!read.ok) throw new Error(read.error);
     const { note } = await engine.request('open-trace', { name: file.name, text: read.value });
     markRunSaved();
-    if (note !== null) showNotice({ id: 'opened', tone: 'warning', title: `${file.name} was opened in part`, text: note });
+    if (note !== null) showNotice({ id: 'opened', tone: 'warning', title: `${file.name} was only partly opened`, text: note });
   });
 }
 
@@ -164,7 +164,7 @@ export async function saveRunAsFile(): Promise<void> {
       id: 'saved',
       tone: 'info',
       title: `Saved as ${name}`,
-      text: 'The file holds what the run started from and everything that was done. Opened again, here or elsewhere, it gives the same run to the byte.',
+      text: 'The file contains the run’s settings and all your actions. Opening it on any device reproduces exactly the same run.',
     });
   } catch (error) {
     const text = error instanceof Error ? error.message : String(error);

@@ -1,5 +1,6 @@
 // Advances the run until a scenario-language condition holds. An unmet or invalid condition is reported to the user.
 import { formatAddress, type NodeId } from '../../base/units.ts';
+import { violatedInvariantName } from '../../core/view/labels.ts';
 import { crashNode, errorMessageOf } from './actions.ts';
 import { engine, EngineLostError } from './engine-client.ts';
 import { showNotice, useRunState } from './run-state.ts';
@@ -32,11 +33,11 @@ export async function runUntilCondition(condition: string, watch: boolean): Prom
 }
 
 function notifyNotReached(condition: string): void {
-  const { violation } = useRunState.getState().frame ?? { violation: null };
+  const violated = violatedInvariantName(useRunState.getState().frame);
   const reason =
-    violation === null
+    violated === ''
       ? 'The run was interrupted, or the condition did not hold within 100,000 events.'
-      : `The run stopped before it: ${violation.invariant} does not hold.`;
+      : `The run stopped first, because ${violated} is violated.`;
   showNotice({ id: 'until', tone: 'info', title: `“${condition}” was not reached`, text: reason });
 }
 

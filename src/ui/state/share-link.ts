@@ -59,8 +59,8 @@ export async function decompressLinkPayload(packed: string, subject: string): Pr
   const bytes = fromBase64url(packed);
   const text: Result<string> =
     bytes === null
-      ? errorResult('The link has characters that no link of Synod has: it has been changed on the way.')
-      : await runInTimeSlices(inflateText(bytes, 'What the link carries'));
+      ? errorResult('The link contains invalid characters. It may have been changed when it was copied or sent.')
+      : await runInTimeSlices(inflateText(bytes, 'The link’s data'));
   if (!text.ok) showNotice({ id: 'open', tone: 'error', title: `${subject} was not opened`, text: text.error });
   return text;
 }

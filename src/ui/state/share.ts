@@ -18,7 +18,7 @@ export interface ShareLinkOptions {
 
 const RUN_SHARE_OPTIONS: ShareLinkOptions = {
   what: 'run',
-  copied: 'hold the whole run: whoever opens it has the same run at the same moment, and a copy of their own.',
+  copied: 'contain the whole run. Anyone who opens the link gets their own copy, at the same event.',
   save: { label: 'Save the run as a file', run: () => void saveRunAsFile() },
 };
 
@@ -38,7 +38,12 @@ export async function copyShareLink(buildLink: (page: string) => Promise<ShareLi
     else showLink(link.url, options.what);
   } catch (error) {
     if (error instanceof EngineLostError) return;
-    showNotice({ id: 'link', tone: 'error', title: 'No link was made', text: error instanceof Error ? error.message : String(error) });
+    showNotice({
+      id: 'link',
+      tone: 'error',
+      title: 'Could not create a link',
+      text: error instanceof Error ? error.message : String(error),
+    });
   }
 }
 
@@ -62,7 +67,7 @@ function notifyCopied({ length }: string, options: ShareLinkOptions): void {
   showNotice({
     id: 'link',
     tone: 'info',
-    title: 'The link is copied',
+    title: 'Link copied',
     text: `Its ${formatInteger(length)} characters ${options.copied} Nothing is sent to a server. ${chatWarning}`.trimEnd(),
     action: chatWarning === '' ? undefined : options.save,
   });
@@ -73,8 +78,8 @@ function notifyLocalFile({ what, save: action }: ShareLinkOptions): void {
   showNotice({
     id: 'link',
     tone: 'info',
-    title: 'A link would lead to this computer only',
-    text: `This page was opened from a file, which nobody else has at its address. Give the file itself away, or the ${what} saved as a file.`,
+    title: 'A link would work only on this computer',
+    text: `This page was opened from a local file. Share that file instead, or save the ${what} as a file.`,
     action,
   });
 }
@@ -83,8 +88,8 @@ function notifyTooLong({ length }: Extract<ShareLinkResult, { ok: false }>, { wh
   showNotice({
     id: 'link',
     tone: 'warning',
-    title: `The ${what} does not fit into a link`,
-    text: `The link would have ${formatInteger(length)} characters; more than ${formatInteger(MAX_LINK_LENGTH)} do not pass everywhere. A file has room for any ${what}.`,
+    title: `The ${what} is too large for a link`,
+    text: `The link would have ${formatInteger(length)} characters, and the limit is ${formatInteger(MAX_LINK_LENGTH)}. Save the ${what} as a file instead.`,
     action,
   });
 }

@@ -59,13 +59,13 @@ describe('unsaved changes', () => {
     expect(describeUnsavedChanges(null, '')).toBe('');
   });
   it('are described for a modified run', () => {
-    expect(describeUnsavedChanges({ ...run, acts: 1 }, '')).toBe('1,561 events and what you did in it');
+    expect(describeUnsavedChanges({ ...run, acts: 1 }, '')).toBe('1,561 events and your actions');
     const acted = { ...run, acts: 2 };
     for (const since of [{ acts: 3 }, { branches: [{ ...first, name: 'Renamed' }] as never }, { notes: 'Look at slot 7.' }])
       expect(describeUnsavedChanges({ ...acted, ...since }, saved(acted))).not.toBe('');
-    expect(describeUnsavedChanges({ ...run, notes: 'Look at slot 7.' }, '')).toBe('1,561 events and what is written about it');
+    expect(describeUnsavedChanges({ ...run, notes: 'Look at slot 7.' }, '')).toBe('1,561 events and your notes and bookmarks');
     expect(describeUnsavedChanges({ ...run, acts: 1, branches: [first, { id: 2, name: 'Crash n1' }] as never }, saved(run))).toBe(
-      '1,561 events, what you did in it and 2 branches',
+      '1,561 events, your actions and 2 branches',
     );
   });
   it('are empty for a run just opened from a file', () => {

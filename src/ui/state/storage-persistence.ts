@@ -41,14 +41,14 @@ function showSaveReminder(): void {
   showNotice({
     id: 'keep',
     tone: 'info',
-    title: 'Save this run if you want to keep it for long',
-    text: 'Safari deletes what a site has stored when you have not used the site for about a week. A file stays.',
+    title: 'Save this run to keep it',
+    text: 'Safari deletes a site’s data after about a week without a visit. A saved file is not affected.',
     action: { label: 'Save the run as a file', run: () => void saveRunAsFile() },
   });
 }
 
 export function describeStoragePersistence(persisted: boolean | null): string {
-  if (persisted === true) return 'This browser has promised to keep your runs until you delete them.';
+  if (persisted === true) return 'This browser keeps your runs until you delete them.';
   return isSafari()
     ? 'Safari deletes runs when you have not used this site for about a week. Save the ones that you need as files.'
     : 'The browser may delete any run when the disk is nearly full, so back up the runs that you need.';

@@ -45,7 +45,7 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
     const dialog = await t.dialog('g');
     await dialog.getByRole('radio').last().click();
     await dialog.getByRole('textbox', { name: 'Condition' }).fill('applied 14 everywhere and leder n3');
-    await dialog.getByRole('button', { name: 'Go there' }).click();
+    await dialog.getByRole('button', { name: 'Jump to there' }).click();
     await expect(dialog.getByText(/leder/)).toBeVisible();
   },
   'dialog-link': async (t) => {
@@ -140,7 +140,7 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
     await t.world('leader-dies');
     await t.until('acknowledged 12');
     const dialog = await t.dialog('Shift+W');
-    await dialog.getByRole('slider', { name: 'Delay' }).press('Home');
+    await dialog.getByRole('slider', { name: 'Delay', exact: true }).press('Home');
     await dialog.getByRole('button', { name: 'Compare' }).click();
     await expect(dialog.locator('.two-clusters [data-card]').first()).toBeVisible();
   },
@@ -161,7 +161,7 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
     await t.open();
     const drawer = await t.lab.openDrawer('Break a rule');
     await drawer.getByRole('switch', { name: 'Own value' }).click();
-    await drawer.getByRole('button', { name: 'Begin the broken world' }).click();
+    await drawer.getByRole('button', { name: 'Start the unsafe run' }).click();
     await expect(t.page.getByRole('dialog')).toBeVisible();
   },
 };

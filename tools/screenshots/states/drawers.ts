@@ -80,13 +80,13 @@ export const DRAWER_SCREENSHOTS: ScreenshotSetups = {
     const nodes = drawer.getByRole('slider', { name: 'Nodes' });
     await nodes.focus();
     await nodes.press('ArrowRight');
-    await expect(drawer.getByRole('region', { name: 'A new world', exact: true })).toBeVisible();
+    await expect(drawer.getByRole('region', { name: 'New run', exact: true })).toBeVisible();
   },
   'drawer-network': drawerAt(4, 'minority'),
   'drawer-regions': async (t) => {
     await t.world('three-regions');
     const drawer = await t.drawer(4);
-    await drawer.getByText('As a table, with round trips').click();
+    await drawer.getByText('Table of regions and round-trip times').click();
     await drawer.locator('.region-map').evaluate((e) => e.scrollIntoView());
   },
   'drawer-network-faults': async (t) => {
@@ -97,7 +97,7 @@ export const DRAWER_SCREENSHOTS: ScreenshotSetups = {
   'drawer-disks-each': async (t) => {
     await t.world('slow-disk');
     const drawer = await t.drawer(5);
-    await drawer.getByRole('radio', { name: 'Each node its own' }).click();
+    await drawer.getByRole('radio', { name: 'Each node' }).click();
   },
   'drawer-disks-faults': async (t) => {
     await t.world('disk-battery');
@@ -118,7 +118,7 @@ export const DRAWER_SCREENSHOTS: ScreenshotSetups = {
     await t.world('leader-dies');
     await t.until('acknowledged 12');
     const drawer = await t.drawer(7);
-    await drawer.getByRole('button', { name: 'Check the whole history' }).click();
+    await drawer.getByRole('button', { name: 'Check linearizability' }).click();
     await expect(drawer.locator('.checks-verdict')).toBeVisible();
   },
   'drawer-checks-window': async (t) => {
@@ -127,10 +127,10 @@ export const DRAWER_SCREENSHOTS: ScreenshotSetups = {
     await t.key('Shift+G');
     await t.until('answer you');
     const drawer = await t.drawer(7);
-    await drawer.getByRole('button', { name: 'Check the whole history' }).click();
+    await drawer.getByRole('button', { name: 'Check linearizability' }).click();
     await expect(drawer.locator('.checks-verdict')).toBeVisible();
     await t.scrollToTop(drawer.locator('.checks-verdict'));
-    await drawer.getByRole('button', { name: 'Show it on the time track' }).click();
+    await drawer.getByRole('button', { name: 'Show on the timeline' }).click();
   },
   'drawer-search': async (t) => {
     await t.open();

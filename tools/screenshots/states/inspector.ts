@@ -63,7 +63,7 @@ export const INSPECTOR_SCREENSHOTS: ScreenshotSetups = {
   'inspector-lease': node('lease-drift', 1),
   'inspector-disk': async (t) => {
     await node('slow-disk', 2)(t);
-    await scrollToHeading(t, /^Disk|^Its disk/);
+    await scrollToHeading(t, /^Disk/);
   },
   'inspector-stored-log': async (t) => {
     await node('torn-tail', 3)(t);
@@ -75,7 +75,7 @@ export const INSPECTOR_SCREENSHOTS: ScreenshotSetups = {
   },
   'inspector-recovery': async (t) => {
     await restartAndSelectNode(t);
-    await t.inspector().getByRole('button', { name: 'Step through it' }).click();
+    await t.inspector().getByRole('button', { name: 'Step through the recovery' }).click();
     await expect(t.page.getByRole('group', { name: /^Recovery, step by step/ })).toBeVisible();
     await t.page.keyboard.press('ArrowDown');
   },
@@ -102,7 +102,7 @@ export const INSPECTOR_SCREENSHOTS: ScreenshotSetups = {
     await expect(t.page.getByRole('list', { name: 'Messages', exact: true })).toContainText('sent at');
     await clickFinishedMessage(t);
     await t.tab('Selected');
-    await expect(t.inspector().getByRole('button', { name: 'Show its end' })).toBeVisible();
+    await expect(t.inspector().getByRole('button', { name: 'Go to the outcome' })).toBeVisible();
   },
   'inspector-slot': async (t) => {
     await t.world('lost-accept');
@@ -133,7 +133,7 @@ export const INSPECTOR_SCREENSHOTS: ScreenshotSetups = {
     await t.until('acknowledged 12');
     await t.tab('Events');
     await t.key('/');
-    await expect(t.page.getByLabel('Filter the events by text')).toBeFocused();
+    await expect(t.page.getByLabel('Filter events by text')).toBeFocused();
     await t.page.keyboard.type('promise');
     await expect(t.page.locator('.events-found')).toBeVisible();
   },
@@ -141,7 +141,7 @@ export const INSPECTOR_SCREENSHOTS: ScreenshotSetups = {
     await t.world('leader-dies');
     await t.tab('Events');
     await t.key('/');
-    await expect(t.page.getByLabel('Filter the events by text')).toBeFocused();
+    await expect(t.page.getByLabel('Filter events by text')).toBeFocused();
     await t.page.keyboard.type('zebra');
     await expect(t.page.locator('.event')).toHaveCount(0);
   },

@@ -84,7 +84,7 @@ async function openStandalonePage(t: PageDriver, embed: boolean): Promise<void> 
 
 async function openBranchMenu(t: PageDriver): Promise<void> {
   await createBranchedRun(t);
-  const buttons = t.page.getByRole('list', { name: 'Branches' }).getByRole('button', { name: /^More about/ });
+  const buttons = t.page.getByRole('list', { name: 'Branches' }).getByRole('button', { name: /^Actions for/ });
   await buttons.first().click();
 }
 
@@ -122,7 +122,7 @@ export const STORAGE_SCREENSHOTS: ScreenshotSetups = {
   'notice-forked': async (t) => {
     await seekIntoPast(t);
     await t.act({ kind: 'crash', node: 4 });
-    await expect(t.lab.notice('A new branch begins here')).toBeVisible();
+    await expect(t.lab.notice('New branch created')).toBeVisible();
   },
   'notice-several': async (t) => {
     await t.world('calm');
@@ -140,7 +140,7 @@ export const STORAGE_SCREENSHOTS: ScreenshotSetups = {
     await t.context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await t.open();
     await t.key('Shift+L');
-    await expect(t.lab.notice('The link is copied')).toBeVisible();
+    await expect(t.lab.notice('Link copied')).toBeVisible();
   },
   'notice-power': async (t) => {
     await t.world('leader-dies');

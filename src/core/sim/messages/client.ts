@@ -9,7 +9,7 @@ export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
   Request: {
     kind: 'client',
     answers: false,
-    label: (m) => formatOperation(m.operation),
+    label: (m) => (m.operation.op === 'put' ? `set ${formatOperation(m.operation)}` : formatOperation(m.operation)),
     name: (m) => `Request (${formatCommandId(m.session, m.sequence)})`,
     line: (m) => `Request ${formatCommandId(m.session, m.sequence)} ${formatOperation(m.operation)}${modeSuffix(m.mode)}`,
     fields: (m) => [
@@ -42,26 +42,26 @@ export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
   Redirect: {
     kind: 'client',
     answers: true,
-    label: (m) => (m.leader === 0 ? 'No leader known' : `Ask n${m.leader}`),
+    label: (m) => (m.leader === 0 ? 'Redirect: no leader' : `Redirect to n${m.leader}`),
     name: (m) => `Redirect (${formatCommandId(m.session, m.sequence)})`,
     line: (m) => `Redirect ${formatCommandId(m.session, m.sequence)} to ${m.leader === 0 ? 'nobody' : formatAddress(m.leader)}`,
     fields: (m) => [
       ['Session', formatSession(m.session)],
       ['Request', `number ${m.sequence}`],
-      ['Leader', m.leader === 0 ? 'the node knows none' : `n${m.leader}, as the node believes`],
+      ['Leader', m.leader === 0 ? 'unknown to the sender' : `n${m.leader}, according to the sender`],
     ],
   },
 };
 
 const READ_MODES: Readonly<Record<ReadMode, string>> = {
   log: 'through the log',
-  quorum: 'by the leader, after it has asked a quorum',
+  quorum: 'by the leader, after a quorum check',
   'leader-lease': 'by the leader, under its lease',
   'follower-lease': 'by a follower, under a lease',
-  stale: 'at once, perhaps stale',
+  stale: 'immediately, possibly stale',
 };
 
-const describeLag = (slots: number): string => (slots === 0 ? 'nothing that it has heard of' : pluralize(slots, 'slot'));
+const describeLag = (slots: number): string => (slots === 0 ? 'no known lag' : pluralize(slots, 'slot'));
 
 const modeSuffix = (mode: ReadMode): string => (mode === 'log' ? '' : ` (${mode})`);
 

@@ -86,7 +86,7 @@ function learnedOf(notes: readonly NodeEvent[]): LearnedSlot[] {
 function collectMarkers(record: AnyEventRecord, { world, violation }: Moment): NonNullable<DiagramEvent['marks']> {
   const marks = timelineMarkersOf(record, world).map(({ kind, text }) => ({ kind, text }));
   if (violation !== null && violation.event === record.number)
-    marks.unshift({ kind: 'violation', text: `${violation.invariant}: ${violation.says}` });
+    marks.unshift({ kind: 'violation', text: `Invariant violated: ${violation.says}` });
   return marks;
 }
 

@@ -1,5 +1,5 @@
 // Exports sweep results as CSV: one row per value and seed, with plain numbers in the units named in the header.
-import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
+import { CONFIG_FIELDS, type ConfigFieldName } from '../../../core/sim/fields.ts';
 import { nthSweepSeed, runsOfPoint, type SweepPoint } from '../model/sweep.ts';
 import type { SweepResult } from '../state/sweep-store.ts';
 import { formatCsv, type CsvDecimalStyle } from '../../../ui/kit/csv.ts';
@@ -29,10 +29,27 @@ const COLUMNS: readonly Column[] = [
   ['digest', (p) => p.digest],
 ];
 
+/** Released column names that differ from the settings' labels in the page. CSV headers must not change. */
+const SETTING_COLUMN_NAMES: Readonly<Partial<Record<ConfigFieldName, string>>> = {
+  electionTimeoutMicros: 'Election time-out',
+  heartbeatMicros: 'Heartbeat',
+  batchSize: 'Batch, commands',
+  checkpointEvery: 'Checkpoint every',
+  receiveMicros: 'To handle a message',
+  sendMicros: 'To send a message',
+  bandwidthKibPerSecond: 'Bandwidth, KiB/s',
+  cardKibPerSecond: 'Network card, KiB/s',
+  syncMicros: 'Sync latency, all nodes',
+  diskKibPerSecond: 'Disk throughput, KiB/s',
+  groupSize: 'Group commit, records',
+  groupMicros: 'Group commit, time',
+  syncPolicy: 'Sync policy',
+};
+
 export function sweepToCsv({ sweep: { field, base, seeds = 1 }, points }: SweepResult, decimals: CsvDecimalStyle = '1.5'): string {
   const spec = CONFIG_FIELDS[field];
   const unit = spec.type === 'number' && spec.unit !== '' ? ` (${spec.unit})` : '';
-  const header = [`${spec.label}${unit}`, ...COLUMNS.map(([name]) => name), ...(seeds > 1 ? ['seed'] : [])];
+  const header = [`${SETTING_COLUMN_NAMES[field] ?? spec.label}${unit}`, ...COLUMNS.map(([name]) => name), ...(seeds > 1 ? ['seed'] : [])];
   const rows = points.flatMap((point) =>
     runsOfPoint(point).map((run, i) => [run.value, ...COLUMNS.map(([, of]) => of(run)), ...(seeds > 1 ? [nthSweepSeed(base, i)] : [])]),
   );

@@ -48,7 +48,7 @@ describe('what-if script', () => {
       'cluster 3 exact protocol=raft\ntimeout n1\nrun until in flight 1 AppendEntries 1 n1 -> n2\ndrop AppendEntries 1 n1 -> n2\nrun 1ms';
     const [drop, set] = deriveWhatIfScriptSync(runFromScenario(`${text}\nset checkpoint=10\nrun 1ms`)).slice(-2);
     for (const words of [describeStepAction(drop!), describeStepTrigger(drop!)]) expect(words).toContain('AppendEntries for index 1');
-    expect(describeStepAction(set!)).toBe('Set snapshot every to 10');
+    expect(describeStepAction(set!)).toBe('Set snapshot interval to 10');
   });
 
   it('gives the same scenario whatever the key order of the journal', () => {

@@ -4,13 +4,14 @@ import { seekToEvent, selectItem } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Violation } from '../../../core/sim/events.ts';
 import type { InvariantCheckViewModel } from '../../../core/view/frame.ts';
+import { violatedInvariantName } from '../../../core/view/labels.ts';
 import { Button } from '../../kit/Button.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { formatInteger, formatAddress } from '../../../base/units.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
-import { capitalize } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { HistoryCheck } from './HistoryCheck.tsx';
 import './checks.css';
 
@@ -18,21 +19,24 @@ export function ChecksPanel() {
   const frame = useRunState((s) => s.frame);
   if (frame === null || frame.checks.length === 0)
     return (
-      <EmptyState icon={CircleDashed} title="Nothing has been checked yet" text="The checks run at every event: play, and they begin." />
+      <EmptyState
+        icon={CircleDashed}
+        title="Nothing has been checked yet"
+        text="The invariants are checked after every event. Press Play to begin."
+      />
     );
   const { checks, violation } = frame;
   const tried = checks.reduce((sum, c) => sum + c.tried, 0);
   return (
     <>
-      {violation !== null && <ViolationDetails violation={violation} at={frame.event} />}
+      {violation !== null && <ViolationDetails violation={violation} name={violatedInvariantName(frame)} at={frame.event} />}
       <HistoryCheck at={frame.event} />
-      <Section title={violation === null ? `All ${checks.length} hold` : 'All of them'} note={`${formatInteger(tried)} tries`}>
+      <Section title={violation === null ? `All ${checks.length} invariants hold` : 'All invariants'} note={pluralize(tried, 'check')}>
         <p className="kit-sentence">
-          They stand outside the protocol: they see messages, disks and replies, never what a node believes of itself. The run stops at the
-          event that breaks one.
+          The checks read messages, disks and replies, not a node’s memory. The run stops at the first event that violates an invariant.
         </p>
         {/* Focusable, so that the drawer can be scrolled by keyboard. */}
-        <ul className="checks" aria-label="Checks" tabIndex={0}>
+        <ul className="checks" aria-label="Invariants" tabIndex={0}>
           {checks.map((c) => (
             <CheckRow key={c.id} check={c} broken={violation?.invariant === c.id} />
           ))}
@@ -46,9 +50,9 @@ function CheckRow({ check, broken }: { readonly check: InvariantCheckViewModel; 
   const state = broken ? 'broken' : check.tried === 0 ? 'untried' : 'holds';
   const Icon = { broken: OctagonAlert, untried: CircleDashed, holds: Check }[state];
   const statusText = {
-    broken: 'broken',
-    untried: 'nothing to check so far',
-    holds: check.tried === 1 ? 'tried once' : `tried ${formatInteger(check.tried)} times`,
+    broken: 'violated',
+    untried: 'not checked yet',
+    holds: check.tried === 1 ? 'checked once' : `checked ${formatInteger(check.tried)} times`,
   }[state];
   return (
     <li className="checks-row" data-state={state}>
@@ -60,7 +64,7 @@ function CheckRow({ check, broken }: { readonly check: InvariantCheckViewModel; 
   );
 }
 
-function ViolationDetails({ violation, at }: { readonly violation: Violation; readonly at: number }) {
+function ViolationDetails({ violation, name, at }: { readonly violation: Violation; readonly name: string; readonly at: number }) {
   const t = useProtocolTexts();
   const { invariant, event, nodes, slot, says, facts } = violation;
   const where = [
@@ -69,39 +73,39 @@ function ViolationDetails({ violation, at }: { readonly violation: Violation; re
     ...(slot === null ? [] : [`${t.slot} ${slot}`]),
   ];
   return (
-    <section className="kit-stack checks-broken" aria-label={`${invariant} does not hold`}>
+    <section className="kit-stack checks-broken" aria-label={`${name} is violated`}>
       <h3>
         <OctagonAlert className="kit-icon" aria-hidden />
-        {invariant} does not hold
+        {`${name} is violated`}
       </h3>
       <p>{says}</p>
       <p className="kit-sentence">{where.join(' · ')}</p>
       <ol className="kit-stack checks-facts">
         {facts.map((fact, i) => (
           <li key={i}>
-            <span aria-hidden>{i === 0 ? 'One fact' : 'The other'}</span>
+            <span aria-hidden>{i === 0 ? 'Fact 1' : 'Fact 2'}</span>
             {fact}
           </li>
         ))}
       </ol>
       {(invariant === 'I10' || invariant === 'I11') && (
         <p className="kit-sentence">
-          This check watches the answers as nodes give them, so it may speak before a client has heard one. The whole history below holds
-          what clients have heard.
+          This invariant is checked when a node sends a reply, so it can fail before the client receives the reply. The linearizability
+          check below uses only replies that clients have received.
         </p>
       )}
       <div className="kit-actions">
         <Button
           size="sm"
           disabled={at === event + 1}
-          tooltip={at === event + 1 ? 'This is the moment shown.' : 'To the moment just after that event'}
+          tooltip={at === event + 1 ? 'You are viewing this event.' : 'Go to the event that violated the invariant'}
           onClick={() => {
             void seekToEvent(event + 1);
             if (slot !== null) selectItem({ kind: 'slot', slot, node: nodes[0] ?? null });
             closeDrawerOnPhone();
           }}
         >
-          {at === event + 1 ? 'Shown now' : 'Show it'}
+          {at === event + 1 ? 'Currently shown' : 'Go to the violation'}
         </Button>
         {slot !== null && (
           <Button
@@ -111,7 +115,7 @@ function ViolationDetails({ violation, at }: { readonly violation: Violation; re
               closeDrawerOnPhone();
             }}
           >
-            {capitalize(t.slot)} {slot} in detail
+            Inspect {t.slot} {slot}
           </Button>
         )}
       </div>

@@ -23,14 +23,14 @@ export function HistoryCheck({ at }: { readonly at: number }) {
   const { report, branchKey: of, errorMessage: refusal, busy } = useLinearizabilityCheck();
   const currentKey = useRunState((s) => currentBranchKey(s.run));
   return (
-    <Section title="The clients’ history" note="up to this moment">
+    <Section title="Linearizability" note="up to the current event">
       <p className="kit-sentence">
-        Looks for one order of all operations, key by key, in which every answer is right and none comes before it was asked for (Wing and
-        Gong, Lowe).
+        Checks, for each key, that the clients’ operations could have run one at a time, each between its request and its reply (the
+        algorithm of Wing and Gong, as improved by Lowe).
       </p>
       <div className="kit-actions">
         <Button size="sm" icon={ScanSearch} disabled={busy} onClick={() => void runLinearizabilityCheck()}>
-          {busy ? 'Checking' : 'Check the whole history'}
+          {busy ? 'Checking' : 'Check linearizability'}
         </Button>
       </div>
       <Status as="div">
@@ -62,7 +62,7 @@ function HistoryCheckResult({ report, at }: { readonly report: LinearizabilityRe
         {formatHistoryResult(report)}
       </p>
       <p className="kit-sentence">
-        {describeCheckedOperations(report, currentProtocolTexts())} {report.event !== at && 'The moment shown is another one now.'}
+        {describeCheckedOperations(report, currentProtocolTexts())} {report.event !== at && 'The playhead has moved since this check.'}
       </p>
       {report.window !== null && <ViolationWindow window={report.window} />}
     </div>
@@ -76,11 +76,11 @@ function ViolationWindow({ window }: { readonly window: NonlinearizableWindow })
       <p>{window.says}</p>
       <HistoryWindowDiagram window={window} />
       <div className="kit-actions">
-        <Button size="sm" icon={ZoomIn} tooltip="Zooms the time track to these operations" onClick={revealNonlinearizableWindow}>
-          Show it on the time track
+        <Button size="sm" icon={ZoomIn} tooltip="Zooms the timeline to these operations" onClick={revealNonlinearizableWindow}>
+          Show on the timeline
         </Button>
       </div>
-      <ol className="checks-window" aria-label={`Operations on ${window.key}, by the time of asking`}>
+      <ol className="checks-window" aria-label={`Operations on ${window.key}, in order of request`}>
         {window.operations.map((o) => (
           <li key={o.command} data-wrong={o.wrong || undefined}>
             <span className="kit-row checks-operation">
@@ -88,14 +88,14 @@ function ViolationWindow({ window }: { readonly window: NonlinearizableWindow })
               <Button
                 size="sm"
                 variant="quiet"
-                tooltip={o.answered === null ? 'To the moment at which it was sent' : 'To the moment of its answer'}
+                tooltip={o.answered === null ? 'Go to the request' : 'Go to the reply'}
                 onClick={() => void seekToEvent((o.answered ?? o.invoked) + 1)}
               >
                 {formatTime(o.answeredAt ?? o.invokedAt)} ms
               </Button>
             </span>
             <span className="checks-operation-text">{o.text}</span>
-            {o.wrong && <span className="checks-wrong">This answer fits no order.</span>}
+            {o.wrong && <span className="checks-wrong">No order of the operations explains this reply.</span>}
           </li>
         ))}
       </ol>

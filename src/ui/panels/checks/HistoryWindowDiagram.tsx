@@ -83,7 +83,7 @@ function RunContext({ run, span, x, width, scale }: RunContextProps) {
 function OperationLanes({ window, span }: { readonly window: NonlinearizableWindow; readonly span: OperationTimeRange }) {
   const bars = layoutOperationBars(window, span);
   return (
-    <div className="window-lanes" role="img" aria-label={`The operations on ${window.key}, on one line of time`}>
+    <div className="window-lanes" role="img" aria-label={`Timeline of the operations on ${window.key}`}>
       {window.operations.map((o, i) => {
         const { left, width, open } = bars[i]!;
         const labelPosition = left > 50 ? { right: `${Math.max(0, 100 - left - width)}%` } : { left: `${left}%` };

@@ -38,16 +38,16 @@ describe('history check result', () => {
     expect(formatHistoryResult(CLEAN_REPORT)).toBe('Linearizable');
     expect(formatHistoryResult({ ...CLEAN_REPORT, window })).toBe('Not linearizable');
     expect(formatHistoryResult({ ...CLEAN_REPORT, undecided: ['x'] })).toBe('Undecided');
-    expect(formatHistoryResult({ ...CLEAN_REPORT, operations: 0 })).toBe('No client has asked anything yet');
+    expect(formatHistoryResult({ ...CLEAN_REPORT, operations: 0 })).toBe('No client requests yet');
   });
 
   test('describes what was and was not checked', () => {
     expect(describeCheckedOperations(CLEAN_REPORT, PAXOS_UI_STRINGS)).toBe('40 operations on 4 keys, up to event 1,200.');
     const all = describeCheckedOperations({ ...CLEAN_REPORT, unknown: 1, stale: 2, forgotten: 5, undecided: ['y'] }, PAXOS_UI_STRINGS);
-    expect(all).toContain('One has no answer');
-    expect(all).toContain('2 were answered stale and not judged');
-    expect(all).toContain('5 operations of long ago are not kept');
-    expect(all).toContain('Too many at once on y');
+    expect(all).toContain('One has no reply');
+    expect(all).toContain('2 stale reads were skipped');
+    expect(all).toContain('5 older operations are no longer stored');
+    expect(all).toContain('too many concurrent operations on y');
   });
 });
 

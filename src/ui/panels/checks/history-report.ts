@@ -15,7 +15,7 @@ const VERDICTS = {
   linearizable: 'Linearizable',
   not: 'Not linearizable',
   undecided: 'Undecided',
-  empty: 'No client has asked anything yet',
+  empty: 'No client requests yet',
 } as const;
 
 export const formatHistoryResult = (report: LinearizabilityReport): string => VERDICTS[classifyHistoryReport(report)];
@@ -25,19 +25,21 @@ export function describeCheckedOperations(
   { operations, keys, unknown, stale, forgotten, undecided, event }: LinearizabilityReport,
   t: ProtocolUiStrings,
 ): string {
-  if (operations === 0) return `Up to event ${formatInteger(event)} no request has been sent.`;
+  if (operations === 0) return `No request was sent up to event ${formatInteger(event)}.`;
   const parts = [`${pluralize(operations, 'operation')} on ${pluralize(keys, 'key')}, up to event ${formatInteger(event)}.`];
   if (unknown > 0)
     parts.push(
-      `${unknown === 1 ? 'One has' : `${formatInteger(unknown)} have`} no answer: ${unknown === 1 ? 'it' : 'each'} may have taken effect at any time since, or not at all.`,
+      `${unknown === 1 ? 'One has' : `${formatInteger(unknown)} have`} no reply, so ${unknown === 1 ? 'it' : 'each'} may have taken effect at any later time, or not at all.`,
     );
   if (stale > 0)
     parts.push(
-      `${pluralize(stale, 'was', 'were')} answered stale and not judged: a stale read promises a state of the past (${t.rules.staleRead}).`,
+      `${pluralize(stale, 'stale read was', 'stale reads were')} skipped, because stale reads may return old values (${t.rules.staleRead}).`,
     );
   if (forgotten > 0)
-    parts.push(`${pluralize(forgotten, 'operation')} of long ago ${forgotten === 1 ? 'is' : 'are'} not kept; judged is what came after.`);
-  if (undecided.length > 0) parts.push(`Too many at once on ${undecided.join(', ')} to be judged.`);
+    parts.push(
+      `${pluralize(forgotten, 'older operation is', 'older operations are')} no longer stored, so only later operations were checked.`,
+    );
+  if (undecided.length > 0) parts.push(`There are too many concurrent operations on ${undecided.join(', ')} to check.`);
   return parts.join(' ');
 }
 

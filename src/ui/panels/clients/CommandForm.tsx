@@ -26,12 +26,12 @@ import { DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 
 const OPERATIONS: readonly { readonly value: Operation['op']; readonly label: string; readonly says: string }[] = [
   { value: 'put', label: 'put', says: 'Sets the key to the value.' },
-  { value: 'get', label: 'get', says: 'Reads the key, in the way chosen below.' },
+  { value: 'get', label: 'get', says: 'Reads the key, using the read mode below.' },
   { value: 'delete', label: 'delete', says: 'Removes the key.' },
   {
     value: 'cas',
-    label: 'compare, set',
-    says: 'Sets the key only if its version is the one expected; 0 means that the key must be absent.',
+    label: 'compare-and-set',
+    says: 'Sets the key only if it has the expected version. Version 0 means that the key must not exist.',
   },
 ];
 
@@ -39,7 +39,7 @@ const INITIAL_FIELDS: CommandFields = { op: 'put', key: 'x', value: '1', expect:
 
 export function CommandForm() {
   return (
-    <Section title="A command of yours">
+    <Section title="Send a command">
       <Form />
       <RecentCommands />
     </Section>
@@ -61,7 +61,7 @@ function ReadModeSelect({ mode, disabled, onChange }: ReadModeSelectProps) {
   const follower = useRunState((s) => s.frame?.config.followerLeaseMicros ?? 0) > 0;
   return (
     <Select
-      label="How it is read"
+      label="Read mode"
       value={mode}
       disabled={disabled}
       options={READ_MODES.filter((m) => isConfigOptionAvailable(m, mode, protocol)).map((m) => ({
@@ -130,11 +130,11 @@ function Form() {
       <div className="command-send">
         <Select
           bare
-          label="To which node"
+          label="Target node"
           value={String(target)}
           disabled={readOnly}
           options={[
-            { value: '0', label: leader === 0 ? 'to whoever seems to lead' : `to the leader, n${leader}` },
+            { value: '0', label: leader === 0 ? 'to any node' : `to the leader, n${leader}` },
             ...Array.from({ length: nodes }, (_, i) => ({ value: String(i + 1), label: `to n${i + 1}` })),
           ]}
           onChange={(v) => setTo(Number(v))}
@@ -143,7 +143,7 @@ function Form() {
           Send
         </Button>
       </div>
-      {readOnly && <p className="kit-sentence">The run is open in another tab; commands are sent there.</p>}
+      {readOnly && <p className="kit-sentence">This run is open in another tab. Send commands from that tab.</p>}
     </form>
   );
 }

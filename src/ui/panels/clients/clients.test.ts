@@ -20,12 +20,12 @@ describe('command form input', () => {
     });
   });
 
-  test('is rejected with the actual and expected values', () => {
-    expect(validateKey('')).toBe('Found nothing; expected a key of 1 to 16 characters.');
-    expect(validateKey('a'.repeat(17))).toBe('Found 17 characters; expected a key of at most 16.');
-    expect(validateKey('a b')).toBe('Found a space; expected a key without spaces.');
-    expect(validateValue('v'.repeat(65))).toBe('Found 65 characters; expected a value of at most 64.');
-    expect(validateCasVersion('two')).toContain('Found “two”');
+  test('is rejected with a description of valid input', () => {
+    expect(validateKey('')).toBe('Enter a key of 1 to 16 characters.');
+    expect(validateKey('a'.repeat(17))).toBe('Enter a key of at most 16 characters. This one has 17.');
+    expect(validateKey('a b')).toBe('Enter a key without spaces.');
+    expect(validateValue('v'.repeat(65))).toBe('Enter a value of at most 64 characters. This one has 65.');
+    expect(validateCasVersion('two')).toContain('a whole number');
     expect(validateCasVersion('0')).toBe('');
     expect(parseCommandFields({ op: 'cas', key: 'x', value: '4', expect: '-1' }).ok).toBe(false);
   });
@@ -81,8 +81,8 @@ describe('recent commands', () => {
   });
 
   test('explains the fallback when the world has no leases', () => {
-    expect(describeMissingLease('leader-lease', false, false)).toContain('no leases');
-    expect(describeMissingLease('follower-lease', true, false)).toContain('no follower leases');
+    expect(describeMissingLease('leader-lease', false, false)).toContain('Leases are off');
+    expect(describeMissingLease('follower-lease', true, false)).toContain('Follower leases are off');
     expect(describeMissingLease('follower-lease', true, true)).toBe('');
     expect(describeMissingLease('quorum', false, false)).toBe('');
   });

@@ -21,18 +21,17 @@ export const validateKey = (key: string): string => validateText(key, MAX_TYPED_
 export const validateValue = (value: string): string => validateText(value, MAX_TYPED_VALUE_LENGTH, 'a value');
 
 function validateText(text: string, maxLength: number, subject: string): string {
-  if (text === '') return `Found nothing; expected ${subject} of 1 to ${maxLength} characters.`;
-  if (text.length > maxLength) return `Found ${text.length} characters; expected ${subject} of at most ${maxLength}.`;
+  if (text === '') return `Enter ${subject} of 1 to ${maxLength} characters.`;
+  if (text.length > maxLength) return `Enter ${subject} of at most ${maxLength} characters. This one has ${text.length}.`;
   const invalidChar = /[\s\p{C}]/u.exec(text);
-  if (invalidChar !== null)
-    return `Found ${invalidChar[0].trim() === '' ? 'a space' : 'a sign that cannot be seen'}; expected ${subject} without spaces.`;
+  if (invalidChar !== null) return `Enter ${subject} without ${invalidChar[0].trim() === '' ? 'spaces' : 'invisible characters'}.`;
   return '';
 }
 
 export function validateCasVersion(expect: string): string {
   const n = Number(expect);
   if (/^\d+$/.test(expect.trim()) && n <= MAX_VERSION) return '';
-  return `Found ${expect.trim() === '' ? 'nothing' : `“${expect}”`}; expected a version: a whole number, 0 where the key must be absent.`;
+  return 'Enter the version as a whole number. Use 0 if the key must not exist.';
 }
 
 /** Returns the operation, or the first validation error. */
@@ -52,7 +51,7 @@ export function parseCommandFields({ op, key, value, expect }: CommandFields): R
 
 /** Explains how a lease read behaves if the required lease is disabled (rules Q3, Q4). Returns '' otherwise. */
 export function describeMissingLease(mode: ReadMode, leader: boolean, follower: boolean): string {
-  if (mode === 'leader-lease' && !leader) return ' This world has no leases: the quorum is asked each time.';
-  if (mode === 'follower-lease' && !(leader && follower)) return ' This world has no follower leases: no follower can answer so.';
+  if (mode === 'leader-lease' && !leader) return ' Leases are off, so the leader asks a quorum for every read.';
+  if (mode === 'follower-lease' && !(leader && follower)) return ' Follower leases are off, so followers cannot serve this read.';
   return '';
 }

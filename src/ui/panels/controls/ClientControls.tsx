@@ -11,10 +11,7 @@ export function ClientControls() {
   const load = useRunState((s) => s.frame?.config.load ?? 'closed');
   return (
     <>
-      <LiveFields
-        title="What clients send"
-        fields={unsectionedFields('clients', true).filter((name) => name !== UNUSED_FIELD_BY_LOAD[load])}
-      />
+      <LiveFields title="Workload" fields={unsectionedFields('clients', true).filter((name) => name !== UNUSED_FIELD_BY_LOAD[load])} />
       <FieldSections group="clients" live />
     </>
   );

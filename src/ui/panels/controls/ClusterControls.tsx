@@ -33,18 +33,17 @@ function RuleSwitches() {
     <Section title="Break a rule" note={REQUIRES_NEW_RUN_HINT}>
       <p className="controls-warning">
         <Hammer className="kit-icon" aria-hidden />
-        Each of these takes away a rule that keeps {family} safe. The world that begins is not {family}; sooner or later a check says what
-        went wrong.
+        Each switch turns off a rule that keeps {family} safe. The new run is not {family} and can violate an invariant.
       </p>
       {repliesBeforeSync(config) && (
-        <p className="kit-sentence">Broken now by the sync policy (Disks): {protocolHelpOf(config).earlyReplies}.</p>
+        <p className="kit-sentence">The fsync policy under Disks already breaks a rule: {protocolHelpOf(config).earlyReplies}.</p>
       )}
       {selected.length > 0 && (
         <Button
           size="sm"
           icon={Search}
           keys="search"
-          tooltip="Looks through random worlds without this rule for the shortest history in which a check fails, and plays it."
+          tooltip="Tests random runs with this rule off, then plays the shortest run that violates an invariant."
           onClick={() => void listFeatureHooks('searchWithSwitch')[0]?.(protocol, selected[0]!)}
         >
           Find what “{formatRuleName(selected[0]!)}” breaks
@@ -58,7 +57,11 @@ function RuleSwitches() {
             checked={selected.includes(name)}
             sentence={[describeRuleSwitch(protocol, name), selected.includes(name) && realWorldBugs[name]].filter(Boolean).join(' ')}
             note={
-              running.includes(name) === selected.includes(name) ? (running.includes(name) ? 'broken now' : undefined) : 'not begun yet'
+              running.includes(name) === selected.includes(name)
+                ? running.includes(name)
+                  ? 'active in this run'
+                  : undefined
+                : 'needs a new run'
             }
             disabled={readOnly}
             onChange={(on) => setDraftRuleSwitch(name, on, running)}
@@ -75,13 +78,13 @@ const SIZE_AND_ELECTION: readonly ConfigFieldName[] = [...unsectionedFields('clu
 export function ClusterControls() {
   return (
     <>
-      <Section title="Size and election" note={REQUIRES_NEW_RUN_HINT}>
+      <Section title="Protocol and cluster size" note={REQUIRES_NEW_RUN_HINT}>
         {SIZE_AND_ELECTION.map((name) => (
           <DraftConfigField key={name} name={name} />
         ))}
       </Section>
       <MembershipControls />
-      <LiveFields title="Timing and window" fields={unsectionedFields('cluster', true)} />
+      <LiveFields title="Timeouts and window" fields={unsectionedFields('cluster', true)} />
       <FieldSections group="cluster" live={true} />
       <FieldSections group="cluster" live={false} />
       <NewWorldBar />

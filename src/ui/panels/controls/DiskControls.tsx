@@ -10,6 +10,7 @@ import {
 } from '../../../core/sim/config.ts';
 import { findDiskPresetId, DISK_PRESET_FIELDS, DISK_PRESETS, type DiskPreset } from '../../../core/sim/disk-presets.ts';
 import { sendSimInputs, setNodeSyncLatency } from '../../state/actions.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Segmented } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
@@ -31,7 +32,7 @@ export function DiskControls() {
   const others = unsectionedFields('disks', true).filter((n) => !LATENCY_FIELDS.includes(n) && !SYNC_POLICY_FIELDS.includes(n));
   return (
     <>
-      <Section title="Sync latency" note={APPLIES_IMMEDIATELY_HINT}>
+      <Section title="fsync latency" note={APPLIES_IMMEDIATELY_HINT}>
         <div className="controls-devices">
           <Segmented
             label="Device"
@@ -47,11 +48,12 @@ export function DiskControls() {
           <LiveConfigField key={name} name={name} />
         ))}
       </Section>
-      <LiveFields title="Sync policy" fields={SYNC_POLICY_FIELDS}>
+      <LiveFields title="fsync policy" fields={SYNC_POLICY_FIELDS}>
         {repliesBeforeSync(config) && (
           <p className="controls-warning" role="note">
             <Hammer className="kit-icon" aria-hidden />
-            Answers leave before their records are safe. What a crash takes then, somebody has been told is kept: this is not Paxos.
+            Nodes reply before their records are on disk, so a crash can lose acknowledged data. This is not{' '}
+            {protocolUiTextsOf(config).family}.
           </p>
         )}
       </LiveFields>
@@ -99,12 +101,12 @@ function PerNodeLatency({ config, nodes, disabled }: PerNodeLatencyProps) {
     <>
       <Segmented
         bare
-        label="Sync latency for"
+        label="Set fsync latency for"
         value={perNode ? 'each' : 'all'}
         disabled={disabled}
         options={[
-          { value: 'all', label: 'All alike' },
-          { value: 'each', label: 'Each node its own' },
+          { value: 'all', label: 'All nodes' },
+          { value: 'each', label: 'Each node' },
         ]}
         onChange={(value) => {
           setExpanded(value === 'each');
@@ -140,7 +142,7 @@ function NodeSync({ node, micros, own, common, disabled }: NodeSyncProps) {
       label={`n${node}`}
       node={node}
       value={shown}
-      note={own ? undefined : 'as all'}
+      note={own ? undefined : 'cluster default'}
       defaultValue={common}
       disabled={disabled}
       format={(v) => formatFieldNumber('syncMicros', v)}

@@ -32,15 +32,15 @@ function NodeDiskFaults({ frame, disabled }: { readonly frame: Frame; readonly d
   const [selected, setSelected] = useState<NodeId>(1);
   const node = frame.nodes.find((n) => n.id === selected) ?? frame.nodes[0]!;
   return (
-    <Section title="Faults of one disk" note={APPLIES_IMMEDIATELY_HINT}>
+    <Section title="Disk faults" note={APPLIES_IMMEDIATELY_HINT}>
       <Segmented
         bare
-        label="Whose disk"
+        label="Node"
         value={String(node.id)}
         options={frame.nodes.map((n) => ({ value: String(n.id), label: formatAddress(n.id) }))}
         onChange={(v) => setSelected(Number(v))}
       />
-      <ul className="kit-stack-loose controls-faults" aria-label={`Faults of the disk of ${formatAddress(node.id)}`}>
+      <ul className="kit-stack-loose controls-faults" aria-label={`Disk faults for ${formatAddress(node.id)}`}>
         <StallControl node={node} disabled={disabled} />
         {listDiskFaults(node).map((fault) => (
           <li key={fault.act}>
@@ -82,18 +82,18 @@ function StallControl({ node, disabled }: NodeProps) {
   const [micros, setMicros] = useState(STALL_OPTIONS_MICROS[1]!);
   return (
     <li data-wide>
-      <p>Its sync under way, or its next one, takes this much longer; what waits for it waits.</p>
+      <p>Delays the current or next fsync by this time, along with the messages that wait for it.</p>
       <div className="kit-stack controls-fault-acts">
         <Select
           bare
-          label="Length of the stall"
+          label="Stall duration"
           value={String(micros)}
           options={STALL_OPTIONS_MICROS.map((m) => ({ value: String(m), label: formatDuration(m) }))}
           disabled={disabled}
           onChange={(v) => setMicros(Number(v))}
         />
         <Button size="sm" disabled={disabled || node.status === 'crashed'} onClick={() => void stallNode(node.id, micros)}>
-          Stall it
+          Stall fsync
         </Button>
       </div>
     </li>
@@ -113,14 +113,14 @@ function DamageControl({ node, disabled }: NodeProps) {
     <li data-wide={row !== undefined || undefined}>
       <p>
         {down
-          ? 'Changes a record where it lies. Restarted, the node finds that its checksum does not fit, though it was written whole. It takes no part (D7).'
-          : 'A record can be damaged while the node is crashed.'}
+          ? 'Corrupts a stored record. On restart, the node detects the bad checksum and stays out of the cluster.'
+          : 'Crash the node first to corrupt a record.'}
       </p>
       <div className="kit-stack controls-fault-acts">
         {row !== undefined && (
           <Select
             bare
-            label="Which record"
+            label="Record to corrupt"
             value={String(row.lsn)}
             options={rows.map((r) => ({ value: String(r.lsn), label: formatRecordLabel(r) }))}
             disabled={disabled}
@@ -133,7 +133,7 @@ function DamageControl({ node, disabled }: NodeProps) {
           disabled={disabled || !down || row === undefined}
           onClick={() => row !== undefined && void corruptLogRecord(node.id, row.lsn)}
         >
-          Damage it
+          Corrupt record
         </Button>
       </div>
     </li>

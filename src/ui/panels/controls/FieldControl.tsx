@@ -124,7 +124,7 @@ function SeedField({ value, max, onCommit, disabled, ...rest }: SeedFieldProps) 
       <NumberField {...rest} value={value} min={0} max={max} disabled={disabled} onCommit={onCommit} />
       <IconButton
         icon={Dices}
-        label="Another seed"
+        label="Random seed"
         size="md"
         disabled={disabled}
         onClick={() => onCommit(Math.floor(Math.random() * 100_000))}

@@ -12,7 +12,7 @@ import { formatFieldValue, configSectionsInGroup, type ConfigFieldGroup } from '
 import { APPLIES_IMMEDIATELY_HINT } from './LiveFields.tsx';
 import { type ProtocolName, protocolUiTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
 
-export const REQUIRES_NEW_RUN_HINT = 'changes begin a new world';
+export const REQUIRES_NEW_RUN_HINT = 'changes start a new run';
 
 /** Renders the group's titled sections, except regions, which have their own editor. */
 export function FieldSections({ group, live }: { readonly group: ConfigFieldGroup; readonly live: boolean }) {
@@ -52,7 +52,7 @@ function CollapsibleSection({ title, note, fields, children }: CollapsibleSectio
 export function summarizeChangedFields(config: WorldConfig, fields: readonly ConfigFieldName[]): string {
   const unknown = useRunState.getState().frame?.unknownSettings;
   const changed = fields.filter((name) => unknown?.includes(name) !== true && config[name] !== DEFAULT_CONFIG[name]);
-  if (changed.length === 0) return 'by default';
+  if (changed.length === 0) return 'defaults';
   return changed.length === 1 ? formatFieldValue(changed[0]!, config[changed[0]!]) : `${changed.length} changed`;
 }
 
@@ -69,7 +69,7 @@ export function DraftConfigField({ name }: { readonly name: ConfigFieldName }) {
       value={value}
       protocol={protocol}
       disabled={readOnly}
-      note={value === running ? undefined : 'not begun yet'}
+      note={value === running ? undefined : 'needs a new run'}
       onCommit={(v) => setDraftField(name, v)}
     />
   );

@@ -4,7 +4,7 @@ import type { ConfigFieldName } from '../../../core/sim/config.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { LiveConfigField } from './FieldControl.tsx';
 
-export const APPLIES_IMMEDIATELY_HINT = 'changes act at once';
+export const APPLIES_IMMEDIATELY_HINT = 'changes apply immediately';
 
 interface LiveFieldsProps {
   readonly title: string;

@@ -30,12 +30,12 @@ const POLICIES: readonly { readonly value: MembershipPolicy; readonly label: str
   {
     value: 'alpha-window',
     label: 'α-window',
-    says: 'The new members govern α slots after the entry that names them; commands go on meanwhile.',
+    says: 'A membership change in slot i takes effect at slot i + α. Commands continue during the change.',
   },
   {
     value: 'stop-the-world',
     label: 'Stop the world',
-    says: 'The leader takes no new commands until all open slots are chosen; the new members govern from the next slot on.',
+    says: 'The leader pauses new commands until all open slots are chosen. The change takes effect at the next slot.',
   },
 ];
 
@@ -57,7 +57,7 @@ function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly d
     setEdited([...selected.filter((m) => m !== id), ...(on ? [id] : [])].sort((a, b) => a - b));
   return (
     <Section title="Members" note={APPLIES_IMMEDIATELY_HINT}>
-      <ul className="controls-members" aria-label="Nodes, and which of them shall be members">
+      <ul className="controls-members" aria-label="Members of the new configuration">
         {frame.nodes.map((n) => (
           <li key={n.id} data-node={n.id}>
             <label>
@@ -78,7 +78,7 @@ function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly d
         <p className="kit-sentence">{protocolHelpOf(frame.config).membershipChanges}</p>
       ) : (
         <Segmented
-          label="How the change is made"
+          label="Reconfiguration method"
           value={policy}
           options={POLICIES}
           disabled={disabled}
@@ -91,7 +91,7 @@ function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly d
           size="sm"
           icon={CirclePlus}
           disabled={disabled || frame.nodes.length >= MAX_NODES}
-          tooltip="A node with an empty disk: a learner, until it is ticked and the members are changed."
+          tooltip="Adds a learner with an empty disk. To make it a member, select it and press Change members."
           onClick={() => void addNode()}
         >
           Add a node
@@ -107,17 +107,17 @@ function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly d
         </Button>
         {change !== '' && (
           <Button size="sm" variant="quiet" disabled={disabled} onClick={() => void cancelMemberChange()}>
-            Give the change up
+            Cancel the change
           </Button>
         )}
         {edited !== null && (
           <Button size="sm" variant="quiet" onClick={() => setEdited(null)}>
-            As they are
+            Reset selection
           </Button>
         )}
       </div>
       <Status skipInitial className="kit-sentence" data-live={change !== '' || undefined}>
-        {change || error || `The leader is asked for ${formatMemberList(selected)}, in place of ${formatMemberList(current)}.`}
+        {change || error || `The members will change from ${formatMemberList(current)} to ${formatMemberList(selected)}.`}
       </Status>
     </Section>
   );
@@ -139,11 +139,10 @@ function LostMembers({ frame, policy, disabled }: LostMembersProps) {
   return findMembersWithLostDisks(frame).map((id) => (
     <div key={id} className="kit-stack controls-lost">
       <p>
-        {formatAddress(id)} {protocolHelpOf(frame.config).lostDisk}, so it takes no part ({t.rules.lostDisk}). Everything {t.chosen} can be
-        learned again{' '}
+        {formatAddress(id)} {protocolHelpOf(frame.config).lostDisk}, so it cannot vote (rule {t.rules.lostDisk}).{' '}
         {changing
-          ? 'by another; a change of members is under way.'
-          : `under a new identity: n${frame.nodes.length + 1} comes in its place.`}
+          ? 'A membership change is in progress.'
+          : `It can rejoin as n${frame.nodes.length + 1} and copy the log from the other nodes.`}
       </p>
       <Button size="sm" icon={Replace} disabled={disabled || stuck} onClick={() => void replaceDamagedNode(id, policy)}>
         Rejoin {formatAddress(id)} under a new identity

@@ -31,7 +31,7 @@ function OneWayLinkControls() {
   const isCut = frame.cuts.some(([a, b]) => a === from && b === to);
   const { oneWay } = groupCutLinks(frame.cuts);
   return (
-    <Section title="One link, one way" note={APPLIES_IMMEDIATELY_HINT}>
+    <Section title="One-way link failure" note={APPLIES_IMMEDIATELY_HINT}>
       <div className="kit-row controls-link">
         <Select
           bare
@@ -56,11 +56,11 @@ function OneWayLinkControls() {
           disabled={readOnly}
           onClick={() => void sendSimInput({ kind: isCut ? 'mend' : 'cut', from, to })}
         >
-          {isCut ? 'Mend' : 'Cut'}
+          {isCut ? 'Heal' : 'Cut'}
         </Button>
       </div>
       <p className="kit-sentence">
-        What {formatAddress(from)} sends to {formatAddress(to)} is lost; the way back stays whole.
+        Messages from {formatAddress(from)} to {formatAddress(to)} are dropped. The opposite direction is not affected.
       </p>
       {oneWay.length > 0 && (
         <ul className="controls-links">
@@ -69,7 +69,7 @@ function OneWayLinkControls() {
               {formatAddress(a)} → {formatAddress(b)} is cut
               <ToolButton
                 icon={Link2}
-                label={`Mend ${formatAddress(a)} to ${formatAddress(b)}`}
+                label={`Heal ${formatAddress(a)} to ${formatAddress(b)}`}
                 disabled={readOnly}
                 onClick={() => void sendSimInput({ kind: 'mend', from: a, to: b })}
               />
@@ -103,9 +103,9 @@ function RegionControls() {
       />
       {Object.keys(longer).length > 0 && (
         <>
-          <p className="kit-sentence">Some time-outs are short for these distances. Messages may be sent twice, and leaders may change.</p>
+          <p className="kit-sentence">Some timeouts are too short for these distances, which can cause needless retries and elections.</p>
           <Button disabled={readOnly} onClick={() => set(longer)}>
-            Make the time-outs longer
+            Increase the timeouts
           </Button>
         </>
       )}

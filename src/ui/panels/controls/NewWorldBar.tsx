@@ -29,9 +29,9 @@ export function NewWorldBar() {
     if (opened.ok) clearConfigDraft();
   };
   return (
-    <div className="kit-stack controls-new" data-broken={broken || undefined} role="region" aria-label="A new world">
+    <div className="kit-stack controls-new" data-broken={broken || undefined} role="region" aria-label="New run">
       <p>
-        <b>{broken ? 'A broken world' : 'A new world'}</b>: {changes.join('; ')}. Everything else stays as it is set now.{' '}
+        <b>{broken ? 'New unsafe run' : 'New run'}</b>: {changes.join('; ')}. All other settings stay the same.{' '}
         {describeUnsafeQuorums(config)}
       </p>
       {error !== '' && (
@@ -49,7 +49,7 @@ export function NewWorldBar() {
           icon={broken ? Hammer : Play}
           onClick={() => (broken ? setConfirming(true) : void begin())}
         >
-          {broken ? 'Begin the broken world' : 'Begin the new world'}
+          {broken ? 'Start the unsafe run' : 'Start the new run'}
         </Button>
       </div>
       <ConfirmBrokenWorld open={confirming} config={config} onClose={() => setConfirming(false)} onBegin={() => void begin()} />
@@ -69,13 +69,13 @@ function ConfirmBrokenWorld({ open, config, onClose, onBegin }: ConfirmBrokenWor
     <Dialog
       open={open}
       onClose={onClose}
-      title={`Begin a world that is not ${protocolUiTextsOf(config).family}`}
-      text="With a rule off, the cluster can lose or change what it has acknowledged. The page marks the world as broken for as long as it runs, and the run stops at the first check that fails."
+      title={`Start a run that is not ${protocolUiTextsOf(config).family}?`}
+      text="With a rule off, the cluster can lose or change what it has acknowledged. A banner marks the run as broken, and the run stops at the first violated invariant."
       actions={
         <>
-          <Button onClick={onClose}>Keep the run at hand</Button>
+          <Button onClick={onClose}>Keep the current run</Button>
           <Button variant="danger" icon={Hammer} onClick={onBegin}>
-            Begin it
+            Start anyway
           </Button>
         </>
       }
@@ -84,7 +84,7 @@ function ConfirmBrokenWorld({ open, config, onClose, onBegin }: ConfirmBrokenWor
         {config.switches.map((name) => (
           <li key={name}>{describeRuleSwitch(config.protocol, name)}</li>
         ))}
-        {repliesBeforeSync(config) && <li>Answers leave before their records are synced (sync policy: {config.syncPolicy}).</li>}
+        {repliesBeforeSync(config) && <li>Nodes reply before their records are on disk (fsync policy: {config.syncPolicy}).</li>}
         {describeUnsafeQuorums(config) !== null && <li>{describeUnsafeQuorums(config)}</li>}
       </ul>
     </Dialog>

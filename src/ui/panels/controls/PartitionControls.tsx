@@ -32,11 +32,11 @@ function PartitionEditor({ frame, disabled }: { readonly frame: Frame; readonly 
   return (
     <Section title="Partition" note={APPLIES_IMMEDIATELY_HINT}>
       <p className="kit-sentence">
-        Press a node to move it to the other side. Cut, no message passes between the sides; clients still reach every node.
+        Select a node to move it to the other side. A partition drops all messages between the sides. Clients can still reach every node.
       </p>
       <div className="kit-stack controls-sides">
-        <Side title="One side" nodes={firstSide} frame={frame} disabled={disabled} onMove={move} />
-        <Side title="The other" nodes={secondSide} frame={frame} disabled={disabled} onMove={move} />
+        <Side title="Side A" nodes={firstSide} frame={frame} disabled={disabled} onMove={move} />
+        <Side title="Side B" nodes={secondSide} frame={frame} disabled={disabled} onMove={move} />
       </div>
       <div className="kit-actions controls-quick">
         <Button size="sm" disabled={disabled || leader === null} onClick={() => leader !== null && setSelected([leader])}>
@@ -54,12 +54,12 @@ function PartitionEditor({ frame, disabled }: { readonly frame: Frame; readonly 
           disabled={disabled || firstSide.length === 0 || secondSide.length === 0}
           onClick={() => void partitionNetwork([firstSide, secondSide])}
         >
-          Cut between the sides
+          Partition the network
         </Button>
-        <CommandButton command="heal" label="Heal" size="sm" icon={Link2} tooltip="Mend every link" disabled={disabled} />
+        <CommandButton command="heal" label="Heal" size="sm" icon={Link2} tooltip="Restore all links" disabled={disabled} />
       </div>
       <p className="kit-fine-print controls-now" data-cut={cuts !== '' || undefined}>
-        {cuts === '' ? 'Nothing is cut now.' : cuts}
+        {cuts === '' ? 'All links are up.' : cuts}
       </p>
     </Section>
   );
@@ -96,10 +96,10 @@ function Side({ title, nodes, frame, disabled, onMove }: SideProps) {
             aria-label={`${formatAddress(n)}: move to the other side`}
           >
             {formatAddress(n)}
-            {n === frame.leader?.node && <span className="controls-node-role"> leads</span>}
+            {n === frame.leader?.node && <span className="controls-node-role"> leader</span>}
           </button>
         ))}
-        {nodes.length === 0 && <span className="controls-side-empty">nobody</span>}
+        {nodes.length === 0 && <span className="controls-side-empty">no nodes</span>}
       </div>
       <p>
         {nodes.length === 0

@@ -33,11 +33,11 @@ describe('fields', () => {
   test('each heading forms a section, and every field is in a section', () => {
     expect(configSectionsInGroup('cluster', true).map((p) => p.part)).toEqual([
       '',
-      'Links that fail in part',
+      'Pre-vote and check quorum',
       'Leader',
       'Batching',
       'Checkpoints',
-      'Processor',
+      'CPU',
     ]);
     expect(configSectionsInGroup('cluster', false).map((p) => p.part)).toEqual(['', 'Quorums', 'Leases and clocks']);
     const fields = (live: boolean) => configSectionsInGroup('cluster', live).flatMap((p) => p.fields);
@@ -50,7 +50,7 @@ describe('fields', () => {
   });
 
   test('a collapsed section summarizes its changed fields', () => {
-    expect(summarizeChangedFields(DEFAULT_CONFIG, ['batchSize', 'batchMicros'])).toBe('by default');
+    expect(summarizeChangedFields(DEFAULT_CONFIG, ['batchSize', 'batchMicros'])).toBe('defaults');
     expect(summarizeChangedFields({ ...DEFAULT_CONFIG, batchSize: 8 }, ['batchSize', 'batchMicros'])).toBe('8');
     expect(summarizeChangedFields({ ...DEFAULT_CONFIG, batchSize: 8, batchMicros: 5_000 }, ['batchSize', 'batchMicros'])).toBe('2 changed');
   });
@@ -153,18 +153,18 @@ describe('cut links', () => {
       [1, 2],
       [3, 4, 5],
     ]);
-    expect(describeCutLinks(cuts, nodes)).toBe('The network is split: n1 n2 | n3 n4 n5.');
+    expect(describeCutLinks(cuts, nodes)).toBe('The network is partitioned: n1 n2 | n3 n4 n5.');
   });
 
   test('lists two-way and one-way cuts', () => {
     const cuts = cutsAfter({ kind: 'cut', from: 1, to: 2 }, { kind: 'cut', from: 2, to: 1 }, { kind: 'cut', from: 3, to: 4 });
     expect(groupCutLinks(cuts)).toEqual({ both: [[1, 2]], oneWay: [[3, 4]] });
     expect(findPartitionSides(cuts, nodes)).toBeNull();
-    expect(describeCutLinks(cuts, nodes)).toBe('Cut: n1 ↔ n2, n3 → n4.');
+    expect(describeCutLinks(cuts, nodes)).toBe('Links cut: n1 ↔ n2, n3 → n4.');
   });
 
   test('treats an isolated node as its own side, and reports no cuts after healing', () => {
-    expect(describeCutLinks(cutsAfter({ kind: 'isolate', node: 2 }), nodes)).toBe('The network is split: n1 n3 n4 n5 | n2.');
+    expect(describeCutLinks(cutsAfter({ kind: 'isolate', node: 2 }), nodes)).toBe('The network is partitioned: n1 n3 n4 n5 | n2.');
     expect(describeCutLinks(cutsAfter({ kind: 'isolate', node: 2 }, { kind: 'heal' }), nodes)).toBe('');
   });
 

@@ -37,15 +37,15 @@ export function findPartitionSides(cuts: readonly CutLink[], nodes: readonly Nod
 /** Describes the disconnected network links in one sentence, or returns '' if there are none. */
 export function describeCutLinks(cuts: readonly CutLink[], nodes: readonly NodeId[]): string {
   const sides = findPartitionSides(cuts, nodes);
-  if (sides !== null) return `The network is split: ${sides.map((s) => s.map(formatAddress).join(' ')).join(' | ')}.`;
+  if (sides !== null) return `The network is partitioned: ${sides.map((s) => s.map(formatAddress).join(' ')).join(' | ')}.`;
   const { both, oneWay } = groupCutLinks(cuts);
   const links = [
     ...both.map(([a, b]) => `${formatAddress(a)} ↔ ${formatAddress(b)}`),
     ...oneWay.map(([a, b]) => `${formatAddress(a)} → ${formatAddress(b)}`),
   ];
-  if (links.length > 0) return `Cut: ${links.join(', ')}.`;
+  if (links.length > 0) return `Links cut: ${links.join(', ')}.`;
   const cutFromClients = nodes.filter((n) => cuts.some(([from, to]) => from === n || to === n));
-  return cutFromClients.length === 0 ? '' : `Cut off from the clients: ${cutFromClients.map(formatAddress).join(', ')}.`;
+  return cutFromClients.length === 0 ? '' : `Unreachable by clients: ${cutFromClients.map(formatAddress).join(', ')}.`;
 }
 
 /** Describes whether a partition side has a quorum, such as `3 of 5: a quorum`. */

@@ -21,15 +21,15 @@ function diskSpaceFault({ id, disk, status }: NodeViewModel): DiskFaultOption {
   if (disk.full === true)
     return {
       act: 'free',
-      label: 'Free it',
-      description: `Writes succeed again${status === 'damaged' ? `, and ${formatAddress(id)} comes back from what its disk holds` : ''}.`,
+      label: 'Free disk space',
+      description: `Writes succeed again${status === 'damaged' ? `, and ${formatAddress(id)} recovers from its disk` : ''}.`,
       disabledReason: '',
       look: 'primary',
     };
   return {
     act: 'fill',
-    label: 'Fill it',
-    description: 'At its next write the node stops, and says that its disk is full.',
+    label: 'Fill disk',
+    description: 'The node’s next write fails, and the node stops.',
     disabledReason: '',
     look: 'plain',
   };
@@ -38,14 +38,14 @@ function diskSpaceFault({ id, disk, status }: NodeViewModel): DiskFaultOption {
 function batteryFault({ disk }: NodeViewModel): DiskFaultOption {
   const disabledReason =
     disk.battery === undefined
-      ? 'No disk here has a battery-backed cache.'
+      ? 'The battery-backed cache is turned off.'
       : disk.battery === 'failed'
-        ? 'Its battery has failed: the next crash takes what its cache had not passed on.'
+        ? 'The battery has failed. The next crash loses the records that are only in the cache.'
         : '';
   return {
     act: 'battery',
     label: 'Fail battery',
-    description: 'Its cache goes on answering as if all were safe; the next crash shows that it was not.',
+    description: 'fsync still reports success, but the next crash loses the records that are only in the cache.',
     disabledReason,
     look: 'danger',
   };
@@ -56,16 +56,16 @@ function powerFault({ status, disk }: NodeViewModel): DiskFaultOption {
     return {
       act: 'restart',
       label: 'Restart',
-      description: 'It comes up with what its disk holds, and nothing else.',
+      description: 'The node recovers its state from its disk alone.',
       disabledReason: '',
       look: 'primary',
     };
   const unsynced = disk.written - disk.synced;
-  const rows = unsynced === 0 ? 'none now' : unsynced === 1 ? '1 record now' : `${unsynced} records now`;
+  const rows = unsynced === 0 ? 'currently none' : `currently ${unsynced}`;
   return {
     act: 'crash',
     label: 'Crash',
-    description: `Its memory is gone, and of what is not synced, some or all (${rows}).`,
+    description: `The node loses its memory and some or all of its unsynced records (${rows}).`,
     disabledReason: '',
     look: 'danger',
   };
@@ -75,9 +75,8 @@ function crashAtWriteFault({ id, status }: NodeViewModel): DiskFaultOption {
   return {
     act: 'crash-write',
     label: 'Crash at a write',
-    description:
-      'Goes on to the next record that it writes, and crashes it there, before the sync: what waited for that sync is never sent.',
-    disabledReason: status === 'up' ? '' : `${formatAddress(id)} writes nothing now.`,
+    description: 'Runs to the node’s next write and crashes the node before fsync. Messages that wait for that fsync are never sent.',
+    disabledReason: status === 'up' ? '' : `${formatAddress(id)} is not running.`,
     look: 'danger',
   };
 }
@@ -86,8 +85,8 @@ function diskLossFault(n: NodeViewModel): DiskFaultOption {
   return {
     act: 'lose',
     label: 'Lose disk',
-    description: `It is replaced by an empty one. The node may not vote as before (${protocolUiTextsOf(n).rules.lostDisk}); it can rejoin under a new identity.`,
-    disabledReason: n.status === 'crashed' ? '' : 'A disk can be lost while its node is crashed.',
+    description: `Replaces the disk with an empty one. The node must not vote again (rule ${protocolUiTextsOf(n).rules.lostDisk}), but can rejoin under a new identity.`,
+    disabledReason: n.status === 'crashed' ? '' : 'Crash the node first to erase its disk.',
     look: 'danger',
   };
 }

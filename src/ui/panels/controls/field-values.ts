@@ -72,25 +72,29 @@ const CHOICE_TEXTS: Partial<Record<ConfigFieldName, Readonly<Record<string, Choi
   readMode: {
     log: { label: 'Through the log', description: (protocol) => protocolHelpOf({ protocol }).logRead },
     quorum: {
-      label: 'Leader, asking a quorum',
+      label: 'Leader with quorum check',
       description: (protocol) =>
-        `No ${protocolUiTextsOf({ protocol }).entry}; one round trip in which a quorum confirms that it still leads.`,
+        `The leader confirms its leadership with a quorum in one round trip. The read uses no log ${protocolUiTextsOf({ protocol }).entry}.`,
     },
-    'leader-lease': { label: 'Leader’s lease', description: 'The leader answers alone while its lease lasts; otherwise it asks a quorum.' },
-    'follower-lease': { label: 'Follower’s lease', description: 'A follower answers alone while the leader’s grant lasts.' },
-    stale: { label: 'At once, perhaps stale', description: 'Any node, from what it has applied: a state of the past, never a wrong one.' },
+    'leader-lease': {
+      label: 'Leader lease',
+      description: 'The leader serves reads locally while its lease is valid. Otherwise it asks a quorum.',
+    },
+    'follower-lease': { label: 'Follower lease', description: 'A follower serves reads locally while it holds a lease from the leader.' },
+    stale: { label: 'Stale read', description: 'Any node replies immediately from its own copy, which may be out of date.' },
   },
   syncPolicy: {
-    group: { label: 'Group', description: 'One sync for all that is written; answers wait for it.' },
-    each: { label: 'Each record', description: 'One sync for every record; answers wait for theirs.' },
+    group: { label: 'Group', description: 'One fsync covers all pending records. Replies wait for it.' },
+    each: { label: 'Each record', description: 'Each record has its own fsync. Replies wait for it.' },
     early: {
       label: 'Early · unsafe',
       description: (protocol) =>
-        `Answers leave before the sync: a crash takes back what was said. Not ${protocolUiTextsOf({ protocol }).family}.`,
+        `Nodes reply before fsync, so a crash can lose acknowledged data. This is not ${protocolUiTextsOf({ protocol }).family}.`,
     },
     background: {
       label: 'Background · unsafe',
-      description: (protocol) => `Answers leave at once, syncs come now and then. Not ${protocolUiTextsOf({ protocol }).family}.`,
+      description: (protocol) =>
+        `Nodes reply immediately and call fsync periodically. This is not ${protocolUiTextsOf({ protocol }).family}.`,
     },
   },
 };

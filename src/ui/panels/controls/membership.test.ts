@@ -26,10 +26,10 @@ const stepEvents = (world: World<MultiPaxos>, events: number): void => {
 describe('members', () => {
   test('rejects an invalid membership change with a reason', () => {
     const frame = frameOf(startWorld());
-    expect(validateMemberChange([], frame)).toContain('Nobody is chosen');
-    expect(validateMemberChange([1, 2, 3], frame)).toBe('These are the members now.');
+    expect(validateMemberChange([], frame)).toContain('at least one member');
+    expect(validateMemberChange([1, 2, 3], frame)).toBe('These are the current members.');
     expect(validateMemberChange([1, 2], frame)).toBe('');
-    expect(validateMemberChange([1, 2], { ...frame, leader: null })).toContain('Nobody leads');
+    expect(validateMemberChange([1, 2], { ...frame, leader: null })).toContain('needs a leader');
   });
 
   test('adds a node as a learner, promotes it, and removes another', () => {
@@ -40,7 +40,7 @@ describe('members', () => {
     world.apply({ kind: 'reconfigure', members: [1, 2, 4], policy: 'alpha-window' }, world.now);
     frame = frameOf(world);
     expect(describePendingMemberChange(frame)).toContain('n4');
-    expect(validateMemberChange([1, 2], frame)).toContain('One change at a time');
+    expect(validateMemberChange([1, 2], frame)).toContain('Another membership change is in progress (rule M7)');
     stepEvents(world, 4_000);
     frame = frameOf(world);
     expect(currentMembers(frame)).toEqual([1, 2, 4]);
@@ -57,7 +57,7 @@ describe('members', () => {
     world.apply({ kind: 'restart', node: follower }, world.now);
     const frame = frameOf(world);
     expect(findMembersWithLostDisks(frame)).toEqual([follower]);
-    expect(describeMember(frame.nodes[follower - 1]!, frame)).toContain('cannot be trusted');
+    expect(describeMember(frame.nodes[follower - 1]!, frame)).toContain('disk damaged or lost');
   });
 });
 

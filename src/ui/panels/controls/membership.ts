@@ -16,22 +16,22 @@ export function describePendingMemberChange(frame: MembershipFrame): string {
 /** Returns the reason that this member list cannot be requested, or ''. */
 export function validateMemberChange(selected: readonly NodeId[], frame: MembershipFrame): string {
   const current = currentMembers(frame);
-  if (selected.length === 0) return 'Nobody is chosen; a cluster has one member at least.';
-  if (selected.length === current.length && selected.every((m) => current.includes(m))) return 'These are the members now.';
-  if (frame.leader === null) return 'Nobody leads; a change of members is asked of the leader.';
+  if (selected.length === 0) return 'Select at least one member.';
+  if (selected.length === current.length && selected.every((m) => current.includes(m))) return 'These are the current members.';
+  if (frame.leader === null) return 'A membership change needs a leader, and there is none.';
   if (describePendingMemberChange(frame) !== '')
-    return `One change at a time: another is under way (${protocolUiTextsOf(frame.config).rules.oneChangeAtATime}).`;
+    return `Another membership change is in progress (rule ${protocolUiTextsOf(frame.config).rules.oneChangeAtATime}).`;
   return '';
 }
 
 /** Examples: `member, leads`, `learner: has applied 12 of 40 slots`, `removed`. */
 export function describeMember(n: NodeViewModel, frame: MembershipFrame): string {
-  if (n.status === 'damaged') return n.disk.full === true ? 'its disk is full: takes no part' : 'its disk cannot be trusted: takes no part';
+  if (n.status === 'damaged') return n.disk.full === true ? 'stopped: disk full' : 'stopped: disk damaged or lost';
   const down = n.status === 'up' ? '' : `, ${n.status}`;
-  if (currentMembers(frame).includes(n.id)) return `member${n.id === frame.leader?.node ? ', leads' : ''}${down}`;
+  if (currentMembers(frame).includes(n.id)) return `member${n.id === frame.leader?.node ? ', leader' : ''}${down}`;
   if (n.membership === 'removed') return `removed${down}`;
   if (n.membership === 'member')
-    return n.unaware === true ? `removed, and has not heard of it${down}` : `a member as soon as its configuration governs${down}`;
+    return n.unaware === true ? `removed but not yet informed${down}` : `member once the new configuration takes effect${down}`;
   const { commitIndex } = frame.log;
   return `learner: has applied ${Math.min(n.appliedIndex, commitIndex)} of ${commitIndex} ${protocolUiTextsOf(n).entries}${down}`;
 }

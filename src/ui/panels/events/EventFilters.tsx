@@ -24,7 +24,7 @@ export function EventSearchField() {
     <div className="events-filter">
       <TextField
         bare
-        label="Filter the events by text"
+        label="Filter events by text"
         placeholder="Filter"
         data-key-target="filter"
         maxLength={80}
@@ -40,7 +40,7 @@ export function EventSearchField() {
       {text === '' ? (
         <KeyHint shortcut="filter" />
       ) : (
-        <ToolButton icon={X} label="Clear the text" onClick={() => setEventFilter({ text: '' })} />
+        <ToolButton icon={X} label="Clear the text filter" onClick={() => setEventFilter({ text: '' })} />
       )}
     </div>
   );
@@ -59,7 +59,7 @@ export const EventFilterBar = memo(function EventFilterBar({ actors }: { readonl
       <div className="kit-row-wrap">
         <Segmented
           bare
-          label="Which events"
+          label="Events to show"
           value={filter.notableOnly ? 'notable' : 'all'}
           options={[
             { value: 'notable', label: 'Notable' },
@@ -69,7 +69,7 @@ export const EventFilterBar = memo(function EventFilterBar({ actors }: { readonl
         />
         <Select
           bare
-          label="Whose events"
+          label="Node or client"
           value={String(filter.actor)}
           options={[{ value: '0', label: 'Anyone' }, ...actors.map((a) => ({ value: String(a), label: formatAddress(a) }))]}
           onChange={(value) => setEventFilter({ actor: Number(value) })}

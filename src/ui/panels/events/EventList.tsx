@@ -84,7 +84,7 @@ function HiddenSelectionNote({ range, scrollTarget }: { readonly range: LoadedEv
   return (
     <div className="events-found">
       <p>
-        Event {formatInteger(selected)}, selected, is not among the {describeEventFilter(filter, currentProtocolTexts())}.
+        The selected event ({formatInteger(selected)}) is not among the {describeEventFilter(filter, currentProtocolTexts())}.
       </p>
       <Button size="sm" variant="quiet" onClick={revealSelected}>
         Show it
@@ -101,14 +101,14 @@ function EmptyEventList({ range, feed }: EventFeedProps) {
     return (
       <EmptyState
         icon={ListX}
-        title="The events did not come"
+        title="Could not load the events"
         text={range.error}
-        action={<Button onClick={() => feed.loadEarlierPage(true)}>Ask again</Button>}
+        action={<Button onClick={() => feed.loadEarlierPage(true)}>Try again</Button>}
       />
     );
   if (!started || range.key === '' || range.loading === 'first')
-    return <EmptyState icon={History} title={started ? 'Searching' : 'No events yet'} text="They come as soon as the run begins." />;
-  if (empty) return <EmptyState icon={History} title="Nothing has happened yet" text="Play, or step: each event is a sentence here." />;
+    return <EmptyState icon={History} title={started ? 'Searching' : 'No events yet'} text="Events appear when the run starts." />;
+  if (empty) return <EmptyState icon={History} title="Nothing has happened yet" text="Play or step through the run to see its events." />;
   return (
     <EmptyState
       icon={ListX}

@@ -46,7 +46,7 @@ export function EventListItem({ row, tabStop, range, feed, messagePath, onOpen }
     return (
       <div className="events-more">
         <button type="button" className="event-link" onClick={() => onOpen(row.first)}>
-          and {row.count} more like it at this moment
+          and {row.count} more like this at the same time
         </button>
       </div>
     );
@@ -75,11 +75,11 @@ function ListEnd({ range, feed }: EventFeedProps) {
       <div className="events-end">
         {range.error}
         <Button size="sm" onClick={() => feed.loadEarlierPage(true)}>
-          Ask again
+          Try again
         </Button>
       </div>
     );
-  if (range.low <= 0) return <div className="events-end">The run begins here.</div>;
+  if (range.low <= 0) return <div className="events-end">Start of the run</div>;
   if (range.emptyPages < MAX_EMPTY_RESULT_PAGES) return <div className="events-end">Loading earlier events</div>;
   return (
     <div className="events-end">
@@ -97,7 +97,7 @@ export function ResumeFollowButton({ range, follow }: { readonly range: LoadedEv
   const newer = useRunState((s) => Math.max(s.run?.tipEvent ?? 0, s.frame?.event ?? 0) - range.high);
   return (
     <Button className="events-back" size="sm" icon={live ? ArrowUp : LocateFixed} onClick={() => follow.set(true)}>
-      {!live ? 'The moment shown' : newer > 0 ? `${formatInteger(newer)} newer events` : 'Newest'}
+      {!live ? 'Current event' : newer > 0 ? `${formatInteger(newer)} newer events` : 'Newest'}
     </Button>
   );
 }

@@ -1,6 +1,7 @@
 // One row of the event list. Memoized; the list handles clicks by delegation.
 import { memo } from 'react';
 import { CornerDownLeft } from 'lucide-react';
+import { explainRequestId } from '../../../core/view/labels.ts';
 import { formatTime, isClient, formatAddress } from '../../../base/units.ts';
 import type { DescribedEvent } from '../../../core/narration/described-event.ts';
 import { splitTextForHighlight } from './rows.ts';
@@ -44,7 +45,7 @@ export const EventRow = memo(function EventRow(props: EventRowProps) {
         <span className="event-actor" data-node={actor > 0 && !isClient(actor) ? actor : undefined}>
           {actor === 0 ? '' : formatAddress(actor)}
         </span>
-        <span className="event-text">
+        <span className="event-text" title={explainRequestId(item.command ?? '') || undefined}>
           <HighlightedText text={item.text} query={query} />
         </span>
       </button>
@@ -66,12 +67,12 @@ export const EventRow = memo(function EventRow(props: EventRowProps) {
         )}
         {item.recovered?.map((node) => (
           <button key={node} type="button" className="event-link" data-act="recovery" data-of={node} tabIndex={tabIndex}>
-            how n{node} came back
+            how n{node} recovered
           </button>
         ))}
       </div>
       {!shown && (
-        <button type="button" className="event-show" data-act="seek" tabIndex={tabIndex} aria-label={`Show the moment of event ${event}`}>
+        <button type="button" className="event-show" data-act="seek" tabIndex={tabIndex} aria-label={`Go to event ${event}`}>
           <CornerDownLeft className="kit-icon" aria-hidden />
           show
         </button>

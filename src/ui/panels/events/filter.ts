@@ -16,11 +16,11 @@ export const eventTopicLabels = (t: ProtocolUiStrings): readonly (readonly [Even
   ['network', 'Network'],
   ['heartbeat', 'Heartbeats'],
   ['fault', 'Faults'],
-  ['catch-up', 'Catching up'],
+  ['catch-up', 'Catch-up'],
   ['checkpoint', capitalize(t.checkpoints)],
-  ['membership', 'Members'],
+  ['membership', 'Membership'],
   ['read', 'Reads and leases'],
-  ['input', 'Your acts'],
+  ['input', 'Your actions'],
   ['violation', 'Violations'],
 ];
 
@@ -44,7 +44,7 @@ export function describeEventFilter(f: EventFilter, t: ProtocolUiStrings): strin
   const parts: string[] = [];
   if (f.text.trim() !== '') parts.push(`with “${f.text.trim()}”`);
   if (f.topics.length > 0) parts.push(`about ${f.topics.map((topic) => labelOf(topic, t).toLowerCase()).join(' or ')}`);
-  if (f.actor !== 0) parts.push(`of ${formatAddress(f.actor)}`);
+  if (f.actor !== 0) parts.push(`at ${formatAddress(f.actor)}`);
   return `${f.notableOnly ? 'notable events' : 'events'}${parts.length === 0 ? '' : ` ${parts.join(', ')}`}`;
 }
 

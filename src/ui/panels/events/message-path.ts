@@ -26,5 +26,5 @@ export function describeRelationToMessage(
   if (event === sentBy) return 'sends the selected message';
   if (endedBy === null) return '';
   if (event === endedBy) return lost ? 'the selected message is lost' : 'the selected message arrives';
-  return cause === endedBy ? 'comes of the selected message' : '';
+  return cause === endedBy ? 'caused by the selected message' : '';
 }

@@ -67,7 +67,7 @@ describe('rows', () => {
     expect(describeRelationToMessage(messagePath, item(10))).toBe('sends the selected message');
     expect(describeRelationToMessage(messagePath, item(20))).toBe('the selected message arrives');
     expect(describeRelationToMessage({ ...messagePath, lost: true }, item(20))).toBe('the selected message is lost');
-    expect(describeRelationToMessage(messagePath, { event: 30, cause: 20 })).toBe('comes of the selected message');
+    expect(describeRelationToMessage(messagePath, { event: 30, cause: 20 })).toBe('caused by the selected message');
     expect(describeRelationToMessage(messagePath, item(40))).toBe('');
     expect(describeRelationToMessage({ sentBy: null, endedBy: null, lost: false }, item(40))).toBe('');
   });
@@ -88,7 +88,7 @@ describe('filter descriptions', () => {
   test('list the filter conditions', () => {
     expect(describeEventFilter(DEFAULT_EVENT_FILTER, PAXOS_UI_STRINGS)).toBe('notable events');
     expect(describeEventFilter({ text: 'gap', topics: ['disk', 'chosen'], actor: 3, notableOnly: false }, PAXOS_UI_STRINGS)).toBe(
-      'events with “gap”, about disks or chosen, of n3',
+      'events with “gap”, about disks or chosen, at n3',
     );
     expect(eventFilterKey({ ...DEFAULT_EVENT_FILTER, topics: ['disk', 'chosen'] })).toBe(
       eventFilterKey({ ...DEFAULT_EVENT_FILTER, topics: ['chosen', 'disk'] }),

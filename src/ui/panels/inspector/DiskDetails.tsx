@@ -23,12 +23,12 @@ interface DiskDetailsProps {
 export function DiskDetails({ node, config, disabled }: DiskDetailsProps) {
   const { disk } = node;
   return (
-    <Section title="Its disk" note={`${pluralize(disk.written, 'record')}, ${formatInteger(disk.synced)} synced`}>
+    <Section title="Disk" note={`${pluralize(disk.written, 'record')}, ${formatInteger(disk.synced)} synced`}>
       <PropertyList entries={diskFacts(node)} />
       {disk.heldCount > 0 && <HeldMessages node={node} />}
-      <InspectorActions label={`Acts on the disk of n${node.id}`} actions={getDiskActions(node)} disabled={disabled} />
+      <InspectorActions label={`Actions on the disk of n${node.id}`} actions={getDiskActions(node)} disabled={disabled} />
       <Slider
-        label="Sync latency"
+        label="fsync latency"
         note={`n${node.id}`}
         value={disk.syncMicros}
         min={SYNC_RANGE.min}
@@ -36,7 +36,7 @@ export function DiskDetails({ node, config, disabled }: DiskDetailsProps) {
         scale="log"
         format={formatDuration}
         defaultValue={config.syncMicros}
-        sentence="How long a sync of this disk takes; reset: as the others."
+        sentence="The time that fsync takes on this disk. Reset it to use the cluster default."
         disabled={disabled}
         onCommit={(micros) => void setNodeSyncLatency(node.id, micros === config.syncMicros ? null : micros)}
       />
@@ -47,19 +47,15 @@ export function DiskDetails({ node, config, disabled }: DiskDetailsProps) {
 function diskFacts({ disk, status }: NodeViewModel): PropertyEntry[] {
   const pending = disk.written - disk.synced;
   const faultFacts: PropertyEntry[] = [];
-  if (disk.full === true) faultFacts.push(['Room', <b key="f">none: writes fail</b>]);
-  if (disk.battery !== undefined)
-    faultFacts.push(['Battery behind its cache', disk.battery === 'works' ? 'works' : <b key="b">has failed</b>]);
+  if (disk.full === true) faultFacts.push(['Free space', <b key="f">none: writes fail</b>]);
+  if (disk.battery !== undefined) faultFacts.push(['Cache battery', disk.battery === 'works' ? 'working' : <b key="b">failed</b>]);
   if (status === 'crashed')
-    return [
-      ...faultFacts,
-      ['Lost in the crash', disk.lost === 0 ? 'nothing: all was synced' : `${pluralize(disk.lost, 'row')} written and not synced`],
-    ];
-  const facts: PropertyEntry[] = [...faultFacts, ['Not synced yet', pending === 0 ? 'nothing' : pluralize(pending, 'row')]];
+    return [...faultFacts, ['Lost in the crash', disk.lost === 0 ? 'nothing' : pluralize(disk.lost, 'unsynced record')]];
+  const facts: PropertyEntry[] = [...faultFacts, ['Not synced yet', pending === 0 ? 'nothing' : pluralize(pending, 'record')]];
   if (disk.sync !== null)
     facts.push([
-      'Sync under way',
-      `covers ${pluralize(disk.sync.covers - disk.synced, 'row')}, takes ${formatDuration(disk.sync.dueAt - disk.sync.began)}`,
+      'fsync in progress',
+      `covers ${pluralize(disk.sync.covers - disk.synced, 'record')}, takes ${formatDuration(disk.sync.dueAt - disk.sync.began)}`,
     ]);
   return facts;
 }
@@ -68,7 +64,7 @@ function HeldMessages({ node }: { readonly node: NodeViewModel }) {
   const { held, heldCount } = node.disk;
   return (
     <div className="inspector-held">
-      <h4>Held back until the sync</h4>
+      <h4>Messages waiting for fsync</h4>
       <ul>
         {held.map((h, i) => (
           <li key={i} style={{ color: ballotCssColor(h.ballot) }}>

@@ -1,4 +1,5 @@
 // Inspector view of a message: its fields, progress and actions. The message stays visible after it is delivered or lost.
+import { explainRequestId } from '../../../core/view/labels.ts';
 import { formatDuration } from '../../../base/format.ts';
 import { useLayoutEffect, useRef, useState } from 'react';
 import { formatTime, isClient, formatAddress, type EventNumber } from '../../../base/units.ts';
@@ -31,7 +32,7 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
   if (found !== undefined && found !== lastSeen) setLastSeen(found);
   const readOnly = useRunState((s) => s.run?.readOnly === true);
   const f = found ?? past?.flight ?? lastSeen;
-  if (f === null) return <InspectorSummary>This message is not under way at the moment shown.</InspectorSummary>;
+  if (f === null) return <InspectorSummary>This message is not in flight at the current event.</InspectorSummary>;
   const notInFlight = found === undefined;
   return (
     <div className="kit-sections inspector-body">
@@ -39,31 +40,31 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
         <p className="inspector-state" style={{ color: ballotCssColor(f.ballot) }}>
           <MessageShapeIcon shape={f.shape} answer={f.answer} />
           {f.type}
-          {f.duplicate && <span className="inspector-tag">a copy</span>}
+          {f.duplicate && <span className="inspector-tag">duplicate</span>}
         </p>
         <p className="inspector-way">
           <EndpointName of={f.from} /> to <EndpointName of={f.to} />
           <span>
-            {messageShapeLabel(f.shape, protocolUiTextsOf(frame.config))}, {f.answer ? 'an answer' : 'a question'}
+            {messageShapeLabel(f.shape, protocolUiTextsOf(frame.config))}, {f.answer ? 'reply' : 'request'}
           </span>
         </p>
         {notInFlight ? <NotInFlightNote flight={f} at={frame.at} ended={past?.ended ?? null} /> : <FlightProgress flight={f} />}
         <SeekButtons sentBy={f.sentBy ?? sentBy} endedBy={past?.ended?.event ?? null} />
         <InspectorActions
-          label="Acts on this message"
+          label="Actions on this message"
           actions={getMessageActions(id, f.waits !== undefined)}
           disabled={notInFlight || readOnly}
         />
       </div>
-      <Section title="What it says">
+      <Section title="Contents">
         <PropertyList entries={f.fields} />
       </Section>
-      <Section title="Its way">
+      <Section title="Delivery">
         <PropertyList
           entries={[
             ['Sent', `${formatTime(f.sentAt)} ms`],
             ...deliveryEntries(f, past),
-            ...(f.command === '' ? [] : [['Command', f.command] as const]),
+            ...(f.command === '' ? [] : [['Request ID', explainRequestId(f.command)] as const]),
           ]}
         />
       </Section>
@@ -74,12 +75,12 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
 const deliveryEntries = (f: MessageViewModel, past: MessageDetails | null): readonly (readonly [string, string])[] =>
   past === null || past.ended === null
     ? [
-        ['Arrives', f.waits === undefined ? `${formatTime(f.arrivesAt)} ms, unless it is lost` : 'when it is delivered by hand'],
-        ['Takes', formatDuration(f.arrivesAt - f.sentAt)],
+        ['Arrives', f.waits === undefined ? `${formatTime(f.arrivesAt)} ms, unless it is lost` : 'when you deliver it'],
+        ['Delay', formatDuration(f.arrivesAt - f.sentAt)],
       ]
     : [
         [past.ended.lost ? 'Lost' : 'Arrived', `${formatTime(past.ended.at)} ms`],
-        ['Took', formatDuration(past.ended.at - f.sentAt)],
+        ['Time in flight', formatDuration(past.ended.at - f.sentAt)],
       ];
 
 /** Buttons that seek to the message's send and to its delivery or loss. */
@@ -87,12 +88,16 @@ function SeekButtons({ sentBy, endedBy }: { readonly sentBy: EventNumber | null;
   if (sentBy === null) return null;
   return (
     <div className="kit-actions-tight">
-      <Button size="sm" onClick={() => void seekToEvent(sentBy + 1)} tooltip="Shows the cluster just after it was sent.">
-        Show it sent
+      <Button size="sm" onClick={() => void seekToEvent(sentBy + 1)} tooltip="Shows the cluster just after the message was sent.">
+        Go to the send
       </Button>
       {endedBy !== null && (
-        <Button size="sm" onClick={() => void seekToEvent(endedBy + 1)} tooltip="Shows the cluster just after it arrived, or was lost.">
-          Show its end
+        <Button
+          size="sm"
+          onClick={() => void seekToEvent(endedBy + 1)}
+          tooltip="Shows the cluster just after the message arrived or was lost."
+        >
+          Go to the outcome
         </Button>
       )}
     </div>
@@ -109,11 +114,11 @@ interface NotInFlightNoteProps {
 }
 
 function NotInFlightNote({ flight, at, ended }: NotInFlightNoteProps) {
-  if (at < flight.sentAt) return <InspectorSummary>It has not been sent yet at the moment shown.</InspectorSummary>;
-  if (ended === null) return <InspectorSummary>It has ended its way.</InspectorSummary>;
+  if (at < flight.sentAt) return <InspectorSummary>This message has not been sent yet.</InspectorSummary>;
+  if (ended === null) return <InspectorSummary>This message is no longer in flight.</InspectorSummary>;
   return (
     <InspectorSummary>
-      {ended.lost ? 'It was lost' : 'It arrived'} at {formatTime(ended.at)} ms.
+      {ended.lost ? 'This message was lost' : 'This message arrived'} at {formatTime(ended.at)} ms.
     </InspectorSummary>
   );
 }
@@ -128,7 +133,7 @@ function FlightProgress({ flight }: { readonly flight: MessageViewModel }) {
         if (bar.current !== null) bar.current.style.transform = `scaleX(${messageProgress(flight, t).toFixed(4)})`;
         const isWaiting = flight.waits !== undefined && t >= flight.arrivesAt;
         if (left.current !== null)
-          left.current.textContent = isWaiting ? 'waits' : `${formatDuration(Math.max(0, flight.arrivesAt - t))} left`;
+          left.current.textContent = isWaiting ? 'waiting' : `${formatDuration(Math.max(0, flight.arrivesAt - t))} left`;
       }),
     [flight],
   );

@@ -1,5 +1,6 @@
 // Shows the details of the selected item and the actions available for it.
 import { MousePointerClick } from 'lucide-react';
+import { explainRequestId } from '../../../core/view/labels.ts';
 import { formatAddress, formatTime } from '../../../base/units.ts';
 import { useUiState, type SelectedItem } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
@@ -33,7 +34,7 @@ function SlotDetails({ slot, node, frame }: { readonly slot: number; readonly no
     <div className="kit-sections inspector-body">
       <div className="inspector-top">
         {error !== '' && <InspectorSummary tone="bad">{error}</InspectorSummary>}
-        {detail === null && error === '' && <InspectorSummary>Asking the engine.</InspectorSummary>}
+        {detail === null && error === '' && <InspectorSummary>Loading…</InspectorSummary>}
         {detail?.lines.map((line, k) => (k === 0 ? <InspectorSummary key={k}>{line}</InspectorSummary> : <p key={k}>{line}</p>))}
       </div>
       {inView && (
@@ -63,10 +64,10 @@ const cellSummaries = (t: ProtocolUiStrings): Readonly<Record<LogCellViewModel['
   empty: 'nothing',
   written: `${t.vote} written, not synced`,
   voted: `${t.vote} synced`,
-  chosen: `knows it ${t.chosen}`,
+  chosen: `known to be ${t.chosen}`,
   applied: 'applied',
-  folded: `under the ${t.checkpoint}, cut from the log`,
-  gap: `gap: nothing here, though it has heard of ${t.entries} above`,
+  folded: `compacted into the ${t.checkpoint}`,
+  gap: `gap: no value here, but the node knows of later ${t.entries}`,
 });
 
 function CellSummary({ cell }: { readonly cell: LogCellViewModel }) {
@@ -91,7 +92,7 @@ function NodeDetails({ id, frame }: { readonly id: number; readonly frame: Frame
   if (node === undefined)
     return (
       <InspectorSummary>
-        There is no n{id} in this world; it has {frame.nodes.length === 1 ? 'one node' : `n1 to n${frame.nodes.length}`}.
+        There is no n{id} in this cluster, which has {frame.nodes.length === 1 ? 'one node' : `n1 to n${frame.nodes.length}`}.
       </InspectorSummary>
     );
   return (
@@ -102,11 +103,11 @@ function NodeDetails({ id, frame }: { readonly id: number; readonly frame: Frame
           {capitalize(describeNodeStatus(node))}
         </p>
         <InspectorSummary tone={node.status === 'damaged' ? 'bad' : 'plain'}>
-          {node.waitsFor === '' ? 'Waits for nothing.' : node.waitsFor}
+          {node.waitsFor === '' ? 'Idle.' : node.waitsFor}
         </InspectorSummary>
-        <InspectorActions label={`Acts on n${id}`} actions={getNodeActions(node, frame)} disabled={readOnly} />
+        <InspectorActions label={`Actions on n${id}`} actions={getNodeActions(node, frame)} disabled={readOnly} />
       </div>
-      <Section title="What it knows" note={node.status === 'crashed' ? 'from its disk: its memory is gone' : undefined}>
+      <Section title="Node state" note={node.status === 'crashed' ? 'read from disk; memory was lost' : undefined}>
         <PropertyList entries={protocolStateEntries(node, frame)} />
       </Section>
       <LastRecovery node={id} event={frame.event} />
@@ -121,15 +122,15 @@ function protocolStateEntries(n: NodeViewModel, frame: Frame): PropertyEntry[] {
   const facts: PropertyEntry[] = [[capitalize(t.promised.status), <BallotLabel key="b" of={n.promised} none="nothing yet" />]];
   if (n.status !== 'crashed')
     facts.push([
-      'Takes for leader',
-      n.leader === 0 ? <span className="inspector-none">nobody</span> : n.leader === n.id ? 'itself' : <NodeName key="n" id={n.leader} />,
+      'Known leader',
+      n.leader === 0 ? <span className="inspector-none">none</span> : n.leader === n.id ? 'itself' : <NodeName key="n" id={n.leader} />,
     ]);
   facts.push([`${capitalize(t.chosen)} up to`, describeSlotLag(n.commitIndex, frame.log.commitIndex, t)]);
-  if (n.witness === true) facts.push(['State', 'none: a witness only votes']);
+  if (n.witness === true) facts.push(['State machine', 'none (a witness only votes)']);
   else if (n.status !== 'crashed') facts.push(['Applied up to', describeSlotLag(n.appliedIndex, n.commitIndex, t)]);
   if (n.promises !== null)
     facts.push([capitalize(t.promises), `${n.promises.from.map((x) => `n${x}`).join(', ') || 'none'} of ${n.promises.needed} needed`]);
-  if (n.queued > 0) facts.push(['Requests that wait', String(n.queued)]);
+  if (n.queued > 0) facts.push(['Queued requests', String(n.queued)]);
   facts.push(...optionalNodeProperties(n, frame));
   if (n.cutTo.length > 0) facts.push(['Links cut to', n.cutTo.map((x) => `n${x}`).join(', ')]);
   return facts;
@@ -142,7 +143,7 @@ function describeSlotLag(slot: number, reference: number, t: ProtocolUiStrings):
 
 function EventDetails({ event }: { readonly event: number }) {
   const { reply, error } = useLatestReply(event, () => engine.request('events', { from: event, count: 1 }));
-  if (reply === null) return <InspectorSummary>{error === '' ? 'Asking the engine.' : error}</InspectorSummary>;
+  if (reply === null) return <InspectorSummary>{error === '' ? 'Loading…' : error}</InspectorSummary>;
   const [e] = reply;
   if (e === undefined) return <InspectorSummary>{`There is no event ${event} in this branch.`}</InspectorSummary>;
   const { cause } = e;
@@ -152,24 +153,30 @@ function EventDetails({ event }: { readonly event: number }) {
         <InspectorSummary>{e.text}</InspectorSummary>
         <div className="kit-actions-tight">
           <Button size="sm" onClick={() => void seekToEvent(event + 1)} tooltip="Shows the cluster just after this event.">
-            Go there
+            Go to this event
           </Button>
           {cause !== null && (
-            <Button size="sm" onClick={() => selectItem({ kind: 'event', event: cause })} tooltip="The event that made this one happen.">
+            <Button size="sm" onClick={() => selectItem({ kind: 'event', event: cause })} tooltip="Selects the event that caused this one.">
               Because of {e.causeText}
             </Button>
           )}
           {e.recovered?.map((node) => (
-            <Button key={node} size="sm" tooltip="Record by record, from its disk." onClick={() => showRecovery(node, event)}>
-              How n{node} came back
+            <Button
+              key={node}
+              size="sm"
+              tooltip="Shows how the node replays each record on its disk."
+              onClick={() => showRecovery(node, event)}
+            >
+              How n{node} recovered
             </Button>
           ))}
         </div>
       </div>
       <PropertyList
         entries={[
-          ['When', `${formatTime(e.at)} ms`],
-          ['Who', e.actor === 0 ? 'the world' : formatAddress(e.actor)],
+          ['Time', `${formatTime(e.at)} ms`],
+          ['Where', e.actor === 0 ? 'the simulator' : formatAddress(e.actor)],
+          ...(e.command === undefined ? [] : [['Request ID', explainRequestId(e.command)] as const]),
           ['Rules', e.rules.length === 0 ? 'none' : e.rules.join(' ')],
         ]}
       />
@@ -179,7 +186,7 @@ function EventDetails({ event }: { readonly event: number }) {
 
 function ClientDetails({ id, frame }: { readonly id: number; readonly frame: Frame }) {
   const sessions = frame.clients.filter((c) => c.id === id);
-  if (sessions.length === 0) return <InspectorSummary>{formatAddress(id)} has asked nothing at the moment shown.</InspectorSummary>;
+  if (sessions.length === 0) return <InspectorSummary>{formatAddress(id)} has not sent a request yet.</InspectorSummary>;
   return (
     <div className="kit-sections inspector-body">
       {sessions.map((c, i) => (
@@ -192,11 +199,11 @@ function ClientDetails({ id, frame }: { readonly id: number; readonly frame: Fra
 function Session({ client: c, frame, first }: { readonly client: ClientViewModel; readonly frame: Frame; readonly first: boolean }) {
   const facts: PropertyEntry[] = [
     ['Request', `number ${c.sequence}: ${c.operation === '' ? 'none yet' : c.operation}`],
-    ['Asks', <NodeName key="n" id={c.to} />],
+    ['Sends to', <NodeName key="n" id={c.to} />],
     ...(c.state === 'idle'
       ? []
-      : ([['Attempt', `${c.attempt}${c.attempt === 1 ? '' : ', the same request under the same number'}`]] as const)),
-    ['Last answer', c.last === '' ? 'none yet' : c.last],
+      : ([['Attempt', `${c.attempt}${c.attempt === 1 ? '' : ' (a retry with the same request number)'}`]] as const)),
+    ['Last reply', c.last === '' ? 'none yet' : c.last],
     ['Acknowledged', pluralize(c.acknowledged, 'command')],
   ];
   return (
@@ -207,7 +214,7 @@ function Session({ client: c, frame, first }: { readonly client: ClientViewModel
   );
 }
 
-const STATE_LABELS = { idle: 'waits for nothing', waiting: 'waits', unknown: 'outcome unknown' } as const;
+const STATE_LABELS = { idle: 'idle', waiting: 'waiting', unknown: 'outcome unknown' } as const;
 
 export function Inspector() {
   const selection = useUiState((c) => c.selection);
@@ -243,7 +250,7 @@ function NoSelection() {
     <EmptyState
       icon={MousePointerClick}
       title="Nothing is selected"
-      text={`Click a node, a message or a client in the cluster, or ${t.anEntry} in the log: what it holds, and what can be done with it, is shown here.`}
+      text={`Select a node, message or client in the cluster, or ${t.anEntry} in the log, to see its state and actions.`}
     />
   );
 }

@@ -16,27 +16,25 @@ import './recovery.css';
 import { useRunState } from '../../state/run-state.ts';
 import type { TimelineMarker } from '../../../core/narration/described-event.ts';
 import { Section } from '../../kit/Panel.tsx';
-import { capitalize } from '../../../base/format.ts';
 
 export function RecoveryDetails({ node, event }: { readonly node: number; readonly event: number }) {
   const [step, setStep] = useState(0);
   const { page, error } = useRecoverySteps(node, event, step);
-  if (page === null)
-    return <InspectorSummary tone={error === '' ? 'plain' : 'bad'}>{error === '' ? 'Asking the engine.' : error}</InspectorSummary>;
+  if (page === null) return <InspectorSummary tone={error === '' ? 'plain' : 'bad'}>{error === '' ? 'Loading…' : error}</InspectorSummary>;
   const { at, total, steps, from } = page;
   const currentStep = steps[step - from];
   return (
     <div className="kit-sections inspector-body">
       <div className="inspector-top">
         <InspectorSummary>
-          How n{node} came back at {formatTime(at)} ms, from what its disk held and from nothing else.
+          n{node} restarted at {formatTime(at)} ms and rebuilt its state from its disk alone.
         </InspectorSummary>
         <div className="kit-actions-tight">
-          <Button size="sm" tooltip="Shows the cluster just after it." onClick={() => void seekToEvent(event + 1)}>
-            Go there
+          <Button size="sm" tooltip="Shows the cluster just after the restart." onClick={() => void seekToEvent(event + 1)}>
+            Go to the restart
           </Button>
           <Button size="sm" onClick={() => selectItem({ kind: 'node', node })}>
-            n{node} in detail
+            Inspect n{node}
           </Button>
         </div>
       </div>
@@ -58,9 +56,9 @@ interface StepperProps {
 function Stepper({ step, total, onStepChange }: StepperProps) {
   const last = step >= total - 1;
   return (
-    <div className="inspector-pages" role="group" aria-label="Steps of the recovery">
+    <div className="inspector-pages" role="group" aria-label="Recovery steps">
       <ToolButton icon={ChevronFirst} label="First step" disabled={step === 0} onClick={() => onStepChange(0)} />
-      <ToolButton icon={ChevronLeft} label="Step before" disabled={step === 0} onClick={() => onStepChange(step - 1)} />
+      <ToolButton icon={ChevronLeft} label="Previous step" disabled={step === 0} onClick={() => onStepChange(step - 1)} />
       <span>
         step {formatInteger(step + 1)} of {formatInteger(total)}
       </span>
@@ -75,7 +73,7 @@ function RecoveredSoFar({ recovered }: { readonly recovered: RecoveredState | nu
   const t = useProtocolTexts();
   const slot = (n: number | undefined): string => (n === undefined || n === 0 ? 'none' : `${t.slot} ${formatInteger(n)}`);
   return (
-    <dl className="kit-stack recovery-so-far" aria-label="So far">
+    <dl className="kit-stack recovery-so-far" aria-label="State recovered so far">
       <Stat name={t.promised.label} value={recovered === null || recovered.promised === '' ? 'nothing' : recovered.promised} />
       <Stat name={t.records.votes} value={formatInteger(recovered?.votes ?? 0)} />
       <Stat name={`${t.chosen} up to`} value={slot(recovered?.chosenUpTo)} />
@@ -119,7 +117,7 @@ function Steps({ steps, from, step, total, onStepChange }: StepsProps) {
       ref={box}
       className="recovery-steps"
       role="group"
-      aria-label="Recovery, step by step: arrow keys go on and back"
+      aria-label="Recovery, step by step. Use the arrow keys to move between steps."
       tabIndex={0}
       data-own-keys=""
       onKeyDown={onKey}
@@ -147,8 +145,8 @@ function Steps({ steps, from, step, total, onStepChange }: StepsProps) {
 }
 
 const stepKindLabels = (t: ProtocolUiStrings): Readonly<Record<RecoveryStep['kind'], string>> => ({
-  cut: 'cut off',
-  damage: 'damage',
+  cut: 'truncated',
+  damage: 'corrupt',
   identity: 'disk',
   checkpoint: t.checkpoint,
   promise: t.records.promise,
@@ -172,14 +170,14 @@ export function LastRecovery({ node, event }: { readonly node: number; readonly 
   const mark = findLastRecovery(marks, node, event);
   if (mark === undefined) return null;
   return (
-    <Section title="Its last recovery" note={`at ${formatTime(mark.at)} ms`}>
+    <Section title="Last recovery" note={`at ${formatTime(mark.at)} ms`}>
       <div className="kit-actions-tight">
         <Button
           size="sm"
-          tooltip={`${capitalize(t.checkpoint)}, records, ${t.entries} run again: what each gave back, in order.`}
+          tooltip={`Shows how the node loads its ${t.checkpoint}, replays its records and reapplies its ${t.entries}.`}
           onClick={() => showRecovery(node, mark.event)}
         >
-          Step through it
+          Step through the recovery
         </Button>
       </div>
     </Section>

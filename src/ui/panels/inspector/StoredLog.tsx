@@ -25,7 +25,7 @@ export function StoredLog({ node, written, synced }: { readonly node: number; re
   });
   return (
     <Section
-      title="Its stored log"
+      title="Write-ahead log"
       note={page === null ? undefined : page.kind === 'indexeddb' ? 'as stored in IndexedDB' : 'in memory only'}
     >
       {error !== '' && (
@@ -33,14 +33,14 @@ export function StoredLog({ node, written, synced }: { readonly node: number; re
           {error}
         </p>
       )}
-      {page === null ? error === '' && <p className="kit-sentence">Reading the rows.</p> : <Table rows={page.rows} node={node} />}
+      {page === null ? error === '' && <p className="kit-sentence">Loading…</p> : <Table rows={page.rows} node={node} />}
       {page !== null && <Pager from={page.from} total={page.total} pageStart={pageStart} onPageChange={setPageStart} />}
     </Section>
   );
 }
 
 function Table({ rows, node }: { readonly rows: StoredRows; readonly node: number }) {
-  if (rows.length === 0) return <p className="kit-sentence">No row of n{node} is stored.</p>;
+  if (rows.length === 0) return <p className="kit-sentence">n{node} has no stored records.</p>;
   return (
     <table className="kit-table-compact inspector-rows">
       <thead>

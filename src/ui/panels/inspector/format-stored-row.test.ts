@@ -29,7 +29,7 @@ describe('optional node properties', () => {
   it('include the checkpoint and omit unused features', () => {
     const frame = buildViewFrame(world, { firstSlot: 1, slots: 12 }, null, 'A sentence.');
     const facts = optionalNodeProperties(frame.nodes[0]!, frame);
-    expect(facts.map(([name]) => name)).toEqual(expect.arrayContaining(['Checkpoint', 'Log cut up to']));
+    expect(facts.map(([name]) => name)).toEqual(expect.arrayContaining(['Checkpoint', 'Log truncated up to']));
     expect(facts.map(([name]) => name)).not.toContain('Membership');
     expect(facts.map(([name]) => name).join()).not.toMatch(/lease|clock/i);
   });

@@ -13,7 +13,7 @@ export function optionalNodeProperties(n: NodeViewModel, frame: Frame): Entry[] 
     ...membershipEntries(n, frame, t),
     ...(n.checkpoint === undefined ? [] : checkpointEntries(n, n.checkpoint, t)),
     ...(n.leases ?? []).map((l) => leaseEntry(l, frame.at, t)),
-    ...(n.clock === undefined || n.clock === '' ? [] : ([['Its clock shows', `${n.clock} beside true time`]] as const)),
+    ...(n.clock === undefined || n.clock === '' ? [] : ([['Clock error', n.clock]] as const)),
     ...processorEntries(n, frame.at),
     ...networkCardEntries(n, frame.at),
   ];
@@ -22,28 +22,28 @@ export function optionalNodeProperties(n: NodeViewModel, frame: Frame): Entry[] 
 // Rules M1, M5, A4: the inspector shows a node's membership only if the cluster's membership has ever changed.
 function membershipEntries({ membership, unaware }: NodeViewModel, { log, nodes }: Frame, t: ProtocolUiStrings): Entry[] {
   const changed = log.members !== undefined || nodes.some((n) => n.membership !== undefined && n.membership !== 'member');
-  if (unaware === true) return [['Membership', 'removed; it has not heard of that, and takes itself for a member']];
+  if (unaware === true) return [['Membership', 'removed, but the node does not know it yet']];
   if (!changed || membership === undefined) return [];
   return [['Membership', membershipLabels(t)[membership]]];
 }
 
 const membershipLabels = (t: ProtocolUiStrings): Readonly<Record<NonNullable<NodeViewModel['membership']>, string>> => ({
-  member: 'a member, by its own account',
-  learner: `a learner: it is taught what is ${t.chosen}, and its vote does not count yet`,
-  removed: 'no member any more: it takes no part in what comes after',
+  member: 'member, according to its own log',
+  learner: `learner: it receives ${t.chosen} ${t.entries}, but its vote does not count yet`,
+  removed: 'removed from the cluster',
 });
 
 /** Describes a node's checkpoint state (rules C1, C5, D6). */
 function checkpointEntries(n: NodeViewModel, c: CheckpointViewModel, t: ProtocolUiStrings): Entry[] {
   const facts: Entry[] = [];
-  if (c.index > 0) facts.push([capitalize(t.checkpoint), `${t.slot} ${c.index}, ${formatInteger(c.bytes)} bytes, on its disk`]);
+  if (c.index > 0) facts.push([capitalize(t.checkpoint), `${t.slot} ${c.index}, ${formatInteger(c.bytes)} bytes, on disk`]);
   if (c.taking !== null) {
     const { index, bytes, until } = c.taking;
-    const stage = until === null ? 'written, waits for its sync' : `serialised until ${formatTime(until)} ms`;
-    facts.push([`Takes a ${t.checkpoint}`, `${t.slot} ${index}, ${formatInteger(bytes)} bytes: ${stage}`]);
+    const stage = until === null ? 'written, waiting for fsync' : `serializing until ${formatTime(until)} ms`;
+    facts.push([`Taking a ${t.checkpoint}`, `${t.slot} ${index}, ${formatInteger(bytes)} bytes: ${stage}`]);
   }
-  if (c.installingFrom !== 0) facts.push(['Installs', `the ${t.checkpoint} that ${formatAddress(c.installingFrom)} sent`]);
-  if ((n.logFloor ?? 0) > 0) facts.push(['Log cut up to', `${t.slot} ${n.logFloor}`]);
+  if (c.installingFrom !== 0) facts.push(['Installing', `the ${t.checkpoint} that ${formatAddress(c.installingFrom)} sent`]);
+  if ((n.logFloor ?? 0) > 0) facts.push(['Log truncated up to', `${t.slot} ${n.logFloor}`]);
   return facts;
 }
 
@@ -52,27 +52,27 @@ function leaseEntry(l: LeaseViewModel, at: number, t: ProtocolUiStrings): Entry 
   const until = `until ${formatTime(l.until)} ms, ${formatDuration(Math.max(0, l.until - at))} left`;
   switch (l.what) {
     case 'leader':
-      return ['Lease as leader', `${until}: it answers reads alone (${t.rules.lease})`];
+      return ['Lease as leader', `${until}: serves reads locally (rule ${t.rules.lease})`];
     case 'follower':
-      return ['Lease as follower', `${until}: it answers reads alone (Q4)`];
+      return ['Lease as follower', `${until}: serves reads locally (rule Q4)`];
     case 'holder':
-      return ['Granted a lease', `to ${formatAddress(l.node)}, ${until}: its vote is waited for (Q4)`];
+      return ['Granted a lease', `to ${formatAddress(l.node)}, ${until}: writes need that node’s vote (rule Q4)`];
     case 'bound':
       return [
-        'Holds off',
-        `${l.node === 0 ? 'every candidate' : `candidates other than ${formatAddress(l.node)}`}, ${until} (${t.rules.lease})`,
+        'Rejects',
+        `${l.node === 0 ? 'every candidate' : `candidates other than ${formatAddress(l.node)}`}, ${until} (rule ${t.rules.lease})`,
       ];
   }
 }
 
 function processorEntries({ processor, status }: NodeViewModel, at: number): Entry[] {
   if (processor === undefined || status === 'crashed' || (processor.waiting === 0 && processor.busyUntil <= at)) return [];
-  const busy = processor.busyUntil > at ? `busy for another ${formatDuration(processor.busyUntil - at)}` : 'free';
-  return [['Processor', processor.waiting === 0 ? busy : `${busy}; ${pluralize(processor.waiting, 'event waits', 'events wait')}`]];
+  const busy = processor.busyUntil > at ? `busy for another ${formatDuration(processor.busyUntil - at)}` : 'idle';
+  return [['CPU', processor.waiting === 0 ? busy : `${busy}; ${pluralize(processor.waiting, 'event queued', 'events queued')}`]];
 }
 
 function networkCardEntries({ cardBusyUntil = 0, status }: NodeViewModel, at: number): Entry[] {
   return status === 'crashed' || cardBusyUntil <= at
     ? []
-    : [['Network card', `has something to send for another ${formatDuration(cardBusyUntil - at)}`]];
+    : [['Network card', `busy sending for another ${formatDuration(cardBusyUntil - at)}`]];
 }

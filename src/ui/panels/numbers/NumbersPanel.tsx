@@ -48,7 +48,7 @@ function NoMetrics() {
       <EmptyState
         icon={ChartNoAxesColumn}
         title="Nothing has been measured yet"
-        text="Figures come with the first answers: play, and let clients send commands."
+        text="Metrics appear after the first replies to clients. Press Play, or send a command."
       />
     </div>
   );
@@ -59,25 +59,25 @@ function ModelComparison({ frame }: { readonly frame: Frame }) {
   const recent = frame.counters.recent ?? null;
   if (figures === null || recent === null)
     return (
-      <Section title="Measured, beside the model">
+      <Section title="Measured and predicted">
         <p className="kit-sentence">Too few replies have arrived since the start or the last setting change.</p>
       </Section>
     );
   return (
     <>
-      <Section title="Cost of a command" note={`last ${formatInteger(recent.answers)} answers, ${formatDuration(recent.spanMicros)}`}>
-        <Table caption="Cost of a command" figures={figures.cost} />
+      <Section title="Cost per command" note={`last ${formatInteger(recent.answers)} replies, ${formatDuration(recent.spanMicros)}`}>
+        <Table caption="Cost per command" figures={figures.cost} />
       </Section>
-      <Section title="Throughput and latency" note="of virtual time">
+      <Section title="Throughput and latency" note="in simulated time">
         <Table caption="Throughput and latency" figures={figures.speed} />
         {typeof frame.counters.changedAt === 'number' && frame.counters.changedAt > 0 && (
-          <p className="kit-sentence">Before: up to the change of a setting at {formatTime(frame.counters.changedAt)} ms.</p>
+          <p className="kit-sentence">“Before” covers the time until a setting changed at {formatTime(frame.counters.changedAt)} ms.</p>
         )}
         <p className="kit-sentence">Latencies exclude requests sent before the first election or before the settings took effect.</p>
         <p className="kit-sentence">{describeThroughputLimits(frame)}</p>
         <p className="kit-sentence">
-          The model knows members, network and disks as they are set; it knows no crash and no election. It says nothing where messages are
-          lost, or where clients ask again before they are answered.
+          The model predicts from the current members, network settings and disk settings. It does not cover crashes, elections, message
+          loss or retries.
         </p>
       </Section>
       {recent.reads.length > 0 && <Reads reads={recent.reads} members={currentMembers(frame).length} />}
@@ -116,7 +116,7 @@ function Table({ caption, figures }: { readonly caption: string; readonly figure
 function Reads({ reads, members }: { readonly reads: RecentMetrics['reads']; readonly members: number }) {
   const t = useProtocolTexts();
   return (
-    <Section title="Reads" note="by how they are answered">
+    <Section title="Reads" note="by read mode">
       <table className="numbers">
         <caption className="unseen">Reads by mode</caption>
         <thead>
@@ -147,16 +147,16 @@ function LeaderQueues({ frame }: { readonly frame: Frame }) {
   const t = useProtocolTexts();
   const leader = frame.nodes.find((n) => n.id === frame.leader?.node);
   return (
-    <Section title="At the leader" note={leader === undefined ? 'nobody leads' : formatAddress(leader.id)}>
+    <Section title="At the leader" note={leader === undefined ? 'no leader' : formatAddress(leader.id)}>
       {leader === undefined ? (
-        <p className="kit-sentence">Requests wait at the clients until somebody leads.</p>
+        <p className="kit-sentence">Clients keep retrying until a leader is elected.</p>
       ) : (
         <dl className="numbers-facts">
-          <Fact name={`Requests that wait for ${t.anEntry}`} value={formatInteger(leader.queued)} />
-          <Fact name="Messages that wait for its disk" value={formatInteger(leader.disk.heldCount)} />
-          <Fact name="Messages that wait for its processor" value={formatInteger(leader.processor?.waiting ?? 0)} />
+          <Fact name={`Requests waiting for ${t.anEntry}`} value={formatInteger(leader.queued)} />
+          <Fact name="Messages waiting for fsync" value={formatInteger(leader.disk.heldCount)} />
+          <Fact name="Messages waiting for the CPU" value={formatInteger(leader.processor?.waiting ?? 0)} />
           {leader.cardBusyUntil !== undefined && (
-            <Fact name="Its network card has something to send for" value={formatDuration(Math.max(0, leader.cardBusyUntil - frame.at))} />
+            <Fact name="Network send backlog" value={formatDuration(Math.max(0, leader.cardBusyUntil - frame.at))} />
           )}
         </dl>
       )}
@@ -178,9 +178,9 @@ function CrashCostSection({ frame }: { readonly frame: Frame }) {
   const waiting = clients.filter((c) => c.state !== 'idle').length;
   const failed = nodes.filter((n) => n.disk.battery === 'failed').map((n) => formatAddress(n.id));
   return (
-    <Section title="A crash now would cost">
+    <Section title="At risk in a crash now">
       <div>
-        <p className="numbers-label">One node alone: records not synced</p>
+        <p className="numbers-label">If one node crashes: unsynced records</p>
         <ul className="numbers-nodes">
           {nodes.map((n) => (
             <li key={n.id} data-node={n.id}>
@@ -194,18 +194,18 @@ function CrashCostSection({ frame }: { readonly frame: Frame }) {
         {crashCost !== undefined && (
           <>
             <Fact
-              name="All nodes: commands acknowledged, and gone"
+              name="If all crash: acknowledged commands lost"
               value={formatInteger(crashCost.acknowledged)}
               bad={crashCost.acknowledged > 0}
             />
-            <Fact name="All nodes: commands not acknowledged, and gone" value={formatInteger(crashCost.unacknowledged)} />
+            <Fact name="If all crash: unacknowledged commands lost" value={formatInteger(crashCost.unacknowledged)} />
           </>
         )}
-        <Fact name="Requests whose outcome their client would not know" value={formatInteger(waiting)} />
+        <Fact name="Requests with an unknown outcome" value={formatInteger(waiting)} />
       </dl>
       {failed.length > 0 && (
         <p className="kit-sentence" data-tone="bad">
-          The battery of {failed.join(', ')} has failed: what the cache had not passed on goes as well, and is not counted here.
+          The battery of {failed.join(', ')} has failed. Records that are only in the cache would also be lost, and are not counted here.
         </p>
       )}
     </Section>
@@ -217,18 +217,15 @@ function RunTotals({ frame: { counters: c } }: { readonly frame: Frame }) {
   return (
     <Section title="Since the run began">
       <dl className="numbers-facts">
-        <Fact name="Commands answered" value={formatInteger(c.acknowledged)} />
+        <Fact name="Commands acknowledged" value={formatInteger(c.acknowledged)} />
         <Fact name="Messages sent" value={formatInteger(c.messages)} />
-        <Fact name={`of these ${t.inPhase1}`} value={formatInteger(c.phase1)} />
-        <Fact name={`of these ${t.inPhase2}`} value={formatInteger(c.phase2)} />
+        <Fact name={`Messages ${t.inPhase1}`} value={formatInteger(c.phase1)} />
+        <Fact name={`Messages ${t.inPhase2}`} value={formatInteger(c.phase2)} />
         <Fact name="Elections started" value={formatInteger(c.phase1Rounds ?? 0)} />
         <Fact name="Leaders elected" value={formatInteger(c.elections)} />
         <Fact name={t.noopsLabel} value={formatInteger(c.noops)} />
         {typeof c.pauseMicros === 'number' && (
-          <Fact
-            name="The last change of members paused commands for"
-            value={c.pauseMicros === 0 ? 'no time' : formatDuration(c.pauseMicros)}
-          />
+          <Fact name="Pause during the last membership change" value={c.pauseMicros === 0 ? 'none' : formatDuration(c.pauseMicros)} />
         )}
       </dl>
     </Section>

@@ -42,7 +42,7 @@ export function TrendCharts({ trend, leaderSpans, bin, onHoverBin }: TrendCharts
       className="kit-stack trend-charts"
       role="slider"
       tabIndex={0}
-      aria-label="Moment shown, in the charts over time"
+      aria-label="Time shown in the charts"
       aria-valuemin={0}
       aria-valuemax={trend.bins.length - 1}
       aria-valuenow={bin}

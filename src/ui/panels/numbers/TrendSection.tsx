@@ -25,7 +25,7 @@ export function TrendSection() {
         </p>
       )}
       {trend === null ? (
-        error === '' && <p className="kit-sentence">The run is executed again.</p>
+        error === '' && <p className="kit-sentence">Replaying the run…</p>
       ) : (
         <Charts trend={trend} leaderSpans={leaderSpans} />
       )}
@@ -42,8 +42,8 @@ function Charts({ trend, leaderSpans }: { readonly trend: TrendViewModel; readon
     <div className="trend">
       <TrendCharts trend={trend} leaderSpans={leaderSpans} bin={bin} onHoverBin={setHoveredBin} />
       <p className="kit-sentence">
-        The branch from its start to its tip, in virtual time; beside each title, the figures{' '}
-        {hoveredBin === null ? 'of the moment shown' : `from ${formatTime(bin * trend.binMicros)} ms on`}. Press to go there.
+        The charts cover this whole branch in simulated time. The values beside the titles are{' '}
+        {hoveredBin === null ? 'at the playhead' : `at ${formatTime(bin * trend.binMicros)} ms`}. Click a chart to go to that time.
       </p>
       <TrendTable trend={trend} leaderSpans={leaderSpans} />
     </div>
@@ -54,7 +54,7 @@ function TrendTable({ trend, leaderSpans }: { readonly trend: TrendViewModel; re
   const [open, setOpen] = useState(false);
   const leaderOfBin = (bin: number): string => {
     const leader = lastLeaderInRange(leaderSpans, bin * trend.binMicros, (bin + 1) * trend.binMicros);
-    return leader === 0 ? 'nobody' : formatAddress(leader);
+    return leader === 0 ? 'none' : formatAddress(leader);
   };
   return (
     <details onToggle={(e) => setOpen(e.currentTarget.open)}>
@@ -65,7 +65,7 @@ function TrendTable({ trend, leaderSpans }: { readonly trend: TrendViewModel; re
             <caption className="unseen">The run over time, in bins of {formatDuration(trend.binMicros)}</caption>
             <thead>
               <tr>
-                <th scope="col">From, ms</th>
+                <th scope="col">Start (ms)</th>
                 <th scope="col">Leader</th>
                 {TREND_CHARTS.map((r) => (
                   <th key={r.id} scope="col">

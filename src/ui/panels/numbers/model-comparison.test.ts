@@ -57,22 +57,24 @@ describe('measured metrics and the model', () => {
 
   test('a battery-backed cache removes the sync latency limit', () => {
     expect(describeThroughputLimits(measured({ syncMicros: 8_000, syncPolicy: 'each' }, 20))).toContain(
-      '35.7 a second, a full window 125;',
+      '35.7 commands per second when they run one at a time, and 125 with a full window.',
     );
     expect(describeThroughputLimits(measured({ syncMicros: 8_000, syncPolicy: 'each', battery: true }, 20))).toContain(
-      '49.9 a second, a full window 399;',
+      '49.9 commands per second when they run one at a time, and 399 with a full window.',
     );
   });
 
   test('Basic mode handles one command at a time', () => {
-    expect(describeThroughputLimits(measured({ election: 'basic' }, 20))).toContain('23.3 a second, and in Basic mode there are no more;');
+    expect(describeThroughputLimits(measured({ election: 'basic' }, 20))).toContain(
+      '23.3 commands per second when they run one at a time, which is the limit in Basic mode.',
+    );
     const shown = compareWithPredictedMetrics(measured({ election: 'basic', clients: 16, thinkMicros: 0 }, 20_000))!;
     expect([...shown.cost.slice(0, 2), ...shown.speed].map((f) => f.model)).toEqual(['–', '–', '–', '–', '–']);
   });
 
   test('describes the cost of each read mode', () => {
-    expect(describeReadCost('log', 5, PAXOS_UI_STRINGS)).toBe('takes a slot, and 8 messages');
-    expect(describeReadCost('quorum', 3, PAXOS_UI_STRINGS)).toBe('takes 4 messages, once for all that wait');
+    expect(describeReadCost('log', 5, PAXOS_UI_STRINGS)).toBe('uses a slot and 8 messages');
+    expect(describeReadCost('quorum', 3, PAXOS_UI_STRINGS)).toBe('uses 4 messages, shared by concurrent reads');
     for (const mode of ['leader-lease', 'follower-lease', 'stale'] as const)
       expect(describeReadCost(mode, 5, PAXOS_UI_STRINGS)).toContain('no message');
   });

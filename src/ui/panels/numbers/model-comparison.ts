@@ -54,7 +54,7 @@ export function compareWithPredictedMetrics(
       figure(`${t.phase2} round trips`, (f) => perCommand(f, f.phase2Rounds), config.batchSize > 1 ? model.rounds : '1'),
     ],
     speed: [
-      figure('Answers per second', (f) => formatRate(f.perSecond), model.perSecond),
+      figure('Throughput (per second)', (f) => formatRate(f.perSecond), model.perSecond),
       figure('Median latency', (f) => formatDuration(f.p50Micros), model.latency),
       figure('99th percentile latency', (f) => formatDuration(f.p99Micros), NONE),
     ],
@@ -97,13 +97,13 @@ function modelOf(frame: MetricsFrame): ModelPredictions {
  */
 export function describeThroughputLimits(frame: MetricsFrame): string {
   const unknown = findUnmodeledFeature(frame.config);
-  if (unknown !== null) return `The model does not know ${unknown}, so it gives no throughput and no latency here.`;
+  if (unknown !== null) return `The model does not cover ${unknown}, so it predicts no throughput or latency for this run.`;
   const { onePerSecond, fullPerSecond, leaderMessages } = predictCapacity(toPredictionConfig(frame));
   const upperLimit =
-    frame.config.election === 'basic' ? 'and in Basic mode there are no more' : `a full window ${formatRate(fullPerSecond)}`;
+    frame.config.election === 'basic' ? 'which is the limit in Basic mode' : `and ${formatRate(fullPerSecond)} with a full window`;
   return (
-    `By the model, one command at a time makes ${formatRate(onePerSecond)} a second, ${upperLimit}; ` +
-    `the leader sends and receives ${leaderMessages} messages for each.`
+    `The model predicts ${formatRate(onePerSecond)} commands per second when they run one at a time, ${upperLimit}. ` +
+    `The leader sends or receives ${leaderMessages} messages per command.`
   );
 }
 
@@ -112,13 +112,13 @@ export function describeReadCost(mode: ReadMode, members: number, t: ProtocolUiS
   const round = `${2 * (members - 1)} messages`;
   switch (mode) {
     case 'log':
-      return `takes ${t.anEntry}, and ${round}`;
+      return `uses ${t.anEntry} and ${round}`;
     case 'quorum':
-      return `takes ${round}, once for all that wait`;
+      return `uses ${round}, shared by concurrent reads`;
     case 'leader-lease':
     case 'follower-lease':
-      return 'takes no message while the lease lasts';
+      return 'uses no messages while the lease is valid';
     case 'stale':
-      return 'takes no message';
+      return 'uses no messages';
   }
 }

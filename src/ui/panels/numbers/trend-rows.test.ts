@@ -20,7 +20,7 @@ const [rate, latency, queued, messages] = TREND_CHARTS as readonly [
   (typeof TREND_CHARTS)[0],
 ];
 
-test('the last bin uses its elapsed time, and has no value when it has just begun', () => {
+test('the last bin uses its elapsed time, and has no value when it has no data yet', () => {
   const of = rate.lines[0]!.of;
   expect(metricValuesPerBin(makeTrend(250_000, BIN, EMPTY, BIN), of)).toEqual([40, 0, 80]);
   expect(metricValuesPerBin(makeTrend(210_000, BIN, EMPTY, BIN), of)).toEqual([40, 0, null]);
@@ -28,9 +28,9 @@ test('the last bin uses its elapsed time, and has no value when it has just begu
 
 test('formats the values of a bin', () => {
   const s = makeTrend(300_000, BIN, EMPTY, BIN);
-  expect(TREND_CHARTS.map((r) => formatTrendBin(r, s, 0))).toEqual(['40', '40 ms · 99 % 45 ms', '2', '8']);
-  expect([rate, latency, queued, messages].map((r) => formatTrendBin(r, s, 1))).toEqual(['0', 'no answer', '1', 'no answer']);
-  expect(formatTrendBin(queued, { ...s, at: 210_000 }, 2)).toBe('just begun');
+  expect(TREND_CHARTS.map((r) => formatTrendBin(r, s, 0))).toEqual(['40', '40 ms · p99 45 ms', '2', '8']);
+  expect([rate, latency, queued, messages].map((r) => formatTrendBin(r, s, 1))).toEqual(['0', 'no replies', '1', 'no replies']);
+  expect(formatTrendBin(queued, { ...s, at: 210_000 }, 2)).toBe('no data yet');
 });
 
 test('a step path is horizontal within a bin, vertical between bins, and broken at missing values', () => {

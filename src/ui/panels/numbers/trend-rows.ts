@@ -24,7 +24,7 @@ const perAnswer = (n: number, { answered }: MetricsTimeBucket): number | null =>
 export const TREND_CHARTS: readonly TrendChartSpec[] = [
   {
     id: 'rate',
-    title: 'Answers per second',
+    title: 'Throughput (per second)',
     lines: [{ name: '', of: (b, span) => (b.answered * 1_000_000) / span }],
     format: formatRate,
   },
@@ -32,12 +32,12 @@ export const TREND_CHARTS: readonly TrendChartSpec[] = [
     id: 'latency',
     title: 'Latency',
     lines: [
-      { name: 'half', of: (b) => b.p50Micros },
-      { name: '99 %', of: (b) => b.p99Micros },
+      { name: 'median', of: (b) => b.p50Micros },
+      { name: 'p99', of: (b) => b.p99Micros },
     ],
     format: (y) => (y === 0 ? '0' : formatDuration(y)),
   },
-  { id: 'queued', title: 'Waiting at the leader', lines: [{ name: '', of: (b) => b.queued }], format: formatInteger },
+  { id: 'queued', title: 'Leader queue length', lines: [{ name: '', of: (b) => b.queued }], format: formatInteger },
   {
     id: 'messages',
     title: 'Messages per command',
@@ -78,12 +78,12 @@ const round = (n: number): number => Math.round(n * 10) / 10;
 
 /** Formats a chart's values for one bin, such as `40 ms · 99 % 45 ms`. */
 export function formatTrendBin({ lines, format }: TrendChartSpec, trend: TimestampedTrendSeries, bin: number): string {
-  if (elapsedInBin(trend, bin) === null) return 'just begun';
+  if (elapsedInBin(trend, bin) === null) return 'no data yet';
   const parts = lines.flatMap(({ name, of }, i) => {
     const y = metricValuesPerBin(trend, of)[bin] ?? null;
     return y === null ? [] : [i === 0 ? format(y) : `${name} ${format(y)}`];
   });
-  return parts.length === 0 ? 'no answer' : parts.join(' · ');
+  return parts.length === 0 ? 'no replies' : parts.join(' · ');
 }
 
 /** The last leader within a time range, or 0 if there was none. */

@@ -57,7 +57,7 @@ function RegionMap({ config, selectedName, disabled, onSelectRegion }: RegionMap
       {CLOUD_REGIONS.map((region) => {
         const [x, y] = REGION_COORDINATES[region];
         const names = placed.filter((a) => regionOfAddress(config, a) === region).map(formatAddress);
-        const label = `Move ${selectedName} to ${regionLabel(region)}${names.length === 0 ? '' : `. Now there: ${formatWordList(names)}`}`;
+        const label = `Move ${selectedName} to ${regionLabel(region)}${names.length === 0 ? '' : `. Already there: ${formatWordList(names)}`}`;
         return (
           <button
             key={region}
@@ -102,14 +102,14 @@ function RegionTable(props: RegionSettingsProps) {
       ))}
       {used.length > 1 && (
         <fieldset>
-          <legend>Round trips, in ms</legend>
+          <legend>Round-trip times (ms)</legend>
           {unorderedPairs(used).map(([a, b]) => (
             <RoundTripField key={`${a} ${b}`} {...props} a={a} b={b} />
           ))}
         </fieldset>
       )}
       <p className="kit-sentence">
-        A “Site” is a place of your own. Empty a field to get the measured figure back. Source: {CLOUD_LATENCY_SOURCE}.
+        A “Site” is a custom location. Clear a field to restore the measured value. Source: {CLOUD_LATENCY_SOURCE}.
       </p>
     </div>
   );
@@ -123,7 +123,7 @@ function RoundTripField({ config, disabled, onChange, a, b }: RegionSettingsProp
     const text = typed.trim();
     const trip = parseRoundTrip(`${a}:${b}:${text.replace(/,(?=\d\d?$)/, '.')}ms`);
     if (trip === null && text !== '')
-      return setErrorMessage(`Found “${text}”; expected a number from ${ROUND_TRIP_BOUNDS_MS.min} to ${ROUND_TRIP_BOUNDS_MS.max}.`);
+      return setErrorMessage(`Enter a number from ${ROUND_TRIP_BOUNDS_MS.min} to ${ROUND_TRIP_BOUNDS_MS.max}.`);
     onChange(setRegionRoundTrip(config, a, b, trip));
     setErrorMessage('');
     setTyped(null);
@@ -158,10 +158,10 @@ export function RegionEditor({ required = false, onPreset, ...props }: RegionEdi
   return (
     <div className="regions">
       <Select
-        label="Where the cluster is"
+        label="Deployment"
         value={isCustom ? CUSTOM : config.regions}
-        options={isCustom ? [...presets, { value: CUSTOM, label: 'Your own regions', disabled: true }] : presets}
-        sentence="Measured distances between cloud regions. Time-outs that are too short for them are made longer."
+        options={isCustom ? [...presets, { value: CUSTOM, label: 'Custom regions', disabled: true }] : presets}
+        sentence="Measured distances between cloud regions. Timeouts are increased if they are too short for these distances."
         disabled={disabled}
         onChange={onPreset}
       />
@@ -178,7 +178,7 @@ function PlacementEditor(props: RegionSettingsProps) {
   return (
     <>
       <Segmented
-        label="Choose who moves, then press the map"
+        label="Select a node or client, then a region on the map"
         value={String(selectedAddress)}
         options={addresses.map((a) => ({ value: String(a), label: formatAddress(a) }))}
         disabled={disabled}
@@ -191,7 +191,7 @@ function PlacementEditor(props: RegionSettingsProps) {
         onSelectRegion={(region) => onChange(moveToRegion(config, selectedAddress, region))}
       />
       <details>
-        <summary>As a table, with round trips</summary>
+        <summary>Table of regions and round-trip times</summary>
         <RegionTable {...props} />
       </details>
     </>

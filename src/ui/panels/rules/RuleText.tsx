@@ -11,7 +11,7 @@ const RULES = new Map(Object.entries(SPECS).map(([path, spec]) => [path, parseSp
 
 export function RuleText({ code, protocol }: { readonly code: string; readonly protocol?: ProtocolName | undefined }) {
   const check = protocolHelpOf({ protocol }).checkTitles[code];
-  const rule = RULES.get(`./${protocolHelpOf({ protocol }).specFile}`)?.get(code) ?? (check && { code, about: 'A check', text: check });
+  const rule = RULES.get(`./${protocolHelpOf({ protocol }).specFile}`)?.get(code) ?? (check && { code, about: 'Invariant', text: check });
   if (!rule) return null;
   return (
     <section className="rule">

@@ -13,7 +13,11 @@ export function RulesDialog() {
       open
       onClose={closeDialog}
       title={codes.length === 1 ? 'The rule behind this event' : 'The rules behind this event'}
-      text={legacyEngine === null ? undefined : `This run goes by engine ${legacyEngine}, whose rules differ in places. These are today’s.`}
+      text={
+        legacyEngine === null
+          ? undefined
+          : `This run uses engine ${legacyEngine}, which has slightly different rules. The rules below are from the current engine.`
+      }
     >
       {codes.map((code) => (
         <RuleText key={code} code={code} protocol={protocol} />

@@ -73,12 +73,12 @@ export function DiagramCanvas({ diagram, error }: DiagramCanvasProps) {
           {hover !== null && <HoverTooltip hover={hover} />}
           {error !== '' && (
             <div className="space-time-over">
-              <EmptyState icon={Waypoints} title="The messages did not come" text={error} />
+              <EmptyState icon={Waypoints} title="Could not load the diagram" text={error} />
             </div>
           )}
           <span id="space-time-keys" className="unseen">
-            Left and Right go from event to event, Up and Down from lane to lane, Shift and Left back to what made it happen, Enter shows
-            the moment. Plus and minus zoom, 0 shows a few round trips, Page Up and Page Down move along. The same in words follows.
+            Left and Right move between events. Up and Down move between lanes. Shift+Left goes to the event’s cause. Enter moves the
+            playhead to the event. Plus and minus zoom, and 0 resets the zoom. Page Up and Page Down scroll. A text description follows.
           </span>
         </div>
       </div>

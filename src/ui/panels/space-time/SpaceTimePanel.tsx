@@ -36,38 +36,36 @@ function DiagramToolbar({ diagram }: { readonly diagram: DiagramController }) {
       <ToolButton
         icon={HeartPulse}
         label="Heartbeats"
-        tooltip={heartbeats ? 'Heartbeats are drawn. Press to leave them out.' : 'Draw heartbeats as well'}
+        tooltip={heartbeats ? 'Hide heartbeats' : 'Show heartbeats'}
         pressed={heartbeats}
         onClick={() => set({ heartbeats: !heartbeats })}
       />
       <ToolButton
         icon={Users}
         label="A lane for each client"
-        tooltip={clients ? 'Each client has a lane. Press to fold them into one.' : 'A lane for each client'}
+        tooltip={clients ? 'Show all clients in one lane' : 'Show a lane for each client'}
         pressed={clients}
         onClick={() => set({ clients: !clients })}
       />
       <ToolButton
         icon={ZoomOut}
         className="for-mouse"
-        label="A longer stretch"
-        tooltip="Show a longer stretch of time (the wheel does the same)"
+        label="Zoom out"
+        tooltip="Zoom out (or use the mouse wheel)"
         onClick={() => zoomDiagram(diagram, 1 / DIAGRAM_ZOOM_STEP)}
       />
-      <ToolButton icon={ZoomIn} className="for-mouse" label="A shorter stretch" onClick={() => zoomDiagram(diagram, DIAGRAM_ZOOM_STEP)} />
+      <ToolButton icon={ZoomIn} className="for-mouse" label="Zoom in" onClick={() => zoomDiagram(diagram, DIAGRAM_ZOOM_STEP)} />
       <ToolButton
         icon={Maximize2}
         className="for-mouse"
-        label="A few round trips"
-        tooltip="As at first: a few round trips around the moment shown"
+        label="Reset zoom"
+        tooltip="Reset the zoom to a few round trips around the playhead"
         onClick={() => resetDiagramView(diagram)}
       />
       <ToolButton
         icon={ArrowRightToLine}
-        label="Follow the moment shown"
-        tooltip={
-          diagram.follows ? 'The diagram goes along with the moment shown. Press to keep it where it is.' : 'Follow the moment shown'
-        }
+        label="Follow the playhead"
+        tooltip={diagram.follows ? 'Stop following the playhead' : 'Follow the playhead'}
         pressed={diagram.follows}
         onClick={() => diagram.follow(!diagram.follows)}
       />
@@ -75,7 +73,7 @@ function DiagramToolbar({ diagram }: { readonly diagram: DiagramController }) {
         icon={ImageDown}
         className="for-mouse"
         label="Export the diagram"
-        tooltip="Export the diagram as it stands, as SVG or PNG"
+        tooltip="Export the visible part of the diagram as SVG or PNG"
         onClick={() => exportDiagram(diagram)}
       />
     </>
@@ -103,7 +101,7 @@ function DiagramFooter({ diagram, feed }: UseDiagramResult) {
   );
 }
 
-const TOO_FAST_WARNING = 'Time passes faster than it can be followed: the newest stretch is drawn, a few times a second.';
+const TOO_FAST_WARNING = 'Playback is too fast to animate. The diagram refreshes a few times per second.';
 
 const legendItems = (t: ProtocolUiStrings): readonly (readonly [sign: string, means: string])[] => [
   ['question', 'request'],
@@ -151,10 +149,10 @@ function DiagramTextAlternative({ diagram, feed }: UseDiagramResult) {
   }, [diagram, playing, event, stretch, heartbeats]);
   if (description === null) return null;
   return (
-    <div className="unseen" role="group" aria-label="The diagram in words">
+    <div className="unseen" role="group" aria-label="Diagram description">
       <p>{description.summary}</p>
       <Sentences title="Nodes" of={description.nodes} />
-      <Sentences title="What happened" of={description.happenings} />
+      <Sentences title="Events" of={description.happenings} />
       <Sentences title="Messages" of={description.messages} />
       <Sentences title="Disks" of={description.syncs} />
     </div>
@@ -191,7 +189,7 @@ export function SpaceTimePanel({ heading }: { readonly heading?: ReactNode }) {
             <DiagramTextAlternative diagram={diagram} feed={feed} />
           </>
         ) : (
-          <EmptyState icon={Waypoints} title="Nothing has happened yet" text="Messages are drawn as soon as the run begins." />
+          <EmptyState icon={Waypoints} title="Nothing has happened yet" text="Messages appear when the run starts." />
         )}
       </div>
     </Panel>

@@ -75,7 +75,7 @@ function StagePlaceholder() {
   const opening = useRunState((s) => s.opening);
   const engine = useRunState((s) => s.engine);
   if (engine === 'stopped') return <EmptyState icon={Network} title="The engine is not running" />;
-  const text = opening === null ? 'Its nodes read their disks.' : describeOpeningProgress(opening);
+  const text = opening === null ? 'The nodes are reading their disks.' : describeOpeningProgress(opening);
   return <EmptyState icon={Network} title="The cluster is starting" text={text} />;
 }
 
@@ -101,7 +101,7 @@ export function StageBody({ frame }: { readonly frame: Frame }) {
 function StageTextAlternative({ frame }: { readonly frame: Frame }) {
   const sentences = useMemo(() => describeClusterDiagram(frame), [frame]);
   return (
-    <ul className="unseen" aria-label="The stage in sentences">
+    <ul className="unseen" aria-label="Cluster description">
       {sentences.map((s, i) => (
         <li key={i}>{s}</li>
       ))}

@@ -179,7 +179,7 @@ export function StageSvg({ frame, size, flows, source = frameSource }: StageSvgP
         scene={scene}
       />
       {flowShapes !== null && <FlowLayer shapes={flowShapes.counts} />}
-      <g ref={messageLayerRef(scene, 'flights')} className="stage-flights" role="group" aria-label="Messages under way" />
+      <g ref={messageLayerRef(scene, 'flights')} className="stage-flights" role="group" aria-label="Messages in flight" />
       {frame.nodes.map((n) => (
         <CardDecoration key={n.id} node={n.id} shapes={drawMessagesAwaitingSync(stage, n)} scene={scene} />
       ))}

@@ -9,7 +9,7 @@ const MIN_CROSSING_MS = 60;
 /** Explains why the cluster diagram shows message counts per link, or returns '' if it shows individual messages. */
 export function explainMessageAggregation(frame: Frame, playing: boolean, speed: number): string {
   const crossing = maxLinkDelay(frame.config) / 1000 / speed;
-  if (playing && crossing < MIN_CROSSING_MS) return 'Lines count messages: too fast to follow one by one';
-  if (frame.flightCount > MAX_INDIVIDUAL_MESSAGES) return `${frame.flightCount} under way: lines count them`;
+  if (playing && crossing < MIN_CROSSING_MS) return 'Too fast to animate: lines show message counts';
+  if (frame.flightCount > MAX_INDIVIDUAL_MESSAGES) return `${frame.flightCount} messages in flight: lines show the counts`;
   return '';
 }

@@ -32,7 +32,7 @@ const STATUS_LABELS: Readonly<Record<NodeViewModel['status'], string>> = {
   up: 'up',
   crashed: 'down',
   paused: 'paused',
-  damaged: 'taking no part',
+  damaged: 'stopped by a disk fault',
 };
 
 export function getNodeActions(node: NodeViewModel, frame: Frame): readonly ClusterAction[] {
@@ -42,7 +42,7 @@ export function getNodeActions(node: NodeViewModel, frame: Frame): readonly Clus
   return [
     status === 'crashed' ? clusterActionForCommand('restart', id, 'primary') : clusterActionForCommand('crash', id, 'danger'),
     ...(up ? [clusterActionForCommand('crashWrite', id, 'danger')] : []),
-    ...(status === 'damaged' && node.disk.full === true ? [{ ...freeDisk(id), label: 'Free its disk' }] : []),
+    ...(status === 'damaged' && node.disk.full === true ? [freeDisk(id)] : []),
     status === 'paused' ? resume(id) : up ? sleep : disableAction(sleep, `n${id} is ${STATUS_LABELS[status]}.`),
     clusterActionForCommand('isolate', id),
     ...(frame.cuts.length > 0 ? [clusterActionForCommand('heal')] : []),
@@ -58,7 +58,7 @@ const canTakeOver = (node: NodeViewModel, { leader }: Frame): boolean =>
 const transfer = (to: number): ClusterAction => ({
   label: 'Make it the leader',
   icon: Crown,
-  description: 'Leadership transfer: the leader tells it to take over.',
+  description: 'The current leader transfers leadership to this node.',
   run: () => actions.sendSimInput({ kind: 'transfer', to }),
 });
 
@@ -89,22 +89,22 @@ export function getDiskActions({ id, status, disk }: NodeViewModel): readonly Cl
   const down = status === 'crashed';
   return [
     {
-      label: 'Stall by 100 ms',
+      label: 'Stall fsync by 100 ms',
       icon: Snail,
       disabled: down,
-      description: 'The sync under way, or the next one, takes 100 ms longer.',
+      description: 'The current or next fsync takes 100 ms longer.',
       run: () => actions.stallNode(id, STALL_MICROS),
     },
     disk.full === true ? freeDisk(id) : fillDisk(id),
     ...(disk.battery === 'works' ? [failBattery(id)] : []),
     {
-      label: 'Lose it',
+      label: 'Lose disk',
       icon: DatabaseZap,
       look: 'danger',
       disabled: !down,
       description: down
-        ? 'Every record is gone. Restarted, the node knows that it has forgotten (D8).'
-        : 'Crash the node first: a disk is lost while it is down.',
+        ? 'Erases every record. On restart, the node detects the loss and does not vote.'
+        : 'Crash the node first to erase its disk.',
       run: () => actions.simulateDiskLoss(id),
     },
   ];
@@ -122,29 +122,29 @@ const resume = (id: number): ClusterAction => ({
   label: 'Resume',
   icon: Play,
   keys: 'sleep',
-  description: 'It handles what has waited, in order.',
+  description: 'The node continues and handles its queued events in order.',
   run: () => actions.resumeNode(id),
 });
 
 const freeDisk = (id: number): ClusterAction => ({
-  label: 'Free it',
+  label: 'Free disk space',
   icon: Eraser,
   look: 'primary',
-  description: 'Writes succeed again; a node that had stopped comes back from what its disk holds.',
+  description: 'Writes succeed again. If the node had stopped, it recovers from its disk.',
   run: () => actions.freeDiskSpace(id),
 });
 
 const fillDisk = (id: number): ClusterAction => ({
-  label: 'Fill it',
+  label: 'Fill disk',
   icon: HardDriveDownload,
-  description: 'Its next write fails: the node stops and says so.',
+  description: 'The node’s next write fails, and the node stops.',
   run: () => actions.fillDisk(id),
 });
 
 const failBattery = (id: number): ClusterAction => ({
-  label: 'Battery fails',
+  label: 'Fail battery',
   icon: BatteryWarning,
   look: 'danger',
-  description: 'What a crash finds in the write cache is gone then, synced in name or not.',
+  description: 'The next crash loses the records that are only in the write cache, even if fsync reported success.',
   run: () => actions.failDiskBattery(id),
 });

@@ -41,7 +41,7 @@ export function buildClusterContextMenu(target: ClusterClickTarget, frame: Frame
   if (!readOnly) return items;
   return [
     ...items.map((i) => (typeof i === 'object' && 'run' in i ? { ...i, disabled: true } : i)),
-    { heading: 'This run is open elsewhere: it can be looked at only.' },
+    { heading: 'This run is read-only because it is open in another tab.' },
   ];
 }
 
@@ -57,12 +57,12 @@ function itemsFor(target: ClusterClickTarget, frame: Frame): readonly MenuItem[]
 
 /** Cluster-wide actions, shown when no specific item was clicked. */
 const clusterItems = (frame: Frame): readonly MenuItem[] => [
-  { heading: 'The cluster' },
+  { heading: 'Cluster' },
   crashLeaderItem(frame),
   healItem(frame),
   {
     label: 'Add a node',
-    sentence: 'With an empty disk. It is a learner until it is made a member.',
+    sentence: 'The node starts with an empty disk, as a learner.',
     icon: Plus,
     run: () => void addNode(),
   },
@@ -73,10 +73,10 @@ function linkItems(a: number, b: number, frame: Frame): readonly MenuItem[] {
   const cut = (from: number, to: number): boolean => frame.cuts.some(([x, y]) => x === from && y === to);
   const oneWay = (from: number, to: number): MenuItem =>
     cut(from, to)
-      ? { label: `Mend n${from} to n${to}`, icon: Waypoints, run: () => void sendSimInput({ kind: 'mend', from, to }) }
+      ? { label: `Heal n${from} to n${to}`, icon: Waypoints, run: () => void sendSimInput({ kind: 'mend', from, to }) }
       : {
           label: `Cut n${from} to n${to} ${cut(to, from) ? 'too' : 'only'}`,
-          sentence: `n${to} no longer hears n${from}.`,
+          sentence: `Messages from n${from} to n${to} are dropped.`,
           icon: Unlink,
           run: () => void sendSimInput({ kind: 'cut', from, to }),
         };
@@ -87,10 +87,10 @@ function linkItems(a: number, b: number, frame: Frame): readonly MenuItem[] {
       { kind, from: b, to: a },
     ]);
   return [
-    { heading: `The link between n${a} and n${b}` },
+    { heading: `Link between n${a} and n${b}` },
     fullyCut
-      ? { label: 'Mend it', icon: Waypoints, run: () => void both('mend') }
-      : { label: 'Cut it, both ways', icon: Unlink, danger: true, run: () => void both('cut') },
+      ? { label: 'Heal the link', icon: Waypoints, run: () => void both('mend') }
+      : { label: 'Cut both directions', icon: Unlink, danger: true, run: () => void both('cut') },
     oneWay(a, b),
     oneWay(b, a),
     'line',
@@ -111,14 +111,16 @@ const toMenuItem = ({ label, description: says, icon, keys, look, disabled: off,
 const nodeItems = (node: NodeViewModel, frame: Frame): readonly MenuItem[] => [
   { heading: `n${node.id}, ${describeNodeStatus(node)}` },
   ...getNodeActions(node, frame).map(toMenuItem),
-  { heading: 'Its disk' },
+  { heading: 'Disk' },
   ...getDiskActions(node).map(toMenuItem),
 ];
 
 function crashLeaderItem({ leader }: Frame): MenuItem {
   const action = clusterActionForCommand('crashLeader');
   return toMenuItem(
-    leader === null ? disableAction(action, 'Nobody leads now.') : { ...action, label: `${action.label}, n${leader.node}`, look: 'danger' },
+    leader === null
+      ? disableAction(action, 'There is no leader.')
+      : { ...action, label: `${action.label}, n${leader.node}`, look: 'danger' },
   );
 }
 
@@ -127,6 +129,6 @@ const healItem = ({ cuts }: Frame): MenuItem =>
 
 function flightItems(id: number, frame: Frame): readonly MenuItem[] {
   const f = frame.flights.find((x) => x.id === id);
-  if (f === undefined) return [{ heading: 'This message has ended its way.' }];
+  if (f === undefined) return [{ heading: 'This message is no longer in flight.' }];
   return [{ heading: describeInFlightMessage(f) }, ...getMessageActions(id, f.waits !== undefined).map(toMenuItem)];
 }

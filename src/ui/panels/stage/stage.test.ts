@@ -108,10 +108,10 @@ describe('flows', () => {
 
   it('replace individual messages during fast playback or when there are very many', () => {
     expect(explainMessageAggregation(frame, true, 0.05)).toBe('');
-    expect(explainMessageAggregation(frame, true, 10)).toMatch(/^Lines count messages: too fast/);
+    expect(explainMessageAggregation(frame, true, 10)).toMatch(/^Too fast to animate/);
     expect(explainMessageAggregation(frame, false, 10)).toBe('');
     const busy: Frame = { ...frame, flightCount: 143 };
-    expect(explainMessageAggregation(busy, false, 0.05)).toMatch(/^143 under way/);
+    expect(explainMessageAggregation(busy, false, 0.05)).toMatch(/^143 messages in flight/);
   });
 });
 

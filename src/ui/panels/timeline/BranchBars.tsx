@@ -23,7 +23,7 @@ export function BranchBars({ boxes, readOnly }: { readonly boxes: readonly Branc
           <BranchBar key={box.branch.id} box={box} readOnly={readOnly} />
         ))}
       </ul>
-      <Tooltip text="The tree of branches: walked, named, two of them compared" keys="branches">
+      <Tooltip text="Browse, rename and compare branches" keys="branches">
         <button type="button" className="branches-rest" onClick={() => runCommand('branches')}>
           All {formatInteger(boxes.length + 1)} branches
         </button>
@@ -34,7 +34,7 @@ export function BranchBars({ boxes, readOnly }: { readonly boxes: readonly Branc
 
 /** Describes where a branch forks and how many events it has. */
 const describeBranch = ({ branch, leaves }: BranchBarLayout): string =>
-  `“${branch.name}” leaves at ${formatTime(leaves)} ms and ends after ${pluralize(branch.tipEvent, 'event')}.`;
+  `“${branch.name}” forks at ${formatTime(leaves)} ms and ends after ${pluralize(branch.tipEvent, 'event')}.`;
 
 function BranchBar({ box, readOnly }: { readonly box: BranchBarLayout; readonly readOnly: boolean }) {
   const { branch, x, width, lane } = box;
@@ -49,11 +49,11 @@ function BranchBar({ box, readOnly }: { readonly box: BranchBarLayout; readonly 
         <RenameField name={branch.name} onDone={rename} />
       ) : (
         <>
-          <Tooltip text={`${describeBranch(box)} Press to return to it.`}>
+          <Tooltip text={`${describeBranch(box)} Click to switch to it.`}>
             <button
               type="button"
               className="branch-bar"
-              aria-label={`Return to the branch “${branch.name}”`}
+              aria-label={`Switch to the branch “${branch.name}”`}
               onClick={() => void switchBranch(branch.id)}
             >
               <span className="branch-line" style={{ width }} />
@@ -69,15 +69,21 @@ function BranchBar({ box, readOnly }: { readonly box: BranchBarLayout; readonly 
 
 function BranchMenu({ branch, onRename }: { readonly branch: BranchViewModel; readonly onRename: () => void }) {
   const items: readonly MenuItem[] = [
-    { label: 'Return to it', icon: CornerDownLeft, run: () => void switchBranch(branch.id) },
+    { label: 'Switch to this branch', icon: CornerDownLeft, run: () => void switchBranch(branch.id) },
     { label: 'Rename', icon: Pencil, run: onRename },
-    { label: 'Compare with the one shown', icon: GitCompareArrows, run: () => runCommand('compareWithBranch', branch.id) },
+    { label: 'Compare with the current branch', icon: GitCompareArrows, run: () => runCommand('compareWithBranch', branch.id) },
     'line',
-    { label: 'Remove', sentence: 'With all that leave from it.', icon: Trash2, danger: true, run: () => void removeBranch(branch.id) },
+    {
+      label: 'Remove',
+      sentence: 'Also removes the branches that fork from it.',
+      icon: Trash2,
+      danger: true,
+      run: () => void removeBranch(branch.id),
+    },
   ];
   return (
     <Menu items={items}>
-      <button type="button" className="branch-more" aria-label={`More about “${branch.name}”`}>
+      <button type="button" className="branch-more" aria-label={`Actions for “${branch.name}”`}>
         <Ellipsis className="kit-icon" aria-hidden />
       </button>
     </Menu>

@@ -44,7 +44,7 @@ function TimelineMarkers({ groups, omitted }: { readonly groups: readonly Timeli
       {groups.map((group) => (
         <MarkButton key={group.mark.event} group={group} />
       ))}
-      {omitted > 0 && <span className="marks-omitted">{formatInteger(omitted)} marks not drawn</span>}
+      {omitted > 0 && <span className="marks-omitted">{formatInteger(omitted)} markers hidden</span>}
     </div>
   );
 }
@@ -84,18 +84,18 @@ interface ZoomButtonsProps {
 /** Timeline zoom buttons, for users without a mouse wheel. */
 function ZoomButtons({ zoom, getPlayheadX }: ZoomButtonsProps) {
   return (
-    <div className="timeline-zoom" role="group" aria-label="Zoom of the time track">
+    <div className="timeline-zoom" role="group" aria-label="Timeline zoom">
       <ToolButton
         icon={ZoomOut}
-        label="Farther"
-        tooltip="Show a longer stretch of time"
+        label="Zoom out the timeline"
+        tooltip="Zoom out"
         disabled={!zoom.zoomed}
         onClick={() => zoom.by(1 / TIMELINE_ZOOM_STEP, getPlayheadX())}
       />
       <ToolButton
         icon={ZoomIn}
-        label="Closer"
-        tooltip="Show a shorter stretch; or draw one along the times"
+        label="Zoom in the timeline"
+        tooltip="Zoom in (or drag along the time axis)"
         onClick={() => zoom.by(TIMELINE_ZOOM_STEP, getPlayheadX())}
       />
       <ToolButton icon={Maximize2} label="Whole run" tooltip="Show the whole run" disabled={!zoom.zoomed} onClick={zoom.reset} />
@@ -160,7 +160,7 @@ export function Timeline() {
   const zoom = useTimelineZoom(box, width);
   const headRef = useRef<() => number | undefined>(() => undefined);
   return (
-    <section className="timeline" aria-label="Time track" data-zoomed={zoom.zoomed || undefined}>
+    <section className="timeline" aria-label="Timeline" data-zoomed={zoom.zoomed || undefined}>
       <div className="timeline-clip">
         <div ref={box} className="timeline-box" style={{ '--lanes': run === null ? 0 : lanesOf(run) }}>
           {run !== null && width > 0 && <TimelineContent run={run} width={width} rem={rem} zoom={zoom} headRef={headRef} />}

@@ -10,7 +10,7 @@ const MAX_LISTED = 20;
 export function TimelineTextAlternative({ run }: { readonly run: RunViewModel }) {
   return (
     <div className="unseen">
-      <h2>The run in words</h2>
+      <h2>Timeline description</h2>
       <p>{describeLeaderSpans(run, currentProtocolTexts())}</p>
       <p>{describeBookmarks(run)}</p>
       <ol>
@@ -31,7 +31,7 @@ const describeBookmarks = (run: RunViewModel): string =>
 
 /** Describes the most recent leadership periods, one sentence each. */
 export function describeLeaderSpans({ leaderSpans }: Pick<RunViewModel, 'leaderSpans'>, t: ProtocolUiStrings): string {
-  if (leaderSpans.length === 0) return 'Nobody has led so far.';
+  if (leaderSpans.length === 0) return 'No leader has been elected yet.';
   const sentences = leaderSpans
     .slice(-MAX_LISTED)
     .map(
@@ -39,5 +39,5 @@ export function describeLeaderSpans({ leaderSpans }: Pick<RunViewModel, 'leaderS
         `n${r.node} led in ${t.nameBallot(r.ballot)} from ${formatTime(r.from)} ms ${r.to === null ? 'and still leads' : `to ${formatTime(r.to)} ms`}.`,
     );
   const omitted = leaderSpans.length - sentences.length;
-  return `${omitted > 0 ? `${omitted} earlier leaders are left out. ` : ''}${sentences.join(' ')}`;
+  return `${omitted > 0 ? `${omitted} earlier leaders are not listed. ` : ''}${sentences.join(' ')}`;
 }

@@ -61,8 +61,8 @@ export function TimelineTrack({ x, width, leaderSpans, tipX, zoom }: TimelineTra
       {/* The hover label is updated by the pointer handler, not by React. */}
       <div ref={hoverLabel} className="track-pointed mono" aria-hidden />
       <span id="track-keys" className="unseen">
-        Arrows step one event, Page Up and Page Down go from mark to mark, Home and End to the start and to now. Plus and minus zoom, 0
-        shows the whole run.
+        The arrow keys step one event. Page Up and Page Down move between markers. Home and End go to the start and to the latest event.
+        Plus and minus zoom, and 0 shows the whole run.
       </span>
     </div>
   );

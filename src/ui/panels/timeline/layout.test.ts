@@ -139,7 +139,7 @@ describe('timeline text', () => {
     expect(formatTick(1_250, 50)).toBe('1.250 ms');
   });
   it('describes the leaders', () => {
-    expect(describeLeaderSpans({ leaderSpans: [] }, PAXOS_UI_STRINGS)).toBe('Nobody has led so far.');
+    expect(describeLeaderSpans({ leaderSpans: [] }, PAXOS_UI_STRINGS)).toBe('No leader has been elected yet.');
     expect(describeLeaderSpans({ leaderSpans: [{ from: 1000, to: null, node: 3, ballot: '1.n3' }] }, PAXOS_UI_STRINGS)).toBe(
       'n3 led in ballot 1.n3 from 1.000 ms and still leads.',
     );
