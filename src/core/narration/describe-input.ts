@@ -69,7 +69,7 @@ export function describeInput(input: SimulationInput, t: ProtocolUiStrings): str
     case 'add-node':
       return 'Add a node';
     case 'reconfigure':
-      return `Change the members to ${formatNodeNames(input.members)} (${POLICIES[input.policy]})`;
+      return `Change the members to ${formatNodeNames(input.members)}${t.namesMembershipPolicy ? ` (${POLICIES[input.policy]})` : ''}`;
     case 'cancel-reconfigure':
       return 'Cancel the membership change';
     case 'transfer':

@@ -10,6 +10,8 @@ export interface ProtocolUiStrings {
   readonly title: string;
   /** The algorithm's name in the warning about disabled protocol rules, as in "this is not Paxos". */
   readonly family: string;
+  /** Whether the label of a membership change names its `MembershipPolicy`. False if the protocol ignores the policy. */
+  readonly namesMembershipPolicy: boolean;
 
   /** The protocol's word for a ballot. Raft: "term". */
   readonly ballot: string;

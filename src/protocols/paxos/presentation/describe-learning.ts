@@ -108,11 +108,8 @@ export function describeAppliedSlots(notes: DecisionsOfKind<'apply'>, c: PaxosEv
 }
 
 function describeRepeats(repeats: readonly CommandId[]): string {
-  const which = formatWordList(
-    repeats.map((r) => formatCommandId(r.session, r.sequence)),
-    4,
-  );
-  return `${which} ${repeats.length === 1 ? 'is a duplicate' : 'are duplicates'}, so the session table supplies the result and nothing is executed again.`;
+  const commands = [...new Set(repeats.map((r) => formatCommandId(r.session, r.sequence)))];
+  return `${formatWordList(commands, 4)} ${commands.length === 1 ? 'is a duplicate' : 'are duplicates'}, so the session table supplies the result and nothing is executed again.`;
 }
 
 export function describeQueuedRequest([n]: DecisionsOfKind<'queue'>, c: PaxosEventContext): EventDescriptionPart {

@@ -3,6 +3,7 @@ import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.t
 export const PAXOS_UI_STRINGS: ProtocolUiStrings = {
   title: 'Multi-Paxos',
   family: 'Paxos',
+  namesMembershipPolicy: true,
 
   ballot: 'ballot',
   slot: 'slot',

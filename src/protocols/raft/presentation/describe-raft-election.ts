@@ -62,7 +62,7 @@ export function describeRaftVoteCounted(
     55,
     'routine',
     [pre ? 'RE6' : 'RE5'],
-    `counts ${whose} ${pre ? 'pre-vote' : 'vote'} for term ${term}. It has ${count} of the ${needed} that it needs`,
+    `counts ${whose} ${pre ? 'pre-vote' : 'vote'} for term ${term}. It has ${count} of the ${needed} ${pre ? 'pre-votes' : 'votes'} that it needs`,
   );
 }
 

@@ -146,12 +146,12 @@ const NOTE_DESCRIBERS: { readonly [K in RaftDecision['kind']]: NoteDescriber<K> 
   ),
   read: perNote(describeReadStage),
   'known-fault': () => [],
-  ignore: perNote((n) =>
+  ignore: perNote((n, { record: { happening: h } }) =>
     serverSentence(
       30,
       eventFilterForMessageType(n.what),
       [n.why === 'damaged' ? 'RP2' : n.why === 'backing-off' ? 'RT4' : 'RE3'],
-      `ignores the ${n.what} message, because ${IGNORE_REASONS[n.why]}`,
+      `ignores ${h.kind === 'deliver' && h.flight.from !== h.flight.to ? formatMessageWithSender(h.flight.message, h.flight.from).replace(/^Your/, 'your') : `its own ${n.what}`}, because ${IGNORE_REASONS[n.why]}`,
     ),
   ),
 };

@@ -3,6 +3,7 @@ import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.t
 export const RAFT_UI_STRINGS: ProtocolUiStrings = {
   title: 'Raft',
   family: 'Raft',
+  namesMembershipPolicy: false,
 
   ballot: 'term',
   slot: 'index',

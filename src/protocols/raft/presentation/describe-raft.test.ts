@@ -1,0 +1,54 @@
+import { expect, it } from 'vitest';
+import { describeEvent, describeInput } from '../../../core/narration/describe.ts';
+import { formatMessageWithSender } from '../../../core/narration/narration-helpers.ts';
+import { runScenario } from '../../../core/scenario/run-scenario.ts';
+import { DEFAULT_FUZZ_OPTIONS, runFuzzSeed } from '../../../core/search/run-seed.ts';
+import { isClient } from '../../../base/units.ts';
+import { messageSpecOf } from '../../../core/sim/messages/table.ts';
+import { makeAnyWorld } from '../../../core/sim/world.ts';
+import { RAFT_UI_STRINGS } from './raft-texts.ts';
+
+const PAXOS_WORDS = /\b(ballots?|slots?|chosen|promise[sd]?|checkpoints?)\b|α/i;
+const firstWord = (text: string): string => /^[\w-]+/.exec(text)![0].toLowerCase();
+
+it('gives each message the same name on the stage and in sentences, and uses no Paxos terms', () => {
+  const { header, journal, events } = runFuzzSeed(1, { ...DEFAULT_FUZZ_OPTIONS, protocol: 'raft' });
+  const world = makeAnyWorld(header);
+  const inputs = new Map(journal.map((entry) => [entry.event, entry]));
+  const names = new Set<string>();
+  while (world.events < Math.min(events, 2_000)) {
+    const entry = inputs.get(world.events);
+    const record = entry === undefined ? world.step()! : world.apply(entry.input, entry.at);
+    expect(describeEvent(record, world).text).not.toMatch(PAXOS_WORDS);
+    for (const { from, message } of record.sent.filter((f) => !isClient(f.from) && !isClient(f.to))) {
+      const name = firstWord(messageSpecOf(message).label(message));
+      expect(firstWord(formatMessageWithSender(message, from).replace(/^\S+ /, ''))).toBe(name);
+      names.add(name);
+    }
+  }
+  expect([...names]).toEqual(expect.arrayContaining(['requestvote', 'vote', 'appendentries', 'appendreply', 'installsnapshot']));
+});
+
+it('labels a membership change without the policy, which Raft ignores', () => {
+  expect(describeInput({ kind: 'reconfigure', members: [1, 2], policy: 'alpha-window' }, RAFT_UI_STRINGS)).toBe(
+    'Change the members to n1 and n2',
+  );
+});
+
+it('reports a stale read by log index', () => {
+  const run = runScenario(`cluster 3 exact protocol=raft check-quorum=no break=read-without-quorum
+    timeout n1
+    run until applied 1 everywhere
+    partition n1 | n2 n3
+    timeout n2
+    run until leader n2
+    command x=1 to n2
+    run until acknowledged 1
+    command x? quorum to n1
+    run until violation`);
+  if (!run.ok) throw new Error(run.error);
+  const { invariant, says, facts } = run.value.violation!;
+  expect(invariant).toBe('I10');
+  expect(facts[1]).toContain('from its state at index 1');
+  expect([says, ...facts].join(' ')).not.toMatch(PAXOS_WORDS);
+});
