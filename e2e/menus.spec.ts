@@ -68,6 +68,7 @@ test.describe('on a short phone', () => {
     await lab.openWorld(HEALTHY_SCENARIO);
     await lab.card(2).tap();
     await expect(page.locator('.inspector')).toBeVisible();
+    await expect(page.locator('.shell-time')).toBeInViewport({ ratio: 1 });
     await expect(lab.menuButton('Teach')).toBeInViewport({ ratio: 1 });
     await page.goto('#lesson=leader-dies');
     await expect(page.locator('.lesson-body')).toBeVisible();

@@ -135,7 +135,7 @@ function onLeader(action: (node: number) => Promise<void>): AppCommand['run'] {
   return () => {
     const leader = latestSimFrame()?.leader ?? null;
     if (leader !== null) return action(leader.node);
-    showKeyHint('There is no leader', 'Wait for the election, or choose a node under Faults › Node faults.');
+    showKeyHint('There is no leader', 'Wait for the election, or choose a node under Faults > Node faults.');
   };
 }
 

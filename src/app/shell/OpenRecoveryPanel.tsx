@@ -55,7 +55,7 @@ function RecoveryActions() {
         </Button>
       </div>
       {standalonePageData === null && (
-        <p className="kit-fine-print">A new run does not replace this one. Both are listed in Scenarios › My runs.</p>
+        <p className="kit-fine-print">A new run does not replace this one. Both are listed in Scenarios &gt; My runs.</p>
       )}
     </>
   );

@@ -1,5 +1,5 @@
 // Header status: whether the invariants hold, and where the run is stored. Only a violation is a button.
-import { Check, OctagonAlert } from 'lucide-react';
+import { OctagonAlert, ShieldCheck } from 'lucide-react';
 import { standalonePageData } from '../../ui/state/standalone.ts';
 import { openDrawer } from '../../ui/state/ui-state.ts';
 import { useRunState, type RunState } from '../../ui/state/run-state.ts';
@@ -18,8 +18,8 @@ export function RunStatus() {
         </Chip>
       ) : (
         invariants > 0 && (
-          <p className="shell-invariants">
-            <Check className="kit-icon" aria-hidden />
+          <p className="shell-invariants" title="Synod checks every invariant after every event. All of them hold.">
+            <ShieldCheck className="kit-icon" aria-hidden />
             <span className="shell-status-text">{`${invariants} invariants hold`}</span>
           </p>
         )

@@ -5,7 +5,7 @@ import { useRunState } from '../state/run-state.ts';
 import { Button, IconButton, type ButtonProps } from './Button.tsx';
 import { useProtocolTexts } from '../state/protocol-texts.ts';
 
-export interface CommandButtonProps extends Omit<ButtonProps, 'keys' | 'onClick'> {
+interface CommandButtonProps extends Omit<ButtonProps, 'keys' | 'onClick'> {
   readonly command: CommandId;
   readonly label?: string;
 }

@@ -31,7 +31,7 @@ export async function goToAdjacentBookmark(direction: 1 | -1): Promise<void> {
     id: 'key',
     tone: 'info',
     title,
-    text: none ? 'B puts one at the moment that is shown.' : 'This run, in the rail, lists them all.',
+    text: none ? 'B puts one at the moment that is shown.' : 'Teach > Notes and bookmarks lists all bookmarks.',
   });
 }
 
