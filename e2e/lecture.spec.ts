@@ -238,7 +238,7 @@ test('a lesson with several runs can be presented as a lecture', { tag: '@soak' 
     'One of three is down',
     'Two of three are enough',
     'Two majorities share a node',
-    'One alone decides nothing',
+    'One node cannot decide alone',
     'Two sides, two prices',
   ]) {
     await expect(caption).toHaveText(title);
@@ -251,7 +251,7 @@ test('a lesson with several runs can be presented as a lecture', { tag: '@soak' 
 
   await test.step('Page Up returns to earlier runs, with their answers shown', async () => {
     await presenter.getByRole('button', { name: 'Use this window' }).click();
-    for (const title of ['Two sides, two prices', 'One alone decides nothing']) {
+    for (const title of ['Two sides, two prices', 'One node cannot decide alone']) {
       await page.keyboard.press('PageUp');
       await expect(page.locator('.hall-sentence')).toHaveText(title);
       await expect(page.locator('.asked [data-verdict="right"]')).toBeVisible();

@@ -76,7 +76,7 @@ test('stepping, stepping back, scrubbing and crashing the leader', async ({ visi
 
 test('a lesson highlights a node, asks a question and advances', async ({ visit }) => {
   await visit.open('#lesson=majority');
-  await pollIgnoringErrors(() => visit.text('.lesson-option')).toContain('Now');
+  await pollIgnoringErrors(() => visit.text('.lesson-options')).toContain('Now');
   await pollIgnoringErrors(() => visit.evaluate(() => document.querySelectorAll('[data-card]').length)).toBe(3);
   const ring = (): Promise<number> =>
     visit.evaluate(() => parseFloat(getComputedStyle(document.querySelector('[data-card="3"] .stage-node-halo')!).strokeWidth));

@@ -1,4 +1,5 @@
 // Teacher notes for a lesson: aim, duration, things to show at each lesson step, and common student mistakes.
+import { pluralize } from '../../../base/format.ts';
 import { rightAnswerOf, type Lesson, type LessonStop, type LessonQuestion } from '../../lessons/model/lesson.ts';
 import { estimateLessonMinutes } from '../../lessons/model/duration.ts';
 import { COURSE_QUESTIONS } from '../../lessons/model/questions.ts';
@@ -18,7 +19,7 @@ function* notes(lessons: readonly Lesson[]): Generator<string> {
 <h1>${escapeXml(lesson.title)}</h1>
 <dl class="facts">
 <dt>Learning goal</dt><dd>${renderHtmlWithInlineStart(lesson.intro)}</dd>
-<dt>Duration</dt><dd>about ${estimateLessonMinutes(lesson)} minutes of self-study</dd>
+<dt>Duration</dt><dd>about ${pluralize(estimateLessonMinutes(lesson), 'minute')} of self-study</dd>
 ${renderTopics(lesson)}</dl>
 ${lesson.stops.map(renderStop).join('')}</section>
 `;

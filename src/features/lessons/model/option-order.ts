@@ -22,4 +22,4 @@ function shuffled(length: number, name: string): readonly number[] {
   return order;
 }
 
-const SEED = 53;
+const SEED = 96;

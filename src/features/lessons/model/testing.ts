@@ -21,7 +21,9 @@ export interface LessonStopState {
 }
 
 /** Verifies a lesson sentence against the run. The value 'reasoning' exempts a hypothetical, an explanation or a question. */
-export type LessonClaimCheck = ((at: LessonStopState) => boolean) | 'reasoning';
+export type LessonClaimCheck = Predicate | readonly Predicate[] | 'reasoning';
+
+type Predicate = (at: LessonStopState) => boolean;
 
 /** Opens the lesson's scenario up to the given lesson step, as the page does, and replays the resulting run. */
 export function simulateToLessonStop(lesson: Lesson, stop: number): LessonStopState {
@@ -45,31 +47,31 @@ export function simulateToLessonStop(lesson: Lesson, stop: number): LessonStopSt
   return { world: runner.world as World<MultiPaxos>, runner, records, eventTexts };
 }
 
-/** Matches quantities such as `125 a second` or `54 records`. */
-const QUANTITY_PATTERN = /\d (a second|answers|commands|messages|records|slots|syncs|votes)\b/;
+/** Matches a node, slot, ballot, command or time. */
+const FACT_PATTERN = /\bn\d\b|[Ss]lots?( from)? \d|\d\.n\d|\b[a-z]=\d|\d ms\b/;
 
-/** Returns the sentences in a lesson step's text and question that make checkable claims about the run. */
-function extractClaims(stop: LessonStop): string[] {
+/** Matches quantities such as `125 per second` or `54 records`. */
+const QUANTITY_PATTERN = /\d (per second|commands|messages|records|replies|slots|fsyncs|votes)\b/;
+
+/** Returns the sentences of a lesson step's text and question. */
+function splitSentences(stop: LessonStop): string[] {
   const texts = [...stop.prose, ...(stop.question === null ? [] : [stop.question.ask])].map(inlineToPlainText);
-  return texts
-    .flatMap((t) => t.split(/(?<=[.?]) (?=[A-Z]|n\d|[a-z]=)/))
-    .filter((s) => /\bn\d\b|[Ss]lots?( from)? \d|\d\.n\d|\b[a-z]=\d|\d ms\b/.test(s) || QUANTITY_PATTERN.test(s));
+  return texts.flatMap((t) => t.split(/(?<=[.?]) (?=[A-Z]|n\d|[a-z]=)/));
 }
 
-/** Lists the problems in a lesson step's text: factual claims with no test, tests with no matching claim, and false claims. */
+/** Lists the problems in a lesson step's text: factual claims with no check, checks with no matching sentence, and false claims. */
 export function findLessonClaimFailures(
   stop: LessonStop,
   at: LessonStopState,
   proofs: Readonly<Record<string, LessonClaimCheck>>,
 ): string[] {
-  const claims = extractClaims(stop);
-  const missing = claims.filter((c) => !Object.hasOwn(proofs, c)).map((c) => `no proof: ${c}`);
-  const unused = Object.keys(proofs)
-    .filter((p) => !claims.includes(p))
-    .map((p) => `proof of nothing: ${p}`);
-  const wrong = claims.filter((c) => {
-    const proof = proofs[c];
-    return typeof proof === 'function' && !proof(at);
-  });
-  return [...missing, ...unused, ...wrong.map((c) => `not so: ${c}`)];
+  const sentences = splitSentences(stop);
+  const unchecked = sentences.filter((s) => (FACT_PATTERN.test(s) || QUANTITY_PATTERN.test(s)) && !Object.hasOwn(proofs, s));
+  return [
+    ...unchecked.map((claim) => `no check: ${claim}`),
+    ...Object.entries(proofs).flatMap(([claim, check]) => {
+      if (!sentences.includes(claim)) return [`not in the text: ${claim}`];
+      return check === 'reasoning' || [check].flat().every((holds) => holds(at)) ? [] : [`false: ${claim}`];
+    }),
+  ];
 }

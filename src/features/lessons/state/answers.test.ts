@@ -33,7 +33,10 @@ test('sorts the most often missed questions first, and wrong options before righ
 test('rejects a file that is damaged or not an answers file', () => {
   const valid = writeAnswersFile({ author: 'Ada', lesson: 'Who counts', answers: [{ question: 'May it vote?', options, chosen: 0 }] });
   for (const damaged of [valid.slice(0, -5), valid.replace('"chosen": 0', '"chosen": 7'), '{}', ''])
-    expect(readAnswersFile(damaged, 'ada.json')).toMatchObject({ ok: false, error: expect.stringMatching(/^ada\.json is no file/) });
+    expect(readAnswersFile(damaged, 'ada.json')).toMatchObject({
+      ok: false,
+      error: expect.stringMatching(/^ada\.json is not a valid Synod answers file/),
+    });
 });
 
 test('reads a file that another program reformatted', () => {

@@ -1,4 +1,4 @@
-// Checks every statement and figure in the lesson "Many commands in one entry" against the simulation.
+// Checks every statement and figure in the lesson "Batching commands" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import { predictCapacity } from '../../../../core/metrics/performance-model.ts';
@@ -52,11 +52,11 @@ const eventTimeMs = (at: LessonStopState, pattern: RegExp): number =>
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   each: {
-    'The leader n1 proposes each command at once, in a slot of its own.': ({ world: w }) =>
+    'The leader n1 proposes each command immediately in its own slot.': ({ world: w }) =>
       isLeaderWithBallot(w, 1, '1.n1') &&
       w.config.batchSize === 1 &&
       Array.from({ length: 12 }, (_, i) => batchSizeAt(w, i + 1)).every((n) => n === 1),
-    'Each answer comes after 24 ms, and each command costs 8 messages: four Accept, four Accepted.': (at) =>
+    'Each command takes 24 ms and costs 8 messages, four Accept and four Accepted.': (at) =>
       messagesPerCommand(metricsAtLessonStop(at)) === 8 &&
       jsonEqual(
         [
@@ -67,11 +67,11 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
         ],
         [12, 24, 24_000, 14_000],
       ),
-    'From now on n1 collects commands into one entry: up to 16 of them, or those of 10 ms.': () =>
+    'Now n1 collects commands into a batch until it has 16 of them or 10 ms have passed.': () =>
       jsonEqual([runAt('alone').world.config.batchSize, runAt('alone').world.config.batchMicros], [16, 10_000]),
   },
   alone: {
-    '34 ms for each answer, where it was 24 ms, and still 8 messages for each command: each entry holds one.': (at) =>
+    'Latency has risen from 24 ms to 34 ms, and each command still costs 8 messages because every batch holds one command.': (at) =>
       jsonEqual(
         [
           medianMs(metricsAtLessonStop(at)),
@@ -83,20 +83,20 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       ),
   },
   shared: {
-    '504 a second are answered, half of them within 34 ms as before.': (at) =>
+    'Throughput is 504 commands per second, and median latency is still 34 ms.': (at) =>
       jsonEqual(
         [perSecond(metricsAtLessonStop(at)), medianMs(metricsAtLessonStop(at)), medianMs(metricsBeforeConfigChange(at))],
         [504, 34, 34],
       ),
-    'A disk needs 4 ms to sync a record.': ({ world: w }) => w.config.syncMicros === 4_000,
-    'A command costs 0.935 messages now.': (at) =>
+    'A command now costs 0.935 messages.': (at) =>
       jsonEqual(
         [messagesPerCommand(metricsAtLessonStop(at)), metricsAtLessonStop(at).commands, metricsAtLessonStop(at).phase2Rounds],
         [0.935, 124, 15],
       ),
+    'An fsync takes 4 ms per record.': ({ world: w }) => w.config.syncMicros === 4_000,
   },
   off: {
-    '240 a second, where it was 504 a second; half of the answers within 64 ms, where it was 34 ms.': (at) =>
+    'Throughput has fallen from 504 to 240 commands per second, and median latency has risen from 34 ms to 64 ms.': (at) =>
       jsonEqual(
         [metricsAtLessonStop(at), metricsBeforeConfigChange(at)].map((f) => [perSecond(f), medianMs(f)]),
         [
@@ -106,15 +106,14 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       ),
   },
   collecting: {
-    'You have sent x=1, y=2 and z=3 to n1, which collects: for 2 ms now they have waited in its memory, and will go into slot 1 together.':
-      (at) =>
-        at.world.config.batchSize === 16 &&
-        at.world.node(1).node.queue.length === 3 &&
-        at.runner.clock / 1000 - eventTimeMs(at, /^n1 queues you#1, because it is collecting a batch/) === 2,
-    'n1 crashes at this moment.': 'reasoning',
+    'You have sent x=1, y=2 and z=3 to n1, which has held them in memory for 2 ms and will propose them together in slot 1.': (at) =>
+      at.world.config.batchSize === 16 &&
+      at.world.node(1).node.queue.length === 3 &&
+      at.runner.clock / 1000 - eventTimeMs(at, /^n1 queues you#1, because it is collecting a batch/) === 2,
+    'n1 crashes now.': 'reasoning',
   },
   again: {
-    'n3 leads 2.n3.': ({ world: w }) => isLeaderWithBallot(w, 3, '2.n3'),
+    'n3 is the leader with ballot 2.n3.': ({ world: w }) => isLeaderWithBallot(w, 3, '2.n3'),
     'No promise reported a vote, so slot 1 was free.': (at) =>
       // All three commands were resent and chosen in slot 1 as one entry.
       hasEventText(at, /^n3 queues you\/3#1, because it is collecting a batch/) &&
@@ -124,14 +123,13 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
         [1, 1, 1],
       ) &&
       at.eventTexts.filter((t) => /promises ballot 2\.n3, .* It has no votes to report/.test(t)).length >= 2,
-
-    'This time n1 has proposed the three in one entry, which has two votes of five, and dies.': 'reasoning',
+    'Suppose n1 proposes the batch, gets two of five votes and then crashes.': 'reasoning',
   },
   'one-vote': {
-    'n1 has proposed the three commands in slot 1 as one entry.': (at) =>
+    'n1 has proposed the three commands as one entry in slot 1.': (at) =>
       nodeVoteText(at.world, 1, 1) === `1.n1 ${BATCH_ENTRY}` &&
       at.records.flatMap((r) => r.worldNotes).filter((n) => n.kind === 'dropped').length === 3,
-    'n4’s vote is synced, and so is n1’s: two of five, and not chosen.': ({ world: w }) =>
+    'Only n1 and n4 have fsynced a vote, so the entry is not chosen.': ({ world: w }) =>
       jsonEqual(
         NODES.filter((n) => syncedVoteTexts(w, n, 1).length > 0),
         [1, 4],
@@ -139,26 +137,25 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       findChosenByQuorum(w, 1) === null &&
       jsonEqual(listInFlightMessages(w, 'Accepted'), ['n4>n1 1']),
     'n1 crashes now.': 'reasoning',
-    'n3 will start an election, and lead with the promises of n2 and n4.': () =>
+    'n3 will become the leader with promises from n2 and n4.': () =>
       hasEventText(runAt('fate'), /^n3 becomes the leader of ballot 2\.n3, with promises from a quorum \(n2, n3 and n4\)/),
-    'What will be in slot 1?': 'reasoning',
+    'What will slot 1 hold?': 'reasoning',
   },
   fate: {
-    'n3 adopted the entry whole, from n4’s report, and it is chosen in slot 1.': (at) =>
+    'n3 adopted the whole entry from n4’s report, and it is chosen in slot 1.': (at) =>
       // Each retried command got its stored reply.
       at.eventTexts.filter((t) => /^n2 has already applied you.*#1, so it resends the stored reply/.test(t)).length === 3 &&
       jsonEqual(appliedIndexes(at.world, 2, 3), [1, 1]) &&
       hasEventText(at, /adopts x=1 \+2 in slot 1, because that vote has the highest reported ballot \(1\.n1, from n4\)/) &&
       chosenEntryText(at.world, 3, 1) === BATCH_ENTRY &&
       nodeVoteText(at.world, 3, 1) === `2.n3 ${BATCH_ENTRY}`,
-
-    'With the promises of n2 and n5 instead, n3 would have found no vote for any of the three.': ({ world: w }) =>
+    'With promises from n2 and n5 instead, n3 would have found none of the three commands.': ({ world: w }) =>
       // In slot 1, n2 and n5 have voted only in the new ballot.
       [2, 5].every((n) => jsonEqual(syncedVoteTexts(w, n, 1), [`2.n3 ${BATCH_ENTRY}`])),
   },
 };
 
-describe('Many commands in one entry', () => {
+describe('Batching commands', () => {
   it.each(batching.stops.map((s) => [s.title, s] as const))('the statements at "%s" are true', (_title, stop) => {
     expect(findLessonClaimFailures(stop, runAt(stop.id), PROOFS[stop.id] ?? {})).toEqual([]);
   });

@@ -1,4 +1,4 @@
-// Checks every statement in the lesson "Who may lead" against the simulation.
+// Checks every statement in the lesson "Leader election" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import type { MessageType } from '../../../../protocols/paxos/algorithm/messages.ts';
@@ -34,75 +34,75 @@ const votersIn = (w: World<MultiPaxos>, slot: number, text: string): number[] =>
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
-    'n1 led 1.n1, and is down.': (at) => !isNodeUp(at.world, 1) && hasEventText(at, /^n1 becomes the leader of ballot 1\.n1,/),
-    'Before, x=2 was chosen in slot 2 by the votes of n1, n4 and n5, and you were told “done”.': (at) =>
+    'n1 was the leader with ballot 1.n1 and has crashed.': (at) =>
+      !isNodeUp(at.world, 1) && hasEventText(at, /^n1 becomes the leader of ballot 1\.n1,/),
+    'Before that, x=2 was chosen in slot 2 by n1, n4 and n5, and acknowledged to you.': (at) =>
       jsonEqual(votersIn(at.world, 2, '1.n1 x=2'), [1, 4, 5]) &&
       findChosenByQuorum(at.world, 2) !== null &&
       hasEventText(at, /: x=2 is done/),
-    'n2 and n3 know nothing of slot 2.': ({ world: w }) =>
+    'n2 and n3 know nothing about slot 2.': ({ world: w }) =>
       [2, 3].every((n) => nodeVoteText(w, n, 2) === '' && !nodeKnowsSlotChosen(w, n, 2)),
-    'Each node draws its own time-out at random, from 200 to 400 ms.': ({ world: w }) =>
+    'Each node picks a random election timeout between 200 and 400 ms.': ({ world: w }) =>
       w.config.electionTimeoutMicros === 200_000 && [2, 3, 4, 5].every((n) => isNodeUp(w, n) && w.node(n).node.role === 'follower'),
-    'Suppose they all waited exactly 200 ms.': 'reasoning',
+    'Suppose every node had a timeout of exactly 200 ms.': 'reasoning',
   },
   two: {
-    'n2’s time was over first: it starts an election with 2.n2, one round above the highest ballot that it has met.': (at) =>
+    'n2 timed out first and started an election with ballot 2.n2, one round above the highest that it has seen.': (at) =>
       hasEventText(at, /^n2 starts an election with ballot 2\.n2, because it has not heard from a leader/) &&
       at.world.node(2).node.role === 'candidate',
-    'Only 3.6 ms later n5’s was over.': (at) =>
+    'n5 timed out only 3.6 ms later.': (at) =>
       timeOf(at, /^n5 starts an election with ballot 2\.n5, because it has not heard from a leader/) -
         timeOf(at, /^n2 starts an election/) ===
       3_585,
-    'n2’s Prepare had not arrived yet, so n5 starts an election with 2.n5.': ({ world: w }) =>
+    'It had not received n2’s Prepare yet, so it started an election with 2.n5.': ({ world: w }) =>
       listInFlightMessages(w, 'Prepare').includes('n2>n5') && promised(w, 5) === '2.n5',
-    'n1 is down.': ({ world: w }) =>
+    'n1 is still down.': ({ world: w }) =>
       !isNodeUp(w, 1) &&
       jsonEqual(listInFlightMessages(w, 'Prepare').sort(), ['n2>n1', 'n2>n3', 'n2>n4', 'n2>n5', 'n5>n1', 'n5>n2', 'n5>n3', 'n5>n4']),
-    'n3 and n4 will get the Prepare of 2.n2 first, then that of 2.n5.': ({ world: w }) =>
+    'n3 and n4 will receive the Prepare for 2.n2 first and then the one for 2.n5.': ({ world: w }) =>
       [3, 4].every((to) => {
         const [first, second] = w.flights().filter((f) => f.message.type === 'Prepare' && f.to === to);
         return first!.from === 2 && second!.from === 5 && first!.endsAt < second!.endsAt;
       }),
   },
   higher: {
-    'n3 and n4 promised 2.n2, and then 2.n5.': (at) =>
+    'n3 and n4 promised 2.n2 and then 2.n5.': (at) =>
       [3, 4].every(
         (n) =>
           hasEventText(at, new RegExp(`^n${n} promises ballot 2\\.n2`)) &&
           hasEventText(at, new RegExp(`^n${n} promises ballot 2\\.n5, .*last promise \\(2\\.n2`)),
       ),
-    'n2 met 2.n5, and promised it too.': (at) =>
+    'n2 saw 2.n5 and promised it too.': (at) =>
       hasEventText(
         at,
         /^n2 promises ballot 2\.n5.* It abandons its election with ballot 2\.n2, because it has seen a higher ballot \(2\.n5/,
       ),
-    'Three promises of 2.n5 are on their way to n5.': ({ world: w }) =>
+    'Three promises for 2.n5 are in flight to n5.': ({ world: w }) =>
       jsonEqual(listInFlightMessages(w, 'Promise').sort(), ['n2>n5', 'n3>n2', 'n3>n5', 'n4>n2', 'n4>n5']) &&
       w.node(2).node.candidacy === null,
-
-    'n2 now backs off: it waits for a random time, drawn from a longer range after each failure in a row.': ({ world: w }) =>
+    'n2 now backs off: it waits for a random time, and the range grows after each consecutive failure.': ({ world: w }) =>
       w.node(2).node.attempts === 1 && w.config.electionTimeoutMicros === 200_000,
-    'To see what the wait is for, take it away: n2 starts another election at once, with 3.n2.': 'reasoning',
-    'What becomes of n5?': 'reasoning',
+    'To show why backoff matters, n2 now skips it and immediately starts an election with 3.n2.': 'reasoning',
+    'What happens to n5?': 'reasoning',
   },
   'for-nothing': {
-    'n5 had its quorum and led 2.n5.': (at) =>
+    'n5 got its quorum and became the leader with ballot 2.n5.': (at) =>
       hasEventText(at, /^n5 becomes the leader of ballot 2\.n5, with promises from a quorum \(n2, n3 and n5\)\./),
-    'A vote for x=2 had been reported in slot 2, so it proposed x=2 there again.': (at) => hasEventText(at, /It adopts x=2 in slot 2/),
-    'A millisecond later n2’s Prepare of 3.n2 arrived, and n5 stopped leading.': (at) =>
+    'A vote for x=2 was reported in slot 2, so it proposed that entry again.': (at) => hasEventText(at, /It adopts x=2 in slot 2/),
+    'One millisecond later, n2’s Prepare for 3.n2 arrived and n5 stepped down.': (at) =>
       timeOf(at, /^n5 .*steps down as the leader of ballot 2\.n5, because it has seen a higher ballot \(3\.n2/) -
         timeOf(at, /^n5 becomes the leader of ballot 2\.n5/) ===
       1_000,
-    'n2, n3 and n4 have promised 3.n2 too, and refused n5’s Accept in slot 2.': (at) =>
+    'n2, n3 and n4 have also promised 3.n2, so they rejected n5’s Accept for slot 2.': (at) =>
       [2, 3, 4].every(
         (n) =>
           promised(at.world, n) === '3.n2' &&
           hasEventText(at, new RegExp(`^n${n} rejects n5’s Accept for slot 2, .*last promise \\(3\\.n2`)),
       ),
-    'n5 can do the same to n2 now, then n2 to n5, and so on without end.': 'reasoning',
+    'n5 and n2 could keep preempting each other forever.': 'reasoning',
   },
   duelling: {
-    'n2 led 3.n2 until n5’s Prepare of 4.n5 arrived.': (at) =>
+    'n2 was the leader with ballot 3.n2 until n5’s Prepare for 4.n5 arrived.': (at) =>
       hasEventText(
         at,
         /^n2 becomes the leader of ballot 3\.n2, .*It adopts x=2 in slot 2, because that vote has the highest reported ballot \(1\.n1, from n4\)\./,
@@ -111,7 +111,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       timeOf(at, /^n5 completes an fsync.*Prepare to n1, n2, n3 and n4/) < timeOf(at, /^n2 becomes the leader of ballot 3\.n2/) &&
       hasEventText(at, /^n2 .*steps down as the leader of ballot 3\.n2, because it has seen a higher ballot \(4\.n5/) &&
       [3, 4, 5].every((n) => hasEventText(at, new RegExp(`^n${n} rejects n2’s Accept for slot 2`))),
-    'Two leaders, one for 1 ms and one for 9 ms, and nothing new is chosen: these are duelling candidates.': (at) => {
+    'The two leaders lasted 1 ms and 9 ms, and no new entry was chosen.': (at) => {
       const crash = at.eventTexts.findIndex((t) => t.startsWith('n1 crashes'));
       const notes = at.records.slice(crash).flatMap((r) => r.notes);
       const count = (kind: string): number => notes.filter((n) => n.kind === kind).length;
@@ -122,8 +122,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     },
   },
   quiet: {
-    'n5 leads 4.n5, and n2 follows it.': ({ world: w }) => isLeaderWithBallot(w, 5, '4.n5') && w.node(2).node.leader === 5,
-    'A quorum has voted for x=2 in slot 2 again, as one had in 1.n1: every leader since had to propose it.': (at) =>
+    'n5 is the leader with ballot 4.n5, and n2 follows it.': ({ world: w }) =>
+      isLeaderWithBallot(w, 5, '4.n5') && w.node(2).node.leader === 5,
+    'A quorum has voted for x=2 in slot 2 again, because every leader since 1.n1 had to propose that entry.': (at) =>
       at.eventTexts
         .at(-1)!
         .startsWith('n5 now knows that x=2 is chosen in slot 2, because n3’s vote completes a quorum of 3 in ballot 4.n5.') &&
@@ -133,26 +134,26 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   lazy: {
     'n1 has crashed.': ({ world: w }) => !isNodeUp(w, 1),
-    'n2, n3, n4 and n5 have noticed, know no leader, and are silent: the next request starts Phase 1 wherever it arrives.': (at) =>
+    'n2, n3, n4 and n5 have timed out and have no leader, but they wait for a request before starting Phase 1.': (at) =>
       at.world.config.election === 'lazy' &&
       [2, 3, 4, 5].every(
         (n) =>
           at.world.node(n).node.leader === 0 &&
           hasEventText(at, new RegExp(`^n${n} has not heard from n1 within its election timeout, and no longer considers it the leader`)),
       ),
-    'As before, x=2 is chosen in slot 2, you were told “done”, and n2 and n3 know nothing of it.': (at) =>
+    'As before, x=2 is chosen in slot 2 and acknowledged, and n2 and n3 know nothing about it.': (at) =>
       jsonEqual(votersIn(at.world, 2, '1.n1 x=2'), [1, 4, 5]) &&
       hasEventText(at, /: x=2 is done/) &&
       [2, 3].every((n) => nodeVoteText(at.world, n, 2) === ''),
     'You send y=3 to n3, whose log ends at slot 1.': ({ world: w }) => w.node(3).node.log.last() === 1,
-    'What will become of it, and of x=2?': 'reasoning',
+    'What will n3 do?': 'reasoning',
   },
   learned: {
-    'Your request made n3 start an election with 2.n3.': (at) =>
+    'Your request made n3 start an election with ballot 2.n3.': (at) =>
       hasEventText(at, /^n3 starts an election with ballot 2\.n3, because it has a pending request and knows no leader/),
-    'Its quorum is n2, n3 and n4.': (at) =>
+    'Its quorum consists of n2, n3 and n4.': (at) =>
       hasEventText(at, /^n3 becomes the leader of ballot 2\.n3, with promises from a quorum \(n2, n3 and n4\)/),
-    'Only n4 had a vote in slot 2, and its promise reported it.': (at) =>
+    'Of those, only n4 had a vote in slot 2, and its promise reported it.': (at) =>
       hasEventText(
         at,
         /^n3 becomes the leader of ballot 2\.n3, with promises from a quorum \(n2, n3 and n4\)\. It adopts x=2 in slot 2, because that vote has the highest reported ballot \(1\.n1, from n4\)\./,
@@ -164,14 +165,27 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
         ['x=2', 'y=3'],
       ) &&
       jsonEqual(appliedIndexes(at.world, 3), [3]),
-    'A candidate’s log ends at slot 2, and the others have voted in slots 3 to 40.': 'reasoning',
-    'y=3 took 64 ms where x=2 had taken 41 ms: the first command after a crash pays for Phase 1.': (at) =>
+    'y=3 took 64 ms compared with 41 ms for x=2, because it had to wait for Phase 1.': (at) =>
       hasEventText(at, /^You receive the reply to you#3 after 64 ms: y=3/) &&
       hasEventText(at, /^You receive the reply to you#2 after 41 ms: x=2/),
+    'A candidate’s log ends at slot 2, and the other nodes have voted in slots 3 to 40.': 'reasoning',
+    'What happens to those 38 commands?': 'reasoning',
+  },
+  'pre-vote': {
+    'The link from the leader n1 to n3 is down, so n3 has timed out and sent PreVote messages.': (at) =>
+      at.world.flights().some((f) => f.from === 3 && f.message.type === 'PreVote'),
+    'The other nodes still receive n1’s heartbeats.': ({ world: w }) => [2, 4, 5].every((n) => w.node(n).node.leader === 1),
+    'What will happen to the leader n1?': 'reasoning',
+  },
+  'pre-vote-declined': {
+    'The other nodes declined, so n3 did not start an election and every node’s promise is still 1.n1.': ({ world: w }) =>
+      w.nodes.every(({ node }) => node.promised.round === 1),
+    'n1 remains the leader.': ({ world: w }) => w.node(1).node.role === 'leader',
+    'Without pre-vote, n3 would have sent Prepare with a higher ballot and deposed a working leader.': 'reasoning',
   },
 };
 
-describe('Who may lead', () => {
+describe('Leader election', () => {
   elections.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
       expect(findLessonClaimFailures(stop, simulateToLessonStop(elections, i), PROOFS[stop.id] ?? {})).toEqual([]);

@@ -24,7 +24,7 @@ const leaderDies = getCourseLesson('leader-dies');
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
-    'n1 leads ballot 1.n1.': ({ world: w }) => isLeaderWithBallot(w, 1, '1.n1'),
+    'n1 is the leader with ballot 1.n1.': ({ world: w }) => isLeaderWithBallot(w, 1, '1.n1'),
     'Slots 1 to 3 are chosen, and every node has applied them.': ({ world: w }) =>
       everyNode(w, (n) => jsonEqual(appliedIndexes(w, n), [3]) && [1, 2, 3].every((s) => nodeKnowsSlotChosen(w, n, s))),
     'n1 proposes x=4 in slot 4, y=5 in slot 5 and z=6 in slot 6.': ({ world: w, records }) =>
@@ -32,76 +32,70 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
         [4, 5, 6].map((s) => nodeVoteText(w, 1, s)),
         ['1.n1 x=4', '1.n1 y=5', '1.n1 z=6'],
       ) && records.flatMap((r) => r.sent).filter((f) => f.message.type === 'Accept' && f.message.slot >= 4).length === 12,
-    'Those for slot 4 will reach n2 and n4, one for slot 6 will reach n4, and none for slot 5 will reach anybody.': ({
-      world: w,
-      records,
-    }) =>
+    'Slot 4 will reach n2 and n4, slot 6 will reach only n4, and slot 5 will reach no other node.': ({ world: w, records }) =>
       jsonEqual(listInFlightMessages(w, 'Accept').sort(), ['n1>n2 4', 'n1>n4 4', 'n1>n4 6']) &&
       records.filter((r) => r.worldNotes.some((n) => n.kind === 'dropped')).length === 9,
-    'n1 votes in all three slots as well.': ({ world: w }) => [4, 5, 6].every((s) => nodeVoteText(w, 1, s) !== ''),
+    'n1 also votes in all three slots.': ({ world: w }) => [4, 5, 6].every((s) => nodeVoteText(w, 1, s) !== ''),
   },
   'chosen-unknown': {
-    'The votes of n1, n2 and n4 for x=4 in slot 4 are synced, all in ballot 1.n1.': ({ world: w }) =>
+    'n1, n2 and n4 have fsynced their votes for x=4 in slot 4, all in ballot 1.n1.': ({ world: w }) =>
       [1, 2, 4].every((n) => jsonEqual(syncedVoteTexts(w, n, 4), ['1.n1 x=4'])),
-    'So x=4 is chosen, for good: see the row In fact.': ({ world: w }) =>
+    'So x=4 is chosen, as the row “Chosen (global view)” shows.': ({ world: w }) =>
       formatEntry(findChosenByQuorum(w, 4)!.entry) === 'x=4' &&
       !everyNode(w, (n) => nodeKnowsSlotChosen(w, n, 4)) &&
       [1, 2, 3, 4, 5].every((n) => !nodeKnowsSlotChosen(w, n, 4)),
-    'No node knows it yet: the Accepted of n2 and of n4 are on their way.': ({ world: w }) =>
+    'No node knows this yet, because the Accepted messages from n2 and n4 are still in flight.': ({ world: w }) =>
       jsonEqual(
         listInFlightMessages(w, 'Accepted')
           .filter((f) => f.endsWith(' 4'))
           .sort(),
         ['n2>n1 4', 'n4>n1 4'],
       ) && countVotesReceived(w, 1, 4) === 1,
-    'Slot 6 has two votes, of n1 and n4.': ({ world: w }) =>
+    'Slot 6 has two votes, from n1 and n4.': ({ world: w }) =>
       jsonEqual(
         [1, 2, 3, 4, 5].filter((n) => nodeVoteText(w, n, 6) !== ''),
         [1, 4],
       ) && findChosenByQuorum(w, 6) === null,
-    'Slot 5 has one, of n1; n4’s row marks it as a gap, because n4 has voted above it.': ({ world: w }) =>
+    'Slot 5 has only n1’s vote, and is a gap in n4’s log because n4 has voted in a later slot.': ({ world: w }) =>
       jsonEqual(
         [1, 2, 3, 4, 5].filter((n) => nodeVoteText(w, n, 5) !== ''),
         [1],
       ) && w.node(4).node.log.last() > 5,
-    'n1 is about to crash, before any of these answers arrives.': 'reasoning',
+    'n1 is about to crash, before any of these messages arrive.': 'reasoning',
   },
   crash: {
-    'n1 is down, and the three Accepted on their way to it are lost.': ({ world: w }) =>
+    'n1 has crashed, and the three Accepted messages to it are lost.': ({ world: w }) =>
       w.node(1).status === 'crashed' && listInFlightMessages(w, 'Accepted').length === 0,
-    'Its memory is gone; its disk keeps its votes in slots 4 to 6, which were synced.': ({ world: w }) =>
+    'Its memory is gone, but its fsynced votes in slots 4 to 6 remain on disk.': ({ world: w }) =>
       [4, 5, 6].every((s) => syncedVoteTexts(w, 1, s).length === 1),
-    'You have no answer to x=4, y=5 and z=6: their outcome is unknown.': ({ world: w }) =>
+    'You have no reply to x=4, y=5 or z=6, so their outcome is unknown.': ({ world: w }) =>
       jsonEqual(
         w.sessions.map((s) => s.state),
         ['waiting', 'waiting', 'waiting'],
       ),
-    'n2, n3, n4 and n5 have not noticed yet.': ({ world: w }) =>
+    'n2, n3, n4 and n5 have not noticed the crash yet.': ({ world: w }) =>
       [2, 3, 4, 5].every((n) => isNodeUp(w, n) && w.node(n).node.role === 'follower' && w.node(n).node.leader === 1),
   },
   candidate: {
-    'n3 has heard no leader for a whole time-out.': (at) =>
+    'n3’s election timeout has expired without a message from the leader.': (at) =>
       hasEventText(at, /^n3 starts an election with ballot 2\.n3, because it has not heard from a leader/),
-    'It starts an election with ballot 2.n3, one round above the highest that it has met.': ({ world: w }) =>
+    'It starts an election with ballot 2.n3, one round above the highest that it has seen.': ({ world: w }) =>
       w.node(3).node.role === 'candidate' && formatBallot(w.node(3).node.ballot) === '2.n3',
-    'It has no vote in slots 4 to 6.': ({ world: w }) => [4, 5, 6].every((s) => nodeVoteText(w, 3, s) === ''),
-    'Its Prepare waits until its own promise of 2.n3 is synced.': ({ world: w }) =>
+    'It has no votes in slots 4 to 6.': ({ world: w }) => [4, 5, 6].every((s) => nodeVoteText(w, 3, s) === ''),
+    'n3 sends Prepare only after its own promise for 2.n3 is fsynced.': ({ world: w }) =>
       w.node(3).disk.sync !== null &&
       listInFlightMessages(w, 'Prepare').length === 0 &&
       w
         .node(3)
         .disk.held.flatMap((h) => h.sends)
         .filter((o) => o.message.type === 'Prepare').length === 4,
-    'Otherwise n3 could crash, forget it, and use the same ballot again.': 'reasoning',
-    'It asks about every slot from 4 on: one Phase 1 for all open slots and all later ones.': ({ world: w }) =>
+    'The Prepare asks about every slot from 4 on, so one Phase 1 covers all open and future slots.': ({ world: w }) =>
       w.node(3).node.candidacy!.firstSlot === 4,
-    'n3 needs promises of 2.n3 from three of the five, its own among them.': ({ world: w }) => w.nodes.length === 5,
+    'n3 needs promises for 2.n3 from three of the five nodes, including itself.': ({ world: w }) => w.nodes.length === 5,
   },
   promises: {
-    'n4’s promise of 2.n3 has arrived.': ({ world: w }) => jsonEqual([...w.node(3).node.candidacy!.promises.keys()].sort(), [3, 4]),
-    'It says that n4 will never vote below 2.n3 again, and that it has voted for x=4 in slot 4 and for z=6 in slot 6, both in 1.n1.': ({
-      world: w,
-    }) =>
+    'n4’s promise for 2.n3 has arrived.': ({ world: w }) => jsonEqual([...w.node(3).node.candidacy!.promises.keys()].sort(), [3, 4]),
+    'It reports votes for x=4 in slot 4 and z=6 in slot 6, both in ballot 1.n1.': ({ world: w }) =>
       formatBallot(w.node(4).node.promised) === '2.n3' &&
       jsonEqual(
         w
@@ -110,9 +104,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
           .votes.map((v) => `${v.slot} ${formatBallot(v.ballot)} ${formatEntry(v.entry)}`),
         ['4 1.n1 x=4', '6 1.n1 z=6'],
       ),
-    'With its own promise, n3 has two of the three that it needs.': ({ world: w }) =>
+    'Including its own, n3 has two of the three promises that it needs.': ({ world: w }) =>
       w.node(3).node.candidacy!.promises.get(3)!.votes.length === 0,
-    'Those of n2 and n5 are on their way: n2 reports a vote for x=4 in slot 4, n5 reports none.': ({ world: w }) => {
+    'Two more are in flight: n2 reports a vote for x=4 in slot 4, and n5 reports no votes.': ({ world: w }) => {
       const reports = w
         .flights()
         .flatMap((f) =>
@@ -120,94 +114,92 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
         );
       return jsonEqual(reports.sort(), ['n2 4 x=4', 'n5 ']);
     },
-    'In slot 5 only n1 has voted, and n1 is down.': ({ world: w }) =>
+    'Only the crashed n1 has voted in slot 5.': ({ world: w }) =>
       [2, 3, 4, 5].every((n) => nodeVoteText(w, n, 5) === '' && syncedVoteTexts(w, n, 5).length === 0) &&
       jsonEqual(syncedVoteTexts(w, 1, 5), ['1.n1 y=5']) &&
       w.node(1).status === 'crashed',
-    'Once n2’s promise arrives, n3 leads.': ({ world: w }) =>
+    'n3 becomes the leader when n2’s promise arrives.': ({ world: w }) =>
       w.flights().find((f) => f.message.type === 'Promise' && f.from === 2)!.endsAt <
       w.flights().find((f) => f.message.type === 'Promise' && f.from === 5)!.endsAt,
     'What will it propose in slot 5?': 'reasoning',
   },
   leads: {
-    'n3 leads 2.n3: n2, n3 and n4 have promised it, a quorum.': (at) =>
+    'n3 is the leader with ballot 2.n3, promised by n2, n3 and n4.': (at) =>
       isLeaderWithBallot(at.world, 3, '2.n3') &&
       at.eventTexts.at(-1)!.startsWith('n3 becomes the leader of ballot 2.n3, with promises from a quorum (n2, n3 and n4).'),
-    'In slots 4 and 6 it adopts the entry of the highest ballot reported, and proposes it in its own: x=4 and z=6.': (at) =>
+    'In slots 4 and 6 it adopts the reported entry with the highest ballot, so it proposes x=4 and z=6 again.': (at) =>
       jsonEqual([...at.world.node(3).node.leadership!.reported.keys()].sort(), [4, 6]) &&
       jsonEqual([...at.world.node(3).node.leadership!.proposals.keys()], [4, 5, 6]) &&
       at.eventTexts
         .at(-1)!
         .includes('It adopts x=4 in slot 4 and z=6 in slot 6, because each has the highest ballot reported for its slot (1.n1).'),
-    'Either may have been chosen, and n3 cannot tell.': 'reasoning',
-    'In slot 5 no vote was reported: so nothing is chosen there, and in 1.n1 nothing can be any more.': ({ world: w }) =>
+    'No vote was reported in slot 5, so no entry is chosen there, and none can be chosen in 1.n1 any more.': ({ world: w }) =>
       findChosenByQuorum(w, 5) === null &&
       !w.node(3).node.leadership!.reported.has(5) &&
       [2, 3, 4].every((n) => formatBallot(w.node(n).node.promised) === '2.n3'),
-    'n3 fills the gap with a no-op.': ({ world: w }) => nodeVoteText(w, 3, 5) === '2.n3 ∅',
-    'In fact only n1 and n4 had voted for z=6.': ({ world: w }) =>
+    'n3 fills the gap with a no-op, an entry that has no effect.': ({ world: w }) => nodeVoteText(w, 3, 5) === '2.n3 ∅',
+    'Only n1 and n4 had actually voted for z=6.': ({ world: w }) =>
       jsonEqual(
         [1, 2, 4, 5].filter((n) => nodeVoteText(w, n, 6) !== ''),
         [1, 4],
       ),
-    'Why does n3 not put another command in slot 6?': 'reasoning',
+    'Why does n3 not use slot 6 for another command?': 'reasoning',
   },
   gap: {
-    'The votes come in as the network brings them, and slot 5 has its quorum first: n3 knows that the no-op is chosen there, in 2.n3.': ({
-      world: w,
-    }) => chosenEntryText(w, 3, 5) === '∅' && formatBallot(findChosenByQuorum(w, 5)!.ballot) === '2.n3' && !nodeKnowsSlotChosen(w, 3, 6),
-    'In slot 4 it has counted two votes, and does not know that yet.': ({ world: w }) =>
+    'Slot 5 reaches a quorum first, so n3 knows that the no-op is chosen in 2.n3.': ({ world: w }) =>
+      chosenEntryText(w, 3, 5) === '∅' && formatBallot(findChosenByQuorum(w, 5)!.ballot) === '2.n3' && !nodeKnowsSlotChosen(w, 3, 6),
+    'In slot 4, n3 has counted only two votes so far.': ({ world: w }) =>
       !nodeKnowsSlotChosen(w, 3, 4) && countVotesReceived(w, 3, 4) === 2,
-    'So for n3 there is a gap at slot 4.': ({ world: w }) => jsonEqual(appliedIndexes(w, 3), [3]),
-    'May n3 already apply slot 5?': 'reasoning',
+    'Its log therefore has a gap at slot 4.': ({ world: w }) => jsonEqual(appliedIndexes(w, 3), [3]),
+    'When may n3 apply the no-op in slot 5?': 'reasoning',
   },
   applied: {
-    'n3 has applied slots 4 to 6 in order: x=4, a no-op, z=6.': ({ world: w }) =>
+    'n3 has applied slots 4 to 6 in order: x=4, a no-op and z=6.': ({ world: w }) =>
       jsonEqual(
         [4, 5, 6].map((s) => chosenEntryText(w, 3, s)),
         ['x=4', '∅', 'z=6'],
       ) && jsonEqual(appliedIndexes(w, 3), [6]),
-    'x=4 had been chosen, and still is: two majorities share a node, and that node reported it to n3.': ({ world: w }) =>
+    'x=4 was chosen before the crash and survived, because the two quorums overlap and its votes were reported to n3.': ({ world: w }) =>
       ['1.n1 x=4', '2.n3 x=4'].every((v) => [1, 2, 3, 4, 5].filter((n) => syncedVoteTexts(w, n, 4).includes(v)).length >= 3),
-    'z=6 had one vote too few when n1 died.': ({ world: w }) =>
+    'z=6 was one vote short when n1 crashed, so it was not chosen then.': ({ world: w }) =>
       [1, 2, 3, 4, 5].filter((n) => syncedVoteTexts(w, n, 6).includes('1.n1 z=6')).length === 2,
-    'n3 found one of its votes, and so it was chosen after all.': ({ world: w }) => chosenEntryText(w, 3, 6) === 'z=6',
-    'You still have no answer: n1 had your requests, and is dead.': ({ world: w }) =>
+    'It became chosen only now, after n3 found a vote for it and proposed it again.': ({ world: w }) => chosenEntryText(w, 3, 6) === 'z=6',
+    'You still have no replies, because your requests went to the crashed n1.': ({ world: w }) =>
       w.node(1).status === 'crashed' && w.sessions.every((s) => s.state === 'waiting'),
-
-    'After 400 ms without an answer you send all three requests again, each under its old number.': ({ world: w }) =>
+    'After 400 ms without a reply, you retry all three requests with their original sequence numbers.': ({ world: w }) =>
       w.config.clientTimeoutMicros === 400_000,
   },
   retry: {
-    'Your requests went to n2.': ({ records }) =>
+    'Your retries went to n2.': ({ records }) =>
       records.flatMap((r) => r.worldNotes).filter((n) => n.kind === 'invoke' && n.attempt === 2 && n.to === 2).length === 3,
-    'It had applied x=4 and z=6: their numbers were in its session table, and it gave the old answers.': (at) =>
+    'It had already applied x=4 and z=6, so it found their sequence numbers in its session table and returned the stored results.': (at) =>
       at.eventTexts.filter((t) => /^n2 has already applied you.*, so it resends the stored reply\.$/.test(t)).length === 2,
-    'y=5 had not taken effect: n3 proposed it in slot 7, where it is now chosen.': (at) =>
+    'y=5 had not taken effect, so n3 proposed it in slot 7, where it is now chosen.': (at) =>
       hasEventText(at, /^n2 receives you\/2#2 but is not the leader, so it redirects you to n3\.$/) &&
       chosenEntryText(at.world, 3, 7) === 'y=5' &&
       at.world.sessions.every((s) => s.state === 'idle'),
-    'n1 will come back.': 'reasoning',
-    'On its disk is a synced vote for y=5 in slot 5.': ({ world: w }) => jsonEqual(syncedVoteTexts(w, 1, 5), ['1.n1 y=5']),
-    'What will slot 5 hold on n1?': 'reasoning',
+    'n1 will restart with a vote for y=5 in slot 5 on its disk.': ({ world: w }) => jsonEqual(syncedVoteTexts(w, 1, 5), ['1.n1 y=5']),
+    'What will slot 5 hold on n1 in the end?': 'reasoning',
   },
   back: {
-    'n1 restarted from its disk, heard n3, and follows 2.n3.': (at) =>
+    'n1 recovered from its disk, received a heartbeat from n3, and now follows ballot 2.n3.': (at) =>
       hasEventText(at, /^n1 restarts and replays .* It has promised ballot 1\.n1 and knows that the log is chosen up to slot 3\./) &&
       at.world.node(1).node.leader === 3 &&
       formatBallot(at.world.node(1).node.leaderBallot) === '2.n3' &&
       at.world.node(1).node.role === 'follower',
-    'Its card still shows 1.n1, the last ballot that it promised: a heartbeat asks for no promise.': ({ world: w }) =>
+    'Its last promise is still 1.n1, because a heartbeat does not ask for a promise.': ({ world: w }) =>
       formatBallot(w.node(1).node.promised) === '1.n1',
-    'n3 told it that everything up to slot 7 is chosen.': (at) =>
+    'n3 told it that all slots up to 7 are chosen.': (at) =>
       hasEventText(at, /^n1 is behind, so it asks n3 for the chosen entries in slots 4–7\./),
-    'n1’s own votes in slots 4 to 6 are of 1.n1, not of 2.n3, and prove nothing: so it copied the entries from n3.': ({ world: w }) =>
+    'n1’s own votes in slots 4 to 6 are from the older ballot 1.n1 and may be outdated, so it copied the chosen entries from n3.': ({
+      world: w,
+    }) =>
       [4, 5, 6].every((s) => nodeVoteText(w, 1, s).startsWith('1.n1')) &&
       jsonEqual(
         [4, 5, 6, 7].map((s) => chosenEntryText(w, 1, s)),
         ['x=4', '∅', 'z=6', 'y=5'],
       ),
-    'Suppose n3 had ignored the reports and put new commands in slots 4, 5 and 6.': 'reasoning',
+    'Suppose n3 had ignored the reported votes and proposed new commands in slots 4, 5 and 6.': 'reasoning',
   },
 };
 

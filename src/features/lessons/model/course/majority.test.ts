@@ -1,4 +1,4 @@
-// Checks every statement in the lesson "What a majority is for" against the simulation.
+// Checks every statement in the lesson "Why a majority is needed" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { getCourseLesson } from '../index.ts';
 import {
@@ -19,52 +19,49 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   'one-down': {
     'The shop still has three nodes, but n3 has crashed.': ({ world: w }) =>
       w.nodes.length === 3 && !isNodeUp(w, 3) && isNodeUp(w, 1) && isNodeUp(w, 2),
-    'You have sent t=2 to n1, and n1 has written it on its disk.': ({ world: w }) =>
+    'You have sent t=2 to n1, and n1 has saved it to disk.': ({ world: w }) =>
       nodeVoteText(w, 1, 1) === '1.n1 t=2' && nodeVoteText(w, 2, 1) === '',
-    'n1 will answer “done” at some moment.': 'reasoning',
-    'When may n1 answer “done”?': 'reasoning',
+    'At some point n1 will acknowledge the command by replying “done”.': 'reasoning',
+    'When may n1 reply “done”?': 'reasoning',
   },
   two: {
-    'n2 has written t=2 down too, and n1 has answered you.': (at) =>
+    'n2 has saved t=2 too, and n1 has acknowledged your command.': (at) =>
       nodeVoteText(at.world, 2, 1) === '1.n1 t=2' && hasEventText(at, /^You receive the reply to you#1 .*t=2 is done/),
     'It did not wait for n3.': ({ world: w }) => !isNodeUp(w, 3) && nodeVoteText(w, 3, 1) === '',
-    'Now n1 crashes, and n3 comes back.': 'reasoning',
-    'n3 has never heard of the price.': ({ world: w }) => !nodeKnowsSlotChosen(w, 3, 1) && nodeVoteText(w, 3, 1) === '',
+    'Now n1 crashes and n3 restarts.': 'reasoning',
+    'n3 has never seen the new price.': ({ world: w }) => !nodeKnowsSlotChosen(w, 3, 1) && nodeVoteText(w, 3, 1) === '',
   },
   share: {
-    'n3 leads now.': ({ world: w }) => isLeaderWithBallot(w, 3, '2.n3'),
-    'n1 is down, so n3 asked n2, and n2 told it of t=2.': (at) =>
+    'The node that coordinates the others is the leader, and n3 has now taken over that role.': ({ world: w }) =>
+      isLeaderWithBallot(w, 3, '2.n3'),
+    'n1 is down, so n3 asked n2, which reported t=2.': (at) =>
       !isNodeUp(at.world, 1) &&
       hasEventText(at, /^n2 promises ballot 2\.n3.*reports its vote in slot 1/) &&
       hasEventText(at, /^n3 learns from n2 that t=2 is chosen/),
-    'n2 crashes too, so n3 is alone.': 'reasoning',
-    'You send it t=5.': 'reasoning',
+    'n2 crashes too, and you send t=5 to n3, the only node left.': 'reasoning',
     'What does n3 do?': 'reasoning',
   },
   alone: {
-    'n3 has voted for t=5 and asks the others again and again.': (at) =>
+    'n3 has voted for t=5 and keeps asking the other nodes for their votes.': (at) =>
       nodeVoteText(at.world, 3, 2) === '2.n3 t=5' &&
       !nodeKnowsSlotChosen(at.world, 3, 2) &&
       hasEventText(at, /^n3 resends its Accept for slot 2 to n1 and n2/),
-    'But n3 cannot see that.': 'reasoning',
-    'If it hears nothing from n1 and n2, they may be down, or only the cable may be broken.': 'reasoning',
-    'Then they may be at work without n3.': 'reasoning',
-    'Suppose n3 decided alone, while n1 and n2 work together behind a broken cable.': 'reasoning',
+    'This may look too cautious, but n3 cannot tell why the others are silent.': 'reasoning',
+    'Suppose n3 decided alone while n1 and n2 kept working on the other side of a partition.': 'reasoning',
   },
   cut: {
-    'A cable is broken, so n1 is alone on one side, and n2 and n3 are on the other.': (at) =>
-      hasEventText(at, /^The network is partitioned: n1 \| n2 n3/),
+    'A partition separates n1 from n2 and n3.': (at) => hasEventText(at, /^The network is partitioned: n1 \| n2 n3/),
     'Slot 1 holds t=4 on n1 and t=5 on n2.': ({ world: w }) => chosenEntryText(w, 1, 1) === 't=4' && chosenEntryText(w, 2, 1) === 't=5',
   },
   right: {
     'n2 and n3 have chosen t=5.': ({ world: w }) => chosenEntryText(w, 2, 1) === 't=5' && nodeVoteText(w, 3, 1) === '2.n2 t=5',
-    'n1 has one vote for t=4, and its client has no answer.': (at) =>
+    't=4 has only n1’s vote, so it is not acknowledged.': (at) =>
       nodeVoteText(at.world, 1, 1) === '1.n1 t=4' && jsonEqual(appliedIndexes(at.world, 1), [0]) && !hasEventText(at, /t=4 is done/),
-    'When the cable works again, n1 will learn t=5.': 'reasoning',
+    'When the partition heals, n1 will learn that slot 1 holds t=5.': 'reasoning',
   },
 };
 
-describe('What a majority is for', () => {
+describe('Why a majority is needed', () => {
   majority.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
       expect(findLessonClaimFailures(stop, simulateToLessonStop(majority, i), PROOFS[stop.id] ?? {})).toEqual([]);

@@ -31,12 +31,13 @@ const n2Leads = (at: LessonStopState): boolean =>
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
-    'n1 leads 1.n1.': ({ world: w }) => isLeaderWithBallot(w, 1, '1.n1') && [2, 3, 4, 5].every((n) => w.node(n).node.leader === 1),
-    'Your command x=7 is on its way to n1.': ({ world: w }) => jsonEqual(listInFlightMessages(w, 'Request').length, 1) && isN1Isolated(w),
-    'When n1 answers “done”, on how many of the five disks will x=7 be safe?': 'reasoning',
+    'n1 is the leader with ballot 1.n1.': ({ world: w }) =>
+      isLeaderWithBallot(w, 1, '1.n1') && [2, 3, 4, 5].every((n) => w.node(n).node.leader === 1),
+    'Your command x=7 is in flight to n1.': ({ world: w }) => jsonEqual(listInFlightMessages(w, 'Request').length, 1) && isN1Isolated(w),
+    'When n1 replies “done”, on how many of the five disks will x=7 be durable?': 'reasoning',
   },
   stopped: {
-    'n1 proposed x=7 in slot 1 and answered at once.': ({ world: w, records, runner }) =>
+    'n1 proposed x=7 in slot 1 and replied immediately.': ({ world: w, records, runner }) =>
       nodeVoteText(w, 1, 1) === '1.n1 x=7' &&
       records.at(-1)!.sent.some((f) => f.message.type === 'Reply') &&
       everyNode(w, (n) => syncedVoteTexts(w, n, 1).length === 0) &&
@@ -46,44 +47,46 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       findChosenByQuorum(w, 1) === null,
   },
   told: {
-    'You have your answer, 20 ms after you asked: x=7 is done, version 1.': (at) =>
+    'After 20 ms you have a reply, which says that x=7 was written as version 1.': (at) =>
       at.eventTexts.at(-1) === 'You receive the reply to you#1 after 20 ms: x=7 is done, version 1.',
-    'n1’s own vote has been synced meanwhile.': (at) =>
+    'n1 has fsynced its own vote in the meantime.': (at) =>
       jsonEqual(syncedVoteTexts(at.world, 1, 1), ['1.n1 x=7']) &&
       at.eventTexts.filter((t) => /^n1’s Accept \(1, 1\.n1, x=7\) to n[2-5] is lost/.test(t)).length === 4,
-    'One disk of five holds a vote for x=7.': ({ world: w }) => noVotes(w, 2, 3, 4, 5) && findChosenByQuorum(w, 1) === null,
-    'n1 crashes now, and the links work again.': 'reasoning',
-    'What will the next leader find of x=7?': ({ world: w }) => noVotes(w, 2, 3, 4, 5),
+    'Its four Accept messages were lost, so only one of the five disks has a vote for x=7.': ({ world: w }) =>
+      noVotes(w, 2, 3, 4, 5) && findChosenByQuorum(w, 1) === null,
+    'Now n1 crashes and the partition heals.': 'reasoning',
+    'What will the next leader learn about x=7?': ({ world: w }) => noVotes(w, 2, 3, 4, 5),
   },
   elected: {
-    'n1 is down.': ({ world: w }) => !isNodeUp(w, 1) && isFullyConnected(w),
-    'n2 heard no leader for a whole time-out, started an election, and leads 2.n2: n2, n3 and n4 have promised it.': (at) =>
+    'n1 has crashed.': ({ world: w }) => !isNodeUp(w, 1) && isFullyConnected(w),
+    'n2 timed out, started an election, and is now the leader with ballot 2.n2, promised by n2, n3 and n4.': (at) =>
       n2Leads(at) && hasEventText(at, /^n2 starts an election with ballot 2\.n2, because it has not heard from a leader/),
-    'So n2 has nothing to propose again, and slot 1 is free for whatever comes next.': ({ world: w }) =>
+    'No promise reported a vote, so n2 has no entry to propose again and slot 1 is free.': ({ world: w }) =>
       w.node(2).node.leadership!.reported.size === 0 && noVotes(w, 2, 3, 4, 5),
   },
   read: {
     'You asked n2 for x.': (at) => hasEventText(at, /^n2 records its commit index \(0\) for your read of x, and asks a quorum/),
-    'The first one was wrong: x=7 is a phantom write.': (at) =>
+    'x=7 is a phantom write: it was acknowledged, but no client can read it.': (at) =>
       at.eventTexts.at(-1) === 'You receive the reply to you#2 after 40 ms: x is absent.',
     'n1’s disk still holds its vote for x=7 in slot 1.': ({ world: w }) =>
       jsonEqual(syncedVoteTexts(w, 1, 1), ['1.n1 x=7']) && noVotes(w, 2, 3, 4, 5),
-    'Now you send y=1 to n2, and n1 comes back with its vote for x=7 in slot 1.': 'reasoning',
+    'Now you send y=1 to n2, and n1 restarts with its vote for x=7 in slot 1.': 'reasoning',
     'What will slot 1 hold?': 'reasoning',
   },
   back: {
-    'n1 is back, and has applied what is chosen in slot 1: y=1.': ({ world: w }) =>
+    'n1 has restarted and applied y=1, the entry chosen in slot 1.': ({ world: w }) =>
       isNodeUp(w, 1) &&
       jsonEqual(appliedIndexes(w, 1, 2, 3, 4, 5), [1, 1, 1, 1, 1]) &&
       everyNode(w, (n) => chosenEntryText(w, n, 1) === 'y=1'),
-    'Its old vote for x=7 counts for nothing any more.': ({ world: w }) => nodeVoteText(w, 1, 1) === '2.n2 y=1',
-    'It could have gone otherwise: if n2 had counted a promise of n1, it would have had to propose x=7.': 'reasoning',
-    'Now the same story with rule D5 on: n1 is cut off and has proposed x=7.': 'reasoning',
+    'Its old vote for x=7 no longer matters.': ({ world: w }) => nodeVoteText(w, 1, 1) === '2.n2 y=1',
+    'If n1’s promise had been part of n2’s quorum, n2 would have had to propose x=7.': 'reasoning',
+    'Now the same failure is replayed with the rule enabled, so n1 is partitioned and has proposed x=7.': 'reasoning',
+    'What will n1 tell you?': 'reasoning',
   },
   right: {
     'n1 has proposed x=7 in slot 1.': ({ world: w, runner }) =>
       nodeVoteText(w, 1, 1) === '1.n1 x=7' && isN1Isolated(w) && jsonEqual(runner.header.config.switches, []),
-    'n1 crashes now, as before, and you never hear from it.': ({ world: w }) =>
+    'n1 crashes as before, and you never get a reply.': ({ world: w }) =>
       jsonEqual(syncedVoteTexts(w, 1, 1), ['1.n1 x=7']) &&
       jsonEqual(
         w.sessions.map((s) => [s.state, s.acknowledged]),
@@ -91,25 +94,25 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       ),
   },
   retry: {
-    'n1 is down, and n2 leads 2.n2.': (at) => !isNodeUp(at.world, 1) && n2Leads(at),
-    'For 400 ms you had no answer: the outcome of x=7 is unknown.': ({ world: w }) =>
+    'n1 has crashed, and n2 is the leader with ballot 2.n2.': (at) => !isNodeUp(at.world, 1) && n2Leads(at),
+    'You have had no reply for 400 ms, so the outcome of x=7 is unknown.': ({ world: w }) =>
       w.config.clientTimeoutMicros === 400_000 &&
       jsonEqual(
         w.sessions.map((s) => [s.state, s.sequence]),
         [['unknown', 1]],
       ),
-    'So the same request goes out again, to n2: your session, and number 1 in it, printed you#1.': (at) =>
+    'You resend the request to n2 with the same ID, you#1, which stands for your session and sequence number 1.': (at) =>
       at.eventTexts.at(-1) === 'You time out without knowing whether x=7 took effect. The request (you#1) is retried at n2.',
-    'Meanwhile n1 comes back, with its vote for x=7 from your first attempt.': ({ world: w }) =>
+    'Meanwhile n1 restarts, with its vote for x=7 from your first attempt.': ({ world: w }) =>
       jsonEqual(syncedVoteTexts(w, 1, 1), ['1.n1 x=7']),
-    'How often will x=7 take effect?': 'reasoning',
+    'How many times will x=7 take effect?': 'reasoning',
   },
   done: {
-    'n2 proposed x=7 in slot 1 under 2.n2, and answered you when a quorum had synced its votes.': (at) =>
+    'n2 proposed x=7 in slot 1 with ballot 2.n2, and replied after a quorum had fsynced its votes.': (at) =>
       hasEventText(at, /^n2 proposes x=7 in slot 1 \(ballot 2\.n2/) &&
       hasEventText(at, /^n2 now knows that x=7 is chosen in slot 1, .* It applies x=7 \(slot 1\) and replies to you\.$/) &&
       findChosenByQuorum(at.world, 1) !== null,
-    'Without failures the rule costs 21 ms here, a round trip between the nodes and a sync.': (at) =>
+    'Without failures, waiting for the quorum costs 21 ms here, which is one round trip between nodes plus one fsync.': (at) =>
       hasEventText(at, /^You receive the reply to you#1 after 441 ms: x=7 is done, version 1\.$/) &&
       timeOf(at, /^n2 now knows that x=7 is chosen/) - timeOf(at, /^n2 proposes x=7/) === 21_000 &&
       at.world.config.delayMicros === 10_000 &&

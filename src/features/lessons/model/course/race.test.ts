@@ -17,46 +17,46 @@ const answered = (at: LessonStopState, request: string, resultText: string): boo
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
-    'n1 leads three nodes, with ballot 1.n1.': ({ world: w }) => isLeaderWithBallot(w, 1, '1.n1') && w.nodes.length === 3,
-    'The key x is 10, at version 1, written in slot 1.': ({ world: w }) =>
+    'n1 leads a cluster of three nodes with ballot 1.n1.': ({ world: w }) => isLeaderWithBallot(w, 1, '1.n1') && w.nodes.length === 3,
+    'The key x has the value 10 at version 1, written in slot 1.': ({ world: w }) =>
       everyNode(w, (n) => hasX(w, n, '10', 1) && chosenEntryText(w, n, 1) === 'x=10'),
   },
   read: {
-    'A’s read was chosen in slot 2 and B’s in slot 3, and both were told: x is 10, version 1.': (at) =>
+    'A’s read was chosen in slot 2 and B’s in slot 3, and both returned 10 at version 1.': (at) =>
       chosenEntryText(at.world, 1, 2) === 'x?' &&
       chosenEntryText(at.world, 1, 3) === 'x?' &&
       answered(at, 'you#2', 'x=10, version 1') &&
       answered(at, 'you/2#1', 'x=10, version 1'),
-    'Each now sends x=11 to n1, as a plain write.': 'reasoning',
+    'Each client adds 1 and now sends the unconditional write x=11 to n1.': 'reasoning',
   },
   lost: {
-    'A’s x=11 was chosen in slot 4 and made version 2.': (at) =>
+    'A’s x=11 was chosen in slot 4 and created version 2.': (at) =>
       chosenEntryText(at.world, 1, 4) === 'x=11' && answered(at, 'you#3', 'x=11 is done, version 2'),
-    'B’s was chosen in slot 5 and made version 3.': (at) =>
+    'B’s was chosen in slot 5 and created version 3.': (at) =>
       chosenEntryText(at.world, 1, 5) === 'x=11' && answered(at, 'you/2#2', 'x=11 is done, version 3') && hasX(at.world, 1, '11', 3),
   },
   anew: {
-    'This time each sends x=11 if v1: write 11, but only if x is still at version 1.': ({ world: w }) => hasX(w, 1, '10', 1),
-    'A’s goes to n2, which redirects it to n1; B’s goes straight to n1.': 'reasoning',
+    'This time each sends x=11 if v1, which writes 11 only if x is still at version 1.': ({ world: w }) => hasX(w, 1, '10', 1),
+    'A’s request goes to n2, which redirects it to n1, and B’s goes directly to n1.': 'reasoning',
   },
   one: {
-    'B’s command was first, in slot 4: x is 11 now, version 2.': (at) =>
+    'B’s command came first, in slot 4, and set x to 11 at version 2.': (at) =>
       chosenEntryText(at.world, 1, 4) === 'x=11 if v1' && answered(at, 'you/2#2', 'x=11 is done, version 2') && hasX(at.world, 1, '11', 2),
-    'A’s came in slot 5, and was told that nothing changed: x has version 2, not 1.': (at) =>
+    'A’s command in slot 5 failed, because x was at version 2 instead of 1.': (at) =>
       chosenEntryText(at.world, 1, 5) === 'x=11 if v1' &&
       answered(at, 'you#3', 'the compare-and-set failed, because x is at version 2, not 1') &&
       hasEventText(at, /^n2 is not the leader and has redirected you to n1\. You send x=11 if v1 to n1 \(you#3\)/),
   },
   again: {
-    'A has read x in slot 6: 11, version 2.': (at) => chosenEntryText(at.world, 1, 6) === 'x?' && answered(at, 'you#4', 'x=11, version 2'),
+    'A’s read in slot 6 returned 11 at version 2.': (at) =>
+      chosenEntryText(at.world, 1, 6) === 'x?' && answered(at, 'you#4', 'x=11, version 2'),
   },
   both: {
-    'B’s addition is in slot 4 and A’s in slot 7.': ({ world: w }) =>
+    'B’s increment is in slot 4, and A’s is in slot 7.': ({ world: w }) =>
       chosenEntryText(w, 1, 7) === 'x=12 if v2' &&
       jsonEqual(appliedIndexes(w, 1, 2, 3), [7, 7, 7]) &&
       everyNode(w, (n) => hasX(w, n, '12', 3)),
-    'Two doctors are on call, a=1 and b=1, and one must stay.': 'reasoning',
-    'Each reads both keys, sees the other on call, and leaves: “a=0 if a is unchanged”, “b=0 if b is unchanged”.': 'reasoning',
+    'Two doctors are on call (a=1, b=1), and one must stay.': 'reasoning',
   },
 };
 

@@ -58,14 +58,15 @@ const eventTimeMs = (at: LessonStopState, pattern: RegExp): number =>
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   five: {
-    'n1 leads 1.n1 and holds a lease: nobody else can lead before it is over.': ({ world: w }) =>
+    'The leader n1 has ballot 1.n1 and holds a lease, a period in which no other node can become the leader.': ({ world: w }) =>
       isLeaderWithBallot(w, 1, '1.n1') && holdsLease(w, w.node(1)) && [2, 3, 4].every((n) => boundUntil(w, n) >= leaseEnd(w, 1)),
-    'It has granted n2 one as well.': ({ world: w }) =>
+    'It has also granted a read lease to n2.': ({ world: w }) =>
       jsonEqual(
         [2, 3, 4, 5].filter((n) => holdsLease(w, w.node(n))),
         [2],
       ),
-    'You have just been told that x=2 is done.': (at) => /^You receive the reply to .*: x=2 is done/.test(at.eventTexts.at(-1)!),
+    'While that lease lasts, n1 treats no slot as chosen until n2 has voted in it.': 'reasoning',
+    'Your write x=2 has just been acknowledged.': (at) => /^You receive the reply to .*: x=2 is done/.test(at.eventTexts.at(-1)!),
     'n1 has applied it in slot 4.': ({ world: w }) =>
       chosenEntryText(w, 1, 4) === 'x=2' &&
       jsonEqual(appliedIndexes(w, 1), [4]) &&
@@ -76,97 +77,96 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
           w.node(n).node.appliedIndex === 3 &&
           valueOfX(w, n) === '1',
       ),
-    'In return, n1 counts no slot as chosen before n2 has voted there.': 'reasoning',
-    'Under its lease, n2 first applies all that it has voted for.': 'reasoning',
-    'Now you read x in five ways: through the log, by a quorum round, under n1’s lease, under n2’s lease, and stale, from n3.': 'reasoning',
+    'You now read x in five ways: through the log, with a quorum round, under n1’s lease, under n2’s lease, and as a stale read from n3.':
+      'reasoning',
+    'Under its lease, n2 first waits to apply every slot that it has voted in.': 'reasoning',
   },
   answers: {
-    'Log: 41 ms, 8 messages, a slot and its syncs.': (at) =>
+    'The log read took 41 ms, 8 messages, a slot and its fsyncs.': (at) =>
       lastRead(at, 'log').millis === 41 &&
       countSent(at, 'Accept', 'Accepted') === 8 &&
       chosenEntryText(at.world, 1, 5) === 'x?' &&
       [1, 2, 3, 4, 5].every((n) => nodeVoteText(at.world, n, 5) === '1.n1 x?'),
-    'Quorum round: 40 ms and 8 messages, but no slot and no sync.': (at) =>
+    'The quorum read took 40 ms and 8 messages, with no slot or fsync.': (at) =>
       lastRead(at, 'quorum').millis === 40 &&
       hasEventText(at, /^n1 records its commit index \(4\) for your read of x, and asks a quorum/) &&
       at.world.config.nodes === 5,
-    'Leader lease: 20 ms, and nobody asked.': (at) => lastRead(at, 'leader-lease').millis === 20,
-    'Follower lease: 29 ms, because n2 waited to hear that slot 4 is chosen.': (at) =>
+    'The leader lease read took 20 ms and no messages between nodes.': (at) => lastRead(at, 'leader-lease').millis === 20,
+    'The follower lease read took 29 ms, because n2 waited to learn that slot 4 is chosen.': (at) =>
       lastRead(at, 'follower-lease').millis === 29 &&
       countSent(at, 'LeaseRequest', 'LeaseGrant') === 0 &&
       eventTimeMs(at, /^n2 learns from the leader’s commit index that x=2 is chosen in slot 4, .* It answers your read of x/) -
         eventTimeMs(at, /^n2 holds a lease until .* once slot 4 is applied/) ===
         9,
-    'Stale: 20 ms, and x was 1, marked “at least 1 slot behind”.': (at) =>
+    'The stale read took 20 ms and returned 1, marked as at least one slot behind.': (at) =>
       jsonEqual(lastRead(at, 'stale'), { value: '1', millis: 20, behind: 1 }),
     'n2 held a lease.': (at) => hasEventText(at, /^n2 holds a lease until .*, so it will answer your read of x once slot 4 is applied/),
-    'Why did it wait for slot 4 before it answered?': 'reasoning',
+    'Why did it wait for slot 4 before replying?': 'reasoning',
   },
   cut: {
-    'n1 is cut off from the four others; you reach both sides.': ({ world: w }) =>
+    'n1 is partitioned from the other four nodes, but you can reach both sides.': ({ world: w }) =>
       [2, 3, 4, 5].every((n) => w.isCut(1, n) && w.isCut(n, 1) && !w.isCut(100, n)) && !w.isCut(100, 1),
-    'Asked for x under its lease, n1 answered alone: x is 2.': (at) =>
+    'It answered your lease read locally with the value 2.': (at) =>
       since(at, 'partition').filter((r) => r.happening.kind === 'input' && r.happening.input.kind === 'command').length === 2 &&
       jsonEqual([lastRead(at, 'leader-lease').millis, lastRead(at, 'leader-lease').value], [20, '2']) &&
       waiting(at.world, 'quorum') === 1,
-    'A node that acknowledges a heartbeat is bound: it refuses every other candidate, and starts no election itself, until n1’s lease is over.':
+    'Your quorum read gets no reply, because n1’s heartbeats are lost.': 'reasoning',
+    'A node that acknowledges a heartbeat is bound by the lease, so it rejects other candidates and starts no election until n1’s lease has expired.':
       ({ world: w }) => [2, 3, 4, 5].every((n) => w.node(n).node.bound.to === 1 && boundUntil(w, n) > leaseEnd(w, 1)),
-    'At this moment n2’s election time-out fires.': 'reasoning',
-    'With n3, n4 and n5 it would have a quorum.': 'reasoning',
+    'n2’s election timeout fires now, and it could form a quorum with n3, n4 and n5.': 'reasoning',
   },
   leads: {
-    'n1’s lease ended at 523 ms: it counts from when n1 sent the last heartbeat that a quorum acknowledged.': (at) =>
+    'n1’s lease expired at 523 ms, counted from when it sent the last heartbeat that a quorum acknowledged.': (at) =>
       leaseEnd(at.world, 1) === 523 && at.world.config.leaseMicros === 300_000 && at.world.config.driftPpm === 0,
-    'n2 was bound until 533 ms: it counts from when it heard that heartbeat.': (at) =>
+    'n2 was bound until 533 ms, counted from when it received that heartbeat.': (at) =>
       hasEventText(at, /^n2 does not start an election, because it granted n1 a lease.* until 533\.000/),
-    'Then it started an election, and now it leads 2.n2.': (at) =>
+    'It then started an election and is now the leader with ballot 2.n2.': (at) =>
       eventTimeMs(at, /^n2 starts an election with ballot 2\.n2/) === 533 &&
       at.world.now === 555_000 &&
       isLeaderWithBallot(at.world, 2, '2.n2'),
-    'n1 has heard nothing of this, and believes that it leads.': ({ world: w }) => isLeaderWithBallot(w, 1, '1.n1'),
+    'n1 has not heard about the election and still acts as the leader.': ({ world: w }) => isLeaderWithBallot(w, 1, '1.n1'),
   },
   three: {
-    'x=3 is chosen in slot 6, in 2.n2, and you have been told so.': (at) =>
+    'x=3 is chosen in slot 6 with ballot 2.n2 and has been acknowledged.': (at) =>
       chosenEntryText(at.world, 2, 6) === 'x=3' &&
       nodeVoteText(at.world, 2, 6) === '2.n2 x=3' &&
       /: x=3 is done/.test(at.eventTexts.at(-1)!),
-    'n1’s state machine still says that x is 2, and n1 still believes that it leads.': ({ world: w }) =>
+    'In n1’s state x is still 2, and n1 still acts as the leader.': ({ world: w }) =>
       valueOfX(w, 1) === '2' && isLeaderWithBallot(w, 1, '1.n1'),
-    'You ask n1 for x: under its lease, by a quorum round, and stale.': 'reasoning',
+    'You send n1 a lease read, a quorum read and a stale read of x.': 'reasoning',
   },
   silent: {
-    'n1’s lease is over, so both need a quorum now, and get none.': ({ world: w }) =>
+    'n1 could not even flag it as behind, because a node can count only the slots that it knows it is missing.': 'reasoning',
+    'n1’s lease has expired, so both need a quorum that it cannot reach.': ({ world: w }) =>
       !holdsLease(w, w.node(1)) &&
       waiting(w, 'leader-lease') === 1 &&
       waiting(w, 'quorum') === 2 &&
       listInFlightMessages(w, 'HeartbeatAck').every((f) => !f.endsWith('n1')),
-    'All this relies on two clocks: n1’s says when its lease ends, and n2’s says how long n2 is bound.': 'reasoning',
-    'What if n1’s runs slow?': 'reasoning',
+    'n1’s clock decides when its lease expires, and n2’s clock decides how long n2 is bound.': 'reasoning',
+    'What if n1’s clock runs slow?': 'reasoning',
   },
   'no-bound': {
-    'n3 led and was cut off.': ({ world: w }) => isLeaderWithBallot(w, 3, '1.n3') && [1, 2].every((n) => w.isCut(3, n)),
-    'Now n2 leads, and you have been told that x=2 is done.': (at) =>
-      isLeaderWithBallot(at.world, 2, '2.n2') && hasEventText(at, /: x=2 is done/),
+    'n3 was the leader and is now partitioned.': ({ world: w }) => isLeaderWithBallot(w, 3, '1.n3') && [1, 2].every((n) => w.isCut(3, n)),
+    'n2 has taken over and acknowledged x=2.': (at) => isLeaderWithBallot(at.world, 2, '2.n2') && hasEventText(at, /: x=2 is done/),
     'n2 was bound for one second.': (at) => hasEventText(at, /^n2 does not start an election, .* until 1,100\.355 on its clock/),
-    'n2’s clock runs fast: by this clock, that second is over.': (at) =>
+    'Its clock runs fast, so for n2 that second is over.': (at) =>
       clock(at.world, 2) > at.world.now / 1000 &&
       localTime(at.world.node(2).clock, eventTimeMs(at, /^n2 starts an election with ballot 2\.n2/) * 1000) > 1_100_355,
-    'n3’s clock runs slow: by that clock, n3’s lease still lasts.': ({ world: w }) =>
-      clock(w, 3) < leaseEnd(w, 3) && holdsLease(w, w.node(3)),
-    'Your read of x is on its way to n3.': ({ world: w }) => w.flights().some((f) => f.message.type === 'Request' && f.to === 3),
-    'What will n3 do with it?': 'reasoning',
+    'n3’s clock runs slow, so its lease still appears valid.': ({ world: w }) => clock(w, 3) < leaseEnd(w, 3) && holdsLease(w, w.node(3)),
+    'Your read of x is in flight to n3.': ({ world: w }) => w.flights().some((f) => f.message.type === 'Request' && f.to === 3),
+    'What will n3 do with the read?': 'reasoning',
   },
   violated: {
-    'n3 answered alone that x is 1, after you had been told that x=2 is done.': (at) =>
+    'n3 replied that x is 1 after x=2 had been acknowledged.': (at) =>
       at.runner.violation!.invariant === 'I11' &&
       at.world.flights().some((f) => f.message.type === 'Reply' && f.from === 3 && f.message.result.value === '1') &&
       hasEventText(at, /: x=2 is done/),
   },
   bounded: {
-    'By its clock n3’s lease is over: so it does not answer alone, but asks a quorum, and gets none.': (at) =>
+    'By n3’s clock the lease has expired, so it asks a quorum and gets no reply.': (at) =>
       leaseEnd(at.world, 3) < clock(at.world, 3) &&
       hasEventText(at, /^n3 records its commit index \(1\) for your read of x, and asks a quorum/),
-    'n2 was told to start an election, and did not: by its clock it is still bound.': (at) =>
+    'n2 was told to start an election but did not, because by its clock it is still bound.': (at) =>
       boundUntil(at.world, 2) > clock(at.world, 2) && hasEventText(at, /^n2 does not start an election/),
   },
 };

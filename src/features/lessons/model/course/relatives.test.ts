@@ -26,45 +26,44 @@ const votersIn = (w: World<MultiPaxos>, slot: number, text: string): number[] =>
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
-    'n1 leads 1.n1 and has just proposed x=1 in slot 1: an Accept is under way to each of the four others.': ({ world: w }) =>
-      isLeaderWithBallot(w, 1, '1.n1') && listInFlightMessages(w, 'Accept').length === 4 && nodeVoteText(w, 1, 1) === '1.n1 x=1',
-    'After how many round trips will n1 know that x=1 is chosen?': 'reasoning',
+    'The leader n1 has just proposed x=1 in slot 1 with ballot 1.n1, and an Accept is in flight to each of the four followers.': ({
+      world: w,
+    }) => isLeaderWithBallot(w, 1, '1.n1') && listInFlightMessages(w, 'Accept').length === 4 && nodeVoteText(w, 1, 1) === '1.n1 x=1',
   },
   gaps: {
-    'z=3 is chosen in slot 3, by the votes of n1, n2 and n3.': ({ world: w }) =>
+    'z=3 is chosen in slot 3 with votes from n1, n2 and n3.': ({ world: w }) =>
       jsonEqual(votersIn(w, 3, '1.n1 z=3'), [1, 2, 3]) && formatEntry(findChosenByQuorum(w, 3)!.entry) === 'z=3',
-    'In slot 2 only n1 and n4 have voted for y=2.': ({ world: w }) =>
+    'In slot 2, only n1 and n4 have voted for y=2.': ({ world: w }) =>
       jsonEqual(votersIn(w, 2, '1.n1 y=2'), [1, 4]) && findChosenByQuorum(w, 2) === null,
     'Then n1 crashed.': ({ world: w }) => !isNodeUp(w, 1),
-    'n5 starts an election with 2.n5, and its log ends at slot 1.': (at) =>
+    'n5, whose log ends at slot 1, has started an election with ballot 2.n5.': (at) =>
       at.eventTexts.at(-1)!.startsWith('n5 starts an election with ballot 2.n5, because it has not heard from a leader') &&
       at.world.node(5).node.log.last() === 1,
-    'The others have votes above slot 1, and n5 has none.': ({ world: w }) =>
+    'The other nodes have votes after slot 1, and n5 has none.': ({ world: w }) =>
       [nodeVoteText(w, 2, 3), nodeVoteText(w, 3, 3), nodeVoteText(w, 4, 2)].every((v) => v !== '') &&
       nodeVoteText(w, 5, 2) === '' &&
       nodeVoteText(w, 5, 3) === '',
-    'Will n5 be elected?': 'reasoning',
+    'In which protocols can n5 win this election?': 'reasoning',
   },
   elected: {
-    'n5 leads 2.n5 after one round trip.': (at) =>
+    'n5 became the leader with ballot 2.n5 after one round trip.': (at) =>
       isLeaderWithBallot(at.world, 5, '2.n5') &&
       at.eventTexts.at(-1)!.startsWith('n5 becomes the leader of ballot 2.n5, with promises from a quorum (n2, n3 and n5).') &&
       at.world.now - timeOf(at, /^n5 starts an election/) === 22_000,
-    'But a promise brings votes with it: here those of n2 and n3 for z=3 in slot 3.': (at) =>
+    'But Paxos promises carry votes, here those of n2 and n3 for z=3 in slot 3.': (at) =>
       at.eventTexts.at(-1)!.includes('It adopts z=3 in slot 3, because that vote has the highest reported ballot (1.n1, from n2 and n3).'),
-    'So n5 proposes that again, and a no-op in slot 2.': (at) =>
+    'So n5 proposes that entry again, and a no-op in slot 2.': (at) =>
       at.eventTexts.at(-1)!.includes('proposes a no-op in slot 2 (ballot 2.n5), because no promise reported a vote there.'),
-    'z=3 was proposed in 1.n1.': ({ world: w }) => nodeVoteText(w, 2, 3) === '1.n1 z=3',
-    'Under which ballot does n5 propose it?': 'reasoning',
+    'z=3 was first proposed in 1.n1.': ({ world: w }) => nodeVoteText(w, 2, 3) === '1.n1 z=3',
   },
   rewritten: {
-    'n2, n3 and n5 have voted for z=3 in 2.n5: three votes in one ballot, so it is chosen.': ({ world: w }) =>
+    'n2, n3 and n5 have voted for z=3 in 2.n5, which makes a quorum in one ballot.': ({ world: w }) =>
       [2, 3, 5].every((n) => syncedVoteTexts(w, n, 3).includes('2.n5 z=3')) &&
       chosenEntryText(w, 5, 3) === 'z=3' &&
       chosenEntryText(w, 5, 2) === '∅',
   },
   kin: {
-    'n1 is back, and has copied what is chosen from n5.': (at) =>
+    'n1 has restarted and copied the chosen entries from n5.': (at) =>
       isNodeUp(at.world, 1) &&
       jsonEqual(appliedIndexes(at.world, 1), [3]) &&
       chosenEntryText(at.world, 1, 2) === '∅' &&

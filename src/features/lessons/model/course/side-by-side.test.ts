@@ -11,12 +11,11 @@ const answered = (at: LessonStopState): boolean => hasEventText(at, /^You receiv
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   'paxos-command': {
-    'n1 leads, and your command x=1 was answered after 41 ms.': (at) => isLeaderWithBallot(at.world, 1, '1.n1') && answered(at),
+    'n1 is the leader, and your command x=1 took 41 ms.': (at) => isLeaderWithBallot(at.world, 1, '1.n1') && answered(at),
   },
   'raft-command': {
-    'It also answered x=1 after 41 ms.': (at) => at.world.rules.name === 'raft' && answered(at),
-    'Next, n5 misses a command.': 'reasoning',
-    'Then the leader crashes, and n5 starts an election.': 'reasoning',
+    'This cluster runs Raft, and x=1 also took 41 ms.': (at) => at.world.rules.name === 'raft' && answered(at),
+    'Next, n5 misses a command, the leader crashes, and n5 starts an election.': 'reasoning',
   },
   'raft-refuses': {
     'y=2 is committed, but n5 does not have it.': ({ runner }) =>
@@ -24,10 +23,10 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'So n2, n3 and n4 have refused to vote for n5.': (at) =>
       findCurrentLeader(at.runner.world) === null &&
       [2, 3, 4].every((n) => hasEventText(at, new RegExp(`^n${n} denies n5 a vote in term 2, because n5’s log is behind`))),
-    'What happens to n5 there?': 'reasoning',
+    'What happens to n5?': 'reasoning',
   },
   'paxos-elects': {
-    'In Multi-Paxos n5 leads, and has got y=2 from the others.': ({ world: w }) =>
+    'In Multi-Paxos, n5 is the leader and has recovered y=2 from the other nodes.': ({ world: w }) =>
       isLeaderWithBallot(w, 5, '2.n5') && chosenEntryText(w, 5, 2) === 'y=2',
   },
 };

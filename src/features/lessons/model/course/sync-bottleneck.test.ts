@@ -1,4 +1,4 @@
-// Checks every statement and figure in the lesson "The sync bottleneck" against the simulation.
+// Checks every statement and figure in the lesson "The fsync bottleneck" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { formatAddress } from '../../../../base/units.ts';
 
@@ -74,10 +74,11 @@ function largestSyncs({ records, eventTexts: sentences }: LessonStopState, withi
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   one: {
-    'A message takes 5 ms one way.': ({ world: w }) => w.config.delayMicros === 5_000 && w.config.jitterMicros === 0,
-    'Each disk needs 8 ms for a sync, and syncs one record at a time.': ({ world: w }) =>
+    'A message takes 5 ms in each direction.': ({ world: w }) => w.config.delayMicros === 5_000 && w.config.jitterMicros === 0,
+    'An fsync, which makes a written record durable, takes 8 ms and covers one record at a time.': ({ world: w }) =>
       w.config.syncMicros === 8_000 && w.config.syncJitterPercent === 0 && w.config.syncPolicy === 'each',
-    'The leader n1 may have one slot open: its window is 1.': ({ world: w }) => isLeaderWithBallot(w, 1, '1.n1') && w.config.window === 1,
+    'The leader n1 has a window of 1, so it may have only one slot open.': ({ world: w }) =>
+      isLeaderWithBallot(w, 1, '1.n1') && w.config.window === 1,
     'n1 has just proposed x=1 in slot 1.': ({ world: w, records }) =>
       nodeVoteText(w, 1, 1) === '1.n1 x=1' &&
       records.at(-1)!.notes.some((n) => n.kind === 'propose') &&
@@ -85,32 +86,33 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       w.node(1).disk.sync !== null,
   },
   'one-by-one': {
-    '55.6 a second, as the model in Numbers says: with one slot open, a round trip and a follower’s sync, 1000 / 18.': (at) =>
+    'Throughput is 55.6 commands per second, or 1000 / 18, because each slot takes a round trip plus a follower’s fsync.': (at) =>
       perSecond(at) === 55.6 &&
       roundTo3Digits(predictCapacity(at.world.config).onePerSecond) === 55.6 &&
       predictCapacity(at.world.config).commitMicros === 18_000,
-    'Half of the answers took 144 ms or more: each client waits behind seven others, 8 × 18 ms.': (at) =>
+    'Median latency is 144 ms, or 8 × 18 ms, because each client waits behind seven others.': (at) =>
       medianMs(at) === 144 && medianMs(at) === 8 * 18,
-    'And the disks are not busy: of every 18 ms, each works for 8 ms.': (at) => {
+    'The disks are mostly idle, working for only 8 ms out of every 18 ms.': (at) => {
       const syncs = at.eventTexts.filter((t) => t.startsWith('n2 completes an fsync')).length;
       return Math.abs((syncs * 8) / (metricsAtLessonStop(at).spanMicros / 1000) - 8 / 18) < 0.05;
     },
-    'From now on n1 may have 64 slots open at once.': 'reasoning',
+    'Now n1 may have 64 slots open at once, which is called pipelining.': 'reasoning',
   },
   pipelined: {
-    '125 a second, where it was 55.6 a second.': (at) =>
+    'Throughput has risen from 55.6 to 125 commands per second.': (at) =>
       perSecond(at) === 125 &&
       roundTo3Digits(metricsBeforeConfigChange(at).perSecond) === 55.6 &&
       predictCapacity(at.world.config).fullPerSecond === 125,
-    'A command takes 64 ms, but eight are under way at a time, and 8 / 0.064 = 125.': (at) =>
+    'A command takes 64 ms, but eight are in flight at once, and 8 / 0.064 = 125.': (at) =>
       medianMs(at) === 64 && at.world.config.clients === 8 && 8 / 0.064 === 125,
+    'Now new clients send 200 commands per second regardless of replies.': 'reasoning',
   },
   queue: {
-    '124 a second are answered, as before.': (at) => perSecond(at) === 124,
-    'The rest waits: 53 records or more on each disk, over 400 ms of work.': ({ world: w }) =>
+    'Throughput is still 124 commands per second.': (at) => perSecond(at) === 124,
+    'The excess is queued, with at least 53 records on each disk, which is over 400 ms of work.': ({ world: w }) =>
       jsonEqual(unsyncedCounts(w), [54, 53, 53]) &&
       Math.min(...w.nodes.map((n) => n.disk.sync!.dueAt - w.now + (n.disk.rows.length - n.disk.durable - 1) * 8_000)) > 400_000,
-    'After 250 ms c4 does not know the outcome, and sends the same request again.': (at) =>
+    'Client c4 timed out after 250 ms and resent its request.': (at) =>
       at.world.config.clientTimeoutMicros === 250_000 &&
       jsonEqual(
         at.world.sessions.filter((s) => s.state === 'unknown').map((s) => formatAddress(s.client)),
@@ -119,15 +121,15 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       /^c4 times out without knowing .* is retried at n2\.$/.test(at.eventTexts.at(-1)!),
   },
   group: {
-    'One sync on each disk was enough for all that waited there, 52 records or more.': (at) =>
+    'A single fsync on each disk cleared its whole queue of at least 52 records.': (at) =>
       jsonEqual(largestSyncs(at, 15_000), [55, 52, 52]) && perSecond(at) > 200,
-    'Half of the answers took 32 ms or less.': (at) => medianMs(at) === 32,
-    'n2 and n3 each have 4 records that are not synced, and the power fails at all three nodes.': ({ world: w }) =>
-      jsonEqual(unsyncedCounts(w), [0, 4, 4]),
+    'Median latency is 32 ms.': (at) => medianMs(at) === 32,
     'So far 333 commands have been acknowledged.': (at) => answered(at).size === 333,
+    'n2 and n3 each have 4 records that are not yet fsynced when the power fails on all three nodes.': ({ world: w }) =>
+      jsonEqual(unsyncedCounts(w), [0, 4, 4]),
   },
   plug: {
-    'n2 and n3 lost 4 records each; n1 lost none.': ({ records }) =>
+    'n2 and n3 lost 4 records each, and n1 lost none.': ({ records }) =>
       jsonEqual(
         records.at(-1)!.worldNotes.flatMap((n) => (n.kind === 'crashed' ? [[n.node, n.lost.length]] : [])),
         [
@@ -136,18 +138,17 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
           [3, 4],
         ],
       ),
-    'The last group, slots 335 to 338, had not been acknowledged: its outcome is unknown.': ({ world: w }) =>
+    'The last group, slots 335 to 338, had not been acknowledged, so its outcome is unknown.': ({ world: w }) =>
       jsonEqual(
         [334, 335, 336, 337, 338, 339].map((s) => disksWith(w, s)),
         [3, 1, 1, 1, 1, 0],
       ),
-
-    'A disk may even wait for its group to fill: until 12 records are there, or 4 ms are over.': 'reasoning',
+    'A node can also delay its fsync until 12 records are queued or 4 ms have passed.': 'reasoning',
   },
   early: {
-    'Half of the answers came within 20 ms; with group commit it was 32 ms.': (at) =>
+    'Median latency is 20 ms, compared with 32 ms for group commit.': (at) =>
       answered(at).size === 95 && medianMs(at) === 20 && medianMs(runAt('group')) === 32,
-    'But x=65 in slot 94 and x=87 in slot 95 have been acknowledged, and are in three caches and on no disk.': (at) =>
+    'But x=65 in slot 94 and x=87 in slot 95 have been acknowledged while they exist only in write caches.': (at) =>
       held(at.world) === 0 &&
       jsonEqual(lostAcknowledgedSlots(at), [94, 95]) &&
       jsonEqual(
@@ -158,28 +159,28 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       hasEventText(at, /^c4 receives the reply to .*: x=87 is done/),
   },
   gone: {
-    'The next leader will find slots 94 and 95 empty and put other commands there.': (at) =>
-      at.runner.violation!.invariant === 'I4' && at.runner.violation!.slot === 94 && disksWith(at.world, 94) === 0,
-    'x=65 and x=87 were acknowledged to c3 and c4, and no disk has them.': (at) =>
+    'x=65 and x=87 were acknowledged to c3 and c4, but no disk has them.': (at) =>
       jsonEqual(lostAcknowledgedSlots(at), [94, 95]) &&
       jsonEqual(
         [94, 95].map((s) => answeredTo(at, s)),
         ['c3', 'c4'],
       ) &&
       NODES.every((n) => isNodeUp(at.world, n)),
+    'The next leader will find slots 94 and 95 empty and use them for other commands.': (at) =>
+      at.runner.violation!.invariant === 'I4' && at.runner.violation!.slot === 94 && disksWith(at.world, 94) === 0,
   },
   hardware: {
-    'On SSDs, whose sync takes 1 ms, half of the answers came within 21 ms.': (at) =>
+    'On SSDs with a 1 ms fsync, median latency was 21 ms.': (at) =>
       at.world.config.syncPolicy === 'each' && millis(metricsBeforeConfigChange(at).p50Micros) === 21,
-    'On the disks of 8 ms, but behind a cache with a battery, half came within 20.1 ms, and a crash would take nothing.': (at) =>
+    'On 8 ms disks with a battery-backed cache, median latency is 20.1 ms, and a crash loses no records.': (at) =>
       at.world.config.battery && at.world.config.syncMicros === 8_000 && medianMs(at) === 20.1,
-    'But let the battery of n2 fail (Disks) and crash n2, and a check stops the run.': 'reasoning',
-    'A sync takes 10 ms, one for each record, and a message 1 ms.': 'reasoning',
-    'The window is wide, and 150 commands a second come.': 'reasoning',
+    'If you make n2’s battery fail and then crash n2, an invariant is violated.': 'reasoning',
+    'Each record needs its own 10 ms fsync, a message takes 1 ms, and the window is large.': 'reasoning',
+    'Clients send 150 commands per second.': 'reasoning',
   },
 };
 
-describe('The sync bottleneck', () => {
+describe('The fsync bottleneck', () => {
   it.each(syncBottleneck.stops.map((s) => [s.title, s] as const))('the statements at "%s" are true', (_title, stop) => {
     expect(findLessonClaimFailures(stop, runAt(stop.id), PROOFS[stop.id] ?? {})).toEqual([]);
   });
