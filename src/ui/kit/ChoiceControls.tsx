@@ -40,13 +40,15 @@ export function Select<T extends string>({ value, options, onChange, disabled, .
 
 export interface SwitchProps extends Pick<ChoiceControlProps<string>, 'label' | 'sentence' | 'note' | 'disabled'> {
   readonly checked: boolean;
+  /** The name by which the command palette finds this switch. */
+  readonly setting?: string;
   readonly onChange: (checked: boolean) => void;
 }
 
-export function ToggleSwitch({ label, checked, onChange, sentence, note, disabled }: SwitchProps) {
+export function ToggleSwitch({ label, checked, onChange, sentence, note, disabled, setting }: SwitchProps) {
   const id = useId();
   return (
-    <div className="kit-choose">
+    <div className="kit-choose" data-setting={setting}>
       <div className="kit-switch-row">
         <label id={`${id}-label`} htmlFor={id} className="kit-choose-label">
           {label}

@@ -54,7 +54,9 @@ function PaletteSearch({ onChoose }: { readonly onChoose: (entry: PaletteEntry) 
   const results = matches.slice(0, MAX_RESULTS);
   const active = results[activeIndex];
   const activeId = `${listId}-${active?.kind}-${active?.id}`;
-  useEffect(() => document.getElementById(activeId)?.scrollIntoView({ block: 'nearest' }), [activeId, query]);
+  useEffect(() => {
+    document.getElementById(activeId)?.scrollIntoView({ block: 'nearest' });
+  }, [activeId, query]);
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.nativeEvent.isComposing) return;
     const move = MOVE_BY_KEY[event.key];

@@ -53,6 +53,7 @@ function RuleSwitches() {
         {ruleSwitchesOf(protocol).map((name) => (
           <ToggleSwitch
             key={name}
+            setting={name}
             label={formatRuleName(name)}
             checked={selected.includes(name)}
             sentence={[describeRuleSwitch(protocol, name), selected.includes(name) && realWorldBugs[name]].filter(Boolean).join(' ')}

@@ -39,7 +39,16 @@ interface FieldControlProps {
 /** Maximum label length at which four labels fit side by side. */
 const MAX_SHORT_LABEL_LENGTH = 5;
 
-export function FieldControl({ name, value, note, warning, disabled = false, protocol: protocolProp, onCommit }: FieldControlProps) {
+/** `data-setting` lets the command palette find the control. */
+export function FieldControl(props: FieldControlProps) {
+  return (
+    <div className="controls-setting" data-setting={props.name}>
+      <FieldInput {...props} />
+    </div>
+  );
+}
+
+function FieldInput({ name, value, note, warning, disabled = false, protocol: protocolProp, onCommit }: FieldControlProps) {
   const protocol = useRunState((s) => protocolProp ?? s.frame?.config.protocol ?? DEFAULT_PROTOCOL);
 
   const spec = CONFIG_FIELDS[name];

@@ -37,7 +37,7 @@ function CollapsibleSection({ title, note, fields, children }: CollapsibleSectio
   const [open, setOpen] = useState(false);
   if (!fields.some((name) => protocolUsesSetting(config, name))) return null;
   return (
-    <details className="controls-fold" open={open} onToggle={(e) => setOpen(e.currentTarget.open)}>
+    <details className="controls-fold" data-settings={fields.join(' ')} open={open} onToggle={(e) => setOpen(e.currentTarget.open)}>
       <summary>
         <ChevronRight className="kit-icon" aria-hidden />
         <h3>{fields.includes('checkpointEvery') ? capitalize(protocolUiTextsOf(config).checkpoints) : title}</h3>

@@ -156,7 +156,7 @@ export function RegionEditor({ required = false, onPreset, ...props }: RegionEdi
   const isEdited = config.clientRegions !== DEFAULT_CONFIG.clientRegions || config.roundTrips !== DEFAULT_CONFIG.roundTrips;
   const isCustom = hasRegions(config) && (isEdited || !presets.some((p) => p.value === config.regions));
   return (
-    <div className="regions">
+    <div className="regions" data-setting="regions">
       <Select
         label="Deployment"
         value={isCustom ? CUSTOM : config.regions}
