@@ -24,19 +24,6 @@ export const RAFT_HELP: ProtocolHelp = {
     adopted: null,
     installed: 'a snapshot was installed',
   },
-  glossary: [
-    ['term', 'a numbered period that begins with an election. t3 is term 3. A term has at most one leader.'],
-    ['index', 'a position in the replicated log. A log has no gaps.'],
-    ['majority', 'more than half of the members: two of three, three of five. Any two majorities have a node in common.'],
-    ['vote', 'a node’s support for one candidate in one term. The candidate’s log must be at least as up to date as the voter’s.'],
-    [
-      'committed',
-      'an entry is committed when a majority has stored it on disk during the entry’s own term. All earlier entries are then committed too. A committed entry never changes.',
-    ],
-    ['applied', 'executed by the state machine, in log order.'],
-    ['no-op', 'an entry that does nothing. A new leader appends one, so that the entries of earlier terms are committed with it.'],
-    ['synced', 'made durable by an fsync. A crash can lose a record that is written but not synced.'],
-  ],
   settings: {
     preVote:
       'Before starting an election, a node checks that a quorum would vote for it. Off: a node that receives no messages keeps deposing leaders.',
