@@ -29,7 +29,7 @@ async function prepareTeacherRun(lab: LabPage): Promise<string> {
   const runDrawer = lab.drawer('Notes and bookmarks');
   await runDrawer.getByLabel('Author').focus();
   await page.keyboard.type('A. Teacher');
-  await runDrawer.getByLabel('Notes').focus();
+  await runDrawer.getByRole('textbox', { name: 'Notes' }).focus();
   await page.keyboard.type(NOTES);
   await page.keyboard.press('Tab');
   await expect.poll(async () => (await lab.run()).notes).toBe(NOTES);
@@ -55,7 +55,7 @@ async function submitAsStudent(browser: Browser, link: string, author: string, s
     await lab.waitUntilPaused();
     await expect(findPageText(lab.page, QUESTION).first()).toBeVisible();
     const runDrawer = await lab.openDrawer('Notes and bookmarks');
-    await expect(runDrawer.getByLabel('Notes')).toHaveValue(NOTES);
+    await expect(runDrawer.getByRole('textbox', { name: 'Notes' })).toHaveValue(NOTES);
     await runDrawer.getByLabel('Author').fill(author);
     await runDrawer.getByLabel('Author').blur();
     await expect.poll(async () => (await lab.run()).author).toBe(author);

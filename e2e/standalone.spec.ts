@@ -153,7 +153,7 @@ for (const [name, makeRun] of [
     await expect(page.locator('.shell-run-title')).toHaveText(recorded.title);
     if (makeRun === recordRandomRun) {
       // The notes and bookmark must appear as plain text.
-      await expect(lab.drawer('Notes and bookmarks').getByLabel('Notes')).toHaveValue(HOSTILE);
+      await expect(lab.drawer('Notes and bookmarks').getByRole('textbox', { name: 'Notes' })).toHaveValue(HOSTILE);
       await expect(lab.drawer('Notes and bookmarks').locator('.notes-title')).toHaveText(HOSTILE);
     } else await expect(page.locator('#drawer')).toHaveCount(0);
     await playToEnd(lab, recorded.last);

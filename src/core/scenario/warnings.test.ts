@@ -78,7 +78,7 @@ describe.each(protocolNames())('in %s', (protocol) => {
     'a refused action gives its reason: %s',
     (lines) => {
       const { refusals, stuck } = executeScenario(parse(`${start}; ${lines}`));
-      expect([stuck, refusals]).toEqual([null, [expect.stringMatching(/^Line \d: n\d .*: \w/)]]);
+      expect([stuck, refusals]).toEqual([null, [expect.stringMatching(/^Line \d: n\d .*(, because|\.) \w/)]]);
     },
   );
 

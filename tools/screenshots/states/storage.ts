@@ -117,7 +117,7 @@ export const STORAGE_SCREENSHOTS: ScreenshotSetups = {
     await addSampleBookmarks(t);
     const drawer = await t.drawer(9);
     await drawer.getByLabel('Author').fill('Ada');
-    await drawer.getByLabel('Notes').fill('For the second hour.\nAsk first, then go on.');
+    await drawer.getByRole('textbox', { name: 'Notes' }).fill('For the second hour.\nAsk first, then go on.');
   },
   'notice-forked': async (t) => {
     await seekIntoPast(t);
