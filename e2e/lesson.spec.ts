@@ -125,10 +125,10 @@ async function expectAtStop(lab: LabPage, player: Locator, activeLesson: Lesson,
   await expect(player.getByRole('button', { name: 'Back to the step' })).toHaveCount(0);
 }
 
-/** Waits for the URL to include the current event, then reloads. */
+/** Waits for the history entry to include the current event, then reloads. */
 async function reload(lab: LabPage): Promise<void> {
   const { event } = await lab.digest();
-  await expect(lab.page).toHaveURL(new RegExp(`event=${event}\\b`));
+  await expect.poll(() => lab.page.evaluate(() => JSON.stringify(history.state))).toMatch(new RegExp(`event=${event}\\b`));
   await lab.page.reload();
   await lab.ready();
 }

@@ -11,7 +11,6 @@ import { JOB_WORKER_NAME } from '../runtime/jobs/job.ts';
 import { setJobWorkerFactory } from '../runtime/jobs/run-job.ts';
 import { markStartupComplete } from './console.ts';
 import { renderApp } from './render-app.tsx';
-import { startRouter } from './router.ts';
 import { startAutoplay } from './autoplay.ts';
 import { startFeatures } from './features.ts';
 
@@ -23,8 +22,8 @@ async function startEngine(trace: string | null = null): Promise<void> {
   watchOtherTabs();
   watchStoragePersistence();
   const featuresStarted = startFeatures();
-  // Loaded lazily, because the first render does not need the scenarios.
-  const { DEFAULT_SCENARIO } = await import('../core/scenario/worlds.ts');
+  // Loaded lazily, because the first render needs neither the scenarios nor the router.
+  const [{ DEFAULT_SCENARIO }, { startRouter }] = await Promise.all([import('../core/scenario/worlds.ts'), import('./router.ts')]);
   await connectEngine(() => makeWorker('synod engine'), {
     title: DEFAULT_SCENARIO.title,
     scenario: DEFAULT_SCENARIO.text,

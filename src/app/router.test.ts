@@ -1,5 +1,8 @@
 import { expect, test, vi } from 'vitest';
+import { titleToUrlSlug } from '../base/slug.ts';
 import { parseFragment } from '../base/url-fragment.ts';
+import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
+import { BUILT_IN_ASSIGNMENTS } from '../features/homework/model/assignments.ts';
 import { useRunState } from '../ui/state/run-state.ts';
 import { isSelfContainedLink, navigate } from './router.ts';
 
@@ -24,4 +27,15 @@ test('a position without a lesson seeks', async () => {
   useRunState.setState({ run: { title: 'x', tipEvent: 100 } as never });
   expect(await navigate(parseFragment('#world=x&event=12'))).toBe(true);
   expect(seek).toHaveBeenLastCalledWith(12);
+});
+
+test.each([
+  ['scenario', BUILT_IN_SCENARIOS],
+  ['assignment', BUILT_IN_ASSIGNMENTS],
+])('the title slug of each built-in %s is unambiguous', (_, runs: readonly { readonly id: string; readonly title: string }[]) => {
+  const ambiguous = runs.filter((run) => {
+    const slug = titleToUrlSlug(run.title);
+    return runs.some((other) => other !== run && (other.id === slug || titleToUrlSlug(other.title) === slug));
+  });
+  expect(ambiguous.map(({ title }) => title)).toEqual([]);
 });

@@ -1,32 +1,73 @@
-// Opens the content that a URL fragment names, at page load, on `hashchange` and for a pasted link. The router itself opens the run:
-// `trace` contains a whole run, `world` names a stored run, and `event` is the position. Every other parameter belongs to a feature's
-// route.
+// Opens the content that a URL fragment names: at page load, when the address changes, and for a pasted link. The router itself opens the
+// run: `trace` contains a whole run, `world` names a stored or built-in run, and `event` is the position. Every other parameter belongs to
+// a feature's route. The router also restores a history entry for Back and Forward.
 import { titleToUrlSlug } from '../base/slug.ts';
 import { formatInteger } from '../base/units.ts';
 import { parseEventNumber, parseFragment, type FragmentParams } from '../base/url-fragment.ts';
 import type { StoredRunSummary } from '../runtime/host/protocol.ts';
 import { seekToEvent } from '../ui/state/actions.ts';
+import { isPhoneLayout } from '../ui/kit/layout-mode.ts';
 import { engine } from '../ui/state/engine-client.ts';
-import { openStoredRun } from '../ui/state/run-files.ts';
+import { openStoredRun, openTraceFile } from '../ui/state/run-files.ts';
 import { showNotice, useRunState } from '../ui/state/run-state.ts';
+import { isProjectorPage, standalonePageData } from '../ui/state/standalone.ts';
 import { isSafari } from '../ui/state/storage-persistence.ts';
 import { wasTabReloaded } from '../ui/state/tab-state.ts';
-import { setEmbedMode } from '../ui/state/ui-state.ts';
+import { leaveLesson, setEmbedMode, useUiState } from '../ui/state/ui-state.ts';
 import './features.ts';
-import { startUrlSync, withUrlSyncPaused } from './url-sync.ts';
+import { isBuiltInScenario, openBuiltInRun } from './built-in-runs.ts';
+import { isSameRunOrLesson, type HistoryEntry } from './history-entry.ts';
+import { currentPlace, startPageHistory, wasWrittenByThisPage } from './page-history.ts';
 import { listFeatureHooks, featureRegistry } from '../ui/state/feature-registry.ts';
 
 /** Navigates to the page's URL, then keeps the URL in sync. Returns true if the URL selected a different run or event. */
-export async function startRouter(): Promise<boolean> {
-  const navigated = await navigate(parseFragment(location.hash), wasTabReloaded);
-  startUrlSync();
-  window.addEventListener('hashchange', ({ newURL }) => {
-    // Use the event's URL, because playback may already have overwritten `location.hash`.
-    const params = parseFragment(new URL(newURL).hash);
-    setEmbedMode(params.has('embed'));
-    void navigate(params);
-  });
+export const startRouter = (): Promise<boolean> => startPageHistory({ load, followLink, restore });
+
+/** A link that the user appends to the address of a lesson or an exercise replaces that address. */
+const parseAddress = (hash: string): FragmentParams => parseFragment(hash.replace(/^#(lesson|practise)=[^#]*(?=#)/, ''));
+
+async function load(hash: string, entry: HistoryEntry | null): Promise<boolean> {
+  const address = parseAddress(hash);
+  if (entry === null) return navigate(address, wasTabReloaded && isProjectorPage);
+  // After a reload, a lesson resumes in its stored run. Opening the lesson's address again would discard the student's actions.
+  const isRunStored = useRunState.getState().run?.storage.kind === 'indexeddb';
+  if (address.has('lesson') && (!isRunStored || address.get('lesson') !== useUiState.getState().lesson)) return navigate(address);
+  const navigated = await navigate(parseFragment(entry.position), wasTabReloaded);
+  if (hash !== entry.position && !address.has('lesson')) await openFeatureRoutes(address);
   return navigated;
+}
+
+function followLink(hash: string): Promise<boolean> {
+  const params = parseAddress(hash);
+  setEmbedMode(params.has('embed'));
+  return navigate(params);
+}
+
+async function restore(to: HistoryEntry, from: HistoryEntry): Promise<void> {
+  const position = parseFragment(to.position);
+  setEmbedMode(position.has('embed'));
+  if (!isSameRunOrLesson(currentPlace(), to.place)) await restoreRunOrLesson(to);
+  // A link may have changed only the playhead. Otherwise the playhead stays, so that closing a dialog does not rewind the run.
+  else if ((to.index > from.index ? to : from).openedBy === 'link') await openPosition(position, true);
+  // A dialog's content does not survive a reload.
+  const dialog = [...featureRegistry.dialogs.keys()].find((name) => name === to.place.dialog && wasWrittenByThisPage(to)) ?? null;
+  const drawer = [...featureRegistry.drawers.keys()].find((name) => name === to.place.sheet) ?? null;
+  if (dialog !== null) await openFeatureRoutes(position);
+  useUiState.setState(isPhoneLayout() ? { dialog, drawer } : { dialog });
+}
+
+async function restoreRunOrLesson({ index, place, position }: HistoryEntry): Promise<void> {
+  if (place.lesson !== '') {
+    const { findLessonById, resumeLesson } = await import('../features/lessons/state/player.ts');
+    const lesson = findLessonById(place.lesson);
+    if (lesson !== null) return resumeLesson(lesson);
+  }
+  if (place.run === currentPlace().run) return leaveLesson();
+  const stored = (await listStoredRuns()).find(({ id }) => id === place.run);
+  const pageTrace = index === 0 ? (standalonePageData?.trace ?? null) : null;
+  if (stored !== undefined) await openStoredRun(stored.id, stored.title);
+  else if (pageTrace !== null) await openTraceFile({ name: 'The run in this page', text: pageTrace });
+  else await openPosition(parseFragment(position), false);
 }
 
 /** Whether a link works in any browser. A link to an event works only where the run is stored, unless the link contains the run. */
@@ -47,6 +88,11 @@ export async function navigate(params: FragmentParams, isReload = false): Promis
     // The other parameters refer to the linked run, so they must not be applied to a different run.
     if (packed !== undefined && !navigated) return false;
   }
+  return (await openFeatureRoutes(params)) || navigated;
+}
+
+async function openFeatureRoutes(params: FragmentParams): Promise<boolean> {
+  let navigated = false;
   for (const [name, loadHandler] of featureRegistry.routes) {
     const value = params.get(name);
     if (value !== undefined && (await (await loadHandler())(value, params))) navigated = true;
@@ -54,37 +100,43 @@ export async function navigate(params: FragmentParams, isReload = false): Promis
   return navigated;
 }
 
-const openPackedRun = (packed: string, params: FragmentParams): Promise<boolean> =>
-  withUrlSyncPaused(async () => {
-    const { openRunLink } = await import('../ui/state/share-link.ts');
-    return (await openRunLink(packed, parseEventNumber(params.get('event')))).ok;
-  });
+async function openPackedRun(packed: string, params: FragmentParams): Promise<boolean> {
+  const { openRunLink } = await import('../ui/state/share-link.ts');
+  return (await openRunLink(packed, parseEventNumber(params.get('event')))).ok;
+}
 
 async function openPosition(params: FragmentParams, isReload: boolean): Promise<boolean> {
   const { run } = useRunState.getState();
   if (run === null) return false;
-  let { tipEvent: tip } = run;
   const slug = titleToUrlSlug(params.get('world') ?? '');
   if (slug !== '' && slug !== titleToUrlSlug(run.title)) {
     // After a reload, keep the run that this tab had open, because the URL is updated with a delay and may be stale.
     if (isReload) return false;
-    const other = await openRunBySlug(slug);
-    if (other === null) return false;
-    tip = other.events;
+    const opened = await openRunBySlug(slug, params.has('assignment'));
+    // An assignment opens paused at its start, because the linked event depends on the sender's actions.
+    if (opened !== 'run') return opened === 'assignment';
   }
   const event = parseEventNumber(params.get('event'));
   if (event === null || params.has('now')) return false;
-  if (event > tip) notifyEventOutOfRange(event, tip);
-  await seekToEvent(Math.min(event, tip));
+  if (event > tipEvent() && isBuiltInScenario(slug) && useRunState.getState().run?.acts === 0)
+    await engine.request('run-until', { condition: `event ${event}`, speed: null }).catch(() => undefined);
+  if (event > tipEvent()) notifyEventOutOfRange(event, tipEvent());
+  await seekToEvent(Math.min(event, tipEvent()));
   return true;
 }
 
-/** Opens the most recently used stored run with this title slug. */
-async function openRunBySlug(slug: string): Promise<StoredRunSummary | null> {
-  const runs = await engine.request('runs').catch(() => []);
-  const named = runs.find((r) => titleToUrlSlug(r.title) === slug);
-  if (named === undefined) notifyRunNotFound(slug);
-  return named !== undefined && (await openStoredRun(named.id, named.title)).ok ? named : null;
+const tipEvent = (): number => useRunState.getState().run?.tipEvent ?? 0;
+
+const listStoredRuns = async (): Promise<readonly StoredRunSummary[]> =>
+  standalonePageData === null ? engine.request('runs').catch(() => []) : [];
+
+/** Opens the most recently used stored run with this title slug, or else a built-in run. */
+async function openRunBySlug(slug: string, isAssignment: boolean): Promise<'run' | 'assignment' | 'failed'> {
+  const stored = (await listStoredRuns()).find((r) => titleToUrlSlug(r.title) === slug);
+  if (stored !== undefined) return (await openStoredRun(stored.id, stored.title)).ok ? 'run' : 'failed';
+  const opened = await openBuiltInRun(slug, isAssignment);
+  if (opened === 'unknown') notifyRunNotFound(slug);
+  return opened === 'unknown' ? 'failed' : opened === 'scenario' ? 'run' : opened;
 }
 
 function notifyRunNotFound(slug: string): void {

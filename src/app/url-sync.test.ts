@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Frame } from '../core/view/frame.ts';
 import type { RunViewModel } from '../runtime/host/protocol.ts';
-import { formatPageHash, formatPageTitle } from './url-sync.ts';
+import { formatPageAddress, formatPageHash, formatPageTitle } from './url-sync.ts';
 import { useRunState } from '../ui/state/run-state.ts';
-import { setEmbedMode } from '../ui/state/ui-state.ts';
-import { setUrlParam } from '../ui/state/url-params.ts';
+import { setEmbedMode, useUiState } from '../ui/state/ui-state.ts';
+import { setUrlParam, useDialogFragments } from '../ui/state/url-params.ts';
 
 describe('page URL', () => {
   it.each([
@@ -13,10 +13,24 @@ describe('page URL', () => {
     ['合意', false, false, null, '#event=1204'],
     ['A', true, false, 'protocol=raft; from 3', '#world=a&event=1204&now&what-if=protocol%3Draft%3B%20from%203'],
   ])('has the released format for the title %s', (title, live, embed, whatIf, hash) => {
-    useRunState.setState({ run: { title } as RunViewModel, frame: { event: 1204 } as Frame, live });
+    useRunState.setState({ run: { title, bookmarks: [] } as never, frame: { event: 1204 } as Frame, live });
     setEmbedMode(embed);
     setUrlParam('what-if', whatIf);
     expect(formatPageHash()).toBe(hash);
+  });
+});
+
+describe('address bar', () => {
+  it.each([
+    ['gaps', null, '#lesson=gaps&step=3'],
+    ['gaps', 'keys', '#lesson=gaps&step=3'],
+    ['gaps', 'practice', '#practise=leader&seed=7'],
+    ['own-1', null, null],
+    ['', null, null],
+  ] as const)('in the lesson "%s" with the dialog %s shows %s', (lesson, dialog, address) => {
+    useUiState.setState({ lesson, dialog, lessonAt: { stop: 2, place: null, left: null }, embed: false });
+    useDialogFragments.setState({ practice: 'practise=leader&seed=7' });
+    expect(formatPageAddress()).toBe(address);
   });
 });
 

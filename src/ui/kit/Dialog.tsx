@@ -4,6 +4,7 @@ import { X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
 import { IconButton } from './Button.tsx';
 import { restoreFocus, captureFocusChain, type FocusChain } from './focus-restore.ts';
+import { useCloseOnBack } from './open-dialogs.ts';
 import './dialog.css';
 
 export interface DialogProps {
@@ -21,6 +22,7 @@ export interface DialogProps {
 
 export function Dialog({ open, onClose, title, text, width = 'narrow', children, actions }: DialogProps) {
   const returnFocus = useRef<FocusChain>([]);
+  useCloseOnBack(open, onClose);
   return (
     <Radix.Root open={open} onOpenChange={(next) => !next && onClose()}>
       <Radix.Portal>

@@ -7,7 +7,8 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 
 const GOAL_LINE = /^goal +\S/m;
 
-const assignedBookmark = (run: RunViewModel | null): BookmarkViewModel | undefined => run?.bookmarks.find((b) => GOAL_LINE.test(b.text));
+export const assignedBookmark = (run: RunViewModel | null): BookmarkViewModel | undefined =>
+  run?.bookmarks.find((b) => GOAL_LINE.test(b.text));
 
 /** Returns the bookmark that holds the open run's assignment, or null. */
 export function useAssignmentBookmark(): BookmarkViewModel | null {

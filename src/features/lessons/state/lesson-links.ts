@@ -1,5 +1,5 @@
-// Lesson links: `#lesson=leader-dies` names a built-in lesson, and `#lesson-text=…` contains a lesson's text.
-import { formatFragment } from '../../../base/url-fragment.ts';
+// Lesson links: `#lesson=leader-dies&step=3` names a built-in lesson and an optional step, and `#lesson-text=…` contains a lesson's text.
+import { formatFragment, parseEventNumber, type FragmentParams } from '../../../base/url-fragment.ts';
 import { makeCompressedLink, decompressLinkPayload } from '../../../ui/state/share-link.ts';
 import { copyShareLink } from '../../../ui/state/share.ts';
 import { queueLessonImport } from './user-lessons.ts';
@@ -13,8 +13,8 @@ export const copyLessonLink = (text: Promise<string>, saveLesson: () => void): P
     save: { label: 'Save the lesson as a file', run: saveLesson },
   });
 
-export function openCourseLessonLink(id: string): boolean {
-  queueLessonImport({ kind: 'course', id });
+export function openCourseLessonLink(id: string, params: FragmentParams): boolean {
+  queueLessonImport({ kind: 'course', id, stop: Math.max(0, (parseEventNumber(params.get('step')) ?? 1) - 1) });
   return true;
 }
 

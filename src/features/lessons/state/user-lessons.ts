@@ -16,10 +16,10 @@ export const isUserLessonId = (id: string): boolean => id.startsWith('own-');
 
 export const findUserLesson = (id: string): UserLesson | undefined => useUserLessons.getState().lessons.find((l) => l.id === id);
 
-/** A lesson to import: either a text with its file name, or the ID of a built-in lesson. */
+/** A lesson to import: either a text with its file name, or the ID of a built-in lesson with the index of the step to open. */
 export type QueuedLessonImport =
   | { readonly kind: 'text'; readonly name: string; readonly text: string; readonly linked?: true }
-  | { readonly kind: 'course'; readonly id: string };
+  | { readonly kind: 'course'; readonly id: string; readonly stop?: number };
 
 export const usePendingLesson = create<{ readonly lesson: QueuedLessonImport | null }>()(() => ({ lesson: null }));
 

@@ -77,7 +77,7 @@ async function importLesson(pending: Lesson, resolveConflict: ResolveConflict): 
   flushSync(closeDrawer);
   if (pending.kind === 'course') {
     const lesson = LESSONS.find((l) => l.id === pending.id);
-    if (lesson !== undefined) return void (await openLessonStop(lesson, 0));
+    if (lesson !== undefined) return void (await openLessonStop(lesson, Math.min(pending.stop ?? 0, lesson.stops.length - 1)));
     return showImportError('Lesson not found', `No lesson has the ID “${pending.id.slice(0, 60)}”. Open Lessons to see the list.`);
   }
   const { name, text } = pending;

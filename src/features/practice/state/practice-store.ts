@@ -1,6 +1,6 @@
 // State of the current exercise. It outlives the dialog, so that the user can view the cluster and return.
 import { create } from 'zustand';
-import type { FragmentParams } from '../../../base/url-fragment.ts';
+import { formatFragment, type FragmentParams } from '../../../base/url-fragment.ts';
 import {
   applicableQuestions,
   computeCorrectAnswers,
@@ -23,6 +23,7 @@ import { recordFirstAttempt, type ScoresByRule } from '../model/score.ts';
 import { seekToEvent } from '../../../ui/state/actions.ts';
 import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { openScenarioPaused } from '../../../ui/state/run-files.ts';
+import { useDialogFragments } from '../../../ui/state/url-params.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
 
 export interface PracticeState {
@@ -46,6 +47,12 @@ const INITIAL_STEP_STATE = { move: {}, stage: 'choosing', fault: null, tried: fa
 const INITIAL_EXERCISE_STATE = { ...INITIAL_STEP_STATE, at: 0, firstTries: [], tallies: {}, showingSolution: false } as const;
 
 export const usePracticeStore = create<PracticeState>()(() => ({ exercise: null, ...INITIAL_EXERCISE_STATE }));
+
+export const formatExerciseFragment = ({ level, seed }: PracticeExercise): string => formatFragment({ practise: level.id, seed });
+
+usePracticeStore.subscribe(({ exercise }, before) => {
+  if (exercise !== before.exercise) useDialogFragments.setState({ practice: exercise === null ? null : formatExerciseFragment(exercise) });
+});
 
 export const randomExerciseSeed = (): number => 1 + Math.floor(Math.random() * MAX_EXERCISE_SEED);
 

@@ -1,13 +1,20 @@
 // End screen of a practice exercise: the first-try score, the rules to practice, and follow-up actions.
 import { useState } from 'react';
 import { ArrowRight, Eye, Link, RotateCcw } from 'lucide-react';
-import { formatFragment, withFragment } from '../../../base/url-fragment.ts';
+import { withFragment } from '../../../base/url-fragment.ts';
 import type { PracticeExercise } from '../model/exercise.ts';
 import { rulesToPractice } from '../model/score.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { RuleText } from '../../../ui/panels/rules/RuleText.tsx';
-import { restartExercise, randomExerciseSeed, startExercise, exitExercise, usePracticeStore } from '../state/practice-store.ts';
+import {
+  formatExerciseFragment,
+  restartExercise,
+  randomExerciseSeed,
+  startExercise,
+  exitExercise,
+  usePracticeStore,
+} from '../state/practice-store.ts';
 import { PRACTICE_RULE_LABELS } from './rule-labels.ts';
 
 const MAX_RULES_SHOWN = 3;
@@ -60,7 +67,7 @@ export function ExerciseSummary({ exercise }: { readonly exercise: PracticeExerc
 /** A link that gives a whole class the same exercise. */
 function ShareLink({ exercise }: { readonly exercise: PracticeExercise }) {
   const [copied, setCopied] = useState(false);
-  const url = withFragment(location.href, formatFragment({ practise: exercise.level.id, seed: exercise.seed }));
+  const url = withFragment(location.href, formatExerciseFragment(exercise));
   const copy = async (): Promise<void> => {
     try {
       await navigator.clipboard.writeText(url);

@@ -1,0 +1,15 @@
+// The mounted dialogs, so that the browser's Back button can close them.
+import { useEffect, useEffectEvent } from 'react';
+import { create } from 'zustand';
+
+export const useOpenDialogs = create<{ readonly closers: readonly (() => void)[] }>()(() => ({ closers: [] }));
+
+export function useCloseOnBack(open: boolean, onClose: () => void): void {
+  const close = useEffectEvent(onClose);
+  useEffect(() => {
+    if (!open) return undefined;
+    const closer = (): void => close();
+    useOpenDialogs.setState(({ closers }) => ({ closers: [...closers, closer] }));
+    return () => useOpenDialogs.setState(({ closers }) => ({ closers: closers.filter((other) => other !== closer) }));
+  }, [open]);
+}
