@@ -3,15 +3,15 @@
 /** Maps each switch name to a one-sentence description of the broken rule. */
 export const PAXOS_RULE_SWITCHES = {
   'promise-before-sync': 'An acceptor sends its promise before syncing it to disk (rule D2 off).',
-  'vote-before-sync': 'An acceptor sends Accepted, and the leader counts its own vote, before the vote is synced (rule D3 off).',
+  'vote-before-sync': 'Votes are sent and counted before they are on disk (rule D3 off).',
   'own-value': 'A new leader proposes its own values in slots for which its quorum reported votes (rule L3 off).',
   'skip-phase-1': 'A node that times out becomes leader immediately, without collecting promises (rule L1 off).',
   'small-quorum': 'One vote less than a majority counts as a quorum.',
-  'reuse-ballot': 'A node sends Prepare before syncing its ballot, so it can reuse the ballot after a restart (rule D1 off).',
+  'reuse-ballot': 'A node sends Prepare before its ballot is on disk, so it can reuse the ballot after a restart (rule D1 off).',
   'ignore-promise': 'An acceptor votes in ballots lower than its promised ballot (rule A3 off).',
   'reply-early': 'The leader replies to the client right after proposing, before a quorum has voted (rule D5 off).',
   'checkpoint-past-chosen': 'A checkpoint includes entries that the node voted for but does not know to be chosen (rule C1 off).',
-  'truncate-early': 'A node truncates its log before its checkpoint is synced (rule D6 off).',
+  'truncate-early': 'A node truncates its log before its checkpoint is on disk (rule D6 off).',
   'forget-sessions': 'A checkpoint omits the session table, so a retried request runs again (rule S3 off).',
   'no-drift-bound': 'Leases assume that clocks do not drift (the bound ε of rule Q3 off).',
   'lease-below-gap': 'A follower’s lease ignores entries that are already chosen above a gap (rule Q4 off).',
