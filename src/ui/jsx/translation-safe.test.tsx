@@ -46,6 +46,12 @@ describe('on a translated page', () => {
     }
   });
 
+  it('leaves identifiers and message names in prose unchanged', () => {
+    const { container } = render(<Markup nodes={['n3 answers the Prepare for 2.n1 with a Promise and a CatchUpReply; c1#7 sets x=1.']} />);
+    translatePage();
+    expect(container.textContent).toBe('n3 ANSWERS THE Prepare FOR 2.n1 WITH A Promise AND A CatchUpReply; c1#7 SETS x=1.');
+  });
+
   it('leaves code and identifiers unchanged', () => {
     const { container } = render(
       <p>

@@ -1,6 +1,7 @@
 // Renders parsed Markdown as React elements. No HTML string is involved.
 import { createElement, type ReactNode } from 'react';
 import { isVoidElement, type MarkupNode } from '../../core/markdown/markup.ts';
+import { TranslatableText } from './TranslatableText.tsx';
 
 interface MarkupProps {
   readonly nodes: readonly MarkupNode[];
@@ -10,8 +11,7 @@ interface MarkupProps {
 
 export function Markup({ nodes, emphasis = 'em' }: MarkupProps): ReactNode {
   return nodes.map((node, key) => {
-    // Browser translation replaces bare text nodes, which React then cannot remove.
-    if (typeof node === 'string') return <span key={key}>{node}</span>;
+    if (typeof node === 'string') return <TranslatableText key={key} text={node} />;
     const children = isVoidElement(node) ? undefined : <Markup nodes={node.children} emphasis={emphasis} />;
     const element = createElement(node.tag === 'em' ? emphasis : node.tag, { key, ...node.attributes }, children);
     if (node.tag !== 'table') return element;

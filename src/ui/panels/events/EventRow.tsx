@@ -5,6 +5,7 @@ import { explainRequestId } from '../../../core/view/labels.ts';
 import { formatTime, isClient, formatAddress } from '../../../base/units.ts';
 import type { DescribedEvent } from '../../../core/narration/described-event.ts';
 import { splitTextForHighlight } from './rows.ts';
+import { TranslatableText } from '../../kit/TranslatableText.tsx';
 
 interface EventRowProps {
   readonly item: DescribedEvent;
@@ -82,6 +83,6 @@ export const EventRow = memo(function EventRow(props: EventRowProps) {
 });
 
 function HighlightedText({ text, query }: { readonly text: string; readonly query: string }) {
-  if (query === '') return text;
+  if (query === '') return <TranslatableText text={text} />;
   return splitTextForHighlight(text, query).map((part, i) => (i % 2 === 1 ? <mark key={i}>{part}</mark> : part));
 }

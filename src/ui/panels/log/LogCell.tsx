@@ -31,6 +31,7 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
       role="gridcell"
       aria-colindex={slot + 1}
       className="log-cell"
+      translate="no"
       data-state={cell.state}
       data-node={cell.ballot?.node}
       data-noop={cell.noop || undefined}

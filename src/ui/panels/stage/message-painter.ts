@@ -111,6 +111,7 @@ export class MessagePainter {
     const progress = isCheckpointTransfer(f) ? appendSvgElement('rect', 'stage-flight-over', body) : null;
     const label = appendSvgElement('text', 'stage-flight-label', this.#labels!);
     label.style.setProperty('--flight', color);
+    label.setAttribute('translate', 'no');
     label.textContent = f.label;
     label.setAttribute('opacity', '0');
     const item: MessageElements = {
