@@ -44,7 +44,7 @@ group Checkpoints and recovery
 about A checkpoint is due every 10 applied slots, but a node first waits for 50 ms without work. Three clients keep the cluster busy, so that never happens. The leader has waited 300 ms, and its limit is 400 ms.
 try Press Play. The log grows until the limit is reached, and the leader then checkpoints its latest applied slot.
 try After ten more slots are applied, set the number of clients to 0. The next checkpoint starts 50 ms after the last slot.
-try Raise the checkpoint wait limit to 2 s and watch the logs grow. Then set the mode to blocking, which makes clients wait for the checkpoint.
+try Raise the maximum checkpoint wait to 2 s and watch the logs grow. Then set the mode to blocking, which makes clients wait for the checkpoint.
 cluster 3 seed=9 checkpoint=10 checkpoint-mode=idle checkpoint-wait=400ms serialise=100ms clients=3 think=0
 timeout n1
 run until leader n1
@@ -75,7 +75,7 @@ title Installing a snapshot over a slow link
 group Checkpoints and recovery
 about Every link carries 8 KiB/s. n5 was down while the others truncated their logs, so it must install a checkpoint. The transfer takes much longer than any other message.
 try Watch later messages to n5 queue behind the checkpoint.
-try Set the bandwidth to 1 KiB/s (Network), crash n5, and restart it later. The transfer takes most of a second, so n5 is behind again when it finishes.
+try Set the link bandwidth to 1 KiB/s (Network), crash n5, and restart it later. The transfer takes most of a second, so n5 is behind again when it finishes.
 try Remove the bandwidth limit. The checkpoint then travels as fast as any other message.
 cluster 5 seed=12 checkpoint=12 clients=3 think=20ms keys=26 bandwidth=8
 run until acknowledged 3

@@ -25,7 +25,7 @@ title The fsync bottleneck
 group Case studies
 about Clients send 150 commands per second. Each record needs its own 8 ms fsync, so a disk handles only about 120 per second. The queue grows until clients time out.
 try Watch records pile up in the write caches, and requests time out with an unknown outcome.
-try Switch to group commit (Disks). One fsync then covers all waiting records, and the queue drains.
+try Set the fsync policy to group commit (Disks). One fsync then covers all waiting records, and the queue drains.
 try Alternatively, enable the battery-backed cache, or lower the fsync latency to the 1 ms of an SSD.
 cluster 3 seed=31 sync=8ms sync-policy=each delay=5ms load=open rate=50 clients=3 client-timeout=200ms window=64 alpha=64 think=0
 run until acknowledged 20

@@ -5,7 +5,7 @@ title Five read modes: linearizable or stale
 group Reads and leases
 about Clients send writes and stale reads for one key. Send your own reads in any of five modes, and compare their cost and consistency.
 try Send “x?” in each mode and count the round trips: log, quorum, leader lease, follower lease and stale.
-try Change the read mode for all clients (Clients), and watch the messages per command.
+try Change the default read mode (Clients), and watch the messages per command.
 cluster 5 seed=17 clients=3 keys=1 reads=60 read-mode=stale lease=200ms follower-lease=80ms think=10ms
 run until leader n1 or leader n2 or leader n3 or leader n4 or leader n5
 run until lease

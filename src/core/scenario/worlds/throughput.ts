@@ -29,7 +29,7 @@ title Leader bandwidth bottleneck
 group Throughput
 about Each node’s network card sends at most 150 KiB/s across all its links. The leader sends every command to eight followers, so its card is saturated while theirs are almost idle.
 try Open Metrics to see the backlog of the leader’s network card.
-try Remove the network card limit and set the link bandwidth to 150 KiB/s (Network). Each link now has that rate, and replies come eight times as fast.
+try Remove the node bandwidth limit and set the link bandwidth to 150 KiB/s (Network). Each link now has that rate, and replies come eight times as fast.
 try Start a new run with three nodes. The leader then sends each command to two followers instead of eight.
 cluster 9 seed=23 card=150 delay=2ms jitter=0 clients=12 think=0 resend=100ms window=32 alpha=32
 run until acknowledged 20

@@ -150,7 +150,7 @@ title Replying before fsync
 group Safety violations
 about Votes are sent before they are on disk. Commits are fast, but a crash can lose acknowledged writes.
 try Press Play, then cause a power failure. A vote that was sent is on no disk, which violates invariant I4.
-try Switch to group commit (Disks) and try again. No acknowledged write is lost.
+try Set the fsync policy to group commit (Disks) and try again. No acknowledged write is lost.
 cluster 3 seed=29 checkpoint=0 sync=40ms sync-policy=early clients=3 think=5ms
 run until acknowledged 12
 expect leader and unsynced

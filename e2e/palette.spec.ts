@@ -1,0 +1,58 @@
+// The command palette and the user guide.
+import { getCourseLesson } from '../src/features/lessons/model/index.ts';
+import { findAxeViolations } from '../tools/axe.ts';
+import { waitForStablePage } from '../tools/screenshots/settle.ts';
+import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
+
+const LESSON_TITLE = getCourseLesson('ballots').title;
+
+async function choose({ page }: LabPage, query: string): Promise<void> {
+  await page.keyboard.press('Control+k');
+  // Typing starts before the palette has loaded.
+  await page.keyboard.type(query);
+  await expect(page.getByRole('dialog', { name: 'Command palette' }).getByRole('combobox')).toHaveValue(query);
+  await page.keyboard.press('Enter');
+}
+
+async function expectAccessibleDialog({ page }: LabPage): Promise<void> {
+  await waitForStablePage(page);
+  expect((await findAxeViolations(page, '[role=dialog]')).map(({ id }) => id)).toEqual([]);
+}
+
+test('the palette focuses a setting’s control, also in a collapsed section', async ({ lab, page }) => {
+  await lab.openWorld(HEALTHY_SCENARIO);
+  const settings = { 'fsync latency': 'syncMicros', seed: 'seed', prevote: 'preVote', 'checkpoint-mode': 'checkpointMode' };
+  for (const [query, name] of Object.entries(settings)) {
+    await choose(lab, query);
+    await expect(page.locator(`[data-setting=${name}] :focus`)).toBeInViewport();
+  }
+});
+
+test('the palette opens a scenario, a lesson and the user guide', async ({ lab, page }) => {
+  await lab.openPaused();
+  await choose(lab, 'dueling candidates');
+  await expect.poll(async () => (await lab.run()).title).toBe('Dueling candidates (livelock)');
+  await choose(lab, LESSON_TITLE);
+  await expect.poll(async () => (await lab.run()).title).toBe(LESSON_TITLE);
+  await choose(lab, 'a first tour');
+  const guide = page.getByRole('dialog', { name: 'User guide' });
+  await expect(guide.getByRole('heading', { name: 'A first tour' })).toBeFocused();
+  await expectAccessibleDialog(lab);
+  await guide.getByRole('link', { name: 'branch', exact: true }).click();
+  await expect(guide.getByRole('heading', { name: 'Branches', exact: true })).toBeInViewport();
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
+
+  test('a link opens the user guide, and the palette works by touch', async ({ lab, page }) => {
+    await lab.open('#guide=glossary/livelock');
+    await expect(page.getByRole('heading', { name: 'livelock' })).toBeInViewport();
+    await page.getByRole('dialog').getByRole('button', { name: 'Close' }).tap();
+    await page.getByRole('button', { name: /^Search/ }).tap();
+    await page.getByRole('dialog').getByRole('combobox').fill('split brain');
+    await expectAccessibleDialog(lab);
+    await page.getByRole('option', { name: /minority partition/ }).tap();
+    await expect.poll(async () => (await lab.run()).title).toMatch(/^Split brain/);
+  });
+});
