@@ -5,6 +5,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { rankMatches } from '../core/text-search/rank-matches.ts';
 import { listPaletteEntries } from '../features/palette/state/palette-entries.ts';
 import { featureRegistry } from '../ui/state/feature-registry.ts';
+import { endRunScope } from '../ui/state/run-scope.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
 import './features.ts';
 import { installShortcuts } from './keyboard.ts';
@@ -87,6 +88,12 @@ describe('the palette', { timeout: 60_000 }, () => {
     expect([screen.getByText('No results').isConnected, field.getAttribute('aria-expanded')]).toEqual([true, 'false']);
     fireEvent.keyDown(field, { key: 'Escape' });
     await waitFor(() => expect(document.activeElement).toBe(screen.getByLabelText('Another field')));
+  });
+
+  it('stays open when a run finishes opening', async () => {
+    await searchFor('lease');
+    endRunScope([]);
+    expect(useUiState.getState().dialog).toBe('palette');
   });
 
   it('does not run an unavailable command', async () => {

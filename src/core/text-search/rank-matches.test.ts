@@ -25,8 +25,8 @@ describe('rankMatches', () => {
   });
 
   it('ranks an exact title first, then titles, descriptions and details', () => {
-    const items = [{ title: 'c', details: 'lease' }, { title: 'b', description: 'lease' }, 'Leader lease', 'Lease'];
-    expect(search('lease', ...items)).toEqual(['Lease', 'Leader lease', 'b', 'c']);
+    const items = [{ title: 'c', details: 'lease' }, { title: 'b', description: 'lease' }, 'Leader lease', 'Lease time', 'Lease'];
+    expect(search('lease', ...items)).toEqual(['Lease', 'Lease time', 'Leader lease', 'b', 'c']);
   });
 
   it('ranks the typed word above synonyms, and synonyms above related terms', () => {

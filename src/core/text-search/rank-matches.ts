@@ -21,6 +21,7 @@ const SYNONYM_WEIGHT = 0.8;
 const RELATED_WEIGHT = 0.5;
 const PREFIX_WEIGHT = 0.85;
 const EXACT_TITLE_BONUS = 10;
+const TITLE_START_BONUS = 3;
 const TITLE_PHRASE_BONUS = 2;
 /** A partly typed word expands to synonyms from this length on. */
 const MIN_EXPANDED_PREFIX_LENGTH = 5;
@@ -96,9 +97,13 @@ function scoreItem(item: Searchable, terms: readonly QueryTerm[], query: string)
   normalizedFields.set(item, fields);
   const scores = terms.map((term) => Math.max(...fields.map((text, i) => FIELD_WEIGHTS[i]![1] * scoreText(text, term))));
   if (scores.includes(0)) return 0;
-  const title = fields[0]!;
-  const bonus = title === ` ${query} ` ? EXACT_TITLE_BONUS : title.includes(` ${query}`) ? TITLE_PHRASE_BONUS : 0;
-  return scores.reduce((sum, score) => sum + score, bonus);
+  return scores.reduce((sum, score) => sum + score, titleBonus(fields[0]!, query));
+}
+
+function titleBonus(title: string, query: string): number {
+  if (title === ` ${query} `) return EXACT_TITLE_BONUS;
+  if (title.startsWith(` ${query}`)) return TITLE_START_BONUS;
+  return title.includes(` ${query}`) ? TITLE_PHRASE_BONUS : 0;
 }
 
 function scoreText(text: string, term: QueryTerm): number {

@@ -30,7 +30,9 @@ const outlivesRun = ({ id, tone }: PageNotice): boolean =>
 
 /** `oldNotices` were visible before the new run began to open. Any later notice is about the new run and stays. */
 export function endRunScope(oldNotices: readonly PageNotice[]): void {
-  useUiState.setState({ selection: null, hoverCommand: '', hoverFlight: null, logFirst: null, dialog: null });
+  // The palette stays open, because the rest of a query that is being typed would otherwise trigger letter shortcuts.
+  const dialog = useUiState.getState().dialog === 'palette' ? 'palette' : null;
+  useUiState.setState({ selection: null, hoverCommand: '', hoverFlight: null, logFirst: null, dialog });
   useUrlParams.setState({}, true);
   useRunState.setState(({ notices }) => ({ notices: notices.filter((n) => outlivesRun(n) || !oldNotices.includes(n)) }));
   for (const reset of resets) reset();
