@@ -90,7 +90,7 @@ for (const viewport of [
 ])
   test(`after wrong answers, each step shows the start of its text at ${viewport.width}×${viewport.height}`, async ({ lab, page }) => {
     await page.setViewportSize(viewport);
-    await page.goto(`/#lesson=${lesson.id}`);
+    await page.goto(`#lesson=${lesson.id}`);
     await lab.ready();
     const player = page.locator('[data-part="lesson"]');
     const visibleTextHeight = (): Promise<number> =>
