@@ -40,7 +40,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   'chosen-unknown': {
     'n1, n2 and n4 have fsynced their votes for x=4 in slot 4, all in ballot 1.n1.': ({ world: w }) =>
       [1, 2, 4].every((n) => jsonEqual(syncedVoteTexts(w, n, 4), ['1.n1 x=4'])),
-    'So x=4 is chosen, as the row “Chosen (global view)” shows.': ({ world: w }) =>
+    'So x=4 is chosen, as the log’s “Chosen” row shows.': ({ world: w }) =>
       formatEntry(findChosenByQuorum(w, 4)!.entry) === 'x=4' &&
       !everyNode(w, (n) => nodeKnowsSlotChosen(w, n, 4)) &&
       [1, 2, 3, 4, 5].every((n) => !nodeKnowsSlotChosen(w, n, 4)),
