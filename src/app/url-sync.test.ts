@@ -38,7 +38,7 @@ describe('page title', () => {
   it('contains the run title, time and event', () => {
     const frame = { at: 412_386, event: 1204 } as Frame;
     const run = { title: 'The leader dies' } as RunViewModel;
-    expect(formatPageTitle({ frame, run })).toBe('The leader dies · 412.386 ms, event 1,204 · Synod');
-    expect(formatPageTitle({ frame: null, run: null })).toBe('Synod');
+    expect(formatPageTitle({ frame, run })).toBe('The leader dies · 412.386 ms, event 1,204 · Synod: a Multi-Paxos and Raft simulator');
+    expect(formatPageTitle({ frame: null, run: null })).toBe('Synod: a Multi-Paxos and Raft simulator');
   });
 });

@@ -12,10 +12,12 @@ import { useDialogFragments, useUrlParams } from '../ui/state/url-params.ts';
 /** Page title in the audience view, where the run's title could reveal the outcome. */
 export const AUDIENCE_PAGE_TITLE = 'Synod, for the class';
 
-/** Example: `The leader dies · 412.386 ms, event 1,204 · Synod`. */
+const PRODUCT_TITLE = 'Synod: a Multi-Paxos and Raft simulator';
+
+/** Example: `The leader dies · 412.386 ms, event 1,204 · Synod: a Multi-Paxos and Raft simulator`. */
 export function formatPageTitle({ frame, run }: Pick<RunState, 'frame' | 'run'>): string {
-  if (run === null || frame === null) return 'Synod';
-  return `${run.title} · ${formatTime(frame.at)} ms, event ${formatInteger(frame.event)} · Synod`;
+  if (run === null || frame === null) return PRODUCT_TITLE;
+  return `${run.title} · ${formatTime(frame.at)} ms, event ${formatInteger(frame.event)} · ${PRODUCT_TITLE}`;
 }
 
 /** Returns the fragment that names the open run and the playhead, or null if no run is open. */
