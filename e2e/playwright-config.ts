@@ -22,6 +22,8 @@ export const CHROMIUM_OPTIONS = {
 /** Only guards against hangs. Generous, because a busy machine can be many times slower. */
 export const STEP_TIMEOUT_MS = 120_000;
 
+export const ALL_PANELS_PREFERENCE = { name: 'synod.choices', value: JSON.stringify({ state: { view: 'panels' }, version: 0 }) };
+
 export default defineConfig({
   testDir: '.',
   outputDir: '../test-results/journeys',
@@ -39,6 +41,8 @@ export default defineConfig({
     // SYNOD_PAUSE adds a delay after each action, to expose tests that depend on timing.
     launchOptions: { ...CHROMIUM_OPTIONS, slowMo: Number(process.env['SYNOD_PAUSE'] ?? 0) },
     screenshot: 'only-on-failure',
+    // Most tests are about the full set of panels. guided.spec.ts starts from an empty profile instead.
+    storageState: { cookies: [], origins: Number.isNaN(APP_PORT) ? [] : [{ origin: new URL(APP_URL).origin, localStorage: [ALL_PANELS_PREFERENCE] }] },
     // Each test starts with an empty profile, so precaching would only waste time. offline.spec.ts enables service workers.
     serviceWorkers: 'block',
   },

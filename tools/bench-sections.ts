@@ -13,6 +13,7 @@ import { DEFAULT_CONFIG, type WorldConfig } from '../src/core/sim/config.ts';
 import type { EventQueue, ScheduledEvent } from '../src/core/sim/event-queue.ts';
 import { makePaxosWorld } from '../src/protocols/paxos/simulation/paxos-world.ts';
 import type { MultiPaxos } from '../src/protocols/paxos/simulation/multi-paxos.ts';
+import { StepCursor } from '../src/runtime/host/step-cursor.ts';
 
 /** The benchmarked cluster: the default config, under a load that keeps its pipelining window busy. */
 export const BENCH_CONFIG: WorldConfig = {
@@ -198,6 +199,23 @@ export function measureRandomSeeks(timeline: Timeline, length: string, seeks: nu
   }
   timeline.seek(timeline.tipEvent);
   return seekLatencyMetrics(`seek in ${length}`, durations);
+}
+
+/** Measures the engine's work for Next at random positions, with no steps cached: finding the step, seeking, and building the board. */
+export function measureNextStep(timeline: Timeline, length: string, presses: number): BenchMetric[] {
+  const stream = makeRandomStream(3, 'bench');
+  const durations = Array.from({ length: presses }, () => {
+    timeline.seek(randomBelow(stream, timeline.tipEvent - 10_000));
+    const startedAt = performance.now();
+    const cursor = new StepCursor(timeline);
+    const step = cursor.next()!;
+    timeline.seek(step.event);
+    cursor.select(step);
+    cursor.board({ view: 'both', steps: true }, false);
+    return performance.now() - startedAt;
+  }).sort((a, b) => a - b);
+  timeline.seek(timeline.tipEvent);
+  return [metricWithUpperLimit(100, `Next in ${length}, p95`, durations[Math.floor(presses * 0.95)]!, 'ms')];
 }
 
 /** Computes the p50 and p95 of seek durations given in milliseconds. */

@@ -7,6 +7,7 @@ import type { StandalonePageOptions } from '../features/export/state/standalone-
 import type { DescribedEvent } from '../core/narration/described-event.ts';
 import type { Frame } from '../core/view/frame.ts';
 import type { EngineReplies, RunViewModel } from '../runtime/host/protocol.ts';
+import { isPresentingToClass } from '../ui/state/run-files.ts';
 
 export interface BrowserConsoleApi {
   /** Whether startup is complete: a run is shown, the URL has been applied, and any autoplay has begun. */
@@ -34,7 +35,7 @@ export interface BrowserConsoleApi {
   readonly toTip: typeof actions.seekToBranchTip;
   readonly input: typeof actions.sendSimInput;
   readonly undo: typeof actions.undoLastAction;
-  readonly openScenario: typeof actions.openAndPlayScenario;
+  readonly openScenario: (title: string, text: string) => ReturnType<typeof actions.openAndPlayScenario>;
   /** Terminates the engine worker abruptly. A new worker resumes from the stored run. */
   killEngine(powerFailure?: boolean): Promise<void>;
 }
@@ -93,7 +94,7 @@ export function installConsoleApi(): void {
       toTip: seekToBranchTip,
       input: sendSimInput,
       undo: undoLastAction,
-      openScenario: openAndPlayScenario,
+      openScenario: (title, text) => openAndPlayScenario(title, text, isPresentingToClass()),
     },
   };
 }

@@ -13,6 +13,7 @@ import { markStartupComplete } from './console.ts';
 import { renderApp } from './render-app.tsx';
 import { startAutoplay } from './autoplay.ts';
 import { startFeatures } from './features.ts';
+import { useUiState } from '../ui/state/ui-state.ts';
 
 const makeWorker = (name: string): Worker => new Worker(new URL('./main-worker.ts', import.meta.url), { type: 'module', name });
 
@@ -23,10 +24,11 @@ async function startEngine(trace: string | null = null): Promise<void> {
   watchStoragePersistence();
   const featuresStarted = startFeatures();
   // Loaded lazily, because the first render needs neither the scenarios nor the router.
-  const [{ DEFAULT_SCENARIO }, { startRouter }] = await Promise.all([import('../core/scenario/worlds.ts'), import('./router.ts')]);
+  const [{ DEFAULT_SCENARIO, GUIDED_SCENARIO }, { startRouter }] = await Promise.all([import('../core/scenario/worlds.ts'), import('./router.ts')]);
+  const { title, text } = useUiState.getState().view === 'guided' ? GUIDED_SCENARIO : DEFAULT_SCENARIO;
   await connectEngine(() => makeWorker('synod engine'), {
-    title: DEFAULT_SCENARIO.title,
-    scenario: DEFAULT_SCENARIO.text,
+    title,
+    scenario: text,
     ...(trace === null ? {} : { trace: { name: 'The run of the lecture', text: trace, event: null } }),
   });
   await featuresStarted;

@@ -11,10 +11,12 @@ import { installConsoleApi } from './console.ts';
 import { FatalErrorScreen } from './FatalErrorScreen.tsx';
 import { installShortcuts } from './keyboard.ts';
 import { applyAppearance } from './theme.ts';
+import { startBoardRequests } from '../ui/state/board-request.ts';
 
 export function renderApp(): void {
   applyAppearance();
   installShortcuts();
+  startBoardRequests();
   installFocusRecovery();
   installConsoleApi();
   createRoot(document.getElementById('root')!).render(

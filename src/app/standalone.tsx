@@ -17,6 +17,7 @@ import { markStartupComplete } from './console.ts';
 import { renderApp } from './render-app.tsx';
 import { startRouter } from './router.ts';
 import { startFeatures } from './features.ts';
+import { startsPaused } from '../ui/state/run-files.ts';
 
 const trace = standalonePageData?.trace ?? null;
 const event = standalonePageData?.event ?? null;
@@ -39,8 +40,7 @@ async function startEngine(lecture: string | null = null): Promise<void> {
   notifyAtRecordingEnd();
   const navigated = await startRouter();
   warnOnUnsavedChanges();
-  // Do not autoplay when embedded in a presentation slide, because the slide may not be visible yet.
-  if (event === null && !navigated && !useUiState.getState().embed) await startPlayback(DEFAULT_PLAYBACK_SPEED);
+  if (event === null && !navigated && !startsPaused()) await startPlayback(DEFAULT_PLAYBACK_SPEED);
   markStartupComplete();
 }
 

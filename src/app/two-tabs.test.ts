@@ -250,11 +250,11 @@ it('restores a bookmark typed just before closing, but never over a newer text',
   const bookmark = await first.engine.request('put-bookmark', { bookmark: { branch: 1, event: 0, title: 'Start', text: '' } });
   let drafts = {};
   const second = await reload(first, () => {
-    void first.saveBookmark(bookmark, { title: 'Start', text: 'typed', question: null });
+    void first.saveBookmark(bookmark, { title: 'Start', text: 'typed', question: null, view: 'both' });
     drafts = { ...localStorage };
   });
   expect(second.run().bookmarks[0]!.text).toBe('typed');
-  await second.saveBookmark(bookmark, { title: 'Start', text: 'newer', question: null });
+  await second.saveBookmark(bookmark, { title: 'Start', text: 'newer', question: null, view: 'both' });
   expect((await reload(second, () => Object.assign(localStorage, drafts))).run().bookmarks[0]!.text).toBe('newer');
 });
 

@@ -42,6 +42,7 @@ export interface CliOptions {
   readonly out: string | null;
   readonly branch: string | null;
   readonly events: boolean;
+  readonly steps: boolean;
   readonly json: boolean;
   readonly progress: boolean;
   readonly port: number | null;
@@ -81,6 +82,7 @@ const version = (): string =>
 /** Maps each boolean command-line flag to the `CliOptions` fields that it sets. */
 const FLAGS: Readonly<Partial<Record<CliOptionName, Partial<CliOptions>>>> = {
   '--events': { events: true },
+  '--steps': { steps: true },
   '--json': { json: true },
   '--progress': { progress: true },
   '--no-open': { browser: false },
@@ -110,6 +112,7 @@ const DEFAULT_OPTIONS: Omit<CliOptions, 'command' | 'files' | 'bounds'> = {
   out: null,
   branch: null,
   events: false,
+  steps: false,
   json: false,
   progress: false,
   port: null,

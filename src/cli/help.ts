@@ -75,6 +75,7 @@ export type CliOptionName =
   | '--format'
   | '--out'
   | '--events'
+  | '--steps'
   | '--json'
   | '--progress'
   | '--can'
@@ -115,10 +116,10 @@ export const CLI_COMMANDS = {
     found: 'never',
   },
   show: {
-    usage: 'TRACE [--events] [--branch B] [--out FILE]',
-    description: 'print a summary of a run, or describe every event',
+    usage: 'TRACE [--events | --steps] [--branch B] [--out FILE]',
+    description: 'print a summary of a run, every event, or its steps',
     files: [1, 1],
-    options: ['--events', '--branch', '--out', '--progress'],
+    options: ['--events', '--steps', '--branch', '--out', '--progress'],
     words: ['TRACE'],
     found: 'an invariant is violated, or the digests differ',
   },
@@ -219,6 +220,7 @@ const OPTION_HELP: Readonly<Record<CliOptionName, string>> = {
   '--format': '--format F    the export format',
   '--out': '--out FILE    or -o FILE: write the output to FILE atomically (default, or -: standard output)',
   '--events': '--events      show: print every event, not only the notable events; explore: print the steps of each execution',
+  '--steps': '--steps       print the run’s steps, as the guided view explains them',
   ...boundHelp(),
   '--can': '--can C       check whether condition C is reachable (docs/reference/scenarios.md, Conditions)',
   '--json': '--json        print only JSON: the grades, the scenario or the result of explore',

@@ -6,6 +6,7 @@ import { readTraceSource, readTraceAndEngineVersion } from './files.ts';
 import { printStderr, printStdout } from './output.ts';
 import { withProgress } from './progress-reporter.ts';
 import { runEngineTask, streamEngineTask } from './engine-tasks.ts';
+import { UsageError } from './arguments.ts';
 
 /** `synod verify`: replays traces and compares digests. A mismatched or unreadable trace does not stop the rest. */
 export async function verifyCommand({ files, progress }: CliOptions): Promise<ExitCode> {
@@ -31,11 +32,12 @@ export async function verifyCommand({ files, progress }: CliOptions): Promise<Ex
   return exit;
 }
 
-/** `synod show`: prints a summary of a branch, or a description of every event. */
-export async function runShowSubcommand({ files, events, branch, out, progress }: CliOptions): Promise<ExitCode> {
+/** `synod show`: prints a summary of a branch, a description of every event, or the steps. */
+export async function runShowSubcommand({ files, events, steps, branch, out, progress }: CliOptions): Promise<ExitCode> {
+  if (events && steps) throw new UsageError('Found both --events and --steps; expected only one of them.');
   const source = await readTraceAndEngineVersion(files[0]!, branch);
   const traces = await loadTraceOperations(source);
-  const shown = await withProgress('show', progress, (reporter) => streamEngineTask(out, traces.show(source, { events }), reporter));
+  const shown = await withProgress('show', progress, (reporter) => streamEngineTask(out, traces.show(source, { events, steps }), reporter));
   shown?.faultNotices?.forEach(printStderr);
   return shown?.sound === false ? EXIT_CODES.found : EXIT_CODES.done;
 }

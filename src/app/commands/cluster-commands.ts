@@ -8,6 +8,7 @@ import { showNotice, useRunState, type RunState } from '../../ui/state/run-state
 import { crashAtNextWrite } from '../../ui/state/run-until.ts';
 import { openDrawer, useUiState } from '../../ui/state/ui-state.ts';
 import { VIEW_COMMANDS } from './view-commands.ts';
+import { crashLeaderMidWrite } from '../../ui/state/step-playback.ts';
 
 export const CLUSTER_COMMANDS = {
   crashLeader: {
@@ -17,6 +18,13 @@ export const CLUSTER_COMMANDS = {
     menu: { name: 'Faults', order: 10 },
     shortcut: { key: 'X', group: 'Actions' },
     run: onLeader(actions.crashNode),
+  },
+  crashMidWrite: {
+    label: 'Crash the leader mid-write',
+    tooltip: 'One of its last proposals is lost, which leaves a gap.',
+    menu: { name: 'Faults', order: 11 },
+    isEnabled: (state) => isRunEditable(state) && (state.frame?.leader ?? null) !== null,
+    run: crashLeaderMidWrite,
   },
   isolateLeader: {
     label: 'Isolate the leader',

@@ -13,18 +13,35 @@ import {
 } from '../../ui/state/actions.ts';
 import { isRunReady, type AppCommand } from '../../ui/state/commands.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
-import { openDialog } from '../../ui/state/ui-state.ts';
+import { openDialog, useUiState } from '../../ui/state/ui-state.ts';
+import { showStep, toggleStepPlayback, useStepPlayback } from '../../ui/state/step-playback.ts';
 
 const changeSpeed = (direction: 1 | -1): Promise<void> => setSpeed(nextSpeed(useRunState.getState().speed, direction));
 
+/** In the guided view and in a lecture, the arrow keys move by steps instead of events. */
+const movesBySteps = (): boolean => useStepPlayback.getState().hasControls || useUiState.getState().lecture !== 'off';
+
+/** A lecture with bookmarks plays at a fixed speed up to the next bookmark instead. */
+const playsBySteps = (): boolean => movesBySteps() && (useUiState.getState().lecture === 'off' || useRunState.getState().run?.bookmarks.length === 0);
+
 export const PLAYBACK_COMMANDS = {
-  play: { label: 'Play or pause', shortcut: { key: 'Space', group: 'Time' }, isEnabled: isRunReady, run: togglePlay },
+  play: { label: 'Play or pause', shortcut: { key: 'Space', group: 'Time' }, isEnabled: isRunReady, run: () => (playsBySteps() ? toggleStepPlayback() : togglePlay()) },
   event: {
     label: 'Step one event',
     tooltip: 'Execute the next event',
-    shortcut: { key: 'ArrowRight', group: 'Time', repeats: true },
+    shortcut: { key: 'ArrowRight', group: 'Time', description: 'Next event, or next step in the guided view', repeats: true },
     isEnabled: isRunReady,
+    run: () => (movesBySteps() ? showStep('next') : stepPlayhead('event', 1)),
+  },
+  singleEvent: {
+    label: 'Next event, in any view',
+    shortcut: { key: 'Shift+ArrowRight', group: 'Time', repeats: true },
     run: () => stepPlayhead('event', 1),
+  },
+  singleEventBack: {
+    label: 'Previous event, in any view',
+    shortcut: { key: 'Shift+ArrowLeft', group: 'Time', repeats: true },
+    run: () => stepPlayhead('event', -1),
   },
   back: {
     label: 'Step back',
@@ -32,7 +49,7 @@ export const PLAYBACK_COMMANDS = {
     tooltip: 'Undo the last step, or go back one event',
     shortcut: { key: 'ArrowLeft', group: 'Time', repeats: true },
     isEnabled: isRunReady,
-    run: stepBack,
+    run: () => (movesBySteps() ? showStep('previous') : stepBack()),
   },
   message: {
     label: 'Step one message',

@@ -11,11 +11,17 @@ import {
   setPanelOpen,
   selectPhoneView,
   showLogOrSpaceTimeView,
+  showAllPanels,
+  toggleGuidedView,
   useUiState,
   type SelectedItem,
 } from '../../ui/state/ui-state.ts';
 
 export const VIEW_COMMANDS = {
+  guidedView: {
+    label: 'Switch between the guided view and all panels',
+    run: toggleGuidedView,
+  },
   node: { label: 'Select node n1 to n9', shortcut: { key: '1-9', group: 'View' }, run: toggleNodeSelection },
   nextFlight: {
     label: 'Select the next message in flight',
@@ -37,12 +43,14 @@ export const VIEW_COMMANDS = {
 } satisfies Record<string, AppCommand>;
 
 function toggleDiagram(): void {
-  const { closed, beside } = useUiState.getState();
+  const { closed, beside, view, boardView } = useUiState.getState();
+  if (view === 'guided') return useUiState.setState({ boardView: boardView === 'space-time' ? 'both' : 'space-time' });
   showLogOrSpaceTimeView(beside === 'log' || closed.includes('log') ? 'space-time' : 'log');
   setPanelOpen('log', true);
 }
 
 function focusEventFilter(): void {
+  showAllPanels();
   setPanelOpen('events', true);
   selectPhoneView('events');
   focusWhenRendered('filter', 'field');

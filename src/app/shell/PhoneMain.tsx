@@ -9,15 +9,18 @@ import { Stage } from '../../ui/panels/stage/Stage.tsx';
 import { StatusBanners } from './StatusBanners.tsx';
 import { Drawer } from './Drawer.tsx';
 import { clusterSizeCategory, usePhoneLayout } from '../../ui/kit/layout-mode.ts';
-import { EventList, TeachingPanel, Inspector, PanelPlaceholder, ClusterDiagramHints } from './Workspace.tsx';
+import { EventList, Inspector, PanelPlaceholder, ClusterDiagramHints } from './Workspace.tsx';
 import { firstDrawerInGroup } from './drawer-groups.ts';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import { useInstructionPanel } from '../../ui/state/active-guide.ts';
 import type { InstructionPanelSpec } from '../../ui/state/feature-hooks.ts';
+import { TeachingPanel } from './TeachingPanel.tsx';
 import './phone.css';
 
 const LogGrid = lazyComponent(async () => (await import('../../ui/panels/log/LogGrid.tsx')).LogGrid);
 const SpaceTime = lazyComponent(async () => (await import('../../ui/panels/space-time/SpaceTimePanel.tsx')).SpaceTimePanel);
+
+const Board = lazyComponent(async () => (await import('../../ui/panels/guided/Board.tsx')).Board);
 
 type PanelName = Exclude<PhoneTab, 'lesson'> | PhoneView;
 
@@ -52,10 +55,12 @@ export function PhoneMain() {
 
 function PhonePanel({ name }: { readonly name: PanelName }) {
   const { Content } = PANELS[name];
+  // In the guided view, a lesson shows the board's cluster and log.
+  const usesBoard = useUiState((c) => c.view === 'guided' && c.lesson !== '') && (name === 'stage' || name === 'log');
   return (
     <div className="phone-part" data-part={name}>
       <PanelBoundary loading={<PanelPlaceholder />}>
-        <Content />
+        {usesBoard ? <div className="phone-board"><Board view={name === 'log' ? 'log' : 'cluster'} /></div> : <Content />}
       </PanelBoundary>
     </div>
   );

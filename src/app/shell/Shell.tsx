@@ -1,21 +1,20 @@
 // Application shell: header, drawer, main area and timeline.
 import { useEffect, useState } from 'react';
-import { useUiState } from '../../ui/state/ui-state.ts';
+import { Footprints, LayoutDashboard } from 'lucide-react';
+import { toggleGuidedView, useUiState } from '../../ui/state/ui-state.ts';
 import { useReplaceRunPrompt } from '../../ui/state/confirm-replace.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { useMenu } from '../../ui/kit/menu.ts';
-import { Stage } from '../../ui/panels/stage/Stage.tsx';
-import { TransportBar } from '../../ui/panels/transport/TransportBar.tsx';
 import { Dialogs } from './Dialogs.tsx';
 import { DropZone } from './DropZone.tsx';
-import { AppHeader } from './AppHeader.tsx';
+import { AppHeader, HeaderButton } from './AppHeader.tsx';
 import { useLayoutMode, usePhoneLayout, type LayoutMode } from '../../ui/kit/layout-mode.ts';
 import { NoticeArea } from './NoticeArea.tsx';
 import { HiddenFileInput } from '../../ui/kit/HiddenFileInput.tsx';
 import { TaskMenus } from './CommandMenu.tsx';
-import { Workspace } from './Workspace.tsx';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
+import { useInstructionPanel } from '../../ui/state/active-guide.ts';
 import '../features.ts';
 import './shell.css';
 
@@ -24,6 +23,10 @@ const LazyAudienceView = lazyComponent(async () => (await import('../../features
 const LazyStatusBanners = lazyComponent(async () => (await import('./StatusBanners.tsx')).StatusBanners);
 const Drawer = lazyComponent(async () => (await import('./Drawer.tsx')).Drawer);
 const LazyRecoveryPanel = lazyComponent(async () => (await import('./OpenRecoveryPanel.tsx')).OpenRecoveryPanel);
+const GuidedMain = lazyComponent(async () => (await import('./GuidedMain.tsx')).GuidedMain);
+const StepBar = lazyComponent(async () => (await import('../../ui/panels/guided/StepBar.tsx')).StepBar);
+const Workspace = lazyComponent(async () => (await import('./Workspace.tsx')).Workspace);
+const TransportBar = lazyComponent(async () => (await import('../../ui/panels/transport/TransportBar.tsx')).TransportBar);
 const PhoneMain = lazyComponent(async () => (await import('./PhoneMain.tsx')).PhoneMain);
 const Timeline = lazyComponent(async () => (await import('../../ui/panels/timeline/Timeline.tsx')).Timeline);
 const MenuPopup = lazyComponent(async () => (await import('../../ui/kit/MenuPopup.tsx')).MenuPopup);
@@ -37,6 +40,8 @@ export function Shell() {
   // The projector window has no live region, because the presenter's window makes the announcements.
   const ownWindow = useUiState((c) => c.lecture !== 'projector');
   const isAudienceView = useUiState((c) => c.lecture === 'hall' || c.lecture === 'projector');
+  const guide = useInstructionPanel();
+  const prefersGuided = useUiState((c) => c.view === 'guided');
   if (isAudienceView)
     return (
       <>
@@ -49,13 +54,15 @@ export function Shell() {
       </>
     );
   const phone = mode === 'phone' && !embed;
+  // A phone shows a lesson or lecture notes in the tabbed layout, which uses the board too.
+  const guided = embed || (prefersGuided && guide?.needsAllPanels !== true && !(phone && guide !== null));
   const landscapePhone = phone && shape === 'lying';
   const hasBottomMenus = !embed && !landscapePhone && (phone || mode === 'tablet');
   return (
     <>
       <SkipLinks />
-      <div className="shell" data-mode={mode} data-shape={phone ? shape : undefined} data-embed={embed || undefined}>
-        {!embed && <AppHeader mode={mode} />}
+      <div className="shell" data-mode={mode} data-shape={phone ? shape : undefined} data-embed={embed || undefined} data-guided={guided || undefined}>
+        {!embed && <AppHeader mode={mode}>{guide?.needsAllPanels !== true && <HeaderButton icon={prefersGuided ? LayoutDashboard : Footprints} label={prefersGuided ? 'All panels' : 'Guided view'} onClick={toggleGuidedView} />}</AppHeader>}
         {landscapePhone ? (
           <TaskMenus bar />
         ) : (
@@ -63,15 +70,8 @@ export function Shell() {
             <LazyStatusBanners />
           </NoticeBoundary>
         )}
-        {embed ? <EmbedMainArea /> : <MainArea mode={mode} />}
-        <footer id="time" className="shell-time" tabIndex={-1} data-part="time">
-          <NoticeBoundary>
-            <TransportBar mode={mode} embed={embed} />
-          </NoticeBoundary>
-          <NoticeBoundary loading={<div className="shell-track" />}>
-            <Timeline />
-          </NoticeBoundary>
-        </footer>
+        <MainArea mode={mode} guided={guided} embed={embed} />
+        {(embed || !prefersGuided || guide?.hasOwnSteps !== true) && <PlaybackFooter mode={mode} guided={guided} />}
         {hasBottomMenus && <TaskMenus bar />}
       </div>
       <NoticeBoundary>
@@ -86,17 +86,24 @@ export function Shell() {
   );
 }
 
-function MainArea({ mode }: { readonly mode: LayoutMode }) {
+interface LayoutProps {
+  readonly mode: LayoutMode;
+  readonly guided: boolean;
+}
+
+function MainArea({ mode, guided, embed }: LayoutProps & { readonly embed: boolean }) {
+  const title = useRunState((s) => s.run?.title ?? '');
   const phone = mode === 'phone';
   return (
     <div className="shell-middle">
-      {!phone && (
+      {!phone && !embed && (
         <NoticeBoundary>
           <Drawer />
         </NoticeBoundary>
       )}
       <main id="main" className="shell-main" tabIndex={-1}>
-        <PanelBoundary>{phone ? <PhoneMain /> : <Workspace mode={mode} />}</PanelBoundary>
+        {embed && <h1 className="unseen">{title === '' ? 'Synod' : title}</h1>}
+        <PanelBoundary>{guided ? <GuidedMain mode={mode} /> : phone ? <PhoneMain /> : <Workspace mode={mode} />}</PanelBoundary>
         <NoticeArea />
         <OpeningWatchdog />
       </main>
@@ -104,20 +111,16 @@ function MainArea({ mode }: { readonly mode: LayoutMode }) {
   );
 }
 
-/** Main area when the app is embedded in a slide: only the cluster diagram. */
-function EmbedMainArea() {
-  const title = useRunState((s) => s.run?.title ?? '');
+function PlaybackFooter({ mode, guided }: LayoutProps) {
   return (
-    <div className="shell-middle">
-      <main id="main" className="shell-main" tabIndex={-1}>
-        <h1 className="unseen">{title === '' ? 'Synod' : title}</h1>
-        <PanelBoundary>
-          <Stage />
-        </PanelBoundary>
-        <NoticeArea />
-        <OpeningWatchdog />
-      </main>
-    </div>
+    <footer id="time" className="shell-time" tabIndex={-1} data-part="time">
+      <NoticeBoundary loading={<div className="shell-track" />}>{guided ? <StepBar /> : <TransportBar mode={mode} />}</NoticeBoundary>
+      {!guided && (
+        <NoticeBoundary loading={<div className="shell-track" />}>
+          <Timeline />
+        </NoticeBoundary>
+      )}
+    </footer>
   );
 }
 

@@ -15,6 +15,7 @@ import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import { useInstructionPanel } from '../../ui/state/active-guide.ts';
 import type { InstructionPanelSpec } from '../../ui/state/feature-hooks.ts';
 import { listFeatureHooks } from '../../ui/state/feature-registry.ts';
+import { TeachingPanel } from './TeachingPanel.tsx';
 import './workspace.css';
 
 // These panels load lazily, so that the app shell and cluster diagram render first.
@@ -129,14 +130,6 @@ function GuideWithPanels({ guide, open }: PanelsProps & { readonly guide: Instru
         </Panel>
       )}
     </PanelGroup>
-  );
-}
-
-export function TeachingPanel({ guide }: { readonly guide: InstructionPanelSpec }) {
-  return (
-    <PanelBoundary key={guide.tabLabel} onClose={guide.close}>
-      <guide.Panel />
-    </PanelBoundary>
   );
 }
 

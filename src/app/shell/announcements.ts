@@ -29,7 +29,7 @@ export function announceRunChange(now: AnnouncedRunState, before: AnnouncedRunSt
   const { frame, run, playing } = now;
   if (frame === null) return;
   const branchKey = `${run?.session ?? ''} ${run?.branches.find((b) => b.current)?.id ?? ''}`;
-  const moved = frame.event !== before.frame?.event;
+  const moved = frame.event !== before.frame?.event || frame.board?.step?.index !== before.frame.board?.step?.index;
   if (branchKey !== announced.way || (moved && !playing && !before.playing))
     Object.assign(announced, { way: branchKey, mark: frame.event - 1 });
   if (now.speed !== before.speed && frame === before.frame) queueAnnouncement('act', `Speed ${formatSpeed(now.speed)}.`, { key: 'speed' });
@@ -78,7 +78,8 @@ function chosenAnnouncement(): string {
 
 function eventAnnouncement(): string {
   const { frame, run } = latest.state!;
-  const sentence = formatSimulationStatus(frame!, false);
+  const step = frame!.board?.step;
+  const sentence = step ? [step.headline, ...step.sentences].join(' ') : formatSimulationStatus(frame!, false);
   const bookmark = run === null || run.bookmarks.length === 0 ? undefined : bookmarkAt(run, frame!.event);
   if (bookmark === undefined) return sentence;
   // An assignment's bookmark text has grading directives (`goal …`, `by …`). Omit them; the assignment panel explains them.

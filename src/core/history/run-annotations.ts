@@ -2,6 +2,10 @@
 // simulation.
 import type { EventNumber } from '../../base/units.ts';
 
+/** The content of the board: the cluster and the log, one of them, the space-time diagram, or a chart. */
+export const BOARD_VIEWS = ['both', 'cluster', 'log', 'space-time', 'chart'] as const;
+export type BoardView = (typeof BOARD_VIEWS)[number];
+
 /** Marks the point after `event` events of a branch. */
 export interface Bookmark {
   /** Branch ID. If several branches share the bookmarked event, this is the oldest branch. */
@@ -12,6 +16,10 @@ export interface Bookmark {
   /** The bookmark's body, which serves as presenter notes during a lecture. */
   readonly text: string;
   readonly question?: BookmarkQuestion;
+  /** The board's content at this bookmark. Defaults to `both`. */
+  readonly view?: BoardView;
+  /** Which of the event's steps the board draws. If absent, the board draws the plain state. */
+  readonly step?: number;
 }
 
 /** A question asked at a bookmark, before the run continues. */
@@ -61,12 +69,14 @@ export const pickAnnotations = ({ title, author, notes, bookmarks }: RunAnnotati
 });
 
 /** Copies only the bookmark fields from a larger object. */
-export const pickBookmarkFields = ({ branch, event, title, text, question }: Bookmark): Bookmark => ({
+export const pickBookmarkFields = ({ branch, event, title, text, question, view, step }: Bookmark): Bookmark => ({
   branch,
   event,
   title,
   text,
   ...(question === undefined ? {} : { question }),
+  ...(view === undefined ? {} : { view }),
+  ...(step === undefined ? {} : { step }),
 });
 
 /** Formats a bookmark's question and answers as one line. Returns '' if there is no question. */

@@ -1,8 +1,12 @@
 // Predicates for stepping by event, delivery, newly chosen slot or phase start. Stepping to the next major event depends on event
 // descriptions (`src/core/trace`), so the caller supplies that predicate.
-import type { AnyEventRecord } from '../sim/events.ts';
+import type { AnyEventRecord, AnyInFlightMessage, AnyMessage } from '../sim/events.ts';
 import { nodeStateReaderOf } from '../sim/reader.ts';
 import type { AnyWorld } from '../sim/world.ts';
+import { messageHasType, messageSpecOf } from '../sim/messages/table.ts';
+import { frameBuilderOf } from '../view/protocol-view.ts';
+import { protocolInfoOf } from '../../protocols/catalog.ts';
+import { sameBallot } from '../../protocols/common/ballot.ts';
 
 /** Tests an event. `world` is the state after the event. */
 export type EventPredicate = (record: AnyEventRecord, world: AnyWorld) => boolean;
@@ -21,14 +25,30 @@ export function isSlotNewlyChosen(record: AnyEventRecord, world: AnyWorld): bool
   );
 }
 
-/** Matches the start of an election, a node becoming leader, or the first Accept of a ballot. */
+/** Matches the turning points of a ballot: its election requests leave, the first reply leaves, it wins, it first proposes, and it has completed the log. */
 export function isPhaseStart(record: AnyEventRecord, world: AnyWorld): boolean {
   const reader = nodeStateReaderOf(world);
-  return reader.common(record).notes.some((n) => {
-    if (n.kind === 'campaigned' || n.kind === 'elected') return true;
-    if (n.kind !== 'propose') return false;
-    // A leader votes in slot order, so this Accept is the first of its ballot if the previous slot has no vote in that ballot.
-    const below = reader.vote(world.node(record.actor).node, n.slot - 1)?.ballot;
-    return below === undefined || below.round !== n.ballot.round || below.node !== n.ballot.node;
+  const { notes } = reader.common(record);
+  const isResend = record.happening.kind === 'timer' && !notes.some((n) => n.kind === 'campaigned');
+  if (record.sent.some((f) => (isElectionRequest(f.message) && !isResend) || isFirstElectionReply(f, world))) return true;
+  return notes.some((n) => {
+    if (n.kind === 'elected') return true;
+    if (n.kind !== 'apply' && n.kind !== 'propose') return false;
+    const { node } = world.node(record.actor);
+    if (n.kind === 'apply') return n.slot === reader.lastRecoveredSlot?.(node);
+    // A leader votes in slot order, so this is the first proposal of its ballot if the previous slot has no vote in that ballot. A vote
+    // that a checkpoint has removed tells nothing.
+    if (n.slot > 1 && n.slot - 1 <= node.log.floor) return false;
+    const below = reader.vote(node, n.slot - 1)?.ballot;
+    return below === undefined || !sameBallot(below, n.ballot);
   });
+}
+
+const isElectionRequest = (message: AnyMessage): boolean => messageSpecOf(message).startsElection === true && !messageHasType(message, 'PreVote');
+
+function isFirstElectionReply({ id, from, to, message }: AnyInFlightMessage, world: AnyWorld): boolean {
+  const isReply = (m: AnyMessage): boolean => m.type === protocolInfoOf(world.config).messageRoles.electionReply && !messageHasType(m, 'PreVoteReply');
+  if (from === to || !isReply(message)) return false;
+  const { promises } = frameBuilderOf(world).card(world, world.node(to));
+  return promises !== null && promises.from.every((n) => n === to) && !world.flights().some((f) => f.id !== id && f.to === to && isReply(f.message));
 }

@@ -46,7 +46,10 @@ export const BUILT_IN_SCENARIOS: readonly BuiltInScenario[] = [
   RAFT_SCENARIOS,
 ].flatMap((group) => Object.entries(group).map(([id, text]) => toBuiltInScenario(id, text)));
 
-/** The scenario that opens when no run is stored. */
+/** The scenario that the guided view opens when no run is stored. */
+export const GUIDED_SCENARIO: BuiltInScenario = BUILT_IN_SCENARIOS.find((w) => w.id === 'failover')!;
+
+/** The scenario that the full set of panels opens when no run is stored. */
 export const DEFAULT_SCENARIO: BuiltInScenario = BUILT_IN_SCENARIOS.find((w) => w.id === 'leader-dies')!;
 
 export function builtInScenarioText(id: string): Result<string> {

@@ -38,6 +38,8 @@ export interface NodeStateReader<P extends AnyProtocol> {
   voteIn(record: P['record']): (Vote & { readonly slot: Slot }) | null;
   /** Number of slots that the leader has proposed but does not yet know to be chosen. */
   open(node: P['node']): number;
+  /** On a leader, the last slot that it must get chosen to complete the log of earlier leaders. */
+  lastRecoveredSlot?(node: P['node']): Slot | undefined;
   /** Number of requests waiting for a slot. */
   queued(node: P['node']): number;
   /** The voting members for the next slot, according to this node. */

@@ -2,7 +2,7 @@
 // storage. Every number, string and list is bounded. Invalid data is rejected, never repaired.
 import * as v from 'valibot';
 import { errorResult, ok, type Result } from '../../base/result.ts';
-import { ANNOTATION_LIMITS } from '../history/run-annotations.ts';
+import { BOARD_VIEWS, ANNOTATION_LIMITS } from '../history/run-annotations.ts';
 import type { RunBranch } from '../history/run.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import { parseWorldConfig, toStoredConfig, type StoredConfig, type WorldConfig } from '../sim/config.ts';
@@ -120,6 +120,8 @@ export const bookmarkSchema = v.strictObject({
   title: bookmarkTitle,
   text: multiLineText(ANNOTATION_LIMITS.bookmarkText),
   question: v.exactOptional(questionSchema),
+  view: v.exactOptional(v.picklist(BOARD_VIEWS)),
+  step: v.exactOptional(integer(0, 99)),
 });
 export const annotationsSchema = v.strictObject({
   title: titleSchema,

@@ -8,6 +8,7 @@ import type { ProtocolName } from '../../protocols/catalog.ts';
 import type { WorldConfig } from '../sim/config.ts';
 import type { Violation } from '../sim/events.ts';
 import type { PowerFailureLoss } from '../metrics/crash-cost.ts';
+import type { BoardFrame } from './board/board-frame.ts';
 
 /** A ballot for display. `node` determines the color, and `text` is always shown with the color. */
 export interface BallotViewModel {
@@ -293,6 +294,8 @@ export interface Frame {
   readonly members?: readonly NodeId[];
   /** The data that would be lost if all nodes crashed and restarted at this point. */
   readonly crashCost?: PowerFailureLoss;
+  /** Set while the page shows the board. Absent in view data from engine version 3. */
+  readonly board?: BoardFrame;
   /** Description of the last executed event. */
   readonly sentence: string;
 }

@@ -48,5 +48,6 @@ export const homeworkManifest: Feature<{
     useIsOpen: useIsAssignmentPanelOpen,
     close: () => setAssignmentPanelOpen(false),
     showsBookmarks: true,
+    needsAllPanels: true,
   },
 };

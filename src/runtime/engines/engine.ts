@@ -10,6 +10,9 @@ import type { DescribedEvent } from '../../core/narration/described-event.ts';
 import type { FlattenedRun } from '../../core/trace/exports/replay-events.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import type { ExportChunk } from '../../core/trace/exports/exports.ts';
+import type { Step } from '../../core/steps/step.ts';
+import type { BoardView } from '../../core/history/run-annotations.ts';
+import type { BoardFrame } from '../../core/view/board/board-frame.ts';
 
 export interface SimulatorEngine {
   /** Version of the engine's behavior. */
@@ -45,7 +48,7 @@ export interface TraceOperations {
   /** Replays every branch and compares the digests. */
   readonly verify: (source: TraceOperationInput) => ChunkedTask<TraceVerification>;
   /** Describes the run's key events, or all events. */
-  readonly show: (source: TraceOperationInput, options: { readonly events: boolean }) => ChunkedTask<ShowTraceResult>;
+  readonly show: (source: TraceOperationInput, options: ShowTraceOptions) => ChunkedTask<ShowTraceResult>;
   /** Exports the run in another tool's format. */
   readonly write: (source: TraceOperationInput, options: TraceExportOptions) => ChunkedTask<void>;
   /** Returns a function that grades traces of `engine` against this challenge. A frozen engine ignores `engine`. */
@@ -70,6 +73,12 @@ export interface TraceVerification {
   readonly says: string;
   /** One message for each known fault of the run's engine that any branch meets. */
   readonly faultNotices?: readonly string[];
+}
+
+export interface ShowTraceOptions {
+  readonly events: boolean;
+  /** Prints the steps instead of events. Frozen engines have none. */
+  readonly steps?: boolean;
 }
 
 export interface ShowTraceResult {
@@ -135,6 +144,10 @@ export interface RunCursor {
   readonly said: () => DescribedEvent | null;
   readonly nextAt: () => Micros | null;
   readonly frame: () => Frame;
+  /** Yields the steps of an event range, wherever the cursor is. Frozen engines lack this method and the next. */
+  readonly steps?: (from: EventNumber, to: EventNumber) => Iterable<Step>;
+  /** Returns the board's data at the cursor, with one of the event's steps or, for null, without a step. */
+  readonly board?: (view: BoardView, stepIndex: number | null) => BoardFrame;
   /** Returns an independent cursor at the same position. */
   readonly fork: () => RunCursor;
 }

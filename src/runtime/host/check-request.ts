@@ -12,6 +12,7 @@ import {
   journalEntrySchema,
 } from '../../core/trace/schema.ts';
 import type { EngineRequest } from './protocol.ts';
+import { BOARD_VIEWS } from '../../core/history/run-annotations.ts';
 
 const REQUEST_LIMITS = { text: 2_000, scenario: 200_000, trace: 100_000_000, count: 2_000, slots: 512, journal: 10_000 } as const;
 
@@ -67,6 +68,10 @@ const requestSchema = v.variant('type', [
   withoutFields('pause'),
   withFields('speed', { speed }),
   withFields('step', { unit: v.picklist(['event', 'message', 'commit', 'phase', 'landmark']), direction: v.picklist([1, -1]) }),
+  withFields('board', { steps: v.boolean(), view: v.nullable(v.picklist(BOARD_VIEWS)), slots: v.optional(v.pipe(v.array(slot), v.maxLength(REQUEST_LIMITS.slots))) }),
+  withFields('show-step', { to: v.union([v.picklist(['next', 'previous']), v.object({ event: eventNumberSchema, index: integer(0, 99) })]) }),
+  withoutFields('crash-mid-write'),
+  withFields('commit-latency', { syncMicros: microsSchema }),
   withFields('seek', { event: eventNumberSchema, at: v.optional(microsSchema) }),
   withFields('seek-time', { at: microsSchema }),
   withFields('run-until', { condition: shortText, speed: v.nullable(speed), from: v.optional(eventNumberSchema) }),

@@ -43,6 +43,7 @@ import {
 } from './playback-handlers.ts';
 import type { RequestHandlerMap } from './host.ts';
 import { UserFacingError } from './rejected-error.ts';
+import { handleCommitLatency, handleCrashMidWrite, handleSetBoard, handleShowStep } from './board-handlers.ts';
 
 export const requestHandlers: RequestHandlerMap = {
   start: handleEngineStart,
@@ -63,6 +64,10 @@ export const requestHandlers: RequestHandlerMap = {
   pause: handlePause,
   speed: handleSetSpeed,
   step: handleStep,
+  board: handleSetBoard,
+  'show-step': handleShowStep,
+  'crash-mid-write': handleCrashMidWrite,
+  'commit-latency': handleCommitLatency,
   seek: handleSeek,
   'seek-time': handleSeekTime,
   'run-until': handleRunUntil,

@@ -54,6 +54,7 @@ export type RequestHandlerMap = { readonly [K in EngineRequest['type']]: Request
 const CANCELING_REQUESTS: readonly EngineRequest['type'][] = [
   'pause',
   'play',
+  'show-step',
   'seek',
   'seek-time',
   'run-until',

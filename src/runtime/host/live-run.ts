@@ -12,6 +12,7 @@ import { describeInput } from '../../core/narration/describe-input.ts';
 import type { RunPersister } from './recorder.ts';
 import { UserFacingError } from './rejected-error.ts';
 import { TimelineMarkerCollector, type BranchTimelineMarkers } from './time-track.ts';
+import { StepCursor } from './step-cursor.ts';
 
 const READ_ONLY_MESSAGE = 'The run is open in another tab, so it is read-only in this tab.';
 
@@ -58,6 +59,7 @@ export class LiveRun {
   readonly timeline: Timeline;
   readonly watch: RunObserver;
   readonly recorder: RunPersister;
+  readonly steps: StepCursor;
   /** The most recently removed branches, kept so that they can be restored. */
   pruned: DeletedBranches | null = null;
 
@@ -65,6 +67,7 @@ export class LiveRun {
     this.timeline = timeline;
     this.watch = runObserver;
     this.recorder = recorder;
+    this.steps = new StepCursor(timeline);
     runObserver.recorder = recorder;
     runObserver.past = recorder.store.past;
     runObserver.past.stored = () => recorder.commit(timeline);
@@ -94,6 +97,7 @@ export class LiveRun {
     const act = this.timeline.act(input, at, joined);
     if (!act.ok) return act;
     this.recorder.recordAction(act.value);
+    this.steps.select(null);
     this.forward();
     const { halt } = this.timeline.current;
     return halt === null ? act : errorResult(this.timeline.stopped()!);

@@ -1,7 +1,7 @@
 // Messages between the page and the engine worker. Every request gets exactly one reply with its ID, carrying a value or an error. The page
 // imports only the types in this file from the worker.
 import type { EventNumber, Micros, NodeId, Slot } from '../../base/units.ts';
-import type { Bookmark } from '../../core/history/run-annotations.ts';
+import type { BoardView, Bookmark } from '../../core/history/run-annotations.ts';
 import type { TrendSeries } from '../../core/metrics/trend.ts';
 import type { GoalProgress } from '../../core/scenario/goal-tracker.ts';
 import type { SimulationInput, InputJournalEntry } from '../../core/sim/inputs.ts';
@@ -10,6 +10,7 @@ import type { RecoveryStep } from '../../core/narration/recovery.ts';
 import type { MessageViewModel, Frame, NodeStatus, SlotDetail } from '../../core/view/frame.ts';
 import type { SpaceTimeData } from '../../core/view/space-time/model.ts';
 import type { RunLoadProgress, RunManagementReplies, RunManagementRequest } from './protocol-runs.ts';
+import type { StepPosition } from '../../core/steps/step.ts';
 
 export type { FallbackRun, StoredRunSummary, RunLoadProgress, LastViewedPosition, RunStartOptions } from './protocol-runs.ts';
 
@@ -34,6 +35,14 @@ export type EngineRequest =
   | { readonly type: 'speed'; readonly speed: number }
   /** Moves to just after the next or previous event, message delivery, chosen slot, phase change or notable event. */
   | { readonly type: 'step'; readonly unit: StepGranularity; readonly direction: 1 | -1 }
+  /** Adds the board's data to every frame, or stops doing so if `view` is null. The board's log keeps `slots` in view. */
+  | { readonly type: 'board'; readonly view: BoardView | null; readonly steps: boolean; readonly slots?: readonly Slot[] }
+  /** Pauses and moves to a step (src/core/steps), executing new events if necessary. */
+  | { readonly type: 'show-step'; readonly to: 'next' | 'previous' | StepPosition }
+  /** Crashes the leader with a gap in its log, as one user action. */
+  | { readonly type: 'crash-mid-write' }
+  /** Measures the commit latency of an idle cluster with the run's settings and this fsync latency. */
+  | { readonly type: 'commit-latency'; readonly syncMicros: Micros }
   /** `at` is the playback position in virtual time, between this event and the next. Defaults to the event's time. */
   | { readonly type: 'seek'; readonly event: EventNumber; readonly at?: Micros }
   /** Seeks to just after the last event at or before virtual time `at`, and sets the playback position to `at`. */
@@ -122,6 +131,11 @@ export interface EngineReplies extends RunManagementReplies {
   speed: null;
   /** The timeline position before a `step` request, so that a seek can return to it. Earlier engine versions reply null. */
   step: { readonly event: EventNumber; readonly at: Micros } | null;
+  board: null;
+  /** `moved` is false if there is no such step. */
+  'show-step': { readonly moved: boolean };
+  'crash-mid-write': { readonly forked: number | null };
+  'commit-latency': { readonly micros: Micros | null };
   seek: null;
   'seek-time': null;
   'run-until': { readonly reached: boolean; readonly event: EventNumber };

@@ -17,6 +17,7 @@ import type { EngineHostDeps } from './host.ts';
 import { describeEngineFaults, type EngineFaultReport } from '../../core/narration/describe-engine-faults.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import type { KnownFault } from '../../protocols/common/known-faults.ts';
+import type { BoardOptions } from './step-cursor.ts';
 
 /** Summarizes a timeline branch for the page: its fork point, its last event and the input that made it diverge. */
 const summarizeBranchForUi = (t: Timeline, b: Branch): BranchViewModel => ({
@@ -46,6 +47,8 @@ const INITIAL_DESCRIPTION = 'Nothing has happened yet.';
 
 export class PageUpdateSender {
   view: LogViewport = { firstSlot: null, slots: 16 };
+  /** Null unless the page shows the board. */
+  board: BoardOptions | null = null;
   private readonly deps: EngineHostDeps;
   private readonly playhead: Playhead;
   private run: LiveRun | null = null;
@@ -144,7 +147,11 @@ export class PageUpdateSender {
     this.frameDue = false;
     this.unpainted = true;
     const { violationCause, notices } = this.engineFaultsOf(run.timeline);
-    const frame = { ...buildDisplayedFrame(run.timeline, this.view), ...(violationCause === null ? {} : { violationCause }) };
+    const frame = {
+      ...buildDisplayedFrame(run.timeline, this.view),
+      ...(violationCause === null ? {} : { violationCause }),
+      ...(this.board === null ? {} : { board: run.steps.board(this.board, this.playhead.playing) }),
+    };
     if (notices.length > 0) messages.push(() => ({ type: 'notice', notice: knownFaultNotice(notices) }));
     const live = run.timeline.atTip;
     const { playing, speed } = this.playhead;

@@ -1,5 +1,5 @@
-// Describes a run as text: its metadata, its notable events (or all events), scenario output and final node states.
-import type { ShowTraceResult, TraceOperationInput, ChunkedTask } from '../engines/engine.ts';
+// Describes a run as text: its metadata, its notable events (or all events, or its steps), scenario output and final node states.
+import type { ShowTraceOptions, ShowTraceResult, TraceOperationInput, ChunkedTask } from '../engines/engine.ts';
 import { formatBookmarkQuestion } from '../../core/history/run-annotations.ts';
 import { formatWorldState } from '../../core/scenario/show.ts';
 import { printTimeInMillis } from '../../core/scenario/format-event-line.ts';
@@ -12,12 +12,15 @@ import { hasDigestMismatch, executeBranchOrThrow, openTraceOrScenario, type Open
 import type { ExportChunk } from '../../core/trace/exports/exports.ts';
 import { describeEngineFaults } from '../../core/narration/describe-engine-faults.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
+import { Moment } from '../../core/history/moment.ts';
+import { sequentialStepSource, StepIndex } from '../../core/steps/step-index.ts';
+import type { Step } from '../../core/steps/step.ts';
 
 export const formatViolationLine = (v: Violation): string => `Event ${v.event} breaks ${v.invariant}: ${v.says} ${v.facts.join(' ')}`;
 
 export const formatViolationCause = (cause: string): string => `${cause} \`synod move\` replays a trace on engine ${ENGINE_VERSION}.`;
 
-export function* describeRunAsText(source: TraceOperationInput, { events }: { readonly events: boolean }): ChunkedTask<ShowTraceResult> {
+export function* describeRunAsText(source: TraceOperationInput, { events, steps = false }: ShowTraceOptions): ChunkedTask<ShowTraceResult> {
   const printed: string[] = [];
   const opened = openTraceOrScenario(source, (line) => printed.push(line));
   const { course, digests, file } = opened;
@@ -26,13 +29,16 @@ export function* describeRunAsText(source: TraceOperationInput, { events }: { re
   let last: AnyWorld | null = null;
   const toPart = (text: string): ExportChunk => ({ text, done: last?.events ?? 0, total: course.events });
   yield toPart(sanitizeForTerminal(formatHeader(opened)));
+  if (steps)
+    for (const step of new StepIndex(sequentialStepSource(Moment.first(course.header), course.journal)).between(0, course.events))
+      yield { text: sanitizeForTerminal(formatStep(step)), done: step.event, total: course.events };
   for (const { record, world, violation } of executeBranchOrThrow(course)) {
     last = world;
     broken ??= violation;
     if (different === null && hasDigestMismatch(digests, world)) different = world.events;
     const { text, interest } = describeEvent(record, world);
     yield toPart(
-      events || interest === 'landmark' ? `${record.number} ${printTimeInMillis(record.at)} ${sanitizeForTerminal(text)}\n` : '',
+      events || (interest === 'landmark' && !steps) ? `${record.number} ${printTimeInMillis(record.at)} ${sanitizeForTerminal(text)}\n` : '',
     );
   }
   for (const line of printed) yield toPart(`${sanitizeForTerminal(line)}\n`);
@@ -46,6 +52,9 @@ export function* describeRunAsText(source: TraceOperationInput, { events }: { re
     );
   return { sound: broken === null && different === null, faultNotices: notices };
 }
+
+const formatStep = ({ event, at, headline, sentences }: Step): string =>
+  `${event} ${printTimeInMillis(at)} ${headline}\n${sentences.map((sentence) => `  ${sentence}\n`).join('')}`;
 
 /** Formats the run's title, size, notes, branches and bookmarks. */
 function formatHeader({ title, course, file }: OpenedTraceOrScenario): string {

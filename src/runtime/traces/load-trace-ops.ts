@@ -10,6 +10,7 @@ import { withV3ConfigDefaults } from '../../core/trace/upgrade.ts';
 import { wrapAssertionFailures } from './open-source.ts';
 import { describeEngineFaults } from '../../core/narration/describe-engine-faults.ts';
 import { formatViolationCause } from './describe-run.ts';
+import { UserFacingError } from '../host/rejected-error.ts';
 
 /**
  * Exports a legacy run to another tool's format. The legacy engine supplies the events and the current code formats them, so format fixes
@@ -30,6 +31,8 @@ const makeLegacyExporter = (legacy: TraceOperations): TraceOperations['write'] =
 /** Adds the cause of a violation with all rules on, which a frozen engine cannot know. */
 const makeLegacyDescriber = (legacy: TraceOperations, engine: number): TraceOperations['show'] =>
   function* show(source, options) {
+    if (options.steps === true)
+      throw new UserFacingError(`${source.name} is a run of engine ${engine}, which has no steps. \`synod move\` replays it on the current engine.`);
     const shown = yield* legacy.show(source, options);
     if (shown.sound) return shown;
     const walker = legacy.walk(source);

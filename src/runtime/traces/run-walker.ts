@@ -12,6 +12,11 @@ import { buildViewFrame } from '../../core/view/project-frame.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
 import { describeEventWithViolation } from '../host/describe-checked-event.ts';
 import { openTraceOrScenario } from './open-source.ts';
+import type { Step } from '../../core/steps/step.ts';
+import type { BoardView } from '../../core/history/run-annotations.ts';
+import type { BoardFrame } from '../../core/view/board/board-frame.ts';
+import { buildBoardFrame } from '../../core/view/board/project-board.ts';
+import { sequentialStepSource, StepIndex, type StepSource } from '../../core/steps/step-index.ts';
 
 const MAX_LOG_SLOTS = 16;
 const EVENTS_PER_REPORT = 500;
@@ -26,6 +31,7 @@ class RunWalker implements RunCursor {
   readonly title: string;
   readonly course: FlattenedRun;
   readonly moment: Moment;
+  private stepData: { readonly source: StepSource; readonly index: StepIndex } | null = null;
 
   constructor(title: string, course: FlattenedRun, moment = Moment.first(course.header)) {
     this.title = title;
@@ -70,6 +76,21 @@ class RunWalker implements RunCursor {
     const { world, checks, violation } = this.moment;
     const sentence = this.said()?.text ?? INITIAL_DESCRIPTION;
     return { ...buildViewFrame(world, { firstSlot: null, slots: MAX_LOG_SLOTS }, checks, sentence, { violation }), nextAt: this.nextAt() };
+  }
+
+  steps(from: EventNumber, to: EventNumber): Iterable<Step> {
+    return this.loadSteps().index.between(from, Math.min(to, this.end));
+  }
+
+  board(view: BoardView, stepIndex: number | null): BoardFrame {
+    const { source, index } = this.loadSteps();
+    return buildBoardFrame(this.moment, source, stepIndex === null ? null : index, { view, stepIndex: stepIndex ?? 0 });
+  }
+
+  private loadSteps(): NonNullable<RunWalker['stepData']> {
+    if (this.stepData !== null) return this.stepData;
+    const source = sequentialStepSource(Moment.first(this.course.header), this.course.journal);
+    return (this.stepData = { source, index: new StepIndex(source) });
   }
 
   fork(): RunCursor {

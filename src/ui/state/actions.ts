@@ -13,6 +13,7 @@ import { latestSimFrame } from './frame-source.ts';
 import { coalesceCalls } from './coalesce-calls.ts';
 import { showNotice, useRunState } from './run-state.ts';
 import { clearStepHistory, pushStepHistory, undoLastStep } from './step-history.ts';
+import { findAdjacentBookmark } from './bookmark-path.ts';
 
 export const MIN_SPEED = 0.01;
 export const MAX_SPEED = 100;
@@ -34,7 +35,7 @@ export const errorMessageOf = (error: unknown): string => (error instanceof Erro
 
 export async function startPlayback(speed = useRunState.getState().speed): Promise<void> {
   // A standalone page is a recording, so playback pauses at its end. Playing again continues from there.
-  const until = useUiState.getState().lecture === 'off' ? {} : await untilNextCue();
+  const until = useUiState.getState().lecture === 'off' ? {} : untilNextCue();
   await requestOrShowError(
     'Could not start playback',
     () => engine.request('play', { speed, toTip: standalonePageData !== null, ...until }),
@@ -43,8 +44,7 @@ export async function startPlayback(speed = useRunState.getState().speed): Promi
 }
 
 /** Returns the playback option that pauses a lecture at its next bookmark. */
-async function untilNextCue(): Promise<{ readonly until?: EventNumber }> {
-  const { findAdjacentBookmark } = await import('./bookmark-path.ts');
+function untilNextCue(): { readonly until?: EventNumber } {
   const { run } = useRunState.getState();
   const frame = latestSimFrame();
   const cue = run === null || frame === null ? undefined : findAdjacentBookmark(run, frame.event, 1);
@@ -119,7 +119,7 @@ export async function sendSimInputs(batch: readonly SimulationInput[]): Promise<
   }
 }
 
-function notifyForked(): void {
+export function notifyForked(): void {
   const old = useRunState.getState().run?.branches.find((b) => b.current);
   showNotice({
     id: 'forked',

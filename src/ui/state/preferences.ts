@@ -30,6 +30,8 @@ export type LessonPosition = v.InferOutput<typeof LessonPosition>;
 const PreferencesSchema = {
   theme: v.picklist(['system', 'light', 'dark']),
   presenter: v.boolean(),
+  /** The guided view, or the full set of panels. */
+  view: v.picklist(['guided', 'panels']),
   /** Name of the open drawer, or null. app/features.ts checks that a drawer of this name exists. */
   drawer: v.nullable(v.custom<DrawerName>((name) => typeof name === 'string')),
   /** Panels that the user has closed. */
@@ -73,6 +75,9 @@ export function parsePreferences(stored: unknown): Partial<StoredPreferences> {
 
 export const readPreferences = (): Partial<StoredPreferences> => parsePreferences(readPersistedStoreState(PREFERENCES_KEY));
 
+/** A first visit starts in the guided view. Users of earlier releases have preferences without a view, and keep the panels. */
+export const defaultView = (stored: Partial<StoredPreferences>): StoredPreferences['view'] => (Object.keys(stored).length === 0 ? 'guided' : 'panels');
+
 const SHARED_FIELDS: readonly (keyof StoredPreferences)[] = ['theme', 'diagram', 'hints', 'letterKeys', 'warned', 'knowsStart'];
 
 const pick = (from: Partial<StoredPreferences>, names: readonly (keyof StoredPreferences)[]): Partial<StoredPreferences> =>
@@ -90,5 +95,5 @@ export function savePreferences(now: StoredPreferences, before: StoredPreference
   if (changed.length === 0 || !preferenceAutosave.on) return;
   // Save `lesson` and `lessonAt` together, because a position is valid only for its own lesson.
   if (changed.includes('lesson') || changed.includes('lessonAt')) changed.push('lesson', 'lessonAt');
-  writeLocalJson(PREFERENCES_KEY, { state: { ...readPersistedStoreState(PREFERENCES_KEY), ...pick(now, changed) }, version: 0 });
+  writeLocalJson(PREFERENCES_KEY, { state: { view: now.view, ...readPersistedStoreState(PREFERENCES_KEY), ...pick(now, changed) }, version: 0 });
 }

@@ -53,15 +53,18 @@ async function replaceRun(
 /** Returns whether the page is being presented to a class. Runs then open paused. */
 export const isPresentingToClass = ({ presenter, lecture } = useUiState.getState()): boolean => presenter || lecture !== 'off';
 
-// Plays the newly opened run, unless presenting. A finished run stays at its end.
-const playUnlessPresenting = (): Promise<null> =>
-  isPresentingToClass() ? engine.request('pause') : engine.request('play', { speed: useRunState.getState().speed, mayStand: true });
+/** The guided view waits for the user to press Next. */
+export const startsPaused = (ui = useUiState.getState()): boolean => isPresentingToClass(ui) || ui.view === 'guided' || ui.embed;
 
-/** Opens a scenario and plays it at the selected speed. It stays paused when presenting. */
-export async function openAndPlayScenario(title: string, text: string): Promise<OpenRunResult> {
+// Plays the newly opened run, unless it starts paused. A finished run stays at its end.
+const playOrPause = (paused = startsPaused()): Promise<null> =>
+  paused ? engine.request('pause') : engine.request('play', { speed: useRunState.getState().speed, mayStand: true });
+
+/** Opens a scenario and plays it at the selected speed. It stays paused when presenting and in the guided view. */
+export async function openAndPlayScenario(title: string, text: string, paused?: boolean): Promise<OpenRunResult> {
   return replaceRun(`“${title}”`, async () => {
     await engine.request('open-scenario', { title, scenario: text });
-    await playUnlessPresenting();
+    await playOrPause(paused);
   });
 }
 
@@ -70,7 +73,7 @@ export async function openScenarioAtTime(title: string, text: string, at: Micros
   return replaceRun(`“${title}”`, async () => {
     await engine.request('open-scenario', { title, scenario: text });
     await engine.request('seek-time', { at });
-    await playUnlessPresenting();
+    await playOrPause();
   });
 }
 
@@ -91,7 +94,7 @@ export const openStoredRun = (run: string, title: string, options?: OpenRunOptio
 export async function openNewCluster(title: string, config: WorldConfig, at: Micros = 0, version = ENGINE_VERSION): Promise<OpenRunResult> {
   return replaceRun('The new run', async () => {
     await engine.request('open-config', { title, config: { ...config, engine: version }, at });
-    await playUnlessPresenting();
+    await playOrPause();
   });
 }
 

@@ -9,7 +9,7 @@ export interface StandalonePageData {
   readonly trace: string | null;
   /** The event to open at. Null starts playback from the beginning. */
   readonly event: EventNumber | null;
-  /** Whether to open in embed mode, with only the cluster diagram and timeline. */
+  /** Whether to open in embed mode, with only the guided view. */
   readonly embed: boolean;
   /** The page's original HTML. */
   readonly source: string;

@@ -16,6 +16,8 @@ const stepHistory: PlayheadPosition[] = [];
 const PLAYHEAD_REQUESTS: ReadonlySet<EngineRequest['type']> = new Set([
   'start',
   'play',
+  'show-step',
+  'crash-mid-write',
   'seek',
   'seek-time',
   'run-until',

@@ -6,8 +6,9 @@ import type { ClientId, EventNumber, NodeId, Slot } from '../../base/units.ts';
 import type { EventFilter } from '../../runtime/host/protocol.ts';
 import { isProjectorPage, startsInEmbedMode } from './standalone.ts';
 import type { ContentItem } from './content/content-items.ts';
-import { readPreferences, savePreferences, type StoredPreferences } from './preferences.ts';
+import { defaultView, readPreferences, savePreferences, type StoredPreferences } from './preferences.ts';
 import type { DialogName, DrawerName } from './feature-registry.ts';
+import type { BoardView } from '../../core/history/run-annotations.ts';
 
 /** The item selected in all views. It is identified by ID, so it stays selected while stepping. */
 export type SelectedItem =
@@ -35,6 +36,8 @@ export interface ActiveHighlight {
   readonly nodes: readonly NodeId[];
   readonly slots: readonly Slot[];
   readonly clients: readonly ClientId[];
+  /** The board's content while this highlight is active. */
+  readonly view?: BoardView;
 }
 
 export interface UiState extends StoredPreferences {
@@ -51,11 +54,13 @@ export interface UiState extends StoredPreferences {
   eventFilter: EventFilter;
   /** First visible slot of the log grid, or null to follow the end of the log. */
   logFirst: Slot | null;
+  /** The board's content, unless a lesson or bookmark chooses it. */
+  boardView: BoardView;
   phoneTab: PhoneTab;
   phoneView: PhoneView;
   /** Zoom of the space-time diagram in pixels per millisecond. Null means automatic. */
   diagramScale: number | null;
-  /** Embed mode: show only the cluster diagram and timeline, for slides. */
+  /** Embed mode: show only the guided view, without the header, for slides. */
   embed: boolean;
   /** `desk`: presenter view, with speaker notes. `hall`: audience view. `projector`: audience view controlled by another window. */
   lecture: 'off' | 'desk' | 'hall' | 'projector';
@@ -78,6 +83,8 @@ export const useUiState = create<UiState>()(
     drawer: null,
     theme: 'system',
     presenter: false,
+    view: defaultView(readPreferences()),
+    boardView: 'both',
     eventFilter: { text: '', topics: [], actor: 0, notableOnly: true },
     logFirst: null,
     closed: [],
@@ -156,3 +163,7 @@ export const cycleTheme = (): void => useUiState.setState((c) => ({ theme: THEME
 export const togglePresenterMode = (): void => useUiState.setState((c) => ({ presenter: !c.presenter }));
 
 export const setEmbedMode = (embed: boolean): void => useUiState.setState({ embed });
+
+export const showAllPanels = (): void => useUiState.setState({ view: 'panels' });
+
+export const toggleGuidedView = (): void => useUiState.setState((c) => ({ view: c.view === 'guided' ? 'panels' : 'guided' }));

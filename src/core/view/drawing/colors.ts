@@ -18,6 +18,8 @@ export interface ThemeColors {
   readonly warn: string;
   readonly bad: string;
   readonly badSoft: string;
+  /** Background of the items that a step is about. */
+  readonly highlight: string;
   readonly nodes: readonly string[];
   readonly onNode: string;
 }
@@ -38,6 +40,7 @@ export const themeColorsFromTokens = (read: (variable: string) => string): Theme
   warn: read('--warn'),
   bad: read('--bad'),
   badSoft: read('--bad-soft'),
+  highlight: read('--highlight'),
   nodes: Array.from({ length: NODE_COLOR_COUNT }, (_, i) => read(`--n${i + 1}`)),
   onNode: read('--on-node'),
 });

@@ -10,7 +10,7 @@ import type { ThemeColors } from './colors.ts';
 import { drawCellLegend, drawMessageLegend } from './legend-shapes.ts';
 import { drawLogGrid } from './log-shapes.ts';
 import { truncateToWidth, estimateTextWidth, wrapToWidth } from './text-width.ts';
-import { makeGroupShape, lineShape, rectShape, textShape, type ImageShape, type ShapesWithHeight } from './shapes.ts';
+import { makeGroupShape, rectShape, textShape, type ImageShape, type ShapesWithHeight } from './shapes.ts';
 import { drawClusterShapes } from './stage-shapes.ts';
 import { toSvg, type VectorImage } from './to-svg.ts';
 
@@ -25,8 +25,6 @@ export interface FrameImageOptions {
   readonly t?: Micros;
   /** If the log does not fit, show its first slots instead of its last slots. */
   readonly logFromStart?: boolean;
-  /** Video progress from 0 to 1, drawn as a bar along the bottom edge. */
-  readonly progress?: number;
 }
 
 /** Smallest image size that fits all content. */
@@ -54,7 +52,6 @@ export function drawFrameImage(frame: Frame, options: FrameImageOptions): Vector
     ...body(frame, options, { x: pad, y: top, width: width - 2 * pad, height: footerTop - top - size * 0.6 }, size, t, c),
     makeGroupShape(pad, footerTop, footer.shapes),
   ];
-  if (options.progress !== undefined) shapes.push(...drawProgressBar(options.progress, width, height, size, c));
   const title = `${options.title === '' ? 'Synod' : options.title}, ${formatTime(t)} ms, ${pluralize(frame.event, 'event')}: ${describeLeadership(frame)}`;
   return { width, height, title, description: [frame.sentence, ...describeClusterDiagram({ ...frame, at: t })].join(' '), shapes };
 }
@@ -137,11 +134,4 @@ function drawFooter(frame: Frame, options: FrameImageOptions, width: number, siz
     ],
     height: below + legend.height,
   };
-}
-
-function drawProgressBar(share: number, width: number, height: number, size: number, c: ThemeColors): ImageShape[] {
-  const h = Math.max(3, size * 0.28);
-  const y = height - h / 2;
-  const end = width * Math.max(0, Math.min(1, share));
-  return [lineShape(0, y, width, y, { stroke: c.lineSoft, width: h }), lineShape(0, y, end, y, { stroke: c.ink2, width: h })];
 }

@@ -2,7 +2,7 @@
 // lazily.
 import { create } from 'zustand';
 import { formatInteger } from '../../../base/units.ts';
-import { pickBookmarkFields, type Bookmark, type BookmarkQuestion } from '../../../core/history/run-annotations.ts';
+import { pickBookmarkFields, type BoardView, type Bookmark, type BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { requestOrShowError, seekToEvent } from '../../../ui/state/actions.ts';
 import { findAdjacentBookmark, bookmarkAt } from '../../../ui/state/bookmark-path.ts';
@@ -25,13 +25,13 @@ export async function goToAdjacentBookmark(direction: 1 | -1): Promise<void> {
   const title = none
     ? 'There are no bookmarks'
     : direction === 1
-      ? 'No bookmark comes after this moment'
-      : 'No bookmark lies before this moment';
+      ? 'There is no later bookmark'
+      : 'There is no earlier bookmark';
   showNotice({
     id: 'key',
     tone: 'info',
     title,
-    text: none ? 'B puts one at the moment that is shown.' : 'Teach > Notes and bookmarks lists all bookmarks.',
+    text: none ? 'Press B to bookmark the current moment.' : 'Teach > Notes and bookmarks lists all bookmarks.',
   });
 }
 
@@ -42,14 +42,32 @@ export async function bookmarkCurrentEvent(): Promise<void> {
   if (run === null || frame === null || current === undefined) return;
   const { event } = frame;
   if (playing) {
-    await requestOrShowError('It does not pause', () => engine.request('pause'));
+    await requestOrShowError('Could not pause', () => engine.request('pause'));
     await seekToEvent(event);
   }
   const existing = bookmarkAt(run, event);
   if (existing !== undefined) return openBookmarkEditor(existing);
-  const bookmark = { branch: current.id, event, title: stripControlChars(frame.sentence).slice(0, MAX_TITLE_LENGTH), text: '' };
-  const put = await requestOrShowError('The bookmark was not added', () => engine.request('put-bookmark', { bookmark }));
+  const step = playing ? null : (frame.board?.step ?? null);
+  const view = frame.board?.view ?? 'both';
+  const bookmark: Bookmark = {
+    branch: current.id,
+    event,
+    title: suggestBookmarkTitle(step?.headline ?? frame.sentence),
+    text: '',
+    ...(view !== 'both' && { view }),
+    ...(step !== null && { step: step.index }),
+  };
+  const put = await requestOrShowError('Could not add the bookmark', () => engine.request('put-bookmark', { bookmark }));
   if (put !== null) openBookmarkEditor(put);
+}
+
+/** Returns as many whole sentences as fit in a title. */
+export function suggestBookmarkTitle(description: string): string {
+  const text = toSingleLine(description);
+  if (text.length <= MAX_TITLE_LENGTH) return text;
+  const head = text.slice(0, MAX_TITLE_LENGTH);
+  const end = head.lastIndexOf('. ');
+  return end > 0 ? head.slice(0, end + 1) : `${head.slice(0, Math.max(1, head.lastIndexOf(' ')))}…`;
 }
 
 export function openBookmarkEditor({ branch, event }: BookmarkLocation): void {
@@ -61,10 +79,11 @@ export interface BookmarkFields {
   readonly title: string;
   readonly text: string;
   readonly question: BookmarkQuestion | null;
+  readonly view: BoardView;
 }
 
 /** Saves a bookmark's fields. An empty title keeps the old title, and an empty question is omitted. */
-export async function saveBookmark(b: Bookmark, { title, text, question }: BookmarkFields): Promise<void> {
+export async function saveBookmark(b: Bookmark, { title, text, question, view }: BookmarkFields): Promise<void> {
   const normalized = question === null ? null : normalizeQuestion(question);
   const bookmark: Bookmark = {
     branch: b.branch,
@@ -72,10 +91,12 @@ export async function saveBookmark(b: Bookmark, { title, text, question }: Bookm
     title: toSingleLine(title) || b.title,
     text: stripControlChars(text),
     ...(normalized === null ? {} : { question: normalized }),
+    ...(view === 'both' ? {} : { view }),
+    ...(b.step === undefined ? {} : { step: b.step }),
   };
   const { run } = useRunState.getState();
   if (run === null || JSON.stringify(bookmark) === JSON.stringify(pickBookmarkFields(b))) return;
-  await requestOrShowError('The bookmark stays as it was', () => saveRunAnnotation(run, bookmark));
+  await requestOrShowError('Could not save the bookmark', () => saveRunAnnotation(run, bookmark));
 }
 
 /** Removes empty answers. Returns null if the question text is empty. */
@@ -87,7 +108,7 @@ function normalizeQuestion({ ask, answers, why }: BookmarkQuestion): BookmarkQue
 
 export async function removeBookmark({ branch, event }: BookmarkLocation): Promise<void> {
   closeDialog();
-  const removed = await requestOrShowError('The bookmark was not removed', () => engine.request('remove-bookmark', { branch, event }));
+  const removed = await requestOrShowError('Could not remove the bookmark', () => engine.request('remove-bookmark', { branch, event }));
   if (removed === null) return;
   const bookmark = pickBookmarkFields(removed);
   showNotice({
@@ -96,8 +117,8 @@ export async function removeBookmark({ branch, event }: BookmarkLocation): Promi
     title: 'The bookmark was removed',
     text: `“${removed.title}”, at event ${formatInteger(event)}.`,
     action: {
-      label: 'Put it back',
-      run: () => void requestOrShowError('The bookmark was not put back', () => engine.request('put-bookmark', { bookmark })),
+      label: 'Undo',
+      run: () => void requestOrShowError('Could not restore the bookmark', () => engine.request('put-bookmark', { bookmark })),
     },
   });
 }
@@ -110,7 +131,7 @@ export async function saveRunMetadata(run: RunViewModel, title: string, author: 
     notes: stripControlChars(notes),
   };
   if (fields.title === run.title && fields.author === run.author && fields.notes === run.notes) return true;
-  return (await requestOrShowError('The notes were not saved', () => saveRunAnnotation(run, fields))) !== null;
+  return (await requestOrShowError('Could not save the notes', () => saveRunAnnotation(run, fields))) !== null;
 }
 
 const toSingleLine = (text: string): string => stripControlChars(text.replaceAll(/\s+/g, ' ')).trim();

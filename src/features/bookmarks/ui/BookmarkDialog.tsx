@@ -12,6 +12,9 @@ import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
 import { BookmarkQuestionFields } from './QuestionFields.tsx';
 import { useAutosave } from '../../../ui/kit/use-autosave.ts';
+import { Select } from '../../../ui/kit/ChoiceControls.tsx';
+import { BOARD_VIEWS } from '../../../core/history/run-annotations.ts';
+import { BOARD_VIEW_LABELS } from '../../../ui/panels/guided/board-view-labels.ts';
 
 export function BookmarkDialog() {
   const place = useEditedBookmark((e) => e.location);
@@ -21,7 +24,7 @@ export function BookmarkDialog() {
 
 function BookmarkForm({ bookmark }: { readonly bookmark: BookmarkViewModel }) {
   const { branch, event, at } = bookmark;
-  const [typed, setTyped] = useState<BookmarkFields>({ title: bookmark.title, text: bookmark.text, question: bookmark.question ?? null });
+  const [typed, setTyped] = useState<BookmarkFields>({ title: bookmark.title, text: bookmark.text, question: bookmark.question ?? null, view: bookmark.view ?? 'both' });
   const isFrozenEngine = useFrozenEngine() !== null;
   const saveNow = useAutosave(typed, (fields) => {
     const now = useRunState.getState().run?.bookmarks.find((b) => b.branch === branch && b.event === event);
@@ -36,15 +39,15 @@ function BookmarkForm({ bookmark }: { readonly bookmark: BookmarkViewModel }) {
       open
       onClose={done}
       title="Bookmark"
-      text={`At ${formatTime(at)} ms, after ${pluralize(event, 'event')}. What is written here is shown whenever this moment is, and is saved with the run. In a lecture the class reads the title and the question; the text is for you.`}
+      text={`At ${formatTime(at)} ms, after ${pluralize(event, 'event')}. The bookmark is saved with the run. In a lecture, the class sees the title and the question, and only you see the text.`}
       actions={
         <>
           <Button icon={Trash2} variant="danger" onClick={() => void removeBookmark(bookmark)}>
-            Remove it
+            Remove
           </Button>
           <Button
             icon={ClipboardPen}
-            tooltip="This question for students, with goals that Synod checks"
+            tooltip="Turn this moment into an assignment with checked goals"
             onClick={() => {
               saveNow();
               openDialog('assign');
@@ -60,7 +63,7 @@ function BookmarkForm({ bookmark }: { readonly bookmark: BookmarkViewModel }) {
     >
       <TextField
         label="Title"
-        title="In a lecture, the sentence that the class reads"
+        title="The class sees the title in a lecture"
         maxLength={120}
         value={typed.title}
         data-first
@@ -74,13 +77,14 @@ function BookmarkForm({ bookmark }: { readonly bookmark: BookmarkViewModel }) {
         label="Text"
         rows={5}
         maxLength={2_000}
-        placeholder="What to see here. In a lecture, only you read this."
+        placeholder="Your notes on this moment"
         value={typed.text}
         onChange={(e) => setTyped({ ...typed, text: e.target.value })}
         onKeyDown={(e) => {
           if (e.key === 'Enter' && (e.ctrlKey || e.metaKey)) done();
         }}
       />
+      {!isFrozenEngine && <Select label="Board" value={typed.view} options={BOARD_VIEWS.map((value) => ({ value, label: BOARD_VIEW_LABELS[value] }))} onChange={(view) => setTyped({ ...typed, view })} />}
       {!isFrozenEngine && <BookmarkQuestionFields question={typed.question} onChange={(question) => setTyped({ ...typed, question })} />}
     </Dialog>
   );

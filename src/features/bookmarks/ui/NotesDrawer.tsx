@@ -47,11 +47,11 @@ function MetadataForm({ run }: { readonly run: RunViewModel }) {
   return (
     <Section
       title="About this run"
-      note={readOnly ? 'read-only in this tab' : run.storage.kind === 'memory' ? 'in memory only, until you save' : 'kept as you type'}
+      note={readOnly ? 'read-only in this tab' : run.storage.kind === 'memory' ? 'in memory only, until you save' : 'saved as you type'}
     >
       <TextField label="Title" maxLength={200} {...field('title')} />
-      <TextField label="Author" maxLength={200} placeholder="Who prepared it, or hands it in" {...field('author')} />
-      <TextArea label="Notes" rows={3} maxLength={20_000} placeholder="What it shows, what to ask, what was found" {...field('notes')} />
+      <TextField label="Author" maxLength={200} placeholder="Your name" {...field('author')} />
+      <TextArea label="Notes" rows={3} maxLength={20_000} placeholder="Observations and questions about this run" {...field('notes')} />
     </Section>
   );
 }
@@ -79,7 +79,7 @@ function NoBookmarks() {
     <EmptyState
       icon={Bookmark}
       title="No bookmarks yet"
-      text="A bookmark names a moment and says what to see there. Whoever opens the run walks from one to the next."
+      text="A bookmark marks a moment with a title, notes and an optional question."
       action={<CommandButton command="bookmark" />}
     />
   );
@@ -89,7 +89,7 @@ function BookmarkToolbar({ run }: { readonly run: RunViewModel }) {
   const event = useRunState((s) => s.frame?.event ?? 0);
   return (
     <div className="kit-row">
-      <CommandButton command="bookmark" label="Add" tooltip="A bookmark at the moment that is shown" />
+      <CommandButton command="bookmark" label="Add" tooltip="Bookmark the current moment" />
       <span className="notes-space" />
       <CommandIconButton command="bookmarkBack" icon={ChevronLeft} disabled={findAdjacentBookmark(run, event, -1) === undefined} />
       <CommandIconButton command="bookmarkNext" icon={ChevronRight} disabled={findAdjacentBookmark(run, event, 1) === undefined} />

@@ -45,19 +45,22 @@ export interface MessageSlidesJob extends ExportImageStyle {
   readonly messages: 'arrive' | 'all';
 }
 
-/** Exports one slide per lecture step, plus one per answer to a question, as a PDF or a ZIP of images. */
+/** The pauses of a lecture: its bookmarks, or the steps of a range of events. */
+export type LectureSource = { readonly cues: readonly Bookmark[] } | { readonly from: EventNumber; readonly to: EventNumber };
+
+/** Exports one slide per bookmark or step, plus one per answer to a question, as a PDF or a ZIP of images. */
 export interface LectureSlidesJob {
   readonly kind: 'cues';
   readonly as: 'pdf' | 'svg' | 'png';
   readonly theme: 'light' | 'dark';
-  readonly cues: readonly Bookmark[];
+  readonly source: LectureSource;
 }
 
 export interface VideoExportJob extends ExportImageStyle {
   readonly kind: 'film';
   readonly as: VideoFormat;
-  /** If set, the video pauses at each of these lecture steps for reading time. Otherwise it covers events `from` to `to`. */
-  readonly cues?: readonly Bookmark[];
+  /** If set, the video pauses at each bookmark or step for reading. Otherwise it covers events `from` to `to`. */
+  readonly source?: LectureSource;
   readonly from: EventNumber;
   readonly to: EventNumber;
   /** Virtual seconds per second of video. */

@@ -10,7 +10,7 @@ import { readTraceOrThrow } from '../../../runtime/traces/open-source.ts';
 export function traceToLessonText(source: TraceOperationInput): string {
   const engine = detectTraceEngine(source.text);
   if (isFrozenEngine(engine))
-    throw new UserFacingError(`${source.name} is a run of an earlier engine, ${engine}. Move it to the current engine to make a lesson.`);
+    throw new UserFacingError(`${source.name} is a run of an earlier engine, ${engine}. Replay it on the current engine to make a lesson.`);
   const text = convertRunToLessonText(readTraceOrThrow(source).run);
   if (!text.ok) throw new UserFacingError(text.error);
   return text.value;

@@ -8,10 +8,10 @@ type Context = OffscreenCanvasRenderingContext2D;
 /** Creates an offscreen canvas and its 2D context. Throws if the browser does not support them. */
 export function makeCanvas(width: number, height: number): { readonly canvas: ExportCanvas; readonly context: Context } {
   if (typeof OffscreenCanvas === 'undefined')
-    throw new Error('This browser cannot draw outside the page (OffscreenCanvas); export the picture as SVG, or use another browser.');
+    throw new Error('This browser lacks OffscreenCanvas. Export the picture as SVG, or use another browser.');
   const canvas = new OffscreenCanvas(width, height);
   const context = canvas.getContext('2d', { willReadFrequently: true });
-  if (context === null) throw new Error('This browser gives no canvas to draw on; export the picture as SVG, or use another browser.');
+  if (context === null) throw new Error('This browser could not create a canvas. Export the picture as SVG, or use another browser.');
   return { canvas, context };
 }
 

@@ -10,10 +10,11 @@ import {
   type VideoPlan,
 } from '../model/video-timing.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { drawFrameImage } from '../../../core/view/drawing/frame-image.ts';
+import { SLIDE_SIZE } from '../../../core/view/drawing/frame-image.ts';
 import type { ExportedFile, VideoExportJob } from './export-types.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { makeCanvas, paintImage, type ExportCanvas } from './paint-shapes.ts';
+import { drawLectureSlide } from '../../../core/view/board/draw-slide.ts';
 
 export interface VideoFrameEncoder {
   /** Appends the current canvas contents, shown for `seconds`. */
@@ -23,14 +24,10 @@ export interface VideoFrameEncoder {
 
 export type VideoEncoderFactory = (canvas: ExportCanvas, job: VideoExportJob) => Promise<VideoFrameEncoder>;
 
-/** Narrower videos are drawn at this width and scaled down. */
-const MIN_DRAWING_WIDTH = 960;
-const MAX_DRAWING_WIDTH = 1280;
 const HEIGHT_RATIO = 9 / 16;
 
 export async function exportVideo(
   job: VideoExportJob,
-  title: string,
   walk: RunCursor,
   report: ProgressCallback,
   makeEncoder: VideoEncoderFactory,
@@ -38,29 +35,21 @@ export async function exportVideo(
   walk.to(job.from, report);
   const plan = planVideo(walk, job, report);
   const height = 2 * Math.round((job.width * HEIGHT_RATIO) / 2);
-  const drawingWidth = Math.min(MAX_DRAWING_WIDTH, Math.max(MIN_DRAWING_WIDTH, job.width));
   const { canvas, context } = makeCanvas(job.width, height);
   const encoder = await makeEncoder(canvas, job);
   const moving = countAnimatedFrames(plan);
   const total = countVideoFrames(plan);
   let k = 0;
   for (const frame of generateVideoFrames(walk, plan)) {
-    const picture = drawFrameImage(frame.frame, {
-      title,
-      theme: job.theme,
-      log: job.log,
-      t: frame.t,
-      width: drawingWidth,
-      height: Math.round(drawingWidth * HEIGHT_RATIO),
-      progress: moving < 2 ? 1 : k / (moving - 1),
-    });
-    paintImage(context, picture, job.width / drawingWidth);
+    const shown = { sentence: frame.frame.sentence, question: null, revealed: false };
+    const picture = drawLectureSlide(frame.frame, shown, { ...SLIDE_SIZE, theme: job.theme, view: job.log ? 'both' : 'cluster', t: frame.t });
+    paintImage(context, picture, job.width / SLIDE_SIZE.width);
     k++;
     const held = k < moving ? 0 : total - moving;
     await encoder.add((1 + held) / plan.fps);
     report('Drawing and encoding', k + held, total);
   }
-  const note = `${(total / plan.fps).toFixed(1)} seconds, ${formatInteger(total)} pictures.`;
+  const note = `${(total / plan.fps).toFixed(1)} seconds, ${formatInteger(total)} frames.`;
   return { file: await encoder.end(), extension: `.${job.as}`, note };
 }
 
@@ -73,7 +62,7 @@ function planVideo(walk: RunCursor, job: VideoExportJob, report: ProgressCallbac
   const maxFrames = MAX_VIDEO_FRAMES[job.as];
   if (count > maxFrames)
     throw new UserFacingError(
-      `The film would have ${formatInteger(count)} pictures (${Math.round(count / job.fps)} seconds); expected at most ${formatInteger(maxFrames)}. Choose fewer events, or a higher speed.`,
+      `The video would have ${formatInteger(count)} frames (${Math.round(count / job.fps)} seconds); the limit is ${formatInteger(maxFrames)}. Choose fewer events or a higher speed.`,
     );
   return plan;
 }

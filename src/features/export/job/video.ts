@@ -9,8 +9,8 @@ import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 const CODECS = { mp4: ['avc'], webm: ['vp9', 'vp8', 'av1'] } as const;
 const MIME = { mp4: 'video/mp4', webm: 'video/webm' } as const;
 const UNSUPPORTED_MESSAGES = {
-  mp4: 'This browser cannot write MP4 (it has no encoder for H.264); export the film as WebM, or use another browser.',
-  webm: 'This browser has no encoder for WebM (VP9, VP8 or AV1); export the film as GIF, or use another browser.',
+  mp4: 'This browser cannot write MP4 (it has no encoder for H.264). Export the video as WebM, or use another browser.',
+  webm: 'This browser has no encoder for WebM (VP9, VP8 or AV1). Export the video as GIF, or use another browser.',
 } as const;
 /** Bits per pixel per second, suited to a mostly static drawing at 30 fps. */
 const BITS_PER_PIXEL = 4;

@@ -2,7 +2,8 @@
 // rendering starts.
 import type { Micros } from '../../../base/units.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
-import type { LectureSlideContent } from '../../../core/view/drawing/cue-slide.ts';
+import type { LectureSlideContent } from '../../../core/view/board/draw-slide.ts';
+import { readingSeconds } from '../../../core/steps/step.ts';
 
 export interface VideoPlan {
   readonly from: Micros;
@@ -37,27 +38,23 @@ export const MAX_VIDEO_FRAMES: Readonly<Record<VideoFormat, number>> = { mp4: 90
 /** Maximum number of images in a ZIP export, per format. */
 export const MAX_SLIDE_IMAGES = { svg: 1000, png: 300 } as const;
 
+/** Maximum number of steps in slides or a video. */
+export const MAX_EXPORTED_STEPS = 200;
+
 /** A pause in the video that displays a lecture step for `seconds`. */
 export interface LectureFreezeFrame {
   readonly shown: LectureSlideContent;
   readonly seconds: number;
 }
 
-const MIN_READING_SECONDS = 3;
-const MAX_READING_SECONDS = 14;
-const CHARACTERS_PER_SECOND = 16;
-
-const readingSeconds = (...texts: readonly string[]): number =>
-  Math.round(Math.min(MAX_READING_SECONDS, MIN_READING_SECONDS + texts.join(' ').length / CHARACTERS_PER_SECOND));
-
 /** Returns the still video frames for a lecture step: its title and question, then the answer if there is a question. */
 export function makeLectureFreezeFrames({ title, question }: Pick<Bookmark, 'title' | 'question'>): readonly LectureFreezeFrame[] {
   const shown = { sentence: title, question: question ?? null, revealed: false };
-  if (question === undefined) return [{ shown, seconds: readingSeconds(title) }];
-  const questionSeconds = readingSeconds(title, question.ask, ...question.answers.map((a) => a.text));
+  if (question === undefined) return [{ shown, seconds: readingSeconds([title]) }];
+  const questionSeconds = readingSeconds([title, question.ask, ...question.answers.map((a) => a.text)]);
   return [
     { shown, seconds: questionSeconds },
-    { shown: { ...shown, revealed: true }, seconds: readingSeconds(question.why) },
+    { shown: { ...shown, revealed: true }, seconds: readingSeconds([question.why]) },
   ];
 }
 

@@ -15,14 +15,17 @@ import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 
 export type ExportFormatId = 'picture' | 'diagram' | 'cues' | 'slides' | 'film' | 'page' | 'lesson' | ExportId;
 
+/** `cues`: the bookmarks. `steps`: the steps of an event range. `events`: an event range at a fixed speed, for video only. */
+export type ExportContent = 'cues' | 'steps' | 'events';
+
 /** Options chosen in the export dialog, retained while the page is open. */
 export interface ExportDialogOptions {
   readonly format: ExportFormatId;
   readonly pictureAs: 'svg' | 'png';
   readonly cuesAs: 'pdf' | 'svg' | 'png';
   readonly filmAs: VideoFormat;
-  /** Whether a video covers the lecture steps (if there are any) or an event range. */
-  readonly filmFrom: 'cues' | 'events';
+  /** The preferred content of slides and video. The run and the format may not offer it. */
+  readonly content: ExportContent;
   readonly scale: 1 | 2 | 3;
   /** If null, the export uses the page's theme. */
   readonly theme: 'light' | 'dark' | null;
@@ -56,7 +59,7 @@ const DEFAULT_OPTIONS: ExportDialogOptions = {
   pictureAs: 'svg',
   cuesAs: 'pdf',
   filmAs: 'mp4',
-  filmFrom: 'cues',
+  content: 'cues',
   scale: 2,
   theme: null,
   log: true,
@@ -80,7 +83,7 @@ const slot = new LatestJobController();
 
 /** Exports in a worker. Errors are shown in the dialog, or in a notice if it is closed. */
 export const startExport = (job: ExportJob): Promise<void> =>
-  runExport('Asking the engine for the run', async (signal) => {
+  runExport('Reading the run', async (signal) => {
     const { text: trace } = job.kind === 'picture' || job.kind === 'drawn' ? { text: '' } : await engine.request('save');
     const request = { title: useRunState.getState().run?.title ?? '', trace, job, fonts: listPageFonts() };
     return runJob('exportFile', request, { signal, onProgress: (progress) => setStage({ stage: 'working', ...progress }) });
@@ -88,7 +91,7 @@ export const startExport = (job: ExportJob): Promise<void> =>
 
 /** Runs an export on the main thread, such as a standalone page. */
 export const startMainThreadExport = (createFile: () => Promise<ExportResult>): Promise<void> =>
-  runExport('Putting the run into the page', createFile);
+  runExport('Building the page', createFile);
 
 /** Cancels the export without writing a file. */
 export function cancelExport(): void {

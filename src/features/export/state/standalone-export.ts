@@ -25,10 +25,10 @@ async function fetchTemplate(): Promise<string> {
     response = await fetch(url);
   } catch {
     throw new Error(
-      `The template ${STANDALONE_HTML_FILENAME} could not be loaded from where this page came from; expected to reach it there.`,
+      `The template ${STANDALONE_HTML_FILENAME} could not be loaded. Check the network connection.`,
     );
   }
   if (!response.ok)
-    throw new Error(`The template ${STANDALONE_HTML_FILENAME} is not beside this page: the server answered ${response.status}.`);
+    throw new Error(`The template ${STANDALONE_HTML_FILENAME} is missing. The server answered ${response.status}.`);
   return response.text();
 }

@@ -30,17 +30,17 @@ export function EventRangeFields({ range, shown, tip, canEditStart, onChange }: 
         </Button>
         {canEditStart && (
           <Button size="sm" onClick={() => onChange(eventRangeEndingAt(shown))}>
-            What led to the moment shown
+            Recent events
           </Button>
         )}
         <Button size="sm" onClick={() => set({ to: shown })}>
-          Up to the moment shown
+          Up to the current moment
         </Button>
       </div>
       <p className="kit-sentence">
         {canEditStart
-          ? `The current branch has ${formatInteger(tip)} events; shown is the moment after event ${formatInteger(shown)}.`
-          : `It always begins with the run: the tools that read it need that. The current branch has ${formatInteger(tip)} events.`}
+          ? `The current branch has ${formatInteger(tip)} events, and the page shows event ${formatInteger(shown)}.`
+          : `This format always starts at the first event. The current branch has ${formatInteger(tip)} events.`}
       </p>
     </fieldset>
   );

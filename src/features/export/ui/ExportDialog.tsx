@@ -5,7 +5,7 @@ import { bookmarksOnBranchPath } from '../../../ui/state/bookmark-path.ts';
 import { closeDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { cancelExport, updateExportOptions, startExport, startMainThreadExport, useExportState } from '../state/export-state.ts';
 import { latestSimFrame, virtualNow } from '../../../ui/state/frame-source.ts';
-import { useRunState } from '../../../ui/state/run-state.ts';
+import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { drawFrameImage } from '../../../core/view/drawing/frame-image.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
@@ -14,9 +14,9 @@ import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { NumberField } from '../../../ui/kit/Field.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
-import { isLectureVideo, buildExportJob, buildStandaloneHtmlExport, type ExportSettings } from './export-job.ts';
-import { LectureVideoFields, LectureSlidePreview, LectureSlideFields, VideoSourceField } from './CueFields.tsx';
-import { VideoFields } from './VideoFields.tsx';
+import { contentOf, buildExportJob, buildStandaloneHtmlExport, type ExportSettings } from './export-job.ts';
+import { LectureVideoFields, LectureSlidePreview, LectureSlideFields, ContentField } from './LectureFields.tsx';
+import { VideoFields, VideoSettingsFields } from './VideoFields.tsx';
 import { ExportFormatList, ExportFormatSelect } from './FormatList.tsx';
 import { ALL_EXPORT_FORMATS, VIDEO_SPEEDS, FULL_HISTORY_FORMATS, nearestOnLogScale, VISUAL_FORMATS } from './formats.ts';
 import { ExportThemeField, ThemeAndLogFields, ImageFormatFields } from './ImageStyleFields.tsx';
@@ -31,6 +31,9 @@ import { initialDiagramRange } from '../../../core/view/space-time/layout.ts';
 import type { SpaceTimeData } from '../../../core/view/space-time/model.ts';
 import { resolvedPageTheme } from '../../../ui/kit/page-theme.ts';
 import './export.css';
+
+/** By default, an export by steps covers this many events on each side of the playhead. */
+const STEP_RANGE_EVENTS = 1_000;
 
 type DiagramImageOptions = Pick<ExportSettings, 'ask' | 'frame' | 't' | 'theme'> & { readonly title: string };
 
@@ -72,7 +75,7 @@ export function ExportDialog() {
         open
         onClose={closeDialog}
         title="Export"
-        text="There is no run yet. The cluster is starting; open this again when it is there."
+        text="The cluster is still starting. Try again in a moment."
       />
     );
   return <ExportForm {...shown} frame={shown.frame} />;
@@ -88,11 +91,14 @@ function ExportForm({ frame, t, logFromStart }: Pick<ExportSettings, 't' | 'logF
   const cues = useMemo(() => (run === null ? [] : bookmarksOnBranchPath(run).map(pickBookmarkFields)), [run]);
   const [partialRange, setPartialRange] = useState<EventRange>(() => eventRangeEndingAt(frame.event));
   const [fullRange, setFullRange] = useState<EventRange>(() => fullEventRange(tip));
-  const fromStart = FULL_HISTORY_FORMATS.has(request.format);
+  const [stepRange, setStepRange] = useState<EventRange>(() => ({ from: Math.max(0, frame.event - STEP_RANGE_EVENTS), to: Math.min(tip, frame.event + STEP_RANGE_EVENTS) }));
+  const hasSteps = useFrozenEngine() === null;
+  const isBySteps = (request.format === 'cues' || request.format === 'film') && contentOf({ ask: request, cues, hasSteps }) === 'steps';
+  const [range, setRange] = FULL_HISTORY_FORMATS.has(request.format) ? [fullRange, setFullRange] : isBySteps ? [stepRange, setStepRange] : [partialRange, setPartialRange];
   const theme = request.theme ?? resolvedPageTheme();
   const settings: ExportSettings = {
     ask: request,
-    range: fromStart ? fullRange : partialRange,
+    range,
     theme,
     speed: request.speed ?? nearestOnLogScale(VIDEO_SPEEDS, speed),
     frame,
@@ -100,6 +106,7 @@ function ExportForm({ frame, t, logFromStart }: Pick<ExportSettings, 't' | 'logF
     logFromStart,
     diagram: useDiagramImage({ ask: request, frame, t, theme, title }),
     cues,
+    hasSteps,
   };
   const phone = useLayoutMode() === 'phone';
   const job = buildExportJob(settings);
@@ -119,7 +126,7 @@ function ExportForm({ frame, t, logFromStart }: Pick<ExportSettings, 't' | 'logF
           ) : (
             <Button
               variant="primary"
-              disabled={(request.format === 'diagram' && settings.diagram === null) || (request.format === 'cues' && cues.length === 0)}
+              disabled={request.format === 'diagram' && settings.diagram === null}
               onClick={start}
             >
               Export
@@ -130,9 +137,9 @@ function ExportForm({ frame, t, logFromStart }: Pick<ExportSettings, 't' | 'logF
     >
       <div className="export" data-phone={phone || undefined}>
         {phone ? <ExportFormatSelect /> : <ExportFormatList />}
-        <section className="export-options" aria-label="How">
+        <section className="export-options" aria-label="Options">
           <p className="export-sentence">{ALL_EXPORT_FORMATS.find((f) => f.id === request.format)?.sentence}</p>
-          <FormatOptions settings={settings} title={title} tip={tip} onRange={fromStart ? setFullRange : setPartialRange} />
+          <FormatOptions settings={settings} title={title} tip={tip} onRange={setRange} />
         </section>
       </div>
     </Dialog>
@@ -167,21 +174,31 @@ function FormatOptions({ settings, title, tip, onRange }: FormatOptionsProps) {
         {settings.diagram === null ? <div className="export-preview" /> : <ImagePreview picture={settings.diagram} />}
       </>
     );
-  const isVideo = request.format === 'film';
-  if (request.format === 'cues' || (isVideo && isLectureVideo(request, cues)))
+  if (request.format === 'cues' || request.format === 'film') {
+    const content = contentOf(settings);
     return (
       <>
-        {isVideo ? <LectureVideoFields speed={settings.speed} cues={cues} /> : <LectureSlideFields cues={cues} />}
-        <ExportThemeField theme={theme} />
-        <LectureSlidePreview cues={cues} frame={frame} theme={theme} />
+        <ContentField settings={settings} />
+        {content !== 'cues' && fields}
+        {request.format === 'cues' ? (
+          <LectureSlideFields cues={content === 'cues' ? cues : null} />
+        ) : content === 'cues' ? (
+          <LectureVideoFields speed={settings.speed} cues={cues} />
+        ) : content === 'steps' ? (
+          <VideoSettingsFields speed={null} length="" />
+        ) : (
+          <RangeVideoFields settings={settings} />
+        )}
+        {content === 'events' ? <ThemeAndLogFields theme={theme} /> : <ExportThemeField theme={theme} />}
+        <LectureSlidePreview settings={settings} />
       </>
     );
+  }
   return (
     <>
-      {isVideo && cues.length > 0 && <VideoSourceField />}
       {request.format !== 'picture' && fields}
       {request.format === 'slides' && <MessagesField />}
-      {isVideo ? <RangeVideoFields settings={settings} /> : <ImageFormatFields />}
+      <ImageFormatFields />
       <ThemeAndLogFields theme={theme} />
       <Preview settings={settings} title={title} />
     </>
@@ -205,13 +222,13 @@ function MessagesField() {
   const messages = useExportState((s) => s.options.messages);
   return (
     <Segmented
-      label="A picture for"
+      label="Messages"
       value={messages}
       options={[
-        { value: 'arrive', label: 'each that arrives' },
-        { value: 'all', label: 'each sent, arrived or lost' },
+        { value: 'arrive', label: 'Delivered' },
+        { value: 'all', label: 'Sent, delivered or lost' },
       ]}
-      sentence="Heartbeats are left out. The pictures are counted first: at most 1,000 as SVG, 300 as PNG."
+      sentence="Heartbeats are left out. The limit is 1,000 SVG or 300 PNG pictures."
       onChange={(m) => updateExportOptions({ messages: m })}
     />
   );
@@ -221,12 +238,12 @@ function CsvIntervalField() {
   const every = useExportState((s) => s.options.every);
   return (
     <NumberField
-      label="A row for every"
+      label="Interval per row"
       value={every / 1000}
       min={1}
       max={60_000}
       unit="ms"
-      sentence="Of virtual time."
+      sentence="In simulated time."
       onCommit={(millis) => updateExportOptions({ every: millis * 1000 })}
     />
   );
@@ -237,18 +254,18 @@ function PageFields() {
   return (
     <>
       <Segmented
-        label="It opens"
+        label="Starting point"
         value={opensAt}
         options={[
-          { value: 'shown', label: 'at the moment shown' },
-          { value: 'start', label: 'at the start, playing' },
+          { value: 'shown', label: 'Current moment' },
+          { value: 'start', label: 'Start of the run' },
         ]}
         onChange={(at) => updateExportOptions({ opensAt: at })}
       />
       <ToggleSwitch
-        label="Stage and time only"
+        label="Guided view only"
         checked={embed}
-        sentence="For a slide or a frame in another page: no panels, no menus."
+        sentence="Hides the header and menus, for embedding in a slide or another page."
         onChange={(on) => updateExportOptions({ embed: on })}
       />
     </>

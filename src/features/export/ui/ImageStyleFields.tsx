@@ -18,8 +18,8 @@ export function ImageFormatFields({ size = SLIDE_SIZE }: { readonly size?: { rea
         ]}
         sentence={
           pictureAs === 'svg'
-            ? 'Sharp at every size, and its text can be edited: for slides, print and drawing programs.'
-            : 'Pixels: for whatever takes no SVG.'
+            ? 'Sharp at every size, with editable text.'
+            : 'For programs that cannot open SVG.'
         }
         onChange={(as) => updateExportOptions({ pictureAs: as })}
       />
@@ -38,7 +38,7 @@ export function ImageFormatFields({ size = SLIDE_SIZE }: { readonly size?: { rea
 
 export const ExportThemeField = ({ theme }: { readonly theme: 'light' | 'dark' }) => (
   <Segmented
-    label="Colours"
+    label="Theme"
     value={theme}
     options={[
       { value: 'light', label: 'Light' },
@@ -54,7 +54,7 @@ export function ThemeAndLogFields({ theme }: { readonly theme: 'light' | 'dark' 
     <div className="export-pair">
       <ExportThemeField theme={theme} />
       <Segmented
-        label="Shown"
+        label="Content of the picture"
         value={log ? 'both' : 'stage'}
         options={[
           { value: 'both', label: 'Cluster and log' },

@@ -21,12 +21,12 @@ export function VideoFields({ speed, times }: VideoFieldsProps) {
 
 const FORMAT_HINTS: Readonly<Record<VideoFormat, string>> = {
   mp4: 'For slides, players and learning platforms.',
-  webm: 'For browsers and players: small and sharp.',
-  gif: 'Plays everywhere, again and again; 256 colours, and larger.',
+  webm: 'A small, sharp file for browsers and players.',
+  gif: 'Loops and plays everywhere, but has 256 colors and a larger file.',
 };
 
-/** `length` is a sentence that describes the video's duration. */
-export function VideoSettingsFields({ speed, length }: { readonly speed: number; readonly length: string }) {
+/** `length` is a sentence that describes the video's duration. `speed` is null for a video of steps, which sets its own pace. */
+export function VideoSettingsFields({ speed, length }: { readonly speed: number | null; readonly length: string }) {
   const { filmAs: as, fps, width } = useExportState((s) => s.options);
   useEffect(() => void fallBackToWebm(), []);
   return (
@@ -43,21 +43,22 @@ export function VideoSettingsFields({ speed, length }: { readonly speed: number;
           sentence={as === 'gif' ? FORMAT_HINTS.gif : (missingEncoderWarning() ?? FORMAT_HINTS[as])}
           onChange={(next) => updateExportOptions({ filmAs: next })}
         />
+{speed !== null && (
         <Select
           label="Speed"
           value={String(speed)}
           options={VIDEO_SPEEDS.map((s) => ({
             value: String(s),
             label: formatSpeed(s),
-            sentence: `a second shows ${formatTimePerSecond(s)}`,
+            sentence: `${formatTimePerSecond(s)} per second`,
           }))}
           sentence={length}
           onChange={(s) => updateExportOptions({ speed: Number(s) })}
-        />
+        />)}
       </div>
       <div className="export-pair">
         <Segmented
-          label="Pictures per second"
+          label="Frames per second"
           value={String(fps[as])}
           options={VIDEO_FRAME_RATES[as].map((n) => ({ value: String(n), label: String(n) }))}
           onChange={(n) => updateExportOptions({ fps: { ...fps, [as]: Number(n) } })}
@@ -76,18 +77,18 @@ export function VideoSettingsFields({ speed, length }: { readonly speed: number;
 
 /** Describes the video's duration and frame count, with a warning if it exceeds the limit. */
 function describeLength(times: VideoFieldsProps['times'], speed: number, fps: number, as: VideoFormat): string {
-  if (times === null) return 'How long it will be is being asked.';
+  if (times === null) return 'Calculating the duration.';
   const plan = { ...times, speed, fps };
   const frameCount = countVideoFrames(plan);
-  const length = `${formatExportTimeRange(times)}: a film of ${videoDurationSeconds(plan).toFixed(1)} seconds, ${formatInteger(frameCount)} pictures.`;
+  const length = `${formatExportTimeRange(times)}: a video of ${videoDurationSeconds(plan).toFixed(1)} seconds, ${formatInteger(frameCount)} frames.`;
   return frameCount <= MAX_VIDEO_FRAMES[as]
     ? length
-    : `${length} At most ${formatInteger(MAX_VIDEO_FRAMES[as])} are made: choose fewer events, or a higher speed.`;
+    : `${length} The limit is ${formatInteger(MAX_VIDEO_FRAMES[as])} frames. Choose fewer events or a higher speed.`;
 }
 
 /** Returns a warning if the browser has no video encoder, otherwise null. */
 const missingEncoderWarning = (): string | null =>
-  typeof VideoEncoder === 'undefined' ? 'This browser has no video encoder (WebCodecs): GIF is made everywhere.' : null;
+  typeof VideoEncoder === 'undefined' ? 'This browser has no video encoder (WebCodecs). Choose GIF instead.' : null;
 
 /** H.264 configuration for the smallest video size. */
 const H264 = { codec: 'avc1.42001f', width: 1280, height: 720 } as const;

@@ -1,6 +1,6 @@
 // Converts the export dialog's settings into a worker job or a standalone page.
 import { engine } from '../../../ui/state/engine-client.ts';
-import type { ExportDialogOptions } from '../state/export-state.ts';
+import type { ExportContent, ExportDialogOptions } from '../state/export-state.ts';
 import type { Micros } from '../../../base/units.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { Frame } from '../../../core/view/frame.ts';
@@ -20,12 +20,16 @@ export interface ExportSettings {
   readonly logFromStart: boolean;
   /** Space-time diagram. Null unless that format is selected and its data has loaded. */
   readonly diagram: VectorImage | null;
-  /** Lecture steps on the run's current branch. */
+  /** Bookmarks on the run's current branch. */
   readonly cues: readonly Bookmark[];
+  /** False for a run of a frozen engine. */
+  readonly hasSteps: boolean;
 }
 
 /** Returns null if the format does not use the worker, or its data is not ready. */
-export function buildExportJob({ ask, range, theme, speed, frame, t, logFromStart, diagram, cues }: ExportSettings): ExportJob | null {
+export function buildExportJob(settings: ExportSettings): ExportJob | null {
+  const { ask, range, theme, speed, frame, t, logFromStart, diagram, cues } = settings;
+  const source = contentOf(settings) === 'cues' ? { cues } : range;
   const style = { theme, log: ask.log };
   const { pictureAs, scale, filmAs } = ask;
   switch (ask.format) {
@@ -36,10 +40,10 @@ export function buildExportJob({ ask, range, theme, speed, frame, t, logFromStar
     case 'slides':
       return { kind: 'slides', as: pictureAs, scale, messages: ask.messages, ...range, ...style };
     case 'cues':
-      return { kind: 'cues', as: ask.cuesAs, theme, cues };
+      return { kind: 'cues', as: ask.cuesAs, theme, source };
     case 'film': {
       const video = { kind: 'film', as: filmAs, speed, fps: ask.fps[filmAs], width: ask.width[filmAs], ...range, ...style } as const;
-      return isLectureVideo(ask, cues) ? { ...video, cues } : video;
+      return contentOf(settings) === 'events' ? video : { ...video, source };
     }
     case 'page':
       return null;
@@ -50,8 +54,20 @@ export function buildExportJob({ ask, range, theme, speed, frame, t, logFromStar
   }
 }
 
-export const isLectureVideo = ({ filmFrom }: ExportDialogOptions, cues: readonly Bookmark[]): boolean =>
-  filmFrom === 'cues' && cues.length > 0;
+type ContentSettings = Pick<ExportSettings, 'ask' | 'cues' | 'hasSteps'>;
+
+/** Returns the contents that the run and the format offer, the default first. */
+export const listContents = ({ ask, cues, hasSteps }: ContentSettings): ExportContent[] => [
+  ...(cues.length > 0 ? (['cues'] as const) : []),
+  ...(hasSteps ? (['steps'] as const) : []),
+  ...(ask.format === 'film' ? (['events'] as const) : []),
+];
+
+/** Slides of a frozen engine's run without bookmarks fall back to steps, and the export then explains why it has none. */
+export function contentOf(settings: ContentSettings): ExportContent {
+  const contents = listContents(settings);
+  return contents.includes(settings.ask.content) ? settings.ask.content : (contents[0] ?? 'steps');
+}
 
 /** Builds a standalone HTML file of the open run. */
 export async function buildStandaloneHtmlExport({ ask, frame }: ExportSettings, title: string): Promise<ExportResult> {
@@ -59,5 +75,5 @@ export async function buildStandaloneHtmlExport({ ask, frame }: ExportSettings, 
   const { name, text } = await engine.request('save');
   const event = ask.opensAt === 'shown' ? frame.event : null;
   const file = await makeStandalonePage(text, title, { event, embed: ask.embed });
-  return { name: name.replace(/\.synod\.json$/, '.html'), file, note: 'It needs nothing else: send it, or open it from where it lies.' };
+  return { name: name.replace(/\.synod\.json$/, '.html'), file, note: 'The file works offline in any browser.' };
 }

@@ -15,43 +15,43 @@ export interface ExportFormatGroup {
 
 export const EXPORT_FORMAT_GROUPS: readonly ExportFormatGroup[] = [
   {
-    title: 'To show',
+    title: 'For presenting',
     formats: [
       {
         id: 'picture',
         title: 'Picture',
-        sentence: 'The moment shown, for a slide or a page: SVG for slides and drawing programs, PNG for everything else.',
+        sentence: 'The current moment as an SVG or PNG image.',
       },
       {
         id: 'diagram',
         title: 'Space–time diagram',
-        sentence: 'Who sent what to whom, and when: the stretch that the diagram shows, or a few round trips around the moment shown.',
+        sentence: 'The messages over time, for the diagram’s visible range or a few round trips around the current moment.',
       },
       {
         id: 'cues',
-        title: 'Slides from the cues',
-        sentence: 'A slide for each bookmark, with its sentence and its question, and one more with the answer: a PDF, or pictures.',
+        title: 'Slides',
+        sentence: 'One slide per step or bookmark, as a PDF or as images. A question gets a second slide with its answer.',
       },
       {
         id: 'slides',
         title: 'Picture for each message',
-        sentence: 'A ZIP of numbered pictures with their sentences, for slides that go on message by message.',
+        sentence: 'A ZIP file with one captioned picture per message.',
       },
       {
         id: 'film',
-        title: 'Film',
+        title: 'Video',
         sentence:
-          'From cue to cue, with the questions, or between two events: MP4 for slides and players, WebM for browsers, GIF for chats.',
+          'The run’s steps, its bookmarks, or a range of events, as MP4, WebM or GIF.',
       },
       {
         id: 'page',
-        title: 'Stand-alone page',
-        sentence: 'One HTML file with the whole laboratory and this run in it: any browser opens it, without a network.',
+        title: 'Standalone page',
+        sentence: 'One HTML file that contains Synod and this run, and works offline.',
       },
       {
         id: 'lesson',
         title: 'Lesson',
-        sentence: 'A text in which each bookmark of this run is a stop. Open it here to take it, and to add questions.',
+        sentence: 'A Markdown lesson with one step per bookmark. Open the file in Synod to take the lesson or to add questions.',
       },
     ],
   },

@@ -27,13 +27,15 @@ export function findNextLectureStep(run: Run, event: EventNumber, planned: numbe
 
 /** The text that the audience sees next to the cluster. */
 export interface AudienceContent {
-  /** The lecture step's title if the playhead is exactly at that step. If null, the current event's description is shown. */
+  /** The lecture step's title if the playhead is exactly at that step. If null, the current step or event is explained. */
   readonly sentence: string | null;
   readonly question: BookmarkQuestion | null;
   /** Character count including the answer, so that the font size does not change when it is revealed. */
   readonly length: number;
   readonly revealed: boolean;
-  /** Hides the cluster diagram from the audience. */
+  /** Set at a bookmark that shows the plain state, so that the board does not reveal a step. */
+  readonly plain?: true;
+  /** Hides the board from the audience. */
   readonly blank?: true;
 }
 
@@ -54,6 +56,7 @@ export function buildAudienceContent(run: Run, event: EventNumber, revealed: rea
         : { ask: question.ask, answers: question.answers.map((a) => ({ ...a, right: false })), why: '' },
     length: question === null ? 0 : lengthOf(question),
     revealed: shown,
+    ...(cue.event === event && cue.step === undefined && { plain: true }),
   };
 }
 

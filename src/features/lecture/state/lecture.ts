@@ -5,7 +5,7 @@ import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { BookmarkViewModel } from '../../../runtime/host/protocol.ts';
 import { requestOrShowError, pausePlayback } from '../../../ui/state/actions.ts';
 import { goToBookmark } from '../../../ui/state/go-to-bookmark.ts';
-import { selectPhoneLessonTab, useUiState, type UiState } from '../../../ui/state/ui-state.ts';
+import { leaveLesson, selectPhoneLessonTab, useUiState, type UiState } from '../../../ui/state/ui-state.ts';
 import {
   LOADING_AUDIENCE_CONTENT,
   buildAudienceContent,
@@ -20,6 +20,7 @@ import type { LessonResumePoint } from './lesson-lecture.ts';
 import { frameSource, latestSimFrame, virtualNow } from '../../../ui/state/frame-source.ts';
 import { closeProjector, connectProjector, markProjectorOpening } from './projector.ts';
 import { dismissNotice, showNotice, useRunState, reportDisplayError } from '../../../ui/state/run-state.ts';
+import { showStep, stopStepPlayback } from '../../../ui/state/step-playback.ts';
 
 /** Snapshot of the view before the lecture advances, restored when the lecturer goes back. */
 interface LectureSnapshot extends Pick<UiState, 'selection' | 'logFirst'>, Pick<LectureState, 'revealed' | 'cueBranch' | 'continuation'> {
@@ -74,7 +75,7 @@ async function showFirstCue(): Promise<void> {
   await pausePlayback();
   if (useUiState.getState().lesson !== '' && useRunState.getState().run?.bookmarks.length === 0) {
     const open = (await import('./lesson-lecture.ts')).getActiveLessonStop();
-    if (open !== null) return presentLessonRun(open);
+    if (open !== null) return presentLessonRun(open).then(leaveLesson); // The bookmarks now hold the lesson's steps.
   }
   const first = firstCue();
   if (first !== undefined) await showCue(first);
@@ -119,6 +120,7 @@ export function resumeLectureInProjector(revealed: boolean): void {
 
 export function endLecture(): void {
   closeProjector();
+  stopStepPlayback();
   watch.stop();
   useLecture.setState(INITIAL_LECTURE_STATE);
   useUiState.setState({ lecture: 'off' });
@@ -183,6 +185,9 @@ function enqueueStep(step: () => Promise<void>): Promise<void> {
   return stepQueue.last;
 }
 
+/** A run without bookmarks needs no preparation: the lecture follows its steps. */
+const isPresentedBySteps = (): boolean => useRunState.getState().run?.bookmarks.length === 0;
+
 /** Reveals the answer to the current question or, if none is pending, shows the next lecture step. */
 export const advanceLecture = (): Promise<void> =>
   enqueueStep(async () => {
@@ -191,14 +196,8 @@ export const advanceLecture = (): Promise<void> =>
     if (next !== undefined) return showCue(next);
     const { continuation: further } = useLecture.getState();
     if (further !== null) return presentLessonRun(further, historyWithCurrentView());
-    const { run } = useRunState.getState();
-    const none = run === null || run.bookmarks.length === 0;
-    showNotice({
-      id: 'key',
-      tone: 'info',
-      title: none ? 'This run has no cues' : 'That was the last cue',
-      text: none ? 'B makes one of the moment that is shown: a sentence for the class, and a question if you like.' : 'Page Up goes back.',
-    });
+    const hasMoved = isPresentedBySteps() && (await showStep('next'));
+    if (!hasMoved) showNotice({ id: 'key', tone: 'info', title: `That was the last ${isPresentedBySteps() ? 'step' : 'bookmark'}`, text: 'Page Up goes back.' });
   });
 
 /** Shows the next lecture step without revealing the current question's answer. */
@@ -218,6 +217,7 @@ export const revealLectureAnswer = (): Promise<void> =>
 export const stepLectureBack = (): Promise<void> =>
   enqueueStep(async () => {
     dismissNotice('key');
+    if (isPresentedBySteps()) return void (await showStep('previous'));
     const { history: left, continuation: further } = useLecture.getState();
     const view = left.at(-1);
     if (view === undefined) {

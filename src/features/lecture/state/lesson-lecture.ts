@@ -43,7 +43,7 @@ export async function openLessonAsLecture(from: LessonResumePoint): Promise<{ re
   const last = lastLessonStopInRun(lesson, stop);
   const opened = await openLessonRun(lesson, last);
   if (!opened.ok) return null;
-  await requestOrShowError('The lesson has no cues', async () => {
+  await requestOrShowError('Could not present the lesson', async () => {
     const { cues } = lessonToLectureSteps(lesson, stop, await legacyLessonEventCounts(lesson));
     const supported = useRunState.getState().earlierEngine === 3 ? cues.map(withQuestionInSpeakerNotes) : cues;
     for (const cue of supported) await engine.request('put-bookmark', { bookmark: { branch: FIRST_BRANCH, ...cue } });

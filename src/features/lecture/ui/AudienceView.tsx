@@ -1,14 +1,15 @@
-// Audience view: the cluster, a caption and the question. It reveals nothing after the playhead, and all text is at least 24 px at 1920 ×
+// Audience view: the board, a caption and the question. It reveals nothing after the playhead, and all text is at least 24 px at 1920 ×
 // 1080.
 import { ChevronLeft, ChevronRight, Expand, MonitorUp, Pause, Play, X, Check } from 'lucide-react';
-import { togglePlay } from '../../../ui/state/actions.ts';
+import { runCommand } from '../../../ui/state/commands.ts';
+import { useStepPlayback } from '../../../ui/state/step-playback.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { endLecture, useAudienceContent } from '../state/lecture.ts';
 import { startPresenting, toggleFullScreen } from '../state/projector-window.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
-import { StageBody } from '../../../ui/panels/stage/Stage.tsx';
-import { formatSimulationStatus } from '../../../ui/panels/start/describe-status.ts';
+import { Board } from '../../../ui/panels/guided/Board.tsx';
+import { explainFrame } from '../../../ui/panels/guided/explain-frame.ts';
 import type { BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import { answerOptionLetter } from '../../../core/view/labels.ts';
 import { CommandIconButton } from '../../../ui/kit/CommandButton.tsx';
@@ -62,24 +63,28 @@ export function AudienceView() {
   const frame = useRunState((s) => s.frame);
   const playing = useRunState((s) => s.playing);
   const isProjector = useUiState((c) => c.lecture === 'projector');
-  const { sentence, question, length, revealed, blank } = useAudienceContent();
+  const { sentence, question, length, revealed, blank, plain = false } = useAudienceContent();
+  const { headline, sentences } = sentence !== null || frame === null ? { headline: sentence ?? 'The cluster is starting.', sentences: [] } : explainFrame(frame, playing);
   return (
     <main className="hall" data-asks={question !== null || undefined} data-projects={isProjector || undefined}>
-      <Caption text={sentence ?? (frame === null ? 'The cluster is starting.' : formatSimulationStatus(frame, playing))} />
-      <div className="hall-stage">{frame !== null && !blank && <StageBody frame={frame} />}</div>
+      <Caption headline={headline} reason={sentences.join(' ')} />
+      <div className="hall-stage">{frame !== null && !blank && <Board plain={plain} />}</div>
       {question !== null && <AudienceQuestion question={question} length={length} revealed={revealed} />}
       {isProjector ? <FullScreenButton /> : <LectureControls />}
     </main>
   );
 }
 
-/** Number of characters that fit in two lines at the large font size. */
-const MAX_SHORT_CAPTION_LENGTH = 110;
+/** Number of characters that fit in one line at the large font size. */
+const MAX_SHORT_HEADLINE_LENGTH = 70;
 
-const Caption = ({ text }: { readonly text: string }) => (
-  <p className="hall-sentence" data-long={text.length > MAX_SHORT_CAPTION_LENGTH || undefined}>
-    <span>{text}</span>
-  </p>
+const Caption = ({ headline, reason }: { readonly headline: string; readonly reason: string }) => (
+  <div className="hall-caption">
+    <p className="hall-sentence" data-long={headline.length > MAX_SHORT_HEADLINE_LENGTH || undefined}>
+      {headline}
+    </p>
+    {reason !== '' && <p className="hall-reason">{reason}</p>}
+  </div>
 );
 
 /** Visible only while the pointer is in the projector window. */
@@ -92,21 +97,22 @@ const FullScreenButton = () => (
 
 /** Controls for single-window mode. Icons only, because the audience sees them too. */
 function LectureControls() {
-  const playing = useRunState((s) => s.playing);
+  const playsSteps = useStepPlayback((s) => s.isPlaying);
+  const playing = useRunState((s) => s.playing) || playsSteps;
   return (
     <div className="hall-acts" role="group" aria-label="Lecture">
       <CommandIconButton command="cueBack" icon={ChevronLeft} variant="quiet" />
       <IconButton
         icon={playing ? Pause : Play}
-        label={playing ? 'Pause' : 'Play up to the next cue'}
+        label={playing ? 'Pause' : 'Play'}
         keys="play"
         variant="quiet"
-        onClick={() => void togglePlay()}
+        onClick={() => runCommand('play')}
       />
       <CommandIconButton command="cueNext" icon={ChevronRight} variant="quiet" />
       <span className="hall-space" />
       <IconButton icon={Expand} label="Full screen" keys="present" variant="quiet" onClick={() => void toggleFullScreen()} />
-      <IconButton icon={MonitorUp} label="A second window, with your notes here" variant="quiet" onClick={() => startPresenting('two')} />
+      <IconButton icon={MonitorUp} label="Open a projector window and show your notes here" variant="quiet" onClick={() => startPresenting('two')} />
       <IconButton icon={X} label="End the lecture" keys="clear" variant="quiet" onClick={endLecture} />
     </div>
   );

@@ -41,14 +41,14 @@ export function PresenterView() {
         <IconButton icon={X} label="End the lecture" variant="quiet" size="sm" onClick={endLecture} />
       </header>
       <ProjectorStatus />
-      <div className="desk-body" tabIndex={0} role="group" aria-label="Notes and next cue">
+      <div className="desk-body" tabIndex={0} role="group" aria-label="Notes and next bookmark">
         {lecture.opening ? (
-          <p className="kit-note">The lesson’s run is being opened.</p>
+          <p className="kit-note">Opening the lesson’s run.</p>
         ) : cue === undefined ? (
           run.bookmarks.length === 0 ? (
             <NoCues />
           ) : (
-            <p className="kit-note">Before the first cue. The class sees the cluster, and a sentence on what happens.</p>
+            <p className="kit-note">The first bookmark is still ahead. The class sees the board and its explanation.</p>
           )
         ) : (
           <CurrentCue cue={cue} atCue={cue.event === event} answered={due === undefined} readOnly={run.readOnly} />
@@ -59,7 +59,7 @@ export function PresenterView() {
         <Button
           icon={ArrowLeft}
           keys="cueBack"
-          tooltip="Exactly to what was shown before the last press"
+          tooltip="Return to the previous view"
           onClick={() => void stepLectureBack()}
         >
           Back
@@ -68,7 +68,7 @@ export function PresenterView() {
         {due !== undefined && next !== undefined && (
           <IconButton
             icon={SkipForward}
-            label="To the next cue without the answer"
+            label="Skip to the next bookmark without the answer"
             variant="quiet"
             onClick={() => void skipToNextLectureStep()}
           />
@@ -77,10 +77,10 @@ export function PresenterView() {
           variant="primary"
           icon={due === undefined ? ArrowRight : Eye}
           keys="cueNext"
-          disabled={due === undefined && next === undefined && lecture.continuation === null}
+          disabled={due === undefined && next === undefined && lecture.continuation === null && run.bookmarks.length > 0}
           onClick={() => void (due === undefined ? advanceLecture() : revealLectureAnswer())}
         >
-          {due === undefined ? 'Next cue' : 'Reveal'}
+          {due === undefined ? (run.bookmarks.length === 0 ? 'Next step' : 'Next bookmark') : 'Reveal'}
           <KeyHint shortcut="cueNext" />
         </Button>
       </footer>
@@ -94,19 +94,19 @@ function ProjectorStatus() {
   if (state === 'open')
     return (
       <p className="kit-note desk-window">
-        The projector’s window is open. Move it to the projector, and press F there for the full screen.
+        The projector window is open. Move it to the projector, and press F there for full screen.
       </p>
     );
-  if (state === 'opening') return <p className="kit-note desk-window">The projector’s window is opening.</p>;
+  if (state === 'opening') return <p className="kit-note desk-window">Opening the projector window.</p>;
   return (
     <Status as="div" className="desk-window" data-tone="warn">
       <p>
         {state === 'blocked'
-          ? 'The browser has blocked the window for the projector. Allow pop-ups for this page at the address bar, and press again.'
-          : 'The projector’s window is closed. Nothing here has changed.'}
+          ? 'The browser blocked the projector window. Allow pop-ups for this page, then try again.'
+          : 'The projector window is closed. The lecture continues here.'}
       </p>
       <Button size="sm" icon={MonitorUp} onClick={() => startPresenting('two')}>
-        Open it
+        Open the window
       </Button>
       <Button size="sm" icon={Presentation} onClick={() => startPresenting('one')}>
         Use this window
@@ -129,11 +129,11 @@ function CurrentCue({ cue, atCue, answered, readOnly }: CurrentCueProps) {
     <section aria-label="Now">
       <h2 className="desk-sentence">
         {title}
-        {!readOnly && <IconButton icon={Pencil} label="Edit this cue" variant="quiet" size="sm" onClick={() => openBookmarkEditor(cue)} />}
+        {!readOnly && <IconButton icon={Pencil} label="Edit this bookmark" variant="quiet" size="sm" onClick={() => openBookmarkEditor(cue)} />}
       </h2>
       {!atCue && (
         <p className="kit-note">
-          The run has gone on since. The class reads what happens{question === undefined ? '' : ', and the question'}.
+          The run has moved past this bookmark. The class sees the current explanation{question === undefined ? '' : ' and the question'}.
         </p>
       )}
       {text !== '' && <p className="desk-text">{text}</p>}
@@ -173,7 +173,7 @@ function NextCue({ next, lesson, hasCues }: NextCueProps) {
         <p>{lesson.lesson.stops[lesson.stop]!.title}</p>
       </section>
     );
-  if (next === undefined) return hasCues ? <p className="desk-next kit-note">No cue comes after this one.</p> : null;
+  if (next === undefined) return hasCues ? <p className="desk-next kit-note">This is the last bookmark.</p> : null;
   return (
     <section className="desk-next" aria-label="Next">
       <h3 className="kit-note">Next, at {formatTime(next.at)} ms</h3>
@@ -186,9 +186,9 @@ function NextCue({ next, lesson, hasCues }: NextCueProps) {
 const NoCues = () => (
   <EmptyState
     icon={BookmarkPlus}
-    title="No cues yet"
-    text="A cue is a bookmark: a moment, a sentence for the class, and a question if you like. Or begin a lesson and press Present there: its stops are cues."
-    action={<CommandButton command="bookmark" label="Make one of this moment" />}
+    title="Presenting by steps"
+    text="Next shows the run’s next step. To choose the moments, captions and questions yourself, add bookmarks or present a lesson."
+    action={<CommandButton command="bookmark" label="Bookmark this moment" />}
   />
 );
 

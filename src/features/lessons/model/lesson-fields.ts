@@ -1,7 +1,7 @@
 // Names and parsers for the fields of a lesson, which are list items such as `- Speed: 10 ms a second`.
 import { USER_CLIENT_ID } from '../../../base/units.ts';
 import { readMicros } from '../../../core/scenario/token-reader.ts';
-import { LESSON_PANELS, type LessonHighlight } from './lesson.ts';
+import { LESSON_PANELS, PANEL_BY_BOARD_VIEW, type LessonHighlight } from './lesson.ts';
 
 const LESSON_FIELDS = { teaches: 'Teaches', 'builds on': 'Builds on', speed: 'Speed', language: 'Language', engine: 'Engine' } as const;
 const STOP_FIELDS = { 'look at': 'Look at', speed: 'Speed', try: 'Try', goal: 'Goal', done: 'Done' } as const;
@@ -45,14 +45,18 @@ export const truncateForDiagnostic = (text: string): string => (text.length > 60
 export function parseHighlightField(text: string): LessonHighlight | string {
   const colon = text.indexOf(':');
   const label = text.slice(colon + 1).trim();
-  const [name = '', ...words] = text
+  const target = text
     .slice(0, colon)
     .split(/[\s,]+/)
     .filter((w) => w !== '' && w !== 'the' && w !== 'and');
+  const isOnly = target[0] === 'only';
+  const [name = '', ...words] = target.slice(isOnly ? 1 : 0);
   if (colon < 0 || label === '')
     return `Found “${truncateForDiagnostic(text)}”; expected a caption after a colon, such as “Look at log n2 slot 2: no vote on n2”.`;
-  const panel = LESSON_PANELS.find((p) => p === name);
-  if (panel === undefined) return `Found “${truncateForDiagnostic(name)}”; expected one of: ${LESSON_PANELS.join(', ')}.`;
+  const views = Object.keys(PANEL_BY_BOARD_VIEW) as (keyof typeof PANEL_BY_BOARD_VIEW)[];
+  const view = isOnly ? views.find((v) => v === name) : undefined;
+  const panel = isOnly ? view && PANEL_BY_BOARD_VIEW[view] : LESSON_PANELS.find((p) => p === name);
+  if (panel === undefined) return `Found “${truncateForDiagnostic(name)}”; expected one of: ${(isOnly ? views : LESSON_PANELS).join(', ')}.`;
   const nodes = numbersOf(words, /^n([1-9]\d?)$/);
   const slots = numbersOf(words, /^([1-9]\d{0,8})$/);
   const clients = [...(words.includes('you') ? [USER_CLIENT_ID] : []), ...numbersOf(words, /^c([1-9]\d?)$/).map((c) => USER_CLIENT_ID + c)];
@@ -61,6 +65,7 @@ export function parseHighlightField(text: string): LessonHighlight | string {
     return `Found “${truncateForDiagnostic(invalidWord)}”; expected nodes, slots or clients, such as “n2 slot 14 you”.`;
   return {
     panel,
+    ...(view === undefined ? {} : { view }),
     ...(nodes.length > 0 ? { nodes } : {}),
     ...(slots.length > 0 ? { slots } : {}),
     ...(clients.length > 0 ? { clients } : {}),

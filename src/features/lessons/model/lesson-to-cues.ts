@@ -39,8 +39,8 @@ function withNotes(cue: Cue, { title, text, question }: Cue): Cue {
   return { ...cue, text: joinNotes([cue.text, `${title}.`, text, ...questionNotes(question)]) };
 }
 
-/** Moves the question into the presenter notes, because bookmarks in engine version 3 cannot hold questions. */
-export function withQuestionInSpeakerNotes({ question, ...cue }: Cue): Cue {
+/** Moves the question into the presenter notes, because bookmarks in engine version 3 hold neither questions nor views. */
+export function withQuestionInSpeakerNotes({ question, view: _view, ...cue }: Cue): Cue {
   return { ...cue, text: joinNotes([cue.text, ...questionNotes(question)]) };
 }
 
@@ -66,6 +66,7 @@ function cueAt(lesson: Lesson, stop: number, event: number): Cue {
     title: truncate(title, ANNOTATION_LIMITS.bookmarkTitle),
     text: joinNotes(notes),
     ...(question === null ? {} : { question }),
+    ...(look[0]?.view === undefined ? {} : { view: look[0].view }),
   };
 }
 

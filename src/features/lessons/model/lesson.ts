@@ -4,6 +4,7 @@
 import type { ClientId, NodeId, Slot } from '../../../base/units.ts';
 import type { InFlightMessageAction, SimulationInput } from '../../../core/sim/inputs.ts';
 import { escapeMarkdownBlockStart } from './escape-markdown.ts';
+import type { BoardView } from '../../../core/history/run-annotations.ts';
 
 /** An input that a lesson can apply: any input that does not target a specific in-flight message. */
 export type LessonAction = Exclude<SimulationInput, InFlightMessageAction>;
@@ -75,12 +76,17 @@ export const LESSON_PANELS = [
   'roles',
 ] as const;
 
+/** The panel that corresponds to each single view of the board. */
+export const PANEL_BY_BOARD_VIEW = { cluster: 'stage', log: 'log', 'space-time': 'log', chart: 'numbers' } as const;
+
 /** A UI panel and the items to highlight in it. The `roles` panel is a table in the lesson of who proposes, votes and learns in a slot. */
 export interface LessonHighlight {
   readonly panel: (typeof LESSON_PANELS)[number];
   readonly nodes?: readonly NodeId[];
   readonly slots?: readonly Slot[];
   readonly clients?: readonly ClientId[];
+  /** Restricts the board to this view. Without it, the board shows the cluster and the log. */
+  readonly view?: Exclude<BoardView, 'both'>;
   /** A short caption for the highlighted items. */
   readonly label: string;
 }

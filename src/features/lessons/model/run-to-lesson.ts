@@ -10,7 +10,7 @@ import { tryParse } from '../../../core/scenario/token-reader.ts';
 import { toFlattenedRun, type FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { escapeInlineMarkdown, escapeParagraph } from './escape-markdown.ts';
 import { titleToLessonId } from '../../../base/slug.ts';
-import type { Lesson, LessonStop, LessonQuestion } from './lesson.ts';
+import { PANEL_BY_BOARD_VIEW, type Lesson, type LessonStop, type LessonQuestion } from './lesson.ts';
 import { writeLesson } from './write-lesson.ts';
 
 /** Virtual seconds per real second. At this speed a round trip on the default network takes two seconds. */
@@ -81,7 +81,7 @@ const paceFor = (micros: Micros): Pick<LessonStop, 'pace'> => {
   return pace > DEFAULT_PACE ? { pace } : {};
 };
 
-function stopOf({ title, text, question }: Bookmark, last: boolean): LessonStop {
+function stopOf({ title, text, question, view = 'both' }: Bookmark, last: boolean): LessonStop {
   const lessonQuestion = question === undefined ? null : toLessonQuestion(question, last);
   const proseLines = [...text.split('\n'), ...(question === undefined || lessonQuestion !== null ? [] : openQuestion(question))];
   return {
@@ -89,7 +89,7 @@ function stopOf({ title, text, question }: Bookmark, last: boolean): LessonStop 
     acts: [],
     until: null,
     prose: paragraphs(proseLines),
-    look: [],
+    look: view === 'both' ? [] : [{ panel: PANEL_BY_BOARD_VIEW[view], view, label: `the ${view === 'space-time' ? 'space-time diagram' : view}` }],
     question: lessonQuestion,
     task: null,
   };

@@ -50,9 +50,9 @@ function writeStop(stop: LessonStop, scenario: string): string {
   ].join('\n\n');
 }
 
-function printLook({ panel, nodes = [], slots = [], clients = [], label }: LessonHighlight): string {
+function printLook({ panel, view, nodes = [], slots = [], clients = [], label }: LessonHighlight): string {
   const slot = slots.length === 0 ? [] : [slots.length === 1 ? 'slot' : 'slots', ...slots.map(String)];
-  return `Look at ${[panel, ...nodes.map(formatAddress), ...slot, ...clients.map(formatAddress)].join(' ')}: ${label}`;
+  return `Look at ${[view === undefined ? panel : `only ${view}`, ...nodes.map(formatAddress), ...slot, ...clients.map(formatAddress)].join(' ')}: ${label}`;
 }
 
 function writeQuestion(kind: string, { ask, options }: LessonQuestion): string {

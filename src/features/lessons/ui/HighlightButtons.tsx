@@ -2,10 +2,11 @@
 import { useEffect } from 'react';
 import { Eye } from 'lucide-react';
 import type { LessonHighlight } from '../model/lesson.ts';
-import { openDialog, openDrawer, setPanelOpen, showLogOrSpaceTimeView, selectPhoneView, useUiState } from '../../../ui/state/ui-state.ts';
+import { openDialog, openDrawer, setPanelOpen, showAllPanels, showLogOrSpaceTimeView, selectPhoneView, useUiState } from '../../../ui/state/ui-state.ts';
 import { openProtocolWhatIf } from '../../what-if/state/side-by-side.ts';
 import { useLesson } from '../state/player.ts';
 import { InlineMarkdown } from './LessonProse.tsx';
+import { isPhoneLayout } from '../../../ui/kit/layout-mode.ts';
 
 /** Maps the panel names used in lessons to the `data-part` attribute of the corresponding DOM element. */
 const PART_BY_PANEL: Readonly<Record<LessonHighlight['panel'], string>> = {
@@ -59,13 +60,17 @@ export function HighlightButtons({ targets }: { readonly targets: readonly Lesso
 
 function setHighlight(target: LessonHighlight | null): void {
   if (target === null) return useUiState.setState({ lit: null });
-  const { panel, nodes = [], slots = [], clients = [] } = target;
-  useUiState.setState({ lit: { panel: PART_BY_PANEL[panel], nodes, slots, clients } });
+  const { panel, nodes = [], slots = [], clients = [], view } = target;
+  useUiState.setState({ lit: { panel: PART_BY_PANEL[panel], nodes, slots, clients, ...(view && { view }) } });
 }
 
 /** Opens the panel, drawer or dialog that the lesson highlights. On phones, shows it above the lesson text. */
 function revealTarget(target: LessonHighlight): void {
   setHighlight(target);
+  const isGuided = useUiState.getState().view === 'guided';
+  if (isGuided && target.view !== undefined) return;
+  // The guided view has no event list and no timeline.
+  if (isGuided && (target.panel === 'timeline' || (target.panel === 'events' && !isPhoneLayout()))) showAllPanels();
   if (target.panel === 'raft') openDialog('raft');
   if (target.panel === 'both') openProtocolWhatIf();
   if (target.panel === 'numbers') openDrawer('numbers');
@@ -73,6 +78,6 @@ function revealTarget(target: LessonHighlight): void {
   if (PART_BY_PANEL[target.panel] === 'stage') selectPhoneView('stage');
   if (target.panel !== 'log' && target.panel !== 'events') return;
   setPanelOpen(target.panel, true);
-  if (target.panel === 'log') showLogOrSpaceTimeView('log');
+  if (target.panel === 'log') showLogOrSpaceTimeView(target.view === 'space-time' ? 'space-time' : 'log');
   else selectPhoneView('events');
 }

@@ -35,6 +35,7 @@ export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
   findChosen: (world, slot, checks) => findChosenOnDisks(world, slot) ?? findChosenInHistory(world.config, slot, checks),
   voteIn: (record) => (record.type === 'vote' ? record : null),
   open: (node) => node.leadership?.proposals.size ?? 0,
+  lastRecoveredSlot: (node) => node.leadership?.recoverTo,
   queued: (node) => node.queue.length,
   members: (node) => configurationForSlot(node, node.commitIndex + 1).members,
   membership: membershipStatusOf,

@@ -34,6 +34,7 @@ export const RAFT_STATE_READER: NodeStateReader<Raft> = {
   },
   voteIn: (r) => (r.type === 'append' ? { slot: r.index, ballot: raftTermToBallot(r.term), entry: r.entry } : null),
   open: (s) => (s.leadership === null ? 0 : s.log.last() - s.commitIndex),
+  lastRecoveredSlot: (s) => s.leadership?.first,
   queued: (s) => s.leadership?.queue.length ?? 0,
   members: (s) => votersOf(s.log.configuration()),
   membership(s) {

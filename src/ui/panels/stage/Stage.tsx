@@ -80,7 +80,7 @@ function StagePlaceholder() {
 }
 
 /** The cluster drawing without the panel header, filling the available space. */
-export function StageBody({ frame }: { readonly frame: Frame }) {
+function StageBody({ frame }: { readonly frame: Frame }) {
   const flows = useRunState((s) => explainMessageAggregation(frame, s.playing, s.speed) !== '');
   const ref = useRef<HTMLDivElement>(null);
   const size = useClusterDiagramSize(ref);

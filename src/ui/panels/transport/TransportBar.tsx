@@ -1,9 +1,7 @@
 // Playback controls: step back, play, step forward, fast-forward and speed, plus the playhead position.
 import { useLayoutEffect, useRef } from 'react';
-import { Maximize2, Pause, Play, GitBranch } from 'lucide-react';
-import { setEmbedMode } from '../../state/ui-state.ts';
+import { Pause, Play, GitBranch } from 'lucide-react';
 import { useRunState } from '../../state/run-state.ts';
-import { IconButton } from '../../kit/Button.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
 import { Tooltip } from '../../kit/Tooltip.tsx';
 import type { LayoutMode } from '../../kit/layout-mode.ts';
@@ -83,40 +81,34 @@ function VirtualTime() {
 
 const STEP_COMMANDS = ['event', 'message', 'commit', 'phase'] as const;
 
-export function TransportBar({ mode, embed }: { readonly mode: LayoutMode; readonly embed: boolean }) {
+export function TransportBar({ mode }: { readonly mode: LayoutMode }) {
   const phone = mode === 'phone';
-  const handheld = phone || (mode === 'tablet' && !embed);
-  const small = handheld || embed;
-  const tight = phone && embed;
+  const handheld = phone || mode === 'tablet';
   return (
     <div className="transport" role="group" aria-label="Time">
-      {embed && <CommandIconButton command="start" />}
       <CommandIconButton command="back" />
       <PlayButton />
       <div className="transport-steps" role="group" aria-label="Step">
-        {STEP_COMMANDS.slice(0, tight ? 1 : phone ? 2 : STEP_COMMANDS.length).map((unit) => (
+        {STEP_COMMANDS.slice(0, phone ? 2 : STEP_COMMANDS.length).map((unit) => (
           <CommandButton key={unit} command={unit} aria-label={getCommand(unit).label}>
             {unit}
-            {!small && <KeyHint shortcut={unit} />}
+            {!handheld && <KeyHint shortcut={unit} />}
           </CommandButton>
         ))}
       </div>
-      {!tight && (
-        <CommandButton command="hurry" aria-label={getCommand('hurry').label}>
+              <CommandButton command="hurry" aria-label={getCommand('hurry').label}>
           {!phone && 'key event'}
-          {!small && <KeyHint shortcut="hurry" />}
+          {!handheld && <KeyHint shortcut="hurry" />}
         </CommandButton>
-      )}
-      {!handheld && !embed && <CommandIconButton command="until" />}
-      {!handheld && !embed && <CommandIconButton command="whatIf" />}
+      {!handheld && <CommandIconButton command="until" />}
+      {!handheld && <CommandIconButton command="whatIf" />}
       {handheld ? <SpeedMenu /> : <SpeedSlider />}
       <span className="transport-space" />
-      {!phone && !embed && <CommandIconButton command="undo" variant="quiet" />}
+      {!phone && <CommandIconButton command="undo" variant="quiet" />}
       <div className="kit-row transport-where" data-short={handheld || undefined}>
-        {!tight && <LiveIndicator short={handheld || embed} />}
+        <LiveIndicator short={handheld} />
         <PlayheadClock short={handheld} />
       </div>
-      {embed && <IconButton icon={Maximize2} label="Open the full page" variant="quiet" onClick={() => setEmbedMode(false)} />}
     </div>
   );
 }

@@ -1,18 +1,19 @@
-// Draws a lecture slide in large type: the cluster, one sentence, the question and, once revealed, the answer.
+// Draws a lecture slide in large type: a headline with its reason, the board, the question and, once revealed, the answer.
 import type { Micros } from '../../../base/units.ts';
-import type { BookmarkQuestion } from '../../history/run-annotations.ts';
+import type { BoardView, BookmarkQuestion } from '../../history/run-annotations.ts';
 import type { Frame } from '../frame.ts';
-import { describeClusterDiagram } from '../describe-stage.ts';
 import { answerOptionLetter } from '../labels.ts';
-import { THEME_COLORS, type ImageTheme } from './image-themes.ts';
-import type { ThemeColors } from './colors.ts';
-import { wrapToWidth } from './text-width.ts';
-import { makeGroupShape, lineShape, pathShape, rectShape, textShape, type ImageShape, type ShapesWithHeight } from './shapes.ts';
-import { drawClusterShapes } from './stage-shapes.ts';
-import type { VectorImage } from './to-svg.ts';
+import { THEME_COLORS, type ImageTheme } from '../drawing/image-themes.ts';
+import type { ThemeColors } from '../drawing/colors.ts';
+import { estimateTextWidth, truncateToWidth, wrapToWidth } from '../drawing/text-width.ts';
+import { makeGroupShape, lineShape, pathShape, rectShape, textShape, type ImageShape, type ShapesWithHeight } from '../drawing/shapes.ts';
+import { describeBoard, drawBoard } from './draw-board.ts';
+import type { VectorImage } from '../drawing/to-svg.ts';
 
 export interface LectureSlideContent {
   readonly sentence: string;
+  /** Smaller text below the sentence. */
+  readonly reason?: string;
   readonly question: BookmarkQuestion | null;
   readonly revealed: boolean;
 }
@@ -23,6 +24,9 @@ export interface LectureSlideOptions {
   readonly height: number;
   /** Virtual time to draw, between the current event and the next. Defaults to the time of the current event. */
   readonly t?: Micros;
+  readonly view: BoardView;
+  /** Progress of the step's animation. Defaults to 1, its end. */
+  readonly progress?: number;
 }
 
 /** Smallest text size as a fraction of the width: 24 px at a width of 1920 px. */
@@ -32,18 +36,21 @@ const QUESTION_WIDTH_FRACTION = 0.36;
 export function drawLectureSlide(
   frame: Frame,
   shown: LectureSlideContent,
-  { theme, width, height, t = frame.at }: LectureSlideOptions,
+  { theme, width, height, view, t = frame.at, progress = 1 }: LectureSlideOptions,
 ): VectorImage {
   const c = THEME_COLORS[theme];
   const size = width * MIN_TEXT_FRACTION;
-  const { sentence, question, revealed } = shown;
-  const headerHeight = size * 5.2;
+  const { sentence, reason = '', question, revealed } = shown;
+  const headerHeight = size * (reason === '' ? 5.2 : 7.6);
   const side = question === null ? 0 : width * QUESTION_WIDTH_FRACTION;
-  const stage = { width: width - side, height: height - headerHeight, text: size, least: size };
+  const margin = size * 1.2;
+  const scene = { frame, step: frame.board?.step ?? null, t, progress, colors: c };
+  const board = drawBoard(scene, view, { width: width - side - 2 * margin, height: height - headerHeight - 2 * margin, text: size * 1.15 });
   const shapes: ImageShape[] = [
     rectShape(0, 0, width, height, 0, { fill: c.surface }),
-    ...drawSentence(sentence, width, headerHeight, size, c),
-    makeGroupShape(0, headerHeight, drawClusterShapes(frame, stage, t, c)),
+    ...(reason === '' ? drawSentence(sentence, width, headerHeight, size, c) : drawExplanation(sentence, reason, width, size, c)),
+    lineShape(0, headerHeight, width, headerHeight, { stroke: c.line, width: 1.25 }),
+    makeGroupShape(margin, headerHeight + margin, board.shapes),
   ];
   if (question !== null)
     shapes.push(
@@ -52,7 +59,7 @@ export function drawLectureSlide(
     );
   const questionTexts = question === null ? [] : [question.ask, ...question.answers.map((a, i) => `${answerOptionLetter(i)}: ${a.text}`)];
   const answer = question === null || !revealed ? [] : [...question.answers.filter((a) => a.right).map((a) => a.text), question.why];
-  const altText = [sentence, ...questionTexts, ...answer, ...describeClusterDiagram({ ...frame, at: t })].filter(Boolean).join(' ');
+  const altText = [sentence, reason, ...questionTexts, ...answer, ...describeBoard({ ...scene, frame: { ...frame, at: t } }, view)].filter(Boolean).join(' ');
   return { width, height, title: sentence, description: altText, shapes };
 }
 
@@ -64,9 +71,15 @@ function drawSentence(sentence: string, width: number, height: number, size: num
     .find(([, found], i) => i === 2 || !found.at(-1)?.endsWith('…'))!;
   const step = fontSize * 1.25;
   const top = (height - lines.length * step) / 2 + fontSize * 0.95;
+  return lines.map((line, i) => textShape(size * 1.2, top + i * step, line, fontSize, c.ink, { weight: 600 }));
+}
+
+function drawExplanation(headline: string, reason: string, width: number, size: number, c: ThemeColors): ImageShape[] {
+  const room = width - size * 2.4;
+  const fontSize = Math.max(size * 1.1, Math.min(size * 2.1, (size * room) / estimateTextWidth(headline, size)));
   return [
-    ...lines.map((line, i) => textShape(size * 1.2, top + i * step, line, fontSize, c.ink, { weight: 600 })),
-    lineShape(0, height, width, height, { stroke: c.line, width: 1.25 }),
+    textShape(size * 1.2, size * 2.9, truncateToWidth(headline, fontSize, room + 1), fontSize, c.ink, { weight: 700 }),
+    ...wrapToWidth(reason, size * 1.25, room, 2).map((line, i) => textShape(size * 1.2, size * (5 + i * 1.6), line, size * 1.25, c.ink2)),
   ];
 }
 

@@ -1,0 +1,36 @@
+// Main area of the guided view: the board, with a lesson or the lecture notes beside it. On a phone, an open drawer takes their place.
+import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
+import { lazyComponent } from '../../ui/kit/lazy-component.ts';
+import { usePhoneLayout, type LayoutMode } from '../../ui/kit/layout-mode.ts';
+import { GuidedView } from '../../ui/panels/guided/GuidedView.tsx';
+import { useInstructionPanel } from '../../ui/state/active-guide.ts';
+import { useUiState } from '../../ui/state/ui-state.ts';
+import { TeachingPanel } from './TeachingPanel.tsx';
+import './guided-main.css';
+
+const Drawer = lazyComponent(async () => (await import('./Drawer.tsx')).Drawer);
+const StatusBanners = lazyComponent(async () => (await import('./StatusBanners.tsx')).StatusBanners);
+
+export function GuidedMain({ mode }: { readonly mode: LayoutMode }) {
+  const embed = useUiState((c) => c.embed);
+  const panel = useInstructionPanel();
+  const guide = embed ? null : panel;
+  const isPhone = mode === 'phone';
+  const isLandscapePhone = usePhoneLayout() === 'lying' && isPhone && !embed;
+  const hasSheet = useUiState((c) => c.drawer !== null) && isPhone && !embed;
+  return (
+    <div className="guided-main">
+      {isLandscapePhone && (
+        <NoticeBoundary>
+          <StatusBanners />
+        </NoticeBoundary>
+      )}
+      {guide !== null && (
+        <div className="guided-guide">
+          <TeachingPanel guide={guide} />
+        </div>
+      )}
+      {hasSheet ? <Drawer sheet /> : <GuidedView short={isPhone} inLesson={guide?.hasOwnSteps === true} />}
+    </div>
+  );
+}

@@ -1,0 +1,54 @@
+// Steps of a membership change or a leadership transfer. Each protocol maps its own stages to these.
+import { formatMembers } from '../../base/format.ts';
+import type { NodeId } from '../../base/units.ts';
+import type { AnyEventRecord } from '../sim/events.ts';
+import type { AnyWorld } from '../sim/world.ts';
+import { makeRule, ranIf, stepFromNarration } from './protocol-steps.ts';
+import type { StepContent } from './step.ts';
+
+type Event = { readonly record: AnyEventRecord; readonly world: AnyWorld };
+
+export type MembershipStage = 'asked' | 'caught-up' | 'draining' | 'decided' | 'promises' | 'removed' | 'abandoned';
+export type TransferStage = 'asked' | 'sent' | 'abandoned';
+
+export function describeMembershipStep(event: Event, stage: MembershipStage, members: readonly NodeId[]): StepContent {
+  const node = `n${event.record.actor}`;
+  const set = formatMembers(members);
+  const titles: Readonly<Record<MembershipStage, readonly [label: string, headline: string]>> = {
+    asked: ['Change members', `${node} is asked to change the members to ${set}.`],
+    'caught-up': ['Caught up', 'The new members are ready.'],
+    draining: ['Drain', `${node} stops proposing commands until the change is decided.`],
+    decided: ['New members', `The change of members to ${set} is decided.`],
+    promises: ['New quorum', `A quorum of the new members supports ${node}.`],
+    removed: ['Removed', `${node} is no longer a member.`],
+    abandoned: ['No change', 'The members stay as they are.'],
+  };
+  const [label, headline] = titles[stage];
+  const step = stepFromNarration(event, { kind: 'membership', label, headline });
+  const rule = makeRule(
+    step.rule.codes,
+    ranIf(stage === 'asked' || stage === 'abandoned', 'to change the members, one change at a time:', set),
+    ranIf(stage === 'caught-up', '  let new nodes catch up, without a vote'),
+    ranIf(stage === 'draining', '  propose the new members as a log entry'),
+    ranIf(stage === 'decided' || stage === 'promises', '  from the point that the entry sets, count quorums of the new members', set),
+    ranIf(stage === 'removed', '  a removed node stops taking part', node),
+  );
+  return { ...step, rule };
+}
+
+export function describeTransferStep(event: Event, stage: TransferStage, to: NodeId): StepContent {
+  const node = `n${event.record.actor}`;
+  const headlines: Readonly<Record<TransferStage, string>> = {
+    asked: `${node} starts to transfer the leadership to n${to}.`,
+    sent: `${node} tells n${to} to start an election.`,
+    abandoned: `The transfer to n${to} does not happen.`,
+  };
+  const step = stepFromNarration(event, { kind: 'transfer', label: stage === 'abandoned' ? 'No transfer' : 'Transfer', headline: headlines[stage] });
+  const rule = makeRule(
+    step.rule.codes,
+    ranIf(stage === 'asked', 'to transfer the leadership: bring the successor up to date', `n${to}`),
+    ranIf(stage === 'sent', '  when it is: tell it to start an election', `n${to}`),
+    ranIf(stage === 'abandoned', '  if that is impossible or too slow: give up'),
+  );
+  return { ...step, rule };
+}

@@ -1,0 +1,109 @@
+// Random access to the steps of a branch. The events are divided into chapters of equal length, and a chapter's steps are a pure function
+// of that chapter and a few events before it. Finding a step therefore takes the same time anywhere in a run of any length.
+import type { EventNumber } from '../../base/units.ts';
+import type { Moment } from '../history/moment.ts';
+import type { InputJournalEntry } from '../sim/inputs.ts';
+import { ROUTINE_INTERVAL_EVENTS, StepDetector } from './step-detector.ts';
+import { TOPIC_INTERVAL_EVENTS } from './step-memory.ts';
+import { compareStepPositions, type Step, type StepPosition } from './step.ts';
+
+const CHAPTER_EVENTS = 4 * ROUTINE_INTERVAL_EVENTS;
+/** Detection starts this many events before a chapter, to learn which proposals and topics are in progress. */
+const WARM_UP_EVENTS = TOPIC_INTERVAL_EVENTS;
+const MAX_CACHED_CHAPTERS = 8;
+
+export interface StepSource {
+  readonly journal: readonly InputJournalEntry[];
+  /** Returns a private copy of the state after `event` events, or of the last executed state if the run has not come that far. */
+  momentAt(event: EventNumber): Moment;
+}
+
+interface Chapter {
+  readonly steps: readonly Step[];
+  /** True if the run cannot continue beyond this chapter. */
+  readonly isLast: boolean;
+}
+
+/** Chapter `n` has the steps after more than `n × CHAPTER_EVENTS` events. Chapter 0 also has the start. */
+const chapterOf = (event: EventNumber): number => Math.max(0, Math.ceil(event / CHAPTER_EVENTS) - 1);
+
+/** The steps of one journal, including those of events that the run has not executed yet. Create a new index when the journal changes. */
+export class StepIndex {
+  private readonly source: StepSource;
+  private readonly chapters = new Map<number, Chapter>();
+
+  constructor(source: StepSource) {
+    this.source = source;
+  }
+
+  /** Returns the first `count` steps after the position. Fewer are returned only at the end of the run. */
+  after(position: StepPosition, count: number): Step[] {
+    const steps: Step[] = [];
+    for (let n = chapterOf(position.event); steps.length < count; n++) {
+      const chapter = this.chapter(n);
+      steps.push(...chapter.steps.filter((step) => compareStepPositions(step, position) > 0));
+      if (chapter.isLast) break;
+    }
+    return steps.slice(0, count);
+  }
+
+  /** Returns the last `count` steps at or before the position, in order. */
+  upTo(position: StepPosition, count: number): Step[] {
+    const steps: Step[] = [];
+    for (let n = chapterOf(position.event); n >= 0 && steps.length < count; n--)
+      steps.unshift(...this.chapter(n).steps.filter((step) => compareStepPositions(step, position) <= 0));
+    return steps.slice(-count);
+  }
+
+  /** Yields the steps from event `from` through event `to`. */
+  *between(from: EventNumber, to: EventNumber): Generator<Step> {
+    for (let n = chapterOf(from); n <= chapterOf(to); n++) {
+      const chapter = this.chapter(n);
+      yield* chapter.steps.filter((step) => step.event >= from && step.event <= to);
+      if (chapter.isLast) return;
+    }
+  }
+
+  private chapter(n: number): Chapter {
+    const chapter = this.chapters.get(n) ?? detectChapter(this.source, n);
+    this.chapters.delete(n);
+    this.chapters.set(n, chapter);
+    if (this.chapters.size > MAX_CACHED_CHAPTERS) this.chapters.delete(this.chapters.keys().next().value!);
+    return chapter;
+  }
+}
+
+function detectChapter(source: StepSource, n: number): Chapter {
+  const [first, last] = [n * CHAPTER_EVENTS, (n + 1) * CHAPTER_EVENTS];
+  const start = Math.max(0, first - WARM_UP_EVENTS);
+  const moment = source.momentAt(start);
+  while (moment.event < start) if (!tryToAdvance(moment, source.journal)) return { steps: [], isLast: true };
+  const detector = new StepDetector(moment);
+  while (moment.event < last && tryToAdvance(moment, source.journal)) detector.observe(moment.record!, moment);
+  return { steps: detector.steps.filter((step) => step.event > first || n === 0), isLast: moment.event < last };
+}
+
+function tryToAdvance(moment: Moment, journal: readonly InputJournalEntry[]): boolean {
+  try {
+    return !moment.stops(journal) && moment.step(journal) !== null;
+  } catch {
+    return false; // The engine threw. The run reports the error when it reaches this event.
+  }
+}
+
+/** The number of recently requested states that a sequential source keeps, so that a short way back needs no replay from the start. */
+const MAX_KEPT_MOMENTS = 8;
+
+/** Returns a source for reading a run from front to back. `start` is the state before the first event. */
+export function sequentialStepSource(start: Moment, journal: readonly InputJournalEntry[]): StepSource {
+  const kept: Moment[] = [];
+  return {
+    journal,
+    momentAt(event) {
+      const moment = kept.reduce((best, m) => (m.event <= event && m.event > best.event ? m : best), start).clone();
+      while (moment.event < event) if (!tryToAdvance(moment, journal)) break;
+      if (kept.push(moment) > MAX_KEPT_MOMENTS) kept.shift();
+      return moment.clone();
+    },
+  };
+}

@@ -1,0 +1,118 @@
+// A step is one idea in a run, as a teacher would draw it on a board: "n1 sends Prepare", "slot 8 gets a no-op". Steps are plain data.
+import type { Address, EventNumber, Micros, NodeId, Slot } from '../../base/units.ts';
+import type { BallotViewModel, LogCellViewModel } from '../view/frame.ts';
+
+export type StepKind =
+  | 'start'
+  | 'routine'
+  | 'action'
+  | 'crash'
+  | 'restart'
+  | 'no-quorum'
+  | 'pre-vote'
+  | 'timeout'
+  | 'duel'
+  | 'election-request'
+  | 'election-reply'
+  | 'elected'
+  | 'step-down'
+  | 'adopt'
+  | 'no-op'
+  | 'request'
+  | 'propose'
+  | 'fsync'
+  | 'chosen'
+  | 'apply'
+  | 'lost'
+  | 'gap'
+  | 'resend'
+  | 'catch-up'
+  | 'checkpoint'
+  | 'install'
+  | 'membership'
+  | 'transfer'
+  | 'read'
+  | 'violation';
+
+/** A message that a step is about. `late` marks a message that is still in flight and that the step's decision did not wait for. */
+export interface StepMessage {
+  readonly id: number;
+  readonly from: Address;
+  readonly to: Address;
+  readonly name: string;
+  /** The part of the content that matters, such as `votes in 7 and 9`. May be empty. */
+  readonly detail: string;
+  readonly ballot: BallotViewModel | null;
+  readonly fate: 'sent' | 'arrived' | 'late' | 'lost';
+}
+
+/** Phase 1 as the new leader saw it: the votes that each promise reported, and the proposals that follow from them. */
+export interface Takeover {
+  readonly leader: NodeId;
+  /** The first slot that the promises cover. */
+  readonly firstSlot: Slot;
+  readonly reports: readonly { readonly node: NodeId; readonly votes: readonly SlotCell[] }[];
+  readonly proposals: readonly (SlotCell & { readonly reason: string })[];
+}
+
+export interface SlotCell {
+  readonly slot: Slot;
+  readonly cell: LogCellViewModel;
+}
+
+export interface RuleLine {
+  /** Pseudocode. Leading spaces indent the line. */
+  readonly code: string;
+  /** Whether the node executed this line. */
+  readonly taken: boolean;
+  /** The actual values, such as `2.n1 > 1.n5`. May be empty. */
+  readonly values: string;
+}
+
+export interface StepRule {
+  /** IDs of the rules in the protocol's specification. */
+  readonly codes: readonly string[];
+  readonly lines: readonly RuleLine[];
+}
+
+/** A short status for each node that has a part in the step, such as `promise received`. */
+export type NodeCaptions = Readonly<Partial<Record<NodeId, string>>>;
+
+export interface StepContent {
+  readonly kind: StepKind;
+  /** One to three words, for the step's marker. */
+  readonly label: string;
+  readonly headline: string;
+  /** At most two sentences that give the reason. */
+  readonly sentences: readonly string[];
+  readonly nodes: readonly NodeId[];
+  readonly slots?: readonly Slot[];
+  readonly messages?: readonly StepMessage[];
+  readonly captions?: NodeCaptions;
+  readonly takeover?: Takeover;
+  readonly rule: StepRule;
+}
+
+/** The step shows the state after `event` events. One event can have several steps, which `index` counts from 0. */
+export interface StepPosition {
+  readonly event: EventNumber;
+  readonly index: number;
+}
+
+export interface Step extends StepContent, StepPosition {
+  readonly at: Micros;
+}
+
+export const compareStepPositions = (a: StepPosition, b: StepPosition): number => a.event - b.event || a.index - b.index;
+
+const MIN_READING_SECONDS = 3;
+const MAX_READING_SECONDS = 14;
+const CHARACTERS_PER_SECOND = 22;
+
+/** Returns how long a viewer needs to read the texts and look at the picture. */
+export const readingSeconds = (texts: readonly string[]): number =>
+  Math.round(Math.min(MAX_READING_SECONDS, Math.max(MIN_READING_SECONDS, 1 + texts.join(' ').length / CHARACTERS_PER_SECOND)));
+
+/** Returns how long automatic playback shows a step. Routine steps pass quickly. */
+export const stepSeconds = ({ kind, headline, sentences }: StepContent): number =>
+  kind === 'routine' ? 1.5 : readingSeconds([headline, ...sentences]);

@@ -1,0 +1,175 @@
+import { describe, expect, it } from 'vitest';
+import { seedRangesByTier } from '../../base/tier-testing.ts';
+import { formatBallot } from '../../protocols/common/ballot.ts';
+import { formatEntry } from '../../protocols/common/entry.ts';
+import { Moment } from '../history/moment.ts';
+import { failingRunOf, PAXOS_VIOLATION_SEEDS, RAFT_VIOLATION_SEEDS } from '../search/known-seeds-testing.ts';
+import { DEFAULT_FUZZ_OPTIONS, runFuzzSeed, type FuzzSeedOutcome } from '../search/run-seed.ts';
+import { nodeStateReaderOf } from '../sim/reader.ts';
+import { planCrashMidWrite } from './crash-mid-write.ts';
+import { splitSentences } from './protocol-steps.ts';
+import type { Step, StepKind } from './step.ts';
+import { makeSteppedRun, openSteppedScenario } from './testing.ts';
+
+const stepsOf = (scenario: string, eventsAfterScript = 1500): Step[] => {
+  const { index, start } = openSteppedScenario(scenario);
+  return [...index.between(0, start + eventsAfterScript)];
+};
+
+describe('the opening run', () => {
+  const { index, start } = openSteppedScenario('failover');
+  const steps = index.after({ event: start, index: 0 }, 8);
+
+  it('shows a whole failover in eight steps', () => {
+    expect(index.upTo({ event: start, index: 0 }, 1)[0]!.headline).toBe('The leader n5 crashes.');
+    expect(steps.map((s) => s.label)).toEqual(['Timeout', 'Prepare', 'Promise', 'Adopt values', 'Fill the gap', 'Accept', 'Chosen', 'Apply']);
+  });
+
+  it('explains the gap with the reports, the proposals and the branch of the rule', () => {
+    const { headline, sentences, takeover, rule } = steps[4]!;
+    expect(headline).toBe('Slot 4 is a gap, so n1 fills it with a no-op.');
+    expect(sentences[1]).toBe('n5 voted for y=4, but one vote is not a quorum.');
+    expect(takeover!.reports.map((r) => `n${r.node}: ${r.votes.map((v) => v.slot).join()}`).sort()).toEqual(['n1: 3', 'n3: 3,5', 'n4: 3,5']);
+    expect(takeover!.proposals.map((p) => p.cell.text)).toEqual(['x=3', '∅', 'z=5']);
+    expect(rule.lines.filter((l) => l.taken).at(-1)).toMatchObject({ code: '    propose a no-op', values: 'slot 4' });
+  });
+});
+
+describe('the topics', () => {
+  it.each<[string, StepKind[]]>([
+    ['calm', ['pre-vote', 'propose', 'fsync', 'chosen', 'apply', 'routine', 'checkpoint']],
+    ['lost-accept', ['lost', 'gap', 'resend']],
+    ['duelling', ['duel', 'step-down']],
+    ['members-window', ['membership']],
+    ['transfer', ['transfer']],
+    ['read-modes', ['read']],
+    ['own-value', ['no-op', 'violation']],
+    ['raft-figure-7', ['election-request', 'elected', 'no-op', 'gap', 'catch-up', 'chosen']],
+    ['raft-joint', ['membership']],
+    ['cluster 3\nrun until acknowledged 2\ncrash n1\ncrash n2', ['crash', 'no-quorum']],
+    ['cluster 3\ntimeout n1\nrun until acknowledged 2\ncrash n3\nrun until acknowledged 9\nrestart n3', ['restart', 'catch-up']],
+    ['cluster 3\ntimeout n1\nrun until acknowledged 2\ncrash n3\nrun until truncated 50 on n1\nrestart n3', ['checkpoint', 'install']],
+    ['cluster 3 protocol=raft\ntimeout n1\nrun until acknowledged 2\ncrash n3\nrun until truncated 50 on n1\nrestart n3', ['checkpoint', 'install']],
+  ])('of %j are explained', (scenario, kinds) => {
+    expect(stepsOf(scenario).map((s) => s.kind)).toEqual(expect.arrayContaining(kinds));
+  });
+
+  it('names both reports when the highest ballot wins', () => {
+    const steps = stepsOf(`cluster 3 exact
+holds n1 promised 1.n1, voted 1 1.n1 x=1
+holds n2 promised 2.n2, voted 1 2.n2 x=2
+holds n3 promised 2.n2
+crash n3
+timeout n1 ballot 3`);
+    expect(steps.find((s) => s.kind === 'adopt')).toMatchObject({
+      headline: 'Two values are reported for slot 1, and n1 adopts x=2.',
+      sentences: ['n2 reported x=2 from ballot 2.n2, and n1 reported x=1 from 1.n1.', expect.stringContaining('highest ballot wins')],
+    });
+  });
+
+  it('uses no Paxos terms in a Raft run', () => {
+    const text = JSON.stringify(stepsOf('raft-figure-7').map(({ label, headline, sentences, rule }) => [label, headline, sentences, rule.lines]));
+    expect(text).not.toMatch(/\b(slot|ballot|promise|chosen|checkpoint)/i);
+  });
+});
+
+describe('the step index', () => {
+  it('finds the same steps from any position, in both directions', () => {
+    const all = stepsOf('lossy', 7000);
+    for (const i of [all.length - 3, 1, all.length >> 1]) {
+      const { index } = openSteppedScenario('lossy');
+      expect(index.after(all[i]!, 2)).toEqual(all.slice(i + 1, i + 3));
+      expect(index.upTo(all[i]!, 2)).toEqual(all.slice(i - 1, i + 1));
+    }
+  });
+
+  it('ends at a violation', () => {
+    const { index } = openSteppedScenario('own-value');
+    expect(index.after({ event: 0, index: 0 }, 500).at(-1)!.kind).toBe('violation');
+  });
+});
+
+describe('crashing the leader mid-write', () => {
+  it('leaves a gap that the next leader fills, at each of 15 moments', () => {
+    const { source, start } = openSteppedScenario('leader-dies');
+    for (let i = 0; i < 15; i++) {
+      const { world } = source.momentAt(start + 150 + 37 * i);
+      const plan = planCrashMidWrite(world);
+      if (!plan.ok) throw new Error(plan.error);
+      const { index } = makeSteppedRun(world.header, [...source.journal, ...plan.value]);
+      const crash = plan.value.at(-1)!.event;
+      expect([...index.between(crash, crash + 600)].map((s) => s.kind), `moment ${i}`).toContain('no-op');
+    }
+  });
+
+  it('needs a leader', () => {
+    const { source, start } = openSteppedScenario('failover');
+    expect(planCrashMidWrite(source.momentAt(start).world)).toMatchObject({ ok: false, error: expect.stringContaining('no leader') });
+  });
+});
+
+/** Returns the ways in which a step contradicts the simulator's state. */
+function findFalseFacts(step: Step, { world, record, checks, violation }: Moment, sentIds: ReadonlySet<number>): string[] {
+  const reader = nodeStateReaderOf(world);
+  const { kind, nodes, slots = [], messages = [], takeover, headline, sentences } = step;
+  const node = nodes[0] === undefined ? null : world.node(nodes[0]);
+  const events = record === null ? [] : reader.common(record).notes;
+  const inFlight = new Set(world.flights().map((f) => f.id));
+  const proposed = (slot: number) => events.filter((e) => e.kind === 'propose').find((e) => e.slot === slot);
+  const facts: Record<string, boolean> = {
+    'has at most two sentences': sentences.flatMap(splitSentences).length <= 2,
+    'has no missing values': !/undefined|NaN|\[object|  \w|\bn0\b| \./.test([headline, ...sentences].join('|')),
+    'is at the right time': step.at === world.now,
+    'names only real messages': messages.every((m) => sentIds.has(m.id)),
+    'knows which messages are in flight': messages.every((m) => inFlight.has(m.id) === (m.fate === 'sent' || m.fate === 'late')),
+    'crashed a node': kind !== 'crash' || node!.status === 'crashed' || node!.status === 'damaged',
+    'restarted a node': kind !== 'restart' || node!.status !== 'crashed',
+    'names the elected node': kind !== 'elected' || (record!.actor === node!.id && events.some((e) => e.kind === 'elected')),
+    'proposes no-ops': kind !== 'no-op' || slots.every((slot) => proposed(slot)?.entry.type === 'noop'),
+    'adopts values': kind !== 'adopt' || slots.every((slot) => proposed(slot)?.why === 'adopted'),
+    'proposes in these slots': kind !== 'propose' || slots.every((slot) => proposed(slot) !== undefined),
+    'names chosen slots': (kind !== 'chosen' && kind !== 'routine') || violation !== null || slots.every((slot) => slot <= checks.lastChosen()),
+    'names applied slots': kind !== 'apply' || slots.every((slot) => slot <= node!.node.appliedIndex),
+    'has unsynced records': kind !== 'fsync' || step.label !== 'fsync' || node!.status !== 'up' || node!.disk.durable < node!.disk.rows.length,
+    'shows the proposals': (takeover?.proposals ?? []).every(({ slot, cell }) => {
+      const p = proposed(slot)!;
+      return cell.text === formatEntry(p.entry) && cell.ballot?.text === formatBallot(p.ballot);
+    }),
+  };
+  return Object.keys(facts).flatMap((fact) => (facts[fact] ? [] : [`event ${step.event}, “${headline} ${sentences.join(' ')}”: not true that it ${fact}`]));
+}
+
+function findFaultsInSteps({ header, journal, events }: FuzzSeedOutcome): string[] {
+  const byEvent = new Map<number, Step[]>();
+  for (const step of makeSteppedRun(header, journal).index.between(0, events)) byEvent.set(step.event, [...(byEvent.get(step.event) ?? []), step]);
+  const moment = Moment.first(header);
+  const sentIds = new Set<number>();
+  const faults: string[] = [];
+  while (moment.event < events && !moment.stops(journal)) {
+    const record = moment.step(journal)!;
+    for (const flight of record.sent) sentIds.add(flight.id);
+    const steps = byEvent.get(moment.event) ?? [];
+    const isElection = nodeStateReaderOf(moment.world).common(record).notes.some((e) => e.kind === 'elected');
+    if (isElection && !steps.some((s) => s.kind === 'elected')) faults.push(`event ${moment.event}: the leader change has no step`);
+    if (moment.violation?.event === record.number && steps.at(-1)?.kind !== 'violation') faults.push(`event ${moment.event}: the violation has no step`);
+    faults.push(...steps.flatMap((step) => findFalseFacts(step, moment, sentIds)));
+  }
+  return faults;
+}
+
+describe.each(['multi-paxos', 'raft'] as const)('in random %s runs', (protocol) => {
+  for (const { seeds, label, tags } of seedRangesByTier({ quick: 8, slow: 40, soak: 500 }))
+    it(`every leader change has a step and all facts are true, for ${label}`, { tags }, () => {
+      for (const seed of seeds) expect(findFaultsInSteps(runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol })), `seed ${seed}`).toEqual([]);
+    });
+});
+
+describe('with a rule switched off', () => {
+  it('every violation has a step', { tags: ['soak'] }, () => {
+    const runs = [
+      ...Object.entries(PAXOS_VIOLATION_SEEDS).map(([name, { any }]) => failingRunOf(any[0], { switches: [name as keyof typeof PAXOS_VIOLATION_SEEDS] })),
+      ...Object.entries(RAFT_VIOLATION_SEEDS).map(([name, seed]) => failingRunOf(seed, { protocol: 'raft', switches: [name as keyof typeof RAFT_VIOLATION_SEEDS] })),
+    ];
+    for (const run of runs) expect(findFaultsInSteps(run), run.header.config.switches.join()).toEqual([]);
+  });
+});

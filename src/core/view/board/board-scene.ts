@@ -1,0 +1,77 @@
+// The input that all parts of the board draw from, and the messages and captions that they share.
+import { isClient, type Address, type ClientId, type Micros, type NodeId, type Slot } from '../../../base/units.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import type { Step, StepMessage } from '../../steps/step.ts';
+import { isStaleLeader } from '../describe-stage.ts';
+import type { ThemeColors } from '../drawing/colors.ts';
+import type { Frame, NodeViewModel } from '../frame.ts';
+import { isNodeIsolated } from '../node-card.ts';
+
+export interface BoardHighlight {
+  readonly nodes: readonly NodeId[];
+  readonly slots: readonly Slot[];
+  readonly clients: readonly ClientId[];
+}
+
+export interface BoardScene {
+  readonly frame: Frame;
+  /** The step to draw. If null, the board shows the state as it is and names every message in flight. */
+  readonly step: Step | null;
+  /** Items that a lesson or the user points at, instead of the step's. */
+  readonly highlight?: BoardHighlight | null;
+  /** Virtual time, which positions the messages in flight. */
+  readonly t: Micros;
+  /** Progress of the step's animation, from 0 to 1. */
+  readonly progress: number;
+  readonly colors: ThemeColors;
+}
+
+export interface BoardArea {
+  readonly width: number;
+  readonly height: number;
+  /** The preferred size of small text. A crowded board uses less. */
+  readonly text: number;
+}
+
+/** Returns the messages that get an arrow: the step's, or else all messages in flight except heartbeats, with one arrow per link. */
+export function namedMessages({ frame, step }: Pick<BoardScene, 'frame' | 'step'>): readonly StepMessage[] {
+  const all: readonly StepMessage[] =
+    step !== null
+      ? (step.messages ?? [])
+      : frame.flights
+          .filter((f) => f.shape !== 'heartbeat')
+          .map(({ id, from, to, label, ballot, waits }) => ({ id, from, to, name: label, detail: waits === undefined ? '' : 'held', ballot, fate: 'sent' }));
+  const byLink = new Map<string, StepMessage[]>();
+  for (const m of all) if (m.from !== m.to) byLink.set(`${m.from} ${m.to}`, [...(byLink.get(`${m.from} ${m.to}`) ?? []), m]);
+  return [...byLink.values()].map(([first, ...others]) => {
+    if (others.length === 0) return first!;
+    const second = others[0]!;
+    const detail = second.name === first!.name ? `${first!.detail}, ${second.detail}` : second.name;
+    return { ...first!, detail: others.length === 1 && detail !== ', ' ? detail : `and ${others.length} more` };
+  });
+}
+
+export const clientsOfMessages = (messages: readonly StepMessage[]): Address[] =>
+  [...new Set(messages.flatMap((m) => [m.from, m.to]).filter(isClient))].sort((a, b) => a - b);
+
+export const isNodeDown = ({ status }: NodeViewModel): boolean => status === 'crashed' || status === 'damaged';
+
+/** Returns the node's part in the step, or a status that overrides it, or '' if there is neither. */
+export function stepCaptionOf({ frame, step }: Pick<BoardScene, 'frame' | 'step'>, node: NodeViewModel): string {
+  if (node.status === 'crashed' || node.status === 'paused') return node.status;
+  if (node.status === 'damaged') return node.disk.full === true ? 'disk full' : 'disk damaged';
+  return step?.captions?.[node.id] ?? (isNodeIsolated(node, frame.nodes.length) ? 'isolated' : '');
+}
+
+/** Returns the second line of a node's card. */
+export function cardCaptionOf(scene: Pick<BoardScene, 'frame' | 'step'>, node: NodeViewModel): string {
+  const caption = stepCaptionOf(scene, node);
+  // A node's card says what the node did, not what the leader has received.
+  if (caption !== '' && !/received|in flight/.test(caption)) return caption;
+  const t = protocolUiTextsOf(scene.frame.config);
+  if (isStaleLeader(node, scene.frame)) return 'deposed, unaware';
+  if (scene.step === null && node.disk.heldCount > 0) return 'waits for fsync';
+  if (node.ballot === null) return t.promised.none;
+  const ballot = t.nameBallot(node.ballot.text);
+  return node.role === 'follower' && t.promised.label !== t.ballot ? `${t.promised.label} ${node.ballot.text}` : ballot;
+}

@@ -1,0 +1,74 @@
+// Draws the board in one of its views. The guided view, lessons, the projector, embeds, slides and video all use this drawing.
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import type { BoardView } from '../../history/run-annotations.ts';
+import { describeClusterDiagram } from '../describe-stage.ts';
+import { drawDiagramShapes } from '../drawing/diagram-image.ts';
+import { lineShape, makeGroupShape, type ImageShape } from '../drawing/shapes.ts';
+import type { LogCellViewModel } from '../frame.ts';
+import { describeDiagramRange } from '../space-time/describe-diagram.ts';
+import type { BoardArea, BoardScene } from './board-scene.ts';
+import { describeBoardChart, drawBoardChart } from './draw-chart.ts';
+import { drawBoardCluster, type BoardCluster } from './draw-cluster.ts';
+import { boardLogOf, drawBoardLog } from './draw-log.ts';
+
+export interface BoardDrawing {
+  readonly shapes: readonly ImageShape[];
+  /** Null if the view has no cluster. The cluster starts at the board's top left corner. */
+  readonly cluster: BoardCluster | null;
+}
+
+/** The cluster's share of the width, or of the height on a narrow board. */
+const CLUSTER_SHARE = { beside: 0.44, above: 0.48 } as const;
+
+/** A run of a frozen engine has no data for a diagram or chart, and shows the cluster and the log instead. */
+export function drawBoard(scene: BoardScene, view: BoardView, area: BoardArea): BoardDrawing {
+  const { width, height, text } = area;
+  const { spaceTime, trend } = scene.frame.board ?? {};
+  if (view === 'chart' && trend !== undefined) return { shapes: drawBoardChart(scene, trend, area), cluster: null };
+  if (view === 'space-time' && spaceTime !== undefined) {
+    const { from, to } = spaceTime;
+    const range = { from, to: to + Math.max(100, (to - from) * 0.06), t: to, heartbeats: false, unfolded: false };
+    const diagram = drawDiagramShapes(spaceTime, range, area, scene.colors);
+    return { shapes: [makeGroupShape(0, 0, diagram.shapes, { scale: Math.min(1, height / diagram.height) })], cluster: null };
+  }
+  if (view === 'log') return { shapes: drawBoardLog(scene, area), cluster: null };
+  if (view === 'cluster') {
+    const cluster = drawBoardCluster(scene, area);
+    return { shapes: cluster.shapes, cluster };
+  }
+  const rule = { stroke: scene.colors.line };
+  if (width < height * 1.55 || width < text * 50) {
+    const split = height * CLUSTER_SHARE.above;
+    const cluster = drawBoardCluster(scene, { ...area, height: split - text * 0.3 });
+    const log = drawBoardLog(scene, { ...area, height: height - split - text * 0.2 });
+    return { shapes: [...cluster.shapes, lineShape(0, split, width, split, rule), makeGroupShape(0, split + text * 0.2, log)], cluster };
+  }
+  const split = width * CLUSTER_SHARE.beside;
+  const cluster = drawBoardCluster(scene, { ...area, width: split - text * 0.7 });
+  const log = drawBoardLog(scene, { ...area, width: width - split - text });
+  return { shapes: [...cluster.shapes, lineShape(split, 0, split, height, rule), makeGroupShape(split + text, 0, log)], cluster };
+}
+
+/** Describes the board in sentences, for screen readers and as the alt text of images. */
+export function describeBoard({ frame, step }: Pick<BoardScene, 'frame' | 'step'>, view: BoardView): string[] {
+  const t = protocolUiTextsOf(frame.config);
+  const { spaceTime, trend } = frame.board ?? {};
+  if (view === 'chart' && trend !== undefined) return describeBoardChart(trend);
+  if (view === 'space-time' && spaceTime !== undefined) {
+    const { summary, happenings } = describeDiagramRange(spaceTime, spaceTime.from, spaceTime.to, false, t);
+    return [summary, ...happenings];
+  }
+  const log = boardLogOf({ frame });
+  const describeCell = ({ state, noop, text, ballot }: LogCellViewModel, slot: number): string[] =>
+    text === '' ? [] : [`${t.slot} ${slot}: ${noop ? 'no-op' : text}${ballot === null ? '' : `, ${t.nameBallot(ballot.text)}`}${state === 'chosen' || state === 'applied' ? `, ${t.chosen}` : ''}`];
+  const describeRow = (title: string, cells: readonly string[]): string => `${title}: ${cells.join('; ') || 'nothing'}.`;
+  const { takeover } = step ?? {};
+  const rows =
+    takeover === undefined
+      ? log.rows.map(({ node, cells }) => describeRow(`Log of n${node}`, cells.flatMap((cell, i) => describeCell(cell, log.first + i))))
+      : [
+          ...takeover.reports.map(({ node, votes }) => describeRow(`n${node} reported`, votes.flatMap((v) => describeCell(v.cell, v.slot)))),
+          ...takeover.proposals.map((p) => describeRow(`n${takeover.leader} proposes`, describeCell(p.cell, p.slot))),
+        ];
+  return [...(view === 'log' ? [] : describeClusterDiagram(frame)), ...(view === 'cluster' ? [] : rows)];
+}

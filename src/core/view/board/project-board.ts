@@ -1,0 +1,68 @@
+// Builds a `BoardFrame`. The cost does not depend on the length of the run.
+import type { Slot } from '../../../base/units.ts';
+import type { Moment } from '../../history/moment.ts';
+import type { BoardView } from '../../history/run-annotations.ts';
+import { TrendCollector } from '../../metrics/trend.ts';
+import type { StepIndex, StepSource } from '../../steps/step-index.ts';
+import type { Step } from '../../steps/step.ts';
+import { buildLogFrame } from '../project-log.ts';
+import { frameBuilderOf } from '../protocol-view.ts';
+import { SpaceTimeCollector } from '../space-time/collect.ts';
+import { initialDiagramRange } from '../space-time/layout.ts';
+import { firstBoardSlot, focusOfStep, type BoardFrame, type StepMarker } from './board-frame.ts';
+
+const LOG_SLOTS = 12;
+const MAX_NEIGHBORS = 8;
+/** How far back the space-time diagram and the chart reach at most. */
+const DIAGRAM_EVENTS = 1024;
+const CHART_EVENTS = 16_384;
+
+export interface BoardRequest {
+  readonly view: BoardView;
+  /** Which of the event's steps to show. An index beyond the last selects the last. */
+  readonly stepIndex: number;
+  /** Slots to keep in view instead of the step's. */
+  readonly slots?: readonly Slot[];
+}
+
+/** `steps` is null to leave out the steps, as during fast playback. */
+export function buildBoardFrame(moment: Moment, source: StepSource, steps: StepIndex | null, { view, stepIndex, slots = [] }: BoardRequest): BoardFrame {
+  const { world, checks, event } = moment;
+  const position = { event, index: stepIndex };
+  const earlier = steps?.upTo(position, MAX_NEIGHBORS + 1) ?? [];
+  const step = earlier.at(-1)?.event === event ? earlier.pop()! : null;
+  const firstSlot = firstBoardSlot(frameBuilderOf(world).extent(world), slots.length > 0 ? slots : focusOfStep(step), LOG_SLOTS);
+  return {
+    view,
+    step,
+    earlier: earlier.map(toMarker),
+    later: steps?.after(position, MAX_NEIGHBORS).map(toMarker) ?? [],
+    log: buildLogFrame(world, { firstSlot, slots: LOG_SLOTS }, checks).log,
+    ...(view === 'space-time' && { spaceTime: collectSpaceTime(moment, source) }),
+    ...(view === 'chart' && { trend: collectTrend(moment, source) }),
+  };
+}
+
+const toMarker = ({ event, index, label, headline }: Step): StepMarker => ({ event, index, label, headline });
+
+function collectSpaceTime({ event, at, world }: Moment, source: StepSource): NonNullable<BoardFrame['spaceTime']> {
+  const { from, to } = initialDiagramRange(world.config, at);
+  const start = at - (to - from);
+  const moment = source.momentAt(Math.max(0, event - DIAGRAM_EVENTS));
+  while (moment.event < event && moment.nextAt(source.journal)! < start) moment.step(source.journal);
+  const collector = new SpaceTimeCollector(moment, false);
+  while (moment.event < event) collector.add(moment.step(source.journal)!, moment);
+  const data = collector.finish(moment, at, at, { earlier: false, later: false });
+  return { ...data, from: Math.max(data.from, start) };
+}
+
+function collectTrend({ event }: Moment, source: StepSource): NonNullable<BoardFrame['trend']> {
+  const moment = source.momentAt(Math.max(0, event - CHART_EVENTS));
+  const from = moment.at;
+  const collector = new TrendCollector();
+  while (moment.event < event) {
+    const record = moment.step(source.journal)!;
+    collector.observe({ ...record, at: record.at - from }, moment.world);
+  }
+  return { ...collector.series(), from };
+}

@@ -1,0 +1,139 @@
+// Exports a run as slides or as a video that pauses for reading, either from its bookmarks or from its steps.
+import { pluralize } from '../../../base/format.ts';
+import { formatInteger, type EventNumber } from '../../../base/units.ts';
+import type { BoardView } from '../../../core/history/run-annotations.ts';
+import { stepSeconds } from '../../../core/steps/step.ts';
+import { drawLectureSlide, type LectureSlideContent } from '../../../core/view/board/draw-slide.ts';
+import { SLIDE_SIZE } from '../../../core/view/drawing/frame-image.ts';
+import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
+import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
+import { countAnimatedFrames, makeLectureFreezeFrames, MAX_EXPORTED_STEPS, MAX_VIDEO_FRAMES, type LectureFreezeFrame } from '../model/video-timing.ts';
+import type { ExportedFile, LectureSlidesJob, LectureSource, VideoExportJob } from './export-types.ts';
+import { encodeImage, rasterizeImage } from './image-job.ts';
+import { makeCanvas, paintImage } from './paint-shapes.ts';
+import { PdfFile } from './pdf.ts';
+import { generateVideoFrames, type VideoEncoderFactory } from './video-job.ts';
+import { ZipWriter } from './zip-file.ts';
+
+/** Scale factor for rasterized slides, high enough for projectors and print. */
+const RASTER_SCALE = 2;
+const STEP_ANIMATION_SECONDS = 0.6;
+
+/** A position at which the lecture pauses. It has two stills if it has a question. */
+interface Pause {
+  readonly event: EventNumber;
+  /** Which of the event's steps to draw, or null for the plain state. */
+  readonly stepIndex: number | null;
+  readonly view: BoardView;
+  readonly stills: readonly LectureFreezeFrame[];
+}
+
+function listPauses(source: LectureSource, walk: RunCursor): readonly Pause[] {
+  if ('cues' in source) return source.cues.map((cue) => ({ event: cue.event, stepIndex: cue.step ?? null, view: cue.view ?? 'both', stills: makeLectureFreezeFrames(cue) }));
+  if (walk.steps === undefined) throw new UserFacingError('This run uses an engine that has no steps. Add bookmarks, or replay the run on the current engine.');
+  const pauses: Pause[] = [];
+  for (const step of walk.steps(source.from, source.to)) {
+    if (pauses.length === MAX_EXPORTED_STEPS)
+      throw new UserFacingError(`These events have more than ${MAX_EXPORTED_STEPS} steps. Choose a range that ends at event ${pauses.at(-1)!.event - 1} or earlier.`);
+    const shown = { sentence: step.headline, reason: step.sentences.join(' '), question: null, revealed: false };
+    pauses.push({ event: step.event, stepIndex: step.index, view: 'both', stills: [{ shown, seconds: stepSeconds(step) }] });
+  }
+  if (pauses.length === 0) throw new UserFacingError(`There is no step from event ${source.from} to event ${source.to}. Choose more events.`);
+  return pauses;
+}
+
+function frameAt(walk: RunCursor, { event, stepIndex, view }: Pause, report: ProgressCallback): Frame {
+  walk.to(event, report);
+  const board = walk.board?.(view, stepIndex);
+  return { ...walk.frame(), ...(board && { board }) };
+}
+
+const describeSource = (source: LectureSource, pauses: readonly Pause[]): string => pluralize(pauses.length, 'cues' in source ? 'bookmark' : 'step');
+
+export async function exportLectureSlides({ as, theme, source }: LectureSlidesJob, title: string, walk: RunCursor, report: ProgressCallback): Promise<ExportedFile> {
+  const pauses = listPauses(source, walk);
+  const count = pauses.reduce((sum, pause) => sum + pause.stills.length, 0);
+  const writer = as === 'pdf' ? makePdfWriter(title) : makeZipWriter(as);
+  let slideNumber = 0;
+  for (const pause of pauses) {
+    const frame = frameAt(walk, pause, report);
+    for (const { shown } of pause.stills) {
+      slideNumber++;
+      await writer.add(drawLectureSlide(frame, shown, { ...SLIDE_SIZE, theme, view: pause.view }), String(slideNumber).padStart(String(count).length, '0'));
+      report('Drawing', slideNumber, count);
+    }
+  }
+  return { file: writer.end(), extension: writer.extension, note: `${pluralize(count, 'slide')} from ${describeSource(source, pauses)}.` };
+}
+
+/** Between bookmarks the run plays at the chosen speed. Steps follow each other with a short animation, as in the guided view. */
+export async function exportLectureVideo(job: VideoExportJob, source: LectureSource, walk: RunCursor, report: ProgressCallback, makeEncoder: VideoEncoderFactory): Promise<ExportedFile> {
+  const { fps, speed, theme, width } = job;
+  const pauses = listPauses(source, walk);
+  const ahead = walk.fork();
+  const times = 'cues' in source ? pauses.map(({ event }) => (ahead.to(event, report), ahead.at)) : [];
+  const transitions = times.slice(1).map((to, i) => ({ from: times[i]!, to, speed, fps }));
+  const entryFrames = 'cues' in source ? 0 : Math.round(STEP_ANIMATION_SECONDS * fps);
+  const stills = pauses.flatMap((pause) => pause.stills);
+  const moving = transitions.reduce((sum, plan) => sum + countAnimatedFrames(plan), pauses.length * entryFrames);
+  const seconds = stills.reduce((sum, still) => sum + still.seconds, moving / fps);
+  // A still is encoded once, however long it lasts.
+  const count = moving + stills.length;
+  if (count > MAX_VIDEO_FRAMES[job.as])
+    throw new UserFacingError(
+      `The video would have ${formatInteger(count)} frames; the limit is ${formatInteger(MAX_VIDEO_FRAMES[job.as])}. ${'cues' in source ? 'Choose a higher speed, or remove bookmarks.' : 'Choose fewer events.'}`,
+    );
+  const { canvas, context } = makeCanvas(width, 2 * Math.round((width * 9) / 32));
+  const encoder = await makeEncoder(canvas, job);
+  let done = 0;
+  const add = async (frame: Frame, shown: LectureSlideContent, options: { view: BoardView; t?: number; progress?: number }, duration: number): Promise<void> => {
+    paintImage(context, drawLectureSlide(frame, shown, { ...SLIDE_SIZE, theme, ...options }), width / SLIDE_SIZE.width);
+    await encoder.add(duration);
+    report('Drawing and encoding', ++done, count);
+  };
+  for (const [i, pause] of pauses.entries()) {
+    const { view } = pause;
+    const frame = frameAt(walk, pause, report);
+    for (let k = 0; k < entryFrames; k++) await add(frame, pause.stills[0]!.shown, { view, progress: k / entryFrames }, 1 / fps);
+    for (const still of pause.stills) await add(frame, still.shown, { view }, still.seconds);
+    const transition = transitions[i];
+    if (transition === undefined) continue;
+    const { shown } = pause.stills.at(-1)!;
+    for (const next of generateVideoFrames(walk.fork(), transition, pauses[i + 1]!.event))
+      await add(next.frame, { ...shown, sentence: next.frame.sentence }, { view, t: next.t }, 1 / fps);
+  }
+  return { file: await encoder.end(), extension: `.${job.as}`, note: `${seconds.toFixed(1)} seconds, from ${describeSource(source, pauses)}.` };
+}
+
+/** Collects slides into a PDF or ZIP file. */
+interface SlideWriter {
+  readonly extension: string;
+  add(picture: VectorImage, number: string): void | Promise<void>;
+  end(): Blob;
+}
+
+function makePdfWriter(title: string): SlideWriter {
+  const pdf = new PdfFile(title);
+  return {
+    extension: '.pdf',
+    add(picture) {
+      const { canvas, context } = rasterizeImage(picture, RASTER_SCALE);
+      pdf.add(context.getImageData(0, 0, canvas.width, canvas.height), SLIDE_SIZE.width, SLIDE_SIZE.height);
+    },
+    end: () => pdf.end(),
+  };
+}
+
+function makeZipWriter(as: 'svg' | 'png'): SlideWriter {
+  const zip = new ZipWriter();
+  return {
+    extension: '.zip',
+    async add(picture, number) {
+      const file = await encodeImage(picture, as, RASTER_SCALE);
+      zip.add(`${number}.${as}`, new Uint8Array(await file.arrayBuffer()), as === 'svg');
+    },
+    end: () => zip.end(),
+  };
+}

@@ -1,0 +1,67 @@
+import type { ProtocolSteps, StepContext } from '../../../core/steps/protocol-steps.ts';
+import { describeMembershipStep, describeTransferStep, type MembershipStage, type TransferStage } from '../../../core/steps/reconfiguration-steps.ts';
+import type { StepContent } from '../../../core/steps/step.ts';
+import type { PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
+import { findElectionStep, findPrepareStep } from './election-steps.ts';
+import { describeAccept, describeChosen, findRepairStep } from './replication-steps.ts';
+import { findTakeoverSteps } from './takeover-steps.ts';
+
+const MEMBERSHIP_STAGES: Readonly<Partial<Record<PaxosDecisionOfKind<'membership'>['stage'], MembershipStage>>> = {
+  asked: 'asked',
+  refused: 'abandoned',
+  cancelled: 'abandoned',
+  'caught-up': 'caught-up',
+  draining: 'draining',
+  promises: 'promises',
+  removed: 'removed',
+  'handed-over': 'removed',
+};
+
+const TRANSFER_STAGES: Readonly<Partial<Record<PaxosDecisionOfKind<'transfer'>['stage'], TransferStage>>> = {
+  asked: 'asked',
+  preferred: 'asked',
+  sent: 'sent',
+  refused: 'abandoned',
+  'given-up': 'abandoned',
+};
+
+function findReconfigurationStep(c: StepContext<MultiPaxos>, note: PaxosDecision): StepContent | null {
+  if (note.kind === 'configuration') return c.memory.isNewTopic(`members ${note.slot}`) ? describeMembershipStep(c, 'decided', note.members) : null;
+  if (note.kind === 'membership') {
+    const stage = MEMBERSHIP_STAGES[note.stage];
+    return stage !== undefined && c.memory.isNewTopic(`members ${stage} ${c.record.actor}`) ? describeMembershipStep(c, stage, note.members) : null;
+  }
+  if (note.kind !== 'transfer') return null;
+  const stage = TRANSFER_STAGES[note.stage];
+  return stage === undefined ? null : describeTransferStep(c, stage, note.to);
+}
+
+function find(c: StepContext<MultiPaxos>): StepContent[] {
+  const steps: StepContent[] = [];
+  for (const note of c.record.notes) {
+    const step = findElectionStep(c, note) ?? findRepairStep(c, note) ?? findReconfigurationStep(c, note);
+    // Stages that pass in one event share their description, so the first one stands for all.
+    if (step !== null && step.kind !== steps.at(-1)?.kind) steps.push(step);
+  }
+  const prepare = findPrepareStep(c);
+  const isCatchUp = (step: StepContent): boolean => step.kind === 'catch-up';
+  return [...steps.filter((s) => !isCatchUp(s)), ...(prepare === null ? [] : [prepare]), ...findTakeoverSteps(c), ...steps.filter(isCatchUp)];
+}
+
+export const PAXOS_STEPS: ProtocolSteps<MultiPaxos> = {
+  find,
+  describeProposal: describeAccept,
+  describeChoice: describeChosen,
+  acknowledgment: 'Accepted',
+  rules: {
+    fsync: ['A3', 'D3'],
+    apply: ['R3', 'R4'],
+    request: ['S1', 'S2'],
+    recovery: ['D7', 'D8'],
+    checkpoint: ['C1', 'D6'],
+    install: ['R5', 'C6'],
+    quorum: ['L1', 'R1'],
+    read: ['Q2', 'Q3', 'Q4', 'Q5'],
+  },
+};

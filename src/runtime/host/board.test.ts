@@ -1,0 +1,98 @@
+import { describe, expect, it } from 'vitest';
+import { GUIDED_SCENARIO, DEFAULT_SCENARIO } from '../../core/scenario/worlds.ts';
+import { HostTestPage } from './testing.ts';
+
+async function openBoard({ title, text } = GUIDED_SCENARIO): Promise<HostTestPage> {
+  const page = await HostTestPage.open(undefined, { fallback: { title, scenario: text } });
+  await page.request('board', { view: 'both', steps: true });
+  return page;
+}
+
+const labelOf = (page: HostTestPage): string | undefined => page.frame.frame.board?.step?.label;
+
+async function press(page: HostTestPage, to: 'next' | 'previous', times: number): Promise<(string | undefined)[]> {
+  const labels = [];
+  for (let i = 0; i < times; i++) {
+    await page.request('show-step', { to });
+    labels.push(labelOf(page));
+  }
+  return labels;
+}
+
+describe('moving by steps', () => {
+  it('goes forward and back, also between the steps of one event', async () => {
+    const page = await openBoard();
+    expect(labelOf(page)).toBe('Leader crashes');
+    expect(await press(page, 'next', 6)).toEqual(['Timeout', 'Prepare', 'Promise', 'Adopt values', 'Fill the gap', 'Accept']);
+    expect(await press(page, 'previous', 4)).toEqual(['Fill the gap', 'Adopt values', 'Promise', 'Prepare']);
+  });
+
+  it('does not execute the steps that it lists ahead', async () => {
+    const page = await openBoard();
+    expect(page.frame.frame.board!.later).toHaveLength(8);
+    expect(page.run.tipEvent).toBe(page.frame.frame.event);
+  });
+
+  it('explains an action at once, and recomputes the steps after it', async () => {
+    const page = await openBoard();
+    await press(page, 'next', 2);
+    await page.request('input', { input: { kind: 'crash', node: 1 } });
+    expect(page.frame.frame.board!.step!.headline).toBe('n1 crashes.');
+    await page.request('input', { input: { kind: 'crash', node: 2 } });
+    expect(await press(page, 'next', 1)).toEqual(['No quorum']);
+  });
+
+  it('stops at the start', async () => {
+    const page = await openBoard();
+    await page.request('seek', { event: 0 });
+    expect(await page.request('show-step', { to: 'previous' })).toEqual({ moved: false });
+    expect(labelOf(page)).toBe('Start');
+  });
+
+  it('hides the steps on request, as in a lesson', async () => {
+    const page = await openBoard();
+    await page.request('board', { view: 'log', steps: false });
+    expect(page.frame.frame.board).toMatchObject({ view: 'log', step: null, later: [] });
+  });
+});
+
+describe('the experiments', () => {
+  it('crashes the leader mid-write as one action that leads to a no-op', async () => {
+    const page = await openBoard();
+    await press(page, 'next', 8);
+    const { event } = page.frame.frame;
+    await page.request('crash-mid-write');
+    expect(labelOf(page)).toBe('Leader crashes');
+    expect(await press(page, 'next', 12)).toContain('Fill the gap');
+    await page.request('undo');
+    expect(page.frame.frame.event).toBe(event);
+  });
+
+  it('measures a commit latency that grows with the fsync latency', async () => {
+    const page = await openBoard();
+    const fast = await page.request('commit-latency', { syncMicros: 1_000 });
+    const slow = await page.request('commit-latency', { syncMicros: 41_000 });
+    expect(slow.micros! - fast.micros!).toBeGreaterThan(35_000);
+  });
+});
+
+it('steps by phase through Prepare, Promise, Accept and the end of the repair', async () => {
+  const page = await openBoard(DEFAULT_SCENARIO);
+  const stops = [];
+  for (let i = 0; i < 4; i++) {
+    await page.request('step', { unit: 'phase', direction: 1 });
+    const { flights, log } = page.frame.frame;
+    stops.push(i < 3 ? flights.filter((f) => f.from !== f.to && f.type !== 'Heartbeat').toSorted((a, b) => b.id - a.id)[0]!.type : log.commitIndex);
+  }
+  expect(stops).toEqual(['Prepare', 'Promise', 'Accept', 9]);
+  await expect(page.request('step', { unit: 'phase', direction: 1 })).rejects.toThrow(/phase/);
+});
+
+it('keeps a bookmark’s view and step in the trace', async () => {
+  const page = await openBoard();
+  const bookmark = { branch: 1, event: 3, title: 'Here', text: '', view: 'log', step: 2 } as const;
+  await page.request('put-bookmark', { bookmark });
+  const saved = await page.request('save');
+  await page.request('open-trace', saved);
+  expect(page.run.bookmarks).toMatchObject([bookmark]);
+});

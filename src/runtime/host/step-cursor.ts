@@ -1,0 +1,53 @@
+// The steps of the open run's current branch, and which of the displayed event's steps is selected.
+import type { EventNumber } from '../../base/units.ts';
+import type { Branch } from '../../core/history/branch.ts';
+import type { Timeline } from '../../core/history/timeline.ts';
+import { StepIndex, type StepSource } from '../../core/steps/step-index.ts';
+import type { Step, StepPosition } from '../../core/steps/step.ts';
+import type { BoardFrame } from '../../core/view/board/board-frame.ts';
+import { buildBoardFrame, type BoardRequest } from '../../core/view/board/project-board.ts';
+
+export type BoardOptions = Omit<BoardRequest, 'stepIndex'> & { readonly steps: boolean };
+
+export class StepCursor {
+  private readonly timeline: Timeline;
+  private cache: { readonly branch: Branch; readonly inputs: number; readonly source: StepSource; readonly index: StepIndex } | null = null;
+  private selected: StepPosition | null = null;
+
+  constructor(timeline: Timeline) {
+    this.timeline = timeline;
+  }
+
+  /** The displayed position. After a seek or an input, that is the event's first step. */
+  get position(): StepPosition {
+    const { event } = this.timeline.shown;
+    return this.selected?.event === event ? this.selected : { event, index: 0 };
+  }
+
+  select(position: StepPosition | null): void {
+    this.selected = position;
+  }
+
+  next(): Step | undefined {
+    return this.steps().index.after(this.position, 1)[0];
+  }
+
+  previous(): Step | undefined {
+    const { event, index } = this.position;
+    return this.steps().index.upTo({ event, index: index - 1 }, 1)[0];
+  }
+
+  /** Playback at a fixed speed has no steps, because they would change faster than anyone can read. */
+  board(request: BoardOptions, isPlaying: boolean): BoardFrame {
+    const { source, index } = this.steps();
+    return buildBoardFrame(this.timeline.shown, source, isPlaying || !request.steps ? null : index, { ...request, stepIndex: this.position.index });
+  }
+
+  private steps(): NonNullable<StepCursor['cache']> {
+    const { timeline } = this;
+    const { current: branch } = timeline;
+    if (this.cache?.branch === branch && this.cache.inputs === branch.journal.length) return this.cache;
+    const source = { journal: branch.journal, momentAt: (event: EventNumber) => timeline.momentAt(Math.min(event, timeline.tipEvent)) };
+    return (this.cache = { branch, inputs: branch.journal.length, source, index: new StepIndex(source) });
+  }
+}

@@ -1,0 +1,139 @@
+// The board: a large drawing of the cluster, the log, the space-time diagram or a chart. Nodes and named messages open their menus.
+import { useEffect, useLayoutEffect, useRef, useState, type CSSProperties, type MouseEvent } from 'react';
+import { Network } from 'lucide-react';
+import type { Micros } from '../../../base/units.ts';
+import type { BoardView } from '../../../core/history/run-annotations.ts';
+import type { Step } from '../../../core/steps/step.ts';
+import type { BoardHighlight } from '../../../core/view/board/board-scene.ts';
+import { describeBoard, drawBoard } from '../../../core/view/board/draw-board.ts';
+import type { BoardCluster } from '../../../core/view/board/draw-cluster.ts';
+import { describeInFlightMessage, summarizeNode } from '../../../core/view/describe-stage.ts';
+import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import type { CenteredBox } from '../../../core/view/stage-layout.ts';
+import { EmptyState } from '../../kit/EmptyState.tsx';
+import { openMenu } from '../../kit/menu.ts';
+import { useReducedMotion } from '../../kit/reduced-motion.ts';
+import { SvgShapes } from '../../kit/SvgShapes.tsx';
+import { latestSimFrame, onPaint } from '../../state/frame-source.ts';
+import { useRunState } from '../../state/run-state.ts';
+import { useUiState, type UiState } from '../../state/ui-state.ts';
+import { buildClusterContextMenu, type ClusterClickTarget } from '../stage/stage-menu.ts';
+import { useClusterDiagramSize } from '../stage/use-stage-size.ts';
+import { describeOpeningProgress } from '../start/describe-status.ts';
+import './board.css';
+
+const ANIMATION_MS = 650;
+
+interface BoardProps {
+  /** Overrides the view that the frame was built for. */
+  readonly view?: BoardView;
+  /** Draws the plain state even if the frame is at a step. */
+  readonly plain?: boolean;
+}
+
+export function Board(props: BoardProps) {
+  const frame = useRunState((s) => s.frame);
+  const opening = useRunState((s) => s.opening);
+  const stopped = useRunState((s) => s.engine === 'stopped');
+  if (frame !== null) return <BoardPicture frame={frame} {...props} />;
+  const title = stopped ? 'The engine is not running' : 'The cluster is starting';
+  return <div className="board">{<EmptyState icon={Network} title={title} {...(opening && { text: describeOpeningProgress(opening) })} />}</div>;
+}
+
+function BoardPicture({ frame: published, view: fixedView, plain = false }: BoardProps & { readonly frame: Frame }) {
+  const ref = useRef<HTMLDivElement>(null);
+  const size = useClusterDiagramSize(ref);
+  const { frame, t } = usePaintedFrame(published);
+  const step = plain ? null : (frame.board?.step ?? null);
+  const progress = useStepProgress(step);
+  const lit = useUiState((c) => c.lit);
+  const selection = useUiState((c) => c.selection);
+  const view = fixedView ?? frame.board?.view ?? 'both';
+  const scene = { frame, step, t, progress, highlight: highlightOf({ lit, selection }), colors: CSS_THEME_COLORS };
+  const drawing = size === null || size.width === 0 || size.height === 0 ? null : drawBoard(scene, view, size);
+  return (
+    <div ref={ref} className="board" role="group" aria-label="Board" data-view={view}>
+      <svg className="board-picture notranslate" aria-hidden>
+        {drawing !== null && <SvgShapes shapes={drawing.shapes} />}
+      </svg>
+      {drawing?.cluster && <BoardTargets frame={frame} cluster={drawing.cluster} />}
+      <ul className="unseen" aria-label="The board in sentences">
+        {describeBoard({ frame: published, step }, view).map((sentence, i) => (
+          <li key={i}>{sentence}</li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+function highlightOf({ lit, selection }: Pick<UiState, 'lit' | 'selection'>): BoardHighlight | null {
+  if (selection?.kind === 'node') return { nodes: [selection.node], slots: [], clients: [] };
+  return selection?.kind === 'slot' ? { nodes: [], slots: [selection.slot], clients: [] } : lit;
+}
+
+/** Follows the playhead on every animation frame during slow playback, so that messages move smoothly. */
+function usePaintedFrame(published: Frame): { readonly frame: Frame; readonly t: Micros } {
+  const isAnimated = useRunState((s) => s.playing && s.speed <= 1);
+  const [painted, setPainted] = useState<{ readonly frame: Frame; readonly t: Micros } | null>(null);
+  useLayoutEffect(() => (isAnimated ? onPaint((frame, t) => setPainted({ frame, t })) : undefined), [isAnimated]);
+  return isAnimated && painted !== null ? painted : { frame: published, t: published.at };
+}
+
+/** Runs from 0 to 1 after each change of step. */
+function useStepProgress(step: Step | null): number {
+  const key = step === null ? '' : `${step.event} ${step.index} ${step.headline}`;
+  const isReduced = useReducedMotion();
+  const [animation, setAnimation] = useState({ key, progress: 1 });
+  const animated = useRef(key);
+  useEffect(() => {
+    if (key === '' || isReduced || animated.current === key) return undefined;
+    const start = performance.now();
+    let request = requestAnimationFrame(function tick() {
+      const remaining = 1 - Math.min(1, (performance.now() - start) / ANIMATION_MS);
+      setAnimation({ key, progress: 1 - remaining * remaining });
+      if (remaining > 0) request = requestAnimationFrame(tick);
+    });
+    return () => {
+      cancelAnimationFrame(request);
+      animated.current = '';
+    };
+  }, [key, isReduced]);
+  return key === '' || isReduced ? 1 : animation.key === key ? animation.progress : 0;
+}
+
+const positionOf = ({ x, y, w, h }: CenteredBox): CSSProperties => ({ left: x - w / 2, top: y - h / 2, width: w, height: h });
+
+/** Invisible buttons over the drawn nodes and over the labels of messages that are still in flight. */
+function BoardTargets({ frame, cluster }: { readonly frame: Frame; readonly cluster: BoardCluster }) {
+  const selectedFlight = useUiState((c) => (c.selection?.kind === 'flight' ? c.selection.flight : null));
+  const menuProps = (target: ClusterClickTarget) => {
+    const open = (event: MouseEvent<HTMLElement>): void => {
+      event.preventDefault();
+      const from = event.currentTarget;
+      const { left, top, width, height } = from.getBoundingClientRect();
+      const items = buildClusterContextMenu(target, latestSimFrame(), useRunState.getState().run?.readOnly === true);
+      openMenu({ items, align: 'start', from, at: { left, top, width, height } });
+    };
+    return { type: 'button', className: 'board-target', 'aria-haspopup': 'menu', onClick: open, onContextMenu: open } as const;
+  };
+  return (
+    <>
+      {frame.nodes.map((node) => (
+        <button key={node.id} data-card={node.id} aria-label={summarizeNode(node)} style={positionOf(cluster.cards.get(node.id)!)} {...menuProps({ kind: 'node', node: node.id })} />
+      ))}
+      {frame.flights
+        .filter((f) => cluster.labels.has(f.id))
+        .map((f) => (
+          <button
+            key={`message ${f.id}`}
+            data-flight={f.id}
+            data-selected={f.id === selectedFlight || undefined}
+            aria-label={describeInFlightMessage(f)}
+            style={positionOf(cluster.labels.get(f.id)!)}
+            {...menuProps({ kind: 'flight', flight: f.id })}
+          />
+        ))}
+    </>
+  );
+}

@@ -1,0 +1,40 @@
+// Decides what the board shows, and asks the engine to add the matching data to its frames.
+import type { BoardView } from '../../core/history/run-annotations.ts';
+import type { EngineRequest } from '../../runtime/host/protocol.ts';
+import { bookmarksOnBranchPath } from './bookmark-path.ts';
+import { engine } from './engine-client.ts';
+import { useRunState, type RunState } from './run-state.ts';
+import { useUiState, type UiState } from './ui-state.ts';
+
+type BoardRequest = Omit<Extract<EngineRequest, { type: 'board' }>, 'type'>;
+
+/** A lesson step or bookmark overrides the user's choice. In a lecture, a bookmark's choice lasts until the next bookmark. */
+function chooseBoardView({ lit, lecture, boardView }: UiState, { run, frame }: RunState): BoardView {
+  const bookmarks = run === null || frame === null || run.bookmarks.length === 0 ? [] : bookmarksOnBranchPath(run);
+  const bookmark = bookmarks.findLast(({ event }) => (lecture === 'off' ? event === frame!.event : event <= frame!.event));
+  return (lecture === 'off' ? lit?.view : undefined) ?? bookmark?.view ?? boardView;
+}
+
+export function buildBoardRequest(ui: UiState, run: RunState): BoardRequest {
+  const isInLesson = ui.lesson !== '' && ui.lecture === 'off';
+  const isShown = ui.view === 'guided' || ui.embed || ui.lecture !== 'off';
+  // A lesson asks the student to predict, so the steps ahead must stay unknown.
+  return isShown ? { view: chooseBoardView(ui, run), steps: !isInLesson, slots: isInLesson ? (ui.lit?.slots ?? []) : [] } : { view: null, steps: false };
+}
+
+/** Keeps the engine informed from now on. A new run or worker may have a new host, which needs the request again. */
+export function startBoardRequests(): void {
+  let sent = '';
+  const update = (): void => {
+    const [ui, run] = [useUiState.getState(), useRunState.getState()];
+    if (run.engine !== 'ready' || ui.lecture === 'projector') return void (sent = '');
+    const request = buildBoardRequest(ui, run);
+    const key = request.view === null ? '' : JSON.stringify([request, run.run?.session]);
+    if (key === sent) return;
+    sent = key;
+    // A frozen engine rejects the request, and the board then draws its plain frames.
+    engine.request('board', request).catch(() => undefined);
+  };
+  useUiState.subscribe(update);
+  useRunState.subscribe(update);
+}
