@@ -96,8 +96,9 @@ export class LabPage {
 
   private async openWithoutPlaying(): Promise<void> {
     await this.page.addInitScript(() => {
-      if (location.protocol !== 'about:' && localStorage.getItem('synod.choices') === null)
-        localStorage.setItem('synod.choices', JSON.stringify({ state: { playOnStart: false }, version: 0 }));
+      if (location.protocol === 'about:') return;
+      const { state } = JSON.parse(localStorage.getItem('synod.choices') ?? '{}') as { state?: object };
+      localStorage.setItem('synod.choices', JSON.stringify({ state: { view: 'panels', playOnStart: false, ...state }, version: 0 }));
     });
     await this.open();
   }
@@ -183,7 +184,7 @@ export class LabPage {
   }
 
   playButton(): Locator {
-    return this.page.locator('.transport-play');
+    return this.page.locator('.transport-play, .step-play');
   }
 
   leaderStatus(): Locator {

@@ -42,7 +42,10 @@ export default defineConfig({
     launchOptions: { ...CHROMIUM_OPTIONS, slowMo: Number(process.env['SYNOD_PAUSE'] ?? 0) },
     screenshot: 'only-on-failure',
     // Most tests are about the full set of panels. guided.spec.ts starts from an empty profile instead.
-    storageState: { cookies: [], origins: Number.isNaN(APP_PORT) ? [] : [{ origin: new URL(APP_URL).origin, localStorage: [ALL_PANELS_PREFERENCE] }] },
+    storageState: {
+      cookies: [],
+      origins: Number.isNaN(APP_PORT) ? [] : [{ origin: new URL(APP_URL).origin, localStorage: [ALL_PANELS_PREFERENCE] }],
+    },
     // Each test starts with an empty profile, so precaching would only waste time. offline.spec.ts enables service workers.
     serviceWorkers: 'block',
   },

@@ -6,8 +6,7 @@ import { DEFAULT_PLAYBACK_SPEED, useRunState } from '../ui/state/run-state.ts';
 
 /** Starts playback if appropriate, then persists the play state on each change. `navigated` is true if the URL selected a position. */
 export async function startAutoplay(navigated: boolean): Promise<void> {
-  const shouldPlay =
-    useUiState.getState().playOnStart && !navigated && !startsPaused() && useRunState.getState().run?.readOnly !== true;
+  const shouldPlay = useUiState.getState().playOnStart && !navigated && !startsPaused() && useRunState.getState().run?.readOnly !== true;
   if (shouldPlay) await startPlayback(DEFAULT_PLAYBACK_SPEED);
   if (navigated) savePlayState(useRunState.getState().playing);
   useRunState.subscribe((now, before) => {

@@ -24,7 +24,10 @@ async function startEngine(trace: string | null = null): Promise<void> {
   watchStoragePersistence();
   const featuresStarted = startFeatures();
   // Loaded lazily, because the first render needs neither the scenarios nor the router.
-  const [{ DEFAULT_SCENARIO, GUIDED_SCENARIO }, { startRouter }] = await Promise.all([import('../core/scenario/worlds.ts'), import('./router.ts')]);
+  const [{ DEFAULT_SCENARIO, GUIDED_SCENARIO }, { startRouter }] = await Promise.all([
+    import('../core/scenario/worlds.ts'),
+    import('./router.ts'),
+  ]);
   const { title, text } = useUiState.getState().view === 'guided' ? GUIDED_SCENARIO : DEFAULT_SCENARIO;
   await connectEngine(() => makeWorker('synod engine'), {
     title,

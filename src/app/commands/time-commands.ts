@@ -22,10 +22,16 @@ const changeSpeed = (direction: 1 | -1): Promise<void> => setSpeed(nextSpeed(use
 const movesBySteps = (): boolean => useStepPlayback.getState().hasControls || useUiState.getState().lecture !== 'off';
 
 /** A lecture with bookmarks plays at a fixed speed up to the next bookmark instead. */
-const playsBySteps = (): boolean => movesBySteps() && (useUiState.getState().lecture === 'off' || useRunState.getState().run?.bookmarks.length === 0);
+const playsBySteps = (): boolean =>
+  movesBySteps() && (useUiState.getState().lecture === 'off' || useRunState.getState().run?.bookmarks.length === 0);
 
 export const PLAYBACK_COMMANDS = {
-  play: { label: 'Play or pause', shortcut: { key: 'Space', group: 'Time' }, isEnabled: isRunReady, run: () => (playsBySteps() ? toggleStepPlayback() : togglePlay()) },
+  play: {
+    label: 'Play or pause',
+    shortcut: { key: 'Space', group: 'Time' },
+    isEnabled: isRunReady,
+    run: () => (playsBySteps() ? toggleStepPlayback() : togglePlay()),
+  },
   event: {
     label: 'Step one event',
     tooltip: 'Execute the next event',

@@ -15,6 +15,7 @@ import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import { useInstructionPanel } from '../../ui/state/active-guide.ts';
 import type { InstructionPanelSpec } from '../../ui/state/feature-hooks.ts';
 import { TeachingPanel } from './TeachingPanel.tsx';
+import { CommandButton } from '../../ui/kit/CommandButton.tsx';
 import './phone.css';
 
 const LogGrid = lazyComponent(async () => (await import('../../ui/panels/log/LogGrid.tsx')).LogGrid);
@@ -55,12 +56,20 @@ export function PhoneMain() {
 
 function PhonePanel({ name }: { readonly name: PanelName }) {
   const { Content } = PANELS[name];
+  const playLabel = useRunState((s) => (s.playing ? 'Pause' : 'Play'));
   // In the guided view, a lesson shows the board's cluster and log.
   const usesBoard = useUiState((c) => c.view === 'guided' && c.lesson !== '') && (name === 'stage' || name === 'log');
   return (
     <div className="phone-part" data-part={name}>
       <PanelBoundary loading={<PanelPlaceholder />}>
-        {usesBoard ? <div className="phone-board"><Board view={name === 'log' ? 'log' : 'cluster'} /></div> : <Content />}
+        {usesBoard ? (
+          <div className="phone-board">
+            <Board view={name === 'log' ? 'log' : 'cluster'} />
+            <CommandButton command="play" size="sm" className="step-play" label={playLabel} aria-label={playLabel} />
+          </div>
+        ) : (
+          <Content />
+        )}
       </PanelBoundary>
     </div>
   );

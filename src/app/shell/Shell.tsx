@@ -61,8 +61,24 @@ export function Shell() {
   return (
     <>
       <SkipLinks />
-      <div className="shell" data-mode={mode} data-shape={phone ? shape : undefined} data-embed={embed || undefined} data-guided={guided || undefined}>
-        {!embed && <AppHeader mode={mode}>{guide?.needsAllPanels !== true && <HeaderButton icon={prefersGuided ? LayoutDashboard : Footprints} label={prefersGuided ? 'All panels' : 'Guided view'} onClick={toggleGuidedView} />}</AppHeader>}
+      <div
+        className="shell"
+        data-mode={mode}
+        data-shape={phone ? shape : undefined}
+        data-embed={embed || undefined}
+        data-guided={guided || undefined}
+      >
+        {!embed && (
+          <AppHeader mode={mode}>
+            {guide?.needsAllPanels !== true && (
+              <HeaderButton
+                icon={prefersGuided ? LayoutDashboard : Footprints}
+                label={prefersGuided ? 'All panels' : 'Guided view'}
+                onClick={toggleGuidedView}
+              />
+            )}
+          </AppHeader>
+        )}
         {landscapePhone ? (
           <TaskMenus bar />
         ) : (

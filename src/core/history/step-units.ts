@@ -44,11 +44,17 @@ export function isPhaseStart(record: AnyEventRecord, world: AnyWorld): boolean {
   });
 }
 
-const isElectionRequest = (message: AnyMessage): boolean => messageSpecOf(message).startsElection === true && !messageHasType(message, 'PreVote');
+const isElectionRequest = (message: AnyMessage): boolean =>
+  messageSpecOf(message).startsElection === true && !messageHasType(message, 'PreVote');
 
 function isFirstElectionReply({ id, from, to, message }: AnyInFlightMessage, world: AnyWorld): boolean {
-  const isReply = (m: AnyMessage): boolean => m.type === protocolInfoOf(world.config).messageRoles.electionReply && !messageHasType(m, 'PreVoteReply');
+  const isReply = (m: AnyMessage): boolean =>
+    m.type === protocolInfoOf(world.config).messageRoles.electionReply && !messageHasType(m, 'PreVoteReply');
   if (from === to || !isReply(message)) return false;
   const { promises } = frameBuilderOf(world).card(world, world.node(to));
-  return promises !== null && promises.from.every((n) => n === to) && !world.flights().some((f) => f.id !== id && f.to === to && isReply(f.message));
+  return (
+    promises !== null &&
+    promises.from.every((n) => n === to) &&
+    !world.flights().some((f) => f.id !== id && f.to === to && isReply(f.message))
+  );
 }

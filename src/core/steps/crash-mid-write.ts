@@ -18,7 +18,9 @@ const MAX_WAIT_EVENTS = 2_000;
 export function planCrashMidWrite(start: AnyWorld): Result<readonly InputJournalEntry[]> {
   const world = start.clone();
   const reader = nodeStateReaderOf(world);
-  const [leader] = runningLeaders(world).toSorted((a, b) => reader.ballot(world.node(b).node).round - reader.ballot(world.node(a).node).round);
+  const [leader] = runningLeaders(world).toSorted(
+    (a, b) => reader.ballot(world.node(b).node).round - reader.ballot(world.node(a).node).round,
+  );
   if (leader === undefined) return errorResult('There is no leader to crash. Wait for an election first.');
   const plan: InputJournalEntry[] = [];
   const apply = (input: SimulationInput): void => {
@@ -28,12 +30,14 @@ export function planCrashMidWrite(start: AnyWorld): Result<readonly InputJournal
   let gap: Slot | null = null;
   const dropGapMessages = (): void => {
     for (const { id, from, to, message } of world.flights())
-      if (from === leader && to !== leader && messageKindOf(message) === 'phase2' && messageSlotOf(message) === gap) apply({ kind: 'drop', flight: id });
+      if (from === leader && to !== leader && messageKindOf(message) === 'phase2' && messageSlotOf(message) === gap)
+        apply({ kind: 'drop', flight: id });
   };
   for (const key of ['a', 'b']) {
     apply({ kind: 'command', operation: { op: 'put', key, value: String(world.node(leader).node.log.last() + 1) }, to: leader });
     const slot = runUntilProposal(world, leader, dropGapMessages);
-    if (slot === null) return errorResult(`n${leader} does not get two proposals under way, for example because it is isolated or its window is full.`);
+    if (slot === null)
+      return errorResult(`n${leader} does not get two proposals under way, for example because it is isolated or its window is full.`);
     gap ??= slot;
     dropGapMessages();
   }
@@ -45,7 +49,12 @@ function runUntilProposal(world: AnyWorld, leader: NodeId, afterEvent: () => voi
   for (let n = 0; n < MAX_WAIT_EVENTS && world.node(leader).node.role === 'leader'; n++) {
     const record = world.step();
     if (record === null) break;
-    const proposal = record.actor === leader ? nodeStateReaderOf(world).common(record).notes.find((e) => e.kind === 'propose') : undefined;
+    const proposal =
+      record.actor === leader
+        ? nodeStateReaderOf(world)
+            .common(record)
+            .notes.find((e) => e.kind === 'propose')
+        : undefined;
     afterEvent();
     if (proposal !== undefined) return proposal.slot;
   }

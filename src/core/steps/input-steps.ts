@@ -58,7 +58,13 @@ const REQUESTS_TO_NODES: ReadonlySet<SimulationInput['kind']> = new Set([
 const NETWORK_INPUTS: ReadonlySet<SimulationInput['kind']> = new Set(['partition', 'isolate', 'cut']);
 
 /** `wasLeader` is true if the node that the input affects was a running leader. `isExplained` is true if the protocol has a step for it. */
-export function describeInputStep(c: Context, rules: Rules, input: SimulationInput, wasLeader: boolean, isExplained: boolean): StepContent | null {
+export function describeInputStep(
+  c: Context,
+  rules: Rules,
+  input: SimulationInput,
+  wasLeader: boolean,
+  isExplained: boolean,
+): StepContent | null {
   if (c.record.worldNotes.some((n) => n.kind === 'refused') || (isExplained && REQUESTS_TO_NODES.has(input.kind))) return null;
   if (input.kind === 'crash') return describeCrash(c, rules, input.node, wasLeader);
   if (input.kind === 'restart') return describeRestart(c, rules, input.node);
@@ -140,7 +146,11 @@ function describeRestart({ world }: Context, rules: Rules, id: NodeId): StepCont
   };
 }
 
-function describeCommand({ record, world }: Context, rules: Rules, input: Extract<SimulationInput, { kind: 'command' }>): StepContent | null {
+function describeCommand(
+  { record, world }: Context,
+  rules: Rules,
+  input: Extract<SimulationInput, { kind: 'command' }>,
+): StepContent | null {
   const [request] = record.sent;
   if (request === undefined) return null;
   const { to } = request;
@@ -149,7 +159,9 @@ function describeCommand({ record, world }: Context, rules: Rules, input: Extrac
   const leads = status === 'up' && node.role === 'leader';
   const usesLog = input.operation.op !== 'get' || (input.mode ?? 'log') === 'log';
   const retry = `The client tries another node after ${formatDuration(world.config.clientTimeoutMicros)} without a reply.`;
-  const reason = leads ? 'The leader decides the order of all commands.' : `n${to} is not the leader now, so it cannot propose the command.`;
+  const reason = leads
+    ? 'The leader decides the order of all commands.'
+    : `n${to} is not the leader now, so it cannot propose the command.`;
   return {
     kind: 'request',
     label: 'Request',

@@ -36,7 +36,9 @@ function withRetryNote({ world }: Context, { entries, isRecovery }: FollowedProp
   const { entry } = entries[0]!;
   const session = entry.type === 'commands' ? world.session(entry.commands[0]!.session) : undefined;
   const isRetry = !isRecovery && session !== undefined && world.now - session.since >= world.config.clientTimeoutMicros;
-  return isRetry ? { ...step, sentences: ['The client got no reply, so it has sent its command again.', ...step.sentences].slice(0, 2) } : step;
+  return isRetry
+    ? { ...step, sentences: ['The client got no reply, so it has sent its command again.', ...step.sentences].slice(0, 2) }
+    : step;
 }
 
 export class ProposalFollower {
@@ -60,14 +62,22 @@ export class ProposalFollower {
     this.followed = this.followed.filter(({ proposal: { leader, ballot } }) => {
       const { status, node } = world.node(leader);
       // In Basic Paxos mode, the leader steps down in the event in which its entry is chosen.
-      return status !== 'crashed' && (node.role === 'leader' || leader === c.record.actor) && sameBallot(nodeStateReaderOf(world).ballot(node), ballot);
+      return (
+        status !== 'crashed' &&
+        (node.role === 'leader' || leader === c.record.actor) &&
+        sameBallot(nodeStateReaderOf(world).ballot(node), ballot)
+      );
     });
     const steps = this.followed.flatMap((progress) => this.advance(c, events, progress));
     const proposal = this.select(c, events);
     if (proposal === null) return steps;
     const progress: Progress = { proposal, stage: proposal.isRecovery ? 'written' : 'proposed' };
     this.followed.push(progress);
-    return [...steps, withRetryNote(c, proposal, this.protocol.describeProposal(c, proposal)), ...(world.nodes.length === 1 ? this.advance(c, events, progress) : [])];
+    return [
+      ...steps,
+      withRetryNote(c, proposal, this.protocol.describeProposal(c, proposal)),
+      ...(world.nodes.length === 1 ? this.advance(c, events, progress) : []),
+    ];
   }
 
   private select({ record, memory }: Context, events: readonly NodeEvent[]): FollowedProposal | null {
@@ -132,7 +142,10 @@ export class ProposalFollower {
         : [`The record is only in the write cache, so a crash could make n${node} forget an entry that the leader has counted.`],
       nodes: [node],
       slots: [slot],
-      messages: happening.kind === 'deliver' && !isClient(happening.flight.from) ? [toStepMessage(happening.flight, 'arrived', formatPositions(world, [slot]))] : [],
+      messages:
+        happening.kind === 'deliver' && !isClient(happening.flight.from)
+          ? [toStepMessage(happening.flight, 'arrived', formatPositions(world, [slot]))]
+          : [],
       captions: { [node]: waits ? 'waits for fsync' : 'skips fsync' },
       rule: makeRule(
         rules.fsync,
@@ -148,7 +161,8 @@ export class ProposalFollower {
     const slots = entries.map((e) => e.slot);
     const commands = entries.flatMap(({ entry }) => (entry.type === 'commands' ? entry.commands : []));
     const replies = record.sent.filter(
-      ({ message: m }) => m.type === 'Reply' && commands.some((command) => command.session === m.session && command.sequence === m.sequence),
+      ({ message: m }) =>
+        m.type === 'Reply' && commands.some((command) => command.session === m.session && command.sequence === m.sequence),
     );
     const clients = replies.length === 0 ? '' : formatNodeNames([...new Set(replies.map((f) => f.to))]);
     const hasNoop = entries.some((e) => e.entry.type === 'noop');

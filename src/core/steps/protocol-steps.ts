@@ -38,7 +38,9 @@ export interface ProtocolSteps<P extends AnyProtocol> {
   /** The reply that waits for a follower's fsync. */
   readonly acknowledgment: string;
   /** Specification rules for the steps that all protocols share. */
-  readonly rules: Readonly<Record<'fsync' | 'apply' | 'request' | 'recovery' | 'checkpoint' | 'install' | 'quorum' | 'read', readonly string[]>>;
+  readonly rules: Readonly<
+    Record<'fsync' | 'apply' | 'request' | 'recovery' | 'checkpoint' | 'install' | 'quorum' | 'read', readonly string[]>
+  >;
 }
 
 /** A line of pseudocode that the node executed. */
@@ -67,7 +69,8 @@ export const formatQuorum = (count: number, members: number): string =>
 export const formatNodeCount = (count: number, members: number): string => `${count} of ${pluralize(members, 'node')}`;
 
 /** Chooses the verb form that agrees with the number of subjects. */
-export const agree = (subjects: readonly unknown[], singular: string, plural: string): string => (subjects.length === 1 ? singular : plural);
+export const agree = (subjects: readonly unknown[], singular: string, plural: string): string =>
+  subjects.length === 1 ? singular : plural;
 
 const SENTENCE_END = /(?<=[.?])\s+(?=[A-Z“]|[nc]\d)/;
 
@@ -88,6 +91,9 @@ export function stepFromNarration(
     headline: title,
     sentences: sentences.slice(0, 2),
     nodes: isNode ? [record.actor] : [],
-    rule: makeRule(rules, ...(isNode && rules.length > 0 ? [ran('follow the rules named below', `at ${formatAddress(record.actor)}`)] : [])),
+    rule: makeRule(
+      rules,
+      ...(isNode && rules.length > 0 ? [ran('follow the rules named below', `at ${formatAddress(record.actor)}`)] : []),
+    ),
   };
 }

@@ -43,7 +43,11 @@ export function describeTransferStep(event: Event, stage: TransferStage, to: Nod
     sent: `${node} tells n${to} to start an election.`,
     abandoned: `The transfer to n${to} does not happen.`,
   };
-  const step = stepFromNarration(event, { kind: 'transfer', label: stage === 'abandoned' ? 'No transfer' : 'Transfer', headline: headlines[stage] });
+  const step = stepFromNarration(event, {
+    kind: 'transfer',
+    label: stage === 'abandoned' ? 'No transfer' : 'Transfer',
+    headline: headlines[stage],
+  });
   const rule = makeRule(
     step.rule.codes,
     ranIf(stage === 'asked', 'to transfer the leadership: bring the successor up to date', `n${to}`),

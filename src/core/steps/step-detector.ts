@@ -69,7 +69,8 @@ export class StepDetector {
     if (record.happening.kind === 'input' || events.some(changesLeader)) this.leaders = runningLeaders(world);
     const { routine } = this;
     if (found.length > 0) {
-      if (routine.commands >= MIN_ROUTINE_COMMANDS && routine.event < world.events) this.add([this.summarize(world)], routine.event, routine.at);
+      if (routine.commands >= MIN_ROUTINE_COMMANDS && routine.event < world.events)
+        this.add([this.summarize(world)], routine.event, routine.at);
       this.add(found, world.events, world.now);
     } else if (world.events % ROUTINE_INTERVAL_EVENTS === 0 && world.events - this.last.event >= ROUTINE_INTERVAL_EVENTS / 2)
       this.add([this.summarize(world)], world.events, world.now);

@@ -22,14 +22,27 @@ describe('the opening run', () => {
 
   it('shows a whole failover in eight steps', () => {
     expect(index.upTo({ event: start, index: 0 }, 1)[0]!.headline).toBe('The leader n5 crashes.');
-    expect(steps.map((s) => s.label)).toEqual(['Timeout', 'Prepare', 'Promise', 'Adopt values', 'Fill the gap', 'Accept', 'Chosen', 'Apply']);
+    expect(steps.map((s) => s.label)).toEqual([
+      'Timeout',
+      'Prepare',
+      'Promise',
+      'Adopt values',
+      'Fill the gap',
+      'Accept',
+      'Chosen',
+      'Apply',
+    ]);
   });
 
   it('explains the gap with the reports, the proposals and the branch of the rule', () => {
     const { headline, sentences, takeover, rule } = steps[4]!;
     expect(headline).toBe('Slot 4 is a gap, so n1 fills it with a no-op.');
     expect(sentences[1]).toBe('n5 voted for y=4, but one vote is not a quorum.');
-    expect(takeover!.reports.map((r) => `n${r.node}: ${r.votes.map((v) => v.slot).join()}`).sort()).toEqual(['n1: 3', 'n3: 3,5', 'n4: 3,5']);
+    expect(takeover!.reports.map((r) => `n${r.node}: ${r.votes.map((v) => v.slot).join()}`).sort()).toEqual([
+      'n1: 3',
+      'n3: 3,5',
+      'n4: 3,5',
+    ]);
     expect(takeover!.proposals.map((p) => p.cell.text)).toEqual(['x=3', '∅', 'z=5']);
     expect(rule.lines.filter((l) => l.taken).at(-1)).toMatchObject({ code: '    propose a no-op', values: 'slot 4' });
   });
@@ -49,7 +62,10 @@ describe('the topics', () => {
     ['cluster 3\nrun until acknowledged 2\ncrash n1\ncrash n2', ['crash', 'no-quorum']],
     ['cluster 3\ntimeout n1\nrun until acknowledged 2\ncrash n3\nrun until acknowledged 9\nrestart n3', ['restart', 'catch-up']],
     ['cluster 3\ntimeout n1\nrun until acknowledged 2\ncrash n3\nrun until truncated 50 on n1\nrestart n3', ['checkpoint', 'install']],
-    ['cluster 3 protocol=raft\ntimeout n1\nrun until acknowledged 2\ncrash n3\nrun until truncated 50 on n1\nrestart n3', ['checkpoint', 'install']],
+    [
+      'cluster 3 protocol=raft\ntimeout n1\nrun until acknowledged 2\ncrash n3\nrun until truncated 50 on n1\nrestart n3',
+      ['checkpoint', 'install'],
+    ],
   ])('of %j are explained', (scenario, kinds) => {
     expect(stepsOf(scenario).map((s) => s.kind)).toEqual(expect.arrayContaining(kinds));
   });
@@ -68,7 +84,9 @@ timeout n1 ballot 3`);
   });
 
   it('uses no Paxos terms in a Raft run', () => {
-    const text = JSON.stringify(stepsOf('raft-figure-7').map(({ label, headline, sentences, rule }) => [label, headline, sentences, rule.lines]));
+    const text = JSON.stringify(
+      stepsOf('raft-figure-7').map(({ label, headline, sentences, rule }) => [label, headline, sentences, rule.lines]),
+    );
     expect(text).not.toMatch(/\b(slot|ballot|promise|chosen|checkpoint)/i);
   });
 });
@@ -98,7 +116,10 @@ describe('crashing the leader mid-write', () => {
       if (!plan.ok) throw new Error(plan.error);
       const { index } = makeSteppedRun(world.header, [...source.journal, ...plan.value]);
       const crash = plan.value.at(-1)!.event;
-      expect([...index.between(crash, crash + 600)].map((s) => s.kind), `moment ${i}`).toContain('no-op');
+      expect(
+        [...index.between(crash, crash + 600)].map((s) => s.kind),
+        `moment ${i}`,
+      ).toContain('no-op');
     }
   });
 
@@ -128,20 +149,25 @@ function findFalseFacts(step: Step, { world, record, checks, violation }: Moment
     'proposes no-ops': kind !== 'no-op' || slots.every((slot) => proposed(slot)?.entry.type === 'noop'),
     'adopts values': kind !== 'adopt' || slots.every((slot) => proposed(slot)?.why === 'adopted'),
     'proposes in these slots': kind !== 'propose' || slots.every((slot) => proposed(slot) !== undefined),
-    'names chosen slots': (kind !== 'chosen' && kind !== 'routine') || violation !== null || slots.every((slot) => slot <= checks.lastChosen()),
+    'names chosen slots':
+      (kind !== 'chosen' && kind !== 'routine') || violation !== null || slots.every((slot) => slot <= checks.lastChosen()),
     'names applied slots': kind !== 'apply' || slots.every((slot) => slot <= node!.node.appliedIndex),
-    'has unsynced records': kind !== 'fsync' || step.label !== 'fsync' || node!.status !== 'up' || node!.disk.durable < node!.disk.rows.length,
+    'has unsynced records':
+      kind !== 'fsync' || step.label !== 'fsync' || node!.status !== 'up' || node!.disk.durable < node!.disk.rows.length,
     'shows the proposals': (takeover?.proposals ?? []).every(({ slot, cell }) => {
       const p = proposed(slot)!;
       return cell.text === formatEntry(p.entry) && cell.ballot?.text === formatBallot(p.ballot);
     }),
   };
-  return Object.keys(facts).flatMap((fact) => (facts[fact] ? [] : [`event ${step.event}, “${headline} ${sentences.join(' ')}”: not true that it ${fact}`]));
+  return Object.keys(facts).flatMap((fact) =>
+    facts[fact] ? [] : [`event ${step.event}, “${headline} ${sentences.join(' ')}”: not true that it ${fact}`],
+  );
 }
 
 function findFaultsInSteps({ header, journal, events }: FuzzSeedOutcome): string[] {
   const byEvent = new Map<number, Step[]>();
-  for (const step of makeSteppedRun(header, journal).index.between(0, events)) byEvent.set(step.event, [...(byEvent.get(step.event) ?? []), step]);
+  for (const step of makeSteppedRun(header, journal).index.between(0, events))
+    byEvent.set(step.event, [...(byEvent.get(step.event) ?? []), step]);
   const moment = Moment.first(header);
   const sentIds = new Set<number>();
   const faults: string[] = [];
@@ -149,9 +175,12 @@ function findFaultsInSteps({ header, journal, events }: FuzzSeedOutcome): string
     const record = moment.step(journal)!;
     for (const flight of record.sent) sentIds.add(flight.id);
     const steps = byEvent.get(moment.event) ?? [];
-    const isElection = nodeStateReaderOf(moment.world).common(record).notes.some((e) => e.kind === 'elected');
+    const isElection = nodeStateReaderOf(moment.world)
+      .common(record)
+      .notes.some((e) => e.kind === 'elected');
     if (isElection && !steps.some((s) => s.kind === 'elected')) faults.push(`event ${moment.event}: the leader change has no step`);
-    if (moment.violation?.event === record.number && steps.at(-1)?.kind !== 'violation') faults.push(`event ${moment.event}: the violation has no step`);
+    if (moment.violation?.event === record.number && steps.at(-1)?.kind !== 'violation')
+      faults.push(`event ${moment.event}: the violation has no step`);
     faults.push(...steps.flatMap((step) => findFalseFacts(step, moment, sentIds)));
   }
   return faults;
@@ -160,15 +189,20 @@ function findFaultsInSteps({ header, journal, events }: FuzzSeedOutcome): string
 describe.each(['multi-paxos', 'raft'] as const)('in random %s runs', (protocol) => {
   for (const { seeds, label, tags } of seedRangesByTier({ quick: 8, slow: 40, soak: 500 }))
     it(`every leader change has a step and all facts are true, for ${label}`, { tags }, () => {
-      for (const seed of seeds) expect(findFaultsInSteps(runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol })), `seed ${seed}`).toEqual([]);
+      for (const seed of seeds)
+        expect(findFaultsInSteps(runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol })), `seed ${seed}`).toEqual([]);
     });
 });
 
 describe('with a rule switched off', () => {
   it('every violation has a step', { tags: ['soak'] }, () => {
     const runs = [
-      ...Object.entries(PAXOS_VIOLATION_SEEDS).map(([name, { any }]) => failingRunOf(any[0], { switches: [name as keyof typeof PAXOS_VIOLATION_SEEDS] })),
-      ...Object.entries(RAFT_VIOLATION_SEEDS).map(([name, seed]) => failingRunOf(seed, { protocol: 'raft', switches: [name as keyof typeof RAFT_VIOLATION_SEEDS] })),
+      ...Object.entries(PAXOS_VIOLATION_SEEDS).map(([name, { any }]) =>
+        failingRunOf(any[0], { switches: [name as keyof typeof PAXOS_VIOLATION_SEEDS] }),
+      ),
+      ...Object.entries(RAFT_VIOLATION_SEEDS).map(([name, seed]) =>
+        failingRunOf(seed, { protocol: 'raft', switches: [name as keyof typeof RAFT_VIOLATION_SEEDS] }),
+      ),
     ];
     for (const run of runs) expect(findFaultsInSteps(run), run.header.config.switches.join()).toEqual([]);
   });

@@ -37,7 +37,8 @@ export const handleCrashMidWrite: RequestHandler<'crash-mid-write'> = (context) 
     const { timeline } = run;
     let forked: number | null = null;
     for (const [i, { event, at, input }] of unwrapOrReject(planCrashMidWrite(timeline.shown.world)).entries()) {
-      while (timeline.shown.event < event) if (run.forward() === null) throw new UserFacingError(run.blockedReason() ?? 'The run has ended.');
+      while (timeline.shown.event < event)
+        if (run.forward() === null) throw new UserFacingError(run.blockedReason() ?? 'The run has ended.');
       const action = unwrapOrReject(run.act(input, at, i > 0));
       if (action.forked) forked = action.branch.id;
     }

@@ -82,7 +82,9 @@ it('steps by phase through Prepare, Promise, Accept and the end of the repair', 
   for (let i = 0; i < 4; i++) {
     await page.request('step', { unit: 'phase', direction: 1 });
     const { flights, log } = page.frame.frame;
-    stops.push(i < 3 ? flights.filter((f) => f.from !== f.to && f.type !== 'Heartbeat').toSorted((a, b) => b.id - a.id)[0]!.type : log.commitIndex);
+    stops.push(
+      i < 3 ? flights.filter((f) => f.from !== f.to && f.type !== 'Heartbeat').toSorted((a, b) => b.id - a.id)[0]!.type : log.commitIndex,
+    );
   }
   expect(stops).toEqual(['Prepare', 'Promise', 'Accept', 9]);
   await expect(page.request('step', { unit: 'phase', direction: 1 })).rejects.toThrow(/phase/);

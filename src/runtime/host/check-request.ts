@@ -68,8 +68,14 @@ const requestSchema = v.variant('type', [
   withoutFields('pause'),
   withFields('speed', { speed }),
   withFields('step', { unit: v.picklist(['event', 'message', 'commit', 'phase', 'landmark']), direction: v.picklist([1, -1]) }),
-  withFields('board', { steps: v.boolean(), view: v.nullable(v.picklist(BOARD_VIEWS)), slots: v.optional(v.pipe(v.array(slot), v.maxLength(REQUEST_LIMITS.slots))) }),
-  withFields('show-step', { to: v.union([v.picklist(['next', 'previous']), v.object({ event: eventNumberSchema, index: integer(0, 99) })]) }),
+  withFields('board', {
+    steps: v.boolean(),
+    view: v.nullable(v.picklist(BOARD_VIEWS)),
+    slots: v.optional(v.pipe(v.array(slot), v.maxLength(REQUEST_LIMITS.slots))),
+  }),
+  withFields('show-step', {
+    to: v.union([v.picklist(['next', 'previous']), v.object({ event: eventNumberSchema, index: integer(0, 99) })]),
+  }),
   withoutFields('crash-mid-write'),
   withFields('commit-latency', { syncMicros: microsSchema }),
   withFields('seek', { event: eventNumberSchema, at: v.optional(microsSchema) }),

@@ -40,7 +40,10 @@ export class StepCursor {
   /** Playback at a fixed speed has no steps, because they would change faster than anyone can read. */
   board(request: BoardOptions, isPlaying: boolean): BoardFrame {
     const { source, index } = this.steps();
-    return buildBoardFrame(this.timeline.shown, source, isPlaying || !request.steps ? null : index, { ...request, stepIndex: this.position.index });
+    return buildBoardFrame(this.timeline.shown, source, isPlaying || !request.steps ? null : index, {
+      ...request,
+      stepIndex: this.position.index,
+    });
   }
 
   private steps(): NonNullable<StepCursor['cache']> {

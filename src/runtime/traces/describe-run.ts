@@ -38,7 +38,9 @@ export function* describeRunAsText(source: TraceOperationInput, { events, steps 
     if (different === null && hasDigestMismatch(digests, world)) different = world.events;
     const { text, interest } = describeEvent(record, world);
     yield toPart(
-      events || (interest === 'landmark' && !steps) ? `${record.number} ${printTimeInMillis(record.at)} ${sanitizeForTerminal(text)}\n` : '',
+      events || (interest === 'landmark' && !steps)
+        ? `${record.number} ${printTimeInMillis(record.at)} ${sanitizeForTerminal(text)}\n`
+        : '',
     );
   }
   for (const line of printed) yield toPart(`${sanitizeForTerminal(line)}\n`);

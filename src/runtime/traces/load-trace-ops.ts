@@ -32,7 +32,9 @@ const makeLegacyExporter = (legacy: TraceOperations): TraceOperations['write'] =
 const makeLegacyDescriber = (legacy: TraceOperations, engine: number): TraceOperations['show'] =>
   function* show(source, options) {
     if (options.steps === true)
-      throw new UserFacingError(`${source.name} is a run of engine ${engine}, which has no steps. \`synod move\` replays it on the current engine.`);
+      throw new UserFacingError(
+        `${source.name} is a run of engine ${engine}, which has no steps. \`synod move\` replays it on the current engine.`,
+      );
     const shown = yield* legacy.show(source, options);
     if (shown.sound) return shown;
     const walker = legacy.walk(source);

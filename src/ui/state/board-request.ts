@@ -19,7 +19,9 @@ export function buildBoardRequest(ui: UiState, run: RunState): BoardRequest {
   const isInLesson = ui.lesson !== '' && ui.lecture === 'off';
   const isShown = ui.view === 'guided' || ui.embed || ui.lecture !== 'off';
   // A lesson asks the student to predict, so the steps ahead must stay unknown.
-  return isShown ? { view: chooseBoardView(ui, run), steps: !isInLesson, slots: isInLesson ? (ui.lit?.slots ?? []) : [] } : { view: null, steps: false };
+  return isShown
+    ? { view: chooseBoardView(ui, run), steps: !isInLesson, slots: isInLesson ? (ui.lit?.slots ?? []) : [] }
+    : { view: null, steps: false };
 }
 
 /** Keeps the engine informed from now on. A new run or worker may have a new host, which needs the request again. */

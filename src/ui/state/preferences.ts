@@ -76,7 +76,8 @@ export function parsePreferences(stored: unknown): Partial<StoredPreferences> {
 export const readPreferences = (): Partial<StoredPreferences> => parsePreferences(readPersistedStoreState(PREFERENCES_KEY));
 
 /** A first visit starts in the guided view. Users of earlier releases have preferences without a view, and keep the panels. */
-export const defaultView = (stored: Partial<StoredPreferences>): StoredPreferences['view'] => (Object.keys(stored).length === 0 ? 'guided' : 'panels');
+export const defaultView = (stored: Partial<StoredPreferences>): StoredPreferences['view'] =>
+  Object.keys(stored).length === 0 ? 'guided' : 'panels';
 
 const SHARED_FIELDS: readonly (keyof StoredPreferences)[] = ['theme', 'diagram', 'hints', 'letterKeys', 'warned', 'knowsStart'];
 
@@ -95,5 +96,8 @@ export function savePreferences(now: StoredPreferences, before: StoredPreference
   if (changed.length === 0 || !preferenceAutosave.on) return;
   // Save `lesson` and `lessonAt` together, because a position is valid only for its own lesson.
   if (changed.includes('lesson') || changed.includes('lessonAt')) changed.push('lesson', 'lessonAt');
-  writeLocalJson(PREFERENCES_KEY, { state: { view: now.view, ...readPersistedStoreState(PREFERENCES_KEY), ...pick(now, changed) }, version: 0 });
+  writeLocalJson(PREFERENCES_KEY, {
+    state: { view: now.view, ...readPersistedStoreState(PREFERENCES_KEY), ...pick(now, changed) },
+    version: 0,
+  });
 }

@@ -62,7 +62,8 @@ export const useRunState = create<RunState>()(() => ({
 /** Returns the run's engine version if that engine is frozen and so lacks the newer features, otherwise null. */
 export const useFrozenEngine = (): number | null => useRunState(({ earlierEngine: v }) => (v !== null && isFrozenEngine(v) ? v : null));
 
-export const isOnFrozenEngine = ({ earlierEngine } = useRunState.getState()): boolean => earlierEngine !== null && isFrozenEngine(earlierEngine);
+export const isOnFrozenEngine = ({ earlierEngine } = useRunState.getState()): boolean =>
+  earlierEngine !== null && isFrozenEngine(earlierEngine);
 
 /** Shows a notice, replacing any notice with the same ID. */
 export function showNotice(notice: PageNotice): void {

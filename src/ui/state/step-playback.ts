@@ -57,7 +57,10 @@ async function playNextStep(generation: number, session: string | undefined): Pr
   if (generation !== playback.generation) return;
   if (!moved) return stopStepPlayback();
   const step = latestSimFrame()?.board?.step ?? null;
-  playback.timer = setTimeout(() => void playNextStep(generation, session), 1000 * (step === null ? DEFAULT_STEP_SECONDS : stepSeconds(step)));
+  playback.timer = setTimeout(
+    () => void playNextStep(generation, session),
+    1000 * (step === null ? DEFAULT_STEP_SECONDS : stepSeconds(step)),
+  );
 }
 
 export async function crashLeaderMidWrite(): Promise<void> {

@@ -23,7 +23,11 @@ export interface BoardFrame {
 }
 
 /** Returns the first of `count` columns. They show the slots in `focus`, or else the open end of the log. */
-export function firstBoardSlot({ last, commitIndex }: Pick<LogViewModel, 'last' | 'commitIndex'>, focus: readonly Slot[], count: number): Slot {
+export function firstBoardSlot(
+  { last, commitIndex }: Pick<LogViewModel, 'last' | 'commitIndex'>,
+  focus: readonly Slot[],
+  count: number,
+): Slot {
   const atEnd = Math.max(last, ...focus) - count + 1;
   if (focus.length === 0) return Math.max(1, Math.min(atEnd, commitIndex + 1));
   const [low, high] = [Math.min(...focus), Math.max(...focus)];
@@ -31,5 +35,4 @@ export function firstBoardSlot({ last, commitIndex }: Pick<LogViewModel, 'last' 
 }
 
 /** Returns the slots that the board keeps in view for a step. A summary of many slots shows the last of them. */
-export const focusOfStep = (step: Step | null): readonly Slot[] =>
-  step === null || step.kind === 'routine' ? [] : (step.slots ?? []);
+export const focusOfStep = (step: Step | null): readonly Slot[] => (step === null || step.kind === 'routine' ? [] : (step.slots ?? []));

@@ -40,7 +40,15 @@ export function namedMessages({ frame, step }: Pick<BoardScene, 'frame' | 'step'
       ? (step.messages ?? [])
       : frame.flights
           .filter((f) => f.shape !== 'heartbeat')
-          .map(({ id, from, to, label, ballot, waits }) => ({ id, from, to, name: label, detail: waits === undefined ? '' : 'held', ballot, fate: 'sent' }));
+          .map(({ id, from, to, label, ballot, waits }) => ({
+            id,
+            from,
+            to,
+            name: label,
+            detail: waits === undefined ? '' : 'held',
+            ballot,
+            fate: 'sent',
+          }));
   const byLink = new Map<string, StepMessage[]>();
   for (const m of all) if (m.from !== m.to) byLink.set(`${m.from} ${m.to}`, [...(byLink.get(`${m.from} ${m.to}`) ?? []), m]);
   return [...byLink.values()].map(([first, ...others]) => {

@@ -21,9 +21,11 @@ function sceneAt({ source, index }: SteppedRun, step: Step, view: BoardView = 'b
   return { frame, step: board.step, t: frame.at, progress: 1, colors: THEME_COLORS.light };
 }
 
-const textsOf = (shapes: readonly ImageShape[]): string[] => shapes.flatMap((s) => (s.kind === 'group' ? textsOf(s.shapes) : s.kind === 'text' ? [s.text] : []));
+const textsOf = (shapes: readonly ImageShape[]): string[] =>
+  shapes.flatMap((s) => (s.kind === 'group' ? textsOf(s.shapes) : s.kind === 'text' ? [s.text] : []));
 
-const overlaps = (a: CenteredBox, b: CenteredBox): boolean => Math.abs(a.x - b.x) < (a.w + b.w) / 2 - 1 && Math.abs(a.y - b.y) < (a.h + b.h) / 2 - 1;
+const overlaps = (a: CenteredBox, b: CenteredBox): boolean =>
+  Math.abs(a.x - b.x) < (a.w + b.w) / 2 - 1 && Math.abs(a.y - b.y) < (a.h + b.h) / 2 - 1;
 
 describe('the board', () => {
   const run = openSteppedScenario('failover');
@@ -39,14 +41,19 @@ describe('the board', () => {
     for (const step of steps) {
       const { cards, labels } = drawBoard(sceneAt(run, step), 'both', LAPTOP).cluster!;
       const boxes = [...cards.values(), ...labels.values()];
-      expect(boxes.filter((a, i) => boxes.slice(i + 1).some((b) => overlaps(a, b))), step.label).toEqual([]);
+      expect(
+        boxes.filter((a, i) => boxes.slice(i + 1).some((b) => overlaps(a, b))),
+        step.label,
+      ).toEqual([]);
     }
   });
 
   it.each([1, 2, 3, 7, 9])('keeps the cards of %i nodes apart', (nodes) => {
     const cluster = openSteppedScenario(`cluster ${nodes} clients=0`);
     for (const area of [LAPTOP, PHONE]) {
-      const boxes = [...drawBoard(sceneAt(cluster, cluster.index.upTo({ event: 0, index: 0 }, 1)[0]!), 'both', area).cluster!.cards.values()];
+      const boxes = [
+        ...drawBoard(sceneAt(cluster, cluster.index.upTo({ event: 0, index: 0 }, 1)[0]!), 'both', area).cluster!.cards.values(),
+      ];
       expect(boxes.filter((a, i) => boxes.slice(i + 1).some((b) => overlaps(a, b)))).toEqual([]);
     }
   });
@@ -54,7 +61,9 @@ describe('the board', () => {
   it.each(BOARD_VIEWS)('draws and describes the view %s with finite coordinates', (view) => {
     for (const step of [run.index.upTo({ event: 0, index: 0 }, 1)[0]!, ...steps]) {
       const scene = sceneAt(run, step, view);
-      const json = JSON.stringify(drawBoard(scene, view, LAPTOP).shapes, (_, value: unknown) => (typeof value === 'number' && !Number.isFinite(value) ? 'NaN' : value));
+      const json = JSON.stringify(drawBoard(scene, view, LAPTOP).shapes, (_, value: unknown) =>
+        typeof value === 'number' && !Number.isFinite(value) ? 'NaN' : value,
+      );
       expect(json).not.toMatch(/NaN|undefined/);
       expect(describeBoard(scene, view)).not.toEqual([]);
     }

@@ -20,21 +20,37 @@ export interface ClusterLayout {
 export const MAX_BOARD_CLIENTS = 4;
 const MAX_RING_NODES = 9;
 
-export function layOutCluster({ width, height, text: preferred }: BoardArea, nodes: readonly Address[], clients: readonly Address[]): ClusterLayout {
+export function layOutCluster(
+  { width, height, text: preferred }: BoardArea,
+  nodes: readonly Address[],
+  clients: readonly Address[],
+): ClusterLayout {
   const crowding = Math.max(0, nodes.length - 5);
   const twoLines = Math.min(preferred * 1.3, width / (38 + 3 * crowding), height / (21 + 2.2 * crowding));
   const isCompact = twoLines < preferred * 0.7;
   const text = isCompact ? Math.min(preferred, width / (27 + 2 * crowding), height / (12 + 1.6 * crowding)) : twoLines;
   const [w, h] = isCompact ? [text * 6.8, text * 2.1] : [text * 9.6, text * 3.6];
   const margin = text * 0.4;
-  const ring = nodes.map((_, i) => (nodes.length > MAX_RING_NODES ? nodePositionOnPerimeter(i, nodes.length, 4) : nodeDirectionOnRing(i, nodes.length)));
+  const ring = nodes.map((_, i) =>
+    nodes.length > MAX_RING_NODES ? nodePositionOnPerimeter(i, nodes.length, 4) : nodeDirectionOnRing(i, nodes.length),
+  );
   const stretch = (values: readonly number[], size: number, card: number, limit: number): number[] => {
     const [low, high] = [Math.min(...values), Math.max(...values)];
     const span = Math.min(size - card - 2 * margin, limit);
     return values.map((v) => size / 2 + (high - low < 0.01 ? 0 : ((v - low) / (high - low) - 0.5) * span));
   };
-  const xs = stretch(ring.map(([x]) => x), width, w, Math.max(height * 2.1, text * 30));
-  const ys = stretch(ring.map(([, y]) => y), height, h, width * 0.95);
+  const xs = stretch(
+    ring.map(([x]) => x),
+    width,
+    w,
+    Math.max(height * 2.1, text * 30),
+  );
+  const ys = stretch(
+    ring.map(([, y]) => y),
+    height,
+    h,
+    width * 0.95,
+  );
   const cards = new Map<Address, CenteredBox>(nodes.map((node, i) => [node, { x: xs[i]!, y: ys[i]!, w, h }]));
   const client = { w: text * (isCompact ? 3.2 : 5.6), h: isCompact ? h : text * 3.1 };
   clients.slice(0, MAX_BOARD_CLIENTS).forEach((address, i) => {
@@ -73,7 +89,13 @@ const SHARES = [0.5, 0.6, 0.4, 0.68, 0.32, 0.76, 0.24];
 const SIDE_STEPS = [0, 0.6, -0.6, 1.1, -1.1, 1.6, -1.6];
 
 /** Places a label on or beside its arrow, where it covers the least of `taken`. */
-export function placeLabel([start, end]: readonly [Point, Point], w: number, h: number, taken: readonly CenteredBox[], area: BoardArea): CenteredBox {
+export function placeLabel(
+  [start, end]: readonly [Point, Point],
+  w: number,
+  h: number,
+  taken: readonly CenteredBox[],
+  area: BoardArea,
+): CenteredBox {
   const d = directionOf(start, end);
   const arrowhead = { ...pointBetween(start, end, 0.97), w: h * 0.7, h: h * 0.7 };
   const candidates = SIDE_STEPS.flatMap((side) =>

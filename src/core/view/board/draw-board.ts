@@ -60,14 +60,28 @@ export function describeBoard({ frame, step }: Pick<BoardScene, 'frame' | 'step'
   }
   const log = boardLogOf({ frame });
   const describeCell = ({ state, noop, text, ballot }: LogCellViewModel, slot: number): string[] =>
-    text === '' ? [] : [`${t.slot} ${slot}: ${noop ? 'no-op' : text}${ballot === null ? '' : `, ${t.nameBallot(ballot.text)}`}${state === 'chosen' || state === 'applied' ? `, ${t.chosen}` : ''}`];
+    text === ''
+      ? []
+      : [
+          `${t.slot} ${slot}: ${noop ? 'no-op' : text}${ballot === null ? '' : `, ${t.nameBallot(ballot.text)}`}${state === 'chosen' || state === 'applied' ? `, ${t.chosen}` : ''}`,
+        ];
   const describeRow = (title: string, cells: readonly string[]): string => `${title}: ${cells.join('; ') || 'nothing'}.`;
   const { takeover } = step ?? {};
   const rows =
     takeover === undefined
-      ? log.rows.map(({ node, cells }) => describeRow(`Log of n${node}`, cells.flatMap((cell, i) => describeCell(cell, log.first + i))))
+      ? log.rows.map(({ node, cells }) =>
+          describeRow(
+            `Log of n${node}`,
+            cells.flatMap((cell, i) => describeCell(cell, log.first + i)),
+          ),
+        )
       : [
-          ...takeover.reports.map(({ node, votes }) => describeRow(`n${node} reported`, votes.flatMap((v) => describeCell(v.cell, v.slot)))),
+          ...takeover.reports.map(({ node, votes }) =>
+            describeRow(
+              `n${node} reported`,
+              votes.flatMap((v) => describeCell(v.cell, v.slot)),
+            ),
+          ),
           ...takeover.proposals.map((p) => describeRow(`n${takeover.leader} proposes`, describeCell(p.cell, p.slot))),
         ];
   return [...(view === 'log' ? [] : describeClusterDiagram(frame)), ...(view === 'cluster' ? [] : rows)];

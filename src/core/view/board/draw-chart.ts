@@ -19,7 +19,11 @@ function seriesOf({ bins, binMicros }: Trend): readonly Series[] {
   // The last bin is incomplete, so its rate would be too low.
   const complete = bins.length > 1 ? bins.slice(0, -1) : bins;
   return [
-    { title: 'Throughput', values: complete.map((b) => (b.answered * MICROS_PER_SECOND) / binMicros), format: (v) => `${formatInteger(Math.round(v))}/s` },
+    {
+      title: 'Throughput',
+      values: complete.map((b) => (b.answered * MICROS_PER_SECOND) / binMicros),
+      format: (v) => `${formatInteger(Math.round(v))}/s`,
+    },
     { title: 'Median latency', values: complete.map((b) => b.p50Micros ?? 0), format: formatDuration },
   ];
 }
@@ -38,18 +42,27 @@ export function drawBoardChart({ colors: c }: BoardScene, trend: Trend, { width,
       textShape(left, -text * 0.7, title, text * 1.15, c.ink, { weight: 700 }),
       ...[0, max].flatMap((value) => {
         const y = plotHeight * (1 - value / max);
-        return [lineShape(left, y, width, y, { stroke: c.line }), textShape(left - text * 0.5, y + text * 0.35, value === 0 ? '0' : format(value), text, c.ink2, { anchor: 'end' })];
+        return [
+          lineShape(left, y, width, y, { stroke: c.line }),
+          textShape(left - text * 0.5, y + text * 0.35, value === 0 ? '0' : format(value), text, c.ink2, { anchor: 'end' }),
+        ];
       }),
-      ...values.map((value, i) => rectShape(left + i * barWidth, plotHeight * (1 - value / max), barWidth * 0.86, (plotHeight * value) / max, 0, { fill: color })),
+      ...values.map((value, i) =>
+        rectShape(left + i * barWidth, plotHeight * (1 - value / max), barWidth * 0.86, (plotHeight * value) / max, 0, { fill: color }),
+      ),
     ]);
   });
   return [
     ...charts,
     textShape(left, height - text * 0.5, formatDuration(trend.from), text, c.ink2),
-    textShape(width, height - text * 0.5, formatDuration(trend.from + series[0]!.values.length * trend.binMicros), text, c.ink2, { anchor: 'end' }),
+    textShape(width, height - text * 0.5, formatDuration(trend.from + series[0]!.values.length * trend.binMicros), text, c.ink2, {
+      anchor: 'end',
+    }),
   ];
 }
 
 /** Describes the chart for screen readers. */
 export const describeBoardChart = (trend: Trend): string[] =>
-  seriesOf(trend).map(({ title, values, format }) => `${title}: at most ${format(Math.max(0, ...values))}, most recently ${format(values.at(-1) ?? 0)}.`);
+  seriesOf(trend).map(
+    ({ title, values, format }) => `${title}: at most ${format(Math.max(0, ...values))}, most recently ${format(values.at(-1) ?? 0)}.`,
+  );

@@ -10,7 +10,17 @@ import { isNodeIsolated, nodeRoleLabel } from '../node-card.ts';
 import { circlePath } from '../palette.ts';
 import type { CenteredBox } from '../stage-layout.ts';
 import { cardCaptionOf, clientsOfMessages, isNodeDown, namedMessages, type BoardArea, type BoardScene } from './board-scene.ts';
-import { boxesAlong, connectCards, directionOf, layOutCluster, MAX_BOARD_CLIENTS, placeLabel, pointBetween, type ClusterLayout, type Point } from './cluster-layout.ts';
+import {
+  boxesAlong,
+  connectCards,
+  directionOf,
+  layOutCluster,
+  MAX_BOARD_CLIENTS,
+  placeLabel,
+  pointBetween,
+  type ClusterLayout,
+  type Point,
+} from './cluster-layout.ts';
 
 /** More labels than this would hide the cluster. Further messages keep their arrows. */
 const MAX_LABELS = 9;
@@ -27,7 +37,11 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea): BoardClust
   const named = namedMessages(scene);
   const active = step === null ? frame.clients.filter((c) => c.operation !== '').map((c) => c.id) : [];
   const clients = [...new Set([...clientsOfMessages(named), ...(scene.highlight?.clients ?? []), ...active])].slice(0, MAX_BOARD_CLIENTS);
-  const layout = layOutCluster(area, frame.nodes.map((n) => n.id), clients.toSorted((a, b) => a - b));
+  const layout = layOutCluster(
+    area,
+    frame.nodes.map((n) => n.id),
+    clients.toSorted((a, b) => a - b),
+  );
   const { cards } = layout;
   const messages = named.filter((m) => cards.has(m.from) && cards.has(m.to));
   const labels = new Map<number, CenteredBox>();
@@ -44,7 +58,13 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea): BoardClust
     if (message.fate === 'late' || labels.size >= MAX_LABELS) continue;
     const lines = labelLines(layout, message, messages.length);
     const w = Math.max(...lines.map((text, row) => estimateTextWidth(text, layout.text * (row === 0 ? 1.02 : 0.88)))) + layout.text * 0.9;
-    const box = placeLabel(line, w, layout.text * (lines.length === 1 ? 1.6 : 2.7), [...cards.values(), ...labels.values(), ...otherArrows], area);
+    const box = placeLabel(
+      line,
+      w,
+      layout.text * (lines.length === 1 ? 1.6 : 2.7),
+      [...cards.values(), ...labels.values(), ...otherArrows],
+      area,
+    );
     labels.set(message.id, box);
     tags.push(drawLabel(scene, layout, message, lines, { ...box, ...pointBetween(line[0], box, scene.progress) }));
   }
@@ -64,7 +84,8 @@ function labelLines({ isCompact, text }: ClusterLayout, { name, detail, fate }: 
   return isCompact || detail === '' || count > 6 ? [title] : [title, truncateToWidth(detail, text * 0.88, text * 9)];
 }
 
-const messageColor = ({ colors }: BoardScene, { fate, ballot }: StepMessage): string => (fate === 'lost' ? colors.bad : ballotColor(colors, ballot));
+const messageColor = ({ colors }: BoardScene, { fate, ballot }: StepMessage): string =>
+  fate === 'lost' ? colors.bad : ballotColor(colors, ballot);
 
 const toPath = (...points: readonly Point[]): string =>
   points.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${roundCoordinate(x)} ${roundCoordinate(y)}`).join('');
@@ -85,13 +106,22 @@ function drawArrow(scene: BoardScene, { text }: ClusterLayout, message: StepMess
     0,
     0,
     fate === 'lost'
-      ? [lineShape(start.x, start.y, tip.x, tip.y, { ...stroke, dash: [text * 0.3, text * 0.5] }), pathShape(crossPath(tip, text * 0.45), stroke)]
+      ? [
+          lineShape(start.x, start.y, tip.x, tip.y, { ...stroke, dash: [text * 0.3, text * 0.5] }),
+          pathShape(crossPath(tip, text * 0.45), stroke),
+        ]
       : [lineShape(start.x, start.y, base.x, base.y, stroke), pathShape(`${toPath(tip, wing(1), wing(-1))}Z`, { fill: color })],
     fate === 'late' ? { opacity: 0.35 } : {},
   );
 }
 
-function drawLabel(scene: BoardScene, { text }: ClusterLayout, message: StepMessage, lines: readonly string[], { x, y, w, h }: CenteredBox): ImageShape {
+function drawLabel(
+  scene: BoardScene,
+  { text }: ClusterLayout,
+  message: StepMessage,
+  lines: readonly string[],
+  { x, y, w, h }: CenteredBox,
+): ImageShape {
   const ink = scene.colors.onNode;
   return makeGroupShape(x, y, [
     rectShape(-w / 2, -h / 2, w, h, text * 0.5, { fill: messageColor(scene, message), stroke: scene.colors.surface, width: 1.5 }),
@@ -100,21 +130,30 @@ function drawLabel(scene: BoardScene, { text }: ClusterLayout, message: StepMess
   ]);
 }
 
-function drawOtherMessages({ frame, t, colors, step }: BoardScene, { cards, text }: ClusterLayout, named: ReadonlySet<number>): ImageShape[] {
+function drawOtherMessages(
+  { frame, t, colors, step }: BoardScene,
+  { cards, text }: ClusterLayout,
+  named: ReadonlySet<number>,
+): ImageShape[] {
   return frame.flights.flatMap((f) => {
     const [from, to] = [cards.get(f.from), cards.get(f.to)];
     if (from === undefined || to === undefined || from === to || named.has(f.id)) return [];
     if (step !== null && f.sentAt >= t) return []; // A later step of the same event is about this message.
     const { x, y } = pointBetween(...connectCards(from, to, text * 0.5), messageProgress(f, t));
     const isFaint = step !== null || f.shape === 'heartbeat';
-    return [makeGroupShape(x, y, [pathShape(circlePath(text * (isFaint ? 0.26 : 0.4)), { fill: ballotColor(colors, f.ballot), opacity: isFaint ? 0.22 : 1 })])];
+    return [
+      makeGroupShape(x, y, [
+        pathShape(circlePath(text * (isFaint ? 0.26 : 0.4)), { fill: ballotColor(colors, f.ballot), opacity: isFaint ? 0.22 : 1 }),
+      ]),
+    ];
   });
 }
 
 // An isolated node says so on its card, so its links are not drawn.
 function drawCuts({ frame, colors }: BoardScene, { cards, text }: ClusterLayout): ImageShape[] {
   const isCut = (from: Address, to: Address): boolean => frame.cuts.some(([a, b]) => a === from && b === to);
-  const isIsolated = (n: NodeViewModel): boolean => isNodeIsolated(n, frame.nodes.length) && frame.nodes.every((o) => o === n || isCut(o.id, n.id));
+  const isIsolated = (n: NodeViewModel): boolean =>
+    isNodeIsolated(n, frame.nodes.length) && frame.nodes.every((o) => o === n || isCut(o.id, n.id));
   const nodes = frame.nodes.filter((n) => !isIsolated(n));
   return nodes.flatMap((a) =>
     nodes.flatMap((b) => {
@@ -147,17 +186,31 @@ function drawNode(scene: BoardScene, { cards, text, isCompact }: ClusterLayout, 
     ? { fill: c.badSoft, stroke: c.bad, width: text * 0.12, dash: [text * 0.45, text * 0.3] }
     : node.role === 'follower'
       ? { fill: c.surface, stroke: isIsolated ? c.bad : c.lineStrong, width: text * 0.09 }
-      : { fill: mixColors(color, node.role === 'leader' ? 0.13 : 0.04, c.surface), stroke: color, width: text * (node.role === 'leader' ? 0.24 : 0.14) };
+      : {
+          fill: mixColors(color, node.role === 'leader' ? 0.13 : 0.04, c.surface),
+          stroke: color,
+          width: text * (node.role === 'leader' ? 0.24 : 0.14),
+        };
   const ink = isDown ? c.bad : node.role === 'follower' ? c.ink : color;
   const fit = (content: string, size: number): number => Math.min(size, (size * (w - text * 0.6)) / estimateTextWidth(content, size));
   return makeGroupShape(x, y, [
     ...((highlight?.nodes ?? step?.nodes ?? []).includes(node.id) ? [drawHalo(scene, box, text)] : []),
     rectShape(-w / 2, -h / 2, w, h, text * 0.65, style),
-    ...(isDown && !isCompact ? [pathShape(crossPath({ x: -w / 2 + text * 1.35, y: 0 }, text * 0.62), { stroke: c.bad, width: text * 0.28, round: true })] : []),
-    textShape(0, isCompact ? text * 0.38 : -text * 0.15, title, fit(title, text * (isCompact ? 1.05 : 1.25)), ink, { weight: 700, anchor: 'middle' }),
+    ...(isDown && !isCompact
+      ? [pathShape(crossPath({ x: -w / 2 + text * 1.35, y: 0 }, text * 0.62), { stroke: c.bad, width: text * 0.28, round: true })]
+      : []),
+    textShape(0, isCompact ? text * 0.38 : -text * 0.15, title, fit(title, text * (isCompact ? 1.05 : 1.25)), ink, {
+      weight: 700,
+      anchor: 'middle',
+    }),
     ...(isCompact
       ? []
-      : [textShape(0, text * 1.2, caption, fit(caption, text * 0.98), isDown || isIsolated ? c.bad : c.ink2, { weight: isDown ? 700 : 500, anchor: 'middle' })]),
+      : [
+          textShape(0, text * 1.2, caption, fit(caption, text * 0.98), isDown || isIsolated ? c.bad : c.ink2, {
+            weight: isDown ? 700 : 500,
+            anchor: 'middle',
+          }),
+        ]),
   ]);
 }
 
@@ -165,11 +218,14 @@ function drawClient(scene: BoardScene, { cards, text, isCompact }: ClusterLayout
   const { colors: c, frame, highlight } = scene;
   const box = cards.get(client)!;
   const { x, y, w, h } = box;
-  const caption = client === USER_CLIENT_ID || scene.step !== null ? 'client' : (frame.clients.find((other) => other.id === client)?.operation ?? '');
+  const caption =
+    client === USER_CLIENT_ID || scene.step !== null ? 'client' : (frame.clients.find((other) => other.id === client)?.operation ?? '');
   return makeGroupShape(x, y, [
     ...(highlight?.clients.includes(client) === true ? [drawHalo(scene, box, text)] : []),
     rectShape(-w / 2, -h / 2, w, h, h / 2.4, { fill: c.sunken, stroke: c.lineStrong }),
     textShape(0, isCompact ? text * 0.36 : -text * 0.12, formatAddress(client), text * 1.05, c.ink, { weight: 700, anchor: 'middle' }),
-    ...(isCompact ? [] : [textShape(0, text * 1, truncateToWidth(caption, text * 0.88, w - text * 0.6), text * 0.88, c.ink2, { anchor: 'middle' })]),
+    ...(isCompact
+      ? []
+      : [textShape(0, text * 1, truncateToWidth(caption, text * 0.88, w - text * 0.6), text * 0.88, c.ink2, { anchor: 'middle' })]),
   ]);
 }

@@ -29,7 +29,8 @@ interface Grid {
 
 export const boardLogOf = ({ frame }: Pick<BoardScene, 'frame'>): LogViewModel => frame.board?.log ?? frame.log;
 
-const focusOf = ({ highlight, step }: BoardScene): readonly Slot[] => ((highlight?.slots.length ?? 0) > 0 ? highlight!.slots : focusOfStep(step));
+const focusOf = ({ highlight, step }: BoardScene): readonly Slot[] =>
+  (highlight?.slots.length ?? 0) > 0 ? highlight!.slots : focusOfStep(step);
 
 function layOutGrid(scene: BoardScene, { width, height, text: preferred }: BoardArea): Grid {
   const log = boardLogOf(scene);
@@ -67,8 +68,13 @@ export function drawBoardLog(scene: BoardScene, area: BoardArea): ImageShape[] {
     const isFocused = focus.includes(slot);
     const size = Math.min(text * (isFocused ? 1.2 : 1.05), columnWidth / 5.2);
     return [
-      ...(isFocused ? [rectShape(x + 1, 0, columnWidth - 2, bottom + (hasReasons ? grid.footerHeight : 0), text * 0.5, { fill: c.highlight })] : []),
-      textShape(x + columnWidth / 2, headerHeight * 0.74, `${t.slot} ${slot}`, size, isFocused ? c.ink : c.ink2, { weight: isFocused ? 700 : 500, anchor: 'middle' }),
+      ...(isFocused
+        ? [rectShape(x + 1, 0, columnWidth - 2, bottom + (hasReasons ? grid.footerHeight : 0), text * 0.5, { fill: c.highlight })]
+        : []),
+      textShape(x + columnWidth / 2, headerHeight * 0.74, `${t.slot} ${slot}`, size, isFocused ? c.ink : c.ink2, {
+        weight: isFocused ? 700 : 500,
+        anchor: 'middle',
+      }),
     ];
   });
   const shapes = [
@@ -81,7 +87,8 @@ export function drawBoardLog(scene: BoardScene, area: BoardArea): ImageShape[] {
   return [makeGroupShape(0, Math.max(0, (area.height - bottom - grid.footerHeight) / 2), shapes)];
 }
 
-const cellIn = (log: LogViewModel, cells: readonly LogCellViewModel[], slot: Slot): LogCellViewModel => cells[slot - log.first] ?? EMPTY_CELL;
+const cellIn = (log: LogViewModel, cells: readonly LogCellViewModel[], slot: Slot): LogCellViewModel =>
+  cells[slot - log.first] ?? EMPTY_CELL;
 
 function drawNodeRow(scene: BoardScene, grid: Grid, node: NodeViewModel): ImageShape[] {
   const { colors: c, step, highlight } = scene;
@@ -103,16 +110,39 @@ function drawNodeRow(scene: BoardScene, grid: Grid, node: NodeViewModel): ImageS
   const shortCaption = isNodeDown(node) ? 'down' : node.role === 'leader' ? 'leader' : '';
   const captionSize = text * (grid.hasCaptions ? 0.92 : 0.85);
   return [
-    ...(highlight?.nodes.includes(node.id) === true ? [rectShape(-2, rowHeight * 0.08, labelWidth, rowHeight * 0.84, text * 0.5, { fill: c.highlight })] : []),
+    ...(highlight?.nodes.includes(node.id) === true
+      ? [rectShape(-2, rowHeight * 0.08, labelWidth, rowHeight * 0.84, text * 0.5, { fill: c.highlight })]
+      : []),
     textShape(0, baseline, `n${node.id}`, text * 1.15, isFaded ? c.ink3 : c.ink, { weight: 700 }),
-    textShape(nameWidth, baseline, truncateToWidth(grid.hasCaptions ? caption : shortCaption, captionSize, labelWidth - nameWidth), captionSize, isNodeDown(node) ? c.bad : c.ink2),
-    makeGroupShape(0, 0, grid.slots.map((slot, i) => drawCell(scene, grid, i, cellOf(slot), report === undefined || slot < takeover!.firstSlot ? '' : 'no vote')), isFaded ? { opacity: FADED } : {}),
+    textShape(
+      nameWidth,
+      baseline,
+      truncateToWidth(grid.hasCaptions ? caption : shortCaption, captionSize, labelWidth - nameWidth),
+      captionSize,
+      isNodeDown(node) ? c.bad : c.ink2,
+    ),
+    makeGroupShape(
+      0,
+      0,
+      grid.slots.map((slot, i) =>
+        drawCell(scene, grid, i, cellOf(slot), report === undefined || slot < takeover!.firstSlot ? '' : 'no vote'),
+      ),
+      isFaded ? { opacity: FADED } : {},
+    ),
   ];
 }
 
-function drawRowTitle({ text, rowHeight, labelWidth, hasCaptions }: Grid, title: string, subtitle: string, color: string, subColor: string): ImageShape[] {
-  const fit = (content: string, size: number): number => Math.min(size, (size * (labelWidth - text * 0.2)) / estimateTextWidth(content, size));
-  if (subtitle === '' || (!hasCaptions && rowHeight < text * 2)) return [textShape(0, rowHeight / 2 + text * 0.38, title, fit(title, text * 1.1), color, { weight: 700 })];
+function drawRowTitle(
+  { text, rowHeight, labelWidth, hasCaptions }: Grid,
+  title: string,
+  subtitle: string,
+  color: string,
+  subColor: string,
+): ImageShape[] {
+  const fit = (content: string, size: number): number =>
+    Math.min(size, (size * (labelWidth - text * 0.2)) / estimateTextWidth(content, size));
+  if (subtitle === '' || (!hasCaptions && rowHeight < text * 2))
+    return [textShape(0, rowHeight / 2 + text * 0.38, title, fit(title, text * 1.1), color, { weight: 700 })];
   return [
     textShape(0, rowHeight / 2 - text * 0.05, title, fit(title, text * 1.05), color, { weight: 700 }),
     textShape(0, rowHeight / 2 + text * 0.92, subtitle, fit(subtitle, text * 0.85), subColor),
@@ -130,7 +160,10 @@ function drawProposalRow(scene: BoardScene, grid: Grid): ImageShape[] {
     const size = Math.min(text * 0.92, columnWidth / 8.2);
     const shapes = [
       drawCell(scene, grid, i, proposal.cell, ''),
-      textShape(labelWidth + (i + 0.5) * columnWidth, rowHeight + text * 0.95, proposal.reason, size, isFocused ? c.ink : c.ink2, { weight: isFocused ? 700 : 400, anchor: 'middle' }),
+      textShape(labelWidth + (i + 0.5) * columnWidth, rowHeight + text * 0.95, proposal.reason, size, isFocused ? c.ink : c.ink2, {
+        weight: isFocused ? 700 : 400,
+        anchor: 'middle',
+      }),
     ];
     return [makeGroupShape(0, isFocused ? (progress - 1) * rowHeight * 0.6 : 0, shapes, isFocused ? { opacity: progress } : {})];
   });
@@ -154,16 +187,21 @@ function drawChosenRow(scene: BoardScene, grid: Grid, { width }: BoardArea): Ima
 function drawCell({ colors: c, frame }: BoardScene, grid: Grid, column: number, cell: LogCellViewModel, emptyText: string): ImageShape {
   const { text, columnWidth, rowHeight } = grid;
   const [w, h] = [columnWidth - text * 0.6, rowHeight * 0.86];
-  const at = (shapes: readonly ImageShape[]): ImageShape => makeGroupShape(grid.labelWidth + column * columnWidth + text * 0.3, rowHeight * 0.07, shapes);
+  const at = (shapes: readonly ImageShape[]): ImageShape =>
+    makeGroupShape(grid.labelWidth + column * columnWidth + text * 0.3, rowHeight * 0.07, shapes);
   const radius = Math.min(text * 0.45, h / 4);
   const note = (content: string, color: string): ImageShape => {
     const size = Math.min(text * 0.92, h * 0.62, w / 6.4);
     return textShape(w / 2, h / 2 + size * 0.35, content, size, color, { anchor: 'middle' });
   };
-  if (cell.state === 'folded') return at([rectShape(0, 0, w, h, radius, { fill: c.cell }), note(protocolUiTextsOf(frame.config).checkpoint, c.ink2)]);
+  if (cell.state === 'folded')
+    return at([rectShape(0, 0, w, h, radius, { fill: c.cell }), note(protocolUiTextsOf(frame.config).checkpoint, c.ink2)]);
   if (cell.state === 'empty' || cell.state === 'gap') {
     const isGap = cell.state === 'gap';
-    return at([rectShape(0, 0, w, h, radius, { stroke: isGap ? c.warn : c.lineStrong, dash: [4, 4], opacity: isGap ? 1 : 0.55 }), note(isGap ? 'missing' : emptyText, isGap ? c.warn : c.ink2)]);
+    return at([
+      rectShape(0, 0, w, h, radius, { stroke: isGap ? c.warn : c.lineStrong, dash: [4, 4], opacity: isGap ? 1 : 0.55 }),
+      note(isGap ? 'missing' : emptyText, isGap ? c.warn : c.ink2),
+    ]);
   }
   const color = ballotColor(c, cell.ballot);
   const isKnown = cell.state === 'chosen' || cell.state === 'applied';
@@ -175,8 +213,19 @@ function drawCell({ colors: c, frame }: BoardScene, grid: Grid, column: number, 
   const largest = Math.min(text * 1.3, h * 0.7);
   const size = Math.max(largest * 0.62, Math.min(largest, (largest * room) / estimateTextWidth(value, largest)));
   return at([
-    rectShape(0, 0, w, h, radius, isKnown ? { fill: color } : { fill: c.surface, stroke: color, width: text * 0.13, ...(cell.state === 'written' && { dash: [text * 0.4, text * 0.25] }) }),
-    textShape(pad, h / 2 + size * 0.35, cell.noop ? value : truncateToWidth(value, size, room + 1), size, isKnown ? c.onNode : c.ink, { weight: 700 }),
+    rectShape(
+      0,
+      0,
+      w,
+      h,
+      radius,
+      isKnown
+        ? { fill: color }
+        : { fill: c.surface, stroke: color, width: text * 0.13, ...(cell.state === 'written' && { dash: [text * 0.4, text * 0.25] }) },
+    ),
+    textShape(pad, h / 2 + size * 0.35, cell.noop ? value : truncateToWidth(value, size, room + 1), size, isKnown ? c.onNode : c.ink, {
+      weight: 700,
+    }),
     textShape(w - pad, h / 2 + size * 0.35, ballot, ballotSize, isKnown ? c.onNode : color, { weight: 500, anchor: 'end' }),
   ]);
 }

@@ -59,7 +59,9 @@ export function drawLectureSlide(
     );
   const questionTexts = question === null ? [] : [question.ask, ...question.answers.map((a, i) => `${answerOptionLetter(i)}: ${a.text}`)];
   const answer = question === null || !revealed ? [] : [...question.answers.filter((a) => a.right).map((a) => a.text), question.why];
-  const altText = [sentence, reason, ...questionTexts, ...answer, ...describeBoard({ ...scene, frame: { ...frame, at: t } }, view)].filter(Boolean).join(' ');
+  const altText = [sentence, reason, ...questionTexts, ...answer, ...describeBoard({ ...scene, frame: { ...frame, at: t } }, view)]
+    .filter(Boolean)
+    .join(' ');
   return { width, height, title: sentence, description: altText, shapes };
 }
 

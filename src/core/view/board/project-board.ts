@@ -26,7 +26,12 @@ export interface BoardRequest {
 }
 
 /** `steps` is null to leave out the steps, as during fast playback. */
-export function buildBoardFrame(moment: Moment, source: StepSource, steps: StepIndex | null, { view, stepIndex, slots = [] }: BoardRequest): BoardFrame {
+export function buildBoardFrame(
+  moment: Moment,
+  source: StepSource,
+  steps: StepIndex | null,
+  { view, stepIndex, slots = [] }: BoardRequest,
+): BoardFrame {
   const { world, checks, event } = moment;
   const position = { event, index: stepIndex };
   const earlier = steps?.upTo(position, MAX_NEIGHBORS + 1) ?? [];

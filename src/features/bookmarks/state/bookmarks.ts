@@ -22,11 +22,7 @@ export async function goToAdjacentBookmark(direction: 1 | -1): Promise<void> {
   const to = findAdjacentBookmark(run, frame.event, direction);
   if (to !== undefined) return goToBookmark(to);
   const none = run.bookmarks.length === 0;
-  const title = none
-    ? 'There are no bookmarks'
-    : direction === 1
-      ? 'There is no later bookmark'
-      : 'There is no earlier bookmark';
+  const title = none ? 'There are no bookmarks' : direction === 1 ? 'There is no later bookmark' : 'There is no earlier bookmark';
   showNotice({
     id: 'key',
     tone: 'info',

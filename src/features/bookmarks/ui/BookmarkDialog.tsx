@@ -24,7 +24,12 @@ export function BookmarkDialog() {
 
 function BookmarkForm({ bookmark }: { readonly bookmark: BookmarkViewModel }) {
   const { branch, event, at } = bookmark;
-  const [typed, setTyped] = useState<BookmarkFields>({ title: bookmark.title, text: bookmark.text, question: bookmark.question ?? null, view: bookmark.view ?? 'both' });
+  const [typed, setTyped] = useState<BookmarkFields>({
+    title: bookmark.title,
+    text: bookmark.text,
+    question: bookmark.question ?? null,
+    view: bookmark.view ?? 'both',
+  });
   const isFrozenEngine = useFrozenEngine() !== null;
   const saveNow = useAutosave(typed, (fields) => {
     const now = useRunState.getState().run?.bookmarks.find((b) => b.branch === branch && b.event === event);
@@ -84,7 +89,14 @@ function BookmarkForm({ bookmark }: { readonly bookmark: BookmarkViewModel }) {
           if (e.key === 'Enter' && (e.ctrlKey || e.metaKey)) done();
         }}
       />
-      {!isFrozenEngine && <Select label="Board" value={typed.view} options={BOARD_VIEWS.map((value) => ({ value, label: BOARD_VIEW_LABELS[value] }))} onChange={(view) => setTyped({ ...typed, view })} />}
+      {!isFrozenEngine && (
+        <Select
+          label="Board"
+          value={typed.view}
+          options={BOARD_VIEWS.map((value) => ({ value, label: BOARD_VIEW_LABELS[value] }))}
+          onChange={(view) => setTyped({ ...typed, view })}
+        />
+      )}
       {!isFrozenEngine && <BookmarkQuestionFields question={typed.question} onChange={(question) => setTyped({ ...typed, question })} />}
     </Dialog>
   );

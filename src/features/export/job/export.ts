@@ -1,13 +1,7 @@
 import type { ProgressCallback } from '../../../runtime/engines/engine.ts';
 import { titleToFileName } from '../../../base/slug.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
-import type {
-  ExportedFile,
-  ExportProgress,
-  ExportRequest,
-  ExportResult,
-  FontSource,
-} from './export-types.ts';
+import type { ExportedFile, ExportProgress, ExportRequest, ExportResult, FontSource } from './export-types.ts';
 import { loadTraceOperations } from '../../../runtime/traces/load-trace-ops.ts';
 import { exportVideo } from './video-job.ts';
 import { makeGifEncoder } from './gif.ts';
@@ -56,7 +50,9 @@ async function createFile({ job, title, trace, fonts }: ExportRequest, report: P
   if (job.kind === 'slides') return exportMessageSlides(job, title, walk, report);
   if (job.kind === 'cues') return exportLectureSlides(job, title, walk, report);
   const makeEncoder = job.as === 'gif' ? makeGifEncoder : (await import('./video.ts')).makeVideoEncoder;
-  return job.source === undefined ? exportVideo(job, walk, report, makeEncoder) : exportLectureVideo(job, job.source, walk, report, makeEncoder);
+  return job.source === undefined
+    ? exportVideo(job, walk, report, makeEncoder)
+    : exportLectureVideo(job, job.source, walk, report, makeEncoder);
 }
 
 function exportFileName({ job, title }: ExportRequest): string {

@@ -9,7 +9,13 @@ import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
-import { countAnimatedFrames, makeLectureFreezeFrames, MAX_EXPORTED_STEPS, MAX_VIDEO_FRAMES, type LectureFreezeFrame } from '../model/video-timing.ts';
+import {
+  countAnimatedFrames,
+  makeLectureFreezeFrames,
+  MAX_EXPORTED_STEPS,
+  MAX_VIDEO_FRAMES,
+  type LectureFreezeFrame,
+} from '../model/video-timing.ts';
 import type { ExportedFile, LectureSlidesJob, LectureSource, VideoExportJob } from './export-types.ts';
 import { encodeImage, rasterizeImage } from './image-job.ts';
 import { makeCanvas, paintImage } from './paint-shapes.ts';
@@ -31,16 +37,26 @@ interface Pause {
 }
 
 function listPauses(source: LectureSource, walk: RunCursor): readonly Pause[] {
-  if ('cues' in source) return source.cues.map((cue) => ({ event: cue.event, stepIndex: cue.step ?? null, view: cue.view ?? 'both', stills: makeLectureFreezeFrames(cue) }));
-  if (walk.steps === undefined) throw new UserFacingError('This run uses an engine that has no steps. Add bookmarks, or replay the run on the current engine.');
+  if ('cues' in source)
+    return source.cues.map((cue) => ({
+      event: cue.event,
+      stepIndex: cue.step ?? null,
+      view: cue.view ?? 'both',
+      stills: makeLectureFreezeFrames(cue),
+    }));
+  if (walk.steps === undefined)
+    throw new UserFacingError('This run uses an engine that has no steps. Add bookmarks, or replay the run on the current engine.');
   const pauses: Pause[] = [];
   for (const step of walk.steps(source.from, source.to)) {
     if (pauses.length === MAX_EXPORTED_STEPS)
-      throw new UserFacingError(`These events have more than ${MAX_EXPORTED_STEPS} steps. Choose a range that ends at event ${pauses.at(-1)!.event - 1} or earlier.`);
+      throw new UserFacingError(
+        `These events have more than ${MAX_EXPORTED_STEPS} steps. Choose a range that ends at event ${pauses.at(-1)!.event - 1} or earlier.`,
+      );
     const shown = { sentence: step.headline, reason: step.sentences.join(' '), question: null, revealed: false };
     pauses.push({ event: step.event, stepIndex: step.index, view: 'both', stills: [{ shown, seconds: stepSeconds(step) }] });
   }
-  if (pauses.length === 0) throw new UserFacingError(`There is no step from event ${source.from} to event ${source.to}. Choose more events.`);
+  if (pauses.length === 0)
+    throw new UserFacingError(`There is no step from event ${source.from} to event ${source.to}. Choose more events.`);
   return pauses;
 }
 
@@ -50,9 +66,15 @@ function frameAt(walk: RunCursor, { event, stepIndex, view }: Pause, report: Pro
   return { ...walk.frame(), ...(board && { board }) };
 }
 
-const describeSource = (source: LectureSource, pauses: readonly Pause[]): string => pluralize(pauses.length, 'cues' in source ? 'bookmark' : 'step');
+const describeSource = (source: LectureSource, pauses: readonly Pause[]): string =>
+  pluralize(pauses.length, 'cues' in source ? 'bookmark' : 'step');
 
-export async function exportLectureSlides({ as, theme, source }: LectureSlidesJob, title: string, walk: RunCursor, report: ProgressCallback): Promise<ExportedFile> {
+export async function exportLectureSlides(
+  { as, theme, source }: LectureSlidesJob,
+  title: string,
+  walk: RunCursor,
+  report: ProgressCallback,
+): Promise<ExportedFile> {
   const pauses = listPauses(source, walk);
   const count = pauses.reduce((sum, pause) => sum + pause.stills.length, 0);
   const writer = as === 'pdf' ? makePdfWriter(title) : makeZipWriter(as);
@@ -61,7 +83,10 @@ export async function exportLectureSlides({ as, theme, source }: LectureSlidesJo
     const frame = frameAt(walk, pause, report);
     for (const { shown } of pause.stills) {
       slideNumber++;
-      await writer.add(drawLectureSlide(frame, shown, { ...SLIDE_SIZE, theme, view: pause.view }), String(slideNumber).padStart(String(count).length, '0'));
+      await writer.add(
+        drawLectureSlide(frame, shown, { ...SLIDE_SIZE, theme, view: pause.view }),
+        String(slideNumber).padStart(String(count).length, '0'),
+      );
       report('Drawing', slideNumber, count);
     }
   }
@@ -69,7 +94,13 @@ export async function exportLectureSlides({ as, theme, source }: LectureSlidesJo
 }
 
 /** Between bookmarks the run plays at the chosen speed. Steps follow each other with a short animation, as in the guided view. */
-export async function exportLectureVideo(job: VideoExportJob, source: LectureSource, walk: RunCursor, report: ProgressCallback, makeEncoder: VideoEncoderFactory): Promise<ExportedFile> {
+export async function exportLectureVideo(
+  job: VideoExportJob,
+  source: LectureSource,
+  walk: RunCursor,
+  report: ProgressCallback,
+  makeEncoder: VideoEncoderFactory,
+): Promise<ExportedFile> {
   const { fps, speed, theme, width } = job;
   const pauses = listPauses(source, walk);
   const ahead = walk.fork();
@@ -88,7 +119,12 @@ export async function exportLectureVideo(job: VideoExportJob, source: LectureSou
   const { canvas, context } = makeCanvas(width, 2 * Math.round((width * 9) / 32));
   const encoder = await makeEncoder(canvas, job);
   let done = 0;
-  const add = async (frame: Frame, shown: LectureSlideContent, options: { view: BoardView; t?: number; progress?: number }, duration: number): Promise<void> => {
+  const add = async (
+    frame: Frame,
+    shown: LectureSlideContent,
+    options: { view: BoardView; t?: number; progress?: number },
+    duration: number,
+  ): Promise<void> => {
     paintImage(context, drawLectureSlide(frame, shown, { ...SLIDE_SIZE, theme, ...options }), width / SLIDE_SIZE.width);
     await encoder.add(duration);
     report('Drawing and encoding', ++done, count);
@@ -104,7 +140,11 @@ export async function exportLectureVideo(job: VideoExportJob, source: LectureSou
     for (const next of generateVideoFrames(walk.fork(), transition, pauses[i + 1]!.event))
       await add(next.frame, { ...shown, sentence: next.frame.sentence }, { view, t: next.t }, 1 / fps);
   }
-  return { file: await encoder.end(), extension: `.${job.as}`, note: `${seconds.toFixed(1)} seconds, from ${describeSource(source, pauses)}.` };
+  return {
+    file: await encoder.end(),
+    extension: `.${job.as}`,
+    note: `${seconds.toFixed(1)} seconds, from ${describeSource(source, pauses)}.`,
+  };
 }
 
 /** Collects slides into a PDF or ZIP file. */

@@ -42,7 +42,12 @@ export async function exportVideo(
   let k = 0;
   for (const frame of generateVideoFrames(walk, plan)) {
     const shown = { sentence: frame.frame.sentence, question: null, revealed: false };
-    const picture = drawLectureSlide(frame.frame, shown, { ...SLIDE_SIZE, theme: job.theme, view: job.log ? 'both' : 'cluster', t: frame.t });
+    const picture = drawLectureSlide(frame.frame, shown, {
+      ...SLIDE_SIZE,
+      theme: job.theme,
+      view: job.log ? 'both' : 'cluster',
+      t: frame.t,
+    });
     paintImage(context, picture, job.width / SLIDE_SIZE.width);
     k++;
     const held = k < moving ? 0 : total - moving;

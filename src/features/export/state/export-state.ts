@@ -90,8 +90,7 @@ export const startExport = (job: ExportJob): Promise<void> =>
   });
 
 /** Runs an export on the main thread, such as a standalone page. */
-export const startMainThreadExport = (createFile: () => Promise<ExportResult>): Promise<void> =>
-  runExport('Building the page', createFile);
+export const startMainThreadExport = (createFile: () => Promise<ExportResult>): Promise<void> => runExport('Building the page', createFile);
 
 /** Cancels the export without writing a file. */
 export function cancelExport(): void {

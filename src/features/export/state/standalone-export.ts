@@ -24,11 +24,8 @@ async function fetchTemplate(): Promise<string> {
   try {
     response = await fetch(url);
   } catch {
-    throw new Error(
-      `The template ${STANDALONE_HTML_FILENAME} could not be loaded. Check the network connection.`,
-    );
+    throw new Error(`The template ${STANDALONE_HTML_FILENAME} could not be loaded. Check the network connection.`);
   }
-  if (!response.ok)
-    throw new Error(`The template ${STANDALONE_HTML_FILENAME} is missing. The server answered ${response.status}.`);
+  if (!response.ok) throw new Error(`The template ${STANDALONE_HTML_FILENAME} is missing. The server answered ${response.status}.`);
   return response.text();
 }

@@ -70,14 +70,7 @@ function useDiagramImage({ ask, frame, t, theme, title }: DiagramImageOptions): 
 export function ExportDialog() {
   const [shown] = useState(() => ({ frame: latestSimFrame(), t: virtualNow(), logFromStart: useUiState.getState().logFirst !== null }));
   if (shown.frame === null)
-    return (
-      <Dialog
-        open
-        onClose={closeDialog}
-        title="Export"
-        text="The cluster is still starting. Try again in a moment."
-      />
-    );
+    return <Dialog open onClose={closeDialog} title="Export" text="The cluster is still starting. Try again in a moment." />;
   return <ExportForm {...shown} frame={shown.frame} />;
 }
 
@@ -91,10 +84,17 @@ function ExportForm({ frame, t, logFromStart }: Pick<ExportSettings, 't' | 'logF
   const cues = useMemo(() => (run === null ? [] : bookmarksOnBranchPath(run).map(pickBookmarkFields)), [run]);
   const [partialRange, setPartialRange] = useState<EventRange>(() => eventRangeEndingAt(frame.event));
   const [fullRange, setFullRange] = useState<EventRange>(() => fullEventRange(tip));
-  const [stepRange, setStepRange] = useState<EventRange>(() => ({ from: Math.max(0, frame.event - STEP_RANGE_EVENTS), to: Math.min(tip, frame.event + STEP_RANGE_EVENTS) }));
+  const [stepRange, setStepRange] = useState<EventRange>(() => ({
+    from: Math.max(0, frame.event - STEP_RANGE_EVENTS),
+    to: Math.min(tip, frame.event + STEP_RANGE_EVENTS),
+  }));
   const hasSteps = useFrozenEngine() === null;
   const isBySteps = (request.format === 'cues' || request.format === 'film') && contentOf({ ask: request, cues, hasSteps }) === 'steps';
-  const [range, setRange] = FULL_HISTORY_FORMATS.has(request.format) ? [fullRange, setFullRange] : isBySteps ? [stepRange, setStepRange] : [partialRange, setPartialRange];
+  const [range, setRange] = FULL_HISTORY_FORMATS.has(request.format)
+    ? [fullRange, setFullRange]
+    : isBySteps
+      ? [stepRange, setStepRange]
+      : [partialRange, setPartialRange];
   const theme = request.theme ?? resolvedPageTheme();
   const settings: ExportSettings = {
     ask: request,
@@ -124,11 +124,7 @@ function ExportForm({ frame, t, logFromStart }: Pick<ExportSettings, 't' | 'logF
           {working ? (
             <Button onClick={cancelExport}>Cancel the export</Button>
           ) : (
-            <Button
-              variant="primary"
-              disabled={request.format === 'diagram' && settings.diagram === null}
-              onClick={start}
-            >
+            <Button variant="primary" disabled={request.format === 'diagram' && settings.diagram === null} onClick={start}>
               Export
             </Button>
           )}

@@ -16,11 +16,7 @@ export function ImageFormatFields({ size = SLIDE_SIZE }: { readonly size?: { rea
           { value: 'svg', label: 'SVG' },
           { value: 'png', label: 'PNG' },
         ]}
-        sentence={
-          pictureAs === 'svg'
-            ? 'Sharp at every size, with editable text.'
-            : 'For programs that cannot open SVG.'
-        }
+        sentence={pictureAs === 'svg' ? 'Sharp at every size, with editable text.' : 'For programs that cannot open SVG.'}
         onChange={(as) => updateExportOptions({ pictureAs: as })}
       />
       {pictureAs === 'png' && (

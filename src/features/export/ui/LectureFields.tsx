@@ -56,7 +56,12 @@ export function LectureVideoFields({ speed, cues }: { readonly cues: readonly Bo
   const times = cues.map((c) => placed?.find((b) => b.branch === c.branch && b.event === c.event)?.at ?? 0);
   const reading = cues.flatMap(makeLectureFreezeFrames).reduce((sum, s) => sum + s.seconds, 0);
   const seconds = reading + ((times.at(-1) ?? 0) - (times[0] ?? 0)) / 1_000_000 / speed;
-  return <VideoSettingsFields speed={speed} length={`About ${formatInteger(Math.round(seconds))} seconds, from ${pluralize(cues.length, 'bookmark')}.`} />;
+  return (
+    <VideoSettingsFields
+      speed={speed}
+      length={`About ${formatInteger(Math.round(seconds))} seconds, from ${pluralize(cues.length, 'bookmark')}.`}
+    />
+  );
 }
 
 /** Previews the displayed moment as a slide. */
@@ -64,7 +69,10 @@ export function LectureSlidePreview({ settings: { cues, frame, theme, ask } }: {
   const cue = cues.find((c) => c.event === frame.event);
   const picture = useMemo(() => {
     const { headline, sentences } = explainFrame(frame, false);
-    const shown = cue === undefined ? { sentence: headline, reason: sentences.join(' '), question: null, revealed: false } : makeLectureFreezeFrames(cue)[0]!.shown;
+    const shown =
+      cue === undefined
+        ? { sentence: headline, reason: sentences.join(' '), question: null, revealed: false }
+        : makeLectureFreezeFrames(cue)[0]!.shown;
     return drawLectureSlide(frame, shown, { ...SLIDE_SIZE, theme, view: cue?.view ?? (ask.log ? 'both' : 'cluster') });
   }, [cue, frame, theme, ask.log]);
   return <ImagePreview picture={picture} />;

@@ -43,18 +43,19 @@ export function VideoSettingsFields({ speed, length }: { readonly speed: number 
           sentence={as === 'gif' ? FORMAT_HINTS.gif : (missingEncoderWarning() ?? FORMAT_HINTS[as])}
           onChange={(next) => updateExportOptions({ filmAs: next })}
         />
-{speed !== null && (
-        <Select
-          label="Speed"
-          value={String(speed)}
-          options={VIDEO_SPEEDS.map((s) => ({
-            value: String(s),
-            label: formatSpeed(s),
-            sentence: `${formatTimePerSecond(s)} per second`,
-          }))}
-          sentence={length}
-          onChange={(s) => updateExportOptions({ speed: Number(s) })}
-        />)}
+        {speed !== null && (
+          <Select
+            label="Speed"
+            value={String(speed)}
+            options={VIDEO_SPEEDS.map((s) => ({
+              value: String(s),
+              label: formatSpeed(s),
+              sentence: `${formatTimePerSecond(s)} per second`,
+            }))}
+            sentence={length}
+            onChange={(s) => updateExportOptions({ speed: Number(s) })}
+          />
+        )}
       </div>
       <div className="export-pair">
         <Segmented

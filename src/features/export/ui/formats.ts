@@ -40,8 +40,7 @@ export const EXPORT_FORMAT_GROUPS: readonly ExportFormatGroup[] = [
       {
         id: 'film',
         title: 'Video',
-        sentence:
-          'The run’s steps, its bookmarks, or a range of events, as MP4, WebM or GIF.',
+        sentence: 'The run’s steps, its bookmarks, or a range of events, as MP4, WebM or GIF.',
       },
       {
         id: 'page',

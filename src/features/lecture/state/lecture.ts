@@ -197,7 +197,13 @@ export const advanceLecture = (): Promise<void> =>
     const { continuation: further } = useLecture.getState();
     if (further !== null) return presentLessonRun(further, historyWithCurrentView());
     const hasMoved = isPresentedBySteps() && (await showStep('next'));
-    if (!hasMoved) showNotice({ id: 'key', tone: 'info', title: `That was the last ${isPresentedBySteps() ? 'step' : 'bookmark'}`, text: 'Page Up goes back.' });
+    if (!hasMoved)
+      showNotice({
+        id: 'key',
+        tone: 'info',
+        title: `That was the last ${isPresentedBySteps() ? 'step' : 'bookmark'}`,
+        text: 'Page Up goes back.',
+      });
   });
 
 /** Shows the next lecture step without revealing the current question's answer. */

@@ -64,7 +64,10 @@ export function AudienceView() {
   const playing = useRunState((s) => s.playing);
   const isProjector = useUiState((c) => c.lecture === 'projector');
   const { sentence, question, length, revealed, blank, plain = false } = useAudienceContent();
-  const { headline, sentences } = sentence !== null || frame === null ? { headline: sentence ?? 'The cluster is starting.', sentences: [] } : explainFrame(frame, playing);
+  const { headline, sentences } =
+    sentence !== null || frame === null
+      ? { headline: sentence ?? 'The cluster is starting.', sentences: [] }
+      : explainFrame(frame, playing);
   return (
     <main className="hall" data-asks={question !== null || undefined} data-projects={isProjector || undefined}>
       <Caption headline={headline} reason={sentences.join(' ')} />
@@ -112,7 +115,12 @@ function LectureControls() {
       <CommandIconButton command="cueNext" icon={ChevronRight} variant="quiet" />
       <span className="hall-space" />
       <IconButton icon={Expand} label="Full screen" keys="present" variant="quiet" onClick={() => void toggleFullScreen()} />
-      <IconButton icon={MonitorUp} label="Open a projector window and show your notes here" variant="quiet" onClick={() => startPresenting('two')} />
+      <IconButton
+        icon={MonitorUp}
+        label="Open a projector window and show your notes here"
+        variant="quiet"
+        onClick={() => startPresenting('two')}
+      />
       <IconButton icon={X} label="End the lecture" keys="clear" variant="quiet" onClick={endLecture} />
     </div>
   );

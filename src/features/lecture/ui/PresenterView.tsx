@@ -56,12 +56,7 @@ export function PresenterView() {
         {!lecture.opening && <NextCue next={next} lesson={lecture.continuation} hasCues={run.bookmarks.length > 0} />}
       </div>
       <footer className="desk-foot">
-        <Button
-          icon={ArrowLeft}
-          keys="cueBack"
-          tooltip="Return to the previous view"
-          onClick={() => void stepLectureBack()}
-        >
+        <Button icon={ArrowLeft} keys="cueBack" tooltip="Return to the previous view" onClick={() => void stepLectureBack()}>
           Back
           <KeyHint shortcut="cueBack" />
         </Button>
@@ -93,9 +88,7 @@ function ProjectorStatus() {
   const { state } = useProjector();
   if (state === 'open')
     return (
-      <p className="kit-note desk-window">
-        The projector window is open. Move it to the projector, and press F there for full screen.
-      </p>
+      <p className="kit-note desk-window">The projector window is open. Move it to the projector, and press F there for full screen.</p>
     );
   if (state === 'opening') return <p className="kit-note desk-window">Opening the projector window.</p>;
   return (
@@ -129,7 +122,9 @@ function CurrentCue({ cue, atCue, answered, readOnly }: CurrentCueProps) {
     <section aria-label="Now">
       <h2 className="desk-sentence">
         {title}
-        {!readOnly && <IconButton icon={Pencil} label="Edit this bookmark" variant="quiet" size="sm" onClick={() => openBookmarkEditor(cue)} />}
+        {!readOnly && (
+          <IconButton icon={Pencil} label="Edit this bookmark" variant="quiet" size="sm" onClick={() => openBookmarkEditor(cue)} />
+        )}
       </h2>
       {!atCue && (
         <p className="kit-note">

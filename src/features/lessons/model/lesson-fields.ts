@@ -56,7 +56,8 @@ export function parseHighlightField(text: string): LessonHighlight | string {
   const views = Object.keys(PANEL_BY_BOARD_VIEW) as (keyof typeof PANEL_BY_BOARD_VIEW)[];
   const view = isOnly ? views.find((v) => v === name) : undefined;
   const panel = isOnly ? view && PANEL_BY_BOARD_VIEW[view] : LESSON_PANELS.find((p) => p === name);
-  if (panel === undefined) return `Found “${truncateForDiagnostic(name)}”; expected one of: ${(isOnly ? views : LESSON_PANELS).join(', ')}.`;
+  if (panel === undefined)
+    return `Found “${truncateForDiagnostic(name)}”; expected one of: ${(isOnly ? views : LESSON_PANELS).join(', ')}.`;
   const nodes = numbersOf(words, /^n([1-9]\d?)$/);
   const slots = numbersOf(words, /^([1-9]\d{0,8})$/);
   const clients = [...(words.includes('you') ? [USER_CLIENT_ID] : []), ...numbersOf(words, /^c([1-9]\d?)$/).map((c) => USER_CLIENT_ID + c)];

@@ -89,7 +89,10 @@ function stopOf({ title, text, question, view = 'both' }: Bookmark, last: boolea
     acts: [],
     until: null,
     prose: paragraphs(proseLines),
-    look: view === 'both' ? [] : [{ panel: PANEL_BY_BOARD_VIEW[view], view, label: `the ${view === 'space-time' ? 'space-time diagram' : view}` }],
+    look:
+      view === 'both'
+        ? []
+        : [{ panel: PANEL_BY_BOARD_VIEW[view], view, label: `the ${view === 'space-time' ? 'space-time diagram' : view}` }],
     question: lessonQuestion,
     task: null,
   };

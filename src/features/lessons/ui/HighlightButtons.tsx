@@ -2,7 +2,15 @@
 import { useEffect } from 'react';
 import { Eye } from 'lucide-react';
 import type { LessonHighlight } from '../model/lesson.ts';
-import { openDialog, openDrawer, setPanelOpen, showAllPanels, showLogOrSpaceTimeView, selectPhoneView, useUiState } from '../../../ui/state/ui-state.ts';
+import {
+  openDialog,
+  openDrawer,
+  setPanelOpen,
+  showAllPanels,
+  showLogOrSpaceTimeView,
+  selectPhoneView,
+  useUiState,
+} from '../../../ui/state/ui-state.ts';
 import { openProtocolWhatIf } from '../../what-if/state/side-by-side.ts';
 import { useLesson } from '../state/player.ts';
 import { InlineMarkdown } from './LessonProse.tsx';

@@ -3,7 +3,15 @@ import { formatBallot, compareBallots, sameBallot, type Ballot } from '../../com
 import type { NodeId } from '../../../base/units.ts';
 import { formatNodeNames } from '../../../core/narration/narration-helpers.ts';
 import { hasQuorum, quorumReachOf } from '../../../core/steps/connectivity.ts';
-import { makeRule, onePerLink, ran, ranIf, stepFromNarration, toStepMessage, type StepContext } from '../../../core/steps/protocol-steps.ts';
+import {
+  makeRule,
+  onePerLink,
+  ran,
+  ranIf,
+  stepFromNarration,
+  toStepMessage,
+  type StepContext,
+} from '../../../core/steps/protocol-steps.ts';
 import type { StepContent } from '../../../core/steps/step.ts';
 import type { CandidacyReason, PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
@@ -45,7 +53,11 @@ function describePreVote({ record, memory }: Context, note: PaxosDecisionOfKind<
       rule: rule(false),
     };
   }
-  if ((note.stage !== 'granted' && note.stage !== 'refused') || !memory.wasExpected(`pre-vote answer ${note.node}`) || note.stage === 'granted')
+  if (
+    (note.stage !== 'granted' && note.stage !== 'refused') ||
+    !memory.wasExpected(`pre-vote answer ${note.node}`) ||
+    note.stage === 'granted'
+  )
     return null;
   return {
     kind: 'pre-vote',
@@ -74,7 +86,10 @@ function describeCandidacy({ record, world, memory }: Context, { ballot, why }: 
   memory.expect(`prepare ${formatBallot(ballot)}`);
   memory.expect(`outcome ${node}`);
   const rival = world.nodes.find(
-    (n) => n.id !== node && n.status === 'up' && (n.node.role === 'candidate' || (n.node.leadership !== null && n.node.commitIndex < n.node.leadership.recoverTo)),
+    (n) =>
+      n.id !== node &&
+      n.status === 'up' &&
+      (n.node.role === 'candidate' || (n.node.leadership !== null && n.node.commitIndex < n.node.leadership.recoverTo)),
   );
   const own = formatBallot(ballot);
   const afterPreVote = record.notes.some((n) => n.kind === 'pre-vote');
@@ -110,7 +125,10 @@ function describeCandidacy({ record, world, memory }: Context, { ballot, why }: 
     kind: 'timeout',
     label: isTimeout ? 'Timeout' : 'Election',
     headline: `n${node} ${isTimeout ? 'times out and starts' : 'starts'} an election.`,
-    sentences: [`n${node} ${trigger}.`, `It picks ballot ${own} (round ${ballot.round}, node n${node}), higher than any ballot that it has seen.`],
+    sentences: [
+      `n${node} ${trigger}.`,
+      `It picks ballot ${own} (round ${ballot.round}, node n${node}), higher than any ballot that it has seen.`,
+    ],
   };
 }
 
@@ -197,4 +215,6 @@ function describeGivingUp({ record, world, memory }: Context): StepContent | nul
 }
 
 const promisersOf = ({ memory }: Context, candidate: NodeId, ballot: Ballot): NodeId[] =>
-  memory.messages('arrived', ({ to, message: m }) => to === candidate && m.type === 'Promise' && sameBallot(m.ballot, ballot)).map((f) => f.from);
+  memory
+    .messages('arrived', ({ to, message: m }) => to === candidate && m.type === 'Promise' && sameBallot(m.ballot, ballot))
+    .map((f) => f.from);

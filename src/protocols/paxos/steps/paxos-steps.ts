@@ -1,5 +1,10 @@
 import type { ProtocolSteps, StepContext } from '../../../core/steps/protocol-steps.ts';
-import { describeMembershipStep, describeTransferStep, type MembershipStage, type TransferStage } from '../../../core/steps/reconfiguration-steps.ts';
+import {
+  describeMembershipStep,
+  describeTransferStep,
+  type MembershipStage,
+  type TransferStage,
+} from '../../../core/steps/reconfiguration-steps.ts';
 import type { StepContent } from '../../../core/steps/step.ts';
 import type { PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
@@ -27,10 +32,13 @@ const TRANSFER_STAGES: Readonly<Partial<Record<PaxosDecisionOfKind<'transfer'>['
 };
 
 function findReconfigurationStep(c: StepContext<MultiPaxos>, note: PaxosDecision): StepContent | null {
-  if (note.kind === 'configuration') return c.memory.isNewTopic(`members ${note.slot}`) ? describeMembershipStep(c, 'decided', note.members) : null;
+  if (note.kind === 'configuration')
+    return c.memory.isNewTopic(`members ${note.slot}`) ? describeMembershipStep(c, 'decided', note.members) : null;
   if (note.kind === 'membership') {
     const stage = MEMBERSHIP_STAGES[note.stage];
-    return stage !== undefined && c.memory.isNewTopic(`members ${stage} ${c.record.actor}`) ? describeMembershipStep(c, stage, note.members) : null;
+    return stage !== undefined && c.memory.isNewTopic(`members ${stage} ${c.record.actor}`)
+      ? describeMembershipStep(c, stage, note.members)
+      : null;
   }
   if (note.kind !== 'transfer') return null;
   const stage = TRANSFER_STAGES[note.stage];
@@ -46,7 +54,12 @@ function find(c: StepContext<MultiPaxos>): StepContent[] {
   }
   const prepare = findPrepareStep(c);
   const isCatchUp = (step: StepContent): boolean => step.kind === 'catch-up';
-  return [...steps.filter((s) => !isCatchUp(s)), ...(prepare === null ? [] : [prepare]), ...findTakeoverSteps(c), ...steps.filter(isCatchUp)];
+  return [
+    ...steps.filter((s) => !isCatchUp(s)),
+    ...(prepare === null ? [] : [prepare]),
+    ...findTakeoverSteps(c),
+    ...steps.filter(isCatchUp),
+  ];
 }
 
 export const PAXOS_STEPS: ProtocolSteps<MultiPaxos> = {

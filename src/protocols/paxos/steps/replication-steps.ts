@@ -30,7 +30,10 @@ const isAcceptFor = ({ message: m }: Flight<MultiPaxos>, slots: readonly Slot[])
 export function describeAccept({ record }: Context, { leader, ballot, entries, isRecovery }: FollowedProposal): StepContent {
   const slots = entries.map((e) => e.slot);
   const where = formatSlotRanges(slots);
-  const values = formatWordList(entries.map((e) => formatEntryPhrase(e.entry)), 4);
+  const values = formatWordList(
+    entries.map((e) => formatEntryPhrase(e.entry)),
+    4,
+  );
   const name = formatBallot(ballot);
   const detail = entries.length === 1 ? `${slots[0]!}: ${values.replace('a no-op', 'no-op')}` : where;
   return {
@@ -38,7 +41,10 @@ export function describeAccept({ record }: Context, { leader, ballot, entries, i
     label: 'Accept',
     headline: isRecovery ? `n${leader} sends Accept for ${where}.` : `n${leader} proposes ${values} in ${where}.`,
     sentences: isRecovery
-      ? [`This is Phase 2: n${leader} asks every node to vote for ${values} in ballot ${name}.`, 'A node votes unless it has promised a higher ballot.']
+      ? [
+          `This is Phase 2: n${leader} asks every node to vote for ${values} in ballot ${name}.`,
+          'A node votes unless it has promised a higher ballot.',
+        ]
       : [`Phase 1 of ballot ${name} covered all later slots, so n${leader} goes straight to Phase 2 and sends Accept.`],
     nodes: [leader],
     slots,
@@ -57,7 +63,10 @@ export function describeChosen({ record, world, memory }: Context, { leader, bal
   const slots = entries.map((e) => e.slot);
   const where = formatSlotRanges(slots);
   const last = record.notes.filter((n) => n.kind === 'chosen').find((n) => slots.includes(n.slot))!.slot;
-  const votes = memory.messages('arrived', ({ to, message: m }) => to === leader && m.type === 'Accepted' && m.slot === last && sameBallot(m.ballot, ballot));
+  const votes = memory.messages(
+    'arrived',
+    ({ to, message: m }) => to === leader && m.type === 'Accepted' && m.slot === last && sameBallot(m.ballot, ballot),
+  );
   const voters = [...new Set(votes.map((f) => f.from))];
   const members = activeMembers(world.node(leader).node).length;
   const count = record.notes.filter((n) => n.kind === 'count').find((n) => n.slot === last);
@@ -70,7 +79,9 @@ export function describeChosen({ record, world, memory }: Context, { leader, bal
       slots.length === 1 && voters.length === count?.count
         ? `${formatNodeNames(voters)} voted for ${formatEntryPhrase(entries[0]!.entry)} in ballot ${name}, which is a quorum.`
         : `A quorum has voted in ${agree(slots, 'this slot', 'each of these slots')} in ballot ${name}.`,
-      ...(isUnsafeConfig(world.config) ? [] : ['The quorum of any later leader includes one of these voters, so a chosen value never changes.']),
+      ...(isUnsafeConfig(world.config)
+        ? []
+        : ['The quorum of any later leader includes one of these voters, so a chosen value never changes.']),
     ],
     nodes: [leader],
     slots,
@@ -161,7 +172,9 @@ function describeCatchUpRequest({ record, memory }: Context, { from, fromSlot, u
     sentences: [`n${node} has heard that the log is chosen up to slot ${upTo}, but does not know the chosen value of slot ${fromSlot}.`],
     nodes: [node],
     slots: [fromSlot],
-    messages: record.sent.filter((f) => f.message.type === 'CatchUpRequest').map((f) => toStepMessage(f, 'sent', `from slot ${fromSlot}`, 'Catch up')),
+    messages: record.sent
+      .filter((f) => f.message.type === 'CatchUpRequest')
+      .map((f) => toStepMessage(f, 'sent', `from slot ${fromSlot}`, 'Catch up')),
     captions: { [node]: 'behind' },
     rule: makeRule(
       ['R2'],
@@ -185,6 +198,11 @@ function describeCatchUp({ record }: Context): StepContent {
     slots,
     messages: happening.kind === 'deliver' ? [toStepMessage(happening.flight, 'arrived', where, 'Chosen values')] : [],
     captions: { [node]: 'catches up' },
-    rule: makeRule(['R2', 'R3'], ran('on receiving chosen values:', capitalize(where)), ran('  store them'), ran('  apply them in slot order')),
+    rule: makeRule(
+      ['R2', 'R3'],
+      ran('on receiving chosen values:', capitalize(where)),
+      ran('  store them'),
+      ran('  apply them in slot order'),
+    ),
   };
 }

@@ -5,7 +5,17 @@ import { formatEntryPhrase, formatNodeNames, formatSlotRanges } from '../../../c
 import { isUnsafeConfig } from '../../../core/sim/config.ts';
 import type { Flight } from '../../../core/sim/events.ts';
 import { configuredQuorumSize } from '../../../core/sim/quorums.ts';
-import { agree, captionAll, formatQuorum, makeRule, onePerLink, ran, ranIf, toStepMessage, type StepContext } from '../../../core/steps/protocol-steps.ts';
+import {
+  agree,
+  captionAll,
+  formatQuorum,
+  makeRule,
+  onePerLink,
+  ran,
+  ranIf,
+  toStepMessage,
+  type StepContext,
+} from '../../../core/steps/protocol-steps.ts';
 import type { NodeCaptions, StepContent, StepMessage, StepRule, Takeover } from '../../../core/steps/step.ts';
 import { toBallotViewModel } from '../../../core/view/labels.ts';
 import { makeLogCell } from '../../../core/view/log-cells.ts';
@@ -33,8 +43,10 @@ export function findTakeoverSteps(c: Context): StepContent[] {
   const recovered = notes.filter((n): n is Proposal => n.kind === 'propose' && n.why !== 'new');
   const ballot = (lead ?? recovered[0])?.ballot;
   if (ballot === undefined) return [];
-  const isPromise = (f: Flight<MultiPaxos>): f is PromiseFlight => f.to === leader && f.message.type === 'Promise' && sameBallot(f.message.ballot, ballot);
-  const counted = (node: NodeId): boolean => lead?.quorum.includes(node) ?? ((c.world.node(leader).node.leadership?.promised ?? 0) & (1 << node)) !== 0;
+  const isPromise = (f: Flight<MultiPaxos>): f is PromiseFlight =>
+    f.to === leader && f.message.type === 'Promise' && sameBallot(f.message.ballot, ballot);
+  const counted = (node: NodeId): boolean =>
+    lead?.quorum.includes(node) ?? ((c.world.node(leader).node.leadership?.promised ?? 0) & (1 << node)) !== 0;
   const arrived = c.memory.messages('arrived', isPromise).filter(isPromise);
   const promises = arrived.filter((f, i) => counted(f.from) && arrived.findIndex((g) => g.from === f.from) === i);
   const phase1 = { leader, ballot, promises };
@@ -42,8 +54,14 @@ export function findTakeoverSteps(c: Context): StepContent[] {
   const messages = [...onePerLink(promises).map((f) => toPromiseMessage(f, 'arrived')), ...late.map((f) => toPromiseMessage(f, 'late'))];
   const members = activeMembers(c.world.node(leader).node).length;
   const captions: NodeCaptions = {
-    ...captionAll(late.map((f) => f.from), 'promise in flight'),
-    ...captionAll(promises.map((f) => f.from), 'promise received'),
+    ...captionAll(
+      late.map((f) => f.from),
+      'promise in flight',
+    ),
+    ...captionAll(
+      promises.map((f) => f.from),
+      'promise received',
+    ),
     ...(lead !== undefined && lead.quorum.length > 0 && { [leader]: formatQuorum(lead.quorum.length, members) }),
   };
   const shared = { nodes: [leader], messages, captions };
@@ -64,7 +82,12 @@ type Explanation = Pick<StepContent, 'kind' | 'label' | 'headline' | 'sentences'
 
 function toPromiseMessage(flight: PromiseFlight, fate: StepMessage['fate']): StepMessage {
   const slots = flight.message.votes.map((v) => v.slot);
-  const detail = slots.length === 0 ? 'no votes' : slots.length > 3 ? pluralize(slots.length, 'vote') : `${agree(slots, 'vote', 'votes')} in ${slots.join(', ')}`;
+  const detail =
+    slots.length === 0
+      ? 'no votes'
+      : slots.length > 3
+        ? pluralize(slots.length, 'vote')
+        : `${agree(slots, 'vote', 'votes')} in ${slots.join(', ')}`;
   return toStepMessage(flight, fate, detail);
 }
 
@@ -173,7 +196,8 @@ function describeNoOps({ world }: Context, phase1: Phase1, filled: readonly Prop
     return vote !== undefined && compareBallots(vote.ballot, ballot) < 0 ? [{ id, entry: vote.entry }] : [];
   });
   const voters = unheard.filter((v) => sameEntry(v.entry, unheard[0]!.entry)).map((v) => v.id);
-  const isMinority = voters.length > 0 && voters.length < configuredQuorumSize(world.config, 'phase2', activeMembers(world.node(leader).node).length);
+  const isMinority =
+    voters.length > 0 && voters.length < configuredQuorumSize(world.config, 'phase2', activeMembers(world.node(leader).node).length);
   return {
     ...step,
     headline: `${capitalize(where)} ${agree(slots, 'is a gap', 'are gaps')}, so n${leader} fills ${agree(slots, 'it with a no-op', 'them with no-ops')}.`,

@@ -1,7 +1,16 @@
 // Steps of a Raft election, and of a leader that steps down.
 import { formatNodeNames } from '../../../core/narration/narration-helpers.ts';
 import { hasQuorum, quorumReachOf } from '../../../core/steps/connectivity.ts';
-import { captionAll, formatQuorum, makeRule, onePerLink, ran, ranIf, toStepMessage, type StepContext } from '../../../core/steps/protocol-steps.ts';
+import {
+  captionAll,
+  formatQuorum,
+  makeRule,
+  onePerLink,
+  ran,
+  ranIf,
+  toStepMessage,
+  type StepContext,
+} from '../../../core/steps/protocol-steps.ts';
 import type { StepContent, StepRule } from '../../../core/steps/step.ts';
 import { votersOf } from '../algorithm/configuration.ts';
 import type { RaftDecision } from '../algorithm/effects.ts';
@@ -32,7 +41,11 @@ function describePreVote({ record, memory }: Context): StepContent | null {
     nodes: [node],
     messages: onePerLink(record.sent).map((f) => toStepMessage(f, 'sent', '', 'PreVote')),
     captions: { [node]: 'timed out' },
-    rule: makeRule(['RE6'], ran('on election timeout: ask all for a pre-vote', `n${node}`), ranIf(false, 'on pre-votes from a majority: start an election')),
+    rule: makeRule(
+      ['RE6'],
+      ran('on election timeout: ask all for a pre-vote', `n${node}`),
+      ranIf(false, 'on pre-votes from a majority: start an election'),
+    ),
   };
 }
 
@@ -97,7 +110,10 @@ export function findVoteRequestStep({ record, memory }: Context): StepContent | 
     kind: 'election-request',
     label: 'RequestVote',
     headline: `n${node} sends RequestVote to ${formatNodeNames(requests.map((f) => f.to))}.`,
-    sentences: [`n${node} asks for votes in term ${first.term} and reports ${log}.`, 'A server votes only for a log that is at least as up to date as its own.'],
+    sentences: [
+      `n${node} asks for votes in term ${first.term} and reports ${log}.`,
+      'A server votes only for a log that is at least as up to date as its own.',
+    ],
     nodes: [node],
     slots: first.lastIndex === 0 ? [] : [first.lastIndex],
     messages: requests.map((f) => toStepMessage(f, 'sent', `term ${first.term}`)),
@@ -140,7 +156,9 @@ function describeRefusal({ record, world, memory }: Context, { candidate, why, p
     sentences: [reasons[why], ...(why === 'log-behind' ? ['This check ensures that every leader has all committed entries.'] : [])],
     nodes: [node, candidate],
     slots: why === 'log-behind' ? [log.last()] : [],
-    messages: record.sent.filter((f) => f.message.type === 'Vote').map((f) => toStepMessage(f, 'sent', 'no', pre ? 'PreVote reply' : 'Vote')),
+    messages: record.sent
+      .filter((f) => f.message.type === 'Vote')
+      .map((f) => toStepMessage(f, 'sent', 'no', pre ? 'PreVote reply' : 'Vote')),
     rule: voteRule(why, `n${node} refuses n${candidate}`),
   };
 }

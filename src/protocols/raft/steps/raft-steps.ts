@@ -1,5 +1,10 @@
 import type { ProtocolSteps, StepContext } from '../../../core/steps/protocol-steps.ts';
-import { describeMembershipStep, describeTransferStep, type MembershipStage, type TransferStage } from '../../../core/steps/reconfiguration-steps.ts';
+import {
+  describeMembershipStep,
+  describeTransferStep,
+  type MembershipStage,
+  type TransferStage,
+} from '../../../core/steps/reconfiguration-steps.ts';
 import type { StepContent } from '../../../core/steps/step.ts';
 import type { RaftDecision, RaftMembershipChangeStatus } from '../algorithm/effects.ts';
 import type { Raft } from '../simulation/raft.ts';

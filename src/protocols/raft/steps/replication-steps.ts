@@ -36,7 +36,10 @@ function toAppendMessage(flight: Flight<Raft>, fate: StepMessage['fate']): StepM
 export function describeAppend({ record, world }: Context, { leader, ballot, entries, isRecovery }: FollowedProposal): StepContent {
   const slots = entries.map((e) => e.slot);
   const where = formatPositions(world, slots);
-  const values = formatWordList(entries.map((e) => formatEntryPhrase(e.entry)), 4);
+  const values = formatWordList(
+    entries.map((e) => formatEntryPhrase(e.entry)),
+    4,
+  );
   const isInherited = world.node(leader).node.commitIndex < slots[0]! - 1;
   return {
     kind: isRecovery ? 'no-op' : 'propose',
@@ -67,17 +70,26 @@ export function describeCommit({ world, memory }: Context, { leader, ballot, ent
   const slots = entries.map((e) => e.slot);
   const index = Math.max(...slots);
   const { leadership, log } = world.node(leader).node;
-  const replies = memory.messages('arrived', ({ to, message: m }) => to === leader && m.type === 'AppendReply' && m.term === ballot.round && m.match >= index);
+  const replies = memory.messages(
+    'arrived',
+    ({ to, message: m }) => to === leader && m.type === 'AppendReply' && m.term === ballot.round && m.match >= index,
+  );
   const members = votersOf(log.configuration());
-  const holders = members.filter((m) => (m === leader ? (leadership?.synced ?? 0) >= index : (leadership?.followers.get(m)?.match ?? 0) >= index));
+  const holders = members.filter((m) =>
+    m === leader ? (leadership?.synced ?? 0) >= index : (leadership?.followers.get(m)?.match ?? 0) >= index,
+  );
   const isCounted = 2 * holders.length > members.length;
   return {
     kind: 'chosen',
     label: 'Committed',
     headline: `n${leader} commits the log up to index ${index}.`,
     sentences: [
-      isCounted ? `${formatNodeNames(holders)} ${holders.length === 1 ? 'has' : 'have'} the entry on disk, which is a majority.` : 'A majority has the entry on disk.',
-      ...(isUnsafeConfig(world.config) ? [] : ['A later leader needs a vote from one of these servers, so its log must contain the entry.']),
+      isCounted
+        ? `${formatNodeNames(holders)} ${holders.length === 1 ? 'has' : 'have'} the entry on disk, which is a majority.`
+        : 'A majority has the entry on disk.',
+      ...(isUnsafeConfig(world.config)
+        ? []
+        : ['A later leader needs a vote from one of these servers, so its log must contain the entry.']),
     ],
     nodes: [leader],
     slots,
@@ -113,15 +125,28 @@ function describeMismatch({ record, world, memory }: Context, { prevIndex }: Not
   const { log } = world.node(node).node;
   const ownTerm = log.termAt(prevIndex);
   // A message that merely overtook an earlier one is routine.
-  const isOvertaking = world.flights().some((f) => f.to === node && f.fate === 'arrive' && f.message.type === 'AppendEntries' && carriesEntries(f) && f.message.prevIndex <= log.last());
+  const isOvertaking = world
+    .flights()
+    .some(
+      (f) =>
+        f.to === node &&
+        f.fate === 'arrive' &&
+        f.message.type === 'AppendEntries' &&
+        carriesEntries(f) &&
+        f.message.prevIndex <= log.last(),
+    );
   if ((ownTerm === undefined && isOvertaking) || !memory.isNewTopic(ownTerm === undefined ? 'mismatch' : `conflict ${node}`)) return null;
   memory.expect(`repair ${node}`);
-  const problem = ownTerm === undefined ? `has no entry at index ${prevIndex}` : `has an entry of another term (${ownTerm}) at index ${prevIndex}`;
+  const problem =
+    ownTerm === undefined ? `has no entry at index ${prevIndex}` : `has an entry of another term (${ownTerm}) at index ${prevIndex}`;
   return {
     kind: 'gap',
     label: 'Mismatch',
     headline: `n${node} refuses new entries, because its log does not match.`,
-    sentences: [`n${node} ${problem}, just before the new entries.`, 'A Raft log has no gaps, so the leader must go back and send earlier entries.'],
+    sentences: [
+      `n${node} ${problem}, just before the new entries.`,
+      'A Raft log has no gaps, so the leader must go back and send earlier entries.',
+    ],
     nodes: [node],
     slots: [prevIndex],
     messages: record.sent.map((f) => toStepMessage(f, 'sent', `no match at ${prevIndex}`)),
@@ -139,11 +164,18 @@ function describeResend({ record, world, memory }: Context, { to, from }: Note<'
     kind: 'resend',
     label: 'Resend',
     headline: `n${leader} sends n${to} the entries from index ${from} again.`,
-    sentences: [`n${to} has not acknowledged them in time.`, 'A repeated AppendEntries is harmless, because a follower keeps entries that match.'],
+    sentences: [
+      `n${to} has not acknowledged them in time.`,
+      'A repeated AppendEntries is harmless, because a follower keeps entries that match.',
+    ],
     nodes: [leader, to],
     slots: [from],
     messages: sent.map((f) => toAppendMessage(f, 'sent')),
-    rule: makeRule(['RL2'], ran('on the resend timer, for each follower that has not acknowledged:', `n${to}`), ran('  send its entries again', `from index ${from}`)),
+    rule: makeRule(
+      ['RL2'],
+      ran('on the resend timer, for each follower that has not acknowledged:', `n${to}`),
+      ran('  send its entries again', `from index ${from}`),
+    ),
   };
 }
 
@@ -154,7 +186,10 @@ function describeRepair({ record, world }: Context, { removed, index }: Note<'ap
   return {
     kind: 'catch-up',
     label: removed > 0 ? 'Overwrite' : 'Catch up',
-    headline: removed > 0 ? `n${node} replaces ${pluralize(removed, 'entry', 'entries')} from index ${index} on.` : `n${node} catches up on ${where}.`,
+    headline:
+      removed > 0
+        ? `n${node} replaces ${pluralize(removed, 'entry', 'entries')} from index ${index} on.`
+        : `n${node} catches up on ${where}.`,
     sentences: [
       removed > 0
         ? `The leader has an entry of another term at index ${index}, and the leader’s log always wins.`
@@ -164,6 +199,9 @@ function describeRepair({ record, world }: Context, { removed, index }: Note<'ap
     slots,
     messages: happening.kind === 'deliver' ? [toAppendMessage(happening.flight, 'arrived')] : [],
     captions: { [node]: removed > 0 ? 'log repaired' : 'catches up' },
-    rule: removed > 0 ? followerRule('replace', `${pluralize(removed, 'entry', 'entries')} from index ${index}`) : followerRule('append', where),
+    rule:
+      removed > 0
+        ? followerRule('replace', `${pluralize(removed, 'entry', 'entries')} from index ${index}`)
+        : followerRule('append', where),
   };
 }

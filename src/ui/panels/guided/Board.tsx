@@ -38,7 +38,9 @@ export function Board(props: BoardProps) {
   const stopped = useRunState((s) => s.engine === 'stopped');
   if (frame !== null) return <BoardPicture frame={frame} {...props} />;
   const title = stopped ? 'The engine is not running' : 'The cluster is starting';
-  return <div className="board">{<EmptyState icon={Network} title={title} {...(opening && { text: describeOpeningProgress(opening) })} />}</div>;
+  return (
+    <div className="board">{<EmptyState icon={Network} title={title} {...(opening && { text: describeOpeningProgress(opening) })} />}</div>
+  );
 }
 
 function BoardPicture({ frame: published, view: fixedView, plain = false }: BoardProps & { readonly frame: Frame }) {
@@ -120,7 +122,13 @@ function BoardTargets({ frame, cluster }: { readonly frame: Frame; readonly clus
   return (
     <>
       {frame.nodes.map((node) => (
-        <button key={node.id} data-card={node.id} aria-label={summarizeNode(node)} style={positionOf(cluster.cards.get(node.id)!)} {...menuProps({ kind: 'node', node: node.id })} />
+        <button
+          key={node.id}
+          data-card={node.id}
+          aria-label={summarizeNode(node)}
+          style={positionOf(cluster.cards.get(node.id)!)}
+          {...menuProps({ kind: 'node', node: node.id })}
+        />
       ))}
       {frame.flights
         .filter((f) => cluster.labels.has(f.id))

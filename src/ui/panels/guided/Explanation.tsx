@@ -20,7 +20,12 @@ export function Explanation() {
         <p>{sentences.join(' ')}</p>
       </div>
       {showsRule && hasRule && <Pseudocode rule={rule} />}
-      <Button className="explanation-toggle" aria-expanded={showsRule && hasRule} disabled={!hasRule} onClick={() => setShowsRule(!showsRule)}>
+      <Button
+        className="explanation-toggle"
+        aria-expanded={showsRule && hasRule}
+        disabled={!hasRule}
+        onClick={() => setShowsRule(!showsRule)}
+      >
         {showsRule && hasRule ? 'Hide the rule' : 'Show the rule'}
       </Button>
     </section>

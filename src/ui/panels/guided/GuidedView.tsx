@@ -25,10 +25,21 @@ export function GuidedView({ short, inLesson }: GuidedViewProps) {
     <div className="guided" data-short={short || undefined}>
       <section className="guided-card guided-board" aria-label="Cluster and log" data-part="board">
         <Board />
-        {frame !== null && inLesson && <p className="guided-status" data-part="events">{formatSimulationStatus(frame, playing)}</p>}
+        {frame !== null && inLesson && (
+          <p className="guided-status" data-part="events">
+            {formatSimulationStatus(frame, playing)}
+          </p>
+        )}
         {frame !== null && (
           <div className="guided-tools">
-            {inLesson && <CommandButton command="play" label={playing ? 'Pause' : 'Play'} className="step-play" aria-label={playing ? 'Pause' : 'Play'} />}
+            {inLesson && (
+              <CommandButton
+                command="play"
+                label={playing ? 'Pause' : 'Play'}
+                className="step-play"
+                aria-label={playing ? 'Pause' : 'Play'}
+              />
+            )}
             <Experiments frame={frame} short={short || inLesson} />
             {!short && !inLesson && <BoardViewMenu frame={frame} />}
             {!embed && (

@@ -31,10 +31,22 @@ export function StepBar() {
   return (
     <div className="step-bar">
       <div className="step-buttons" role="group" aria-label="Playback">
-        <Button keys="back" disabled={!ready} aria-disabled={(isKnown && board.earlier.length === 0) || undefined} onClick={() => void showStep('previous')}>
+        <Button
+          keys="back"
+          disabled={!ready}
+          aria-disabled={(isKnown && board.earlier.length === 0) || undefined}
+          onClick={() => void showStep('previous')}
+        >
           Back
         </Button>
-        <Button className="step-play" keys="play" aria-label={isPlaying ? 'Pause' : 'Play'} disabled={!ready} aria-disabled={isAtEnd || undefined} onClick={() => void toggleStepPlayback()}>
+        <Button
+          className="step-play"
+          keys="play"
+          aria-label={isPlaying ? 'Pause' : 'Play'}
+          disabled={!ready}
+          aria-disabled={isAtEnd || undefined}
+          onClick={() => void toggleStepPlayback()}
+        >
           {isPlaying ? 'Pause' : 'Play'}
         </Button>
         <Button variant="primary" keys="event" disabled={!ready} aria-disabled={isAtEnd || undefined} onClick={() => void showStep('next')}>
@@ -50,7 +62,11 @@ export function StepBar() {
 const keyOf = ({ event, index }: StepMarker): string => `${event} ${index}`;
 
 /** Returns up to `count` markers. They stay in place while the current step moves among them, and scroll when it nears an end. */
-export function chooseMarkers({ earlier, step, later }: Pick<BoardFrame, 'earlier' | 'later'> & { readonly step: StepMarker | null }, count: number, firstKey: string): StepMarker[] {
+export function chooseMarkers(
+  { earlier, step, later }: Pick<BoardFrame, 'earlier' | 'later'> & { readonly step: StepMarker | null },
+  count: number,
+  firstKey: string,
+): StepMarker[] {
   const all = [...earlier, ...(step === null ? [] : [step]), ...later];
   const current = earlier.length;
   const kept = all.findIndex((marker) => keyOf(marker) === firstKey);

@@ -96,10 +96,10 @@ export function TransportBar({ mode }: { readonly mode: LayoutMode }) {
           </CommandButton>
         ))}
       </div>
-              <CommandButton command="hurry" aria-label={getCommand('hurry').label}>
-          {!phone && 'key event'}
-          {!handheld && <KeyHint shortcut="hurry" />}
-        </CommandButton>
+      <CommandButton command="hurry" aria-label={getCommand('hurry').label}>
+        {!phone && 'key event'}
+        {!handheld && <KeyHint shortcut="hurry" />}
+      </CommandButton>
       {!handheld && <CommandIconButton command="until" />}
       {!handheld && <CommandIconButton command="whatIf" />}
       {handheld ? <SpeedMenu /> : <SpeedSlider />}

@@ -1,0 +1,121 @@
+// The guided view, from an empty profile.
+import type { Locator, Page } from '@playwright/test';
+import { translatePage } from '../src/ui/jsx/translator-testing.ts';
+import { findAxeViolations } from '../tools/axe.ts';
+import { expect, test, type LabPage } from './lab.ts';
+
+test.use({ storageState: { cookies: [], origins: [] }, viewport: { width: 1366, height: 650 } });
+
+const headline = (page: Page): Locator => page.getByRole('region', { name: 'Explanation' }).getByRole('heading');
+const boardText = (page: Page, text: string): Locator => page.locator('.board-picture').getByText(text, { exact: true }).first();
+
+async function next(lab: LabPage, expected: string | RegExp): Promise<void> {
+  await lab.button('Next').click();
+  await expect(headline(lab.page)).toContainText(expected);
+}
+
+test('pressing only Next shows Prepare, Promise, the gap, the no-op and Accept', { tag: '@smoke' }, async ({ lab, page }) => {
+  await lab.open();
+  await expect(headline(page)).toHaveText('The leader n5 crashes.');
+  await expect(page.getByRole('banner')).toContainText('Multi-Paxos');
+  const controls = page.locator('button, a[href], input, select, [role=slider]').filter({ visible: true });
+  const counted = await controls.evaluateAll((all) => all.filter((e) => e.closest('.board, .step-markers, .shell-skips') === null).length);
+  expect(counted).toBeLessThanOrEqual(25);
+
+  await next(lab, 'times out');
+  await next(lab, 'sends Prepare');
+  await expect(boardText(page, 'Prepare')).toBeVisible();
+  await next(lab, 'has promises');
+  await expect(boardText(page, 'Promise')).toBeVisible();
+  await next(lab, 'adopts');
+  await next(lab, 'Slot 4 is a gap');
+  await expect(boardText(page, 'no-op')).toBeVisible();
+  await lab.button('Show the rule').click();
+  await expect(page.locator('.pseudocode [data-taken]').last()).toContainText(/propose a no-op.*slot 4/);
+  expect(await findAxeViolations(page, 'body')).toEqual([]);
+  await next(lab, 'sends Accept');
+  await expect(boardText(page, 'Accept')).toBeVisible();
+});
+
+test('the keyboard moves by steps, a screen reader hears them, and translated text stays current', async ({ lab, page }) => {
+  await lab.open();
+  await page.keyboard.press('ArrowRight');
+  await expect(page.getByTestId('spoken')).toContainText('n1 times out and starts an election.');
+  await page.evaluate(`(${translatePage.toString()})()`);
+  await page.keyboard.press('ArrowRight');
+  await expect(headline(page)).toContainText(/sends Prepare/i);
+  await page.evaluate(`(${translatePage.toString()})()`);
+  await page.keyboard.press('ArrowLeft');
+  await expect(headline(page)).toContainText(/times out/i);
+  await page.keyboard.press('Space');
+  await expect(headline(page)).toContainText(/has promises/i);
+  await page.keyboard.press('Space');
+  await expect(lab.playButton()).toHaveAttribute('aria-label', 'Play');
+  await lab.card(5).press('Enter');
+  await page.getByRole('menuitem', { name: /Restart/ }).press('Enter');
+  await expect(headline(page)).toContainText(/n5 restarts/i);
+});
+
+test('the fsync slider changes the commit latency, and a crash mid-write leaves a gap', async ({ lab, page }) => {
+  await lab.open();
+  const effect = page.locator('.fsync-effect');
+  await expect(effect).toHaveText(/takes \d\d(\.\d)? ms/);
+  await page.getByRole('slider', { name: 'fsync' }).press('End');
+  await expect(effect).toHaveText(/takes 1\d\d ms/);
+  await page.keyboard.press('Control+z');
+  await expect(effect).toHaveText(/takes \d\d(\.\d)? ms/);
+
+  await page.getByRole('list', { name: 'Steps' }).getByRole('button', { name: 'Apply' }).first().click();
+  await expect(headline(page)).toContainText('applies slots 3–5');
+  await lab.button('Crash the leader mid-write').click();
+  await expect(headline(page)).toHaveText('The leader n1 crashes.');
+  await expect(async () => {
+    await lab.button('Next').click();
+    await lab.waitForFrame();
+    expect((await lab.frame()).board?.step?.kind).toBe('no-op');
+  }).toPass({ intervals: [0] });
+});
+
+test('the choice of all panels is remembered, and so is the guided view', async ({ lab, page }) => {
+  await lab.open();
+  await next(lab, 'times out');
+  await page.reload();
+  await lab.ready();
+  await lab.button('All panels').click();
+  await expect(page.locator('.log-cell').first()).toBeVisible();
+  await page.reload();
+  await lab.ready();
+  await expect(page.locator('.log-cell').first()).toBeVisible();
+  await lab.button('Guided view').click();
+  await expect(headline(page)).toBeVisible();
+});
+
+test('a run without bookmarks is presented by its steps', async ({ lab, page }) => {
+  await lab.open();
+  await lab.button('Teach').click();
+  await page.getByRole('menuitem', { name: /one screen/i }).click();
+  const caption = page.locator('.hall-sentence');
+  for (const text of ['leader n5 crashes', 'times out', 'sends Prepare', 'has promises', 'adopts']) {
+    await expect(caption).toContainText(text);
+    await page.keyboard.press('PageDown');
+  }
+  await expect(caption).toContainText('Slot 4 is a gap');
+  await expect(boardText(page, 'no-op')).toBeVisible();
+  await page.keyboard.press('PageUp');
+  await expect(caption).toContainText('adopts');
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
+
+  test('the steps and a lesson fit without scrolling the page', async ({ lab, page }) => {
+    await lab.open();
+    await next(lab, 'times out');
+    for (const part of [headline(page), lab.button('Next'), lab.button('Teach'), boardText(page, 'slot 4')])
+      await expect(part).toBeInViewport({ ratio: 1 });
+    await page.evaluate(() => (location.hash = '#lesson=one-log'));
+    await expect(page.locator('.lesson-option').first()).toBeAttached();
+    for (const part of [page.locator('.board'), page.locator('.lesson-foot'), lab.button('Teach')])
+      await expect(part).toBeInViewport({ ratio: 1 });
+  });
+});
