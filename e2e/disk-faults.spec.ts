@@ -105,7 +105,7 @@ test(
     await user.press(disks.getByRole('button', { name: 'Fail battery' }));
     await expect(lab.card(2)).toHaveAccessibleName(/write cache battery has failed/);
     await user.press(disks.getByRole('list', { name: 'Disk faults for n2' }).getByRole('button', { name: 'Crash', exact: true }));
-    await expect(findPageText(page, /^I[49] does not hold at event/)).toBeVisible();
+    await expect(findPageText(page, /^Violated at event .*\(I[49]\)/)).toBeVisible();
   },
 );
 

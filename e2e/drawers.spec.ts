@@ -99,7 +99,7 @@ test('Checks: every check is listed, and a broken world stops at the failing one
     await expect(drawer.getByText(id, { exact: true })).toBeVisible();
   await lab.world(BUILT_IN_SCENARIOS.find((w) => w.id === 'own-value')!.text);
   await lab.button('Play').click();
-  await expect(findPageText(page, /^I5 does not hold at event/)).toBeVisible();
+  await expect(findPageText(page, /^Violated at event .*\(I5\)/)).toBeVisible();
   await expect(findPageText(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
   await expect(lab.button('Play')).toBeVisible();
 });

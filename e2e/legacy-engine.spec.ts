@@ -63,7 +63,7 @@ test('a run of engine 4 has the current tools, names its known fault, and moves 
   await expect(page.getByRole('button', { name: 'Try every order' })).toBeVisible();
   await banners.getByRole('button', { name: /^Replay on engine \d+ as a new run$/ }).click();
   await expect(lab.notice('The run now uses the current engine')).toBeVisible();
-  await expect(banners).not.toContainText(/does not hold|known fault/);
+  await expect(banners).not.toContainText(/Violated|known fault/);
 });
 
 test('a link from an earlier release opens unchanged, works in every drawer, continues, and survives a reload', async ({ lab, page }) => {

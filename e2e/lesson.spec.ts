@@ -174,7 +174,7 @@ test('a lesson shows a violation, continues past it, and then replays with all r
   await expect(banners).toContainText('Broken on purpose: this is not Paxos.');
   await answerLessonStop(player, phantom, 0, true);
   const violationPanel = player.getByRole('region', { name: 'Invariant I9 is violated' });
-  await expect(violationPanel).toContainText('The run stopped because invariant I9 is violated.');
+  await expect(violationPanel).toContainText('The run stopped because Durable acknowledgments (I9) is violated.');
   await expect(banners).toContainText('The lesson causes this violation on purpose.');
   await expect(lab.button('Continue anyway')).toHaveCount(0);
   await expect(page.getByRole('region', { name: 'Notices' }).locator('article')).toHaveCount(0);
@@ -192,7 +192,7 @@ test('a lesson shows a violation, continues past it, and then replays with all r
   // Continue past the violation, undo the lesson's action, and return to the current lesson step.
   await answerLessonStop(player, phantom, 1, true);
   await expect(player.getByRole('heading', { name: phantom.stops[2]!.title })).toBeVisible();
-  await expect(banners).toContainText('I9 did not hold');
+  await expect(banners).toContainText('Durable acknowledgments (I9)');
   const atReply = await lab.digest();
   await page.keyboard.press('Control+z');
   await expect(player).toContainText('You changed the run');

@@ -12,7 +12,7 @@ test('the explorer and the search each show two leaders in one term when servers
   await explorer.getByRole('radiogroup', { name: 'Election timeouts' }).getByRole('radio', { name: '0' }).click();
   await explorer.getByRole('button', { name: 'Try every order' }).click();
   await expect(explorer.getByText(/^Index 1/)).toBeVisible();
-  await explorer.getByRole('button', { name: 'Play: R1 is violated' }).click();
+  await explorer.getByRole('button', { name: 'Play: Election Safety (R1) is violated' }).click();
   await playsToViolation();
 
   await page.keyboard.press('v');

@@ -54,7 +54,7 @@ test(
     await user.world('A stale read violates linearizability');
     await expect(findPageText(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
     await user.runUntil('violation');
-    await expect(findPageText(page, /^I10 does not hold at event/)).toBeVisible();
+    await expect(findPageText(page, /^Violated at event .*\(I10\)/)).toBeVisible();
 
     await test.step('the run stops, Shift+G continues it, and the check stays failed', async () => {
       const { event } = await lab.digest();
@@ -63,8 +63,8 @@ test(
       await page.keyboard.press('Shift+G');
       await expect.poll(async () => (await lab.digest()).event).toBe(event + 1);
       await user.runUntil('answer you');
-      await expect(findPageText(page, /^I10 did not hold at event/)).toBeVisible();
-      await expect(lab.button(/^I10 does not hold\. Open the checks/)).toBeVisible();
+      await expect(findPageText(page, /Later events show the consequences/)).toBeVisible();
+      await expect(lab.button(/^Invariant violated: .*\(I10\)\. Open the invariants/)).toBeVisible();
     });
 
     await test.step('three operations, one with an unknown outcome, have no linearization', async () => {
@@ -90,7 +90,7 @@ test('the phantom write is acknowledged but cannot be read', { tag: '@soak' }, a
   await lab.open();
   await user.world('Phantom write (reply early)');
   await user.runUntil('violation');
-  await expect(findPageText(page, /^I9 does not hold at event/)).toBeVisible();
+  await expect(findPageText(page, /^Violated at event .*\(I9\)/)).toBeVisible();
   await page.keyboard.press('Shift+G');
   await user.runUntil('acknowledged x=7');
   await user.runUntil('election');

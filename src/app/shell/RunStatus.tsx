@@ -1,5 +1,6 @@
 // Header status: whether the invariants hold, and where the run is stored. Only a violation is a button.
 import { OctagonAlert, ShieldCheck } from 'lucide-react';
+import { violatedInvariantName } from '../../core/view/labels.ts';
 import { standalonePageData } from '../../ui/state/standalone.ts';
 import { openDrawer } from '../../ui/state/ui-state.ts';
 import { useRunState, type RunState } from '../../ui/state/run-state.ts';
@@ -7,14 +8,18 @@ import { Chip } from '../../ui/kit/Chip.tsx';
 
 export function RunStatus() {
   const invariants = useRunState((s) => s.frame?.checks.length ?? 0);
-  const violated = useRunState((s) => s.frame?.violation?.invariant);
+  const violated = useRunState((s) => violatedInvariantName(s.frame));
   const storage = useRunState(storageStatusOf);
   return (
     <div className="shell-status" data-part="checks">
-      {violated !== undefined ? (
-        <Chip tone="bad" icon={OctagonAlert} aria-label={`${violated} violated. Open the invariants.`} onClick={() => openDrawer('checks')}>
-          <span translate="no">{violated}</span>
-          <span className="shell-violated">violated</span>
+      {violated !== '' ? (
+        <Chip
+          tone="bad"
+          icon={OctagonAlert}
+          aria-label={`Invariant violated: ${violated}. Open the invariants.`}
+          onClick={() => openDrawer('checks')}
+        >
+          <span className="shell-violated">Invariant violated</span>
         </Chip>
       ) : (
         invariants > 0 && (

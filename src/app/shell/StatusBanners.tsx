@@ -1,6 +1,7 @@
 // Full-width banners for disabled protocol rules, a violation and its cause, a halted engine and a read-only run.
 import { ChevronDown, ChevronUp, Hammer, Lock, OctagonAlert, type LucideIcon } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
+import { violatedInvariantName } from '../../core/view/labels.ts';
 import { repliesBeforeSync } from '../../core/sim/config.ts';
 import { describeUnsafeQuorums } from '../../core/sim/quorums.ts';
 import { describeRuleSwitch } from '../../core/sim/switches.ts';
@@ -54,11 +55,12 @@ function ViolationBanner() {
   const event = useRunState((s) => s.frame?.event ?? 0);
   const continued = useRunState((s) => s.frame?.wentOn === true);
   const stopped = useRunState((s) => s.live && !s.run?.readOnly && !continued);
+  const invariant = useRunState((s) => violatedInvariantName(s.frame));
   const expectedByLesson = useUiState((c) => c.told);
   if (violation === null) return null;
   if (expectedByLesson)
     return (
-      <Banner tone="bad" icon={OctagonAlert} title={`${violation.invariant} does not hold.`}>
+      <Banner tone="bad" icon={OctagonAlert} title={`Violated: ${invariant}.`}>
         The lesson causes this violation on purpose.
       </Banner>
     );
@@ -66,7 +68,7 @@ function ViolationBanner() {
     <Banner
       tone="bad"
       icon={OctagonAlert}
-      title={`${violation.invariant} ${continued ? 'did' : 'does'} not hold at event ${formatInteger(violation.event)}.`}
+      title={`Violated at event ${formatInteger(violation.event)}: ${invariant}.`}
       action={
         event !== violation.event + 1 ? (
           <Button size="sm" onClick={() => void seekToEvent(violation.event + 1)}>

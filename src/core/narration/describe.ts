@@ -15,9 +15,10 @@ import {
   type ProtocolNarrator,
   type EventDescriptionPart,
 } from './narration-helpers.ts';
-import { isClient } from '../../base/units.ts';
+import { isClient, USER_CLIENT_ID } from '../../base/units.ts';
 import { protocolPresentationOf } from '../../protocols/presentation.ts';
 import { nodeStateReaderOf } from '../sim/reader.ts';
+import { explainRequestId } from '../view/labels.ts';
 
 export { describeInput } from './describe-input.ts';
 export { timelineMarkersOf } from './timeline-markers.ts';
@@ -34,20 +35,24 @@ export function describeEvent(record: AnyEventRecord, world: AnyWorld): Describe
   const kept = parts.slice(0, MAX_SENTENCES);
   const first = parts[0]!;
   const recovered = recoveredNodes(nodeStateReaderOf(world).common(record));
+  const command = parts.find((s) => s.command)?.command ?? '';
+  const text = joinSentences(
+    inOrder.filter((part) => kept.includes(part)),
+    record,
+  );
+  // An ID with a session number, such as `you/2#1`, cannot be understood without an explanation.
+  const explainsId = record.actor === USER_CLIENT_ID && command.includes('/') && text.includes(command);
   return {
     event: record.number,
     at: record.at,
     actor: record.actor,
-    text: joinSentences(
-      inOrder.filter((part) => kept.includes(part)),
-      record,
-    ),
+    text: explainsId ? `${text} ${explainRequestId(command)}` : text,
     rules: [...new Set(parts.flatMap((s) => s.rules).flatMap(narratorOf(world).rulesFor))],
     cause: causingEventOf(record),
     causeText: describeEventCause(record, narratorOf(world)),
     interest: highestInterest(parts),
     topics: [...new Set(parts.flatMap((s) => s.topics))],
-    command: parts.find((s) => s.command)?.command ?? '',
+    command,
     slot: first.slot ?? parts.find((s) => s.slot !== undefined)?.slot ?? 0,
     ...(recovered.length === 0 ? {} : { recovered }),
   };

@@ -144,7 +144,7 @@ describe('configuration options', () => {
   it('later lines can refer to an added node', () => {
     expect(parseErrorOf('cluster 3\nadd-node\nreconfigure n1 n2 n4 by stop-the-world\ncrash n4')).toBe('');
     const o = loadAndSetUpScenario('cluster 3\nadd-node\nreconfigure n1 n2 n4');
-    expect(o.ok ? '' : o.error).toBe('Line 3: Nobody leads; a change of members is asked of the leader.');
+    expect(o.ok ? '' : o.error).toBe('Line 3: There is no leader, and a membership change needs one.');
     const read = loadAndSetUpScenario('cluster 3\ncommand x? quorum to n2\ncommand x? stale');
     expect(read.ok && read.value.journal.map((j) => j.input)).toEqual([
       { kind: 'command', operation: { op: 'get', key: 'x' }, to: 2, mode: 'quorum' },

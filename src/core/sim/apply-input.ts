@@ -74,7 +74,7 @@ function validateInput(world: AnyWorld, input: SimulationInput): string | null {
   if (unknownNode !== undefined) return `There is no n${unknownNode}; expected ${ids.map(formatAddress).join(', ')}.`;
   switch (input.kind) {
     case 'set': {
-      if (!CONFIG_FIELDS[input.field].live) return `${CONFIG_FIELDS[input.field].label} takes effect in a new world only.`;
+      if (!CONFIG_FIELDS[input.field].live) return `The setting “${CONFIG_FIELDS[input.field].label}” can be changed only in a new run.`;
       const checked = validateConfigField(input.field, input.value);
       return checked.ok ? null : checked.error;
     }
@@ -101,13 +101,13 @@ function validateInput(world: AnyWorld, input: SimulationInput): string | null {
     case 'stall':
       return validateDelay('stall', input.micros);
     case 'battery-failure':
-      return world.config.battery ? null : 'No disk here has a battery-backed cache.';
+      return world.config.battery ? null : 'The battery-backed cache is turned off.';
     case 'add-node':
-      return world.nodes.length < MAX_NODES ? null : `There are ${MAX_NODES} nodes already.`;
+      return world.nodes.length < MAX_NODES ? null : `The cluster already has the maximum of ${MAX_NODES} nodes.`;
     case 'reconfigure':
       return input.members.length > 0 && new Set(input.members).size === input.members.length
         ? null
-        : 'The members are missing or named twice.';
+        : 'The list of members is empty or contains a duplicate.';
     case 'resume':
       return world.node(input.node).status === 'paused' ? null : `n${input.node} is not paused.`;
     default:
@@ -202,7 +202,7 @@ function fireElectionTimer(world: AnyWorld, n: SimNode<AnyProtocol>): void {
   const timer = reader.electionTimer?.(n.node);
   if (timer !== undefined && n.timers.has(timer)) return fireTimerEarly(world, n, timer);
   const hasFired = n.inbox.some(({ what }) => what.kind === 'timer' && what.timer === timer);
-  const reason = hasFired ? 'it has already fired, and waits for the processor' : reader.explainNoElection?.(n.node);
+  const reason = hasFired ? 'it has already fired and is waiting for the CPU' : reader.explainNoElection?.(n.node);
   refuse(world, `n${n.id}’s election timer is not running${reason === undefined ? '' : `: ${reason}`}.`);
 }
 
@@ -261,7 +261,7 @@ function applyLinkInput(
 
 function applyFlightInput(world: AnyWorld, input: InFlightMessageAction): Address {
   const flight = world.agenda.takeFlight(input.flight);
-  if (flight === undefined) return refuse(world, `Message ${input.flight} is not under way any more.`);
+  if (flight === undefined) return refuse(world, `Message ${input.flight} is no longer in flight.`);
   switch (input.kind) {
     case 'drop':
       world.note({ kind: 'dropped', flight });
@@ -325,8 +325,8 @@ function sendToLeader(
 ): Address {
   const leader = likelyLeader(world, 0);
   if (leader === 0) {
-    const what = input.kind === 'transfer' ? 'a leadership transfer' : 'a change of members';
-    return refuse(world, `Nobody leads; ${what} is asked of the leader.`);
+    const what = input.kind === 'transfer' ? 'a leadership transfer' : 'a membership change';
+    return refuse(world, `There is no leader, and ${what} needs one.`);
   }
   stepNodeAndRunEffects(world, world.node(leader), input);
   return leader;
@@ -340,7 +340,7 @@ function sendUserCommand(world: AnyWorld, operation: Operation, to: NodeId | und
   if (s === undefined) {
     const sessionCount = world.sessions.filter((x) => x.client === USER_CLIENT_ID).length;
     if (sessionCount >= MAX_USER_SESSIONS)
-      return refuse(world, `${MAX_USER_SESSIONS} commands of yours wait for an answer already.`, USER_CLIENT_ID);
+      return refuse(world, `You already have ${MAX_USER_SESSIONS} commands waiting for a reply.`, USER_CLIENT_ID);
     s = world.open(USER_CLIENT_ID, sessionCount, world.nodes[0]!.id);
   }
   s.to = to ?? likelyLeader(world, s.to);
@@ -365,6 +365,6 @@ function likelyLeader(world: AnyWorld, fallback: NodeId): NodeId {
 function validateCampaign(world: AnyWorld, input: SimulationInput): string | null {
   if (input.kind !== 'campaign' || (input.round === undefined && input.proposer === undefined)) return null;
   const seen = nodeStateReaderOf(world).highestRound?.(world.node(input.node).node);
-  if (seen === undefined) return `${protocolUiTextsOf(world.config).title} has no ballots and no proposers; expected a plain time-out.`;
+  if (seen === undefined) return `${protocolUiTextsOf(world.config).title} has no ballots and no proposers; expected a plain timeout.`;
   return (input.round ?? Infinity) > seen ? null : `n${input.node} has seen ballot ${seen}; expected a higher number.`;
 }

@@ -91,7 +91,7 @@ export function onOpenLoopArrival(world: AnyWorld, client: ClientId): void {
   let s = sessions.find((x) => x.state === 'idle');
   if (s === undefined && sessions.length < MAX_OPEN_LOOP_SESSIONS) s = world.open(client, sessions.length, sessions[0]?.to ?? 1);
   if (s === undefined)
-    world.note({ kind: 'refused', why: `${MAX_OPEN_LOOP_SESSIONS} commands of this client wait for an answer already.` });
+    world.note({ kind: 'refused', why: `This client already has ${MAX_OPEN_LOOP_SESSIONS} commands waiting for a reply.` });
   else sendNewRequest(world, s, drawOperation(config, world.clientStream, s.last), config.readMode);
   scheduleOpenLoopArrival(world, client);
 }

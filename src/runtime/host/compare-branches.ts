@@ -1,4 +1,5 @@
 // Compares two branches by replaying copies of both, to find the divergence point, the first differing event and each outcome.
+import { invariantNameOf } from '../../protocols/help.ts';
 import { formatDigest } from '../../base/digest.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
 import { branchInputsFrom, findDivergenceEvent, type Branch } from '../../core/history/branch.ts';
@@ -27,7 +28,7 @@ function summarizeOutcome({ event, at, world, checks, counters, violation }: Mom
     elections: counters.elections,
     messages: counters.messages,
     nodes: world.nodes.map((n) => nodeOutcome(world, n)),
-    violation: violation === null ? '' : `${violation.invariant}: ${violation.says}`,
+    violation: violation === null ? '' : `${invariantNameOf(violation.invariant)}: ${violation.says}`,
   };
 }
 

@@ -2,6 +2,7 @@ import type { Moment } from '../../core/history/moment.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
 import { describeEvent } from '../../core/narration/describe.ts';
 import type { DescribedEvent } from '../../core/narration/described-event.ts';
+import { invariantNameOf } from '../../protocols/help.ts';
 
 /** Describes an event, including any invariant violation found at it. `moment` is the state just after the event. */
 export function describeEventWithViolation(record: AnyEventRecord, moment: Moment): DescribedEvent {
@@ -10,7 +11,7 @@ export function describeEventWithViolation(record: AnyEventRecord, moment: Momen
   if (violation === null || violation.event !== record.number) return described;
   return {
     ...described,
-    text: `${violation.invariant} is violated: ${violation.says} ${described.text}`,
+    text: `${invariantNameOf(violation.invariant)} is violated: ${violation.says} ${described.text}`,
     rules: [violation.invariant, ...described.rules],
     interest: 'landmark',
     topics: ['violation', ...described.topics],

@@ -1,5 +1,6 @@
 // Collects each branch's timeline markers and leader spans as events occur. Both are bounded: the least important markers are dropped
 // first, and their number is reported.
+import { invariantNameOf } from '../../protocols/help.ts';
 import type { EventNumber, Micros, NodeId } from '../../base/units.ts';
 import type { Branch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
@@ -108,7 +109,7 @@ function mayMark({ happening, notes, worldNotes }: NormalizedEventRecord): boole
 
 function violationMark({ number, at, actor }: AnyEventRecord, moment: Moment): TimelineMarker {
   const { invariant, says } = moment.violation!;
-  return { event: number, at, kind: 'violation', actor, text: `${invariant}: ${says}` };
+  return { event: number, at, kind: 'violation', actor, text: `${invariantNameOf(invariant)} is violated: ${says}` };
 }
 
 // Drops the older half of the timeline markers of the least important kind.

@@ -56,7 +56,8 @@ export function drawClientCard(stage: ClusterDrawContext, { shown, waiting }: Cl
 
 /** Truncates an operation label to `room` characters, as a log cell does: `x=27…`, never `x=27 i…`. */
 function truncateOperation(text: string, room: number): string {
-  if (spellOutWrite(text).length <= room) return spellOutWrite(text);
+  // "set " is about one character narrower than four average characters.
+  if (spellOutWrite(text) !== text && text.length + 3 <= room) return spellOutWrite(text);
   if (text.length <= room) return text;
   if (room < MIN_OPERATION_CHARACTERS) return '';
   const short = abbreviateEntry(text);

@@ -100,8 +100,11 @@ function drawLaneNames(pen: DrawingPen, scene: DiagramScene): void {
   const size = layout.unit * 1.05;
   for (const lane of layout.lanes) {
     const leaderSpan = scene.data.stretches.findLast((s) => s.node === lane.node && s.from <= scene.now);
+    const fitsTwoLines = lane.height >= layout.unit * 2.3;
     const ballotLabel =
-      lane.node !== null && leaderSpan?.role === 'leader' && leaderSpan.status !== 'crashed' ? (leaderSpan.ballot?.text ?? '') : '';
+      fitsTwoLines && lane.node !== null && leaderSpan?.role === 'leader' && leaderSpan.status !== 'crashed'
+        ? (leaderSpan.ballot?.text ?? '')
+        : '';
     if (lane.y < scrolled + layout.axis - size) continue;
     pen.text(layout.gutter - layout.unit * 0.55, lane.y + size * (ballotLabel === '' ? 0.36 : -0.06), lane.name, {
       size: lane.node === null ? layout.unit : size,

@@ -48,8 +48,8 @@ export interface DiagramLayoutOptions {
 const GUTTER = 3.6;
 const LONG_GUTTER = 4.7;
 const AXIS = 1.9;
-const MIN_LANE_HEIGHT = 2.45;
-const MIN_CLIENT_LANE_HEIGHT = 1.7;
+const MIN_LANE_HEIGHT = 1.7;
+const MIN_CLIENT_LANE_HEIGHT = 1.5;
 const MAX_LANE_HEIGHT = 7.5;
 
 /** Sizes the lanes to fill `height`. If they do not fit, the diagram is taller and scrolls. */
@@ -61,7 +61,9 @@ export function layoutDiagram(
   const axis = AXIS * unit;
   const parts = rows.reduce((sum, r) => sum + weightOf(r.node), 0);
   const evenHeight = (height - axis) / Math.max(1, parts);
-  const nodeLaneHeight = Math.max(MIN_LANE_HEIGHT * unit, Math.min(evenHeight, MAX_LANE_HEIGHT * unit));
+  // Client lanes stop shrinking first, so in a short panel the node lanes share the height that is left.
+  const heightLeftPerNode = (height - axis - (rows.length - nodes.length) * MIN_CLIENT_LANE_HEIGHT * unit) / Math.max(1, nodes.length);
+  const nodeLaneHeight = Math.max(MIN_LANE_HEIGHT * unit, Math.min(evenHeight, heightLeftPerNode, MAX_LANE_HEIGHT * unit));
   let top = axis;
   const lanes = rows.map(({ name, node }) => {
     const laneHeight = node === null ? Math.max(MIN_CLIENT_LANE_HEIGHT * unit, nodeLaneHeight * CLIENT_WEIGHT) : nodeLaneHeight;

@@ -2,6 +2,7 @@
 // as a branch.
 import { OctagonAlert, Play } from 'lucide-react';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { invariantNameOf } from '../../../protocols/help.ts';
 import { playExploredPath, raiseExplorationBound, type ExplorationStartPoint } from '../state/exploration.ts';
 import type { ExplorationReport, ExploredPath } from '../job/explore-types.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
@@ -73,7 +74,7 @@ export function ExplorationResults({ from, frame }: ExplorationResultsProps) {
             <ResultItem history={violation} name={exploredBranchName(violation, frame)}>
               <span className="explore-broken">
                 <OctagonAlert className="kit-icon" aria-hidden />
-                {violation.invariant}: {violation.text}
+                {invariantNameOf(violation.invariant)}: {violation.text}
               </span>
             </ResultItem>
           )}

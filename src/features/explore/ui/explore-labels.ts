@@ -1,3 +1,4 @@
+import { invariantNameOf } from '../../../protocols/help.ts';
 import { capitalize, pluralize } from '../../../base/format.ts';
 import type { ExplorationState, ExplorationStartPoint } from '../state/exploration.ts';
 import type { ExplorationReport, ExploredPath } from '../job/explore-types.ts';
@@ -27,5 +28,5 @@ export const exploredBranchName = ({ kind, slot, text, invariant }: ExploredPath
   kind === 'chosen'
     ? `${capitalize(protocolUiTextsOf(frame).slot)} ${slot}: ${text}`
     : kind === 'violation'
-      ? `${invariant} is violated`
+      ? `${invariantNameOf(invariant)} is violated`
       : text;

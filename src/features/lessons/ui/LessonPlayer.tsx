@@ -1,6 +1,7 @@
 // Lesson panel next to the running cluster. The user may act on the cluster at any lesson step, and can undo those actions.
 import { useEffect, useRef, useState } from 'react';
 import { GraduationCap, X, CircleCheck, Target, OctagonAlert, ShieldCheck } from 'lucide-react';
+import { invariantNameOf } from '../../../protocols/help.ts';
 import type { Lesson, LessonTask } from '../model/lesson.ts';
 import { optionDisplayOrder } from '../model/option-order.ts';
 import { leaveLesson, useUiState } from '../../../ui/state/ui-state.ts';
@@ -60,7 +61,7 @@ function LessonViolationNotice() {
       <OctagonAlert className="kit-icon" aria-hidden />
       <div>
         <p>
-          <b>{`The run stopped because invariant ${invariant} is violated.`}</b> <span>{says}</span>
+          <b>{`The run stopped because ${invariantNameOf(invariant)} is violated.`}</b> <span>{says}</span>
         </p>
         <ol>
           {facts.map((fact, i) => (

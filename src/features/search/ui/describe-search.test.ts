@@ -40,7 +40,7 @@ describe('search descriptions', () => {
     expect(formatEventsPerSecond({ ...progress, millis: 10 })).toBe('');
   });
   it('reports the violation and its size before and after minimization', () => {
-    expect(describeFailingSeed(found)).toBe('I9 is violated in seed 1,234.');
+    expect(describeFailingSeed(found)).toBe('Durable acknowledgments (I9) is violated in seed 1,234.');
     expect(describeFailingSeed({ ...found, kind: 'stuck' })).toBe('Seed 1,234 gets stuck.');
     expect(counterexampleSizeRows(size, { ...size, inputs: 2 })[1]).toEqual(['Faults and other inputs', '56', '2']);
     expect(counterexampleSizeRows(size, null)[0]).toEqual(['Events', '497', '']);
@@ -52,7 +52,9 @@ describe('search descriptions', () => {
   it('describes the stage for screen readers, and gives the equivalent CLI command', () => {
     const state = useRandomSearch.getState();
     expect(describeRandomSearchStatus(state)).toBe('');
-    expect(describeRandomSearchStatus({ ...state, stage: 'smaller', found })).toBe('I9 is violated in seed 1,234. Minimizing the run.');
+    expect(describeRandomSearchStatus({ ...state, stage: 'smaller', found })).toBe(
+      'Durable acknowledgments (I9) is violated in seed 1,234. Minimizing the run.',
+    );
     expect(describeRandomSearchStatus({ ...state, stage: 'failed', error: 'out of memory.' })).toBe(
       'Testing stopped with an error: out of memory.',
     );

@@ -1,4 +1,5 @@
 // Text that describes the progress and result of a violation search.
+import { invariantNameOf } from '../../../protocols/help.ts';
 import { pluralize } from '../../../base/format.ts';
 import type { ViolationSearchRequest, FailingSeedSummary, CounterexampleSize, RandomSearchProgress } from '../job/search-types.ts';
 import type { RandomSearchState } from '../state/search.ts';
@@ -16,7 +17,7 @@ export function describeRandomSearchStatus({ stage, found, result, error, stoppi
 }
 
 export function describeFailingSeed({ kind, invariant, seed }: FailingSeedSummary): string {
-  if (kind === 'violation') return `${invariant} is violated in seed ${formatInteger(seed)}.`;
+  if (kind === 'violation') return `${invariantNameOf(invariant)} is violated in seed ${formatInteger(seed)}.`;
   return kind === 'stuck' ? `Seed ${formatInteger(seed)} gets stuck.` : `The simulator fails in seed ${formatInteger(seed)}.`;
 }
 

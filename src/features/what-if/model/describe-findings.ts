@@ -1,5 +1,6 @@
 // Describes the findings of a what-if comparison. "This run" is the original run. The alternative run is mentioned first because the user
 // asked about it.
+import { invariantNameOf } from '../../../protocols/help.ts';
 import { formatInteger, formatTime, formatAddress } from '../../../base/units.ts';
 import { formatDuration, pluralize } from '../../../base/format.ts';
 import { formatOperation } from '../../../protocols/common/entry.ts';
@@ -56,9 +57,9 @@ function describeSummary({ protocol, answered, latency, silence, elections }: Pr
 
 function describeViolations([original, alternative]: RunPair<Violation | null>): string {
   if (alternative === null)
-    return `In the other run all invariants hold. In this run ${original!.invariant} is violated: ${original!.says}`;
-  const also = original === null ? 'In this run all invariants hold.' : `In this run ${original.invariant} is violated.`;
-  return `In the other run ${alternative.invariant} is violated: ${alternative.says} ${also}`;
+    return `In the other run all invariants hold. In this run ${invariantNameOf(original!.invariant)} is violated: ${original!.says}`;
+  const also = original === null ? 'In this run all invariants hold.' : `In this run ${invariantNameOf(original.invariant)} is violated.`;
+  return `In the other run ${invariantNameOf(alternative.invariant)} is violated: ${alternative.says} ${also}`;
 }
 
 function describeWriteOutcomes([original, alternative]: RunPair<WriteOutcome>): string {

@@ -1,7 +1,7 @@
 // Log panel: shows which slots are empty, voted for, chosen and applied, both globally and as each node knows them. Follows the end of the
 // log until the user scrolls it.
 import { useRef, useState, type ReactNode, type PointerEvent } from 'react';
-import { ArrowRightToLine, ChevronLeft, ChevronRight, Rows3 } from 'lucide-react';
+import { ArrowRightToLine, ChevronLeft, ChevronRight, CircleHelp, Rows3 } from 'lucide-react';
 import { selectItem } from '../../state/actions.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
@@ -45,11 +45,10 @@ const LogKeyDialog = lazyComponent(async () => (await import('./LogKeyDialog.tsx
 
 const LEGEND_STATES = ['written', 'voted', 'chosen', 'applied'] as const;
 
-/** Shows the legend, or a description of the hovered cell, and the button that opens the full key. Its height is fixed to avoid layout shift. */
+/** Shows the legend, or a description of the hovered cell. Its height is fixed to avoid layout shift. */
 function LogFooter({ frame, place }: { readonly frame: Frame; readonly place: LogGridPosition | null }) {
   const t = protocolUiTextsOf(frame.config);
   const description = place === null ? '' : describePosition(frame, place);
-  const [isKeyOpen, setKeyOpen] = useState(false);
   return (
     <div className="log-foot">
       {description !== '' ? (
@@ -71,14 +70,6 @@ function LogFooter({ frame, place }: { readonly frame: Frame; readonly place: Lo
           <LegendItem sign="window" label="window" />
           <li>{t.colorLegend}</li>
         </ul>
-      )}
-      <button type="button" className="log-key-button" aria-haspopup="dialog" onClick={() => setKeyOpen(true)}>
-        All symbols
-      </button>
-      {isKeyOpen && (
-        <NoticeBoundary onError={() => setKeyOpen(false)}>
-          <LogKeyDialog onClose={() => setKeyOpen(false)} />
-        </NoticeBoundary>
       )}
     </div>
   );
@@ -214,6 +205,7 @@ function LogActions({ frame, size }: { readonly frame: Frame; readonly size: Gri
   return (
     <>
       <GapChip frame={frame} columns={size.columns} />
+      <LogKeyButton />
       <ToolButton
         icon={ChevronLeft}
         className="for-mouse"
@@ -236,6 +228,20 @@ function LogActions({ frame, size }: { readonly frame: Frame; readonly size: Gri
         pressed={follows}
         onClick={() => scrollLogTo(follows ? log.first : null)}
       />
+    </>
+  );
+}
+
+function LogKeyButton() {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <ToolButton icon={CircleHelp} className="for-mouse" label="Log symbols" onClick={() => setOpen(true)} />
+      {isOpen && (
+        <NoticeBoundary onError={() => setOpen(false)}>
+          <LogKeyDialog onClose={() => setOpen(false)} />
+        </NoticeBoundary>
+      )}
     </>
   );
 }

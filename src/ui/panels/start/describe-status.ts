@@ -1,5 +1,6 @@
 // Builds the status bar text. While paused, it describes the last event. During playback, events pass too fast to read, so it describes the
 // cluster's state.
+import { violatedInvariantName } from '../../../core/view/labels.ts';
 import { formatNodeList } from '../../../base/format.ts';
 import { hasFlexibleQuorums } from '../../../core/sim/quorums.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
@@ -11,7 +12,7 @@ import { protocolUiTextsOf, protocolUsesSetting } from '../../../protocols/catal
 export function formatSimulationStatus(frame: Frame, playing: boolean): string {
   if (playing) return describeClusterState(frame);
   const { violation } = frame;
-  return violation?.event === frame.event - 1 ? `Invariant ${violation.invariant} is violated: ${violation.says}` : frame.sentence;
+  return violation?.event === frame.event - 1 ? `${violatedInvariantName(frame)} is violated: ${violation.says}` : frame.sentence;
 }
 
 /** Describes the progress of opening a file. Files are not trusted, so the run is re-executed before it is shown. */

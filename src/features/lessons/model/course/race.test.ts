@@ -13,7 +13,7 @@ const race = getCourseLesson('race');
 const itemX = (w: World<MultiPaxos>, node: number) => w.node(node).node.machine.get('x');
 const hasX = (w: World<MultiPaxos>, node: number, value: string, version: number): boolean => jsonEqual(itemX(w, node), { value, version });
 const answered = (at: LessonStopState, request: string, resultText: string): boolean =>
-  at.eventTexts.some((t) => t.startsWith(`You receive the reply to ${request} after`) && t.endsWith(`: ${resultText}.`));
+  at.eventTexts.some((t) => t.startsWith(`You receive the reply to ${request} after`) && t.includes(`: ${resultText}.`));
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {
