@@ -97,9 +97,9 @@ test('a decompression bomb, a truncated link and other bad pastes are rejected, 
   const link = await copyLink(lab);
   const errorNotice = lab.notice('The linked run was not opened');
   const BAD_LINKS: readonly (readonly [string, RegExp])[] = [
-    [`http://x/${decompressionBomb(100_000_000)}`, /more than 32,000,000 bytes/],
+    [`http://x/${decompressionBomb(100_000_000)}`, /limit of 32,000,000 bytes/],
     [link.replace(/.{200}&event/, '&event'), /incomplete or damaged/],
-    [link.replace('trace=', 'trace=**'), /incomplete or damaged/],
+    [link.replace('trace=', 'trace=**'), /invalid characters/],
     [`http://x/#trace=${deflateRawSync(Buffer.from('{"format":"else"}\n')).toString('base64url')}`, /not a Synod trace/],
   ];
   for (const [text, expectedError] of BAD_LINKS)
@@ -110,7 +110,7 @@ test('a decompression bomb, a truncated link and other bad pastes are rejected, 
       await errorNotice.getByRole('button', { name: /^Dismiss/ }).click();
     });
   await page.evaluate((hash) => (location.hash = hash), decompressionBomb(64_000_000));
-  await expect(errorNotice.locator('p')).toHaveText(/more than 32,000,000 bytes/);
+  await expect(errorNotice.locator('p')).toHaveText(/limit of 32,000,000 bytes/);
   await expect.poll(() => new URL(page.url()).hash).toMatch(/^#world=a-calm-cluster/);
 
   await paste(page, 'http://x/#world=a&event=12');

@@ -62,7 +62,7 @@ test('returning to a lesson reopens its run', async ({ lab, page }) => {
   const card = (target: Page) => target.getByRole('listitem').filter({ has: target.getByRole('heading', { name: stability.title }) });
   await page.keyboard.press('l');
   await card(page)
-    .getByRole('button', { name: /^Begin/ })
+    .getByRole('button', { name: /^Start/ })
     .click();
   await expect.poll(async () => (await lab.run()).title).toBe(stability.title);
   await expect(page.getByRole('heading', { name: stability.stops[0]!.title })).toBeVisible();
@@ -74,7 +74,7 @@ test('returning to a lesson reopens its run', async ({ lab, page }) => {
   await expect(page.locator('[data-part="lesson"]')).toHaveCount(0);
   await page.keyboard.press('l');
   await card(page)
-    .getByRole('button', { name: /^(Begin|Go on)/ })
+    .getByRole('button', { name: /^(Start|Continue)/ })
     .click();
   await expect.poll(async () => (await lab.run()).id).toBe(id);
   await expect.poll(() => lab.digest()).toEqual(atStop);

@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import type { StepRule } from '../../../core/steps/step.ts';
 import { Button } from '../../kit/Button.tsx';
+import { TranslatableText } from '../../kit/TranslatableText.tsx';
 import { useRunState } from '../../state/run-state.ts';
 import { openRulesDialog, useUiState } from '../../state/ui-state.ts';
 import { explainFrame } from './explain-frame.ts';
@@ -16,8 +17,14 @@ export function Explanation() {
   return (
     <section className="guided-card explanation" aria-label="Explanation" data-part="now">
       <div className="explanation-text">
-        {headline !== '' && <h2>{headline}</h2>}
-        <p>{sentences.join(' ')}</p>
+        {headline !== '' && (
+          <h2>
+            <TranslatableText text={headline} />
+          </h2>
+        )}
+        <p>
+          <TranslatableText text={sentences.join(' ')} />
+        </p>
       </div>
       {showsRule && hasRule && <Pseudocode rule={rule} />}
       <Button
