@@ -132,8 +132,8 @@ test('Help: shows the glossary and links to the keyboard shortcuts', async ({ la
   await lab.openPaused();
   const drawer = await lab.openDrawer('Help');
   for (const word of ['ballot', 'promise', 'chosen', 'no-op']) await expect(drawer.getByText(word, { exact: true }).first()).toBeVisible();
-  await drawer.getByRole('button', { name: 'List of keys' }).click();
-  await expect(page.getByRole('dialog', { name: 'Keys' })).toBeVisible();
+  await drawer.getByRole('button', { name: 'Keyboard shortcuts' }).click();
+  await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible();
 });
 
 test('Events: can be filtered by text, and link to their causes', async ({ lab, page }) => {
