@@ -15,7 +15,7 @@ export function describeMembershipStep(event: Event, stage: MembershipStage, mem
   const node = `n${event.record.actor}`;
   const set = formatMembers(members);
   const titles: Readonly<Record<MembershipStage, readonly [label: string, headline: string]>> = {
-    asked: ['Change members', `${node} is asked to change the members to ${set}.`],
+    asked: ['Reconfigure', `${node} is asked to change the members to ${set}.`],
     'caught-up': ['Caught up', 'The new members are ready.'],
     draining: ['Drain', `${node} stops proposing commands until the change is decided.`],
     decided: ['New members', `The change of members to ${set} is decided.`],
@@ -33,7 +33,8 @@ export function describeMembershipStep(event: Event, stage: MembershipStage, mem
     ranIf(stage === 'decided' || stage === 'promises', '  from the point that the entry sets, count quorums of the new members', set),
     ranIf(stage === 'removed', '  a removed node stops taking part', node),
   );
-  return { ...step, rule };
+  // The event's description of a request begins by repeating the headline.
+  return { ...step, sentences: step.sentences.slice(stage === 'asked' ? 1 : 0), rule };
 }
 
 export function describeTransferStep(event: Event, stage: TransferStage, to: NodeId): StepContent {

@@ -57,7 +57,7 @@ function describeOffer({ record, world }: Context, rules: Rules, to: NodeId, ind
   const sent = record.sent.filter((f) => f.to === to && f.message.type.startsWith('Install'));
   return {
     kind: 'install',
-    label: `Send ${t.checkpoint}`,
+    label: 'Too far behind',
     headline: `n${record.actor} sends n${to} its ${t.checkpoint}.`,
     sentences: [`n${to} needs entries that n${record.actor} no longer has in its log.`],
     nodes: [record.actor, to],
@@ -128,7 +128,7 @@ function describeRead({ record, world, memory }: Context, rules: Rules, stage: '
   const { mode, behind, appliedIndex } = reply.message;
   if (!memory.isNewTopic(`read ${mode}`) && reply.to !== USER_CLIENT_ID) return null;
   const t = protocolUiTextsOf(world.config);
-  const lag = behind > 0 ? [`n${node} knows that it is at least ${pluralize(behind, t.entry, t.entries)} behind.`] : [];
+  const lag = mode === 'stale' && behind > 0 ? [`n${node} knows that it is at least ${pluralize(behind, t.entry, t.entries)} behind.`] : [];
   return {
     kind: 'read',
     label: 'Read',

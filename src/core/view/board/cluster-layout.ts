@@ -17,7 +17,6 @@ export interface ClusterLayout {
   readonly cards: ReadonlyMap<Address, CenteredBox>;
 }
 
-export const MAX_BOARD_CLIENTS = 4;
 const MAX_RING_NODES = 9;
 
 export function layOutCluster(
@@ -53,9 +52,13 @@ export function layOutCluster(
   );
   const cards = new Map<Address, CenteredBox>(nodes.map((node, i) => [node, { x: xs[i]!, y: ys[i]!, w, h }]));
   const client = { w: text * (isCompact ? 3.2 : 5.6), h: isCompact ? h : text * 3.1 };
-  clients.slice(0, MAX_BOARD_CLIENTS).forEach((address, i) => {
-    const x = margin + client.w / 2 + (i >> 1) * (client.w + margin);
-    cards.set(address, { x: i % 2 === 0 ? x : width - x, y: margin + client.h / 2, ...client });
+  // Clients stand in the top corners, or inside the ring if nodes occupy the corners.
+  const hasFreeCorners = nodes.length <= 3 || nodes.length === 5;
+  clients.forEach((address, i) => {
+    const inset = margin + client.w / 2 + (i >> 1) * (client.w + margin);
+    const corner = { x: i % 2 === 0 ? inset : width - inset, y: margin + client.h / 2 };
+    const center = { x: width / 2 + (i - (clients.length - 1) / 2) * (client.w + margin), y: height / 2 };
+    cards.set(address, { ...(hasFreeCorners ? corner : center), ...client });
   });
   return { text, isCompact, cards };
 }

@@ -15,7 +15,6 @@ import {
   connectCards,
   directionOf,
   layOutCluster,
-  MAX_BOARD_CLIENTS,
   placeLabel,
   pointBetween,
   type ClusterLayout,
@@ -24,6 +23,7 @@ import {
 
 /** More labels than this would hide the cluster. Further messages keep their arrows. */
 const MAX_LABELS = 9;
+const MAX_BOARD_CLIENTS = 4;
 
 export interface BoardCluster {
   readonly shapes: readonly ImageShape[];
@@ -43,7 +43,9 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea): BoardClust
     clients.toSorted((a, b) => a - b),
   );
   const { cards } = layout;
-  const messages = named.filter((m) => cards.has(m.from) && cards.has(m.to));
+  const isCut = (m: StepMessage): boolean => frame.cuts.some(([from, to]) => from === m.from && to === m.to);
+  // Messages that can arrive come first, so that they get the labels.
+  const messages = named.filter((m) => cards.has(m.from) && cards.has(m.to)).toSorted((a, b) => Number(isCut(a)) - Number(isCut(b)));
   const labels = new Map<number, CenteredBox>();
   const arrows: ImageShape[] = [];
   const tags: ImageShape[] = [];
@@ -54,8 +56,9 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea): BoardClust
   for (const [i, message] of messages.entries()) {
     const line = routes[i]!;
     const otherArrows = routes.filter((other) => other !== line).flatMap((other) => boxesAlong(other, layout.text));
-    arrows.push(drawArrow(scene, layout, message, line));
-    if (message.fate === 'late' || labels.size >= MAX_LABELS) continue;
+    const isBlocked = message.fate === 'sent' && isCut(message);
+    arrows.push(drawArrow(scene, layout, isBlocked ? { ...message, fate: 'lost' } : message, line));
+    if (message.fate === 'late' || (isBlocked && labels.size > 0) || labels.size >= MAX_LABELS) continue;
     const lines = labelLines(layout, message, messages.length);
     const w = Math.max(...lines.map((text, row) => estimateTextWidth(text, layout.text * (row === 0 ? 1.02 : 0.88)))) + layout.text * 0.9;
     const box = placeLabel(

@@ -205,7 +205,7 @@ function drawCell({ colors: c, frame }: BoardScene, grid: Grid, column: number, 
   }
   const color = ballotColor(c, cell.ballot);
   const isKnown = cell.state === 'chosen' || cell.state === 'applied';
-  const value = cell.noop ? 'no-op' : cell.text;
+  const value = cell.noop ? 'no-op' : cell.text.startsWith('{') ? 'members' : cell.text.replace(/^(\S+)\?$/, 'read $1');
   const ballot = cell.ballot?.text ?? '';
   const pad = text * 0.4;
   const ballotSize = Math.min(text * 0.85, h * 0.55);
