@@ -72,7 +72,8 @@ export function describeInputStep(
   if (input.kind === 'deliver') return null; // The next event, in which the message arrives, has the step.
   const label = INPUT_LABELS[input.kind] ?? (REQUESTS_TO_NODES.has(input.kind) ? 'Request' : 'Disk fault');
   const step = stepFromNarration(c, { kind: 'action', label });
-  if (input.kind === 'heal') return { ...step, sentences: ['Nodes that fell behind can now catch up, and an outdated leader will learn that it is deposed.'] };
+  if (input.kind === 'heal')
+    return { ...step, sentences: ['Nodes that fell behind can now catch up, and an outdated leader will learn that it is deposed.'] };
   const [leader] = runningLeaders(c.world);
   if (leader === undefined || !NETWORK_INPUTS.has(input.kind)) return step;
   const reach = quorumReachOf(c.world, leader);

@@ -5,7 +5,7 @@ import type { Timeline } from '../../core/history/timeline.ts';
 import { StepIndex, type StepSource } from '../../core/steps/step-index.ts';
 import type { Step, StepPosition } from '../../core/steps/step.ts';
 import type { BoardFrame } from '../../core/view/board/board-frame.ts';
-import { buildBoardFrame, type BoardRequest } from '../../core/view/board/project-board.ts';
+import { buildBoardFrame, formatAppliedValues, type BoardRequest } from '../../core/view/board/project-board.ts';
 
 export type BoardOptions = Omit<BoardRequest, 'stepIndex'> & { readonly steps: boolean };
 
@@ -40,10 +40,12 @@ export class StepCursor {
   /** Playback at a fixed speed has no steps, because they would change faster than anyone can read. */
   board(request: BoardOptions, isPlaying: boolean): BoardFrame {
     const { source, index } = this.steps();
-    return buildBoardFrame(this.timeline.shown, source, isPlaying || !request.steps ? null : index, {
+    const board = buildBoardFrame(this.timeline.shown, source, isPlaying || !request.steps ? null : index, {
       ...request,
       stepIndex: this.position.index,
     });
+    const values = request.steps ? null : formatAppliedValues(this.timeline.shown);
+    return values === null ? board : { ...board, values };
   }
 
   private steps(): NonNullable<StepCursor['cache']> {

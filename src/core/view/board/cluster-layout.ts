@@ -25,7 +25,11 @@ export function layOutCluster(
   clients: readonly Address[],
 ): ClusterLayout {
   const crowding = Math.max(0, nodes.length - 5);
-  const twoLines = Math.min(preferred * 1.3, width / (38 + 3 * crowding), height / (21 + 2.2 * crowding));
+  const twoLines = Math.min(
+    preferred * 1.3,
+    width / (nodes.length <= 3 ? 27 : (height > width * 0.8 ? 32 : 38) + 3 * crowding),
+    height / (21 + 2.2 * crowding),
+  );
   const isCompact = twoLines < preferred * 0.7;
   const text = isCompact ? Math.min(preferred, width / (27 + 2 * crowding), height / (12 + 1.6 * crowding)) : twoLines;
   const [w, h] = isCompact ? [text * 6.8, text * 2.1] : [text * 9.6, text * 3.6];

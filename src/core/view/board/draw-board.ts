@@ -37,7 +37,7 @@ export function drawBoard(scene: BoardScene, view: BoardView, area: BoardArea): 
     return { shapes: cluster.shapes, cluster };
   }
   const rule = { stroke: scene.colors.line };
-  if (width < height * 1.55 || width < text * 50) {
+  if (width < height * 1.55) {
     const split = height * CLUSTER_SHARE.above;
     const cluster = drawBoardCluster(scene, { ...area, height: split - text * 0.3 });
     const log = drawBoardLog(scene, { ...area, height: height - split - text * 0.2 });

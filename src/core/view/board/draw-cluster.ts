@@ -76,6 +76,7 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea): BoardClust
     ...drawOtherMessages(scene, layout, new Set(step === null ? [] : messages.map((m) => m.id))),
     ...arrows,
     ...frame.nodes.map((node) => drawNode(scene, layout, node)),
+    ...frame.nodes.flatMap((node, i) => drawValues(scene, layout, node, frame.board?.values?.[i] ?? '')),
     ...clients.map((client) => drawClient(scene, layout, client)),
     ...tags,
   ];
@@ -215,6 +216,21 @@ function drawNode(scene: BoardScene, { cards, text, isCompact }: ClusterLayout, 
           }),
         ]),
   ]);
+}
+
+/** Draws a node's applied values as a tag on the side of its card that faces the middle of the board. */
+function drawValues({ colors: c }: BoardScene, { cards, text }: ClusterLayout, node: NodeViewModel, values: string): ImageShape[] {
+  if (values === '') return [];
+  const { x, y, w, h } = cards.get(node.id)!;
+  const content = truncateToWidth(`has ${values}`, text * 0.95, w);
+  const width = estimateTextWidth(content, text * 0.95) + text * 0.6;
+  const side = y > cards.get(1)!.y ? -1 : 1;
+  return [
+    makeGroupShape(x, y + side * (h / 2 + text * 0.45), [
+      rectShape(-width / 2, -text * 0.7, width, text * 1.4, text * 0.7, { fill: c.sunken, stroke: c.lineStrong }),
+      textShape(0, text * 0.33, content, text * 0.95, c.ink, { weight: 600, anchor: 'middle' }),
+    ]),
+  ];
 }
 
 function drawClient(scene: BoardScene, { cards, text, isCompact }: ClusterLayout, client: Address): ImageShape {

@@ -13,6 +13,8 @@ import { isNodeDown, stepCaptionOf, type BoardArea, type BoardScene } from './bo
 
 const MIN_COLUMNS = 3;
 const MAX_COLUMNS = 8;
+/** The width that a log with captions needs, in multiples of the text size. */
+const WIDTH_WITH_CAPTIONS = 35;
 const FADED = 0.42;
 
 interface Grid {
@@ -35,8 +37,10 @@ const focusOf = ({ highlight, step }: BoardScene): readonly Slot[] =>
 function layOutGrid(scene: BoardScene, { width, height, text: preferred }: BoardArea): Grid {
   const log = boardLogOf(scene);
   const rows = log.rows.length + 1;
-  const text = Math.min(preferred * 1.25, height / (rows * 1.55 + 3.2), width / 27);
-  const hasCaptions = width > text * 35;
+  const largest = Math.min(preferred * 1.25, height / (rows * 1.55 + 3.2), width / 27);
+  // Slightly smaller text is worth the room for the nodes' captions.
+  const hasCaptions = width / WIDTH_WITH_CAPTIONS >= largest * 0.75 && width / WIDTH_WITH_CAPTIONS >= Math.min(largest, 13);
+  const text = hasCaptions ? Math.min(largest, width / WIDTH_WITH_CAPTIONS) : largest;
   const labelWidth = text * (hasCaptions ? 10.8 : 5.4);
   const count = Math.min(log.count, Math.max(MIN_COLUMNS, Math.min(MAX_COLUMNS, Math.floor((width - labelWidth) / (text * 6.6)))));
   const first = Math.max(log.first, Math.min(log.first + log.count - count, firstBoardSlot(log, focusOf(scene), count)));
