@@ -11,7 +11,7 @@ const ICONS = { waiting: Hourglass, unknown: CircleDashed, answered: Check } as 
 export function RecentCommands() {
   const recent = useRecent();
   const answers = useAnswers(recent);
-  if (recent.length === 0) return <p className="kit-sentence">Your commands and their answers are listed here.</p>;
+  if (recent.length === 0) return <p className="kit-sentence">Your commands and their replies are listed here.</p>;
   return (
     <ul className="command-recent" aria-label="Your latest commands">
       {recent.map((r) => {
@@ -77,6 +77,6 @@ export function describeCommandStatus({ state, to, attempt, answer, operation }:
   // Omit the operation, which is already displayed next to the status.
   const response = answer.startsWith(`${operation} is `) ? answer.slice(operation.length + 4) : answer;
   if (state === 'answered') return response === '' ? 'answered' : response;
-  if (state === 'waiting') return attempt > 1 ? `waiting for n${to}` : `waiting for n${to}’s answer`;
-  return `unknown: no answer in time, sent again to n${to} (attempt ${attempt})`;
+  if (state === 'waiting') return attempt > 1 ? `waiting for n${to}` : `waiting for n${to}’s reply`;
+  return `outcome unknown: timed out, retrying at n${to} (attempt ${attempt})`;
 }

@@ -107,7 +107,7 @@ describe('recent commands', () => {
     const many = Array.from({ length: 20 }, (_, i) => makeCommand(20 - i));
     expect(updateRecentCommands(many, { clients: [], at: 100 })).toHaveLength(MAX_RECENT_COMMANDS);
     expect(describeCommandStatus({ ...makeCommand(1), state: 'unknown', to: 2, attempt: 3 })).toBe(
-      'unknown: no answer in time, sent again to n2 (attempt 3)',
+      'outcome unknown: timed out, retrying at n2 (attempt 3)',
     );
   });
 });

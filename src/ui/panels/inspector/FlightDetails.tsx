@@ -39,7 +39,7 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
       <div className="inspector-top">
         <p className="inspector-state" style={{ color: ballotCssColor(f.ballot) }}>
           <MessageShapeIcon shape={f.shape} answer={f.answer} />
-          <span translate="no">{f.type}</span>
+          <span translate="no">{f.label.startsWith(f.type) ? f.type : `${f.type} (${f.label})`}</span>
           {f.duplicate && <span className="inspector-tag">duplicate</span>}
         </p>
         <p className="inspector-way">
