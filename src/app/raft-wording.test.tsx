@@ -145,7 +145,7 @@ async function settle(): Promise<void> {
 }
 
 async function show(state: Partial<UiState>): Promise<void> {
-  act(() => useUiState.setState({ drawer: null, dialog: null, selection: null, beside: 'log', closed: [], ...state }));
+  act(() => useUiState.setState({ view: 'panels', drawer: null, dialog: null, selection: null, beside: 'log', closed: [], ...state }));
   await settle();
   for (const section of document.querySelectorAll('details')) {
     section.open = true;
