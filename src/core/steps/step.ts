@@ -55,7 +55,7 @@ export interface Takeover {
   readonly proposals: readonly (SlotCell & { readonly reason: string })[];
 }
 
-export interface SlotCell {
+interface SlotCell {
   readonly slot: Slot;
   readonly cell: LogCellViewModel;
 }

@@ -1,0 +1,36 @@
+import { expect, it } from 'vitest';
+import { buildBoardRequest } from './board-request.ts';
+import { defaultView } from './preferences.ts';
+import { useRunState, type RunState } from './run-state.ts';
+import { useUiState, type UiState } from './ui-state.ts';
+
+const BOOKMARK = { branch: 1, event: 10, at: 0, title: 'The gap', text: '', view: 'log' };
+
+function requestAt(event: number, ui: Partial<UiState>) {
+  const run = { bookmarks: [BOOKMARK], branches: [{ id: 1, parent: null, forkEvent: 0, current: true }] };
+  return buildBoardRequest({ ...useUiState.getState(), view: 'guided', ...ui }, {
+    ...useRunState.getState(),
+    run,
+    frame: { event },
+  } as unknown as RunState);
+}
+
+it('asks for the board only where one is shown', () => {
+  expect(requestAt(0, { view: 'panels' }).view).toBeNull();
+  expect(requestAt(0, { view: 'panels', embed: true }).view).toBe('both');
+  expect(requestAt(0, { view: 'panels', lecture: 'desk' }).view).toBe('both');
+});
+
+it('shows a bookmark’s view at its event, and in a lecture until the next bookmark', () => {
+  expect([9, 10, 11].map((event) => requestAt(event, {}).view)).toEqual(['both', 'log', 'both']);
+  expect([9, 10, 11].map((event) => requestAt(event, { lecture: 'hall' }).view)).toEqual(['both', 'log', 'log']);
+});
+
+it('follows a lesson’s highlight, and hides the steps ahead', () => {
+  const lit = { panel: 'log', nodes: [], slots: [7], clients: [], view: 'space-time' } as const;
+  expect(requestAt(0, { lesson: 'gaps', lit })).toEqual({ view: 'space-time', steps: false, slots: [7] });
+});
+
+it('starts only a first visit in the guided view', () => {
+  expect([defaultView({}), defaultView({ theme: 'dark' })]).toEqual(['guided', 'panels']);
+});
