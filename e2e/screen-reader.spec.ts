@@ -69,7 +69,7 @@ test('announces the selected message, the result of an action, and leader change
   await expect(lab.playButton()).toHaveAccessibleName('Pause');
   await page.keyboard.press('x');
   // Screen readers must announce both the crash and the new leader.
-  await expect(liveRegion).toContainText(/Nobody leads\..*n1 crashes\./);
+  await expect(liveRegion).toContainText(/There is no leader\..*n1 crashes\./);
   await page.evaluate(() => window.synod.speed(1));
   await expect(liveRegion).toContainText(/n[23] leads ballot/);
   await expectStableNames(lab);

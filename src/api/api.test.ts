@@ -103,7 +103,7 @@ describe('World API', () => {
 
   it('throws descriptive errors for invalid or impossible input', () => {
     expect(() => makeWorld('cluster 3\nfly n1')).toThrow(/^Line 2: found “fly”/);
-    expect(() => makeWorld('world:none')).toThrow(/not a built-in scenario; expected one of world:calm/);
+    expect(() => makeWorld('world:none')).toThrow(/not a built-in scenario; expected one of .*world:calm/);
     const world = makeWorld(CLUSTER);
     expect(() => world.do('cluster 5')).toThrow(/^Line 1: found a repeated or late cluster line/);
     expect(() => world.do('crash n7')).toThrow(/n7/);

@@ -120,12 +120,13 @@ const DEFAULT_OPTIONS: Omit<CliOptions, 'command' | 'files' | 'bounds'> = {
   can: null,
 };
 
-function findUsageProblem({ command, files, format, branch }: CliOptions, { files: [min, max] }: CliCommandSpec): string | null {
+function findUsageProblem({ command, files, format, branch, events, steps }: CliOptions, { files: [min, max] }: CliCommandSpec): string | null {
   if (command === 'handout' && !HANDOUT_KINDS.includes(files[0] ?? ''))
     return `The handout kind is ${files[0] ?? 'missing'}; expected one of ${HANDOUT_KINDS.join(', ')}.`;
   if (files.length < min || files.length > max)
     return `${command} has ${pluralize(files.length, 'file')}; expected ${min}${max > min ? ' or more' : ''}.`;
   if (files.filter((f) => f === '-').length > 1) return 'Standard input is named twice, but can be read only once.';
+  if (events && steps) return 'Found both --events and --steps; expected only one of them.';
   if (format === HTML_FORMAT && branch !== null) return '--branch cannot be used with html, because the page contains every branch.';
   if (format === LESSON_EXPORT_FORMAT && branch !== null)
     return '--branch cannot be used with lesson, which uses the bookmarks of the current branch.';

@@ -6,7 +6,6 @@ import { readTraceSource, readTraceAndEngineVersion } from './files.ts';
 import { printStderr, printStdout } from './output.ts';
 import { withProgress } from './progress-reporter.ts';
 import { runEngineTask, streamEngineTask } from './engine-tasks.ts';
-import { UsageError } from './arguments.ts';
 
 /** `synod verify`: replays traces and compares digests. A mismatched or unreadable trace does not stop the rest. */
 export async function verifyCommand({ files, progress }: CliOptions): Promise<ExitCode> {
@@ -34,7 +33,6 @@ export async function verifyCommand({ files, progress }: CliOptions): Promise<Ex
 
 /** `synod show`: prints a summary of a branch, a description of every event, or the steps. */
 export async function runShowSubcommand({ files, events, steps, branch, out, progress }: CliOptions): Promise<ExitCode> {
-  if (events && steps) throw new UsageError('Found both --events and --steps; expected only one of them.');
   const source = await readTraceAndEngineVersion(files[0]!, branch);
   const traces = await loadTraceOperations(source);
   const shown = await withProgress('show', progress, (reporter) => streamEngineTask(out, traces.show(source, { events, steps }), reporter));

@@ -1,5 +1,5 @@
 // Commands that start a new run from the settings of the open run.
-import { PROTOCOL_CATALOG, protocolInfoOf, type ProtocolName } from '../../protocols/catalog.ts';
+import { DEFAULT_PROTOCOL, PROTOCOL_CATALOG, protocolInfoOf, type ProtocolName } from '../../protocols/catalog.ts';
 import { openNewCluster } from '../../ui/state/actions.ts';
 import { isRunReady, type AppCommand } from '../../ui/state/commands.ts';
 import { useRunState, type RunState } from '../../ui/state/run-state.ts';
@@ -21,7 +21,7 @@ export const RUN_COMMANDS = {
     isEnabled: isRunReady,
     run: () => rerun((seed) => (seed * 31 + 17) % SEED_RANGE),
   },
-  usePaxos: protocolCommand('multi-paxos', 10),
+  usePaxos: protocolCommand(DEFAULT_PROTOCOL, 10),
   useRaft: protocolCommand('raft', 11),
 } satisfies Record<string, AppCommand>;
 

@@ -74,7 +74,7 @@ it('while playing, announces a crash and the new leader but no routine events', 
   vi.advanceTimersByTime(10_000);
   expect(announcements()).toEqual([
     'Playing.',
-    'Nobody leads. n1 crashes.',
+    'There is no leader. n1 crashes.',
     'n2 leads ballot 2.n2. Slots 3 to 4 are chosen. Done: Restart n1.',
   ]);
 });

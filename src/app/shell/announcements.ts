@@ -46,7 +46,7 @@ export function announceRunChange(now: AnnouncedRunState, before: AnnouncedRunSt
 }
 
 const describeLeader = ({ leader, config }: Frame): string =>
-  leader === null ? 'Nobody leads.' : `n${leader.node} leads ${protocolUiTextsOf(config).nameBallot(leader.ballot.text)}.`;
+  leader === null ? 'There is no leader.' : `n${leader.node} leads ${protocolUiTextsOf(config).nameBallot(leader.ballot.text)}.`;
 
 /** True if playback is paused and the displayed event's description already contains `phrase`. */
 function isInEventDescription(phrase: string): boolean {

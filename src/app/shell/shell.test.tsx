@@ -33,7 +33,7 @@ const working = (name: string) => screen.findByText(new RegExp(`${name} works`))
 beforeEach(() => {
   broken.clear();
   vi.spyOn(console, 'error').mockImplementation(() => undefined);
-  useUiState.setState(useUiState.getInitialState());
+  useUiState.setState({ ...useUiState.getInitialState(), view: 'panels' });
   useRunState.setState({ notices: [], engine: 'ready' });
 });
 afterEach(async () => {

@@ -80,8 +80,8 @@ const MAX_DIGEST_DISTANCE = 8 * DIGEST_EVERY;
 export function explainBlockedBranch({ journal, halt }: Branch, tip: Moment): string | null {
   const { violation } = tip;
   if (violation !== null && tip.stops(journal))
-    return `The run stopped at event ${violation.event}: ${violation.invariant} does not hold. Step back, and act there to go another way; or go on in spite of it.`;
-  return halt === null ? null : `The engine stopped before event ${halt.event}, on a state that its rules exclude: ${halt.says}.`;
+    return `The run stopped at event ${violation.event}: invariant ${violation.invariant} is violated. Step back and try a different action, or choose “Continue anyway”.`;
+  return halt === null ? null : `The engine stopped before event ${halt.event} because an internal assertion failed: ${halt.says}.`;
 }
 
 /**
@@ -90,7 +90,7 @@ export function explainBlockedBranch({ journal, halt }: Branch, tip: Moment): st
  */
 export function findInputError({ kind }: SimulationInput, branch: Branch, tip: Moment | null): string | null {
   const violated = tip !== null && branch.halt === null && tip.stops(branch.journal);
-  if (kind === 'go-on') return violated ? null : 'No violation stops the run here: there is nothing to go on in spite of.';
+  if (kind === 'go-on') return violated ? null : 'The run is not stopped at a violation, so there is no violation to continue past.';
   return tip === null ? null : explainBlockedBranch(branch, tip);
 }
 

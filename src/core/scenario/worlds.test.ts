@@ -21,6 +21,7 @@ const EXPECTED_VIOLATIONS: Readonly<Record<string, string>> = {
 };
 /** The conditions that must hold, in order, when each scenario continues without inputs. */
 const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
+  failover: ['election n1', 'no-op 4'],
   calm: ['election', 'applied 3 everywhere'],
   'nine-nodes': ['applied 8 everywhere'],
   'leader-dies': ['chosen 7 in fact', 'candidacy', 'filling 8', 'adoption 9', 'applied 9 everywhere', 'retry', 'acknowledged 9'],

@@ -37,6 +37,11 @@ describe('an invalid trace file', () => {
       changed(0, (l) => ({ ...l, version: 4 })).replace(/"input":\{"kind":"crash"/, '"input":{"kind":"election-timer"'),
       /^Line \d+: found an input “election-timer”, which version 4 does not have\.$/,
     ],
+    [
+      'version 4 with a bookmark field of version 5',
+      changed(0, (l) => ({ ...l, version: 4 })).replace('{"type":"input"', '{"type":"bookmark","view":"log"}\n{"type":"input"'),
+      /^Line \d+: found a field “view”, which version 4 does not have\.$/,
+    ],
     ['of version 0', changed(0, (l) => ({ ...l, version: 0 })), /^Line 1: found file version “0”; expected 1 to 5\.$/],
     [
       'version 3 with what only version 4 knows',

@@ -80,14 +80,18 @@ function toVersion4(line: JsonObject, number: number): Result<JsonObject> {
 
 const V5_RULE_SWITCHES = ['adopt-stale-stop', 'keep-read-confirmed', 'overwrite-lease'];
 
-// Version 5 adds the input that fires an election timer, three rule switches, and the configuration of a Multi-Paxos vote.
+// Version 5 adds the input that fires an election timer, three rule switches, the configuration of a Multi-Paxos vote, and
+// the view and step of a bookmark.
 function toVersion5(line: JsonObject, number: number): Result<JsonObject> {
   const added = findVersion5Syntax(line);
   if (added !== null) return errorResult(`Line ${number}: found ${added}, which version 4 does not have.`);
   return ok(number === 1 ? { ...line, version: 5 } : line);
 }
 
-function findVersion5Syntax({ config, input, record }: JsonObject): string | null {
+function findVersion5Syntax(line: JsonObject): string | null {
+  const { type, config, input, record } = line;
+  const field = type === 'bookmark' ? ['view', 'step'].find((key) => Object.hasOwn(line, key)) : undefined;
+  if (field !== undefined) return `a field “${field}”`;
   if (isJsonObject(input) && input['kind'] === 'election-timer') return 'an input “election-timer”';
   if (isJsonObject(record) && record['type'] === 'vote' && Object.hasOwn(record, 'configuration')) return 'a field “configuration”';
   const switches = isJsonObject(config) ? config['switches'] : null;

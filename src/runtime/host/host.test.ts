@@ -394,7 +394,7 @@ describe('halting', () => {
     });
     await page.request('play', { speed: 1 });
     await page.advance(500);
-    expect(page.run.halted).toMatch(/^The engine stopped before event \d+, .*not foreseen/);
+    expect(page.run.halted).toMatch(/^The engine stopped before event \d+ because .*not foreseen/);
     expect([page.run.tipEvent, page.frame.playing]).toEqual([tipEvent + 40, false]);
     await expect(page.request('play', { speed: 1 })).rejects.toThrow(/The engine stopped/);
     expect(await page.request('play', { speed: 1, mayStand: true })).toBeNull();

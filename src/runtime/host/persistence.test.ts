@@ -269,7 +269,7 @@ describe('stopping', () => {
     expect(violation).not.toBeNull();
     expect([page.frame.playing, event]).toEqual([false, violation!.event + 1]);
     expect(page.run.marks.at(-1)!.kind).toBe('violation');
-    await expect(page.request('play', { speed: 1 })).rejects.toThrow(/does not hold/);
+    await expect(page.request('play', { speed: 1 })).rejects.toThrow(/is violated/);
     await page.advance(PAINT_WAIT_MS);
     page.kill();
     const again = await HostTestPage.open(device);

@@ -13,9 +13,9 @@ describe('screen reader announcements', () => {
   it('announces the leader first, then chosen slots, then actions', () => {
     queueAnnouncement('act', 'n1 crashes.');
     queueAnnouncement('chosen', 'Slot 4 is chosen.');
-    queueAnnouncement('leader', 'Nobody leads.');
+    queueAnnouncement('leader', 'There is no leader.');
     vi.advanceTimersByTime(200);
-    expect(announced()).toEqual(['Nobody leads. Slot 4 is chosen. n1 crashes.']);
+    expect(announced()).toEqual(['There is no leader. Slot 4 is chosen. n1 crashes.']);
   });
 
   it('waits for the previous announcement to finish and queues new ones meanwhile', () => {

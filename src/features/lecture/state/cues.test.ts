@@ -52,12 +52,14 @@ describe('the audience view', () => {
         why: '',
       },
       length: 43,
+      plain: true,
       revealed: false,
     });
     expect(buildAudienceContent(planned, 100, ['1 100'])).toEqual({
       sentence: '1/100',
       question,
       length: unrevealed.length,
+      plain: true,
       revealed: true,
     });
     expect(buildAudienceContent(planned, 120, [])).toMatchObject({ sentence: null, question: { ask: question.ask } });

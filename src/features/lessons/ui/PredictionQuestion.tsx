@@ -113,7 +113,8 @@ export function PredictionFeedback({ question, option, showAnswer }: LessonAnswe
             <Check className="kit-icon" aria-hidden />
             <div className="lesson-markdown">
               <p>
-                Correct answer: <InlineMarkdown source={right.text} />{' '}
+                Correct answer: <InlineMarkdown source={right.text} />
+                {/[.!?]$/.test(right.text) ? ' ' : '. '}
               </p>
               <BlockMarkdown source={right.reason} />
             </div>

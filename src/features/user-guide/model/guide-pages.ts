@@ -5,7 +5,7 @@ import { isSafeLink, markupToPlainText, tokensToMarkup, type MarkupNode } from '
 import { GLOSSARY, type GlossaryEntry } from '../../../core/narration/glossary.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 
-export interface GuideSection {
+interface GuideSection {
   readonly heading: string;
   /** 1 for the page's title. */
   readonly level: number;

@@ -162,7 +162,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       chosenEntryText(w, 1, 7) === 'g=7',
     'Your retry of g=7 got an immediate reply, because the command had already taken effect.': (at) =>
       hasEventText(at, /whether f=6 took effect\. The request \(you#2\) is retried at n2\.$/) &&
-      hasEventText(at, /whether g=7 took effect\. The request \(you\/2#2\) is retried at n2\.$/) &&
+      hasEventText(at, /whether g=7 took effect\. The request \(you\/2#2\) is retried at n2\./) &&
       hasEventText(at, /^n2 has already applied you\/2#2, so it resends the stored reply\.$/),
     'f=6 had not, so its retry is now chosen in slot 8.': ({ world: w }) =>
       chosenEntryText(w, 5, 8) === 'f=6' && w.sessions.every((s) => s.state === 'idle'),

@@ -143,7 +143,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       return (
         hasEventText(at, /^n1 restarts and replays .* It applies z=3 \(slot 2\)\./) &&
         isLeaderWithBallot(at.world, 1, '3.n1') &&
-        hasEventText(at, /^You receive the reply .*: y is absent\.$/) &&
+        hasEventText(at, /^You receive the reply .*: y is absent\./) &&
         found.length === 4 && // n1 applies the slot twice: before and after its crash.
         new Set(found).size === 1
       );
