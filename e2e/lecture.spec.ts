@@ -49,7 +49,7 @@ test(
       await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_LECTURE_STEPS[0].title);
       await expect(question).toContainText(SAMPLE_LECTURE_STEPS[0].ask!);
       await expect.poll(() => eventOf(audience)).toBe(first);
-      await expect(audience.locator('.stage-node')).toHaveCount(5);
+      await expect(audience.locator('.board [data-card]')).toHaveCount(5);
       const shown = await audience.locator('body').innerText();
       for (const hidden of [SAMPLE_LECTURE_STEPS[0].notes, SAMPLE_LECTURE_STEPS[0].why!, SAMPLE_LECTURE_STEPS[1].title, 'The leader dies'])
         expect(shown).not.toContain(hidden);
@@ -103,7 +103,7 @@ test(
       await expect(page).toHaveURL(new RegExp(`(event=${third}\\b|&now$)`)); // The URL updates shortly after the view.
       await page.reload();
       await page.waitForFunction(() => window.synod?.ready());
-      await expect(presenter).toContainText('The projector’s window is open.');
+      await expect(presenter).toContainText('The projector window is open.');
       await expect(presenter).toContainText(SAMPLE_LECTURE_STEPS[2].notes);
       await page.keyboard.press('PageUp');
       await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_LECTURE_STEPS[1].title);
@@ -113,13 +113,13 @@ test(
 
     await test.step('the presenter view reports that the audience window was closed', async () => {
       await audience.close();
-      await expect(presenter).toContainText('The projector’s window is closed.');
+      await expect(presenter).toContainText('The projector window is closed.');
       await expect(presenter).toContainText(SAMPLE_LECTURE_STEPS[2].notes);
     });
 
     await test.step("the audience window takes over the run when the presenter's window closes", async () => {
       const reopening = page.waitForEvent('popup');
-      await presenter.getByRole('button', { name: 'Open it' }).click();
+      await presenter.getByRole('button', { name: 'Open the window' }).click();
       const survivor = await reopening;
       const survivorErrors = watchErrors(survivor);
       await expect(survivor.locator('.hall-sentence')).toHaveText(SAMPLE_LECTURE_STEPS[2].title);
@@ -198,7 +198,7 @@ test('single-screen mode, stable layout on hover, and reversing each kind of ste
     });
     await page.locator('body').press('Shift+F');
     const presenter = page.getByRole('region', { name: 'Lecture', exact: true });
-    await expect(presenter).toContainText('The browser has blocked the window');
+    await expect(presenter).toContainText('The browser blocked the projector window');
     await lab.openDrawer('Scenarios');
     await lab
       .drawer('Scenarios')
@@ -244,7 +244,7 @@ test('a lesson with several runs can be presented as a lecture', { tag: '@soak' 
     await expect(caption).toHaveText(title);
     await expect(presenter.getByRole('button', { name: /^Reveal/ })).toBeVisible();
     await page.keyboard.press('PageDown');
-    await expect(presenter.getByRole('button', { name: /^Next cue/ })).toBeEnabled();
+    await expect(presenter.getByRole('button', { name: /^Next bookmark/ })).toBeEnabled();
     await page.keyboard.press('PageDown');
   }
   await expect(caption).toHaveText('Only one side can decide');
@@ -283,8 +283,8 @@ test('slides and video are exported from the cues, including their questions', {
   };
   await page.locator('body').press('Shift+S');
   const dialog = page.getByRole('dialog', { name: 'Export' });
-  await dialog.getByRole('radio', { name: 'Slides from the cues' }).click();
-  await expect(dialog).toContainText('5 slides from 3 cues');
+  await dialog.getByRole('radio', { name: 'Slides', exact: true }).click();
+  await expect(dialog).toContainText('5 slides from 3 bookmarks');
   const pdf = await downloadExport();
   expect([pdf.name, pdf.bytes.subarray(0, 5).toString('latin1')]).toEqual(['the-leader-dies-in-class-lecture.pdf', '%PDF-']);
   await dialog.getByRole('radio', { name: 'SVG' }).click();
@@ -293,7 +293,7 @@ test('slides and video are exported from the cues, including their questions', {
   expect(slides[0]).toContain('Nobody: the cluster stops');
   expect(slides[0]).not.toContain('promises from a majority');
   expect(slides[1]).toContain('promises from a majority');
-  await dialog.getByRole('radio', { name: 'Film' }).click();
+  await dialog.getByRole('radio', { name: 'Video', exact: true }).click();
   await dialog.getByRole('combobox', { name: 'Speed' }).click();
   await page.getByRole('option', { name: /^1×/ }).click();
   const videoFile = await downloadExport();

@@ -35,8 +35,18 @@ const test = base.extend<{ visit: SeleniumPage }, { other: SeleniumBrowser }>({
   },
 });
 
-test('the cluster runs when the page opens, with the same digest as in Node', async ({ visit }) => {
+test('Next steps through the failover in the guided view', async ({ visit }) => {
   await visit.open();
+  for (const headline of ['times out', 'sends Prepare', 'has promises', 'adopts', 'Slot 4 is a gap']) {
+    await visit.click('.step-buttons [data-look="primary"]');
+    await pollIgnoringErrors(() => visit.text('[aria-label="Explanation"]')).toContain(headline);
+  }
+  await pollIgnoringErrors(() => visit.text('.board-picture')).toContain('no-op');
+});
+
+test('the cluster runs, with the same digest as in Node', async ({ visit }) => {
+  await visit.openPanels();
+  await visit.click('.transport-play');
   const time = (): Promise<number> => visit.evaluate(() => window.synod.time());
   const first = await time();
   await pollIgnoringErrors(time).toBeGreaterThan(first);
@@ -51,7 +61,7 @@ test('the cluster runs when the page opens, with the same digest as in Node', as
 });
 
 test('stepping, stepping back, scrubbing and crashing the leader', async ({ visit }) => {
-  await visit.open();
+  await visit.openPanels();
   await visit.openCalmScenario();
   const tip = await visit.digest();
   await visit.click('[aria-label="Step one event"]');
@@ -75,7 +85,7 @@ test('stepping, stepping back, scrubbing and crashing the leader', async ({ visi
 });
 
 test('a lesson highlights a node, asks a question and advances', async ({ visit }) => {
-  await visit.open('#lesson=majority');
+  await visit.openPanels('#lesson=majority');
   await pollIgnoringErrors(() => visit.text('.lesson-options')).toContain('Now');
   await pollIgnoringErrors(() => visit.evaluate(() => document.querySelectorAll('[data-card]').length)).toBe(3);
   const ring = (): Promise<number> =>
@@ -95,7 +105,7 @@ test('a lesson highlights a node, asks a question and advances', async ({ visit 
 });
 
 test('a run is saved, exported and reopened from its file', async ({ visit }) => {
-  await visit.open();
+  await visit.openPanels();
   await visit.openCalmScenario();
   const saved = await visit.digest();
   // Capture downloads by intercepting `URL.createObjectURL`.
@@ -123,7 +133,7 @@ test('a run is saved, exported and reopened from its file', async ({ visit }) =>
 });
 
 test('the run is unchanged after a reload', async ({ visit }) => {
-  await visit.open();
+  await visit.openPanels();
   await visit.openCalmScenario();
   await visit.crashLeader();
   await visit.evaluate(() => window.synod.runUntil('leader n2 or leader n3'));
@@ -134,7 +144,7 @@ test('the run is unchanged after a reload', async ({ visit }) => {
 });
 
 test('the run can continue after leaving and returning by the Back button or the URL', async ({ visit }) => {
-  await visit.open();
+  await visit.openPanels();
   await visit.openCalmScenario();
   for (const comeBack of [() => visit.back(), () => visit.open()]) {
     const lastState = await visit.digest();

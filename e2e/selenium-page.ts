@@ -30,6 +30,13 @@ export class SeleniumPage {
     await this.#ready();
   }
 
+  /** Opens the page and switches from the guided view of a first visit to the panels. */
+  async openPanels(url = ''): Promise<void> {
+    await this.open(url);
+    await this.click('header [aria-label="All panels"]');
+    await pollIgnoringErrors(() => this.text('.track'), 'the panels are shown').not.toBeNull();
+  }
+
   /** Loads another document. A change to only the URL fragment does not count as a load. */
   goTo(url: string): Promise<void> {
     return this.#navigate(() => this.#driver.get(url));

@@ -173,6 +173,7 @@ it('the page can be stepped and scrubbed by keyboard, and a fork saved from it r
   const event = Math.floor(recorded.last.event / 2);
   await page.goto(await files.page(recorded, { event }));
   await lab.ready();
+  await lab.button('All panels').click();
   await lab.waitUntilPaused();
   expect((await lab.digest()).event).toBe(event);
   for (let i = 0; i < 3; i++) {
@@ -204,7 +205,7 @@ it('the page can be stepped and scrubbed by keyboard, and a fork saved from it r
   expect(requests).toEqual([]);
 });
 
-it('embed mode shows only the stage and timeline until the full page is requested', async ({ lab, page, context, files }) => {
+it('embed mode shows only the guided view until the full page is requested', async ({ lab, page, context, files }) => {
   await goOffline(context);
   await page.setViewportSize({ width: 960, height: 540 });
   await page.goto(await files.page(recordLesson(), { event: 300, embed: true }));
@@ -212,7 +213,7 @@ it('embed mode shows only the stage and timeline until the full page is requeste
   await expect(lab.card(1)).toBeVisible();
   await expect(page.getByRole('banner')).toHaveCount(0);
   await expect(page.locator('.log-grid, .event-text, .kit-notice')).toHaveCount(0);
-  await lab.button('Go to the start').click();
+  await page.keyboard.press('Home');
   await expect.poll(async () => (await lab.digest()).event).toBe(0);
   await expect.poll(() => page.evaluate(() => location.hash)).toMatch(/event=0&embed$/);
   await lab.button('Open the full page').click();

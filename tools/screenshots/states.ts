@@ -1,6 +1,7 @@
 // All UI states to capture, each with the steps that produce it. Add new UI states here.
 import { DIALOG_SCREENSHOTS } from './states/dialogs.ts';
 import { DRAWER_SCREENSHOTS } from './states/drawers.ts';
+import { GUIDED_SCREENSHOTS } from './states/guided.ts';
 import { HOMEWORK_SCREENSHOTS } from './states/homework.ts';
 import { INSPECTOR_SCREENSHOTS } from './states/inspector.ts';
 import { STORAGE_SCREENSHOTS } from './states/storage.ts';
@@ -13,6 +14,7 @@ import { CLUSTER_DIAGRAM_SCREENSHOTS } from './states/stage.ts';
 import type { ScreenshotSetups } from './page-driver.ts';
 
 export const SCREENSHOT_STATES: ScreenshotSetups = {
+  ...GUIDED_SCREENSHOTS,
   ...CLUSTER_DIAGRAM_SCREENSHOTS,
   ...MENU_SCREENSHOTS,
   ...DRAWER_SCREENSHOTS,

@@ -30,7 +30,7 @@ async function presentInOneWindow(t: PageDriver): Promise<Locator> {
   return question;
 }
 
-async function openCueExport(t: PageDriver, format: 'Slides from the cues' | 'Film'): Promise<void> {
+async function openCueExport(t: PageDriver, format: 'Slides' | 'Video'): Promise<void> {
   await openPreparedLecture(t);
   await t.exportDialog(format);
 }
@@ -47,7 +47,7 @@ export const LECTURE_SCREENSHOTS: ScreenshotSetups = {
       window.open = () => null;
     });
     await t.key('Shift+F');
-    await expect(t.page.getByRole('region', { name: 'Lecture', exact: true })).toContainText('No cues yet');
+    await expect(t.page.getByRole('region', { name: 'Lecture', exact: true })).toContainText('Next step');
   },
   'lecture-hall-asked': async (t) => void (await presentInOneWindow(t)),
   'lecture-hall-revealed': async (t) => {
@@ -60,6 +60,6 @@ export const LECTURE_SCREENSHOTS: ScreenshotSetups = {
     await t.key('PageDown', 'PageDown');
     await expect(question).toHaveCount(0);
   },
-  'dialog-export-cues': (t) => openCueExport(t, 'Slides from the cues'),
-  'dialog-export-cue-film': (t) => openCueExport(t, 'Film'),
+  'dialog-export-cues': (t) => openCueExport(t, 'Slides'),
+  'dialog-export-cue-film': (t) => openCueExport(t, 'Video'),
 };
