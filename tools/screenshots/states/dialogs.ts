@@ -59,9 +59,9 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
   'dialog-export-picture': async (t) => void (await openExportDialog(t, 'Picture')),
   'dialog-export-diagram': async (t) => void (await openExportDialog(t, 'Space–time diagram')),
   'dialog-export-slides': async (t) => void (await openExportDialog(t, 'Picture for each message')),
-  'dialog-export-film': async (t) => void (await openExportDialog(t, 'Film')),
-  'dialog-export-film-end': async (t) => scrollToEnd(await openExportDialog(t, 'Film')),
-  'dialog-export-page': async (t) => void (await openExportDialog(t, 'Stand-alone page')),
+  'dialog-export-film': async (t) => void (await openExportDialog(t, 'Video')),
+  'dialog-export-film-end': async (t) => scrollToEnd(await openExportDialog(t, 'Video')),
+  'dialog-export-page': async (t) => void (await openExportDialog(t, 'Standalone page')),
   'dialog-export-text': async (t) => void (await openExportDialog(t, 'Event log')),
   'dialog-export-metrics': async (t) => void (await openExportDialog(t, 'Metrics')),
   'dialog-export-done': async (t) => {
@@ -81,7 +81,7 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
     await expect(dialog.getByRole('alert')).toBeVisible();
   },
   'dialog-export-working': async (t) => {
-    const dialog = await openExportDialog(t, 'Film');
+    const dialog = await openExportDialog(t, 'Video');
     await t.key('Escape');
     await expect(dialog).toHaveCount(0);
     await t.until('acknowledged 400');
