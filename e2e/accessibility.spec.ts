@@ -77,7 +77,7 @@ test('the start page, a crash, and each kind of selection', async ({ lab, page }
   await expectNoViolations(lab, '[role="dialog"]');
   await page.keyboard.press('Escape');
   await page.keyboard.press('Shift+S');
-  for (const format of ['Film', 'Metrics']) {
+  for (const format of ['Video', 'Metrics']) {
     await page.getByRole('radio', { name: format }).click();
     await expectNoViolations(lab, '[role="dialog"]');
   }

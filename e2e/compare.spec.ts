@@ -65,7 +65,7 @@ test('a running cluster can be placed in regions with a custom round-trip time',
   const trip = drawer.getByRole('textbox', { name: 'West US – East US' });
   await trip.fill('far');
   await trip.press('Enter');
-  await expect(drawer.getByRole('alert')).toContainText('Found “far”');
+  await expect(drawer.getByRole('alert')).toContainText('Enter a number from 0.02');
   await trip.fill('400');
   await trip.press('Enter');
   await expect.poll(async () => (await lab.frame()).config.roundTrips).toBe('west-us:east-us:400ms');

@@ -54,7 +54,7 @@ test('Network faults: the leader can be partitioned off and the partition healed
   await expect.poll(async () => (await lab.frame()).cuts.length).toBe(4);
   await expect(page.locator('.stage-links [data-cut="both"]')).toHaveCount(2);
   await lab.until('leader n2 or leader n3');
-  await drawer.getByRole('button', { name: 'Heal' }).click();
+  await drawer.getByRole('button', { name: 'Heal all' }).click();
   await expect.poll(async () => (await lab.frame()).cuts.length).toBe(0);
   await lab.until('step-down n1 or follow n1');
 });
@@ -148,7 +148,7 @@ test('Events: can be filtered by text, and link to their causes', async ({ lab, 
   await page.getByRole('radio', { name: 'All', exact: true }).click();
   const leads = page
     .locator('.event')
-    .filter({ hasText: /leads 2\.n\d/ })
+    .filter({ hasText: /becomes the leader of ballot 2\.n\d/ })
     .first();
   const cause = leads.locator('.event-link');
   await expect(cause).toBeVisible();

@@ -131,11 +131,11 @@ test('exports a captioned image per message, and rejects a range with too many',
 test('WebM and GIF videos have the duration shown in the dialog', { tag: '@soak' }, async ({ lab, page }) => {
   const dialog = await openDialog(lab);
   const { event } = await lab.frame();
-  await chooseFormat(dialog, 'Film');
+  await chooseFormat(dialog, 'Video');
   await setField(dialog, 'From event', event - 30);
-  const estimate = dialog.getByText(/a film of [\d.]+ seconds, \d+ pictures/);
+  const estimate = dialog.getByText(/a video of [\d.]+ seconds, \d+ frames/);
   await expect(estimate).toBeVisible();
-  const seconds = async (): Promise<number> => Number(/film of ([\d.]+) seconds/.exec((await estimate.textContent())!)![1]);
+  const seconds = async (): Promise<number> => Number(/video of ([\d.]+) seconds/.exec((await estimate.textContent())!)![1]);
   await pickOption(dialog, 'File', 'WebM');
   const webm = await downloadExport(dialog);
   expect(webm.bytes.subarray(0, 4).toString('hex')).toBe('1a45dfa3');
@@ -197,7 +197,7 @@ test('exports every text format and the standalone page', { tag: '@soak' }, asyn
   await setField(dialog, 'Up to event', 20);
   const lines = (await downloadExport(dialog)).bytes.toString('utf8').trim().split('\n');
   expect(lines.every((l) => typeof JSON.parse(l) === 'object')).toBe(true);
-  await chooseFormat(dialog, 'Stand-alone page');
+  await chooseFormat(dialog, 'Standalone page');
   const page = await downloadExport(dialog);
   expect(page.name).toBe('a-run-to-export.html');
   expect(page.bytes.length).toBeLessThan(MAX_STANDALONE_PAGE_BYTES);
@@ -209,7 +209,7 @@ test('a long export shows progress, continues while the dialog is closed, and ca
   await page.keyboard.press('Escape');
   await page.evaluate(() => window.synod.runUntil('acknowledged 400'));
   await page.keyboard.press('Shift+S');
-  await chooseFormat(dialog, 'Film');
+  await chooseFormat(dialog, 'Video');
   await dialog.getByRole('button', { name: 'Whole run' }).click();
   await dialog.getByRole('combobox', { name: 'Speed' }).focus();
   await page.keyboard.press('Enter');

@@ -61,7 +61,7 @@ interface BadFile {
 }
 
 const BAD_FILES: readonly BadFile[] = [
-  { name: 'truncated', corrupt: (t) => t.slice(0, Math.floor(t.length * 0.7)), expectedError: /expected|missing/ },
+  { name: 'truncated', corrupt: (t) => t.slice(0, Math.floor(t.length * 0.7)), expectedError: /is incomplete|expected|missing/ },
   { name: 'of another program', corrupt: () => '{"format":"something-else","version":1}\n', expectedError: /not a Synod trace/ },
   {
     name: 'with names that every object has',

@@ -93,7 +93,7 @@ test('the choice of all panels is remembered, and so is the guided view', async 
 test('a run without bookmarks is presented by its steps', async ({ lab, page }) => {
   await lab.open();
   await lab.button('Teach').click();
-  await page.getByRole('menuitem', { name: /one screen/i }).click();
+  await page.getByRole('menuitem', { name: /this screen/i }).click();
   const caption = page.locator('.hall-sentence');
   for (const text of ['leader n5 crashes', 'times out', 'sends Prepare', 'has promises', 'adopts']) {
     await expect(caption).toContainText(text);

@@ -178,7 +178,7 @@ test('single-screen mode, stable layout on hover, and reversing each kind of ste
 
   await test.step('steps of every kind are reversed one at a time', async () => {
     const at = [(await lab.digest()).event];
-    for (const key of ['m', 'c', 'ArrowRight', 'p']) {
+    for (const key of ['m', 'c', 'ArrowRight', 'h']) {
       await page.locator('body').press(key);
       await expect.poll(async () => (await lab.digest()).event).toBeGreaterThan(at.at(-1)!);
       await lab.waitForFrame();

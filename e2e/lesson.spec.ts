@@ -17,7 +17,7 @@ const FIRST_THREE = LESSONS.slice(0, 3);
 
 test('a beginner takes the first three lessons and is asked missed questions again', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.open();
-  await page.getByRole('group', { name: 'Where to start' }).getByRole('button', { name: 'Start here' }).click();
+  await page.getByRole('group', { name: 'Where to start' }).getByRole('button', { name: 'Start lesson 1' }).click();
   const player = page.locator('[data-part="lesson"]');
   const missed = FIRST_THREE[0]!.recall![0]!;
   for (const [n, lesson] of FIRST_THREE.entries())

@@ -50,7 +50,7 @@ test('bookmarks can be named, navigated, edited, removed and restored, and survi
   await expect(card(page)).toContainText('Two are done');
   await list.getByRole('button', { name: 'Remove “Two are done”' }).click();
   await expect.poll(() => titles(lab)).toEqual(['Six <b>answers</b>']);
-  await lab.notice('The bookmark was removed').getByRole('button', { name: 'Put it back' }).click();
+  await lab.notice('The bookmark was removed').getByRole('button', { name: 'Undo' }).click();
   await expect.poll(() => titles(lab)).toEqual(['Two are done', 'Six <b>answers</b>']);
   await page.locator('body').press('j');
   await expect(card(page)).toContainText('2 of 2');

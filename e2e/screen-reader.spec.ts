@@ -9,7 +9,7 @@ const liveRegionOf = (page: Page): Locator => page.getByRole('log', { name: 'Rec
 test('a blind student finishes the first three lessons', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openPaused();
   const user = new KeyboardPageDriver(lab);
-  await user.press(page.getByRole('button', { name: 'Start here' }));
+  await user.press(page.getByRole('button', { name: 'Start lesson 1' }));
   for (const [n, lesson] of LESSONS.slice(0, 3).entries())
     await test.step(lesson.title, async () => {
       for (const i of lesson.stops.keys()) await takeStop(page, user, lesson, i);

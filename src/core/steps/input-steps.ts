@@ -98,7 +98,11 @@ function describeCrash({ record, world }: Context, rules: Rules, node: NodeId, w
   const unfinished = `n${node} did not yet know whether its proposals for ${formatPositions(world, slots)} were ${t.chosen}.`;
   const reach = bestQuorumReach(world);
   const others = wasLeader
-    ? ['The other nodes notice only when its heartbeats stop.']
+    ? [
+        slots.length > 0 && world.flights().some((f) => f.from === node && f.to !== node)
+          ? 'Its messages in flight can still arrive, but its heartbeats stop.'
+          : 'The other nodes notice only when its heartbeats stop.',
+      ]
     : hasQuorum(reach)
       ? ['The running nodes are still a quorum.']
       : [];

@@ -3,8 +3,9 @@ import { FileOutput } from 'lucide-react';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
+import type { ExportDialogOptions } from './state/export-state.ts';
 
-export const exportManifest: Feature<{ dialogs: 'export'; commands: 'export' }> = {
+export const exportManifest: Feature<{ dialogs: 'export'; commands: 'export' | 'exportSlides' }> = {
   dialogs: { export: lazyComponent(async () => (await import('./ui/ExportDialog.tsx')).ExportDialog) },
   commands: {
     export: {
@@ -16,9 +17,17 @@ export const exportManifest: Feature<{ dialogs: 'export'; commands: 'export' }> 
       before: 'link',
       run: () => openDialog('export'),
     },
+    exportSlides: {
+      label: 'Export slides…',
+      tooltip: 'One slide for each step or bookmark.',
+      menu: { name: 'Teach', order: 13 },
+      run: () => openExportDialog({ format: 'cues' }),
+    },
   },
-  exportDiagram: async (span) => {
-    (await import('./state/export-state.ts')).updateExportOptions({ format: 'diagram', span });
-    openDialog('export');
-  },
+  exportDiagram: (span) => openExportDialog({ format: 'diagram', span }),
 };
+
+async function openExportDialog(options: Partial<ExportDialogOptions>): Promise<void> {
+  (await import('./state/export-state.ts')).updateExportOptions(options);
+  openDialog('export');
+}

@@ -168,7 +168,7 @@ export const DRAWER_SCREENSHOTS: ScreenshotSetups = {
     const drawer = await explore(t, TWO_CANDIDATES);
     await expect(drawer.getByText('x=2').first()).toBeVisible();
     await drawer.getByRole('button', { name: 'Stop' }).click();
-    await expect(drawer.getByText(/^Not complete/).first()).toBeVisible();
+    await expect(drawer.getByText(/^Incomplete/).first()).toBeVisible();
     await t.scrollToTop(drawer.locator('.explore-found'));
   },
   'drawer-explore-broken': async (t) => {

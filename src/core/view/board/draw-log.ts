@@ -179,7 +179,7 @@ function drawChosenRow(scene: BoardScene, grid: Grid, { width }: BoardArea): Ima
   const { colors: c, frame } = scene;
   const t = protocolUiTextsOf(frame.config);
   const log = boardLogOf(scene);
-  const key = `Outlined: ${t.voted}. Filled: known to be ${t.chosen}. Small: its ${t.ballot}.`;
+  const key = `Outlined: ${t.voted}. Filled: known to be ${t.chosen}. Small text: ${t.ballot}.`;
   const size = Math.min(grid.text * 0.85, (grid.text * width) / estimateTextWidth(key, grid.text));
   return [
     ...drawRowTitle(grid, capitalize(t.chosen), 'global view', c.ink, c.ink2),

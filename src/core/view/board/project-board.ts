@@ -25,6 +25,9 @@ export interface BoardRequest {
   readonly slots?: readonly Slot[];
 }
 
+/** True for a step in which only time passes. Consecutive idle steps ahead share one marker. */
+const isIdle = ({ kind, slots }: Step): boolean => kind === 'routine' && slots.length === 0;
+
 /** `steps` is null to leave out the steps, as during fast playback. */
 export function buildBoardFrame(
   moment: Moment,
@@ -36,12 +39,13 @@ export function buildBoardFrame(
   const position = { event, index: stepIndex };
   const earlier = steps?.upTo(position, MAX_NEIGHBORS + 1) ?? [];
   const step = earlier.at(-1)?.event === event ? earlier.pop()! : null;
+  const later = steps?.after(position, MAX_NEIGHBORS) ?? [];
   const firstSlot = firstBoardSlot(frameBuilderOf(world).extent(world), slots.length > 0 ? slots : focusOfStep(step), LOG_SLOTS);
   return {
     view,
     step,
     earlier: earlier.map(toMarker),
-    later: steps?.after(position, MAX_NEIGHBORS).map(toMarker) ?? [],
+    later: later.filter((s, i) => i === 0 || !isIdle(s) || !isIdle(later[i - 1]!)).map(toMarker),
     log: buildLogFrame(world, { firstSlot, slots: LOG_SLOTS }, checks).log,
     ...(view === 'space-time' && { spaceTime: collectSpaceTime(moment, source) }),
     ...(view === 'chart' && { trend: collectTrend(moment, source) }),

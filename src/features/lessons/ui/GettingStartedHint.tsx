@@ -18,9 +18,9 @@ export function GettingStartedHint() {
   return (
     <div className="kit-row first-step" role="group" aria-label="Where to start">
       <GraduationCap className="kit-icon" aria-hidden />
-      <p>New to Paxos? Take the first lesson.</p>
-      <Button size="sm" variant="primary" onClick={() => queueLessonImport({ kind: 'course', id: FIRST_LESSON_ID })}>
-        Start here
+      <p>New to Paxos?</p>
+      <Button size="sm" onClick={() => queueLessonImport({ kind: 'course', id: FIRST_LESSON_ID })}>
+        Start lesson 1
       </Button>
       <IconButton icon={X} label="Dismiss" variant="quiet" size="sm" onClick={() => useUiState.setState({ knowsStart: true })} />
     </div>

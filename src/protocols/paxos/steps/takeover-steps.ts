@@ -202,7 +202,9 @@ function describeNoOps({ world }: Context, phase1: Phase1, filled: readonly Prop
     ...step,
     headline: `${capitalize(where)} ${agree(slots, 'is a gap', 'are gaps')}, so n${leader} fills ${agree(slots, 'it with a no-op', 'them with no-ops')}.`,
     sentences: [
-      `No node in this quorum reported a vote in ${where}, so ${isUnsafeConfig(world.config) ? `n${leader} assumes that ` : ''}no earlier ballot chose a value there.`,
+      isUnsafeConfig(world.config)
+        ? `No promise reported a vote in ${where}, so n${leader} assumes that no earlier ballot chose a value there.`
+        : `No promise reported a vote in ${where}, and quorums overlap, so no earlier ballot chose a value there.`,
       isMinority
         ? `${formatNodeNames(voters)} voted for ${formatEntryPhrase(unheard[0]!.entry)}${slots.length > 1 ? ` in slot ${slot}` : ''}, but ${voters.length === 1 ? 'one vote is' : `${voters.length} votes are`} not a quorum.`
         : 'A no-op does nothing, but lets the nodes apply the later slots.',

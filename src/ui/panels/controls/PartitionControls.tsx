@@ -56,7 +56,7 @@ function PartitionEditor({ frame, disabled }: { readonly frame: Frame; readonly 
         >
           Partition the network
         </Button>
-        <CommandButton command="heal" label="Heal" size="sm" icon={Link2} tooltip="Restore all links" disabled={disabled} />
+        <CommandButton command="heal" label="Heal all" size="sm" icon={Link2} tooltip="Restore all links" disabled={disabled} />
       </div>
       <p className="kit-fine-print controls-now" data-cut={cuts !== '' || undefined}>
         {cuts === '' ? 'All links are up.' : cuts}
