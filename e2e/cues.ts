@@ -43,7 +43,7 @@ async function makeCue(page: Page, { title, notes, ask, answers = [], why = '' }
   await dialog.getByLabel('Text').fill(notes);
   if (ask !== undefined) {
     await dialog.getByRole('button', { name: 'Ask a question here' }).click();
-    await dialog.getByLabel('What you ask').fill(ask);
+    await dialog.getByLabel('Question text').fill(ask);
     if (answers.length === 3) await dialog.getByRole('button', { name: 'Add an answer' }).click();
     for (const [i, text] of answers.entries()) await dialog.getByLabel(`Answer ${'ABC'[i]}`, { exact: true }).fill(text);
     if (answers.length > 0) await dialog.getByLabel('Answer A is right').check();

@@ -41,7 +41,7 @@ test('bookmarks can be named, navigated, edited, removed and restored, and survi
   await page.reload();
   await lab.ready();
   expect([(await lab.run()).author, await titles(lab)]).toEqual(['Ada', ['Two answers', 'Six <b>answers</b>']]);
-  const list = page.getByRole('list', { name: 'Bookmarks of the branch that is shown' });
+  const list = page.getByRole('list', { name: 'Bookmarks of the current branch' });
   await list.getByRole('button', { name: /^Two answers/ }).click();
   await expect(card(page)).toContainText('What did they cost?');
   await page.locator('body').press('b');

@@ -38,7 +38,7 @@ export function announceRunChange(now: AnnouncedRunState, before: AnnouncedRunSt
   else if (!playing && moved) queueAnnouncement('moment', eventAnnouncement);
   if (describeLeader(frame) !== announced.leader) queueAnnouncement('leader', leaderAnnouncement);
   if (frame.log.commitIndex > announced.chosen) {
-    if (playing) queueAnnouncement('chosen', chosenAnnouncement, { patience: CHOSEN_THROTTLE_MS });
+    if (playing) queueAnnouncement('chosen', chosenAnnouncement, { minGapMs: CHOSEN_THROTTLE_MS });
     else if (frame.event > (before.frame?.event ?? 0) + 1) queueAnnouncement('chosen', chosenAnnouncement);
     else if (moved) announced.chosen = frame.log.commitIndex;
   } else announced.chosen = frame.log.commitIndex;

@@ -24,7 +24,7 @@ export function Status({ ref, as = 'p', progress = false, skipInitial = false, .
     const before = lastText.current;
     lastText.current = text;
     if (before !== null && text !== before)
-      queueAnnouncement('status', () => visibleText(element.current), { key, patience: progress ? PROGRESS_INTERVAL_MS : 0 });
+      queueAnnouncement('status', () => visibleText(element.current), { key, minGapMs: progress ? PROGRESS_INTERVAL_MS : 0 });
   });
   useEffect(() => () => cancelAnnouncement(key), [key]);
   const Tag = as as 'div';

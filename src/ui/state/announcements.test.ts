@@ -50,7 +50,7 @@ describe('screen reader announcements', () => {
   it('throttles frequent announcements and drops canceled ones', () => {
     queueAnnouncement('leader', 'n1 leads.');
     vi.advanceTimersByTime(200);
-    queueAnnouncement('chosen', 'Slot 5 is chosen.', { patience: 8_000 });
+    queueAnnouncement('chosen', 'Slot 5 is chosen.', { minGapMs: 8_000 });
     vi.advanceTimersByTime(7_000);
     expect(announced()).toHaveLength(1);
     vi.advanceTimersByTime(1_500);

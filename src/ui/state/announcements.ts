@@ -42,7 +42,7 @@ const voice = {
 export function queueAnnouncement(
   topic: AnnouncementTopic,
   content: string | (() => string),
-  { key = topic as string, patience: minGapMs = 0 } = {},
+  { key = topic as string, minGapMs = 0 } = {},
 ): void {
   queue.set(key, { topic, getText: typeof content === 'string' ? () => content : content });
   scheduleSpeech(Math.max(performance.now() + DEBOUNCE_MS, voice.freeAt, voice.saidAt + minGapMs));

@@ -63,7 +63,7 @@ function Bookmarks({ run }: { readonly run: RunViewModel }) {
   return (
     <Section title="Bookmarks" note={run.bookmarks.length === 0 ? undefined : formatInteger(run.bookmarks.length)}>
       {run.bookmarks.length === 0 ? <NoBookmarks /> : <BookmarkToolbar run={run} />}
-      {here.length > 0 && <BookmarkList bookmarks={here} readOnly={run.readOnly} label="Bookmarks of the branch that is shown" />}
+      {here.length > 0 && <BookmarkList bookmarks={here} readOnly={run.readOnly} label="Bookmarks of the current branch" />}
       {elsewhere.length > 0 && (
         <>
           <p className="notes-group">On other branches</p>

@@ -39,7 +39,7 @@ export function BookmarkQuestionFields({ question, onChange }: QuestionFieldsPro
     <fieldset className="kit-stack-loose notes-question">
       <legend>Question</legend>
       <TextField
-        label="What you ask"
+        label="Question text"
         autoFocus={justAdded}
         maxLength={ANNOTATION_LIMITS.ask}
         placeholder="Who leads next?"

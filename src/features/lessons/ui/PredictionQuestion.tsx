@@ -89,6 +89,8 @@ function verdictOf(option: LessonAnswerOption, chosen: LessonAnswerOption | null
   return option === chosen ? 'wrong' : 'other';
 }
 
+const closingPunctuation = (answer: string): string => (/[.!?]$/.test(answer) ? '' : '.');
+
 /** Feedback on a prediction, announced to screen readers when it appears. */
 export function PredictionFeedback({ question, option, showAnswer }: LessonAnswer & { readonly showAnswer: boolean }) {
   const right = rightAnswerOf(question);
@@ -101,6 +103,7 @@ export function PredictionFeedback({ question, option, showAnswer }: LessonAnswe
         {showAnswer && (
           <p className="lesson-said">
             <b>{option.right ? 'Correct.' : 'Incorrect.'}</b> You answered: <InlineMarkdown source={option.text} />
+            {closingPunctuation(option.text)}
           </p>
         )}
         {reply !== '' && (
@@ -114,7 +117,7 @@ export function PredictionFeedback({ question, option, showAnswer }: LessonAnswe
             <div className="lesson-markdown">
               <p>
                 Correct answer: <InlineMarkdown source={right.text} />
-                {/[.!?]$/.test(right.text) ? ' ' : '. '}
+                {closingPunctuation(right.text)}{' '}
               </p>
               <BlockMarkdown source={right.reason} />
             </div>
