@@ -107,7 +107,8 @@ test('clock drift and leases apply in a new world, and disabling a rule needs co
   await expect(details).toContainText(/Lease as leader.*serves reads locally \(rule Q3\)/);
   await expect(page.getByRole('list', { name: 'Cluster description' })).toContainText('It may serve reads locally for another');
 
-  await user.press(cluster.getByRole('switch', { name: 'No drift bound' }), 'Space');
+  const rules = await user.drawerFromMenu('Faults', 'Break a rule');
+  await user.press(rules.getByRole('switch', { name: 'No drift bound' }), 'Space');
   await startNewWorld(user, lab);
   const question = page.getByRole('dialog', {
     name: 'Start a run that is not Paxos',

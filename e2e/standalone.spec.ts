@@ -20,6 +20,7 @@ import { toFlattenedRun, replayFlattenedRun } from '../src/core/trace/exports/re
 import { buildStandalonePage, MAX_STANDALONE_PAGE_BYTES, STANDALONE_HTML_FILENAME } from '../src/core/trace/standalone-page.ts';
 import { readTrace, writeTrace, type TraceDigest } from '../src/core/trace/trace-file.ts';
 import { expect, test, type LabPage } from './lab.ts';
+import { ALL_PANELS_PREFERENCE } from './playwright-config.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const TEMPLATE = `${ROOT}dist/${STANDALONE_HTML_FILENAME}`;
@@ -146,6 +147,7 @@ for (const [name, makeRun] of [
     const url = await (makeRun === world ? files.exported(recorded) : files.page(recorded));
     expect((await stat(new URL(url))).size).toBeLessThan(MAX_STANDALONE_PAGE_BYTES);
     const requests = await goOffline(context);
+    await page.addInitScript(({ name, value }) => localStorage.setItem(name, value), ALL_PANELS_PREFERENCE);
     await page.goto(url);
     await lab.ready();
     await expect(lab.notice(/was only partly opened|was not opened/)).toHaveCount(0);

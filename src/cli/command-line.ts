@@ -120,7 +120,10 @@ const DEFAULT_OPTIONS: Omit<CliOptions, 'command' | 'files' | 'bounds'> = {
   can: null,
 };
 
-function findUsageProblem({ command, files, format, branch, events, steps }: CliOptions, { files: [min, max] }: CliCommandSpec): string | null {
+function findUsageProblem(
+  { command, files, format, branch, events, steps }: CliOptions,
+  { files: [min, max] }: CliCommandSpec,
+): string | null {
   if (command === 'handout' && !HANDOUT_KINDS.includes(files[0] ?? ''))
     return `The handout kind is ${files[0] ?? 'missing'}; expected one of ${HANDOUT_KINDS.join(', ')}.`;
   if (files.length < min || files.length > max)

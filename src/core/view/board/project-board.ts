@@ -26,7 +26,7 @@ export interface BoardRequest {
 }
 
 /** True for a step in which only time passes. Consecutive idle steps ahead share one marker. */
-const isIdle = ({ kind, slots }: Step): boolean => kind === 'routine' && slots.length === 0;
+const isIdle = ({ kind, slots = [] }: Step): boolean => kind === 'routine' && slots.length === 0;
 
 /** `steps` is null to leave out the steps, as during fast playback. */
 export function buildBoardFrame(

@@ -8,5 +8,8 @@ vi.mock('../../../ui/state/actions.ts', () => ({ pause: () => Promise.reject(new
 it('reports a failed step and still runs the next one', async () => {
   vi.spyOn(console, 'error').mockImplementation(() => undefined);
   await Promise.allSettled([startLecture('one', null), advanceLecture()]);
-  expect(useRunState.getState().notices.map(({ title }) => title)).toEqual(['Part of the page could not be shown', 'That was the last bookmark']);
+  expect(useRunState.getState().notices.map(({ title }) => title)).toEqual([
+    'Part of the page could not be shown',
+    'That was the last bookmark',
+  ]);
 });
