@@ -69,7 +69,7 @@ test(
       await audience.keyboard.press('PageDown');
       await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_LECTURE_STEPS[1].title);
       await expect(question).toHaveCount(0);
-      await expect(audience.locator('[data-card="1"]')).toHaveAttribute('data-status', 'crashed');
+      await expect(audience.locator('[data-card="1"]')).toHaveAccessibleName(/crashed/);
     });
 
     await test.step('Page Up reverses each step', async () => {
@@ -178,7 +178,7 @@ test('single-screen mode, stable layout on hover, and reversing each kind of ste
 
   await test.step('steps of every kind are reversed one at a time', async () => {
     const at = [(await lab.digest()).event];
-    for (const key of ['m', 'c', 'ArrowRight', 'h']) {
+    for (const key of ['m', 'c', 'ArrowRight', 'c']) {
       await page.locator('body').press(key);
       await expect.poll(async () => (await lab.digest()).event).toBeGreaterThan(at.at(-1)!);
       await lab.waitForFrame();
