@@ -307,6 +307,6 @@ test('slides and video are exported from the cues, including their questions', {
     },
     [[...videoFile.bytes], videoFile.name.endsWith('mp4') ? 'video/mp4' : 'video/webm'] as const,
   );
-  const shown = Number(/about (\d+) seconds/.exec((await dialog.textContent())!)![1]);
+  const shown = Number(/About (\d+) seconds/.exec((await dialog.textContent())!)![1]);
   expect(Math.abs(seconds - shown)).toBeLessThan(1.5);
 });

@@ -107,7 +107,7 @@ test('on every phone and tablet size, nothing overlaps, overflows or is too smal
   await page.getByRole('button', { name: /Topics/ }).tap();
   await expectGoodLayout('events and their topics', SMALLEST);
   await lab.openDrawer('Cluster');
-  await expect(page.getByRole('switch').first()).toBeVisible();
+  await expect(lab.drawer('Cluster').getByRole('slider').first()).toBeVisible();
   await expectGoodLayout('controls', SMALLEST);
 });
 

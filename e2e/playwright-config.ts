@@ -22,7 +22,7 @@ export const CHROMIUM_OPTIONS = {
 /** Only guards against hangs. Generous, because a busy machine can be many times slower. */
 export const STEP_TIMEOUT_MS = 120_000;
 
-export const ALL_PANELS_PREFERENCE = { name: 'synod.choices', value: JSON.stringify({ state: { view: 'panels' }, version: 0 }) };
+const ALL_PANELS_PREFERENCE = { name: 'synod.choices', value: JSON.stringify({ state: { view: 'panels' }, version: 0 }) };
 
 export default defineConfig({
   testDir: '.',

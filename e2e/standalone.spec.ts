@@ -20,7 +20,6 @@ import { toFlattenedRun, replayFlattenedRun } from '../src/core/trace/exports/re
 import { buildStandalonePage, MAX_STANDALONE_PAGE_BYTES, STANDALONE_HTML_FILENAME } from '../src/core/trace/standalone-page.ts';
 import { readTrace, writeTrace, type TraceDigest } from '../src/core/trace/trace-file.ts';
 import { expect, test, type LabPage } from './lab.ts';
-import { ALL_PANELS_PREFERENCE } from './playwright-config.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const TEMPLATE = `${ROOT}dist/${STANDALONE_HTML_FILENAME}`;
@@ -113,9 +112,11 @@ async function goOffline(context: BrowserContext): Promise<string[]> {
   return requests;
 }
 
-/** Expects autoplay, then plays to the end at top speed and checks the digest. */
+/** Plays to the end at top speed and checks the digest. */
 async function playToEnd(lab: LabPage, last: TraceDigest): Promise<void> {
   const endNotice = lab.notice('End of the recorded run');
+  await lab.button('All panels').click();
+  await lab.page.locator('.transport-play').click();
   // On a slow machine, a short run has already played to its end.
   await expect(lab.button('Pause').or(endNotice).first()).toBeVisible();
   await lab.page.evaluate((speed) => window.synod.speed(speed), MAX_SPEED);
@@ -147,7 +148,6 @@ for (const [name, makeRun] of [
     const url = await (makeRun === world ? files.exported(recorded) : files.page(recorded));
     expect((await stat(new URL(url))).size).toBeLessThan(MAX_STANDALONE_PAGE_BYTES);
     const requests = await goOffline(context);
-    await page.addInitScript(({ name, value }) => localStorage.setItem(name, value), ALL_PANELS_PREFERENCE);
     await page.goto(url);
     await lab.ready();
     await expect(lab.notice(/was only partly opened|was not opened/)).toHaveCount(0);
