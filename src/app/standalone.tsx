@@ -7,7 +7,7 @@ import { standalonePageData, isProjectorPage } from '../ui/state/standalone.ts';
 import { openDrawer, useUiState } from '../ui/state/ui-state.ts';
 import { connectEngine } from '../ui/state/connect.ts';
 import { markRunSaved, useReplaceRunPrompt, describeUnsavedChanges } from '../ui/state/confirm-replace.ts';
-import { dismissNotice, showNotice, DEFAULT_PLAYBACK_SPEED, useRunState } from '../ui/state/run-state.ts';
+import { dismissNotice, showNotice, useRunState } from '../ui/state/run-state.ts';
 import { JOB_WORKER_NAME } from '../runtime/jobs/job.ts';
 import { setJobWorkerFactory } from '../runtime/jobs/run-job.ts';
 import type { FallbackRun } from '../runtime/host/protocol.ts';
@@ -17,7 +17,6 @@ import { markStartupComplete } from './console.ts';
 import { renderApp } from './render-app.tsx';
 import { startRouter } from './router.ts';
 import { startFeatures } from './features.ts';
-import { startsPaused } from '../ui/state/run-files.ts';
 
 const trace = standalonePageData?.trace ?? null;
 const event = standalonePageData?.event ?? null;
@@ -38,9 +37,8 @@ async function startEngine(lecture: string | null = null): Promise<void> {
   if (!useUiState.getState().embed) showStandaloneNotice();
   openNotesIfPresent();
   notifyAtRecordingEnd();
-  const navigated = await startRouter();
+  await startRouter();
   warnOnUnsavedChanges();
-  if (event === null && !navigated && !startsPaused()) await startPlayback(DEFAULT_PLAYBACK_SPEED);
   markStartupComplete();
 }
 
