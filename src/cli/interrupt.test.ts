@@ -30,7 +30,7 @@ describe('long-running commands', { tags: ['slow'] }, () => {
     const run = synod(['run', 'world:busy', '--until', '60s', '--out', at('long.synod'), '--progress']);
     expect(run).toMatchObject({
       code: 0,
-      err: expect.stringMatching(/^run: 50,000 events, \d+\.\d s of 60\.0 s\nrun: 100,000 events, .* s\nMore clients/),
+      err: expect.stringMatching(/^run: 50,000 events, \d+\.\d s of 60\.0 s\nrun: 100,000 events, .* s\nA full pipeline window/),
     });
     const verified = await interrupt(start(['verify', at('long.synod'), '--progress']), 'SIGINT', reportsProgress);
     expect(verified.code).toBe(130);

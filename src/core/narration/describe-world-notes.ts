@@ -32,7 +32,7 @@ export function describeWorldNote(n: SimulatorNote<AnyProtocol>, c: NarrationCon
     case 'crashed':
       return c.record.noteActors !== null || c.record.worldNotes.some((x) => x.kind === 'disk-full') ? null : describeCrash(n);
     case 'cut-tail':
-      return describeTornTail(n);
+      return describeTornTail(n, c);
     case 'sync-begins':
       return describeSyncStart(n, c);
     case 'deferred':
@@ -149,10 +149,12 @@ function describeCrash(n: WorldNoteOf<'crashed'>): EventDescriptionPart {
   };
 }
 
-function describeTornTail(n: WorldNoteOf<'cut-tail'>): EventDescriptionPart {
+function describeTornTail(n: WorldNoteOf<'cut-tail'>, c: NarrationContext<AnyProtocol>): EventDescriptionPart {
   const what = 'discards a torn record at the end of its log. The crash happened before the record’s fsync completed.';
   const interest = n.lsns.length > 0 ? 'notable' : 'routine';
-  return { weight: 89, text: (s) => `${s.start} ${what}`, rules: ['D7'], topics: ['disk', 'fault'], interest };
+  // A power failure has no acting node.
+  const isActor = n.node === c.record.actor;
+  return { weight: 89, text: (s) => `${isActor ? s.start : `n${n.node}`} ${what}`, rules: ['D7'], topics: ['disk', 'fault'], interest };
 }
 
 // Describes the start of a sync only for a group commit timeout. Other syncs are visible in the disk view.
