@@ -36,22 +36,24 @@ export class StepIndex {
     this.source = source;
   }
 
-  /** Returns the first `count` steps after the position. Fewer are returned only at the end of the run. */
-  after(position: StepPosition, count: number): Step[] {
+  /** Returns the first `count` steps after the position. Once a step is found, the search ends about `maxEvents` events away. */
+  after(position: StepPosition, count: number, maxEvents = Infinity): Step[] {
     const steps: Step[] = [];
     for (let n = chapterOf(position.event); steps.length < count; n++) {
       const chapter = this.chapter(n);
       steps.push(...chapter.steps.filter((step) => compareStepPositions(step, position) > 0));
-      if (chapter.isLast) break;
+      if (chapter.isLast || (steps.length > 0 && n >= chapterOf(position.event + maxEvents))) break;
     }
     return steps.slice(0, count);
   }
 
-  /** Returns the last `count` steps at or before the position, in order. */
-  upTo(position: StepPosition, count: number): Step[] {
+  /** Returns the last `count` steps at or before the position, in order. `maxEvents` limits the search as in `after`. */
+  upTo(position: StepPosition, count: number, maxEvents = Infinity): Step[] {
     const steps: Step[] = [];
-    for (let n = chapterOf(position.event); n >= 0 && steps.length < count; n--)
+    for (let n = chapterOf(position.event); n >= 0 && steps.length < count; n--) {
       steps.unshift(...this.chapter(n).steps.filter((step) => compareStepPositions(step, position) <= 0));
+      if (steps.length > 0 && n <= chapterOf(position.event - maxEvents)) break;
+    }
     return steps.slice(-count);
   }
 

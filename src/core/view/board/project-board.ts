@@ -13,6 +13,8 @@ import { firstBoardSlot, focusOfStep, type BoardFrame, type StepMarker } from '.
 
 const LOG_SLOTS = 12;
 const MAX_NEIGHBORS = 8;
+/** Limits the search for neighboring steps, which is most of the cost of Next in a long, routine run. */
+const NEIGHBOR_SEARCH_EVENTS = 2048;
 /** How far back the space-time diagram and the chart reach at most. */
 const DIAGRAM_EVENTS = 1024;
 const CHART_EVENTS = 16_384;
@@ -37,9 +39,9 @@ export function buildBoardFrame(
 ): BoardFrame {
   const { world, checks, event } = moment;
   const position = { event, index: stepIndex };
-  const earlier = steps?.upTo(position, MAX_NEIGHBORS + 1) ?? [];
+  const earlier = steps?.upTo(position, MAX_NEIGHBORS + 1, NEIGHBOR_SEARCH_EVENTS) ?? [];
   const step = earlier.at(-1)?.event === event ? earlier.pop()! : null;
-  const later = steps?.after(position, MAX_NEIGHBORS) ?? [];
+  const later = steps?.after(position, MAX_NEIGHBORS, NEIGHBOR_SEARCH_EVENTS) ?? [];
   const firstSlot = firstBoardSlot(frameBuilderOf(world).extent(world), slots.length > 0 ? slots : focusOfStep(step), LOG_SLOTS);
   return {
     view,
