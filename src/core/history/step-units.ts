@@ -36,8 +36,8 @@ export function isPhaseStart(record: AnyEventRecord, world: AnyWorld): boolean {
     if (n.kind !== 'apply' && n.kind !== 'propose') return false;
     const { node } = world.node(record.actor);
     if (n.kind === 'apply') return n.slot === reader.lastRecoveredSlot?.(node);
-    // A leader votes in slot order, so this is the first proposal of its ballot if the previous slot has no vote in that ballot. A vote
-    // that a checkpoint has removed tells nothing.
+    // A leader votes in slot order, so this is the first proposal of its ballot if the previous slot has no vote in that ballot. If
+    // the previous slot is truncated, its vote is unknown, so the proposal does not count as the first.
     if (n.slot > 1 && n.slot - 1 <= node.log.floor) return false;
     const below = reader.vote(node, n.slot - 1)?.ballot;
     return below === undefined || !sameBallot(below, n.ballot);

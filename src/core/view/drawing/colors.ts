@@ -18,7 +18,7 @@ export interface ThemeColors {
   readonly warn: string;
   readonly bad: string;
   readonly badSoft: string;
-  /** Background of the items that a step is about. */
+  /** Highlight color for the nodes and slots involved in the current step. */
   readonly highlight: string;
   readonly nodes: readonly string[];
   readonly onNode: string;

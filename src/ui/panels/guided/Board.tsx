@@ -26,7 +26,7 @@ import './board.css';
 const ANIMATION_MS = 650;
 
 interface BoardProps {
-  /** Overrides the view that the frame was built for. */
+  /** The view to draw, such as the cluster or the log. Defaults to the view of the current frame. */
   readonly view?: BoardView;
   /** Draws the plain state even if the frame is at a step. */
   readonly plain?: boolean;
