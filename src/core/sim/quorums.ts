@@ -3,6 +3,7 @@ import type { NodeId } from '../../base/units.ts';
 import { isWitness, quorumSize, type QuorumPhase, type QuorumSettings } from '../../protocols/common/quorums.ts';
 import type { WorldConfig } from './config.ts';
 import { protocolInfoOf } from '../../protocols/catalog.ts';
+import { majorityOf } from '../../base/majority.ts';
 
 /** Extracts the quorum settings. A protocol without flexible quorums gets majorities and no witnesses. */
 export const quorumSettings = (c: WorldConfig): QuorumSettings =>
@@ -17,7 +18,7 @@ export const isConfiguredWitness = (c: WorldConfig, id: NodeId): boolean => isWi
 
 /** True if either quorum size differs from a majority. */
 export const hasFlexibleQuorums = (c: WorldConfig): boolean =>
-  [configuredQuorumSize(c, 'phase1'), configuredQuorumSize(c, 'phase2')].some((size) => size !== (c.nodes >> 1) + 1);
+  [configuredQuorumSize(c, 'phase1'), configuredQuorumSize(c, 'phase2')].some((size) => size !== majorityOf(c.nodes));
 
 /** Explains why the quorum sizes are unsafe, or returns null if all Phase 1 and Phase 2 quorums intersect (rule F1). */
 export function describeUnsafeQuorums(c: WorldConfig): string | null {

@@ -11,6 +11,7 @@ import type { AnyWorld, World } from '../sim/world.ts';
 import { toBallotViewModel } from '../view/labels.ts';
 import type { StepMemory } from './step-memory.ts';
 import type { NodeCaptions, RuleLine, StepContent, StepMessage, StepRule } from './step.ts';
+import { majorityOf } from '../../base/majority.ts';
 
 export interface StepContext<P extends AnyProtocol> {
   readonly record: EventRecord<P>;
@@ -76,7 +77,7 @@ export function describeEntry(entry: Entry): string {
 
 /** Formats the size of a quorum: `3 of 5: a majority`. */
 export const formatQuorum = (count: number, members: number): string =>
-  `${count} of ${members}: a ${count === (members >> 1) + 1 ? 'majority' : 'quorum'}`;
+  `${count} of ${members}: a ${count === majorityOf(members) ? 'majority' : 'quorum'}`;
 
 export const formatNodeCount = (count: number, members: number): string => `${count} of ${pluralize(members, 'node')}`;
 

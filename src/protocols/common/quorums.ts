@@ -1,5 +1,6 @@
 // Quorum sizes for the two phases (rule F1), and witness assignment (rule W1).
 import type { NodeId } from '../../base/units.ts';
+import { majorityOf } from '../../base/majority.ts';
 
 /** The purpose of a quorum. `both` must be large enough to elect a leader and to choose entries. */
 export type QuorumPhase = 'phase1' | 'phase2' | 'both';
@@ -18,7 +19,7 @@ export interface QuorumSettings {
 export function quorumSize(s: QuorumSettings, members: number, phase: QuorumPhase): number {
   if (phase === 'both') return Math.max(quorumSize(s, members, 'phase1'), quorumSize(s, members, 'phase2'));
   const size = phase === 'phase1' ? s.quorum1 : s.quorum2;
-  return size === 0 || members !== s.nodes ? (members >> 1) + 1 : Math.min(size, members);
+  return size === 0 || members !== s.nodes ? majorityOf(members) : Math.min(size, members);
 }
 
 /** Rule W1: n1 is never a witness, so that at least one node can lead. */

@@ -15,6 +15,7 @@ import {
 } from '../configurations.ts';
 import { nextUint32, type RandomStream } from '../../../base/prng.ts';
 import { compareBallots, sameBallot } from '../../../protocols/common/ballot.ts';
+import { majorityOf } from '../../../base/majority.ts';
 
 /** A bitmask of hazards. */
 export type AbstractState = number;
@@ -107,7 +108,7 @@ function logHazards(world: AnyWorld, checks: InvariantChecks, members: readonly 
 }
 
 const isMajority = (members: readonly NodeId[], includes: (id: NodeId) => boolean): boolean =>
-  2 * members.filter(includes).length > members.length;
+  members.filter(includes).length >= majorityOf(members.length);
 
 /** Majorities can be disjoint if the two minorities together can hold all common members. */
 const allowsDisjointMajorities = (a: readonly NodeId[], b: readonly NodeId[]): boolean =>

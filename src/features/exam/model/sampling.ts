@@ -24,8 +24,6 @@ export function subsetsOfSize<T>(items: readonly T[], size: number): T[][] {
   return items.flatMap((item, i) => subsetsOfSize(items.slice(i + 1), size - 1).map((rest) => [item, ...rest]));
 }
 
-export const majorityOf = (nodes: number): number => Math.floor(nodes / 2) + 1;
-
 export const countWhere = <T>(items: readonly T[], test: (item: T) => boolean): number => items.filter(test).length;
 
 /** Returns the item that occurs at least twice and more often than any other, or null. */

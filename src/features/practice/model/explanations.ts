@@ -11,6 +11,7 @@ import { computeCorrectAnswers, NONE_OF_THESE_CHOICE, type PracticeAnswers } fro
 import type { ExerciseStep } from './exercise.ts';
 import { isPendingCommand } from './leader.ts';
 import { incomingMessage, incomingSender, type PracticeDecisionPoint } from './situation.ts';
+import { majorityOf } from '../../../base/majority.ts';
 
 interface ExplanationContext {
   readonly s: PracticeDecisionPoint;
@@ -143,7 +144,7 @@ const explainPrepareTiming: Explainer = ({ self, correct }) =>
 
 function countQuorum(s: PracticeDecisionPoint, noun: string, nodes: readonly number[]): string {
   const members = activeMembers(s.node).length;
-  return `${pluralize(nodes.length, noun)} (${formatNodeList([...nodes].sort((a, b) => a - b))}), and a majority of ${members} nodes is ${(members >> 1) + 1}`;
+  return `${pluralize(nodes.length, noun)} (${formatNodeList([...nodes].sort((a, b) => a - b))}), and a majority of ${members} nodes is ${majorityOf(members)}`;
 }
 
 const explainElection: Explainer = ({ s, self, correct }) => {

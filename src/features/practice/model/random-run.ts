@@ -8,6 +8,7 @@ import { printMicros } from '../../../core/scenario/token-reader.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import type { SimulationInput } from '../../../core/sim/inputs.ts';
 import { asPaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
+import { majorityOf } from '../../../base/majority.ts';
 
 /**
  * An exercise is identified by its edition, level and seed. Released links depend on all three, so a change to the runs or to the choice of
@@ -203,7 +204,7 @@ class RunGenerator {
   }
 
   private readonly up = (): readonly NodeId[] => this.runner.world.nodes.filter((n) => n.status === 'up').map((n) => n.id);
-  private readonly quorum = (): number => (this.runner.world.nodes.length >> 1) + 1;
+  private readonly quorum = (): number => majorityOf(this.runner.world.nodes.length);
 
   /** Returns the leader with the highest ballot, or 0 if there is none. */
   private leader(): NodeId {

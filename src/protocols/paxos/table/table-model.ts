@@ -6,6 +6,7 @@ import { entryOperation, formatTableBallot, operationToValue } from '../../../co
 import { compareBallots, NO_BALLOT, type Ballot } from '../../common/ballot.ts';
 import { isWitness, quorumSize } from '../../common/quorums.ts';
 import { countNodes, listSetsOfAtLeast, nodesWhere, type NodeSet } from './node-sets.ts';
+import { majorityOf } from '../../../base/majority.ts';
 
 /** An index into `TableModel.ballots`. */
 export type Rank = number;
@@ -162,5 +163,5 @@ export const nameBallot = ({ ballots }: TableModel, rank: Rank): string => `ball
 /** Names a quorum in a sentence: `majority`, or `Phase 1 quorum of 4`. */
 export function nameQuorum({ nodes, quorum1, quorum2 }: TableModel, phase: 1 | 2): string {
   const size = phase === 1 ? quorum1 : quorum2;
-  return size === (nodes >> 1) + 1 ? 'majority' : `Phase ${phase} quorum of ${size}`;
+  return size === majorityOf(nodes) ? 'majority' : `Phase ${phase} quorum of ${size}`;
 }

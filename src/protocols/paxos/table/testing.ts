@@ -7,6 +7,7 @@ import type { TableClaim } from '../../../core/table/table-solver.ts';
 import { parseTableBallot } from '../../../core/table/table-value.ts';
 import { higherBallot, NO_BALLOT, type Ballot } from '../../common/ballot.ts';
 import { makePaxosWorld } from '../simulation/paxos-world.ts';
+import { majorityOf } from '../../../base/majority.ts';
 
 /** Parses rows such as `3.1 | 1.1:x - 3.1:y`. The promise comes first; `?` is unknown and `0` is none. */
 export function paxosTable(...rows: readonly string[]): LogTable {
@@ -57,7 +58,7 @@ export function randomPossibleTable(seed: number, { nodes, slots, ballots, hasOw
     const leader = below(nodes - (quorums?.witnesses ?? 0));
     const ballot: Ballot = { round, node: hasOwners ? leader + 1 : 0 };
     const quorum = new Set([rows[leader]!]);
-    while (quorum.size < (quorums?.quorum1 || (nodes >> 1) + 1)) quorum.add(rows[below(nodes)]!);
+    while (quorum.size < (quorums?.quorum1 || majorityOf(nodes))) quorum.add(rows[below(nodes)]!);
     for (const row of quorum) row.promised = ballot;
     for (let s = 0; s < slots; s++) {
       const reported = [...quorum].flatMap((row) => row.entries[s] ?? []).sort((a, b) => b.ballot.round - a.ballot.round)[0];

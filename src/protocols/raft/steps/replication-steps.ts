@@ -22,6 +22,7 @@ import { votersOf } from '../algorithm/configuration.ts';
 import type { RaftDecision } from '../algorithm/effects.ts';
 import type { Raft } from '../simulation/raft.ts';
 import { isUnsafeConfig } from '../../../core/sim/config.ts';
+import { majorityOf } from '../../../base/majority.ts';
 
 type Context = StepContext<Raft>;
 type Note<Kind extends RaftDecision['kind']> = Extract<RaftDecision, { kind: Kind }>;
@@ -80,7 +81,7 @@ export function describeCommit({ world, memory }: Context, { leader, ballot, ent
   const holders = members.filter((m) =>
     m === leader ? (leadership?.synced ?? 0) >= index : (leadership?.followers.get(m)?.match ?? 0) >= index,
   );
-  const isCounted = 2 * holders.length > members.length;
+  const isCounted = holders.length >= majorityOf(members.length);
   return {
     kind: 'chosen',
     label: 'Committed',

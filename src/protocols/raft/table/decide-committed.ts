@@ -7,7 +7,8 @@ import type { TableDecision } from '../../../core/table/table-solver.ts';
 import { analyzeLoss, explainLoss, formatEntry, holdersOf, withVerb } from './decide-future.ts';
 import type { History } from './history.ts';
 import { isCommittedInEveryRun } from './refute-runs.ts';
-import { idsOf, lastTerm, majorityOf, prefixBeforeTerm, startsWith, type TableServer, termAt, type TermLog } from './table-logs.ts';
+import { idsOf, lastTerm, prefixBeforeTerm, startsWith, type TableServer, termAt, type TermLog } from './table-logs.ts';
+import { majorityOf } from '../../../base/majority.ts';
 
 /** An entry that a majority stored during the entry's own term. */
 interface CommitProof {
@@ -29,7 +30,7 @@ function findCommitProof(servers: readonly TableServer[], entry: TermLog, latest
     const later = { terms: log.terms, length };
     const holders = holdersOf(logs, later);
     const inTerm = holders.filter((id) => (servers[id - 1]!.term ?? latestTerm) === term);
-    if (Math.min(holders.length, inTerm.length + 1) >= majorityOf(servers)) return { entry: later, holders };
+    if (Math.min(holders.length, inTerm.length + 1) >= majorityOf(servers.length)) return { entry: later, holders };
   }
   return null;
 }
@@ -39,7 +40,7 @@ export function decideCommitted(servers: readonly TableServer[], entry: TermLog,
   const logs = servers.map((s) => s.log);
   const holders = holdersOf(logs, entry);
   const stored = `${withVerb(holders, 'has', 'have')} ${formatEntry(entry)}`;
-  if (holders.length < majorityOf(servers))
+  if (holders.length < majorityOf(servers.length))
     return {
       verdict: 'no',
       reason: `Only ${stored}: ${holders.length} of ${servers.length} servers. A committed entry is on a majority (RC1).`,

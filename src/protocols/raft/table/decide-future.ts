@@ -3,7 +3,8 @@ import { formatNodeList } from '../../../base/format.ts';
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { TableDecision } from '../../../core/table/table-solver.ts';
 import { electableServers, findLossPlan, type LossPlan, lowestFutureLeader, votersFor } from './future-leaders.ts';
-import { compareLogs, formatLogEnd, lastTerm, majorityOf, startsWith, termAt, type TermLog } from './table-logs.ts';
+import { compareLogs, formatLogEnd, lastTerm, startsWith, termAt, type TermLog } from './table-logs.ts';
+import { majorityOf } from '../../../base/majority.ts';
 
 /** Formats servers as the subject of a verb: `n1 has`, `n1 and n2 have`. */
 export const withVerb = (nodes: readonly NodeId[], singular: string, plural: string): string =>
@@ -36,7 +37,7 @@ export function decideElected(logs: readonly TermLog[], node: NodeId): TableDeci
       ? 'No log is more up to date (RE4).'
       : `${refusals}, so ${refusing.length === 1 ? `n${refusing[0]!} refuses` : 'they refuse'} to vote for n${node} (RE4).`;
   const count = `${voters.length} of ${logs.length}`;
-  if (voters.length >= majorityOf(logs))
+  if (voters.length >= majorityOf(logs.length))
     return {
       verdict: 'yes',
       reason: `${ending} ${refused} ${formatNodeList(voters)} can vote for n${node}: ${count}, a majority.`,
@@ -44,7 +45,7 @@ export function decideElected(logs: readonly TermLog[], node: NodeId): TableDeci
     };
   return {
     verdict: 'no',
-    reason: `${ending} ${refused} Only ${formatNodeList(voters)} can vote for n${node}: ${count}, and ${majorityOf(logs)} votes are needed.`,
+    reason: `${ending} ${refused} Only ${formatNodeList(voters)} can vote for n${node}: ${count}, and ${majorityOf(logs.length)} votes are needed.`,
     quorum: refusing,
   };
 }

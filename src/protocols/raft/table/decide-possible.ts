@@ -7,9 +7,10 @@ import type { TableDecision } from '../../../core/table/table-solver.ts';
 import { findHistory } from './history-search.ts';
 import { type History, replicateEarly } from './history.ts';
 import { type FailedElection, findFailedElection } from './refute-runs.ts';
-import { entryTermsOf, formatLogEnd, lastTerm, majorityOf, mayHaveReached, type TableServer, voteInTerm } from './table-logs.ts';
+import { entryTermsOf, formatLogEnd, lastTerm, mayHaveReached, type TableServer, voteInTerm } from './table-logs.ts';
 import { findBrokenRule } from './table-rules.ts';
 import { MAX_ENTRY_TERMS } from './undo-terms.ts';
+import { majorityOf } from '../../../base/majority.ts';
 
 const MAX_LISTED_LEADERS = 8;
 /** The time to rearrange a run grows with the square of its length. */
@@ -106,6 +107,6 @@ function explainFailedElection(servers: readonly TableServer[], failed: FailedEl
   ].filter((text) => text !== false);
   return (
     `The entries of term ${term} need a leader that was elected with ${log}. But ${formatWordList(obstacles)}. ` +
-    `That leaves at most ${voters.length} of the ${majorityOf(servers)} votes needed (RE4, RE5).`
+    `That leaves at most ${voters.length} of the ${majorityOf(servers.length)} votes needed (RE4, RE5).`
   );
 }

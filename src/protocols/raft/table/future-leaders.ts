@@ -1,7 +1,8 @@
 // The leaders that can follow a table. The future starts from the disks: no server leads, and no message is in flight. Terms and votes do
 // not matter here, because a candidate can always try again in a higher term.
 import type { NodeId } from '../../../base/units.ts';
-import { commonPrefix, compareLogs, lastTerm, majorityOf, prefixOf, startsWith, type TermLog } from './table-logs.ts';
+import { commonPrefix, compareLogs, lastTerm, prefixOf, startsWith, type TermLog } from './table-logs.ts';
+import { majorityOf } from '../../../base/majority.ts';
 
 const MAX_STATES = 5000;
 
@@ -10,7 +11,7 @@ export const votersFor = (logs: readonly TermLog[], candidate: NodeId): NodeId[]
   logs.flatMap((log, i) => (compareLogs(log, logs[candidate - 1]!) <= 0 ? [i + 1] : []));
 
 export const electableServers = (logs: readonly TermLog[]): NodeId[] =>
-  logs.map((_, i) => i + 1).filter((id) => votersFor(logs, id).length >= majorityOf(logs));
+  logs.map((_, i) => i + 1).filter((id) => votersFor(logs, id).length >= majorityOf(logs.length));
 
 /** Rule RL3: the shortest log that the leader can give the follower by overwriting an entry, or null if the logs do not conflict. */
 function overwriteFirstConflict(follower: TermLog, leader: TermLog): TermLog | null {
@@ -23,7 +24,7 @@ function overwriteFirstConflict(follower: TermLog, leader: TermLog): TermLog | n
  * candidates. They stay at or above the bound, unless one of them can overwrite another with an older entry, which lowers the bound.
  */
 export function lowestFutureLeader(logs: readonly TermLog[]): TermLog {
-  let bound = logs.toSorted(compareLogs)[majorityOf(logs) - 1]!;
+  let bound = logs.toSorted(compareLogs)[majorityOf(logs.length) - 1]!;
   for (;;) {
     const current = bound;
     const above = logs.filter((log) => compareLogs(log, current) >= 0);

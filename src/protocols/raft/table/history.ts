@@ -6,7 +6,6 @@ import {
   compareLogs,
   EMPTY_LOG,
   idsOf,
-  majorityOf,
   mayHaveReached,
   prefixBeforeTerm,
   startsWith,
@@ -14,6 +13,7 @@ import {
   type TermLog,
   voteInTerm,
 } from './table-logs.ts';
+import { majorityOf } from '../../../base/majority.ts';
 
 /** One term with a leader. */
 export interface Leadership {
@@ -131,7 +131,7 @@ function electLeader(servers: readonly TableServer[], logs: readonly TermLog[], 
   const electedWith = prefixBeforeTerm(leadership.log, term);
   if (compareLogs(logs[leader - 1]!, electedWith) !== 0 || !mayHaveReached(servers[leader - 1]!, term)) return false;
   if (!votes.has(leader)) votes.set(leader, leader);
-  const hasMajority = (): boolean => [...votes.values()].filter((vote) => vote === leader).length >= majorityOf(servers);
+  const hasMajority = (): boolean => [...votes.values()].filter((vote) => vote === leader).length >= majorityOf(servers.length);
   const joinsAnyway = (s: TableServer): number => Number(s.term !== null || copies.some(({ id }) => id === s.id));
   for (const server of servers.toSorted((a, b) => joinsAnyway(b) - joinsAnyway(a))) {
     const canVote = !votes.has(server.id) && mayHaveReached(server, term) && compareLogs(logs[server.id - 1]!, electedWith) <= 0;

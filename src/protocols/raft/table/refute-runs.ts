@@ -6,7 +6,6 @@ import {
   compareLogs,
   idsOf,
   lastTerm,
-  majorityOf,
   mayHaveReached,
   prefixBeforeTerm,
   startsWith,
@@ -14,6 +13,7 @@ import {
   type TermLog,
 } from './table-logs.ts';
 import { distinctByLog, hasQuorumIn, MAX_STATES, mayHaveVotedFor, mostUpToDate, startSearch, undoTerm, visit } from './undo-terms.ts';
+import { majorityOf } from '../../../base/majority.ts';
 
 /** An election that cannot have been won. */
 export interface FailedElection {
@@ -68,7 +68,7 @@ function refuteRuns(
   function mayBeElected(logs: readonly TermLog[], term: number, bound: TermLog): boolean {
     const extensions = servers.filter((s) => startsWith(s.log, bound)).map((s) => lastTerm(prefixBeforeTerm(s.log, term)));
     const latest = maxOf(extensions);
-    return servers.filter((s, i) => mayHaveReached(s, term) && lastTerm(logs[i]!) <= latest).length >= majorityOf(servers);
+    return servers.filter((s, i) => mayHaveReached(s, term) && lastTerm(logs[i]!) <= latest).length >= majorityOf(servers.length);
   }
 
   // Such a leader may also have had entries that were all overwritten later. The first of them needs an earlier election, which is pending.
@@ -84,7 +84,7 @@ function refuteRuns(
       const { before } = undoTerm(servers, logs, term, holder, newest);
       const elections = servers.map((s) => countVotes(servers, before, term, s.id, before[holder - 1]!));
       const best = elections.reduce((a, b) => (b.voters.length > a.voters.length ? b : a));
-      if (best.voters.length >= majorityOf(servers)) return mayUndoFrom(position + 1, before, pending);
+      if (best.voters.length >= majorityOf(servers.length)) return mayUndoFrom(position + 1, before, pending);
       if (pending.length === 0) onFailure(best);
       return false;
     }
@@ -107,7 +107,7 @@ function refuteRuns(
         if (leadership.copies.length === 0) return false;
         if (!areExact) return continueWith(before, [...pending, leadership.log]);
         const voters = servers.filter((s, i) => mayHaveReached(s, term) && compareLogs(before[i]!, leadership.log) <= 0);
-        return voters.length >= majorityOf(servers) && continueWith(before, pending);
+        return voters.length >= majorityOf(servers.length) && continueWith(before, pending);
       })
     );
   }
@@ -130,6 +130,6 @@ export function findFailedElection(servers: readonly TableServer[]): FailedElect
 /** Rule RC1: whether in every run a majority stores `entry`, or a later entry of the same log, by the end of that entry's term. */
 export function isCommittedInEveryRun(servers: readonly TableServer[], entry: TermLog): boolean {
   const isUncommitted = (term: number, logs: readonly TermLog[]): boolean =>
-    logs.filter((log) => lastTerm(log) === term && startsWith(log, entry)).length < majorityOf(servers);
+    logs.filter((log) => lastTerm(log) === term && startsWith(log, entry)).length < majorityOf(servers.length);
   return refuteRuns(servers, isUncommitted, () => null);
 }

@@ -28,8 +28,6 @@ export function readServers(table: LogTable): TableServer[] {
   }));
 }
 
-export const majorityOf = (servers: readonly unknown[]): number => Math.floor(servers.length / 2) + 1;
-
 export const idsOf = (servers: readonly { readonly id: NodeId }[]): NodeId[] => servers.map((server) => server.id);
 
 /** Returns 0 for an index outside the log. */

@@ -2,7 +2,8 @@
 import { pluralize } from '../../../base/format.ts';
 import type { NodeId } from '../../../base/units.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
-import { compareLogs, formatLogEnd, lastTerm, majorityOf, mayHaveReached, type TableServer, termAt, voteInTerm } from './table-logs.ts';
+import { compareLogs, formatLogEnd, lastTerm, mayHaveReached, type TableServer, termAt, voteInTerm } from './table-logs.ts';
+import { majorityOf } from '../../../base/majority.ts';
 
 /** The reason why no run reaches a table, and the servers that the reason names. */
 interface Contradiction {
@@ -113,7 +114,7 @@ function checkVote(servers: readonly TableServer[], voter: TableServer): Contrad
     );
   // A leader of this term may have changed either log after the vote.
   const others = servers.filter((s) => s !== voter && s !== candidate && mayHaveReached(s, term));
-  const mayHaveChanged = lastTerm(voter.log) === term || others.length >= majorityOf(servers);
+  const mayHaveChanged = lastTerm(voter.log) === term || others.length >= majorityOf(servers.length);
   if (candidate.term !== term || mayHaveChanged || compareLogs(voter.log, candidate.log) <= 0) return null;
   return refuse(`its log ends at ${formatLogEnd(voter.log)} and is more up to date than n${votedFor}’s, so it would have refused (RE4).`);
 }

@@ -8,7 +8,6 @@ import {
   EMPTY_LOG,
   entryTermsOf,
   lastTerm,
-  majorityOf,
   mayHaveReached,
   prefixBeforeTerm,
   startsWith,
@@ -16,6 +15,7 @@ import {
   type TermLog,
   voteInTerm,
 } from './table-logs.ts';
+import { majorityOf } from '../../../base/majority.ts';
 
 /** Limits the depth of the recursion. */
 export const MAX_ENTRY_TERMS = 150;
@@ -30,7 +30,7 @@ interface Search {
 }
 
 export const hasQuorumIn = (servers: readonly TableServer[], term: number): boolean =>
-  servers.filter((s) => mayHaveReached(s, term)).length >= majorityOf(servers);
+  servers.filter((s) => mayHaveReached(s, term)).length >= majorityOf(servers.length);
 
 export function startSearch(servers: readonly TableServer[]): Search {
   const entryTerms = new Set(entryTermsOf(servers));

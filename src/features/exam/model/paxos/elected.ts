@@ -4,8 +4,9 @@ import { randomBetween } from '../../../../base/prng.ts';
 import { compareBallots, formatBallot, higherBallot, NO_BALLOT, type Ballot } from '../../../../protocols/common/ballot.ts';
 import { countItems, defineTemplate, firstItems, itemSetWhere, type ItemSet } from '../question-template.ts';
 import type { QuestionDifficulty } from '../question.ts';
-import { integersBetween, majorityOf } from '../sampling.ts';
+import { integersBetween } from '../sampling.ts';
 import { drawPaxosTable, type PaxosTableSize } from './random-table.ts';
+import { majorityOf } from '../../../../base/majority.ts';
 
 const SIZES: Readonly<Record<QuestionDifficulty, PaxosTableSize>> = {
   easy: { nodes: 3, slots: 2, ballots: 2 },

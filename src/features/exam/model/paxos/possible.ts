@@ -6,10 +6,11 @@ import type { NodeId, Slot } from '../../../../base/units.ts';
 import type { LogTable, TableEntry, TableRow } from '../../../../core/table/log-table.ts';
 import { defineTemplate, itemsIn, type DraftItem, type QuestionDraft } from '../question-template.ts';
 import type { QuestionDifficulty } from '../question.ts';
-import { integersBetween, majorityOf, mostCommon, percentChance, shuffled, subsetsOfSize } from '../sampling.ts';
+import { integersBetween, mostCommon, percentChance, shuffled, subsetsOfSize } from '../sampling.ts';
 import { MIXED_BALLOTS, MOST_COMMON_VALUE } from './misconceptions.ts';
 import { drawPaxosVotes, requiredValue, VALUE_NAMES, type PaxosTableSize } from './random-table.ts';
 import { countSameBallot, countSameValue, highestVote, NO_OP, votesIn } from './votes.ts';
+import { majorityOf } from '../../../../base/majority.ts';
 
 type MisconceptionId = 'mixedBallots' | 'mostCommon' | 'firstVoteBinds' | 'chosenIsUnanimous';
 

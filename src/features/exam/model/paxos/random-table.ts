@@ -4,8 +4,9 @@ import { pickRandom, randomBetween, type RandomStream } from '../../../../base/p
 import type { Slot } from '../../../../base/units.ts';
 import type { LogTable, TableEntry, TableRow } from '../../../../core/table/log-table.ts';
 import { NO_BALLOT, type Ballot } from '../../../../protocols/common/ballot.ts';
-import { integersBetween, majorityOf, percentChance, shuffled } from '../sampling.ts';
+import { integersBetween, percentChance, shuffled } from '../sampling.ts';
 import { highestVote, NO_OP, votesIn } from './votes.ts';
+import { majorityOf } from '../../../../base/majority.ts';
 
 /** Omits the letters that look like digits, and those that label options. */
 export const VALUE_NAMES: readonly string[] = [...'EFGHJKLMPQRSTUVWXYZ'];

@@ -4,12 +4,13 @@ import { pickRandom, randomBetween } from '../../../../base/prng.ts';
 import type { TableEntry } from '../../../../core/table/log-table.ts';
 import { defineTemplate, itemSetWhere, itemsIn, type ItemSet, type QuestionTemplate } from '../question-template.ts';
 import type { QuestionDifficulty, QuestionTopic } from '../question.ts';
-import { formatAlternatives, integersBetween, majorityOf, mostCommon } from '../sampling.ts';
+import { formatAlternatives, integersBetween, mostCommon } from '../sampling.ts';
 import { PAXOS_ELECTED } from './elected.ts';
 import { ALL_ACCEPTORS, HIGHEST_BALLOT_WINS, MIXED_BALLOTS, MOST_COMMON_VALUE } from './misconceptions.ts';
 import { PAXOS_POSSIBLE } from './possible.ts';
 import { drawPaxosVotes, type PaxosTableSize } from './random-table.ts';
 import { countSameBallot, countSameValue, highestVote, NO_OP, votesIn } from './votes.ts';
+import { majorityOf } from '../../../../base/majority.ts';
 
 const SIZES: Readonly<Record<QuestionDifficulty, PaxosTableSize>> = {
   easy: { nodes: 3, slots: 4, ballots: 3 },

@@ -3,10 +3,11 @@ import { formatNodeList } from '../../../../base/format.ts';
 import { pickRandom, randomBetween, type RandomStream } from '../../../../base/prng.ts';
 import { defineTemplate, itemsIn, type DraftItem, type QuestionDraft } from '../question-template.ts';
 import type { QuestionDifficulty } from '../question.ts';
-import { integersBetween, majorityOf, shuffled } from '../sampling.ts';
+import { integersBetween, shuffled } from '../sampling.ts';
 import { compareLogs, isPrefixOf, lastTermOf, toRaftTable, type RaftServer, type TermLog } from './logs.ts';
 import { BEST_LOG_ONLY } from './misconceptions.ts';
 import { drawRaftCluster, type RaftCluster, type RaftClusterSize } from './random-cluster.ts';
+import { majorityOf } from '../../../../base/majority.ts';
 
 type MisconceptionId = 'noConflicts' | 'noUniqueEntries' | 'hasCommitted' | 'bestLogOnly';
 

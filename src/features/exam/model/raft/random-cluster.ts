@@ -2,8 +2,9 @@
 import { maxOf } from '../../../../base/arrays.ts';
 import { randomBetween, type RandomStream } from '../../../../base/prng.ts';
 import type { NodeId } from '../../../../base/units.ts';
-import { countWhere, integersBetween, majorityOf, percentChance, shuffled } from '../sampling.ts';
+import { countWhere, integersBetween, percentChance, shuffled } from '../sampling.ts';
 import { compareLogs, countCopies, isPrefixOf, type RaftServer, type TermLog } from './logs.ts';
+import { majorityOf } from '../../../../base/majority.ts';
 
 export interface RaftClusterSize {
   readonly nodes: number;

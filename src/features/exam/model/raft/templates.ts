@@ -14,11 +14,12 @@ import {
   type QuestionTemplate,
 } from '../question-template.ts';
 import type { QuestionDifficulty, QuestionTopic } from '../question.ts';
-import { countWhere, formatAlternatives, integersBetween, majorityOf, mostCommon } from '../sampling.ts';
+import { countWhere, formatAlternatives, integersBetween, mostCommon } from '../sampling.ts';
 import { compareLogs, countCopies, lastTermOf, toRaftTable, type TermLog } from './logs.ts';
 import { ALL_SERVERS, ANY_SERVER, BEST_LOG_ONLY, LENGTHS_ONLY, LONGEST_LOG, OLD_TERM_MAJORITY } from './misconceptions.ts';
 import { RAFT_POSSIBLE } from './possible.ts';
 import { drawRaftCluster, type RaftClusterSize } from './random-cluster.ts';
+import { majorityOf } from '../../../../base/majority.ts';
 
 const SIZES: Readonly<Record<QuestionDifficulty, RaftClusterSize>> = {
   easy: { nodes: 3, length: 6, leaders: 2 },
