@@ -11,6 +11,14 @@ export interface PrintSpan {
 /** Literal text, never markup. A newline starts a new line. */
 export type PrintText = string | readonly (string | PrintSpan)[];
 
+export interface PrintTable {
+  readonly kind: 'table';
+  /** The first row is the header. */
+  readonly rows: readonly (readonly PrintText[])[];
+  /** The relative width of each column. By default, the columns are equally wide. */
+  readonly widths?: readonly number[];
+}
+
 export type PrintBlock =
   /** A heading stays on the same page as the block after it. */
   | { readonly kind: 'heading'; readonly level: 1 | 2 | 3; readonly text: PrintText }
@@ -25,8 +33,7 @@ export type PrintBlock =
   | { readonly kind: 'options'; readonly options: readonly PrintText[] }
   /** A bulleted list, or a numbered list if `start` is given. */
   | { readonly kind: 'list'; readonly items: readonly PrintText[]; readonly start?: number }
-  /** A table with columns of equal width. The first row is the header. */
-  | { readonly kind: 'table'; readonly rows: readonly (readonly PrintText[])[] }
+  | PrintTable
   /** Ruled lines for a written answer. */
   | { readonly kind: 'answerSpace'; readonly lines: number; readonly label?: string }
   /** Labeled blanks on one line, such as Name and Date. */
@@ -68,6 +75,13 @@ export const paperSize = ({ paper = 'a4' }: PrintDocument): { readonly width: nu
 export function figureScale(document: PrintDocument, image: VectorImage): number {
   const { width, height } = paperSize(document);
   return Math.min(1, (width - 2 * PAGE_MARGIN) / image.width, (height - 3 * PAGE_MARGIN) / image.height);
+}
+
+/** Returns each column's fraction of the table's width. */
+export function columnFractions({ rows, widths = [] }: PrintTable): number[] {
+  const weights = Array.from({ length: rows.reduce((most, row) => Math.max(most, row.length), 1) }, (_, k) => widths[k] ?? 1);
+  const total = weights.reduce((sum, weight) => sum + weight);
+  return weights.map((weight) => weight / total);
 }
 
 export const toSpans = (text: PrintText): readonly PrintSpan[] =>

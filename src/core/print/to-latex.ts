@@ -1,6 +1,7 @@
 // Writes a print document as a LaTeX file. It needs only the packages of a basic TeX Live installation, TikZ and Latin Modern.
 import {
   boldText,
+  columnFractions,
   figureScale,
   listMarker,
   optionLabel,
@@ -12,6 +13,7 @@ import {
   type PrintDocument,
   type PrintSection,
   type PrintSpan,
+  type PrintTable,
   type PrintText,
 } from './document.ts';
 import { escapeLatex, UNICODE_MACRO_DEFINITION } from './latex-text.ts';
@@ -93,7 +95,7 @@ ${tikzPicture(block.image, 1)}
     case 'list':
       return block.items.map((item, i) => `\\SynodItem{1.8em}{${listMarker(block.start, i)}}{${renderText(item)}}`).join('\n');
     case 'table':
-      return renderTable(block.rows);
+      return renderTable(block);
     case 'answerSpace':
       return Array.from(
         { length: block.lines },
@@ -109,11 +111,13 @@ ${tikzPicture(block.image, 1)}
 }
 
 /** Each row is a separate `tabular`, so that a long table can continue on the next page. */
-function renderTable(rows: readonly (readonly PrintText[])[]): string {
-  const columns = rows.reduce((most, row) => Math.max(most, row.length), 1);
-  const format = `@{}*{${columns}}{>{\\raggedright\\arraybackslash}p{\\dimexpr\\linewidth/${columns}-2\\tabcolsep}}@{}`;
-  const lines = rows.map((row, i) => {
-    const cells = Array.from({ length: columns }, (_, k) => renderText(i === 0 ? boldText(row[k] ?? '') : (row[k] ?? '')));
+function renderTable(table: PrintTable): string {
+  const columns = columnFractions(table).map(
+    (fraction) => `>{\\raggedright\\arraybackslash}p{\\dimexpr${fraction.toFixed(4)}\\linewidth-2\\tabcolsep}`,
+  );
+  const format = `@{}${columns.join('')}@{}`;
+  const lines = table.rows.map((row, i) => {
+    const cells = columns.map((_, k) => renderText(i === 0 ? boldText(row[k] ?? '') : (row[k] ?? '')));
     return `\\begin{tabular}{${format}}${cells.join(' &\n')}\\tabularnewline\\hline\\end{tabular}\\par`;
   });
   return `\\smallskip{\\setlength{\\parskip}{1pt}\n${lines.join('\n')}}\\smallskip`;

@@ -1,6 +1,7 @@
 // Lays out a print document and writes it as a PDF. Blocks become rows of known height, which are then divided into pages.
 import {
   boldText,
+  columnFractions,
   figureScale,
   listMarker,
   optionLabel,
@@ -149,9 +150,10 @@ class BlockLayout {
           withGap(sideBySide([this.#text(item, 20, this.#width - 20), this.#text(listMarker(block.start, i), 2, Infinity)]), 3),
         );
       case 'table': {
-        const width = this.#width / block.rows.reduce((most, row) => Math.max(most, row.length), 1);
+        const edges = [0];
+        for (const fraction of columnFractions(block)) edges.push(edges.at(-1)! + fraction * this.#width);
         const rows = block.rows.flatMap((row, i) => {
-          const cells = row.map((cell, k) => this.#text(i === 0 ? boldText(cell) : cell, k * width, width - 6));
+          const cells = row.map((cell, k) => this.#text(i === 0 ? boldText(cell) : cell, edges[k]!, edges[k + 1]! - edges[k]! - 6));
           return keptTogether([...sideBySide(cells), this.#shapes(4, [rule(0, this.#width, 2)])]);
         });
         return withGap(rows, BLOCK_GAP);
