@@ -16,6 +16,16 @@ test('playback, crashes, the log, events, the inspector and drawers work by touc
   await lab.playButton().tap();
   await lab.waitUntilPaused();
 
+  await test.step('the step button repeats the unit chosen in its menu', async () => {
+    const before = (await lab.digest()).event;
+    await lab.button('Other step sizes').tap();
+    await page.getByRole('menuitem', { name: 'Step one commit' }).tap();
+    await expect.poll(async () => (await lab.digest()).event).toBeGreaterThan(before);
+    const afterFirstStep = (await lab.digest()).event;
+    await lab.button('Step one commit').tap();
+    await expect.poll(async () => (await lab.digest()).event).toBeGreaterThan(afterFirstStep);
+  });
+
   await test.step('crash the leader with the suggested action', async () => {
     await page.getByRole('group', { name: 'Something to try' }).getByRole('button', { name: 'Crash the leader' }).tap();
     await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');

@@ -8,9 +8,11 @@ import { queueLessonImport } from './state/user-lessons.ts';
 import { GettingStartedHint } from './ui/GettingStartedHint.tsx';
 import { PendingLessonImport } from './ui/PendingLessonImport.tsx';
 
+const FIRST_LESSON_ID = 'one-log';
+
 export const lessonsManifest: Feature<{
   drawers: 'lessons' | 'writing';
-  commands: 'lessons' | 'writeLesson';
+  commands: 'firstLesson' | 'lessons' | 'writeLesson';
   routes: 'lesson' | 'lesson-text';
 }> = {
   drawers: {
@@ -29,6 +31,12 @@ export const lessonsManifest: Feature<{
   },
   routesWithOwnRun: ['lesson', 'lesson-text'],
   commands: {
+    firstLesson: {
+      label: 'Start lesson 1',
+      tooltip: 'Begin here if Paxos is new to you.',
+      menu: { name: 'Learn', order: 9 },
+      run: () => queueLessonImport({ kind: 'course', id: FIRST_LESSON_ID }),
+    },
     lessons: {
       label: 'Lessons',
       tooltip: 'A course in which you predict, then watch.',

@@ -2,12 +2,11 @@
 import { GraduationCap, X } from 'lucide-react';
 import { standalonePageData } from '../../../ui/state/standalone.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
-import { queueLessonImport, useUserLessons } from '../state/user-lessons.ts';
-import { Button, IconButton } from '../../../ui/kit/Button.tsx';
+import { useUserLessons } from '../state/user-lessons.ts';
+import { IconButton } from '../../../ui/kit/Button.tsx';
+import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
 import { useInstructionPanel } from '../../../ui/state/active-guide.ts';
 import './getting-started.css';
-
-const FIRST_LESSON_ID = 'one-log';
 
 export function GettingStartedHint() {
   const isNewUser = useUiState((c) => !c.knowsStart && c.lesson === '' && Object.keys(c.lessons).length === 0);
@@ -19,9 +18,7 @@ export function GettingStartedHint() {
     <div className="kit-row first-step" role="group" aria-label="Where to start">
       <GraduationCap className="kit-icon" aria-hidden />
       <p>New to Paxos?</p>
-      <Button size="sm" onClick={() => queueLessonImport({ kind: 'course', id: FIRST_LESSON_ID })}>
-        Start lesson 1
-      </Button>
+      <CommandButton command="firstLesson" size="sm" />
       <IconButton icon={X} label="Dismiss" variant="quiet" size="sm" onClick={() => useUiState.setState({ knowsStart: true })} />
     </div>
   );

@@ -11,6 +11,7 @@ import { formatInteger, formatTime } from '../../../base/units.ts';
 import { SpeedMenu, SpeedSlider } from './SpeedControls.tsx';
 import { CommandButton, CommandIconButton } from '../../kit/CommandButton.tsx';
 import { getCommand, isRunReady, runCommand } from '../../state/commands.ts';
+import { StepButtons } from './StepButtons.tsx';
 import './transport.css';
 
 /**
@@ -79,8 +80,6 @@ function VirtualTime() {
   return <span ref={ref} data-testid="time" />;
 }
 
-const STEP_COMMANDS = ['event', 'message', 'commit', 'phase'] as const;
-
 export function TransportBar({ mode }: { readonly mode: LayoutMode }) {
   const phone = mode === 'phone';
   const handheld = phone || mode === 'tablet';
@@ -88,15 +87,8 @@ export function TransportBar({ mode }: { readonly mode: LayoutMode }) {
     <div className="transport" role="group" aria-label="Time">
       <CommandIconButton command="back" />
       <PlayButton />
-      <div className="transport-steps" role="group" aria-label="Step">
-        {STEP_COMMANDS.slice(0, phone ? 2 : STEP_COMMANDS.length).map((unit) => (
-          <CommandButton key={unit} command={unit} aria-label={getCommand(unit).label}>
-            {unit}
-            {!handheld && <KeyHint shortcut={unit} />}
-          </CommandButton>
-        ))}
-      </div>
-      <CommandButton command="hurry" aria-label={getCommand('hurry').label}>
+      <StepButtons mode={mode} />
+      <CommandButton className="transport-key-event" command="hurry" aria-label={getCommand('hurry').label}>
         {!phone && 'key event'}
         {!handheld && <KeyHint shortcut="hurry" />}
       </CommandButton>
