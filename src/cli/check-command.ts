@@ -2,12 +2,12 @@
 import { looksLikeScenario } from '../core/scenario/detect-format.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
-import { EventLogChecker, EVENT_LOG_RULES } from './check-events.ts';
+import { EventLogChecker, EVENT_LOG_RULES } from './check/events/event-log-checker.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { displayNameOf, readInputLines } from './files.ts';
-import { checkHistory } from './history/check-history.ts';
-import { HistoryReader, isIgnorableLine } from './history/history-reader.ts';
-import { HistoryFormatError, parseEdnValue } from './history/map-scanner.ts';
+import { checkHistory } from './check/history/check-history.ts';
+import { HistoryReader, isIgnorableLine } from './check/history/history-reader.ts';
+import { HistoryFormatError, parseEdnValue } from './check/history/map-scanner.ts';
 import { printStderr, printStdout } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 

@@ -1,6 +1,6 @@
 // The checker's independent key-value state machine, written from docs/reference/event-lines.md. Versions are never reused, and a table of
 // each session's last request answers duplicates.
-import type { AppliedCommandResult, EventLogCommand, EventLogEntry, Operation, Result } from './event-file.ts';
+import type { AppliedCommandResult, EventLogCommand, EventLogEntry, Operation, OperationResult } from './events/event-file.ts';
 
 /** State of one key. `value` is undefined if the key is absent; the version survives deletion. */
 export interface ReferenceKeyState {
@@ -12,7 +12,7 @@ export interface ReferenceKeyState {
 export function applyReferenceOperation(
   item: ReferenceKeyState,
   o: Operation,
-): { readonly item: ReferenceKeyState; readonly result: Result } {
+): { readonly item: ReferenceKeyState; readonly result: OperationResult } {
   const present = item.value !== undefined;
   const visibleVersion = present ? item.version : 0;
   const next = item.version + 1;
@@ -28,7 +28,7 @@ export function applyReferenceOperation(
 export class ReferenceStateMachine {
   slot = 0;
   private readonly items = new Map<string, ReferenceKeyState>();
-  private readonly sessions = new Map<number, { readonly sequence: number; readonly result: Result }>();
+  private readonly sessions = new Map<number, { readonly sequence: number; readonly result: OperationResult }>();
 
   run(entry: EventLogEntry): readonly AppliedCommandResult[] {
     this.slot++;
@@ -45,7 +45,7 @@ export class ReferenceStateMachine {
   }
 }
 
-const sameResult = (a: Result, b: Result): boolean => a.version === b.version && a.value === b.value && a.ok === b.ok;
+const sameResult = (a: OperationResult, b: OperationResult): boolean => a.version === b.version && a.value === b.value && a.ok === b.ok;
 
 /** Returns the name of the safety rule violated if the actual results differ from the expected ones, or null. */
 export function findResultViolation(

@@ -1,6 +1,6 @@
 // Converts the operations of a client history to calls on a key-value store. A single register is a store with one key.
-import type { Result } from '../event-file.ts';
-import type { KeyAction, KeyValueCall } from '../key-value-calls.ts';
+import type { OperationResult } from '../events/event-file.ts';
+import type { KeyAction, KeyValueCall } from '../linearizability/key-value-calls.ts';
 import { elementsOf, encodeValue, formatValue, nameOf, type HistoryValue } from './edn-values.ts';
 import type { HistoryEntry, HistoryOperation } from './history-reader.ts';
 import { HistoryFormatError } from './map-scanner.ts';
@@ -45,7 +45,7 @@ export function toHistoryCalls(operations: readonly HistoryOperation[], ignoreNi
   });
 }
 
-const isRead = (f: string): boolean => f === 'read' || f === 'get';
+export const isRead = (f: string): boolean => f === 'read' || f === 'get';
 
 function hasTupleValue({ f, invocation }: HistoryOperation): boolean {
   const elements = elementsOf(invocation.value);
@@ -125,7 +125,7 @@ function exportedActions({ f, invocation }: HistoryOperation, reply: HistoryEntr
     const value = f === 'txn' ? (elementsOf(elementsOf(entry.value)?.[0])?.[2] ?? null) : entry.value;
     return value === null || (typeof value !== 'string' && nameOf(value) === 'absent') ? null : encodeValue(value);
   };
-  const resultOf = (entry: HistoryEntry): Result => {
+  const resultOf = (entry: HistoryEntry): OperationResult => {
     const { version, ok } = entry.exported ?? {};
     return {
       value: op === 'get' ? valueOf(entry) : null,

@@ -1,6 +1,6 @@
 // Checks Raft's durability rules from event lines alone: a vote or an acknowledgment is sent only after its records are synced, and a
 // restarted server remembers the votes and acknowledgments that it has sent.
-import { SyncTracker } from './check-sync.ts';
+import { SyncTracker } from './sync-tracker.ts';
 import type { ViolationReporter } from './event-file.ts';
 import type { RaftDiskRecord, RaftEventHeader, RaftEventLine, RaftEventLineOfKind } from './raft-event-file.ts';
 import { StoredEntries, type EntryId } from './raft-log-tree.ts';

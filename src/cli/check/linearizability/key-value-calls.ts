@@ -1,12 +1,12 @@
 // Checks calls to a key-value store for linearizability. Event lines and client histories are both converted to these calls.
-import type { Operation, Result } from './event-file.ts';
+import type { Operation, OperationResult } from '../events/event-file.ts';
 import { searchLinearization, type SearchCall, type SearchVerdict } from './linearization-search.ts';
-import { applyReferenceOperation, type ReferenceKeyState } from './reference-machine.ts';
+import { applyReferenceOperation, type ReferenceKeyState } from '../reference-machine.ts';
 
 export interface KeyAction {
   readonly operation: Operation;
   /** The observed result. Null matches any result. */
-  readonly result: Result | null;
+  readonly result: OperationResult | null;
 }
 
 /** A call applies its actions atomically. A compare-and-set of values, for example, is a `get` followed by a `put`. */
@@ -142,7 +142,7 @@ function firstIndexNotBelow(sorted: readonly string[], value: string): number {
 }
 
 /** Whether the observed result matches the computed one. An omitted `version` or `ok` matches anything. */
-const resultMatches = (computed: Result, observed: Result): boolean =>
+const resultMatches = (computed: OperationResult, observed: OperationResult): boolean =>
   (observed.version === undefined || observed.version === computed.version) &&
   (observed.ok === undefined || observed.ok === computed.ok) &&
   (observed.value ?? undefined) === computed.value;

@@ -1,5 +1,5 @@
 // Checks the five safety properties of Raft (Figure 3 of the paper), its votes and its majorities from event lines alone.
-import { RaftDurabilityChecker } from './check-raft-disks.ts';
+import { RaftDurabilityChecker } from './raft-durability-checker.ts';
 import type { ViolationReporter } from './event-file.ts';
 import {
   serializeRaftEntry,

@@ -1,7 +1,7 @@
 // Tests `synod check` with client histories in each notation, and with files of other forms.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { runCli, type CliResult } from '../testing.ts';
+import { runCli, type CliResult } from '../../testing.ts';
 import { checkHistory } from './check-history.ts';
 import { HistoryReader } from './history-reader.ts';
 import { HistoryFormatError } from './map-scanner.ts';

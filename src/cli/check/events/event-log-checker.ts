@@ -1,11 +1,11 @@
 // Safety checker for event logs (docs/reference/event-lines.md). It shares no code with the engine, so tests can use it as an independent
 // oracle. Also backs `synod check`.
-import { AppliedLogChecker } from './check-applied.ts';
-import { BallotChecker } from './check-ballots.ts';
-import { LinearizabilityChecker } from './check-clients.ts';
-import { DurabilityChecker } from './check-disks.ts';
+import { AppliedLogChecker } from './applied-checker.ts';
+import { BallotChecker } from './paxos-ballot-checker.ts';
+import { LinearizabilityChecker } from './client-checker.ts';
+import { DurabilityChecker } from './paxos-durability-checker.ts';
 import { parseEventLogHeader, parseEventLogLine, type EventLogHeader, type RuleViolation, type ViolationReporter } from './event-file.ts';
-import { RaftChecker } from './check-raft.ts';
+import { RaftChecker } from './raft-checker.ts';
 import { parseRaftEventHeader, parseRaftEventLine, type RaftEventHeader, type RaftEventLine } from './raft-event-file.ts';
 
 /** A one-sentence description of each safety rule, by rule name. */
@@ -57,7 +57,7 @@ export class EventLogChecker {
     if (!this.problems.has(rule)) this.problems.set(rule, { rule, event: line.event, says });
   };
   private rules: ProtocolRules | null = null;
-  private last = 0;
+  private lastEvent = 0;
   private count = 0;
   private lineNumber = 0;
 
@@ -67,7 +67,7 @@ export class EventLogChecker {
     // Skip blank lines and Markdown code fences left over from copying.
     if (/^(```\w*)?$/.test(text.trim())) return true;
     this.count++;
-    const json: unknown = parse(text);
+    const json: unknown = parseJsonOrUndefined(text);
     if (json === undefined) return this.stop('it is not valid JSON; expected one whole JSON object on each line');
     if (this.rules === null) {
       const rules = isTraceHeader(json) ? TRACE_FILE_ERROR : makeRules(json, this.report);
@@ -77,14 +77,14 @@ export class EventLogChecker {
     }
     const line = this.rules.parse(json);
     if (typeof line === 'string') return this.stop(line);
-    if (line.event <= this.last) return this.stop(`event is ${line.event}; expected a number above ${this.last}`);
-    this.last = line.event;
+    if (line.event <= this.lastEvent) return this.stop(`event is ${line.event}; expected a number above ${this.lastEvent}`);
+    this.lastEvent = line.event;
     line.check();
     return true;
   }
 
   private stop(reason: string): false {
-    this.report('format', { event: this.last }, `Line ${this.lineNumber}: ${reason}.`);
+    this.report('format', { event: this.lastEvent }, `Line ${this.lineNumber}: ${reason}.`);
     return false;
   }
 
@@ -101,7 +101,7 @@ interface ProtocolRules {
   /** Returns the line's event number and a function that checks the line, or an error message. */
   parse(json: unknown): { readonly event: number; check(): void } | string;
   /** Runs the checks that need all lines. Returns the keys whose linearizability is undecided. */
-  finish(): readonly string[];
+  readonly finish: () => readonly string[];
 }
 
 const hasField = <Name extends string>(json: unknown, name: Name): json is Readonly<Record<Name, unknown>> =>
@@ -149,18 +149,23 @@ function makeRaftRules(header: RaftEventHeader, report: ViolationReporter): Prot
   };
 }
 
-function makeSharedCheckers(header: EventLogHeader | RaftEventHeader, report: ViolationReporter) {
+/** The checkers that apply to both protocols. */
+interface SharedCheckers extends Pick<ProtocolRules, 'finish'> {
+  readonly applied: AppliedLogChecker;
+  readonly clients: LinearizabilityChecker;
+}
+
+function makeSharedCheckers(header: EventLogHeader | RaftEventHeader, report: ViolationReporter): SharedCheckers {
   const applied = new AppliedLogChecker(header, report);
   const clients = new LinearizabilityChecker(report);
-  const startsFromDisks = header.disks?.some((rows) => rows.length > 1) ?? false;
   const finish = (): readonly string[] => {
-    if (!startsFromDisks) clients.finish((session, sequence) => applied.mayHaveExecuted(session, sequence));
+    if (!applied.startsFromDisks) clients.finish((session, sequence) => applied.mayHaveExecuted(session, sequence));
     return clients.undecided;
   };
   return { applied, clients, finish };
 }
 
-function parse(text: string): unknown {
+function parseJsonOrUndefined(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

@@ -1,6 +1,6 @@
 // Checks state machine application from the event log alone: slots are applied in order and once, results match the checker's reference
 // machine, digests agree per slot, each command takes effect once, and no reply precedes its command's application.
-import { findResultViolation, ReferenceStateMachine } from './reference-machine.ts';
+import { findResultViolation, ReferenceStateMachine } from '../reference-machine.ts';
 import type { AppliedCommandResult, EventLogHeader, EventLogLine, ViolationReporter } from './event-file.ts';
 import type { RaftEventHeader, RaftEventLine } from './raft-event-file.ts';
 
@@ -8,7 +8,7 @@ type Line = EventLogLine | RaftEventLine;
 type LineOfKind<K extends Line['kind']> = Extract<Line, { readonly kind: K }>;
 
 export class AppliedLogChecker {
-  private readonly next = new Map<string, number>();
+  private readonly nextSlots = new Map<string, number>();
   private readonly digests = new Map<number, string>();
   private readonly members = new Map<number, string>();
   /** For each session, the highest sequence number that any node has applied. */
@@ -19,7 +19,8 @@ export class AppliedLogChecker {
   private readonly isRaft: boolean;
   /** The protocol's word for a position in the log. */
   private readonly position: string;
-  private readonly startsFromDisks: boolean;
+  /** Whether the run starts from disks with earlier entries, whose commands and results the event lines do not show. */
+  readonly startsFromDisks: boolean;
   private readonly report: ViolationReporter;
 
   constructor(header: EventLogHeader | RaftEventHeader, report: ViolationReporter) {
@@ -28,18 +29,18 @@ export class AppliedLogChecker {
     this.isRaft = header.protocol === 'raft';
     this.position = this.isRaft ? 'index' : 'slot';
     this.startsFromDisks = header.disks?.some((rows) => rows.length > 1) ?? false;
-    if (!this.startsFromDisks) for (const node of header.nodes) this.next.set(node, 1);
+    if (!this.startsFromDisks) for (const node of header.nodes) this.nextSlots.set(node, 1);
   }
 
   take(line: Line): void {
     if ((line.kind === 'install' || line.kind === 'checkpoint') && this.witnesses.includes(line.node)) return; // A witness node has no state machine.
     if (line.kind === 'apply') this.apply(line);
-    else if (line.kind === 'restart') this.next.set(line.node, line.checkpoint + 1);
-    else if (line.kind === 'install') this.next.set(line.node, line.index + 1);
-    else if (line.kind === 'checkpoint') this.checkpoint(line);
-    else if (line.kind === 'configuration') this.configuration(line);
-    else if (line.kind === 'send') this.reply(line);
-    if (line.kind === 'install' || line.kind === 'checkpoint') this.digest(line, line.index, line.digest);
+    else if (line.kind === 'restart') this.nextSlots.set(line.node, line.checkpoint + 1);
+    else if (line.kind === 'install') this.nextSlots.set(line.node, line.index + 1);
+    else if (line.kind === 'checkpoint') this.checkCheckpoint(line);
+    else if (line.kind === 'configuration') this.checkConfiguration(line);
+    else if (line.kind === 'send') this.checkReply(line);
+    if (line.kind === 'install' || line.kind === 'checkpoint') this.checkDigest(line, line.index, line.digest);
   }
 
   /** Whether the command may have taken effect. Always true if the event log has no `apply` events. */
@@ -53,16 +54,16 @@ export class AppliedLogChecker {
 
   private apply(line: LineOfKind<'apply'>): void {
     const node = line.node;
-    const next = this.next.get(node) ?? line.slot;
+    const next = this.nextSlots.get(node) ?? line.slot;
     if (line.slot !== next) this.report('order', line, `${node} applies ${this.position} ${line.slot}; expected ${next}.`);
-    this.next.set(node, line.slot + 1);
+    this.nextSlots.set(node, line.slot + 1);
     const commands = line.results ?? (line.entry.type === 'commands' ? line.entry.commands : []);
     for (const r of commands) this.applied.set(r.session, Math.max(this.applied.get(r.session) ?? 0, r.sequence));
-    this.results(line);
-    this.digest(line, line.slot, line.digest);
+    this.checkResults(line);
+    this.checkDigest(line, line.slot, line.digest);
   }
 
-  private results(line: LineOfKind<'apply'>): void {
+  private checkResults(line: LineOfKind<'apply'>): void {
     if (this.startsFromDisks) return;
     if (line.slot === this.machine.slot + 1)
       this.expected.set(line.slot, this.machine.run(line.entry.type === 'commands' ? line.entry : { type: 'noop' }));
@@ -76,7 +77,7 @@ export class AppliedLogChecker {
     this.report(violatedRule, line, `${line.node} applies ${this.position} ${line.slot} with ${results}.`);
   }
 
-  private digest(line: Pick<EventLogLine, 'event' | 'node'>, slot: number, digest: string | undefined): void {
+  private checkDigest(line: Pick<EventLogLine, 'event' | 'node'>, slot: number, digest: string | undefined): void {
     if (digest === undefined) return;
     const before = this.digests.get(slot);
     if (before === undefined) this.digests.set(slot, digest);
@@ -84,8 +85,8 @@ export class AppliedLogChecker {
       this.report('digest', line, `${line.node}’s digest after ${this.position} ${slot} is ${digest}, but another node’s was ${before}.`);
   }
 
-  private checkpoint(line: LineOfKind<'checkpoint'>): void {
-    const last = (this.next.get(line.node) ?? Infinity) - 1;
+  private checkCheckpoint(line: LineOfKind<'checkpoint'>): void {
+    const last = (this.nextSlots.get(line.node) ?? Infinity) - 1;
     if (line.index > last)
       this.report(
         'checkpoint',
@@ -94,7 +95,7 @@ export class AppliedLogChecker {
       );
   }
 
-  private configuration(line: LineOfKind<'configuration'>): void {
+  private checkConfiguration(line: LineOfKind<'configuration'>): void {
     const text = JSON.stringify([line.from, line.members]);
     const before = this.members.get(line.slot);
     if (before !== undefined && before !== text)
@@ -103,7 +104,7 @@ export class AppliedLogChecker {
   }
 
   // Checks that a command is applied before its reply is sent. Reads that bypass the log are never applied, so are exempt.
-  private reply({ message: m, ...line }: LineOfKind<'send'>): void {
+  private checkReply({ message: m, ...line }: LineOfKind<'send'>): void {
     if (m.type !== 'Reply' || m.mode !== 'log' || this.startsFromDisks || this.hasApplied(m.session, m.sequence)) return;
     if (this.isRaft && this.applied.size === 0) return; // The entries of another Raft implementation need not name their requests.
     this.report('answered-early', line, `Request ${m.sequence} of session ${m.session} is answered before any node has applied it.`);

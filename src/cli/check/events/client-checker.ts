@@ -1,6 +1,6 @@
 // Checks linearizability from the `invoke` and `reply` lines of an event log.
-import type { EventLogLine, EventLogLineOfKind, Operation, ViolationReporter, Result } from './event-file.ts';
-import { checkPartition, partitionByKey } from './key-value-calls.ts';
+import type { EventLogLine, EventLogLineOfKind, Operation, ViolationReporter, OperationResult } from './event-file.ts';
+import { checkPartition, partitionByKey } from '../linearizability/key-value-calls.ts';
 
 interface Call {
   readonly session: number;
@@ -9,14 +9,14 @@ interface Call {
   readonly invoked: number;
   /** Event number of the reply. Infinity if unanswered, in which case the call may have taken effect at any time or never. */
   answered: number;
-  result: Result | null;
+  result: OperationResult | null;
   stale: boolean;
   /** The first reply that any node sent for this request, whether or not the client received it. */
-  firstSentReply: { readonly result: Result; readonly stale: boolean; readonly answered: number } | null;
+  firstSentReply: { readonly result: OperationResult; readonly stale: boolean; readonly answered: number } | null;
 }
 
 export class LinearizabilityChecker {
-  private readonly open = new Map<string, Call>();
+  private readonly callsById = new Map<string, Call>();
   private readonly report: ViolationReporter;
   /** Keys whose linearizability is unknown because the search reached its limit. */
   readonly undecided: string[] = [];
@@ -26,16 +26,16 @@ export class LinearizabilityChecker {
   }
 
   take(line: EventLogLine): void {
-    if (line.kind === 'send') this.sent(line);
+    if (line.kind === 'send') this.recordSentReply(line);
     if (line.kind !== 'invoke' && line.kind !== 'reply') return;
     const id = `${line.session}#${line.sequence}`;
     if (line.kind === 'invoke') {
       const { session, sequence, operation, event: invoked } = line;
-      if (!this.open.has(id))
-        this.open.set(id, { session, sequence, operation, invoked, answered: Infinity, result: null, stale: false, firstSentReply: null });
+      if (!this.callsById.has(id))
+        this.callsById.set(id, { session, sequence, operation, invoked, answered: Infinity, result: null, stale: false, firstSentReply: null });
       return;
     }
-    const call = this.open.get(id);
+    const call = this.callsById.get(id);
     if (call === undefined || call.result !== null) return;
     call.answered = line.event;
     call.result = line.result;
@@ -44,7 +44,7 @@ export class LinearizabilityChecker {
 
   /** Checks every key. An unanswered request is included only if `mayHaveExecuted` says that it may have taken effect. */
   finish(mayHaveExecuted: (session: number, sequence: number) => boolean): void {
-    const calls = [...this.open.values()]
+    const calls = [...this.callsById.values()]
       .map((call) => (call.result === null ? { ...call, ...call.firstSentReply } : call))
       .filter((call) => !call.stale && (call.result !== null || mayHaveExecuted(call.session, call.sequence)))
       .map((call) => ({ ...call, actions: [{ operation: call.operation, result: call.result }] }));
@@ -60,9 +60,9 @@ export class LinearizabilityChecker {
   }
 
   // Records the first reply sent. Its send event is used as the operation's end if the client never receives a reply.
-  private sent({ message: m, event }: EventLogLineOfKind<'send'>): void {
+  private recordSentReply({ message: m, event }: EventLogLineOfKind<'send'>): void {
     if (m.type !== 'Reply') return;
-    const call = this.open.get(`${m.session}#${m.sequence}`);
+    const call = this.callsById.get(`${m.session}#${m.sequence}`);
     if (call !== undefined) call.firstSentReply ??= { result: m.result, stale: m.mode === 'stale', answered: event };
   }
 }

@@ -1,17 +1,17 @@
 // Tests the engine against the independent checker. Correct runs must pass, and each disabled rule must be caught by the expected check.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { seedRangesByTier } from '../base/tier-testing.ts';
-import type { DiskRecord } from '../protocols/paxos/algorithm/records.ts';
-import { PAXOS_RULE_SWITCH_NAMES, type PaxosRuleSwitch } from '../protocols/paxos/algorithm/switches.ts';
-import { loadAndSetUpScenario } from '../core/scenario/open-scenario.ts';
-import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
-import { runFuzzSeed } from '../core/search/run-seed.ts';
-import { EventLinesWriter } from '../core/trace/exports/event-lines.ts';
-import { replayFlattenedRun, type FlattenedRun } from '../core/trace/exports/replay-events.ts';
-import { writeExportLines } from '../core/trace/exports/writer.ts';
-import { checkEventLog, EVENT_LOG_RULES, type EventLogCheckResult } from './check-events.ts';
-import { searchSeed } from '../core/search/search-seed.ts';
+import { seedRangesByTier } from '../../../base/tier-testing.ts';
+import type { DiskRecord } from '../../../protocols/paxos/algorithm/records.ts';
+import { PAXOS_RULE_SWITCH_NAMES, type PaxosRuleSwitch } from '../../../protocols/paxos/algorithm/switches.ts';
+import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
+import { BUILT_IN_SCENARIOS } from '../../../core/scenario/worlds.ts';
+import { runFuzzSeed } from '../../../core/search/run-seed.ts';
+import { EventLinesWriter } from '../../../core/trace/exports/event-lines.ts';
+import { replayFlattenedRun, type FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
+import { writeExportLines } from '../../../core/trace/exports/writer.ts';
+import { checkEventLog, EVENT_LOG_RULES, type EventLogCheckResult } from './event-log-checker.ts';
+import { searchSeed } from '../../../core/search/search-seed.ts';
 
 const checkRun = (course: FlattenedRun): EventLogCheckResult =>
   checkEventLog(writeExportLines(new EventLinesWriter(course.header), replayFlattenedRun(course)));
@@ -133,7 +133,7 @@ const MEMBERSHIP_VIOLATIONS = [
 
 describe('a membership change with a disabled rule', () => {
   it.each(MEMBERSHIP_VIOLATIONS)('%s is caught by the %s check', (name, rule) => {
-    const opened = loadAndSetUpScenario(readFileSync(new URL(`../core/scenario/testdata/broken-${name}.txt`, import.meta.url), 'utf8'));
+    const opened = loadAndSetUpScenario(readFileSync(new URL(`../../../core/scenario/testdata/broken-${name}.txt`, import.meta.url), 'utf8'));
     if (!opened.ok) throw new Error(opened.error);
     const { header, journal, startEvent } = opened.value;
     expect(checkRun({ header, journal, events: startEvent + 200 }).problems.map((p) => p.rule)).toContain(rule);

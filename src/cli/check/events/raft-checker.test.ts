@@ -1,18 +1,18 @@
 // Tests the independent checker on Raft's event lines: Synod's own runs, and the lines of other implementations.
 import { describe, expect, it } from 'vitest';
-import { makeRandomStream, pickRandom, randomBelow } from '../base/prng.ts';
-import { seedRangesByTier } from '../base/tier-testing.ts';
-import { Moment } from '../core/history/moment.ts';
-import { loadAndSetUpScenario } from '../core/scenario/open-scenario.ts';
-import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
-import { failingRunOf, RAFT_VIOLATION_SEEDS } from '../core/search/known-seeds-testing.ts';
-import { DEFAULT_FUZZ_OPTIONS, runFuzzSeed } from '../core/search/run-seed.ts';
-import { EventLinesWriter } from '../core/trace/exports/event-lines.ts';
-import { replayFlattenedRun, type FlattenedRun } from '../core/trace/exports/replay-events.ts';
-import { writeExportLines } from '../core/trace/exports/writer.ts';
-import type { RaftRuleSwitch } from '../protocols/raft/algorithm/settings.ts';
-import { durableDiskRows } from '../runtime/host/disk-mirror.ts';
-import { checkEventLog, EVENT_LOG_RULES } from './check-events.ts';
+import { makeRandomStream, pickRandom, randomBelow } from '../../../base/prng.ts';
+import { seedRangesByTier } from '../../../base/tier-testing.ts';
+import { Moment } from '../../../core/history/moment.ts';
+import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
+import { BUILT_IN_SCENARIOS } from '../../../core/scenario/worlds.ts';
+import { failingRunOf, RAFT_VIOLATION_SEEDS } from '../../../core/search/known-seeds-testing.ts';
+import { DEFAULT_FUZZ_OPTIONS, runFuzzSeed } from '../../../core/search/run-seed.ts';
+import { EventLinesWriter } from '../../../core/trace/exports/event-lines.ts';
+import { replayFlattenedRun, type FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
+import { writeExportLines } from '../../../core/trace/exports/writer.ts';
+import type { RaftRuleSwitch } from '../../../protocols/raft/algorithm/settings.ts';
+import { durableDiskRows } from '../../../runtime/host/disk-mirror.ts';
+import { checkEventLog, EVENT_LOG_RULES } from './event-log-checker.ts';
 
 /** Returns the run's lines without Synod's own verdict. */
 const linesOf = (run: FlattenedRun): string[] =>

@@ -1,10 +1,10 @@
 // Checks a client history for linearizability and describes the verdict.
-import { formatWordList, pluralize } from '../../base/format.ts';
-import { formatInteger } from '../../base/units.ts';
-import { checkPartition, isReadOnlyAction, MAX_LINKED_KEYS, partitionByKey, type KeyPartition } from '../key-value-calls.ts';
-import { SEARCH_LIMITS, type SearchVerdict } from '../linearization-search.ts';
+import { formatWordList, pluralize } from '../../../base/format.ts';
+import { formatInteger } from '../../../base/units.ts';
+import { checkPartition, isReadOnlyAction, MAX_LINKED_KEYS, partitionByKey, type KeyPartition } from '../linearizability/key-value-calls.ts';
+import { SEARCH_LIMITS, type SearchVerdict } from '../linearizability/linearization-search.ts';
 import { encodeValue, formatEncodedValue, formatValue, type HistoryValue } from './edn-values.ts';
-import { REGISTER_KEY, toHistoryCalls, type HistoryCall } from './history-calls.ts';
+import { isRead, REGISTER_KEY, toHistoryCalls, type HistoryCall } from './history-calls.ts';
 import type { ParsedHistory } from './history-reader.ts';
 
 export interface HistoryCheckOptions {
@@ -15,11 +15,16 @@ export interface HistoryCheckOptions {
 
 export interface HistoryVerdict {
   readonly kind: SearchVerdict<never>['kind'];
-  /** The verdict and its reasons, for people. */
+  /** Human-readable lines that state the verdict and its reasons. */
   readonly lines: readonly string[];
 }
 
 const MAX_KEYS_SHOWN = 5;
+const VERDICT_SENTENCES: Readonly<Record<HistoryVerdict['kind'], string>> = {
+  linearizable: 'The history is linearizable.',
+  violation: 'The history is not linearizable.',
+  undecided: 'The result is undecided.',
+};
 
 export function checkHistory(history: ParsedHistory, { initial, ignoreNilReads }: HistoryCheckOptions): HistoryVerdict {
   const calls = toHistoryCalls(history.operations, ignoreNilReads);
@@ -35,9 +40,7 @@ export function checkHistory(history: ParsedHistory, { initial, ignoreNilReads }
   violations.sort((a, b) => a.call.answered - b.call.answered);
   const kind = violations.length > 0 ? 'violation' : undecided.length > 0 ? 'undecided' : 'linearizable';
   const lines = [
-    { linearizable: 'The history is linearizable.', violation: 'The history is not linearizable.', undecided: 'The result is undecided.' }[
-      kind
-    ],
+    VERDICT_SENTENCES[kind],
     ...violations.slice(0, MAX_KEYS_SHOWN).flatMap(({ partition, call }) => describeViolation(partition, call, initialValue)),
     ...(violations.length > MAX_KEYS_SHOWN ? [`Violations on other keys: ${formatInteger(violations.length - MAX_KEYS_SHOWN)}.`] : []),
     ...undecided.slice(0, MAX_KEYS_SHOWN).map(describeUndecided),
@@ -53,7 +56,7 @@ function formatKeys({ keys }: KeyPartition<HistoryCall>): string {
 }
 
 function formatCall({ source: { process, f, invocation, completion }, answered }: HistoryCall): string {
-  const { value, exported } = f === 'get' || f === 'read' || f === 'txn' ? (completion ?? invocation) : invocation;
+  const { value, exported } = isRead(f) || f === 'txn' ? (completion ?? invocation) : invocation;
   const version = completion?.exported?.version;
   const lines =
     answered === Infinity || completion!.line === invocation.line

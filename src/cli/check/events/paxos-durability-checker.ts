@@ -10,7 +10,7 @@ import {
   type EventLogLineOfKind,
   type ViolationReporter,
 } from './event-file.ts';
-import { SyncTracker, type DurableRecordListener } from './check-sync.ts';
+import { SyncTracker, type DurableRecordListener } from './sync-tracker.ts';
 
 interface Disk {
   promised: Ballot;
