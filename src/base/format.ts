@@ -5,6 +5,10 @@ import { formatInteger, formatAddress, type Micros, type NodeId } from './units.
 export const pluralize = (n: number, singular: string, pluralForm = `${singular}s`): string =>
   `${formatInteger(n)} ${n === 1 ? singular : pluralForm}`;
 
+/** Shortens text to at most `maxLength` UTF-16 code units, including the ellipsis, without splitting a surrogate pair. */
+export const truncateText = (text: string, maxLength: number): string =>
+  text.length <= maxLength ? text : `${text.slice(0, maxLength - 1).replace(/[\ud800-\udbff]$/, '')}…`;
+
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Joins words as `a, b and c`, or as `a, b, c and 4 more` if there are more than `limit`. */

@@ -7,6 +7,7 @@ import { describeUnsafeQuorums } from './quorums.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import { ALL_RULE_SWITCHES, ruleSwitchesOf, unsupportedSwitchError } from './switches.ts';
 import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../trace/version.ts';
+import { truncateText } from '../../base/format.ts';
 
 export type { ConfigFieldName };
 
@@ -112,6 +113,5 @@ function checkSwitches(value: unknown): Result<unknown> {
 // Limits values quoted in error messages, because the input may be megabytes long.
 const MAX_QUOTED_CHARS = 80;
 function quoteValue(found: unknown): string {
-  const text = JSON.stringify(found) ?? 'missing';
-  return text.length > MAX_QUOTED_CHARS ? `${text.slice(0, MAX_QUOTED_CHARS)}…` : text;
+  return truncateText(JSON.stringify(found) ?? 'missing', MAX_QUOTED_CHARS);
 }

@@ -1,6 +1,7 @@
 // Parses untrusted JSON lines, with limits on total size, line length, nesting depth and field names. Errors name the offending line.
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import { formatInteger } from '../../base/units.ts';
+import { truncateText } from '../../base/format.ts';
 
 /** Maximum trace file length. A legitimate trace of a million events is far smaller. */
 export const MAX_TRACE_CHARACTERS = 32_000_000;
@@ -57,7 +58,7 @@ function parseJsonLine(line: string, number: number): Result<JsonObject> {
 export function quoteForError(text: string): string {
   const clean = text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\ufffd]+/gu, ' ').trim();
   if (clean === '') return 'no readable text';
-  return `“${clean.length > 60 ? `${clean.slice(0, 59)}…` : clean}”`;
+  return `“${truncateText(clean, 60)}”`;
 }
 
 // Runs before parsing, so that deeply nested input never reaches the parser.

@@ -1,6 +1,7 @@
 // Immutable log entries and their short text forms.
 import { assert, assertNever } from '../../base/assert.ts';
 import { formatAddress, type NodeId, type SessionId } from '../../base/units.ts';
+import { truncateText } from '../../base/format.ts';
 
 export type Operation =
   | { readonly op: 'put'; readonly key: string; readonly value: string }
@@ -124,7 +125,7 @@ function sameOperation(a: Operation, b: Operation): boolean {
 
 const MAX_ENTRY_CHARS = 28;
 
-const clip = (text: string): string => (text.length > MAX_ENTRY_CHARS ? `${text.slice(0, MAX_ENTRY_CHARS - 1)}…` : text);
+const clip = (text: string): string => truncateText(text, MAX_ENTRY_CHARS);
 
 /** Formats an entry, truncated to 28 characters. */
 export const formatShortEntry = (entry: Entry): string => clip(formatEntry(entry));

@@ -32,7 +32,16 @@ export class LinearizabilityChecker {
     if (line.kind === 'invoke') {
       const { session, sequence, operation, event: invoked } = line;
       if (!this.callsById.has(id))
-        this.callsById.set(id, { session, sequence, operation, invoked, answered: Infinity, result: null, stale: false, firstSentReply: null });
+        this.callsById.set(id, {
+          session,
+          sequence,
+          operation,
+          invoked,
+          answered: Infinity,
+          result: null,
+          stale: false,
+          firstSentReply: null,
+        });
       return;
     }
     const call = this.callsById.get(id);

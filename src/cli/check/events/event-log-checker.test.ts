@@ -133,7 +133,9 @@ const MEMBERSHIP_VIOLATIONS = [
 
 describe('a membership change with a disabled rule', () => {
   it.each(MEMBERSHIP_VIOLATIONS)('%s is caught by the %s check', (name, rule) => {
-    const opened = loadAndSetUpScenario(readFileSync(new URL(`../../../core/scenario/testdata/broken-${name}.txt`, import.meta.url), 'utf8'));
+    const opened = loadAndSetUpScenario(
+      readFileSync(new URL(`../../../core/scenario/testdata/broken-${name}.txt`, import.meta.url), 'utf8'),
+    );
     if (!opened.ok) throw new Error(opened.error);
     const { header, journal, startEvent } = opened.value;
     expect(checkRun({ header, journal, events: startEvent + 200 }).problems.map((p) => p.rule)).toContain(rule);

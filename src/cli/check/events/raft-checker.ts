@@ -10,6 +10,7 @@ import {
   type RaftMembership,
 } from './raft-event-file.ts';
 import { entryAt, lacksEntry, LogTree, StoredEntries, type EntryId, type LogTreeEntry } from './raft-log-tree.ts';
+import { truncateText } from '../../../base/format.ts';
 
 type Line = Pick<RaftEventLine, 'event'>;
 
@@ -29,8 +30,7 @@ interface Commit {
 }
 
 const MAX_QUOTED_CHARACTERS = 120;
-const quote = (value: string | null): string =>
-  value !== null && value.length > MAX_QUOTED_CHARACTERS ? `${value.slice(0, MAX_QUOTED_CHARACTERS)}…` : (value ?? 'an entry');
+const quote = (value: string | null): string => truncateText(value ?? 'an entry', MAX_QUOTED_CHARACTERS);
 
 /** A joint configuration needs a majority of the old members and a majority of the new members. */
 const isMajority = ({ members, old }: RaftMembership, counts: (node: string) => boolean): boolean =>

@@ -1,7 +1,13 @@
 // Checks a client history for linearizability and describes the verdict.
 import { formatWordList, pluralize } from '../../../base/format.ts';
 import { formatInteger } from '../../../base/units.ts';
-import { checkPartition, isReadOnlyAction, MAX_LINKED_KEYS, partitionByKey, type KeyPartition } from '../linearizability/key-value-calls.ts';
+import {
+  checkPartition,
+  isReadOnlyAction,
+  MAX_LINKED_KEYS,
+  partitionByKey,
+  type KeyPartition,
+} from '../linearizability/key-value-calls.ts';
 import { SEARCH_LIMITS, type SearchVerdict } from '../linearizability/linearization-search.ts';
 import { encodeValue, formatEncodedValue, formatValue, type HistoryValue } from './edn-values.ts';
 import { isRead, REGISTER_KEY, toHistoryCalls, type HistoryCall } from './history-calls.ts';

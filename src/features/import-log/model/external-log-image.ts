@@ -4,6 +4,7 @@ import { THEME_COLORS, type ImageTheme } from '../../../core/view/drawing/image-
 import { lineShape, pathShape, roundCoordinate, textShape, type ImageShape } from '../../../core/view/drawing/shapes.ts';
 import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
 import type { VectorClockLog } from './causal-order.ts';
+import { truncateText } from '../../../base/format.ts';
 
 const ROW_HEIGHT = 24;
 const LABEL_HEIGHT = 18;
@@ -46,7 +47,7 @@ export function drawExternalLogImage({ hosts, events }: VectorClockLog, title: s
       lineShape(x(host) + DOT_RADIUS, y(row), right - 6, y(row), { stroke: colors.lineSoft, width: 1 }),
       pathShape(dotPath(x(host), y(row), DOT_RADIUS), { fill: color(host) }),
       textShape(right, y(row) + 4, labels[hosts.indexOf(host)]!, 12, color(host), { weight: 600 }),
-      textShape(right + labelWidth, y(row) + 4, truncate(description, MAX_DESCRIPTION_LENGTH), 12, colors.ink),
+      textShape(right + labelWidth, y(row) + 4, truncateText(description, MAX_DESCRIPTION_LENGTH), 12, colors.ink),
     ),
   );
   return { width, height, title, description: events.map((e) => `${e.host}: ${e.description}`).join('\n'), shapes };
@@ -58,7 +59,7 @@ function shortenHostNames(hosts: readonly string[]): readonly string[] {
   let common = 0;
   if (hosts.length > 1 && hosts.some((host) => host.length > MAX_HOST_LENGTH))
     while (hosts.every((host) => host.length > common + 1 && host[common] === first[common])) common++;
-  return hosts.map((host) => truncate(common > 0 ? `…${host.slice(common)}` : host, MAX_HOST_LENGTH));
+  return hosts.map((host) => truncateText(common > 0 ? `…${host.slice(common)}` : host, MAX_HOST_LENGTH));
 }
 
 const dotPath = (x: number, y: number, r: number): string =>
@@ -80,6 +81,3 @@ function arrow(x0: number, y0: number, x1: number, y1: number, lane: number, str
     round: true,
   });
 }
-
-const truncate = (content: string, maxLength: number): string =>
-  content.length > maxLength ? `${content.slice(0, maxLength - 1).replace(/[\ud800-\udbff]$/, '')}…` : content;

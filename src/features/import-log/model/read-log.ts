@@ -1,6 +1,6 @@
 // Reads one execution of a ShiViz log. The log's regular expressions come from the user and can take exponential time, so callers must
 // enforce `LOG_TIME_LIMIT_MS` from outside: the page terminates a worker, and the CLI uses a `vm` timeout.
-import { formatWordList } from '../../../base/format.ts';
+import { formatWordList, truncateText } from '../../../base/format.ts';
 import { errorResult, ok, type Result } from '../../../base/result.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { isEventExpression, parseVectorClock } from '../../../core/trace/external-log.ts';
@@ -82,7 +82,7 @@ export function readExternalLog(request: LogRequest): LogReading {
   }
 }
 
-const quote = (text: string): string => `“${text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text}”`;
+const quote = (text: string): string => `“${truncateText(text, MAX_QUOTED_LENGTH)}”`;
 
 function compile(source: string, label: string): Result<RegExp> {
   try {

@@ -2,6 +2,7 @@
 import { USER_CLIENT_ID } from '../../../base/units.ts';
 import { readMicros } from '../../../core/scenario/token-reader.ts';
 import { LESSON_PANELS, PANEL_BY_BOARD_VIEW, type LessonHighlight } from './lesson.ts';
+import { truncateText } from '../../../base/format.ts';
 
 const LESSON_FIELDS = {
   teaches: 'Teaches',
@@ -48,7 +49,7 @@ export function parseLessonField(item: string): ParsedLessonField | null {
 }
 
 /** Shortens a text to one line, for quoting in an error or warning. */
-export const truncateForDiagnostic = (text: string): string => (text.length > 60 ? `${text.slice(0, 60)}…` : text).replaceAll('\n', ' ');
+export const truncateForDiagnostic = (text: string): string => truncateText(text, 60).replaceAll('\n', ' ');
 
 /** Parses a lesson's `Look at` field, such as `log n2 n3 slot 2: no vote on n2, n3`. Returns an error message if invalid. */
 export function parseHighlightField(text: string): LessonHighlight | string {

@@ -6,6 +6,7 @@ import { blocksToPlainText, inlineToPlainText } from '../../../core/markdown/mar
 import { optionDisplayOrder } from './option-order.ts';
 import { firstLessonStopInRun, lastLessonStopInRun } from './stop-scenario.ts';
 import { visitLessonStops } from './visit-stops.ts';
+import { truncateText } from '../../../base/format.ts';
 
 export interface LessonLectureSteps {
   readonly cues: readonly Cue[];
@@ -63,7 +64,7 @@ function cueAt(lesson: Lesson, stop: number, event: number): Cue {
   ];
   return {
     event,
-    title: truncate(title, ANNOTATION_LIMITS.bookmarkTitle),
+    title: truncateText(title, ANNOTATION_LIMITS.bookmarkTitle),
     text: joinNotes(notes),
     ...(question === null ? {} : { question }),
     ...(look[0]?.view === undefined ? {} : { view: look[0].view }),
@@ -76,19 +77,17 @@ function cueQuestionAt(lesson: Lesson, stop: number): BookmarkQuestion | null {
   const answers = optionDisplayOrder(lesson, stop).map((i) => question.options[i]!);
   return {
     ask: lastSentences(inlineToPlainText(question.ask), ANNOTATION_LIMITS.ask),
-    answers: answers.map(({ text, right }) => ({ text: truncate(inlineToPlainText(text), ANNOTATION_LIMITS.answer), right })),
+    answers: answers.map(({ text, right }) => ({ text: truncateText(inlineToPlainText(text), ANNOTATION_LIMITS.answer), right })),
     why: firstSentences(blocksToPlainText(rightAnswerOf(question).reason).replace(/\s+/g, ' '), ANNOTATION_LIMITS.why),
   };
 }
-
-const truncate = (text: string, maxLength: number): string => (text.length <= maxLength ? text : `${text.slice(0, maxLength - 1)}…`);
 
 function firstSentences(text: string, maxLength: number): string {
   if (text.length <= maxLength) return text;
   const head = text.slice(0, maxLength);
   // List items and table rows end with a line break instead of a full stop.
   const end = Math.max(head.search(/(?<!^\d+)[.?!]\s[^.?!]*(?![^])/m) + 1, head.lastIndexOf('\n'));
-  return end > 0 ? head.slice(0, end).trimEnd() : truncate(text, maxLength);
+  return end > 0 ? head.slice(0, end).trimEnd() : truncateText(text, maxLength);
 }
 
 function lastSentences(text: string, maxLength: number): string {
