@@ -8,28 +8,28 @@ import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { SVG_FORMAT, type CliOptions } from './command-line.ts';
 import type { ProgressReporter } from './progress-reporter.ts';
 
-export async function renderRunImage(walk: RunCursor, options: CliOptions, reporter: ProgressReporter): Promise<string | Uint8Array> {
-  const to = options.event ?? walk.end;
-  if (to > walk.end) throw new UserFacingError(`--event is ${to}; expected at most ${walk.end}, where the branch ends.`);
-  walk.to(to, (_, done, total) => reporter.report(done, total));
-  const image = drawImage(walk, options);
+export async function renderRunImage(cursor: RunCursor, options: CliOptions, reporter: ProgressReporter): Promise<string | Uint8Array> {
+  const to = options.event ?? cursor.end;
+  if (to > cursor.end) throw new UserFacingError(`--event is ${to}; expected at most ${cursor.end}, where the branch ends.`);
+  cursor.to(to, (_, done, total) => reporter.report(done, total));
+  const image = drawImage(cursor, options);
   if (options.format === 'pdf') return (await import('./pdf.ts')).createImagesPdf(image.title, [image]);
   return options.format === SVG_FORMAT ? toSvg(image) : toTikz(image);
 }
 
-function drawImage(walk: RunCursor, { format, figure }: CliOptions): VectorImage {
+function drawImage(cursor: RunCursor, { format, figure }: CliOptions): VectorImage {
   const isSlide = format === SVG_FORMAT && figure === null;
   const { view = isSlide ? 'both' : 'log', question = false, title = false, caption = false, slots } = figure ?? {};
-  const board = walk.board?.(view, 0, slots && { firstSlot: slots.first, slots: slots.last - slots.first + 1 });
-  const frame = { ...walk.frame(), ...(board && { board }) };
-  if (isSlide) return drawPicture(frame, { title: walk.title, theme: 'light', view });
+  const board = cursor.board?.(view, 0, slots && { firstSlot: slots.first, slots: slots.last - slots.first + 1 });
+  const frame = { ...cursor.frame(), ...(board && { board }) };
+  if (isSlide) return drawPicture(frame, { title: cursor.title, theme: 'light', view });
   if (!hasFigureData(frame, view))
     throw new UserFacingError(`The run's engine has no data for --figure ${view}. Replay it on the current engine with the move command.`);
   const { headline, reason } = explainMoment(frame);
   return drawRunFigure(frame, {
     view,
     answers: question ? 'none' : 'all',
-    title: title ? walk.title : '',
+    title: title ? cursor.title : '',
     caption: caption ? `${headline} ${reason}` : '',
     ...(slots && { slots }),
   });

@@ -2,7 +2,7 @@ import type { EventRecord } from '../sim/events.ts';
 import type { DiskRow } from '../sim/inputs.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { SimNode } from '../sim/sim-node.ts';
-import type { ProtocolEventLines } from '../trace/exports/event-facts.ts';
+import type { ProtocolEventLines } from '../trace/exports/event-line-data.ts';
 import type { ItfModel } from '../trace/exports/itf-values.ts';
 import type { ProtocolFrameBuilder } from '../view/protocol-view.ts';
 import type { ProtocolNarrator } from './narration-helpers.ts';

@@ -12,7 +12,7 @@ import {
   timeoutToExportLines,
   type EventLineData,
   type ProtocolEventLines,
-} from './event-facts.ts';
+} from './event-line-data.ts';
 import type { ExecutedEvent } from './replay-events.ts';
 import { toExternalJson } from './external-json.ts';
 import type { ExportWriter } from './writer.ts';

@@ -20,7 +20,7 @@ export class ItfTraceWriter implements ExportWriter<ExecutedEvent<AnyProtocol>> 
   private readonly model: ItfModel<AnyProtocol>;
   private readonly types: Readonly<Record<string, string>>;
   /** The encoded variables of the last state written. */
-  private last: string | null = null;
+  private lastVariables: string | null = null;
   private states = 0;
   private characters = 0;
   private full = false;
@@ -32,14 +32,14 @@ export class ItfTraceWriter implements ExportWriter<ExecutedEvent<AnyProtocol>> 
   }
 
   begin(): readonly string[] {
-    const initial = this.state(this.variables(makeAnyWorld(this.header), null), { index: 0 });
+    const initial = this.writeState(this.encodeVariables(makeAnyWorld(this.header), null), { index: 0 });
     return [`{"vars":${JSON.stringify(Object.keys(this.types))},`, '"states":[', ...initial];
   }
 
   take({ record, getDescription, world }: ExecutedEvent<AnyProtocol>): readonly string[] {
-    const variables = this.variables(world, record);
-    if (variables === this.last) return [];
-    return this.state(variables, { index: this.states, event: record.number, at: record.at, says: getDescription().text });
+    const variables = this.encodeVariables(world, record);
+    if (variables === this.lastVariables) return [];
+    return this.writeState(variables, { index: this.states, event: record.number, at: record.at, says: getDescription().text });
   }
 
   end(): readonly string[] {
@@ -54,19 +54,19 @@ export class ItfTraceWriter implements ExportWriter<ExecutedEvent<AnyProtocol>> 
     return this.full;
   }
 
-  private state(variables: string, meta: object): readonly string[] {
-    const text = `${this.last === null ? '' : ','}{"#meta":${JSON.stringify(meta)},${variables}}`;
+  private writeState(variables: string, meta: object): readonly string[] {
+    const text = `${this.lastVariables === null ? '' : ','}{"#meta":${JSON.stringify(meta)},${variables}}`;
     if (this.states >= MAX_STATES || this.characters + text.length > MAX_CHARACTERS) {
       this.full = true;
       return [];
     }
-    this.last = variables;
+    this.lastVariables = variables;
     this.states++;
     this.characters += text.length;
     return [text];
   }
 
-  private variables(world: AnyWorld, record: AnyEventRecord | null): string {
+  private encodeVariables(world: AnyWorld, record: AnyEventRecord | null): string {
     const messages = world.flights().flatMap((f) => (f.from === f.to ? [] : (this.model.encodeMessage(f) ?? [])));
     const values: Readonly<Record<string, string>> = {
       ...this.model.variables(world, record),

@@ -3,7 +3,7 @@ import { formatDigest } from '../../../base/digest.ts';
 import { formatAddress, type NodeId } from '../../../base/units.ts';
 import { initialMembers, type WorldConfig } from '../../../core/sim/config.ts';
 import { configuredQuorumSize, hasFlexibleQuorums, isConfiguredWitness } from '../../../core/sim/quorums.ts';
-import { stateMachineNoteToLine, type EventLineData, type ProtocolEventLines } from '../../../core/trace/exports/event-facts.ts';
+import { stateMachineNoteToLine, type EventLineData, type ProtocolEventLines } from '../../../core/trace/exports/event-line-data.ts';
 import { toExternalJson } from '../../../core/trace/exports/external-json.ts';
 import type { ExecutedEvent } from '../../../core/trace/exports/replay-events.ts';
 import { formatBallot } from '../../common/ballot.ts';

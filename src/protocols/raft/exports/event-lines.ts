@@ -6,7 +6,7 @@ import {
   stateMachineNoteToLine,
   type EventLineData,
   type ProtocolEventLines,
-} from '../../../core/trace/exports/event-facts.ts';
+} from '../../../core/trace/exports/event-line-data.ts';
 import { toExternalJson } from '../../../core/trace/exports/external-json.ts';
 import type { ExecutedEvent } from '../../../core/trace/exports/replay-events.ts';
 import type { RaftDecision } from '../algorithm/effects.ts';

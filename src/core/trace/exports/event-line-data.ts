@@ -33,25 +33,25 @@ export function eventToExportLines(
   protocol: ProtocolEventLines<AnyProtocol>,
 ): readonly EventLineData[] {
   const { record, world, violation } = executed;
-  const full = new Set(record.worldNotes.flatMap((n) => (n.kind === 'disk-full' ? [n.node] : [])));
-  const before = record.worldNotes.filter((n) => !('node' in n && full.has(n.node)));
-  const after = record.worldNotes.filter((n) => 'node' in n && full.has(n.node));
+  const fullDisks = new Set(record.worldNotes.flatMap((n) => (n.kind === 'disk-full' ? [n.node] : [])));
+  const before = record.worldNotes.filter((n) => !('node' in n && fullDisks.has(n.node)));
+  const after = record.worldNotes.filter((n) => 'node' in n && fullDisks.has(n.node));
   return [
-    ...before.flatMap((n) => worldFact(n, record)),
+    ...before.flatMap((n) => simulatorNoteToLines(n, record)),
     ...record.notes.flatMap((n, i) => protocol.noteToLines(n, record.noteActors?.[i] ?? record.actor, executed)),
-    ...record.written.map((row) => writeFact(row, record, world)),
-    ...after.flatMap((n) => worldFact(n, record)),
-    ...(violation === null ? [] : [violationFact(violation)]),
+    ...record.written.map((row) => writeToLine(row, record, world)),
+    ...after.flatMap((n) => simulatorNoteToLines(n, record)),
+    ...(violation === null ? [] : [violationToLine(violation)]),
   ];
 }
 
-function violationFact(v: NonNullable<ExecutedEvent<AnyProtocol>['violation']>): EventLineData {
+function violationToLine(v: NonNullable<ExecutedEvent<AnyProtocol>['violation']>): EventLineData {
   const { invariant, slot, says, facts } = v;
   return { kind: 'violation', node: null, invariant, nodes: v.nodes.map(formatAddress), slot, says, facts };
 }
 
 // A power failure event belongs to no single node, so the writer is found by searching the disks for the record.
-function writeFact(row: DiskRow<AnyProtocol>, record: EventRecord<AnyProtocol>, world: World<AnyProtocol>): EventLineData {
+function writeToLine(row: DiskRow<AnyProtocol>, record: EventRecord<AnyProtocol>, world: World<AnyProtocol>): EventLineData {
   const writer =
     record.actor > 0 && !isClient(record.actor) ? record.actor : (world.nodes.find((n) => containsRow(row, n.disk.rows))?.id ?? 0);
   return { kind: 'write', node: nameOrNull(writer), lsn: row.lsn, record: toExternalJson(row.record) };
@@ -66,12 +66,12 @@ function containsRow(
 }
 
 /** Converts the simulator's report about a node, disk or client to records of the JSON Lines export. */
-function worldFact(n: SimulatorNote<AnyProtocol>, record: EventRecord<AnyProtocol>): readonly EventLineData[] {
+function simulatorNoteToLines(n: SimulatorNote<AnyProtocol>, record: EventRecord<AnyProtocol>): readonly EventLineData[] {
   switch (n.kind) {
     case 'invoke':
-      return [clientFact('invoke', n, { mode: requestedReadMode(record, n.session), to: formatAddress(n.to), attempt: n.attempt })];
+      return [clientNoteToLine('invoke', n, { mode: requestedReadMode(record, n.session), to: formatAddress(n.to), attempt: n.attempt })];
     case 'answered':
-      return [clientFact('reply', n, { mode: n.mode, result: n.result, behind: n.behind })];
+      return [clientNoteToLine('reply', n, { mode: n.mode, result: n.result, behind: n.behind })];
     case 'crashed':
       return [{ kind: 'crash', node: formatAddress(n.node), lost: n.lost, torn: n.torn }];
     case 'cut-tail':
@@ -87,10 +87,10 @@ function worldFact(n: SimulatorNote<AnyProtocol>, record: EventRecord<AnyProtoco
 
 type ClientNote = Extract<SimulatorNote<AnyProtocol>, { kind: 'invoke' | 'answered' }>;
 
-function clientFact(kind: string, n: ClientNote, more: object): EventLineData {
+function clientNoteToLine(kind: string, n: ClientNote, extraFields: object): EventLineData {
   const { session, sequence, operation } = n;
   const client = formatAddress(n.client);
-  return { kind, node: client, client, session, sequence, operation, ...more };
+  return { kind, node: client, client, session, sequence, operation, ...extraFields };
 }
 
 /** Returns the read mode of the request that the session sent in this event. */
@@ -103,7 +103,7 @@ function requestedReadMode(record: EventRecord<AnyProtocol>, session: number): s
 export function timeoutToExportLines(record: EventRecord<AnyProtocol>): readonly EventLineData[] {
   if (record.happening.kind !== 'client' || record.happening.what !== 'timeout') return [];
   return record.worldNotes.flatMap((n) =>
-    n.kind === 'invoke' ? [clientFact('timeout', n, { mode: requestedReadMode(record, n.session) })] : [],
+    n.kind === 'invoke' ? [clientNoteToLine('timeout', n, { mode: requestedReadMode(record, n.session) })] : [],
   );
 }
 
@@ -111,11 +111,11 @@ export function timeoutToExportLines(record: EventRecord<AnyProtocol>): readonly
 export function inputToExportLines(input: SimulationInput, record: EventRecord<AnyProtocol>): readonly EventLineData[] {
   const refused = record.worldNotes.find((n) => n.kind === 'refused');
   const why = refused?.kind === 'refused' ? { refused: refused.why } : {};
-  const facts: EventLineData[] = [{ kind: 'input', node: null, input: inputToExternalJson(input), ...why }];
+  const lines: EventLineData[] = [{ kind: 'input', node: null, input: inputToExternalJson(input), ...why }];
   const what = refused === undefined ? DISK_FAULTS[input.kind] : undefined;
   if (what !== undefined && 'node' in input)
-    facts.push({ kind: 'fault', node: formatAddress(input.node), what, ...('lsn' in input ? { lsn: input.lsn } : {}) });
-  return facts;
+    lines.push({ kind: 'fault', node: formatAddress(input.node), what, ...('lsn' in input ? { lsn: input.lsn } : {}) });
+  return lines;
 }
 
 const DISK_FAULTS: Partial<Record<SimulationInput['kind'], string>> = {
