@@ -1,2 +1,5 @@
-/** Replaces control and formatting characters, except newlines, so that untrusted text is safe to print in a terminal. */
-export const sanitizeForTerminal = (text: string): string => text.replace(/(?!\n)[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, ' ');
+/**
+ * Replaces control and formatting characters, so that untrusted text is safe to print in a terminal. Newlines remain, as do the zero-width
+ * joiner and non-joiner, which emoji and scripts such as Persian need.
+ */
+export const sanitizeForTerminal = (text: string): string => text.replace(/(?!\n|\p{Join_Control})[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, ' ');
