@@ -20,7 +20,7 @@ export const THEME_COLORS: Readonly<Record<ImageTheme, ThemeColors>> = {
     bad: '#b3261e',
     badSoft: '#fdeae8',
     highlight: '#ffeeb8',
-    nodes: ['#0463c8', '#b93b0e', '#337344', '#801b50', '#411bb8', '#275c76', '#58430d', '#620404', '#19262b'],
+    nodes: ['#0463c8', '#a64d00', '#337344', '#801b50', '#411bb8', '#275c76', '#58430d', '#620404', '#19262b'],
     onNode: '#ffffff',
   },
   dark: {
