@@ -1,33 +1,37 @@
 // Draws the board's cluster for print.
 import { formatAddress } from '../../base/units.ts';
-import { namedMessages, type BoardScene } from '../view/board/board-scene.ts';
+import type { StepMessage } from '../steps/step.ts';
+import { namedMessages, summarizeCluster, type BoardScene } from '../view/board/board-scene.ts';
 import { drawBoardCluster } from '../view/board/draw-cluster.ts';
-import { describeNodeStatus } from '../view/describe-stage.ts';
 import type { ImageShape } from '../view/drawing/shapes.ts';
-import { FIGURE_WIDTH, MIN_FIGURE_TEXT_SIZE, PRINT_COLORS, type FigurePart } from './figure-style.ts';
+import { drawFigureNote, FIGURE_WIDTH, MIN_FIGURE_TEXT_SIZE, PRINT_COLORS, type FigurePart } from './figure-style.ts';
 
 const PREFERRED_TEXT_SIZE = 7.3;
 
-export function drawClusterFigure(complete: BoardScene, isQuestion: boolean): FigurePart {
-  const scene = isQuestion ? withoutAnswers(complete) : complete;
+export function drawClusterFigure(scene: BoardScene): FigurePart {
   const { nodes } = scene.frame;
-  const height = nodes.length === 1 ? 110 : nodes.length <= 3 ? 175 : nodes.length <= 5 ? 200 : 290;
-  const { shapes } = drawBoardCluster(
-    { ...scene, wrapsLabels: true, highlight: { nodes: [], slots: [], clients: [] } },
+  const height = nodes.length <= 3 ? 175 : nodes.length <= 5 ? 200 : 290;
+  const { shapes, cards, labels } = drawBoardCluster(
+    { ...scene, isPrinted: true, highlight: { nodes: [], slots: [], clients: [] } },
     { width: FIGURE_WIDTH, height, text: PREFERRED_TEXT_SIZE },
   );
-  const description = [
-    ...nodes.map((node) => `n${node.id}: ${describeNodeStatus(node)}.`),
-    ...namedMessages(scene).map(({ name, from, to }) => `${name} from ${formatAddress(from)} to ${formatAddress(to)}.`),
-  ];
-  return { width: FIGURE_WIDTH, height, shapes: shapes.map(adaptToPrint), description: description.join(' ') };
+  const unlabeled = namedMessages(scene).filter(({ id, from, to }) => cards.has(from) && cards.has(to) && !labels.has(id));
+  const note = drawFigureNote(listUnlabeledArrows(unlabeled), height, FIGURE_WIDTH);
+  return {
+    width: FIGURE_WIDTH,
+    height: height + note.height,
+    shapes: [...shapes.map(adaptToPrint), ...note.shapes],
+    description: summarizeCluster(scene).join(' '),
+  };
 }
 
-/** Removes the step's captions, the mark on a deposed leader, and a new leader's proposals. */
-function withoutAnswers(scene: BoardScene): BoardScene {
-  const { frame, step } = scene;
-  const messages = (step?.messages ?? []).filter(({ fate }) => step?.takeover === undefined || fate !== 'sent');
-  return { ...scene, frame: { ...frame, leader: null }, step: step && { ...step, captions: {}, messages } };
+/** Returns a sentence such as `Arrows without a label: Accept (n1→n2, n1→n3).`, or '' if there are no such arrows. */
+function listUnlabeledArrows(messages: readonly StepMessage[]): string {
+  const groups = [...new Set(messages.map(({ name }) => name))].map((name) => {
+    const links = messages.filter((m) => m.name === name).map(({ from, to }) => `${formatAddress(from)}→${formatAddress(to)}`);
+    return `${name} (${links.join(', ')})`;
+  });
+  return groups.length === 0 ? '' : `Arrows without a label: ${groups.join('; ')}.`;
 }
 
 /** Enlarges the smallest text of a crowded cluster, and removes the faint dots of other messages, which look like dirt on paper. */

@@ -1,6 +1,7 @@
-// The size and colors of figures for print. One unit is one point.
+// The size, colors and small print of figures for print. One unit is one point.
 import type { ThemeColors } from '../view/drawing/colors.ts';
-import type { ImageShape } from '../view/drawing/shapes.ts';
+import { textShape, type ImageShape, type ShapesWithHeight } from '../view/drawing/shapes.ts';
+import { wrapToWidth } from '../view/drawing/text-width.ts';
 import { NODE_COLOR_COUNT } from '../view/palette.ts';
 
 export interface FigurePart {
@@ -36,3 +37,12 @@ export const PRINT_COLORS: ThemeColors = {
   nodes: Array.from({ length: NODE_COLOR_COUNT }, () => '#000000'),
   onNode: '#ffffff',
 };
+
+export const NOTE_LINE_HEIGHT = 10;
+
+/** Draws wrapped small text that starts at `top`, such as a key. */
+export function drawFigureNote(text: string, top: number, width: number): ShapesWithHeight {
+  const lines = wrapToWidth(text, MIN_FIGURE_TEXT_SIZE, width - 2, Infinity);
+  const shapes = lines.map((line, i) => textShape(1, top + 7.5 + i * NOTE_LINE_HEIGHT, line, MIN_FIGURE_TEXT_SIZE, PRINT_COLORS.ink3));
+  return { shapes, height: lines.length * NOTE_LINE_HEIGHT };
+}

@@ -1,7 +1,7 @@
 // Draws logs as a grid for print: a row for each node and a column for each slot. Slots that do not fit continue below.
 import { lineShape, makeGroupShape, rectShape, textShape, type ImageShape, type ShapeStyle } from '../view/drawing/shapes.ts';
-import { estimateTextWidth, wrapToWidth } from '../view/drawing/text-width.ts';
-import { FIGURE_WIDTH, MIN_FIGURE_TEXT_SIZE, PRINT_COLORS, type FigurePart } from './figure-style.ts';
+import { BOLD_WIDTH_FACTOR, estimateTextWidth, wrapToWidth } from '../view/drawing/text-width.ts';
+import { drawFigureNote, FIGURE_WIDTH, MIN_FIGURE_TEXT_SIZE, PRINT_COLORS, type FigurePart } from './figure-style.ts';
 
 export interface GridCell {
   readonly text: string;
@@ -38,7 +38,6 @@ const HEADER_HEIGHT = 14;
 const GAP = 3;
 const MAX_TEXT_WIDTH = 76;
 const MAX_CELL_LINES = 4;
-const BOLD_FACTOR = 1.1;
 const { ink, ink3, line, highlight, surface } = PRINT_COLORS;
 
 interface GridLayout {
@@ -68,7 +67,7 @@ function layOutGrid({ labelHeadings, firstSlot, rows }: LogGrid, size: number): 
   }
   const names = rows.map((row) => row.labels[0]!);
   const notes = rows.map((row) => row.note ?? '');
-  const left = Math.max(labelXs.pop()!, widest(names, size * BOLD_FACTOR) + 5, widest(notes, SMALL_SIZE) + 5);
+  const left = Math.max(labelXs.pop()!, widest(names, size * BOLD_WIDTH_FACTOR) + 5, widest(notes, SMALL_SIZE) + 5);
   const slots = rows.reduce((most, row) => Math.max(most, row.cells.length), 1);
   const cellsAt = (offset: number): GridCell[] => rows.flatMap((row) => row.cells[offset] ?? []);
   const widths = Array.from({ length: slots }, (_, offset) => {
@@ -128,9 +127,8 @@ export function drawLogGridFigure(grid: LogGrid): FigurePart {
     y += GAP;
   }
   const width = Math.min(FIGURE_WIDTH, Math.ceil(Math.max(right + 1, Math.min(200, estimateTextWidth(legend, SMALL_SIZE) + 3))));
-  const legendLines = wrapToWidth(legend, SMALL_SIZE, width - 2, Infinity);
-  shapes.push(...legendLines.map((text, i) => textShape(1, y + 6 + i * 10, text, SMALL_SIZE, ink3)));
-  return { width, height: y + legendLines.length * 10, shapes, description: describeGrid(grid) };
+  const note = drawFigureNote(legend, y - 1, width);
+  return { width, height: y + note.height, shapes: [...shapes, ...note.shapes], description: describeGrid(grid) };
 }
 
 function drawLabels({ labels, note = '' }: GridRow, { size, labelXs, cellHeight }: GridLayout): ImageShape[] {

@@ -3,11 +3,8 @@ import { makeRunCursor } from '../../runtime/traces/run-walker.ts';
 import { BOARD_VIEWS, type BoardView } from '../history/run-annotations.ts';
 import { DEFAULT_SCENARIO } from '../scenario/worlds.ts';
 import type { StepKind } from '../steps/step.ts';
-import { estimateTextWidth } from '../view/drawing/text-width.ts';
-import type { VectorImage } from '../view/drawing/to-svg.ts';
 import type { Frame } from '../view/frame.ts';
-import { FIGURE_WIDTH } from './figure-style.ts';
-import { flattenShapes } from './flatten-shapes.ts';
+import { findPrintFaults, textsOf } from './figure-testing.ts';
 import { drawRunFigure } from './run-figure.ts';
 import { drawLogTableFigure } from './table-figure.ts';
 
@@ -18,27 +15,6 @@ function frameOf(text: string, view: BoardView, kind?: StepKind): Frame {
     kind === undefined ? { event: walk.end, index: 0 } : [...walk.steps!(0, walk.end)].findLast((s) => s.kind === kind)!;
   walk.to(event, () => undefined);
   return { ...walk.frame(), board: walk.board!(view, index) };
-}
-
-const textsOf = ({ shapes }: VectorImage): string[] =>
-  flattenShapes(shapes).flatMap(({ shape }) => (shape.kind === 'text' ? [shape.text] : []));
-
-/** Lists colors other than gray, and text that is cut off or smaller than 8 pt at text width. */
-function findPrintFaults(image: VectorImage): string[] {
-  return flattenShapes(image.shapes).flatMap(({ shape, x, y, scale, clip }) => {
-    const colors = [shape.fill, shape.kind === 'text' ? shape.halo : shape.stroke];
-    const faults = colors.flatMap((color) => (color === undefined || /^#(..)\1\1$/.test(color) ? [] : [`color ${color}`]));
-    if (shape.kind !== 'text' || shape.text === '') return faults;
-    const size = shape.size * scale;
-    const width = estimateTextWidth(shape.text, size);
-    const left = x + shape.x * scale - width * { start: 0, middle: 0.5, end: 1 }[shape.anchor ?? 'start'];
-    const baseline = y + shape.y * scale;
-    const box = clip ?? { x: 0, y: 0, w: image.width, h: image.height };
-    if (size * Math.min(1, FIGURE_WIDTH / image.width) < 7.999) faults.push(`small: ${shape.text}`);
-    if (left < box.x || left + width > box.x + box.w || baseline - size * 0.7 < box.y || baseline > box.y + box.h)
-      faults.push(`cut off: ${shape.text}`);
-    return faults;
-  });
 }
 
 describe.each(['multi-paxos', 'raft'])('figures of %s', (protocol) => {

@@ -3,8 +3,9 @@ import type { Slot } from '../../base/units.ts';
 import type { BoardView } from '../history/run-annotations.ts';
 import type { BoardScene } from '../view/board/board-scene.ts';
 import { describeBoardChart, drawBoardChart } from '../view/board/draw-chart.ts';
+import { withoutAnswers } from '../view/board/without-answers.ts';
 import { makeGroupShape, rectShape, textShape } from '../view/drawing/shapes.ts';
-import { wrapToWidth } from '../view/drawing/text-width.ts';
+import { BOLD_WIDTH_FACTOR, wrapToWidth } from '../view/drawing/text-width.ts';
 import type { VectorImage } from '../view/drawing/to-svg.ts';
 import type { Frame } from '../view/frame.ts';
 import { drawClusterFigure } from './cluster-figure.ts';
@@ -63,9 +64,10 @@ const FIGURE_NAMES: Readonly<Record<BoardView, string>> = {
 
 function drawParts(frame: Frame, options: RunFigureOptions): FigurePart[] {
   const { view, answers, hidesBallots = false } = options;
-  const { spaceTime, trend, step = null } = frame.board ?? {};
-  const scene: BoardScene = { frame, step, t: frame.at, progress: 1, colors: PRINT_COLORS, hidesBallots };
-  if (view === 'space-time' && spaceTime !== undefined) return [drawDiagramFigure(frame, spaceTime, answers !== 'all')];
+  const complete: BoardScene = { frame, step: frame.board?.step ?? null, t: frame.at, progress: 1, colors: PRINT_COLORS, hidesBallots };
+  const scene = answers === 'all' ? complete : withoutAnswers(complete);
+  const { spaceTime, trend } = scene.frame.board ?? {};
+  if (view === 'space-time' && spaceTime !== undefined) return [drawDiagramFigure(frame, spaceTime)];
   if (view === 'chart' && trend !== undefined) {
     // The inset leaves room for the longest axis labels.
     const [inset, height] = [14, 200];
@@ -73,15 +75,11 @@ function drawParts(frame: Frame, options: RunFigureOptions): FigurePart[] {
     const chart = drawBoardChart(gray, trend, { width: FIGURE_WIDTH - inset - 1, height, text: MIN_FIGURE_TEXT_SIZE + 0.5 });
     return [{ width: FIGURE_WIDTH, height, shapes: [makeGroupShape(inset, 0, chart)], description: describeBoardChart(trend).join(' ') }];
   }
-  return [
-    ...(view === 'log' ? [] : [drawClusterFigure(scene, answers !== 'all')]),
-    ...(view === 'cluster' ? [] : [drawLogFigure(scene, options)]),
-  ];
+  return [...(view === 'log' ? [] : [drawClusterFigure(scene)]), ...(view === 'cluster' ? [] : [drawLogFigure(scene, options)])];
 }
 
 function drawText(text: string, size: number, weight: 400 | 700, width: number): FigurePart[] {
-  // Bold text is wider than the estimate.
-  const lines = wrapToWidth(text, size * (weight === 700 ? 1.08 : 1), width - 2, Infinity);
+  const lines = wrapToWidth(text, size * (weight === 700 ? BOLD_WIDTH_FACTOR : 1), width - 2, Infinity);
   if (lines.length === 0) return [];
   const shapes = lines.map((line, i) => textShape(1, size * (0.95 + i * 1.25), line, size, PRINT_COLORS.ink, { weight }));
   return [{ width, height: lines.length * size * 1.25, shapes, description: text }];

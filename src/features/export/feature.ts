@@ -21,7 +21,7 @@ export const exportManifest: Feature<{ dialogs: 'export'; commands: 'export' | '
       label: 'Export slides…',
       tooltip: 'One slide for each step or bookmark.',
       menu: { name: 'Teach', order: 13 },
-      run: () => openExportDialog({ format: 'cues' }),
+      run: () => openExportDialog({ format: 'slides' }),
     },
     exportFigure: {
       label: 'Export a figure for print…',

@@ -1,6 +1,7 @@
 // A PDF file with vector graphics and searchable text, written with PDFKit.
 import { flattenShapes } from '../../core/print/flatten-shapes.ts';
 import type { PathShape, RectShape, TextShape } from '../../core/view/drawing/shapes.ts';
+import { ANCHOR_SHARES } from '../../core/view/drawing/text-box.ts';
 import { shapePathData, type VectorImage } from '../../core/view/drawing/to-svg.ts';
 import type { PdfFonts } from './pdf-fonts.ts';
 import { PdfTypesetter } from './pdf-text.ts';
@@ -73,7 +74,7 @@ export class PdfFile {
   #drawText({ text, x, y, size, fill, weight = 400, anchor = 'start', mono = false, halo }: TextShape, opacity: number): void {
     const spans = [{ text, bold: weight >= 600, code: mono }];
     const width = this.text.measure(spans, size);
-    const left = x - width * { start: 0, middle: 0.5, end: 1 }[anchor];
+    const left = x - width * ANCHOR_SHARES[anchor];
     if (opacity < 1) this.#pdf.fillOpacity(opacity);
     // The halo is a rectangle, because outlined text would appear twice in searches.
     if (halo !== undefined) this.#pdf.rect(left - size * 0.1, y - size * 0.8, width + size * 0.2, size).fill(halo);

@@ -1,8 +1,8 @@
 // The input that all parts of the board draw from, and the messages and captions that they share.
-import { isClient, type Address, type ClientId, type Micros, type NodeId, type Slot } from '../../../base/units.ts';
+import { formatAddress, isClient, type Address, type ClientId, type Micros, type NodeId, type Slot } from '../../../base/units.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import type { Step, StepMessage } from '../../steps/step.ts';
-import { isStaleLeader } from '../describe-stage.ts';
+import { isStaleLeader, summarizeNode } from '../describe-stage.ts';
 import type { ThemeColors } from '../drawing/colors.ts';
 import type { Frame, NodeViewModel } from '../frame.ts';
 import { isNodeIsolated } from '../node-card.ts';
@@ -21,8 +21,10 @@ export interface BoardScene {
   readonly highlight?: BoardHighlight | null;
   /** Omits ballots from cards and cells, for beginners. */
   readonly hidesBallots?: boolean;
-  /** Wraps long message labels instead of truncating them. A reader of a printed figure cannot look up the rest. */
-  readonly wrapsLabels?: boolean;
+  /** Set by `withoutAnswers`. The log then has no global view, and the description is as brief as the drawing. */
+  readonly hidesAnswers?: boolean;
+  /** A printed figure wraps long message labels instead of truncating them, and omits a label that would cover a card or another label. */
+  readonly isPrinted?: boolean;
   /** Virtual time, which positions the messages in flight. */
   readonly t: Micros;
   /** Progress of the step's animation, from 0 to 1. */
@@ -62,6 +64,12 @@ export function namedMessages({ frame, step }: Pick<BoardScene, 'frame' | 'step'
     return { ...first!, detail: others.length === 1 && detail !== ', ' ? detail : `and ${others.length} more` };
   });
 }
+
+/** Describes only the nodes' roles and the arrows. */
+export const summarizeCluster = (scene: Pick<BoardScene, 'frame' | 'step'>): string[] => [
+  ...scene.frame.nodes.map(summarizeNode),
+  ...namedMessages(scene).map(({ name, from, to }) => `${name} from ${formatAddress(from)} to ${formatAddress(to)}.`),
+];
 
 export const clientsOfMessages = (messages: readonly StepMessage[]): Address[] =>
   [...new Set(messages.flatMap((m) => [m.from, m.to]).filter(isClient))].sort((a, b) => a - b);

@@ -61,7 +61,13 @@ export function layOutCluster(
   clients.forEach((address, i) => {
     const inset = margin + client.w / 2 + (i >> 1) * (client.w + margin);
     const corner = { x: i % 2 === 0 ? inset : width - inset, y: margin + client.h / 2 };
-    const center = { x: width / 2 + (i - (clients.length - 1) / 2) * (client.w + margin), y: height / 2 };
+    // Inside the ring, a row has room for two clients.
+    const [row, rows] = [i >> 1, Math.ceil(clients.length / 2)];
+    const columns = Math.min(2, clients.length - 2 * row);
+    const center = {
+      x: width / 2 + ((i % 2) - (columns - 1) / 2) * (client.w + margin),
+      y: height / 2 + (row - (rows - 1) / 2) * (client.h + margin),
+    };
     cards.set(address, { ...(hasFreeCorners ? corner : center), ...client });
   });
   return { text, isCompact, cards };
@@ -85,7 +91,7 @@ export function connectCards(from: CenteredBox, to: CenteredBox, gap: number, sh
   return [edge(from, 1), edge(to, -1)];
 }
 
-const overlapArea = (a: CenteredBox, b: CenteredBox): number =>
+export const overlapArea = (a: CenteredBox, b: CenteredBox): number =>
   Math.max(0, (a.w + b.w) / 2 - Math.abs(a.x - b.x)) * Math.max(0, (a.h + b.h) / 2 - Math.abs(a.y - b.y));
 
 /** Returns small boxes along a line, which labels avoid. */
@@ -95,14 +101,14 @@ export const boxesAlong = ([start, end]: readonly [Point, Point], size: number):
 const SHARES = [0.5, 0.6, 0.4, 0.68, 0.32, 0.76, 0.24];
 const SIDE_STEPS = [0, 0.6, -0.6, 1.1, -1.1, 1.6, -1.6, 2.2, -2.2];
 
-/** Places a label on or beside its arrow, where it covers the least of `taken`. */
-export function placeLabel(
+/** Returns positions for a label on or beside its arrow. The positions that cover the least of `taken` come first. */
+export function rankLabelPositions(
   [start, end]: readonly [Point, Point],
   w: number,
   h: number,
   taken: readonly CenteredBox[],
   area: BoardArea,
-): CenteredBox {
+): CenteredBox[] {
   const d = directionOf(start, end);
   const arrowhead = { ...pointBetween(start, end, 0.97), w: h * 0.7, h: h * 0.7 };
   const candidates = SIDE_STEPS.flatMap((side) =>
@@ -118,5 +124,5 @@ export function placeLabel(
       return { box, cost: [...taken, arrowhead].reduce((sum, other) => sum + overlapArea(padded, other), Math.abs(side) * h) };
     }),
   );
-  return candidates.reduce((best, c) => (c.cost < best.cost ? c : best)).box;
+  return candidates.sort((a, b) => a.cost - b.cost).map(({ box }) => box);
 }

@@ -6,7 +6,7 @@ import { drawDiagramShapes } from '../drawing/diagram-shapes.ts';
 import { lineShape, makeGroupShape, type ImageShape } from '../drawing/shapes.ts';
 import type { LogCellViewModel } from '../frame.ts';
 import { describeDiagramRange } from '../space-time/describe-diagram.ts';
-import type { BoardArea, BoardScene } from './board-scene.ts';
+import { summarizeCluster, type BoardArea, type BoardScene } from './board-scene.ts';
 import { describeBoardChart, drawBoardChart } from './draw-chart.ts';
 import { drawBoardCluster, type BoardCluster } from './draw-cluster.ts';
 import { boardLogOf, drawBoardLog } from './draw-log.ts';
@@ -48,7 +48,10 @@ export function drawBoard(scene: BoardScene, view: BoardView, area: BoardArea): 
 }
 
 /** Describes the board in sentences, for screen readers and as the alt text of images. */
-export function describeBoard({ frame, step }: Pick<BoardScene, 'frame' | 'step'>, view: BoardView): string[] {
+export function describeBoard(
+  { frame, step, hidesAnswers = false }: Pick<BoardScene, 'frame' | 'step' | 'hidesAnswers'>,
+  view: BoardView,
+): string[] {
   const t = protocolUiTextsOf(frame.config);
   const { spaceTime, trend } = frame.board ?? {};
   if (view === 'chart' && trend !== undefined) return describeBoardChart(trend);
@@ -82,5 +85,6 @@ export function describeBoard({ frame, step }: Pick<BoardScene, 'frame' | 'step'
           ),
           ...takeover.proposals.map((p) => describeRow(`n${takeover.leader} proposes`, describeCell(p.cell, p.slot))),
         ];
-  return [...(view === 'log' ? [] : describeClusterDiagram(frame)), ...(view === 'cluster' ? [] : rows)];
+  const cluster = hidesAnswers ? summarizeCluster({ frame, step }) : describeClusterDiagram(frame);
+  return [...(view === 'log' ? [] : cluster), ...(view === 'cluster' ? [] : rows)];
 }

@@ -15,8 +15,9 @@ import {
   connectCards,
   directionOf,
   layOutCluster,
-  placeLabel,
+  overlapArea,
   pointBetween,
+  rankLabelPositions,
   type ClusterLayout,
   type Point,
 } from './cluster-layout.ts';
@@ -60,14 +61,14 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea): BoardClust
     arrows.push(drawArrow(scene, layout, isBlocked ? { ...message, fate: 'lost' } : message, line));
     if (message.fate === 'late' || (isBlocked && labels.size > 0) || labels.size >= MAX_LABELS) continue;
     const lines = labelLines(scene, layout, message, messages.length);
-    const w = Math.max(...lines.map((text, row) => estimateTextWidth(text, layout.text * (row === 0 ? 1.02 : 0.88)))) + layout.text * 0.9;
-    const box = placeLabel(
-      line,
-      w,
-      layout.text * (0.5 + 1.1 * lines.length),
-      [...cards.values(), ...labels.values(), ...otherArrows],
-      area,
+    const w =
+      Math.max(...lines.map((text, row) => estimateTextWidth(text, layout.text * (row === 0 || scene.isPrinted === true ? 1.02 : 0.88)))) +
+      layout.text * 0.9;
+    const taken = [...cards.values(), ...labels.values()];
+    const box = rankLabelPositions(line, w, layout.text * (0.5 + 1.1 * lines.length), [...taken, ...otherArrows], area).find(
+      (position) => scene.isPrinted !== true || taken.every((other) => overlapArea(position, other) === 0),
     );
+    if (box === undefined) continue;
     labels.set(message.id, box);
     tags.push(drawLabel(scene, layout, message, lines, { ...box, ...pointBetween(line[0], box, scene.progress) }));
   }
@@ -84,14 +85,14 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea): BoardClust
 }
 
 function labelLines(
-  { wrapsLabels = false }: BoardScene,
+  { isPrinted = false }: BoardScene,
   { isCompact, text }: ClusterLayout,
   { name, detail, fate }: StepMessage,
   count: number,
 ): string[] {
   const title = fate === 'lost' ? `${name} lost` : name;
   const hasDetail = !isCompact && detail !== '' && count <= 6;
-  if (wrapsLabels) return [...wrapToWidth(title, text, text * 14, 2), ...(hasDetail ? wrapToWidth(detail, text * 0.88, text * 12, 3) : [])];
+  if (isPrinted) return [...wrapToWidth(title, text, text * 14, 2), ...(hasDetail ? wrapToWidth(detail, text * 0.88, text * 12, 3) : [])];
   return [truncateToWidth(title, text, text * 11), ...(hasDetail ? [truncateToWidth(detail, text * 0.88, text * 9)] : [])];
 }
 

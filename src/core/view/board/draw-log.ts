@@ -66,15 +66,14 @@ export function drawBoardLog(scene: BoardScene, area: BoardArea): ImageShape[] {
   const lastRowY = ruleY + rowHeight * 0.15;
   const hasReasons = (scene.step?.takeover?.proposals.length ?? 0) > 0;
   const bottom = lastRowY + rowHeight;
+  const highlightHeight = scene.hidesAnswers === true ? ruleY : bottom + (hasReasons ? grid.footerHeight : 0);
   const focus = focusOf(scene);
   const header = slots.flatMap((slot, i) => {
     const x = labelWidth + i * columnWidth;
     const isFocused = focus.includes(slot);
     const size = Math.min(text * (isFocused ? 1.2 : 1.05), columnWidth / 5.2);
     return [
-      ...(isFocused
-        ? [rectShape(x + 1, 0, columnWidth - 2, bottom + (hasReasons ? grid.footerHeight : 0), text * 0.5, { fill: c.highlight })]
-        : []),
+      ...(isFocused ? [rectShape(x + 1, 0, columnWidth - 2, highlightHeight, text * 0.5, { fill: c.highlight })] : []),
       textShape(x + columnWidth / 2, headerHeight * 0.74, `${t.slot} ${slot}`, size, isFocused ? c.ink : c.ink2, {
         weight: isFocused ? 700 : 500,
         anchor: 'middle',
@@ -185,6 +184,7 @@ function drawChosenRow(scene: BoardScene, grid: Grid, { width }: BoardArea): Ima
   const last = isUnsynced ? 'Dashed: before fsync.' : scene.hidesBallots === true ? '' : `Small text: ${t.ballot}.`;
   const key = `Outlined: ${t.voted}. Filled: known to be ${t.chosen}. ${last}`;
   const size = Math.min(grid.text * 0.85, (grid.text * width) / estimateTextWidth(key, grid.text));
+  if (scene.hidesAnswers === true) return [textShape(width, grid.text * 1.15, key, size, c.ink3, { anchor: 'end' })];
   return [
     ...drawRowTitle(grid, capitalize(t.chosen), 'global view', c.ink, c.ink2),
     ...grid.slots.map((slot, i) => drawCell(scene, grid, i, cellIn(log, log.truth, slot), '')),

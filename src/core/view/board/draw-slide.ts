@@ -8,6 +8,7 @@ import type { ThemeColors } from '../drawing/colors.ts';
 import { estimateTextWidth, truncateToWidth, wrapToWidth } from '../drawing/text-width.ts';
 import { makeGroupShape, lineShape, pathShape, rectShape, textShape, type ImageShape, type ShapesWithHeight } from '../drawing/shapes.ts';
 import { describeBoard, drawBoard } from './draw-board.ts';
+import { withoutAnswers } from './without-answers.ts';
 import type { VectorImage } from '../drawing/to-svg.ts';
 
 export interface LectureSlideContent {
@@ -27,25 +28,34 @@ export interface LectureSlideOptions {
   readonly view: BoardView;
   /** Progress of the step's animation. Defaults to 1, its end. */
   readonly progress?: number;
+  /** The run's title and the slide's number, for a slide in a deck. */
+  readonly footer?: { readonly title: string; readonly page: string };
 }
+
+export const isQuestionSlide = ({ question, revealed }: LectureSlideContent): boolean => question !== null && !revealed;
 
 /** Smallest text size as a fraction of the width: 24 px at a width of 1920 px. */
 const MIN_TEXT_FRACTION = 1 / 80;
 const QUESTION_WIDTH_FRACTION = 0.36;
+/** The footer's height, as a multiple of the smallest text size. */
+const FOOTER_HEIGHT = 1.2;
 
 export function drawLectureSlide(
   frame: Frame,
   shown: LectureSlideContent,
-  { theme, width, height, view, t = frame.at, progress = 1 }: LectureSlideOptions,
+  { theme, width, height, view, t = frame.at, progress = 1, footer }: LectureSlideOptions,
 ): VectorImage {
   const c = THEME_COLORS[theme];
   const size = width * MIN_TEXT_FRACTION;
-  const { sentence, reason = '', question, revealed } = shown;
+  const { reason = '', question, revealed } = shown;
+  const sentence = isQuestionSlide(shown) && isGeneratedCaption(shown.sentence, frame) ? 'Question' : shown.sentence;
   const headerHeight = size * (reason === '' ? 5.2 : 7.6);
   const side = question === null ? 0 : width * QUESTION_WIDTH_FRACTION;
   const margin = size * 1.2;
-  const scene = { frame, step: frame.board?.step ?? null, t, progress, colors: c };
-  const board = drawBoard(scene, view, { width: width - side - 2 * margin, height: height - headerHeight - 2 * margin, text: size * 1.15 });
+  const complete = { frame, step: frame.board?.step ?? null, t, progress, colors: c };
+  const scene = isQuestionSlide(shown) ? withoutAnswers(complete) : complete;
+  const bodyHeight = height - headerHeight - (footer === undefined ? 0 : size * FOOTER_HEIGHT);
+  const board = drawBoard(scene, view, { width: width - side - 2 * margin, height: bodyHeight - 2 * margin, text: size * 1.15 });
   const shapes: ImageShape[] = [
     rectShape(0, 0, width, height, 0, { fill: c.surface }),
     ...(reason === '' ? drawSentence(sentence, width, headerHeight, size, c) : drawExplanation(sentence, reason, width, size, c)),
@@ -55,14 +65,41 @@ export function drawLectureSlide(
   if (question !== null)
     shapes.push(
       rectShape(width - side, headerHeight, side, height - headerHeight, 0, { fill: c.sunken }),
-      makeGroupShape(width - side, headerHeight, drawQuestion({ ...question, revealed }, side, height - headerHeight, size, c)),
+      makeGroupShape(width - side, headerHeight, drawQuestion({ ...question, revealed }, side, bodyHeight, size, c)),
     );
+  if (footer !== undefined) shapes.push(...drawFooter(footer, width, height, size, c));
   const questionTexts = question === null ? [] : [question.ask, ...question.answers.map((a, i) => `${answerOptionLetter(i)}: ${a.text}`)];
   const answer = question === null || !revealed ? [] : [...question.answers.filter((a) => a.right).map((a) => a.text), question.why];
-  const altText = [sentence, reason, ...questionTexts, ...answer, ...describeBoard({ ...scene, frame: { ...frame, at: t } }, view)]
+  const altText = [sentence, reason, ...questionTexts, ...answer, ...describeBoard({ ...scene, frame: { ...scene.frame, at: t } }, view)]
     .filter(Boolean)
     .join(' ');
   return { width, height, title: sentence, description: altText, shapes };
+}
+
+/** A title shorter than this is not taken for the start of a caption. */
+const MIN_CAPTION_PREFIX = 20;
+
+/** A new bookmark's title is the caption of its step or event, or the start of that caption, which often states the answer. */
+function isGeneratedCaption(title: string, { board, sentence }: Frame): boolean {
+  const start = title.replace(/…$/, '');
+  return [board?.step?.headline, sentence].some(
+    (caption) => caption === title || (start.length >= MIN_CAPTION_PREFIX && caption?.startsWith(start) === true),
+  );
+}
+
+function drawFooter(
+  { title, page }: NonNullable<LectureSlideOptions['footer']>,
+  width: number,
+  height: number,
+  size: number,
+  c: ThemeColors,
+): ImageShape[] {
+  const [margin, baseline] = [size * 1.2, height - size * 0.8];
+  const room = width * (1 - QUESTION_WIDTH_FRACTION) - 2 * margin;
+  return [
+    textShape(margin, baseline, truncateToWidth(title, size, room), size, c.ink3),
+    textShape(width - margin, baseline, page, size, c.ink3, { anchor: 'end' }),
+  ];
 }
 
 function drawSentence(sentence: string, width: number, height: number, size: number, c: ThemeColors): ImageShape[] {

@@ -6,6 +6,9 @@ const WIDE_CHARACTERS = /[mwMWQOGD@—…жфшщыюЖМФШЩЫЮ]/;
 const FULL_WIDTH_CHARACTERS = /[\u{1100}-\u{11ff}\u{2e80}-\u{d7ff}\u{f900}-\u{faff}\u{ff00}-\u{ff60}\u{1f000}-\u{3ffff}]/u;
 const CAPITAL_LETTERS = /\p{Lu}/u;
 
+/** Bold text is this much wider than the estimate. */
+export const BOLD_WIDTH_FACTOR = 1.08;
+
 function characterWidth(c: string): number {
   if (NARROW_CHARACTERS.test(c)) return 0.33;
   if (WIDE_CHARACTERS.test(c)) return 0.84;

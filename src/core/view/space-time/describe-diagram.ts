@@ -3,7 +3,14 @@ import { formatDuration, formatWordList, pluralize } from '../../../base/format.
 import { formatTime, formatAddress, type Micros } from '../../../base/units.ts';
 import type { ProtocolUiStrings } from '../../narration/protocol-texts.ts';
 import type { CausalPast } from './causes.ts';
-import type { DiagramEvent, DiagramMessage, DiagramDiskSync, SpaceTimeData, NodeStateSpan } from './model.ts';
+import {
+  isMessageLost,
+  type DiagramEvent,
+  type DiagramMessage,
+  type DiagramDiskSync,
+  type SpaceTimeData,
+  type NodeStateSpan,
+} from './model.ts';
 
 /** Maximum number of messages, syncs or events listed individually. */
 const MAX_LISTED = 40;
@@ -89,7 +96,7 @@ export function describeDiagramRange(
   const syncs = s.syncs.filter((x) => x.endsAt >= from && x.writtenAt <= to);
   const events = s.events.filter((e) => e.at >= from && e.at <= to && (e.marks !== undefined || e.learned !== undefined));
   const spans = s.stretches.filter((x) => x.to >= from && x.from <= to);
-  const lost = flights.filter((f) => f.end !== 'arrived' && f.end !== 'under way').length;
+  const lost = flights.filter(isMessageLost).length;
   const span = `From ${formatTime(Math.max(0, from))} to ${formatTime(Math.max(0, Math.min(to, s.to)))} ms`;
   return {
     summary:

@@ -5,13 +5,14 @@ import { TIMELINE_MARKER_ICONS, type TimelineMarkerKind, type TimelineMarkerIcon
 import { circlePath } from '../palette.ts';
 import type { DrawingPen } from '../pen.ts';
 import { nodeColor, type ThemeColors } from '../drawing/colors.ts';
+import type { TextBox } from '../drawing/text-box.ts';
 import { estimateTextWidth } from '../drawing/text-width.ts';
-import { electionStartLabel } from './labels.ts';
+import { clusterIconY, isClusterMarker, SLOT_BOX_HEIGHT, slotBoxTop } from './labels.ts';
 import { OPERATION_BAR_HALF_HEIGHT, type DiagramLane } from './layout.ts';
 import type { DiagramEvent, DiagramOperation, DiagramDiskSync, NodeStateSpan } from './model.ts';
-import { highlightAlpha, DIMMED_ALPHA, type DiagramScene, type DiagramTimeAxis } from './scene.ts';
+import { highlightAlpha, type DiagramScene, type DiagramTimeAxis } from './scene.ts';
 
-const FOLLOWER_ALPHA = 0.34;
+export const FOLLOWER_ALPHA = 0.34;
 const PAUSED_ALPHA = 0.25;
 
 export function drawDiagramLanes(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
@@ -59,7 +60,6 @@ function drawNodeSpan(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxi
   else pen.rect(left, lane.y - h, right - left, 2 * h, 0, { fill: color, alpha });
   if (s.status === 'damaged') pen.lines([left, lane.y, right, lane.y], { stroke: colors.bad, width: 2, dash: [2, 3] });
   if (s.status === 'paused') drawPausedBars(pen, scene, lane, left, right);
-  if (leads) drawBallotLabel(pen, scene, lane, left, right, s);
 }
 
 /** Draws vertical stripes on a node's lane for the interval in which the node is paused. */
@@ -69,24 +69,7 @@ function drawPausedBars(pen: DrawingPen, { layout, colors }: DiagramScene, lane:
   pen.lines(points, { stroke: colors.ink3, width: 1.6 });
 }
 
-/** Draws the leader's ballot, such as `3.n3`, to the right of the icon for its election. */
-function drawBallotLabel(pen: DrawingPen, scene: DiagramScene, lane: DiagramLane, left: number, right: number, s: NodeStateSpan): void {
-  const { layout, colors, highlight } = scene;
-  const size = layout.unit;
-  const label = s.ballot?.text ?? '';
-  // If the node is already leader at the diagram's left edge, its ballot appears next to the node name instead.
-  const begins = scene.data.stretches.some((x) => x.node === s.node && x.to === s.from);
-  if (!begins || left <= layout.gutter || right - left < estimateTextWidth(label, size) + size) return;
-  pen.text(left + size * 0.8, lane.y - layout.band - size * 0.32, label, {
-    size,
-    fill: nodeColor(colors, s.node),
-    weight: 600,
-    halo: colors.surface,
-    alpha: highlight.any ? 0.6 : 1,
-  });
-}
-
-/** Draws a disk sync: outlined while pending, solid while running, crossed out if lost, with the number of waiting messages. */
+/** Draws a disk sync: outlined while pending, solid while running, crossed out if lost. */
 function drawSync(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, s: DiagramDiskSync): void {
   const { layout, colors, highlight } = scene;
   const isHighlighted = [s.writtenBy, s.beganBy, s.endedBy].every((e) => e === null || highlight.events.has(e)) && s.endedBy !== null;
@@ -100,18 +83,13 @@ function drawSync(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, l
     pen.rect(began, y, Math.max(1, end - began), h, 0, { fill: tone, alpha: alpha * (s.end === 'under way' ? 0.55 : 0.85) });
   if (s.end === 'lost')
     pen.lines([end - h, y - 1, end + h, y + h + 1, end - h, y + h + 1, end + h, y - 1], { stroke: colors.bad, width: 1.6, alpha });
-  if (s.held === 0) return;
   // Messages that waited for the disk sync are sent when it completes.
-  if (s.end === 'synced') pen.lines([end, y + h, end, lane.y + layout.band], { stroke: tone, width: 1.2, alpha });
-  const size = layout.unit;
-  const label = `${s.held} held`;
-  if (end - written < estimateTextWidth(label, size) || layout.lanes.at(-1)!.height < size * 3.4 || alpha === DIMMED_ALPHA) return;
-  pen.text(written, y + h + size * 0.95, label, { size, fill: colors.ink3, alpha, halo: colors.surface });
+  if (s.held > 0 && s.end === 'synced') pen.lines([end, y + h, end, lane.y + layout.band], { stroke: tone, width: 1.2, alpha });
 }
 
 function drawOperation(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, o: DiagramOperation): void {
-  const { layout, colors, highlight, selection, data } = scene;
-  const isHighlighted = o.command === selection.command || (o.answeredBy !== null && highlight.events.has(o.answeredBy));
+  const { layout, colors, highlight, data } = scene;
+  const isHighlighted = isOperationHighlighted(scene, o);
   const [left, right] = [Math.max(axis.x(o.from), layout.gutter - 4), axis.x(o.to ?? Math.max(data.to, scene.now))];
   const h = layout.unit * OPERATION_BAR_HALF_HEIGHT;
   pen.rect(left, lane.y - h, Math.max(2, right - left), 2 * h, h, {
@@ -124,44 +102,50 @@ function drawOperation(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAx
 
 /** Draws client operation labels. Where operations overlap on a lane, the first label shows a count of the others. */
 export function drawOperationLabels(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
-  const { layout, colors, highlight, selection } = scene;
+  const { layout, colors, highlight } = scene;
   const size = layout.unit;
-  for (const { of: o, lane, left, right, more } of layoutOperationLabels(scene, axis)) {
-    const label = more === 0 ? o.label : `${o.label} +${more}`;
-    if (right - left < estimateTextWidth(label, size) + 2) continue;
-    const isHighlighted = o.command === selection.command || (o.answeredBy !== null && highlight.events.has(o.answeredBy));
-    pen.text(left, lane.y + size * 0.36, label, {
-      size,
-      fill: colors.ink2,
-      halo: colors.cell,
-      alpha: highlightAlpha(highlight, isHighlighted),
-    });
+  const icons = scene.data.events.flatMap((e) =>
+    e.marks?.some(({ kind }) => isClusterMarker(layout, e, kind)) === true ? [axis.x(e.at)] : [],
+  );
+  for (const label of layOutOperationLabels(scene, axis)) {
+    const { operation, lane, left, right } = label;
+    const text = operationText(label);
+    const end = left + estimateTextWidth(text, size);
+    if (end + 2 > right || (lane === layout.lanes[0] && icons.some((x) => x > left - size * 0.6 && x < end + size * 0.6))) continue;
+    const alpha = highlightAlpha(highlight, isOperationHighlighted(scene, operation));
+    pen.text(left, lane.y + size * 0.36, text, { size, fill: colors.ink2, halo: colors.cell, alpha });
   }
 }
 
+const isOperationHighlighted = ({ highlight, selection }: DiagramScene, { command, answeredBy }: DiagramOperation): boolean =>
+  command === selection.command || (answeredBy !== null && highlight.events.has(answeredBy));
+
 interface OperationLabel {
-  readonly of: DiagramOperation;
+  readonly operation: DiagramOperation;
   readonly lane: DiagramLane;
   readonly left: number;
   readonly right: number;
+  /** The number of further operations that start under this label. */
   more: number;
 }
 
-function layoutOperationLabels({ layout, data, now }: DiagramScene, axis: DiagramTimeAxis): readonly OperationLabel[] {
+const operationText = ({ operation, more }: OperationLabel): string => (more === 0 ? operation.label : `${operation.label} +${more}`);
+
+function layOutOperationLabels({ layout, data, now }: DiagramScene, axis: DiagramTimeAxis): readonly OperationLabel[] {
   const size = layout.unit;
   const all: OperationLabel[] = [];
   const last = new Map<DiagramLane, OperationLabel>();
-  for (const o of [...data.operations].sort((a, b) => a.from - b.from)) {
-    const lane = layout.laneOf.get(o.client);
-    const right = axis.x(o.to ?? Math.max(data.to, now));
-    const left = Math.max(axis.x(o.from), layout.gutter) + size * 0.4;
+  for (const operation of data.operations.toSorted((a, b) => a.from - b.from)) {
+    const lane = layout.laneOf.get(operation.client);
+    const right = Math.min(axis.x(operation.to ?? Math.max(data.to, now)), layout.width);
+    const left = Math.max(axis.x(operation.from), layout.gutter) + size * 0.4;
     if (lane === undefined || right < layout.gutter) continue;
     const before = last.get(lane);
-    const end = before === undefined ? -Infinity : before.left + estimateTextWidth(before.of.label, size);
-    if (before !== undefined && left < end + 4) {
+    const end = before === undefined ? -Infinity : before.left + estimateTextWidth(operationText(before), size);
+    if (before !== undefined && left < end + size * 0.6) {
       if (right > end) before.more++;
-    } else if (right - left >= estimateTextWidth(o.label, size) + 2) {
-      const label = { of: o, lane, left, right, more: 0 };
+    } else if (right - left >= estimateTextWidth(operation.label, size) + 2) {
+      const label = { operation, lane, left, right, more: 0 };
       all.push(label);
       last.set(lane, label);
     }
@@ -170,19 +154,18 @@ function layoutOperationLabels({ layout, data, now }: DiagramScene, axis: Diagra
 }
 
 export function drawDiagramEventIcons(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
-  const ends = new Map<DiagramLane, number>();
   for (const e of scene.data.events) {
     if (e.at < axis.from || e.at > axis.to) continue;
     const lane = scene.layout.laneOf.get(e.actor);
-    if (lane !== undefined && e.learned !== undefined) drawLearned(pen, scene, axis, lane, e, ends);
-    drawTick(pen, scene, axis, e, lane);
+    if (lane !== undefined && e.learned !== undefined) drawLearned(pen, scene, axis, lane, e);
+    drawCauseDot(pen, scene, axis, e, lane);
     if (lane !== undefined && e.becomes === 'candidate' && e.ballot !== undefined) drawCandidate(pen, scene, axis, lane, e);
     for (const m of e.marks ?? []) drawMarker(pen, scene, axis, e, m.kind);
   }
 }
 
 /** Circles the selected event and its causes on their lanes. */
-function drawTick(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, e: DiagramEvent, lane: DiagramLane | undefined): void {
+function drawCauseDot(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, e: DiagramEvent, lane: DiagramLane | undefined): void {
   const { highlight, layout, colors, selection } = scene;
   if (lane === undefined || !highlight.events.has(e.event)) return;
   const isSelected = e.event === selection.event;
@@ -203,46 +186,37 @@ export function drawCausalLaneSegments(pen: DrawingPen, { highlight, layout, col
   if (points.length > 0) pen.lines(points, { stroke: colors.ink, width: Math.max(2, layout.unit * 0.2) });
 }
 
-/** Draws a log cell above a node's lane for the slots that the node learned: tinted if chosen, solid if applied. */
-function drawLearned(
-  pen: DrawingPen,
-  scene: DiagramScene,
-  axis: DiagramTimeAxis,
-  lane: DiagramLane,
-  e: DiagramEvent,
-  ends: Map<DiagramLane, number>,
-): void {
-  const { layout, colors, highlight, selection } = scene;
-  const learned = e.learned!;
-  const first = learned[0]!;
-  const last = learned.at(-1)!;
-  const isHighlighted = highlight.events.has(e.event) || learned.some((l) => l.slot === selection.slot);
-  const size = layout.unit;
-  const label = learned.length === 1 ? String(first.slot) : `${first.slot}–${last.slot}`;
-  const x = axis.x(e.at);
-  const wide = estimateTextWidth(label, size) + 5;
-  const fits = x - wide / 2 > (ends.get(lane) ?? -Infinity);
-  const w = fits ? wide : layout.unit * 0.3;
-  const h = layout.unit * 1.12;
-  const y = lane.y - layout.band - h - 2;
-  const owner = learned.find((l) => l.ballot !== null)?.ballot ?? null;
+/** Marks an event in which a node learned slots. If there is room, a label with the slot numbers covers this narrow box. */
+function drawLearned(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, e: DiagramEvent): void {
+  const { layout, highlight, selection } = scene;
+  const [x, top] = [axis.x(e.at), slotBoxTop(layout, lane)];
+  const box = { left: x - layout.unit * 0.15, right: x + layout.unit * 0.15, top, bottom: top + layout.unit * SLOT_BOX_HEIGHT };
+  const isHighlighted = highlight.events.has(e.event) || e.learned!.some(({ slot }) => slot === selection.slot);
+  drawSlotBox(pen, scene, e, box, highlightAlpha(highlight, isHighlighted));
+}
+
+/** Draws a log cell for the slots that a node learned: tinted if they are chosen, solid if they are applied. */
+export function drawSlotBox(pen: DrawingPen, { colors }: DiagramScene, { learned = [] }: DiagramEvent, box: TextBox, alpha: number): void {
+  const { left, right, top, bottom } = box;
+  const owner = learned.find(({ ballot }) => ballot !== null)?.ballot ?? null;
   const color = owner === null ? colors.ink3 : nodeColor(colors, owner.node);
-  const alpha = highlightAlpha(highlight, isHighlighted);
-  const applied = learned.some((l) => l.applied);
-  pen.rect(x - w / 2, y, w, h, 2, { fill: colors.surface });
-  pen.rect(x - w / 2, y, w, h, 2, { fill: color, stroke: color, width: 1.2, alpha: applied ? alpha : alpha * 0.3 });
-  if (!fits) return;
-  ends.set(lane, x + w / 2 + 1);
-  pen.text(x, y + h / 2 + size * 0.36, label, { size, fill: applied ? colors.onNode : colors.ink, anchor: 'middle', weight: 600, alpha });
+  const tint = learned.some(({ applied }) => applied) ? 1 : 0.3;
+  pen.rect(left, top, right - left, bottom - top, 2, { fill: colors.surface });
+  pen.rect(left, top, right - left, bottom - top, 2, { fill: color, stroke: color, width: 1.2, alpha: alpha * tint });
 }
 
 function drawCandidate(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, e: DiagramEvent): void {
-  const { colors, layout, highlight } = scene;
-  const color = nodeColor(colors, e.ballot!.node);
+  const { colors, highlight } = scene;
   const alpha = highlightAlpha(highlight, highlight.events.has(e.event));
-  drawIcon(pen, scene, axis.x(e.at), lane.y, { d: TIMELINE_MARKER_ICONS.election.d, filled: false }, color, alpha);
-  const label = electionStartLabel(layout, lane, e.ballot!);
-  pen.text(axis.x(e.at) + label.x, label.y, label.text, { size: layout.unit, fill: color, weight: 600, halo: colors.surface, alpha });
+  drawIcon(
+    pen,
+    scene,
+    axis.x(e.at),
+    lane.y,
+    { d: TIMELINE_MARKER_ICONS.election.d, filled: false },
+    nodeColor(colors, e.ballot!.node),
+    alpha,
+  );
 }
 
 function drawMarker(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, e: DiagramEvent, kind: TimelineMarkerKind): void {
@@ -252,10 +226,11 @@ function drawMarker(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis,
   const x = axis.x(e.at);
   const alpha = highlightAlpha(highlight, highlight.events.has(e.event));
   const color = markerColor(colors, TIMELINE_MARKER_ICONS[kind], e);
-  const world = lane === undefined || kind === 'violation';
-  if (world) pen.lines([x, layout.axis + scrolled, x, layout.height], { stroke: color, width: 1.2, dash: [5, 4], alpha: alpha * 0.8 });
+  const isClusterWide = isClusterMarker(layout, e, kind);
+  if (isClusterWide)
+    pen.lines([x, layout.axis + scrolled, x, layout.height], { stroke: color, width: 1.2, dash: [5, 4], alpha: alpha * 0.8 });
   if (lane !== undefined && !isClient(e.actor)) drawIcon(pen, scene, x, lane.y, TIMELINE_MARKER_ICONS[kind], color, alpha);
-  if (world) drawIcon(pen, scene, x, layout.axis + scrolled + layout.unit * 0.7, TIMELINE_MARKER_ICONS[kind], color, alpha);
+  if (isClusterWide) drawIcon(pen, scene, x, clusterIconY(layout) + scrolled, TIMELINE_MARKER_ICONS[kind], color, alpha);
 }
 
 function markerColor(c: ThemeColors, { colour: color }: TimelineMarkerIconShape, e: DiagramEvent): string {

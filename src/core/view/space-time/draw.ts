@@ -7,15 +7,15 @@ import type { DrawingPen, PenLineStyle } from '../pen.ts';
 import { nodeColor, ballotColor } from '../drawing/colors.ts';
 import { estimateTextWidth } from '../drawing/text-width.ts';
 import { formatTick, computeTimeTicks, type TimeAxisTicks } from '../ticks.ts';
+import { drawDiagramLabels } from './draw-labels.ts';
 import { drawDiagramLanes, drawDiagramEventIcons, drawOperationLabels, drawCausalLaneSegments } from './draw-lanes.ts';
-import { electionStartLabel } from './labels.ts';
+import { MAX_LABELED_FLIGHTS } from './labels.ts';
 import { visibleTimeRange, messageSegmentOf, timeToX, type MessageSegment } from './layout.ts';
-import type { DiagramMessage } from './model.ts';
-import { highlightAlpha, makeTimeAxis, type DiagramScene, type DiagramTimeAxis } from './scene.ts';
+import { isMessageLost, type DiagramMessage } from './model.ts';
+import { FUTURE_OVERLAY_ALPHA, highlightAlpha, makeTimeAxis, type DiagramScene, type DiagramTimeAxis } from './scene.ts';
 
 /** Spacing of axis ticks, as a multiple of the small font size. */
 const TICK_EVERY = 7.5;
-const FUTURE_OVERLAY_ALPHA = 0.62;
 
 export function drawSpaceTimeDiagram(pen: DrawingPen, scene: DiagramScene): void {
   const { layout } = scene;
@@ -33,7 +33,7 @@ export function drawSpaceTimeDiagram(pen: DrawingPen, scene: DiagramScene): void
     drawFlightIcons(pen, scene, visibleFlights, true);
     drawOperationLabels(pen, scene, axis);
     drawDiagramEventIcons(pen, scene, { ...axis, to: Math.min(axis.to, scene.now) });
-    drawFlightLabels(pen, scene, axis);
+    drawDiagramLabels(pen, scene, axis);
     drawTruncatedAreas(pen, scene, axis);
     drawAxis(pen, scene, axis);
     drawPlayhead(pen, scene, axis);
@@ -76,12 +76,16 @@ function drawAxis(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): 
   pen.rect(layout.gutter, scrolled, layout.width - layout.gutter, layout.axis, 0, { fill: colors.surface });
   const axisBottom = scrolled + layout.axis;
   pen.lines([layout.gutter, axisBottom, layout.width, axisBottom], { stroke: colors.line, width: 1 });
+  const right = scene.isImage === true ? axis.x(scene.now) - size / 2 : layout.width;
+  let used = -Infinity;
   for (const t of at) {
     const x = axis.x(t);
     const tickLabel = formatTick(t, every);
     pen.lines([x, axisBottom - 4, x, axisBottom], { stroke: colors.lineStrong, width: 1 });
-    if (x + 3 + estimateTextWidth(tickLabel, size) <= layout.width)
-      pen.text(x + 3, axisBottom - size * 0.5, tickLabel, { size, fill: colors.ink3 });
+    const end = x + 3 + estimateTextWidth(tickLabel, size);
+    if (x < used || end > right) continue;
+    pen.text(x + 3, axisBottom - size * 0.5, tickLabel, { size, fill: colors.ink3 });
+    used = end;
   }
 }
 
@@ -113,23 +117,27 @@ function drawLaneNames(pen: DrawingPen, scene: DiagramScene): void {
       anchor: 'end',
     });
     if (ballotLabel !== '')
-      pen.text(layout.gutter - layout.unit * 0.55, lane.y + layout.unit * 1.06, ballotLabel, {
-        size: layout.unit,
-        fill: nodeColor(colors, lane.node!),
-        anchor: 'end',
-      });
+      pen.text(
+        Math.max(layout.gutter - layout.unit * 0.55, estimateTextWidth(ballotLabel, layout.unit) + 0.1),
+        lane.y + layout.unit * 1.06,
+        ballotLabel,
+        {
+          size: layout.unit,
+          fill: nodeColor(colors, lane.node!),
+          anchor: 'end',
+        },
+      );
   }
 }
 
-/** Above this many visible messages, icons shrink and labels are hidden. Above `MAX_FLIGHTS_WITH_ICONS`, icons are hidden too. */
-const MAX_LABELED_FLIGHTS = 140;
+/** With more visible messages than this, icons are hidden. */
 const MAX_FLIGHTS_WITH_ICONS = 420;
 const HEARTBEAT_ALPHA = 0.45;
 
 interface VisibleFlight {
   readonly flight: DiagramMessage;
   /** The message's line, up to its arrival or loss. */
-  readonly way: MessageSegment;
+  readonly segment: MessageSegment;
 }
 
 function findVisibleFlights({ data, layout, view, heartbeats, highlight }: DiagramScene, axis: DiagramTimeAxis): VisibleFlight[] {
@@ -138,19 +146,19 @@ function findVisibleFlights({ data, layout, view, heartbeats, highlight }: Diagr
     if (flight.endsAt < axis.from || flight.sentAt > axis.to) continue;
     if (!heartbeats && flight.shape === 'heartbeat' && !highlight.flights.has(flight.id)) continue;
     const segment = messageSegmentOf(layout, view, flight);
-    if (segment !== null) visibleFlights.push({ flight, way: segment });
+    if (segment !== null) visibleFlights.push({ flight, segment });
   }
   return visibleFlights;
 }
 
 function drawFlightLines(pen: DrawingPen, scene: DiagramScene, visibleFlights: readonly VisibleFlight[]): void {
   const batches = new Map<string, { readonly points: number[]; readonly of: DiagramMessage; readonly isLit: boolean }>();
-  for (const { flight: f, way } of visibleFlights) {
+  for (const { flight: f, segment } of visibleFlights) {
     const isLit = scene.highlight.flights.has(f.id);
     const key = `${f.ballot?.node ?? 0} ${f.answer} ${f.shape === 'heartbeat'} ${isLit} ${f.shape === 'client'}`;
     const found = batches.get(key);
-    if (found === undefined) batches.set(key, { points: [way.x0, way.y0, way.x1, way.y1], of: f, isLit });
-    else found.points.push(way.x0, way.y0, way.x1, way.y1);
+    if (found === undefined) batches.set(key, { points: [segment.x0, segment.y0, segment.x1, segment.y1], of: f, isLit });
+    else found.points.push(segment.x0, segment.y0, segment.x1, segment.y1);
   }
   // Lines are batched by style because a diagram has up to 1,500. Highlighted lines are drawn last, on top.
   for (const { points, of, isLit } of [...batches.values()].sort((a, b) => Number(a.isLit) - Number(b.isLit)))
@@ -172,16 +180,14 @@ function lineStyleOf({ colors, highlight, layout }: DiagramScene, f: DiagramMess
 function drawFlightIcons(pen: DrawingPen, scene: DiagramScene, visibleFlights: readonly VisibleFlight[], sent: boolean): void {
   const flightCount = visibleFlights.filter(({ flight }) => flight.shape !== 'heartbeat').length;
   const r = scene.layout.unit * (flightCount <= MAX_LABELED_FLIGHTS ? 0.4 : 0.27);
-  for (const { flight: f, way } of visibleFlights) {
+  for (const { flight: f, segment } of visibleFlights) {
     if (f.sentAt <= scene.now !== sent) continue;
     const isLit = scene.highlight.flights.has(f.id);
-    if (isLost(f)) drawLost(pen, scene, way, isLit);
+    if (isMessageLost(f)) drawLost(pen, scene, segment, isLit);
     else if (isLit || flightCount <= MAX_FLIGHTS_WITH_ICONS)
-      drawFlightIcon(pen, scene, f, iconPosition(scene, f, way, r), isLit ? r * 1.25 : r, isLit);
+      drawFlightIcon(pen, scene, f, iconPosition(scene, f, segment, r), isLit ? r * 1.25 : r, isLit);
   }
 }
-
-const isLost = ({ end }: DiagramMessage): boolean => end !== 'arrived' && end !== 'under way';
 
 function drawFlightIcon(
   pen: DrawingPen,
@@ -219,82 +225,3 @@ function iconPosition({ now, layout, view }: DiagramScene, f: DiagramMessage, se
   const share = (timeToX(layout, view, now) - segment.x0) / Math.max(0.001, dx);
   return share >= 1 - before ? end : { x: segment.x0 + dx * share, y: segment.y0 + dy * share };
 }
-
-/** Minimum distance between a label and the playhead, relative to the small font size. Labels never cross the playhead. */
-const PLAYHEAD_GAP = 0.4;
-
-interface LabelBox {
-  /** Horizontal center of the label. */
-  readonly x: number;
-  /** Vertical position of the text baseline. */
-  readonly y: number;
-  readonly width: number;
-}
-
-function drawFlightLabels(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
-  const { layout, colors, highlight, now } = scene;
-  const size = layout.unit;
-  const visibleLabels = labelsInView(scene, axis);
-  const taken: LabelBox[] = [...visibleLabels.filter((s) => !s.moved), ...candidateLabelBoxes(scene, axis)];
-  for (const s of visibleLabels) {
-    // A label displaced by the playhead is hidden if it overlaps any other label.
-    if (s.moved && taken.some((other) => overlaps(s, other, size))) continue;
-    if (s.moved) taken.push(s);
-    pen.text(s.x, s.y, s.flight.label, {
-      size,
-      // Labels of future messages use a muted color, because the dimming overlay would make them unreadable.
-      fill: s.flight.sentAt > now ? colors.ink3 : ballotColor(colors, s.flight.ballot),
-      weight: highlight.flights.has(s.flight.id) ? 600 : 500,
-      anchor: 'middle',
-      halo: colors.surface,
-    });
-  }
-}
-
-const countLabeledFlights = ({ data }: DiagramScene, { from, to }: DiagramTimeAxis): number =>
-  data.flights.reduce((sum, f) => sum + (f.shape !== 'heartbeat' && f.endsAt >= from && f.sentAt <= to ? 1 : 0), 0);
-
-interface FlightLabelBox extends LabelBox {
-  readonly flight: DiagramMessage;
-  /** Whether the label was shifted so that it does not overlap the playhead line. */
-  readonly moved: boolean;
-}
-
-function labelsInView(scene: DiagramScene, axis: DiagramTimeAxis): FlightLabelBox[] {
-  const { labels, layout, view, highlight, heartbeats } = scene;
-  // With too many messages, labels would hide the diagram.
-  const crowded = countLabeledFlights(scene, axis) > MAX_LABELED_FLIGHTS;
-  return labels.flatMap((of) => {
-    const { flight } = of;
-    const isLit = highlight.flights.has(flight.id);
-    if (flight.endsAt < axis.from || flight.sentAt > axis.to || (flight.shape === 'heartbeat' && !heartbeats && !isLit)) return [];
-    if ((highlight.any || crowded) && !isLit) return [];
-    const width = estimateTextWidth(flight.label, layout.unit);
-    return [{ flight, y: of.y, width, ...avoidPlayhead(scene, axis, layout.gutter + view.x + of.x, width) }];
-  });
-}
-
-/** Shifts a label that crosses the playhead to the side on which its center lies. */
-function avoidPlayhead(
-  { now, layout }: DiagramScene,
-  axis: DiagramTimeAxis,
-  x: number,
-  width: number,
-): Pick<FlightLabelBox, 'x' | 'moved'> {
-  const room = width / 2 + layout.unit * PLAYHEAD_GAP;
-  const line = axis.x(now);
-  if (Math.abs(x - line) >= room) return { x, moved: false };
-  return { x: x < line ? line - room : line + room, moved: true };
-}
-
-const candidateLabelBoxes = ({ data, layout }: DiagramScene, axis: DiagramTimeAxis): LabelBox[] =>
-  data.events.flatMap((e) => {
-    const lane = layout.laneOf.get(e.actor);
-    if (e.becomes !== 'candidate' || e.ballot === undefined || lane === undefined || e.at < axis.from || e.at > axis.to) return [];
-    const { x, y, text } = electionStartLabel(layout, lane, e.ballot);
-    const width = estimateTextWidth(text, layout.unit);
-    return [{ x: axis.x(e.at) + x + width / 2, y, width }];
-  });
-
-const overlaps = (a: LabelBox, b: LabelBox, size: number): boolean =>
-  Math.abs(a.x - b.x) < (a.width + b.width) / 2 + 2 && Math.abs(a.y - b.y) < size;

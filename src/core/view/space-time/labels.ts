@@ -1,107 +1,243 @@
-// Places message labels in the space-time diagram on their lines, between lanes and without overlap. A broadcast gets a single label.
-// Placement depends on the scale but not on the viewport, so labels stay put while panning.
-import { estimateTextWidth } from '../drawing/text-width.ts';
-import type { BallotViewModel } from '../frame.ts';
-import { messageSegmentOf, type DiagramLayout, type DiagramLane, type MessageSegment } from './layout.ts';
-import type { DiagramMessage, SpaceTimeData } from './model.ts';
+// Places the labels of the space-time diagram so that no two overlap. Labels are placed in order of importance, and a label without room is
+// omitted. Placement depends on the scale but not on the viewport, so labels stay put while panning.
+import { isClient, type Micros } from '../../../base/units.ts';
+import { boxesOverlap, type TextBox } from '../drawing/text-box.ts';
+import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
 import type { Point } from '../path-geometry.ts';
+import { messageSegmentOf, type DiagramLane, type DiagramLayout, type MessageSegment } from './layout.ts';
+import type { DiagramEvent, DiagramMessage, SpaceTimeData } from './model.ts';
 
-export interface DiagramLabel {
-  readonly flight: DiagramMessage;
-  /** Label position: `x` is in pixels from virtual time 0, and `y` is the text baseline. */
-  readonly x: number;
-  readonly y: number;
+type LabelSubject =
+  /** `isKey` marks a label that is shown even in a crowded diagram. */
+  | { readonly kind: 'message'; readonly flight: DiagramMessage; readonly isKey: boolean }
+  /** The start of an election, or the slots that a node learned. */
+  | { readonly kind: 'election' | 'slots'; readonly event: DiagramEvent }
+  /** A new leader's ballot. */
+  | { readonly kind: 'ballot'; readonly node: number }
+  /** The number of messages that wait for an fsync. */
+  | { readonly kind: 'held' };
+
+/** The box's horizontal coordinates are in pixels from virtual time 0. */
+export type DiagramLabel = LabelSubject & { readonly text: string; readonly at: Micros; readonly box: TextBox };
+
+/** Horizontal limits of the labels in an image, which cannot be panned. They are in pixels from virtual time 0. */
+export interface LabelLimits {
+  readonly left: number;
+  readonly playhead: number;
+  readonly right: number;
 }
 
-/** Line height as a multiple of the font size. */
-const LINE_HEIGHT = 1.15;
+const UNLIMITED: LabelLimits = { left: -Infinity, playhead: Infinity, right: Infinity };
+
+/** Dimensions as multiples of the font size. */
+export const SLOT_BOX_HEIGHT = 1.12;
+export const PLAYHEAD_GAP = 0.4;
+const LABEL_GAP = 0.3;
+const ICON_RADIUS = 0.5;
 /** Message lines shorter than this many pixels get no label. */
 const MIN_LABELED_LENGTH = 14;
+/** With more visible messages than this, icons shrink and only key messages have labels. */
+export const MAX_LABELED_FLIGHTS = 140;
 
-/** Returns the label for the start of an election: `x` is relative to the event and `y` is the baseline above the lane. */
-export function electionStartLabel(
-  { unit, band }: DiagramLayout,
-  lane: DiagramLane,
-  ballot: BallotViewModel,
-): Point & { readonly text: string } {
-  return { x: unit * 0.6, y: lane.y - band - unit * 0.4, text: `election ${ballot.text}` };
-}
+/** The messages of a broadcast have the same key, and share one label. */
+export const broadcastKeyOf = (f: DiagramMessage): string => `${f.sentBy ?? f.id} ${f.from} ${f.label}`;
 
-/** Messages in `priorityIds` are placed first and labeled regardless of their kind. */
+/** A heartbeat needs no label, and the client's lane already names the operation of a client message. */
+export const needsLabel = ({ shape }: DiagramMessage): boolean => shape !== 'heartbeat' && shape !== 'client';
+
+/** Returns the top edge of the boxes that show the slots that a node learned. */
+export const slotBoxTop = ({ unit, band }: DiagramLayout, lane: DiagramLane): number => lane.y - band - unit * SLOT_BOX_HEIGHT - 2;
+
+/** Returns the vertical center of the icons for events that concern the whole cluster. */
+export const clusterIconY = ({ axis, unit }: DiagramLayout): number => axis + unit * 0.7;
+
+export const isClusterMarker = ({ laneOf }: DiagramLayout, { actor }: DiagramEvent, kind: string): boolean =>
+  kind !== 'lost' && (kind === 'violation' || !laneOf.has(actor));
+
+/** Messages in `priorityIds` are labeled before all others, regardless of their kind. */
 export function placeDiagramLabels(
-  { flights, events }: Pick<SpaceTimeData, 'flights' | 'events'>,
+  data: SpaceTimeData,
   layout: DiagramLayout,
   scale: number,
   priorityIds: ReadonlySet<number>,
+  limits = UNLIMITED,
 ): readonly DiagramLabel[] {
-  const taken = new OccupancyGrid(layout.unit * LINE_HEIGHT);
-  for (const e of events) {
-    const lane = layout.laneOf.get(e.actor);
-    if (e.becomes !== 'candidate' || e.ballot === undefined || lane === undefined) continue;
-    const { x, y, text } = electionStartLabel(layout, lane, e.ballot);
-    taken.take((e.at / 1000) * scale + x, y - layout.unit * 0.36, estimateTextWidth(text, layout.unit) + 4);
-  }
-  const labeledKeys = new Set<string>();
-  const placed: DiagramLabel[] = [];
-  const zero = { scale, x: -layout.gutter };
-  for (const f of [...flights.filter((x) => priorityIds.has(x.id)), ...flights.filter((x) => !priorityIds.has(x.id))]) {
-    const isPriority = priorityIds.has(f.id);
-    // Client messages need no label, because the client's row in the diagram already shows the operation.
-    if ((f.shape === 'heartbeat' || f.shape === 'client') && !isPriority) continue;
-    const key = `${f.sentBy ?? f.id} ${f.from} ${f.label}`;
-    const segment = labeledKeys.has(key) ? null : messageSegmentOf(layout, zero, f);
-    if (segment === null || Math.abs(segment.x1 - segment.x0) + Math.abs(segment.y1 - segment.y0) < MIN_LABELED_LENGTH) continue;
-    const width = estimateTextWidth(f.label, layout.unit) + 4;
-    const spot = candidatePositions(f, segment, layout).find(({ x, y }) => taken.isFree(x - width / 2, y, width));
-    if (spot === undefined) continue;
-    taken.take(spot.x - width / 2, spot.y, width);
-    labeledKeys.add(key);
-    placed.push({ flight: f, x: spot.x, y: spot.y + layout.unit * 0.36 });
-  }
-  return placed;
+  const placer = new LabelPlacer(layout, scale, limits);
+  for (const event of data.events) placer.reserveIcons(event);
+  for (const event of data.events) placer.placeElection(event);
+  for (const flight of data.flights) if (priorityIds.has(flight.id)) placer.placeMessage(flight, true);
+  placer.placeBallots(data);
+  for (const event of data.events) placer.placeSlots(event);
+  const flights = data.flights.filter(needsLabel);
+  for (const flight of flights) if (flight.end === 'lost' || flight.end === 'dropped') placer.placeMessage(flight, true);
+  const labeledTypes = new Set<string>();
+  for (const flight of flights) if (!labeledTypes.has(flight.type) && placer.placeMessage(flight, true)) labeledTypes.add(flight.type);
+  // Requests come before replies, because a reply's label follows from its request.
+  const byImportance = flights.toSorted((a, b) => Number(a.answer) - Number(b.answer));
+  for (const flight of byImportance) if (flight.shape === 'phase1') placer.placeMessage(flight, true);
+  for (const flight of byImportance) placer.placeMessage(flight, false);
+  placer.placeHeldCounts(data);
+  return placer.labels;
 }
 
-/** Returns candidate label positions between the lanes that a message line crosses, or its midpoint if it crosses none. */
-function candidatePositions(f: DiagramMessage, segment: MessageSegment, { lanes }: DiagramLayout): Point[] {
-  const [top, bottom] = segment.y0 < segment.y1 ? [segment.y0, segment.y1] : [segment.y1, segment.y0];
-  const between = lanes.flatMap((lane, i) => {
-    const next = lanes[i + 1];
-    if (next === undefined) return [];
-    const y = (lane.y + next.y) / 2;
-    return y > top && y < bottom ? [y] : [];
-  });
-  if (segment.y0 > segment.y1) between.reverse();
-  const at = (y: number): Point => ({
-    x: segment.x0 + ((segment.x1 - segment.x0) * (y - segment.y0)) / (segment.y1 - segment.y0 || 1),
-    y,
-  });
-  if (between.length === 0) between.push((segment.y0 + segment.y1) / 2);
-  // Prefer a label position near the receiver for a response, and near the sender for a request.
-  return (f.answer ? between.reverse() : between).map(at);
+class LabelPlacer {
+  readonly labels: DiagramLabel[] = [];
+  readonly #layout: DiagramLayout;
+  readonly #scale: number;
+  readonly #limits: LabelLimits;
+  readonly #taken = new BoxIndex();
+  readonly #labeledBroadcasts = new Set<string>();
+
+  constructor(layout: DiagramLayout, scale: number, limits: LabelLimits) {
+    this.#layout = layout;
+    this.#scale = scale;
+    this.#limits = limits;
+  }
+
+  reserveIcons(event: DiagramEvent): void {
+    const layout = this.#layout;
+    const lane = isClient(event.actor) ? undefined : layout.laneOf.get(event.actor);
+    const kinds = (event.marks ?? []).map(({ kind }) => kind).filter((kind) => kind !== 'lost');
+    const [x, r] = [this.#x(event.at), layout.unit * ICON_RADIUS];
+    const reserve = (y: number): void => this.#taken.add({ left: x - r, right: x + r, top: y - r * 0.8, bottom: y + r * 0.8 });
+    if (lane !== undefined && kinds.length > 0) reserve(lane.y);
+    if (kinds.some((kind) => isClusterMarker(layout, event, kind))) reserve(clusterIconY(layout));
+  }
+
+  placeElection(event: DiagramEvent): void {
+    const lane = this.#layout.laneOf.get(event.actor);
+    if (event.becomes !== 'candidate' || event.ballot === undefined || lane === undefined) return;
+    const { text } = event.ballot;
+    if (!this.#placeAboveLane({ kind: 'election', event }, `election ${text}`, event.at, lane))
+      this.#placeAboveLane({ kind: 'election', event }, text, event.at, lane);
+  }
+
+  /** A node that already leads at the diagram's left edge has its ballot next to its name instead. */
+  placeBallots({ stretches }: SpaceTimeData): void {
+    for (const { node, role, status, ballot, from } of stretches) {
+      const lane = this.#layout.laneOf.get(node);
+      if (role !== 'leader' || status === 'crashed' || ballot === null || lane === undefined) continue;
+      if (stretches.some((s) => s.node === node && s.to === from && s.role !== 'leader'))
+        this.#placeAboveLane({ kind: 'ballot', node }, ballot.text, from, lane);
+    }
+  }
+
+  placeSlots(event: DiagramEvent): void {
+    const layout = this.#layout;
+    const lane = layout.laneOf.get(event.actor);
+    const x = this.#x(event.at);
+    if (event.learned === undefined || lane === undefined || x < this.#limits.left) return;
+    const text = formatSlots(event.learned.map(({ slot }) => slot));
+    const width = estimateTextWidth(text, layout.unit * BOLD_WIDTH_FACTOR) + 4;
+    const top = slotBoxTop(layout, lane);
+    // Each candidate box still covers the event's time.
+    const boxes = [0.5, 0.1, 0.9].map((share) => {
+      const left = x - width * share;
+      return { left, right: left + width, top, bottom: top + layout.unit * SLOT_BOX_HEIGHT };
+    });
+    this.#place({ kind: 'slots', event }, text, event.at, boxes, 1);
+  }
+
+  /** Returns whether the message or its broadcast has a label. */
+  placeMessage(flight: DiagramMessage, isKey: boolean): boolean {
+    const key = broadcastKeyOf(flight);
+    if (this.#labeledBroadcasts.has(key)) return true;
+    const layout = this.#layout;
+    const segment = messageSegmentOf(layout, { scale: this.#scale, x: -layout.gutter }, flight);
+    if (segment === null || Math.abs(segment.x1 - segment.x0) + Math.abs(segment.y1 - segment.y0) < MIN_LABELED_LENGTH) return false;
+    const { left: min, playhead } = this.#limits;
+    const width = estimateTextWidth(flight.label, layout.unit);
+    const max = playhead - layout.unit * PLAYHEAD_GAP - width - 0.01;
+    const points = pointsBetweenLanes(flight, segment, layout).filter(({ x }) => x >= min && x <= playhead);
+    // A key label may also start or end on its line.
+    const boxes = (isKey ? [0.5, 0.05, 0.95] : [0.5]).flatMap((share) =>
+      points.map(({ x, y }) => this.#lineBox(Math.min(max, Math.max(min + 1, x - width * share)), y, width)),
+    );
+    const isPlaced = this.#place({ kind: 'message', flight, isKey }, flight.label, flight.sentAt, boxes);
+    if (isPlaced) this.#labeledBroadcasts.add(key);
+    return isPlaced;
+  }
+
+  placeHeldCounts({ syncs }: SpaceTimeData): void {
+    const { laneOf, unit, band } = this.#layout;
+    for (const { node, held, writtenAt, endsAt } of syncs) {
+      const lane = laneOf.get(node);
+      if (held === 0 || lane === undefined || lane.height < unit * 3.4) continue;
+      const text = `${held} held`;
+      const [left, width] = [this.#x(writtenAt), estimateTextWidth(text, unit)];
+      if (left + width <= Math.min(this.#x(endsAt), this.#limits.playhead))
+        this.#place({ kind: 'held' }, text, writtenAt, [this.#lineBox(left, lane.y + band + unit * 1.2, width)]);
+    }
+  }
+
+  /** Places a label to the right of an event's icon, or else to its left. */
+  #placeAboveLane(subject: LabelSubject, text: string, at: Micros, lane: DiagramLane): boolean {
+    const { unit, band } = this.#layout;
+    const [x, width] = [this.#x(at), estimateTextWidth(text, unit * BOLD_WIDTH_FACTOR)];
+    const boxes = [x + unit * 0.6, x - unit * 0.6 - width]
+      .map((left) => this.#lineBox(left, lane.y - band - unit * 0.7, width))
+      .filter((box) => box.right < this.#limits.playhead);
+    return x >= this.#limits.left - 1 && x <= this.#limits.playhead + 1 && this.#place(subject, text, at, boxes);
+  }
+
+  /** Uses the first of the candidate boxes that is free. */
+  #place(subject: LabelSubject, text: string, at: Micros, boxes: readonly TextBox[], gap = this.#layout.unit * LABEL_GAP): boolean {
+    const { left, right } = this.#limits;
+    const { axis, height } = this.#layout;
+    const box = boxes.find((b) => b.left >= left && b.right <= right && b.top >= axis && b.bottom <= height && this.#taken.isFree(b, gap));
+    if (box === undefined) return false;
+    this.#taken.add(box);
+    this.labels.push({ ...subject, text, at, box });
+    return true;
+  }
+
+  #lineBox(left: number, middle: number, width: number): TextBox {
+    const half = this.#layout.unit * 0.52;
+    return { left, right: left + width, top: middle - half, bottom: middle + half };
+  }
+
+  #x(at: Micros): number {
+    return (at / 1000) * this.#scale;
+  }
 }
 
-/** Tracks the space that labels occupy, as horizontal intervals in rows of equal height. */
-class OccupancyGrid {
-  private readonly rows = new Map<number, [number, number][]>();
-  private readonly height: number;
+/** Formats slots as ranges, such as `3–5,7`. */
+function formatSlots(slots: readonly number[]): string {
+  const sorted = [...new Set(slots)].sort((a, b) => a - b);
+  const starts = sorted.filter((slot, i) => sorted[i - 1] !== slot - 1);
+  const ends = sorted.filter((slot, i) => sorted[i + 1] !== slot + 1);
+  return starts.map((start, i) => (start === ends[i] ? String(start) : `${start}–${ends[i]}`)).join(',');
+}
 
-  constructor(height: number) {
-    this.height = height;
+/** Returns the points at which a message's line passes between two lanes, or its midpoint if there is none. */
+function pointsBetweenLanes(flight: DiagramMessage, { x0, y0, x1, y1 }: MessageSegment, { lanes }: DiagramLayout): Point[] {
+  const ys = lanes
+    .slice(1)
+    .map((lane, i) => (lanes[i]!.y + lane.y) / 2)
+    .filter((y) => y > Math.min(y0, y1) && y < Math.max(y0, y1));
+  if (ys.length === 0) ys.push((y0 + y1) / 2);
+  // A request's label is preferably near the sender, and a reply's label near the receiver.
+  if (y0 > y1 !== flight.answer) ys.reverse();
+  return ys.map((y) => ({ x: x0 + ((x1 - x0) * (y - y0)) / (y1 - y0 || 1), y }));
+}
+
+const COLUMN_WIDTH = 64;
+
+/** Stores boxes by column, so that a query checks only the nearby boxes. */
+class BoxIndex {
+  readonly #columns = new Map<number, TextBox[]>();
+
+  isFree(box: TextBox, gap: number): boolean {
+    for (let i = Math.floor((box.left - gap) / COLUMN_WIDTH); i * COLUMN_WIDTH <= box.right + gap; i++)
+      if (this.#columns.get(i)?.some((other) => boxesOverlap(box, other, gap)) === true) return false;
+    return true;
   }
 
-  isFree(x: number, y: number, width: number): boolean {
-    return this.near(y).every(([from, to]) => x > to || x + width < from);
-  }
-
-  take(x: number, y: number, width: number): void {
-    const row = Math.round(y / this.height);
-    const intervals = this.rows.get(row);
-    if (intervals === undefined) this.rows.set(row, [[x, x + width]]);
-    else intervals.push([x, x + width]);
-  }
-
-  private near(y: number): [number, number][] {
-    const row = Math.round(y / this.height);
-    return [row - 1, row, row + 1].flatMap((r) => this.rows.get(r) ?? []);
+  add(box: TextBox): void {
+    for (let i = Math.floor(box.left / COLUMN_WIDTH); i * COLUMN_WIDTH <= box.right; i++) {
+      const column = this.#columns.get(i);
+      if (column === undefined) this.#columns.set(i, [box]);
+      else column.push(box);
+    }
   }
 }

@@ -39,6 +39,8 @@ export interface DiagramMessage extends Pick<
   readonly endedBy: EventNumber | null;
 }
 
+export const isMessageLost = ({ end }: DiagramMessage): boolean => end !== 'arrived' && end !== 'under way';
+
 export interface DiagramEvent {
   readonly event: EventNumber;
   readonly at: Micros;

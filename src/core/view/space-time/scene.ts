@@ -19,10 +19,14 @@ export interface DiagramScene {
   /** Vertical scroll offset in pixels, used to keep the axis visible. */
   readonly scrolled: number;
   readonly heartbeats: boolean;
+  /** Set for an image, whose playhead never moves. The axis then has no label at or after the playhead. */
+  readonly isImage?: boolean;
 }
 
 /** Opacity of everything that is not highlighted while a highlight is active. */
-export const DIMMED_ALPHA = 0.28;
+const DIMMED_ALPHA = 0.28;
+/** Opacity of the overlay that dims the future. */
+export const FUTURE_OVERLAY_ALPHA = 0.62;
 
 /** Maps virtual time to an x coordinate while the space-time diagram is drawn. */
 export interface DiagramTimeAxis {

@@ -230,7 +230,7 @@ describe('drawing', () => {
 describe('image export', () => {
   it('contains the clipped diagram and its alt text', () => {
     const frame = buildViewFrame(makePaxosWorld({ config: DEFAULT_CONFIG }), { firstSlot: null, slots: 12 }, null, '');
-    const picture = { ...drawDiagramFigure(frame, run, false), title: 'Golden & more' };
+    const picture = { ...drawDiagramFigure(frame, run), title: 'Golden & more' };
     const svg = toSvg(picture);
     expect(svg).toMatch(/<svg x="[\d.]+" y="0" width="[\d.]+" height="[\d.]+" viewBox=/);
     for (const words of ['Golden &amp; more', '>n1<', '>n3<', 'election 1.n1']) expect(svg).toContain(words);

@@ -2,6 +2,7 @@
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { ExportId } from '../../../core/trace/exports/formats.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
+import type { SlidesAudience } from '../model/bookmark-slides.ts';
 import type { VideoFormat } from '../model/video-timing.ts';
 import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
 
@@ -16,7 +17,7 @@ export type ImageFileFormat = 'svg' | 'png' | 'pdf' | 'tikz';
 
 /** Converts an image that the page has already drawn to a file. */
 export interface ImageExportJob {
-  readonly kind: 'drawn';
+  readonly kind: 'image';
   readonly as: ImageFileFormat;
   /** PNG only: output pixels per unit of the image. */
   readonly scale: number;
@@ -26,8 +27,8 @@ export interface ImageExportJob {
 }
 
 /** Exports a ZIP with one image per message. */
-export interface MessageSlidesJob extends ExportImageStyle {
-  readonly kind: 'slides';
+export interface MessagePicturesJob extends ExportImageStyle {
+  readonly kind: 'messages';
   readonly as: 'svg' | 'png';
   readonly scale: number;
   /** Event range. Each bound is the number of events executed so far. */
@@ -38,20 +39,19 @@ export interface MessageSlidesJob extends ExportImageStyle {
 }
 
 /** The pauses of a lecture: its bookmarks, or the steps of a range of events. */
-export type LectureSource = { readonly cues: readonly Bookmark[] } | { readonly from: EventNumber; readonly to: EventNumber };
+export type LectureSource = { readonly bookmarks: readonly Bookmark[] } | { readonly from: EventNumber; readonly to: EventNumber };
 
 /** Exports one slide per bookmark or step, plus one per answer to a question, as a PDF or a ZIP of images. */
 export interface LectureSlidesJob {
-  readonly kind: 'cues';
+  readonly kind: 'slides';
   readonly as: 'pdf' | 'svg' | 'png';
   readonly theme: 'light' | 'dark';
   readonly source: LectureSource;
-  /** Whether each question is followed by a slide with its answer. */
-  readonly answers: boolean;
+  readonly audience: SlidesAudience;
 }
 
 export interface VideoExportJob extends ExportImageStyle {
-  readonly kind: 'film';
+  readonly kind: 'video';
   readonly as: VideoFormat;
   /** If set, the video pauses at each bookmark or step for reading. Otherwise it covers events `from` to `to`. */
   readonly source?: LectureSource;
@@ -79,7 +79,7 @@ interface LessonExportJob {
   readonly kind: 'lesson';
 }
 
-export type ExportJob = ImageExportJob | MessageSlidesJob | LectureSlidesJob | VideoExportJob | TextExportJob | LessonExportJob;
+export type ExportJob = ImageExportJob | MessagePicturesJob | LectureSlidesJob | VideoExportJob | TextExportJob | LessonExportJob;
 
 /** A font loaded by the page, needed for raster images. */
 export interface FontSource {
@@ -97,8 +97,8 @@ export interface ExportRequest {
 }
 
 export interface ExportProgress {
-  /** Description of the current phase. */
-  readonly says: string;
+  /** The current phase, such as `Drawing`. */
+  readonly phase: string;
   readonly done: number;
   readonly total: number;
 }

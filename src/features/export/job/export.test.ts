@@ -10,11 +10,11 @@ import { videoFrameTime, countAnimatedFrames } from '../model/video-timing.ts';
 import { THEME_COLORS } from '../../../core/view/drawing/image-themes.ts';
 import type { ExportedFile, TextExportJob } from './export-types.ts';
 import { writeRunExport } from '../../../runtime/traces/write.ts';
-import { makeRunCursor as walkOf } from '../../../runtime/traces/run-walker.ts';
+import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
 import { generateVideoFrames } from './video-job.ts';
 import { buildGifPalette } from './gif.ts';
 import { renderHtmlIndex, renderMarkdownIndex } from './index-pages.ts';
-import { exportMessageSlides } from './slides-job.ts';
+import { exportMessagePictures } from './message-pictures-job.ts';
 import { exportTextFile } from './text-job.ts';
 
 const quiet = (): void => undefined;
@@ -32,12 +32,12 @@ function traceOf(world: string): TraceOperationInput {
 
 describe('video export', () => {
   it("shows exactly the events up to each frame's time", () => {
-    const walk = walkOf(traceOf('leader-dies'));
-    walk.to(60, quiet);
-    const ahead = walk.fork();
+    const cursor = makeRunCursor(traceOf('leader-dies'));
+    cursor.to(60, quiet);
+    const ahead = cursor.fork();
     ahead.to(120, quiet);
-    const plan = { from: walk.at, to: ahead.at, speed: 0.05, fps: 24 };
-    const frames = [...generateVideoFrames(walk, plan)];
+    const plan = { from: cursor.at, to: ahead.at, speed: 0.05, fps: 24 };
+    const frames = [...generateVideoFrames(cursor, plan)];
     expect(frames.length).toBe(countAnimatedFrames(plan));
     frames.forEach(({ frame, t }, k) => {
       expect(t).toBe(videoFrameTime(plan, k));
@@ -49,20 +49,20 @@ describe('video export', () => {
   });
 
   it('does not move the original cursor when a fork advances', () => {
-    const walk = walkOf(traceOf('calm'));
-    walk.to(10, quiet);
-    walk.fork().to(40, quiet);
-    expect(walk.event).toBe(10);
+    const cursor = makeRunCursor(traceOf('calm'));
+    cursor.to(10, quiet);
+    cursor.fork().to(40, quiet);
+    expect(cursor.event).toBe(10);
   });
 });
 
-describe('message slides', () => {
-  const job = { kind: 'slides', as: 'svg', scale: 1, from: 30, to: 90, messages: 'arrive', ...STYLE } as const;
+describe('pictures of messages', () => {
+  const job = { kind: 'messages', as: 'svg', scale: 1, from: 30, to: 90, messages: 'arrive', ...STYLE } as const;
 
   it('produces a reproducible ZIP of numbered images and two index files', { tags: ['slow'] }, async () => {
     const trace = traceOf('leader-dies');
     const make = async (): Promise<Uint8Array> =>
-      new Uint8Array(await (await exportMessageSlides(job, 'A <run>', walkOf(trace), quiet)).file.arrayBuffer());
+      new Uint8Array(await (await exportMessagePictures(job, 'A <run>', makeRunCursor(trace), quiet)).file.arrayBuffer());
     const first = await make();
     expect(await make()).toEqual(first);
     const files = unzipSync(first);
@@ -76,9 +76,9 @@ describe('message slides', () => {
   it('produces more slides when sends count, and rejects a range with no deliveries', async () => {
     const trace = traceOf('leader-dies');
     const noteOf = async (messages: 'arrive' | 'all'): Promise<number> =>
-      Number.parseInt((await exportMessageSlides({ ...job, messages }, '', walkOf(trace), quiet)).note, 10);
+      Number.parseInt((await exportMessagePictures({ ...job, messages }, '', makeRunCursor(trace), quiet)).note, 10);
     expect(await noteOf('all')).toBeGreaterThan(await noteOf('arrive'));
-    await expect(exportMessageSlides({ ...job, from: 30, to: 30 }, '', walkOf(trace), quiet)).rejects.toThrow(
+    await expect(exportMessagePictures({ ...job, from: 30, to: 30 }, '', makeRunCursor(trace), quiet)).rejects.toThrow(
       'No message arrives from event 30 to event 30.',
     );
   });

@@ -7,7 +7,7 @@ import { exportVideo } from './video-job.ts';
 import { makeGifEncoder } from './gif.ts';
 import { traceToLessonText } from './lesson.ts';
 import { exportImageFile } from './image-job.ts';
-import { exportMessageSlides } from './slides-job.ts';
+import { exportMessagePictures } from './message-pictures-job.ts';
 import { exportTextFile } from './text-job.ts';
 import { exportLectureSlides, exportLectureVideo } from './lecture-job.ts';
 
@@ -28,10 +28,10 @@ async function loadFonts(sources: readonly FontSource[]): Promise<void> {
 
 /** Creates the file from the request alone, so that the export blocks neither the page nor the engine. */
 export async function exportFile(request: ExportRequest, context: JobContext<ExportProgress>): Promise<ExportResult> {
-  const { file, extension, note } = await createFile(request, (says, done, total) => {
+  const { file, extension, note } = await createFile(request, (phase, done, total) => {
     // The last progress report of a phase stays on screen while the file is finalized, so it is not throttled.
-    if (done < total) context.report(() => ({ says, done, total }));
-    else context.emit({ says, done, total });
+    if (done < total) context.report(() => ({ phase, done, total }));
+    else context.emit({ phase, done, total });
   });
   return { name: `${exportFileName(request)}${extension}`, file, note };
 }
@@ -43,20 +43,21 @@ async function createFile({ job, title, trace, fonts }: ExportRequest, report: P
     const note = 'Each bookmark is a step. Open the file in Synod to take the lesson or to add questions.';
     return { file: new Blob([traceToLessonText(source)], { type: 'text/markdown' }), extension: '.md', note };
   }
-  if (job.as === 'png' || job.kind === 'film') await loadFonts(fonts);
-  if (job.kind === 'drawn') return exportImageFile(job);
-  const walk = (await loadTraceOperations(source)).walk(source);
-  if (job.kind === 'slides') return exportMessageSlides(job, title, walk, report);
-  if (job.kind === 'cues') return exportLectureSlides(job, title, walk, report);
+  if (job.as === 'png' || job.kind === 'video') await loadFonts(fonts);
+  if (job.kind === 'image') return exportImageFile(job);
+  const cursor = (await loadTraceOperations(source)).walk(source);
+  if (job.kind === 'messages') return exportMessagePictures(job, title, cursor, report);
+  if (job.kind === 'slides') return exportLectureSlides(job, title, cursor, report);
   const makeEncoder = job.as === 'gif' ? makeGifEncoder : (await import('./video.ts')).makeVideoEncoder;
   return job.source === undefined
-    ? exportVideo(job, walk, report, makeEncoder)
-    : exportLectureVideo(job, job.source, walk, report, makeEncoder);
+    ? exportVideo(job, cursor, report, makeEncoder)
+    : exportLectureVideo(job, job.source, cursor, report, makeEncoder);
 }
 
 function exportFileName({ job, title }: ExportRequest): string {
   const name = titleToFileName(title);
-  if (job.kind === 'drawn') return `${name}-${job.name}`;
-  if (job.kind === 'cues' || (job.kind === 'film' && job.source !== undefined)) return `${name}-lecture`;
+  if (job.kind === 'image') return `${name}-${job.name}`;
+  if (job.kind === 'slides' && job.audience === 'students') return `${name}-student-copy`;
+  if (job.kind === 'slides' || (job.kind === 'video' && job.source !== undefined)) return `${name}-lecture`;
   return job.kind === 'text' || job.kind === 'lesson' ? name : `${name}-events-${job.from}-${job.to}`;
 }

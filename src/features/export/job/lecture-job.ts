@@ -3,19 +3,14 @@ import { pluralize } from '../../../base/format.ts';
 import { formatInteger, type EventNumber } from '../../../base/units.ts';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
 import { stepSeconds } from '../../../core/steps/step.ts';
-import { drawLectureSlide, type LectureSlideContent } from '../../../core/view/board/draw-slide.ts';
+import { drawLectureSlide, isQuestionSlide, type LectureSlideContent } from '../../../core/view/board/draw-slide.ts';
 import { SLIDE_SIZE } from '../../../core/view/board/draw-picture.ts';
 import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
-import {
-  countAnimatedFrames,
-  makeLectureFreezeFrames,
-  MAX_EXPORTED_STEPS,
-  MAX_VIDEO_FRAMES,
-  type LectureFreezeFrame,
-} from '../model/video-timing.ts';
+import { listBookmarkSlides, precedesProposals, type SlidesAudience } from '../model/bookmark-slides.ts';
+import { countAnimatedFrames, MAX_EXPORTED_STEPS, MAX_VIDEO_FRAMES, type LectureFreezeFrame } from '../model/video-timing.ts';
 import type { ExportedFile, LectureSlidesJob, LectureSource, VideoExportJob } from './export-types.ts';
 import { encodeImage, encodePdf } from './image-job.ts';
 import { makeCanvas, paintImage } from './paint-shapes.ts';
@@ -35,18 +30,18 @@ interface Pause {
   readonly stills: readonly LectureFreezeFrame[];
 }
 
-function listPauses(source: LectureSource, walk: RunCursor): readonly Pause[] {
-  if ('cues' in source)
-    return source.cues.map((cue) => ({
-      event: cue.event,
-      stepIndex: cue.step ?? null,
-      view: cue.view ?? 'both',
-      stills: makeLectureFreezeFrames(cue),
+function listPauses(source: LectureSource, cursor: RunCursor, audience: SlidesAudience): readonly Pause[] {
+  if ('bookmarks' in source)
+    return listBookmarkSlides(source.bookmarks, audience).map(({ bookmark, stills }) => ({
+      event: bookmark.event,
+      stepIndex: bookmark.step ?? null,
+      view: bookmark.view ?? 'both',
+      stills,
     }));
-  if (walk.steps === undefined)
+  if (cursor.steps === undefined)
     throw new UserFacingError('This run uses an engine that has no steps. Add bookmarks, or replay the run on the current engine.');
   const pauses: Pause[] = [];
-  for (const step of walk.steps(source.from, source.to)) {
+  for (const step of cursor.steps(source.from, source.to)) {
     if (pauses.length === MAX_EXPORTED_STEPS)
       throw new UserFacingError(
         `These events have more than ${MAX_EXPORTED_STEPS} steps. Choose a range that ends at event ${pauses.at(-1)!.event - 1} or earlier.`,
@@ -59,35 +54,32 @@ function listPauses(source: LectureSource, walk: RunCursor): readonly Pause[] {
   return pauses;
 }
 
-function frameAt(walk: RunCursor, { event, stepIndex, view }: Pause, report: ProgressCallback): Frame {
-  walk.to(event, report);
-  const board = walk.board?.(view, stepIndex);
-  return { ...walk.frame(), ...(board && { board }) };
+function frameAt(cursor: RunCursor, { event, stepIndex, view }: Pause, shown: LectureSlideContent, report: ProgressCallback): Frame {
+  cursor.to(event, report);
+  const firstStep = stepIndex === null && isQuestionSlide(shown) ? cursor.board?.(view, 0) : undefined;
+  const board = firstStep !== undefined && precedesProposals(firstStep) ? firstStep : cursor.board?.(view, stepIndex);
+  return { ...cursor.frame(), ...(board && { board }) };
 }
 
 const describeSource = (source: LectureSource, pauses: readonly Pause[]): string =>
-  pluralize(pauses.length, 'cues' in source ? 'bookmark' : 'step');
+  pluralize(pauses.length, 'bookmarks' in source ? 'bookmark' : 'step');
 
 export async function exportLectureSlides(
-  { as, theme, source, answers }: LectureSlidesJob,
+  { as, theme, source, audience }: LectureSlidesJob,
   title: string,
-  walk: RunCursor,
+  cursor: RunCursor,
   report: ProgressCallback,
 ): Promise<ExportedFile> {
-  const pauses = listPauses(source, walk).map((pause) => ({
-    ...pause,
-    stills: pause.stills.filter(({ shown }) => answers || !shown.revealed),
-  }));
+  const pauses = listPauses(source, cursor, audience);
   const count = pauses.reduce((sum, pause) => sum + pause.stills.length, 0);
   function* drawSlides(): Generator<VectorImage> {
     let drawn = 0;
-    for (const pause of pauses) {
-      const frame = frameAt(walk, pause, report);
+    for (const pause of pauses)
       for (const { shown } of pause.stills) {
-        yield drawLectureSlide(frame, shown, { ...SLIDE_SIZE, theme, view: pause.view });
+        const footer = { title, page: `${drawn + 1} / ${count}` };
+        yield drawLectureSlide(frameAt(cursor, pause, shown, report), shown, { ...SLIDE_SIZE, theme, view: pause.view, footer });
         report('Drawing', ++drawn, count);
       }
-    }
   }
   const note = `${pluralize(count, 'slide')} from ${describeSource(source, pauses)}.`;
   if (as === 'pdf') return { file: await encodePdf(title, drawSlides()), extension: '.pdf', note };
@@ -104,16 +96,16 @@ export async function exportLectureSlides(
 export async function exportLectureVideo(
   job: VideoExportJob,
   source: LectureSource,
-  walk: RunCursor,
+  cursor: RunCursor,
   report: ProgressCallback,
   makeEncoder: VideoEncoderFactory,
 ): Promise<ExportedFile> {
   const { fps, speed, theme, width } = job;
-  const pauses = listPauses(source, walk);
-  const ahead = walk.fork();
-  const times = 'cues' in source ? pauses.map(({ event }) => (ahead.to(event, report), ahead.at)) : [];
+  const pauses = listPauses(source, cursor, 'presenter');
+  const ahead = cursor.fork();
+  const times = 'bookmarks' in source ? pauses.map(({ event }) => (ahead.to(event, report), ahead.at)) : [];
   const transitions = times.slice(1).map((to, i) => ({ from: times[i]!, to, speed, fps }));
-  const entryFrames = 'cues' in source ? 0 : Math.round(STEP_ANIMATION_SECONDS * fps);
+  const entryFrames = 'bookmarks' in source ? 0 : Math.round(STEP_ANIMATION_SECONDS * fps);
   const stills = pauses.flatMap((pause) => pause.stills);
   const moving = transitions.reduce((sum, plan) => sum + countAnimatedFrames(plan), pauses.length * entryFrames);
   const seconds = stills.reduce((sum, still) => sum + still.seconds, moving / fps);
@@ -121,7 +113,7 @@ export async function exportLectureVideo(
   const count = moving + stills.length;
   if (count > MAX_VIDEO_FRAMES[job.as])
     throw new UserFacingError(
-      `The video would have ${formatInteger(count)} frames; the limit is ${formatInteger(MAX_VIDEO_FRAMES[job.as])}. ${'cues' in source ? 'Choose a higher speed, or remove bookmarks.' : 'Choose fewer events.'}`,
+      `The video would have ${formatInteger(count)} frames; the limit is ${formatInteger(MAX_VIDEO_FRAMES[job.as])}. ${'bookmarks' in source ? 'Choose a higher speed, or remove bookmarks.' : 'Choose fewer events.'}`,
     );
   const { canvas, context } = makeCanvas(width, 2 * Math.round((width * 9) / 32));
   const encoder = await makeEncoder(canvas, job);
@@ -138,13 +130,15 @@ export async function exportLectureVideo(
   };
   for (const [i, pause] of pauses.entries()) {
     const { view } = pause;
-    const frame = frameAt(walk, pause, report);
-    for (let k = 0; k < entryFrames; k++) await add(frame, pause.stills[0]!.shown, { view, progress: k / entryFrames }, 1 / fps);
-    for (const still of pause.stills) await add(frame, still.shown, { view }, still.seconds);
+    for (const still of pause.stills) {
+      const frame = frameAt(cursor, pause, still.shown, report);
+      for (let k = 0; k < entryFrames; k++) await add(frame, still.shown, { view, progress: k / entryFrames }, 1 / fps);
+      await add(frame, still.shown, { view }, still.seconds);
+    }
     const transition = transitions[i];
     if (transition === undefined) continue;
     const { shown } = pause.stills.at(-1)!;
-    for (const next of generateVideoFrames(walk.fork(), transition, pauses[i + 1]!.event))
+    for (const next of generateVideoFrames(cursor.fork(), transition, pauses[i + 1]!.event))
       await add(next.frame, { ...shown, sentence: next.frame.sentence }, { view, t: next.t }, 1 / fps);
   }
   return {

@@ -28,19 +28,19 @@ const HEIGHT_RATIO = 9 / 16;
 
 export async function exportVideo(
   job: VideoExportJob,
-  walk: RunCursor,
+  cursor: RunCursor,
   report: ProgressCallback,
   makeEncoder: VideoEncoderFactory,
 ): Promise<ExportedFile> {
-  walk.to(job.from, report);
-  const plan = planVideo(walk, job, report);
+  cursor.to(job.from, report);
+  const plan = planVideo(cursor, job, report);
   const height = 2 * Math.round((job.width * HEIGHT_RATIO) / 2);
   const { canvas, context } = makeCanvas(job.width, height);
   const encoder = await makeEncoder(canvas, job);
   const moving = countAnimatedFrames(plan);
   const total = countVideoFrames(plan);
   let k = 0;
-  for (const frame of generateVideoFrames(walk, plan)) {
+  for (const frame of generateVideoFrames(cursor, plan)) {
     const shown = { sentence: frame.frame.sentence, question: null, revealed: false };
     const picture = drawLectureSlide(frame.frame, shown, {
       ...SLIDE_SIZE,
@@ -59,10 +59,10 @@ export async function exportVideo(
 }
 
 /** Computes the video's time range. Throws if it would exceed the frame limit. */
-function planVideo(walk: RunCursor, job: VideoExportJob, report: ProgressCallback): VideoPlan {
-  const ahead = walk.fork();
+function planVideo(cursor: RunCursor, job: VideoExportJob, report: ProgressCallback): VideoPlan {
+  const ahead = cursor.fork();
   ahead.to(job.to, report);
-  const plan: VideoPlan = { from: walk.at, to: ahead.at, speed: job.speed, fps: job.fps };
+  const plan: VideoPlan = { from: cursor.at, to: ahead.at, speed: job.speed, fps: job.fps };
   const count = countVideoFrames(plan);
   const maxFrames = MAX_VIDEO_FRAMES[job.as];
   if (count > maxFrames)
@@ -74,23 +74,23 @@ function planVideo(walk: RunCursor, job: VideoExportJob, report: ProgressCallbac
 
 /** Yields the video's frames in order, each with its virtual time and caption. No event after `end` is shown. */
 export function* generateVideoFrames(
-  walk: RunCursor,
+  cursor: RunCursor,
   plan: VideoPlan,
   end = Infinity,
 ): Generator<{ readonly frame: Frame; readonly t: number }> {
   const captions = new CaptionScheduler();
   const moving = countAnimatedFrames(plan);
-  let frame = walk.frame();
+  let frame = cursor.frame();
   captions.add({ at: frame.at, text: frame.sentence, interest: 'routine' });
   for (let k = 0; k < moving; k++) {
     const t = videoFrameTime(plan, k);
-    const before = walk.event;
-    for (let next = walk.nextAt(); next !== null && next <= t; next = walk.nextAt()) {
-      if (walk.event >= end || walk.on() === null) break;
-      const { text, interest, at } = walk.said()!;
+    const before = cursor.event;
+    for (let next = cursor.nextAt(); next !== null && next <= t; next = cursor.nextAt()) {
+      if (cursor.event >= end || cursor.on() === null) break;
+      const { text, interest, at } = cursor.said()!;
       captions.add({ at, text, interest });
     }
-    if (walk.event !== before) frame = walk.frame();
+    if (cursor.event !== before) frame = cursor.frame();
     const caption = captions.at(k / plan.fps);
     yield { frame: caption === null ? frame : { ...frame, sentence: `${formatTime(caption.at)} ms: ${caption.text}` }, t };
   }

@@ -19,7 +19,7 @@ async function begin(): Promise<FakeJobWorker<'exportFile'>> {
   return worker;
 }
 
-const stage = () => useExportState.getState().now;
+const stage = () => useExportState.getState().status;
 const notices = (): string[] => useRunState.getState().notices.map((n) => n.title);
 
 beforeEach(() => {
@@ -37,8 +37,8 @@ describe('an export', () => {
   it('sends the run to the worker, reports progress and downloads the file', async () => {
     const worker = await begin();
     expect(worker.input).toMatchObject({ trace: 'the trace', job: JOB });
-    worker.progress({ says: 'Drawing', done: 3, total: 9 });
-    expect(stage()).toEqual({ stage: 'working', says: 'Drawing', done: 3, total: 9 });
+    worker.progress({ phase: 'Drawing', done: 3, total: 9 });
+    expect(stage()).toEqual({ stage: 'working', phase: 'Drawing', done: 3, total: 9 });
     await worker.finish({ name: 'run.csv', file: new Blob(['12345']), note: '' });
     expect(stage()).toEqual({ stage: 'done', name: 'run.csv', bytes: 5, note: '' });
     expect([worker.terminated, downloads, notices()]).toEqual([true, ['run.csv'], []]);

@@ -4,6 +4,7 @@ import { create } from 'zustand';
 import type { Micros } from '../../../base/units.ts';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
 import type { ExportId } from '../../../core/trace/exports/formats.ts';
+import type { SlidesAudience } from '../model/bookmark-slides.ts';
 import type { VideoFormat } from '../model/video-timing.ts';
 import type { ExportJob, ExportProgress, ExportResult, ImageFileFormat } from '../job/export-types.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
@@ -15,10 +16,10 @@ import { standalonePageData } from '../../../ui/state/standalone.ts';
 import { listPageFonts } from './page-fonts.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 
-export type ExportFormatId = 'picture' | 'figure' | 'cues' | 'slides' | 'film' | 'page' | 'lesson' | ExportId;
+export type ExportFormatId = 'picture' | 'figure' | 'slides' | 'messages' | 'video' | 'page' | 'lesson' | ExportId;
 
-/** `cues`: the bookmarks. `steps`: the steps of an event range. `events`: an event range at a fixed speed, for video only. */
-export type ExportContent = 'cues' | 'steps' | 'events';
+/** `steps`: the steps of an event range. `events`: an event range at a fixed speed, for video only. */
+export type ExportContent = 'bookmarks' | 'steps' | 'events';
 
 /** Options chosen in the export dialog, retained while the page is open. */
 export interface ExportDialogOptions {
@@ -28,12 +29,11 @@ export interface ExportDialogOptions {
   readonly figureAs: ImageFileFormat;
   readonly figureView: BoardView;
   readonly figure: { readonly question: boolean; readonly title: boolean; readonly caption: boolean };
-  /** Whether slides include the answers to their questions. */
-  readonly answerSlides: boolean;
+  readonly slidesAudience: SlidesAudience;
   /** Whether a standalone page includes the presenter notes. */
   readonly teacherCopy: boolean;
-  readonly cuesAs: 'pdf' | 'svg' | 'png';
-  readonly filmAs: VideoFormat;
+  readonly slidesAs: 'pdf' | 'svg' | 'png';
+  readonly videoAs: VideoFormat;
   /** The preferred content of slides and video. The run and the format may not offer it. */
   readonly content: ExportContent;
   readonly scale: 1 | 2 | 3;
@@ -61,7 +61,7 @@ export type ExportJobStatus =
 
 export interface ExportState {
   readonly options: ExportDialogOptions;
-  readonly now: ExportJobStatus;
+  readonly status: ExportJobStatus;
 }
 
 /** A standalone page cannot create PDF files. */
@@ -74,11 +74,11 @@ const DEFAULT_OPTIONS: ExportDialogOptions = {
   figureAs: VECTOR_FORMAT,
   figureView: 'log',
   figure: { question: false, title: false, caption: false },
-  answerSlides: true,
+  slidesAudience: 'presenter',
   teacherCopy: false,
-  cuesAs: VECTOR_FORMAT,
-  filmAs: 'mp4',
-  content: 'cues',
+  slidesAs: VECTOR_FORMAT,
+  videoAs: 'mp4',
+  content: 'bookmarks',
   scale: 2,
   theme: null,
   log: true,
@@ -92,10 +92,13 @@ const DEFAULT_OPTIONS: ExportDialogOptions = {
   embed: false,
 };
 
-export const useExportState = create<ExportState>()(() => ({ options: DEFAULT_OPTIONS, now: { stage: 'idle' } }));
+export const useExportState = create<ExportState>()(() => ({ options: DEFAULT_OPTIONS, status: { stage: 'idle' } }));
 
 export function updateExportOptions(change: Partial<ExportDialogOptions>): void {
-  useExportState.setState((s) => ({ options: { ...s.options, ...change }, now: s.now.stage === 'working' ? s.now : { stage: 'idle' } }));
+  useExportState.setState((s) => ({
+    options: { ...s.options, ...change },
+    status: s.status.stage === 'working' ? s.status : { stage: 'idle' },
+  }));
 }
 
 const slot = new LatestJobController();
@@ -103,9 +106,9 @@ const slot = new LatestJobController();
 /** Exports in a worker. Errors are shown in the dialog, or in a notice if it is closed. */
 export const startExport = (job: ExportJob): Promise<void> =>
   runExport('Reading the run', async (signal) => {
-    const { text: trace } = job.kind === 'drawn' ? { text: '' } : await engine.request('save');
+    const { text: trace } = job.kind === 'image' ? { text: '' } : await engine.request('save');
     const request = { title: useRunState.getState().run?.title ?? '', trace, job, fonts: listPageFonts() };
-    return runJob('exportFile', request, { signal, onProgress: (progress) => setStage({ stage: 'working', ...progress }) });
+    return runJob('exportFile', request, { signal, onProgress: (progress) => setStatus({ stage: 'working', ...progress }) });
   });
 
 /** Runs an export on the main thread, such as a standalone page. */
@@ -114,22 +117,22 @@ export const startMainThreadExport = (createFile: () => Promise<ExportResult>): 
 /** Cancels the export without writing a file. */
 export function cancelExport(): void {
   slot.cancel();
-  setStage({ stage: 'idle' });
+  setStatus({ stage: 'idle' });
 }
 
 async function runExport(firstPhase: string, createFile: (signal: AbortSignal) => Promise<ExportResult>): Promise<void> {
-  if (useExportState.getState().now.stage === 'working') return;
-  setStage({ stage: 'working', says: firstPhase, done: 0, total: 0 });
+  if (useExportState.getState().status.stage === 'working') return;
+  setStatus({ stage: 'working', phase: firstPhase, done: 0, total: 0 });
   await slot.run(
     async ({ signal }) => {
       const { name, file, note } = await createFile(signal);
       signal.throwIfAborted();
       downloadFile(name, file);
-      setStage({ stage: 'done', name, bytes: file.size, note });
+      setStatus({ stage: 'done', name, bytes: file.size, note });
       notifyIfDialogClosed('info', `Exported as ${name}`, note);
     },
     (error) => {
-      setStage({ stage: 'failed', error });
+      setStatus({ stage: 'failed', error });
       notifyIfDialogClosed('error', 'Nothing was exported', error);
     },
   );
@@ -139,4 +142,4 @@ function notifyIfDialogClosed(tone: 'info' | 'error', title: string, text: strin
   if (useUiState.getState().dialog !== 'export') showNotice({ id: 'exported', tone, title, text });
 }
 
-const setStage = (now: ExportJobStatus): void => useExportState.setState({ now });
+const setStatus = (status: ExportJobStatus): void => useExportState.setState({ status });

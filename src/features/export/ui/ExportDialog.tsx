@@ -14,7 +14,8 @@ import { NumberField } from '../../../ui/kit/Field.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
 import { contentOf, buildExportJob, buildStandaloneHtmlExport, type ExportSettings } from './export-job.ts';
-import { LectureVideoFields, LectureSlidePreview, LectureSlideFields, ContentField } from './LectureFields.tsx';
+import { LectureVideoFields, LectureSlideFields, ContentField } from './LectureFields.tsx';
+import { SlidePreview } from './SlidePreview.tsx';
 import { VideoFields, VideoSettingsFields } from './VideoFields.tsx';
 import { ExportFormatList, ExportFormatSelect } from './FormatList.tsx';
 import { ALL_EXPORT_FORMATS, VIDEO_SPEEDS, FULL_HISTORY_FORMATS, nearestOnLogScale, SEQUENCE_FORMATS } from './formats.ts';
@@ -38,13 +39,13 @@ export function ExportDialog() {
 }
 
 function ExportForm({ frame }: { readonly frame: Frame }) {
-  const request = useExportState((s) => s.options);
-  const working = useExportState((s) => s.now.stage === 'working');
+  const options = useExportState((s) => s.options);
+  const working = useExportState((s) => s.status.stage === 'working');
   const title = useRunState((s) => s.run?.title ?? '');
   const tip = useRunState((s) => s.run?.tipEvent ?? frame.event);
   const speed = useRunState((s) => s.speed);
   const run = useRunState((s) => s.run);
-  const cues = useMemo(() => (run === null ? [] : bookmarksOnBranchPath(run).map(pickBookmarkFields)), [run]);
+  const bookmarks = useMemo(() => (run === null ? [] : bookmarksOnBranchPath(run).map(pickBookmarkFields)), [run]);
   const [partialRange, setPartialRange] = useState<EventRange>(() => eventRangeEndingAt(frame.event));
   const [fullRange, setFullRange] = useState<EventRange>(() => fullEventRange(tip));
   const [stepRange, setStepRange] = useState<EventRange>(() => ({
@@ -52,22 +53,22 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
     to: Math.min(tip, frame.event + STEP_RANGE_EVENTS),
   }));
   const hasSteps = useFrozenEngine() === null;
-  const isBySteps = (request.format === 'cues' || request.format === 'film') && contentOf({ ask: request, cues, hasSteps }) === 'steps';
-  const [range, setRange] = FULL_HISTORY_FORMATS.has(request.format)
+  const isBySteps = (options.format === 'slides' || options.format === 'video') && contentOf({ options, bookmarks, hasSteps }) === 'steps';
+  const [range, setRange] = FULL_HISTORY_FORMATS.has(options.format)
     ? [fullRange, setFullRange]
     : isBySteps
       ? [stepRange, setStepRange]
       : [partialRange, setPartialRange];
-  const theme = request.theme ?? resolvedPageTheme();
+  const theme = options.theme ?? resolvedPageTheme();
   const still = useExportImage(frame, title, theme);
   const settings: ExportSettings = {
-    ask: request,
+    options,
     range,
     theme,
-    speed: request.speed ?? nearestOnLogScale(VIDEO_SPEEDS, speed),
+    speed: options.speed ?? nearestOnLogScale(VIDEO_SPEEDS, speed),
     frame,
     image: still.image,
-    cues,
+    bookmarks,
     hasSteps,
   };
   const phone = useLayoutMode() === 'phone';
@@ -86,7 +87,7 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
           {working ? (
             <Button onClick={cancelExport}>Cancel the export</Button>
           ) : (
-            <Button variant="primary" disabled={job === null && request.format !== 'page'} onClick={start}>
+            <Button variant="primary" disabled={job === null && options.format !== 'page'} onClick={start}>
               Export
             </Button>
           )}
@@ -96,7 +97,7 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
       <div className="export" data-phone={phone || undefined}>
         {phone ? <ExportFormatSelect /> : <ExportFormatList />}
         <section className="export-options" aria-label="Options">
-          <p className="export-sentence">{ALL_EXPORT_FORMATS.find((f) => f.id === request.format)?.sentence}</p>
+          <p className="export-sentence">{ALL_EXPORT_FORMATS.find((f) => f.id === options.format)?.sentence}</p>
           <FormatOptions settings={settings} still={still} tip={tip} onRange={setRange} />
         </section>
       </div>
@@ -112,37 +113,37 @@ interface FormatOptionsProps {
 }
 
 function FormatOptions({ settings, still, tip, onRange }: FormatOptionsProps) {
-  const { ask: request, range, frame, theme, cues } = settings;
-  const fromStart = FULL_HISTORY_FORMATS.has(request.format);
+  const { options, range, frame, theme, bookmarks } = settings;
+  const fromStart = FULL_HISTORY_FORMATS.has(options.format);
   const fields = <EventRangeFields range={range} shown={frame.event} tip={tip} canEditStart={!fromStart} onChange={onRange} />;
-  if (request.format === 'picture') return <PictureFields still={still} theme={theme} />;
-  if (request.format === 'figure') return <FigureFields still={still} />;
-  if (request.format === 'page') return <PageFields />;
-  if (request.format === 'lesson') return null;
-  if (!SEQUENCE_FORMATS.has(request.format))
+  if (options.format === 'picture') return <PictureFields still={still} theme={theme} />;
+  if (options.format === 'figure') return <FigureFields still={still} />;
+  if (options.format === 'page') return <PageFields />;
+  if (options.format === 'lesson') return null;
+  if (!SEQUENCE_FORMATS.has(options.format))
     return (
       <>
         {fields}
-        {request.format === 'csv' && <CsvIntervalField />}
+        {options.format === 'csv' && <CsvIntervalField />}
       </>
     );
-  if (request.format === 'cues' || request.format === 'film') {
+  if (options.format === 'slides' || options.format === 'video') {
     const content = contentOf(settings);
     return (
       <>
         <ContentField settings={settings} />
-        {content !== 'cues' && fields}
-        {request.format === 'cues' ? (
-          <LectureSlideFields cues={content === 'cues' ? cues : null} />
-        ) : content === 'cues' ? (
-          <LectureVideoFields speed={settings.speed} cues={cues} />
+        {content !== 'bookmarks' && fields}
+        {options.format === 'slides' ? (
+          <LectureSlideFields bookmarks={content === 'bookmarks' ? bookmarks : null} />
+        ) : content === 'bookmarks' ? (
+          <LectureVideoFields speed={settings.speed} bookmarks={bookmarks} />
         ) : content === 'steps' ? (
           <VideoSettingsFields speed={null} length="" />
         ) : (
           <RangeVideoFields settings={settings} />
         )}
         {content === 'events' ? <ThemeAndLogFields theme={theme} /> : <ExportThemeField theme={theme} />}
-        <LectureSlidePreview settings={settings} />
+        <SlidePreview settings={settings} />
       </>
     );
   }
@@ -152,7 +153,7 @@ function FormatOptions({ settings, still, tip, onRange }: FormatOptionsProps) {
       <MessagesField />
       <ImageFormatFields hasPdf={false} />
       <ThemeAndLogFields theme={theme} />
-      <LectureSlidePreview settings={{ ...settings, cues: [] }} />
+      <SlidePreview settings={settings} />
     </>
   );
 }

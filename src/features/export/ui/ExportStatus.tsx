@@ -5,32 +5,32 @@ import { formatInteger } from '../../../base/units.ts';
 import { formatBytes } from '../../../ui/kit/format.ts';
 
 export function ExportStatus() {
-  const now = useExportState((s) => s.now);
+  const status = useExportState((s) => s.status);
   return (
-    <div className="export-state" data-stage={now.stage}>
-      {now.stage === 'failed' ? (
+    <div className="export-state" data-stage={status.stage}>
+      {status.stage === 'failed' ? (
         <p className="export-says" role="alert">
-          {now.error}
+          {status.error}
         </p>
       ) : (
-        <Status progress={now.stage === 'working'} className="export-says">
-          {describeStage(now)}
+        <Status progress={status.stage === 'working'} className="export-says">
+          {describeStage(status)}
         </Status>
       )}
-      {now.stage === 'working' && (
-        <progress aria-label="Progress of the export" {...(now.total === 0 ? {} : { value: now.done, max: now.total })} />
+      {status.stage === 'working' && (
+        <progress aria-label="Progress of the export" {...(status.total === 0 ? {} : { value: status.done, max: status.total })} />
       )}
     </div>
   );
 }
 
-function describeStage(now: Exclude<ExportJobStatus, { stage: 'failed' }>): string {
-  switch (now.stage) {
+function describeStage(status: Exclude<ExportJobStatus, { stage: 'failed' }>): string {
+  switch (status.stage) {
     case 'idle':
       return '';
     case 'working':
-      return now.total === 0 ? `${now.says}.` : `${now.says}: ${formatInteger(now.done)} of ${formatInteger(now.total)}.`;
+      return status.total === 0 ? `${status.phase}.` : `${status.phase}: ${formatInteger(status.done)} of ${formatInteger(status.total)}.`;
     case 'done':
-      return `${now.name} is in your downloads: ${formatBytes(now.bytes)}.${now.note === '' ? '' : ` ${now.note}`}`;
+      return `${status.name} is in your downloads: ${formatBytes(status.bytes)}.${status.note === '' ? '' : ` ${status.note}`}`;
   }
 }

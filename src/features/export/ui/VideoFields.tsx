@@ -15,7 +15,7 @@ interface VideoFieldsProps {
 }
 
 export function VideoFields({ speed, times }: VideoFieldsProps) {
-  const { filmAs: as, fps } = useExportState((s) => s.options);
+  const { videoAs: as, fps } = useExportState((s) => s.options);
   return <VideoSettingsFields speed={speed} length={describeLength(times, speed, fps[as], as)} />;
 }
 
@@ -27,7 +27,7 @@ const FORMAT_HINTS: Readonly<Record<VideoFormat, string>> = {
 
 /** `length` is a sentence that describes the video's duration. `speed` is null for a video of steps, which sets its own pace. */
 export function VideoSettingsFields({ speed, length }: { readonly speed: number | null; readonly length: string }) {
-  const { filmAs: as, fps, width } = useExportState((s) => s.options);
+  const { videoAs: as, fps, width } = useExportState((s) => s.options);
   useEffect(() => void fallBackToWebm(), []);
   return (
     <>
@@ -41,7 +41,7 @@ export function VideoSettingsFields({ speed, length }: { readonly speed: number 
             { value: 'gif', label: 'GIF' },
           ]}
           sentence={as === 'gif' ? FORMAT_HINTS.gif : (missingEncoderWarning() ?? FORMAT_HINTS[as])}
-          onChange={(next) => updateExportOptions({ filmAs: next })}
+          onChange={(next) => updateExportOptions({ videoAs: next })}
         />
         {speed !== null && (
           <Select
@@ -96,7 +96,7 @@ const H264 = { codec: 'avc1.42001f', width: 1280, height: 720 } as const;
 
 /** Switches to WebM if the browser cannot encode MP4. */
 async function fallBackToWebm(): Promise<void> {
-  if (typeof VideoEncoder === 'undefined' || useExportState.getState().options.filmAs !== 'mp4') return;
+  if (typeof VideoEncoder === 'undefined' || useExportState.getState().options.videoAs !== 'mp4') return;
   const support = await VideoEncoder.isConfigSupported(H264).catch(() => null);
-  if (support?.supported !== true && useExportState.getState().options.filmAs === 'mp4') updateExportOptions({ filmAs: 'webm' });
+  if (support?.supported !== true && useExportState.getState().options.videoAs === 'mp4') updateExportOptions({ videoAs: 'webm' });
 }

@@ -8,7 +8,7 @@ import type { ExportJob, ExportResult } from '../job/export-types.ts';
 import type { EventRange } from './range.ts';
 
 export interface ExportSettings {
-  readonly ask: ExportDialogOptions;
+  readonly options: ExportDialogOptions;
   readonly range: EventRange;
   readonly theme: 'light' | 'dark';
   readonly speed: number;
@@ -17,7 +17,7 @@ export interface ExportSettings {
   /** The picture or figure. Null for other formats, and until its data has loaded. */
   readonly image: VectorImage | null;
   /** Bookmarks on the run's current branch. */
-  readonly cues: readonly Bookmark[];
+  readonly bookmarks: readonly Bookmark[];
   /** False for a run of a frozen engine. */
   readonly hasSteps: boolean;
 }
@@ -27,23 +27,36 @@ const FIGURE_PNG_SCALE = 6;
 
 /** Returns null if the format does not use the worker, or its data is not ready. */
 export function buildExportJob(settings: ExportSettings): ExportJob | null {
-  const { ask, range, theme, speed, frame, image, cues } = settings;
-  const source = contentOf(settings) === 'cues' ? { cues } : range;
-  const style = { theme, log: ask.log };
-  const { pictureAs, scale, filmAs } = ask;
-  switch (ask.format) {
+  const { options, range, theme, speed, frame, image, bookmarks } = settings;
+  const source = contentOf(settings) === 'bookmarks' ? { bookmarks } : range;
+  const style = { theme, log: options.log };
+  const { pictureAs, scale, videoAs } = options;
+  switch (options.format) {
     case 'picture':
-      return image && { kind: 'drawn', as: pictureAs, scale, picture: image, name: `event-${frame.event}` };
+      return image && { kind: 'image', as: pictureAs, scale, picture: image, name: `event-${frame.event}` };
     case 'figure': {
-      const name = [ask.figureView === 'both' ? 'figure' : ask.figureView, ...(ask.figure.question ? ['question'] : [])].join('-');
-      return image && { kind: 'drawn', as: ask.figureAs, scale: FIGURE_PNG_SCALE, picture: image, name };
+      const name = [options.figureView === 'both' ? 'figure' : options.figureView, ...(options.figure.question ? ['question'] : [])].join(
+        '-',
+      );
+      return image && { kind: 'image', as: options.figureAs, scale: FIGURE_PNG_SCALE, picture: image, name };
     }
-    case 'slides':
-      return { kind: 'slides', as: pictureAs === 'pdf' ? 'svg' : pictureAs, scale, messages: ask.messages, ...range, ...style };
-    case 'cues':
-      return { kind: 'cues', as: ask.cuesAs, theme, source, answers: ask.answerSlides };
-    case 'film': {
-      const video = { kind: 'film', as: filmAs, speed, fps: ask.fps[filmAs], width: ask.width[filmAs], ...range, ...style } as const;
+    case 'messages':
+      return { kind: 'messages', as: pictureAs === 'pdf' ? 'svg' : pictureAs, scale, messages: options.messages, ...range, ...style };
+    case 'slides': {
+      // Only slides with questions have a student copy.
+      const hasQuestions = 'bookmarks' in source && bookmarks.some(({ question }) => question !== undefined);
+      return { kind: 'slides', as: options.slidesAs, theme, source, audience: hasQuestions ? options.slidesAudience : 'presenter' };
+    }
+    case 'video': {
+      const video = {
+        kind: 'video',
+        as: videoAs,
+        speed,
+        fps: options.fps[videoAs],
+        width: options.width[videoAs],
+        ...range,
+        ...style,
+      } as const;
       return contentOf(settings) === 'events' ? video : { ...video, source };
     }
     case 'page':
@@ -51,30 +64,30 @@ export function buildExportJob(settings: ExportSettings): ExportJob | null {
     case 'lesson':
       return { kind: 'lesson' };
     default:
-      return { kind: 'text', format: ask.format, from: range.from, to: range.to, every: ask.every };
+      return { kind: 'text', format: options.format, from: range.from, to: range.to, every: options.every };
   }
 }
 
-type ContentSettings = Pick<ExportSettings, 'ask' | 'cues' | 'hasSteps'>;
+type ContentSettings = Pick<ExportSettings, 'options' | 'bookmarks' | 'hasSteps'>;
 
 /** Returns the contents that the run and the format offer, the default first. */
-export const listContents = ({ ask, cues, hasSteps }: ContentSettings): ExportContent[] => [
-  ...(cues.length > 0 ? (['cues'] as const) : []),
+export const listContents = ({ options, bookmarks, hasSteps }: ContentSettings): ExportContent[] => [
+  ...(bookmarks.length > 0 ? (['bookmarks'] as const) : []),
   ...(hasSteps ? (['steps'] as const) : []),
-  ...(ask.format === 'film' ? (['events'] as const) : []),
+  ...(options.format === 'video' ? (['events'] as const) : []),
 ];
 
 /** Slides of a frozen engine's run without bookmarks fall back to steps, and the export then explains why it has none. */
 export function contentOf(settings: ContentSettings): ExportContent {
   const contents = listContents(settings);
-  return contents.includes(settings.ask.content) ? settings.ask.content : (contents[0] ?? 'steps');
+  return contents.includes(settings.options.content) ? settings.options.content : (contents[0] ?? 'steps');
 }
 
 /** Builds a standalone HTML file of the open run. */
-export async function buildStandaloneHtmlExport({ ask, frame }: ExportSettings, title: string): Promise<ExportResult> {
+export async function buildStandaloneHtmlExport({ options, frame }: ExportSettings, title: string): Promise<ExportResult> {
   const { makeStandalonePage } = await import('../state/standalone-export.ts');
   const { name, text } = await engine.request('save');
-  const event = ask.opensAt === 'shown' ? frame.event : null;
-  const file = await makeStandalonePage(text, title, { event, embed: ask.embed, teacherCopy: ask.teacherCopy });
+  const event = options.opensAt === 'shown' ? frame.event : null;
+  const file = await makeStandalonePage(text, title, { event, embed: options.embed, teacherCopy: options.teacherCopy });
   return { name: name.replace(/\.synod\.json$/, '.html'), file, note: 'The file works offline in any browser.' };
 }

@@ -15,7 +15,7 @@ export interface ExportFormatGroup {
 
 export const EXPORT_FORMAT_GROUPS: readonly ExportFormatGroup[] = [
   {
-    title: 'For presenting',
+    title: 'For teaching',
     formats: [
       {
         id: 'picture',
@@ -28,17 +28,17 @@ export const EXPORT_FORMAT_GROUPS: readonly ExportFormatGroup[] = [
         sentence: 'A black-and-white figure for an exam or a paper, with text of at least 8 pt at text width.',
       },
       {
-        id: 'cues',
+        id: 'slides',
         title: 'Slides',
         sentence: 'One slide per step or bookmark, as a PDF or as images. Presenter notes are left out.',
       },
       {
-        id: 'slides',
+        id: 'messages',
         title: 'Picture for each message',
         sentence: 'A ZIP file with one captioned picture per message.',
       },
       {
-        id: 'film',
+        id: 'video',
         title: 'Video',
         sentence: 'The run’s steps, its bookmarks, or a range of events, as MP4, WebM or GIF.',
       },
@@ -58,7 +58,7 @@ export const EXPORT_FORMAT_GROUPS: readonly ExportFormatGroup[] = [
 ];
 
 /** Formats that draw several moments of the run. */
-export const SEQUENCE_FORMATS: ReadonlySet<string> = new Set(['cues', 'slides', 'film']);
+export const SEQUENCE_FORMATS: ReadonlySet<string> = new Set(['slides', 'messages', 'video']);
 
 /** Formats that must start at the first event, because the tools that read them need all earlier events. */
 export const FULL_HISTORY_FORMATS: ReadonlySet<string> = new Set(EXPORT_FORMATS.flatMap((e) => ('startsAnywhere' in e ? [] : [e.id])));

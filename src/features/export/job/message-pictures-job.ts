@@ -7,20 +7,20 @@ import { isHeartbeat } from '../../../core/sim/messages/table.ts';
 import { MAX_SLIDE_IMAGES } from '../model/video-timing.ts';
 import { drawPicture } from '../../../core/view/board/draw-picture.ts';
 import { formatInteger } from '../../../base/units.ts';
-import type { ExportedFile, MessageSlidesJob } from './export-types.ts';
+import type { ExportedFile, MessagePicturesJob } from './export-types.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { renderHtmlIndex, renderMarkdownIndex, type SlideIndexEntry } from './index-pages.ts';
 import { encodeImage } from './image-job.ts';
 import { ZipWriter } from './zip-file.ts';
 
-export async function exportMessageSlides(
-  job: MessageSlidesJob,
+export async function exportMessagePictures(
+  job: MessagePicturesJob,
   title: string,
-  walk: RunCursor,
+  cursor: RunCursor,
   report: ProgressCallback,
 ): Promise<ExportedFile> {
-  walk.to(job.from, report);
-  const count = countSlides(walk.fork(), job, report);
+  cursor.to(job.from, report);
+  const count = countSlides(cursor.fork(), job, report);
   const maxSlides = MAX_SLIDE_IMAGES[job.as];
   if (count === 0)
     throw new UserFacingError(
@@ -32,11 +32,11 @@ export async function exportMessageSlides(
     );
   const zip = new ZipWriter();
   const slides: SlideIndexEntry[] = [];
-  while (walk.event < job.to) {
-    const record = walk.on();
+  while (cursor.event < job.to) {
+    const record = cursor.on();
     if (record === null) break;
     if (!isSlideEvent(record, job.messages)) continue;
-    const frame = walk.frame();
+    const frame = cursor.frame();
     const name = `${String(slides.length + 1).padStart(String(count).length, '0')}-event-${frame.event}.${job.as}`;
     const picture = drawPicture(frame, { title, theme: job.theme, view: job.log ? 'both' : 'cluster' });
     zip.add(name, new Uint8Array(await (await encodeImage(picture, job.as, job.scale)).arrayBuffer()), job.as === 'svg');
@@ -48,11 +48,11 @@ export async function exportMessageSlides(
   return { file: zip.end(), extension: '.zip', note: `${formatInteger(count)} pictures, listed in index.html.` };
 }
 
-function countSlides(walk: RunCursor, job: MessageSlidesJob, report: ProgressCallback): number {
+function countSlides(cursor: RunCursor, job: MessagePicturesJob, report: ProgressCallback): number {
   let count = 0;
-  while (walk.event < job.to) {
-    if (walk.event % 500 === 0) report('Counting the messages', walk.event - job.from, job.to - job.from);
-    const record = walk.on();
+  while (cursor.event < job.to) {
+    if (cursor.event % 500 === 0) report('Counting the messages', cursor.event - job.from, job.to - job.from);
+    const record = cursor.on();
     if (record === null) break;
     if (isSlideEvent(record, job.messages)) count++;
   }
@@ -62,7 +62,7 @@ function countSlides(walk: RunCursor, job: MessageSlidesJob, report: ProgressCal
 const isShownMessage = (f: AnyInFlightMessage): boolean => f.from !== f.to && !isHeartbeat(f.message);
 
 /** Returns whether an event gets a slide. Heartbeats and messages from a node to itself are skipped. */
-function isSlideEvent(record: AnyEventRecord, messages: MessageSlidesJob['messages']): boolean {
+function isSlideEvent(record: AnyEventRecord, messages: MessagePicturesJob['messages']): boolean {
   const { happening: h } = record;
   const waits = record.worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy');
   const arrives = h.kind === 'deliver' && isShownMessage(h.flight) && !waits;

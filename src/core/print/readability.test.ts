@@ -1,0 +1,107 @@
+// No two texts of a figure overlap, no text is cut off, and all text has at least 8 pt, at random steps of many runs.
+import { describe, expect, it } from 'vitest';
+import { makeRandomStream, randomBetween } from '../../base/prng.ts';
+import { seedRangesByTier } from '../../base/tier-testing.ts';
+import { Moment } from '../history/moment.ts';
+import type { BoardView } from '../history/run-annotations.ts';
+import { loadAndSetUpScenario } from '../scenario/open-scenario.ts';
+import { BUILT_IN_SCENARIOS } from '../scenario/worlds.ts';
+import { sequentialStepSource, StepIndex } from '../steps/step-index.ts';
+import type { BoardFrame } from '../view/board/board-frame.ts';
+import { buildBoardFrame } from '../view/board/project-board.ts';
+import type { Frame } from '../view/frame.ts';
+import { buildViewFrame } from '../view/project-frame.ts';
+import { findPrintFaults, textsOf } from './figure-testing.ts';
+import { drawRunFigure, hasFigureData } from './run-figure.ts';
+
+const STEPS_PER_RUN = 3;
+/** The steps are taken from this many events on each side of the scenario's start. */
+const EVENT_RANGE = 150;
+
+/** Returns frames at random steps. */
+function sampleFrames(scenario: string, seed: number): Frame[] {
+  const opened = loadAndSetUpScenario(scenario);
+  if (!opened.ok) throw new Error(opened.error);
+  const { header, journal, startEvent } = opened.value;
+  const source = sequentialStepSource(Moment.first(header), journal);
+  const index = new StepIndex(source);
+  const random = makeRandomStream(seed, scenario);
+  const events = Array.from({ length: STEPS_PER_RUN }, () =>
+    randomBetween(random, Math.max(0, startEvent - EVENT_RANGE), startEvent + EVENT_RANGE),
+  );
+  return events
+    .sort((a, b) => a - b)
+    .map((event) => {
+      const step = index.upTo({ event, index: 0 }, 1)[0]!;
+      const moment = source.momentAt(step.event);
+      const frame = buildViewFrame(moment.world, { firstSlot: null, slots: 12 }, moment.checks, '');
+      const boardOf = (view: BoardView): BoardFrame => buildBoardFrame(moment, source, null, { view, stepIndex: 0 });
+      // A chart replays the run, so only one frame has a chart.
+      return { ...frame, board: { ...(event === events[0] && boardOf('chart')), ...boardOf('space-time'), step } };
+    });
+}
+
+function findFaults(frame: Frame): string[] {
+  const answers = frame.event % 3 === 0 ? 'none' : 'all';
+  const views = (['both', 'space-time', 'chart'] as const).filter((view) => hasFigureData(frame, view));
+  const images = [
+    ...views.map((view) => drawRunFigure(frame, { view, answers })),
+    drawRunFigure({ ...frame, board: { ...frame.board!, step: null } }, { view: 'cluster', answers }),
+  ];
+  return images.flatMap((image) => findPrintFaults(image).map((fault) => `${image.title} at event ${frame.event}, ${fault}`));
+}
+
+const busyFailover = (protocol: string, nodes: number, seed: number): string => `
+cluster ${nodes} protocol=${protocol} clients=${nodes - 1} seed=${seed} loss=5%
+timeout n1
+run until acknowledged 5
+crash n1
+timeout n2
+timeout n3
+run 40ms
+restart n1
+isolate n${nodes}`;
+
+describe.each(seedRangesByTier({ quick: 1, soak: 12 }))('figures are readable, $label', ({ seeds, tags }) => {
+  it.for(BUILT_IN_SCENARIOS)('$id', { tags }, ({ text }) => {
+    expect(seeds.flatMap((seed) => sampleFrames(text, seed)).flatMap(findFaults)).toEqual([]);
+  });
+
+  describe.each(['multi-paxos', 'raft'])('in a busy failover of %s', (protocol) => {
+    it.for([3, 4, 5, 6, 7, 8, 9])('with %i nodes', { tags }, (nodes) => {
+      expect(seeds.flatMap((seed) => sampleFrames(busyFailover(protocol, nodes, seed), seed)).flatMap(findFaults)).toEqual([]);
+    });
+  });
+});
+
+it('labels every type of message in a crowded diagram, and counts the messages without a label', () => {
+  const frame = sampleFrames('cluster 9 clients=12 think=0\ntimeout n1\nrun until acknowledged 30', 1)[0]!;
+  const texts = textsOf(drawRunFigure(frame, { view: 'space-time', answers: 'all' }));
+  expect(frame.board!.spaceTime!.flights.length).toBeGreaterThan(140);
+  expect(texts).toContainEqual(expect.stringMatching(/^Accept \d/));
+  expect(texts).toContainEqual(expect.stringMatching(/^Accepted \d/));
+  expect(texts.join(' ')).toMatch(/No room for the labels of \d+ Accept/);
+});
+
+it('lists the arrows of a crowded cluster that have no label', () => {
+  const frame = sampleFrames('cluster 9\ntimeout n1\nrun until acknowledged 3', 1)[0]!;
+  const messages = frame.nodes.flatMap(({ id }) =>
+    id === 1
+      ? []
+      : [[1, id] as const, [id, 1] as const].map(([from, to]) => ({
+          id: from * 10 + to,
+          from,
+          to,
+          name: `Ping${from}${to}`,
+          detail: '',
+          ballot: null,
+          fate: 'sent' as const,
+        })),
+  );
+  const { takeover: _, ...step } = frame.board!.step!;
+  const image = drawRunFigure({ ...frame, board: { ...frame.board!, step: { ...step, messages } } }, { view: 'cluster', answers: 'all' });
+  const text = textsOf(image).join(' ');
+  expect(text).toContain('Arrows without a label: ');
+  expect(messages.filter(({ name }) => !text.includes(name))).toEqual([]);
+  expect(findPrintFaults(image)).toEqual([]);
+});

@@ -1,0 +1,45 @@
+// Previews the displayed moment as a slide.
+import { useEffect, useMemo, useState } from 'react';
+import type { Bookmark } from '../../../core/history/run-annotations.ts';
+import type { BoardFrame } from '../../../core/view/board/board-frame.ts';
+import { explainMoment, SLIDE_SIZE } from '../../../core/view/board/draw-picture.ts';
+import { drawLectureSlide } from '../../../core/view/board/draw-slide.ts';
+import { engine } from '../../../ui/state/engine-client.ts';
+import { precedesProposals } from '../model/bookmark-slides.ts';
+import { makeLectureFreezeFrames } from '../model/video-timing.ts';
+import { contentOf, type ExportSettings } from './export-job.ts';
+import { ImagePreview } from './ImagePreview.tsx';
+
+export function SlidePreview({ settings }: { readonly settings: ExportSettings }) {
+  const { bookmarks, frame, theme, options } = settings;
+  const content = options.format === 'messages' ? 'events' : contentOf(settings);
+  const bookmark = content === 'bookmarks' ? bookmarks.find(({ event }) => event === frame.event) : undefined;
+  const view = bookmark?.view ?? (content === 'events' && !options.log ? 'cluster' : 'both');
+  const board = useBookmarkBoard(bookmark);
+  const picture = useMemo(() => {
+    const { headline, reason } = explainMoment(frame);
+    const shown =
+      bookmark === undefined
+        ? { sentence: headline, reason, question: null, revealed: false }
+        : makeLectureFreezeFrames(bookmark)[0]!.shown;
+    return drawLectureSlide({ ...frame, ...(board && { board }) }, shown, { ...SLIDE_SIZE, theme, view });
+  }, [bookmark, board, frame, theme, view]);
+  return <ImagePreview picture={picture} />;
+}
+
+/** Loads the board of the bookmark's first slide. Returns null while it loads, and for a frozen engine, which rejects the request. */
+function useBookmarkBoard(bookmark: Bookmark | undefined): BoardFrame | null {
+  const [loaded, setLoaded] = useState<{ readonly bookmark: Bookmark; readonly board: BoardFrame } | null>(null);
+  useEffect(() => {
+    if (bookmark === undefined) return;
+    const { event, view = 'both', step, question } = bookmark;
+    engine.request('board-at', { event, view, stepIndex: step ?? 0 }).then(
+      (board) => {
+        const showsStep = step !== undefined || (question !== undefined && precedesProposals(board));
+        setLoaded({ bookmark, board: showsStep ? board : { ...board, step: null } });
+      },
+      () => undefined,
+    );
+  }, [bookmark]);
+  return loaded !== null && loaded.bookmark === bookmark ? loaded.board : null;
+}
