@@ -11,7 +11,7 @@ const openFailover = (): RunCursor => makeRunCursor({ name: 'test', text: `${DEF
 const noOp = [...openFailover().steps!(0, Infinity)].findLast(({ kind }) => kind === 'no-op')!;
 const question = { ask: 'Which value goes into slot 8?', answers: [], why: 'Nobody reported a vote.' };
 const AT_ELECTION: Bookmark = { branch: 0, event: noOp.event, title: 'A new leader', text: 'A private note', question };
-const ANSWER = /no-op|∅|global view|proposes|>Accept[ <]/i;
+const ANSWER = /no-op|∅|global view|proposes|Accepted 8 to n1/i;
 
 /** Returns the SVG of each slide, which includes its alt text. */
 async function exportSlides(bookmarks: readonly Bookmark[], audience: SlidesAudience = 'presenter'): Promise<string[]> {
