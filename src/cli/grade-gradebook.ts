@@ -1,4 +1,4 @@
-// The gradebook options of `synod grade`: reads the gradebook and the marks, and writes the filled gradebook.
+// The gradebook options of `synod grade`: chooses the column, and writes the filled gradebook.
 import { pluralize } from '../base/format.ts';
 import { fillGradebook, findGradeColumn, listGradeColumns, type FillReport } from '../features/homework/gradebook/fill-gradebook.ts';
 import type { Gradebook, GradeColumn } from '../features/homework/gradebook/read-gradebook.ts';
@@ -39,7 +39,7 @@ export async function writeGradebook(
 export function formatGradebookResult(result: GradebookResult): string {
   const list = (heading: string, names: readonly string[]): string => (names.length === 0 ? '' : `${heading}: ${names.join('; ')}\n`);
   return [
-    `\nWrote ${pluralize(result.filled.length, 'grade')} into the column "${result.column}" of ${result.out}.\n`,
+    `\nWrote ${pluralize(result.filled.length, 'grade')} into the column "${result.column}" of ${result.out}. Full points give the grade ${result.maxGrade}.\n`,
     ...result.skipped.map(({ student, why }) => `Not filled in: ${student}: ${why}\n`),
     list('Submitted, but not in the gradebook', result.notInGradebook),
     list('In the gradebook, but no submission', result.withoutSubmission),

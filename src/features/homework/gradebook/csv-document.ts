@@ -6,6 +6,8 @@ import { describeBinaryFile, detectEncoding } from '../../../ui/state/file-text.
 
 export const MAX_CSV_BYTES = 10_000_000;
 export const CSV_SEPARATORS = [',', ';', '\t'] as const;
+/** A spreadsheet user may have added a title above the header. */
+export const MAX_ROWS_ABOVE_HEADER = 5;
 
 interface CsvSource {
   readonly bytes: Uint8Array;
@@ -41,6 +43,7 @@ const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
 export function readCsvSource(bytes: Uint8Array, name: string): Result<CsvSource> {
   if (bytes.length > MAX_CSV_BYTES) return errorResult(`${name} is larger than the limit of ${formatInteger(MAX_CSV_BYTES)} bytes.`);
   if (describeBinaryFile(bytes, name) !== null) return errorResult(`${name} is not a text file; expected a CSV file. Export it as CSV.`);
+  if (bytes.length === 0) return errorResult(`${name} is empty.`);
   const encoding = detectEncoding(bytes);
   if (encoding !== 'utf-8') return ok({ bytes: encode(`\uFEFF${new TextDecoder(encoding).decode(bytes)}`), isUtf8: true });
   try {
@@ -89,6 +92,12 @@ function unquote(raw: string): string {
   return (
     text.length > 1 && text.startsWith('"') && text.endsWith('"') ? text.slice(1, -1).replaceAll('""', '"').trim() : text
   ).normalize();
+}
+
+/** Undoes a spreadsheet's number format, as in `40,042`, `40042.0` or `4.0042e+04`. Returns other text unchanged. */
+export function plainInteger(text: string): string {
+  if (/^\d{1,3}([.,'\s]\d{3})+$/.test(text)) return text.replace(/\D/g, '');
+  return /^\d+([.,]0+|[.,]\d+e\+\d\d?)$/i.test(text) ? String(Number(text.replace(',', '.'))) : text;
 }
 
 /** Each cell may be edited at most once. */

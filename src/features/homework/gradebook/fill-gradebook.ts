@@ -13,6 +13,8 @@ export interface FillOptions {
 }
 
 export interface FillReport {
+  /** The grade that full points give. */
+  readonly maxGrade: number;
   readonly filled: readonly { readonly student: string; readonly grade: number }[];
   /** Students with a submission whose grade cell is unchanged. */
   readonly skipped: readonly { readonly student: string; readonly why: string }[];
@@ -32,7 +34,7 @@ export const isNewColumn = ({ header }: Gradebook, { index }: GradeColumn): bool
 
 /** Returns the column that clearly belongs to the assignment, or null if the teacher has to choose. */
 export function findGradeColumn({ format, columns }: Gradebook, title: string): GradeColumn | null {
-  const itemName = ({ header }: GradeColumn): string => header.replace(/\s*\([^()]*\)$/, '').toLowerCase();
+  const itemName = ({ header }: GradeColumn): string => header.replace(/\s*[(（][^()（）]*[)）]$/, '').toLowerCase();
   const wanted = title.toLowerCase();
   const named = columns.filter((column) => itemName(column) === wanted || itemName(column).endsWith(`: ${wanted}`));
   return format === 'moodle-worksheet' ? columns[0]! : named.length === 1 ? named[0]! : null;
@@ -98,7 +100,7 @@ export function fillGradebook(
   for (const [row, text] of gradeCells) edits.push({ row, column: column.index, text });
   const notInGradebook = [...new Set(scores.filter(({ gradebookStudent }) => gradebookStudent === null).map(({ name }) => name))];
   const withoutSubmission = students.filter((student) => scoresByStudent.get(student)!.length === 0).map(labelOf);
-  return { bytes: applyCsvEdits(document, edits), report: { filled, skipped, notInGradebook, withoutSubmission, unmarked } };
+  return { bytes: applyCsvEdits(document, edits), report: { maxGrade: max, filled, skipped, notInGradebook, withoutSubmission, unmarked } };
 }
 
 function findConflict(cell: string, grade: number, replace: boolean): string {

@@ -223,3 +223,27 @@ describe('the reader', () => {
     );
   });
 });
+
+describe('files that a spreadsheet has changed', () => {
+  const worksheet = (grade: string, max: string): string =>
+    `Identifier,Full name,Status,Grade,Maximum grade,Grade can be changed,Last modified (grade)
+Participant 1,Ada,Submitted,,100.00,Yes,-
+Participant 2,Ben,Submitted,${grade},${max},Yes,-`;
+
+  it.each(['100', '1.00E+02', '１００'])('may write the maximum grade as %s', (max) =>
+    expect(read(worksheet('', max)).columns).toMatchObject([{ max: 100 }]),
+  );
+
+  it.each([
+    ['n/a', '100.00', 'has “n/a” in the column “Grade” of Participant 2'],
+    ['', '#REF!', 'has “#REF!” in the column “Maximum grade” of Participant 2'],
+  ])('are rejected with the cell that is wrong: %j, %j', (grade, max, problem) =>
+    expect(() => read(worksheet(grade, max))).toThrow(problem),
+  );
+
+  it('may have full-width parentheses', () => {
+    const moodle = read('First name,Last name,ID number,Paxos （Real）,Paxos （Feedback）,Last downloaded\nAda,Lovelace,7,-,,1772445600');
+    expect([moodle.columns, findGradeColumn(moodle, 'Paxos')]).toMatchObject([[{ index: 3, feedbackIndex: 4 }], { index: 3 }]);
+    expect(read('Student,ID,Section,Quiz （7）\nPoints Possible,,,5.00E+00\nAda,1,A,').columns).toMatchObject([{ max: 5 }]);
+  });
+});

@@ -2,7 +2,15 @@
 // position and content. Canvas writes the headers of its student columns in English in every language.
 import { errorResult, ok, type Result } from '../../../base/result.ts';
 import { studentIdKey } from '../model/student-id.ts';
-import { CSV_SEPARATORS, parseCsv, readCsvSource, type CsvDocument, type CsvRow } from './csv-document.ts';
+import {
+  CSV_SEPARATORS,
+  MAX_ROWS_ABOVE_HEADER,
+  parseCsv,
+  plainInteger,
+  readCsvSource,
+  type CsvDocument,
+  type CsvRow,
+} from './csv-document.ts';
 
 export interface GradebookStudent {
   readonly row: CsvRow;
@@ -42,8 +50,6 @@ export const GRADEBOOK_FORMAT_NAMES: Readonly<Record<Gradebook['format'], string
 
 type Layout = Pick<Gradebook, 'format' | 'pointsRow' | 'students' | 'columns'>;
 
-/** A spreadsheet user may have added a title above the header. */
-const MAX_ROWS_ABOVE_HEADER = 5;
 const MAX_COLUMNS = 2_000;
 
 export function readGradebook(bytes: Uint8Array, name: string): Result<Gradebook> {
@@ -70,7 +76,9 @@ export function readGradebook(bytes: Uint8Array, name: string): Result<Gradebook
 }
 
 /** Parses a grade with a decimal point or comma. Both platforms write two decimals, so a separator before three digits groups thousands. */
-export function parseGrade(text: string): number | null {
+export function parseGrade(cell: string): number | null {
+  const text = cell.normalize('NFKC');
+  if (/^\d([.,]\d+)?e[+-]\d\d?$/i.test(text)) return Number(text.replace(',', '.'));
   const [, whole, fraction = '0'] = /^(\d{1,3}(?:[.,'\s]\d{3})+|\d+)(?:[.,](\d+))?$/.exec(text) ?? [];
   return whole === undefined ? null : Number(`${whole.replace(/\D/g, '')}.${fraction}`);
 }
@@ -81,13 +89,7 @@ const usesDecimalComma = (body: readonly CsvRow[], columns: readonly GradeColumn
 
 const cellAt = ({ cells }: CsvRow, index: number): string => cells[index] ?? '';
 const indexesOf = ({ cells }: CsvRow, test: (header: string, index: number) => boolean): readonly number[] =>
-  cells.flatMap((header, index) => (test(header, index) ? [index] : []));
-
-/** Undoes a spreadsheet's number format, as in `40,042`, `40042.0` or `4.0042e+04`. Returns other text unchanged. */
-function plainInteger(text: string): string {
-  if (/^\d{1,3}([.,'\s]\d{3})+$/.test(text)) return text.replace(/\D/g, '');
-  return /^\d+([.,]0+|[.,]\d+e\+\d\d?)$/i.test(text) ? String(Number(text.replace(',', '.'))) : text;
-}
+  cells.flatMap((header, index) => (test(header.normalize('NFKC'), index) ? [index] : []));
 
 const idsOf = (row: CsvRow, indexes: readonly number[]): readonly string[] =>
   indexes
@@ -133,10 +135,11 @@ function readCanvas(header: CsvRow, body: readonly CsvRow[]): Layout | null {
   };
 }
 
-const holdsGrades = (body: readonly CsvRow[], index: number): boolean => body.every((row) => /^-?[\d.,]*$/.test(cellAt(row, index)));
+const isGradeOrBlank = (cell: string): boolean => /^-?[\d.,]*$/.test(cell) || parseGrade(cell) !== null;
+const holdsGrades = (body: readonly CsvRow[], index: number): boolean => body.every((row) => isGradeOrBlank(cellAt(row, index)));
 
 const PARTICIPANT = /^\D+?(\d+)$/;
-const ENDS_WITH_PARENTHESES = /[(（][^()（）]+[)）]$/;
+const ENDS_WITH_PARENTHESES = /\([^()]+\)$/;
 const NO = /^(no|nein|non|não|nee|nej|nei|ne|nie|nem|ez|ei|hayır|нет|ні|いいえ|否|아니오)$/i;
 
 // The columns are: identifier, name, user fields, status, grade, maximum grade or scale, workflow state, grade can be changed,
@@ -148,13 +151,13 @@ function readMoodleWorksheet(header: CsvRow, all: readonly CsvRow[]): Layout | s
   const modifiedIndex = modifiedIndexes.at(-1) ?? -1;
   if (first === undefined || 2 * body.length < all.length || modifiedIndex < 0) return null;
   const isConstantNumber = (index: number): boolean =>
-    parseGrade(cellAt(first, index)) !== null && body.every((row) => cellAt(row, index) === cellAt(first, index));
+    parseGrade(cellAt(first, index)) !== null && body.every((row) => parseGrade(cellAt(row, index)) === parseGrade(cellAt(first, index)));
   const submittedIndex = modifiedIndexes.at(-2) ?? modifiedIndex;
   const lockIndex = submittedIndex - 1;
   const maxIndex = [lockIndex - 1, lockIndex - 2].find((index) => index >= 3 && isConstantNumber(index) && holdsGrades(body, index - 1));
   if (maxIndex === undefined)
     return /^identifier$/i.test(cellAt(header, 0)) || cellAt(first, lockIndex - 1).includes('\n')
-      ? 'lacks a column of numeric grades followed by the same maximum grade in every row; expected an assignment that is graded with points, not with a scale'
+      ? describeUnreadableGrades(header, body)
       : null;
   const gradeIndex = maxIndex - 1;
   // Anonymous marking leaves only the status, and perhaps the group, between the identifier and the grade.
@@ -176,20 +179,35 @@ function readMoodleWorksheet(header: CsvRow, all: readonly CsvRow[]): Layout | s
   };
 }
 
+function describeUnreadableGrades(header: CsvRow, body: readonly CsvRow[]): string {
+  const [maxIndex = -1] = indexesOf(header, (text) => /^maximum grade$/i.test(text));
+  const maxOf = (row: CsvRow): number | null => parseGrade(cellAt(row, maxIndex));
+  const max = body.map(maxOf).find((value) => value !== null);
+  const found = (row: CsvRow, index: number): string =>
+    `has “${cellAt(row, index)}” in the column “${cellAt(header, index)}” of ${cellAt(row, 0)}`;
+  const badGrade = body.find((row) => !isGradeOrBlank(cellAt(row, maxIndex - 1)));
+  const badMax = body.find((row) => maxOf(row) !== max);
+  if (max !== undefined && badGrade !== undefined) return `${found(badGrade, maxIndex - 1)}; expected a number or an empty cell`;
+  if (max !== undefined && badMax !== undefined) return `${found(badMax, maxIndex)}; expected the same number in every row`;
+  return 'lacks a column of numeric grades followed by the same maximum grade in every row; expected an assignment that is graded with points, not with a scale';
+}
+
 // The columns are: first name, last name, user fields, "ITEM (DISPLAY TYPE)" and "ITEM (Feedback)" for each item, and the export time.
 function readMoodleGradebook(header: CsvRow, all: readonly CsvRow[]): Layout | null {
   const isTime = (cell: string): boolean => /^1\d{9}$/.test(plainInteger(cell));
-  const timeIndex = all[0]?.cells.reduce((last, cell, index) => (isTime(cell) ? index : last), -1) ?? -1;
+  const timeIndex =
+    all.find(({ cells }) => cells.some(isTime))?.cells.reduce((last, cell, index) => (isTime(cell) ? index : last), -1) ?? -1;
   const body = all.filter((row) => isTime(cellAt(row, timeIndex)));
   if (body.length === 0 || 2 * body.length < all.length || isTime(cellAt(header, timeIndex))) return null;
   const items = indexesOf(header, (text, index) => index > 2 && index < timeIndex && ENDS_WITH_PARENTHESES.test(text));
   if (items.length === 0) return null;
-  const itemName = (index: number): string => cellAt(header, index).replace(ENDS_WITH_PARENTHESES, '');
-  const isFeedback = (index: number): boolean => /\((feedback|retroalimentación|commentaire)\)$/i.test(cellAt(header, index));
+  const headerAt = (index: number): string => cellAt(header, index).normalize('NFKC');
+  const itemName = (index: number): string => headerAt(index).replace(ENDS_WITH_PARENTHESES, '');
+  const isFeedback = (index: number): boolean => /\((feedback|retroalimentación|commentaire)\)$/i.test(headerAt(index));
   // "Real" is the first display type of an item. The others are percentages and letters, which Moodle does not import as points.
   const holdsPoints = (index: number): boolean =>
     itemName(index) !== itemName(index - 1) &&
-    !/\((percentage|letter)\)$|^(course|category) total/i.test(cellAt(header, index)) &&
+    !/\((percentage|letter)\)$|^(course|category) total/i.test(headerAt(index)) &&
     holdsGrades(body, index);
   const userFields = indexesOf(header, (_, index) => index > 1 && index < items[0]!);
   const idIndexes = keepIdColumns(userFields, body);

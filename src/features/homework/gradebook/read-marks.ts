@@ -2,7 +2,7 @@
 import { errorResult, ok, type Result } from '../../../base/result.ts';
 import { parsePoints } from '../../../core/scenario/assignment.ts';
 import { studentIdKey } from '../model/student-id.ts';
-import { CSV_SEPARATORS, parseCsv, readCsvSource } from './csv-document.ts';
+import { CSV_SEPARATORS, MAX_ROWS_ABOVE_HEADER, parseCsv, plainInteger, readCsvSource, type CsvRow } from './csv-document.ts';
 import type { Mark } from './scores.ts';
 
 interface MarkedSubmission {
@@ -27,8 +27,9 @@ export interface MarksFile {
   readonly maxAnswerPoints: number;
 }
 
+const idKeyOf = (id: string): string => studentIdKey(plainInteger(id));
 const studentKeyOf = (name: string, studentId: string): string =>
-  studentId === '' ? `name ${name.normalize()}` : `ID ${studentIdKey(studentId)}`;
+  studentId === '' ? `name ${name.normalize()}` : `ID ${idKeyOf(studentId)}`;
 
 /** Spreadsheets change line ends and blanks, and the page puts an apostrophe before text that looks like a formula. */
 const answerKeyOf = (text: string): string => text.normalize().replace(/\s+/g, '').replace(/^'+/, '');
@@ -38,32 +39,49 @@ export function findMarkRow({ rowsByStudent }: MarksFile, { name, studentId, ans
   const rows = [studentKeyOf(name, studentId), studentKeyOf(name, '')]
     .flatMap((key) => rowsByStudent.get(key) ?? [])
     .filter((row) => answerKeyOf(row.answer ?? answer) === answerKeyOf(answer))
-    .filter((row) => studentIdKey(row.variantId ?? variantId) === studentIdKey(variantId));
+    .filter((row) => idKeyOf(row.variantId ?? variantId) === idKeyOf(variantId));
   return rows.find(({ mark }) => mark.points !== null) ?? rows[0] ?? null;
+}
+
+const columnKeyOf = (header: string): string => header.toLowerCase();
+const isHeader = ({ cells }: CsvRow): boolean => ['student', 'answer points'].every((column) => cells.map(columnKeyOf).includes(column));
+
+/** Returns the header and the rows below it. */
+function readTable(bytes: Uint8Array, name: string): Result<readonly CsvRow[]> {
+  const source = readCsvSource(bytes, name);
+  if (!source.ok) return source;
+  let problem = 'lacks the columns “student” and “answer points”; expected the CSV of Grade submissions';
+  for (const separator of CSV_SEPARATORS) {
+    const rows = parseCsv(source.value, separator)?.rows;
+    if (rows === undefined) problem = 'has a quoted cell that is not closed; expected a complete CSV file';
+    const headerIndex = rows?.slice(0, MAX_ROWS_ABOVE_HEADER + 1).findIndex(isHeader) ?? -1;
+    if (headerIndex >= 0) return ok(rows!.slice(headerIndex));
+  }
+  return errorResult(`${name} ${problem}.`);
 }
 
 /** `defaultMax` is the maximum mark if the file does not state a maximum. */
 export function readMarksFile(bytes: Uint8Array, name: string, defaultMax: number): Result<MarksFile> {
-  const source = readCsvSource(bytes, name);
-  if (!source.ok) return source;
-  const tables = CSV_SEPARATORS.map((separator) => parseCsv(source.value, separator)?.rows ?? []);
-  const [header, ...rows] = tables.find(([first]) => ['student', 'answer points'].every((column) => first?.cells.includes(column))) ?? [];
-  if (header === undefined)
-    return errorResult(`${name} lacks the columns “student” and “answer points”; expected the CSV of Grade submissions.`);
+  const table = readTable(bytes, name);
+  if (!table.ok) return table;
+  const [header, ...rows] = table.value;
+  const columns = header!.cells.map(columnKeyOf);
   const cellAt = (cells: readonly string[], column: string): string =>
-    (cells[header.cells.indexOf(column)] ?? '').replace(/^'(?=[=+\-@])/, '');
+    (cells[columns.indexOf(columnKeyOf(column))] ?? '').replace(/^'(?=[=+\-@])/, '');
   const maxAnswerPoints =
     rows.map(({ cells }) => parsePoints(cellAt(cells, 'max answer points'))).find((max) => max !== null) ?? defaultMax;
   const rowsByStudent = new Map<string, MarkRow[]>();
   for (const { cells } of rows) {
     const cell = (column: string): string => cellAt(cells, column);
-    const optionalCell = (column: string): string | null => (header.cells.includes(column) ? cell(column) : null);
+    const optionalCell = (column: string): string | null => (columns.includes(columnKeyOf(column)) ? cell(column) : null);
     const points = parsePoints(cell('answer points'));
-    const found = `${name}: the mark of ${cell('student')} is “${cell('answer points')}”`;
+    const found = `${name}: the mark of ${cell('student') || 'a row without a student'} is “${cell('answer points')}”`;
+    if (cells.slice(columns.length).some((text) => text !== ''))
+      return errorResult(`${name}: the row that starts with “${cells[0]}” has more cells than the header. Put a decimal comma in quotes.`);
     if (points === null && cell('answer points') !== '') return errorResult(`${found}; expected a number.`);
     if (points !== null && points > maxAnswerPoints)
       return errorResult(`${found}; expected at most ${maxAnswerPoints}. The column “max answer points” sets the maximum.`);
-    const mark = { points, comment: cell('comment'), idAccepted: cell('ID check') === 'accepted' };
+    const mark = { points, comment: cell('comment'), idAccepted: cell('ID check').toLowerCase() === 'accepted' };
     if (points === null && mark.comment === '' && !mark.idAccepted) continue;
     const key = studentKeyOf(cell('student'), cell('student ID'));
     const row = { name: cell('student'), mark, answer: optionalCell('written answer'), variantId: optionalCell('variant ID') };

@@ -27,7 +27,7 @@ export interface Score {
   readonly owner: string;
   /** The grade after the check of the student ID. */
   readonly grade: TraceGrade;
-  /** '' for a run without a student ID. */
+  /** The result of that check, or '' for a run without a student ID. */
   readonly idCheck: IdCheck['status'] | 'accepted' | '';
   readonly goalPoints: number;
   /** Null if the written answer is not marked. */

@@ -88,8 +88,8 @@ function FillForm({ gradebook, title, scores }: FillFormProps) {
           Save the filled gradebook
         </Button>
         <Status>
-          {pluralize(report.filled.length, 'grade')} filled in. Full points ({maxPoints}) give the grade{' '}
-          {column.max || maxGrade || maxPoints}. Import the saved file into {gradebook.format === 'canvas' ? 'Canvas' : 'Moodle'}.
+          {pluralize(report.filled.length, 'grade')} filled in. Full points ({maxPoints}) give the grade {report.maxGrade}. Import the saved
+          file into {gradebook.format === 'canvas' ? 'Canvas' : 'Moodle'}.
         </Status>
       </div>
       <FillLists report={report} />

@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { findMarkRow, readMarksFile } from './read-marks.ts';
+
+const MARKS = 'student,student ID,variant ID,answer points\nAda,40041,1234567,1.5\n';
+const ADA = { name: 'Ada Lovelace', studentId: '40041', variantId: '1234567', answer: '' };
+
+/** Returns Ada's mark, or the error. */
+function read(text: string): number | string | null | undefined {
+  const file = readMarksFile(new TextEncoder().encode(text), 'marks.csv', 2);
+  return file.ok ? findMarkRow(file.value, ADA)?.mark.points : file.error;
+}
+
+it.each([
+  ['capitalized headers', MARKS.toUpperCase()],
+  ['a title above the header', `Homework 1\n\nSpring,2026\n${MARKS}`],
+  ['Excel’s separator line', `sep=;\n${MARKS.replaceAll(',', ';').replace('1.5', '1,5')}`],
+  ['IDs that a spreadsheet has formatted as numbers', MARKS.replace('40041,1234567', '40041.0,"1,234,567"')],
+])('reads a file with %s', (_, text) => expect(read(text)).toBe(1.5));
+
+it.each([
+  ['', 'marks.csv is empty.'],
+  [MARKS.replace('Ada', '"Ada'), 'a quoted cell that is not closed'],
+  [MARKS.replace('1.5', '1,5'), 'the row that starts with “Ada” has more cells than the header'],
+  [`${MARKS},,,-`, 'the mark of a row without a student is “-”'],
+])('names the problem in %j', (text, problem) => expect(read(text)).toContain(problem));
