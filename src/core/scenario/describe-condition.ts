@@ -8,9 +8,9 @@ import type { ScenarioCondition, ConditionNodeSelector } from './condition.ts';
 import type { EventCondition } from './occurrences.ts';
 import { printMessagePattern } from './message-pattern.ts';
 
-/** Returns one sentence without a final period, such as `n2 has applied slot 9`. */
-export function describeCondition(c: ScenarioCondition, t: ProtocolUiStrings): string {
-  const text = describeClause(c, t);
+/** Returns one sentence without a final period, such as `n2 has applied slot 9`. `reword` changes the text before it is capitalized. */
+export function describeCondition(c: ScenarioCondition, t: ProtocolUiStrings, reword: (text: string) => string = String): string {
+  const text = reword(describeClause(c, t));
   // Do not capitalize node names, client names or commands.
   return /^(?!del )[a-z]+ /.test(text) ? capitalize(text) : text;
 }

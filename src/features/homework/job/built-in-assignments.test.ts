@@ -89,6 +89,7 @@ describe('links', () => {
     ({ id, title, text }) => {
       const released = readAssignment(readFileSync(`tools/released/engine-4/assignments/${id}.txt`, 'utf8'));
       expect(hasSameTask(readAssignment(open(id)), released)).toBe(true);
+      expect(assignmentContentKey(readAssignment(open(id)))).toBe(assignmentContentKey(released));
       expect(open(titleToUrlSlug(released.title))).toBe(open(id));
       expect(open(titleToUrlSlug(title))).toBe(text);
     },

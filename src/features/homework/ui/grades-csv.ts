@@ -5,7 +5,7 @@ import { formatCsv, type CsvDecimalStyle } from '../../../ui/kit/csv.ts';
 import type { GradingCriteria } from '../job/grading-types.ts';
 import { describeGradingGoals } from './describe-goal.ts';
 import type { GradeRow } from './grade-rows.ts';
-import { describeConditionAsReleased } from './released-goal-headings.ts';
+import { toReleasedWording } from './released-goal-headings.ts';
 
 const VERDICTS = { passed: 'passed', failed: 'not all goals', refused: 'cannot be judged' } as const;
 
@@ -18,7 +18,7 @@ const isReleasedAssignmentFormat = ({ points, hints, solversOff, variants, warmU
 
 export function formatGradesCsv(rows: readonly GradeRow[], assignment: GradingCriteria, decimals: CsvDecimalStyle): string {
   const { goals, answerPoints = 0 } = assignment;
-  const headings = describeGradingGoals(goals, rows, isReleasedAssignmentFormat(assignment) ? describeConditionAsReleased : undefined);
+  const headings = describeGradingGoals(goals, rows, isReleasedAssignmentFormat(assignment) ? toReleasedWording : undefined);
   const head = ['student', 'name in the file', 'file', 'late', 'verdict', 'goals reached', 'goals'];
   const tail = [
     'acts',
